@@ -44,7 +44,7 @@ endif
 LINK    := $(STRICT) $(if $(CLANG),,-Wno-maybe-uninitialized)
 
 SRC     := $(filter-out sim/python/%,$(sort $(wildcard sim/*.c sim/*/*.c sim/*/*/*.c)))
-PLOTS   := $(sort $(wildcard plots/*.gp sim/report/page/*.css sim/report/page/*.js sim/report/page/*.html))
+PLOTS   := $(sort $(wildcard plots/*.gp sim/web/page/*.css sim/web/page/*.js sim/web/page/*.html))
 OBJ     := $(SRC:%.c=$(BUILD)/%.o) $(BUILD)/plots.o
 LIB     := $(BUILD)/libsim.a
 TESTS   := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/*/test_*.c tests/*/*/test_*.c)))
@@ -64,10 +64,10 @@ chosen      = $(if $(filter quick,$(WHICH)),$(filter-out $(SLOW),$1),$(if $(filt
 RUN_TESTS  := $(call chosen,$(filter-out $(LEAVE_OUT),$(TESTS)))
 # The scripts that `make asan` runs, in addition to the tests in C.
 SAMPLE  := $(wildcard $(patsubst %,tests/cli/%.sh,faults merge plugin test_run topology verify) \
-                      tests/files/cases.sh tests/files/corpus.sh tests/question/*.sh tests/report/live/large.sh \
+                      tests/files/cases.sh tests/files/corpus.sh tests/analysis/*.sh tests/web/live/large.sh \
                       $(patsubst %,tests/released/%.sh,commands plugins results))
 # Code that never runs on several threads.
-SERIAL  := $(patsubst %,sim/%,main.c cli/% report/% experiment/% scenario/% dataset/% graph/format/% ipc/% model/%)
+SERIAL  := $(patsubst %,sim/%,main.c cli/% web/% analysis/% figure/% report/% experiment/% scenario/% dataset/% graph/format/% ipc/% model/%)
 
 # For clang-tidy.  Libraries are system headers, so that their macros are not checked.
 LINT_FLAGS = -std=c11 -Isim -Itests -D_GNU_SOURCE $(if $(MPI),-DHAVE_MPI) $(if $(SOUP),-DHAVE_SOUP) \
@@ -246,7 +246,7 @@ $(BUILD)/%.o: %.c $(BUILD)/flags $(PCH_FILES)
 
 # QUICK_BUILD=1 does not optimise the code in which the tests spend little time.
 ifdef QUICK_BUILD
-$(addprefix $(BUILD)/,$(addsuffix /%.o,sim/cli sim/report sim/registry sim/model sim/graph/format)): private PLAIN := -O0
+$(addprefix $(BUILD)/,$(addsuffix /%.o,sim/cli sim/web sim/analysis sim/figure sim/report sim/registry sim/model sim/graph/format)): private PLAIN := -O0
 $(addsuffix .o,$(filter-out $(SLOW),$(TESTS))): private PLAIN := -O0
 endif
 
@@ -262,7 +262,7 @@ $(BUILD)/first.h: tests/precompiled.h
 # The scripts of plots/ and of the report page as C strings, so that the program needs no files at run time.
 $(BUILD)/plots.c: $(PLOTS) Makefile
 	@mkdir -p $(@D)
-	@{ echo '#include "report/figure/plot_gnuplot.h"'; echo 'const PlotScript plot_scripts[] = {'; \
+	@{ echo '#include "figure/plot_gnuplot.h"'; echo 'const PlotScript plot_scripts[] = {'; \
 	for f in $(PLOTS); do echo "{ \"$${f##*/}\","; sed 's/[\\"]/\\&/g; s/.*/"&\\n"/' $$f; echo '},'; done; \
 	echo '{ NULL, NULL } };'; } > $@
 
@@ -279,8 +279,8 @@ $(BUILD)/tests/fuzz/fuzz: LDFLAGS += -fsanitize=fuzzer
 $(BUILD)/sim/experiment/ranks.o: FLAGS += $(if $(MPI),-DHAVE_MPI $(patsubst -I%,-isystem %,$(filter -I% -D%,$(MPI))))
 $(BUILD)/sim/experiment/ranks.o: $(BUILD)/mpi
 
-$(BUILD)/sim/report/live/live_server.o: FLAGS += $(if $(SOUP),-DHAVE_SOUP $(shell $(PKG_CONFIG) --cflags $(SOUP)))
-$(BUILD)/sim/report/live/live_server.o: $(BUILD)/soup
+$(BUILD)/sim/web/live/live_server.o: FLAGS += $(if $(SOUP),-DHAVE_SOUP $(shell $(PKG_CONFIG) --cflags $(SOUP)))
+$(BUILD)/sim/web/live/live_server.o: $(BUILD)/soup
 
 # Optional libraries: another choice rebuilds the files that use them.
 $(BUILD)/mpi $(BUILD)/soup: FORCE

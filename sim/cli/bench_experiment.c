@@ -9,7 +9,7 @@
 #include "experiment/numbering.h"
 #include "experiment/wire.h"
 #include "report/export.h"
-#include "report/figure/plot_gnuplot.h"
+#include "figure/plot_gnuplot.h"
 
 /* The runs of scenarios/tree-vs-mesh.ini. */
 #define SCENARIO \

@@ -7,7 +7,7 @@
 #include "cli/warnings.h"
 #include "experiment/budget.h"
 #include "experiment/machine.h"
-#include "report/choose/question.h"
+#include "analysis/choose/question.h"
 #include "report/layout.h"
 #include "report/plugins.h"
 #include "scenario/plan.h"

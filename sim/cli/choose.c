@@ -4,9 +4,9 @@
 
 #include "cli/question.h"
 #include "experiment/store.h"
-#include "report/choose/choice.h"
+#include "analysis/choose/choice.h"
 #include "report/layout.h"
-#include "report/view/front.h"
+#include "figure/view/front.h"
 
 static char *metric, *directory;
 static gboolean fresh;

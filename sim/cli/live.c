@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "cli/plugin.h"
-#include "report/live/live_server.h"
+#include "web/live/live_server.h"
 #include "report/table.h"
 
 static char *address;

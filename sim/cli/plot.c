@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <stdio.h>
 
+#include "analysis/sensitivity/sensitivity_picture.h"
 #include "cli/plugin.h"
-#include "report/figure/plot.h"
+#include "figure/plot.h"
 #include "report/source.h"
 #include "report/table.h"
 
@@ -36,7 +37,7 @@ static bool run(char **arguments, GError **error)
     g_autoptr(GPtrArray) advice = g_ptr_array_new_with_free_func(g_free);
     PlotOrder order = { .results = source.results, .scenario = source.scenario, .directory = directory,
                         .format = format, .style = style, .animate = animate, .columns = (unsigned)columns,
-                        .advice = advice };
+                        .advice = advice, .add_figures = plot_choice_sensitivity };
     bool done = plot_results(&order, drawn, error);
     for (guint i = 0; i < drawn->len; i++) puts(drawn->pdata[i]);
     for (guint i = 0; i < advice->len; i++) {

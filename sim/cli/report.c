@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cli/plugin.h"
-#include "report/page/page.h"
+#include "web/page/page.h"
 #include "report/source.h"
 
 static char *file, *format, *results;

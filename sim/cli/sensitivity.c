@@ -8,10 +8,10 @@
 #include "experiment/store.h"
 #include "report/answer/answer.h"
 #include "report/caution.h"
-#include "report/figure/plot_gnuplot.h"
+#include "figure/plot_gnuplot.h"
 #include "report/layout.h"
-#include "report/question/sensitivity.h"
-#include "report/question/sensitivity_picture.h"
+#include "analysis/sensitivity/sensitivity.h"
+#include "analysis/sensitivity/sensitivity_picture.h"
 
 /* The most replications of the scenario itself: if there is nothing to choose, and to find what `run` would
  * describe. */

@@ -10,7 +10,7 @@
 #include "graph/format/write.h"
 #include "graph/layout.h"
 #include "graph/numbers.h"
-#include "report/figure/plot_picture.h"
+#include "figure/plot_picture.h"
 #include "scenario/plan.h"
 #include "world/world.h"
 

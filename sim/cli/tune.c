@@ -6,7 +6,7 @@
 #include "report/caution.h"
 #include "report/export.h"
 #include "report/layout.h"
-#include "report/question/tuning.h"
+#include "analysis/tune/tuning.h"
 
 static char *metric, *directory;
 static gboolean fresh;

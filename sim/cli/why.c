@@ -10,8 +10,8 @@
 #include "experiment/numbering.h"
 #include "experiment/shortage.h"
 #include "report/caution.h"
-#include "report/question/replay.h"
-#include "report/question/why_late.h"
+#include "analysis/replay.h"
+#include "analysis/why/why_late.h"
 #include "scenario/node_names.h"
 
 static char *only, *node, *publication, *workload, *directory;

@@ -5,7 +5,7 @@
 #include "cli/question.h"
 #include "core/condition.h"
 #include "report/caution.h"
-#include "report/question/worst_text.h"
+#include "analysis/worst/worst_text.h"
 #include "scenario/effect/effects.h"
 #include "world/remark/note.h"
 

@@ -45,7 +45,7 @@ for scenario in scenarios/*.ini scenarios/*/*.ini; do
     [ $status = 0 ] || sed 's/^/# /' "$scratch/out"
     outcome $status "check $scenario"
     [ -n "$slow" ] || [[ "$scenario" == scenarios/ipc/* ]] || continue
-    ! grep -q 'a question for choose' "$scratch/out" || continue                    # tests/question/choose.py asks them
+    ! grep -q 'a question for choose' "$scratch/out" || continue                    # tests/analysis/choose.py asks them
     shipped "$scenario" && as_known "$scenario" "$ran/err"
     status=$?
     sed 's/^/# /' "$ran/out" "$ran/err"

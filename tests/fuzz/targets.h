@@ -22,8 +22,8 @@
 #include "graph/format/load.h"
 #include "graph/format/write.h"
 #include "report/export.h"
-#include "report/live/live_world.h"
-#include "report/page/page.h"
+#include "web/live/live_world.h"
+#include "web/page/page.h"
 #include "scenario/plan.h"
 #include "world/world.h"
 

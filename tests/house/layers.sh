@@ -15,10 +15,10 @@ outcome "${PIPESTATUS[0]}" "sim has no forbidden include"
 # A small house in which every include is allowed.
 house() {
     rm -rf "$scratch/sim"
-    mkdir -p "$scratch"/sim/{core,graph,ipc/rpc,network,protocol,overlay/chord,model,world/live,experiment,report,cli,scenario}
+    mkdir -p "$scratch"/sim/{core,graph,ipc/rpc,network,protocol,overlay/chord,model,world/live,experiment,report,figure,analysis,web,cli,scenario}
     touch "$scratch"/sim/{core/core,graph/graph,ipc/rpc/rpc,network/network,protocol/protocol,overlay/overlay}.h
     touch "$scratch"/sim/{model/model,overlay/unsent,overlay/chord/table,world/world,experiment/store,report/table,cli/cli,scenario/plan,registry}.h
-    touch "$scratch"/sim/{world/world_private,ipc/rpc/rpc_private}.h
+    touch "$scratch"/sim/{figure/plot,analysis/replay,web/page,world/world_private,ipc/rpc/rpc_private}.h
     echo '#include "world/world_private.h"' > "$scratch/sim/world/changes.h"
     echo '#include "world/changes.h"' > "$scratch/sim/world/live/live.h"
     echo '#include "protocol/protocol.h"' > "$scratch/sim/protocol/flood.c"
@@ -37,6 +37,7 @@ allowed=(
     'overlay/chord/chord.c "overlay/overlay.h" "overlay/unsent.h" "overlay/chord/table.h"'
     'world/live/live.c "world/world.h" "world/world_private.h" "world/changes.h"'
     'report/report.c "experiment/store.h" "world/world.h"'
+    'web/page.c "analysis/replay.h" "figure/plot.h" "report/table.h"'
     'main.c "cli/cli.h" "registry.h"'
     'registry.h "cli/cli.h" "protocol/protocol.h"'
     'graph/door.c <igraph.h>'
@@ -53,6 +54,9 @@ forbidden=(
     'registry.c "cli/run.h"'
     'scenario/plan.c "world/world.h"'
     'experiment/pool.c "report/table.h"'
+    'report/table.c "figure/plot.h"'
+    'figure/plot.c "analysis/replay.h"'
+    'analysis/replay.c "web/page.h"'
     'experiment/pool.c "cli/cli.h"'
     'world/world.c "experiment/store.h"'
     'cli/cli.h "world/world.h"'

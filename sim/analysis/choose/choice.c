@@ -1,0 +1,266 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/choose/choice.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/error.h"
+#include "experiment/store.h"
+#include "experiment/trials.h"
+#include "analysis/tune/tuning.h"
+
+enum {
+    CONFIRMING = 10,            /* runs of a confirmation, unless the file has more replications */
+    CONFIRMING_RISKY = 20,      /* if loss or failures can make a rare run miss by far */
+    CONFIRMING_MOST = 1000,
+    LIMIT_RUNS_MOST = 20,
+    RUNS_EXPECTED = 45,         /* for each contender; only the progress uses it */
+    /* A run may have so many events for each node and packet, and for so many packets more. */
+    EVENTS_PER_PACKET = 100, SPARE_PACKETS = 250,
+    OWN_FACTOR = 20,            /* a variant of the user may have so many times more */
+    BYTES_PER_EVENT = 16, BYTES_LEAST = 1 << 28,
+};
+
+/* ---- before the search ---- */
+
+static uint32_t confirming_runs(const Choice *choice)
+{
+    const Plan *plan = choice->question->base;
+    bool all_or_nothing = choice->scale.span_s == 0;
+    for (guint i = 0; i < plan->expects->len; i++) all_or_nothing |= tuning_is_exact(plan->expects->pdata[i]);
+    bool risky = all_or_nothing && (choice->scale.lossy || plan->scenarios[0]->failures->len);
+    uint32_t least = risky ? CONFIRMING_RISKY : CONFIRMING;
+    return CLAMP(plan->replications, least, CONFIRMING_MOST);
+}
+
+/* The cost counts from the first publication on, so that the time in which overlays form does not decide. */
+static void complete_common(Choice *choice)
+{
+    Question *question = choice->question;
+    g_autofree char *first = format_duration(choice->scale.first), *runs = format_number(choice->confirming);
+    question->warmup_added = choice->scale.first && !sections_find(question->common, "scenario", NULL, "warmup");
+    if (question->warmup_added) sections_set(question->common, "scenario", NULL, "warmup", first);
+    sections_set(question->common, "scenario", NULL, "replications", runs);
+}
+
+bool choice_prepare(Choice *choice, Question *question, const char *metric, GError **error)
+{
+    const Plan *plan = question->base;
+    *choice = (Choice){ .question = question, .metric = metric, .unfit = g_ptr_array_new() };
+    if (!tuning_check_cost(plan, metric, error)) return false;
+    if (measure_find(metric)->better == BETTER_HIGHER)
+        return error_set(error, SIM_ERROR_RANGE, "--minimize: more of '%s' is better, so it is no cost; make it a goal "
+                         "in an [expect] section", metric);
+    uint64_t seed = random_replication_seed(plan->seed, plan->first_replication);
+    if (!scale_measure(&choice->scale, question, seed, error)) return false;
+    choice->confirming = confirming_runs(choice);
+    complete_common(choice);
+    if (!limit_find(&choice->limit, question, &choice->scale, MIN(choice->confirming, LIMIT_RUNS_MOST), error))
+        return false;
+    choice->contenders = contenders_new(question, &choice->scale, choice->unfit);
+    choice->standings = g_new0(Standing, choice->contenders->len);
+    for (guint i = 0; i < choice->contenders->len; i++)
+        choice->standings[i] = (Standing){ .contender = choice->contenders->pdata[i], .verdict = VERDICT_MISSES,
+                                           .runs = g_ptr_array_new() };
+    return true;
+}
+
+void choice_clear(Choice *choice)
+{
+    for (guint i = 0; choice->standings && i < choice->contenders->len; i++)
+        g_ptr_array_unref(choice->standings[i].runs);
+    g_free(choice->standings);
+    g_clear_pointer(&choice->contenders, g_ptr_array_unref);
+    g_clear_pointer(&choice->unfit, g_ptr_array_unref);
+    g_free(choice->scale.workloads);
+    g_free(choice->limit.beyond);
+}
+
+/* ---- runs ---- */
+
+/* A short stream has no metrics of use.  Then the bytes of each node give that of its uplink. */
+static RunResult *run_short_stream(const Trial *trial, GError **error)
+{
+    const QuestionScale *scale = trial->data;
+    g_autoptr(RunResult) result = world_run(trial->scenario, trial->seed, &trial->recording, error);
+    g_autoptr(Survey) survey = result ? survey_new(trial->scenario, trial->seed, error) : NULL;
+    if (!survey) return NULL;
+    double span_s = scale_span(survey, scale->allowed_s), use = 0;
+    for (guint i = 0; span_s > 0 && i < result->node_results->len; i++) {
+        const NodeResultRow *row = &g_array_index(result->node_results, NodeResultRow, i);
+        use = fmax(use, (double)row->bytes / span_s / survey_upload(survey, row->node));
+    }
+    g_array_set_size(result->node_results, 0);
+    result->findings = g_byte_array_append(g_byte_array_new(), (const guint8 *)&use, sizeof use);
+    return g_steal_pointer(&result);
+}
+
+/* The name has the hash of the settings.  So a changed question uses no stale run, and a changed goal repeats none. */
+static Trial trial_of(const Choice *choice, const Wanted *wanted)
+{
+    const Plan *plan = wanted->contender->family ? choice->question->base : choice->question->written;
+    bool is_short = scale_needs_node_rows(&choice->scale);
+    uint32_t replication = wanted->run->trial.name.replication;
+    double events = (double)EVENTS_PER_PACKET * choice->scale.nodes * (wanted->setup->packets + SPARE_PACKETS);
+    events = fmin(events * (wanted->contender->family ? 1 : OWN_FACTOR), 1e17);
+    return (Trial){
+        .scenario = wanted->setup->edited->scenario,
+        .seed = random_replication_seed(plan->seed, replication),
+        .recording.budget = { .events = (uint64_t)events,
+                              .bytes = (uint64_t)fmax(events * BYTES_PER_EVENT, BYTES_LEAST) },
+        .name = { wanted->contender->name, is_short ? "{\"short\": true}" : "{}", plan->hash, wanted->setup->text,
+                  replication },
+        .work = is_short ? run_short_stream : NULL,
+        .data = &choice->scale,
+    };
+}
+
+static MetricRow row_of(const RunResult *result, const char *metric)
+{
+    for (guint i = 0; result && i < result->metrics->len; i++)
+        if (strcmp(g_array_index(result->metrics, MetricRow, i).name, metric) == 0)
+            return g_array_index(result->metrics, MetricRow, i);
+    return (MetricRow){ .value = NAN, .numerator = NAN, .denominator = NAN };
+}
+
+static void measure(const Choice *choice, Measured *run)
+{
+    const GPtrArray *goals = choice->question->base->expects;
+    const RunResult *result = run->trial.result;
+    run->goals = g_new(MetricRow, goals->len);
+    for (guint i = 0; i < goals->len; i++) run->goals[i] = row_of(result, ((const Expect *)goals->pdata[i])->metric);
+    run->cost = row_of(result, choice->metric).value;
+    run->upload_use = row_of(result, CHOICE_UPLOAD).value;
+    if (isnan(run->upload_use) && result && result->findings && result->findings->len == sizeof run->upload_use)
+        memcpy(&run->upload_use, result->findings->data, sizeof run->upload_use);
+    double others = fmax(row_of(result, "download_use_max").value, row_of(result, "processor_use_max").value);
+    run->use = fmax(fmax(run->upload_use, others), 0);
+}
+
+static int by_replication(const void *a, const void *b)
+{
+    uint32_t x = ((const Wanted *)a)->run->trial.name.replication, y = ((const Wanted *)b)->run->trial.name.replication;
+    return (x > y) - (x < y);
+}
+
+static bool run_wanted(Choice *choice, Trials *trials, GArray *wanted, GError **error)
+{
+    g_array_sort(wanted, by_replication);
+    g_autofree Trial *list = g_new(Trial, wanted->len);
+    for (guint i = 0; i < wanted->len; i++) list[i] = trial_of(choice, &g_array_index(wanted, Wanted, i));
+    bool done = trials_run(trials, list, wanted->len, error);
+    for (guint i = 0; i < wanted->len; i++) {
+        Measured *run = g_array_index(wanted, Wanted, i).run;
+        run->trial = list[i];
+        measure(choice, run);
+        choice->too_large += run->trial.end == TRIAL_TOO_LARGE;
+    }
+    choice->runs += wanted->len;
+    return done;
+}
+
+/* Fails if runs have ended, but none has the metric.  A later setting would not have it either. */
+static bool check_measured(const GArray *wanted, const char *metric, const char *place, GError **error)
+{
+    bool delivered = false;
+    for (guint i = 0; i < wanted->len; i++) {
+        const RunResult *result = g_array_index(wanted, Wanted, i).run->trial.result;
+        if (!isnan(row_of(result, metric).value)) return true;
+        delivered |= row_of(result, "deliveries").value > 0;
+    }
+    return !delivered || error_set(error, SIM_ERROR_UNKNOWN, "%s: no run of this scenario measures '%s'; use another "
+                                   "metric", place, metric);
+}
+
+static bool check_first_runs(const Choice *choice, const GArray *wanted, GError **error)
+{
+    const Plan *plan = choice->question->base;
+    for (guint i = 0; i < plan->expects->len; i++) {
+        const Expect *goal = plan->expects->pdata[i];
+        g_autofree char *place = g_strdup_printf("%s: [expect %s]", plan->path, goal->name);
+        if (!check_measured(wanted, goal->metric, place, error)) return false;
+    }
+    return check_measured(wanted, choice->metric, "--minimize", error);
+}
+
+/* ---- the order ---- */
+
+double standing_mean(const Standing *standing, const char *metric)
+{
+    double sum = 0, count = 0;
+    for (guint i = 0; i < standing->runs->len; i++) {
+        const Measured *run = standing->runs->pdata[i];
+        double value = strcmp(metric, CHOICE_UPLOAD) == 0 ? run->upload_use : row_of(run->trial.result, metric).value;
+        if (isnan(value)) continue;
+        sum += value;
+        count++;
+    }
+    return count ? sum / count : NAN;
+}
+
+static double known(double value) { return isnan(value) ? INFINITY : value; }
+
+static int by_standing(gconstpointer a, gconstpointer b, gpointer metric)
+{
+    const Standing *x = a, *y = b;
+    bool meets = x->verdict == VERDICT_MEETS;
+    if (meets != (y->verdict == VERDICT_MEETS)) return meets ? -1 : 1;
+    double first = meets ? known(standing_mean(x, metric)) : x->shortfall;
+    double second = meets ? known(standing_mean(y, metric)) : y->shortfall;
+    return first != second ? (first < second ? -1 : 1) : strcmp(x->contender->name, y->contender->name);
+}
+
+static void rank(Choice *choice)
+{
+    Standing *list = choice->standings;
+    guint count = choice->contenders->len, best = 0;
+    g_autoptr(GArray) sorted = g_array_new(FALSE, FALSE, sizeof *list);
+    g_array_append_vals(sorted, list, count);
+    g_array_sort_with_data(sorted, by_standing, (gpointer)choice->metric);
+    memcpy(list, sorted->data, count * sizeof *list);
+    while (choice->meeting < count && list[choice->meeting].verdict == VERDICT_MEETS) choice->meeting++;
+    if (!choice->meeting) return;
+    double least = known(standing_mean(list, choice->metric)), tied = least + CHOICE_TIE * fabs(least);
+    for (guint i = 1; i < choice->meeting && known(standing_mean(&list[i], choice->metric)) <= tied; i++)
+        if (standing_mean(&list[i], CHOICE_LATENCY) < standing_mean(&list[best], CHOICE_LATENCY)) best = i;
+    Standing winner = list[best];
+    memmove(list + 1, list, best * sizeof *list);
+    list[0] = winner;
+}
+
+/* ---- the whole search ---- */
+
+static Trials *trials_open(const Choice *choice, const Experiment *experiment, GError **error)
+{
+    g_autofree char *directory = g_build_filename(experiment->directory, CHOICE_SEARCH, NULL);
+    g_autofree char *file = g_build_filename(directory, "results.db", NULL);
+    unsigned workers;
+    if (!experiment_workers(experiment, &workers, error)) return NULL;
+    if (experiment->fresh || !g_file_test(file, G_FILE_TEST_EXISTS)) {
+        g_autoptr(Store) store = store_open(directory, choice->question->written, experiment->overrides, true, error);
+        if (!store) return NULL;
+    }
+    g_autoptr(Trials) trials = trials_new(workers, experiment->progress);
+    return trials_store(trials, directory, error) ? g_steal_pointer(&trials) : NULL;
+}
+
+bool choice_search(Choice *choice, const Experiment *experiment, GError **error)
+{
+    g_autoptr(Trials) trials = trials_open(choice, experiment, error);
+    if (!trials) return false;
+    for (bool first = true;; first = false) {
+        g_autoptr(GArray) wanted = g_array_new(FALSE, FALSE, sizeof(Wanted));
+        uint64_t expected = 0;
+        for (Standing *one = choice->standings; one < choice->standings + choice->contenders->len; one++) {
+            if (!one->decided) search_continue(one, choice->confirming, wanted);
+            if (!one->decided) expected += MAX(RUNS_EXPECTED - (int)g_hash_table_size(one->contender->by_text), 10);
+        }
+        if (!wanted->len) break;
+        trials_expect(trials, MAX(expected, wanted->len));
+        if (!run_wanted(choice, trials, wanted, error)) return false;
+        if (first && !check_first_runs(choice, wanted, error)) return false;
+    }
+    rank(choice);
+    return true;
+}

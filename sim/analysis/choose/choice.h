@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* `banyan choose`: which protocol meets the goals of a question at the lowest cost? */
+#pragma once
+#include "experiment/experiment.h"
+#include "analysis/choose/limit.h"
+#include "analysis/choose/search.h"
+
+#define CHOICE_COST "bytes_per_byte"
+#define CHOICE_LATENCY "latency_p99_ms"
+#define CHOICE_UPLOAD "upload_use_max"
+#define CHOICE_FILE "chosen.ini"
+#define CHOICE_SEARCH "search"          /* the directory for the runs of the search */
+
+/* Of the costs within this share of the lowest, the one with the lowest latency wins. */
+#define CHOICE_TIE 0.02
+
+typedef struct {
+    Question *question;
+    const char *metric;         /* the cost */
+    QuestionScale scale;
+    Limit limit;
+    uint32_t confirming;        /* runs of one confirmation */
+    GPtrArray *contenders;      /* array of Contender * */
+    GPtrArray *unfit;           /* array of const char *: the families that cannot run in this scenario */
+
+    /* One for each contender: the winner, the others that meet the goals by their cost, the rest by their shortfall. */
+    Standing *standings;
+    guint meeting;              /* so many meet the goals */
+    uint64_t runs, too_large;   /* all runs, and those that were stopped */
+} Choice;
+
+/* Measures the question, finds the limit, and lists the contenders; nothing is simulated yet.  It adds `warmup` and
+ * `replications` to question->common.  Returns false and sets *error if the metric is no cost, or nothing can run. */
+bool choice_prepare(Choice *choice, Question *question, const char *metric, GError **error);
+
+/* Does the search, with the workers and the options of `experiment`.  It keeps its runs in search/ below the directory
+ * of the experiment.  Returns false and sets *error if they cannot be stored, or after Ctrl-C. */
+bool choice_search(Choice *choice, const Experiment *experiment, GError **error);
+
+void choice_clear(Choice *choice);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Choice, choice_clear)
+
+/* Returns the mean over the runs of a standing that have the metric; NaN if none has. */
+double standing_mean(const Standing *standing, const char *metric);
+
+/* ---- chosen.c ---- */
+
+/* Returns false and sets *error if the directory has results that are not from `choose`, unless they may be deleted. */
+bool chosen_may_replace(const Experiment *experiment, const Question *question, GError **error);
+
+/* Writes chosen.ini and its results, which are the runs that confirmed it.  Without a winner, removes earlier ones. */
+bool chosen_store(const Choice *choice, const char *directory, GError **error);
+
+/* ---- text.c ---- */
+
+/* The answer for a terminal of this width, with the marks of report/layout.h.  Free it. */
+char *choice_text(const Choice *choice, guint width);
+char *choice_json(const Choice *choice);
+
+/* ---- notes.c ---- */
+
+/* Returns what the reader should know about the answer (char *).  Free the array. */
+GPtrArray *choice_notes(const Choice *choice);

@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/choose/contender.h"
+
+#include <string.h>
+
+#include "analysis/choose/goals.h"
+
+static void measured_free(gpointer data)
+{
+    Measured *run = data;
+    trial_clear(&run->trial);
+    g_free(run->goals);
+    g_free(run);
+}
+
+static void setup_free(gpointer data)
+{
+    Setup *setup = data;
+    g_hash_table_unref(setup->runs);
+    edited_free(setup->edited);
+    ini_free(setup->keys);
+    g_free(setup->text);
+    g_free(setup);
+}
+
+static void contender_free(gpointer data)
+{
+    Contender *contender = data;
+    for (guint i = 0; i < contender->ladder_count; i++) g_strfreev(contender->ladders[i].values);
+    g_hash_table_unref(contender->by_picks);
+    g_hash_table_unref(contender->by_text);
+    g_free(contender->name);
+    g_free(contender);
+}
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Contender, contender_free)
+
+/* ---- setups ---- */
+
+static void add_edits(GArray *edits, const Ini *keys)
+{
+    for (guint i = 0; i < keys->sections->len; i++) {
+        const Section *section = keys->sections->pdata[i];
+        for (guint k = 0; k < section->entries->len; k++) {
+            const Entry *entry = &g_array_index(section->entries, Entry, k);
+            Edit edit = { .section = section->kind, .name = section->name, .key = entry->key, .value = entry->value };
+            g_array_append_val(edits, edit);
+        }
+    }
+}
+
+/* Returns the scenario of a contender.  `keys` is NULL for a variant of the user. */
+static Edited *edited_with(const Contender *contender, const Ini *keys)
+{
+    const Question *question = contender->question;
+    g_autoptr(GArray) edits = g_array_new(FALSE, FALSE, sizeof(Edit));
+    const Entry *warmup = sections_find(question->common, "scenario", NULL, "warmup");
+    if (warmup && question->warmup_added)
+        g_array_append_val(edits, ((Edit){ .section = "scenario", .key = "warmup", .value = warmup->value }));
+    if (scale_needs_node_rows(contender->scale))
+        g_array_append_val(edits, ((Edit){ .section = "record", .key = "nodes", .value = "yes" }));
+    if (keys) add_edits(edits, keys);
+    const Plan *plan = keys ? question->base : question->written;
+    return plan_edit(plan, contender->variant, 0, (const Edit *)(void *)edits->data, edits->len);
+}
+
+/* Removes the keys that have no effect.  Returns false if there are none. */
+static bool drop_idle_keys(Ini *keys, const Edited *edited)
+{
+    Faults *idle = edited_idle_keys(edited);
+    bool dropped = false;
+    for (unsigned i = 0; i < faults_count(idle); i++) {
+        const Fault *fault = faults_at(idle, i);
+        for (guint s = 0; fault->key && s < keys->sections->len; s++) {
+            Section *section = keys->sections->pdata[s];
+            const Entry *entry = g_strcmp0(section->title, fault->section) ? NULL : section_entry(section, fault->key);
+            if (!entry) continue;
+            g_array_remove_index(section->entries, (guint)(entry - &g_array_index(section->entries, Entry, 0)));
+            dropped = true;
+        }
+    }
+    faults_free(idle);
+    return dropped;
+}
+
+/* Returns the keys in which a variant of the user differs from the common sections. */
+static Ini *own_keys(const Contender *contender, const Ini *setting)
+{
+    Ini *keys = ini_new();
+    for (guint i = 0; i < setting->sections->len; i++) {
+        const Section *section = setting->sections->pdata[i];
+        for (guint k = 0; k < section->entries->len; k++) {
+            const Entry *entry = &g_array_index(section->entries, Entry, k);
+            const Entry *common = sections_find(contender->question->common, section->kind, section->name, entry->key);
+            bool of_runs = settings_change_runs(section->kind, entry->key);
+            bool of_search = strcmp(section->kind, "record") == 0 && strcmp(entry->key, "nodes") == 0;
+            if (of_runs && !of_search && (!common || strcmp(common->value, entry->value) != 0))
+                sections_set(keys, section->kind, section->name, entry->key, entry->value);
+        }
+    }
+    return keys;
+}
+
+static Setup *setup_new(const Contender *contender, const Picks *picks)
+{
+    Setup *setup = g_new0(Setup, 1);
+    setup->runs = g_hash_table_new_full(NULL, NULL, NULL, measured_free);
+    setup->packets = contender->scale->packets;
+    setup->keys = contender->family ? values_keys(contender, picks, &setup->packets) : NULL;
+    setup->edited = edited_with(contender, setup->keys);
+    if (!contender->family) {
+        setup->keys = own_keys(contender, setup->edited->setting);
+    } else if (setup->edited->scenario && drop_idle_keys(setup->keys, setup->edited)) {
+        edited_free(setup->edited);
+        setup->edited = edited_with(contender, setup->keys);
+    }
+    GString *text = g_string_new("");
+    sections_write_keys(text, setup->keys, NULL);
+    setup->text = g_string_free(text, FALSE);
+    return setup;
+}
+
+Setup *contender_setup(Contender *contender, const Picks *picks)
+{
+    g_autoptr(GBytes) key = g_bytes_new(picks, sizeof *picks);
+    Setup *setup = g_hash_table_lookup(contender->by_picks, key);
+    if (setup) return setup;
+    Setup *made = setup_new(contender, picks);
+    setup = g_hash_table_lookup(contender->by_text, made->text);
+    if (setup) setup_free(made);
+    else g_hash_table_insert(contender->by_text, made->text, setup = made);
+    g_hash_table_insert(contender->by_picks, g_steal_pointer(&key), setup);
+    return setup;
+}
+
+/* ---- contenders ---- */
+
+static Contender *contender_new(const Question *question, const QuestionScale *scale, const char *name)
+{
+    Contender *contender = g_new0(Contender, 1);
+    contender->name = g_strdup(name);
+    contender->question = question;
+    contender->scale = scale;
+    contender->by_picks = g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL);
+    contender->by_text = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, setup_free);
+    return contender;
+}
+
+/* If the start does not fit the question, looks for one that differs in one key.  Returns false if there is none. */
+static bool find_start(Contender *contender)
+{
+    if (contender_setup(contender, &contender->start)->edited->scenario) return true;
+    for (guint i = 0; i < contender->ladder_count; i++) {
+        Picks other = contender->start;
+        for (other.of[i] = 0; other.of[i] < contender->ladders[i].count; other.of[i]++) {
+            if (!contender_setup(contender, &other)->edited->scenario) continue;
+            contender->start = other;
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool suits_overlay(const Family *family, const Question *question)
+{
+    if (!question->overlay_stays || !(family->flags & FAMILY_OWN_OVERLAY)) return true;
+    for (size_t i = 0; i < family->count; i++)
+        if (strcmp(family->keys[i].key, "overlay.kind") == 0)
+            return strcmp(family->keys[i].values, question->base->scenarios[0]->overlay.variant->name) == 0;
+    return false;
+}
+
+static bool is_taken(const GPtrArray *contenders, const char *name)
+{
+    for (guint i = 0; i < contenders->len; i++)
+        if (strcmp(((const Contender *)contenders->pdata[i])->name, name) == 0) return true;
+    return false;
+}
+
+/* A [protocol] without variants is called like its kind.  A name that a family has gets "-own". */
+static void add_own(GPtrArray *contenders, const Question *question, const QuestionScale *scale, uint32_t variant)
+{
+    const Plan *plan = question->written;
+    g_autoptr(GString) name = g_string_new(question->has_variants ? plan->variants[variant]
+                                                                  : plan->scenarios[0]->protocol.variant->name);
+    while (is_taken(contenders, name->str)) g_string_append(name, "-own");
+    Contender *contender = contender_new(question, scale, name->str);
+    contender->variant = variant;
+    g_ptr_array_add(contenders, contender);
+}
+
+GPtrArray *contenders_new(const Question *question, const QuestionScale *scale, GPtrArray *unfit)
+{
+    GPtrArray *contenders = g_ptr_array_new_with_free_func(contender_free);
+    const Family *family;
+    for (unsigned i = 0; (family = family_at(i)); i++) {
+        g_autoptr(Contender) contender = contender_new(question, scale, family->name);
+        contender->family = family;
+        values_add_ladders(contender);
+        if (suits_overlay(family, question) && find_start(contender))
+            g_ptr_array_add(contenders, g_steal_pointer(&contender));
+        else g_ptr_array_add(unfit, (gpointer)family->name);
+    }
+    for (uint32_t v = 0; question->has_own && v < question->written->variant_count; v++)
+        add_own(contenders, question, scale, v);
+    return contenders;
+}

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A contender is a family with all its settings, or a variant of the user with the one setting that is written. */
+#pragma once
+#include "protocol/family.h"
+#include "analysis/choose/scale.h"
+#include "scenario/edit.h"
+
+enum { LADDERS_MOST = 32 };
+
+/* The values that one key can take. */
+typedef struct {
+    const char *key, *when;     /* as in FamilyKey */
+    char **values;              /* owned */
+    guint count;
+    bool ordered;               /* the values are numbers, so only the next ones are worth a try */
+} Ladder;
+
+/* For each ladder, the index of its value. */
+typedef struct { uint8_t of[LADDERS_MOST]; } Picks;
+
+/* A setting as a scenario.  Picks that differ only in keys without an effect share it. */
+typedef struct {
+    Ini *keys;                  /* what it adds to the common sections */
+    char *text;                 /* the same as text, which tells it from the other settings of its contender */
+    Edited *edited;             /* edited->scenario is NULL if the keys do not fit the question */
+    double packets;             /* of all publications */
+    GHashTable *runs;           /* maps a replication to its Measured; the search fills it */
+} Setup;
+
+typedef struct {
+    char *name;
+    const Question *question;
+    const QuestionScale *scale;
+    const Family *family;       /* NULL: a variant of the user */
+    uint32_t variant;           /* without a family: its index in question->written */
+    Ladder ladders[LADDERS_MOST];
+    guint ladder_count;
+    Picks start;
+    GHashTable *by_picks, *by_text;     /* the setups so far */
+} Contender;
+
+/* Returns the families and the variants of the user (Contender *).  Adds the names of the families that cannot run in
+ * this scenario to `unfit`, which does not own them. */
+GPtrArray *contenders_new(const Question *question, const QuestionScale *scale, GPtrArray *unfit);
+
+/* Returns the setup of a setting; the contender owns it. */
+Setup *contender_setup(Contender *contender, const Picks *picks);
+
+/* ---- values.c ---- */
+
+/* Adds the ladders of the family, and those that all families share, and sets the start. */
+void values_add_ladders(Contender *contender);
+
+/* Returns the keys of a setting of a family, and sets *packets as in Setup.  Free them. */
+Ini *values_keys(const Contender *contender, const Picks *picks, double *packets);

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/choose/goals.h"
+
+#include <math.h>
+
+#include "report/expectation.h"
+
+/* A share misses by the factor by which its remainder to 100 % is too large.  This is added to both remainders, so that
+ * a goal of 100 % has a factor too. */
+#define REMAINDER 1e-4
+
+#define SMALLEST_SHORTFALL 1e-6
+#define WITHOUT_VALUE 100.0
+
+extern const Metric metric_delivery;
+
+double goal_least(const Expect *goal)
+{
+    bool has = goal->op == EXPECT_GE || goal->op == EXPECT_GT || goal->op == EXPECT_EQ || goal->op == EXPECT_WITHIN;
+    return has ? goal->value : -INFINITY;
+}
+
+double goal_most(const Expect *goal)
+{
+    if (goal->op == EXPECT_WITHIN) return goal->high;
+    return goal->op == EXPECT_LE || goal->op == EXPECT_LT || goal->op == EXPECT_EQ ? goal->value : INFINITY;
+}
+
+bool goal_is_reach(const Expect *goal)
+{
+    const MetricName *declared = measure_find(goal->metric);
+    for (const MetricName *metric = metric_delivery.names; metric->name; metric++)
+        if (metric == declared) return measure_is_share(goal->metric) && isfinite(goal_least(goal));
+    return false;
+}
+
+static double miss_of(const Expect *goal, double value)
+{
+    if (expectation_holds(goal, value)) return 0;
+    double least = goal_least(goal), most = goal_most(goal), factor = 1;
+    if (value < least && least <= 1 && measure_is_share(goal->metric))
+        factor = (1 - value + REMAINDER) / (1 - least + REMAINDER);
+    else if (value < least) factor = value > 0 ? least / value : 2 + least - value;
+    else if (value > most) factor = most > 0 ? value / most : 2 + value - most;
+    return fmax(log(factor), SMALLEST_SHORTFALL);
+}
+
+static double goal_shortfall(const Expect *goal, guint index, const Measured *const *runs, guint count, bool surely)
+{
+    g_autofree double *values = g_new(double, count), *denominators = g_new(double, count);
+    for (guint i = 0; i < count; i++) {
+        const MetricRow *row = &runs[i]->goals[index];
+        if (isnan(row->value)) return WITHOUT_VALUE;
+        values[i] = goal->pooled ? row->numerator : row->value;
+        denominators[i] = row->denominator;
+    }
+    Estimate estimate = goal->pooled ? statistics_ratio(values, denominators, count, SAMPLES_CONFIDENCE)
+                                     : statistics_mean(values, count, SAMPLES_CONFIDENCE);
+    if (isnan(estimate.value)) return WITHOUT_VALUE;
+    if (!surely) return miss_of(goal, estimate.value);
+    if (measure_is_share(goal->metric) && estimate.most <= 1) estimate.high = fmin(estimate.high, 1);
+    return fmax(miss_of(goal, estimate.low), miss_of(goal, estimate.high));
+}
+
+double goals_shortfall(const GPtrArray *goals, const Measured *const *runs, guint count, bool surely)
+{
+    double use = 1;
+    for (guint i = 0; i < count; i++) {
+        if (runs[i]->trial.end != TRIAL_DONE) return INFINITY;
+        use = fmax(use, runs[i]->use);
+    }
+    double total = log(use);
+    for (guint i = 0; i < goals->len; i++) total += goal_shortfall(goals->pdata[i], i, runs, count, surely);
+    return total;
+}

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/choose/limit.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/compare.h"
+#include "analysis/choose/goals.h"
+#include "report/measure.h"
+
+/* The shortest paths of all runs may look at so many pairs of nodes.  Further sources get paths of length 0, which is a
+ * weaker bound. */
+#define PAIRS_MOST 4e8
+
+/* A goal lies beyond the limit only by this factor, because percentiles have an error of up to 1 %. */
+#define BEYOND 1.01
+
+/* The bounds of one run. */
+typedef struct {
+    Histogram times;            /* of all deliveries, ns */
+    double timely;              /* the number of those that can be in time */
+    double upload_use;
+} Bounds;
+
+void limit_paths(const Survey *survey, NodeId source, SimTime *times)
+{
+    uint32_t open = survey_nodes(survey);
+    g_autofree NodeId *waiting = g_new(NodeId, open);
+    for (NodeId v = 0; v < open; v++) {
+        waiting[v] = v;
+        times[v] = v == source ? 0 : SIM_NEVER;
+    }
+    for (uint32_t nearest = source; open;) {            /* Dijkstra's algorithm on a complete graph */
+        NodeId from = waiting[nearest];
+        waiting[nearest] = waiting[--open];
+        nearest = 0;
+        for (uint32_t i = 0; i < open; i++) {
+            NodeId to = waiting[i];
+            SimTime latency = survey_latency(survey, from, to);
+            if (latency < times[to] - times[from]) times[to] = times[from] + latency;
+            if (times[to] < times[waiting[nearest]]) nearest = i;
+        }
+    }
+}
+
+double limit_all_uploads(const Survey *survey)
+{
+    double sum = 0;
+    for (NodeId v = 0; v < survey_nodes(survey); v++) sum += survey_upload(survey, v);
+    return sum;
+}
+
+SimTime limit_delivery(const Survey *survey, const Surveyed *publication, SimTime path, uint32_t m, double all_uploads)
+{
+    double byte_ns = (double)publication->bytes * SIM_S;
+    double least = fmax(byte_ns / survey_upload(survey, publication->source) + (double)path, m * byte_ns / all_uploads);
+    return (SimTime)fmin(least, 0x1p62);
+}
+
+static int by_source(const void *a, const void *b)
+{
+    const Surveyed *x = a, *y = b;
+    if (x->source != y->source) return x->source < y->source ? -1 : 1;
+    return (x->group > y->group) - (x->group < y->group);
+}
+
+/* Fills `sorted` with the paths to the receivers of a publication, in ascending order.  Returns their number. */
+static uint32_t receivers_sort(const Survey *survey, const Surveyed *publication, const SimTime *paths,
+                               uint64_t *sorted)
+{
+    uint32_t count = 0;
+    for (NodeId v = 0; v < survey_nodes(survey); v++)
+        if (v != publication->source && survey_is_member(survey, publication->group, v))
+            sorted[count++] = (uint64_t)paths[v];
+    qsort(sorted, count, sizeof *sorted, compare_u64);
+    return count;
+}
+
+static void bounds_find(Bounds *bounds, const Survey *survey, SimTime deadline, double span_s, double pairs)
+{
+    uint32_t nodes = survey_nodes(survey), receivers = 0;
+    g_autoptr(GArray) list = g_array_copy((GArray *)survey_publications(survey));
+    g_array_sort(list, by_source);
+    g_autofree SimTime *paths = g_new0(SimTime, nodes);
+    g_autofree uint64_t *sorted = g_new(uint64_t, nodes);
+    double all_uploads = limit_all_uploads(survey), of_source = 0, of_all = 0, busiest_s = 0;
+    for (guint i = 0; i < list->len; i++) {
+        const Surveyed *one = &g_array_index(list, Surveyed, i);
+        if (!i || one[-1].source != one->source) {
+            of_source = 0;
+            pairs -= (double)nodes * nodes / 2;
+            if (pairs >= 0) limit_paths(survey, one->source, paths);
+            else memset(paths, 0, nodes * sizeof *paths);
+        }
+        if (!i || by_source(one - 1, one)) receivers = receivers_sort(survey, one, paths, sorted);
+        SimTime allowed = MIN(survey_end(survey) - one->at, deadline >= 0 ? deadline : SIM_NEVER);
+        for (uint32_t m = 1; m <= receivers; m++) {
+            SimTime time = limit_delivery(survey, one, (SimTime)sorted[m - 1], m, all_uploads);
+            histogram_add(&bounds->times, (uint64_t)time);
+            bounds->timely += time <= allowed;
+        }
+        of_source += receivers ? (double)one->bytes : 0;
+        of_all += (double)one->bytes * receivers;
+        busiest_s = fmax(busiest_s, fmax(of_source / survey_upload(survey, one->source), of_all / all_uploads));
+    }
+    bounds->upload_use = span_s > 0 ? busiest_s / span_s : 0;
+}
+
+/* ---- goals beyond the limit ---- */
+
+/* True if the goal is about the reach of all deliveries, not of one group, workload or set. */
+static bool is_reach_of_all(const Expect *goal)
+{
+    g_autofree char *part = measure_object(goal->metric);
+    return goal_is_reach(goal) && !part;
+}
+
+/* Returns the share of all deliveries that the goals require on average. */
+static double reach_required(const GPtrArray *goals)
+{
+    double reach = 0;
+    for (guint i = 0; i < goals->len; i++)
+        if (is_reach_of_all(goals->pdata[i])) reach = fmax(reach, goal_least(goals->pdata[i]));
+    return fmin(reach, 1);
+}
+
+/* Returns the least value of a latency in ms, in a run that makes only the fastest share `reach` of the deliveries. */
+static double least_latency_ms(const Bounds *bounds, double quantile, double reach)
+{
+    const Histogram *times = &bounds->times;
+    if (isnan(quantile) && reach >= 1) return histogram_mean(times) / SIM_MS;
+    if (isnan(quantile) || reach <= 0) return (double)times->least / SIM_MS;
+    return histogram_quantile(times, quantile * reach) / SIM_MS;
+}
+
+double limit_of(const Limit *limit, const char *metric)
+{
+    for (size_t i = 0; i < SCALE_LATENCIES; i++)
+        if (strcmp(metric, scale_latencies[i].metric) == 0) return limit->latency_ms[i];
+    if (strcmp(metric, "upload_use_max") == 0) return limit->upload_use;
+    if (strcmp(metric, "bytes_per_byte") == 0) return 1;
+    return is_reach_of_all(&(Expect){ .metric = (char *)metric, .op = EXPECT_GE }) ? limit->reach : NAN;
+}
+
+static char *goal_beyond(const Expect *goal, const Limit *limit, const Bounds *bounds, uint32_t runs, double reach)
+{
+    const LatencyMetric *latency = scale_latency_of(goal);
+    double least = latency || goal_is_reach(goal) ? 0 : limit_of(limit, goal->metric) * reach;
+    double reach_of_one = 1 - runs * (1 - reach);       /* one run may have all the misses that the goal allows */
+    for (uint32_t r = 0; latency && r < runs; r++)
+        least += least_latency_ms(&bounds[r], latency->quantile, reach_of_one) / runs;
+    if (!(least > goal_most(goal) * BEYOND)) return NULL;
+    g_autofree char *label = measure_label(goal->metric), *value = measure_value(goal->metric, least);
+    return g_strdup_printf("no protocol can bring its %s below %s", label, value);
+}
+
+static void find_beyond(Limit *limit, const Question *question, const Bounds *bounds, uint32_t runs)
+{
+    const GPtrArray *goals = question->base->expects;
+    double reach = reach_required(goals);
+    g_autofree char *why = NULL;
+    if (limit->reach < reach - 1e-9) {
+        g_autofree char *share = measure_value("delivery_ratio", limit->reach);
+        why = g_strdup_printf("no protocol can reach more than %s of the nodes in time", share);
+    }
+    if (limit->upload_use * reach > BEYOND && limit->reach > 0) {
+        g_autofree char *use = digits_format("%.0f", 100 * limit->upload_use);
+        g_free(why);
+        why = g_strdup_printf("with any protocol, the stream needs at least %s %% of some uplink", use);
+    }
+    for (guint i = 0; !why && i < goals->len; i++) why = goal_beyond(goals->pdata[i], limit, bounds, runs, reach);
+    if (!why) return;
+    limit->proved = !question->base->scenarios[0]->failures->len || (limit->reach == 0 && reach > 0);
+    limit->beyond = g_strdup_printf("The goal lies beyond the physical limit%s: %s.",
+                                    limit->proved ? "" : " if all nodes are up", why);
+}
+
+bool limit_find(Limit *limit, const Question *question, const QuestionScale *scale, uint32_t runs, GError **error)
+{
+    const Plan *plan = question->base;
+    const Scenario *scenario = plan->scenarios[0];
+    g_autofree Bounds *bounds = g_new0(Bounds, runs);
+    uint32_t done = 0;
+    *limit = (Limit){ .upload_use = scale->limited && scale->span_s > 0 ? 0 : NAN };
+    for (; done < runs; done++) {
+        uint64_t seed = random_replication_seed(plan->seed, (uint64_t)plan->first_replication + done);
+        g_autoptr(Survey) survey = survey_new(scenario, seed, error);
+        if (!survey) break;
+        Bounds *one = &bounds[done];
+        bounds_find(one, survey, scenario->settings.deadline, scale_span(survey, scale->allowed_s), PAIRS_MOST / runs);
+        limit->reach += one->times.count ? one->timely / (double)one->times.count : 1;
+        limit->upload_use += one->upload_use / runs;
+        for (size_t i = 0; i < SCALE_LATENCIES; i++)
+            limit->latency_ms[i] += least_latency_ms(one, scale_latencies[i].quantile, 1) / runs;
+    }
+    limit->reach /= runs;
+    if (done == runs) find_beyond(limit, question, bounds, runs);
+    for (uint32_t r = 0; r < runs; r++) histogram_clear(&bounds[r].times);
+    return done == runs;
+}

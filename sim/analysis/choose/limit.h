@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The physical limit: what no protocol can beat if all nodes are up.  For a publication of S bytes from the source s:
+ *
+ * 1. A delivery takes at least S / upload(s) plus the shortest path from s, over the latencies of all pairs.  For S
+ *    bytes must leave s, also with a code, and the last of them must travel.
+ * 2. The m-th delivery takes at least m S / (the sum of all uploads), as each needs S uploaded bytes.
+ * 3. So a stream needs its rate from the uplink of its source, and its rate for each receiver from all uplinks.
+ *
+ * Downloads are left out, because repeated segments take no time on a link. */
+#pragma once
+#include "core/histogram.h"
+#include "analysis/choose/scale.h"
+
+/* Means over several runs. */
+typedef struct {
+    double reach;               /* share of the deliveries that can be in time */
+    double latency_ms[SCALE_LATENCIES];     /* in the order of scale_latencies */
+    double upload_use;          /* of the busiest uplink; NaN unless the workload is a stream over limited uplinks */
+    char *beyond;               /* a sentence that says which goal lies beyond the limit; NULL: none does; owned */
+    bool proved;                /* failures cannot change this, although they take nodes out of the count */
+} Limit;
+
+/* Finds the limit in the first `runs` replications of the question.  Returns false if a run cannot be set up. */
+bool limit_find(Limit *limit, const Question *question, const QuestionScale *scale, uint32_t runs, GError **error);
+
+/* Returns the limit of a metric; NaN if none is known. */
+double limit_of(const Limit *limit, const char *metric);
+
+/* Sets times[w] to the least latency from `source` to each node w over any path, in ns. */
+void limit_paths(const Survey *survey, NodeId source, SimTime *times);
+
+/* Returns the least time for bound 1 with this path, or for bound 2 with this m if it is longer, in ns. */
+SimTime limit_delivery(const Survey *survey, const Surveyed *publication, SimTime path, uint32_t m, double all_uploads);
+
+/* Returns the sum of all uploads, B/s. */
+double limit_all_uploads(const Survey *survey);

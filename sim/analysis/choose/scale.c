@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/choose/scale.h"
+
+#include <gsl/gsl_statistics_double.h>
+#include <math.h>
+#include <string.h>
+
+#include "core/error.h"
+#include "analysis/choose/goals.h"
+
+enum {
+    SAMPLED_NODES = 64,         /* the median round trip is that between so many nodes */
+    STREAM_PUBLICATIONS = 5,    /* fewer are no stream */
+    IDLE_PERIODS = 2000, PERIODS_PER_PUBLICATION = 20,      /* a run has at most so many periods P */
+};
+
+#define LASTING_S 2.0           /* publications that last so long are a stream, however much time they are allowed */
+
+const LatencyMetric scale_latencies[SCALE_LATENCIES] = {
+    { "latency_mean_ms", NAN }, { "latency_p50_ms", 0.5 }, { "latency_p90_ms", 0.9 }, { "latency_p99_ms", 0.99 },
+    { "latency_max_ms", 1 },
+};
+
+const LatencyMetric *scale_latency_of(const Expect *goal)
+{
+    for (size_t i = 0; i < SCALE_LATENCIES && isfinite(goal_most(goal)); i++)
+        if (strcmp(goal->metric, scale_latencies[i].metric) == 0) return &scale_latencies[i];
+    return NULL;
+}
+
+static double time_allowed(const Question *question, const Survey *survey)
+{
+    const GArray *publications = survey_publications(survey);
+    SimTime deadline = question->base->scenarios[0]->settings.deadline;
+    SimTime drain = survey_end(survey) - g_array_index(publications, Surveyed, publications->len - 1).at;
+    double allowed = (double)(deadline >= 0 ? deadline : drain) / SIM_S;
+    for (guint i = 0; i < question->base->expects->len; i++) {
+        const Expect *goal = question->base->expects->pdata[i];
+        if (scale_latency_of(goal)) allowed = fmin(allowed, goal_most(goal) / 1e3);
+    }
+    return fmax(allowed, 1e-6);
+}
+
+double scale_span(const Survey *survey, double allowed_s)
+{
+    const GArray *publications = survey_publications(survey);
+    guint count = publications->len;
+    if (count < STREAM_PUBLICATIONS) return 0;
+    SimTime first = g_array_index(publications, Surveyed, 0).at;
+    double between = (double)(g_array_index(publications, Surveyed, count - 1).at - first) / SIM_S;
+    return between >= fmin(allowed_s, LASTING_S) ? between * count / (count - 1) : 0;
+}
+
+bool scale_needs_node_rows(const QuestionScale *scale)
+{
+    return scale->limited && scale->span_s > 0 && scale->span_s < 2 * LASTING_S;
+}
+
+static void measure_workloads(QuestionScale *scale, const Survey *survey, guint count)
+{
+    const GArray *publications = survey_publications(survey);
+    g_autofree uint32_t *counts = g_new0(uint32_t, count);
+    double total = 0;
+    scale->workloads = g_new0(WorkloadSize, count);
+    for (guint i = 0; i < publications->len; i++) {
+        const Surveyed *one = &g_array_index(publications, Surveyed, i);
+        scale->workloads[one->workload].bytes += (double)one->bytes;
+        scale->workloads[one->workload].needed = one->needed;
+        counts[one->workload]++;
+        scale->packets += one->packets;
+        total += (double)one->bytes;
+    }
+    for (guint w = 0; w < count; w++) {
+        scale->workloads[w].bytes /= MAX(counts[w], 1);
+        scale->bytes = fmax(scale->bytes, scale->workloads[w].bytes);
+    }
+    scale->rate = fmax(total, 1) / (scale->span_s > 0 ? scale->span_s : scale->allowed_s);
+}
+
+static double median_round_trip(const Survey *survey)
+{
+    uint32_t nodes = survey_nodes(survey), sampled = MIN(nodes, SAMPLED_NODES);
+    g_autofree double *times = g_new(double, (size_t)sampled * sampled);
+    size_t count = 0;
+    for (uint64_t a = 0; a < sampled; a++) {
+        for (uint64_t b = 0; b < a; b++) {
+            NodeId v = (NodeId)(a * nodes / sampled), w = (NodeId)(b * nodes / sampled);
+            times[count++] = (double)(survey_latency(survey, v, w) + survey_latency(survey, w, v)) / SIM_S;
+        }
+    }
+    return gsl_stats_median(times, 1, count);
+}
+
+static void measure_network(QuestionScale *scale, const Survey *survey, const NetworkSettings *network)
+{
+    g_autofree double *uploads = g_new(double, scale->nodes);
+    for (NodeId v = 0; v < scale->nodes; v++) {
+        uploads[v] = survey_upload(survey, v);
+        scale->limited |= isfinite(uploads[v]);
+    }
+    scale->upload = gsl_stats_select(uploads, 1, scale->nodes, scale->nodes / 2);
+    scale->lossy = loss_any(&network->loss);
+    for (uint32_t i = 0; i < network->link_count; i++) scale->lossy |= loss_any(&network->links[i].loss);
+
+    /* A random delay of messages lengthens a round trip, and timers that ignore it fire too early. */
+    double delays = (distribution_quantile(&network->jitter, 0.5) + distribution_quantile(&network->processing, 0.5));
+    double handover = median_round_trip(survey) + 2 * delays / SIM_S + scale->bytes / scale->upload;
+    scale->handover_s = fmax(handover, fmax(scale->allowed_s / 1e4, 1e-6));
+}
+
+bool scale_measure(QuestionScale *scale, const Question *question, uint64_t seed, GError **error)
+{
+    const Scenario *scenario = question->base->scenarios[0];
+    g_autoptr(Survey) survey = survey_new(scenario, seed, error);
+    if (!survey) return false;
+    const GArray *publications = survey_publications(survey);
+    if (!publications->len || survey_nodes(survey) < 2)
+        return error_set(error, SIM_ERROR_RESULT, "%s: there is nothing to deliver; use two or more nodes, and publish "
+                         "between the warm-up and the end of the run", question->base->path);
+    *scale = (QuestionScale){ .nodes = survey_nodes(survey), .publications = publications->len,
+                              .first = g_array_index(publications, Surveyed, 0).at,
+                              .allowed_s = time_allowed(question, survey) };
+    scale->span_s = scale_span(survey, scale->allowed_s);
+    measure_workloads(scale, survey, scenario->workloads->len);
+    measure_network(scale, survey, &scenario->network);
+    double periods = IDLE_PERIODS + (double)PERIODS_PER_PUBLICATION * scale->publications;
+    scale->period_s = fmax(scale->handover_s, (double)survey_end(survey) / SIM_S / periods);
+    return true;
+}

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/replay.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "experiment/budget.h"
+#include "experiment/machine.h"
+#include "experiment/numbering.h"
+#include "experiment/settings.h"
+#include "report/plugins.h"
+#include "report/query.h"
+
+Plan *replay_plan(Samples *samples, GError **error)
+{
+    const char *file = sqlite3_db_filename(samples->db, "main");
+    g_autofree char *text = database_meta(samples->db, "scenario"), *path = database_meta(samples->db, "path");
+    g_autofree char *set = database_meta(samples->db, "overrides"), *inputs = database_meta(samples->db, "inputs");
+    if (!text || !path || !set || !inputs)
+        return error_set(error, SIM_ERROR_RESULT, "%s: the scenario is not stored; name the scenario file", file), NULL;
+    if (!plugins_are_named(samples->db, file, error)) return NULL;
+    g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
+    g_autoptr(GError) fault = NULL;
+    g_autoptr(Plan) plan = plan_parse(text, strlen(text), path, (const char *const *)overrides, &fault);
+    if (!plan)
+        return error_set(error, SIM_ERROR_RESULT, "%s: the stored scenario cannot be run here; put its input files "
+                         "back, and name its plug-ins with --plugin:\n%s", file, fault->message), NULL;
+    g_autofree char *changed = settings_changed_files(inputs, plan->inputs);
+    if (!*changed) return g_steal_pointer(&plan);
+    return error_set(error, SIM_ERROR_RESULT, "%s: the input files or plug-ins are not those of these results:\n%s"
+                     "use the same files, or run the scenario again", file, changed), NULL;
+}
+
+static const Sample *ratios_of(const Samples *samples, const WhyRun *run, guint *count)
+{
+    int v = samples_find(samples->variants, run->plan->variants[run->variant]);
+    int p = samples_find(samples->points, run->plan->points[run->point].json);
+    int m = samples_find(samples->metrics, "delivery_ratio");
+    *count = 0;
+    return v < 0 || p < 0 || m < 0 ? NULL : samples_of(samples, (guint)v, (guint)p, (guint)m, count);
+}
+
+double replay_stored_misses(const Samples *samples, const WhyRun *run)
+{
+    guint count;
+    const Sample *list = ratios_of(samples, run, &count);
+    for (guint i = 0; i < count; i++)
+        if (list[i].replication == run->replication) return list[i].denominator - list[i].numerator;
+    return NAN;
+}
+
+/* The setting with the lowest value is the one to explain. */
+static double merit_of(double ratio, double latency)
+{
+    return ratio < 1 || isnan(latency) ? ratio : 1 + 1 / (1 + latency);
+}
+
+static double stored_latency(const Samples *samples, const WhyRun *run)
+{
+    int v = samples_find(samples->variants, run->plan->variants[run->variant]);
+    int p = samples_find(samples->points, run->plan->points[run->point].json);
+    int m = samples_find(samples->metrics, "latency_p99_ms");
+    return v < 0 || p < 0 || m < 0 ? NAN : samples_mean(samples, (guint)v, (guint)p, (guint)m).value;
+}
+
+WhyRun replay_choose_stored(Samples *samples, const Plan *plan)
+{
+    WhyRun chosen = { plan, 0, 0, plan->first_replication };
+    double lowest = INFINITY;
+    for (uint64_t g = 0; g < numbering_groups(plan); g++) {
+        WhyRun run = { plan, (uint32_t)(g / plan->point_count), (uint32_t)(g % plan->point_count), 0 };
+        guint count, least = 0;
+        const Sample *list = ratios_of(samples, &run, &count);
+        double sum = 0;
+        for (guint i = 0; i < count; i++) sum += list[i].value, least = list[i].value < list[least].value ? i : least;
+        double merit = count ? merit_of(sum / count, stored_latency(samples, &run)) : NAN;
+        if (merit < lowest)
+            lowest = merit, chosen = run, chosen.replication = list[least].replication;
+    }
+    g_autofree char *text = database_meta(samples->db, "drawn");
+    uint64_t number;
+    if (!text || !parse_count(text, &number, NULL)) return chosen;
+    WhyRun drawn = { plan, chosen.variant, chosen.point, (uint32_t)number };
+    return replay_stored_misses(samples, &drawn) > 0 || lowest >= 1 ? drawn : chosen;
+}
+
+/* ---- choosing by running ---- */
+
+static RunResult *ratio_run(const Trial *trial, GError **error)
+{
+    if (trial->scenario->settings.run_on == RUN_ON_SOCKETS) return result_new();
+    g_autoptr(RunResult) whole = world_run(trial->scenario, trial->seed, &trial->recording, error);
+    if (!whole) return NULL;
+    RunResult *result = result_new();
+    double merit = merit_of(result_metric(whole, "delivery_ratio"), result_metric(whole, "latency_p99_ms"));
+    g_array_append_vals(result->metrics, &(MetricRow){ "merit", merit, NAN, NAN }, 1);
+    result->event_count = whole->event_count;
+    return result;
+}
+
+bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error)
+{
+    uint32_t count = (uint32_t)numbering_groups(plan), chosen = 0;
+    *out = (WhyRun){ plan, 0, 0, plan->first_replication };
+    if (count == 1) return true;
+    g_autofree Trial *list = g_new(Trial, count);
+    for (uint32_t i = 0; i < count; i++)
+        list[i] = (Trial){ .scenario = plan->scenarios[i], .seed = numbering_key(plan, i).seed, .work = ratio_run };
+    bool done = trials_run(trials, list, count, error);
+    double lowest = INFINITY;
+    for (uint32_t i = 0; i < count; i++) {
+        if (done && list[i].problem) {
+            g_propagate_error(error, g_steal_pointer(&list[i].problem));
+            done = false;
+        }
+        double merit = done ? result_metric(list[i].result, "merit") : NAN;
+        if (merit < lowest) lowest = merit, chosen = i;
+        trial_clear(&list[i]);
+    }
+    out->variant = chosen / plan->point_count;
+    out->point = chosen % plan->point_count;
+    return done;
+}
+
+static bool run_trials(void *trials, Trial *list, size_t count, GError **error)
+{
+    return trials_run(trials, list, count, error);
+}
+
+Why *replay_why(const WhyRun *run, const WhyQuestion *question, Trials *trials, GError **error)
+{
+    g_autoptr(Trials) here = trials ? NULL : trials_new(0, false);
+    WhyQuestion asked = *question;
+    asked.unlimited = budget_forced;
+    asked.run_trials = run_trials;
+    asked.runner = trials ? trials : here;
+    return why_run(run, &asked, machine_free_memory(), error);
+}
+
+Slowest replay_mean_times(const WhyRun *run, const WhyQuestion *question)
+{
+    Slowest mean = { 0 };
+    WhyQuestion asked = *question;
+    asked.node = NODE_NONE;
+    (void)why_mean_times(run, &asked, machine_free_memory(), &mean, NULL);
+    return mean;
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Chooses and repeats one run of a scenario or of stored results, to ask why nodes were missed. */
+#pragma once
+#include "experiment/trials.h"
+#include "analysis/why/why_text.h"
+#include "report/samples.h"
+
+/* Returns the plan with which the results were made.  Returns NULL and sets *error if its input files or plug-ins are
+ * missing or have changed. */
+Plan *replay_plan(Samples *samples, GError **error);
+
+/* Chooses a stored run: of the variant and sweep point with the lowest delivery ratio, the replication that figures
+ * show; if that one has no miss, the one with the most.  If all reach every node, the largest p99 decides. */
+WhyRun replay_choose_stored(Samples *samples, const Plan *plan);
+
+/* Runs the first replication of all variants and points, and chooses the lowest delivery ratio; if all reach every
+ * node, the largest p99 of the latency. */
+bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error);
+
+/* Answers the question for a run.  If `trials` is NULL, this process does all runs itself. */
+Why *replay_why(const WhyRun *run, const WhyQuestion *question, Trials *trials, GError **error);
+
+/* Divides the mean latency of a run.  `all` is 0 if that is not possible. */
+Slowest replay_mean_times(const WhyRun *run, const WhyQuestion *question);
+
+/* Returns the number of missing deliveries that is stored for a run; NaN if there is none. */
+double replay_stored_misses(const Samples *samples, const WhyRun *run);

@@ -1,0 +1,291 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/sensitivity/sensitivity.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "experiment/budget.h"
+#include "experiment/machine.h"
+#include "world/cost/burden.h"
+
+/* A changed run is too expensive if it is expected to take this many times as long, and at least this long. */
+#define EXPENSIVE_TIMES 20
+#define EXPENSIVE_S 1.0
+
+typedef struct {
+    Sensitivity *sensitivity;
+    Runs *runs;
+    GArray *gaps;               /* array of Gap */
+    GArray *candidates;         /* array of Effect: those that are tested with new seeds */
+    Screening verdicts[SENSITIVITY_TESTED];
+} Search;
+
+static const Scenario *written_of(const Sensitivity *sensitivity, uint32_t variant)
+{
+    return sensitivity->plan->scenarios[variant * sensitivity->plan->point_count + sensitivity->point];
+}
+
+static bool has_key(const GPtrArray *keys, const char *key)
+{
+    return g_ptr_array_find_with_equal_func((GPtrArray *)keys, key, g_str_equal, NULL);
+}
+
+static void add_key(GPtrArray *keys, const char *key)
+{
+    if (!has_key(keys, key)) g_ptr_array_add(keys, (gpointer)key);
+}
+
+/* ---- the cost ---- */
+
+static bool is_expensive(const Sensitivity *sensitivity, const Variation *variation)
+{
+    for (uint32_t v = 0; !budget_forced && v < sensitivity->plan->variant_count; v++) {
+        const Scenario *changed = variation->of[v].scenario;
+        if (changed && (burden_memory(changed, &(Burden){ 0 }) > (double)machine_process_memory() ||
+                        world_seconds(changed) >
+                        fmax(EXPENSIVE_S, EXPENSIVE_TIMES * world_seconds(written_of(sensitivity, v))))) return true;
+    }
+    return false;
+}
+
+SensitivityCost sensitivity_cost(const Sensitivity *sensitivity)
+{
+    const GPtrArray *list = sensitivity->variations->list;
+    uint32_t count = sensitivity->plan->variant_count;
+    g_autoptr(GPtrArray) keys = g_ptr_array_new();
+    double each = 0, runs = 0, seconds = 0;
+    for (uint32_t v = 0; v < count; v++) each += world_seconds(written_of(sensitivity, v));
+    for (guint i = 0; i < list->len; i++) {
+        const Variation *variation = list->pdata[i];
+        bool expensive = is_expensive(sensitivity, variation);
+        for (uint32_t v = 0; !expensive && v < count; v++) {
+            if (!variation->of[v].scenario) continue;
+            runs++;
+            seconds += world_seconds(variation->of[v].scenario);
+            add_key(keys, variation->key);
+        }
+    }
+    double least = 1 + NEW_SEEDS_FEW, most = 1 + NEW_SEEDS_MOST * (1.0 + MIN(keys->len, SENSITIVITY_TESTED));
+    return (SensitivityCost){ keys->len, { runs + least * count, runs + most * count },
+                              { seconds + least * each, seconds + most * each } };
+}
+
+/* ---- the screening ---- */
+
+static void give_up(Sensitivity *sensitivity, Variation *variation, const char *why)
+{
+    g_free(variation->obstacle);
+    variation->obstacle = g_strdup(why);
+    g_ptr_array_add(sensitivity->failed, variation);
+}
+
+static bool is_given_up(const Sensitivity *sensitivity, const Variation *variation)
+{
+    return g_ptr_array_find(sensitivity->failed, variation, NULL);
+}
+
+static bool applies(const Sensitivity *sensitivity, const Variation *variation)
+{
+    bool any = false;
+    for (uint32_t v = 0; v < sensitivity->plan->variant_count; v++) any |= variation->of[v].scenario != NULL;
+    return any && !is_given_up(sensitivity, variation);
+}
+
+/* Returns why one of the runs of a variation has failed; else NULL.  All its runs must be done. */
+static const char *problem_of(const Search *search, const Variation *variation)
+{
+    for (uint32_t v = 0; v < search->sensitivity->plan->variant_count; v++) {
+        const char *problem = runs_ask(search->runs, variation, v, 0)->problem;
+        if (problem) return problem;
+    }
+    return NULL;
+}
+
+static bool ask_first_runs(Search *search)
+{
+    const Sensitivity *sensitivity = search->sensitivity;
+    const GPtrArray *list = sensitivity->variations->list;
+    bool done = true;
+    for (guint i = 0; i < list->len; i++)
+        for (uint32_t v = applies(sensitivity, list->pdata[i]) ? sensitivity->plan->variant_count : 0; v-- > 0;)
+            done &= runs_ask(search->runs, list->pdata[i], v, 0) != NULL;
+    if (!search->gaps) search->gaps = effect_gaps(search->sensitivity, search->runs);
+    return done && search->gaps;
+}
+
+/* Assumptions that the user never wrote come first; then other defaults, ideals such as "no loss", written keys. */
+static int rank_of(const Effect *effect)
+{
+    return effect_varied(effect)->written ? 3 : effect->variation->ideal ? 2 : !effect->variation->assumption;
+}
+
+static gint by_size(gconstpointer a, gconstpointer b)
+{
+    const Effect *x = a, *y = b;
+    return (x->size < y->size) - (x->size > y->size);
+}
+
+static gint by_rank(gconstpointer a, gconstpointer b)
+{
+    return rank_of(a) != rank_of(b) ? rank_of(a) - rank_of(b) : by_size(a, b);
+}
+
+static gint by_importance(gconstpointer a, gconstpointer b)
+{
+    const Effect *x = a, *y = b;
+    return x->order != y->order ? (int)x->order - (int)y->order : by_rank(a, b);
+}
+
+/* Adds an effect to `promising`, which has only the most important one of each key. */
+static void add_promising(GArray *promising, const Effect *effect)
+{
+    for (guint i = 0; i < promising->len; i++) {
+        Effect *other = &g_array_index(promising, Effect, i);
+        if (strcmp(other->variation->key, effect->variation->key) != 0) continue;
+        if (by_importance(effect, other) < 0) *other = *effect;
+        return;
+    }
+    g_array_append_val(promising, *effect);
+}
+
+/* Takes in turn the first that may change the order, the first that is not written, and the largest. */
+static void choose(Search *search, GArray *promising)
+{
+    static const GCompareFunc orders[] = { by_importance, by_rank, by_size };
+    for (guint turn = 0; promising->len && turn < SENSITIVITY_TESTED; turn++) {
+        g_array_sort(promising, orders[turn % G_N_ELEMENTS(orders)]);
+        g_array_append_val(search->candidates, g_array_index(promising, Effect, 0));
+        g_array_remove_index(promising, 0);
+    }
+    for (guint i = 0; i < promising->len; i++)
+        add_key(search->sensitivity->untested, g_array_index(promising, Effect, i).variation->key);
+}
+
+static void screen(Search *search)
+{
+    Sensitivity *sensitivity = search->sensitivity;
+    const GPtrArray *list = sensitivity->variations->list;
+    g_autoptr(GArray) promising = g_array_new(FALSE, FALSE, sizeof(Effect));
+    for (guint i = 0; i < list->len; i++) {
+        Variation *variation = list->pdata[i];
+        if (!applies(sensitivity, variation)) continue;
+        const char *problem = problem_of(search, variation);
+        Effect effect = { .variation = variation };
+        Screening found = problem ? SCREEN_NOTHING : effect_screen(sensitivity, search->runs, search->gaps, &effect);
+        if (problem) give_up(sensitivity, variation, problem);
+        else add_key(sensitivity->tried, variation->key);
+        if (found == SCREEN_PROPORTIONAL) add_key(sensitivity->proportional, variation->key);
+        if (found == SCREEN_PROMISING) add_promising(promising, &effect);
+    }
+    choose(search, promising);
+}
+
+/* ---- the test with new seeds ---- */
+
+static bool confirm(Search *search)
+{
+    bool done = true;
+    for (guint i = 0; i < search->candidates->len; i++)
+        done &= effect_confirm(search->sensitivity, search->runs, search->gaps,
+                               &g_array_index(search->candidates, Effect, i), &search->verdicts[i]);
+    return done;
+}
+
+static void remove_key(GPtrArray *keys, const char *key)
+{
+    guint index;
+    if (g_ptr_array_find_with_equal_func(keys, key, g_str_equal, &index)) g_ptr_array_remove_index(keys, index);
+}
+
+static void conclude(Search *search)
+{
+    Sensitivity *sensitivity = search->sensitivity;
+    for (guint i = 0; i < search->candidates->len; i++) {
+        Effect *effect = &g_array_index(search->candidates, Effect, i);
+        const char *problem = problem_of(search, effect->variation), *key = effect->variation->key;
+        if (problem) {
+            give_up(sensitivity, (Variation *)effect->variation, problem);
+        } else if (search->verdicts[i] == SCREEN_PROPORTIONAL) {
+            add_key(sensitivity->proportional, key);
+        } else if (search->verdicts[i] == SCREEN_PROMISING) {
+            remove_key(sensitivity->proportional, key);
+            g_array_append_val(sensitivity->found, *effect);
+            *effect = (Effect){ 0 };
+        }
+    }
+    g_array_sort(sensitivity->found, by_importance);
+    for (guint i = 0; i < sensitivity->untested->len; i++)
+        remove_key(sensitivity->proportional, sensitivity->untested->pdata[i]);
+    g_autoptr(GPtrArray) named = g_ptr_array_copy(sensitivity->tried, NULL, NULL);
+    for (guint i = 0; i < sensitivity->variations->list->len; i++) {
+        Variation *variation = sensitivity->variations->list->pdata[i];
+        if (!variation->obstacle || is_given_up(sensitivity, variation)) continue;
+        if (has_key(named, variation->key) && !applies(sensitivity, variation)) continue;
+        g_ptr_array_add(named, variation->key);
+        g_ptr_array_add(sensitivity->left_out, variation);
+    }
+}
+
+static bool measure(Search *search) { return effect_measure(search->sensitivity, search->runs); }
+
+/* Repeats a step until all runs that it needs are done. */
+static bool settle(Search *search, bool (*step)(Search *), GError **error)
+{
+    while (!step(search))
+        if (!runs_work(search->runs, error)) return false;
+    const Plan *plan = search->sensitivity->plan;
+    const char *problem = problem_of(search, NULL);
+    g_autofree char *text = problem ? error_text(problem) : NULL;
+    return !problem || error_set(error, SIM_ERROR_RESULT, "%s: a run with a new seed failed: %s; to see it, use "
+                                 "`run` with --set scenario.first-replication=%u --replications %d", plan->path, text,
+                                 plan->first_replication + NEW_SEEDS_FROM, NEW_SEEDS_MOST);
+}
+
+static void begin(Sensitivity *sensitivity)
+{
+    sensitivity->present = g_new(double, sensitivity->plan->variant_count);
+    sensitivity->found = g_array_new(FALSE, FALSE, sizeof(Effect));
+    g_array_set_clear_func(sensitivity->found, (GDestroyNotify)effect_clear);
+    sensitivity->tried = g_ptr_array_new();
+    sensitivity->proportional = g_ptr_array_new();
+    sensitivity->untested = g_ptr_array_new();
+    sensitivity->left_out = g_ptr_array_new();
+    sensitivity->failed = g_ptr_array_new();
+    const GPtrArray *list = sensitivity->variations->list;
+    for (guint i = 0; i < list->len; i++)
+        if (is_expensive(sensitivity, list->pdata[i]))
+            give_up(sensitivity, list->pdata[i], "too expensive without --force");
+}
+
+bool sensitivity_search(const Experiment *experiment, Sensitivity *sensitivity, GError **error)
+{
+    begin(sensitivity);
+    g_autoptr(Runs) runs = runs_open(experiment, sensitivity->point, (const char *const *)sensitivity->metrics, error);
+    g_autoptr(GArray) candidates = g_array_new(FALSE, FALSE, sizeof(Effect));
+    g_array_set_clear_func(candidates, (GDestroyNotify)effect_clear);
+    Search search = { .sensitivity = sensitivity, .runs = runs, .candidates = candidates };
+    bool done = runs && settle(&search, ask_first_runs, error);
+    g_autoptr(GArray) gaps = search.gaps;
+    if (!done) return false;
+    screen(&search);
+    if (!settle(&search, confirm, error)) return false;
+    conclude(&search);
+    if (!settle(&search, measure, error)) return false;
+    sensitivity->ranked = gaps->len > 0;
+    sensitivity->runs = runs_count(runs);
+    return true;
+}
+
+void sensitivity_clear(Sensitivity *sensitivity)
+{
+    g_clear_pointer(&sensitivity->found, g_array_unref);
+    g_clear_pointer(&sensitivity->tried, g_ptr_array_unref);
+    g_clear_pointer(&sensitivity->proportional, g_ptr_array_unref);
+    g_clear_pointer(&sensitivity->untested, g_ptr_array_unref);
+    g_clear_pointer(&sensitivity->left_out, g_ptr_array_unref);
+    g_clear_pointer(&sensitivity->failed, g_ptr_array_unref);
+    g_clear_pointer(&sensitivity->variations, variations_free);
+    g_strfreev(sensitivity->metrics);
+    g_free(sensitivity->next);
+    g_free(sensitivity->present);
+}

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds the keys that decide the answer of a scenario.
+ *
+ * One run for each variation and variant screens them.  The most promising are tested with new seeds, in pairs with the
+ * scenario as written, and only these are reported.  Decisions depend only on the values of the runs, so a resumed
+ * search ends as an unbroken one. */
+#pragma once
+#include "analysis/sensitivity/sensitivity_runs.h"
+
+enum { SENSITIVITY_TESTED = 8 };        /* the most keys that are tested with new seeds */
+
+typedef enum { ORDER_REVERSED, ORDER_ERASED, ORDER_KEPT } OrderChange;
+
+/* Two variants whose first metric differs as written, and what a variation does to this difference. */
+typedef struct {
+    uint32_t lower, higher;
+    OrderChange order;
+    bool clear;                 /* shown also with the correction for all pairs; else it can only be reversed */
+} Gap;
+
+/* The mean of a metric in one variant; NaN if most runs have no value. */
+typedef struct {
+    uint32_t variant;
+    double before, after;
+    uint32_t runs, lacking;     /* number of changed runs, and of those without a value */
+} Shift;
+
+/* What a variation does. */
+typedef struct {
+    const Variation *variation;
+    guint metric;               /* index in Sensitivity.metrics of the metric that moves most, */
+    uint32_t variant;           /* and in which variant */
+    double size;                /* in units of the least effect that counts */
+    int sign;
+    OrderChange order;          /* the strongest of `gaps`; after the screening, only a suspicion */
+    uint32_t seeds;             /* number of pairs of runs */
+    GArray *gaps;               /* array of Gap: those that are reversed or erased */
+    GArray *shifts;             /* array of Shift: first `variant`, then others that move or are in `gaps` */
+} Effect;
+
+typedef struct {
+    const Plan *plan;
+    uint32_t point;
+    char **metrics;             /* the metric of the answer; then delivery_ratio, if that is another one */
+    char *next;                 /* the next metric of the answer, which is not watched; or NULL */
+    Variations *variations;
+
+    /* sensitivity_search() sets these members. */
+    double *present;            /* the first metric of each variant as written */
+    bool ranked;                /* at least two variants differ */
+    GArray *found;              /* array of Effect, the most important first */
+    GPtrArray *tried;           /* array of const char *: the keys that were changed */
+    GPtrArray *proportional;    /* of these, written quantities that act at most in proportion */
+    GPtrArray *untested;        /* and those that passed the screening, but were not among the most promising */
+    GPtrArray *left_out;        /* array of const Variation *: those that only some variants allow, and one for each
+                                 * key that could not be changed */
+    GPtrArray *failed;          /* array of const Variation *: a run failed, or would have been too expensive */
+    uint64_t runs;
+} Sensitivity;
+
+/* The least and the most runs that a search needs, and their estimated time on one core. */
+typedef struct { guint keys; double runs[2], seconds[2]; } SensitivityCost;
+SensitivityCost sensitivity_cost(const Sensitivity *sensitivity);
+
+/* Does the search.  Returns false and sets *error if a run of the unchanged scenario fails, or after Ctrl-C. */
+bool sensitivity_search(const Experiment *experiment, Sensitivity *sensitivity, GError **error);
+
+void sensitivity_clear(Sensitivity *sensitivity);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Sensitivity, sensitivity_clear)
+
+static inline const Varied *effect_varied(const Effect *effect) { return &effect->variation->of[effect->variant]; }
+
+/* ---- sensitivity_effect.c: the rules for one variation ---- */
+
+/* Returns the Gaps between the variants as written.  NULL if runs are missing. */
+GArray *effect_gaps(const Sensitivity *sensitivity, Runs *runs);
+
+typedef enum { SCREEN_NOTHING, SCREEN_PROPORTIONAL, SCREEN_PROMISING } Screening;
+
+/* Judges effect->variation by its first runs, which must be done, and sets the other members up to `order`. */
+Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect);
+
+/* Tests a promising effect with new seeds, and sets *verdict.  Returns false if runs are missing; call it again when
+ * they are done. */
+bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect,
+                    Screening *verdict);
+void effect_clear(Effect *effect);
+
+/* Sets sensitivity->present and the Shifts of all found effects from the same seeds, so that a variant has one value as
+ * written.  Returns false if runs are missing. */
+bool effect_measure(Sensitivity *sensitivity, Runs *runs);
+
+/* ---- sensitivity_text.c ---- */
+
+/* The answer for a terminal of this width, with the marks of report/layout.h.  Free it. */
+char *sensitivity_text(const Sensitivity *sensitivity, guint width);
+char *sensitivity_json(const Sensitivity *sensitivity);
+
+/* Formats a value of a metric; "never" or "no value" for NaN.  Free the text. */
+char *sensitivity_value(const char *metric, double value);

@@ -1,0 +1,286 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The answer of `sensitivity`, as text and as JSON. */
+#include <math.h>
+#include <string.h>
+
+#include "report/json.h"
+#include "report/layout.h"
+#include "analysis/sensitivity/sensitivity.h"
+#include "report/table.h"
+
+enum { LINES_MOST = 23, VARIANTS_NAMED = 6, RIVALS_NAMED = 3, VALUE_WIDEST = 16, EFFECT_NARROWEST = 24 };
+
+static const Effect *effect_at(const Sensitivity *sensitivity, guint i)
+{
+    return &g_array_index(sensitivity->found, Effect, i);
+}
+
+static bool is_time(const char *metric)
+{
+    const char *unit = measure_scale(metric, 1).unit;
+    return strcmp(unit, "ms") == 0 || strcmp(unit, "s") == 0;
+}
+
+char *sensitivity_value(const char *metric, double value)
+{
+    return isnan(value) ? g_strdup(is_time(metric) ? "never" : "no" NO_BREAK "value") : measure_value(metric, value);
+}
+
+static void append_taken(GString *text, char *part)
+{
+    g_string_append(text, part);
+    g_free(part);
+}
+
+static char *name_of(const Sensitivity *sensitivity, uint32_t variant)
+{
+    return layout_variant(sensitivity->plan->variants[variant], variant);
+}
+
+/* ---- the headline ---- */
+
+static gint by_value(gconstpointer a, gconstpointer b, gpointer values)
+{
+    double x = ((const double *)values)[*(const guint *)a], y = ((const double *)values)[*(const guint *)b];
+    return isnan(x) || isnan(y) ? !!isnan(x) - !!isnan(y) : (x > y) - (x < y);
+}
+
+/* Such as "Nodes reached, with fraction = 20 %: tree 38 %, mesh 100 %." */
+static char *headline(const Sensitivity *sensitivity)
+{
+    const Plan *plan = sensitivity->plan;
+    g_autofree char *label = measure_label(sensitivity->metrics[0]), *clean = table_clean(label);
+    g_autofree char *point = table_clean(plan->points[sensitivity->point].label);
+    GString *text = g_string_new(clean);
+    if (!strchr(clean, '_')) *text->str = g_ascii_toupper(*text->str);
+    g_string_append_printf(text, "%s%s:", *point ? ", with " : "", point);
+    g_autoptr(GArray) order = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint v = 0; v < plan->variant_count; v++) g_array_append_val(order, v);
+    g_array_sort_with_data(order, by_value, sensitivity->present);
+    for (guint i = 0; i < MIN(order->len, VARIANTS_NAMED); i++) {
+        guint v = g_array_index(order, guint, i);
+        g_string_append(text, i ? ", " : " ");
+        if (order->len > 1) append_taken(text, name_of(sensitivity, v)), g_string_append(text, NO_BREAK);
+        append_taken(text, sensitivity_value(sensitivity->metrics[0], sensitivity->present[v]));
+    }
+    if (order->len > VARIANTS_NAMED) g_string_append_printf(text, ", and %u more", order->len - VARIANTS_NAMED);
+    g_string_append_c(text, '.');
+    if (!sensitivity->found->len)
+        g_string_append(text, "  Keys that decide this answer: none found.");
+    else if (order->len > 1 && !sensitivity->ranked)
+        g_string_append(text, "  The variants do not differ clearly.");
+    else if (order->len > 1 && effect_at(sensitivity, 0)->order == ORDER_KEPT)
+        g_string_append(text, "  Keys that change this order: none found.");
+    return g_string_free(text, FALSE);
+}
+
+/* ---- the table ---- */
+
+/* Appends for example ": now slower than mesh". */
+static void add_order(GString *text, const Sensitivity *sensitivity, const Effect *effect)
+{
+    const Gap *first = NULL;
+    g_autoptr(GPtrArray) others = g_ptr_array_new_with_free_func(g_free);
+    bool rose = effect->sign > 0;
+    for (guint i = 0; i < effect->gaps->len; i++) {
+        const Gap *gap = &g_array_index(effect->gaps, Gap, i);
+        if (gap->order != effect->order) continue;
+        if (!first) first = gap;
+        bool is_lower = effect->variant == gap->lower, is_in = is_lower || effect->variant == gap->higher;
+        if (!effect->metric && is_in && (is_lower == rose || gap->order == ORDER_ERASED))
+            g_ptr_array_add(others, name_of(sensitivity, is_lower ? gap->higher : gap->lower));
+    }
+    if (!first) return;
+    g_string_append(text, others->len ? ": now " : "; ");
+    if (!others->len) {
+        g_autofree char *name = name_of(sensitivity, first->lower), *label = measure_label(sensitivity->metrics[0]);
+        g_string_append_printf(text, "%s%s%s is now ", effect->metric ? label : "", effect->metric ? ": " : "", name);
+        g_ptr_array_add(others, name_of(sensitivity, first->higher));
+        rose = true;
+    }
+    bool lacking = isnan(g_array_index(effect->shifts, Shift, 0).after);
+    g_string_append(text, effect->order == ORDER_ERASED ? (lacking ? "like " : "close to ")
+                          : is_time(sensitivity->metrics[0]) ? (rose ? "slower than " : "faster than ")
+                          : rose ? "above " : "below ");
+    append_taken(text, others->len > RIVALS_NAMED ? g_strdup_printf("%u variants", others->len) : layout_list(others));
+}
+
+static char *effect_text(const Sensitivity *sensitivity, const Effect *effect)
+{
+    const char *metric = sensitivity->metrics[effect->metric];
+    const Shift *shift = &g_array_index(effect->shifts, Shift, 0);
+    GString *text = g_string_new(NULL);
+    if (sensitivity->plan->variant_count > 1)
+        append_taken(text, name_of(sensitivity, effect->variant)), g_string_append(text, effect->metric ? ", " : " ");
+    if (effect->metric) append_taken(text, measure_label(metric)), g_string_append_c(text, ' ');
+    append_taken(text, sensitivity_value(metric, shift->before));
+    g_string_append(text, NO_BREAK "→" NO_BREAK);
+    append_taken(text, sensitivity_value(metric, shift->after));
+    if (shift->lacking && !isnan(shift->after))
+        g_string_append_printf(text, " (no value in %u of %u runs)", shift->lacking, shift->runs);
+    add_order(text, sensitivity, effect);
+    return g_string_free(text, FALSE);
+}
+
+enum { KEY, FROM, TO, CELLS };
+
+static void add_cells(GPtrArray *cells, const Effect *effect)
+{
+    const Varied *varied = effect_varied(effect);
+    bool long_from = layout_width(varied->from) > VALUE_WIDEST;
+    g_autofree char *key = table_clean(effect->variation->key);
+    g_ptr_array_add(cells, g_strconcat(varied->written ? "  " : "* ", key, NULL));
+    g_ptr_array_add(cells, table_clean(long_from ? "…" : varied->from));
+    g_ptr_array_add(cells, table_clean(long_from ? effect->variation->how : varied->to));
+}
+
+/* An effect that is too long for its column continues below, or has lines of its own if the column is narrow. */
+static void add_table(GString *out, const Sensitivity *sensitivity, guint rows, guint width)
+{
+    g_autoptr(GPtrArray) cells = g_ptr_array_new_with_free_func(g_free);
+    g_ptr_array_add(cells, g_strdup("  key"));
+    g_ptr_array_add(cells, g_strdup("from"));
+    g_ptr_array_add(cells, g_strdup("changed to"));
+    for (guint i = 0; i < rows; i++) add_cells(cells, effect_at(sensitivity, i));
+    guint widths[CELLS] = { 0 };
+    for (guint i = 0; i < cells->len; i++)
+        widths[i % CELLS] = MAX(widths[i % CELLS], layout_width(cells->pdata[i]) + 2);
+    guint left = widths[KEY] + widths[FROM] + widths[TO], indent = MIN(left, width - EFFECT_NARROWEST);
+    for (guint row = 0; row <= rows; row++) {
+        g_autofree char *effect = row ? effect_text(sensitivity, effect_at(sensitivity, row - 1)) : g_strdup("effect");
+        g_autoptr(GPtrArray) lines = layout_wrap(effect, width - indent);
+        guint used = widths[KEY] + widths[FROM] + layout_width(cells->pdata[row * CELLS + TO]);
+        for (guint c = 0; c < CELLS; c++) layout_pad(out, cells->pdata[row * CELLS + c], c < TO ? widths[c] : 0, true);
+        for (guint i = 0; i < lines->len; i++) {
+            if (i || used + 2 > indent) layout_end_line(out), used = 0;
+            g_string_append_printf(out, "%*s%s", (int)(indent - used), "", (char *)lines->pdata[i]);
+        }
+        layout_end_line(out);
+    }
+}
+
+/* ---- what was tried ---- */
+
+static void add_failed(GString *text, const GPtrArray *failed)
+{
+    if (!failed->len) return;
+    const Variation *first = failed->pdata[0];
+    g_autofree char *why = g_strndup(first->obstacle, strcspn(first->obstacle, ";\n"));
+    g_autofree char *whole = g_strdup_printf("%s, %s (%s)", first->key, first->how, why), *clean = table_clean(whole);
+    g_string_append_printf(text, "  Could not be run: %s", clean);
+    if (failed->len > 1) g_string_append_printf(text, ", and %u more", failed->len - 1);
+    g_string_append_c(text, '.');
+}
+
+static char *footer(const Sensitivity *sensitivity, guint rows)
+{
+    GString *text = g_string_new(NULL);
+    guint tried = sensitivity->tried->len, plain = sensitivity->proportional->len, more = sensitivity->untested->len;
+    bool unwritten = false;
+    for (guint i = 0; i < rows; i++) unwritten |= !effect_varied(effect_at(sensitivity, i))->written;
+    if (unwritten) g_string_append(text, "* not written in the scenario.  ");
+    if (rows < sensitivity->found->len)
+        g_string_append_printf(text, "The figure has %u more.  ", sensitivity->found->len - rows);
+    g_string_append_printf(text, "%u key%s tried, one at a time", tried, tried == 1 ? " was" : "s were");
+    g_string_append(text, ", with other seeds than those of `run`, so the values can differ from its answer.");
+    if (plain)
+        g_string_append_printf(text, "  %u %s not listed, because %s effect is no more than proportional.", plain,
+                               plain == 1 ? "key is" : "keys are", plain == 1 ? "its" : "their");
+    if (more)
+        g_string_append_printf(text, "  %u more may matter, but only %d are tested with new seeds; --format json names "
+                               "all.", more, SENSITIVITY_TESTED);
+    add_failed(text, sensitivity->failed);
+    if (sensitivity->next && !sensitivity->ranked) {
+        g_autofree char *quoted = layout_shell(sensitivity->next), *clean = table_clean(quoted);
+        g_string_append_printf(text, "  Ask next with --metric" NO_BREAK "%s.", clean);
+    }
+    return g_string_free(text, FALSE);
+}
+
+char *sensitivity_text(const Sensitivity *sensitivity, guint width)
+{
+    g_autofree char *head = headline(sensitivity);
+    for (guint rows = sensitivity->found->len;; rows--) {
+        g_autoptr(GString) out = g_string_new("");
+        g_autofree char *foot = footer(sensitivity, rows);
+        layout_paragraph(out, head, width);
+        g_string_append_c(out, '\n');
+        if (rows) add_table(out, sensitivity, rows, width), g_string_append_c(out, '\n');
+        layout_paragraph(out, foot, width);
+        if (rows <= 1 || layout_lines(out->str) <= LINES_MOST) return g_strdup(out->str);
+    }
+}
+
+/* ---- JSON ---- */
+
+static const char *const order_names[] = { [ORDER_REVERSED] = "reversed", [ORDER_ERASED] = "erased",
+                                           [ORDER_KEPT] = "kept" };
+
+static void add_shift(JsonBuilder *json, const Plan *plan, const Shift *shift)
+{
+    json_add(json, "variant: %s, before:", plan->variants[shift->variant]), json_add_number(json, shift->before);
+    json_add(json, "after:"), json_add_number(json, shift->after);
+}
+
+static void add_effect(JsonBuilder *json, const Sensitivity *sensitivity, const Effect *effect)
+{
+    const Plan *plan = sensitivity->plan;
+    const Varied *varied = effect_varied(effect);
+    json_add(json, "{ key: %s, written:", effect->variation->key);
+    json_builder_add_boolean_value(json, varied->written);
+    json_add(json, "from: %s, to: %s, change: %s, metric: %s", varied->from, varied->to, effect->variation->how,
+             sensitivity->metrics[effect->metric]);
+    add_shift(json, plan, &g_array_index(effect->shifts, Shift, 0));
+    json_add(json, "order: %s, runs: %d, variants: [", order_names[effect->order],
+             g_array_index(effect->shifts, Shift, 0).runs);
+    for (guint i = 0; i < effect->shifts->len; i++)
+        json_add(json, "{"), add_shift(json, plan, &g_array_index(effect->shifts, Shift, i)), json_add(json, "}");
+    json_add(json, "] pairs: [");
+    for (guint i = 0; i < effect->gaps->len; i++) {
+        const Gap *gap = &g_array_index(effect->gaps, Gap, i);
+        json_add(json, "{ lower: %s, higher: %s, order: %s }", plan->variants[gap->lower], plan->variants[gap->higher],
+                 order_names[gap->order]);
+    }
+    json_add(json, "]}");
+}
+
+static void add_keys(JsonBuilder *json, const char *name, const GPtrArray *keys)
+{
+    json_builder_set_member_name(json, name);
+    json_add(json, "[");
+    for (guint i = 0; i < keys->len; i++) json_add(json, "%s", keys->pdata[i]);
+    json_add(json, "]");
+}
+
+static void add_obstacles(JsonBuilder *json, const GPtrArray *variations)
+{
+    for (guint i = 0; i < variations->len; i++) {
+        const Variation *variation = variations->pdata[i];
+        json_add(json, "{ key: %s, change: %s, why: %s }", variation->key, *variation->how ? variation->how : NULL,
+                 variation->obstacle);
+    }
+}
+
+char *sensitivity_json(const Sensitivity *sensitivity)
+{
+    const Plan *plan = sensitivity->plan;
+    const Point *point = &plan->points[sensitivity->point];
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{ metric: %s, point:", sensitivity->metrics[0]);
+    json_builder_add_value(json, json_from_string(point->json, NULL));
+    json_add(json, "point_label: %s, variants: [", point->label);
+    for (uint32_t v = 0; v < plan->variant_count; v++)
+        json_add(json, "{ variant: %s, value:", plan->variants[v]), json_add_number(json, sensitivity->present[v]),
+        json_add(json, "}");
+    json_add(json, "] keys: [");
+    for (guint i = 0; i < sensitivity->found->len; i++) add_effect(json, sensitivity, effect_at(sensitivity, i));
+    json_add(json, "]");
+    add_keys(json, "tried", sensitivity->tried);
+    add_keys(json, "proportional", sensitivity->proportional);
+    add_keys(json, "untested", sensitivity->untested);
+    json_add(json, "not_tried: [");
+    add_obstacles(json, sensitivity->failed);
+    add_obstacles(json, sensitivity->left_out);
+    json_add(json, "] runs: %t }", (gint64)sensitivity->runs);
+    return json_end(json);
+}

@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include <stdlib.h>
+
+#include "core/compare.h"
+#include "report/json.h"
+#include "analysis/why/why_late.h"
+#include "report/table.h"
+
+static double ms(SimTime time) { return (double)time / SIM_MS; }
+
+static gint64 number_of(const Why *why, NodeId node) { return (gint64)why->numbers[node]; }
+
+static void add_name(JsonBuilder *json, const Why *why, NodeId node)
+{
+    g_autofree char *name = g_utf8_make_valid(why->names[node], -1);
+    json_add(json, "%s", name);
+}
+
+/* Adds the members for a node, or for a link if `other` is a node, too. */
+static void add_place(JsonBuilder *json, const Why *why, NodeId node, NodeId other)
+{
+    if (other == NODE_NONE) json_add(json, "node: %t", number_of(why, node));
+    else json_add(json, "link: [%t, %t]", number_of(why, node), number_of(why, other));
+    if (!why->names) return;
+    json_add(json, other == NODE_NONE ? "name:" : "names: [");
+    add_name(json, why, node);
+    if (other != NODE_NONE) add_name(json, why, other), json_add(json, "]");
+}
+
+/* A failure that drops nothing itself gives its kind as the cause. */
+static const char *name_of_cause(int cause, const Suspect *suspect)
+{
+    return cause == CAUSE_OTHER && suspect && suspect->kind ? suspect->kind : cause_name(cause);
+}
+
+static void add_causes(JsonBuilder *json, const Why *why)
+{
+    g_autoptr(JsonObject) causes = json_object_new();
+    for (int c = 0; c < CAUSE_OTHER; c++)
+        if (why->causes[c]) json_object_set_int_member(causes, cause_name(c), (gint64)why->causes[c]);
+    for (int i = 0; i < (int)why->suspects->len; i++) {
+        const Suspect *suspect = why_suspect(why, i);
+        const char *name = name_of_cause(suspect->cause, suspect);
+        if (suspect->cause != CAUSE_OTHER || !suspect->indirect) continue;
+        gint64 before = json_object_get_int_member_with_default(causes, name, 0);
+        json_object_set_int_member(causes, name, before + (gint64)suspect->indirect);
+    }
+    json_add(json, "causes:");
+    json_builder_add_value(json, json_node_init_object(json_node_alloc(), causes));
+}
+
+static void add_count(JsonBuilder *json, const char *name, uint64_t count, bool known)
+{
+    json_builder_set_member_name(json, name);
+    if (known) json_builder_add_int_value(json, (gint64)count);
+    else json_builder_add_null_value(json);
+}
+
+static void add_suspects(JsonBuilder *json, const Why *why)
+{
+    g_autofree int *order = why_suspects_order(why);
+    json_add(json, "disturbances: [");
+    for (guint i = 0; i < why->suspects->len; i++) {
+        const Suspect *suspect = why_suspect(why, order[i]);
+        json_add(json, "{ name: %s, cause: %s, missed: %t, indirect: %t, matters:", suspect->name,
+                 name_of_cause(suspect->cause, suspect), (gint64)suspect->missed, (gint64)suspect->indirect);
+        json_builder_add_boolean_value(json, suspect->matters || suspect->delays);
+        json_add(json, "late: %t", (gint64)suspect->late);
+        add_count(json, "without", suspect->without, suspect_is_measured(suspect));
+        add_count(json, "alone", suspect->alone, suspect_is_measured(suspect));
+        json_add(json, "}");
+    }
+    json_add(json, "], runs: %d", why->runs);
+    add_count(json, "undisturbed", why->undisturbed, why->suspects->len && why->undisturbed != UINT64_MAX);
+}
+
+static void add_untried(JsonBuilder *json, const Why *why)
+{
+    json_add(json, "not_tried: [");
+    for (guint i = 0; i < why->untried->len; i++) {
+        const Untried *untried = &g_array_index(why->untried, Untried, i);
+        json_add(json, "{ without: [");
+        for (char **name = untried->without; *name; name++) json_add(json, "%s", *name);
+        json_add(json, "], reason: %s", untried->stopped < 0 ? "too_large" : "stopped");
+        if (untried->stopped >= 0) json_add(json, "after_end_ms: %f", ms(untried->stopped));
+        json_add(json, "}");
+    }
+    json_add(json, "]");
+}
+
+static void add_copy(JsonBuilder *json, const Why *why, const Copy *copy)
+{
+    const char *fate = copy->end == COPY_ARRIVED ? "arrived" : copy->end == COPY_UNDER_WAY ? "under_way"
+                     : copy->end == COPY_LACKED ? "sender_missed" : cause_name(copy->end);
+    json_add(json, "{ from: %t, fate: %s", number_of(why, copy->from), fate);
+    if (copy->sent >= 0) json_add(json, "sent_ms: %f", ms(copy->sent));
+    if (copy->ended >= 0) json_add(json, "ended_ms: %f", ms(copy->ended));
+    json_add(json, "}");
+}
+
+static void add_story(JsonBuilder *json, const Why *why, const Story *story)
+{
+    static const char *const kinds[] = { "missed", "reached", "source", "down", "no_member" };
+    json_add(json, "story: {");
+    add_place(json, why, story->node, NODE_NONE);
+    json_add(json, "workload: %s, publication: %d, published_ms: %f, outcome: %s", story->workload, story->publication,
+             ms(story->published), kinds[story->kind]);
+    if (story->packet != UINT32_MAX) json_add(json, "packet: %d", story->packet);
+    const Blame *blame = &story->blame;
+    const Suspect *suspect = blame->suspect == SUSPECT_NONE || story->kind != STORY_MISSED
+                           ? NULL : why_suspect(why, blame->suspect);
+    if (story->kind == STORY_MISSED) json_add(json, "cause: %s", name_of_cause(blame->cause, suspect));
+    if (suspect) json_add(json, "disturbance: %s", suspect->name);
+    if (story->kind == STORY_MISSED && story->blame.from != NODE_NONE)
+        json_add(json, "hop: [%t, %t]", number_of(why, blame->from), number_of(why, blame->to));
+    if (story->kind == STORY_MISSED && blame->node != NODE_NONE)
+        json_add(json, "culprit: %t", number_of(why, blame->node));
+    json_add(json, "path: [");
+    for (guint i = 0; i < story->path->len; i++)
+        json_add(json, "%t", number_of(why, g_array_index(story->path, NodeId, i)));
+    json_add(json, "]");
+    if (story->latency >= 0) json_add(json, "latency_ms: %f", ms(story->latency));
+    if (story->hops) why_hops_json(json, why);
+    if (story->copies) json_add(json, "copies: [");
+    for (guint i = 0; story->copies && i < story->copies->len; i++)
+        add_copy(json, why, &g_array_index(story->copies, Copy, i));
+    json_add(json, story->copies ? "]}" : "}");
+}
+
+char *why_json(const Why *why, const WhyRun *run)
+{
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{ variant: %s, point:", run->plan->variants[run->variant]);
+    json_builder_add_value(json, json_from_string(run->plan->points[run->point].json, NULL));
+    json_add(json, "replication: %d, expected: %t, missed: %t", run->replication, (gint64)why->expected,
+             (gint64)why->missed);
+    add_causes(json, why);
+    json_add(json, "culprits: [");
+    for (guint i = 0; i < why->culprits->len; i++) {
+        const Culprit *culprit = &g_array_index(why->culprits, Culprit, i);
+        json_add(json, "{");
+        add_place(json, why, culprit->node, culprit->other);
+        json_add(json, "missed: %t, cause: %s, nodes_hit: %d", (gint64)culprit->missed, cause_name(culprit->cause),
+                 culprit->nodes);
+        if (culprit->cause == CAUSE_TOO_LATE || culprit->cause == CAUSE_RUN_ENDED)
+            json_add(json, "part: %s", time_part_name(culprit->part));
+        json_add(json, "}");
+    }
+    json_add(json, "]");
+    if (why->story) add_story(json, why, why->story);
+    add_suspects(json, why);
+    if (why->untried->len) add_untried(json, why);
+    why_late_json(json, why);
+    json_add(json, "}");
+    return json_end(json);
+}
+
+static char *page_reason(const Why *why, const Blame *blame)
+{
+    g_autofree char *reason = why_reason(why, blame);
+    g_autofree char *causes = blame->cause == CAUSE_TOO_LATE ? why_causes_text(why) : NULL;
+    return g_strconcat(reason, causes ? "; the late deliveries are due to " : NULL, causes, NULL);
+}
+
+guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint32_t count)
+{
+    g_autoptr(GHashTable) indexes = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GPtrArray) reasons = g_ptr_array_new_with_free_func(g_free);
+    json_add(json, "why: { reason: [");
+    for (uint32_t i = 0; i < count; i++) {
+        const Blame *blame = &why->blames[shown ? shown[i] : i];
+        g_autofree char *reason = blame->cause == CAUSES ? NULL : page_reason(why, blame);
+        guint number = reason ? GPOINTER_TO_UINT(g_hash_table_lookup(indexes, reason)) : 0;
+        if (reason && !number) {
+            g_ptr_array_add(reasons, reason);
+            g_hash_table_insert(indexes, g_steal_pointer(&reason), GUINT_TO_POINTER(number = reasons->len));
+        }
+        json_add(json, "%d", (int)number - 1);
+    }
+    json_add(json, "], parent: [");
+    for (uint32_t i = 0; i < count; i++) {
+        NodeId parent = why->parents[shown ? shown[i] : i];
+        const NodeId *found = shown ? bsearch(&parent, shown, count, sizeof *shown, compare_u32) : NULL;
+        json_add(json, "%d", found ? (int)(found - shown) : shown || parent == NODE_NONE ? -1 : (int)parent);
+    }
+    json_add(json, "], reasons: [");
+    const char *untried = why->untried->len ? " (not tried: repeated runs that are too large for a page)" : "";
+    for (guint i = 0; i < reasons->len; i++) {
+        g_autofree char *reason = g_strconcat(reasons->pdata[i], untried, NULL);
+        json_add(json, "%s", reason);
+    }
+    json_add(json, "]}");
+    return reasons->len;
+}

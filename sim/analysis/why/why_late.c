@@ -1,0 +1,274 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/why/why_late.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "report/json.h"
+#include "report/layout.h"
+#include "report/table.h"
+
+/* The name of a node follows `wait`. */
+static const struct { const char *words, *wait; } parts_told[TIME_PARTS] = {
+    [TIME_TRAVELLING] = { "travelling", "on the way from node " },
+    [TIME_SENDING] = { "sending", "on the link of node " },
+    [TIME_UPLOAD] = { "upload queue", "in the upload queue of node " },
+    [TIME_DOWNLOAD] = { "download queue", "in the download queue of node " },
+    [TIME_WINDOW] = { "window, repeated segments", "in a connection of node " },
+    [TIME_PROCESSOR] = { "processor", "for the processor of node " },
+    [TIME_PROTOCOL] = { "waiting for the protocol", "for the protocol at node " },
+    [TIME_PAUSE] = { "pause", "in the pause of node " },
+};
+
+const char *why_part_words(TimePart part) { return parts_told[part].words; }
+
+char *why_wait_text(const Why *why, TimePart part, NodeId node)
+{
+    g_autofree char *name = why_node_name(why, node);
+    return g_strconcat(parts_told[part].wait, name, NULL);
+}
+
+static char *mean_time_text(double time) { return why_time_text((SimTime)llround(time)); }
+
+/* ---- the causes ---- */
+
+static char *cause_title(const Why *why, const LateCause *cause)
+{
+    g_autofree char *name = table_clean(cause->name);
+    g_autofree char *node = cause->node == NODE_NONE ? NULL : why_node_name(why, cause->node);
+    int section = (int)strcspn(name, ".");
+    if (cause->sort == LATE_LIMIT)
+        return node ? g_strdup_printf("the %s of node %s", cause->limit, node)
+                    : g_strdup_printf("the %ss of all nodes", cause->limit);
+    if (cause->sort == LATE_KEY || cause->sort == LATE_TIMER)
+        return g_strdup_printf("[%.*s] %s", section, name, name + section + 1);
+    return g_strdup_printf("[%.*s %s]%s%s", section, name, name + section + 1, node ? " at node " : "",
+                           node ? node : "");
+}
+
+char *why_causes_text(const Why *why)
+{
+    g_autoptr(GPtrArray) titles = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; why->late && i < why->late->causes->len; i++)
+        g_ptr_array_add(titles, cause_title(why, &g_array_index(why->late->causes, LateCause, i)));
+    return titles->len ? layout_list(titles) : NULL;
+}
+
+static void cause_add(GString *out, const Why *why, const LateCause *cause, guint width)
+{
+    g_autofree char *title = cause_title(why, cause), *after = mean_time_text(cause->without.latency);
+    const char *how = cause->sort == LATE_TIMER ? "With a quarter of it"
+                    : cause->sort == LATE_LIMIT ? "Without this limit" : "Without it";
+    g_autoptr(GString) text = g_string_new("Cause: ");
+    g_string_append(text, title);
+    if (cause->load) g_string_append_printf(text, " (%s)", cause->load);
+    g_string_append_printf(text, ".  %s, the slowest take %s.", cause->joint ? "Without all suspects" : how, after);
+    layout_paragraph(out, text->str, width);
+}
+
+static void no_cause_add(GString *out, const Slowest *slowest, guint width)
+{
+    double hops = fmax(slowest->hops, 1);
+    g_autofree char *count = format_number(hops < 10 ? round(10 * hops) / 10 : round(hops));
+    g_autofree char *each = mean_time_text(slowest->latency / hops);
+    g_autofree char *text = g_strdup_printf("No single node or failure is the cause: %s hop%s of %s.", count,
+                                            strcmp(count, "1") ? "s" : "", each);
+    layout_paragraph(out, text, width);
+}
+
+/* ---- the parts ---- */
+
+static void part_line_add(GString *out, const char *time, const char *part, const char *place)
+{
+    layout_pad(out, time, strlen("missing"), false);
+    g_string_append(out, "   ");
+    layout_pad(out, part, layout_width(why_part_words(TIME_WINDOW)) + 3, true);
+    g_string_append(out, place);
+    layout_end_line(out);
+}
+
+/* Returns the longest part that has at least 1 % of the whole, and sets it to 0; TIME_PARTS if none is left. */
+static TimePart longest_take(double *parts, double whole)
+{
+    TimePart longest = 0;
+    for (TimePart part = 0; part < TIME_PARTS; part++) longest = parts[part] > parts[longest] ? part : longest;
+    if (parts[longest] == 0 || parts[longest] < whole / 100) return TIME_PARTS;
+    parts[longest] = 0;
+    return longest;
+}
+
+static void parts_add(GString *out, const Why *why, guint most)
+{
+    const Slowest *slowest = &why->late->slowest;
+    Slowest left = *slowest;
+    part_line_add(g_string_append_c(out, '\n'), "time", "part", "most at");
+    for (TimePart part; most-- > 0 && (part = longest_take(left.parts, slowest->latency)) != TIME_PARTS;) {
+        g_autofree char *time = mean_time_text(slowest->parts[part]);
+        g_autofree char *node = why_node_name(why, slowest->most_at[part]);
+        g_autofree char *place = g_strdup_printf("node %s (%.0f" NO_BREAK "%%)", node, 100 * slowest->most_share[part]);
+        part_line_add(out, time, why_part_words(part),
+                      slowest->most_share[part] > 0.505 && part != TIME_TRAVELLING ? place : "");
+    }
+}
+
+void why_late_add(GString *out, const Why *why, guint parts, guint width)
+{
+    enum { CAUSES_MOST = 3 };
+    const Late *late = why->late;
+    g_autofree char *count = why_count_text(late->slowest.count), *all = why_count_text(late->slowest.all);
+    g_autofree char *time = mean_time_text(late->slowest.latency);
+    g_autofree char *head = late->slowest.count == 1
+        ? g_strdup_printf("The slowest of %s deliver%s takes %s.", all, late->slowest.all == 1 ? "y" : "ies", time)
+        : g_strdup_printf("The %s slowest of %s deliveries take %s on average.", count, all, time);
+    layout_paragraph(out, head, width);
+    if (late->slowest.latency == 0) return;
+    guint shown = MIN(late->causes->len, parts ? CAUSES_MOST : 1);
+    for (guint i = 0; i < shown; i++) cause_add(out, why, &g_array_index(late->causes, LateCause, i), width);
+    if (shown < late->causes->len)
+        g_string_append_printf(out, "(%u of %u causes; --format json lists all)\n", shown, late->causes->len);
+    if (!shown) no_cause_add(out, &late->slowest, width);
+    if (late->too_large)
+        g_string_append_printf(out, "Not tried, because it is too large without --force: %u repeated run%s.\n",
+                               late->too_large, late->too_large > 1 ? "s" : "");
+    if (parts) parts_add(out, why, parts);
+}
+
+/* ---- the hops of the story ---- */
+
+static SimTime hop_time(const StoryHop *hop)
+{
+    SimTime sum = 0;
+    for (TimePart part = 0; part < TIME_PARTS; part++) sum += hop->parts[part];
+    return sum;
+}
+
+static char *hop_text(const Why *why, const StoryHop *hop)
+{
+    g_autofree char *from = why_node_name(why, hop->from), *to = why_node_name(why, hop->to);
+    GString *text = g_string_new("");
+    g_string_printf(text, "%s" NO_BREAK "→" NO_BREAK "%s: ", from, to);
+    double left[TIME_PARTS];
+    for (TimePart part = 0; part < TIME_PARTS; part++) left[part] = (double)hop->parts[part];
+    guint told = 0;
+    for (TimePart part; (part = longest_take(left, (double)hop_time(hop))) != TIME_PARTS; told++) {
+        bool waits = part != TIME_TRAVELLING && part != TIME_SENDING;
+        g_autofree char *time = why_time_text(hop->parts[part]);
+        g_autofree char *where = waits ? why_wait_text(why, part, hop->at[part]) : g_strdup(why_part_words(part));
+        g_string_append_printf(text, "%s%s %s%s", told ? ", " : "", time,
+                               part == TIME_PROTOCOL || part == TIME_PROCESSOR ? "waiting " : "", where);
+    }
+    if (!told) g_string_append(text, "no time");
+    if (hop->request) g_string_append_printf(text, "; it answered %s", *hop->request ? hop->request : "a request");
+    return g_string_free(text, FALSE);
+}
+
+static gint longest_first(gconstpointer a, gconstpointer b)
+{
+    SimTime x = hop_time(*(const StoryHop *const *)a), y = hop_time(*(const StoryHop *const *)b);
+    return (x < y) - (x > y);
+}
+
+static gint by_address(gconstpointer a, gconstpointer b)
+{
+    const StoryHop *x = *(const StoryHop *const *)a, *y = *(const StoryHop *const *)b;
+    return (x > y) - (x < y);
+}
+
+void why_hops_add(GString *out, const Why *why, guint most, guint width)
+{
+    const GArray *hops = why->story->hops;
+    g_autoptr(GPtrArray) shown = g_ptr_array_new();
+    for (guint i = 0; i < hops->len; i++) g_ptr_array_add(shown, &g_array_index(hops, StoryHop, i));
+    g_ptr_array_sort(shown, longest_first);
+    if (hops->len > most) g_ptr_array_set_size(shown, (gint)MAX(most, 2) - 1);
+    g_ptr_array_sort(shown, by_address);
+    for (guint i = 0; i < shown->len; i++) {
+        g_autofree char *text = hop_text(why, shown->pdata[i]);
+        g_autoptr(GPtrArray) lines = layout_wrap(text, MAX(width, 24) - 4);
+        for (guint l = 0; l < lines->len; l++)
+            g_string_append_printf(out, "%s%s\n", l ? "    " : "  ", (const char *)lines->pdata[l]);
+    }
+    if (shown->len < hops->len)
+        g_string_append_printf(out, "  %u more hop%s, none longer: see --format json\n", hops->len - shown->len,
+                               hops->len - shown->len > 1 ? "s" : "");
+}
+
+/* ---- JSON ---- */
+
+static void node_json(JsonBuilder *json, const Why *why, const char *member, NodeId node)
+{
+    json_builder_set_member_name(json, member);
+    if (node == NODE_NONE) json_builder_add_null_value(json);
+    else json_builder_add_int_value(json, (gint64)why->numbers[node]);
+}
+
+static void parts_json(JsonBuilder *json, const double *parts)
+{
+    json_add(json, "parts: {");
+    for (TimePart part = 0; part < TIME_PARTS; part++) {
+        json_builder_set_member_name(json, time_part_name(part));
+        json_add_number(json, parts[part] / SIM_MS);
+    }
+    json_add(json, "}");
+}
+
+void why_late_json(JsonBuilder *json, const Why *why)
+{
+    const Late *late = why->late;
+    json_add(json, "late:");
+    if (!late) {
+        json_builder_add_null_value(json);
+        return;
+    }
+    json_add(json, "{ deliveries: %t, latency_ms: %f, hops: %f", (gint64)late->slowest.count,
+             late->slowest.latency / SIM_MS, late->slowest.hops);
+    parts_json(json, late->slowest.parts);
+    json_add(json, "causes: [");
+    for (guint i = 0; i < late->causes->len; i++) {
+        const LateCause *cause = &g_array_index(late->causes, LateCause, i);
+        json_add(json, "{ name: %s", cause->name);
+        node_json(json, why, "node", cause->node);
+        json_add(json, "part: %s, without_ms: %f, joint:", time_part_name(cause->part),
+                 cause->without.latency / SIM_MS);
+        json_builder_add_boolean_value(json, cause->joint);
+        json_add(json, "}");
+    }
+    json_add(json, "], not_tried: %d }", late->too_large);
+}
+
+static void hop_json(JsonBuilder *json, const Why *why, const StoryHop *hop)
+{
+    double parts[TIME_PARTS];
+    TimePart longest = TIME_TRAVELLING;
+    for (TimePart part = 0; part < TIME_PARTS; part++) {
+        parts[part] = (double)hop->parts[part];
+        bool waits = part != TIME_TRAVELLING && part != TIME_SENDING && parts[part] > 0;
+        if (waits && (longest == TIME_TRAVELLING || parts[part] > parts[longest])) longest = part;
+    }
+    json_add(json, "{");
+    node_json(json, why, "from", hop->from);
+    node_json(json, why, "to", hop->to);
+    parts_json(json, parts);
+    node_json(json, why, "waited_at", longest == TIME_TRAVELLING ? NODE_NONE : hop->at[longest]);
+    json_add(json, "requested:");
+    json_builder_add_boolean_value(json, hop->request != NULL);
+    if (hop->request && *hop->request) json_add(json, "request: %s", hop->request);
+    json_add(json, "}");
+}
+
+void why_hops_json(JsonBuilder *json, const Why *why)
+{
+    const GArray *hops = why->story->hops;
+    double parts[TIME_PARTS] = { 0 };
+    json_add(json, "hops: [");
+    for (guint i = 0; i < hops->len; i++) {
+        const StoryHop *hop = &g_array_index(hops, StoryHop, i);
+        hop_json(json, why, hop);
+        for (TimePart part = 0; part < TIME_PARTS; part++) parts[part] += (double)hop->parts[part];
+    }
+    json_add(json, "]");
+    parts_json(json, parts);
+    double rest = (double)why->story->latency - parts[TIME_PROTOCOL] - parts[TIME_SENDING] - parts[TIME_TRAVELLING];
+    json_add(json, "waiting_ms: %f, queueing_ms: %f, sending_ms: %f, travelling_ms: %f", parts[TIME_PROTOCOL] / SIM_MS,
+             rest / SIM_MS, parts[TIME_SENDING] / SIM_MS, parts[TIME_TRAVELLING] / SIM_MS);
+}

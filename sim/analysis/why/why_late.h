@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What `why` says about the time of deliveries: as text, as JSON and as a picture. */
+#pragma once
+#include "analysis/why/why_text.h"
+
+/* ---- words of why_text.c; free the texts ---- */
+char *why_node_name(const Why *why, NodeId node);
+char *why_time_text(SimTime time);
+char *why_count_text(uint64_t count);
+
+/* Returns, for example, "upload queue". */
+const char *why_part_words(TimePart part);
+
+/* Says where a copy has waited, as in "in the upload queue of node 2".  Free it. */
+char *why_wait_text(const Why *why, TimePart part, NodeId node);
+
+/* Names the causes of Why.late, as in "the uplink of node 2"; NULL if there are none.  Free it. */
+char *why_causes_text(const Why *why);
+
+/* Appends the time of the slowest deliveries and its causes, and a table of its `parts` largest parts. */
+void why_late_add(GString *out, const Why *why, guint parts, guint width);
+
+/* Appends the `most` longest hops of the story. */
+void why_hops_add(GString *out, const Why *why, guint most, guint width);
+
+/* Add the member "late", and the members of the story that tell its time. */
+void why_late_json(JsonBuilder *json, const Why *why);
+void why_hops_json(JsonBuilder *json, const Why *why);
+
+/* why_picture.c: draws where the time goes.  `variants` has the means over all deliveries for each of the first `count`
+ * variants of the plan, or `count` is 0.  Why.late must not be NULL. */
+bool why_draw(const Why *why, const WhyRun *run, const Slowest *variants, guint count, const char *file,
+              GError **error);

@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Draws the overlay of each variant with its worst failures. */
+#include <math.h>
+#include <stdlib.h>
+
+#include "experiment/database.h"
+#include "figure/plot_gnuplot.h"
+#include "analysis/worst/worst_text.h"
+#include "figure/spread/spread.h"
+
+/* Returns the publication to show: of those whose deliveries were recorded, the one that reached the fewest nodes. */
+static const PublicationRow *shown_publication(const RunResult *result)
+{
+    const PublicationRow *found = NULL;
+    guint delivered = 0;
+    for (guint i = 0; i < result->publications->len; i++)
+        delivered += g_array_index(result->publications, PublicationRow, i).delivered;
+    const DeliveryRow *only = delivered > result->deliveries->len && result->deliveries->len
+                                  ? &g_array_index(result->deliveries, DeliveryRow, 0) : NULL;
+    for (guint i = 0; i < result->publications->len; i++) {
+        const PublicationRow *row = &g_array_index(result->publications, PublicationRow, i);
+        if (only && (row->publication != only->publication || !g_str_equal(row->workload, only->workload))) continue;
+        if (!found || row->delivered < found->delivered) found = row;
+    }
+    return found;
+}
+
+/* Marks the nodes that the failures of the scenario keep down at this time. */
+static void add_own_failures(Picture *picture, const RunResult *result, SimTime time)
+{
+    static const char *const downs[] = { "down", "leave", "absent", NULL };
+    static const char *const ups[] = { "up", "restart", "join", NULL };
+    for (guint i = 0; i < result->events->len; i++) {
+        const EventRow *row = &g_array_index(result->events, EventRow, i);
+        if (row->node < picture->nodes && row->time_s <= (double)time / 1e9)
+            picture->node[row->node].failures += g_strv_contains(downs, row->kind) - g_strv_contains(ups, row->kind);
+    }
+}
+
+static void add_copy(Picture *picture, const PublicationRow *shown, const ArrivalRow *row)
+{
+    if (row->publication != shown->publication || !g_str_equal(row->workload, shown->workload)) return;
+    PictureNode *node = &picture->node[row->node];
+    node->arrival = (double)(row->delivered - row->published) / SIM_MS;
+    node->latency = row->reason ? NAN : node->arrival;
+    node->sender = row->sender;
+    node->hops = row->hops;
+}
+
+static void add_copies(Picture *picture, const PublicationRow *shown, const RunResult *result)
+{
+    for (guint i = 0; i < result->deliveries->len; i++) {
+        const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
+        add_copy(picture, shown, &(ArrivalRow){ row->workload, row->publication, row->node, row->sender, row->published,
+                                                row->delivered, row->hops, NULL });
+    }
+    for (guint i = 0; i < result->arrivals->len; i++)
+        add_copy(picture, shown, &g_array_index(result->arrivals, ArrivalRow, i));
+}
+
+static Picture *picture_of(const WorstAnswer *answer, const Worst *worst)
+{
+    const RunResult *result = worst->result;
+    const PublicationRow *shown = shown_publication(result);
+    Picture *picture = plot_picture_new(result->nodes->len);
+    picture->source = shown->source;
+    picture->number = shown->publication;
+    picture->expected = shown->expected;
+    picture->copies = (double)shown->payload_messages;
+    picture->placed = true;
+    add_own_failures(picture, result, shown->published);
+    for (uint32_t i = 0; !answer->links && i < answer->size; i++) picture->node[worst->spots[i].a].failures++;
+    add_copies(picture, shown, result);
+    for (NodeId v = 0; v < picture->nodes; v++) {
+        PictureNode *node = &picture->node[v];
+        const NodeRow *row = &g_array_index(result->nodes, NodeRow, v);
+        node->name = g_strdup(row->name);
+        node->x = row->x;
+        node->y = row->y;
+        picture->placed &= isfinite(row->x) && isfinite(row->y);
+        node->state = v == shown->source ? PICTURE_SOURCE : !isnan(node->latency) ? PICTURE_REACHED
+                    : node->failures > 0 ? PICTURE_DOWN : worst->members[v] ? PICTURE_CUT_OFF : PICTURE_ASIDE;
+    }
+    for (guint i = 0; i < result->links->len; i++) {
+        const LinkRow *row = &g_array_index(result->links, LinkRow, i);
+        Spot spot = { row->a, row->b };
+        bool cut = bsearch(&spot, worst->spots, answer->size, sizeof spot, spot_compare) != NULL;
+        PictureLink link = { row->a, row->b, cut };
+        g_array_append_val(picture->links, link);
+    }
+    g_array_sort(picture->links, picture_links_compare);
+    return picture;
+}
+
+bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *drawn, GError **error)
+{
+    g_autoptr(GPtrArray) pictures = g_ptr_array_new_with_free_func((GDestroyNotify)plot_picture_free);
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    SpreadPanel panels[SPREAD_PANELS_MOST];
+    SpreadOrder order = { panels, MIN(answer->plan->variant_count, SPREAD_PANELS_MOST), SPREAD_STATE, PLOT_ONE_COLUMN, 0 };
+    for (guint v = 0; v < order.count; v++) {
+        const char *what = answer->found[v].complete ? "the worst" : "the worst found";
+        bool named = answer->plan->variant_count > 1;
+        g_ptr_array_add(names, named ? g_strdup_printf("%s: %s", answer->plan->variants[v], what) : g_strdup(what));
+        g_ptr_array_add(pictures, picture_of(answer, &answer->found[v]));
+        panels[v] = (SpreadPanel){ pictures->pdata[v], names->pdata[v], paint_of(v) };
+    }
+    g_autoptr(Canvas) canvas = canvas_new(order.width * CANVAS_MM);
+    g_autoptr(GString) key = g_string_new("");
+    double bottom = spread_draw(canvas, &order, key);
+    g_autoptr(PlotSheet) sheet = canvas_sheet(canvas, spread_remark(canvas, key->str, order.width, bottom) * CANVAS_MM);
+    g_ptr_array_add(drawn, g_build_filename(directory, "worst.svg", NULL));
+    return database_make_directory(directory, error) && plot_gnuplot_save(sheet, drawn->pdata[drawn->len - 1], error);
+}

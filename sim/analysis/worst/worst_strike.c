@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/worst/worst_strike.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "scenario/edit.h"
+#include "scenario/node_names.h"
+
+#define DELIVERIES_MOST 2e6     /* a larger run records the deliveries of one publication only */
+
+enum { AT_ONCE = 1024 };        /* the most strikes whose results are in memory */
+
+/* ---- the added failure ---- */
+
+enum { ADDED_KEYS = 3 };
+
+typedef struct {
+    char *name, *at, *spots;
+    Edit keys[ADDED_KEYS];
+} Added;
+
+static void added_clear(Added *added)
+{
+    g_free(added->name);
+    g_free(added->at);
+    g_free(added->spots);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Added, added_clear)
+
+/* Returns a name that no [failure] section of the scenario has. */
+static char *unused_name(const Scenario *scenario)
+{
+    const GPtrArray *parts = scenario->failures;
+    for (guint number = 1;; number++) {
+        g_autofree char *name = number > 1 ? g_strdup_printf("worst%u", number) : g_strdup("worst");
+        bool used = false;
+        for (guint i = 0; i < parts->len; i++) used |= strcmp(((const Part *)parts->pdata[i])->name, name) == 0;
+        if (!used) return g_steal_pointer(&name);
+    }
+}
+
+static Added added_of(const Target *target, const Spot *spots)
+{
+    GString *list = g_string_new("");
+    for (uint32_t i = 0; i < target->size; i++) {
+        g_string_append_printf(list, "%s%lu", i ? ", " : "", scenario_node_number(target->scenario, spots[i].a));
+        if (target->links) g_string_append_printf(list, "-%lu", scenario_node_number(target->scenario, spots[i].b));
+    }
+    Added added = { .name = unused_name(target->scenario), .spots = g_string_free(list, FALSE) };
+    added.at = target->at % SIM_S ? g_strdup_printf("%" G_GINT64_FORMAT " ns", target->at)
+                                  : g_strdup_printf("%" G_GINT64_FORMAT " s", target->at / SIM_S);
+    added.keys[0] = (Edit){ "failure", added.name, "kind", target->links ? "link-cut" : "crash", false };
+    added.keys[1] = (Edit){ "failure", added.name, "at", added.at, false };
+    added.keys[2] = (Edit){ "failure", added.name, target->links ? "links" : "nodes", added.spots, false };
+    return added;
+}
+
+char *strike_section(const Target *target, const Spot *spots)
+{
+    g_auto(Added) added = added_of(target, spots);
+    GString *text = g_string_new("");
+    g_string_printf(text, "[failure %s]\n", added.name);
+    for (int i = 0; i < ADDED_KEYS; i++)
+        g_string_append_printf(text, "%s = %s\n", added.keys[i].key, added.keys[i].value);
+    return g_string_free(text, FALSE);
+}
+
+/* ---- the nodes or links that carry most ---- */
+
+typedef struct { gint64 key; uint64_t load; } Load;
+
+static gint by_publication(gconstpointer a, gconstpointer b)
+{
+    const DeliveryRow *x = a, *y = b;
+    int workload = x->workload == y->workload ? 0 : strcmp(x->workload, y->workload);
+    if (workload) return workload;
+    if (x->publication != y->publication) return x->publication < y->publication ? -1 : 1;
+    if (x->delivered != y->delivered) return x->delivered < y->delivered ? -1 : 1;
+    return (x->hops > y->hops) - (x->hops < y->hops);
+}
+
+static gint by_load(gconstpointer a, gconstpointer b)
+{
+    const Load *x = *(Load *const *)a, *y = *(Load *const *)b;
+    return x->load != y->load ? (x->load > y->load ? -1 : 1) : (x->key > y->key) - (x->key < y->key);
+}
+
+/* Returns an array of Load *: how many deliveries passed each node or link. */
+static GPtrArray *loads_count(GArray *deliveries, uint32_t nodes, bool links)
+{
+    GPtrArray *all = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GHashTable) found = g_hash_table_new(g_int64_hash, g_int64_equal);
+    g_autofree uint32_t *behind = g_new0(uint32_t, nodes);
+    g_array_sort(deliveries, by_publication);
+    for (guint i = deliveries->len; i-- > 0;) {         /* a node comes before the node from which it got its copy */
+        const DeliveryRow *row = &g_array_index(deliveries, DeliveryRow, i);
+        uint32_t load = behind[row->node] + 1;
+        if (row->sender != NODE_NONE) behind[row->sender] += load;
+        if (i && (row[-1].publication != row->publication || row[-1].workload != row->workload))
+            memset(behind, 0, nodes * sizeof *behind);
+        if (links && (row->sender == NODE_NONE || row->sender == row->node)) continue;
+        Spot spot = links ? spot_link(row->node, row->sender) : (Spot){ row->node, 0 };
+        gint64 key = (gint64)spot.a * nodes + spot.b;
+        Load *carrier = g_hash_table_lookup(found, &key);
+        if (!carrier) {
+            carrier = g_memdup2(&(Load){ key, 0 }, sizeof *carrier);
+            g_hash_table_add(found, carrier);
+            g_ptr_array_add(all, carrier);
+        }
+        carrier->load += load;
+    }
+    g_ptr_array_sort(all, by_load);
+    return all;
+}
+
+/* Replaces the deliveries of a result by its findings: the busiest carriers, as an array of Spot. */
+static void reduce(RunResult *result, uint32_t nodes, bool links)
+{
+    g_autoptr(GPtrArray) loads = loads_count(result->deliveries, nodes, links);
+    g_autofree bool *is_source = g_new0(bool, nodes);
+    for (guint i = 0; i < result->publications->len; i++)
+        is_source[g_array_index(result->publications, PublicationRow, i).source] = true;
+    result->findings = g_byte_array_new();
+    for (guint i = 0; i < loads->len && result->findings->len < STRIKE_CARRIERS * sizeof(Spot); i++) {
+        gint64 key = ((const Load *)loads->pdata[i])->key;
+        Spot spot = { (NodeId)(key / nodes), links ? (NodeId)(key % nodes) : NODE_NONE };
+        if (links || !is_source[spot.a]) g_byte_array_append(result->findings, (const guint8 *)&spot, sizeof spot);
+    }
+    for (const ResultTable *table = result_tables; table->name; table++)
+        if (result_array(result, table) != result->metrics) g_array_set_size(result_array(result, table), 0);
+}
+
+/* ---- the trials ---- */
+
+typedef struct { const Target *target; const Spot *spots; } Order;
+
+/* The worker edits the scenario, because the plan keeps the configuration of each edit. */
+static RunResult *work(const Trial *trial, GError **error)
+{
+    const Order *order = trial->data;
+    const Target *target = order->target;
+    g_auto(Added) added = added_of(target, order->spots);
+    g_autoptr(Edited) edited = plan_edit(target->plan, target->variant, target->point, added.keys, ADDED_KEYS);
+    if (!edited_check(edited, error)) return NULL;
+    RunResult *result = world_run(edited->scenario, trial->seed, &trial->recording, error);
+    if (result && !trial->recording.overlay) reduce(result, target->scenario->nodes, target->links);
+    return result;
+}
+
+static Trial trial_of(const Order *order)
+{
+    const Target *target = order->target;
+    uint64_t bytes;
+    double messages;
+    world_estimate(target->scenario, &bytes, &messages);
+    return (Trial){ .scenario = target->scenario, .seed = target->seed, .work = order->spots ? work : NULL,
+                    .data = order,
+                    .recording = { .deliveries = messages > DELIVERIES_MOST ? DELIVERIES_LAST : DELIVERIES_ALL,
+                                   .budget = target->budget } };
+}
+
+static bool strike_read(Target *target, Strike *strike, Trial *trial, GError **error)
+{
+    const RunResult *result = trial->result;
+    if (trial->end == TRIAL_FAILED) return g_propagate_error(error, g_steal_pointer(&trial->problem)), false;
+    target->too_large += trial->end == TRIAL_TOO_LARGE;
+    strike->ratio = result ? result_metric(result, "delivery_ratio") : NAN;
+    strike->latency = result ? fmax(result_metric(result, "latency_mean_ms"), 0) : 0;
+    if (!result || !result->findings) return true;
+    strike->carrier_count = result->findings->len / sizeof(Spot);
+    memcpy(strike->carriers, result->findings->data, result->findings->len);
+    return true;
+}
+
+static bool batch_run(Target *target, Strike *list, uint32_t count, GError **error)
+{
+    g_autofree Order *orders = g_new(Order, count);
+    g_autofree Trial *trials = g_new(Trial, count);
+    for (uint32_t i = 0; i < count; i++) {
+        orders[i] = (Order){ target, list[i].spots };
+        trials[i] = trial_of(&orders[i]);
+        trials[i].recording.luck = list[i].luck;
+    }
+    bool done = trials_run(target->trials, trials, count, error);
+    for (uint32_t i = 0; i < count; i++) {
+        done = done && strike_read(target, &list[i], &trials[i], error);
+        trial_clear(&trials[i]);
+    }
+    return done;
+}
+
+bool strikes_run(Target *target, Strike *list, uint32_t count, GError **error)
+{
+    for (uint32_t first = 0; first < count; first += AT_ONCE)
+        if (!batch_run(target, list + first, MIN(count - first, AT_ONCE), error)) return false;
+    return true;
+}
+
+RunResult *strike_record(const Target *target, const Spot *spots, GError **error)
+{
+    Order order = { target, spots };
+    Trial trial = trial_of(&order);
+    trial.recording.overlay = true;
+    RunResult *result = NULL;
+    if (trials_run(target->trials, &trial, 1, error)) {
+        result = g_steal_pointer(&trial.result);
+        if (!result) g_propagate_error(error, g_steal_pointer(&trial.problem));
+    }
+    trial_clear(&trial);
+    return result;
+}

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The answer of `worst`: as text, as JSON, and as a picture of the overlay. */
+#pragma once
+#include "analysis/worst/worst.h"
+#include "scenario/plan.h"
+
+typedef struct {
+    const Plan *plan;
+    uint32_t point, replication;
+    bool links;                 /* links were cut; otherwise nodes crashed */
+    uint32_t size;              /* number of failures */
+    const Worst *found;         /* one for each variant */
+} WorstAnswer;
+
+/* The answer for a terminal of this width, in at most 22 lines, with the marks of report/layout.h.  Free it. */
+char *worst_text(const WorstAnswer *answer, guint width);
+char *worst_json(const WorstAnswer *answer);
+
+/* Draws the overlay of each variant with its worst failures as worst.svg in `directory`, and adds the path to
+ * `drawn`. */
+bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *drawn, GError **error);

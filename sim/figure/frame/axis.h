@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* An axis of a figure: its title, unit, range and ticks. */
+#pragma once
+#include "figure/plot_sheet.h"
+#include "scenario/look.h"
+
+/* What [plot] says about an axis. */
+typedef struct {
+    const char *label;          /* NULL: the default */
+    const char *range_key;      /* "x-range" or "y-range"; NULL: no range is given */
+    LookRange range;
+    enum { AXIS_AUTO, AXIS_LINEAR, AXIS_LOG } scale;
+} AxisWish;
+
+typedef struct {
+    const char *title;          /* such as "nodes reached (%)" */
+    const char *noun;           /* the same without its unit, for captions */
+    Scale scale;                /* unit of the axis, and the factor that converts values to it */
+    bool is_share;              /* by default, the axis goes from 0 to 100 % */
+    bool unit_at_tick;          /* the title does not name the unit, so the last tick does */
+    const SweepKey *key;        /* the swept key on this axis, or NULL */
+    AxisWish wish;
+    double low, high;           /* the ends, in the unit of the axis; set by axis_fit() or axis_span() */
+    bool log;
+    double step;                /* both ends are multiples of it and get a tick; 0: they need none */
+    bool missed;                /* the axis shows 100 % minus the share; set by axis_show_missed() */
+    bool zero;                  /* the low end of this logarithmic axis stands for 0 */
+} PlotAxis;
+
+/* The least and the greatest of some values. */
+typedef struct { double least, most, least_positive; } Extent;
+#define EXTENT_EMPTY ((Extent){ NAN, NAN, NAN })
+void extent_add(Extent *extent, double value);
+
+/* The axis of a metric.  `most` is the greatest value; it determines the unit, such as ms or s. */
+PlotAxis axis_of_metric(const char *name, double most, const AxisWish *wish);
+PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish);
+PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish);
+
+/* Gives the axis another noun, and the title that follows from it unless the scenario has a label. */
+void axis_rename(PlotAxis *axis, const char *noun);
+
+/* Converts a value in the base unit of `unit` to that of the axis; NaN if the units do not suit each other.  A number
+ * without a unit has the unit in the name of the metric; a share may be written as 0.9 or as 90. */
+double axis_value(const PlotAxis *axis, double value, Unit unit);
+
+/* Sets round ends that include 0 and all `values`, which have the unit of the axis.  If `prefers_log` is true and the
+ * values are positive, the ends are powers of ten.  What the scenario says about the axis comes first.  If a value is
+ * then outside the axis, adds a note to the sheet.  If the scenario's range does not suit the axis, sets
+ * samples->error.  `sheet` may be NULL. */
+void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet *sheet, Samples *samples);
+
+/* Like axis_fit(), but the ends are `low` and `high` unless the scenario says otherwise. */
+void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *values, PlotSheet *sheet,
+               Samples *samples);
+
+/* The distance between ticks: 1, 2 or 5 times a power of ten, so that about five of them cover `range`. */
+double axis_step(double range);
+
+/* ---- shares near 0 or 100 % (shares.c) ---- */
+
+/* If the `shares` (an array of double, from 0 to 1) of a metric differ only in their nines, and the scenario says
+ * nothing about the axis, turns it into an axis of the share missed and returns true. */
+bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares);
+
+/* Returns what the axis shows of a mean: the mean itself, or the share missed. */
+Estimate axis_estimate(const PlotAxis *axis, Estimate share);
+
+/* Like axis_fit(), for marks and curves, which need no 0: if all `means` are shares near 0 or near 100 %, so are the
+ * ends.  `bands` includes the means and their intervals. */
+void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bool prefers_log, PlotSheet *sheet,
+                    Samples *samples);
+
+/* The decimal places that shares need to differ wherever their marks on this axis do. */
+int axis_places(const PlotAxis *axis);
+
+/* ---- positions and ticks ---- */
+
+/* The position of a value: 0 at the low end, 1 at the high end. */
+double axis_share(const PlotAxis *axis, double value);
+
+typedef struct { double at; char text[48]; } AxisTick;
+
+/* Returns ticks (an array of AxisTick) whose texts do not touch on an axis that is `length` mm long. */
+GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal);
+double axis_widest(const GArray *ticks);        /* width of the widest text, mm */

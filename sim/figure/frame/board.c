@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/frame/board.h"
+
+#include <string.h>
+
+#define MARK 1.2                /* distance from the middle of a mark to its name */
+#define TEXT 1.45               /* half the height of a name */
+
+typedef struct { double x, y, half_width, half_height; } Area;
+typedef struct { double x0, y0, x1, y1; } Line;
+typedef struct { Area area; const char *name; } Mark;
+
+struct Board {
+    PlotSheet *sheet;
+    FrameBox box;
+    GArray *lines, *marks, *names;      /* arrays of Line, Mark and Area */
+};
+
+Board *board_new(PlotSheet *sheet, const FrameBox *box)
+{
+    Board *board = g_new(Board, 1);
+    *board = (Board){ sheet, *box, g_array_new(FALSE, FALSE, sizeof(Line)), g_array_new(FALSE, FALSE, sizeof(Mark)),
+                      g_array_new(FALSE, FALSE, sizeof(Area)) };
+    return board;
+}
+
+void board_free(Board *board)
+{
+    g_array_unref(board->lines);
+    g_array_unref(board->marks);
+    g_array_unref(board->names);
+    g_free(board);
+}
+
+void board_line(Board *board, double x0, double y0, double x1, double y1)
+{
+    Line line = { x0, y0, x1, y1 };
+    g_array_append_val(board->lines, line);
+}
+
+void board_mark(Board *board, double x, double y, double radius, const char *name)
+{
+    Mark mark = { { x, y, radius, radius }, name };
+    g_array_append_val(board->marks, mark);
+}
+
+static bool touch(const Area *a, const Area *b)
+{
+    return fabs(a->x - b->x) < a->half_width + b->half_width && fabs(a->y - b->y) < a->half_height + b->half_height;
+}
+
+static bool crosses(const Area *area, const Line *line)
+{
+    double dx = line->x1 - line->x0, dy = line->y1 - line->y0;
+    Area around = { line->x0 + dx / 2, line->y0 + dy / 2, fabs(dx) / 2 + 0.3, fabs(dy) / 2 + 0.3 };
+    double reach = fabs(dy) * (area->half_width + 0.3) + fabs(dx) * (area->half_height + 0.3);
+    return touch(area, &around) && fabs(dy * (area->x - line->x0) - dx * (area->y - line->y0)) < reach;
+}
+
+/* True if the name can stand in the area, and no mark with another name is nearer to it than its own. */
+static bool is_free(const Board *board, const Area *area, const char *name)
+{
+    Area wider = { area->x, area->y, area->half_width + 1, area->half_height + 1 };
+    for (guint i = 0; i < board->names->len; i++)
+        if (touch(area, &g_array_index(board->names, Area, i))) return false;
+    for (guint i = 0; i < board->marks->len; i++) {
+        const Mark *mark = &g_array_index(board->marks, Mark, i);
+        if (touch(name && strcmp(mark->name, name) != 0 ? &wider : area, &mark->area)) return false;
+    }
+    for (guint i = 0; i < board->lines->len; i++)
+        if (crosses(area, &g_array_index(board->lines, Line, i))) return false;
+    return true;
+}
+
+bool board_is_free(const Board *board, const FrameBox *box)
+{
+    Area area = { box->left + box->width / 2, box->top + box->height / 2, box->width / 2, box->height / 2 };
+    return is_free(board, &area, NULL);
+}
+
+static bool is_inside(const Board *board, const Area *area)
+{
+    const FrameBox *box = &board->box;
+    return area->x - area->half_width >= box->left - 1 && area->x + area->half_width <= box->left + box->width + 2 &&
+           area->y - TEXT >= box->top - 1.3 && area->y + TEXT <= box->top + box->height - 0.2;
+}
+
+/* Writes the name at the side of the area that is nearest to `x`, because most fonts are narrower than the area. */
+static void write_name(Board *board, const Area *area, double x, const char *text, int colour)
+{
+    double reach = area->half_width - 0.3;
+    if (area->x - reach >= x) frame_word(board->sheet, area->x - reach, area->y, FRAME_LEFT, colour, text);
+    else if (area->x + reach <= x) frame_word(board->sheet, area->x + reach, area->y, FRAME_RIGHT, colour, text);
+    else frame_word(board->sheet, area->x, area->y, FRAME_CENTER, colour, text);
+    g_array_append_vals(board->names, area, 1);
+}
+
+static bool crosses_names(const Board *board, const Line *line)
+{
+    for (guint i = 0; i < board->names->len; i++)
+        if (crosses(&g_array_index(board->names, Area, i), line)) return true;
+    return false;
+}
+
+/* Tries the eight sides of a mark, at the distance `gap`. */
+static bool name_around(Board *board, double x, double y, const char *text, int colour, double gap, bool leader)
+{
+    static const int ways[][2] = {
+        { 1, 0 }, { -1, 0 }, { 0, -1 }, { 0, 1 }, { 1, -1 }, { -1, -1 }, { 1, 1 }, { -1, 1 }
+    };
+    double half = frame_width(text) / 2 + 0.3;
+    for (size_t i = 0; i < G_N_ELEMENTS(ways); i++) {
+        double dx = ways[i][0], dy = ways[i][1], rise = dx != 0 && !leader ? gap - 0.8 : gap;
+        Area area = { x + dx * (half + gap), y + dy * (TEXT + rise), half, TEXT };
+        Line line = { x + dx * 0.8, y + dy * 0.8, x + dx * (gap - 0.4), y + dy * (gap - 0.4) };
+        if (!is_inside(board, &area) || !is_free(board, &area, text) || (leader && crosses_names(board, &line)))
+            continue;
+        write_name(board, &area, x, text, colour);
+        if (leader) frame_line(board->sheet, line.x0, line.y0, line.x1, line.y1, FRAME_FAINT);
+        if (leader) g_array_append_val(board->lines, line);
+        return true;
+    }
+    return false;
+}
+
+bool board_name(Board *board, double x, double y, const char *text, int colour, bool leader)
+{
+    enum { FARTHEST = 14 };
+    if (name_around(board, x, y, text, colour, MARK + 0.1, false) ||
+        name_around(board, x, y, text, colour, MARK + 1.1, false)) return true;
+    for (int gap = 3; leader && gap <= FARTHEST; gap++)
+        if (name_around(board, x, y, text, colour, gap, true)) return true;
+    return false;
+}
+
+bool board_name_line(Board *board, double y, const char *text, int colour, bool below)
+{
+    double half = frame_width(text) / 2 + 0.3;
+    for (int step = 0; step + 2 * half < board->box.width; step++)
+        for (int side = -1; side <= (below ? 1 : -1); side += 2) {
+            Area area = { board->box.left + 0.4 + step + half, y + side * (TEXT + 0.5), half, TEXT };
+            if (!is_inside(board, &area) || !is_free(board, &area, text)) continue;
+            write_name(board, &area, board->box.left, text, colour);
+            return true;
+        }
+    return false;
+}

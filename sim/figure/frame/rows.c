@@ -1,0 +1,177 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/frame/rows.h"
+
+enum { SPACIOUS = 6 };          /* up to this number, rows are further apart */
+
+/* The parts of bars have these colours in all rows; plots/rows.gp gets them as labels. */
+static const struct { uint32_t rgb; bool dark; } shades[ROWS_PARTS] = {
+    { 0x1d2f4f, true }, { 0xa9c0e2, false }, { 0x7f8c1d, true }, { 0x5483c6, true }, { 0xd9c9a8, false },
+};
+
+/* The widths of the columns of texts. */
+typedef struct { double names, more, words; } Columns;
+
+static const FrameRow *row_at(const FrameRows *rows, guint i) { return &g_array_index(rows->rows, FrameRow, i); }
+static guint part_count(const FrameRows *rows) { return g_strv_length((char **)rows->parts); }
+static double head_width(const char *head) { return head ? FRAME_SMALL * frame_width(head) : 0; }
+
+static double x_of(const FrameRows *rows, const FrameBox *box, double value)
+{
+    return box->left + box->width * axis_share(&rows->axis, value);
+}
+
+PlotSheet *rows_sheet_new(double width, double height)
+{
+    return plot_sheet_new("rows.gp", width, height,
+                          "row\ty\tvalue\tlow\thigh\tinner low\tinner high\tin words\tshare or parts");
+}
+
+/* Sets the left side and the width of the panel. */
+static Columns divide_width(const PlotSheet *sheet, const FrameRows *rows, FrameBox *box)
+{
+    Columns room = { 0, head_width(rows->heads[0]), head_width(rows->heads[1]) };
+    for (guint i = 0; i < rows->rows->len; i++) {
+        const FrameRow *row = row_at(rows, i);
+        if (!row->words && frame_width(row->name) < 0.3 * sheet->width)
+            room.names = fmax(room.names, frame_width(row->name));
+        if (!row->words) continue;
+        room.names = fmax(room.names, frame_width(row->name));
+        room.more = fmax(room.more, row->more ? frame_width(row->more) : 0);
+        room.words = fmax(room.words, frame_width(row->words));
+    }
+    room.words = fmin(room.words, 0.27 * sheet->width);
+    double numbers = room.words + (room.more > 0 ? room.more + 2 : 0);
+    room.names = fmin(room.names, fmin(fmax(0.62 * sheet->width - numbers, 10), 0.42 * sheet->width));
+    g_autoptr(GArray) ticks = axis_ticks(&rows->axis, 1000, true);
+    double overhang = axis_widest(ticks) / 2 + FRAME_EDGE;
+    box->left = fmax(FRAME_EDGE + room.names + 3, overhang);
+    box->width = sheet->width - box->left - fmax(FRAME_EDGE + numbers + 3, overhang);
+    return room;
+}
+
+static void write_data(PlotSheet *sheet, const FrameRows *rows, guint i)
+{
+    const FrameRow *row = row_at(rows, i);
+    double low = rows->axis.log && !rows->axis.zero && row->low < rows->axis.low ? rows->axis.low : row->low;
+    const double *parts = row->parts;
+    char kinds[] = "snnnnnnsnnnnn";
+    kinds[8 + (rows->axis.missed ? 1 : part_count(rows))] = '\0';
+    plot_sheet_row(sheet, kinds, *row->name ? row->name : "-", (double)(rows->rows->len - i), row->value, low,
+                   row->high, row->inner_low, row->inner_high, row->printed ? row->printed : row->words,
+                   rows->axis.missed ? row->stored : parts[0], parts[1], parts[2], parts[3], parts[4]);
+}
+
+/* Writes its length into each part of a bar that has room for it. */
+static void name_parts(PlotSheet *sheet, const FrameRows *rows, const FrameRow *row, const FrameBox *line)
+{
+    double start = 0;
+    for (guint k = 0; k < part_count(rows); k++) {
+        g_autofree char *text = digits_fixed(row->parts[k], rows->axis.high > 50 ? 0 : rows->axis.high > 1 ? 1 : 2);
+        double left = fmax(x_of(rows, line, start), line->left);
+        double right = fmin(x_of(rows, line, start + row->parts[k]), line->left + line->width);
+        if (right - left >= FRAME_SMALL * frame_width(text) + 0.4 && line->height > 4.2)
+            frame_small(sheet, (left + right) / 2, line->top + line->height / 2, FRAME_CENTER,
+                        shades[k].dark ? FRAME_WHITE : FRAME_INK, text);
+        start += row->parts[k];
+    }
+}
+
+static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const FrameBox *box, const Columns *room)
+{
+    const FrameRow *row = row_at(rows, i);
+    double step = box->height / rows->rows->len, top = box->top + i * step, paper = sheet->width - 2 * FRAME_EDGE;
+    FrameBox line = { box->left, top, box->width, step };
+    if (!row->words) {
+        frame_text(sheet, FRAME_EDGE, top + step - frame_height(row->name, paper), paper, FRAME_LEFT, FRAME_INK,
+                   row->name);
+        return;
+    }
+    int look = frame_look(sheet, &row->paint, 0);
+    double right = sheet->width - FRAME_EDGE, zero = axis_share(&rows->axis, 0);
+    frame_block(sheet, look, row->hollow);
+    write_data(sheet, rows, i);
+    frame_text(sheet, box->left - 3, top + (step - frame_height(row->name, room->names)) / 2, room->names, FRAME_RIGHT,
+               look, row->name);
+    frame_text(sheet, right, top + (step - frame_height(row->words, room->words)) / 2, room->words, FRAME_RIGHT,
+               FRAME_INK, row->words);
+    if (row->more) frame_word(sheet, right - room->words - 2, top + step / 2, FRAME_RIGHT, FRAME_INK, row->more);
+    if (!rows->guides || !rows->guides->len) name_parts(sheet, rows, row, &line);
+    if (rows->sides[0] && zero >= 0 && zero <= 1)
+        frame_line(sheet, x_of(rows, box, 0), top, x_of(rows, box, 0), top + step, FRAME_INK);
+    for (guint g = 0; rows->guides && g < rows->guides->len; g++)
+        frame_guide(sheet, &line, &rows->axis, &g_array_index(rows->guides, FrameGuide, g));
+}
+
+/* Writes the legend of the parts and the names of the guides and columns, and moves the panel below them. */
+static void write_heads(PlotSheet *sheet, const FrameRows *rows, FrameBox *box, const Columns *room)
+{
+    FrameSwatch swatches[ROWS_PARTS];
+    double right = sheet->width - FRAME_EDGE;
+    for (guint k = 0; k < part_count(rows); k++) {
+        swatches[k] = (FrameSwatch){ rows->parts[k], shades[k].rgb };
+        plot_sheet_number(sheet, "shade", shades[k].rgb);
+    }
+    bool guided = rows->guides && rows->guides->len;
+    if (part_count(rows))
+        box->top += frame_swatches(sheet, swatches, part_count(rows), box->left, right - room->words - 2, box->top);
+    for (guint g = 0; guided && g < rows->guides->len; g++) {
+        const FrameGuide *guide = &g_array_index(rows->guides, FrameGuide, g);
+        const char *text = frame_width(guide->text) <= sheet->width / 2 ? guide->text : guide->word;
+        double half = fmin(frame_width(text), right - FRAME_EDGE) / 2;
+        double x = CLAMP(x_of(rows, box, guide->at), half + FRAME_EDGE, right - half);
+        box->top += frame_text(sheet, x, box->top - 0.5, 2 * half, FRAME_CENTER, FRAME_INK, text);
+    }
+    if (!rows->heads[1]) return;
+    if (guided || !part_count(rows)) box->top += FRAME_LINE;
+    frame_small(sheet, right, box->top - FRAME_LINE / 2, FRAME_RIGHT, FRAME_SOFT, rows->heads[1]);
+    if (rows->heads[0])
+        frame_small(sheet, right - room->words - 2, box->top - FRAME_LINE / 2, FRAME_RIGHT, FRAME_SOFT, rows->heads[0]);
+    box->top += 0.6;
+}
+
+/* The height that the texts of a row need. */
+static double least_height(const PlotSheet *sheet, const FrameRows *rows, const Columns *room)
+{
+    double least = FRAME_LINE + 0.4, paper = sheet->width - 2 * FRAME_EDGE;
+    for (guint i = 0; i < rows->rows->len; i++) {
+        const FrameRow *row = row_at(rows, i);
+        least = fmax(least, frame_height(row->name, row->words ? room->names : paper) + 0.4);
+        if (row->words) least = fmax(least, frame_height(row->words, room->words) + 0.4);
+    }
+    return least;
+}
+
+static void write_sides(PlotSheet *sheet, const FrameRows *rows, const FrameBox *box, double half)
+{
+    double middle = box->left + box->width / 2, zero = x_of(rows, box, 0);
+    for (int i = 0; i < 2; i++) {
+        double reach = fmax(box->width / 2, fmin(frame_width(rows->sides[i]), half) + 1.5);
+        double inner = reach - 0.75 * fmin(frame_width(rows->sides[i]), half);
+        if (i ? middle + inner < zero : middle - inner > zero) continue;        /* it would stand on the wrong side */
+        frame_text(sheet, i ? middle + reach : middle - reach, box->top + box->height + FRAME_TICKS, half,
+                   i ? FRAME_RIGHT : FRAME_LEFT, FRAME_SOFT, rows->sides[i]);
+    }
+}
+
+void rows_place(PlotSheet *sheet, const FrameRows *rows)
+{
+    guint count = rows->rows->len, first = sheet->blocks + 1;
+    FrameBox box = { .top = frame_head(sheet, rows->heading, rows->where) + 1 };
+    Columns room = divide_width(sheet, rows, &box);
+    write_heads(sheet, rows, &box, &room);
+    double middle = box.left + box.width / 2, half = fmax(box.width / 2 - 1.5, fmin(middle, sheet->width - middle) - 3);
+    double sides = rows->sides[0] ? fmax(frame_height(rows->sides[0], half), frame_height(rows->sides[1], half)) : 0;
+    double rest = box.top + FRAME_TICKS + sides + frame_foot_height(sheet, rows->axis.title);
+    box.height = count * frame_share_height(sheet, rest, count, count > SPACIOUS ? 4.6 : 7,
+                                            least_height(sheet, rows, &room));
+    g_autoptr(GArray) ticks = axis_ticks(&rows->axis, box.width, true);
+    plot_sheet_number(sheet, "form", rows->form);
+    plot_sheet_number(sheet, "stack", part_count(rows));
+    frame_axis(sheet, 'x', &rows->axis, ticks);
+    frame_axis(sheet, 'y', &(PlotAxis){ .low = 0.5, .high = count + 0.5 }, NULL);
+    for (guint i = 0; i < count; i++) write_row(sheet, rows, i, &box, &room);
+    frame_panel(sheet, &box, first, sheet->blocks);
+    frame_x_ticks(sheet, &box, &rows->axis, ticks);
+    if (rows->sides[0]) write_sides(sheet, rows, &box, half);
+    frame_foot(sheet, rows->axis.title, middle, box.top + box.height + FRAME_TICKS + sides);
+}

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Fits an axis to shares that would form one flat line between 0 and 100 %. */
+#include <math.h>
+#include <string.h>
+
+#include "figure/frame/axis.h"
+#include "scenario/quantity.h"
+
+#define NEAR 40.0               /* shares within this distance of 0 or 100 % get an axis of their own, % */
+#define MOST_STEPS 6            /* between the ends of an axis near 100 % */
+#define USED 0.45               /* such shares use at least this part of their axis */
+#define EQUAL 1e-7              /* shares that differ less are equal, % */
+#define ZERO_ROOM 4.0           /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
+
+bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares)
+{
+    const MetricName *known = measure_find(metric);
+    const AxisWish *wish = &axis->wish;
+    if (!axis->is_share || !known || known->better != BETTER_HIGHER || wish->label || wish->range_key || wish->scale)
+        return false;
+    Extent missed = EXTENT_EMPTY;
+    guint none = 0, some = 0;
+    for (guint i = 0; i < shares->len; i++) {
+        double value = 100 * (1 - g_array_index(shares, double, i));
+        if (value < -EQUAL) return false;
+        if (value > EQUAL) extent_add(&missed, value), some++;
+        else none += !isnan(value);
+    }
+    double ratio = missed.most / missed.least;
+    if (none > some || !((missed.most <= 2 && ratio >= 20) || (missed.most <= 11 && ratio >= 300))) return false;
+    const char *rest = metric_rest(known);
+    g_autofree char *object = measure_object(metric);
+    g_autofree char *noun = rest ? g_strconcat(rest, object ? ", " : NULL, object, NULL)
+                                 : g_strconcat("100 minus ", axis->noun, NULL);
+    axis_rename(axis, noun);
+    return axis->missed = true;
+}
+
+Estimate axis_estimate(const PlotAxis *axis, Estimate share)
+{
+    if (!axis->missed) return share;
+    double low = share.low, missed = 1 - share.value;
+    share.value = 100 * missed <= EQUAL ? 0 : missed;
+    share.low = share.high > 1 ? 0 : 1 - share.high;
+    share.high = 1 - low;
+    return share;
+}
+
+static void fit_missed(PlotAxis *axis, const Extent *means, const Extent *bands, PlotSheet *sheet)
+{
+    double least = fmax(bands->least_positive, means->least_positive / 10);
+    axis->log = true;
+    axis->low = pow(10, floor(log10(least) + 1e-9));
+    double power = pow(10, floor(log10(bands->most))), factor = bands->most / power;
+    axis->high = power * (factor <= 2 ? 2 : factor <= 5 ? 5 : 10);
+    axis->zero = means->least <= 0;
+    if (axis->zero) axis->low /= ZERO_ROOM;
+    if (!sheet) return;
+    plot_sheet_explain(sheet, "The axis shows what is missing to 100\u00a0%%; it is logarithmic%s.",
+                       axis->zero ? ", with 0 at its end" : "");
+    if (!axis->zero && bands->least < axis->low)
+        plot_sheet_explain(sheet, "An interval that reaches the end of the axis goes further.");
+}
+
+/* Sets round ends around shares near 100 %, and returns the step between ticks.  The upper end is 100 unless the shares
+ * would then be too close. */
+static double ends_near_all(const Extent *bands, bool equal, double *low, double *high)
+{
+    static const double factors[] = { 1, 2, 5, 10, 20, 50, 100 };
+    double most = fmin(bands->most, 100), used = most - bands->least;
+    bool to_all = equal || used >= (USED + 0.2) * (100 - bands->least);
+    double range = fmax(to_all ? 100 - bands->least : used, equal ? 10 : 0), step = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(factors) && (!i || *high - *low > (MOST_STEPS + 0.5) * step); i++) {
+        step = factors[i] * pow(10, floor(log10(range)) - 1);
+        *low = fmax(floor((bands->least - 0.02 * range) / step) * step, 0);
+        *high = to_all ? 100 : fmin(ceil(most / step - 1e-9) * step, 100);
+        if (used >= USED * (100 - *low)) *high = 100;
+    }
+    if (*low < NEAR) *low = 0, *high = 100;         /* wide intervals: too little is gained */
+    return *low > 0 ? step : 0;
+}
+
+void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bool prefers_log, PlotSheet *sheet,
+                    Samples *samples)
+{
+    bool shares = axis->is_share && means->least >= 0 && means->most <= 100 + EQUAL && !axis->wish.range_key &&
+                  axis->wish.scale != AXIS_LOG;
+    double low = 0, high = 100;
+    if (axis->missed) {
+        fit_missed(axis, means, bands, sheet);
+    } else if (shares && means->least >= 100 - NEAR) {
+        axis->step = ends_near_all(bands, means->most - means->least <= EQUAL, &low, &high);
+        axis_span(axis, low, high, false, bands, sheet, samples);
+        if (sheet && low > 0) plot_sheet_explain(sheet, "The axis of the shares does not begin at 0.");
+    } else if (shares && means->most > 0 && means->most <= NEAR) {
+        double step = axis_step(bands->most);
+        axis_span(axis, 0, fmin(ceil(bands->most / step - 1e-9) * step, 100), false, bands, sheet, samples);
+    } else {
+        axis_fit(axis, bands, prefers_log, sheet, samples);
+    }
+}
+
+int axis_places(const PlotAxis *axis)
+{
+    double range = axis->high - axis->low;
+    return axis->is_share && !axis->log && range <= 20 ? (int)fmin(ceil(log10(20.01 / range)), 6) : 0;
+}

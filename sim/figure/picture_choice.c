@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Chooses the publication that the pictures of several runs show. */
+#include "figure/picture_choice.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "core/compare.h"
+
+#define TIE 0.005               /* publications whose reach is this near to the best one are equally typical */
+#define FIRST 1.0               /* the handicap of the first publication, from which a protocol may still be learning */
+
+typedef struct { double begin, end; } FailedSpan;       /* s; a node is down, a link cut, or the network partitioned */
+
+static GArray *failed_spans(Samples *samples, gint64 run)
+{
+    g_autoptr(sqlite3_stmt) rows = query_new(
+        samples, "SELECT time_s, kind IN ('down', 'leave', 'cut', 'part') FROM event WHERE run = ? AND kind IN "
+        "('down', 'leave', 'cut', 'part', 'up', 'restart', 'mend', 'heal') ORDER BY time_s, rowid", "i", run);
+    GArray *spans = g_array_new(FALSE, FALSE, sizeof(FailedSpan));
+    for (int failed = 0; query_next(samples, rows);) {
+        FailedSpan span = { sqlite3_column_double(rows, 0), INFINITY };
+        bool begins = sqlite3_column_int(rows, 1);
+        if (begins && failed == 0) g_array_append_val(spans, span);
+        if (!begins && failed == 1) g_array_index(spans, FailedSpan, spans->len - 1).end = span.begin;
+        failed = MAX(failed + (begins ? 1 : -1), 0);
+    }
+    return spans;
+}
+
+/* Returns the mean over the replications of what `value` selects for the run r.id, with `name` as ?2. */
+static double mean_of_runs(Samples *samples, gint64 run, const char *value, const char *name, const FailedSpan *span)
+{
+    g_autofree char *sql = g_strdup_printf(
+        "SELECT avg((%s)), ?3, ?4 FROM run own JOIN run r USING (variant, point) WHERE own.id = ?1", value);
+    g_autoptr(sqlite3_stmt) row = query_new(samples, sql, "isdd", run, name, span->begin, span->end);
+    return query_next(samples, row) ? query_number(row, 0) : NAN;
+}
+
+/* The mean reach of the publications of a workload, or of all that were made during `span` if it is not NULL. */
+static double mean_reach(Samples *samples, gint64 run, const char *workload, const FailedSpan *span)
+{
+    static const char metric[] = "SELECT value FROM metric WHERE run = r.id AND name = ?2";
+    static const char series[] = "SELECT avg(value) FROM series WHERE run = r.id AND name = ?2 AND time_s > ?3 AND "
+                                 "time_s <= ?4";
+    if (span) return mean_of_runs(samples, run, series, "delivery_ratio", span);
+    g_autofree char *own = g_strdup_printf("delivery_ratio[workload.%s]", workload ? workload : "");
+    const char *name = samples_find(samples->metrics, own) >= 0 ? own : "delivery_ratio";
+    return mean_of_runs(samples, run, metric, name, &(FailedSpan){ 0 });
+}
+
+/* Results of 0.1.0 lack the column `expected`; all other nodes count there. */
+static const char recorded[] =
+    "WITH copies AS (SELECT workload, publication, sum(counts) AS reached, max(delivered_s) AS last FROM ("
+    "  SELECT workload, publication, delivered_s, 1 AS counts FROM delivery WHERE run = ?1 UNION ALL"
+    "  SELECT workload, publication, delivered_s, 0 FROM arrival WHERE run = ?1) GROUP BY 1, 2) "
+    "SELECT p.workload, p.publication, published_s, last - published_s, 1.0 * coalesce(delivered, reached) / "
+    "  coalesce(expected, (SELECT count(*) - 1 FROM node WHERE run = ?1)), "
+    "  (SELECT min(published_s) FROM publication WHERE run = ?1) "
+    "FROM publication p LEFT JOIN copies c ON c.publication = p.publication AND c.workload IS p.workload "
+    "WHERE p.run = ?1 AND (last IS NOT NULL OR delivered = 0) ORDER BY published_s, p.workload, p.publication";
+
+static void candidate_clear(gpointer candidate) { g_free(((Recorded *)candidate)->workload); }
+
+GArray *candidates_read(Samples *samples, gint64 run)
+{
+    GArray *candidates = g_array_new(FALSE, FALSE, sizeof(Recorded));
+    g_array_set_clear_func(candidates, candidate_clear);
+    g_autoptr(GArray) spans = failed_spans(samples, run);
+    g_autoptr(GHashTable) means = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_autoptr(sqlite3_stmt) rows = query_new(samples, recorded, "i", run);
+    for (guint next = 0; query_next(samples, rows);) {
+        Recorded one = { query_copy(rows, 0), sqlite3_column_int64(rows, 1), sqlite3_column_double(rows, 2),
+                          .reach = sqlite3_column_double(rows, 4), .duration = sqlite3_column_double(rows, 3) };
+        while (next < spans->len && g_array_index(spans, FailedSpan, next).end <= one.published) next++;
+        const FailedSpan *span = next < spans->len ? &g_array_index(spans, FailedSpan, next) : NULL;
+        if (span && span->begin > one.published) span = NULL;
+        one.failure_end = span ? span->end : NAN;
+        /* With several periods of failures, as under churn, those of the other runs lie elsewhere. */
+        one.after_others = span && spans->len == 1 && span->begin > sqlite3_column_double(rows, 5);
+        g_autofree char *phase = g_strdup_printf("%d %s", one.after_others, query_text(rows, 0));
+        if (!g_hash_table_contains(means, phase)) {
+            double mean = mean_reach(samples, run, one.workload, one.after_others ? span : NULL);
+            g_hash_table_insert(means, g_strdup(phase), g_memdup2(&mean, sizeof mean));
+        }
+        one.mean = *(const double *)g_hash_table_lookup(means, phase);
+        g_array_append_val(candidates, one);
+    }
+    return candidates;
+}
+
+const Recorded *candidates_find(const GArray *candidates, const Picture *like)
+{
+    for (guint i = 0; like && i < candidates->len; i++) {
+        const Recorded *one = &g_array_index(candidates, Recorded, i);
+        if (one->number == like->number && g_strcmp0(one->workload, like->workload) == 0) return one;
+    }
+    return NULL;
+}
+
+/* How well one publication stands for all runs. */
+typedef struct {
+    const Recorded *first;
+    guint runs;                 /* number of the runs that have recorded it */
+    bool has_copies, during;    /* in any of them */
+    double reach_off, duration_off;
+} Score;
+
+static double usual_duration(const GArray *candidates)
+{
+    g_autofree double *sorted = g_new0(double, candidates->len + 1);
+    for (guint i = 0; i < candidates->len; i++) sorted[i] = g_array_index(candidates, Recorded, i).duration;
+    qsort(sorted, candidates->len, sizeof *sorted, compare_doubles);
+    return sorted[candidates->len / 2];
+}
+
+/* `places` maps the name of a publication to its index in `scores`, plus 1. */
+static void scores_add(GArray *scores, GHashTable *places, const GArray *candidates)
+{
+    double usual = fmax(usual_duration(candidates), 1e-6);
+    for (guint i = 0; i < candidates->len; i++) {
+        const Recorded *one = &g_array_index(candidates, Recorded, i);
+        char *name = g_strdup_printf("%" G_GINT64_FORMAT " %s", one->number, one->workload ? one->workload : "");
+        guint place = GPOINTER_TO_UINT(g_hash_table_lookup(places, name));
+        if (!place) place = g_array_append_vals(scores, &(Score){ .first = one }, 1)->len;
+        g_hash_table_insert(places, name, GUINT_TO_POINTER(place));
+        Score *score = &g_array_index(scores, Score, place - 1);
+        score->runs++;
+        score->has_copies |= one->duration > 0 || one->reach > 0;
+        score->during |= !isnan(one->failure_end);
+        score->reach_off += isnan(one->mean) ? 0 : fabs(one->reach - one->mean);
+        score->duration_off += i ? 0 : FIRST;
+        score->duration_off += fabs(log(fmax(one->duration, 1e-6) / usual));
+    }
+}
+
+/* Positive if `a` suits the pictures better than `b`, before their reach is looked at. */
+static int suits_better(const Score *a, const Score *b)
+{
+    if (a->runs != b->runs) return a->runs > b->runs ? 1 : -1;
+    return a->has_copies != b->has_copies ? a->has_copies - b->has_copies : a->during - b->during;
+}
+
+Picture *plot_picture_typical(Samples *samples, const gint64 *runs, guint count)
+{
+    g_autoptr(GPtrArray) lists = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
+    g_autoptr(GArray) scores = g_array_new(FALSE, FALSE, sizeof(Score));
+    g_autoptr(GHashTable) places = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint i = 0; i < count; i++) {
+        g_ptr_array_add(lists, candidates_read(samples, runs[i]));
+        scores_add(scores, places, lists->pdata[i]);
+    }
+    Picture *picture = plot_picture_new(0);
+    if (!scores->len) return picture;
+    const Score *all = (const Score *)(void *)scores->data, *nearest = all;
+    for (const Score *score = all; score < all + scores->len; score++) {
+        int order = suits_better(score, nearest);
+        if (order > 0 || (order == 0 && score->reach_off < nearest->reach_off)) nearest = score;
+    }
+    const Score *best = nearest;
+    for (const Score *score = all; score < all + scores->len; score++)
+        if (suits_better(score, nearest) == 0 && score->reach_off <= nearest->reach_off + TIE &&
+            score->duration_off < best->duration_off) best = score;
+    picture->workload = g_strdup(best->first->workload);
+    picture->number = best->first->number;
+    return picture;
+}

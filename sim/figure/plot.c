@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/plot.h"
+
+#include <string.h>
+
+#include "core/error.h"
+#include "core/units.h"
+#include "figure/font.h"
+#include "figure/plot_parts.h"
+#include "figure/plot_gnuplot.h"
+#include "report/table.h"
+
+/* Returns the image formats of a figure.  If one is unknown, returns NULL and sets *error. */
+static char **formats_of(const PlotOrder *order, const PlotAsk *ask, GError **error)
+{
+    static const char *const images[] = { "svg", "pdf", "png", "tex", NULL };
+    static const char *const films[] = { "gif", "svg", "png", NULL };
+    const char *const *known = order->animate ? films : images;
+    g_auto(GStrv) formats = parse_list(order->format ? order->format : ask->format ? ask->format : known[0]);
+    for (guint i = 0; formats[i]; i++)
+        if (!g_strv_contains(known, formats[i]))
+            return error_set(error, SIM_ERROR_UNKNOWN, "unknown format '%s'; use %s", formats[i],
+                             order->animate ? "gif, svg or png" : "svg, pdf, png or tex"), NULL;
+    return g_steal_pointer(&formats);
+}
+
+/* Returns the directory for the figures.  The default, plots/ next to the results, must not be a symbolic link: in
+ * untrusted results, such a link could point to any directory. */
+static char *directory_of(const PlotOrder *order, GError **error)
+{
+    if (order->directory) return g_strdup(order->directory);
+    bool is_directory = g_file_test(order->results, G_FILE_TEST_IS_DIR);
+    g_autofree char *base = is_directory ? g_strdup(order->results) : g_path_get_dirname(order->results);
+    g_autofree char *plots = g_build_filename(order->beside ? order->beside : base, "plots", NULL);
+    if (!g_file_test(plots, G_FILE_TEST_IS_SYMLINK)) return g_steal_pointer(&plots);
+    return error_set(error, SIM_ERROR_FILE, "%s is a symbolic link; remove it, or use -o DIR", plots), NULL;
+}
+
+static PlotSheet *sheet_of(Samples *samples, const PlotAsk *ask, GError **error)
+{
+    g_autoptr(PlotSheet) sheet = plot_parts(samples, ask);
+    if (samples->error) {
+        g_propagate_prefixed_error(error, g_steal_pointer(&samples->error), "%s: ", ask->name);
+        return NULL;
+    }
+    if (sheet->svg) return g_steal_pointer(&sheet);     /* this drawing already contains title and caption */
+    g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", sheet->width - 3, PLOT_FONT, false);
+    g_auto(GStrv) caption = plot_caption_lines(samples, ask, sheet->key->str, sheet->statistics->str, sheet->width - 3,
+                                               2.469);
+    for (guint i = 0; title[i]; i++) plot_sheet_text(sheet, "title", title[i]);
+    for (guint i = 0; caption[i]; i++) plot_sheet_text(sheet, "caption", caption[i]);
+    return g_steal_pointer(&sheet);
+}
+
+/* Writes NAME.caption.md and NAME.caption.tex. */
+static bool write_caption(const char *directory, const char *name, const char *caption, GError **error)
+{
+    g_autofree char *markdown = table_escape(caption, TABLE_MARKDOWN), *latex = table_escape(caption, TABLE_LATEX);
+    g_autofree char *md_name = g_strconcat(name, ".caption.md", NULL), *md = g_strconcat(markdown, "\n", NULL);
+    g_autofree char *tex_name = g_strconcat(name, ".caption.tex", NULL);
+    g_autofree char *tex = g_strdup_printf("\\caption{%s}\\label{fig:%s}\n", latex, name);
+    return plot_gnuplot_beside(directory, md_name, md, error) && plot_gnuplot_beside(directory, tex_name, tex, error);
+}
+
+static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArray *drawn, GError **error)
+{
+    if (ask->fault) return error_set(error, ask->fault_code, "%s", ask->fault);
+    g_auto(GStrv) formats = formats_of(order, ask, error);
+    g_autofree char *directory = formats ? directory_of(order, error) : NULL;
+    if (!directory) return false;
+    if (order->columns) ask->width = order->columns == 2 ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN, ask->height = 0;
+    if (order->captions) ask->caption = false;          /* a report prints the caption itself */
+    ask->brief = order->captions && order->captions->len;
+    g_autoptr(PlotSheet) sheet = sheet_of(samples, ask, error);
+    if (!sheet) return false;
+    g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet->key->str, sheet->statistics->str);
+    g_autofree char *caption = g_strjoinv(" ", paragraphs);
+    for (guint i = 0; formats[i]; i++) {
+        if (!plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error)) return false;
+        if (ask->unlisted) g_ptr_array_set_size(drawn, (gint)drawn->len - 1);
+        if (order->captions) g_ptr_array_add(order->captions, g_strdup(caption));
+    }
+    for (guint i = 0; order->advice && !ask->unlisted && i < sheet->advice->len; i++)
+        g_ptr_array_add(order->advice, g_strdup_printf("%s: %s", ask->name, (char *)sheet->advice->pdata[i]));
+    return order->animate || !*formats || write_caption(directory, ask->name, caption, error);
+}
+
+bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error)
+{
+    SampleRange range = SAMPLES_ALL;
+    range.finished = true;
+    g_autoptr(Samples) samples = samples_read_as(order->results, order->scenario, range, error);
+    return samples && plot_samples(order, samples, drawn, error);
+}
+
+/* Adds a line to the message of *all, unless it has this line already. */
+static void add_failure(GError **all, const GError *one)
+{
+    if (!*all) *all = g_error_copy(one);
+    if (strstr((*all)->message, one->message)) return;
+    g_autofree char *before = (*all)->message;
+    (*all)->message = g_strconcat(before, "\n", one->message, NULL);
+}
+
+bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GError **error)
+{
+    if (!samples->variants->len)
+        return error_set(error, SIM_ERROR_RESULT, "%s: contains no finished run; start 'banyan run' first",
+                         sqlite3_db_filename(samples->db, "main"));
+    g_autoptr(GPtrArray) requests = g_ptr_array_new_with_free_func(g_free);
+    if (order->animate) plot_choice_add(requests, "film", plot_film, "", "");
+    else plot_choice_asked(requests, samples);
+    if (!order->animate) plot_choice_tune(requests, samples);
+    if (!order->animate && order->add_figures) order->add_figures(requests, samples);
+    if (!requests->len && !samples->error) plot_choice_default(requests, samples);
+    if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
+    GError *failures = NULL;
+    for (guint i = 0; i < requests->len; i++) {
+        PlotAsk *ask = requests->pdata[i];
+        g_autoptr(GError) why = NULL;
+        if (order->for_page && (ask->make == plot_overlay || ask->make == plot_sequence)) continue;
+        if (order->captions && ask->unlisted) continue;
+        if (!draw(order, samples, ask, drawn, &why)) add_failure(&failures, why);
+    }
+    if (failures) g_propagate_error(error, failures);
+    return !failures;
+}

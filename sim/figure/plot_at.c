@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads the keys of [plot] that choose among variants and swept values, and chooses the default x axis. */
+#include <string.h>
+
+#include "core/suggest.h"
+#include "figure/plot_roles.h"
+
+bool plot_key_is_nodes(const SweepKey *key)
+{
+    return g_str_has_prefix(key->key, "failure.") &&
+           (g_str_has_suffix(key->key, ".nodes") || g_str_has_suffix(key->key, ".links"));
+}
+
+bool plot_key_is_names(const SweepKey *key) { return !key->numeric || plot_key_is_nodes(key); }
+
+static char *without_blanks(const char *text)
+{
+    g_auto(GStrv) parts = g_strsplit(text, " ", -1);
+    return g_strjoinv("", parts);
+}
+
+/* Returns the index of a value of the key, written as in the scenario or as in figures; -1 if it has none. */
+static int find_value(const SweepKey *key, const char *text)
+{
+    g_autofree char *packed = without_blanks(text);
+    for (guint i = 0; i < key->count; i++) {
+        const SweepValue *value = &key->values[i];
+        g_autofree char *shown = without_blanks(value->mark);
+        double number;
+        bool is_plain = value->unit == UNIT_NONE || value->unit == UNIT_SHARE;
+        bool is_number = is_plain ? parse_number(text, &number, NULL) || parse_quantity(text, UNIT_SHARE, &number, NULL)
+                                  : parse_quantity(text, value->unit, &number, NULL);
+        if (strcmp(shown, packed) == 0 || strcmp(value->raw, text) == 0 || (is_number && number == value->value))
+            return (int)i;
+    }
+    return -1;
+}
+
+/* True if `name` is the key or its end, such as "nodes" for "overlay.nodes". */
+static bool is_called(const SweepKey *key, const char *name)
+{
+    g_autofree char *end = g_strconcat(".", name, NULL);
+    return strcmp(key->key, name) == 0 || g_str_has_suffix(key->key, end);
+}
+
+static bool read_one(Samples *samples, const char *item, const bool *busy, int *place)
+{
+    const char *equals = strchr(item, '='), *open = strchr(item, '(');
+    bool named = equals && (!open || equals < open);
+    g_autofree char *name = named ? g_strstrip(g_strndup(item, (gsize)(equals - item))) : NULL;
+    g_autofree char *text = g_strstrip(g_strdup(named ? equals + 1 : item));
+    for (int round = 0; round < 2; round++)
+        for (guint k = 0; k < samples->keys->len; k++) {
+            if (place[k] >= 0 || (busy[k] && !round) || (name && !is_called(sweep_key(samples, k), name))) continue;
+            place[k] = find_value(sweep_key(samples, k), text);
+            if (place[k] >= 0) return true;
+        }
+    g_autofree char *last = sweep_label(samples, samples->points->len - 1, G_MAXUINT, G_MAXUINT);
+    return query_fail(samples, SIM_ERROR_UNKNOWN, "at: the sweep has no point '%s'%s%s", item,
+                      *last ? "; the last one is " : "", last);
+}
+
+bool plot_at_read(Samples *samples, const char *at, const bool *busy, int *place)
+{
+    g_auto(GStrv) items = parse_list(at ? at : "");
+    for (guint k = 0; k < samples->keys->len; k++) place[k] = -1;
+    for (guint i = 0; items[i]; i++)
+        if (!read_one(samples, items[i], busy, place)) return false;
+    return true;
+}
+
+int plot_default_x(Samples *samples, const PlotAsk *ask)
+{
+    guint keys = samples->keys->len;
+    g_autofree bool *busy = g_new0(bool, keys + 1);
+    g_autofree int *place = g_new0(int, keys + 1);
+    for (guint k = 0; k < keys; k++)
+        busy[k] = g_strcmp0(sweep_key(samples, k)->key, ask->curves) == 0 ||
+                  g_strcmp0(sweep_key(samples, k)->key, ask->panels) == 0;
+    if (!plot_at_read(samples, ask->at, busy, place)) return -1;
+    int best = -1;
+    guint highest = 0;
+    for (guint k = 0; k < keys; k++) {
+        const SweepKey *key = sweep_key(samples, k);
+        guint failure = g_str_has_prefix(key->key, "failure.") ? 2 : g_str_has_suffix(key->key, ".loss");
+        guint score = (place[k] < 0 && key->count > 1) << 24 | !plot_key_is_names(key) << 23 | failure << 20 |
+                      MIN(key->count, 0xfffff);
+        if (!busy[k] && score > highest) highest = score, best = (int)k;
+    }
+    return best;
+}
+
+GArray *plot_variants_of(Samples *samples, const PlotAsk *ask)
+{
+    g_autoptr(GArray) chosen = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_auto(GStrv) names = parse_list(ask->variants ? ask->variants : "");
+    for (guint i = 0; names[i]; i++) {
+        int found = samples_find(samples->variants, names[i]);
+        g_autofree char *hint = found < 0 ? suggest_from(names[i], samples->variants) : NULL;
+        if (found < 0)
+            return query_fail(samples, SIM_ERROR_UNKNOWN, "variants: the results have no '%s'%s", names[i], hint), NULL;
+        g_array_append_val(chosen, found);
+    }
+    if (chosen->len) return g_steal_pointer(&chosen);
+    /* The order of the scenario as it is now, which may differ from that of the runs. */
+    g_autoptr(GHashTable) left = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint v = 0; v < samples->variants->len; v++)
+        g_hash_table_insert(left, samples->variants->pdata[v], &samples->variants->pdata[v]);
+    g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
+    for (char **section = sections; *section; section++) {
+        const char *name = g_str_has_prefix(*section, "variant ") ? *section + strlen("variant ") : "";
+        void **slot = g_hash_table_lookup(left, name);
+        guint v = slot ? (guint)(slot - samples->variants->pdata) : 0;
+        if (g_hash_table_remove(left, name)) g_array_append_val(chosen, v);
+    }
+    for (guint v = 0; v < samples->variants->len; v++)
+        if (g_hash_table_contains(left, samples_variant(samples, v))) g_array_append_val(chosen, v);
+    return g_steal_pointer(&chosen);
+}

@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What the cells of a figure show, and their names. */
+#include <string.h>
+
+#include "figure/plot_roles.h"
+#include "scenario/quantity.h"
+
+#define SET "[nodes."
+
+GPtrArray *plot_sets_of(const Samples *samples)
+{
+    GPtrArray *sets = g_ptr_array_new();
+    for (guint m = 0; m < samples->metrics->len; m++) {
+        const char *suffix = strstr(samples_metric(samples, m), SET);
+        if (!suffix || !g_str_has_suffix(suffix, "]")) continue;
+        suffix = g_intern_string(suffix);
+        if (!g_ptr_array_find(sets, suffix, NULL)) g_ptr_array_add(sets, (gpointer)suffix);
+    }
+    return sets;
+}
+
+bool plot_has_sets(const Samples *samples, const char *metric)
+{
+    g_autofree char *start = g_strconcat(metric, SET, NULL);
+    for (guint m = 0; m < samples->metrics->len; m++)
+        if (g_str_has_prefix(samples_metric(samples, m), start)) return true;
+    return false;
+}
+
+/* Returns the words of a label that all `labels` have, or else the others. */
+static char *words_shared(char **labels, const char *label, bool shared)
+{
+    g_auto(GStrv) words = g_strsplit_set(label, " ,", -1);
+    GString *kept = g_string_new("");
+    for (char **word = words; *word; word++) {
+        bool in_all = true;
+        for (char **other = labels; *other; other++) {
+            g_auto(GStrv) its = g_strsplit_set(*other, " ,", -1);
+            in_all = in_all && g_strv_contains((const char *const *)its, *word);
+        }
+        if (**word && in_all == shared) g_string_append_printf(kept, "%s%s", kept->len ? " " : "", *word);
+    }
+    return g_string_free(kept, FALSE);
+}
+
+char **plot_metric_names(char **metrics, char **subject)
+{
+    guint count = g_strv_length(metrics);
+    g_auto(GStrv) labels = g_new0(char *, count + 1), rests = g_new0(char *, count + 1);
+    for (guint i = 0; i < count; i++) {
+        Course course = quantity_course(metrics[i]);
+        labels[i] = quantity_is_only_course(metrics[i]) ? g_strdup(course.label) : measure_noun(metrics[i]);
+    }
+    *subject = words_shared(labels, labels[0], true);
+    bool brief = **subject;
+    for (guint i = 0; i < count; i++) {
+        rests[i] = words_shared(labels, labels[i], false);
+        brief = brief && *rests[i] && strstr(labels[i], *subject);
+    }
+    if (brief) return g_steal_pointer(&rests);
+    g_free(*subject);
+    *subject = g_strjoinv(count > 2 ? ", " : " and ", labels);
+    return g_steal_pointer(&labels);
+}
+
+const char *plot_value_name(const SweepKey *key, const SweepValue *value)
+{
+    g_autofree char *inner = NULL, *function = key->numeric ? parse_call(value->mark, &inner) : NULL;
+    return g_intern_string(function ? inner : value->mark);
+}
+
+const char *plot_cell_name(const PlotCell *cell, const char *name)
+{
+    g_autofree char *whole = g_strconcat(name, cell->set, NULL);
+    return g_intern_string(whole);
+}
+
+const char *plot_cell_metric(const PlotRoles *roles, const PlotCell *cell)
+{
+    return plot_cell_name(cell, roles->metrics[cell->y]);
+}
+
+Estimate plot_cell_mean(const Samples *samples, const PlotRoles *roles, const PlotCell *cell)
+{
+    return samples_named(samples, cell->variant, cell->point, plot_cell_metric(roles, cell));
+}
+
+Paint plot_cell_paint(const Samples *samples, const PlotRoles *roles, const PlotCell *cell)
+{
+    return roles->curves_are_keys ? paint_of(cell->curve) : paint_of_variant(samples, cell->variant);
+}
+
+char *plot_roles_heading(const PlotRoles *roles)
+{
+    return g_strconcat(*roles->by ? "by " : "", roles->by, *roles->by && *roles->where ? "; " : "", roles->where, NULL);
+}
+
+void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet)
+{
+    if (roles->thinned) plot_sheet_explain(sheet, "%s", roles->thinned);
+    if (roles->ignored) plot_sheet_advise(sheet, "at: %s has no effect, because its key is on an axis", roles->ignored);
+    if (!roles->omitted->len) return;
+    plot_sheet_explain(sheet, "%s", roles->omitted->str);
+    plot_sheet_advise(sheet, "%s Choose others with 'variants' or 'at' in [plot].", roles->omitted->str);
+    g_string_append_printf(sheet->omitted, "%s%s", sheet->omitted->len ? " " : "", roles->omitted->str);
+}

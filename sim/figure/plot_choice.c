@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/plot_parts.h"
+
+#include <string.h>
+
+#include "core/suggest.h"
+#include "report/comment.h"
+#include "figure/view/spread.h"
+
+static bool taken(const GPtrArray *requests, const char *name)
+{
+    for (guint i = 0; i < requests->len; i++)
+        if (strcmp(((PlotAsk *)requests->pdata[i])->name, name) == 0) return true;
+    return false;
+}
+
+/* Makes a file name that no other figure has, without characters that have a special meaning in a path, a shell or
+ * gnuplot. */
+static const char *file_name(const GPtrArray *requests, const char *name)
+{
+    g_autofree char *base = g_strdup(*name ? name : "plot");
+    g_strcanon(base, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_", '-');
+    if (*base == '-') *base = '_';
+    g_autofree char *unique = g_strdup(base);
+    for (guint i = 2; taken(requests, unique); i++) {
+        g_free(unique);
+        unique = g_strdup_printf("%s-%u", base, i);
+    }
+    return g_intern_string(unique);
+}
+
+PlotAsk *plot_choice_add(GPtrArray *requests, const char *name, PlotMaker *make, const char *y, const char *x)
+{
+    PlotAsk *ask = g_new0(PlotAsk, 1);
+    *ask = (PlotAsk){ .name = file_name(requests, name), .make = make, .y = g_intern_string(y),
+                      .x = g_intern_string(x), .from = -1, .until = -1 };
+    g_ptr_array_add(requests, ask);
+    return ask;
+}
+
+bool plot_has(char **names, const char *name)
+{
+    return g_strv_contains((const char *const *)names, name);
+}
+
+/* Returns the value of a key of a section, or `fallback` if the key is not set. */
+static const char *value_of(const Samples *samples, const char *section, const char *key, const char *fallback)
+{
+    g_autofree char *value = g_key_file_get_value(samples->scenario, section, key, NULL);
+    return value ? g_intern_string(g_strstrip(value)) : fallback;
+}
+
+static bool unknown(Samples *samples, const char *section, const char *key, const char *value, char **names)
+{
+    g_autofree char *hint = suggest(value, (const char *const *)names);
+    return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] %s: the results have no '%s'%s", section, key, value, hint);
+}
+
+/* The values that x can have in [plot], besides keys of the sweep, metrics and distributions.  `table` is the database
+ * table that has the possible values of y; NULL if y is not checked. */
+static const struct { const char *x; PlotMaker *make; const char *table; } kinds[] = {
+    { "time", plot_time, "series" }, { "variant", plot_variants, "metric" },
+    { "section", plot_sections, NULL }, { "difference", plot_differences, "metric" },
+    { "overlay", plot_overlay, NULL }, { "sequence", plot_sequence, NULL },
+};
+
+/* True if `x` is two keys of the sweep with a comma between them. */
+static bool is_grid(Samples *samples, const char *x)
+{
+    g_auto(GStrv) keys = parse_list(x);
+    return g_strv_length(keys) == 2 && sweep_find(samples, keys[0]) >= 0 && sweep_find(samples, keys[1]) >= 0;
+}
+
+static char **possible(const Samples *samples, char **names)
+{
+    g_autoptr(GStrvBuilder) all = g_strv_builder_new();
+    for (guint i = 0; i < samples->keys->len; i++) g_strv_builder_add(all, sweep_key(samples, i)->key);
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) g_strv_builder_add(all, kinds[i].x);
+    g_strv_builder_add(all, "cdf(latency)");
+    g_strv_builder_addv(all, (const char **)names);
+    return g_strv_builder_end(all);
+}
+
+/* Chooses how to draw a distribution, such as cdf(latency). */
+static bool choose_distribution(PlotAsk *ask, Samples *samples, const char *section, const char *function,
+                                const char *inner)
+{
+    for (LookForm form = 0; look_forms[form]; form++) {
+        if (strcmp(function, look_forms[form]) != 0) continue;
+        g_auto(GStrv) names = quantity_names();
+        if (!spread_quantity(samples, inner).name) return unknown(samples, section, "x", inner, names);
+        ask->make = form == LOOK_BOX ? plot_box : form == LOOK_RANK ? plot_rank : plot_distribution;
+        ask->x = g_intern_string(inner);
+        ask->form = form;
+        return true;
+    }
+    char *known[] = { "cdf(latency)", "ccdf(latency)", "histogram(hops)", "box(latency)", NULL };
+    return unknown(samples, section, "x", ask->x, known);
+}
+
+/* Says why the results do not have the metric among the `known` ones.  `measured`: they have it, but not over time. */
+static bool lacks(Samples *samples, const char *section, const char *metric, char **known, bool measured)
+{
+    g_autofree char *base = measure_base(metric), *hint = suggest(metric, (const char *const *)known);
+    const Quantity *quantity = quantity_of_metric(base);
+    const char *needs = quantity ? quantity->needs : quantity_course(metric).needs;
+    if (!measured && needs)
+        return query_fail(samples, SIM_ERROR_RESULT, "[%s] y: no run has a value of '%s'; it needs %s", section, metric,
+                          needs);
+    if (!measured) return unknown(samples, section, "y", metric, known);
+    CourseKind kind = quantity_course(base).kind;
+    return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,
+                      metric,
+                      kind == COURSE_COUNTED      ? "; if it is a counter, run the scenario again with this section"
+                      : kind == COURSE_BY_SENDING ? "; run the scenario again with this section and --fresh"
+                                                  : hint);
+}
+
+/* Chooses the function that draws the figure, and checks x and y. */
+static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
+{
+    g_autofree char *inner = NULL, *function = parse_call(ask->x, &inner);
+    if (function) return choose_distribution(ask, samples, section, function, inner);
+    g_auto(GStrv) measured = plot_names(samples, "metric");
+    const char *table = "metric";
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++)
+        if (strcmp(kinds[i].x, ask->x) == 0) table = kinds[i].table, ask->make = kinds[i].make;
+    if (!ask->make && sweep_find(samples, ask->x) >= 0) ask->make = plot_sweep;
+    if (!ask->make && is_grid(samples, ask->x)) ask->make = plot_heat;
+    if (!ask->make && plot_has(measured, ask->x)) ask->make = plot_tradeoff;
+    if (!ask->make) {
+        g_auto(GStrv) all = possible(samples, measured);
+        return unknown(samples, section, "x", ask->x, all);
+    }
+    g_auto(GStrv) known = table ? plot_names(samples, table) : NULL, metrics = parse_list(ask->y);
+    for (char **metric = metrics; known && *metric; metric++)
+        if (!plot_has(known, *metric)) return lacks(samples, section, *metric, known, plot_has(measured, *metric));
+    return true;
+}
+
+/* Reads the keys that only sequence charts have: `of`, `from`, `until` and `transport`. */
+static bool read_chart_keys(PlotAsk *ask, Samples *samples, const char *section)
+{
+    const char *from = value_of(samples, section, "from", NULL), *until = value_of(samples, section, "until", NULL);
+    ask->of = value_of(samples, section, "of", NULL);
+    (void)parse_bool(value_of(samples, section, "transport", "no"), &ask->transport, NULL);
+    if (ask->of && samples_find(samples->variants, ask->of) < 0) {
+        g_autofree char *hint = suggest_from(ask->of, samples->variants);
+        return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] of: the results have no '%s'%s", section, ask->of, hint);
+    }
+    return (!from || parse_duration(from, &ask->from, &samples->error)) &&
+           (!until || parse_duration(until, &ask->until, &samples->error));
+}
+
+static void read_axis(AxisWish *wish, Samples *samples, const char *section, const char *const keys[3])
+{
+    const char *range = value_of(samples, section, keys[1], NULL), *scale = value_of(samples, section, keys[2], "");
+    wish->label = value_of(samples, section, keys[0], NULL);
+    wish->scale = g_ascii_strcasecmp(scale, "log") == 0 ? AXIS_LOG
+                  : g_ascii_strcasecmp(scale, "linear") == 0 ? AXIS_LINEAR : AXIS_AUTO;
+    if (range && !samples->error && look_range(range, &wish->range, &samples->error)) wish->range_key = keys[1];
+}
+
+/* Reads the keys that choose the roles and the look of the figure. */
+static void read_look(PlotAsk *ask, Samples *samples, const char *section)
+{
+    const char *size = value_of(samples, section, "size", NULL);
+    ask->curves = value_of(samples, section, "curves", NULL);
+    ask->panels = value_of(samples, section, "panels", NULL);
+    ask->variants = value_of(samples, section, "variants", NULL);
+    ask->at = value_of(samples, section, "at", NULL);
+    ask->marks = value_of(samples, section, "marks", NULL);
+    ask->format = value_of(samples, section, "format", NULL);
+    (void)parse_bool(value_of(samples, section, "caption", "no"), &ask->caption, NULL);
+    if (size) (void)look_size(size, &ask->width, &ask->height, &samples->error);
+    read_axis(&ask->x_axis, samples, section, (const char *[]){ "x-label", "x-range", "x-scale" });
+    read_axis(&ask->y_axis, samples, section, (const char *[]){ "y-label", "y-range", "y-scale" });
+}
+
+static void add_asked(GPtrArray *requests, Samples *samples, const char *section)
+{
+    g_auto(GStrv) answer = plot_answer(samples);
+    const char *x = value_of(samples, section, "x", NULL), *title = value_of(samples, section, "title", "");
+    bool of_metric = g_strcmp0(x, "time") != 0 && g_strcmp0(x, "section") != 0 && g_strcmp0(x, *answer) != 0;
+    const char *y = value_of(samples, section, "y", *answer && of_metric ? *answer : "delivery_ratio");
+    g_autofree char *name = g_strchug(g_strdup(section + strlen("plot")));
+    bool bars;
+    g_auto(GStrv) metrics = look_metrics(y, &bars);
+    g_autofree char *list = *metrics ? g_strjoinv(", ", metrics) : g_strdup(y);
+    PlotAsk *ask = plot_choice_add(requests, name, NULL, list, x);
+    ask->bars = bars;
+    read_look(ask, samples, section);
+    int key = x || samples->error ? -1 : plot_default_x(samples, ask);
+    if (!x) ask->x = g_intern_string(key < 0 ? "variant" : sweep_key(samples, (guint)key)->key);
+    if (samples->error) {
+        g_prefix_error(&samples->error, "[%s] ", section);
+        return;
+    }
+    if (!choose_maker(ask, samples, section)) return;
+    g_autofree char *about = comment_above(samples->text, section);
+    ask->about = g_intern_string(about);
+    if (strcmp(title, "yes") == 0) ask->title = value_of(samples, "scenario", "title", "");
+    else if (strcmp(title, "no") != 0) ask->title = title;
+    if (ask->make == plot_sequence) read_chart_keys(ask, samples, section);
+}
+
+void plot_choice_asked(GPtrArray *requests, Samples *samples)
+{
+    g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
+    for (guint i = 0; sections[i] && !samples->error; i++) {
+        if (!g_str_has_prefix(sections[i], "plot ") && strcmp(sections[i], "plot") != 0) continue;
+        add_asked(requests, samples, sections[i]);
+        g_autoptr(GError) why = g_steal_pointer(&samples->error);
+        PlotAsk *ask = requests->pdata[requests->len - 1];
+        if (why) ask->make = NULL, ask->fault = g_intern_string(why->message), ask->fault_code = (SimError)why->code;
+    }
+}

@@ -1,0 +1,321 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Chooses the default figures: first what the answer says, then what the scenario is about, then the spread. */
+#include <math.h>
+#include <string.h>
+
+#include "report/answer/answer.h"
+#include "figure/view/spread.h"
+#include "scenario/metrics.h"
+#include "scenario/own/own.h"
+
+enum {
+    MOST_LISTED = 6,
+    MOST_FACTS = 3,             /* figures of the answer, unless the scenario names more metrics */
+    MOST_CURVES = 5, MOST_PANELS = 4, MOST_SETS = 8, MOST_MEASURES = 2,
+    FOR_BARS = 3, FOR_FRONT = 6,        /* least numbers of variants for these figures */
+};
+
+#define BOX_FACTOR 5.0          /* medians that differ more are drawn as boxes */
+#define CHANGE 0.05             /* a latency that changes less after a failure gets no figure over time */
+#define LEAST_USE 0.01          /* of the busiest uplink; a lower use gets no figure */
+
+typedef struct {
+    GPtrArray *requests;
+    GPtrArray *earlier;         /* the figures of plot_choice_earlier() */
+    Samples *samples;
+    guint point;                /* of the answer */
+    guint cells;                /* number of variants times number of sweep points */
+    char **series;
+} Choice;
+
+static PlotAsk *ask_at(const GPtrArray *asks, guint i) { return asks->pdata[i]; }
+
+static PlotAsk *find(const GPtrArray *asks, const char *name)
+{
+    for (guint i = 0; i < asks->len; i++)
+        if (strcmp(ask_at(asks, i)->name, name) == 0) return ask_at(asks, i);
+    return NULL;
+}
+
+static PlotAsk *add(const Choice *choice, const char *name, PlotMaker *make, const char *y, const char *x)
+{
+    PlotAsk *ask = plot_choice_add(choice->requests, name, make, y, x);
+    ask->point = choice->point + 1;
+    return ask;
+}
+
+/* Takes over the figures of the earlier release that `make` draws, or the one with this name. */
+static void take(const Choice *choice, PlotMaker *make, const char *name)
+{
+    for (guint i = 0; i < choice->earlier->len; i++) {
+        const PlotAsk *ask = ask_at(choice->earlier, i);
+        if (ask->make == make && (!name || strcmp(ask->name, name) == 0) && !find(choice->requests, ask->name))
+            add(choice, ask->name, make, ask->y, ask->x)->of = ask->of;
+    }
+}
+
+/* The least and the greatest mean of a metric; NaN if no run has it. */
+static Extent extent_of(const Samples *samples, const char *metric)
+{
+    Extent extent = EXTENT_EMPTY;
+    int index = samples_find(samples->metrics, metric);
+    if (index >= 0) samples_extremes(samples, (guint)index, &extent.least, &extent.most);
+    return extent;
+}
+
+static bool varies(const Samples *samples, const char *metric)
+{
+    Extent extent = extent_of(samples, metric);
+    return extent.most - extent.least > 1e-9 * fabs(extent.most);
+}
+
+/* ---- the answer ---- */
+
+/* True if a figure already shows a metric with the same means. */
+static bool is_repetition(const Choice *choice, const char *metric)
+{
+    const Samples *samples = choice->samples;
+    for (guint r = 0; r < choice->requests->len; r++) {
+        bool equal = true;
+        for (guint i = 0, points = samples->points->len; i < choice->cells && equal; i++)
+            equal = samples_named(samples, i / points, i % points, metric).value ==
+                    samples_named(samples, i / points, i % points, ask_at(choice->requests, r)->y).value;
+        if (equal) return true;
+    }
+    return false;
+}
+
+/* Returns the two swept keys as a list if the sweep has all their combinations, and no other keys.  Free it. */
+static char *grid_of(Samples *samples, guint *shorter)
+{
+    int x = samples->keys->len == 2 ? plot_default_x(samples, &(PlotAsk){ 0 }) : -1;
+    if (x < 0) return NULL;
+    const SweepKey *first = sweep_key(samples, (guint)x), *second = sweep_key(samples, (guint)(1 - x));
+    *shorter = second->count;
+    bool full = samples->points->len == first->count * second->count && MIN(first->count, second->count) > 1;
+    return full ? g_strdup_printf("%s, %s", first->key, second->key) : NULL;
+}
+
+/* Adds a metric against what the scenario varies. */
+static PlotAsk *add_metric(const Choice *choice, const char *metric, const char *suffix)
+{
+    Samples *samples = choice->samples;
+    guint curves = 0;
+    int x = plot_default_x(samples, &(PlotAsk){ 0 });
+    g_autofree char *name = plot_file_name(samples, metric, suffix), *grid = grid_of(samples, &curves);
+    if (grid && samples->variants->len == 1 && curves > MOST_CURVES) return add(choice, name, plot_heat, metric, grid);
+    if (x < 0 || samples->points->len == 1) return add(choice, name, plot_variants, metric, "variant");
+    return add(choice, name, plot_sweep, metric, sweep_key(samples, (guint)x)->key);
+}
+
+static void add_phases(const Choice *choice)
+{
+    static const char *const phases[] = { PHASE_BEFORE, PHASE_DURING, PHASE_AFTER };
+    g_autoptr(GString) list = g_string_new("");
+    for (size_t i = 0; i < G_N_ELEMENTS(phases); i++)
+        if (samples_find(choice->samples->metrics, phases[i]) >= 0)
+            g_string_append_printf(list, "%s%s", list->len ? ", " : "", phases[i]);
+    PlotAsk *ask = add_metric(choice, "delivery_ratio", "");
+    ask->y = g_intern_string(list->str);
+    ask->curves = choice->samples->variants->len > 1 ? "variant" : NULL;
+    if (!strstr(list->str, PHASE_DURING)) ask->x_axis.label = "messages sent before and after the failure began";
+    else if (!strstr(list->str, PHASE_AFTER)) ask->x_axis.label = "messages sent before and during the failure";
+    else ask->x_axis.label = "messages sent before, during and after the failure";
+}
+
+/* With one variant and no sweep, there is nothing to compare but sections, or several metrics with one unit.  The
+ * spread has the nodes reached and the latency. */
+static void add_alone(const Choice *choice, const GArray *facts, guint i)
+{
+    const Samples *samples = choice->samples;
+    const char *metric = samples_metric(samples, g_array_index(facts, guint, i));
+    g_autofree char *base = measure_base(metric), *name = plot_file_name(samples, base, "");
+    const Quantity *latency = quantity_find("latency");
+    bool in_spread = strcmp(metric, "delivery_ratio") == 0 || strcmp(metric, latency->median) == 0 ||
+                     strcmp(metric, latency->p99) == 0;
+    if (strcmp(base, metric) != 0) {
+        if (!find(choice->requests, name)) add(choice, name, plot_sections, base, "variant");
+        return;
+    }
+    if (in_spread) take(choice, plot_distribution, "spread");
+    if (i || choice->requests->len) return;
+    g_autoptr(GString) list = g_string_new(metric);
+    const MetricName *first = measure_find(metric);
+    for (guint k = 1; first && k < facts->len; k++) {
+        const char *other = samples_metric(samples, g_array_index(facts, guint, k));
+        const MetricName *known = measure_find(other);
+        if (known && strcmp(known->unit, first->unit) == 0 && !strstr(known->label, " per ") && !strchr(other, '['))
+            g_string_append_printf(list, ", %s", other);
+    }
+    const MetricParts *parts = metric_parts(list->str);         /* their bars may show the metric per delivery */
+    add(choice, name, plot_variants, list->str, "variant")->bars = !parts || !parts->per;
+}
+
+static void add_fact(const Choice *choice, const GArray *facts, guint i)
+{
+    const Samples *samples = choice->samples;
+    const char *metric = samples_metric(samples, g_array_index(facts, guint, i));
+    g_autofree char *base = measure_base(metric), *whole = plot_file_name(samples, base, "");
+    g_autofree char *of_sets = plot_file_name(samples, base, "-sets");
+    Extent extent = extent_of(samples, metric);
+    PlotAsk *shown = find(choice->requests, whole);
+    if (isnan(extent.most)) return;
+    if (strcmp(metric, PHASE_DURING) == 0 || strcmp(metric, PHASE_AFTER) == 0) {
+        if (!shown) add_phases(choice);
+    } else if (strstr(metric, "[nodes.") && plot_has_sets(samples, base)) {
+        if (shown && samples->variants->len == 1 && !strchr(shown->y, ',')) shown->curves = "sets";
+        else if (!find(choice->requests, of_sets)) add_metric(choice, base, "-sets")->curves = "sets";
+    } else if (choice->cells == 1) {
+        add_alone(choice, facts, i);
+    } else {
+        bool all_reached = metric_is_reach(measure_find(metric)) && extent.least == 1;
+        bool begins = !i && !all_reached;               /* the first sentence has its number */
+        if ((begins || varies(samples, metric)) && !is_repetition(choice, metric)) add_metric(choice, metric, "");
+    }
+}
+
+/* Sets the sweep point of the answer, and adds a figure for each metric in its sentences. */
+static void add_answer(Choice *choice)
+{
+    Samples *samples = choice->samples;
+    if (samples_find(samples->metrics, PHASE_BEFORE) < 0) phases_add(samples);
+    g_autoptr(GArray) chosen = choice_key_metrics(samples);
+    if (!chosen->len) return;
+    AnswerFocus focus = answer_focus(samples, chosen);
+    g_autoptr(GArray) facts = focus_facts(samples, chosen, focus.subject, focus.point);
+    g_auto(GStrv) asked = plot_answer(samples);
+    choice->point = focus.point;
+    for (guint i = 0; i < facts->len && choice->requests->len < MAX(g_strv_length(asked), MOST_FACTS); i++)
+        add_fact(choice, facts, i);
+}
+
+/* ---- the subject ---- */
+
+/* True if the latency of some variant changes at the first failure that begins after its first message. */
+static bool latency_changes(const Choice *choice)
+{
+    Samples *samples = choice->samples;
+    g_autoptr(sqlite3_stmt) rows = query_new(
+        samples,
+        "WITH runs AS (SELECT id, variant FROM run WHERE point = ?), "
+        "failing AS (SELECT run, min(time_s) AS start FROM event WHERE run IN (SELECT id FROM runs) "
+        "  AND kind <> 'absent' AND time_s > 0 GROUP BY run) "
+        "SELECT avg(value) FILTER (WHERE time_s <= start), avg(value) FILTER (WHERE time_s > start) FROM series "
+        "JOIN failing USING (run) JOIN runs ON id = run WHERE name = 'latency_p99_ms' AND run IN (SELECT id FROM runs) "
+        "GROUP BY variant",
+        "s", samples_point(samples, choice->point));
+    while (query_next(samples, rows))
+        if (fabs(query_number(rows, 1) - query_number(rows, 0)) > CHANGE * query_number(rows, 0)) return true;
+    return false;
+}
+
+static void add_failure(const Choice *choice)
+{
+    const Samples *samples = choice->samples;
+    bool few = (samples->variants->len > 1 ? samples->variants->len : samples->points->len) <= MOST_PANELS;
+    take(choice, plot_time, "time");
+    if (!plot_has(choice->series, "latency_p99_ms") || !latency_changes(choice)) return;
+    PlotAsk *ask =
+        add(choice, "latency-over-time", plot_time, few ? "latency_p50_ms, latency_p99_ms" : "latency_p99_ms", "time");
+    if (few && samples->variants->len == 1 && samples->keys->len == 1) ask->panels = sweep_key(samples, 0)->key;
+}
+
+/* The number of different values that a series has in the run in which it has most. */
+static int values_of(Samples *samples, const char *series)
+{
+    g_autoptr(sqlite3_stmt) row = query_new(
+        samples, "SELECT max(n) FROM (SELECT count(DISTINCT value) AS n FROM series WHERE name = ? AND run IN "
+        "(SELECT id FROM run WHERE replication = (SELECT min(replication) FROM run)) GROUP BY run)", "s", series);
+    return query_next(samples, row) ? sqlite3_column_int(row, 0) : 0;
+}
+
+static bool has_rows(Samples *samples, const char *table, const char *name)
+{
+    g_autofree char *sql = g_strdup_printf("SELECT 1 FROM %s WHERE name = ? LIMIT 1", table);
+    g_autoptr(sqlite3_stmt) row = query_new(samples, sql, "s", name);
+    return query_next(samples, row);
+}
+
+/* Adds measures and queues over time.  A measure that is taken only at the end gets its distribution. */
+static void add_courses(const Choice *choice)
+{
+    enum { CHANGING = 3 };      /* least number of values of a series that is worth a figure */
+    Samples *samples = choice->samples;
+    const char *ending = measure_metric("", MEASURE_MEAN);
+    guint most = choice->requests->len + MOST_MEASURES;
+    for (char **series = choice->series; *series && choice->requests->len < most; series++) {
+        bool is_mean = g_str_has_suffix(*series, ending);
+        g_autofree char *stem = g_strndup(*series, strlen(*series) - (is_mean ? strlen(ending) : 0));
+        bool of_measure = is_mean && spread_quantity(samples, stem).per == PER_VALUE;
+        bool of_queue = choice_of_models(samples) && !strchr(*series, '[') && metric_of_communication(*series);
+        if (!of_measure && !of_queue) continue;
+        bool changes = values_of(samples, *series) > CHANGING;
+        g_autofree char *name =
+            g_strconcat(of_queue ? "waiting" : stem, changes ? "-over-time" : "-distribution", NULL);
+        g_strdelimit(name, "_", '-');
+        if (changes) add(choice, name, plot_time, *series, "time");
+        else if (of_measure && has_rows(samples, "distribution", stem)) add(choice, name, plot_distribution, "", stem);
+    }
+}
+
+static void add_comparisons(const Choice *choice)
+{
+    Samples *samples = choice->samples;
+    guint variants = samples->variants->len, shorter;
+    g_autofree char *grid = grid_of(samples, &shorter);
+    if (samples->points->len == 1 && variants >= FOR_FRONT && varies(samples, "all_messages_per_delivery") &&
+        varies(samples, "latency_p99_ms"))
+        add(choice, "front", plot_tradeoff, "latency_p99_ms", "all_messages_per_delivery");
+    if (samples->points->len == 1 && variants >= FOR_BARS && extent_of(samples, "deliveries").most > 0 &&
+        varies(samples, "useful_ratio")) add(choice, "bytes", plot_variants, "bytes", "variant")->bars = true;
+    const PlotAsk *first = choice->requests->len ? ask_at(choice->requests, 0) : NULL;
+    if (!grid || variants > MOST_PANELS || !first || first->make != plot_sweep || first->curves) return;
+    g_autofree char *name = g_strconcat(first->name, "-map", NULL);
+    add(choice, name, plot_heat, first->y, grid);
+}
+
+static void add_subject(const Choice *choice)
+{
+    Samples *samples = choice->samples;
+    g_autoptr(GPtrArray) sets = plot_sets_of(samples);
+    add_failure(choice);
+    if (sets->len > 1 && sets->len <= MOST_SETS && plot_has_sets(samples, "latency_p99_ms") &&
+        has_rows(samples, "histogram", plot_cell_name(&(PlotCell){ .set = sets->pdata[0] }, "latency")))
+        add(choice, "sets", plot_distribution, "", "latency")->curves = "sets";
+    add_courses(choice);
+    if (extent_of(samples, "upload_use_max").most >= LEAST_USE && has_rows(samples, "distribution", "upload_use"))
+        add(choice, "uplinks", plot_rank, "", "upload_use")->form = LOOK_RANK;
+    add_comparisons(choice);
+}
+
+/* ---- the spread ---- */
+
+static void add_spread(const Choice *choice)
+{
+    const Samples *samples = choice->samples;
+    Extent medians = EXTENT_EMPTY;
+    if (!find(choice->earlier, "spread")) return;
+    for (guint v = 0; v < samples->variants->len; v++)
+        extent_add(&medians, samples_named(samples, v, choice->point, "latency_p50_ms").value);
+    if (medians.most > BOX_FACTOR * medians.least)
+        add(choice, "latency-boxes", plot_box, "", "latency")->form = LOOK_BOX;
+    else take(choice, plot_distribution, "spread");
+}
+
+void plot_choice_default(GPtrArray *requests, Samples *samples)
+{
+    g_autoptr(GPtrArray) earlier = g_ptr_array_new_with_free_func(g_free);
+    g_auto(GStrv) series = plot_names(samples, "series");
+    Choice choice = { requests, earlier, samples, 0, samples->variants->len * samples->points->len, series };
+    plot_choice_earlier(earlier, samples);
+    add_answer(&choice);
+    add_subject(&choice);
+    take(&choice, plot_sequence, NULL);
+    add_spread(&choice);
+    take(&choice, plot_overlay, NULL);
+    guint listed = requests->len ? MIN(requests->len, MOST_LISTED) : MOST_LISTED;
+    for (guint i = 0; i < earlier->len; i++)
+        if (!find(requests, ask_at(earlier, i)->name))
+            g_ptr_array_add(requests, g_memdup2(ask_at(earlier, i), sizeof(PlotAsk)));
+    for (guint i = listed; i < requests->len; i++) ask_at(requests, i)->unlisted = true;
+}

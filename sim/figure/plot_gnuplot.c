@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/plot_gnuplot.h"
+
+#include <dlfcn.h>
+#include <errno.h>
+#include <glib/gstdio.h>
+#include <string.h>
+
+#include "core/error.h"
+
+const char *plot_script_text(const char *name)
+{
+    for (const PlotScript *script = plot_scripts; script->name; script++)
+        if (strcmp(script->name, name) == 0) return script->text;
+    g_assert_not_reached();
+}
+
+#define HOW_TO_INSTALL "Debian, Ubuntu: apt install gnuplot-nox; Fedora: dnf install gnuplot; without root: " \
+                       "conda install -c conda-forge gnuplot"
+
+/* Returns the path of a program that was installed together with GLib, as in a wheel or an environment of conda. */
+static char *beside_glib(const char *name)
+{
+    Dl_info glib;
+    if (!dladdr(glib_check_version(0, 0, 0), &glib)) return NULL;       /* a text that lies in GLib */
+    g_autofree char *libraries = g_path_get_dirname(glib.dli_fname);
+    return g_build_filename(libraries, "..", "bin", name, NULL);
+}
+
+/* Returns the gnuplot in PATH, or else the one beside GLib; or NULL.  A wheel prefers its own, because that of the
+ * system may be old, except for GIF, which its own lacks.  Free the result. */
+static char *find_gnuplot(bool for_gif)
+{
+    g_autofree char *beside = beside_glib("gnuplot"), *of_wheel = beside_glib("libbanyan.so");
+    g_autofree char *own = beside ? g_find_program_in_path(beside) : NULL;
+    bool prefer_own = own && !for_gif && g_file_test(of_wheel, G_FILE_TEST_EXISTS);
+    char *program = prefer_own ? NULL : g_find_program_in_path("gnuplot");
+    return program ? program : g_steal_pointer(&own);
+}
+
+/* Returns the environment for a gnuplot.  The locale has UTF-8, because gnuplot 6 otherwise warns that it cannot write a
+ * degree sign.  The gnuplot of a wheel uses the font that the wheel has.  Free it with g_strfreev(). */
+static char **environment_for(const char *program)
+{
+    char **environment = g_environ_setenv(g_get_environ(), "LC_ALL", "C.UTF-8", TRUE);
+    g_autofree char *own = beside_glib("gnuplot"), *fonts = beside_glib("../fonts/fonts.conf");
+    if (g_strcmp0(program, own) != 0 || !g_file_test(fonts, G_FILE_TEST_EXISTS)) return environment;
+    return g_environ_setenv(environment, "FONTCONFIG_FILE", fonts, TRUE);
+}
+
+bool plot_gnuplot_ready(GError **error)
+{
+    g_autofree char *program = find_gnuplot(false);
+    return program || error_set(error, SIM_ERROR_MACHINE, "gnuplot not found; install it (" HOW_TO_INSTALL ")");
+}
+
+/* Writes the file `name` in `directory`.  If `name` is a symbolic link, replaces the link, not its target. */
+static bool save(const char *directory, const char *name, const char *bytes, gssize length, GError **error)
+{
+    g_autofree char *path = g_build_filename(directory, name, NULL);
+    g_autoptr(GError) why = NULL;
+    if (g_file_set_contents_full(path, bytes, length, G_FILE_SET_CONTENTS_CONSISTENT, 0666, &why)) return true;
+    return error_set(error, SIM_ERROR_FILE, "%s", why->message);
+}
+
+/* Writes the files that gnuplot reads: the scripts, the data and the labels. */
+static bool save_input(const PlotSheet *sheet, const char *style, const char *directory, const char *name,
+                       GError **error)
+{
+    g_autofree char *own = NULL, *data = g_strconcat(name, ".tsv", NULL);
+    g_autofree char *labels = g_strconcat(name, ".labels.tsv", NULL), *layout = g_strconcat(name, ".layout.tsv", NULL);
+    g_autoptr(GError) why = NULL;
+    if (style && !g_file_get_contents(style, &own, NULL, &why))
+        return error_set(error, SIM_ERROR_FILE, "%s", why->message);
+    bool framed = !sheet->layout->len || (save(directory, "frame.gp", plot_script_text("frame.gp"), -1, error) &&
+                                          save(directory, "curves.gp", plot_script_text("curves.gp"), -1, error) &&
+                                          save(directory, layout, sheet->layout->str, -1, error));
+    return framed && save(directory, "style.gp", own ? own : plot_script_text("style.gp"), -1, error) &&
+           save(directory, sheet->script, plot_script_text(sheet->script), -1, error) &&
+           save(directory, data, sheet->data->str, (gssize)sheet->data->len, error) &&
+           save(directory, labels, sheet->labels->str, (gssize)sheet->labels->len, error);
+}
+
+/* Runs gnuplot.  The option -d makes it ignore the start-up files of the system and the user. */
+static bool run(const PlotSheet *sheet, const char *directory, const char *image, GError **error)
+{
+    g_autofree char *output = NULL, *program = find_gnuplot(g_str_has_suffix(image, ".gif"));
+    char *columns = sheet->width > 100 ? "2" : "1";
+    char *command[] = { program, "-d", "-c", (char *)sheet->script, "drawing.tsv", (char *)image, columns, NULL };
+    g_auto(GStrv) environment = environment_for(program);
+    g_autoptr(GError) why = NULL;
+    int status = 0;
+    if (!g_spawn_sync(directory, command, environment, G_SPAWN_SEARCH_PATH | G_SPAWN_STDOUT_TO_DEV_NULL, NULL, NULL,
+                      NULL, &output, &status, &why) || !g_spawn_check_wait_status(status, &why)) {
+        if (output && strstr(output, "unknown or ambiguous terminal type"))
+            return error_set(error, SIM_ERROR_MACHINE, "the format %s needs a complete gnuplot; use --format svg, or "
+                             "install one (" HOW_TO_INSTALL ")", strrchr(image, '.') + 1);
+        return error_set(error, SIM_ERROR_MACHINE, "gnuplot could not draw %s: %s%s%s", image, why->message,
+                         output && *output ? "\n" : "", output ? g_strchomp(output) : "");
+    }
+    bool is_film = g_str_has_suffix(g_strstrip(output), "frames in animation sequence") && !strchr(output, '\n');
+    if (*output && !is_film) g_printerr("gnuplot on %s: %s\n", image, output);
+    return true;
+}
+
+/* Copies the file `image` from the directory `from` to `directory`, with the new name `name`. */
+static bool publish(const char *from, const char *image, const char *directory, const char *name, GError **error)
+{
+    g_autofree char *path = g_build_filename(from, image, NULL), *bytes = NULL;
+    gsize length = 0;
+    g_autoptr(GError) why = NULL;
+    if (g_file_get_contents(path, &bytes, &length, &why))
+        return save(directory, name, bytes, (gssize)length, error);
+    return error_set(error, SIM_ERROR_MACHINE, "gnuplot drew nothing: %s", why->message);
+}
+
+void plot_gnuplot_remove(const char *path)
+{
+    g_autoptr(GDir) directory = g_dir_open(path, 0, NULL);
+    for (const char *name; directory && (name = g_dir_read_name(directory));) {
+        g_autofree char *file = g_build_filename(path, name, NULL);
+        (void)g_unlink(file);
+    }
+    (void)g_rmdir(path);
+}
+
+/* Copies the frames NAME-001.svg, NAME-002.svg, … that film.gp draws next to NAME.svg. */
+static bool publish_frames(const char *from, const char *image, const char *directory, GError **error)
+{
+    const char *ending = strrchr(image, '.');
+    for (unsigned frame = 1;; frame++) {
+        g_autofree char *name = g_strdup_printf("%.*s-%03u%s", (int)(ending - image), image, frame, ending);
+        g_autofree char *path = g_build_filename(from, name, NULL);
+        if (!g_file_test(path, G_FILE_TEST_EXISTS)) return true;
+        if (!publish(from, name, directory, name, error)) return false;
+    }
+}
+
+/* Draws the file `image` in a temporary directory and moves it to `directory`, where it gets the name `name`. */
+static bool draw(const PlotSheet *sheet, const char *style, const char *image, const char *directory, const char *name,
+                 GError **error)
+{
+    if (sheet->svg && g_str_has_suffix(image, ".svg")) return save(directory, name, sheet->svg, -1, error);
+    g_autoptr(GError) why = NULL;
+    g_autofree char *work = plot_gnuplot_ready(error) ? g_dir_make_tmp("banyan-XXXXXX", &why) : NULL;
+    if (why) error_set(error, SIM_ERROR_MACHINE, "%s", why->message);
+    if (!work) return false;
+    bool done = save_input(sheet, style, work, "drawing", error) && run(sheet, work, image, error) &&
+                publish(work, image, directory, name, error) && publish_frames(work, image, directory, error);
+    if (done && g_str_has_suffix(image, ".tex")) {
+        g_autofree char *included = g_strdup_printf("%.*s.pdf", (int)strlen(image) - 4, image);
+        done = publish(work, included, directory, included, error);
+    }
+    plot_gnuplot_remove(work);
+    return done;
+}
+
+static bool make_directories(const char *directory, const char *data, GError **error)
+{
+    if (g_mkdir_with_parents(directory, 0777) || (g_mkdir(data, 0777) && errno != EEXIST))
+        return error_set(error, SIM_ERROR_FILE, "%s: %s", data, g_strerror(errno));
+    if (!g_file_test(data, G_FILE_TEST_IS_SYMLINK)) return true;
+    return error_set(error, SIM_ERROR_FILE, "%s is a symbolic link; remove it, or use -o DIR", data);
+}
+
+bool plot_gnuplot_draw(const PlotSheet *sheet, const char *directory, const char *style, const char *name,
+                       const char *format, GPtrArray *drawn, GError **error)
+{
+    g_autofree char *data = g_build_filename(directory, "data", NULL);
+    g_autofree char *image = g_strdup_printf("%s%s.%s", name, strcmp(format, "tex") == 0 ? "-tex" : "", format);
+    if (!make_directories(directory, data, error) || !save_input(sheet, style, data, name, error) ||
+        !draw(sheet, style, image, directory, image, error)) return false;
+    g_ptr_array_add(drawn, g_build_filename(directory, image, NULL));
+    return true;
+}
+
+bool plot_gnuplot_beside(const char *directory, const char *name, const char *text, GError **error)
+{
+    return save(directory, name, text, -1, error);
+}
+
+bool plot_gnuplot_save(const PlotSheet *sheet, const char *file, GError **error)
+{
+    g_autofree char *directory = g_path_get_dirname(file), *base = g_path_get_basename(file);
+    g_autofree char *image = g_strconcat("drawing", strrchr(base, '.'), NULL);
+    return draw(sheet, NULL, image, directory, base, error);
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The caption of a figure. */
+#include <string.h>
+
+#include "report/comment.h"
+#include "figure/font.h"
+#include "figure/plot_parts.h"
+#include "figure/plot_setup.h"
+
+#define SMALL 9.333             /* font size in px: 7 pt */
+#define LEAD 12.0               /* distance between two lines of text, px */
+
+/* Adds a paragraph, with a full stop at the end if it is missing. */
+static void add(GStrvBuilder *paragraphs, const char *text)
+{
+    if (!*text) return;
+    g_autofree char *ended = g_strconcat(text, strchr(".?!", text[strlen(text) - 1]) ? "" : ".", NULL);
+    g_autofree char *clean = font_printable(ended);
+    g_strv_builder_add(paragraphs, clean);
+}
+
+char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key, const char *statistics)
+{
+    g_autoptr(GStrvBuilder) paragraphs = g_strv_builder_new();
+    g_autofree char *setup = plot_setup(samples, ask);
+    bool has_own = ask->about && *ask->about;
+    add(paragraphs, has_own ? ask->about : "");
+    add(paragraphs, key);
+    g_autoptr(GArray) variants = has_own || (ask->brief && !ask->of) ? NULL : plot_variants_of(samples, ask);
+    for (guint i = 0; variants && i < variants->len && (ask->of || i < PLOT_MOST_CURVES); i++) {
+        guint v = g_array_index(variants, guint, i);
+        if (ask->of && strcmp(ask->of, samples_variant(samples, v)) != 0) continue;
+        g_autofree char *section = g_strconcat("variant ", samples_variant(samples, v), NULL);
+        g_autofree char *about = comment_above(samples->text, section);
+        g_autofree char *text = g_strdup_printf("%s: %s", samples_label(samples, v), about);
+        if (*about) add(paragraphs, text);
+    }
+    add(paragraphs, setup);
+    add(paragraphs, statistics);
+    return g_strv_builder_end(paragraphs);
+}
+
+char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const char *key, const char *statistics,
+                          double room, double size)
+{
+    g_autoptr(GStrvBuilder) lines = g_strv_builder_new();
+    g_auto(GStrv) paragraphs = ask->caption ? plot_caption(samples, ask, key, statistics) : NULL;
+    for (guint i = 0; paragraphs && paragraphs[i]; i++) {
+        g_auto(GStrv) wrapped = font_wrap(paragraphs[i], room, size, false);
+        g_strv_builder_addv(lines, (const char **)wrapped);
+    }
+    return g_strv_builder_end(lines);
+}
+
+PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,
+                              double height)
+{
+    g_auto(GStrv) lines = plot_caption_lines(samples, ask, key, "", width - 4, SMALL);
+    CanvasFont font = { .size = SMALL, .colour = "#59626d" };
+    for (guint i = 0; lines[i]; i++) canvas_text(canvas, 2, height + 6 + LEAD * (i + 1), &font, lines[i]);
+    if (ask->width > 0) canvas_paper(canvas, ask->width, ask->height);
+    PlotSheet *sheet = canvas_sheet(canvas, *lines ? height + 12 + LEAD * g_strv_length(lines) : height);
+    plot_sheet_explain(sheet, "%s", key);
+    return sheet;
+}

@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The figure `x = overlay`: how one typical publication spread in each variant. */
+#include <math.h>
+#include <string.h>
+
+#include "core/error.h"
+#include "figure/font.h"
+#include "figure/plot_parts.h"
+#include "figure/plot_gnuplot.h"
+#include "figure/spread/spread.h"
+
+/* Lengths in px. */
+#define LINE 13.0               /* distance between lines of text */
+#define BIG 10.67               /* font size: 8 pt */
+
+/* Draws the title, and below it `where`, which describes the sweep point.  Returns their total height in mm. */
+static double add_title(Canvas *canvas, const PlotAsk *ask, const char *where, double width)
+{
+    double y = 0;
+    g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", width, BIG, false);
+    CanvasFont font = { .size = BIG, .colour = "#14181d", .anchor = CANVAS_CENTER };
+    for (guint i = 0; title[i]; i++, y += LINE) canvas_text(canvas, width / 2, y + 11, &font, title[i]);
+    return spread_remark(canvas, where, width / CANVAS_MM, y / CANVAS_MM);
+}
+
+/* Adds a sentence on paused nodes or on a partition, with the panels that have it unless all do. */
+static void add_unmarked(GString *text, const GPtrArray *pictures, const PlotRoles *roles, bool pause)
+{
+    g_autoptr(GString) names = g_string_new("");
+    guint count = 0;
+    for (guint i = 0; i < pictures->len; i++) {
+        const Picture *picture = pictures->pdata[i];
+        if (!(pause ? picture->paused : picture->partitioned)) continue;
+        g_autofree char *name = plot_picture_name(roles, plot_cell(roles, i));
+        g_string_append_printf(names, "%s%s", count++ ? "; " : " (", name);
+    }
+    g_string_append_c(names, ')');
+    if (count) g_string_append_printf(text, " %s at this time%s.", pause ? "Some nodes are paused" :
+                                      "The network is partitioned", count < pictures->len ? names->str : "");
+}
+
+/* Returns sentences on what a reader cannot see in the pictures.  Free the text. */
+static char *remarks_of(const GPtrArray *pictures, const PlotRoles *roles)
+{
+    bool source_down = false, differ = false;
+    Extent sent = EXTENT_EMPTY;
+    for (guint i = 0; i < pictures->len; i++) {
+        const Picture *picture = pictures->pdata[i];
+        source_down |= picture->unpublished;
+        if (picture->number >= 0) extent_add(&sent, picture->published);
+        differ |= picture->number != ((const Picture *)pictures->pdata[0])->number;
+    }
+    GString *text = g_string_new("");
+    if (source_down) g_string_append(text, " The source is down in this run, so nothing is published.");
+    add_unmarked(text, pictures, roles, false);
+    add_unmarked(text, pictures, roles, true);
+    if (differ && sent.most > sent.least) {
+        g_autofree char *first = measure_duration(sent.least), *last = measure_duration(sent.most);
+        g_string_append_printf(text, " The panels show different moments, from %s to %s, because their runs did not "
+                               "record the same one.", first, last);
+    }
+    return g_string_free(text, FALSE);
+}
+
+static const Picture *first_published(const GPtrArray *pictures)
+{
+    for (guint i = 0; i < pictures->len; i++)
+        if (((const Picture *)pictures->pdata[i])->number >= 0) return pictures->pdata[i];
+    return NULL;
+}
+
+/* Begins the caption: what the figure shows. */
+static void add_subject(GString *key, Samples *samples, const Picture *picture, SpreadShade shade)
+{
+    if (!picture || shade == SPREAD_DEGREE) {
+        g_string_append(key, picture ? "The overlay in one run" : "The overlay at the end of one run");
+        return;
+    }
+    g_autoptr(sqlite3_stmt) other = query_new(samples, "SELECT 1 FROM publication WHERE workload <> ? LIMIT 1", "s",
+                                              picture->workload);
+    g_autofree char *sent = measure_duration(picture->published);
+    g_string_append(key, "Path of one message");
+    if (query_next(samples, other)) g_string_append_printf(key, " of the workload %s", picture->workload);
+    if (picture->during) g_string_append_printf(key, ", sent at %s, after the failure has begun", sent);
+}
+
+/* Ends the caption: how the message was chosen. */
+static void add_choice(GString *key, Samples *samples, const PlotRoles *roles, const Picture *picture)
+{
+    gint64 run = plot_recorded_run(samples, plot_cell(roles, 0)->variant, plot_cell(roles, 0)->point, "node");
+    g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT replication FROM run WHERE id = ?", "i", run);
+    if (!query_next(samples, row)) return;
+    g_string_append_printf(key, " Of the recorded messages, this is the one whose reach is nearest to the means "
+                           "(replication %d, message %" G_GINT64_FORMAT ").", sqlite3_column_int(row, 0), picture->number);
+}
+
+/* The name of a panel.  A swept value alone, such as "3", gets the name of its key.  Free it. */
+static char *panel_name(const PlotRoles *roles, guint i)
+{
+    g_autofree char *name = plot_picture_name(roles, plot_cell(roles, i));
+    return g_strconcat(roles->by, *roles->by ? ": " : "", name, NULL);
+}
+
+PlotSheet *plot_overlay(Samples *samples, const PlotAsk *ask)
+{
+    g_autoptr(PlotRoles) roles = NULL;
+    g_autoptr(GPtrArray) pictures = plot_pictures(samples, ask, &roles);
+    if (!pictures) return NULL;
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    SpreadPanel panels[SPREAD_PANELS_MOST];
+    SpreadOrder order = {
+        .panels = panels, .count = MIN(pictures->len, SPREAD_PANELS_MOST), .width = fmax(ask->width, PLOT_ONE_COLUMN),
+        .shade = g_str_equal(ask->y, "degree") ? SPREAD_DEGREE : g_str_equal(ask->y, "latency") ? SPREAD_LATENCY : SPREAD_STATE,
+    };
+    for (guint i = 0; i < order.count; i++) {
+        g_ptr_array_add(names, panel_name(roles, i));
+        panels[i] = (SpreadPanel){ pictures->pdata[i], names->pdata[i],
+                                   paint_of_variant(samples, plot_cell(roles, i)->variant) };
+    }
+    const Picture *shown = first_published(pictures);
+    g_autofree char *where = plot_roles_heading(roles), *remarks = remarks_of(pictures, roles);
+    g_autoptr(GString) key = g_string_new("");
+    add_subject(key, samples, shown, order.shade);
+    g_string_append_printf(key, "%s%s.", *where ? "; " : "", where);
+
+    double width = order.width * CANVAS_MM;
+    g_autoptr(Canvas) canvas = canvas_new(width);
+    canvas_paper(canvas, order.width, 0);
+    order.top = add_title(canvas, ask, roles->where, width);
+    double bottom = spread_draw(canvas, &order, key);
+    g_autofree char *below = g_strconcat(roles->omitted->str, remarks, NULL);
+    bottom = spread_remark(canvas, below, order.width, bottom);
+    g_string_append(key, remarks);
+    if (shown && order.shade != SPREAD_DEGREE) add_choice(key, samples, roles, shown);
+    PlotSheet *sheet = plot_caption_sheet(canvas, samples, ask, key->str, width, bottom * CANVAS_MM);
+    plot_roles_tell(roles, sheet);
+    return sheet;
+}
+
+/* ---- a topology without results ---- */
+
+static Picture *picture_of(const Topology *topology)
+{
+    Picture *picture = plot_picture_new(topology->nodes);
+    picture->placed = true;
+    for (NodeId v = 0; v < topology->nodes; v++) {
+        picture->node[v].x = topology->x[v];
+        picture->node[v].y = topology->y[v];
+        if (topology->names) picture->node[v].name = g_strdup(topology->names[v]);
+        for (uint32_t i = topology->graph->first[v]; i < topology->graph->first[v + 1]; i++) {
+            PictureLink link = { v, topology->graph->links[i].to, 0 };
+            if (link.b > v) g_array_append_val(picture->links, link);
+        }
+    }
+    return picture;
+}
+
+bool plot_picture_draw(const Topology *topology, const char *title, const char *file, GError **error)
+{
+    const char *dot = strrchr(file, '.');
+    if (!dot || !g_strv_contains((const char *const[]){ "svg", "pdf", "png", NULL }, dot + 1))
+        return error_set(error, SIM_ERROR_SYNTAX, "%s: unknown format; use .svg, .pdf or .png", file);
+    if (!topology->graph)
+        return error_set(error, SIM_ERROR_TOPOLOGY, "a complete overlay links every pair of nodes; nothing to draw");
+    g_autoptr(Picture) picture = picture_of(topology);
+    g_autoptr(Canvas) canvas = canvas_new(PLOT_ONE_COLUMN * CANVAS_MM);
+    g_autoptr(GString) key = g_string_new("");
+    SpreadOrder order = { &(SpreadPanel){ picture, title, paint_of(0) }, 1, SPREAD_TOPOLOGY, PLOT_ONE_COLUMN, 0 };
+    double bottom = spread_draw(canvas, &order, key);
+    g_autoptr(PlotSheet) sheet = canvas_sheet(canvas, spread_remark(canvas, key->str, order.width, bottom) * CANVAS_MM);
+    return plot_gnuplot_save(sheet, file, error);
+}

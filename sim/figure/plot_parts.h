@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The parts from which figures are made.  The pages and the pictures of the questions use them too. */
+#pragma once
+#include "figure/canvas.h"
+#include "figure/plot_figure.h"
+#include "figure/plot_picture.h"
+#include "figure/plot_roles.h"
+#include "figure/frame/grid.h"
+#include "report/measure.h"
+
+/* ---- which figures to draw ---- */
+
+bool plot_has(char **names, const char *name);
+
+/* Adds a figure to `requests`, an array of PlotAsk *.  Turns `name` into a valid file name. */
+PlotAsk *plot_choice_add(GPtrArray *requests, const char *name, PlotMaker *make, const char *y, const char *x);
+
+/* Adds a figure for each [plot] section of the scenario, in the order of the file.  If a section names something
+ * that the results do not have, its figure gets a `fault` and no `make`. */
+void plot_choice_asked(GPtrArray *requests, Samples *samples);
+
+/* Adds the default figures: those of the answer, of the subject of the scenario, and of the spread.  At most six are
+ * listed.  Adds the phases of a failure to `samples`. */
+void plot_choice_default(GPtrArray *requests, Samples *samples);
+
+/* Adds the default figures of release 0.4.0. */
+void plot_choice_earlier(GPtrArray *requests, Samples *samples);
+
+/* Returns the name of the files of a figure of `metric`, such as "nodes-reached".  Free it. */
+char *plot_file_name(const Samples *samples, const char *metric, const char *suffix);
+
+/* Adds the figure of benefit against cost if `banyan tune` made the results. */
+void plot_choice_tune(GPtrArray *requests, Samples *samples);
+
+/* Sets the ends of an axis that covers the `times` that have data. */
+void plot_time_ends(const Extent *times, double *first, double *last);
+
+/* Makes the sheet of a figure.  Metrics with different units get a part each, below each other. */
+PlotMaker plot_parts;
+
+enum { PLOT_MOST_CURVES = 24, PLOT_MOST_PANELS = 24, PLOT_MOST_PARTS = 288, PLOT_MOST_SETTINGS = 12 };
+
+/* ---- the caption (plot_label.c) ---- */
+
+/* Returns the caption of a figure as paragraphs: the author's comment; `key`, which says what the figure shows; the
+ * set-up; and `statistics`.  Free with g_strfreev(). */
+char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key, const char *statistics);
+
+/* Breaks the caption into lines that are at most `room` wide in the font `size`.  There are none unless the scenario
+ * asks for a drawn caption. */
+char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const char *key, const char *statistics,
+                          double room, double size);
+
+/* Finishes a drawing that is `width` x `height` px: adds the caption if it is wanted, and sets the size on paper. */
+PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,
+                              double height);
+
+/* ---- drawings of the overlay ---- */
+
+/* Returns a Picture * for each cell of *roles, which it sets.  Runs that recorded no overlay are
+ * left out.  If no run remains, returns NULL and sets samples->error. */
+GPtrArray *plot_pictures(Samples *samples, const PlotAsk *ask, PlotRoles **roles);
+
+/* The heading of the picture of a cell.  Free it. */
+char *plot_picture_name(const PlotRoles *roles, const PlotCell *cell);

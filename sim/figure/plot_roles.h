@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Gives the variants, each swept key, the sets of nodes and the metrics of a list a role in a figure: x axis, curves,
+ * panels, or one fixed value. */
+#pragma once
+#include "figure/plot_figure.h"
+#include "report/paint.h"
+
+/* What a kind of figure can show.  In a figure of rows, a curve is a row and a panel is a group of rows. */
+typedef struct {
+    guint x[2], x_count;        /* indices of the swept keys on the axes */
+    bool x_names_rows;          /* x[0] is not on an axis: its values are rows or groups of rows */
+    bool all;                   /* keys without a role become panels; false: they are fixed at one telling point */
+    bool of_metrics;            /* the figure shows the metrics or series of ask->y */
+    bool all_nodes;             /* sets of nodes are compared with all nodes, too */
+    bool no_curves;             /* each panel shows one variant at one setting */
+    bool without_first;         /* leave out the first of the chosen variants */
+    const char *worst_first;    /* a metric by which the values of x[0] are sorted, the worst first; NULL: no sorting */
+    const char *table;          /* prefer sweep points that have rows in this database table; NULL: all are equal */
+    guint most_curves, most_panels;
+    guint most_parts;           /* limit of the curves of all panels together */
+    guint most_settings;        /* limit of the curves if they are settings and not variants; 0: `most_curves` */
+} RoleRules;
+
+/* All runs of a variant at a sweep point, and where the figure shows them. */
+typedef struct {
+    guint variant, point, curve, panel;
+    guint y;                    /* index in PlotRoles.metrics */
+    const char *set;            /* the suffix of a set of nodes, such as "[nodes.home]"; "": all nodes */
+} PlotCell;
+
+typedef struct {
+    GArray *cells;              /* array of PlotCell, sorted by panel, curve and x */
+    GPtrArray *names;           /* name of each curve (char *); "" if none is needed */
+    GPtrArray *titles;          /* title of each panel (char *); "" if none is needed */
+    char **metrics;             /* those of ask->y; empty unless RoleRules.of_metrics is set */
+    char *subject;              /* what several metrics have in common, such as "latency"; NULL for one */
+    char *listed;               /* their names, if `subject` does not have them: "p50, p99"; else NULL */
+    bool curves_are_keys;       /* the curves are values of swept keys or sets, and have colours of their own */
+    bool curves_are_metrics;    /* they have the colour of their variant, and differ in their width */
+    bool has_sets;
+    bool panels_are_variants;
+    guint first;                /* the first of the chosen variants */
+    char *by;                   /* the keys of the curves in words, such as "neighbors"; "" if there are none */
+    char *where;                /* what holds for the whole figure, such as "nodes crashed: 20 %" */
+    GString *omitted;           /* sentences on the variants and panels that have no room */
+    char *thinned;              /* sentence on the settings that have no room; NULL if all are shown */
+    char *ignored;              /* value of `at` that cannot be fixed; NULL: none */
+} PlotRoles;
+
+/* Returns the roles.  If the scenario names something that the results do not have, returns NULL and sets
+ * samples->error. */
+PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rules);
+void plot_roles_free(PlotRoles *roles);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(PlotRoles, plot_roles_free)
+
+static inline const PlotCell *plot_cell(const PlotRoles *roles, guint i)
+{
+    return &g_array_index(roles->cells, PlotCell, i);
+}
+
+/* Returns `name` for the set of the cell, such as "latency[nodes.home]".  The text is never freed. */
+const char *plot_cell_name(const PlotCell *cell, const char *name);
+
+/* The name of the metric of the cell, and its mean. */
+const char *plot_cell_metric(const PlotRoles *roles, const PlotCell *cell);
+Estimate plot_cell_mean(const Samples *samples, const PlotRoles *roles, const PlotCell *cell);
+
+Paint plot_cell_paint(const Samples *samples, const PlotRoles *roles, const PlotCell *cell);
+
+/* The text next to the heading of a figure, such as "by neighbors; nodes: 100".  Free it. */
+char *plot_roles_heading(const PlotRoles *roles);
+
+/* Adds to the sheet what the figure leaves out. */
+void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet);
+
+/* Returns the indices of the variants that the figure shows, in its order (an array of guint).  If a name is unknown,
+ * returns NULL and sets samples->error. */
+GArray *plot_variants_of(Samples *samples, const PlotAsk *ask);
+
+/* Returns the suffixes (const char *, never freed) of the sets of nodes in the results, such as "[nodes.home]". */
+GPtrArray *plot_sets_of(const Samples *samples);
+
+/* True if the results have this metric for sets of nodes. */
+bool plot_has_sets(const Samples *samples, const char *metric);
+
+/* Returns short names for several metrics, and sets *subject to what they have in common: "p50" and "p99" of "latency".
+ * Free both. */
+char **plot_metric_names(char **metrics, char **subject);
+
+/* The swept key for the x axis if the scenario names none: a failure if there is one.  -1 if no key is left. */
+int plot_default_x(Samples *samples, const PlotAsk *ask);
+
+/* The name of a swept value in a figure: "10 s" for "exponential(10 s)". */
+const char *plot_value_name(const SweepKey *key, const SweepValue *value);
+
+/* True if the values of the key are names, such as those of nodes, and a line between them would mean nothing. */
+bool plot_key_is_names(const SweepKey *key);
+bool plot_key_is_nodes(const SweepKey *key);
+
+/* Sets place[k] to the index of the value that `at` gives to key k; -1 for the other keys.  A value such as "4" that
+ * several keys have goes to a key for which `busy` is false.  Returns false and sets samples->error if no key has a
+ * value. */
+bool plot_at_read(Samples *samples, const char *at, const bool *busy, int *place);

@@ -1,0 +1,302 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Draws a message-sequence chart: lifelines next to each other, time downwards, messages as arrows. */
+#include <math.h>
+
+#include "figure/font.h"
+#include "figure/plot_parts.h"
+#include "figure/sequence/chart_place.h"
+
+#define BIG 10.667              /* font size in px: 8 pt */
+
+static const char ink[] = "#14181d", soft[] = "#59626d", faint[] = "#a3abb5", blue[] = "#2b5fae", red[] = "#d4260a";
+
+enum { WIDEST = 260 };          /* greatest width before a chart is scaled to the paper, mm */
+enum { NARROW = 2 };            /* greatest number of lifelines that fit one column of a paper */
+
+/* ---- times ---- */
+
+typedef struct { SimTime size; const char *name; int decimals; } Clock;
+
+/* Chooses the unit of the times and the number of decimals so that most rows show different times. */
+static Clock clock_of(const Chart *chart)
+{
+    static const Clock units[] = { { SIM_S, "s", 3 }, { SIM_MS, "ms", 0 }, { 1000, "µs", 0 } };
+    SimTime last = 0, least = INT64_MAX;
+    for (guint i = 0; i < chart->rows->len; i++) {
+        const ChartRow *row = chart_row(chart, i);
+        last = MAX(last, row->end);
+        if (row->end > row->begin && !row->tail) least = MIN(least, row->end - row->begin);
+    }
+    Clock clock = units[last >= 5 * SIM_S ? 0 : last >= 5 * SIM_MS ? 1 : 2];
+    double finest = least < INT64_MAX ? (double)least / (double)clock.size : 1;
+    clock.decimals = (int)CLAMP(ceil(-log10(finest)), clock.decimals, 6);
+    return clock;
+}
+
+static char *time_text(const Clock *clock, SimTime time)
+{
+    char format[8], number[G_ASCII_DTOSTR_BUF_SIZE];
+    g_snprintf(format, sizeof format, "%%.%df", clock->decimals);
+    g_ascii_formatd(number, sizeof number, format, (double)time / (double)clock->size);
+    return g_strdup_printf("%s %s", number, clock->name);
+}
+
+static double widest_time(const Chart *chart, const Clock *clock)
+{
+    double widest = 0;
+    for (guint i = 0; i < chart->rows->len; i++) {
+        g_autofree char *text = time_text(clock, chart_row(chart, i)->end);
+        widest = fmax(widest, font_width(text, CHART_SMALL, false));
+    }
+    for (guint i = 0; i < chart->marks->len; i++) {
+        if (chart_mark(chart, i)->kind != CHART_OUTAGE) continue;
+        g_autofree char *text = time_text(clock, chart_mark(chart, i)->begin);
+        widest = fmax(widest, font_width(text, CHART_SMALL, false));
+    }
+    return widest;
+}
+
+static void add_times(Canvas *canvas, const ChartPlan *plan, const Clock *clock)
+{
+    double before = 0;
+    g_autofree char *shown = NULL;
+    CanvasFont font = { .size = CHART_SMALL, .colour = soft, .anchor = CANVAS_RIGHT };
+    for (guint i = 0; i < plan->stops->len; i++) {
+        g_autofree char *text = time_text(clock, g_array_index(plan->stops, SimTime, i));
+        if (plan->y[i] - before < CHART_LEAD || g_strcmp0(text, shown) == 0) continue;
+        canvas_text(canvas, plan->gutter - 8, plan->y[i] + 3.3, &font, text);
+        before = plan->y[i];
+        g_free(shown);
+        shown = g_steal_pointer(&text);
+    }
+}
+
+/* ---- lifelines ---- */
+
+static char *names_of(const ChartColumn *column)
+{
+    GString *names = g_string_new("");
+    for (guint k = 0; k < column->names->len; k++)
+        g_string_append_printf(names, "%s%s", k ? ", " : "", (char *)column->names->pdata[k]);
+    return g_string_free(names, FALSE);
+}
+
+/* Names that have no room are added to `key`, the caption. */
+static void add_heads(Canvas *canvas, const ChartPlan *plan, double top, GString *key)
+{
+    const Chart *chart = plan->chart;
+    double room = chart->columns->len > 1 ? plan->x[1] - plan->x[0] - 6 : plan->width / 2;
+    CanvasFont bold = { .size = BIG, .colour = ink, .bold = true, .anchor = CANVAS_CENTER };
+    CanvasFont small = { .size = CHART_SMALL, .colour = soft, .anchor = CANVAS_CENTER };
+    for (guint i = 0; i < chart->columns->len; i++) {
+        const ChartColumn *column = chart_column_at(chart, i);
+        g_autofree char *node = g_strdup_printf("node %lu", chart_number(chart, column->node));
+        g_autofree char *names = column->names->len ? names_of(column) : g_strdup(node);
+        double half = fmin(room, 2 * fmin(plan->x[i], plan->width - plan->x[i]));
+        if (font_width(names, BIG, true) > half) {
+            g_string_append_printf(key, "  Node %lu: %s.", chart_number(chart, column->node), names);
+            if (column->names->len > 1) {
+                g_free(names);
+                names = g_strdup_printf("%s +%u", (char *)column->names->pdata[0], column->names->len - 1);
+            }
+        }
+        g_autofree char *text = font_shorten(names, half, BIG, true);
+        canvas_text(canvas, plan->x[i], top + 11, &bold, text);
+        if (column->names->len) canvas_text(canvas, plan->x[i], top + 22, &small, node);
+    }
+}
+
+/* Draws a light red band with diagonal lines, which make it visible in a grey print as well. */
+static void add_band(Canvas *canvas, double x, double y0, double y1)
+{
+    double left = x - 17, right = x + 17;
+    canvas_layer(canvas, &(CanvasLook){ .fill = "#fbe9e6" });
+    canvas_shape(canvas, (double[]){ left, y0, right, y0, right, y1, left, y1 }, 4);
+    canvas_layer(canvas, &(CanvasLook){ .stroke = "#eeb4aa", .width = 1.6 });
+    for (double sum = left + y0 + 7; sum < right + y1; sum += 7) {         /* on each diagonal line, x + y = sum */
+        double x0 = fmax(left, sum - y1), x1 = fmin(right, sum - y0);
+        if (x1 > x0) canvas_line(canvas, x0, sum - x0, x1, sum - x1);
+    }
+}
+
+static void add_outages(Canvas *canvas, const ChartPlan *plan)
+{
+    for (guint i = 0; i < plan->chart->marks->len; i++) {
+        const ChartMark *outage = chart_mark(plan->chart, i);
+        if (outage->kind != CHART_OUTAGE) continue;
+        double x = plan->x[outage->column], y0 = chart_plan_y(plan, outage->begin);
+        double y1 = chart_plan_y(plan, outage->end);
+        add_band(canvas, x, y0, y1);
+        canvas_layer(canvas, &(CanvasLook){ .stroke = red, .width = 1.6 });
+        canvas_line(canvas, x - 17, y0, x + 17, y0);
+        if (outage->end >= 0) canvas_line(canvas, x - 17, y1, x + 17, y1);
+    }
+}
+
+static void add_lifelines(Canvas *canvas, const ChartPlan *plan, double top)
+{
+    canvas_layer(canvas, &(CanvasLook){ .stroke = faint, .width = 1 });
+    for (guint i = 0; i < plan->chart->columns->len; i++)
+        canvas_line(canvas, plan->x[i], top + 28, plan->x[i], plan->depth - 4);
+}
+
+static void add_bars(Canvas *canvas, const ChartPlan *plan)
+{
+    for (guint i = 0; i < plan->chart->marks->len; i++) {
+        const ChartMark *bar = chart_mark(plan->chart, i);
+        if (bar->kind >= CHART_OUTAGE) continue;
+        double x = plan->x[bar->column], y0 = chart_plan_y(plan, bar->begin);
+        double y1 = fmax(chart_plan_y(plan, bar->end), y0 + 2);
+        const char *fill = bar->kind == CHART_WORKS ? soft : "#ffffff";
+        canvas_layer(canvas, &(CanvasLook){ .fill = fill, .stroke = soft, .width = 1 });
+        canvas_shape(canvas, (double[]){ x - 3.5, y0, x + 3.5, y0, x + 3.5, y1, x - 3.5, y1 }, 4);
+    }
+}
+
+/* Draws two short lines across each lifeline where idle time was left out. */
+static void add_cuts(Canvas *canvas, const ChartPlan *plan)
+{
+    for (guint i = 0; i < plan->stops->len; i++)
+        for (guint c = 0; plan->cut[i] && c < plan->chart->columns->len; c++) {
+            double x = plan->x[c], y = plan->y[i] - 11;
+            canvas_layer(canvas, &(CanvasLook){ .fill = "#ffffff" });
+            canvas_shape(canvas, (double[]){ x - 7, y + 2, x + 7, y - 2, x + 7, y + 2, x - 7, y + 6 }, 4);
+            canvas_layer(canvas, &(CanvasLook){ .stroke = faint, .width = 1 });
+            canvas_line(canvas, x - 7, y + 2, x + 7, y - 2);
+            canvas_line(canvas, x - 7, y + 6, x + 7, y + 2);
+        }
+}
+
+/* ---- messages and texts ---- */
+
+static void add_box(Canvas *canvas, const ChartPlan *plan, const ChartRow *row)
+{
+    double left, right, y = chart_plan_y(plan, row->begin) + 5;
+    chart_plan_box(plan, row, &left, &right);
+    canvas_layer(canvas, &(CanvasLook){ .fill = "#f5f7f9", .stroke = "#dfe3e8", .width = 1 });
+    canvas_shape(canvas, (double[]){ left, y, right, y, right, y + CHART_BOX, left, y + CHART_BOX }, 4);
+}
+
+/* Draws the arrow of a message.  If the message was lost, the arrow ends in a cross between the lifelines.  If it was
+ * still in transit at the end of the run, the arrow has no head. */
+static void add_arrow(Canvas *canvas, const ChartRow *row, ChartArrow arrow)
+{
+    double side = row->to > row->from ? 1 : -1, a = arrow.x0, b = arrow.x1, y0 = arrow.y0, y1 = arrow.y1;
+    if (row->fate == CHART_LOST) {
+        canvas_layer(canvas, &(CanvasLook){ .stroke = red, .width = 1.3, .dashed = true });
+        canvas_line(canvas, a, y0, b, y1);
+        canvas_layer(canvas, &(CanvasLook){ .stroke = red, .width = 2.2 });
+        canvas_line(canvas, b - 3.5, y0 + 2.5, b + 3.5, y0 + 9.5);
+        canvas_line(canvas, b - 3.5, y0 + 9.5, b + 3.5, y0 + 2.5);
+        return;
+    }
+    double slope = (y1 - y0) / (b - a);
+    canvas_layer(canvas, &(CanvasLook){ .stroke = blue, .width = 1.3, .dashed = row->fate == CHART_IN_FLIGHT });
+    canvas_line(canvas, a, y0, b - 5 * side, y1 - 5 * side * slope);
+    if (row->fate == CHART_IN_FLIGHT) return;
+    double back = b - 7 * side, level = y1 - 7 * side * slope;
+    canvas_layer(canvas, &(CanvasLook){ .fill = blue });
+    canvas_shape(canvas, (double[]){ b, y1, back + 2.7 * slope, level - 2.7, back - 2.7 * slope, level + 2.7 }, 3);
+}
+
+static void add_lines(Canvas *canvas, const ChartPlan *plan)
+{
+    canvas_layer(canvas, &(CanvasLook){ .stroke = red, .width = 1, .dashed = true });
+    for (guint i = 0; i < plan->chart->marks->len; i++) {
+        double y = chart_plan_y(plan, chart_mark(plan->chart, i)->begin);
+        if (chart_mark(plan->chart, i)->kind == CHART_LINE) canvas_line(canvas, plan->gutter, y, plan->width - 2, y);
+    }
+}
+
+static void add_rows(Canvas *canvas, const ChartPlan *plan)
+{
+    for (guint i = 0; i < plan->chart->rows->len; i++) {
+        const ChartRow *row = chart_row(plan->chart, i);
+        if (row->tail) add_box(canvas, plan, row);
+        else if (row->from != row->to) add_arrow(canvas, row, plan->arrows[i]);
+    }
+    for (guint i = 0; i < plan->texts->len; i++) {
+        const ChartText *text = &g_array_index(plan->texts, ChartText, i);
+        double x = text->font.anchor == CANVAS_CENTER ? (text->left + text->right) / 2 : text->left;
+        if (text->text) canvas_text(canvas, x, text->base, &text->font, text->text);
+    }
+}
+
+/* Returns the part of the caption that explains the marks in this chart. */
+static GString *key_of(const ChartPlan *plan)
+{
+    GString *key = g_string_new("The messages of one run.  Time runs downwards, not to scale.");
+    bool cut = false, has[CHART_LINE + 1] = { false };
+    for (guint i = 0; i < plan->stops->len; i++) cut = cut || plan->cut[i];
+    for (guint i = 0; i < plan->chart->marks->len; i++) has[chart_mark(plan->chart, i)->kind] = true;
+    if (has[CHART_OUTAGE] || has[CHART_LINE]) g_string_append(key, "  Only the time around the failure is shown.");
+    else if (plan->chart->shortened) g_string_append(key, "  Only a part of the run is shown.");
+    if (plan->chart->columns->len < plan->chart->nodes)
+        g_string_append_printf(key, "  The chart shows %u of the %u nodes that exchange messages.",
+                               plan->chart->columns->len, plan->chart->nodes);
+    if (cut) g_string_append(key, "  Two short lines mark where idle time is left out.");
+    if (has[CHART_WAITS]) g_string_append(key, "  White bar: blocked, waiting.");
+    if (has[CHART_WORKS]) g_string_append(key, "  Dark bar: executing a call.");
+    return key;
+}
+
+/* The width at which no label of an arrow and no name of a process must be shortened, px. */
+static double needed_width(const Chart *chart)
+{
+    double gap = 0, first = 0;
+    for (guint i = 0; i < chart->rows->len; i++) {
+        const ChartRow *row = chart_row(chart, i);
+        if (!row->tail) gap = fmax(gap, font_width(row->text, CHART_SMALL, true) + 12);
+    }
+    for (guint i = 0; i < chart->columns->len; i++) {
+        const GPtrArray *names = chart_column_at(chart, i)->names;
+        if (names->len) gap = fmax(gap, font_width(names->pdata[0], BIG, true) + 6);
+        if (!i) first = gap;
+    }
+    return fmin(fmax(first / 2, 80) + gap * (chart->columns->len - 1) + 96, WIDEST * CANVAS_MM);
+}
+
+PlotSheet *plot_sequence(Samples *samples, const PlotAsk *ask)
+{
+    PlotAsk one = *ask;
+    one.variants = ask->of ? ask->of : samples_variant(samples, 0);
+    g_autoptr(PlotRoles) roles = ask->at ? plot_roles(samples, &one, &(RoleRules){ .most_curves = G_MAXUINT,
+        .most_panels = 1, .most_parts = G_MAXUINT }) : NULL;
+    if (samples->error) return NULL;
+    guint point = roles ? plot_cell(roles, roles->cells->len - 1)->point : samples->points->len - 1;
+    return plot_sequence_of(samples, ask, ask->of ? (guint)samples_find(samples->variants, ask->of) : 0, point);
+}
+
+PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant, guint point)
+{
+    gint64 run = plot_recorded_run(samples, variant, point, "packet");
+    g_autoptr(Chart) chart = chart_read(samples, run, &(ChartPart){ ask->from, ask->until, ask->transport });
+    if (!chart || !chart->rows->len || !chart->columns->len)
+        return query_fail(samples, SIM_ERROR_RESULT, "no run recorded packets of a communication model in that time; "
+                          "set sequence = yes in [record]"), NULL;
+    double needed = needed_width(chart);
+    bool wide = ask->width > 0 ? ask->width > 100 : chart->columns->len > NARROW || needed > 100 * CANVAS_MM;
+    Clock clock = clock_of(chart);
+    double width = fmax((!wide ? 85 : chart->columns->len < 4 ? 135 : 175) * CANVAS_MM, needed), top = 0;
+    g_autoptr(Canvas) canvas = canvas_new(width);
+    canvas_paper(canvas, wide ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN, 0);
+    g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", width, BIG, false);
+    CanvasFont font = { .size = BIG, .colour = ink, .anchor = CANVAS_CENTER };
+    for (guint i = 0; title[i]; i++, top += 13) canvas_text(canvas, width / 2, top + 11, &font, title[i]);
+    g_autoptr(ChartPlan) plan = chart_plan_new(chart, width, top, widest_time(chart, &clock));
+    g_autoptr(GString) key = key_of(plan);
+    g_autofree char *setting = sweep_label(samples, point, G_MAXUINT, G_MAXUINT);
+    if (samples->variants->len > 1) g_string_append_printf(key, "  Variant: %s.", samples_label(samples, variant));
+    if (*setting) g_string_append_printf(key, "  Setting: %s.", setting);
+    add_heads(canvas, plan, top, key);
+    add_outages(canvas, plan);
+    add_lifelines(canvas, plan, top);
+    add_lines(canvas, plan);
+    add_bars(canvas, plan);
+    add_cuts(canvas, plan);
+    add_times(canvas, plan, &clock);
+    add_rows(canvas, plan);
+    PlotAsk own = *ask;
+    own.of = samples_variant(samples, variant);
+    return plot_caption_sheet(canvas, samples, &own, key->str, width, plan->depth);
+}

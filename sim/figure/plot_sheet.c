@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/plot_sheet.h"
+
+#include <math.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include "core/formula.h"
+#include "core/units.h"
+#include "figure/font.h"
+#include "report/table.h"
+
+PlotSheet *plot_sheet_new(const char *script, double width, double height, const char *header)
+{
+    PlotSheet *sheet = g_rc_box_new0(PlotSheet);
+    sheet->script = script;
+    sheet->width = width;
+    sheet->height = height;
+    sheet->layout = g_string_new(NULL);
+    sheet->omitted = g_string_new(NULL);
+    sheet->advice = g_ptr_array_new_with_free_func(g_free);
+    sheet->data = g_string_new(header);
+    sheet->labels = g_string_new(NULL);
+    sheet->key = g_string_new(NULL);
+    sheet->statistics = g_string_new(NULL);
+    g_string_append_c(sheet->data, '\n');
+    return sheet;
+}
+
+static void sheet_clear(gpointer data)
+{
+    PlotSheet *sheet = data;
+    g_string_free(sheet->statistics, TRUE);
+    g_string_free(sheet->data, TRUE);
+    g_string_free(sheet->labels, TRUE);
+    g_string_free(sheet->key, TRUE);
+    g_string_free(sheet->layout, TRUE);
+    g_string_free(sheet->omitted, TRUE);
+    g_ptr_array_unref(sheet->advice);
+    g_free(sheet->svg);
+}
+
+void plot_sheet_free(PlotSheet *sheet) { g_rc_box_release_full(sheet, sheet_clear); }
+
+PlotSheet *plot_sheet_continue(PlotSheet *sheet)
+{
+    g_string_truncate(sheet->labels, sheet->size_start);
+    g_string_truncate(sheet->omitted, 0);
+    sheet->key_start = sheet->key->len;
+    plot_sheet_number(sheet, "parts", 1);
+    return g_rc_box_acquire(sheet);
+}
+
+/* Appends `text` to `out`.  Quotes and backslashes have a special meaning for gnuplot, so this function writes them as
+ * "&quot;" and "&#92;"; plots/style.gp converts them back.  It also replaces "]]>", which would end a CDATA section of
+ * an SVG.  A text that a spreadsheet would calculate begins with "&zwnj;", which stands for nothing. */
+void plot_sheet_append(GString *out, const char *text)
+{
+    g_autofree char *clean = font_printable(text);
+    if (text_is_formula(clean) && clean[1]) g_string_append(out, "&zwnj;");
+    for (const char *c = clean; *c; c++) {
+        if (*c == '&') g_string_append(out, "&amp;");
+        else if (*c == '"') g_string_append(out, "&quot;");
+        else if (*c == '\\') g_string_append(out, "&#92;");
+        else if (g_str_has_prefix(c, "]]>")) g_string_append(out, "] ");
+        else g_string_append_c(out, *c);
+    }
+}
+
+static void append_number(GString *out, double number)
+{
+    g_autofree char *text = format_number(number);
+    g_string_append(out, isnan(number) ? "NaN" : text);
+}
+
+void plot_sheet_block(PlotSheet *sheet)
+{
+    if (sheet->block_empty) g_string_append(sheet->data, "NaN\n");      /* gnuplot does not count an empty block */
+    g_string_append(sheet->data, "\n\n");
+    sheet->block_empty = true;
+    sheet->blocks++;
+}
+
+void plot_sheet_row(PlotSheet *sheet, const char *kinds, ...)
+{
+    va_list values;
+    va_start(values, kinds);
+    for (const char *kind = kinds; *kind; kind++) {
+        if (kind != kinds) g_string_append_c(sheet->data, '\t');
+        if (*kind == 's') plot_sheet_append(sheet->data, va_arg(values, const char *));
+        else append_number(sheet->data, va_arg(values, double));
+    }
+    va_end(values);
+    g_string_append_c(sheet->data, '\n');
+    sheet->block_empty = false;
+}
+
+void plot_sheet_remark(PlotSheet *sheet, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    if (sheet->omitted->len) g_string_append_c(sheet->omitted, ' ');
+    g_string_append_vprintf(sheet->omitted, format, values);
+    va_end(values);
+}
+
+void plot_sheet_explain(PlotSheet *sheet, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    g_autofree char *sentence = g_strdup_vprintf(format, values);
+    va_end(values);
+    if (!strstr(sheet->key->str, sentence))
+        g_string_append_printf(sheet->key, "%s%s", sheet->key->len ? " " : "", sentence);
+}
+
+void plot_sheet_advise(PlotSheet *sheet, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    g_ptr_array_add(sheet->advice, g_strdup_vprintf(format, values));
+    va_end(values);
+}
+
+void plot_sheet_note(PlotSheet *sheet, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    char *text = g_strdup_vprintf(format, values);
+    va_end(values);
+    plot_sheet_explain(sheet, "%s", text);
+    g_ptr_array_add(sheet->advice, text);
+}
+
+void plot_sheet_mark(PlotSheet *sheet, const char *key, const char *text, double at)
+{
+    g_autofree char *shown = font_printable(text);
+    g_autofree char *tex = table_escape(shown, TABLE_LATEX);
+    g_string_append_printf(sheet->labels, "%s\t", key);
+    plot_sheet_append(sheet->labels, shown);
+    g_string_append_c(sheet->labels, '\t');
+    plot_sheet_append(sheet->labels, tex);
+    g_string_append_c(sheet->labels, '\t');
+    append_number(sheet->labels, at);
+    g_string_append_c(sheet->labels, '\t');
+    double width = round(100 * font_width(shown, PLOT_FONT, false)) / 100;
+    append_number(sheet->labels, width);
+    g_string_append_c(sheet->labels, '\n');
+}
+
+void plot_sheet_text(PlotSheet *sheet, const char *key, const char *text)
+{
+    plot_sheet_mark(sheet, key, text, NAN);
+}
+
+void plot_sheet_number(PlotSheet *sheet, const char *key, double number)
+{
+    plot_sheet_mark(sheet, key, "", number);
+}

@@ -1,0 +1,244 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/sequence/chart.h"
+
+#include <math.h>
+#include <string.h>
+
+/* A chart has at most MOST_PACKETS packets.  At most BEFORE of them are from the time before the first failure. */
+enum { MOST_PACKETS = 20000, BEFORE = 200 };
+
+static void column_free(gpointer data)
+{
+    ChartColumn *column = data;
+    g_ptr_array_unref(column->names);
+    g_free(column);
+}
+
+static void row_clear(gpointer data)
+{
+    ChartRow *row = data;
+    g_free(row->text);
+    g_free(row->plain);
+    g_free(row->tail);
+    if (row->notes) g_ptr_array_unref(row->notes);
+}
+
+void chart_free(Chart *chart)
+{
+    g_ptr_array_unref(chart->columns);
+    g_array_unref(chart->rows);
+    g_array_unref(chart->marks);
+    g_array_unref(chart->numbers);
+    g_free(chart);
+}
+
+guint chart_column(Chart *chart, guint node, bool add)
+{
+    for (guint i = 0; i < chart->columns->len; i++)
+        if (chart_column_at(chart, i)->node == node) return i;
+    if (!add) return G_MAXUINT;
+    ChartColumn *column = g_new(ChartColumn, 1);
+    *column = (ChartColumn){ .node = node, .names = g_ptr_array_new_with_free_func(g_free) };
+    g_ptr_array_add(chart->columns, column);
+    return chart->columns->len - 1;
+}
+
+unsigned long chart_number(const Chart *chart, guint node)
+{
+    return node < chart->numbers->len ? g_array_index(chart->numbers, uint64_t, node) : node;
+}
+
+static GArray *read_numbers(Samples *samples, gint64 run)
+{
+    GArray *numbers = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    g_autoptr(sqlite3_stmt) rows = query_new(
+        samples, "SELECT number FROM node WHERE run = ? AND number IS NOT NULL ORDER BY node", "i", run);
+    while (query_next(samples, rows))
+        g_array_append_vals(numbers, &(uint64_t){ g_ascii_strtoull(query_text(rows, 0), NULL, 10) }, 1);
+    return numbers;
+}
+
+/* ---- packets ---- */
+
+/* Kinds of packets without data, each with its label in the chart.  These packets open, acknowledge, test or close a
+ * connection.  The chart usually shows them only if they get lost. */
+static const char *const of_transport[][2] = {
+    { "syn", "connect" }, { "syn-ack", "accept" }, { "ack", "ack" }, { "fin", "close" }, { "rst", "reset" },
+    { "probe", "keepalive" },
+};
+
+/* First words of the messages that set up a connection of AMQP, ZeroMQ or MQ. */
+static const char *const of_setup[] = {
+    "header", "start", "start-ok", "tune", "tune-ok", "open", "open-ok", "channel-open", "qos", "ok", "confirm-select",
+    "consume", "consume-ok", "greeting", "ready", "subscribe", "init", "accept", NULL
+};
+
+/* Removes the message number from a label: "deliver #506" becomes "deliver". */
+static char *plain_text(const char *text)
+{
+    static GRegex *numbers;
+    if (!numbers) numbers = g_regex_new(" #[0-9]*", 0, 0, NULL);
+    return g_regex_replace_literal(numbers, text, -1, 0, "", 0, NULL);
+}
+
+/* Removes the AMQP consumer tag from a label: "deliver ctag1 #506" becomes "deliver #506". */
+static char *short_label(const char *label)
+{
+    const char *space = strchr(label, ' ');
+    bool named = space && (g_str_has_prefix(label, "deliver ") || g_str_has_prefix(label, "consume "));
+    const char *rest = named && space[1] != '#' ? strchr(space + 1, ' ') : space;
+    return named ? g_strdup_printf("%.*s%s", (int)(space - label), label, rest ? rest : "") : g_strdup(label);
+}
+
+static const char payload[] = "data";           /* text that the chart shows for a data packet without a label */
+
+/* Adds the row of a packet.  Packets with the same label, times and lifelines share one arrow, such as "deliver ×3".  A
+ * packet without a label is a later part of a long message, so it does not increase that count. */
+static void add_packet(Chart *chart, ChartRow *row)
+{
+    for (guint i = chart->rows->len; i-- > 0;) {
+        ChartRow *earlier = chart_row(chart, i);
+        if (earlier->begin != row->begin) break;
+        if (earlier->end != row->end || earlier->from != row->from || earlier->to != row->to ||
+            earlier->fate != row->fate || earlier->empty != row->empty)
+            continue;
+        bool continues = strcmp(row->plain, payload) == 0, continued = strcmp(earlier->plain, payload) == 0;
+        if (continued && !continues) {
+            row_clear(earlier);
+            *earlier = *row;
+            return;
+        }
+        if (!continues && strcmp(earlier->plain, row->plain) != 0) continue;
+        if (continued == continues) {
+            earlier->packets++;
+            g_free(earlier->text);
+            earlier->text = g_strdup_printf("%s ×%u", row->plain, earlier->packets);
+        }
+        row_clear(row);
+        return;
+    }
+    g_array_append_val(chart->rows, *row);
+}
+
+/* True if `reply` is the answer to a message that sets up a connection. */
+static bool answers_setup(const Chart *chart, const ChartRow *reply)
+{
+    for (guint i = chart->rows->len; i-- > 0 && strcmp(reply->plain, "reply") == 0;) {
+        const ChartRow *row = chart_row(chart, i);
+        if (row->from == reply->to && row->to == reply->from) return row->setup;
+    }
+    return false;
+}
+
+static void read_packet(Chart *chart, sqlite3_stmt *packet, bool transport)
+{
+    const char *fate = query_text(packet, 2), *kind = query_text(packet, 6);
+    bool lost = strcmp(fate, "lost") == 0, arrived = strcmp(fate, "arrived") == 0;
+    g_autofree char *label = query_copy(packet, 7);
+    bool heartbeat = label && g_str_has_prefix(label, "heartbeat");
+    size_t known = 0;
+    while (known < G_N_ELEMENTS(of_transport) && strcmp(of_transport[known][0], kind) != 0) known++;
+    bool is_known = known < G_N_ELEMENTS(of_transport);
+    bool carries_nothing = heartbeat || (is_known && strcmp(query_text(packet, 5), "stream") == 0);
+    guint from, to;
+    if ((carries_nothing && !lost && !transport) || !query_index(packet, 3, G_MAXINT32, &from) ||
+        !query_index(packet, 4, G_MAXINT32, &to) || from == to) return;
+    ChartRow row = { .begin = query_time(packet, 0), .end = query_time(packet, 1), .packets = 1, .bad = lost };
+    if (row.begin < 0) return;
+    row.end = MAX(row.end, row.begin);
+    row.from = chart_column(chart, from, true);
+    row.to = chart_column(chart, to, true);
+    row.fate = lost ? CHART_LOST : arrived ? CHART_ARRIVED : CHART_IN_FLIGHT;
+    if (!label && is_known) label = g_strdup(of_transport[known][1]);
+    row.text = label ? short_label(label) : g_utf8_make_valid(kind, -1);
+    row.plain = plain_text(row.text);
+    g_auto(GStrv) words = g_strsplit(row.text, " ", 2);
+    row.transport = carries_nothing && !lost;
+    row.empty = carries_nothing;
+    row.setup = words[0] && !lost && (g_strv_contains(of_setup, words[0]) || answers_setup(chart, &row));
+    add_packet(chart, &row);
+}
+
+static void read_packets(Chart *chart, Samples *samples, gint64 run, const ChartPart *part)
+{
+    g_autoptr(sqlite3_stmt) rows = query_new(
+        samples, "SELECT sent_s, ended_s, fate, sender, receiver, model, kind, label FROM packet "
+        "WHERE run = ? AND sent_s >= ? AND sent_s <= ? ORDER BY sent_s, rowid LIMIT ?", "iddi", run,
+        (double)MAX(part->from, 0) / 1e9 - 1e-10, part->until < 0 ? INFINITY : (double)part->until / 1e9 + 1e-10,
+        (gint64)MOST_PACKETS);
+    for (; query_next(samples, rows); chart->packets++) read_packet(chart, rows, part->transport);
+}
+
+/* Finds the nodes whose first message sets up a connection after data has arrived elsewhere. */
+static void find_late(Chart *chart)
+{
+    g_autofree bool *seen = g_new0(bool, chart->columns->len);
+    SimTime first_data = SIM_NEVER;
+    for (guint i = 0; i < chart->rows->len; i++) {
+        const ChartRow *row = chart_row(chart, i);
+        if (row->empty) continue;
+        const guint ends[] = { row->from, row->to };
+        for (int k = 0; k < 2; k++) {
+            if (!seen[ends[k]]) chart_column_at(chart, ends[k])->late = row->setup && row->begin > first_data;
+            seen[ends[k]] = true;
+        }
+        if (!row->setup) first_data = MIN(first_data, row->end);
+    }
+}
+
+/* ---- the time span to read ---- */
+
+/* Selects the time of the first failure of the run, or else of its first lost packet. */
+static const char first_failure[] =
+    "SELECT coalesce((SELECT min(time_s) FROM (SELECT time_s FROM event WHERE run = ?1 AND kind <> 'absent' UNION ALL "
+    "SELECT time_s FROM step WHERE run = ?1 AND event IN ('proc.crash', 'amqp.killed', 'amqp.stopped'))), "
+    "(SELECT min(sent_s) FROM packet WHERE run = ?1 AND fate = 'lost'), 0)";
+
+/* Returns the start time of the chart: the send time of the 200th packet (BEFORE) before the first failure. */
+static SimTime start_of(Samples *samples, gint64 run)
+{
+    g_autoptr(sqlite3_stmt) failure = query_new(samples, first_failure, "i", run);
+    double time = query_next(samples, failure) ? sqlite3_column_double(failure, 0) : 0;
+    g_autoptr(sqlite3_stmt) packet = query_new(
+        samples, "SELECT sent_s FROM packet WHERE run = ? AND sent_s < ? ORDER BY sent_s DESC LIMIT 1 OFFSET ?", "idi",
+        run, time, (gint64)BEFORE);
+    return query_next(samples, packet) ? query_time(packet, 0) : 0;
+}
+
+/* Reads all rows of a time span; NULL if there are none. */
+static Chart *read_rows(Samples *samples, gint64 run, const ChartPart *part)
+{
+    ChartPart read = *part;
+    if (part->from < 0 && part->until < 0) read.from = start_of(samples, run);
+    g_autoptr(Chart) chart = g_new0(Chart, 1);
+    chart->columns = g_ptr_array_new_with_free_func(column_free);
+    chart->rows = g_array_new(FALSE, TRUE, sizeof(ChartRow));
+    chart->marks = g_array_new(FALSE, TRUE, sizeof(ChartMark));
+    chart->numbers = read_numbers(samples, run);
+    g_array_set_clear_func(chart->rows, row_clear);
+    read_packets(chart, samples, run, &read);
+    if (!chart->rows->len) return NULL;
+    chart->nodes = chart->columns->len;
+    find_late(chart);
+    /* If there were too many packets, also leave out the events after the last packet. */
+    bool cut = chart->packets >= MOST_PACKETS;
+    SimTime last = cut ? chart_row(chart, chart->rows->len - 1)->end : G_MAXINT64;
+    chart_read_steps(chart, samples, run, MAX(read.from, 0), read.until < 0 ? last : read.until);
+    return g_steal_pointer(&chart);
+}
+
+Chart *chart_read_all(Samples *samples, gint64 run)
+{
+    return read_rows(samples, run, &(ChartPart){ -1, -1, true });
+}
+
+Chart *chart_read(Samples *samples, gint64 run, const ChartPart *part)
+{
+    g_autoptr(Chart) chart = read_rows(samples, run, part);
+    if (chart) chart_focus(chart);
+    if (!chart || !chart->rows->len) return NULL;
+    chart_thin_notes(chart);
+    chart_fold(chart);
+    chart_select(chart, part->from >= 0 || part->until >= 0);
+    return g_steal_pointer(&chart);
+}

@@ -1,0 +1,391 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Draws the spread of a publication over time.  A node is a bar from its sender's time to its own, as high as all the
+ * nodes that it leads to.  The paths to late nodes lie above those to the others, so a relay can have a bar in both.
+ * Nodes that were not reached are blocks on top. */
+#include <math.h>
+#include <stdlib.h>
+
+#include "core/compare.h"
+#include "figure/frame/axis.h"
+#include "report/measure.h"
+#include "figure/spread/losses.h"
+
+enum {
+    ROWS = 240,                 /* thinner bars than one of so many are joined with their neighbors */
+    SHADES = 8,
+    SLOWER = 8,                 /* panels that take so many times as long as the fastest get a second axis */
+    FACTS = 5, LOST_FACTS = 2,
+};
+
+#define LEFT 9.0                /* where the panels begin */
+#define AXIS_HEIGHT 8.0
+#define TEXT_HEIGHT 2.6         /* of a block with room for a text */
+
+/* What the caption must explain. */
+typedef struct { bool arrows, late, deadline, failure_end; } Used;
+
+typedef struct {
+    Pen *pen;
+    const Skeleton *skeleton;
+    const char *colour;
+    double right, top, height;
+    double span;                /* s from the left to the right end */
+    Used *used;
+} Cascade;
+
+static double x_of(const Cascade *cascade, double time)
+{
+    return LEFT + (cascade->right - LEFT) * fmin(time / cascade->span, 1);
+}
+
+static double y_of(const Cascade *cascade, double nodes)
+{
+    return cascade->top + cascade->height * (1 - fmin(nodes / MAX(cascade->skeleton->picture->expected, 1), 1));
+}
+
+/* The time at which this share of the nodes with a copy have it, s. */
+static double time_of_share(const Skeleton *skeleton, double share)
+{
+    if (!skeleton->with_copy) return 0;
+    return skeleton_time(skeleton, skeleton->order[MIN((guint)(share * skeleton->with_copy), skeleton->with_copy - 1)]);
+}
+
+static guint most_hops(const Skeleton *skeleton)
+{
+    guint most = 1;
+    for (guint i = 1; i < skeleton->with_copy; i++) most = MAX(most, skeleton->picture->node[skeleton->order[i]].hops);
+    return most;
+}
+
+/* ---- the nodes that were reached ---- */
+
+/* The rows of a branch: a node itself, if it counts, and then the branches of its children in the order of time. */
+typedef struct { guint first, size, filled; bool slowest; } Branch;
+
+/* Gives rows to the nodes that are late, or to those in time. */
+static Branch *branches_of(const Skeleton *skeleton, bool late)
+{
+    Branch *branches = g_new0(Branch, skeleton->picture->nodes);
+    bool last = true;
+    branches[skeleton->order[0]].first = late ? skeleton->in_time : 0;
+    for (guint i = skeleton->with_copy; i-- > 1;) {
+        NodeId v = skeleton->order[i];
+        PictureState state = skeleton->picture->node[v].state;
+        Branch *branch = &branches[v], *parent = &branches[skeleton->above[v]];
+        branch->filled = state == (late ? PICTURE_CUT_OFF : PICTURE_REACHED);
+        branch->size += branch->filled;
+        branch->slowest |= last && branch->filled;
+        last &= !branch->filled;
+        parent->size += branch->size;
+        parent->slowest |= branch->slowest;
+    }
+    for (guint i = 1; i < skeleton->with_copy; i++) {
+        Branch *branch = &branches[skeleton->order[i]], *parent = &branches[skeleton->above[skeleton->order[i]]];
+        branch->first = parent->first + parent->filled;
+        parent->filled += branch->size;
+    }
+    return branches;
+}
+
+static void arrow_draw(const Cascade *cascade, const char *colour, Place from)
+{
+    Place tip = { cascade->right, from.y };
+    pen_line(cascade->pen, STROKE_THIN, colour, from, tip);
+    pen_line(cascade->pen, STROKE_AXIS, colour, (Place){ tip.x - 0.8, tip.y - 0.5 }, tip);
+    pen_line(cascade->pen, STROKE_AXIS, colour, (Place){ tip.x - 0.8, tip.y + 0.5 }, tip);
+    cascade->used->arrows = true;
+}
+
+static void bar_draw(const Cascade *cascade, NodeId v, const Branch *branch, guint hops, bool late)
+{
+    const Skeleton *skeleton = cascade->skeleton;
+    const PictureNode *node = &skeleton->picture->node[v];
+    double grain = fmax(1, (double)skeleton->picture->expected / ROWS);
+    double low = round(branch->first / grain) * grain, high = round((branch->first + branch->size) / grain) * grain;
+    if (low == high && branch->slowest) high += grain;          /* the path to the last node is never left out */
+    if (low == high || !branch->size) return;
+    const char *colour = late ? PEN_ORANGE : cascade->colour;
+    Place begin = { x_of(cascade, skeleton_time(skeleton, skeleton->above[v])), y_of(cascade, low) };
+    Place end = { x_of(cascade, skeleton_time(skeleton, v)), y_of(cascade, high) };
+    if (begin.x >= cascade->right) return;
+    if (skeleton_time(skeleton, v) > cascade->span) arrow_draw(cascade, colour, (Place){ begin.x, (begin.y + end.y) / 2 });
+    guint shade = (MAX(node->hops, 1) - 1) * (guint64)(SHADES - 1) / MAX(hops - 1, 3);
+    pen_box(cascade->pen, SHADES - (int)shade, pen_pale(colour, 0.6 * shade / (SHADES - 1)), begin,
+            (Place){ end.x, end.y - 0.08 });
+    cascade->used->late |= late;
+    if (begin.y - end.y <= 0.6) return;
+    pen_line(cascade->pen, STROKE_GAP, PEN_WHITE, (Place){ begin.x, end.y }, end);
+    pen_line(cascade->pen, STROKE_GAP, PEN_WHITE, (Place){ end.x, begin.y }, end);
+}
+
+static void bars_draw(const Cascade *cascade)
+{
+    const Skeleton *skeleton = cascade->skeleton;
+    guint hops = most_hops(skeleton);
+    for (int late = 0; late < 2 && skeleton->with_copy; late++) {
+        g_autofree Branch *branches = branches_of(skeleton, late);
+        for (guint i = 1; i < skeleton->with_copy; i++)
+            bar_draw(cascade, skeleton->order[i], &branches[skeleton->order[i]], hops, late);
+    }
+}
+
+/* ---- the nodes that were not reached ---- */
+
+/* Returns where a text ends that stands as far right as it can without a line through it. */
+static double free_end(const Cascade *cascade, double width)
+{
+    const Picture *picture = cascade->skeleton->picture;
+    double end = cascade->right - 1;
+    const double rules[] = { fmax(picture->deadline, picture->failure_left), fmin(picture->deadline, picture->failure_left) };
+    for (size_t i = 0; i < G_N_ELEMENTS(rules); i++)
+        if (rules[i] <= cascade->span && x_of(cascade, rules[i]) > end - width - 1)
+            end = fmin(end, x_of(cascade, rules[i]) - 1);
+    return end;
+}
+
+/* Draws blocks that share one text, from the row *row upwards. */
+static void blocks_draw(const Cascade *cascade, const LossBlock *blocks, guint count, guint *row)
+{
+    Pen *pen = cascade->pen;
+    double bottom = y_of(cascade, *row), x = LEFT;
+    for (guint i = 0; i < count; i++) {
+        double from = y_of(cascade, *row), to = y_of(cascade, *row += blocks[i].nodes);
+        x = fmin(x_of(cascade, blocks[i].time), cascade->right - 0.6);
+        pen_box(pen, 20, PEN_ORANGE_PALE, (Place){ x, from + 0.04 }, (Place){ cascade->right, to });
+        if (blocks[i].cause != LOSS_OTHER) pen_box(pen, 22, PEN_RED, (Place){ x, from }, (Place){ x + 0.6, to });
+    }
+    double top = y_of(cascade, *row);
+    if (bottom - cascade->top < 0.8)
+        pen_box(pen, 21, PEN_ORANGE, (Place){ x, cascade->top + 0.25 }, (Place){ cascade->right, cascade->top - 0.2 });
+    else pen_line(pen, STROKE_GAP, PEN_WHITE, (Place){ LEFT, bottom }, (Place){ cascade->right, bottom });
+    g_autofree char *text = losses_text(blocks, count);
+    double width = pen_width(text, TEXT_SMALL), end = free_end(cascade, width);
+    if (!*text || bottom - top < TEXT_HEIGHT || end - width < LEFT + 1) return;
+    pen_text(pen, &(PenFont){ TEXT_SMALL, PEN_ORANGE_INK, CANVAS_RIGHT, false },
+             (Place){ end, fmin((bottom + top) / 2, count > 1 ? top + 2.2 : INFINITY) }, text);
+}
+
+static int latest_first(const void *a, const void *b)
+{
+    return compare_doubles(&((const LossBlock *)b)->time, &((const LossBlock *)a)->time);
+}
+
+/* The blocks that are too thin for a text share one. */
+static void losses_draw(const Cascade *cascade)
+{
+    const Skeleton *skeleton = cascade->skeleton;
+    g_autoptr(GArray) losses = losses_of(skeleton);
+    LossBlock *blocks = (LossBlock *)(void *)losses->data;
+    guint thin = 0, row = skeleton->in_time + skeleton->late;
+    while (thin < losses->len && y_of(cascade, 0) - y_of(cascade, blocks[thin].nodes) < TEXT_HEIGHT) thin++;
+    if (thin) {
+        qsort(blocks, thin, sizeof *blocks, latest_first);
+        blocks_draw(cascade, blocks, thin, &row);
+    }
+    for (guint i = thin; i < losses->len; i++) blocks_draw(cascade, &blocks[i], 1, &row);
+}
+
+/* ---- the texts at the right ---- */
+
+static char *counted(guint nodes, const char *words)
+{
+    g_autofree char *number = measure_count(nodes);
+    return nodes ? g_strconcat(number, words, NULL) : NULL;
+}
+
+/* Sets the texts; the first LOST_FACTS tell what is missing.  Some are NULL.  Free them. */
+static void facts_of(const Skeleton *skeleton, char *facts[FACTS])
+{
+    const Picture *picture = skeleton->picture;
+    guint lost = picture->expected - MIN(skeleton->in_time + skeleton->late, picture->expected);
+    facts[0] = counted(lost, isnan(picture->deadline) || skeleton->late ? " not reached" : " not in time");
+    facts[1] = counted(skeleton->late, " too late");
+    facts[2] = facts[3] = facts[4] = NULL;
+    if (skeleton->with_copy < 2) return;
+    guint hops = most_hops(skeleton);
+    g_autofree char *last = measure_duration(time_of_share(skeleton, 1));
+    facts[2] = g_strconcat("last after ", last, NULL);
+    facts[3] = hops > 1 ? g_strdup_printf("up to %u hops", hops) : g_strdup("1 hop");
+    if (isfinite(picture->copies)) facts[4] = digits_format("%.1f copies/node", picture->copies / (skeleton->with_copy - 1));
+}
+
+static double facts_width(const Drawing *spread)
+{
+    double widest = 0;
+    for (guint p = 0; p < spread->order->count; p++) {
+        char *facts[FACTS];
+        facts_of(spread->skeletons[p], facts);
+        for (int i = 0; i < FACTS; i++) {
+            if (facts[i]) widest = fmax(widest, pen_width(facts[i], TEXT_SMALL));
+            g_free(facts[i]);
+        }
+    }
+    return widest;
+}
+
+/* What is missing stands at the top, and the other facts at the bottom, as many as have room. */
+static void facts_draw(const Cascade *cascade)
+{
+    char *facts[FACTS];
+    facts_of(cascade->skeleton, facts);
+    guint lines = (guint)(cascade->height / 3 + 0.2), lost = 0, others = 0;
+    for (int i = 0; i < FACTS; i++) {
+        if (facts[i] && i < LOST_FACTS) lost++;
+        else if (facts[i] && lost + others < lines) others++;
+        else g_clear_pointer(&facts[i], g_free);
+    }
+    for (guint i = 0, line = 0; i < FACTS; i++) {
+        if (!facts[i]) continue;
+        double y = i < LOST_FACTS ? cascade->top + 1 + 3.0 * line
+                                  : cascade->top + cascade->height - 1.2 - 3.0 * (lost + others - 1 - line);
+        pen_text(cascade->pen, &(PenFont){ .size = TEXT_SMALL, .colour = i < LOST_FACTS ? PEN_ORANGE_INK : PEN_SOFT },
+                 (Place){ cascade->right + 1.5, y }, facts[i]);
+        g_free(facts[i]);
+        line++;
+    }
+}
+
+/* ---- the frame ---- */
+
+/* Draws a vertical line, and returns true, if the axis has this time. */
+static bool rule_draw(const Cascade *cascade, Stroke stroke, const char *colour, double time)
+{
+    if (!(time <= cascade->span)) return false;
+    double x = x_of(cascade, time);
+    pen_line(cascade->pen, stroke, colour, (Place){ x, cascade->top }, (Place){ x, cascade->top + cascade->height });
+    return true;
+}
+
+/* The distance between ticks, s.  Their texts need 10 mm. */
+static double step_of(const Cascade *cascade)
+{
+    double step = axis_step(cascade->span), least = 10 * cascade->span / (cascade->right - LEFT);
+    for (int times = 2; step < least; times++) step = axis_step(cascade->span * (1 + times / 4.0));
+    return step;
+}
+
+static void frame_draw(const Cascade *cascade)
+{
+    const Picture *picture = cascade->skeleton->picture;
+    double bottom = cascade->top + cascade->height, step = step_of(cascade);
+    for (int tick = 0; rule_draw(cascade, STROKE_GRID, PEN_RULE, tick * step);) tick++;
+    for (int share = 0; share <= 100; share += 50) {
+        g_autofree char *text = g_strdup_printf("%d", share);
+        pen_text(cascade->pen, &(PenFont){ TEXT_BIG, PEN_SOFT, CANVAS_RIGHT, false },
+                 (Place){ LEFT - 1.3, bottom - cascade->height * share / 100 }, text);
+    }
+    cascade->used->deadline |= rule_draw(cascade, STROKE_DASHED, PEN_INK, picture->deadline);
+    cascade->used->failure_end |= rule_draw(cascade, STROKE_DASHED, PEN_RED, picture->failure_left);
+    pen_line(cascade->pen, STROKE_AXIS, PEN_INK, (Place){ LEFT, bottom }, (Place){ cascade->right, bottom });
+}
+
+static void axis_draw(const Cascade *cascade, double top)
+{
+    double step = step_of(cascade), factor = cascade->span > 2.5 ? 1 : 1000;
+    for (int tick = 0; tick * step <= cascade->span; tick++) {
+        g_autofree char *text = digits_format("%g", tick * step * factor);
+        pen_text(cascade->pen, &(PenFont){ TEXT_BIG, PEN_SOFT, CANVAS_CENTER, false },
+                 (Place){ x_of(cascade, tick * step), top + 2 }, text);
+    }
+    pen_text(cascade->pen, &(PenFont){ TEXT_BIG, PEN_INK, CANVAS_CENTER, false },
+             (Place){ (LEFT + cascade->right) / 2, top + 5.6 }, factor == 1 ? "time since sending (s)" : "time since sending (ms)");
+}
+
+/* ---- the panels ---- */
+
+/* Sets slow[p] for the panels of the second axis, and returns the number of axes. */
+static guint axes_assign(const Drawing *spread, bool *slow)
+{
+    double fastest = INFINITY;
+    guint axes = 1;
+    for (guint p = 0; p < spread->order->count; p++) {
+        double bulk = time_of_share(spread->skeletons[p], 0.95);
+        if (bulk > 0) fastest = fmin(fastest, bulk);
+    }
+    for (guint p = 0; p < spread->order->count; p++) {
+        slow[p] = time_of_share(spread->skeletons[p], 0.95) > SLOWER * fastest;
+        if (slow[p]) axes = 2;
+    }
+    return axes;
+}
+
+/* The axis ends after the last copy, but the last 5 % of the nodes do not stretch it much.  It grows by up to half to
+ * show the deadline. */
+static double span_of(const Drawing *spread, const bool *slow, bool of_slow)
+{
+    double last = 0, bulk = 0, deadline = NAN;
+    for (guint p = 0; p < spread->order->count; p++) {
+        if (slow[p] != of_slow) continue;
+        last = fmax(last, time_of_share(spread->skeletons[p], 1));
+        bulk = fmax(bulk, time_of_share(spread->skeletons[p], 0.95));
+        deadline = fmax(deadline, spread->skeletons[p]->picture->deadline);
+    }
+    double span = bulk > 0 ? fmin(last, 1.6 * bulk) : last > 0 ? last : 1;
+    return 1.04 * (deadline < 1.5 * span ? fmax(span, deadline) : span);
+}
+
+static double height_of(const Drawing *spread, guint axes)
+{
+    const SpreadOrder *order = spread->order;
+    double room = SPREAD_PAGE - 4 - axes * AXIS_HEIGHT;
+    for (guint p = 0; p < order->count; p++)
+        room -= spread_heading(spread, NULL, p, (Place){ 0, 0 }, order->width - SPREAD_MARGIN - LEFT) + 1.5;
+    return CLAMP(room / order->count, 9, order->count < 3 ? 32 : order->count < 5 ? 24 : 19);
+}
+
+static void title_draw(const Drawing *spread)
+{
+    bool any_down = false, grouped = false;
+    for (guint p = 0; p < spread->order->count; p++) {
+        const Picture *picture = spread->skeletons[p]->picture;
+        grouped |= picture->grouped;
+        for (guint i = 0; i < picture->nodes; i++) any_down |= picture->node[i].state == PICTURE_DOWN;
+    }
+    g_autofree char *title = g_strconcat(grouped ? "members" : "nodes", any_down ? " that are up" : "",
+                                         " (%), branch by branch", NULL);
+    pen_text(spread->pen, &(PenFont){ .size = TEXT_BIG, .colour = PEN_INK },
+             (Place){ SPREAD_MARGIN, spread->order->top + 2.5 }, title);
+}
+
+static void key_write(const Drawing *spread, const Used *used)
+{
+    bool unknown = false;
+    for (guint p = 0; p < spread->order->count; p++) unknown |= spread->skeletons[p]->sender_unknown;
+    g_string_append(spread->key, " A bar is the first copy to a node: it begins when the sender had the message, and is "
+                                 "as high as the branch that it feeds.");
+    if (unknown) g_string_append(spread->key, " Where that time is not known, the bar begins at 0.");
+    if (used->late) g_string_append(spread->key, " Orange bars: the paths to the nodes that got it after the deadline.");
+    if (used->arrows) g_string_append(spread->key, " Arrows: copies that arrive later.");
+    if (used->deadline) g_string_append(spread->key, " Dashed black line: the deadline.");
+    if (used->failure_end) g_string_append(spread->key, " Dashed red line: the failure ends.");
+}
+
+double cascade_draw(const Drawing *spread)
+{
+    const SpreadOrder *order = spread->order;
+    bool slow[SPREAD_PANELS_MOST] = { false };
+    guint axes = axes_assign(spread, slow);
+    Used used = { 0 };
+    Cascade cascade = { .pen = spread->pen, .right = order->width - facts_width(spread) - 3, .used = &used,
+                        .top = order->top + 4, .height = height_of(spread, axes) };
+    title_draw(spread);
+    for (guint axis = 0; axis < axes; axis++) {
+        cascade.span = span_of(spread, slow, axis == 1);
+        for (guint p = 0; p < order->count; p++) {
+            if (slow[p] != (axis == 1)) continue;
+            cascade.skeleton = spread->skeletons[p];
+            cascade.colour = order->panels[p].paint.line;
+            cascade.top += spread_heading(spread, spread->pen, p, (Place){ LEFT, cascade.top + 0.5 },
+                                          order->width - SPREAD_MARGIN - LEFT) + 0.5;
+            frame_draw(&cascade);
+            bars_draw(&cascade);
+            losses_draw(&cascade);
+            facts_draw(&cascade);
+            cascade.top += cascade.height + 1;
+        }
+        axis_draw(&cascade, cascade.top);
+        cascade.top += AXIS_HEIGHT;
+    }
+    key_write(spread, &used);
+    return cascade.top;
+}

@@ -1,0 +1,350 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Draws overlays as maps: nodes, links, and the paths of the first copies.  States differ in shape, too, so that a
+ * print in grey can be read. */
+#include <math.h>
+
+#include "core/compare.h"
+#include "report/measure.h"
+#include "figure/spread/spread_private.h"
+
+enum { FEW_NODES = 16, NAMED_NODES_MOST = 100, LINKS_MOST = 8000, SHADES = 4, BOW_PIECES = 12 };
+
+#define PANEL_GAP 4.0
+#define TIME_RADIUS 2.3         /* of a node that shows its time */
+
+static const char *const shades[SHADES] = { "#1d4480", "#4a76b8", "#8fb0dc", "#c9d8ee" };
+
+typedef enum { SIGN_SOURCE, SIGN_REACHED, SIGN_LATE, SIGN_MISSED, SIGN_DOWN, SIGN_ASIDE, SIGNS } Sign;
+
+typedef struct {
+    MapLayout layout;           /* its places are in mm after panel_place() */
+    Place corner, opposite;     /* the room for nodes and names */
+    double *values;             /* what the shades show, for each node; NULL: there are no shades */
+} MapPanel;
+
+typedef struct {
+    const Drawing *spread;
+    MapPanel panels[SPREAD_PANELS_MOST];
+    guint across;
+    bool few, named;            /* the nodes are large; they have room for names */
+    bool timed;                 /* the nodes show when they were reached */
+    double unit;                /* of these times, per second */
+    double bounds[SHADES];      /* the upper limit of the values of each shade */
+    bool signs[SIGNS], has_paths, has_links, has_cuts;          /* what the legend must explain */
+    guint nameless;             /* names that found no place */
+} Maps;
+
+/* ---- nodes ---- */
+
+static Sign sign_of(const PictureNode *node)
+{
+    static const Sign signs[] = { [PICTURE_REACHED] = SIGN_REACHED, [PICTURE_CUT_OFF] = SIGN_MISSED,
+                                  [PICTURE_DOWN] = SIGN_DOWN, [PICTURE_SOURCE] = SIGN_SOURCE,
+                                  [PICTURE_ASIDE] = SIGN_ASIDE };
+    return node->state == PICTURE_CUT_OFF && !isnan(node->arrival) ? SIGN_LATE : signs[node->state];
+}
+
+static void sign_draw(Pen *pen, Sign sign, const char *colour, Place at, double r)
+{
+    double arm = 0.8 * r;
+    if (sign == SIGN_DOWN) {
+        pen_disc(pen, 1, PEN_WHITE, at, r);
+        pen_line(pen, STROKE_CROSS, PEN_RED, (Place){ at.x - arm, at.y - arm }, (Place){ at.x + arm, at.y + arm });
+        pen_line(pen, STROKE_CROSS, PEN_RED, (Place){ at.x - arm, at.y + arm }, (Place){ at.x + arm, at.y - arm });
+    } else if (sign == SIGN_SOURCE) {
+        pen_disc(pen, 5, PEN_INK, at, r + 0.55);
+        pen_disc(pen, 6, PEN_WHITE, at, r + 0.3);
+        pen_disc(pen, 7, PEN_INK, at, r);
+    } else if (sign == SIGN_MISSED || sign == SIGN_LATE) {
+        pen_disc(pen, 2, PEN_ORANGE, at, r);
+        pen_disc(pen, 3, PEN_WHITE, at, fmax(r - 0.3, r / 2));
+        if (sign == SIGN_LATE) pen_disc(pen, 4, PEN_ORANGE, at, r / 3);
+    } else {
+        pen_disc(pen, 0, sign == SIGN_ASIDE ? PEN_FAINT : colour, at, sign == SIGN_ASIDE ? 0.7 * r : r);
+    }
+}
+
+static double radius_of(const Maps *maps, guint panel)
+{
+    const MapPanel *own = &maps->panels[panel];
+    double spacing = (own->opposite.x - own->corner.x) / sqrt(maps->spread->skeletons[panel]->picture->nodes);
+    return maps->timed ? 1.2 : maps->few ? 0.95 : CLAMP(0.17 * spacing, 0.25, 0.72);
+}
+
+static const char *colour_of(const Maps *maps, guint panel, NodeId node)
+{
+    const double *values = maps->panels[panel].values;
+    int shade = 0;
+    while (values && shade + 1 < SHADES && values[node] > maps->bounds[shade]) shade++;
+    return values ? shades[shade] : maps->spread->order->panels[panel].paint.line;
+}
+
+static void nodes_draw(Maps *maps, guint panel)
+{
+    const Skeleton *skeleton = maps->spread->skeletons[panel];
+    for (NodeId v = 0; v < skeleton->picture->nodes; v++) {
+        Sign sign = sign_of(&skeleton->picture->node[v]);
+        if (maps->spread->order->shade == SPREAD_DEGREE && sign != SIGN_DOWN) sign = SIGN_REACHED;
+        Place at = maps->panels[panel].layout.at[v];
+        bool timed = maps->timed && sign == SIGN_REACHED;
+        maps->signs[sign] = true;
+        sign_draw(maps->spread->pen, sign, colour_of(maps, panel, v), at, timed ? TIME_RADIUS : radius_of(maps, panel));
+        if (!timed) continue;
+        double time = maps->unit * skeleton_time(skeleton, v);
+        g_autofree char *text = digits_format(time < 9.95 ? "%.1f" : "%.0f", time);
+        pen_text(maps->spread->pen, &(PenFont){ time < 99.5 ? TEXT_SMALL : TEXT_TINY, PEN_WHITE, CANVAS_CENTER, false },
+                 at, text);
+    }
+}
+
+/* ---- links ---- */
+
+/* A link within a row is a bow, so that it does not pass through the nodes between its ends. */
+static void trace(Pen *pen, Stroke stroke, const char *colour, Place a, Place b, bool in_rows)
+{
+    double bow = in_rows && a.y == b.y ? fmin(fabs(b.x - a.x) / 5, 2.5) : 0;
+    int pieces = bow > 0 ? BOW_PIECES : 1;
+    Place from = a;
+    for (int i = 1; i <= pieces; i++) {
+        double share = (double)i / pieces;
+        Place to = { a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share + 4 * bow * share * (1 - share) };
+        pen_line(pen, stroke, colour, from, to);
+        from = to;
+    }
+}
+
+static bool joins(const Skeleton *tree, NodeId a, NodeId b) { return tree->above[a] == b || tree->above[b] == a; }
+
+static void links_draw(Maps *maps, guint panel)
+{
+    const Skeleton *skeleton = maps->spread->skeletons[panel];
+    const Picture *picture = skeleton->picture;
+    const MapLayout *layout = &maps->panels[panel].layout;
+    bool shows_paths = maps->spread->order->shade != SPREAD_DEGREE;
+    Pen *pen = maps->spread->pen;
+    for (guint i = 0; i < picture->links->len; i++) {
+        const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
+        Place a = layout->at[link->a], b = layout->at[link->b];
+        bool used = shows_paths && joins(skeleton, link->a, link->b) && skeleton_has_copy(skeleton, link->a) &&
+                    skeleton_has_copy(skeleton, link->b);
+        bool cut = link->cut || picture->node[link->a].apart != picture->node[link->b].apart;
+        bool clear = maps->few || !skeleton->count || !shows_paths || (layout->rows && joins(layout->rows, link->a, link->b));
+        if (used) trace(pen, STROKE_PATH, maps->spread->order->panels[panel].paint.line, a, b, layout->rows);
+        else if (cut) trace(pen, STROKE_DASHED, PEN_RED, a, b, layout->rows);
+        else if (picture->links->len <= LINKS_MOST)
+            trace(pen, clear ? STROKE_THIN : STROKE_GRID, clear ? PEN_FAINT : PEN_RULE, a, b, layout->rows);
+        maps->has_paths |= used;
+        maps->has_cuts |= cut && !used;
+        maps->has_links |= !cut && !used && picture->links->len <= LINKS_MOST;
+    }
+}
+
+/* ---- shades ---- */
+
+static double *values_of(const Picture *picture, SpreadShade shade)
+{
+    double *values = g_new0(double, picture->nodes);
+    for (guint i = 0; i < picture->nodes && shade == SPREAD_LATENCY; i++) values[i] = picture->node[i].latency;
+    for (guint i = 0; i < picture->links->len && shade == SPREAD_DEGREE; i++) {
+        values[g_array_index(picture->links, PictureLink, i).a]++;
+        values[g_array_index(picture->links, PictureLink, i).b]++;
+    }
+    return values;
+}
+
+/* Divides the values of all panels into ranges with about equal numbers of nodes, one for each shade. */
+static void shades_choose(Maps *maps)
+{
+    const SpreadOrder *order = maps->spread->order;
+    g_autoptr(GArray) sorted = g_array_new(FALSE, FALSE, sizeof(double));
+    for (guint p = 0; p < order->count; p++) {
+        const Picture *picture = order->panels[p].picture;
+        double *values = maps->panels[p].values = values_of(picture, order->shade);
+        for (guint i = 0; i < picture->nodes; i++)
+            if (!isnan(values[i]) && picture->node[i].state != PICTURE_DOWN) g_array_append_val(sorted, values[i]);
+    }
+    g_array_sort(sorted, compare_doubles);
+    for (guint i = 0; i < SHADES && sorted->len; i++)
+        maps->bounds[i] = g_array_index(sorted, double, ((i + 1) * sorted->len + SHADES - 1) / SHADES - 1);
+}
+
+/* ---- the legend ---- */
+
+typedef struct { const Maps *maps; Place at; } Legend;
+
+/* Writes the text of an entry whose mark is `wide`, and returns where the mark begins. */
+static Place entry_add(Legend *legend, double wide, const char *text)
+{
+    double width = wide + 1 + pen_width(text, TEXT_SMALL);
+    if (legend->at.x + width > legend->maps->spread->order->width)
+        legend->at = (Place){ SPREAD_MARGIN, legend->at.y + 3.4 };
+    Place mark = legend->at;
+    pen_text(legend->maps->spread->pen, &(PenFont){ .size = TEXT_SMALL, .colour = PEN_SOFT },
+             (Place){ mark.x + wide + 1, mark.y }, text);
+    legend->at.x += width + 2.5;
+    return mark;
+}
+
+static void entry_sign(Legend *legend, Sign sign, const char *colour, const char *text)
+{
+    Place at = entry_add(legend, 2, text);
+    sign_draw(legend->maps->spread->pen, sign, colour, (Place){ at.x + 0.9, at.y }, 0.72);
+}
+
+static void entry_line(Legend *legend, Stroke stroke, const char *colour, const char *text)
+{
+    Place at = entry_add(legend, 4, text);
+    pen_line(legend->maps->spread->pen, stroke, colour, at, (Place){ at.x + 4, at.y });
+}
+
+static void entry_shades(Legend *legend)
+{
+    const Maps *maps = legend->maps;
+    for (int i = 0; i < SHADES; i++) {
+        if (i && maps->bounds[i] == maps->bounds[i - 1]) continue;
+        g_autofree char *bound = digits_format(maps->bounds[i] < 100 ? "%.3g" : "%.0f", maps->bounds[i]);
+        const char *unit = maps->spread->order->shade == SPREAD_DEGREE ? "neighbors" : "ms";
+        g_autofree char *text = g_strdup_printf("up to %s %s", bound, unit);
+        entry_sign(legend, SIGN_REACHED, shades[i], text);
+    }
+}
+
+static double legend_draw(const Maps *maps, double top)
+{
+    const char *reached = !maps->signs[SIGN_SOURCE] ? "up" : !maps->timed ? "reached"
+                        : maps->unit == 1 ? "reached (s)" : "reached (ms)";
+    const char *const texts[SIGNS] = { "source", reached, "too late", "not reached", "down", "not taking part" };
+    Legend legend = { maps, { SPREAD_MARGIN, top + 2 } };
+    for (Sign sign = 0; sign < SIGNS; sign++) {
+        if (sign == SIGN_REACHED && maps->panels[0].values) entry_shades(&legend);
+        else if (maps->signs[sign]) entry_sign(&legend, sign, PEN_SOFT, texts[sign]);
+    }
+    if (maps->has_paths) entry_line(&legend, STROKE_PATH, PEN_SOFT, "first copy");
+    if (maps->has_links) entry_line(&legend, STROKE_THIN, PEN_FAINT, maps->has_paths ? "other link" : "link");
+    if (maps->has_cuts) entry_line(&legend, STROKE_DASHED, PEN_RED, "cut link");
+    return legend.at.y + 2.5;
+}
+
+/* ---- the panels ---- */
+
+static void rows_label(const Maps *maps, const MapPanel *panel, double top, double height)
+{
+    guint deepest = panel->layout.rows->deepest;
+    for (guint row = 0; row <= deepest; row++) {
+        g_autofree char *text = row ? g_strdup_printf("%u", row) : g_strdup("hops");
+        pen_text(maps->spread->pen, &(PenFont){ .size = TEXT_SMALL, .colour = PEN_SOFT },
+                 (Place){ panel->corner.x, top + height * row / MAX(deepest, 1) }, text);
+    }
+}
+
+/* Scales the layout into a room that begins at `corner`, and labels its rows.  Returns where the panel ends. */
+static double panel_place(Maps *maps, guint index, Place corner, double room, double heading)
+{
+    MapPanel *panel = &maps->panels[index];
+    const MapLayout *layout = &panel->layout;
+    guint rows = (maps->spread->order->count + maps->across - 1) / maps->across;
+    double border = maps->named ? 5.5 : maps->few ? 2.8 : 1.8, labels = layout->rows ? 5 : 0;
+    double width = room - labels - (layout->rows ? 0 : maps->named ? 9 : 2 * border);
+    double wanted = layout->rows ? layout->rows->deepest * (maps->few ? 8 : 6) : width * layout->aspect;
+    double on_page = fmax((SPREAD_PAGE - 8) / rows - heading - 1 - 2 * border, 8);
+    double height = fmin(fmin(wanted, maps->spread->order->count > 1 ? 60 : 80), on_page);
+    if (!layout->rows) width = fmin(width, height / layout->aspect);
+    Place origin = { corner.x + labels + (room - labels - width) / 2, corner.y + border };
+    for (NodeId v = 0; v < maps->spread->skeletons[index]->picture->nodes; v++)
+        layout->at[v] = (Place){ origin.x + layout->at[v].x * width, origin.y + layout->at[v].y * height };
+    panel->corner = corner;
+    panel->opposite = (Place){ corner.x + room, origin.y + height + border };
+    if (layout->rows) rows_label(maps, panel, origin.y, height);
+    return panel->opposite.y;
+}
+
+/* Draws the headings, and places all panels.  Returns where they end. */
+static double panels_place(Maps *maps)
+{
+    const SpreadOrder *order = maps->spread->order;
+    double room = (order->width - 2 * SPREAD_MARGIN - PANEL_GAP * (maps->across - 1)) / maps->across, top = order->top;
+    for (guint first = 0; first < order->count; first += maps->across) {
+        guint end = MIN(first + maps->across, order->count);
+        double heading = 0, bottom = top;
+        for (guint i = first; i < end; i++) {
+            Place at = { SPREAD_MARGIN + (i - first) * (room + PANEL_GAP), top };
+            heading = fmax(heading, spread_heading(maps->spread, maps->spread->pen, i, at, room));
+        }
+        for (guint i = first; i < end; i++) {
+            Place corner = { SPREAD_MARGIN + (i - first) * (room + PANEL_GAP), top + heading };
+            bottom = fmax(bottom, panel_place(maps, i, corner, room, heading));
+        }
+        top = bottom + 1;
+    }
+    return top;
+}
+
+static bool times_have_room(const Maps *maps)
+{
+    for (guint p = 0; p < maps->spread->order->count; p++) {
+        const Place *at = maps->panels[p].layout.at;
+        for (NodeId a = 0; a < maps->spread->skeletons[p]->picture->nodes; a++)
+            for (NodeId b = 0; b < a; b++)
+                if (hypot(at[a].x - at[b].x, at[a].y - at[b].y) < 2 * TIME_RADIUS + 0.4) return false;
+    }
+    return true;
+}
+
+/* Decides how large the nodes are, and how many panels stand side by side. */
+static void form_choose(Maps *maps)
+{
+    const SpreadOrder *order = maps->spread->order;
+    bool placed = true, has_names = false;
+    guint most = 0;
+    double slowest = 0;
+    for (guint p = 0; p < order->count; p++) {
+        const Picture *picture = order->panels[p].picture;
+        placed &= picture->placed;
+        most = MAX(most, picture->nodes);
+        for (guint i = 0; i < picture->nodes; i++) {
+            has_names |= picture->node[i].name != NULL;
+            slowest = fmax(slowest, picture->node[i].latency);
+        }
+    }
+    maps->few = most <= FEW_NODES;
+    maps->named = has_names && (maps->few || (placed && order->count == 1 && most <= NAMED_NODES_MOST));
+    maps->unit = slowest >= 999.5 ? 1 : 1000;
+    maps->timed = maps->few && order->shade == SPREAD_STATE && slowest > 0 && slowest < 999500;
+    guint fitting = (guint)(order->width / (maps->few || placed ? 40 : 80));
+    maps->across = order->count == 4 && fitting == 3 ? 2 : CLAMP(fitting, 1, order->count);
+}
+
+static void names_draw(Maps *maps, guint index)
+{
+    const MapPanel *panel = &maps->panels[index];
+    NamedMap map = { maps->spread->skeletons[index]->picture, panel->layout.at,
+                     maps->timed ? TIME_RADIUS : radius_of(maps, index) + 0.3, panel->corner, panel->opposite,
+                     maps->few ? TEXT_SMALL : TEXT_TINY };
+    if (panel->layout.rows) map.corner.x += pen_width("hops", TEXT_SMALL);
+    maps->nameless += map_names_draw(maps->spread->pen, &map);
+}
+
+double map_draw(const Drawing *spread)
+{
+    const SpreadOrder *order = spread->order;
+    Maps maps = { .spread = spread };
+    form_choose(&maps);
+    if (order->shade == SPREAD_LATENCY || order->shade == SPREAD_DEGREE) shades_choose(&maps);
+    for (guint p = 0; p < order->count; p++) maps.panels[p].layout = map_layout(spread, p);
+    double bottom = panels_place(&maps);
+    maps.timed = maps.timed && times_have_room(&maps);
+    for (guint p = 0; p < order->count; p++) {
+        links_draw(&maps, p);
+        nodes_draw(&maps, p);
+        if (maps.named) names_draw(&maps, p);
+    }
+    if (order->shade != SPREAD_TOPOLOGY) bottom = legend_draw(&maps, bottom);
+    if (maps.nameless) g_string_append(spread->key, " Names that have no room are left out.");
+    if (order->panels[0].picture->live && maps.has_links)
+        g_string_append(spread->key, " The overlay changes; the links are those of one moment.");
+    for (guint p = 0; p < order->count; p++) {
+        g_free(maps.panels[p].layout.at);
+        g_free(maps.panels[p].values);
+    }
+    return bottom;
+}

@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Decides whether overlays can be read as maps, and where their nodes stand. */
+#include <math.h>
+
+#include "figure/frame/axis.h"
+#include "figure/spread/spread_private.h"
+
+enum {
+    PANELS_MOST = 4,
+    PLACED_NODES_MOST = 150, DIAGONALS_MOST = 60,       /* with coordinates; all links together are at most so long */
+    ROW_NODES_MOST = 64, ROWS_MOST = 10, STRAY_COPIES_MOST = 8,         /* with a row for each hop */
+};
+#define ROW_LINKS_PER_NODE_MOST 2.5
+
+static bool share_graph(const Picture *a, const Picture *b)
+{
+    bool same = a->nodes == b->nodes && a->source == b->source && a->links->len == b->links->len;
+    for (guint i = 0; same && i < a->links->len; i++) {
+        const PictureLink *x = &g_array_index(a->links, PictureLink, i), *y = &g_array_index(b->links, PictureLink, i);
+        same = x->a == y->a && x->b == y->b;
+    }
+    return same;
+}
+
+/* Of the panels that share their graph with this one, returns the first that has the most copies. */
+static const Skeleton *model_of(const Drawing *spread, guint panel)
+{
+    const Skeleton *own = spread->skeletons[panel], *model = NULL;
+    for (guint i = 0; i < spread->order->count; i++) {
+        const Skeleton *other = spread->skeletons[i];
+        if ((!model || other->with_copy > model->with_copy) && share_graph(own->picture, other->picture)) model = other;
+    }
+    return model ? model : own;
+}
+
+bool map_fits_rows(const Drawing *spread, guint panel)
+{
+    const Skeleton *own = spread->skeletons[panel], *model = model_of(spread, panel);
+    const Picture *picture = own->picture;
+    guint stray = 0;            /* first copies that the tree of the model does not have */
+    for (guint i = 1; i < own->with_copy; i++) stray += own->above[own->order[i]] != model->above[own->order[i]];
+    return picture->nodes <= ROW_NODES_MOST && picture->links->len <= ROW_LINKS_PER_NODE_MOST * picture->nodes &&
+           model->count == picture->nodes && model->deepest <= ROWS_MOST && stray <= STRAY_COPIES_MOST;
+}
+
+static bool links_are_short(const Picture *picture)
+{
+    Extent across = EXTENT_EMPTY, up = EXTENT_EMPTY;
+    for (guint i = 0; i < picture->nodes; i++) {
+        extent_add(&across, picture->node[i].x);
+        extent_add(&up, picture->node[i].y);
+    }
+    double length = 0, diagonal = hypot(across.most - across.least, up.most - up.least);
+    for (guint i = 0; i < picture->links->len; i++) {
+        const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
+        const PictureNode *a = &picture->node[link->a], *b = &picture->node[link->b];
+        length += hypot(a->x - b->x, a->y - b->y);
+    }
+    return diagonal > 0 && length <= DIAGONALS_MOST * diagonal;
+}
+
+static bool copies_follow_links(const Skeleton *skeleton)
+{
+    for (guint i = 1; i < skeleton->with_copy; i++)
+        if (!skeleton_link(skeleton, skeleton->order[i], skeleton->above[skeleton->order[i]])) return false;
+    return true;
+}
+
+bool map_is_readable(const Drawing *spread)
+{
+    bool readable = spread->order->count <= PANELS_MOST;
+    for (guint i = 0; readable && i < spread->order->count; i++) {
+        const Picture *picture = spread->skeletons[i]->picture;
+        readable = picture->links->len && !picture->live && !picture->members_unknown &&
+                   copies_follow_links(spread->skeletons[i]) &&
+                   (picture->placed ? picture->nodes <= PLACED_NODES_MOST && links_are_short(picture)
+                                    : map_fits_rows(spread, i));
+    }
+    return readable;
+}
+
+/* Puts the leaves below `node` side by side, from place *leaves on, and each other node above the middle of its
+ * children.  The depth is at most ROWS_MOST. */
+static void tidy(const Skeleton *tree, NodeId node, Place *at, guint *leaves)
+{
+    double first = NAN, last = NAN;
+    for (NodeId child = 0; child < tree->picture->nodes; child++) {
+        if (tree->above[child] != node) continue;
+        tidy(tree, child, at, leaves);
+        last = at[child].x;
+        if (isnan(first)) first = last;
+    }
+    at[node].x = isnan(first) ? (*leaves)++ : (first + last) / 2;
+    at[node].y = (double)tree->depth[node] / MAX(tree->deepest, 1);
+}
+
+MapLayout map_layout(const Drawing *spread, guint panel)
+{
+    const Picture *picture = spread->skeletons[panel]->picture;
+    MapLayout layout = { .at = g_new0(Place, picture->nodes) };
+    if (picture->placed) {
+        g_autofree double *x = g_new0(double, picture->nodes), *y = g_new0(double, picture->nodes);
+        layout.aspect = plot_picture_frame(picture, x, y);
+        for (NodeId v = 0; v < picture->nodes; v++) layout.at[v] = (Place){ x[v], y[v] };
+        return layout;
+    }
+    guint leaves = 0;
+    layout.rows = model_of(spread, panel);
+    tidy(layout.rows, picture->source, layout.at, &leaves);
+    for (NodeId v = 0; v < picture->nodes; v++) layout.at[v].x = (layout.at[v].x + 0.5) / leaves;
+    return layout;
+}

@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Places the names of the nodes on a map. */
+#include <math.h>
+#include <stdlib.h>
+
+#include "core/compare.h"
+#include "figure/spread/spread_private.h"
+
+#define NEAR 8.0                /* if two nodes are closer than this, there may not be enough room for both names */
+
+enum { DIRECTIONS = 16, SAMPLES = 40 };
+
+typedef struct { double left, top, right, bottom; } Box;
+
+static double common_area(const Box *a, const Box *b)
+{
+    double width = fmin(a->right, b->right) - fmax(a->left, b->left);
+    double height = fmin(a->bottom, b->bottom) - fmax(a->top, b->top);
+    return fmax(width, 0) * fmax(height, 0);
+}
+
+/* Takes sample points on all links, and returns how many of them the box would cover. */
+static guint covered(const NamedMap *map, const Box *box)
+{
+    guint hits = 0;
+    for (guint i = 0; i < map->picture->links->len; i++) {
+        const PictureLink *link = &g_array_index(map->picture->links, PictureLink, i);
+        Place a = map->at[link->a], b = map->at[link->b];
+        for (int k = 1; k < SAMPLES; k++) {
+            double x = a.x + (b.x - a.x) * k / SAMPLES, y = a.y + (b.y - a.y) * k / SAMPLES;
+            hits += x > box->left && x < box->right && y > box->top && y < box->bottom;
+        }
+    }
+    return hits;
+}
+
+/* The area of other names and nodes that the box would hide, and how far it would leave the map. */
+static double clash_of(const NamedMap *map, const GArray *taken, const Box *box)
+{
+    double clash = fmax(0, map->corner.x - box->left) + fmax(0, box->right - map->opposite.x) +
+                   fmax(0, map->corner.y - box->top) + fmax(0, box->bottom - map->opposite.y);
+    for (guint i = 0; i < taken->len; i++) clash += common_area(box, &g_array_index(taken, Box, i));
+    return clash;
+}
+
+/* Tries 16 directions and 3 distances, and prefers the side of the node that faces away from the middle of the map.
+ * Returns false if the name has no free place. */
+static bool best_box(const NamedMap *map, const GArray *taken, NodeId node, double width, Box *best)
+{
+    static const double distances[] = { 0.4, 1.3, 2.4 };
+    double height = map->size * PEN_MM_PER_PT, least = INFINITY;
+    Place at = map->at[node], middle = { (map->corner.x + map->opposite.x) / 2, (map->corner.y + map->opposite.y) / 2 };
+    for (size_t d = 0; d < G_N_ELEMENTS(distances); d++)
+        for (int k = 0; k < DIRECTIONS; k++) {
+            double dx = cos(k * 2 * G_PI / DIRECTIONS), dy = sin(k * 2 * G_PI / DIRECTIONS);
+            double x = at.x + CLAMP(1.5 * dx, -1, 1) * (map->radius + distances[d] + width / 2);
+            double y = at.y + dy * (map->radius + distances[d] + height / 2);
+            Box box = { x - width / 2, y - height / 2, x + width / 2, y + height / 2 };
+            if (clash_of(map, taken, &box) > 0) continue;
+            bool inwards = dx * (at.x - middle.x) + dy * (at.y - middle.y) < 0;
+            double cost = 1.2 * covered(map, &box) + 9 * distances[d] + (inwards ? 3 : 0) + 3 * fabs(dy);
+            if (cost < least) {
+                least = cost;
+                *best = box;
+            }
+        }
+    return isfinite(least);
+}
+
+typedef struct { NodeId node; guint neighbors; } Crowd;
+
+static int most_crowded_first(const void *a, const void *b)
+{
+    const Crowd *x = a, *y = b;
+    return x->neighbors != y->neighbors ? compare_u32(&y->neighbors, &x->neighbors) : compare_u32(&x->node, &y->node);
+}
+
+/* Returns the order in which the names are placed.  Nodes with many nodes around them are first, because they have the
+ * fewest free places for a name. */
+static Crowd *order_of(const NamedMap *map)
+{
+    guint nodes = map->picture->nodes;
+    Crowd *order = g_new0(Crowd, nodes);
+    for (guint i = 0; i < nodes; i++) {
+        order[i].node = i;
+        for (guint k = 0; k < nodes; k++)
+            order[i].neighbors += hypot(map->at[i].x - map->at[k].x, map->at[i].y - map->at[k].y) < NEAR;
+    }
+    qsort(order, nodes, sizeof *order, most_crowded_first);
+    return order;
+}
+
+guint map_names_draw(Pen *pen, const NamedMap *map)
+{
+    static const char *const colours[] = {
+        [PICTURE_REACHED] = PEN_INK, [PICTURE_DOWN] = "#bf230a", [PICTURE_CUT_OFF] = PEN_ORANGE_INK,
+        [PICTURE_SOURCE] = PEN_INK, [PICTURE_ASIDE] = PEN_SOFT,
+    };
+    const Picture *picture = map->picture;
+    g_autoptr(GArray) taken = g_array_new(FALSE, FALSE, sizeof(Box));
+    for (guint i = 0; i < picture->nodes; i++) {
+        double r = 0.9 * map->radius;
+        Box mark = { map->at[i].x - r, map->at[i].y - r, map->at[i].x + r, map->at[i].y + r };
+        g_array_append_val(taken, mark);
+    }
+    g_autofree Crowd *order = order_of(map);
+    guint left_out = 0;
+    for (guint i = 0; i < picture->nodes; i++) {
+        const PictureNode *node = &picture->node[order[i].node];
+        if (!node->name) continue;
+        g_autofree char *name = pen_fit(node->name, map->size, (map->opposite.x - map->corner.x) / 2);
+        Box box = { 0 };
+        if (!best_box(map, taken, order[i].node, pen_width(name, map->size), &box)) {
+            left_out++;
+            continue;
+        }
+        g_array_append_val(taken, box);
+        pen_text(pen, &(PenFont){ map->size, colours[node->state], CANVAS_CENTER, .halo = true },
+                 (Place){ (box.left + box.right) / 2, (box.top + box.bottom) / 2 }, name);
+    }
+    return left_out;
+}

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What the files of figure/spread/ share.  Lengths are in mm. */
+#pragma once
+#include "figure/spread/pen.h"
+#include "figure/spread/spread.h"
+
+#define SPREAD_PAGE 170.0       /* the height of all panels together */
+#define SPREAD_MARGIN 1.5
+
+/* ---- the paths of the first copies (skeleton.c) ---- */
+
+/* The tree of the first copies.  Every other node hangs below a neighbor, if it has a path to the source. */
+typedef struct {
+    const Picture *picture;
+    NodeId *order;              /* the nodes of the tree, each after its parent: first those with a copy, by time */
+    guint count, with_copy;     /* length of `order`, and of its first part, which begins with the source */
+    NodeId *above;              /* the parent of each node; NODE_NONE for the source and for nodes without a path */
+    guint *depth;
+    guint deepest;
+    guint in_time, late;        /* expected members with a copy before the deadline, and after it */
+    bool sender_unknown;        /* some copy hangs below the source, because its sender had no whole copy before */
+} Skeleton;
+
+Skeleton *skeleton_new(const Picture *picture);
+void skeleton_free(Skeleton *skeleton);
+
+bool skeleton_has_copy(const Skeleton *skeleton, NodeId node);
+
+/* The time of the first copy of a node that has one, s. */
+double skeleton_time(const Skeleton *skeleton, NodeId node);
+
+/* Returns the link between two nodes; NULL if there is none. */
+const PictureLink *skeleton_link(const Skeleton *skeleton, NodeId a, NodeId b);
+
+/* ---- one drawing ---- */
+
+typedef struct {
+    const SpreadOrder *order;
+    Skeleton *skeletons[SPREAD_PANELS_MOST];
+    Pen *pen;
+    GString *key;
+} Drawing;
+
+/* Draws the name of a panel and its reach, below `at`.  Returns their height.  Without a pen, only
+ * measures. */
+double spread_heading(const Drawing *spread, Pen *pen, guint panel, Place at, double room);
+
+/* Both return where the drawing ends. */
+double cascade_draw(const Drawing *spread);
+double map_draw(const Drawing *spread);
+
+/* ---- the places of the nodes on a map (map_layout.c) ---- */
+
+/* True if all panels can be read as maps. */
+bool map_is_readable(const Drawing *spread);
+
+/* True if the panel can be drawn with a row for each hop. */
+bool map_fits_rows(const Drawing *spread, guint panel);
+
+typedef struct {
+    Place *at;                  /* from 0 to 1, y downwards; free it */
+    double aspect;              /* height divided by width; only with coordinates */
+    const Skeleton *rows;       /* the tree that has a row for each hop; NULL: the nodes are at their coordinates */
+} MapLayout;
+
+/* Panels that share a graph and a source get the same layout. */
+MapLayout map_layout(const Drawing *spread, guint panel);
+
+/* ---- the names of the nodes on a map (map_names.c) ---- */
+
+typedef struct {
+    const Picture *picture;
+    const Place *at;
+    double radius;              /* of the largest mark of a node */
+    Place corner, opposite;     /* the names stay in this box */
+    TextSize size;
+} NamedMap;
+
+/* Draws each name where it hides as little as possible.  The places depend only on the nodes and links.
+ * Returns the number of names without a free place, which are left out. */
+guint map_names_draw(Pen *pen, const NamedMap *map);

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Curves in panels. */
+#pragma once
+#include "figure/view/view.h"
+
+/* The values have the unit of the database.  If `value` is NaN, the curve has a gap. */
+typedef struct {
+    double x, value, low, high;
+    const char *name;           /* NULL: none */
+    const char *printed;        /* the mean as the answer has it, for the data; NULL: none */
+    bool ring, mark;            /* it is the best point; it has a mark although the other points have none */
+} PlotCurvePoint;
+
+enum { CURVE_NUMBERS = 3 };
+
+typedef struct {
+    const PlotCell *cell;       /* the first of its cells */
+    GArray *points;             /* array of PlotCurvePoint, sorted by x */
+    double numbers[CURVE_NUMBERS];      /* of the whole curve, for further columns of the data */
+    const char *printed;        /* these numbers as the answer has them */
+} PlotCurve;
+
+typedef struct {
+    Samples *samples;
+    const PlotAsk *ask;
+    PlotRoles *roles;
+    enum { CURVES_SWEEP, CURVES_TIME, CURVES_SPREAD, CURVES_HISTOGRAM, CURVES_TRADEOFF, CURVES_RANK } kind;
+    GPtrArray *curves;          /* array of PlotCurve * */
+    PlotAxis x, y;
+    GArray *guides;             /* array of FrameGuide */
+    GArray *failures;           /* array of GridFailure, or NULL */
+    GArray *table;              /* array of GridRow for a corner, or NULL; row i + 1 is about curve i */
+    const char *numbers;        /* the headings of PlotCurve.numbers, each after a tab; NULL: there are none */
+    const char *heading;        /* words next to the title, before those of the roles; NULL: none */
+    bool bands;                 /* a distribution shows its confidence intervals */
+    bool split;                 /* each curve has a panel of its own; set by curves_sheet() */
+} PlotCurves;
+
+/* Gives the roles, and returns false if this fails.  Clear the chart in any case. */
+bool curves_begin(PlotCurves *chart, Samples *samples, const PlotAsk *ask, RoleRules rules);
+void curves_clear(PlotCurves *chart);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(PlotCurves, curves_clear)
+
+/* Returns the curve that shows this cell.  The cells must come in the order of PlotRoles. */
+PlotCurve *curves_of(PlotCurves *chart, const PlotCell *cell);
+
+PlotCurvePoint *curve_point(PlotCurve *curve, double x, const Estimate *mean);
+
+static inline const PlotCurvePoint *curve_at(const PlotCurve *curve, guint i)
+{
+    return &g_array_index(curve->points, PlotCurvePoint, i);
+}
+
+/* The extent of the x values, or of the y values with or without their intervals, multiplied by `factor`. */
+typedef enum { EXTENT_X, EXTENT_MEANS, EXTENT_BANDS } ExtentOf;
+Extent curves_extent(const PlotCurves *chart, ExtentOf what, double factor);
+
+/* The size of the greatest mean. */
+double curves_most(const PlotCurves *chart);
+
+/* Fits chart->y, which shows the metrics of the roles, to the values and the marks, and makes the sheet. */
+PlotSheet *curves_of_metrics(PlotCurves *chart);
+
+/* Makes the sheet; the caller then sets the ranges of the axes. */
+PlotSheet *curves_sheet(PlotCurves *chart);
+
+bool curves_have_bands(const PlotCurves *chart);
+bool curves_in_column(const PlotCurves *chart);         /* the panels stand below each other */
+
+/* Writes the data and the layout (curves_write.c).  Returns false if the table has no room. */
+bool curves_finish(PlotCurves *chart, PlotSheet *sheet);
+
+/* Marks the failures of the first curve that has some before the time `last`, and says if those of other curves differ
+ * (failures.c). */
+void curves_add_failures(PlotCurves *chart, PlotSheet *sheet, double last);
+
+/* Returns the times at which these failures begin and end, in s (an array of double). */
+GArray *curves_failure_times(const PlotCurves *chart);
+
+/* Like plot_tradeoff(), with a ring around `best`, which may be NULL, and with the keys in all names (sweep.c). */
+PlotSheet *plot_tuned(Samples *samples, const PlotAsk *ask, const PlotCell *best);

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Draws how much the variants differ from the first one, in rows. */
+#include <math.h>
+
+#include "report/comparison.h"
+#include "figure/view/rows.h"
+
+enum { FEW_ROWS = 12 };
+
+/* Names the axis, and the sides left and right of zero, such as "mesh better" and "mesh worse". */
+static void name_difference(Rows *rows)
+{
+    static const char *const words[][2] = {
+        [BETTER_NEITHER] = { "less", "more" }, [BETTER_HIGHER] = { "worse", "better" },
+        [BETTER_LOWER] = { "better", "worse" },
+    };
+    const PlotRoles *roles = rows->roles;
+    const MetricName *metric = measure_find(rows->ask->y);
+    guint variant = plot_cell(roles, 0)->variant;
+    bool two = true;
+    for (guint i = 0; i < roles->cells->len; i++) two = two && plot_cell(roles, i)->variant == variant;
+    const char *base = samples_label(rows->samples, roles->first), *other = samples_label(rows->samples, variant);
+    for (int i = 0; i < 2; i++)
+        rows->frame.sides[i] = rows_keep(rows, g_strconcat(two ? other : "", two ? " " : "",
+                                                      words[metric ? metric->better : BETTER_NEITHER][i], NULL));
+    PlotAxis *axis = &rows->frame.axis;
+    if (!axis->wish.label)
+        axis->title = rows_keep(rows, two ? g_strdup_printf("%s minus %s, %s", other, base, axis->title)
+                                     : g_strdup_printf("difference to %s, %s", base, axis->title));
+}
+
+/* Formats a difference as "+4.0 ± 3.5 *", or with a range if `range` is true.  Free the text. */
+static char *difference_text(const Finding *finding, double factor, bool range)
+{
+    Estimate mean = digits_scaled(finding->paired.difference, factor);
+    bool exact = mean.count && !(estimate_half_width(&mean) > 0) && mean.value != round(mean.value);
+    g_auto(Printed) printed = digits_signed(&mean, exact ? MAX(2 - (int)floor(log10(fabs(mean.value))), 0) : -1);
+    g_autofree char *text = printed_text(&printed, range);
+    return g_strconcat(text, *finding_mark(finding) ? " " : "", finding_mark(finding), NULL);
+}
+
+/* Returns the finding of each cell; its metric is NULL if the results lack it.  Free the array. */
+static Finding *findings_of_cells(const Rows *rows)
+{
+    const Samples *samples = rows->samples;
+    Finding *of_cells = g_new0(Finding, rows->roles->cells->len + 1);
+    g_autofree Finding *findings = NULL;
+    int tested = -1;                    /* the metric of the findings */
+    for (guint i = 0; i < rows->roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(rows->roles, i);
+        int metric = samples_find(samples->metrics, plot_cell_metric(rows->roles, cell));
+        if (metric < 0) continue;
+        if (metric != tested) {
+            g_free(findings);
+            findings = comparison_findings(samples, rows->roles->first, (guint)(tested = metric));
+        }
+        of_cells[i] = findings[cell->variant * samples->points->len + cell->point];
+    }
+    return of_cells;
+}
+
+/* Returns true if a difference may be chance, although its interval excludes 0. */
+static bool add_rows(Rows *rows)
+{
+    g_autofree Finding *findings = findings_of_cells(rows);
+    double factor = rows->frame.axis.scale.factor;
+    bool doubtful = false, range = false;
+    for (guint i = 0; i < rows->roles->cells->len; i++) {
+        Estimate mean = digits_scaled(findings[i].paired.difference, factor);
+        g_auto(Printed) printed = digits_signed(&mean, -1);
+        range |= !printed.around;
+        doubtful |= finding_may_be_chance(&findings[i]);
+    }
+    for (guint i = 0; i < rows->roles->cells->len; i++) {
+        if (!findings[i].metric) continue;
+        Estimate mean = digits_scaled(findings[i].paired.difference, factor);
+        FrameRow row = rows_start(rows, i);
+        row.value = mean.value, row.low = mean.low, row.high = mean.high;
+        row.hollow = finding_kind(&findings[i]) != FINDING_DIFFERENT;
+        row.words = rows_keep(rows, difference_text(&findings[i], factor, range));
+        rows_add(rows, row);
+    }
+    return doubtful;
+}
+
+PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
+{
+    guint tests = samples->points->len * (samples->variants->len - 1);
+    RoleRules rules = { .without_first = true, .all = tests <= FEW_ROWS, .of_metrics = true, .all_nodes = true };
+    g_auto(Rows) rows = { 0 };
+    if (!view_has_metrics(samples, ask) || !rows_begin(&rows, samples, ask, rules)) return NULL;
+    g_autoptr(GArray) means = rows_means(&rows);
+    rows_set_axis(&rows, means);
+    bool doubtful = add_rows(&rows);
+    name_difference(&rows);
+    g_autofree char *what = g_strdup_printf("difference to %s in %s", samples_label(samples, rows.roles->first),
+                                            rows.frame.axis.noun);
+    view_describe(rows.sheet, what, NULL, rows.roles, ask->y);
+    view_caveat(rows.sheet, samples, ask->y, true);
+    view_statistics(rows.sheet, samples, ask->y, "lines");
+    marks_add(rows.frame.guides, samples, ask, "", &rows.frame.axis, true);
+    marks_extend(rows.frame.guides, &rows.frame.axis, true, &rows.extent);
+    plot_sheet_explain(rows.sheet, "A filled mark and *: the difference is significant at the 5\u00a0%% level.");
+    if (tests > 1)
+        g_string_append_printf(rows.sheet->statistics,
+                               " The test has Holm's correction for %u comparisons; the intervals do not.", tests);
+    if (doubtful)
+        plot_sheet_remark(rows.sheet, FINDING_CHANCE_LEGEND);
+    double least = fmin(rows.extent.least, 0), most = fmax(rows.extent.most, 0);
+    double room = most > least ? 0.08 * (most - least) : 1;
+    axis_span(&rows.frame.axis, least - room, most + room, false, &rows.extent, rows.sheet, samples);
+    return rows_end(&rows);
+}

@@ -1,0 +1,249 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Draws distributions as curves: for each x, the share of the values that are at most x, above x, or equal to x. */
+#include <math.h>
+#include <string.h>
+
+#include "figure/view/curves.h"
+#include "figure/view/spread.h"
+
+enum { MOST_SETTINGS = 8, MOST_BINS = 40, MOST_IN_TABLE = 4 };
+
+#define VISIBLE 0.25            /* smallest change of a curve that a reader can see, % */
+#define MUCH 30                 /* the axis is logarithmic if its end is more than MUCH times the smallest median */
+#define TAIL 0.998              /* the x axis ends at this quantile if outliers would make it twice as long */
+#define ZERO_ROOM 3.0           /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
+
+static PlotCurvePoint *add_point(PlotCurve *curve, double x, double share)
+{
+    return curve_point(curve, x, &(Estimate){ .value = share, .low = NAN, .high = NAN });
+}
+
+/* Adds a cumulative curve, which rises in steps, from `start` to `end`.  `marked`: its median gets a mark. */
+static void add_cumulative(PlotCurve *curve, const SpreadValues *values, double start, double end, bool marked)
+{
+    double below = 0, shown = 0, median = marked ? spread_quantile(values, 0.5) : NAN;
+    add_point(curve, start, 0);
+    for (guint i = 0; i < values->steps->len; i++) {
+        const SpreadStep *step = &g_array_index(values->steps, SpreadStep, i);
+        if (step->value > end) break;
+        below += 100 * step->count / values->expected;
+        if (below - shown >= VISIBLE || step->value == median)
+            add_point(curve, fmax(step->value, start), shown = below)->mark = step->value == median;
+    }
+    add_point(curve, end, fmin(below, 100));
+}
+
+/* Gives each point of a cumulative curve the confidence interval that the differences between the runs give. */
+static void add_band(PlotCurve *curve, const GArray *runs)
+{
+    g_autofree guint *next = g_new0(guint, runs->len + 1);
+    g_autofree double *shares = g_new0(double, runs->len + 1);
+    for (guint i = 1; i < curve->points->len && runs->len > 1; i++) {
+        PlotCurvePoint *point = &g_array_index(curve->points, PlotCurvePoint, i);
+        for (guint r = 0; r < runs->len; r++) {
+            const SpreadValues *run = &g_array_index(runs, SpreadValues, r);
+            const SpreadStep *steps = (const SpreadStep *)(void *)run->steps->data;
+            for (; next[r] < run->steps->len && steps[next[r]].value <= point->x; next[r]++)
+                shares[r] += 100 * steps[next[r]].count / run->expected;
+        }
+        Estimate mean = statistics_mean(shares, runs->len, SAMPLES_CONFIDENCE);
+        point->low = fmax(point->value - estimate_half_width(&mean), 0);
+        point->high = fmin(point->value + estimate_half_width(&mean), 100);
+    }
+}
+
+static void add_tail(PlotCurve *curve, const SpreadValues *values, double start)
+{
+    double above = values->total, shown = 100;
+    add_point(curve, start, 100);
+    for (guint i = 0; i < values->steps->len; i++) {
+        const SpreadStep *step = &g_array_index(values->steps, SpreadStep, i);
+        above -= step->count;
+        double share = 100 * above / values->total;
+        if (share < 1e-9) add_point(curve, fmax(step->value, start), shown);
+        else if (share <= 0.99 * shown) add_point(curve, fmax(step->value, start), shown = share);
+    }
+}
+
+/* Adds the share of the values in each bin.  The bins are the same for all curves. */
+static void add_bins(PlotCurve *curve, const SpreadValues *values, double start, double end, bool whole)
+{
+    double range = end - start, bins[MOST_BINS + 2] = { 0 };
+    double width = whole || range >= MOST_BINS ? ceil(range / MOST_BINS) : range / MOST_BINS;
+    for (guint i = 0; i < values->steps->len; i++) {
+        const SpreadStep *step = &g_array_index(values->steps, SpreadStep, i);
+        if (step->value >= start && step->value <= end)
+            bins[(guint)fmin((step->value - start) / width, MOST_BINS)] += 100 * step->count / values->total;
+    }
+    for (guint i = 0; i <= MOST_BINS + 1 && i * width <= range + width; i++)
+        add_point(curve, start + i * width - (whole ? 0.5 : 0), bins[i]);
+}
+
+/* The axis of the shares, such as "nodes reached (%)". */
+static PlotAxis share_axis(const PlotAsk *ask, const Quantity *quantity)
+{
+    const char *things = quantity_things(quantity);
+    const char *rest = ask->form == LOOK_HISTOGRAM ? "" : ask->form == LOOK_CDF ? " up to this value"
+                       : quantity->along ? " that took longer" : " above this value";
+    g_autofree char *noun = g_strconcat(things, rest, NULL);
+    return axis_new(ask->form == LOOK_CDF && quantity->of_expected ? "nodes reached" : noun,
+                    (Scale){ .factor = 1, .unit = "%" }, &ask->y_axis);
+}
+
+/* Sets the x axis, and says if it leaves out the greatest values.  The axis is logarithmic if some values are much
+ * greater than most, because a linear axis would show the others as a vertical line. */
+static void set_x(PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity, const GPtrArray *spreads)
+{
+    const PlotAsk *ask = chart->ask;
+    double median = INFINITY, tail = -INFINITY;
+    Extent all = EXTENT_EMPTY;
+    bool whole = quantity->whole || quantity->per == PER_VALUE, bins = ask->form == LOOK_HISTOGRAM;
+    for (guint i = 0; i < spreads->len; i++) {
+        const SpreadValues *values = &((Spread *)spreads->pdata[i])->all;
+        median = fmin(median, spread_quantile(values, 0.5));
+        tail = fmax(tail, spread_quantile(values, TAIL));
+        for (guint k = 0; k < values->steps->len; k++) {
+            extent_add(&all, g_array_index(values->steps, SpreadStep, k).value);
+            whole = whole && fmod(g_array_index(values->steps, SpreadStep, k).value, 1) == 0;
+        }
+    }
+    bool cut = ask->form != LOOK_CCDF && all.most > 2 * tail && tail > 0 && !ask->x_axis.range_key;
+    double last = cut ? tail : all.most, most = all.most;
+    PlotAxis *x = &chart->x;
+    *x = spread_axis(quantity, quantity->along ? quantity->along : quantity->label, last, &ask->x_axis);
+    x->scale.whole = whole;
+    double f = x->scale.factor, typical = fmax(median, all.least_positive);
+    bool log = ask->x_axis.scale == AXIS_AUTO ? !bins && all.least >= 0 && last > MUCH * typical && !x->is_share
+                                              : ask->x_axis.scale == AXIS_LOG;
+    x->zero = log && !bins && all.least == 0 && all.most > 0 && !ask->x_axis.range_key;
+    all = (Extent){ (x->zero ? all.least_positive : all.least) * f, all.most * f, all.least_positive * f };
+    Extent shown = { all.least, last * f, all.least_positive };
+    marks_add(chart->guides, chart->samples, ask, quantity->like, x, true);
+    marks_extend(chart->guides, x, true, &shown);
+    double start = log ? pow(10, floor(log10(all.least_positive))) / (x->zero ? ZERO_ROOM : 1) : fmin(all.least, 0);
+    double end = shown.most > 0 ? shown.most * 1.05 : all.least < 0 ? 0 : 1, half = bins && whole ? 0.5 : 0;
+    axis_span(x, log ? start : start - half, end + half, log, &all, sheet, chart->samples);
+    if (!cut) return;
+    g_autofree char *greatest = measure_value(quantity->like, most);
+    plot_sheet_explain(sheet, "At most 0.2\u00a0%% of the values lie beyond the axis; the greatest is %s.", greatest);
+}
+
+/* Returns the median, the p99 and the nodes reached as the answer has them, as far as metrics give them. */
+static const char *printed_of(const Samples *samples, const PlotCell *cell, const Quantity *quantity)
+{
+    const char *const metrics[] = { quantity->median, quantity->p99, quantity->of_expected ? "delivery_ratio" : NULL };
+    g_autoptr(GString) all = g_string_new("");
+    for (size_t i = 0; i < G_N_ELEMENTS(metrics); i++) {
+        if (!metrics[i]) continue;
+        Estimate mean = samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, metrics[i]));
+        g_autofree char *text = mean.count ? measure_text(metrics[i], &mean) : g_strdup("–");
+        g_string_append_printf(all, "%s%s", all->len ? "; " : "", text);
+    }
+    return g_intern_string(all->str);
+}
+
+/* Sets the numbers of the curves that the answer prints, and makes a table of them if there are few curves. */
+static void add_numbers(PlotCurves *chart, const Quantity *quantity, const GPtrArray *spreads)
+{
+    const PlotRoles *roles = chart->roles;
+    bool all_reached = true;
+    for (guint i = 0; i < chart->curves->len; i++) {
+        PlotCurve *curve = chart->curves->pdata[i];
+        const PlotCell *cell = curve->cell;
+        for (int k = 0; k < 2; k++)
+            curve->numbers[k] = chart->x.scale.factor *
+                                spread_mean_quantile(chart->samples, cell, quantity, spreads->pdata[i], k ? 0.99 : 0.5);
+        const char *reach = plot_cell_name(cell, "delivery_ratio");
+        curve->numbers[2] = quantity->of_expected
+                            ? 100 * samples_named(chart->samples, cell->variant, cell->point, reach).value : NAN;
+        curve->printed = printed_of(chart->samples, cell, quantity);
+        all_reached &= !(curve->numbers[2] < 100);
+    }
+    if (roles->titles->len > 1 || chart->split || chart->curves->len > (roles->has_sets ? MOST_IN_TABLE : 1)) return;
+    chart->table = g_array_new(FALSE, FALSE, sizeof(GridRow));
+    g_array_append_vals(chart->table, &(GridRow){ .cells = { "", "median", "p99", all_reached ? NULL : "reached" } },
+                        1);
+    for (guint i = 0; i < chart->curves->len; i++) {
+        const PlotCurve *curve = chart->curves->pdata[i];
+        GridRow row = { .cells = { roles->names->pdata[curve->cell->curve] } };
+        for (int k = 0; k < (all_reached ? 2 : 3); k++) {
+            g_autofree char *text = k < 2 ? measure_number(curve->numbers[k] / chart->x.scale.factor, chart->x.scale)
+                                          : measure_value("delivery_ratio", curve->numbers[k] / 100);
+            row.cells[k + 1] = g_intern_string(text);
+        }
+        g_array_append_val(chart->table, row);
+    }
+}
+
+/* Puts the numbers of the table into the caption. */
+static void tell_table(const PlotCurves *chart, PlotSheet *sheet)
+{
+    const char *unit = chart->x.scale.unit, *space = *unit ? "\u00a0" : "";
+    for (guint i = 1; i < chart->table->len; i++) {
+        const char *const *cells = g_array_index(chart->table, GridRow, i).cells;
+        plot_sheet_explain(sheet, "Median%s%s: %s%s%s; p99: %s%s%s%s%s.", *cells[0] ? " of " : "", cells[0], cells[1],
+                           space, unit, cells[2], space, unit, cells[3] ? "; reached: " : "", cells[3] ? cells[3] : "");
+    }
+}
+
+static void describe(const PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity)
+{
+    guint runs = chart->samples->replications;
+    bool reach = chart->ask->form == LOOK_CDF && quantity->of_expected;
+    g_autofree char *what = reach ? g_strdup("nodes reached")
+                                  : g_strdup_printf("distribution of the %s", quantity->label);
+    view_describe(sheet, what, reach ? chart->x.noun : NULL, chart->roles, reach ? "delivery_ratio" : NULL);
+    spread_explain(sheet, chart->samples, quantity);
+    if (!reach && quantity->per == PER_DELIVERY) view_caveat(sheet, chart->samples, quantity->like, false);
+    if (chart->bands) plot_sheet_explain(sheet, "Marks: the medians.");
+    if (runs < 2) g_string_assign(sheet->statistics, "One run.");
+    else g_string_printf(sheet->statistics, "%s all %u runs together%s%s.", chart->table ? "Curves:" : "The values of",
+                         runs, chart->table ? "; numbers: means of the runs" : "",
+                         chart->bands ? "; bands: 95\u00a0% confidence intervals" : "");
+}
+
+static void fit_shares(PlotCurves *chart, PlotSheet *sheet)
+{
+    Extent shares = curves_extent(chart, EXTENT_MEANS, 1);
+    PlotAxis *y = &chart->y;
+    if (y->wish.scale == AXIS_LOG) shares.least = shares.least_positive;
+    y->is_share = chart->kind != CURVES_HISTOGRAM;
+    if (chart->ask->form != LOOK_CCDF || y->wish.scale == AXIS_LINEAR)
+        axis_fit(y, &shares, false, sheet, chart->samples);
+    else axis_span(y, pow(10, floor(log10(fmin(shares.least, 10)))), 100, true, &shares, sheet, chart->samples);
+    y->is_share = true;
+    marks_add(chart->guides, chart->samples, chart->ask, "", y, false);
+}
+
+PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
+{
+    bool bins = ask->form == LOOK_HISTOGRAM, cumulative = ask->form == LOOK_CDF;
+    Quantity quantity = spread_quantity(samples, ask->x);
+    g_auto(PlotCurves) chart = { .kind = bins ? CURVES_HISTOGRAM : CURVES_SPREAD, .y = share_axis(ask, &quantity),
+                                 .numbers = cumulative ? "\tmedian\tp99\treached\tin words" : NULL };
+    RoleRules rules = { .most_parts = bins ? 2 * PLOT_MOST_PANELS : 0, .most_settings = MOST_SETTINGS };
+    g_autoptr(GPtrArray) spreads = curves_begin(&chart, samples, ask, rules)
+                                   ? spreads_read(samples, chart.roles, &quantity) : NULL;
+    if (!spreads) return NULL;
+    for (guint i = 0; i < spreads->len; i++) curves_of(&chart, plot_cell(chart.roles, i));
+    if (chart.roles->has_sets) view_name_whole(&chart.y, "the set");
+    chart.bands = cumulative && chart.roles->has_sets && chart.roles->names->len <= MOST_IN_TABLE;
+    PlotSheet *sheet = curves_sheet(&chart);
+    set_x(&chart, sheet, &quantity, spreads);
+    double start = chart.x.low / chart.x.scale.factor, end = chart.x.high / chart.x.scale.factor;
+    double first_bin = fmin(chart.x.scale.whole ? ceil(start) : start, 0);
+    for (guint i = 0; i < chart.curves->len && end > start; i++) {
+        const Spread *spread = spreads->pdata[i];
+        PlotCurve *curve = chart.curves->pdata[i];
+        if (!(spread->all.expected > 0)) add_point(curve, end, NAN);
+        else if (bins) add_bins(curve, &spread->all, first_bin, end, chart.x.scale.whole);
+        else if (!cumulative) add_tail(curve, &spread->all, start);
+        else add_cumulative(curve, &spread->all, start, end, chart.bands);
+        if (chart.bands) add_band(curve, spread->runs);
+    }
+    if (cumulative) add_numbers(&chart, &quantity, spreads);
+    fit_shares(&chart, sheet);
+    describe(&chart, sheet, &quantity);
+    if (!curves_finish(&chart, sheet) && chart.table) tell_table(&chart, sheet);
+    return sheet;
+}

@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Draws metrics as curves: against a swept key, or against another metric. */
+#include <math.h>
+#include <string.h>
+
+#include "report/caveat.h"
+#include "report/doubt.h"
+#include "figure/view/curves.h"
+#include "figure/view/front.h"
+#include "figure/view/rows.h"
+
+static RoleRules rules_along(int key)
+{
+    return (RoleRules){ .x = { (guint)MAX(key, 0) }, .x_count = key >= 0, .all = true, .of_metrics = true,
+                        .all_nodes = true };
+}
+
+/* Sets the x axis, with a little room so that the first marks do not touch the numbers of the y axis. */
+static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
+{
+    chart->x = axis_of_key(key, &chart->ask->x_axis);
+    Extent x = curves_extent(chart, EXTENT_X, chart->x.scale.factor);
+    marks_add(chart->guides, chart->samples, chart->ask, key->key, &chart->x, true);
+    AxisWish *wish = &chart->x.wish;
+    bool log = wish->scale == AXIS_LOG || (wish->scale == AXIS_AUTO && key->logarithmic);
+    double first = log ? x.least_positive : x.least, last = x.most;
+    if (last > first) first = log ? first / pow(last / first, 0.02) : first - 0.02 * (last - first);
+    else if (log) first /= 2, last *= 2;
+    else first -= 1, last += 1;
+    axis_span(&chart->x, first, last, log, &x, sheet, chart->samples);
+}
+
+/* Names the points that look good only because the run is short. */
+static void tell_overloads(const PlotCurves *chart, PlotSheet *sheet)
+{
+    enum { MOST_NAMES = 2 };
+    const Samples *samples = chart->samples;
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    guint count = 0;
+    for (guint i = 0; i < chart->roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(chart->roles, i);
+        const MetricName *metric = measure_find(chart->roles->metrics[cell->y]);
+        if (*cell->set || !metric || !metric_is_reach(metric) || !doubt_overloaded(samples, cell->variant, cell->point) ||
+            !(plot_cell_mean(samples, chart->roles, cell).value >= 0.9) || count++ >= MOST_NAMES) continue;
+        g_ptr_array_add(names, caveat_setting(samples, cell->variant, cell->point, "for"));
+    }
+    if (!count) return;
+    g_ptr_array_add(names, NULL);
+    g_autofree char *list = g_strjoinv(", and", (char **)names->pdata);
+    plot_sheet_remark(sheet, "Nodes are overloaded%s%s, so a longer run can reach fewer.", list,
+                      count > MOST_NAMES ? ", and in more settings" : "");
+}
+
+/* The mean for the data file.  Equal runs get no band, but a share still has an interval, which the answer may print. */
+static const char *words_of(const char *metric, const Estimate *mean, const PlotCurvePoint *point)
+{
+    g_autofree char *text = measure_text(metric, mean);
+    if (!measure_is_share(metric) || point->low < point->high || !(mean->low < mean->high) || !isfinite(mean->low))
+        return g_intern_string(text);
+    g_autofree char *low = digits_format("%.4f", 100 * mean->low), *high = digits_format("%.4f", 100 * mean->high);
+    g_autofree char *whole = g_strdup_printf("%s; interval: %s to %s", text, low, high);
+    return g_intern_string(whole);
+}
+
+PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
+{
+    int key = sweep_find(samples, ask->x);
+    if (!view_has_metrics(samples, ask)) return NULL;
+    const SweepKey *axis = sweep_key(samples, (guint)key);
+    if (plot_key_is_names(axis) || ask->bars) return plot_names_of_key(samples, ask, (guint)key);
+    g_auto(PlotCurves) chart = { .kind = CURVES_SWEEP };
+    PlotAsk of_sets = *ask;
+    of_sets.curves = "sets";
+    if (!curves_begin(&chart, samples, ask, rules_along(key))) return NULL;
+    if (!ask->curves && !chart.roles->has_sets && chart.roles->names->len == 1 && plot_has_sets(samples, ask->y)) {
+        curves_clear(&chart);
+        if (!curves_begin(&chart, samples, &of_sets, rules_along(key))) return NULL;
+    }
+    for (guint i = 0; i < chart.roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(chart.roles, i);
+        Estimate mean = plot_cell_mean(samples, chart.roles, cell);
+        double x = sweep_value(samples, cell->point, (guint)key)->at;
+        PlotCurvePoint *point = curve_point(curves_of(&chart, cell), x, &mean);
+        point->printed = words_of(chart.roles->metrics[cell->y], &mean, point);
+    }
+    chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
+    PlotSheet *sheet = curves_of_metrics(&chart);
+    tell_overloads(&chart, sheet);
+    set_x(&chart, sheet, axis);
+    view_describe(sheet, chart.y.noun, chart.x.noun, chart.roles,
+                  chart.y.missed ? NULL : view_only_metric(chart.roles));
+    curves_finish(&chart, sheet);
+    return sheet;
+}
+
+/* ---- one metric against another ---- */
+
+/* The swept key along which lines join the points; -1 if there is none. */
+static int key_along(Samples *samples, const PlotAsk *ask)
+{
+    int along = plot_default_x(samples, ask);
+    g_autofree int *place = g_new0(int, samples->keys->len + 1);
+    g_autofree bool *busy = g_new0(bool, samples->keys->len + 1);
+    return along >= 0 && plot_at_read(samples, ask->at, busy, place) && place[along] >= 0 ? -1 : along;
+}
+
+/* The last part of a key, as in the sentence of the answer. */
+static const char *short_name(const SweepKey *key)
+{
+    return strchr(key->key, '.') ? strrchr(key->key, '.') + 1 : key->key;
+}
+
+/* Puts the key in front of the names of the curves, as in "degree 6", so that the heading needs not explain them. */
+static void name_curves(const Samples *samples, PlotRoles *roles)
+{
+    const char *key = NULL;
+    for (guint k = 0; k < samples->keys->len; k++)
+        if (strcmp(sweep_key(samples, k)->heading, roles->by) == 0) key = short_name(sweep_key(samples, k));
+    if (!key) return;
+    for (guint i = 0; i < roles->names->len; i++) {
+        g_autofree char *value = roles->names->pdata[i];
+        roles->names->pdata[i] = g_strconcat(key, " ", value, NULL);
+    }
+    *roles->by = '\0';
+}
+
+static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool with_keys)
+{
+    const Samples *samples = chart->samples;
+    const SweepKey *key = along >= 0 ? sweep_key(samples, (guint)along) : NULL;
+    for (guint i = 0; i < chart->roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(chart->roles, i);
+        Estimate mean = plot_cell_mean(samples, chart->roles, cell);
+        double x = samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, chart->ask->x)).value;
+        PlotCurvePoint *point = curve_point(curves_of(chart, cell), x, &mean);
+        const char *value = key ? plot_value_name(key, sweep_value(samples, cell->point, (guint)along)) : NULL;
+        g_autofree char *name = key && with_keys ? g_strconcat(short_name(key), " ", value, NULL) : g_strdup(value);
+        point->name = g_intern_string(name);
+        point->ring = best && best->variant == cell->variant && best->point == cell->point;
+    }
+}
+
+static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const PlotCell *best, bool with_keys)
+{
+    int along = key_along(samples, ask);
+    g_auto(PlotCurves) chart = { .kind = CURVES_TRADEOFF };
+    if (plot_metric(samples, ask->x) < 0 || !view_has_metrics(samples, ask) ||
+        !curves_begin(&chart, samples, ask, rules_along(along))) return NULL;
+    bool plain = along < 0 && chart.roles->titles->len == 1 && !with_keys && !ask->stacked;
+    if (plain && plot_front_suits(ask, chart.roles)) {
+        bool named = true;
+        PlotSheet *front = plot_front_of_roles(samples, ask, chart.roles, &named);
+        if (named) return front;
+        plot_sheet_free(front);         /* a legend can name marks that crowd each other */
+    }
+    const PlotCell *winner = plain ? plot_front_winner(samples, chart.roles) : NULL;
+    add_points(&chart, along, winner ? winner : best, with_keys);
+    chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
+    PlotSheet *sheet = curves_of_metrics(&chart);
+    chart.x = view_metric_axis(samples, ask, ask->x, curves_extent(&chart, EXTENT_X, 1).most, &ask->x_axis);
+    Extent extent = curves_extent(&chart, EXTENT_X, chart.x.scale.factor), marked = extent;
+    marks_add(chart.guides, samples, ask, ask->x, &chart.x, true);
+    if (!chart.x.wish.range_key) marks_extend(chart.guides, &chart.x, true, &marked);
+    axis_fit_marks(&chart.x, &extent, &marked, extent.most > 20 * extent.least, sheet, samples);
+    g_autofree char *what = g_strdup_printf("%s against %s", chart.y.noun, chart.x.noun);
+    const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
+    g_autofree char *heading = key && !with_keys ? g_strconcat("at the points: ", key, NULL) : NULL;
+    view_describe(sheet, what, key, chart.roles, NULL);
+    if (winner) plot_front_tell_winner(sheet, chart.roles->names->pdata[winner->curve]);
+    if (with_keys) name_curves(samples, chart.roles);
+    chart.heading = heading;
+    curves_finish(&chart, sheet);
+    return sheet;
+}
+
+PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask) { return draw_tradeoff(samples, ask, NULL, false); }
+
+PlotSheet *plot_tuned(Samples *samples, const PlotAsk *ask, const PlotCell *best)
+{
+    return draw_tradeoff(samples, ask, best, true);
+}

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What all figures with axes share: their sheet, the axis of a metric, their marks, and their caption. */
+#pragma once
+#include "figure/plot_parts.h"
+#include "figure/plot_setup.h"
+#include "scenario/quantity.h"
+
+/* ---- view.c ---- */
+
+/* Returns `fresh`, or frees it and continues the part above.  Free the result. */
+PlotSheet *view_sheet(const PlotAsk *ask, PlotSheet *fresh);
+
+/* The width that the scenario asks for, or else that of one column or, if `wide` is set, of two. */
+double view_width(const PlotAsk *ask, bool wide);
+
+/* True if runs have a value of each metric of ask->y.  Otherwise sets samples->error. */
+bool view_has_metrics(Samples *samples, const PlotAsk *ask);
+
+/* True if some run has missed a node, so that a deadline may have left out late copies. */
+bool view_misses_nodes(const Samples *samples);
+
+/* The axis of one metric, and that of the metrics of the roles.  `most` is the greatest value. */
+PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metric, double most, const AxisWish *wish);
+PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, double most, const AxisWish *wish);
+
+/* Says in the title of an axis of shares what 100 % are, as in "nodes reached (% of the set)". */
+void view_name_whole(PlotAxis *axis, const char *whole);
+
+/* Like axis_show_missed(), for the metrics of the roles. */
+bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shares);
+
+/* Begins the caption, as in "Nodes reached by nodes crashed, with nodes: 100".  `by` may be NULL.  `metric` is defined
+ * after these words, unless it is NULL. */
+void view_describe(PlotSheet *sheet, const char *what, const char *by, const PlotRoles *roles, const char *metric);
+
+/* The metric of the roles if there is only one; else NULL. */
+const char *view_only_metric(const PlotRoles *roles);
+
+/* Says whom a metric leaves out, such as the nodes that were not reached.  `drawn`: also below the figure. */
+void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric, bool drawn);
+
+/* Sets the last part of the caption, such as "Means of 10 runs; bands: 95 % confidence intervals."  `intervals` is
+ * "bands" here, and NULL if the figure shows none.  The runs are those that have a value of `metric`, which may be
+ * NULL. */
+void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metric, const char *intervals);
+
+/* ---- marks.c: the lines of the key `marks`, as an array of FrameGuide ---- */
+
+GArray *marks_new(void);
+
+/* True unless the scenario turns off the lines that Banyan chooses itself, and the failures. */
+bool marks_are_automatic(const PlotAsk *ask);
+
+/* Adds the lines across an axis that shows `metrics`, a list that may be "".  A line of the scenario that an earlier
+ * call has added is not added again, so call it first for the axis of the values. */
+void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char *metrics, const PlotAxis *axis,
+               bool vertical);
+
+/* Adds the lines across this axis to `values`, if the scenario names them or the axis grows only a little. */
+void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Extent *values);
+
+/* Removes the lines that are outside their axes, and names all in the caption.  `y` may be NULL. */
+void marks_finish(GArray *guides, const PlotAsk *ask, const PlotAxis *x, const PlotAxis *y, PlotSheet *sheet);

@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The messages that the program sends to the viewers, as JSON. */
+#include <math.h>
+
+#include "web/live/live_private.h"
+#include "scenario/look.h"
+
+char *live_answer_text(const char *say, const char *text)
+{
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{ say: %s, text: %s }", say, text);
+    return json_end(json);
+}
+
+/* Adds for each node the node from which it first received the publication. */
+static void add_senders(JsonBuilder *json, const LiveWorld *world, const RunResult *result)
+{
+    g_autofree int *by = g_new(int, world->nodes);
+    for (uint32_t i = 0; i < world->nodes; i++) by[i] = -1;
+    for (guint i = 0; i < result->deliveries->len; i++) {
+        const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
+        by[row->node] = row->sender == NODE_NONE ? -1 : (int)row->sender;
+    }
+    json_add(json, "by: [");
+    for (uint32_t i = 0; i < world->nodes; i++) json_add(json, "%d", by[i]);
+    json_add(json, "]");
+}
+
+/* The value of a key in a section, or `fallback`. */
+static const char *value_of(const LiveWorld *world, const char *kind, const char *name, const char *key,
+                            const char *fallback)
+{
+    const Section *section = ini_section(world->text, section_kind(kind), name);
+    const Entry *entry = section ? section_entry(section, key) : NULL;
+    return entry ? entry->value : fallback;
+}
+
+static void add_look(JsonBuilder *json, const LiveWorld *world, const char *variant)
+{
+    uint32_t rgb;
+    bool own = look_color(value_of(world, "variant", variant, "color", ""), &rgb, NULL);
+    g_autofree char *color = own ? g_strdup_printf("#%06x", rgb) : g_strdup("");
+    json_add(json, "label: %s, color: %s", value_of(world, "variant", variant, "label", variant), color);
+}
+
+char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results)
+{
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{ say: %s, title: %s, without: %s, nodes: %d, source: %d", "world", world->title,
+             world->left_out, world->nodes, world->source);
+    live_add_numbers(json, world);
+    json_add(json, "variants: [");
+    for (guint i = 0; i < results->len; i++) {
+        const RunResult *result = results->pdata[i];
+        json_add(json, "{ name: %s, overlay: %s, protocol: %s, links: [", plan->variants[i],
+                 plan->scenarios[i]->overlay.variant->name, plan->scenarios[i]->protocol.variant->name);
+        for (guint k = 0; k < result->links->len; k++) {
+            const LinkRow *link = &g_array_index(result->links, LinkRow, k);
+            json_add(json, "%d, %d", link->a, link->b);
+        }
+        json_add(json, "]");
+        add_senders(json, world, result);
+        add_look(json, world, plan->variants[i]);
+        json_add(json, "}");
+    }
+    json_add(json, "], network: { latency: %s, loss: %s }, choices:", value_of(world, "network", NULL, "latency", ""),
+             value_of(world, "network", NULL, "loss", "0 %"));
+    live_choices_write(json);
+    json_add(json, "}");
+    return json_end(json);
+}
+
+char *live_answer_spread(const LiveWorld *world, const RunResult *result, const Why *why, guint variant)
+{
+    g_autofree double *at = g_new(double, world->nodes);
+    for (uint32_t i = 0; i < world->nodes; i++) at[i] = -1;
+    for (guint i = 0; i < result->deliveries->len; i++) {
+        const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
+        at[row->node] = (double)(row->delivered - row->published) / SIM_MS;
+    }
+    at[world->source] = 0;
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{ say: %s, variant: %d, messages: %f, copies: %f, at: [", "spread", variant,
+             result_metric(result, "messages"), result_metric(result, "payload_messages"));
+    for (uint32_t i = 0; i < world->nodes; i++) json_add(json, "%f", at[i]);
+    json_add(json, "]");
+    add_senders(json, world, result);
+    if (why) why_for_page(json, why, NULL, why->nodes);
+    json_add(json, "failures: [");
+    for (guint i = 0; i < world->failures->len; i++) {
+        const LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
+        json_add(json, "[%d, %d, %f, %f]", failure->node, failure->other == NODE_NONE ? -1 : (int)failure->other,
+                 fmax(failure->from, 0), isinf(failure->until) ? -1.0 : failure->until);
+    }
+    json_add(json, "]}");
+    return json_end(json);
+}
+
+char *live_answer_dots(const GPtrArray *results, double share)
+{
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{ say: %s, share: %f, reached: [", "dots", share);
+    for (guint i = 0; i < results->len; i++) {
+        double reached = result_metric(results->pdata[i], "delivery_ratio");
+        json_add(json, "%f", isnan(reached) ? 0 : reached);
+    }
+    json_add(json, "]}");
+    return json_end(json);
+}

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The overlays, protocols and networks that viewers can choose without typing. */
+#include <string.h>
+
+#include "web/live/live_private.h"
+
+/* Values for keys that have no default, but that some kinds of overlays or protocols need. */
+static const struct { const char *key, *value; } usual[] = {
+    { "arity", "3" }, { "degree", "6" }, { "edges", "3" }, { "rewiring", "10 %" }, { "trees", "3" },
+};
+
+static const char *const losses[] = { "0 %", "1 %", "5 %", "10 %", "20 %", NULL };
+static const char *const latencies[] = { "50 ms", "uniform(10 ms, 100 ms)", "exponential(50 ms)", NULL };
+
+static const char *usual_value(const char *key)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(usual); i++)
+        if (strcmp(usual[i].key, key) == 0) return usual[i].value;
+    return NULL;
+}
+
+/* True if viewers can choose this kind of overlay or protocol: each of its keys has a default, or is in `usual`. */
+static bool is_ready(const Variant *variant)
+{
+    for (const Param *p = variant->params; p && p->type; p++)
+        if (!p->fallback && !usual_value(p->name)) return false;
+    return true;
+}
+
+static const Variant *kind_of(const char *section, const char *name)
+{
+    const Category *category = category_of(section);
+    return category && name ? category_find(category, name, NULL) : NULL;
+}
+
+bool live_choice_is_offered(const char *section, const char *key, const char *value)
+{
+    if (!section || !key || !value) return false;
+    if (strcmp(key, "kind") == 0 && (strcmp(section, "overlay") == 0 || strcmp(section, "protocol") == 0)) {
+        const Variant *kind = kind_of(section, value);
+        return kind && is_ready(kind);
+    }
+    if (strcmp(section, "network") != 0) return false;
+    return (strcmp(key, "loss") == 0 && g_strv_contains(losses, value)) ||
+           (strcmp(key, "latency") == 0 && g_strv_contains(latencies, value));
+}
+
+GArray *live_choice_set(Ini *text, const GArray *entries, const char *section, const char *key, const char *value)
+{
+    GArray *made = g_array_new(FALSE, FALSE, sizeof(Entry));
+    const Variant *kind = strcmp(key, "kind") == 0 ? kind_of(section, value) : NULL;
+    /* If the kind changes, remove the keys of the old kind: all that begin with "overlay." or "protocol.". */
+    g_autofree char *own = kind ? g_strconcat(section, ".", NULL) : g_strdup("");
+    g_autofree char *path = g_strconcat(own, key, NULL);
+    for (guint i = 0; i < entries->len; i++) {
+        const Entry *entry = &g_array_index(entries, Entry, i);
+        bool replaced = kind ? g_str_has_prefix(entry->key, own) : strcmp(entry->key, key) == 0;
+        if (!replaced) g_array_append_vals(made, entry, 1);
+    }
+    live_text_add(text, made, path, value);
+    for (const Param *p = kind ? kind->params : NULL; p && p->type; p++) {
+        g_autofree char *needed = g_strconcat(own, p->name, NULL);
+        if (!p->fallback) live_text_add(text, made, needed, usual_value(p->name));
+    }
+    return made;
+}
+
+static void write_kinds(JsonBuilder *json, const char *section)
+{
+    const Category *category = category_of(section);
+    for (guint i = 0; category->variants[i]; i++)
+        if (is_ready(category->variants[i])) json_add(json, "%s", category->variants[i]->name);
+}
+
+void live_choices_write(JsonBuilder *json)
+{
+    json_add(json, "{ overlay: [");
+    write_kinds(json, "overlay");
+    json_add(json, "], protocol: [");
+    write_kinds(json, "protocol");
+    json_add(json, "], loss: [");
+    for (size_t i = 0; losses[i]; i++) json_add(json, "%s", losses[i]);
+    json_add(json, "], latency: [");
+    for (size_t i = 0; latencies[i]; i++) json_add(json, "%s", latencies[i]);
+    json_add(json, "]}");
+}

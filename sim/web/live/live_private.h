@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Internal declarations of the files in web/live/. */
+#pragma once
+#include "core/error.h"
+#include "report/json.h"
+#include "analysis/replay.h"
+#include "web/live/live_world.h"
+#include "scenario/plan.h"
+#include "scenario/ini.h"
+#include "world/world.h"
+
+/* Time of a failure that begins before the publication, in ms relative to the publication. */
+#define LIVE_BEFORE (-1000.0)
+
+/* If a protocol learns, there are this many earlier publications, one in each interval of LIVE_PAUSE_S seconds. */
+enum { LIVE_EARLIER = 3, LIVE_PAUSE_S = 5 };
+
+/* A node, or a link, that is down for some time. */
+typedef struct {
+    NodeId node;                /* the node, or the first end of the link */
+    NodeId other;               /* the second end of the link; NODE_NONE if a node is down */
+    double from, until;         /* ms since the publication; `until` is INFINITY if the failure does not end */
+} LiveFailure;
+
+struct LiveWorld {
+    Ini *text;                 /* the scenario, without the sections and keys that the page sets itself */
+    char *path, *title;
+    char *left_out;             /* a sentence that names what `text` lacks; "" if nothing of the user's is missing */
+    uint32_t nodes;
+    uint64_t *numbers;          /* with `numbers = file`: that of each node; else NULL */
+    /* True if the scenario has communication models and no publications.  All members below are unused in this case. */
+    bool has_models;
+    uint64_t seed;
+    SimTime start;              /* time of the publication in the run */
+    bool learns;                /* a protocol may learn from earlier publications, so the run begins with some */
+    GArray *failures;           /* array of LiveFailure */
+    NodeId source;
+    NodeId *order;              /* all nodes in random order; "crash 20 %" takes the nodes from the beginning */
+    uint64_t shuffles;          /* how many times `order` was shuffled so far */
+    uint64_t repeats;           /* counts the runs of the button "Publish 50 times"; gives each a new seed */
+};
+
+/* ---- what viewers can choose (live_choice.c) ---- */
+
+bool live_choice_is_offered(const char *section, const char *key, const char *value);
+/* Returns a copy of `entries` in which `key` has the new value.  If `key` is "kind", `entries` must belong to a
+ * [variant] section, and the function sets "overlay.kind" or "protocol.kind". */
+GArray *live_choice_set(Ini *text, const GArray *entries, const char *section, const char *key, const char *value);
+void live_choices_write(JsonBuilder *json);     /* writes a JSON object with everything that viewers can choose */
+
+/* ---- answers in JSON (live_answer.c); free them ---- */
+
+char *live_answer_text(const char *say, const char *text);
+/* `results` has one RunResult for each variant. */
+char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results);
+char *live_answer_spread(const LiveWorld *world, const RunResult *result, const Why *why, guint variant);
+char *live_answer_dots(const GPtrArray *results, double share);
+
+/* ---- writing the state of the page as a scenario file (live_text.c) ---- */
+
+#define LIVE_TEXT_HEAD "# Saved from the live page of Banyan.\n"
+
+/* Removes the sections and keys that the live page does not use, such as [sweep], or that it sets itself.  Returns
+ * a sentence that names these sections, or "".  Free it. */
+char *live_text_reduce(Ini *text, bool has_models);
+void live_text_add(Ini *text, GArray *entries, const char *key, const char *value);    /* adds a key to a section */
+/* Writes a section of the scenario, including the additional lines in `more`. */
+void live_text_write(GString *out, const Section *section, const char *more);
+
+/* Returns the text of the scenario with this seed; free it.  A random `share` of the nodes crashes.  If `share` is NaN,
+ * the text contains world->failures instead. */
+char *live_text(const LiveWorld *world, uint64_t seed, double share);
+
+/* ---- communication models, for which the page shows a sequence chart (live_talk.c) ---- */
+
+/* Adds a [failure] section with this `kind` (process-crash, host-crash or link-down) and `target`.  `at` is in ms.  If
+ * the section is invalid, changes nothing, returns false and sets *error. */
+bool live_talk_fail(LiveWorld *world, const char *kind, const char *target, double at, GError **error);
+void live_talk_clear(LiveWorld *world);         /* removes all failures, also those of the scenario */
+
+char *live_talk_text(const LiveWorld *world);   /* text of the scenario with all failures */
+/* Runs the scenario and returns its charts as JSON: {"say":"talk", …}.  On failure, returns NULL and sets *error. */
+char *live_talk_look(const LiveWorld *world, GError **error);
+
+/* Adds the member `numbers`, a list of texts, if the nodes have the numbers of a file. */
+void live_add_numbers(JsonBuilder *json, const LiveWorld *world);

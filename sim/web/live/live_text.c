@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "web/live/live_private.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "report/layout.h"
+#include "report/measure.h"
+
+/* True if the live page does not use sections of this kind, or writes them itself. */
+static bool is_unused_section(const char *kind, bool has_models)
+{
+    static const char *const always[] = { "sweep", "expect", "plot", "record", NULL };
+    static const char *const with_publications[] = { "workload", "failure", NULL };
+    return g_strv_contains(always, kind) || (!has_models && g_strv_contains(with_publications, kind));
+}
+
+/* True if the live page does not use this key of [scenario], or writes it itself. */
+static bool is_unused_key(const char *key, bool has_models)
+{
+    static const char *const always[] = { "replications", "replications-max", "first-replication", "precision",
+                                          "precision-metric", "answer", NULL };
+    static const char *const with_publications[] = { "title", "seed", "duration", "warmup", NULL };
+    return g_strv_contains(always, key) || (!has_models && g_strv_contains(with_publications, key));
+}
+
+/* Adds the title of a section to the list, unless it is there already. */
+static void add_title(GPtrArray *titles, GHashTable *known, char *title)
+{
+    if (g_hash_table_contains(known, title)) g_free(title);
+    else g_hash_table_add(known, title), g_ptr_array_add(titles, title);
+}
+
+/* Names the unused sections, also those that only a variant has. */
+static char *left_out(const Ini *text, bool has_models)
+{
+    enum { MOST_NAMED = 20 };
+    g_autoptr(GPtrArray) titles = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GHashTable) known = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < text->sections->len; i++) {
+        const Section *section = text->sections->pdata[i];
+        if (is_unused_section(section->kind, has_models))
+            add_title(titles, known, g_strdup_printf("[%s]", section->title));
+        for (guint k = 0; strcmp(section->kind, "variant") == 0 && k < section->entries->len; k++) {
+            g_auto(GStrv) path = g_strsplit(g_array_index(section->entries, Entry, k).key, ".", 3);
+            if (!path[0] || !path[1] || !is_unused_section(path[0], false)) continue;
+            add_title(titles, known, has_models ? g_strdup_printf("the keys %s.* of [%s]", path[0], section->title) :
+                      g_strdup_printf("[%s%s%s]", path[0], path[2] ? " " : "", path[2] ? path[1] : ""));
+        }
+    }
+    if (!titles->len) return g_strdup("");
+    if (titles->len > MOST_NAMED + 1) {
+        char *more = g_strdup_printf("%u more sections", titles->len - MOST_NAMED);
+        g_ptr_array_set_size(titles, MOST_NAMED);
+        g_ptr_array_add(titles, more);
+    }
+    g_autofree char *list = layout_list(titles);
+    return g_strdup_printf("The live page leaves out %s%s.", list,
+                           has_models ? "" : "; you publish and choose the failures yourself");
+}
+
+char *live_text_reduce(Ini *text, bool has_models)
+{
+    char *sentence = left_out(text, has_models);
+    for (guint i = text->sections->len; i-- > 0;) {
+        const Section *section = text->sections->pdata[i];
+        bool is_scenario = strcmp(section->kind, "scenario") == 0;
+        for (guint k = section->entries->len; k-- > 0;) {
+            const char *key = g_array_index(section->entries, Entry, k).key, *dot = strchr(key, '.');
+            g_autofree char *of = g_strndup(key, dot ? (gsize)(dot - key) : 0);     /* "overlay" in "overlay.kind" */
+            if (is_unused_section(of, false) || (is_scenario && is_unused_key(key, has_models)))
+                g_array_remove_index(section->entries, k);
+        }
+        if (is_unused_section(section->kind, has_models)) g_ptr_array_remove_index(text->sections, i);
+    }
+    return sentence;
+}
+
+void live_text_add(Ini *text, GArray *entries, const char *key, const char *value)
+{
+    Entry entry = { .key = g_string_chunk_insert_const(text->strings, key),
+                    .value = g_string_chunk_insert_const(text->strings, value) };
+    g_array_append_val(entries, entry);
+}
+
+static void write_entries(GString *out, const Section *section)
+{
+    for (guint i = 0; i < section->entries->len; i++) {
+        const Entry *entry = &g_array_index(section->entries, Entry, i);
+        g_string_append_printf(out, "%s = %s\n", entry->key, entry->value);
+    }
+}
+
+void live_text_write(GString *out, const Section *section, const char *more)
+{
+    g_string_append_printf(out, "[%s]\n", section->title);
+    write_entries(out, section);
+    g_string_append_printf(out, "%s\n", more);
+}
+
+/* Converts ms since the publication to ms since the start of the run, as text. */
+static char *time_text(const LiveWorld *world, double ms)
+{
+    return digits_format("%.10g", (double)world->start / SIM_MS + ms);
+}
+
+static unsigned long number_of(const LiveWorld *world, NodeId node)
+{
+    return world->numbers ? world->numbers[node] : node;
+}
+
+void live_add_numbers(JsonBuilder *json, const LiveWorld *world)
+{
+    if (!world->numbers) return;
+    json_add(json, "numbers: [");
+    for (NodeId v = 0; v < world->nodes; v++) {
+        g_autofree char *number = g_strdup_printf("%lu", number_of(world, v));
+        json_add(json, "%s", number);
+    }
+    json_add(json, "]");
+}
+
+static void write_failure(const LiveWorld *world, const LiveFailure *failure, const char *nodes, guint number,
+                          GString *out)
+{
+    g_autofree char *from = time_text(world, failure->from), *until = time_text(world, failure->until);
+    if (failure->other != NODE_NONE) {
+        g_string_append_printf(out, "[failure link-%u]\nkind = link-down\ntarget = %lu-%lu\nat = %s ms\n", number,
+                               number_of(world, failure->node), number_of(world, failure->other), from);
+        if (isfinite(failure->until)) g_string_append_printf(out, "until = %s ms\n", until);
+    } else {
+        g_string_append_printf(out, "[failure crash-%u]\nkind = crash\nnodes = %s\nat = %s ms\n", number, nodes, from);
+        g_autofree char *length = digits_format("%.10g", failure->until - failure->from);
+        if (isfinite(failure->until)) g_string_append_printf(out, "recover-after = %s ms\n", length);
+    }
+    g_string_append_c(out, '\n');
+}
+
+/* Writes the [failure] sections.  Nodes that are down at the same times share one section. */
+static void write_failures(const LiveWorld *world, GString *out)
+{
+    const GArray *all = world->failures;
+    g_autofree bool *written = g_new0(bool, all->len + 1);
+    for (guint i = 0, number = 1; i < all->len; i++) {
+        const LiveFailure *first = &g_array_index(all, LiveFailure, i);
+        if (written[i]) continue;
+        g_autoptr(GString) nodes = g_string_new(NULL);
+        for (guint k = i; k < all->len; k++) {
+            const LiveFailure *same = &g_array_index(all, LiveFailure, k);
+            bool both_nodes = first->other == NODE_NONE && same->other == NODE_NONE;
+            if (!both_nodes || same->from != first->from || same->until != first->until) continue;
+            written[k] = true;
+            g_string_append_printf(nodes, "%s%lu", nodes->len ? ", " : "", number_of(world, same->node));
+        }
+        write_failure(world, first, nodes->str, number++, out);
+    }
+}
+
+char *live_text(const LiveWorld *world, uint64_t seed, double share)
+{
+    GString *out = g_string_new(LIVE_TEXT_HEAD);
+    const GPtrArray *sections = world->text->sections;
+    g_autofree char *start = time_text(world, 0);
+    g_string_append_printf(out, "[scenario]\ntitle = %s\nseed = %" G_GUINT64_FORMAT "\nreplications = 1\n",
+                           world->title, seed);
+    if (world->learns) g_string_append_printf(out, "warmup = %s ms\n", start);
+    for (guint i = 0; i < sections->len; i++)
+        if (strcmp(((Section *)sections->pdata[i])->kind, "scenario") == 0) write_entries(out, sections->pdata[i]);
+    g_string_append_c(out, '\n');
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        /* A fixed seed gives every publication the same overlay and latencies. */
+        bool keeps = strcmp(section->kind, "overlay") == 0 || strcmp(section->kind, "network") == 0;
+        if (strcmp(section->kind, "scenario") != 0)
+            live_text_write(out, section, keeps && !section_entry(section, "seed") ? "seed = 1\n" : "");
+    }
+    g_autofree char *earlier = time_text(world, LIVE_BEFORE - 1000.0 * LIVE_EARLIER * LIVE_PAUSE_S);
+    if (world->learns)
+        g_string_append_printf(out, "# These let a protocol build its tree; they do not count.\n[workload earlier]\n"
+                               "kind = publish\npublications = %d\nstart = %s ms\ninterval = %d s\n\n", LIVE_EARLIER,
+                               earlier, LIVE_PAUSE_S);
+    g_string_append_printf(out, "[workload news]\nkind = publish\npublications = 1\nstart = %s ms\n\n", start);
+    g_autofree char *fraction = digits_format("%.4f", share), *before = time_text(world, LIVE_BEFORE);
+    if (isnan(share)) write_failures(world, out);
+    if (share > 0)
+        g_string_append_printf(out, "[failure crashes]\nkind = crash\nfraction = %s\nspare = source\nat = %s ms\n",
+                               fraction, before);
+    return g_string_free(out, FALSE);
+}

@@ -1,0 +1,425 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "web/live/live_world.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "core/name_list.h"
+#include "experiment/budget.h"
+#include "web/live/live_private.h"
+#include "scenario/effect/effects.h"
+#include "scenario/node_names.h"
+
+enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_REPEATS = 100 };
+static const double MOST_MESSAGES = 5e6;                /* limit per run, so that a run takes only a few seconds */
+static const double LONGEST_TIME = 1e7;                 /* latest time that a viewer can choose, ms */
+
+static const char tree_and_mesh[] =
+    "[scenario]\ntitle = A tree and a mesh\ndrain = 20 s\n"
+    "[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nnodes = 121\n"
+    "[workload news]\nkind = publish\npublications = 1\n"
+    "[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 3\nprotocol.kind = tree\n"
+    "[variant mesh]\noverlay.kind = random-regular\noverlay.degree = 6\nprotocol.kind = flood\n";
+
+/* ---- running ---- */
+
+static bool is_small_enough(const Plan *plan, GError **error)
+{
+    for (uint32_t i = 0; i < plan->variant_count; i++) {
+        const Scenario *scenario = plan->scenarios[i];
+        uint64_t bytes;
+        double messages;
+        world_estimate(scenario, &bytes, &messages);
+        if (scenario->nodes > MOST_NODES || messages > MOST_MESSAGES)
+            return error_set(error, SIM_ERROR_RANGE,
+                             "%u nodes and about %.0f messages are too many for the live page; use at most %d nodes",
+                             scenario->nodes, messages, MOST_NODES);
+    }
+    return budget_check(plan, error);
+}
+
+/* Parses the scenario that the page describes.  If it is invalid or too large, returns NULL and sets *error. */
+static Plan *plan_of(const LiveWorld *world, double share, uint64_t seed, GError **error)
+{
+    g_autofree char *text = live_text(world, seed, share);
+    g_autoptr(Plan) plan = plan_parse(text, strlen(text), world->path, NULL, error);
+    return plan && is_small_enough(plan, error) ? g_steal_pointer(&plan) : NULL;
+}
+
+/* Sets the time of the publication: after live overlays have formed, and after protocols have had time to learn. */
+static void set_start(LiveWorld *world, const Plan *plan)
+{
+    world->start = 2 * SIM_S;
+    world->learns = false;
+    for (uint32_t i = 0; i < plan->variant_count; i++) {
+        if (scenario_overlay(plan->scenarios[i])->live) world->start = 30 * SIM_S;
+        world->learns |= !part_has_trait(plan->scenarios[i], &plan->scenarios[i]->protocol, TRAIT_LEARNS_NOTHING);
+    }
+    if (world->learns) world->start += SIM_S * LIVE_EARLIER * LIVE_PAUSE_S;
+}
+
+/* Runs all variants.  If `drawn` is true, records the overlay and the deliveries.  Returns an array of RunResult *.  On
+ * failure, returns NULL and sets *error. */
+static GPtrArray *run_all(const Plan *plan, bool drawn, GError **error)
+{
+    g_autoptr(GPtrArray) results = g_ptr_array_new_with_free_func((GDestroyNotify)result_free);
+    const Recording recording = { .overlay = drawn, .deliveries = drawn ? DELIVERIES_ALL : DELIVERIES_NONE };
+    uint64_t seed = random_replication_seed(plan->seed, 0);
+    for (uint32_t i = 0; i < plan->variant_count; i++) {
+        RunResult *result = world_run(plan->scenarios[i], seed, &recording, error);
+        if (!result) return NULL;
+        g_ptr_array_add(results, result);
+    }
+    return g_steal_pointer(&results);
+}
+
+/* ---- failures ---- */
+
+static bool is_node(const LiveWorld *world, gint64 node)
+{
+    return node >= 0 && node < world->nodes && node != world->source;
+}
+
+static LiveFailure *find_open(LiveWorld *world, NodeId node, NodeId other)
+{
+    for (guint i = world->failures->len; i-- > 0;) {
+        LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
+        if (failure->node == node && failure->other == other && isinf(failure->until)) return failure;
+    }
+    return NULL;
+}
+
+static void fail(LiveWorld *world, NodeId node, NodeId other, double at)
+{
+    if (find_open(world, node, other) || world->failures->len >= MOST_FAILURES) return;
+    LiveFailure failure = { node, other, at > 0 ? at : LIVE_BEFORE, INFINITY };
+    g_array_append_val(world->failures, failure);
+}
+
+static void revive(LiveWorld *world, NodeId node, NodeId other, double at)
+{
+    LiveFailure *failure = find_open(world, node, other);
+    if (!failure) return;
+    if (at > failure->from && at > 0) failure->until = at;
+    else g_array_remove_index(world->failures, (guint)(failure - (LiveFailure *)(void *)world->failures->data));
+}
+
+static uint32_t nodes_down(const LiveWorld *world)
+{
+    uint32_t down = 0;
+    for (guint i = 0; i < world->failures->len; i++) {
+        const LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
+        down += failure->other == NODE_NONE && isinf(failure->until);
+    }
+    return down;
+}
+
+/* Crashes or revives nodes, in a fixed random order, until `share` of them are down. */
+static void set_share(LiveWorld *world, double share, double at)
+{
+    uint32_t wanted = (uint32_t)lround(share * world->nodes), down = nodes_down(world);
+    for (uint32_t i = world->nodes; i-- > 0 && down > wanted;) {
+        down -= find_open(world, world->order[i], NODE_NONE) != NULL;
+        revive(world, world->order[i], NODE_NONE, at);
+    }
+    for (uint32_t i = 0; i < world->nodes && down < wanted; i++) {
+        if (!is_node(world, world->order[i]) || find_open(world, world->order[i], NODE_NONE)) continue;
+        fail(world, world->order[i], NODE_NONE, at);
+        down++;
+    }
+}
+
+/* Prepares the next publication: removes the failures that have ended, and moves the start of the others to the time
+ * before the publication. */
+static void begin_again(LiveWorld *world)
+{
+    for (guint i = world->failures->len; i-- > 0;) {
+        LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
+        if (isinf(failure->until)) failure->from = LIVE_BEFORE;
+        else g_array_remove_index(world->failures, i);
+    }
+}
+
+/* ---- messages ---- */
+
+static char *describe(LiveWorld *world)
+{
+    g_autoptr(GError) error = NULL;
+    g_autoptr(Plan) plan = plan_of(world, 0, world->seed, &error);      /* no node crashes */
+    g_autoptr(GPtrArray) results = plan ? run_all(plan, true, &error) : NULL;
+    return results ? live_answer_world(world, plan, results) : live_answer_text("problem", error->message);
+}
+
+/* A message from a viewer, and where to put the answers. */
+typedef struct { LiveWorld *world; JsonObject *said; GPtrArray *answers; GError **error; } Request;
+
+static double number(const Request *request, const char *name, double low, double high, double fallback)
+{
+    JsonNode *node = json_object_get_member(request->said, name);
+    if (!node || !JSON_NODE_HOLDS_VALUE(node)) return fallback;
+    double value = json_node_get_double(node);
+    return isfinite(value) ? CLAMP(value, low, high) : fallback;
+}
+
+static const char *text(const Request *request, const char *name)
+{
+    JsonNode *node = json_object_get_member(request->said, name);
+    return node && JSON_NODE_HOLDS_VALUE(node) ? json_node_get_string(node) : NULL;
+}
+
+static bool spread(const Request *request)
+{
+    g_autoptr(Plan) plan = plan_of(request->world, NAN, request->world->seed, request->error);
+    g_autoptr(GPtrArray) results = plan ? run_all(plan, true, request->error) : NULL;
+    if (!results) return false;
+    for (guint i = 0; i < results->len; i++) {
+        WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, .each = true };
+        bool missed = result_metric(results->pdata[i], "delivery_ratio") < 1;
+        g_autoptr(Why) why = missed ? replay_why(&(WhyRun){ plan, i, 0, 0 }, &question, NULL, NULL) : NULL;
+        g_ptr_array_add(request->answers, live_answer_spread(request->world, results->pdata[i], why, i));
+    }
+    return true;
+}
+
+/* Sends everything that the page shows: the sequence charts, or the overlays and the last publication. */
+static bool send_all(const Request *request)
+{
+    LiveWorld *world = request->world;
+    char *answer = world->has_models ? live_talk_look(world, request->error) : describe(world);
+    if (answer) g_ptr_array_add(request->answers, answer);
+    return answer && (world->has_models || spread(request));
+}
+
+/* Returns the time in the request, ms.  Time 0 means "before the next publication", so it also calls begin_again(). */
+static double prepare_change(const Request *request)
+{
+    double at = number(request, "at", 0, LONGEST_TIME, 0);
+    if (at == 0) begin_again(request->world);
+    return at;
+}
+
+/* Calls `work` for each node or link in a message, such as {"nodes":[17],"at":120} or {"link":[3,17],"at":0}. */
+static bool change(const Request *request, void (*work)(LiveWorld *, NodeId, NodeId, double))
+{
+    LiveWorld *world = request->world;
+    double at = prepare_change(request);
+    bool is_link = json_object_has_member(request->said, "link");
+    JsonNode *node = json_object_get_member(request->said, is_link ? "link" : "nodes");
+    JsonArray *list = node && JSON_NODE_HOLDS_ARRAY(node) ? json_node_get_array(node) : NULL;
+    guint count = list ? json_array_get_length(list) : 0;
+    if (is_link && count == 2) {
+        gint64 a = json_array_get_int_element(list, 0), b = json_array_get_int_element(list, 1);
+        if (a >= 0 && b >= 0 && a != b && a < world->nodes && b < world->nodes)
+            work(world, (NodeId)MIN(a, b), (NodeId)MAX(a, b), at);
+    }
+    for (guint i = 0; !is_link && i < count; i++) {
+        gint64 id = json_array_get_int_element(list, i);
+        if (is_node(world, id)) work(world, (NodeId)id, NODE_NONE, at);
+    }
+    return spread(request);
+}
+
+static bool do_fail(const Request *request) { return change(request, fail); }
+static bool do_revive(const Request *request) { return change(request, revive); }
+
+static bool do_share(const Request *request)
+{
+    set_share(request->world, number(request, "share", 0, 0.95, 0), prepare_change(request));
+    return spread(request);
+}
+
+static bool do_others(const Request *request)
+{
+    double share = (double)nodes_down(request->world) / request->world->nodes;
+    set_share(request->world, 0, 0);
+    Random random = random_stream(++request->world->shuffles, "live/order", 0);
+    random_shuffle(&random, request->world->order, request->world->nodes);
+    set_share(request->world, share, 0);
+    return spread(request);
+}
+
+static bool do_publish(const Request *request)
+{
+    begin_again(request->world);
+    request->world->seed++;
+    g_ptr_array_add(request->answers, g_strdup("{\"say\":\"play\"}"));
+    return spread(request);
+}
+
+/* Publishes several times, each time with different crashed nodes.  Each run adds one dot per variant to the figure. */
+static bool do_repeat(const Request *request)
+{
+    LiveWorld *world = request->world;
+    guint times = (guint)number(request, "times", 1, MOST_REPEATS, 50);
+    double most = number(request, "share", 0, 0.95, 0.6);
+    for (guint i = 0; i < times; i++) {
+        double share = times > 1 ? most * i / (times - 1) : most;
+        g_autoptr(Plan) plan = plan_of(world, share, ++world->repeats, request->error);
+        g_autoptr(GPtrArray) results = plan ? run_all(plan, false, request->error) : NULL;
+        if (!results) return false;
+        g_ptr_array_add(request->answers, live_answer_dots(results, share));
+    }
+    return true;
+}
+
+static bool do_save(const Request *request)
+{
+    const LiveWorld *world = request->world;
+    g_autofree char *scenario = world->has_models ? live_talk_text(world) : live_text(world, world->seed, NAN);
+    g_ptr_array_add(request->answers, live_answer_text("scenario", scenario));
+    return true;
+}
+
+/* Returns a section, or NULL if it does not exist.  If the scenario has no variants, asking for [variant default]
+ * creates this section. */
+static Section *section_of(Ini *text, const char *kind, const char *name)
+{
+    bool any = false;
+    for (guint i = 0; i < text->sections->len; i++) {
+        Section *section = text->sections->pdata[i];
+        if (strcmp(section->kind, kind) != 0) continue;
+        if (g_strcmp0(section->name, name) == 0) return section;
+        any = true;
+    }
+    const Section added = ini_describe(text, kind, name, 0);
+    return !any && g_strcmp0(name, "default") == 0 ? ini_add(text, &added) : NULL;
+}
+
+/* Sets a key, for example {"variant":"tree","section":"protocol","key":"kind","value":"gossip"}.  If
+ * the scenario becomes invalid or too large, keeps the old value and returns false. */
+static bool do_set(const Request *request)
+{
+    LiveWorld *world = request->world;
+    const char *section = text(request, "section"), *key = text(request, "key"), *value = text(request, "value");
+    if (!live_choice_is_offered(section, key, value))
+        return error_set(request->error, SIM_ERROR_UNKNOWN, "the live page does not offer this value; choose one "
+                                                            "from its lists");
+    Section *changed = strcmp(key, "kind") == 0 ? section_of(world->text, "variant", text(request, "variant"))
+                                                : section_of(world->text, section, NULL);
+    if (changed) {
+        GArray *before = changed->entries;
+        changed->entries = live_choice_set(world->text, before, section, key, value);
+        const LiveWorld earlier = *world;
+        g_autoptr(Plan) first = plan_of(world, NAN, world->seed, request->error);
+        if (first) set_start(world, first);
+        g_autoptr(Plan) plan = first ? plan_of(world, NAN, world->seed, request->error) : NULL;
+        g_array_unref(plan ? before : changed->entries);
+        if (!plan) {
+            changed->entries = before;
+            *world = earlier;
+            return false;
+        }
+    }
+    return send_all(request);
+}
+
+/* Handles a message about communication models, such as
+ * {"do":"break","kind":"process-crash","target":"server","at":1500}. */
+static bool handle_talk(const Request *request, const char *action)
+{
+    LiveWorld *world = request->world;
+    double at = number(request, "at", 0, LONGEST_TIME, 0);
+    if (g_strcmp0(action, "save") == 0) return do_save(request);
+    if (g_strcmp0(action, "repair") == 0) live_talk_clear(world);
+    if (g_strcmp0(action, "break") == 0 &&
+        !live_talk_fail(world, text(request, "kind"), text(request, "target"), at, request->error)) return false;
+    return send_all(request);
+}
+
+void live_world_look(LiveWorld *world, GPtrArray *answers)
+{
+    g_autoptr(GError) error = NULL;
+    send_all(&(Request){ .world = world, .answers = answers, .error = &error });
+    if (error) g_ptr_array_add(answers, live_answer_text("problem", error->message));
+}
+
+static bool handle(const Request *request)
+{
+    static const struct { const char *name; bool (*handle)(const Request *request); } actions[] = {
+        { "fail", do_fail },       { "revive", do_revive }, { "share", do_share }, { "others", do_others },
+        { "publish", do_publish }, { "repeat", do_repeat }, { "save", do_save },   { "set", do_set },
+    };
+    const char *action = request->said ? text(request, "do") : NULL;
+    if (request->said && request->world->has_models) return handle_talk(request, action);
+    for (size_t i = 0; i < G_N_ELEMENTS(actions); i++)
+        if (g_strcmp0(actions[i].name, action) == 0) return actions[i].handle(request);
+    return error_set(request->error, SIM_ERROR_SYNTAX,
+                     "unknown message; \"do\" is one of fail, revive, share, others, publish, repeat, save, set");
+}
+
+/* The parser of JSON is recursive.  A request of the page has only a few brackets. */
+static JsonNode *parse(const char *line, GError **error)
+{
+    enum { MOST_BRACKETS = 100 };
+    guint brackets = 0;
+    for (const char *at = line; *at; at++) brackets += *at == '[' || *at == '{';
+    if (brackets <= MOST_BRACKETS) return json_from_string(line, error);
+    return error_set(error, SIM_ERROR_RANGE, "the request has more than %d brackets", MOST_BRACKETS), NULL;
+}
+
+void live_world_handle(LiveWorld *world, const char *line, GPtrArray *answers)
+{
+    g_autoptr(GError) error = NULL;
+    g_autoptr(JsonNode) root = parse(line, &error);
+    JsonObject *said = root && JSON_NODE_HOLDS_OBJECT(root) ? json_node_get_object(root) : NULL;
+    if (!error) handle(&(Request){ world, said, answers, &error });
+    if (error) g_ptr_array_add(answers, live_answer_text("problem", error->message));
+}
+
+/* ---- opening ---- */
+
+/* Sets the time of the publication, and a random order in which nodes crash.  Returns false and sets *error if the
+ * scenario is invalid or too large. */
+static bool prepare_publications(LiveWorld *world, GError **error)
+{
+    g_autoptr(Plan) plan = plan_of(world, NAN, world->seed, error);
+    if (!plan) return false;
+    set_start(world, plan);
+    world->order = g_new(NodeId, world->nodes);
+    for (uint32_t i = 0; i < world->nodes; i++) world->order[i] = i;
+    Random random = random_stream(world->seed, "live/order", 0);
+    random_shuffle(&random, world->order, world->nodes);
+    return true;
+}
+
+LiveWorld *live_world_open(const char *path, GError **error)
+{
+    g_autoptr(Plan) plan = path ? plan_read(path, NULL, error)
+                                : plan_parse(tree_and_mesh, strlen(tree_and_mesh), "live.ini", NULL, error);
+    if (!plan) return NULL;
+    bool has_models = plan->has_models && !plan->scenarios[0]->workloads->len;
+    Faults *faults = faults_new(plan->path);
+    LiveWorld *world = g_new0(LiveWorld, 1);
+    *world = (LiveWorld){ .text = ini_parse(plan->text, strlen(plan->text), faults),
+                          .path = g_strdup(has_models ? plan->path : path ? path : "live.ini"),
+                          .title = g_strdup(plan->title),
+                          .nodes = plan->scenarios[0]->nodes,
+                          .has_models = has_models,
+                          .seed = plan->seed,
+                          .start = 2 * SIM_S,
+                          .failures = g_array_new(FALSE, FALSE, sizeof(LiveFailure)) };
+    faults_free(faults);
+    if (names_numbers(scenario_names(plan->scenarios[0]))) world->numbers = g_new(uint64_t, world->nodes);
+    for (NodeId v = 0; world->numbers && v < world->nodes; v++)
+        world->numbers[v] = scenario_node_number(plan->scenarios[0], v);
+    world->left_out = live_text_reduce(world->text, has_models);
+    if (!path) *world->left_out = '\0';
+    if (has_models || prepare_publications(world, error)) return world;
+    live_world_free(world);
+    return NULL;
+}
+
+const char *live_world_left_out(const LiveWorld *world) { return world->left_out; }
+
+void live_world_free(LiveWorld *world)
+{
+    if (!world) return;
+    ini_free(world->text);
+    g_array_unref(world->failures);
+    g_free(world->order);
+    g_free(world->numbers);
+    g_free(world->title);
+    g_free(world->left_out);
+    g_free(world->path);
+    g_free(world);
+}

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include <string.h>
+
+#include "experiment/history.h"
+#include "report/answer/answer.h"
+#include "report/caution.h"
+#include "report/comment.h"
+#include "figure/plot_figure.h"
+#include "figure/plot_gnuplot.h"
+#include "report/layout.h"
+#include "web/page/page_private.h"
+
+enum {
+    MOST_REMARKS = 3,
+    LONG_ANSWER = 200,          /* an answer with more characters gets a smaller font */
+};
+
+/* ---- the parts that all HTML pages share ---- */
+
+/* The scripts and style sheets of all pages.  Each file can use what the files before it define. */
+static const char *const common[] = { "core.js", "charts.js", "overlay.js", "timeline.js", "sequence_rows.js",
+                                      "sequence.js", "save.js", "base.css", "stage.css", "sequence.css" };
+
+/* Joins the files in `common` that have this `ending` (".js" or ".css"), and appends the file `last`. */
+static char *join(const char *ending, const char *last)
+{
+    GString *text = g_string_new(NULL);
+    for (size_t i = 0; i < G_N_ELEMENTS(common); i++)
+        if (g_str_has_suffix(common[i], ending)) g_string_append(text, plot_script_text(common[i]));
+    g_string_append(text, plot_script_text(last));
+    return g_string_free(text, FALSE);
+}
+
+/* Writes the page up to and including <body>. Its content security policy lets the browser run only `script`.
+ * `connections` is an additional rule that allows network connections, or "". */
+static void write_head(GString *out, const char *title, const char *script, const char *style, const char *connections)
+{
+    g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+    g_checksum_update(sum, (const guchar *)script, (gssize)strlen(script));
+    guint8 digest[32];
+    gsize length = sizeof digest;
+    g_checksum_get_digest(sum, digest, &length);
+    g_autofree char *hash = g_base64_encode(digest, length), *safe = table_escape(title, TABLE_HTML);
+    g_string_append_printf(
+        out,
+        "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+        "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; "
+        "script-src 'sha256-%s'; img-src data:; %sbase-uri 'none'; form-action 'none'\">\n"
+        "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
+        "<link rel=\"icon\" href=\"data:,\">\n"
+        "<title>%s</title>\n<style>\n%s</style>\n</head>\n<body>\n",
+        hash, connections, safe, style);
+}
+
+char *page_live(void)
+{
+    g_autofree char *script = join(".js", "live.js"), *style = join(".css", "live.css");
+    GString *out = g_string_new(NULL);
+    write_head(out, "Banyan live", script, style, "connect-src 'self'; ");
+    g_string_append_printf(out, "%s<script>%s</script>\n</body>\n</html>\n", plot_script_text("live.html"), script);
+    return g_string_free(out, FALSE);
+}
+
+/* ---- the report ---- */
+
+static void write_remarks(Page *page)
+{
+    g_autoptr(GPtrArray) remarks = remark_list(page->samples, g_array_index(page->chosen, guint, 0));
+    for (guint i = 0; i < MIN(remarks->len, MOST_REMARKS); i++) {
+        g_autofree char *text = layout_print(remarks->pdata[i], false);
+        page_paragraph(page, text);
+    }
+    g_autofree char *few_runs = caution_few_runs(page->samples);
+    g_autofree char *told = few_runs ? g_strdup_printf("Note: %s.", few_runs) : NULL;
+    if (told) page_paragraph(page, told);
+    page_failed(page);
+    g_auto(GStrv) notes = history_notes(page->samples->db);
+    for (char **note = notes; *note; note++) page_paragraph(page, *note);
+}
+
+static void write_details(Page *page)
+{
+    page_numbers(page);
+    page_differences(page);
+    page_expectations(page);
+    page_reading(page);
+    page_setting(page);
+    page_failures(page);
+    page_repeat(page);
+    page_section_end(page);
+}
+
+/* Writes the report as Markdown or LaTeX. */
+static bool write_document(Page *page, const PageOrder *order, const char *question, const char *answer,
+                           GError **error)
+{
+    g_autofree char *plain = layout_print(answer, false);
+    if (page->format == TABLE_LATEX) g_string_append(page->out, page_latex_begin);
+    page_heading(page, 1, page->samples->title);
+    if (*question) page_paragraph(page, question);
+    page_section(page, "Answer", "");
+    page_paragraph(page, plain);
+    write_remarks(page);
+    page_sections(page);
+    if (!page_figure_files(page, order, error)) return false;
+    write_details(page);
+    if (page->format == TABLE_LATEX) g_string_append(page->out, page_latex_end);
+    return true;
+}
+
+/* Writes the answer, and one hidden sentence per sweep point.  The script shows this sentence when the reader selects
+ * the point. */
+static void write_sentences(Page *page, const char *answer)
+{
+    g_autofree char *html = layout_html(answer);
+    g_string_append_printf(page->out, "<h1 id=\"answer\"%s aria-live=\"polite\"><span>%s</span>",
+                           layout_width(answer) > LONG_ANSWER ? " class=\"long\"" : "", html);
+    for (guint p = 0; page->samples->points->len > 1 && p < page->samples->points->len; p++) {
+        g_autofree char *text = answer_at(page->samples, page->chosen, p), *own = layout_html(text);
+        g_string_append_printf(page->out, "\n<span data-point=\"%u\" hidden>%s</span>", p, own);
+    }
+    g_string_append(page->out, "</h1>\n");
+}
+
+/* Writes the sequence chart as a static image, for browsers without JavaScript. */
+static void write_still(const Page *page)
+{
+    const PlotAsk ask = { .from = -1, .until = -1 };
+    if (!choice_of_models(page->samples)) return;
+    g_autoptr(PlotSheet) sheet = plot_sequence(page->samples, &ask);
+    g_clear_error(&page->samples->error);               /* without recorded packets, the page has no chart */
+    if (sheet)
+        g_string_append_printf(page->out, "<noscript><figure class=\"still\">%s</figure></noscript>\n", sheet->svg);
+}
+
+static void write_html(Page *page, const char *question, const char *answer)
+{
+    GString *out = page->out;
+    const char *title = page->samples->title;
+    g_autofree char *script = join(".js", "report.js"), *rules = join(".css", "report.css");
+    g_autofree char *colours = page_colours(page->samples), *style = g_strconcat(rules, colours, NULL);
+    g_autofree char *safe = table_escape(*question ? question : title, TABLE_HTML);
+    write_head(out, title, script, style, "");
+    g_string_append_printf(out, "<main>\n<p class=\"question\">%s</p>\n", safe);
+    write_sentences(page, answer);
+    g_string_append(out, "<div class=\"remarks\">\n");
+    write_remarks(page);
+    g_string_append(out, "</div>\n<div id=\"sections\">\n");
+    page_sections(page);
+    g_string_append_printf(out, "</div>\n%s", plot_script_text("stage.html"));
+    write_still(page);
+    page_figures_inline(page);
+    g_string_append(out, "<section id=\"details\" aria-label=\"Details\">\n");
+    write_details(page);
+    g_autofree char *json = page_data(page);
+    g_string_append_printf(
+        out, "</section>\n<noscript><p>The figures need JavaScript; nothing is fetched.</p></noscript>\n</main>\n"
+        "<script type=\"application/json\" id=\"data\">%s</script>\n<script>%s</script>\n</body>\n</html>\n", json,
+        script);
+}
+
+/* Moves the metric that the answer describes to the front of `chosen`. */
+static void move_subject(const Samples *samples, GArray *chosen)
+{
+    guint subject = answer_subject(samples, chosen), i = 0;
+    while (g_array_index(chosen, guint, i) != subject) i++;
+    g_array_remove_index(chosen, i);
+    g_array_prepend_val(chosen, subject);
+}
+
+char *page_report(const PageOrder *order, GError **error)
+{
+    const char *path = order->results;
+    TableStyle format = order->format;
+    g_autoptr(Samples) samples = samples_read_as(path, order->scenario, SAMPLES_ALL, error);
+    if (!samples) return NULL;
+    phases_add(samples);
+    g_autoptr(GArray) chosen = choice_key_metrics(samples);
+    if (!chosen->len) return error_set(error, SIM_ERROR_RESULT, "%s: no run has a result", path), NULL;
+    g_autofree char *answer = answer_text(samples, chosen);
+    g_autofree char *question = comment_question(samples->text);
+    guint start = answer_focus(samples, chosen).point;
+    move_subject(samples, chosen);
+    g_autoptr(GString) out = g_string_new(NULL);
+    Page page = { .format = format, .out = out, .samples = samples, .chosen = chosen,
+                  .start = start };
+    if (format == TABLE_HTML) write_html(&page, question, answer);
+    else if (!write_document(&page, order, question, answer, error)) return NULL;
+    if (!samples->error) return g_string_free(g_steal_pointer(&out), FALSE);
+    return g_propagate_error(error, g_steal_pointer(&samples->error)), NULL;
+}

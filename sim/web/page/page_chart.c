@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The messages between processes, as JSON for sequence.js.
+ *
+ * "charts": [null or { "packets": N, "from", "until",             the time span that is shown first
+ *                      "figure", "key",                           the SVG of `banyan plot`, and how to read it
+ *                      "focus": [node, …],                        the nodes whose lifelines are shown first
+ *                      "columns": [{ "node", "number": text, "names": [text, …] }],
+ *                      "rows": [[begin, end, from, to, fate, text, plain text, packets, flags, note, …], …],
+ *                      "bars": [[column, begin, end, works], …], "outages": [[column, begin, end, what], …],
+ *                      "lines": [[time, text], …] }]
+ *
+ * Times are in ns; an end of -1 means the end of the run.  figure/sequence/chart.h explains the fields.
+ */
+#include "report/answer/answer.h"
+#include "figure/plot_parts.h"
+#include "web/page/page_private.h"
+#include "figure/sequence/chart.h"
+
+enum { BAD = 1, SETUP = 2, TRANSPORT = 4 };         /* bits that describe a row of a chart */
+
+enum { MOST_ALL = 6000 };       /* maximum number of rows in all charts together; keeps the page below 1.5 MB */
+enum { MOST_FIGURES = 48 };     /* number of charts that also have the drawing of `banyan plot` */
+enum { LEAST_ROWS = 200 };      /* each chart may have this many rows, even if the total exceeds MOST_ALL */
+
+static void add_columns(JsonBuilder *json, const Chart *chart)
+{
+    json_add(json, "columns: [");
+    for (guint i = 0; i < chart->columns->len; i++) {
+        const ChartColumn *column = chart_column_at(chart, i);
+        g_autofree char *number = g_strdup_printf("%lu", chart_number(chart, column->node));
+        json_add(json, "{ node: %d, number: %s, names: [", column->node, number);
+        for (guint k = 0; k < column->names->len; k++) json_add(json, "%s", column->names->pdata[k]);
+        json_add(json, "]}");
+    }
+    json_add(json, "]");
+}
+
+static void add_rows(JsonBuilder *json, const Chart *chart, guint count)
+{
+    json_add(json, "rows: [");
+    for (guint i = 0; i < count; i++) {
+        const ChartRow *row = chart_row(chart, i);
+        int flags = (row->bad ? BAD : 0) | (row->setup ? SETUP : 0) | (row->transport ? TRANSPORT : 0);
+        json_add(json, "[%t, %t, %d, %d, %d, %s, %s, %d, %d", row->begin, row->end, row->from, row->to, row->fate,
+                 row->text, row->plain, row->packets, flags);
+        for (guint k = 0; row->notes && k < row->notes->len; k++) json_add(json, "%s", row->notes->pdata[k]);
+        json_add(json, "]");
+    }
+    json_add(json, "]");
+}
+
+/* Adds the bars, outages and lines that begin at the time `last` or earlier. */
+static void add_marks(JsonBuilder *json, const Chart *chart, SimTime last)
+{
+    static const struct { const char *begin; int from, to; } lists[] = {
+        { "bars: [", CHART_WAITS, CHART_WORKS }, { "outages: [", CHART_OUTAGE, CHART_OUTAGE },
+        { "lines: [", CHART_LINE, CHART_LINE },
+    };
+    for (size_t k = 0; k < G_N_ELEMENTS(lists); k++) {
+        json_add(json, lists[k].begin);
+        for (guint i = 0; i < chart->marks->len; i++) {
+            const ChartMark *mark = chart_mark(chart, i);
+            if (mark->begin > last || (int)mark->kind < lists[k].from || (int)mark->kind > lists[k].to) continue;
+            if (mark->kind == CHART_LINE) json_add(json, "[%t, %s]", mark->begin, mark->text);
+            else if (mark->kind == CHART_OUTAGE)
+                json_add(json, "[%d, %t, %t, %s]", mark->column, mark->begin, mark->end, mark->text);
+            else json_add(json, "[%d, %t, %t, %d]", mark->column, mark->begin, mark->end, mark->kind == CHART_WORKS);
+        }
+        json_add(json, "]");
+    }
+}
+
+/* Adds the time range and the nodes that the figure of `banyan plot` shows.  At first, the page shows only this part of
+ * the chart. */
+static void add_part(JsonBuilder *json, const Chart *figure)
+{
+    SimTime from = figure ? INT64_MAX : 0, until = figure ? 0 : INT64_MAX;
+    for (guint i = 0; figure && i < figure->rows->len; i++) {
+        from = MIN(from, chart_row(figure, i)->begin);
+        until = MAX(until, chart_row(figure, i)->end);
+    }
+    for (guint i = 0; figure && i < figure->marks->len; i++)
+        if (chart_mark(figure, i)->kind == CHART_OUTAGE) until = MAX(until, chart_mark(figure, i)->begin);
+    json_add(json, "from: %t, until: %t, focus: [", from, until);
+    for (guint i = 0; figure && i < figure->columns->len; i++) json_add(json, "%d", chart_column_at(figure, i)->node);
+    json_add(json, "]");
+}
+
+/* Returns the [plot] section that asks for a sequence chart of this variant, or else the default. */
+static PlotAsk ask_for(const Samples *samples, const GPtrArray *asked, guint variant)
+{
+    for (guint i = 0; i < asked->len; i++) {
+        const PlotAsk *ask = asked->pdata[i];
+        if (ask->make == plot_sequence && (ask->of ? samples_find(samples->variants, ask->of) : 0) == (int)variant)
+            return (PlotAsk){ .from = ask->from, .until = ask->until, .transport = ask->transport };
+    }
+    return (PlotAsk){ .from = -1, .until = -1 };
+}
+
+static void add_figure(JsonBuilder *json, Samples *samples, const PlotAsk *ask, guint variant, guint point)
+{
+    if (samples->error) return;
+    g_autoptr(PlotSheet) sheet = plot_sequence_of(samples, ask, variant, point);
+    g_clear_error(&samples->error);                     /* without a drawing, the page arranges the rows itself */
+    if (sheet) json_add(json, "figure: %s, key: %s", sheet->svg, sheet->key->str);
+}
+
+static void add_chart(JsonBuilder *json, Samples *samples, const PlotAsk *ask, guint variant, guint point, guint most)
+{
+    gint64 run = plot_recorded_run(samples, variant, point, "packet");
+    g_autoptr(Chart) chart = chart_read_all(samples, run);
+    if (!chart) {
+        json_builder_add_null_value(json);
+        return;
+    }
+    g_autoptr(Chart) figure = chart_read(samples, run, &(ChartPart){ ask->from, ask->until, ask->transport });
+    guint count = MIN(chart->rows->len, most);
+    json_add(json, "{ packets: %d", chart->packets);
+    if (variant * samples->points->len + point < MOST_FIGURES) add_figure(json, samples, ask, variant, point);
+    add_part(json, figure);
+    add_columns(json, chart);
+    add_rows(json, chart, count);
+    add_marks(json, chart, count < chart->rows->len ? chart_row(chart, count - 1)->end : INT64_MAX);
+    json_add(json, "}");
+}
+
+void page_charts(JsonBuilder *json, Samples *samples)
+{
+    guint points = samples->points->len, cells = samples->variants->len * points;
+    bool models = choice_of_models(samples);
+    g_autoptr(GPtrArray) asked = g_ptr_array_new_with_free_func(g_free);
+    if (models) plot_choice_asked(asked, samples);
+    json_add(json, "charts: [");
+    for (guint cell = 0; cell < cells && models; cell++) {
+        PlotAsk ask = ask_for(samples, asked, cell / points);
+        add_chart(json, samples, &ask, cell / points, cell % points, MAX(MOST_ALL / cells, LEAST_ROWS));
+    }
+    json_add(json, "]");
+}

@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Writes the data of the figures on the HTML page, as JSON for report.js.
+ *
+ * { "variants": [{ "name", "about" }], "points": N, "order": [point, …],   the points in the order of the sweep
+ *   "axis": { "heading", "texts", "values", "log", "hidden", "names" },   the main swept key; null without a sweep
+ *   "combos": [{ "name", "points": [point or -1, …] }],     one per combination of the other swept keys
+ *   "start": point,                                         the setting that is shown first
+ *   "shown", "metrics", "runs", "dots": see page_metrics.c
+ *   "drawn": [index, …],                                    which run the overlays show
+ *   "series": [[[time, ratio], …], …],                      for each variant, the mean of its runs
+ *   "frame": [first time, last time, low %, high %],        the axes of the series
+ *   "failure": [from, until],                               until is -1 if nothing was repaired
+ *   "worlds", "spreads": see page_spread.c, "charts": see page_chart.c }
+ *
+ * "drawn", "spreads" and "charts" have an entry for each variant at each point, with the index variant * points + point.
+ * "series", "frame" and "failure" have times in s, and are empty if nothing fails in the middle of the run.
+ */
+#include <math.h>
+#include <string.h>
+
+#include "registry.h"
+#include "report/answer/answer.h"
+#include "report/comment.h"
+#include "figure/plot_parts.h"
+#include "web/page/page_private.h"
+
+char *page_label(const char *metric)
+{
+    static const char *const phases[] = { PHASE_BEFORE, PHASE_DURING, PHASE_AFTER, NULL };
+    if (!g_strv_contains(phases, metric)) return measure_noun(metric);
+    g_autofree char *plain = measure_base(metric), *label = measure_label(plain), *phase = measure_object(metric);
+    return g_strdup_printf("%s %s the failure", label, phase);
+}
+
+/* ---- variants ---- */
+
+/* Returns the kind of overlay or protocol (`section`) that a variant uses.  Free it. */
+static char *kind_of(const Samples *samples, guint variant, const char *section)
+{
+    g_autofree char *group = g_strconcat("variant ", samples_variant(samples, variant), NULL);
+    g_autofree char *key = g_strconcat(section, ".kind", NULL);
+    char *own = g_key_file_get_value(samples->scenario, group, key, NULL);
+    return own ? own : g_key_file_get_value(samples->scenario, section, "kind", NULL);
+}
+
+const char *page_summary(const char *section, const char *kind)
+{
+    g_autofree char *first = g_strndup(section, strcspn(section, " "));
+    const Category *category = category_of(first);
+    const Variant *variant = kind && category ? category_find(category, kind, NULL) : NULL;
+    return variant ? variant->summary : "";
+}
+
+/* True if the variants use different kinds of overlay, or of protocol; `section` says which. */
+static bool differs(const Samples *samples, const char *section)
+{
+    g_autofree char *first = kind_of(samples, 0, section);
+    for (guint v = 1; v < samples->variants->len; v++) {
+        g_autofree char *kind = kind_of(samples, v, section);
+        if (g_strcmp0(kind, first) != 0) return true;
+    }
+    return false;
+}
+
+/* Describes a variant by the comment above its section.  Without a comment, describes its overlay or its protocol;
+ * `section` says which, or is NULL for no description.  Free the text. */
+static char *about_variant(const Samples *samples, guint variant, const char *section)
+{
+    g_autofree char *group = g_strconcat("variant ", samples_variant(samples, variant), NULL);
+    g_autofree char *comment = comment_above(samples->text, group);
+    if (*comment || !section) return g_steal_pointer(&comment);
+    g_autofree char *kind = kind_of(samples, variant, section);
+    return g_strdup(page_summary(section, kind));
+}
+
+static void add_variants(JsonBuilder *json, const Samples *samples)
+{
+    const char *section = differs(samples, "protocol") ? "protocol" : differs(samples, "overlay") ? "overlay" : NULL;
+    json_add(json, "variants: [");
+    for (guint v = 0; v < samples->variants->len; v++) {
+        g_autofree char *about = about_variant(samples, v, section);
+        json_add(json, "{ name: %s, about: %s }", samples_label(samples, v), about);
+    }
+    json_add(json, "]");
+}
+
+/* ---- settings ---- */
+
+/* Describes the values of all swept keys except `main` at a sweep point: "4 neighbors per node".  Returns "" if `main`
+ * alone identifies the sweep point.  Free the text. */
+static char *combo_of(const Samples *samples, guint point, guint main)
+{
+    GString *name = g_string_new("");
+    bool crossed = samples->points->len > sweep_key(samples, main)->count;
+    for (guint key = 0; key < samples->keys->len && crossed; key++) {
+        g_autofree char *phrase = sweep_phrase_of(samples, point, key);
+        if (key != main) g_string_append_printf(name, "%s%s", name->len ? ", " : "", phrase);
+    }
+    return g_string_free(name, FALSE);
+}
+
+static void add_combos(JsonBuilder *json, const Samples *samples, guint main, guint first, guint end)
+{
+    const SweepKey *axis = sweep_key(samples, main);
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GHashTable) points = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);    /* + 1; 0: none */
+    for (guint p = 0; p < samples->points->len; p++) {
+        g_autofree char *name = combo_of(samples, p, main);
+        guint *own = g_hash_table_lookup(points, name);
+        if (!own) {
+            g_hash_table_insert(points, name, own = g_new0(guint, axis->count));
+            g_ptr_array_add(names, g_steal_pointer(&name));
+        }
+        own[axis->places[p]] = p + 1;
+    }
+    for (guint c = 0; c < names->len; c++) {
+        const guint *own = g_hash_table_lookup(points, names->pdata[c]);
+        json_add(json, "{ name: %s, points: [", names->pdata[c]);
+        for (guint i = first; i < end; i++) json_add(json, "%d", (int)own[i] - 1);
+        json_add(json, "]}");
+    }
+}
+
+/* Sets the first place on the axis of the main key that the page shows, and the place after the last. */
+static void places_in_range(Samples *samples, const SweepKey *key, const AxisWish *wish, guint *first, guint *end)
+{
+    *first = 0, *end = key->count;
+    if (!wish->range_key || !key->numeric || samples->error) return;
+    PlotAxis axis = axis_of_key(key, wish);
+    axis_span(&axis, 0, 1, false, &EXTENT_EMPTY, NULL, samples);
+    guint from = 0, to = key->count;
+    while (from < to && axis_share(&axis, key->values[from].at * axis.scale.factor) < -1e-9) from++;
+    while (from < to && axis_share(&axis, key->values[to - 1].at * axis.scale.factor) > 1 + 1e-9) to--;
+    if (from < to && !samples->error) *first = from, *end = to;
+    g_clear_error(&samples->error);             /* the section of the figures reports it */
+}
+
+/* Adds the settings.  Sets shown[p] for each sweep point p that is on the axis. */
+static void add_settings(JsonBuilder *json, Samples *samples, const PlotAsk *lead, bool *shown)
+{
+    int asked = sweep_find(samples, lead->x);
+    guint main = (guint)MAX(asked >= 0 ? asked : plot_default_x(samples, &(PlotAsk){ 0 }), 0);
+    const SweepKey *axis = samples->keys->len ? sweep_key(samples, main) : NULL;
+    guint first = 0, end = 0;
+    if (axis) places_in_range(samples, axis, asked >= 0 ? &lead->x_axis : &(AxisWish){ 0 }, &first, &end);
+    for (guint p = 0; p < samples->points->len; p++)
+        shown[p] = !axis || (axis->places[p] >= first && axis->places[p] < end);
+    json_add(json, "axis:");
+    if (axis) {
+        json_add(json, "{ heading: %s, texts: [",
+                 asked >= 0 && lead->x_axis.label ? lead->x_axis.label : axis->heading);
+        for (guint i = first; i < end; i++) json_add(json, "%s", plot_value_name(axis, &axis->values[i]));
+        json_add(json, "], values: [");
+        for (guint i = first; i < end; i++) json_add(json, "%f", axis->numeric ? axis->values[i].at : i);
+        json_add(json, "], log:");
+        json_builder_add_boolean_value(json, asked >= 0 && lead->x_axis.scale ?
+                                       lead->x_axis.scale == AXIS_LOG && axis->values[first].at > 0 :
+                                       axis->logarithmic);
+        json_add(json, "hidden: %d, names:", axis->count - (end - first));
+        json_builder_add_boolean_value(json, plot_key_is_names(axis));
+        json_add(json, "}");
+    } else json_builder_add_null_value(json);
+    json_add(json, "combos: [");
+    if (axis) add_combos(json, samples, main, first, end);
+    json_add(json, "], order: [");
+    for (guint i = 0; i < samples->points->len; i++) json_add(json, "%d", samples->order[i]);
+    json_add(json, "]");
+}
+
+/* ---- the delivery ratio over the time of a run, if something fails in the middle of the run ---- */
+
+static const char over_time[] =
+    "SELECT time_s, avg(value) FROM series JOIN run ON run.id = series.run "
+    "WHERE name = 'delivery_ratio' AND variant = ? GROUP BY time_s ORDER BY time_s LIMIT 1000";
+
+/* Selects the times of the first failure and of the last repair in a run. */
+static const char outage[] =
+    "SELECT min(time_s) FILTER (WHERE kind IN ('down', 'leave', 'cut', 'part')), "
+    "max(time_s) FILTER (WHERE kind IN ('up', 'restart', 'mend', 'heal')) "
+    "FROM event WHERE run = (SELECT min(run) FROM event)";
+
+static void add_ratios(JsonBuilder *json, Samples *samples, guint variant, Extent *times, Extent *shares)
+{
+    g_autoptr(sqlite3_stmt) rows = query_new(samples, over_time, "s", samples_variant(samples, variant));
+    json_add(json, "[");
+    while (query_next(samples, rows)) {
+        double time = sqlite3_column_double(rows, 0), ratio = sqlite3_column_double(rows, 1);
+        if (!isfinite(time) || !isfinite(ratio)) continue;
+        json_add(json, "[%f, %f]", time, CLAMP(ratio, 0, 1));
+        extent_add(times, time);
+        extent_add(shares, 100 * CLAMP(ratio, 0, 1));
+    }
+    json_add(json, "]");
+}
+
+static void add_series(JsonBuilder *json, Samples *samples)
+{
+    bool phases = samples_find(samples->metrics, PHASE_AFTER) >= 0 || samples_find(samples->metrics, PHASE_DURING) >= 0;
+    Extent times = EXTENT_EMPTY, shares = EXTENT_EMPTY;
+    json_add(json, "series: [");
+    for (guint v = 0; phases && v < samples->variants->len; v++) add_ratios(json, samples, v, &times, &shares);
+    json_add(json, "], frame: [");
+    if (times.most > 0) {
+        PlotAxis y = axis_of_metric("delivery_ratio", 1, &(AxisWish){ 0 });
+        axis_fit_marks(&y, &shares, &shares, false, NULL, samples);
+        double first, last;
+        plot_time_ends(&times, &first, &last);
+        json_add(json, "%f, %f, %f, %f", first, last, y.low, y.high);
+    }
+    json_add(json, "], failure: [");
+    g_autoptr(sqlite3_stmt) row = query_new(samples, outage, "");
+    if (phases && query_next(samples, row)) {
+        bool repaired = sqlite3_column_type(row, 1) != SQLITE_NULL;
+        json_add(json, "%f, %f", sqlite3_column_double(row, 0), repaired ? sqlite3_column_double(row, 1) : -1.0);
+    }
+    json_add(json, "]");
+}
+
+char *page_data(const Page *page)
+{
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{");
+    add_variants(json, page->samples);
+    g_autoptr(GPtrArray) asked = g_ptr_array_new_with_free_func(g_free);
+    plot_choice_asked(asked, page->samples);
+    g_autofree bool *shown = g_new(bool, page->samples->points->len + 1);
+    add_settings(json, page->samples, page_plot_of(page, asked, 0), shown);
+    json_add(json, "points: %d, start: %d", page->samples->points->len, page->start);
+    page_metrics(json, page, asked, shown);
+    page_spreads(json, page);
+    page_charts(json, page->samples);
+    add_series(json, page->samples);
+    json_add(json, "}");
+    g_autofree char *text = json_end(json);
+    g_auto(GStrv) parts = g_strsplit(text, "<", -1);
+    return g_strjoinv("\\u003c", parts);
+}

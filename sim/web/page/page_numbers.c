@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Writes the tables of a report: all numbers, and the differences between the variants.  Also explains how to read
+ * them. */
+#include "report/answer/answer.h"
+#include "report/caveat.h"
+#include "report/comparison.h"
+#include "web/page/page_private.h"
+
+enum { MOST_ROWS = 60, MOST_COMPARED = 4, PAPER_COLUMNS = 8 };
+
+static guint metric_at(const Page *page, guint i) { return g_array_index(page->chosen, guint, i); }
+
+/* Starts a table with a column for each variant from `first` to `end` - 1.  If `compared` is true, adds a column that
+ * compares two variants. */
+static Table *table_of(const Samples *samples, const char *corner, guint first, guint end, bool compared)
+{
+    Table *table = table_new("");
+    table_column(table, 'l', corner, "");
+    for (guint v = first; v < end; v++)
+        table_column(table, 'r', samples->variants->len > 1 ? samples_label(samples, v) : "mean", "");
+    if (!compared) return table;
+    g_autofree char *both = g_strdup_printf("%s against %s", samples_label(samples, 1), samples_label(samples, 0));
+    table_column(table, 'l', both, "");
+    return table;
+}
+
+/* Writes a table with a row per metric.  If there is a sweep, writes a table per metric, with a row per setting. */
+static void write_tables(Page *page, guint first, guint end, const Scale *scales)
+{
+    const Samples *samples = page->samples;
+    guint points = samples->points->len;
+    bool swept = points > 1, compared = swept && samples->variants->len == 2;
+    Table *table = NULL;
+    for (guint i = 0; i < page->chosen->len; i++) {
+        g_autofree char *label = page_label(samples_metric(samples, metric_at(page, i)));
+        g_autofree char *heading = *scales[i].unit ? g_strdup_printf("%s (%s)", label, scales[i].unit)
+                                                   : g_strdup(label);
+        g_autofree Finding *findings = compared ? comparison_findings(samples, 0, metric_at(page, i)) : NULL;
+        if (!table) table = table_of(samples, swept ? "setting" : "metric", first, end, compared);
+        for (guint p = 0; p < MIN(points, MOST_ROWS); p++) {
+            guint point = samples->order[p];
+            table_take(table, swept ? sweep_phrase(samples, point) : g_strdup(heading));
+            for (guint v = first; v < end; v++) {
+                Estimate mean = samples_mean(samples, v, point, metric_at(page, i));
+                table_estimate(table, &mean, scales[i]);
+            }
+            if (compared) finding_add_verdict(table, &findings[points + point]);
+        }
+        if (swept) page_titled_table(page, g_steal_pointer(&table), heading);
+        else if (i + 1 == page->chosen->len) page_table(page, g_steal_pointer(&table));
+    }
+}
+
+void page_sections(Page *page)
+{
+    if (!exchange_applies(page->samples)) return;
+    g_autoptr(GPtrArray) tables = exchange_tables(page->samples);
+    while (tables->len) page_table(page, g_ptr_array_steal_index(tables, 0));
+}
+
+void page_numbers(Page *page)
+{
+    guint points = page->samples->points->len, runs = page->samples->replications, count = page->chosen->len;
+    g_autofree char *about = g_strdup_printf("%u metric%s%s", count, count == 1 ? "" : "s",
+                                             points > 1 ? " at each setting" : "");
+    page_section(page, "All numbers", about);
+    g_autofree Scale *scales = g_new(Scale, count);
+    for (guint i = 0; i < count; i++) scales[i] = samples_scale(page->samples, metric_at(page, i));
+    guint variants = page->samples->variants->len, step = page->format == TABLE_LATEX ? PAPER_COLUMNS : variants;
+    for (guint v = 0; v < variants; v += step) write_tables(page, v, MIN(v + step, variants), scales);
+    g_autofree char *how = runs > 1 ?
+        g_strdup_printf("Mean of %u runs with its 95 %% confidence interval, unless that is narrow.", runs) :
+        g_strdup("One run, so there is no confidence interval.");
+    page_paragraph(page, how);
+    g_auto(GStrv) caveats = caveat_list(page->samples, page->chosen);
+    for (char **caveat = caveats; *caveat; caveat++) page_paragraph(page, *caveat);
+    if (points > MOST_ROWS) page_paragraph(page, "These tables show only the first 60 settings; see summary.csv.");
+}
+
+void page_differences(Page *page)
+{
+    const Samples *samples = page->samples;
+    if (samples->variants->len < 2 || (samples->variants->len == 2 && samples->points->len > 1)) return;
+    g_autofree char *title = g_strdup_printf("Differences to %s", samples_label(samples, 0));
+    g_autofree char *phrase = sweep_phrase(samples, page->start), *where = g_strconcat("with ", phrase, NULL);
+    Table *table = table_new("lll");
+    table_row(table, "variant", "metric", "difference", NULL);
+    g_autoptr(GPtrArray) findings = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < MIN(page->chosen->len, MOST_COMPARED); i++)
+        g_ptr_array_add(findings, comparison_findings(samples, 0, metric_at(page, i)));
+    for (guint v = 1; v < samples->variants->len; v++)
+        for (guint i = 0; i < findings->len; i++) {
+            const Finding *all = findings->pdata[i];
+            table_add(table, i ? "" : samples_label(samples, v));
+            table_take(table, page_label(samples_metric(samples, metric_at(page, i))));
+            finding_add_verdict(table, &all[v * samples->points->len + page->start]);
+        }
+    page_section(page, title, *phrase ? where : "their size and significance");
+    page_table(page, table);
+    page_paragraph(page,
+                   "The runs are compared in pairs with the same failures, network and publications.  For each metric, "
+                   "Holm's method limits the risk of any false significant difference to 5 %.");
+}
+
+/* ---- help for readers of the page ---- */
+
+void page_reading(Page *page)
+{
+    const Samples *samples = page->samples;
+    bool repeated = samples->replications > 1, models = choice_of_models(samples);
+    bool reach = samples_find(samples->metrics, "delivery_ratio") >= 0;
+    g_autofree char *mean = g_strdup_printf("A value is the mean of %u runs with different overlays, latencies and "
+                                            "failures.  The shaded band is its 95 %% confidence interval.",
+                                            samples->replications);
+    const struct { bool applies; const char *text; } notes[] = {
+        { repeated, mean },
+        { repeated, "Small dots are single runs.  A ring marks the run that the pictures of the overlays show." },
+        { samples->variants->len > 1, "In each run all variants have the same failures and the same network." },
+        { reach, "Nodes reached: the share of the nodes that received a publication.  The source does not count, nor "
+                 "do nodes that were down when it was published." },
+        { reach, "Latency counts only nodes that were reached.  So a variant can look fast because it does not "
+                 "reach distant nodes." },
+        { models, "In the sequence chart, time runs downwards.  Two short strokes mark idle time that is left out.  "
+                  "A process works during a dark bar, and waits during a white bar." },
+        { models, "A red band is a failure, and red arrows are lost messages.  A box replaces repeated messages; click "
+                  "on it to see each of them." },
+        { true, "Keys: ← and → choose a setting.  ↑ and ↓ choose a variant, or a node if an overlay has the focus.  "
+                "Space starts and stops the replay." },
+    };
+    g_autoptr(GPtrArray) texts = g_ptr_array_new();
+    if (page->format != TABLE_HTML) return;
+    for (size_t i = 0; i < G_N_ELEMENTS(notes); i++)
+        if (notes[i].applies) g_ptr_array_add(texts, (gpointer)notes[i].text);
+    page_section(page, "How to read this", "what the numbers and symbols mean");
+    page_list(page, texts);
+}

@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <string.h>
+
+#include "experiment/database.h"
+#include "figure/plot_parts.h"
+#include "report/layout.h"
+#include "web/page/page_private.h"
+#include "report/plugins.h"
+
+enum { MOST_FAILURES = 100, MOST_RUNS = 12 };
+
+static char *section_text(GKeyFile *file, const char *section)
+{
+    g_auto(GStrv) keys = g_key_file_get_keys(file, section, NULL, NULL);
+    GString *text = g_string_new(NULL);
+    g_string_append_printf(text, "%s: ", section);
+    for (guint i = 0; keys && keys[i]; i++) {
+        g_autofree char *value = g_key_file_get_value(file, section, keys[i], NULL);
+        bool kind = strcmp(keys[i], "kind") == 0;
+        const char *summary = kind ? page_summary(section, value) : "";
+        g_string_append_printf(text, "%s%s%s%s", i ? "; " : "", kind ? "" : keys[i], kind ? "" : " = ", value);
+        if (*summary) g_string_append_printf(text, " (%s)", summary);
+    }
+    return g_string_free(text, FALSE);
+}
+
+void page_setting(Page *page)
+{
+    GKeyFile *scenario = page->samples->scenario;
+    g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func(g_free);
+    page_section(page, "Set-up", "network, overlay, protocol, failures");
+    g_auto(GStrv) sections = g_key_file_get_groups(scenario, NULL);
+    for (guint i = 0; sections[i]; i++)
+        if (!g_regex_match_simple("^(plot|expect|record)", sections[i], 0, 0))
+            g_ptr_array_add(items, section_text(scenario, sections[i]));
+    page_list(page, items);
+}
+
+void page_failures(Page *page)
+{
+    Samples *samples = page->samples;
+    g_autoptr(PlotRoles) roles = plot_roles(samples, &(PlotAsk){ 0 }, &(RoleRules){ .table = "event",
+        .most_curves = MOST_RUNS, .most_panels = 1, .most_parts = MOST_RUNS });
+    if (!roles) return;
+    const char *where = roles->where;
+    g_autoptr(Table) table = table_new("rllrl");
+    table_row(table, "time (s)", "failure", "event", "count", "run", NULL);
+    guint count = 0;
+    for (guint i = 0; i < roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(roles, i);
+        const char *name = roles->names->pdata[cell->curve];
+        g_autoptr(sqlite3_stmt) rows = query_new(
+            samples, "SELECT time_s, failure, kind, count(*) FROM event WHERE run = ? GROUP BY time_s, failure, kind "
+            "ORDER BY time_s, failure, kind", "i", plot_recorded_run(samples, cell->variant, cell->point, "node"));
+        while (query_next(samples, rows)) {
+            if (count++ >= MOST_FAILURES) continue;
+            for (int c = 0; c < 4; c++) table_add(table, query_text(rows, c));
+            table_add(table, *name ? name : "all");
+        }
+    }
+    if (!count && page->format == TABLE_HTML) return;
+    page_section(page, "Failures", "when they began and ended");
+    g_autofree char *run = g_strconcat("The table and the figures show the same run", *where ? ", " : "", where, ".",
+                                       NULL);
+    page_paragraph(page, count ? run : "No failures in these runs.");
+    if (count) page_table(page, g_steal_pointer(&table));
+    if (count && roles->omitted->len) page_paragraph(page, roles->omitted->str);
+    if (count <= MOST_FAILURES) return;
+    g_autofree char *more = g_strdup_printf("The table 'event' of results.db has %u more rows.",
+                                            count - MOST_FAILURES);
+    page_paragraph(page, more);
+}
+
+static void add_meta(Table *table, const Samples *samples, const char *words, const char *key)
+{
+    g_autofree char *value = database_meta(samples->db, key);
+    if (value && *value) table_row(table, words, value, NULL);
+}
+
+static void add_option(GString *command, const char *option, char *quoted)
+{
+    g_string_append_printf(command, " %s%s", option, quoted);
+    g_free(quoted);
+}
+
+/* Returns the command that repeats the experiment in the directory of its scenario. */
+static char *repeat_command(const Samples *samples)
+{
+    g_autofree char *path = database_meta(samples->db, "path"), *set = database_meta(samples->db, "overrides");
+    g_autofree char *directory = g_path_get_dirname(path ? path : "");
+    g_autofree char *plugins = plugin_options_in(samples->db, directory);
+    g_autofree char *file = path && *path ? g_path_get_basename(path) : g_strconcat(samples->stem, ".ini", NULL);
+    g_auto(GStrv) sets = g_strsplit(set ? set : "", "\n", -1);
+    /* With `precision`, the number of replications is a result, and the option would set the least number. */
+    bool precise = g_key_file_has_key(samples->scenario, "scenario", "precision", NULL) ||
+                   (set && strstr(set, "scenario.precision="));
+    GString *command = g_string_new("banyan run");
+    add_option(command, "", layout_shell_path(file));
+    for (char **line = sets; *line; line++) {
+        bool follows = g_str_has_prefix(*line, "scenario.seed=") ||
+                       (!precise && g_str_has_prefix(*line, "scenario.replications="));
+        if (**line && !follows) add_option(command, "--set ", layout_shell(*line));
+    }
+    g_string_append(command, plugins);
+    g_string_append_printf(command, " --seed %" G_GUINT64_FORMAT, samples->seed);
+    if (!precise) g_string_append_printf(command, " --replications %u", samples->replications);
+    return g_string_free(command, FALSE);
+}
+
+void page_repeat(Page *page)
+{
+    const Samples *samples = page->samples;
+    g_autofree char *replications = g_strdup_printf("%u", samples->replications);
+    Table *table = table_new("ll");
+    table_row(table, "setting", "value", NULL);
+    add_meta(table, samples, "seed", "seed");
+    table_row(table, "replications", replications, NULL);
+    add_meta(table, samples, "banyan", "version");
+    add_meta(table, samples, "libraries", "libraries");
+    add_meta(table, samples, "hash of the scenario", "hash");
+    add_meta(table, samples, "set on the command line", "overrides");
+    page_section(page, "How to repeat the experiment", "the command, the scenario, the versions");
+    page_table(page, table);
+    g_autofree char *command = repeat_command(samples);
+    page_code(page, command);
+    page_paragraph(page, "The scenario:");
+    page_code(page, samples->text);
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Declarations that the files of the report page share. */
+#pragma once
+#include "figure/plot_figure.h"
+#include "web/page/page.h"
+#include "report/sweep.h"
+
+typedef struct {
+    TableStyle format;          /* HTML, Markdown or LaTeX */
+    GString *out;
+    bool in_section;            /* only for HTML: page_section() has opened an element that is not closed yet */
+    Samples *samples;
+    const GArray *chosen;       /* array of guint: indices of the metrics to show, the most important first */
+    guint start;                /* index of the sweep point that the page shows first */
+    const char *subject;        /* only for LaTeX: the last heading, which becomes the caption of a table */
+    guint floats, tables;       /* only for LaTeX: number of figures and tables so far; of the tables alone */
+} Page;
+
+/* ---- elements of a report (page_write.c); all functions escape their texts ---- */
+
+/* Ends the current section and begins a new one.  In HTML, readers can open and close it, and `about` describes its
+ * content. */
+void page_section(Page *page, const char *title, const char *about);
+void page_section_end(Page *page);                                  /* ends the current section, if there is one */
+void page_heading(Page *page, unsigned level, const char *text);    /* level: 1 to 3 */
+void page_paragraph(Page *page, const char *text);
+void page_code(Page *page, const char *text);                       /* keeps the line breaks */
+void page_list(Page *page, const GPtrArray *texts);                 /* texts: array of char * */
+void page_table(Page *page, Table *table);                          /* also frees the table */
+
+/* Like page_table(), with a title of its own: a heading, or the caption in LaTeX. */
+void page_titled_table(Page *page, Table *table, const char *title);
+
+/* ---- the figures of `banyan plot` (page_figures.c) ---- */
+
+/* Draws the figures into plots/ and refers to them; not for HTML. */
+bool page_figure_files(Page *page, const PageOrder *order, GError **error);
+
+/* Puts the figures that `banyan plot` lists into the HTML page. */
+void page_figures_inline(Page *page);
+
+/* Returns the style rules for the colours of the variants.  Free the text. */
+char *page_colours(const Samples *samples);
+
+/* ---- LaTeX (page_latex.c) ---- */
+
+extern const char page_latex_begin[], page_latex_end[];
+void page_latex_figure(Page *page, const char *name, const char *caption);
+void page_latex_table(Page *page, Table *table, const char *caption);       /* also frees the table */
+
+/* ---- sections of the report, in the order of the page ---- */
+
+void page_failed(Page *page);           /* a sentence about expectations that fail, if there are any */
+void page_sections(Page *page);         /* tables of the producers, consumers, queues and other parts of the models */
+void page_numbers(Page *page);          /* the values of all metrics that are shown */
+void page_differences(Page *page);      /* differences to the first variant */
+void page_expectations(Page *page);     /* the comment of the scenario, and the results of [expect] */
+void page_reading(Page *page);          /* HTML only: how to read the figures */
+void page_setting(Page *page);          /* the scenario, section by section */
+void page_failures(Page *page);         /* a table of the failures in the run that the figures show */
+void page_repeat(Page *page);           /* how to repeat the experiment */
+
+/* ---- the data of the figures, as JSON for report.js; page_data.c describes the format ---- */
+
+/* Returns the data of all figures.  The text contains no "<", so that it can be part of an HTML script element.  Free
+ * it. */
+char *page_data(const Page *page);
+
+/* Returns the first of the figures `asked` (an array of PlotAsk *) that draws the chosen metric number `i` as curves or
+ * rows, or else an empty one.  The chart of this metric on the page follows it. */
+const PlotAsk *page_plot_of(const Page *page, const GPtrArray *asked, guint i);
+
+/* Adds the members "shown", "metrics", "runs" and "dots".  shown[p] is true if the charts show the sweep point p. */
+void page_metrics(JsonBuilder *json, const Page *page, const GPtrArray *asked, const bool *shown);
+
+/* Adds the overlays, and how one publication spread over each of them, as the members "worlds", "spreads" and "drawn"
+ * of a JSON object. */
+void page_spreads(JsonBuilder *json, const Page *page);
+
+/* Returns the description that `banyan list` shows for a kind of overlay, protocol or failure; "" if it is unknown. */
+const char *page_summary(const char *section, const char *kind);
+
+/* The label of a metric, such as "nodes reached during the failure"; free it. */
+char *page_label(const char *metric);

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Adds to a picture of the page why its nodes were missed.  The results do not hold this, so the run is repeated. */
+#pragma once
+#include "figure/plot_picture.h"
+#include "analysis/replay.h"
+
+/* What page_why() keeps between the pictures of a page.  All zero at first. */
+typedef struct {
+    Plan *plan;                 /* the plan of the results; NULL if it cannot be run here */
+    bool tried;                 /* `plan` is set */
+    double seconds;             /* estimated time of the runs so far */
+    guint reasons;
+} PageWhy;
+
+/* Adds the member "why" (analysis/why/why_text.h) for the picture of the run `id`.  Adds nothing if no node was
+ * missed, if the run cannot be repeated here, or if that would take long. */
+void page_why(JsonBuilder *json, PageWhy *state, Samples *samples, gint64 id, const Picture *picture);
+void page_why_clear(PageWhy *why);

@@ -1,0 +1,63 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Captions, labels and notes say what the figure or the result has, and nothing else.
+set -u
+command -v gnuplot > /dev/null || { echo '1..0 # SKIP gnuplot is not installed'; exit; }
+here=$(realpath "$(dirname "$0")")
+BANYAN=$(realpath "${BANYAN:-./banyan}")
+. "$here/../cli/functions"
+
+# draw NAME LINE...: floods ten nodes at 0 s, 1 s, ... 9 s with these further lines, and draws the figures
+draw() {
+    printf '%s\n' '[network]' 'latency = 10 ms' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' \
+        '[overlay]' 'nodes = 10' "${@:2}" > "$1.ini"
+    plots=results/$1/plots
+    "$BANYAN" run "$1.ini" -j 1 --set scenario.replications=1 > answer 2> said
+    "$BANYAN" plot "results/$1" > list 2>> said
+}
+text_of() { sed 's/\xc2\xa0/ /g' "$1" | tr -s '\n ' '  '; }
+has() { text_of "$1" | grep -qE -- "$2"; outcome $? "$3"; }
+lacks() { [ -s "$1" ] && ! text_of "$1" | grep -qE -- "$2"; outcome $? "$3"; }
+overlay=('[plot o]' 'x = overlay')
+
+draw split 'kind = ring' "${overlay[@]}" '[variant whole]' '[variant halves]' 'failure.f.kind = partition' \
+    '[plot shades]' 'x = overlay' 'y = latency'
+has "$plots/o.svg" 'network is partitioned at this time \(halves\)' "the overlay tells which panel has a partition"
+has "$plots/shades.svg" 'up to [0-9]+ ms.*not reached' "shades and rings are explained"
+draw later 'kind = ring' "${overlay[@]}" '[failure f]' 'kind = partition' 'at = 9.5 s'
+lacks "$plots/o.caption.md" partitioned "a partition after the message is not told"
+
+draw still 'kind = complete' "${overlay[@]}" '[failure f]' 'kind = pause' 'nodes = 3..4' 'at = 2 s' 'until = 15 s' \
+    '[failure g]' 'kind = crash' 'nodes = 7..7' 'at = 3 s' '[plot t]' 'x = time'
+has "$plots/o.caption.md" 'nodes are paused' "paused nodes are told"
+lacks "$plots/o.caption.md" 'link' "without links, the caption explains none"
+has "$plots/t.caption.md" 'begins at 2 s ends at 15 s' "a failure does not end with the last publication"
+ends=$(awk -F '\t' '$1 == "ends" { print $4 }' "$plots/data/t.labels.tsv" | xargs)
+[ "$ends" = "0 1" ]; outcome $? "and has no line for its end: $ends"
+
+draw live 'kind = hyparview' "${overlay[@]}"
+has "$plots/o.caption.md" 'A bar is the first copy' "a live overlay gets a cascade, which needs no links"
+
+draw parts 'kind = chain' '[scenario]' 'answer = delivery_ratio[nodes.far], delivery_ratio[group.g], fifo_violations' \
+    '[nodes far]' 'members = 5..9' '[group g]' 'members = 0, 5, 9' '[workload v]' 'kind = publish' 'group = g' \
+    '[record]' 'guarantees = yes' '[sweep]' 'network.loss = 0 %, 1 %'
+has "$plots/nodes-reached-nodes-far.svg" 'nodes reached, set far' "a set is named in words"
+has answer 'Nodes reached \(group g\)' "and so is a group"
+has "$plots/overlay.caption.md" 'of the workload [vw];' "of several workloads, the one shown is named"
+lacks "$plots/FIFO-violations.caption.md" record "a caption has no advice for the scenario"
+
+draw relay 'kind = chain' '[group g]' 'members = 0, 5, 9' "${overlay[@]}" '[variant v]' 'workload.w.group = g'
+has "$plots/o.svg" 'not taking part' "relays outside a group are explained"
+
+# The ends of this sweep differ almost as much as its extremes.  Ten publications reach at most 40 nodes each.
+draw corners 'kind = chain' '[scenario]' 'answer = deliveries' '[sweep]' 'overlay.nodes = 40, 41' \
+    'network.loss = 0 %, 100 %'
+has answer '400 with nodes = 41 and no messages lost' "with two keys, the answer has the extremes"
+
+draw absent 'kind = ring' '[nodes a]' 'members = 3' '[metric m]' 'of = deliveries[group.unknown]' 'per = messages' \
+    '[metric fine]' 'of = bytes' 'per = messages' '[expect e]' 'metric = events[nodes.a]' 'op = gt' 'value = 0'
+has said 'note: [^ ]* \[metric m\] has no value.* deliveries\[group.unknown\]; the runs have deliveries, ' \
+    "a [metric] without a value says why"
+has said '\[expect e\] has no value.* events\[nodes.a\]; the runs have events' "and so does an [expect]"
+lacks said 'metric fine' "one with a value has no note"
+echo "1..$n"

@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The world of the live page, without a server. */
+#include <glib/gstdio.h>
+#include <json-glib/json-glib.h>
+#include <string.h>
+
+#include "core/random.h"
+#include "web/live/live_world.h"
+
+static GPtrArray *ask(LiveWorld *world, const char *message)
+{
+    GPtrArray *answers = g_ptr_array_new_with_free_func(g_free);
+    live_world_handle(world, message, answers);
+    return answers;
+}
+
+/* The answer of this type, or NULL. */
+static const char *said(const GPtrArray *answers, const char *type)
+{
+    g_autofree char *start = g_strdup_printf("{\"say\":\"%s\"", type);
+    for (guint i = 0; i < answers->len; i++)
+        if (g_str_has_prefix(answers->pdata[i], start)) return answers->pdata[i];
+    return NULL;
+}
+
+/* Number of nodes that a publication has reached, with the source. */
+static unsigned reached(const char *spread)
+{
+    g_autoptr(JsonNode) root = json_from_string(spread, NULL);
+    JsonArray *at = json_object_get_array_member(json_node_get_object(root), "at");
+    unsigned count = 0;
+    for (guint i = 0; i < json_array_get_length(at); i++) count += json_array_get_double_element(at, i) >= 0;
+    return count;
+}
+
+static void a_crash_cuts_a_branch_of_the_tree(void)
+{
+    LiveWorld *world = live_world_open(NULL, NULL);
+    g_autoptr(GPtrArray) all = ask(world, "{\"do\":\"publish\"}");
+    g_assert_cmpuint(reached(said(all, "spread")), ==, 121);
+    g_autoptr(GPtrArray) one = ask(world, "{\"do\":\"fail\",\"nodes\":[1],\"at\":0}");
+    g_assert_cmpuint(reached(said(one, "spread")), ==, 81);         /* a third of the 120 others */
+    g_autoptr(GPtrArray) link = ask(world, "{\"do\":\"fail\",\"link\":[0,2],\"at\":0}");
+    g_assert_cmpuint(reached(said(link, "spread")), ==, 41);
+    g_autoptr(GPtrArray) back = ask(world, "{\"do\":\"revive\",\"nodes\":[1],\"at\":0}");
+    g_assert_cmpuint(reached(said(back, "spread")), ==, 81);
+    live_world_free(world);
+}
+
+static void a_crash_during_the_replay_keeps_the_past(void)
+{
+    LiveWorld *world = live_world_open(NULL, NULL);
+    g_autoptr(GPtrArray) late = ask(world, "{\"do\":\"fail\",\"nodes\":[1],\"at\":100000}");
+    g_assert_cmpuint(reached(said(late, "spread")), ==, 121);       /* the publication was over */
+    live_world_free(world);
+}
+
+/* The tree has repaired the crash of node 1 when the publication comes.  The link to node 13 breaks just then. */
+static void the_reason_is_the_failure_that_did_harm(void)
+{
+    g_autofree char *path = NULL;
+    g_assert_true(g_close(g_file_open_tmp("live-XXXXXX.ini", &path, NULL), NULL));
+    g_assert_true(g_file_set_contents(path, "[network]\nlatency = 10 ms\n[overlay]\nkind = kary-tree\nnodes = 40\n"
+                                      "arity = 3\n[protocol]\nkind = tree\nrepair = grandparent\nheartbeat = 100 ms\n"
+                                      "[workload news]\nkind = publish\n", -1, NULL));
+    LiveWorld *world = live_world_open(path, NULL);
+    g_assert_cmpint(g_unlink(path), ==, 0);
+    g_autoptr(GPtrArray) crash = ask(world, "{\"do\":\"fail\",\"nodes\":[1],\"at\":0}");
+    g_autoptr(GPtrArray) cut = ask(world, "{\"do\":\"fail\",\"link\":[4,13],\"at\":1}");
+    g_assert_nonnull(strstr(said(cut, "spread"), "\"reasons\":[\"link 4–13 was cut\"]"));
+    live_world_free(world);
+}
+
+typedef struct { double reached, last, messages, copies; } Spread;
+
+/* The means of `times` publications over the tree (0) and the mesh (1). */
+static void publish(LiveWorld *world, int times, Spread spreads[2])
+{
+    spreads[0] = spreads[1] = (Spread){ 0 };
+    for (int k = 0; k < times; k++) {
+        g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"publish\"}");
+        g_assert_cmpuint(answers->len, ==, 3);
+        for (guint v = 0; v < 2; v++) {
+            g_autoptr(JsonNode) root = json_from_string(answers->pdata[1 + v], NULL);
+            JsonObject *spread = json_node_get_object(root);
+            JsonArray *at = json_object_get_array_member(spread, "at");
+            double last = 0;
+            for (guint i = 0; i < json_array_get_length(at); i++) last = MAX(last, json_array_get_double_element(at, i));
+            spreads[v].last += last / times;
+            spreads[v].reached += (reached(answers->pdata[1 + v]) - 1.0) / times;
+            spreads[v].messages += json_object_get_double_member(spread, "messages") / times;
+            spreads[v].copies += json_object_get_double_member(spread, "copies") / times;
+        }
+    }
+}
+
+static void set(LiveWorld *world, const char *section, const char *key, const char *value)
+{
+    g_autofree char *message = g_strdup_printf("{\"do\":\"set\",\"variant\":\"mesh\",\"section\":\"%s\",\"key\":\"%s\","
+                                               "\"value\":\"%s\"}", section, key, value);
+    g_autoptr(GPtrArray) answers = ask(world, message);
+    g_assert_null(said(answers, "problem"));
+}
+
+/* The steps of the lesson in sim/docs/classroom.md.  A flood sends 6 copies from the source and 5 from each other
+ * node. */
+static void the_lesson_shows_what_it_says(void)
+{
+    LiveWorld *world = live_world_open(NULL, NULL);
+    Spread now[2];
+    publish(world, 1, now);
+    g_assert_cmpfloat(now[1].last, <, now[0].last);
+    g_assert_cmpfloat(now[0].messages, ==, 120);
+    g_assert_cmpfloat(now[1].messages, ==, 6 + 5 * 120);
+    set(world, "protocol", "kind", "gossip");
+    publish(world, 8, now);
+    g_test_message("gossip: %g reached, %g copies", now[1].reached, now[1].copies);
+    g_assert_cmpfloat(now[1].copies, <, 0.85 * 606);
+    set(world, "protocol", "kind", "plumtree");
+    publish(world, 1, now);
+    g_test_message("plumtree: %g reached, %g copies, %g messages", now[1].reached, now[1].copies, now[1].messages);
+    g_assert_cmpfloat(now[1].reached, ==, 120);
+    g_assert_cmpfloat(now[1].copies, <, 1.1 * 120);                 /* its tree was built before */
+    g_assert_cmpfloat(now[1].messages, >, 4 * 120);                 /* the other links carry announcements */
+    set(world, "network", "loss", "20 %");
+    publish(world, 8, now);
+    g_test_message("with loss: tree %g, plumtree %g reached, %g copies", now[0].reached, now[1].reached, now[1].copies);
+    g_assert_cmpfloat(now[0].reached, <, 0.6 * 120);                /* most nodes are 4 hops away: 0.8^4 = 0.41 */
+    g_assert_cmpfloat(now[1].reached, >, 0.97 * 120);
+    g_assert_cmpfloat(now[1].copies, <, 0.5 * 606);
+    live_world_free(world);
+}
+
+static void choices_are_checked(void)
+{
+    LiveWorld *world = live_world_open(NULL, NULL);
+    g_autoptr(GPtrArray) good = ask(world, "{\"do\":\"set\",\"variant\":\"tree\",\"section\":\"protocol\",\"key\":\"kind\",\"value\":\"unicast\"}");
+    g_assert_null(said(good, "problem"));
+    g_assert_nonnull(strstr(said(good, "world"), "\"protocol\":\"unicast\""));
+    g_autoptr(GPtrArray) bad = ask(world, "{\"do\":\"set\",\"variant\":\"tree\",\"section\":\"protocol\",\"key\":\"kind\",\"value\":\"scribe\"}");
+    g_assert_nonnull(said(bad, "problem"));                         /* it needs another overlay */
+    g_autoptr(GPtrArray) file = ask(world, "{\"do\":\"set\",\"section\":\"network\",\"key\":\"latency\",\"value\":\"matrix(/etc/passwd, ms)\"}");
+    g_assert_nonnull(said(file, "problem"));
+    g_autoptr(GPtrArray) still = ask(world, "{\"do\":\"publish\"}");
+    g_assert_cmpuint(reached(said(still, "spread")), ==, 121);
+    live_world_free(world);
+}
+
+static void a_scenario_without_variants_has_choices(void)
+{
+    LiveWorld *world = live_world_open("scenarios/arity.ini", NULL);
+    g_autoptr(GPtrArray) all = ask(world, "{\"do\":\"set\",\"variant\":\"default\",\"section\":\"protocol\",\"key\":\"kind\",\"value\":\"flood\"}");
+    g_assert_nonnull(strstr(said(all, "world"), "\"protocol\":\"flood\""));
+    live_world_free(world);
+}
+
+static void a_missing_temporary_directory_is_reported(void)
+{
+    if (!g_test_subprocess()) {
+        g_test_trap_subprocess(NULL, 0, 0);
+        g_test_trap_assert_passed();
+        return;
+    }
+    g_setenv("TMPDIR", "/nowhere", TRUE);
+    g_setenv("G_TEST_TMPDIR", "/nowhere", TRUE);
+    LiveWorld *world = live_world_open("scenarios/ipc/rpc-server-crash.ini", NULL);
+    g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"repair\"}");
+    g_assert_nonnull(said(answers, "problem"));
+    live_world_free(world);
+}
+
+static void a_process_that_crashes_is_in_the_chart(void)
+{
+    LiveWorld *world = live_world_open("scenarios/ipc/rpc-server-crash.ini", NULL);
+    g_autoptr(GPtrArray) none = ask(world, "{\"do\":\"repair\"}");
+    g_assert_null(strstr(said(none, "talk"), "process down"));
+    g_autoptr(GPtrArray) one = ask(world, "{\"do\":\"break\",\"kind\":\"process-crash\",\"target\":\"server\",\"at\":100}");
+    g_assert_nonnull(strstr(said(one, "talk"), "process down"));
+    g_autoptr(GPtrArray) wrong = ask(world, "{\"do\":\"break\",\"kind\":\"process-crash\",\"target\":\"nobody\",\"at\":100}");
+    g_assert_nonnull(said(wrong, "problem"));
+    g_autoptr(GPtrArray) saved = ask(world, "{\"do\":\"save\"}");
+    g_assert_nonnull(strstr(said(saved, "scenario"), "target = server"));
+    g_assert_null(strstr(said(saved, "scenario"), "nobody"));
+    live_world_free(world);
+}
+
+/* Any text has an answer and never ends the program. */
+static void bad_messages_are_answered(void)
+{
+    static const char *const pieces[] = {
+        "{", "}", "[", "]", "\"do\"", ":", ",", "\"fail\"", "\"revive\"", "\"share\"", "\"nodes\"", "\"link\"", "\"at\"", "\"others\"",
+        "\"set\"", "\"value\"", "\"section\"", "\"key\"", "\"kind\"", "-1", "1e308", "4294967296", "null", "true", "17", "\"\\u0000\"", "\"save\""
+    };
+    LiveWorld *world = live_world_open(NULL, NULL);
+    Random random = random_stream(1, "test/live", 0);
+    for (int i = 0; i < 3000; i++) {
+        g_autoptr(GString) text = g_string_new(i % 2 ? "{\"do\":" : "");
+        for (uint64_t n = random_below(&random, 12); n; n--) g_string_append(text, pieces[random_below(&random, G_N_ELEMENTS(pieces))]);
+        g_autoptr(GPtrArray) answers = ask(world, text->str);
+        g_assert_cmpuint(answers->len, >, 0);
+    }
+    live_world_free(world);
+}
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_add_func("/live/a_crash_cuts_a_branch_of_the_tree", a_crash_cuts_a_branch_of_the_tree);
+    g_test_add_func("/live/a_crash_during_the_replay_keeps_the_past", a_crash_during_the_replay_keeps_the_past);
+    g_test_add_func("/live/the_reason_is_the_failure_that_did_harm", the_reason_is_the_failure_that_did_harm);
+    g_test_add_func("/live/the_lesson_shows_what_it_says", the_lesson_shows_what_it_says);
+    g_test_add_func("/live/choices_are_checked", choices_are_checked);
+    g_test_add_func("/live/a_scenario_without_variants_has_choices", a_scenario_without_variants_has_choices);
+    g_test_add_func("/live/a_missing_temporary_directory_is_reported", a_missing_temporary_directory_is_reported);
+    g_test_add_func("/live/a_process_that_crashes_is_in_the_chart", a_process_that_crashes_is_in_the_chart);
+    g_test_add_func("/live/bad_messages_are_answered", bad_messages_are_answered);
+    return g_test_run();
+}
