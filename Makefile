@@ -94,7 +94,7 @@ FUZZ_BUILD     := BUILD=build/fuzz CC=clang CFLAGS="-O1 -g -fsanitize=fuzzer-no-
 PGO_BUILD      := BUILD=build/pgo PROGRAM=build/pgo/banyan
 VALIDATE_BUILD := BUILD=build/validate PROGRAM=build/validate/banyan CFLAGS="-O3 -g"
 
-.PHONY: all deps demo test test-all test-times test-program test-real lint asan tsan fuzz validate verify bench bench-ratios bench-peers build-tests run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb wheel conda missing help clean compile_commands.json FORCE
+.PHONY: all deps demo test test-all test-times test-program test-real lint format asan tsan fuzz validate verify bench bench-ratios bench-peers build-tests run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb wheel conda missing help clean compile_commands.json FORCE
 .SECONDARY:
 
 all:                            ## build the optimised program ./banyan (the default)
@@ -136,9 +136,13 @@ tsan: deps                      ## run every protocol on several threads with th
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) build/test/libsim.a
 	@$(MAKE) $(ALL_CORES) $(TSAN_BUILD) run-tsan
 
-lint: TOOLS = clang-tidy shellcheck flake8 mypy eslint
+lint: TOOLS = clang-format-14 clang-tidy shellcheck flake8 mypy eslint
 lint: deps                      ## run the linters on all files, or on FILES="…"
 	@C_FLAGS="$(LINT_FLAGS)" .ci/lint $(FILES)
+
+format: TOOLS = clang-format-14
+format: deps                    ## format the C files that `make lint` checks, or FILES="…"
+	@.ci/lint --format $(FILES)
 
 fuzz:                           ## test all readers of files with damaged inputs, TIME=60 seconds each (needs clang)
 	@$(MAKE) CC=clang deps
