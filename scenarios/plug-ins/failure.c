@@ -7,13 +7,15 @@ extern BANYAN_EXPORT const Failure *const banyan_failures[];
 
 BANYAN_PLUGIN
 
-typedef struct { uint32_t length; SimTime at, until; } Config;
+typedef struct {
+    uint32_t length;
+    SimTime at, until;
+} Config;
 
-static const Param params[] = {
-    { "length", PARAM_COUNT, FIELD(length), "1", 1, 1e9, "number of nodes that crash", NULL },
-    FAILURE_SPAN(Config),
-    PARAM_END
-};
+static const Param params[] = { { "length", PARAM_COUNT, FIELD(length), "1", 1, 1e9, "number of nodes that crash",
+                                  NULL },
+                                FAILURE_SPAN(Config),
+                                PARAM_END };
 
 static void check(void *config, const Keys *keys)
 {
@@ -30,7 +32,10 @@ static void plan(const void *data, FailureScope *scope)
 }
 
 static const Failure tail = {
-    .variant = { .name = "tail", .summary = "the last nodes crash", .params = params, .config_size = sizeof(Config),
+    .variant = { .name = "tail",
+                 .summary = "the last nodes crash",
+                 .params = params,
+                 .config_size = sizeof(Config),
                  .check = check },
     .plan = plan,
 };

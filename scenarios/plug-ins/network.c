@@ -4,11 +4,12 @@
 
 BANYAN_PLUGIN
 
-typedef struct { SimTime step; } Config;
+typedef struct {
+    SimTime step;
+} Config;
 
 static const Param params[] = {
-    { "step", PARAM_DURATION, FIELD(step), "1 ms", 1, 1e9, "latency from one node to the next", NULL },
-    PARAM_END
+    { "step", PARAM_DURATION, FIELD(step), "1 ms", 1, 1e9, "latency from one node to the next", NULL }, PARAM_END
 };
 
 static SimTime latency(const void *config, uint32_t a, uint32_t b)
@@ -16,11 +17,15 @@ static SimTime latency(const void *config, uint32_t a, uint32_t b)
     return ((const Config *)config)->step * (a < b ? b - a : a - b);
 }
 
-static SimTime least(const void *config) { return ((const Config *)config)->step; }
+static SimTime least(const void *config)
+{
+    return ((const Config *)config)->step;
+}
 
 static const Network line = {
     .variant = { .name = "line", .summary = "nodes on a line", .params = params, .config_size = sizeof(Config) },
-    .latency = latency, .least = least,
+    .latency = latency,
+    .least = least,
 };
 
 const Network *const banyan_networks[] = { &line, NULL };

@@ -4,14 +4,18 @@
 
 BANYAN_PLUGIN
 
-typedef struct { uint32_t reach; } Config;
+typedef struct {
+    uint32_t reach;
+} Config;
 
 static const Param params[] = {
-    { "reach", PARAM_COUNT, FIELD(reach), "1", 1, 100, "number of neighbors on each side", NULL },
-    PARAM_END
+    { "reach", PARAM_COUNT, FIELD(reach), "1", 1, 100, "number of neighbors on each side", NULL }, PARAM_END
 };
 
-static double degree(const void *config, double nodes) { return MIN(2.0 * ((const Config *)config)->reach, nodes); }
+static double degree(const void *config, double nodes)
+{
+    return MIN(2.0 * ((const Config *)config)->reach, nodes);
+}
 
 static Topology *build(const void *config, const OverlayScope *scope, GError **error)
 {
@@ -31,9 +35,12 @@ static Topology *build(const void *config, const OverlayScope *scope, GError **e
 }
 
 static const Overlay band = {
-    .variant = { .name = "band", .summary = "links to the next nodes", .params = params,
+    .variant = { .name = "band",
+                 .summary = "links to the next nodes",
+                 .params = params,
                  .config_size = sizeof(Config) },
-    .degree = degree, .build = build,
+    .degree = degree,
+    .build = build,
 };
 
 const Overlay *const banyan_overlays[] = { &band, NULL };

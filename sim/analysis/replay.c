@@ -18,17 +18,25 @@ Plan *replay_plan(Samples *samples, GError **error)
     g_autofree char *set = database_meta(samples->db, "overrides"), *inputs = database_meta(samples->db, "inputs");
     if (!text || !path || !set || !inputs)
         return error_set(error, SIM_ERROR_RESULT, "%s: the scenario is not stored; name the scenario file", file), NULL;
-    if (!plugins_are_named(samples->db, file, error)) return NULL;
+    if (!plugins_are_named(samples->db, file, error))
+        return NULL;
     g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
     g_autoptr(GError) fault = NULL;
     g_autoptr(Plan) plan = plan_parse(text, strlen(text), path, (const char *const *)overrides, &fault);
     if (!plan)
-        return error_set(error, SIM_ERROR_RESULT, "%s: the stored scenario cannot be run here; put its input files "
-                         "back, and name its plug-ins with --plugin:\n%s", file, fault->message), NULL;
+        return error_set(error, SIM_ERROR_RESULT,
+                         "%s: the stored scenario cannot be run here; put its input files "
+                         "back, and name its plug-ins with --plugin:\n%s",
+                         file, fault->message),
+               NULL;
     g_autofree char *changed = settings_changed_files(inputs, plan->inputs);
-    if (!*changed) return g_steal_pointer(&plan);
-    return error_set(error, SIM_ERROR_RESULT, "%s: the input files or plug-ins are not those of these results:\n%s"
-                     "use the same files, or run the scenario again", file, changed), NULL;
+    if (!*changed)
+        return g_steal_pointer(&plan);
+    return error_set(error, SIM_ERROR_RESULT,
+                     "%s: the input files or plug-ins are not those of these results:\n%s"
+                     "use the same files, or run the scenario again",
+                     file, changed),
+           NULL;
 }
 
 static const Sample *ratios_of(const Samples *samples, const WhyRun *run, guint *count)
@@ -45,7 +53,8 @@ double replay_stored_misses(const Samples *samples, const WhyRun *run)
     guint count;
     const Sample *list = ratios_of(samples, run, &count);
     for (guint i = 0; i < count; i++)
-        if (list[i].replication == run->replication) return list[i].denominator - list[i].numerator;
+        if (list[i].replication == run->replication)
+            return list[i].denominator - list[i].numerator;
     return NAN;
 }
 
@@ -72,14 +81,16 @@ WhyRun replay_choose_stored(Samples *samples, const Plan *plan)
         guint count, least = 0;
         const Sample *list = ratios_of(samples, &run, &count);
         double sum = 0;
-        for (guint i = 0; i < count; i++) sum += list[i].value, least = list[i].value < list[least].value ? i : least;
+        for (guint i = 0; i < count; i++)
+            sum += list[i].value, least = list[i].value < list[least].value ? i : least;
         double merit = count ? merit_of(sum / count, stored_latency(samples, &run)) : NAN;
         if (merit < lowest)
             lowest = merit, chosen = run, chosen.replication = list[least].replication;
     }
     g_autofree char *text = database_meta(samples->db, "drawn");
     uint64_t number;
-    if (!text || !parse_count(text, &number, NULL)) return chosen;
+    if (!text || !parse_count(text, &number, NULL))
+        return chosen;
     WhyRun drawn = { plan, chosen.variant, chosen.point, (uint32_t)number };
     return replay_stored_misses(samples, &drawn) > 0 || lowest >= 1 ? drawn : chosen;
 }
@@ -88,9 +99,11 @@ WhyRun replay_choose_stored(Samples *samples, const Plan *plan)
 
 static RunResult *ratio_run(const Trial *trial, GError **error)
 {
-    if (trial->scenario->settings.run_on == RUN_ON_SOCKETS) return result_new();
+    if (trial->scenario->settings.run_on == RUN_ON_SOCKETS)
+        return result_new();
     g_autoptr(RunResult) whole = world_run(trial->scenario, trial->seed, &trial->recording, error);
-    if (!whole) return NULL;
+    if (!whole)
+        return NULL;
     RunResult *result = result_new();
     double merit = merit_of(result_metric(whole, "delivery_ratio"), result_metric(whole, "latency_p99_ms"));
     g_array_append_vals(result->metrics, &(MetricRow){ "merit", merit, NAN, NAN }, 1);
@@ -102,7 +115,8 @@ bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error
 {
     uint32_t count = (uint32_t)numbering_groups(plan), chosen = 0;
     *out = (WhyRun){ plan, 0, 0, plan->first_replication };
-    if (count == 1) return true;
+    if (count == 1)
+        return true;
     g_autofree Trial *list = g_new(Trial, count);
     for (uint32_t i = 0; i < count; i++)
         list[i] = (Trial){ .scenario = plan->scenarios[i], .seed = numbering_key(plan, i).seed, .work = ratio_run };
@@ -114,7 +128,8 @@ bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error
             done = false;
         }
         double merit = done ? result_metric(list[i].result, "merit") : NAN;
-        if (merit < lowest) lowest = merit, chosen = i;
+        if (merit < lowest)
+            lowest = merit, chosen = i;
         trial_clear(&list[i]);
     }
     out->variant = chosen / plan->point_count;

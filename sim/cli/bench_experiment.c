@@ -21,13 +21,16 @@
     "[sweep]\nfailure.crashes.fraction = 0 %% .. 50 %% step 10 %%\n"
 
 enum {
-    NODES = 1000, REPLICATIONS = 200,
-    RECORDED = 8,               /* number of replications that are simulated for the replay */
-    REPLAY_TIMES = 4,           /* the replay has this many times as many runs, because they are fast */
+    NODES = 1000,
+    REPLICATIONS = 200,
+    RECORDED = 8,     /* number of replications that are simulated for the replay */
+    REPLAY_TIMES = 4, /* the replay has this many times as many runs, because they are fast */
 };
 
 /* What an experiment has cost.  Times are processor times in s, except `clock`. */
-typedef struct { double runs, clock, workers, storing, summary, loops, bytes; } Effort;
+typedef struct {
+    double runs, clock, workers, storing, summary, loops, bytes;
+} Effort;
 
 static double processor_s(int who)
 {
@@ -41,7 +44,8 @@ static double processor_s(int who)
 static RunResult *simulate(const Scenario *scenario, uint64_t seed, const Recording *recording, GError **error)
 {
     RunResult *result = world_run(scenario, seed, recording, error);
-    if (result) result->wall_s = result->cost.loop_cpu_s;
+    if (result)
+        result->wall_s = result->cost.loop_cpu_s;
     return result;
 }
 
@@ -65,7 +69,8 @@ static bool record(const Plan *plan, GError **error)
             Recording recording = world_recording(scenario, r, false);
             uint64_t seed = random_replication_seed(plan->seed, r);
             g_autoptr(RunResult) result = world_run(scenario, seed, &recording, error);
-            if (!result) return false;
+            if (!result)
+                return false;
             g_ptr_array_add(results, g_byte_array_new());
             wire_write(results->pdata[r], result, NULL);
         }
@@ -79,13 +84,18 @@ static bool run_command(const Experiment *experiment, Effort *effort, GError **e
     g_auto(Outcome) outcome = { 0 };
     gint64 begun = g_get_monotonic_time();
     double own = processor_s(RUSAGE_SELF), workers = processor_s(RUSAGE_CHILDREN);
-    if (!experiment_run(experiment, &outcome, error)) return false;
-    if (outcome.problem) return g_propagate_error(error, g_steal_pointer(&outcome.problem)), false;
+    if (!experiment_run(experiment, &outcome, error))
+        return false;
+    if (outcome.problem)
+        return g_propagate_error(error, g_steal_pointer(&outcome.problem)), false;
     double stored = processor_s(RUSAGE_SELF);
     g_autoptr(Samples) samples = samples_read(experiment->directory, SAMPLES_ALL, error);
-    if (!samples || !export_write(samples, experiment->directory, NULL, error)) return false;
-    *effort = (Effort){ .runs = (double)outcome.runs, .clock = (double)(g_get_monotonic_time() - begun) / 1e6,
-                        .workers = processor_s(RUSAGE_CHILDREN) - workers, .storing = stored - own,
+    if (!samples || !export_write(samples, experiment->directory, NULL, error))
+        return false;
+    *effort = (Effort){ .runs = (double)outcome.runs,
+                        .clock = (double)(g_get_monotonic_time() - begun) / 1e6,
+                        .workers = processor_s(RUSAGE_CHILDREN) - workers,
+                        .storing = stored - own,
                         .summary = processor_s(RUSAGE_SELF) - stored };
     int64_t loops_ns, bytes;
     if (!database_number(samples->db, experiment->directory, "SELECT sum(wall_s) * 1e9 FROM run", &loops_ns, error) ||
@@ -103,9 +113,11 @@ static bool measure(uint32_t nodes, uint32_t replications, unsigned workers, boo
     g_autofree char *text = g_strdup_printf(SCENARIO, replications, nodes);
     g_autoptr(Plan) plan = plan_parse(text, strlen(text), "experiment.ini", NULL, error);
     g_autofree char *directory = plan ? g_dir_make_tmp("banyan-XXXXXX", error) : NULL;
-    if (!directory) return false;
-    Experiment experiment = { .plan = plan, .directory = directory, .workers = workers,
-                              .work = replays ? replay : simulate };
+    if (!directory)
+        return false;
+    Experiment experiment = {
+        .plan = plan, .directory = directory, .workers = workers, .work = replays ? replay : simulate
+    };
     recorded = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)g_ptr_array_unref);
     bool done = (!replays || record(plan, error)) && run_command(&experiment, effort, error);
     g_clear_pointer(&recorded, g_hash_table_unref);
@@ -116,12 +128,19 @@ static bool measure(uint32_t nodes, uint32_t replications, unsigned workers, boo
 bool bench_experiment(uint32_t nodes, uint32_t replications, const char *format, JsonArray *results, GError **error)
 {
     Effort one, two, replayed;
-    if (!nodes) nodes = NODES;
-    if (!replications) replications = REPLICATIONS;
+    if (!nodes)
+        nodes = NODES;
+    if (!replications)
+        replications = REPLICATIONS;
     if (!measure(nodes, replications, 1, false, &one, error) || !measure(nodes, replications, 2, false, &two, error) ||
-        !measure(nodes, MIN(replications, 1000000) * REPLAY_TIMES, 2, true, &replayed, error)) return false;
+        !measure(nodes, MIN(replications, 1000000) * REPLAY_TIMES, 2, true, &replayed, error))
+        return false;
     double all = one.workers + one.storing + one.summary, stored = replayed.runs / replayed.storing;
-    const struct { const char *name, *label; int digits; double value; } rows[] = {
+    const struct {
+        const char *name, *label;
+        int digits;
+        double value;
+    } rows[] = {
         { "nodes", "nodes", 0, nodes },
         { "runs", "runs", 0, one.runs },
         { "processor_s", "processor time of the command, s", 2, all },
@@ -137,13 +156,17 @@ bool bench_experiment(uint32_t nodes, uint32_t replications, const char *format,
     JsonObject *json = json_object_new();
     json_object_set_string_member(json, "workload", "experiment");
     bool table = strcmp(format, "table") == 0, line = strcmp(format, "lines") == 0;
-    if (table || line) g_print(table ? "experiment\n" : "peer=banyan workload=experiment");
+    if (table || line)
+        g_print(table ? "experiment\n" : "peer=banyan workload=experiment");
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         json_object_set_double_member(json, rows[i].name, rows[i].value);
-        if (table) g_print("  %-42s %10.*f\n", rows[i].label, rows[i].digits, rows[i].value);
-        if (line) g_print(" %s=%.*f", rows[i].name, rows[i].digits, rows[i].value);
+        if (table)
+            g_print("  %-42s %10.*f\n", rows[i].label, rows[i].digits, rows[i].value);
+        if (line)
+            g_print(" %s=%.*f", rows[i].name, rows[i].digits, rows[i].value);
     }
-    if (line) g_print("\n");
+    if (line)
+        g_print("\n");
     json_array_add_object_element(results, json);
     return true;
 }

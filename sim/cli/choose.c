@@ -11,15 +11,14 @@
 static char *metric, *directory;
 static gboolean fresh;
 
-static const GOptionEntry options[] = {
-    { "minimize", 0, 0, G_OPTION_ARG_STRING, &metric, "the cost that should be lowest (default: " CHOICE_COST ")",
-      "METRIC" },
-    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
-      "directory for the results (default: results/<scenario>-choose)", "DIR" },
-    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
-    QUESTION_OPTIONS,
-    { 0 }
-};
+static const GOptionEntry options[] = { { "minimize", 0, 0, G_OPTION_ARG_STRING, &metric,
+                                          "the cost that should be lowest (default: " CHOICE_COST ")", "METRIC" },
+                                        { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
+                                          "directory for the results (default: results/<scenario>-choose)", "DIR" },
+                                        { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh,
+                                          "delete earlier results of this directory first", NULL },
+                                        QUESTION_OPTIONS,
+                                        { 0 } };
 
 static void print_next_steps(const char *place)
 {
@@ -39,10 +38,14 @@ static bool answer(Choice *choice, const Experiment *experiment, GError **error)
 {
     const Limit *limit = &choice->limit;
     bool searches = !limit->proved || budget_forced;
-    if (!chosen_may_replace(experiment, choice->question, error)) return false;
-    if (searches && limit->beyond) g_printerr("note: %s\n", limit->beyond);
-    if (searches && !choice_search(choice, experiment, error)) return false;
-    if (!chosen_store(choice, experiment->directory, error)) return false;
+    if (!chosen_may_replace(experiment, choice->question, error))
+        return false;
+    if (searches && limit->beyond)
+        g_printerr("note: %s\n", limit->beyond);
+    if (searches && !choice_search(choice, experiment, error))
+        return false;
+    if (!chosen_store(choice, experiment->directory, error))
+        return false;
     return !choice->meeting ||
            store_set_meta(experiment->directory, FRONT_WINNER, choice->standings[0].contender->name, error);
 }
@@ -51,22 +54,26 @@ static bool run(char **arguments, GError **error)
 {
     Experiment experiment;
     g_auto(GStrv) overrides = NULL;
-    if (!question_begin(&experiment, &overrides, error)) return false;
+    if (!question_begin(&experiment, &overrides, error))
+        return false;
     g_autoptr(Question) question = question_read(arguments[0], experiment.overrides, error);
-    if (!question || !warnings_of_plan(question->written, error)) return false;
+    if (!question || !warnings_of_plan(question->written, error))
+        return false;
     question_notes(question->written->notes, NULL);
     question_notes(question->notes, NULL);
-    g_autofree char *place = directory ? g_strdup(directory)
-                                       : g_strconcat("results/", question->written->stem, "-choose", NULL);
+    g_autofree char *place =
+        directory ? g_strdup(directory) : g_strconcat("results/", question->written->stem, "-choose", NULL);
     experiment.plan = question->written;
     experiment.directory = place;
     experiment.fresh = fresh;
     g_auto(Choice) choice = { 0 };
     if (!budget_check(question->written, error) || !budget_check(question->base, error) ||
         !choice_prepare(&choice, question, metric ? metric : CHOICE_COST, error) ||
-        !answer(&choice, &experiment, error)) return false;
+        !answer(&choice, &experiment, error))
+        return false;
     question_print(question_wants_json() ? choice_json(&choice) : choice_text(&choice, print_width()));
-    if (choice.meeting && !question_wants_json()) print_next_steps(place);
+    if (choice.meeting && !question_wants_json())
+        print_next_steps(place);
     g_autoptr(GPtrArray) notes = choice_notes(&choice);
     question_notes(notes, NULL);
     return choice.meeting || error_set(error, SIM_ERROR_EXPECTATION, "%s; lower the goal, or improve the network",
@@ -89,5 +96,8 @@ const Command command_choose = {
                "draws their latency against their cost.  The runs are stored, so the same command continues after "
                "Ctrl-C.\n\n"
                "Exit status: 0 a protocol was found; 3 none meets the goal; otherwise as for `run`.",
-    .options = options, .least = 1, .most = 1, .run = run,
+    .options = options,
+    .least = 1,
+    .most = 1,
+    .run = run,
 };

@@ -9,8 +9,8 @@
 #define DEFAULT_DIRECTORY "banyan-examples"
 
 typedef struct {
-    const char *from, *to;      /* directories */
-    unsigned copied, equal;     /* files */
+    const char *from, *to;  /* directories */
+    unsigned copied, equal; /* files */
 } Copy;
 
 static const GOptionEntry options[] = { { 0 } };
@@ -21,10 +21,13 @@ static void list(const char *root, const char *name, GPtrArray *files)
     g_autofree char *path = g_build_filename(root, name, NULL);
     g_autoptr(GDir) directory = g_dir_open(path, 0, NULL);
     for (const char *entry; directory && (entry = g_dir_read_name(directory));) {
-        if (*entry == '.' || strcmp(entry, "results") == 0 || strcmp(entry, "__pycache__") == 0) continue;
+        if (*entry == '.' || strcmp(entry, "results") == 0 || strcmp(entry, "__pycache__") == 0)
+            continue;
         g_autofree char *child = g_build_filename(name, entry, NULL), *whole = g_build_filename(path, entry, NULL);
-        if (g_file_test(whole, G_FILE_TEST_IS_REGULAR)) g_ptr_array_add(files, g_steal_pointer(&child));
-        else if (!g_file_test(whole, G_FILE_TEST_IS_SYMLINK)) list(root, child, files);
+        if (g_file_test(whole, G_FILE_TEST_IS_REGULAR))
+            g_ptr_array_add(files, g_steal_pointer(&child));
+        else if (!g_file_test(whole, G_FILE_TEST_IS_SYMLINK))
+            list(root, child, files);
     }
 }
 
@@ -42,10 +45,13 @@ static bool copy_file(Copy *copy, const char *name, GError **error)
     g_autofree char *directory = g_path_get_dirname(to), *bytes = NULL;
     g_autoptr(GError) why = NULL;
     gsize size = 0;
-    if (!g_file_get_contents(from, &bytes, &size, &why)) return error_set(error, SIM_ERROR_FILE, "%s", why->message);
+    if (!g_file_get_contents(from, &bytes, &size, &why))
+        return error_set(error, SIM_ERROR_FILE, "%s", why->message);
     if (g_file_test(to, G_FILE_TEST_EXISTS | G_FILE_TEST_IS_SYMLINK)) {
-        if (has_content(to, bytes, size)) copy->equal++;
-        else g_printerr("note: %s differs from the example and was kept; remove it to get the example\n", to);
+        if (has_content(to, bytes, size))
+            copy->equal++;
+        else
+            g_printerr("note: %s differs from the example and was kept; remove it to get the example\n", to);
         return true;
     }
     if (g_mkdir_with_parents(directory, 0777) != 0)
@@ -57,29 +63,37 @@ static bool copy_file(Copy *copy, const char *name, GError **error)
     return true;
 }
 
-static int by_name(const void *a, const void *b) { return strcmp(*(char *const *)a, *(char *const *)b); }
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
 
 static bool run(char **arguments, GError **error)
 {
     const char *to = *arguments ? *arguments : DEFAULT_DIRECTORY;
-    if (!*to) return error_set(error, SIM_ERROR_SYNTAX, "examples: the name of the directory is empty; leave it out");
+    if (!*to)
+        return error_set(error, SIM_ERROR_SYNTAX, "examples: the name of the directory is empty; leave it out");
     g_autofree char *from = home_examples(error);
-    if (!from) return false;
+    if (!from)
+        return false;
     g_autoptr(GPtrArray) files = g_ptr_array_new_with_free_func(g_free);
     list(from, "scenarios", files);
     list(from, "topologies", files);
     g_ptr_array_sort(files, by_name);
     Copy copy = { .from = from, .to = to };
     for (guint i = 0; i < files->len; i++)
-        if (!copy_file(&copy, files->pdata[i], error)) return false;
+        if (!copy_file(&copy, files->pdata[i], error))
+            return false;
 
     bool is_plain = to[strspn(to, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "/._-")] == '\0';
     g_autofree char *word = is_plain ? g_strdup(to) : g_shell_quote(to);
     g_print("Copied %u file%s to %s", copy.copied, copy.copied == 1 ? "" : "s", word);
-    if (copy.equal) g_print("; %u %s there already", copy.equal, copy.equal == 1 ? "was" : "were");
+    if (copy.equal)
+        g_print("; %u %s there already", copy.equal, copy.equal == 1 ? "was" : "were");
     g_print(".\n");
     g_autofree char *manual = g_build_filename(from, "README.md", NULL);
-    if (g_file_test(manual, G_FILE_TEST_EXISTS)) g_print("The manual starts at %s\n", manual);
+    if (g_file_test(manual, G_FILE_TEST_EXISTS))
+        g_print("The manual starts at %s\n", manual);
     g_print("scenarios/README.md lists the question that each example answers.  To begin:\n\n"
             "  cd %s%s\n  banyan run scenarios/tree-vs-mesh.ini\n  banyan plot results/tree-vs-mesh\n",
             *to == '-' ? "./" : "", word);
@@ -90,7 +104,11 @@ const Command command_examples = {
     .name = "examples",
     .usage = "[DIR]",
     .summary = "copy the example scenarios and their data to a directory",
-    .details = "DIR (default: " DEFAULT_DIRECTORY ") gets the directories scenarios/ and topologies/, so the commands of "
-               "the manual work there.  A file that exists is never replaced.",
-    .options = options, .least = 0, .most = 1, .run = run,
+    .details =
+        "DIR (default: " DEFAULT_DIRECTORY ") gets the directories scenarios/ and topologies/, so the commands of "
+        "the manual work there.  A file that exists is never replaced.",
+    .options = options,
+    .least = 0,
+    .most = 1,
+    .run = run,
 };

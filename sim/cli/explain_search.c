@@ -8,21 +8,24 @@
 
 typedef struct {
     const char *word;
-    char *stem;                 /* the word in small letters; without a final y, so that "retry" finds "retries" */
-    bool inside;                /* true if the stem may also begin in the middle of a word */
-    GPtrArray *by_name;         /* lines for matches in names and values */
-    GPtrArray *by_text;         /* lines for matches in descriptions */
+    char *stem;         /* the word in small letters; without a final y, so that "retry" finds "retries" */
+    bool inside;        /* true if the stem may also begin in the middle of a word */
+    GPtrArray *by_name; /* lines for matches in names and values */
+    GPtrArray *by_text; /* lines for matches in descriptions */
 } Finder;
 
 static bool contains(const Finder *finder, const char *text)
 {
-    if (!text) return false;
+    if (!text)
+        return false;
     g_autofree char *small = g_ascii_strdown(text, -1);
     size_t length = strlen(finder->stem);
     bool lost_y = length < strlen(finder->word);
     for (const char *at = strstr(small, finder->stem); at; at = strstr(at + 1, finder->stem)) {
-        if (lost_y && at[length] != 'y' && !g_str_has_prefix(at + length, "ie")) continue;
-        if (finder->inside || at == small || !g_ascii_isalnum(at[-1])) return true;
+        if (lost_y && at[length] != 'y' && !g_str_has_prefix(at + length, "ie"))
+            continue;
+        if (finder->inside || at == small || !g_ascii_isalnum(at[-1]))
+            return true;
     }
     return false;
 }
@@ -30,8 +33,10 @@ static bool contains(const Finder *finder, const char *text)
 /* Returns the list to which an entry belongs; NULL if it does not match. */
 static GPtrArray *list_for(const Finder *finder, const char *name, const char *values, const char *text)
 {
-    if (strcmp(name, finder->word) == 0) return NULL;
-    if (contains(finder, name) || contains(finder, values)) return finder->by_name;
+    if (strcmp(name, finder->word) == 0)
+        return NULL;
+    if (contains(finder, name) || contains(finder, values))
+        return finder->by_name;
     return contains(finder, text) ? finder->by_text : NULL;
 }
 
@@ -39,7 +44,8 @@ static void find_keys(const Finder *finder, const char *owner, const Param *para
 {
     for (const Param *p = params; p && p->type; p++) {
         GPtrArray *list = list_for(finder, p->name, p->choices, p->help);
-        if (!list) continue;
+        if (!list)
+            continue;
         g_autofree char *values = p->choices ? param_type_text(p) : NULL;
         g_ptr_array_add(list, g_strdup_printf("%s%s%s, a key of %s: %s", p->name, values ? " = " : "",
                                               values ? values : "", owner, p->help));
@@ -48,12 +54,14 @@ static void find_keys(const Finder *finder, const char *owner, const Param *para
 
 static void find_kind(const Finder *finder, const char *section, const Variant *kind)
 {
-    const char *const texts[][2] = {
-        { "", kind->summary }, { "note: ", kind->note }, { "not simulated: ", kind->omits }, { "source: ", kind->source }
-    };
+    const char *const texts[][2] = { { "", kind->summary },
+                                     { "note: ", kind->note },
+                                     { "not simulated: ", kind->omits },
+                                     { "source: ", kind->source } };
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         GPtrArray *list = list_for(finder, kind->name, NULL, texts[i][1]);
-        if (!list) continue;
+        if (!list)
+            continue;
         g_ptr_array_add(list, g_strdup_printf("%s (%s): %s%s", kind->name, section, texts[i][0], texts[i][1]));
         break;
     }
@@ -72,17 +80,22 @@ static void find_all(const Finder *finder)
     for (const SectionKind *kind = section_kinds(); kind->name; kind++) {
         g_autofree char *owner = g_strdup_printf("[%s]", kind->name);
         GPtrArray *list = list_for(finder, kind->name, NULL, kind->summary);
-        if (list) g_ptr_array_add(list, g_strdup_printf("%s: %s", owner, kind->summary));
+        if (list)
+            g_ptr_array_add(list, g_strdup_printf("%s: %s", owner, kind->summary));
         find_keys(finder, owner, kind->params);
     }
     for (const Category *category = categories; category->name; category++) {
-        if (strcmp(category->section, "metric") == 0) continue;
-        for (guint i = 0; category->variants[i]; i++) find_kind(finder, category->section, category->variants[i]);
+        if (strcmp(category->section, "metric") == 0)
+            continue;
+        for (guint i = 0; category->variants[i]; i++)
+            find_kind(finder, category->section, category->variants[i]);
     }
     g_autoptr(GPtrArray) declared = metrics_declared(false);
-    for (guint i = 0; i < declared->len; i++) find_metric(finder, declared->pdata[i]);
+    for (guint i = 0; i < declared->len; i++)
+        find_metric(finder, declared->pdata[i]);
     for (guint i = 0; models[i]; i++)
-        for (const MetricName *m = models[i]->metrics; m && m->name; m++) find_metric(finder, m);
+        for (const MetricName *m = models[i]->metrics; m && m->name; m++)
+            find_metric(finder, m);
 }
 
 GPtrArray *explain_search(const char *word)
@@ -90,9 +103,11 @@ GPtrArray *explain_search(const char *word)
     enum { SHORTEST = 2, SHORTEST_STEM = 4 };
     GPtrArray *lines = g_ptr_array_new_with_free_func(g_free);
     size_t length = strlen(word);
-    if (length < SHORTEST) return lines;
+    if (length < SHORTEST)
+        return lines;
     g_autofree char *stem = g_ascii_strdown(word, -1);
-    if (length > SHORTEST_STEM && stem[length - 1] == 'y') stem[length - 1] = '\0';
+    if (length > SHORTEST_STEM && stem[length - 1] == 'y')
+        stem[length - 1] = '\0';
     Finder finder = { .word = word, .stem = stem, .by_name = lines, .by_text = g_ptr_array_new_with_free_func(g_free) };
     find_all(&finder);
     if (!lines->len && !finder.by_text->len && length >= SHORTEST_STEM) {

@@ -16,7 +16,8 @@ bool question_begin(Experiment *experiment, char ***overrides, GError **error)
     static const char *const formats[] = { "table", "json", NULL };
     const QuestionOptions *given = &question_options;
     *overrides = overrides_new(NULL, given->sets, given->seed, NULL);
-    *experiment = (Experiment){ .overrides = (const char *const *)*overrides, .progress = isatty(STDERR_FILENO),
+    *experiment = (Experiment){ .overrides = (const char *const *)*overrides,
+                                .progress = isatty(STDERR_FILENO),
                                 .plugins = (const char *const *)plugin_paths };
     if (given->format && !find_named(formats, sizeof *formats, "format", given->format, error))
         return g_prefix_error(error, "--format: "), false;
@@ -31,7 +32,8 @@ static void key_excuse(Plan *plan, const char *key)
     for (unsigned i = 0; i < faults_count(warnings); i++) {
         const Fault *warning = faults_at(warnings, i);
         bool excused = g_strcmp0(warning->section, "scenario") == 0 && g_strcmp0(warning->key, key) == 0;
-        if (!excused) g_strv_builder_add(kept, warning->text);
+        if (!excused)
+            g_strv_builder_add(kept, warning->text);
     }
     g_strfreev(plan->warnings);
     plan->warnings = g_strv_builder_end(kept);
@@ -45,9 +47,12 @@ Plan *question_plan(Experiment *experiment, const char *path, GError **error)
 Plan *question_plan_using(Experiment *experiment, const char *path, const char *key, GError **error)
 {
     g_autoptr(Plan) plan = plan_read(path, experiment->overrides, error);
-    if (plan && key) key_excuse(plan, key);
-    if (!plan || !warnings_of_plan(plan, error)) return NULL;
-    for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
+    if (plan && key)
+        key_excuse(plan, key);
+    if (!plan || !warnings_of_plan(plan, error))
+        return NULL;
+    for (guint i = 0; i < plan->notes->len; i++)
+        g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
     experiment->plan = plan;
     return g_steal_pointer(&plan);
 }
@@ -55,11 +60,15 @@ Plan *question_plan_using(Experiment *experiment, const char *path, const char *
 bool question_can_repeat(const Plan *plan, const Scenario *scenario, GError **error)
 {
     if (!scenario->workloads->len && !scenario_protocol(scenario)->publishes)
-        return error_set(error, SIM_ERROR_RESULT, "%s: the scenario has no publications, so no node can miss one; add "
-                         "a [workload NAME] section", plan->path);
+        return error_set(error, SIM_ERROR_RESULT,
+                         "%s: the scenario has no publications, so no node can miss one; add "
+                         "a [workload NAME] section",
+                         plan->path);
     return scenario->settings.run_on != RUN_ON_SOCKETS ||
-           error_set(error, SIM_ERROR_RESULT, "%s: a run on sockets cannot be repeated exactly; use a variant that "
-                     "runs in the simulator", plan->path);
+           error_set(error, SIM_ERROR_RESULT,
+                     "%s: a run on sockets cannot be repeated exactly; use a variant that "
+                     "runs in the simulator",
+                     plan->path);
 }
 
 void question_notes(const GPtrArray *remarks, const char *variant)
@@ -69,12 +78,15 @@ void question_notes(const GPtrArray *remarks, const char *variant)
         g_printerr("note: %s%s%s\n", variant ? variant : "", variant ? ": " : "", (char *)remarks->pdata[i]);
 }
 
-bool question_wants_json(void) { return g_strcmp0(question_options.format, "json") == 0; }
+bool question_wants_json(void)
+{
+    return g_strcmp0(question_options.format, "json") == 0;
+}
 
 void question_print(char *answer)
 {
-    g_autofree char *shown = question_wants_json() ? g_strconcat(answer, "\n", NULL)
-                                                   : layout_print(answer, print_colored());
+    g_autofree char *shown =
+        question_wants_json() ? g_strconcat(answer, "\n", NULL) : layout_print(answer, print_colored());
     fputs(shown, stdout);
     g_free(answer);
 }

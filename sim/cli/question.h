@@ -6,19 +6,30 @@
 #include "cli/warnings.h"
 #include "experiment/budget.h"
 
-typedef struct { char **sets, *seed, *format, *jobs; } QuestionOptions;
+typedef struct {
+    char **sets, *seed, *format, *jobs;
+} QuestionOptions;
 extern QuestionOptions question_options;
 
 #define QUESTION_OPTIONS \
-    { "set", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &question_options.sets, \
-      "set a key of the scenario; may be repeated", "section.key=value" }, \
-    { "seed", 0, 0, G_OPTION_ARG_STRING, &question_options.seed, "the same as --set scenario.seed=N", "N" }, \
-    { "jobs", 'j', 0, G_OPTION_ARG_STRING, &question_options.jobs, \
-      "number of worker processes (default: one per core, fewer if memory is short)", "N" }, \
-    { "format", 0, 0, G_OPTION_ARG_STRING, &question_options.format, "output format: table (default) or json", \
-      "FORMAT" }, \
-    FORCE_OPTION, \
-    PLUGIN_OPTION
+    { "set", \
+      0, \
+      0, \
+      G_OPTION_ARG_FILENAME_ARRAY, \
+      &question_options.sets, \
+      "set a key of the scenario; may be repeated", \
+      "section.key=value" }, \
+        { "seed", 0, 0, G_OPTION_ARG_STRING, &question_options.seed, "the same as --set scenario.seed=N", "N" }, \
+        { "jobs", \
+          'j', \
+          0, \
+          G_OPTION_ARG_STRING, \
+          &question_options.jobs, \
+          "number of worker processes (default: one per core, fewer if memory is short)", \
+          "N" }, \
+        { "format", 0, 0, G_OPTION_ARG_STRING, &question_options.format, "output format: table (default) or json", \
+          "FORMAT" }, \
+        FORCE_OPTION, PLUGIN_OPTION
 
 /* Checks the options, loads the plug-ins, and sets *experiment from them, without its plan.  Free *overrides. */
 bool question_begin(Experiment *experiment, char ***overrides, GError **error);

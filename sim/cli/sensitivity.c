@@ -53,7 +53,8 @@ static uint32_t *own_runs(Plan *plan, uint32_t given)
     plan->precision = NAN;
     bool chooses = (!point && plan->point_count > 1) || (!metric && plan->variant_count > 1);
     plan->replications = MIN(plan->replications, chooses ? OWN_MOST : OWN_FEW);
-    for (uint32_t i = 0; i < count; i++) wanted[i] = !point || i % plan->point_count == given ? plan->replications : 0;
+    for (uint32_t i = 0; i < count; i++)
+        wanted[i] = !point || i % plan->point_count == given ? plan->replications : 0;
     return wanted;
 }
 
@@ -75,19 +76,21 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
             g_key_file_set_value(samples->scenario, "scenario", "answer", strchr(*set, '=') + 1);
     char *given[] = { metric, NULL };
     g_autoptr(GArray) chosen = print_metrics(samples, &(PrintOrder){ .metrics = metric ? given : NULL }, error);
-    if (!chosen) return false;
+    if (!chosen)
+        return false;
     if (!chosen->len)
         return error_set(error, SIM_ERROR_RESULT, "%s: the scenario has no answer; name one with --metric", plan->path);
     int reached = samples_find(samples->metrics, REACHED);
     int at = point ? samples_find(samples->points, plan->points[sensitivity->point].json) : -1;
     bool named = metric || g_key_file_has_key(samples->scenario, "scenario", "answer", NULL);
     guint first = named ? g_array_index(chosen, guint, 0) : usual_metric(samples, chosen, at);
-    guint subject = choice_varies(samples, first) ? first
-                  : reached >= 0 && choice_varies(samples, (guint)reached) ? (guint)reached
-                  : answer_subject(samples, chosen);
+    guint subject = choice_varies(samples, first)                            ? first
+                    : reached >= 0 && choice_varies(samples, (guint)reached) ? (guint)reached
+                                                                             : answer_subject(samples, chosen);
     const char *json = samples_point(samples, choice_point(samples, subject));
     for (uint32_t p = 0; !point && p < plan->point_count; p++)
-        if (strcmp(plan->points[p].json, json) == 0) sensitivity->point = p;
+        if (strcmp(plan->points[p].json, json) == 0)
+            sensitivity->point = p;
     for (guint i = 1; named && !metric && !sensitivity->next && i < chosen->len; i++)
         if (g_array_index(chosen, guint, i) != (guint)reached)
             sensitivity->next = g_strdup(samples_metric(samples, g_array_index(chosen, guint, i)));
@@ -107,15 +110,18 @@ static void announce(const Experiment *experiment, const Sensitivity *sensitivit
     double runs = 0, seconds = 0;
     for (uint32_t i = 0; experiment->plan->scenarios[i]; i++) {
         runs += experiment->wanted[i];
-        if (experiment->wanted[i]) seconds += experiment->wanted[i] * world_seconds(experiment->plan->scenarios[i]);
+        if (experiment->wanted[i])
+            seconds += experiment->wanted[i] * world_seconds(experiment->plan->scenarios[i]);
     }
     double longest = (seconds + slowness * cost.seconds[1]) / workers;
-    if (*told > 0 && longest < fmax(2 * *told, WORTH_TELLING_S)) return;
+    if (*told > 0 && longest < fmax(2 * *told, WORTH_TELLING_S))
+        return;
     g_autofree char *least = budget_time_text((seconds + slowness * cost.seconds[0]) / workers);
     g_autofree char *most = budget_time_text(longest);
     g_printerr("note: %s%u keys need about %.0f to %.0f runs, which take %s%s%s on %u core%s.  After Ctrl-C, the same "
-               "command continues.\n", *told > 0 ? "the first runs show a higher cost: " : "", cost.keys,
-               runs + cost.runs[0], runs + cost.runs[1], least, strcmp(least, most) != 0 ? " to " : "",
+               "command continues.\n",
+               *told > 0 ? "the first runs show a higher cost: " : "", cost.keys, runs + cost.runs[0],
+               runs + cost.runs[1], least, strcmp(least, most) != 0 ? " to " : "",
                strcmp(least, most) != 0 ? most + strlen("about ") : "", workers, workers == 1 ? "" : "s");
     *told = longest;
 }
@@ -129,7 +135,8 @@ static double slowness_of(const Samples *samples, const Sensitivity *sensitivity
     double measured = 0, estimated = 0;
     for (uint32_t i = 0; p >= 0 && m >= 0 && i < plan->variant_count; i++) {
         int v = samples_find(samples->variants, plan->variants[i]);
-        if (v >= 0) measured += samples_mean(samples, (guint)v, (guint)p, (guint)m).value;
+        if (v >= 0)
+            measured += samples_mean(samples, (guint)v, (guint)p, (guint)m).value;
         estimated += world_seconds(plan->scenarios[i * plan->point_count + sensitivity->point]);
     }
     return measured > estimated ? measured / estimated : 1;
@@ -142,15 +149,18 @@ static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GErr
     unsigned workers;
     double told = 0;
     sensitivity->variations = variations_new(sensitivity->plan, guess, error);
-    if (!sensitivity->variations || !experiment_workers(experiment, &workers, error)) return false;
+    if (!sensitivity->variations || !experiment_workers(experiment, &workers, error))
+        return false;
     announce(experiment, sensitivity, workers, 1, &told);
     g_autoptr(Samples) samples = run_to_samples(experiment, error);
-    if (!samples || !choose_question(samples, sensitivity, error)) return false;
+    if (!samples || !choose_question(samples, sensitivity, error))
+        return false;
     g_autoptr(GPtrArray) remarks = caution_remarks(samples);
     question_notes(remarks, NULL);
     if (sensitivity->point != guess) {
         variations_free(sensitivity->variations);
-        if (!(sensitivity->variations = variations_new(sensitivity->plan, sensitivity->point, error))) return false;
+        if (!(sensitivity->variations = variations_new(sensitivity->plan, sensitivity->point, error)))
+            return false;
     }
     announce(experiment, sensitivity, workers, slowness_of(samples, sensitivity), &told);
     return true;
@@ -159,12 +169,16 @@ static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GErr
 static bool draw(const char *place, GError **error)
 {
     g_autoptr(Samples) samples = samples_read(place, SAMPLES_ALL, error);
-    if (!samples) return false;
+    if (!samples)
+        return false;
     g_autoptr(PlotSheet) sheet = plot_sensitivity(samples, &(PlotAsk){ .name = "sensitivity" });
-    if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
+    if (samples->error)
+        return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
     g_autofree char *file = g_build_filename(place, "sensitivity.svg", NULL), *quoted = layout_shell(file);
-    if (!plot_gnuplot_save(sheet, file, error)) return false;
-    if (!question_wants_json()) printf("Figure: %s\n", quoted);
+    if (!plot_gnuplot_save(sheet, file, error))
+        return false;
+    if (!question_wants_json())
+        printf("Figure: %s\n", quoted);
     return true;
 }
 
@@ -172,13 +186,15 @@ static bool run(char **arguments, GError **error)
 {
     Experiment experiment;
     g_auto(GStrv) overrides = NULL;
-    if (!question_begin(&experiment, &overrides, error)) return false;
+    if (!question_begin(&experiment, &overrides, error))
+        return false;
     g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], error);
     g_auto(Sensitivity) sensitivity = { .plan = plan };
     if (!plan || !can_ask(plan, error) ||
-        !option_count("--point", point, 0, plan->point_count - 1, &sensitivity.point, error)) return false;
-    g_autofree char *place = directory ? g_strdup(directory)
-                                       : g_strconcat("results/", plan->stem, "-sensitivity", NULL);
+        !option_count("--point", point, 0, plan->point_count - 1, &sensitivity.point, error))
+        return false;
+    g_autofree char *place =
+        directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-sensitivity", NULL);
     g_autofree uint32_t *wanted = own_runs(plan, sensitivity.point);
     experiment.directory = place;
     experiment.fresh = fresh;
@@ -202,5 +218,8 @@ const Command command_sensitivity = {
                "One run screens each change; the best eight are tested with new seeds, and only these are reported.  "
                "The cost is printed first.  The runs are stored, so the same command continues after Ctrl-C.  Draws "
                "sensitivity.svg; `banyan plot` draws it in other formats.",
-    .options = options, .least = 1, .most = 1, .run = run,
+    .options = options,
+    .least = 1,
+    .most = 1,
+    .run = run,
 };

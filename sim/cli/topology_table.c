@@ -19,7 +19,7 @@
 
 #define row topology_row
 
-static char *notes, *roles;             /* what the last loader has told about its file */
+static char *notes, *roles; /* what the last loader has told about its file */
 
 void topology_row(const char *name, const char *format, ...)
 {
@@ -27,7 +27,7 @@ void topology_row(const char *name, const char *format, ...)
     va_start(args, format);
     g_autofree char *text = g_strdup_vprintf(format, args);
     va_end(args);
-    g_autofree char *shown = error_text(text);      /* escape control characters in names from a file */
+    g_autofree char *shown = error_text(text); /* escape control characters in names from a file */
     g_print("%-20s %s\n", name, shown);
 }
 
@@ -54,15 +54,18 @@ static bool is_titled(const char *role)
 
 static void show_reading(void)
 {
-    if (*roles) row("columns", "%s", roles);
-    if (*notes) row("note", "%s", notes);
+    if (*roles)
+        row("columns", "%s", roles);
+    if (*notes)
+        row("note", "%s", notes);
 }
 
 static bool show_cities(const char *path, bool sure)
 {
     listen_to_loader();
     g_autoptr(GArray) towns = cities_load(path, NULL);
-    if (!towns || (sure && (!is_titled("latitude") || strstr(roles, "latitude: column 'y'")))) return false;
+    if (!towns || (sure && (!is_titled("latitude") || strstr(roles, "latitude: column 'y'"))))
+        return false;
     const Town *first = &g_array_index(towns, Town, 0);
     row("content", "%u cit%s; the first is %s%sat latitude %g, longitude %g, with weight %.10g", towns->len,
         towns->len == 1 ? "y" : "ies", first->name, *first->name ? " " : "", first->latitude, first->longitude,
@@ -76,12 +79,15 @@ static bool show_coordinates(const char *path, bool sure)
 {
     listen_to_loader();
     g_autoptr(GArray) points = coordinates_load(path, NULL);
-    if (!points) return false;
+    if (!points)
+        return false;
     const Coordinates *first = &g_array_index(points, Coordinates, 0);
     /* Whole numbers below the titles x and y can also be the ends of links. */
     bool fractions = false;
-    for (guint i = 0; i < points->len; i++) fractions |= first[i].x != fabs(floor(first[i].x));
-    if (sure && (!is_titled("x coordinate") || !(fractions || strstr(roles, "name: ")))) return false;
+    for (guint i = 0; i < points->len; i++)
+        fractions |= first[i].x != fabs(floor(first[i].x));
+    if (sure && (!is_titled("x coordinate") || !(fractions || strstr(roles, "name: "))))
+        return false;
     row("content", "%u points, in ms; the first is at %g, %g", points->len, first->x, first->y);
     show_reading();
     row("in [network]", "latency = coordinates(%s)", path);
@@ -93,7 +99,8 @@ static bool show_classes(const char *path)
     uint32_t count;
     listen_to_loader();
     g_autofree NetworkClass *classes = network_classes_read(path, &count, NULL);
-    if (!classes) return false;
+    if (!classes)
+        return false;
     row("content", "%u classes of access links; the first is %s, with %g Mbit/s up and %g Mbit/s down", count,
         classes->name, classes->upload / 1e6, classes->download / 1e6);
     show_reading();
@@ -105,11 +112,14 @@ static bool show_classes(const char *path)
 static bool is_profile(const Trace *trace, const char *path)
 {
     enum { FEWEST_LINES = 5 };
-    if (trace->format != TRACE_SIMGRID) return false;
-    if (trace->period || g_regex_match_simple("[.](profile|trace|fail)([.]gz)?$", path, 0, 0)) return true;
+    if (trace->format != TRACE_SIMGRID)
+        return false;
+    if (trace->period || g_regex_match_simple("[.](profile|trace|fail)([.]gz)?$", path, 0, 0))
+        return true;
     const TraceChange *changes = (const TraceChange *)(const void *)trace->changes->data;
     for (guint i = 1; i < trace->changes->len; i++)
-        if (changes[i].up == changes[i - 1].up) return false;
+        if (changes[i].up == changes[i - 1].up)
+            return false;
     return trace->lines >= FEWEST_LINES && trace->changes->len + 1 >= trace->lines;
 }
 
@@ -117,7 +127,8 @@ static bool show_trace(const char *path, bool sure)
 {
     listen_to_loader();
     g_autoptr(Trace) trace = trace_load_in(path, TRACE_GUESS, 0, NULL);
-    if (!trace) return false;
+    if (!trace)
+        return false;
     /* Three columns of numbers, the last of which has only 0 and 1, can also be links with weights. */
     bool words = trace->format == TRACE_OVERSIM || trace->format == TRACE_VIEWER || trace->format == TRACE_AVT ||
                  is_profile(trace, path);
@@ -126,7 +137,8 @@ static bool show_trace(const char *path, bool sure)
     g_auto(GStrv) formats = g_strsplit(TRACE_FORMATS, "|", -1);
     g_autofree char *length = format_duration(trace->last - trace->first);
     guint downs = 0;
-    for (guint i = 0; i < trace->changes->len; i++) downs += !g_array_index(trace->changes, TraceChange, i).up;
+    for (guint i = 0; i < trace->changes->len; i++)
+        downs += !g_array_index(trace->changes, TraceChange, i).up;
     row("content", "a trace of %u node%s over %s; departures: %u, arrivals: %u, format: %s", trace->nodes,
         trace->nodes == 1 ? "" : "s", length, downs, trace->changes->len - downs, formats[trace->format]);
     show_reading();
@@ -141,9 +153,11 @@ static bool fits_nodes(const GArray *rows)
     const Weighted *all = (const Weighted *)(const void *)rows->data;
     g_autofree bool *seen = g_new0(bool, rows->len);
     uint64_t node;
-    if (all->index != WEIGHTED_NO_INDEX || !all->name || all->guessed || !cell_whole(all->name, &node)) return true;
+    if (all->index != WEIGHTED_NO_INDEX || !all->name || all->guessed || !cell_whole(all->name, &node))
+        return true;
     for (guint i = 0; i < rows->len; i++) {
-        if (!cell_whole(all[i].name, &node) || node >= rows->len || seen[node]) return false;
+        if (!cell_whole(all[i].name, &node) || node >= rows->len || seen[node])
+            return false;
         seen[node] = true;
     }
     return true;
@@ -154,14 +168,17 @@ static bool show_weights(const char *path, bool sure, bool after)
 {
     listen_to_loader();
     g_autoptr(GArray) rows = weights_load(path, NULL);
-    if (!rows || rows->len < 2 || (sure && !strstr(roles, "weight: column '"))) return false;
+    if (!rows || rows->len < 2 || (sure && !strstr(roles, "weight: column '")))
+        return false;
     const Weighted *all = (const Weighted *)(const void *)rows->data, *most = all;
     double total = 0;
     for (guint i = 0; i < rows->len; i++) {
         total += all[i].weight;
-        if (all[i].weight > most->weight) most = &all[i];
+        if (all[i].weight > most->weight)
+            most = &all[i];
     }
-    if (after) g_print("\n");
+    if (after)
+        g_print("\n");
     row(after ? "as weights" : "content", "%u weights; the largest is %.10g%s%s%s, which is %.3g %% of their sum",
         rows->len, most->weight, most->name ? " (" : "", most->name ? most->name : "", most->name ? ")" : "",
         100 * most->weight / total);
@@ -173,14 +190,21 @@ static bool show_weights(const char *path, bool sure, bool after)
 
 static bool show_values(const char *path)
 {
-    static const struct { Unit unit; double factor; const char *name, *line; } kinds[] = {
-        { UNIT_TIME, 1e6, "ms", "latency" }, { UNIT_SIZE, 1, "B", "size" }, { UNIT_BANDWIDTH, 1e6, "Mbit/s", "upload" },
+    static const struct {
+        Unit unit;
+        double factor;
+        const char *name, *line;
+    } kinds[] = {
+        { UNIT_TIME, 1e6, "ms", "latency" },
+        { UNIT_SIZE, 1, "B", "size" },
+        { UNIT_BANDWIDTH, 1e6, "Mbit/s", "upload" },
     };
     g_autofree char *call = g_strdup_printf("empirical(%s)", path);
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
         Distribution law;
         listen_to_loader();
-        if (!distribution_parse(call, kinds[i].unit, NULL, &law, NULL)) continue;
+        if (!distribution_parse(call, kinds[i].unit, NULL, &law, NULL))
+            continue;
         row("content", "%u values from %g to %g %s", law.count, law.values[0] / kinds[i].factor,
             law.values[law.count - 1] / kinds[i].factor, kinds[i].name);
         show_reading();
@@ -203,7 +227,8 @@ void topology_show_node_weights(const char *path, unsigned nodes)
 {
     listen_to_loader();
     g_autoptr(GArray) rows = weights_load(path, NULL);
-    if (done(rows && rows->len == nodes)) row("in [overlay]", "weights = %s", path);
+    if (done(rows && rows->len == nodes))
+        row("in [overlay]", "weights = %s", path);
 }
 
 /* Returns the unit of the latencies, if the title of their column names it; else NULL. */
@@ -211,7 +236,8 @@ static const char *unit_of_latencies(void)
 {
     const char *start = strstr(roles, "latency: column '");
     g_autofree char *title = start ? g_strdup(start + strlen("latency: column '")) : NULL;
-    if (title) title[strlen(title) - 1] = '\0';
+    if (title)
+        title[strlen(title) - 1] = '\0';
     const char *unit = title ? title_unit(title, UNIT_TIME) : NULL;
     return unit && strlen(unit) < 3 && g_str_has_suffix(unit, "s") ? unit : NULL;
 }
@@ -225,7 +251,8 @@ static bool is_connected(const Latencies *l)
     seen[0] = true;
     for (uint32_t i = 0; i < count; i++)
         for (size_t a = queue[i], b = 0; b < l->rows; b++) {
-            if (seen[b] || (isnan(l->cells[a * l->rows + b]) && isnan(l->cells[b * l->rows + a]))) continue;
+            if (seen[b] || (isnan(l->cells[a * l->rows + b]) && isnan(l->cells[b * l->rows + a])))
+                continue;
             seen[b] = true;
             queue[count++] = (uint32_t)b;
         }
@@ -237,31 +264,46 @@ bool topology_show_latencies(const char *path, bool after_graph)
     listen_to_loader();
     LatencyFile file = { .path = path };
     g_autoptr(Latencies) l = latencies_load(&file, NULL);
-    if (!l) file.repeats = REPEATS_MEDIAN, l = latencies_load(&file, NULL);
-    if (!l) return done(false);
+    if (!l)
+        file.repeats = REPEATS_MEDIAN, l = latencies_load(&file, NULL);
+    if (!l)
+        return done(false);
     double least = INFINITY, most = -INFINITY, pairs = (double)l->rows * (l->rows - 1);
     for (size_t i = 0; i < (size_t)l->rows * l->rows; i++)
-        if (i % (l->rows + 1)) least = fmin(least, l->cells[i]), most = fmax(most, l->cells[i]);
+        if (i % (l->rows + 1))
+            least = fmin(least, l->cells[i]), most = fmax(most, l->cells[i]);
     uint64_t holes = latencies_holes(l);
-    if (least > most || (after_graph && least == 1 && most == 1)) return done(false);
+    if (least > most || (after_graph && least == 1 && most == 1))
+        return done(false);
     const char *unit = unit_of_latencies(), *value = strstr(roles, "latency: column '");
     const char *rtt = value && title_is_round_trip(value) ? "rtt" : NULL;
-    if (after_graph) g_print("\n");
+    if (after_graph)
+        g_print("\n");
     row(after_graph ? "as latencies" : "content", "latencies between %u places%s%s%s, from %g to %g", l->rows,
         l->names ? " (the first is " : "", l->names ? l->names[0] : "", l->names ? ")" : "", least, most);
-    if (holes) row("missing", "%" G_GUINT64_FORMAT " of %.0f ordered pairs", holes, pairs);
+    if (holes)
+        row("missing", "%" G_GUINT64_FORMAT " of %.0f ordered pairs", holes, pairs);
     show_reading();
     row("note", "%s", l->notes->str);
     row("in [network]", "latency = matrix(%s, %s, %s%s%s)", path, unit ? unit : "ms", rtt ? rtt : "one-way",
         file.repeats ? ", repeats = median" : "", is_connected(l) ? "" : ", missing = drop");
-    if (!unit) row("", "if the values are not in ms, write ns, us or s");
-    if (!rtt) row("", "if they are round-trip times, write rtt in place of one-way");
+    if (!unit)
+        row("", "if the values are not in ms, write ns, us or s");
+    if (!rtt)
+        row("", "if they are round-trip times, write rtt in place of one-way");
     return done(true);
 }
 
 /* What the first lines of a file say about it. */
 typedef enum {
-    LIKE_ANY, LIKE_GRAPH, LIKE_CITIES, LIKE_CLASSES, LIKE_TRACE, LIKE_POINTS, LIKE_MATRIX, LIKE_WEIGHTS
+    LIKE_ANY,
+    LIKE_GRAPH,
+    LIKE_CITIES,
+    LIKE_CLASSES,
+    LIKE_TRACE,
+    LIKE_POINTS,
+    LIKE_MATRIX,
+    LIKE_WEIGHTS
 } Like;
 
 /* True if a title means weights.  Links have weights too, so the title `weight` needs one row per name. */
@@ -270,15 +312,19 @@ static bool has_weights(Sheet *table)
     static const SheetColumn wanted = { "", WEIGHT_TITLES, false, title_rank_weight };
     guint column, ends[2], header = sheet_find_header(table, &wanted, 1, &column), names = 0;
     if (header == SHEET_NONE || pair_ends_find(table, ends, true) != SHEET_NONE ||
-        !sheet_has_numbers(table, header + 1, column)) return false;
-    if (table->width < 3 || !title_match(sheet_cell(table, header, column), "weight|value|count")) return true;
+        !sheet_has_numbers(table, header + 1, column))
+        return false;
+    if (table->width < 3 || !title_match(sheet_cell(table, header, column), "weight|value|count"))
+        return true;
     for (guint c = 0; c < table->width; c++)
         names += c != column && title_match(sheet_cell(table, header, c), NAME_TITLES "|index") > TITLE_PART;
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint r = header + 1; r < table->rows; r++)
-        if (!g_hash_table_add(seen, (char *)sheet_cell(table, r, 0))) return false;
+        if (!g_hash_table_add(seen, (char *)sheet_cell(table, r, 0)))
+            return false;
     for (guint r = header + 1; r < table->rows && column != 1; r++)
-        if (g_hash_table_contains(seen, sheet_cell(table, r, 1))) return false;
+        if (g_hash_table_contains(seen, sheet_cell(table, r, 1)))
+            return false;
     return names > 0;
 }
 
@@ -304,18 +350,25 @@ static Like first_look(const char *path)
     g_auto(Text) text = { 0 }, start = { 0 };
     g_auto(Sheet) table = { 0 };
     guint found[2];
-    if (!text_open(&text, path, NULL)) return LIKE_GRAPH;
+    if (!text_open(&text, path, NULL))
+        return LIKE_GRAPH;
     start.next = start.data = g_utf8_make_valid(text.data, (gssize)MIN(text.size, 4000));
     start.file = g_strdup(path);
     bool nested = json_begins(text.data) || text_is_yaml(&text);
-    if (nested && has_graph_keys(start.data)) return LIKE_GRAPH;
-    if (g_str_has_suffix(path, ".avt") || g_str_has_suffix(path, ".avt.gz")) return LIKE_TRACE;
-    if (text.size > 1000000 && !g_regex_match_simple(words, start.data, G_REGEX_CASELESS, 0)) return LIKE_GRAPH;
-    if (!sheet_read(&table, nested ? &text : &start, 2, NULL)) return LIKE_ANY;
-    if (pair_ends_find(&table, found, false) != SHEET_NONE) return LIKE_GRAPH;
+    if (nested && has_graph_keys(start.data))
+        return LIKE_GRAPH;
+    if (g_str_has_suffix(path, ".avt") || g_str_has_suffix(path, ".avt.gz"))
+        return LIKE_TRACE;
+    if (text.size > 1000000 && !g_regex_match_simple(words, start.data, G_REGEX_CASELESS, 0))
+        return LIKE_GRAPH;
+    if (!sheet_read(&table, nested ? &text : &start, 2, NULL))
+        return LIKE_ANY;
+    if (pair_ends_find(&table, found, false) != SHEET_NONE)
+        return LIKE_GRAPH;
     for (Like like = LIKE_CITIES; like <= LIKE_POINTS; like++)
         if (sheet_find_header(&table, titles[like], 2, found) == 0 &&
-            (like != LIKE_POINTS || sheet_has_numbers(&table, 1, found[0]))) return like;
+            (like != LIKE_POINTS || sheet_has_numbers(&table, 1, found[0])))
+            return like;
     return latencies_is_matrix(&table) ? LIKE_MATRIX : has_weights(&table) ? LIKE_WEIGHTS : LIKE_ANY;
 }
 
@@ -323,13 +376,19 @@ static void explain_failure(const char *path, Like like, GError **error)
 {
     GError *reason = NULL;
     uint32_t count;
-    g_autoptr(GArray) places = like == LIKE_CITIES ? cities_load(path, &reason)
-                             : like == LIKE_POINTS ? coordinates_load(path, &reason) : NULL;
-    if (like == LIKE_CLASSES) g_free(network_classes_read(path, &count, &reason));
-    if (like == LIKE_TRACE) trace_free(trace_load(path, strstr(path, ".avt") ? TRACE_AVT : TRACE_LIST, &reason));
-    if (like == LIKE_WEIGHTS) places = weights_load(path, &reason);
-    if (like == LIKE_MATRIX) latencies_free(latencies_load(&(LatencyFile){ .path = path }, &reason));
-    if (!reason) return;
+    g_autoptr(GArray) places = like == LIKE_CITIES   ? cities_load(path, &reason)
+                               : like == LIKE_POINTS ? coordinates_load(path, &reason)
+                                                     : NULL;
+    if (like == LIKE_CLASSES)
+        g_free(network_classes_read(path, &count, &reason));
+    if (like == LIKE_TRACE)
+        trace_free(trace_load(path, strstr(path, ".avt") ? TRACE_AVT : TRACE_LIST, &reason));
+    if (like == LIKE_WEIGHTS)
+        places = weights_load(path, &reason);
+    if (like == LIKE_MATRIX)
+        latencies_free(latencies_load(&(LatencyFile){ .path = path }, &reason));
+    if (!reason)
+        return;
     g_clear_error(error);
     g_propagate_error(error, reason);
 }
@@ -337,7 +396,8 @@ static void explain_failure(const char *path, Like like, GError **error)
 /* A list of validators can have both their places and their stakes. */
 static bool show_places(const char *path)
 {
-    if (!show_cities(path, true)) return false;
+    if (!show_cities(path, true))
+        return false;
     const char *weight = strstr(roles, "weight: column '");
     if (weight && title_match(weight + strlen("weight: column "), "stake|power|tokens|balance"))
         show_weights(path, true, true);
@@ -348,32 +408,41 @@ static bool show_places(const char *path)
 static bool is_connected_graph(const char *path, const char *column)
 {
     g_autoptr(Topology) topology = topology_load(path, FORMAT_AUTO, NULL);
-    if (!topology || (column && !topology_column(topology, column))) return false;
+    if (!topology || (column && !topology_column(topology, column)))
+        return false;
     g_autofree uint32_t *labels = g_new(uint32_t, topology->nodes);
     return graph_components(topology->graph, labels) == 1;
 }
 
-void topology_show_weights(const char *path) { (void)done(show_weights(path, true, true)); }
+void topology_show_weights(const char *path)
+{
+    (void)done(show_weights(path, true, true));
+}
 
 bool topology_show_table(const char *path, bool *also_weights, GError **error)
 {
     Like like = first_look(path);
-    *also_weights = like == LIKE_WEIGHTS && is_connected_graph(path, "weight");     /* as node,parent,weight */
-    if (like == LIKE_GRAPH || *also_weights) return false;
+    *also_weights = like == LIKE_WEIGHTS && is_connected_graph(path, "weight"); /* as node,parent,weight */
+    if (like == LIKE_GRAPH || *also_weights)
+        return false;
     if (done(show_trace(path, true) || show_places(path) || show_coordinates(path, true) || show_classes(path) ||
-             (like == LIKE_WEIGHTS && (show_values(path) || show_weights(path, true, false))))) return true;
+             (like == LIKE_WEIGHTS && (show_values(path) || show_weights(path, true, false)))))
+        return true;
     /* The titles of points and weights can also stand above links. */
     bool doubtful = like == LIKE_POINTS || like == LIKE_WEIGHTS;
-    if (like < LIKE_POINTS || (doubtful && !is_connected_graph(path, NULL))) explain_failure(path, like, error);
+    if (like < LIKE_POINTS || (doubtful && !is_connected_graph(path, NULL)))
+        explain_failure(path, like, error);
     return false;
 }
 
 bool topology_show_rest(const char *path, GError **error)
 {
     bool shown = topology_show_latencies(path, false) ||
-           done(show_cities(path, false) || show_values(path) || show_coordinates(path, false) || show_classes(path) ||
-                show_trace(path, false));
-    if (shown) g_clear_error(error);
-    else explain_failure(path, first_look(path), error);
+                 done(show_cities(path, false) || show_values(path) || show_coordinates(path, false) ||
+                      show_classes(path) || show_trace(path, false));
+    if (shown)
+        g_clear_error(error);
+    else
+        explain_failure(path, first_look(path), error);
     return shown;
 }

@@ -8,7 +8,7 @@
 #include "report/expectation.h"
 
 gboolean warnings_strict;
-static guint found;             /* number of warnings about results */
+static guint found; /* number of warnings about results */
 
 bool warnings_of_plan(const Plan *plan, GError **error)
 {
@@ -16,20 +16,23 @@ bool warnings_of_plan(const Plan *plan, GError **error)
         g_autofree char *all = g_strjoinv("\n", plan->warnings);
         return error_set(error, SIM_ERROR_SCENARIO, "%s", all);
     }
-    for (char *const *warning = plan->warnings; *warning; warning++) g_printerr("warning: %s\n", *warning);
+    for (char *const *warning = plan->warnings; *warning; warning++)
+        g_printerr("warning: %s\n", *warning);
     return true;
 }
 
 static void print_from(const GPtrArray *cautions, guint first)
 {
     (void)fflush(stdout);
-    for (guint i = first; i < cautions->len; i++) g_printerr("warning: %s\n", (char *)cautions->pdata[i]);
+    for (guint i = first; i < cautions->len; i++)
+        g_printerr("warning: %s\n", (char *)cautions->pdata[i]);
     found += cautions->len;
 }
 
 static void print_notes(const GPtrArray *notes)
 {
-    for (guint i = 0; i < notes->len; i++) g_printerr("note: %s\n", (char *)notes->pdata[i]);
+    for (guint i = 0; i < notes->len; i++)
+        g_printerr("note: %s\n", (char *)notes->pdata[i]);
 }
 
 void warnings_of_results(const Samples *samples, guint shown)
@@ -48,6 +51,7 @@ void warnings_of_expectations(const Plan *plan, const Samples *samples)
 
 bool warnings_conclude(GError **error)
 {
-    if (!warnings_strict || !found) return true;
+    if (!warnings_strict || !found)
+        return true;
     return error_set(error, SIM_ERROR_SCENARIO, "--strict: the results have %u warning%s", found, found > 1 ? "s" : "");
 }

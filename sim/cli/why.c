@@ -32,10 +32,12 @@ static const GOptionEntry options[] = {
 static bool read_node(const Scenario *scenario, NodeId *out, GError **error)
 {
     const Names *names = scenario_names(scenario);
-    if (!node) return true;
+    if (!node)
+        return true;
     g_autofree char *quoted = g_strconcat("\"", node, "\"", NULL);
     g_autofree char *number = names ? names_replace(names, quoted, error) : g_strdup(node);
-    if (!number) return g_prefix_error(error, "--node: "), false;
+    if (!number)
+        return g_prefix_error(error, "--node: "), false;
     return option_count("--node", number + (*number == 'n'), 0, scenario->nodes - 1, out, error);
 }
 
@@ -44,7 +46,8 @@ static bool check_workload(const Scenario *scenario, GError **error)
     g_autoptr(GString) known = g_string_new("");
     for (guint i = 0; workload && i < scenario->workloads->len; i++) {
         const char *name = ((const Part *)scenario->workloads->pdata[i])->name;
-        if (g_str_equal(name, workload)) return true;
+        if (g_str_equal(name, workload))
+            return true;
         g_string_append_printf(known, "%s%s", i ? ", " : "", name);
     }
     return !workload || g_str_has_prefix(workload, "protocol.") ||
@@ -55,12 +58,15 @@ static bool check_workload(const Scenario *scenario, GError **error)
 static bool choose(Plan *plan, Samples *samples, Trials *trials, WhyRun *run, GError **error)
 {
     uint64_t number;
-    if (samples && !only) return *run = replay_choose_stored(samples, plan), true;
-    if (!only) return replay_choose(plan, trials, run, error);
-    plan->precision = NAN;                      /* any replication can be repeated */
+    if (samples && !only)
+        return *run = replay_choose_stored(samples, plan), true;
+    if (!only)
+        return replay_choose(plan, trials, run, error);
+    plan->precision = NAN; /* any replication can be repeated */
     plan->first_replication = 0;
     plan->replications = UINT32_MAX;
-    if (!numbering_find(plan, only, &number, error)) return false;
+    if (!numbering_find(plan, only, &number, error))
+        return false;
     uint64_t group = number % numbering_groups(plan);
     *run = (WhyRun){ plan, (uint32_t)(group / plan->point_count), (uint32_t)(group % plan->point_count),
                      numbering_key(plan, number).replication };
@@ -71,7 +77,8 @@ static bool choose(Plan *plan, Samples *samples, Trials *trials, WhyRun *run, GE
 static void interrupt(int number)
 {
     static const char text[] = "\nbanyan: interrupted\n";
-    if (write(STDERR_FILENO, text, sizeof text - 1) < 0) _exit(1);
+    if (write(STDERR_FILENO, text, sizeof text - 1) < 0)
+        _exit(1);
     _exit(130);
 }
 
@@ -81,7 +88,8 @@ static Why *ask(const WhyRun *run, Trials *trials, GError **error)
     WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, workload, .patient = true };
     if (!question_can_repeat(run->plan, scenario, error) || !read_node(scenario, &question.node, error) ||
         !option_count("--publication", publication, 0, PUBLICATION_NONE - 1, &question.publication, error) ||
-        !check_workload(scenario, error)) return NULL;
+        !check_workload(scenario, error))
+        return NULL;
     (void)signal(SIGINT, interrupt);
     shortage_fail_on_failure();
     trials_expect(trials, 1);
@@ -97,7 +105,8 @@ static Slowest *variants_time(const Why *why, const WhyRun *run, guint *count)
     *count = plan->variant_count > 1 && !only && !publication ? MIN(plan->variant_count, VARIANTS_MOST) : 0;
     Slowest *means = g_new0(Slowest, *count + 1);
     for (guint v = 0; v < *count; v++) {
-        if (v == run->variant) means[v] = why->late->mean;
+        if (v == run->variant)
+            means[v] = why->late->mean;
         else if (question_can_repeat(plan, plan->scenarios[v * plan->point_count + run->point], NULL))
             means[v] = replay_mean_times(&(WhyRun){ plan, v, run->point, run->replication }, &question);
     }
@@ -107,20 +116,25 @@ static Slowest *variants_time(const Why *why, const WhyRun *run, guint *count)
 /* The answer stands without its picture, so a failure is an error only if the user has named the directory. */
 static bool draw(const Why *why, const WhyRun *run, const char *results, GError **error)
 {
-    if (!why->late || (!directory && (question_wants_json() || node))) return true;
-    g_autofree char *beside = !results ? NULL : g_file_test(results, G_FILE_TEST_IS_DIR) ? g_strdup(results)
-                                                                                         : g_path_get_dirname(results);
-    g_autofree char *place = directory ? g_strdup(directory) : beside ? g_build_filename(beside, "plots", NULL)
+    if (!why->late || (!directory && (question_wants_json() || node)))
+        return true;
+    g_autofree char *beside = !results                                   ? NULL
+                              : g_file_test(results, G_FILE_TEST_IS_DIR) ? g_strdup(results)
+                                                                         : g_path_get_dirname(results);
+    g_autofree char *place = directory ? g_strdup(directory)
+                             : beside  ? g_build_filename(beside, "plots", NULL)
                                        : g_strconcat("results/", run->plan->stem, "-why", NULL);
     g_autofree char *file = g_build_filename(place, "why.svg", NULL);
     guint count;
     g_autofree Slowest *variants = variants_time(why, run, &count);
     g_autoptr(GError) problem = NULL;
     if (database_make_directory(place, &problem) && why_draw(why, run, variants, count, file, &problem)) {
-        if (!question_wants_json()) printf("# Picture: %s\n", file);
+        if (!question_wants_json())
+            printf("# Picture: %s\n", file);
         return true;
     }
-    if (directory) return g_propagate_error(error, g_steal_pointer(&problem)), false;
+    if (directory)
+        return g_propagate_error(error, g_steal_pointer(&problem)), false;
     g_printerr("note: no picture was drawn: %s\n", problem->message);
     return true;
 }
@@ -130,25 +144,31 @@ static bool run(char **arguments, GError **error)
     Experiment experiment;
     WhyRun chosen;
     g_auto(GStrv) overrides = NULL;
-    if (!question_begin(&experiment, &overrides, error)) return false;
+    if (!question_begin(&experiment, &overrides, error))
+        return false;
     bool stored = is_results(arguments[0]);
     if (stored && *overrides)
-        return error_set(error, SIM_ERROR_SYNTAX, "--set and --seed cannot change stored results; name the scenario "
+        return error_set(error, SIM_ERROR_SYNTAX,
+                         "--set and --seed cannot change stored results; name the scenario "
                          "file");
     g_autoptr(Samples) samples = stored ? samples_read(arguments[0], SAMPLES_ALL, error) : NULL;
-    if (stored && !samples) return false;
+    if (stored && !samples)
+        return false;
     g_autoptr(Plan) plan = stored ? replay_plan(samples, error) : question_plan(&experiment, arguments[0], error);
     experiment.plan = plan;
     unsigned workers;
     if (!plan || !question_can_repeat(plan, plan->scenarios[0], error) ||
-        !experiment_workers(&experiment, &workers, error)) return false;
+        !experiment_workers(&experiment, &workers, error))
+        return false;
     Trials *trials = trials_new(workers, experiment.progress);
     g_autoptr(Why) why = choose(plan, samples, trials, &chosen, error) ? ask(&chosen, trials, error) : NULL;
     trials_free(trials);
-    if (!why) return false;
+    if (!why)
+        return false;
     double misses = stored && !publication && !workload ? replay_stored_misses(samples, &chosen) : NAN;
     if (!isnan(misses) && misses != (double)why->missed)
-        return error_set(error, SIM_ERROR_RESULT, "%s: the stored run has %.0f missing deliveries, but this version of "
+        return error_set(error, SIM_ERROR_RESULT,
+                         "%s: the stored run has %.0f missing deliveries, but this version of "
                          "banyan gives %" G_GUINT64_FORMAT "; run the scenario again, or name the scenario file",
                          arguments[0], misses, why->missed);
     question_print(question_wants_json() ? why_json(why, &chosen) : why_text(why, &chosen, print_width()));
@@ -173,5 +193,8 @@ const Command command_why = {
                "full.  Only those that add misses are blamed, at the place where they dropped a copy or had a node "
                "down.  A repeated run that becomes many times as large as the real one is stopped, unless --force is "
                "given; the answer then says what was not tried.",
-    .options = options, .least = 1, .most = 1, .run = run,
+    .options = options,
+    .least = 1,
+    .most = 1,
+    .run = run,
 };

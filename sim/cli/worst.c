@@ -31,8 +31,10 @@ static const GOptionEntry options[] = {
 
 static bool read_options(WorstAnswer *answer, Target *target, unsigned *budget, GError **error)
 {
-    if (!crashes == !cuts) return error_set(error, SIM_ERROR_SYNTAX, "worst: use either --crash K or --cut K");
-    if (at && !parse_duration(at, &target->at, error)) return g_prefix_error(error, "--at: "), false;
+    if (!crashes == !cuts)
+        return error_set(error, SIM_ERROR_SYNTAX, "worst: use either --crash K or --cut K");
+    if (at && !parse_duration(at, &target->at, error))
+        return g_prefix_error(error, "--at: "), false;
     answer->links = cuts != NULL;
     answer->replication = answer->plan->first_replication;
     return option_count(cuts ? "--cut" : "--crash", cuts ? cuts : crashes, 1, FAILURES_MOST, &answer->size, error) &&
@@ -59,7 +61,8 @@ static bool search(const Experiment *experiment, WorstAnswer *answer, GArray *fo
             return error_set(error, SIM_ERROR_RANGE, "--at %s: the run ends before this time; use an earlier one", at);
         trials_expect(trials, (uint64_t)budget * (plan->variant_count - target.variant));
         if (!question_can_repeat(plan, target.scenario, error) ||
-            !worst_search(&target, budget, &g_array_index(found, Worst, target.variant), error)) return false;
+            !worst_search(&target, budget, &g_array_index(found, Worst, target.variant), error))
+            return false;
     }
     return true;
 }
@@ -82,19 +85,24 @@ static bool run(char **arguments, GError **error)
 {
     Experiment experiment;
     g_auto(GStrv) overrides = NULL;
-    if (!question_begin(&experiment, &overrides, error)) return false;
+    if (!question_begin(&experiment, &overrides, error))
+        return false;
     g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], error);
-    if (!plan) return false;
+    if (!plan)
+        return false;
     g_autoptr(GArray) found = g_array_set_size(g_array_new(FALSE, TRUE, sizeof(Worst)), plan->variant_count);
     g_array_set_clear_func(found, (GDestroyNotify)worst_clear);
     WorstAnswer answer = { .plan = plan, .found = &g_array_index(found, Worst, 0) };
-    if (!search(&experiment, &answer, found, error)) return false;
+    if (!search(&experiment, &answer, found, error))
+        return false;
     question_print(question_wants_json() ? worst_json(&answer) : worst_text(&answer, print_width()));
     g_autofree char *place = directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-worst", NULL);
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     print_remarks(&answer);
-    if (!worst_draw(&answer, place, drawn, error)) return false;
-    if (!question_wants_json()) printf("# Picture: %s\n", (const char *)drawn->pdata[0]);
+    if (!worst_draw(&answer, place, drawn, error))
+        return false;
+    if (!question_wants_json())
+        printf("# Picture: %s\n", (const char *)drawn->pdata[0]);
     return true;
 }
 
@@ -109,5 +117,8 @@ const Command command_worst = {
                "overlay and of the paths that delivered.  Each is judged by a run, and the best are improved by "
                "exchanging one failure at a time.  Then a worse choice may exist.\n\n"
                "The result is repeated with new seeds of the protocol, which tells a weak spot from bad luck.",
-    .options = options, .least = 1, .most = 1, .run = run,
+    .options = options,
+    .least = 1,
+    .most = 1,
+    .run = run,
 };

@@ -4,15 +4,23 @@
 #include "core/param.h"
 
 typedef struct {
-    uint32_t length;            /* messages per burst; PARAM_NO_COUNT: no bursts */
+    uint32_t length; /* messages per burst; PARAM_NO_COUNT: no bursts */
     SimTime every;
 } Bursts;
 
 #define BURSTS_PARAMS(Config, field) \
-    { "burst", PARAM_COUNT, offsetof(Config, field.length), "off", 1, 4e9, \
-      "send in bursts of this many, one after the other as usual; needs `burst-every`", NULL }, \
-    { "burst-every", PARAM_DURATION, offsetof(Config, field.every), "off", 1, 1e18, \
-      "time from the beginning of one burst to that of the next", NULL }
+    { "burst", \
+      PARAM_COUNT, \
+      offsetof(Config, field.length), \
+      "off", \
+      1, \
+      4e9, \
+      "send in bursts of this many, one after the other as usual; needs `burst-every`", \
+      NULL }, \
+    { \
+        "burst-every", PARAM_DURATION, offsetof(Config, field.every), "off", 1, 1e18, \
+            "time from the beginning of one burst to that of the next", NULL \
+    }
 
 /* `gap` is the time between two messages of a burst, and `gap_key` its key. */
 void bursts_check(const Bursts *bursts, const Distribution *gap, const char *gap_key, const Keys *keys);

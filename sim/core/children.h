@@ -4,7 +4,7 @@
 #include <math.h>
 #include <stdint.h>
 
-#define CHILDREN_USE 0.8                        /* the share of an upload that the children get by default */
+#define CHILDREN_USE 0.8 /* the share of an upload that the children get by default */
 #define CHILDREN_USE_TEXT "80 %"
 #define CHILDREN_UNLIMITED UINT32_MAX
 
@@ -12,6 +12,6 @@
  * share of the upload that it may use. */
 static inline uint32_t children_for(double upload, double per_child)
 {
-    double children = upload / per_child * (1 + 1e-6);          /* a whole number stays whole, also if times are rounded */
+    double children = upload / per_child * (1 + 1e-6); /* a whole number stays whole, also if times are rounded */
     return children < CHILDREN_UNLIMITED ? (uint32_t)floor(children) : CHILDREN_UNLIMITED;
 }

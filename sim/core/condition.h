@@ -19,7 +19,7 @@
 #include "core/param.h"
 
 typedef struct {
-    const char *keys;           /* names of keys, separated by blanks */
+    const char *keys; /* names of keys, separated by blanks */
     const char *when;
 } KeyCondition;
 

@@ -5,12 +5,13 @@
 
 #include "core/error.h"
 
-static GHashTable *rows_of[DECLARED_SORTS];     /* each maps an owner to a GPtrArray of rows */
+static GHashTable *rows_of[DECLARED_SORTS]; /* each maps an owner to a GPtrArray of rows */
 static GError *first_fault;
 
 static void add(DeclaredSort sort, const void *owner, const void *row)
 {
-    if (!rows_of[sort]) rows_of[sort] = g_hash_table_new(NULL, NULL);
+    if (!rows_of[sort])
+        rows_of[sort] = g_hash_table_new(NULL, NULL);
     if (!g_hash_table_contains(rows_of[sort], owner))
         g_hash_table_insert(rows_of[sort], (gpointer)owner, g_ptr_array_new());
     g_ptr_array_add(g_hash_table_lookup(rows_of[sort], owner), (gpointer)row);
@@ -26,19 +27,22 @@ void declared_copy(const void *copy, const void *original)
 {
     const void *row;
     for (DeclaredSort sort = 0; sort < DECLARED_SORTS && copy != original; sort++)
-        for (unsigned i = 0; (row = declared_row(sort, original, i)); i++) add(sort, copy, row);
+        for (unsigned i = 0; (row = declared_row(sort, original, i)); i++)
+            add(sort, copy, row);
 }
 
 static void unknown(const char *macro, const char *noun, const char *name)
 {
-    if (first_fault) return;
+    if (first_fault)
+        return;
     error_set(&first_fault, SIM_ERROR_UNKNOWN, "%s names the %s '%s', which is not in its table; correct the name",
               macro, noun, name);
 }
 
 bool declared_names_check(GError **error)
 {
-    if (!first_fault) return true;
+    if (!first_fault)
+        return true;
     g_propagate_error(error, g_steal_pointer(&first_fault));
     return false;
 }
@@ -48,14 +52,17 @@ void declared_for_keys(DeclaredSort sort, const Param *params, const char *keys,
     g_auto(GStrv) names = g_strsplit(keys && *keys ? keys : " ", " ", -1);
     for (char **name = names; *name; name++) {
         const Param *param = params_find(params, *name);
-        if (param) add(sort, param, row);
-        else unknown(sort == DECLARED_FACT ? "KEY_FACTS" : "KEY_CONDITIONS", "key", *name);
+        if (param)
+            add(sort, param, row);
+        else
+            unknown(sort == DECLARED_FACT ? "KEY_FACTS" : "KEY_CONDITIONS", "key", *name);
     }
 }
 
 void key_facts_add(const Param *params, const KeyFact *rows, size_t count)
 {
-    for (size_t i = 0; i < count; i++) declared_for_keys(DECLARED_FACT, params, rows[i].keys, &rows[i]);
+    for (size_t i = 0; i < count; i++)
+        declared_for_keys(DECLARED_FACT, params, rows[i].keys, &rows[i]);
 }
 
 static void add_for_metrics(DeclaredSort sort, const MetricName *table, const char *metrics, const void *row)
@@ -63,40 +70,59 @@ static void add_for_metrics(DeclaredSort sort, const MetricName *table, const ch
     g_auto(GStrv) names = g_strsplit(metrics && *metrics ? metrics : " ", " ", -1);
     for (char **name = names; *name; name++) {
         const MetricName *metric = table;
-        while (metric->name && strcmp(metric->name, *name) != 0) metric++;
-        if (metric->name) add(sort, metric, row);
-        else unknown(sort == DECLARED_CASES ? "METRIC_CASES" : "METRIC_FACTS", "metric", *name);
+        while (metric->name && strcmp(metric->name, *name) != 0)
+            metric++;
+        if (metric->name)
+            add(sort, metric, row);
+        else
+            unknown(sort == DECLARED_CASES ? "METRIC_CASES" : "METRIC_FACTS", "metric", *name);
     }
 }
 
 void metric_cases_add(const MetricName *names, const MetricCases *rows, size_t count)
 {
-    for (size_t i = 0; i < count; i++) add_for_metrics(DECLARED_CASES, names, rows[i].metrics, &rows[i]);
+    for (size_t i = 0; i < count; i++)
+        add_for_metrics(DECLARED_CASES, names, rows[i].metrics, &rows[i]);
 }
 
 void metric_facts_add(const MetricName *names, const MetricFact *rows, size_t count)
 {
-    for (size_t i = 0; i < count; i++) add_for_metrics(DECLARED_METRIC_FACT, names, rows[i].metrics, &rows[i]);
+    for (size_t i = 0; i < count; i++)
+        add_for_metrics(DECLARED_METRIC_FACT, names, rows[i].metrics, &rows[i]);
 }
 
 void kind_traits_add(const Variant *kind, const KindTrait *rows, size_t count)
 {
-    for (size_t i = 0; i < count; i++) add(DECLARED_TRAIT, kind, &rows[i]);
+    for (size_t i = 0; i < count; i++)
+        add(DECLARED_TRAIT, kind, &rows[i]);
 }
 
-const KeyFact *key_fact(const Param *param, unsigned i) { return declared_row(DECLARED_FACT, param, i); }
-const MetricCases *metric_cases(const MetricName *metric) { return declared_row(DECLARED_CASES, metric, 0); }
-const KindTrait *kind_trait(const Variant *kind, unsigned i) { return declared_row(DECLARED_TRAIT, kind, i); }
+const KeyFact *key_fact(const Param *param, unsigned i)
+{
+    return declared_row(DECLARED_FACT, param, i);
+}
+const MetricCases *metric_cases(const MetricName *metric)
+{
+    return declared_row(DECLARED_CASES, metric, 0);
+}
+const KindTrait *kind_trait(const Variant *kind, unsigned i)
+{
+    return declared_row(DECLARED_TRAIT, kind, i);
+}
 
 static const KeyFact *fact_find(const Param *param, KeyFactKind fact)
 {
     const KeyFact *row;
     for (unsigned i = 0; (row = key_fact(param, i)); i++)
-        if (row->fact == fact) return row;
+        if (row->fact == fact)
+            return row;
     return NULL;
 }
 
-bool key_is(const Param *param, KeyFactKind fact) { return fact_find(param, fact) != NULL; }
+bool key_is(const Param *param, KeyFactKind fact)
+{
+    return fact_find(param, fact) != NULL;
+}
 
 const char *key_fact_value(const Param *param, KeyFactKind fact)
 {
@@ -108,15 +134,20 @@ bool metric_is(const MetricName *metric, MetricFactKind fact)
 {
     const MetricFact *row;
     for (unsigned i = 0; (row = declared_row(DECLARED_METRIC_FACT, metric, i)); i++)
-        if (row->fact == fact) return true;
+        if (row->fact == fact)
+            return true;
     return false;
 }
 
 bool key_fact_suits(KeyFactKind fact, ParamType type)
 {
-    if (fact == KEY_PERIOD) return type == PARAM_DURATION || type == PARAM_DURATION_LAW || type == PARAM_RATE;
-    if (fact == KEY_WAIT) return type == PARAM_DURATION || type == PARAM_DURATION_LAW;
-    if (fact == KEY_AMOUNT || fact == KEY_ROUGH_AMOUNT) return type == PARAM_COUNT || type == PARAM_SHARE;
-    if (fact == KEY_NODE) return type == PARAM_COUNT || type == PARAM_TEXT;
+    if (fact == KEY_PERIOD)
+        return type == PARAM_DURATION || type == PARAM_DURATION_LAW || type == PARAM_RATE;
+    if (fact == KEY_WAIT)
+        return type == PARAM_DURATION || type == PARAM_DURATION_LAW;
+    if (fact == KEY_AMOUNT || fact == KEY_ROUGH_AMOUNT)
+        return type == PARAM_COUNT || type == PARAM_SHARE;
+    if (fact == KEY_NODE)
+        return type == PARAM_COUNT || type == PARAM_TEXT;
     return fact >= KEY_PERIOD;
 }

@@ -24,7 +24,12 @@ const KindTrait *kind_trait(const Variant *kind, unsigned i);
 /* ---- for condition.c and the loader of plug-ins ---- */
 
 typedef enum {
-    DECLARED_CONDITION, DECLARED_FACT, DECLARED_CASES, DECLARED_METRIC_FACT, DECLARED_TRAIT, DECLARED_SORTS
+    DECLARED_CONDITION,
+    DECLARED_FACT,
+    DECLARED_CASES,
+    DECLARED_METRIC_FACT,
+    DECLARED_TRAIT,
+    DECLARED_SORTS
 } DeclaredSort;
 
 /* True if a key of this type can have the fact. */

@@ -5,10 +5,10 @@
 
 typedef struct {
     int line;
-    const char *section;        /* such as "failure storm"; may be NULL */
-    const char *key;            /* may be NULL */
-    const char *problem;        /* "[section] key: PROBLEM", without the file and the fix */
-    const char *text;           /* the whole message */
+    const char *section; /* such as "failure storm"; may be NULL */
+    const char *key;     /* may be NULL */
+    const char *problem; /* "[section] key: PROBLEM", without the file and the fix */
+    const char *text;    /* the whole message */
 } Fault;
 
 /* Returns fault number `i`, in the order of the lines; `i` must be below faults_count(). */

@@ -5,5 +5,11 @@
 
 static pid_t (*chosen)(void) = fork;
 
-pid_t process_fork(void) { return chosen(); }
-void process_fork_use(pid_t (*function)(void)) { chosen = function; }
+pid_t process_fork(void)
+{
+    return chosen();
+}
+void process_fork_use(pid_t (*function)(void))
+{
+    chosen = function;
+}

@@ -9,7 +9,8 @@
 static inline bool text_is_formula(const char *text)
 {
     char *end;
-    if (!*text || !strchr("=+-@\t\r", *text)) return false;
+    if (!*text || !strchr("=+-@\t\r", *text))
+        return false;
     g_ascii_strtod(text, &end);
     return end == text || *end;
 }

@@ -10,7 +10,7 @@ typedef struct {
     void (*part)(void *data, uint32_t begin, uint32_t end);
     void *data;
     uint32_t begin, end;
-    GThread *thread;            /* NULL: the calling thread does this range */
+    GThread *thread; /* NULL: the calling thread does this range */
 } Range;
 
 uint32_t parallel_allow(uint32_t threads)
@@ -39,10 +39,13 @@ void parallel_run(uint32_t threads, uint32_t count, void (*part)(void *data, uin
     for (uint32_t i = 0; i < threads; i++) {
         ranges[i] = (Range){ part, data, (uint32_t)((uint64_t)count * i / threads),
                              (uint32_t)((uint64_t)count * (i + 1) / threads), NULL };
-        if (i) ranges[i].thread = g_thread_try_new("part", range_do, &ranges[i], NULL);
+        if (i)
+            ranges[i].thread = g_thread_try_new("part", range_do, &ranges[i], NULL);
     }
     for (uint32_t i = 0; i < threads; i++) {
-        if (ranges[i].thread) g_thread_join(ranges[i].thread);
-        else range_do(&ranges[i]);
+        if (ranges[i].thread)
+            g_thread_join(ranges[i].thread);
+        else
+            range_do(&ranges[i]);
     }
 }

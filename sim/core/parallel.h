@@ -3,7 +3,7 @@
 #pragma once
 #include <stdint.h>
 
-extern uint64_t parallel_least_steps;           /* a thread gets at least this many steps; tests lower it */
+extern uint64_t parallel_least_steps; /* a thread gets at least this many steps; tests lower it */
 
 /* Sets how many threads the loops of the calling thread may use; at first, this is 1.  Returns the earlier number. */
 uint32_t parallel_allow(uint32_t threads);

@@ -3,12 +3,16 @@
 
 #include <string.h>
 
-static struct { const Param *params; const Preset *rows; } tables[8];
+static struct {
+    const Param *params;
+    const Preset *rows;
+} tables[8];
 
 void presets_add(const Param *params, const Preset *rows)
 {
     size_t i = 0;
-    while (tables[i].params) i++;
+    while (tables[i].params)
+        i++;
     g_assert(i + 1 < G_N_ELEMENTS(tables));
     tables[i].params = params;
     tables[i].rows = rows;
@@ -17,20 +21,24 @@ void presets_add(const Param *params, const Preset *rows)
 const Preset *presets_of(const Param *params)
 {
     size_t i = 0;
-    while (tables[i].params && tables[i].params != params) i++;
+    while (tables[i].params && tables[i].params != params)
+        i++;
     return tables[i].rows;
 }
 
 void preset_apply(const Param *params, const Keys *keys, void *config)
 {
     for (const Preset *row = presets_of(params); row->name; row++) {
-        if (g_strcmp0(row->name, keys_value(keys, "preset")) != 0) continue;
+        if (g_strcmp0(row->name, keys_value(keys, "preset")) != 0)
+            continue;
         g_auto(GStrv) values = g_strsplit(row->values, ", ", -1);
         for (char **value = values; *value; value++) {
             g_auto(GStrv) sides = g_strsplit(*value, " = ", 2);
-            if (keys_given(keys, sides[0])) continue;
+            if (keys_given(keys, sides[0]))
+                continue;
             const Param *param = params_find(params, sides[0]);
-            if (!param || !param_read(param, sides[1], NULL, config, NULL)) g_error("wrong preset: %s", *value);
+            if (!param || !param_read(param, sides[1], NULL, config, NULL))
+                g_error("wrong preset: %s", *value);
         }
     }
 }

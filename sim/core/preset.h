@@ -10,9 +10,9 @@
 #include "core/param.h"
 
 typedef struct {
-    const char *name;           /* value of the key `preset` */
+    const char *name; /* value of the key `preset` */
     const char *source;
-    const char *values;         /* "KEY = VALUE", separated by ", " */
+    const char *values; /* "KEY = VALUE", separated by ", " */
 } Preset;
 
 #define KEY_PRESETS(table, ...) \
@@ -22,8 +22,8 @@ typedef struct {
         presets_add(table, rows); \
     }
 
-void presets_add(const Param *params, const Preset *rows);      /* called by KEY_PRESETS */
-const Preset *presets_of(const Param *params);                  /* NULL: none; the last row has the name NULL */
+void presets_add(const Param *params, const Preset *rows); /* called by KEY_PRESETS */
+const Preset *presets_of(const Param *params);             /* NULL: none; the last row has the name NULL */
 
 /* Stores the values of the chosen preset in `config`, except for the keys that the section sets. */
 void preset_apply(const Param *params, const Keys *keys, void *config);

@@ -6,8 +6,10 @@
 size_t blank_length(const char *text)
 {
     const guchar *p = (const guchar *)text;
-    if (*p < 0x80) return g_ascii_isspace(*p) ? 1 : 0;
-    if (p[0] == 0xc2) return p[1] == 0xa0 ? 2 : 0;
+    if (*p < 0x80)
+        return g_ascii_isspace(*p) ? 1 : 0;
+    if (p[0] == 0xc2)
+        return p[1] == 0xa0 ? 2 : 0;
     bool wide = (p[0] == 0xe2 && p[1] == 0x80 && ((p[2] >= 0x80 && p[2] <= 0x8b) || p[2] == 0x8e || p[2] == 0xaf)) ||
                 (p[0] == 0xe3 && p[1] == 0x80 && p[2] == 0x80) || (p[0] == 0xef && p[1] == 0xbb && p[2] == 0xbf);
     return wide ? 3 : 0;
@@ -16,7 +18,8 @@ size_t blank_length(const char *text)
 static size_t blanks_length(const char *text)
 {
     size_t length = 0;
-    for (size_t one; (one = blank_length(text + length)); ) length += one;
+    for (size_t one; (one = blank_length(text + length));)
+        length += one;
     return length;
 }
 
@@ -24,10 +27,12 @@ char *blanks_trim(char *text)
 {
     text += blanks_length(text);
     char *end = text;
-    for (char *p = text; *p; ) {
+    for (char *p = text; *p;) {
         size_t blank = blank_length(p);
-        if (blank) p += blank;
-        else end = ++p;
+        if (blank)
+            p += blank;
+        else
+            end = ++p;
     }
     *end = '\0';
     return text;
@@ -36,21 +41,25 @@ char *blanks_trim(char *text)
 static size_t digits_length(const char *text)
 {
     size_t length = 0;
-    while (g_ascii_isdigit(text[length])) length++;
+    while (g_ascii_isdigit(text[length]))
+        length++;
     return length;
 }
 
 /* Returns the length of the mark at `text` if exactly three digits follow it, else 0. */
 static size_t group_length(const char *text)
 {
-    size_t length = *text && strchr(".,'_ ", *text) ? 1 : (guchar)*text < 0x80 ? 0
-                  : g_str_has_prefix(text, "’") ? 3 : blank_length(text);
+    size_t length = *text && strchr(".,'_ ", *text) ? 1
+                    : (guchar)*text < 0x80          ? 0
+                    : g_str_has_prefix(text, "’")   ? 3
+                                                    : blank_length(text);
     return length && digits_length(text + length) == 3 ? length : 0;
 }
 
 static bool append(Numeral *numeral, size_t *used, const char *text, size_t length)
 {
-    if (*used + length >= sizeof numeral->plain) return false;
+    if (*used + length >= sizeof numeral->plain)
+        return false;
     memcpy(numeral->plain + *used, text, length);
     *used += length;
     numeral->plain[*used] = '\0';
@@ -63,14 +72,17 @@ static bool read_groups(const char **at, Numeral *out, size_t *used)
 {
     const char *p = *at;
     char mark = *p;
-    if (!group_length(p)) return true;
+    if (!group_length(p))
+        return true;
     if (mark == '.' || mark == ',') {
         bool more = (p[4] == '.' || p[4] == ',') && g_ascii_isdigit(p[5]);
         out->doubtful = !more;
-        if (!more) return true;
+        if (!more)
+            return true;
     }
     for (size_t length; *p == mark && (length = group_length(p)); p += length + 3)
-        if (!append(out, used, p + length, 3)) return false;
+        if (!append(out, used, p + length, 3))
+            return false;
     /* 192.168.100.200 is an address. */
     if (mark == '.' && p - *at == 12 && *p != ',' && (*at)[1] != '0' && (*at)[5] != '0' && (*at)[9] != '0')
         return false;
@@ -81,19 +93,24 @@ static bool read_groups(const char **at, Numeral *out, size_t *used)
 bool numeral_read(const char *text, Numeral *out)
 {
     size_t used = 0, sign = *text == '-' || *text == '+';
-    if ((guchar)*text >= 0x80 && (g_str_has_prefix(text, "−") || g_str_has_prefix(text, "–"))) sign = 3;
+    if ((guchar)*text >= 0x80 && (g_str_has_prefix(text, "−") || g_str_has_prefix(text, "–")))
+        sign = 3;
     const char *p = text + sign;
     size_t whole = digits_length(p);
     out->mark = '\0';
     out->doubtful = false;
-    if (!whole && !(*p == '.' && g_ascii_isdigit(p[1]))) return false;
-    if (!append(out, &used, "-", sign && *text != '+') || !append(out, &used, p, whole)) return false;
+    if (!whole && !(*p == '.' && g_ascii_isdigit(p[1])))
+        return false;
+    if (!append(out, &used, "-", sign && *text != '+') || !append(out, &used, p, whole))
+        return false;
     bool groups = whole && whole <= 3 && *p != '0';
     p += whole;
-    if (groups && !read_groups(&p, out, &used)) return false;
+    if (groups && !read_groups(&p, out, &used))
+        return false;
     if ((*p == '.' || *p == ',') && g_ascii_isdigit(p[1])) {
         size_t places = digits_length(p + 1);
-        if (!append(out, &used, ".", 1) || !append(out, &used, p + 1, places)) return false;
+        if (!append(out, &used, ".", 1) || !append(out, &used, p + 1, places))
+            return false;
         out->mark = *p;
         p += places + 1;
     } else if (*p == '.' && p[1] != '.') {
@@ -102,7 +119,8 @@ bool numeral_read(const char *text, Numeral *out)
     size_t start = *p == 'e' || *p == 'E' ? 1u + (p[1] == '-' || p[1] == '+') : 0;
     size_t exponent = start ? digits_length(p + start) : 0;
     if (exponent) {
-        if (!append(out, &used, p, start + exponent)) return false;
+        if (!append(out, &used, p, start + exponent))
+            return false;
         out->doubtful = false;
         p += start + exponent;
     }
@@ -113,13 +131,17 @@ bool numeral_read(const char *text, Numeral *out)
 void numeral_as_thousands(Numeral *numeral)
 {
     char *point = strchr(numeral->plain, '.');
-    if (point) memmove(point, point + 1, strlen(point));
+    if (point)
+        memmove(point, point + 1, strlen(point));
     numeral->mark = '\0';
     numeral->doubtful = false;
 }
 
 /* The case of `exact` matters, because b is a bit and B a byte.  That of `others` does not. */
-static const struct { Unit unit; const char *name, *exact, *others; } units[] = {
+static const struct {
+    Unit unit;
+    const char *name, *exact, *others;
+} units[] = {
     { UNIT_TIME, "ns", "", "|nsec|nsecs|nanosecond|nanoseconds|nanos|" },
     { UNIT_TIME, "us", "", "|µs|μs|usec|usecs|µsec|μsec|microsecond|microseconds|micros|" },
     { UNIT_TIME, "ms", "", "|msec|msecs|millisecond|milliseconds|millis|" },
@@ -131,7 +153,9 @@ static const struct { Unit unit; const char *name, *exact, *others; } units[] = 
     { UNIT_SIZE, "kB", "|kB|KB|kb|", "|kbyte|kbytes|kilobyte|kilobytes|" },
     { UNIT_SIZE, "MB", "|MB|mb|", "|mbyte|mbytes|megabyte|megabytes|" },
     { UNIT_SIZE, "GB", "|GB|gb|", "|gbyte|gbytes|gigabyte|gigabytes|" },
-    { UNIT_SIZE, "KiB", "", "" }, { UNIT_SIZE, "MiB", "", "" }, { UNIT_SIZE, "GiB", "", "" },
+    { UNIT_SIZE, "KiB", "", "" },
+    { UNIT_SIZE, "MiB", "", "" },
+    { UNIT_SIZE, "GiB", "", "" },
     { UNIT_BANDWIDTH, "bit/s", "|bps|b/s|", "|bits/s|bit/sec|bits/sec|" },
     { UNIT_BANDWIDTH, "kbit/s", "|kbps|Kbps|kb/s|Kb/s|", "|kbit|kbits/s|kbit/sec|kbits/sec|" },
     { UNIT_BANDWIDTH, "Mbit/s", "|Mbps|mbps|Mb/s|", "|mbit|mbits/s|mbit/sec|mbits/sec|" },
@@ -149,16 +173,21 @@ static const struct { Unit unit; const char *name, *exact, *others; } units[] = 
 const char *unit_spelled(const char *word, Unit unit)
 {
     char framed[24];
-    if (!*word || strlen(word) + 3 > sizeof framed || strchr(word, '|')) return NULL;
+    if (!*word || strlen(word) + 3 > sizeof framed || strchr(word, '|'))
+        return NULL;
     for (size_t i = 0; i < G_N_ELEMENTS(units); i++)
-        if (units[i].unit == unit && strcmp(word, units[i].name) == 0) return units[i].name;
+        if (units[i].unit == unit && strcmp(word, units[i].name) == 0)
+            return units[i].name;
     g_snprintf(framed, sizeof framed, "|%s|", word);
     for (size_t i = 0; i < G_N_ELEMENTS(units); i++)
-        if (units[i].unit == unit && strstr(units[i].exact, framed)) return units[i].name;
-    for (char *p = framed; *p; p++) *p = g_ascii_tolower(*p);
+        if (units[i].unit == unit && strstr(units[i].exact, framed))
+            return units[i].name;
+    for (char *p = framed; *p; p++)
+        *p = g_ascii_tolower(*p);
     for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
         bool any_case = !strchr(units[i].exact, 'B') && g_ascii_strcasecmp(word, units[i].name) == 0;
-        if (units[i].unit == unit && (any_case || strstr(units[i].others, framed))) return units[i].name;
+        if (units[i].unit == unit && (any_case || strstr(units[i].others, framed)))
+            return units[i].name;
     }
     return NULL;
 }
@@ -166,30 +195,37 @@ const char *unit_spelled(const char *word, Unit unit)
 bool unit_is_known(const char *word)
 {
     for (Unit unit = UNIT_TIME; unit <= UNIT_SHARE; unit++)
-        if (unit_spelled(word, unit)) return true;
+        if (unit_spelled(word, unit))
+            return true;
     return false;
 }
 
 char *name_tidy(const char *name)
 {
     const char *p = name;
-    while ((*p > ' ' && (guchar)*p < 0x80) || (*p == ' ' && p > name && (guchar)p[1] > ' ')) p++;
-    if (!*p) return NULL;
+    while ((*p > ' ' && (guchar)*p < 0x80) || (*p == ' ' && p > name && (guchar)p[1] > ' '))
+        p++;
+    if (!*p)
+        return NULL;
     g_autoptr(GString) words = g_string_new(NULL);
-    for (p = name + blanks_length(name); *p; ) {
+    for (p = name + blanks_length(name); *p;) {
         size_t blanks = blanks_length(p);
-        if (!blanks) g_string_append_c(words, *p++);
-        else if (*(p += blanks)) g_string_append_c(words, ' ');
+        if (!blanks)
+            g_string_append_c(words, *p++);
+        else if (*(p += blanks))
+            g_string_append_c(words, ' ');
     }
     char *tidy = g_utf8_validate(words->str, -1, NULL) ? g_utf8_normalize(words->str, -1, G_NORMALIZE_NFC) : NULL;
-    if (tidy && strcmp(tidy, name) == 0) g_clear_pointer(&tidy, g_free);
+    if (tidy && strcmp(tidy, name) == 0)
+        g_clear_pointer(&tidy, g_free);
     return tidy;
 }
 
 char *name_folded(const char *name)
 {
     g_autofree char *tidy = name_tidy(name);
-    if (tidy) name = tidy;
+    if (tidy)
+        name = tidy;
     return g_str_is_ascii(name) || !g_utf8_validate(name, -1, NULL) ? g_ascii_strdown(name, -1)
                                                                     : g_utf8_casefold(name, -1);
 }
@@ -203,7 +239,8 @@ char *names_case_note(char *const *names, size_t count)
         g_hash_table_insert(seen, folded, names[i]);
         if (other && strcmp(other, names[i]) != 0)
             return g_strdup_printf("%s and %s differ only in case, and count as two names; if they are one, spell "
-                                   "them alike", other, names[i]);
+                                   "them alike",
+                                   other, names[i]);
     }
     return NULL;
 }
@@ -214,9 +251,11 @@ char *quotes_removed(const char *text)
         { "\"", "\"" }, { "'", "'" }, { "“", "”" }, { "„", "“" }, { "‘", "’" }, { "`", "`" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++) {
-        if (!g_str_has_prefix(text, pairs[i][0])) continue;
+        if (!g_str_has_prefix(text, pairs[i][0]))
+            continue;
         const char *start = text + strlen(pairs[i][0]), *end = strstr(start, pairs[i][1]);
-        if (end && end > start && !end[strlen(pairs[i][1])]) return g_strndup(start, (gsize)(end - start));
+        if (end && end > start && !end[strlen(pairs[i][1])])
+            return g_strndup(start, (gsize)(end - start));
     }
     return g_strdup(text);
 }
@@ -224,9 +263,11 @@ char *quotes_removed(const char *text)
 char *path_typed(const char *text, const char *directory)
 {
     g_autofree char *exact = g_canonicalize_filename(text, directory), *copy = g_strdup(text);
-    if (g_file_test(exact, G_FILE_TEST_EXISTS)) return g_steal_pointer(&exact);
+    if (g_file_test(exact, G_FILE_TEST_EXISTS))
+        return g_steal_pointer(&exact);
     char *comment = strstr(copy, " ;");
-    if (comment) *comment = '\0';
+    if (comment)
+        *comment = '\0';
     g_autofree char *name = g_strdelimit(quotes_removed(blanks_trim(copy)), "\\", '/');
     g_autofree char *full = g_str_has_prefix(name, "~/") ? g_build_filename(g_get_home_dir(), name + 2, NULL) : NULL;
     return g_canonicalize_filename(full ? full : name, directory);

@@ -6,10 +6,10 @@
 
 /* A number as it is written, such as "1,5", "1 200.5" or "−3e2". */
 typedef struct {
-    char plain[64];             /* the number for g_ascii_strtod(): no groups, and a point as decimal mark */
-    const char *rest;           /* the text after the number and the blanks that follow it, such as a unit */
-    char mark;                  /* the decimal mark: '.', ',' or 0 */
-    bool doubtful;              /* the mark could also separate thousands, as in 1,200 */
+    char plain[64];   /* the number for g_ascii_strtod(): no groups, and a point as decimal mark */
+    const char *rest; /* the text after the number and the blanks that follow it, such as a unit */
+    char mark;        /* the decimal mark: '.', ',' or 0 */
+    bool doubtful;    /* the mark could also separate thousands, as in 1,200 */
 } Numeral;
 
 /* Reads the number at the start of `text`.  False if there is none, or if its groups do not have three digits. */

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/synonym.h"
 
-static GHashTable *synonyms;    /* maps a Variant to its names */
+static GHashTable *synonyms; /* maps a Variant to its names */
 
 void kind_synonyms_add(const Variant *kind, const char *names)
 {
-    if (!synonyms) synonyms = g_hash_table_new(NULL, NULL);
+    if (!synonyms)
+        synonyms = g_hash_table_new(NULL, NULL);
     g_hash_table_insert(synonyms, (gpointer)kind, (gpointer)names);
 }
 

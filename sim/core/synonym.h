@@ -7,7 +7,10 @@
 #include "core/variant.h"
 
 #define KIND_SYNONYMS(kind, names) \
-    static __attribute__((constructor)) void kind##_synonyms_add(void) { kind_synonyms_add(&(kind).variant, names); }
+    static __attribute__((constructor)) void kind##_synonyms_add(void) \
+    { \
+        kind_synonyms_add(&(kind).variant, names); \
+    }
 
 void kind_synonyms_add(const Variant *kind, const char *names);
 

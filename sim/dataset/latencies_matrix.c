@@ -10,9 +10,9 @@ typedef struct {
     Sheet *table;
     const LatencyFile *file;
     GError **error;
-    guint from, columns;        /* the first column with values, and the number of such columns */
-    GPtrArray *names;           /* the name of each place; the first `columns` places are the columns */
-    guint *places;              /* the place of each row */
+    guint from, columns; /* the first column with values, and the number of such columns */
+    GPtrArray *names;    /* the name of each place; the first `columns` places are the columns */
+    guint *places;       /* the place of each row */
 } Matrix;
 
 static guint find_name(GHashTable *index, const char *name)
@@ -26,7 +26,7 @@ static bool match_labels(Matrix *m, guint column, guint *row_of)
     Sheet *table = m->table;
     g_autoptr(GHashTable) exact = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) folded = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    for (guint c = m->columns; c-- > 0; ) {
+    for (guint c = m->columns; c-- > 0;) {
         g_hash_table_insert(exact, m->names->pdata[c], GUINT_TO_POINTER(c + 1));
         g_hash_table_insert(folded, name_folded(m->names->pdata[c]), GUINT_TO_POINTER(c + 1));
     }
@@ -36,14 +36,18 @@ static bool match_labels(Matrix *m, guint column, guint *row_of)
         guint found = in_place ? row + 1 : find_name(exact, name);
         /* The label of a row can end with that of its column, as in "US East (Ohio) us-east-2". */
         guint code = !found && strchr(name, ' ') ? find_name(exact, strrchr(name, ' ') + 1) : 0;
-        if (code && row_of[code - 1] == SHEET_NONE && strpbrk(m->names->pdata[code - 1], "-0123456789")) found = code;
+        if (code && row_of[code - 1] == SHEET_NONE && strpbrk(m->names->pdata[code - 1], "-0123456789"))
+            found = code;
         if (!found && (found = find_name(folded, lower)))
             sheet_note(table, "the row %s is read as that of the column %s", name, (char *)m->names->pdata[found - 1]);
         m->places[row] = found - 1;
-        if (!found) continue;
+        if (!found)
+            continue;
         if (row_of[found - 1] != SHEET_NONE)
-            return sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error, "the row %s is repeated; it is also in line %u; "
-                               "remove one", name, sheet_row(table, row_of[found - 1])->line);
+            return sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error,
+                               "the row %s is repeated; it is also in line %u; "
+                               "remove one",
+                               name, sheet_row(table, row_of[found - 1])->line);
         row_of[found - 1] = row;
     }
     return true;
@@ -53,16 +57,19 @@ static bool match_labels(Matrix *m, guint column, guint *row_of)
 static bool fits_diagonal(const Matrix *m, guint row)
 {
     double own, other;
-    if (!latency_value(m->table, row, m->from + row, m->file, &own, NULL)) return false;
+    if (!latency_value(m->table, row, m->from + row, m->file, &own, NULL))
+        return false;
     for (guint c = 0; c < m->columns; c++)
-        if (latency_value(m->table, row, m->from + c, m->file, &other, NULL) && other < own) return false;
+        if (latency_value(m->table, row, m->from + c, m->file, &other, NULL) && other < own)
+            return false;
     return true;
 }
 
 static bool has_latencies(const Matrix *m, guint row)
 {
     for (guint c = 0; c < m->columns; c++)
-        if (!latency_is_missing(sheet_cell(m->table, row, m->from + c))) return true;
+        if (!latency_is_missing(sheet_cell(m->table, row, m->from + c)))
+            return true;
     return false;
 }
 
@@ -81,21 +88,29 @@ static bool place_rows(Matrix *m, guint column)
     Sheet *table = m->table;
     g_autofree guint *row_of = g_new(guint, m->columns);
     guint renamed = 0, added = 0, lacking = 0;
-    for (guint c = 0; c < m->columns; c++) row_of[c] = SHEET_NONE;
-    if (!match_labels(m, column, row_of)) return false;
+    for (guint c = 0; c < m->columns; c++)
+        row_of[c] = SHEET_NONE;
+    if (!match_labels(m, column, row_of))
+        return false;
     for (guint row = 0; row < table->rows; row++) {
-        if (m->places[row] != SHEET_NONE) continue;
+        if (m->places[row] != SHEET_NONE)
+            continue;
         g_autofree char *name = sheet_name(table, row, column);
         if (table->rows == m->columns && row_of[row] == SHEET_NONE && fits_diagonal(m, row)) {
             if (!renamed++)
-                sheet_note(table, "rows whose label no column has are matched by position: the row %s with the column "
-                           "%s", name, (char *)m->names->pdata[row]);
+                sheet_note(table,
+                           "rows whose label no column has are matched by position: the row %s with the column "
+                           "%s",
+                           name, (char *)m->names->pdata[row]);
             m->places[row] = row_of[row] = row;
             continue;
         }
-        if (is_sum(name) || !has_latencies(m, row)) continue; /* pandas puts the name of its index in such a row */
-        if (!*name) return sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error, "the row has no label; add one");
-        if (!added++) sheet_note(table, "the row %s has no column", name);
+        if (is_sum(name) || !has_latencies(m, row))
+            continue; /* pandas puts the name of its index in such a row */
+        if (!*name)
+            return sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error, "the row has no label; add one");
+        if (!added++)
+            sheet_note(table, "the row %s has no column", name);
         m->places[row] = m->names->len;
         g_ptr_array_add(m->names, g_steal_pointer(&name));
     }
@@ -121,21 +136,30 @@ static Latencies *read_cells(Matrix *m, bool labelled)
     Sheet *table = m->table;
     size_t places = MAX(m->columns, m->names->len);
     for (guint row = 0; row < table->rows; row++) {
-        if (!sheet_check_row(table, row, least_cells(m, row, labelled), m->error)) return NULL;
+        if (!sheet_check_row(table, row, least_cells(m, row, labelled), m->error))
+            return NULL;
         if (!labelled && row == m->columns)
-            return sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error, "more lines than the %u columns; use a square "
-                               "matrix", m->columns), NULL;
+            return sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error,
+                               "more lines than the %u columns; use a square "
+                               "matrix",
+                               m->columns),
+                   NULL;
     }
     if (labelled ? places > 4 * (size_t)MIN(table->rows, m->columns) + 100 || places > LATENCIES_MOST_ROWS
                  : table->rows < m->columns)
-        return text_fault(table->text, SIM_ERROR_SYNTAX, m->error, "%u lines, but %u columns; use a square matrix, or "
-                          "add form = pairs", table->rows, m->columns), NULL;
-    g_autoptr(Latencies) l = latencies_new((uint32_t)places, g_new(double, places * places));
-    for (size_t i = 0; i < places * places; i++) l->cells[i] = NAN;
+        return text_fault(table->text, SIM_ERROR_SYNTAX, m->error,
+                          "%u lines, but %u columns; use a square matrix, or "
+                          "add form = pairs",
+                          table->rows, m->columns),
+               NULL;
+    g_autoptr(Latencies) l = latencies_new((uint32_t)places, g_new(double, places *places));
+    for (size_t i = 0; i < places * places; i++)
+        l->cells[i] = NAN;
     for (guint row = 0; row < table->rows; row++)
         for (guint c = 0; c < m->columns && m->places[row] != SHEET_NONE; c++) {
             double *cell = &l->cells[m->places[row] * places + c];
-            if (!latency_value(table, row, m->from + c, m->file, cell, m->error)) return NULL;
+            if (!latency_value(table, row, m->from + c, m->file, cell, m->error))
+                return NULL;
             if (isnan(*cell) && c != m->places[row])
                 l->zeros += latency_is_lost_zero(sheet_cell(table, row, m->from + c), m->file);
         }
@@ -148,7 +172,8 @@ static bool has_texts(const Sheet *table, guint column)
     bool texts = false;
     for (guint row = 0; row < table->rows; row++) {
         const char *cell = sheet_cell(table, row, column);
-        if (g_ascii_isdigit(*cell) || cell_is_quantity(cell)) return false;
+        if (g_ascii_isdigit(*cell) || cell_is_quantity(cell))
+            return false;
         texts = texts || !latency_is_missing(cell);
     }
     return texts;
@@ -161,7 +186,8 @@ static void find_values(Matrix *m, guint labels)
     bool last = labels > 1 && labels + 1 == table->width;
     guint to = last ? labels : table->width;
     m->from = last ? 0 : labels + 1;
-    while (m->from + 2 < to && has_texts(table, m->from)) m->from++;
+    while (m->from + 2 < to && has_texts(table, m->from))
+        m->from++;
     while (m->from + 2 < to && (is_sum(table->titles[to - 1]) || has_texts(table, to - 1)))
         sheet_note(table, "the column %s is ignored", table->titles[--to]);
     m->columns = to - MIN(to, m->from);
@@ -171,18 +197,24 @@ Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels lab
                                GError **error)
 {
     static const char *const notes[] = {
-        [FORM_PLAIN] = "", [FORM_TITLED] = " with column labels", [FORM_LABELLED] = " with labels",
+        [FORM_PLAIN] = "",
+        [FORM_TITLED] = " with column labels",
+        [FORM_LABELLED] = " with labels",
         [FORM_ROW_LABELS] = " with row labels",
     };
     bool labelled = form == FORM_LABELLED;
     if ((labelled || form == FORM_TITLED) && sheet_take_header(table, labelled ? labels.header : 0) && !labelled)
-        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error, "%u values, but only %u column labels; add a label for "
-                           "each column", table->width, table->width - 1), NULL;
+        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error,
+                           "%u values, but only %u column labels; add a label for "
+                           "each column",
+                           table->width, table->width - 1),
+               NULL;
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     g_autofree guint *places = g_new(guint, table->rows + 1);
     Matrix m = { table, file, error, form == FORM_ROW_LABELS, 0, names, places };
     m.columns = table->width - MIN(table->width, m.from);
-    if (labelled) find_values(&m, labels.column);
+    if (labelled)
+        find_values(&m, labels.column);
     if (m.columns < 2 || m.columns > LATENCIES_MOST_ROWS)
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_RANGE, error,
                            "%u values in the first line; use a matrix with 2 "
@@ -195,13 +227,16 @@ Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels lab
     }
     for (guint row = 0; row < table->rows; row++) {
         places[row] = row;
-        if (form == FORM_ROW_LABELS) g_ptr_array_add(names, sheet_name(table, row, 0));
+        if (form == FORM_ROW_LABELS)
+            g_ptr_array_add(names, sheet_name(table, row, 0));
     }
     Latencies *l = labelled && !place_rows(&m, labels.column) ? NULL : read_cells(&m, labelled);
-    if (!l) return NULL;
+    if (!l)
+        return NULL;
     g_string_append_printf(l->notes, "%u rows%s", l->rows, notes[form]);
     g_string_assign(table->roles, "a row has the latencies from one place, a column those to one place");
     g_ptr_array_add(names, NULL);
-    if (form != FORM_PLAIN) l->names = (char **)g_ptr_array_steal(names, NULL);
+    if (form != FORM_PLAIN)
+        l->names = (char **)g_ptr_array_steal(names, NULL);
     return l;
 }

@@ -16,10 +16,10 @@ typedef struct {
     const LatencyFile *file;
     Sheet *table;
     GError **error;
-    GHashTable *ids;            /* maps the name of a place to (its number + 1); the keys are stored in `names` */
-    GPtrArray *names;           /* names of the places, in the order of the file */
-    GArray *samples;            /* array of Sample, one per line with a value */
-    uint64_t zeros;             /* see Latencies.zeros */
+    GHashTable *ids;  /* maps the name of a place to (its number + 1); the keys are stored in `names` */
+    GPtrArray *names; /* names of the places, in the order of the file */
+    GArray *samples;  /* array of Sample, one per line with a value */
+    uint64_t zeros;   /* see Latencies.zeros */
 } Reader;
 
 typedef LatencyPair Sample;
@@ -28,12 +28,14 @@ typedef LatencyPair Sample;
 static uint32_t row_of(Reader *reader, const char *name)
 {
     gpointer known = g_hash_table_lookup(reader->ids, name);
-    if (known) return GPOINTER_TO_UINT(known) - 1;
+    if (known)
+        return GPOINTER_TO_UINT(known) - 1;
     uint64_t number;
     g_autofree char *tidy = strchr(name, '.') && cell_whole(name, &number)
                                 ? g_strdup_printf("%" G_GUINT64_FORMAT, number)
                                 : name_tidy(name);
-    if (tidy) return row_of(reader, tidy);
+    if (tidy)
+        return row_of(reader, tidy);
     char *copy = g_strdup(name);
     g_ptr_array_add(reader->names, copy);
     g_hash_table_insert(reader->ids, copy, GUINT_TO_POINTER(reader->names->len));
@@ -42,12 +44,16 @@ static uint32_t row_of(Reader *reader, const char *name)
 
 static double reduce(Sample *samples, guint count, Repeats repeats)
 {
-    if (count == 1) return samples->value;
+    if (count == 1)
+        return samples->value;
     double sum = 0;
-    for (guint i = 0; i < count; i++) sum += samples[i].value;
-    if (repeats == REPEATS_MEAN) return sum / count;
+    for (guint i = 0; i < count; i++)
+        sum += samples[i].value;
+    if (repeats == REPEATS_MEAN)
+        return sum / count;
     qsort(samples, count, sizeof *samples, compare_doubles);
-    if (repeats == REPEATS_MIN) return samples->value;
+    if (repeats == REPEATS_MIN)
+        return samples->value;
     return (samples[(count - 1) / 2].value + samples[count / 2].value) / 2;
 }
 
@@ -66,10 +72,12 @@ static void sort_rows(Reader *reader)
     GPtrArray *names = reader->names;
     uint64_t number;
     for (guint i = 0; i < names->len; i++)
-        if (!parse_count(names->pdata[i], &number, NULL)) return;
+        if (!parse_count(names->pdata[i], &number, NULL))
+            return;
     g_ptr_array_sort(names, by_number);
     g_autofree uint32_t *new_of = g_new(uint32_t, names->len);
-    for (guint i = 0; i < names->len; i++) new_of[row_of(reader, names->pdata[i])] = i;
+    for (guint i = 0; i < names->len; i++)
+        new_of[row_of(reader, names->pdata[i])] = i;
     for (guint i = 0; i < reader->samples->len; i++) {
         Sample *sample = &g_array_index(reader->samples, Sample, i);
         sample->from = new_of[sample->from];
@@ -93,8 +101,9 @@ static void make_cells(Latencies *l)
 {
     g_autoptr(GArray) pairs = g_steal_pointer(&l->pairs);
     size_t rows = l->rows;
-    l->cells = g_new(double, rows * rows);
-    for (size_t i = 0; i < rows * rows; i++) l->cells[i] = NAN;
+    l->cells = g_new(double, rows *rows);
+    for (size_t i = 0; i < rows * rows; i++)
+        l->cells[i] = NAN;
     for (guint i = 0; i < pairs->len; i++) {
         const Sample *pair = &g_array_index(pairs, Sample, i);
         l->cells[pair->from * rows + pair->to] = pair->value;
@@ -108,28 +117,33 @@ static Latencies *join_pairs(Reader *reader)
     GArray *samples = reader->samples;
     if (rows < 2)
         return error_set(reader->error, SIM_ERROR_SYNTAX, "%s: only %u place%s; add at least 2 places",
-                         reader->table->text->file, rows, rows == 1 ? "" : "s"), NULL;
+                         reader->table->text->file, rows, rows == 1 ? "" : "s"),
+               NULL;
     sort_rows(reader);
     g_autoptr(Latencies) l = latencies_new(rows, NULL);
     l->zeros = reader->zeros;
     l->pairs = g_array_new(FALSE, FALSE, sizeof(Sample));
     g_ptr_array_add(reader->names, NULL);
     l->names = (char **)g_ptr_array_steal(reader->names, NULL);
-    g_array_sort(samples, latency_pair_compare);    /* stable: the values of a pair stay in the order of the file */
+    g_array_sort(samples, latency_pair_compare); /* stable: the values of a pair stay in the order of the file */
     for (guint i = 0, count; i < samples->len; i += count, pairs++) {
         Sample *first = &g_array_index(samples, Sample, i);
-        for (count = 1; i + count < samples->len && !latency_pair_compare(first, first + count); ) count++;
+        for (count = 1; i + count < samples->len && !latency_pair_compare(first, first + count);)
+            count++;
         if (count > 1 && reader->file->repeats == REPEATS_REFUSE)
             return error_set(reader->error, SIM_ERROR_SYNTAX,
                              "%s: the pair from %s to %s has %u values; add repeats = min, mean or median",
-                             reader->table->text->file, l->names[first->from], l->names[first->to], count), NULL;
+                             reader->table->text->file, l->names[first->from], l->names[first->to], count),
+                   NULL;
         Sample joined = { reduce(first, count, reader->file->repeats), first->from, first->to };
         g_array_append_val(l->pairs, joined);
     }
     bool both = has_both_directions(l->pairs);
-    if (!reader->file->sparse || rows <= SPARSE_PLACES || pairs >= (size_t)rows * rows / SPARSE_ONE_IN) make_cells(l);
+    if (!reader->file->sparse || rows <= SPARSE_PLACES || pairs >= (size_t)rows * rows / SPARSE_ONE_IN)
+        make_cells(l);
     g_string_append_printf(l->notes, "%u rows, %u pairs from %u lines", rows, pairs, reader->table->rows);
-    if (pairs < samples->len) g_string_append(l->notes, ", repeated pairs combined");
+    if (pairs < samples->len)
+        g_string_append(l->notes, ", repeated pairs combined");
     if (!both) {
         latencies_fill_reverse(l);
         g_string_append(l->notes, ", each value is used for both directions");
@@ -145,10 +159,12 @@ static bool add_pair(Reader *reader, guint row, const guint *columns)
     if (!*from || !*to)
         return sheet_fault(table, row, SIM_ERROR_SYNTAX, reader->error,
                            "a place of the pair has no name; write both names");
-    if (!latency_value(table, row, columns[2], reader->file, &sample.value, reader->error)) return false;
+    if (!latency_value(table, row, columns[2], reader->file, &sample.value, reader->error))
+        return false;
     sample.from = row_of(reader, from);
     sample.to = row_of(reader, to);
-    if (!isnan(sample.value)) g_array_append_val(reader->samples, sample);
+    if (!isnan(sample.value))
+        g_array_append_val(reader->samples, sample);
     else if (sample.from != sample.to)
         reader->zeros += latency_is_lost_zero(sheet_cell(table, row, columns[2]), reader->file);
     return reader->names->len <= LATENCIES_MOST_ROWS ||
@@ -162,15 +178,21 @@ static bool find_titled_columns(const Reader *reader, guint *columns)
     const char *const titles[] = { reader->file->from, reader->file->to, reader->file->value };
     const char *some = titles[0] ? titles[0] : titles[1] ? titles[1] : titles[2];
     guint ends[2], titled = pair_ends_find(table, ends, true), header = 0, latest = MIN(table->rows, HEADER_LATEST);
-    while (some && header < latest && sheet_find_title(table, header, some) == SHEET_NONE) header++;
-    if (!some || header == latest) header = titled == SHEET_NONE ? 0 : titled;
-    for (int i = 0; i < 3; i++) columns[i] = titles[i] ? sheet_find_title(table, header, titles[i]) : SHEET_NONE;
+    while (some && header < latest && sheet_find_title(table, header, some) == SHEET_NONE)
+        header++;
+    if (!some || header == latest)
+        header = titled == SHEET_NONE ? 0 : titled;
+    for (int i = 0; i < 3; i++)
+        columns[i] = titles[i] ? sheet_find_title(table, header, titles[i]) : SHEET_NONE;
     for (int i = 0; i < 2 && titled == header; i++)
-        if (!titles[i]) columns[i] = ends[i] == columns[1 - i] ? ends[1 - i] : ends[i];
+        if (!titles[i])
+            columns[i] = ends[i] == columns[1 - i] ? ends[1 - i] : ends[i];
     guint moved = sheet_take_header(table, header);
     for (int i = 0; i < 3; i++) {
-        if (columns[i] != SHEET_NONE) columns[i] += moved;
-        if (columns[i] != SHEET_NONE || !titles[i]) continue;
+        if (columns[i] != SHEET_NONE)
+            columns[i] += moved;
+        if (columns[i] != SHEET_NONE || !titles[i])
+            continue;
         g_autofree char *hint = suggest_among(titles[i], table->titles, table->width);
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_UNKNOWN, reader->error, "unknown column '%s'%s", titles[i],
                            hint);
@@ -184,14 +206,18 @@ static bool find_value(Sheet *table, guint first, bool titled, guint *columns)
     guint others = 0, equals = 0;
     int best = -1;
     for (guint c = first; c < table->width; c++) {
-        if (c == columns[0] || c == columns[1]) continue;
+        if (c == columns[0] || c == columns[1])
+            continue;
         int rank = 2 * title_rank_latency(table->titles[c]);
-        if (!rank) rank = sheet_has_numbers(table, 0, c);       /* enough if no other column has numbers */
+        if (!rank)
+            rank = sheet_has_numbers(table, 0, c); /* enough if no other column has numbers */
         others++;
         equals = rank == best ? equals + 1 : rank > best ? 1 : equals;
-        if (rank > best) best = rank, columns[2] = c;
+        if (rank > best)
+            best = rank, columns[2] = c;
     }
-    if (others < 2 || !titled || !best || equals > 1) return others == 1;
+    if (others < 2 || !titled || !best || equals > 1)
+        return others == 1;
     sheet_note(table, "the column '%s' is read as the latency; to choose another, add value = COLUMN",
                table->titles[columns[2]]);
     return true;
@@ -201,24 +227,34 @@ static bool find_value(Sheet *table, guint first, bool titled, guint *columns)
 static bool find_columns(const Reader *reader, guint *columns)
 {
     Sheet *table = reader->table;
-    if (!find_titled_columns(reader, columns)) return false;
+    if (!find_titled_columns(reader, columns))
+        return false;
     if (table->width < 3)
-        return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error, "the first line has fewer than three "
+        return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error,
+                           "the first line has fewer than three "
                            "column names; use a matrix, or a table with the columns from, to and value");
     guint first = table->width > 3 && sheet_is_index(table, 0), next = first;
     bool titled = columns[0] != SHEET_NONE && columns[1] != SHEET_NONE, chosen = latency_has_choice(reader->file);
     next += !chosen && title_rank_latency(table->titles[first]) > 30 && !title_rank_latency(table->titles[first + 2]);
     for (guint i = 0; i < 2; i++) {
-        while (next == columns[0] || next == columns[1] || next == columns[2]) next++;
-        if (columns[i] == SHEET_NONE) columns[i] = next;
+        while (next == columns[0] || next == columns[1] || next == columns[2])
+            next++;
+        if (columns[i] == SHEET_NONE)
+            columns[i] = next;
     }
     if (!titled && chosen && table->width > first + 3)
-        sheet_note(table, "the columns '%s' and '%s' are read as the places; to choose others, add from = COLUMN or "
-                   "to = COLUMN", table->titles[columns[0]], table->titles[columns[1]]);
-    if (columns[2] != SHEET_NONE || find_value(table, first, titled || chosen, columns)) return true;
+        sheet_note(table,
+                   "the columns '%s' and '%s' are read as the places; to choose others, add from = COLUMN or "
+                   "to = COLUMN",
+                   table->titles[columns[0]], table->titles[columns[1]]);
+    if (columns[2] != SHEET_NONE || find_value(table, first, titled || chosen, columns))
+        return true;
     g_autofree char *all = g_strjoinv(", ", table->titles);
-    return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error, titled ? "the columns are %s; add value = "
-                       "COLUMN" : "the columns are %s; set 'from', 'to' and 'value' to three of them", all);
+    return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error,
+                       titled ? "the columns are %s; add value = "
+                                "COLUMN"
+                              : "the columns are %s; set 'from', 'to' and 'value' to three of them",
+                       all);
 }
 
 /* Notes if the title of the values names another unit than the scenario. */
@@ -239,15 +275,20 @@ Latencies *latencies_of_pairs(Sheet *table, bool titles, const LatencyFile *file
     g_autoptr(GArray) samples = g_array_new(FALSE, FALSE, sizeof(Sample));
     Reader reader = { .file = file, .table = table, .error = error, .ids = ids, .names = names, .samples = samples };
     guint columns[] = { 0, 1, 2 };
-    if (titles && !find_columns(&reader, columns)) return NULL;
+    if (titles && !find_columns(&reader, columns))
+        return NULL;
     guint width = table->rows ? MAX(table->width, sheet_count(table, 0)) : 3;
     if (width < 3 && !titles)
         return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error, "%u column%s; write 'from to value'", width,
-                           width == 1 ? "" : "s"), NULL;
-    for (int i = 0; i < 3; i++) sheet_role(table, roles[i], columns[i]);
-    if (titles && columns[2] < table->width) check_unit(table, table->titles[columns[2]], file);
+                           width == 1 ? "" : "s"),
+               NULL;
+    for (int i = 0; i < 3; i++)
+        sheet_role(table, roles[i], columns[i]);
+    if (titles && columns[2] < table->width)
+        check_unit(table, table->titles[columns[2]], file);
     guint least = MAX(columns[0], MAX(columns[1], columns[2])) + 1;
     for (guint row = 0; row < table->rows; row++)
-        if (!sheet_check_row(table, row, least, error) || !add_pair(&reader, row, columns)) return NULL;
+        if (!sheet_check_row(table, row, least, error) || !add_pair(&reader, row, columns))
+            return NULL;
     return join_pairs(&reader);
 }

@@ -6,19 +6,52 @@
 enum { HEADER_LATEST = 10, COLUMNS_MOST = 200, CERTAIN = 5 };
 
 /* The earlier pair wins, and the first CERTAIN leave no doubt.  The titles have the form of title_key(). */
-static const struct { const char *from, *to; bool weak; } titles[] = {
-    { "source", "target", false }, { "from", "to", false }, { "src", "dst", false }, { "source", "destination", false },
-    { "src", "dest", false }, { "node1", "node2", false }, { "node1id", "node2id", false }, { "a", "b", true },
-    { "u", "v", true }, { "i", "j", true }, { "origin", "destination", false }, { "fromnodeid", "tonodeid", false },
-    { "fromnode", "tonode", false }, { "sourceid", "targetid", false }, { "nodea", "nodeb", false },
-    { "source", "dest", false }, { "source", "dst", false }, { "src", "target", false }, { "src", "tgt", false },
-    { "node1pub", "node2pub", false }, { "sender", "receiver", false }, { "peer", "neighbor", false },
-    { "peer", "neighbour", false }, { "node", "neighbor", false }, { "node", "neighbour", false },
-    { "peer1", "peer2", false }, { "peera", "peerb", false }, { "city1", "city2", false }, { "citya", "cityb", false },
-    { "id1", "id2", false }, { "vertex1", "vertex2", false }, { "startid", "endid", false }, { "von", "nach", false },
-    { "quelle", "ziel", false }, { "origen", "destino", false }, { "source", "cible", false },
-    { "parent", "child", false }, { "start", "end", true }, { "x", "y", true }, { "head", "tail", true },
-    { "v1", "v2", true }, { "client", "server", true },
+static const struct {
+    const char *from, *to;
+    bool weak;
+} titles[] = {
+    { "source", "target", false },
+    { "from", "to", false },
+    { "src", "dst", false },
+    { "source", "destination", false },
+    { "src", "dest", false },
+    { "node1", "node2", false },
+    { "node1id", "node2id", false },
+    { "a", "b", true },
+    { "u", "v", true },
+    { "i", "j", true },
+    { "origin", "destination", false },
+    { "fromnodeid", "tonodeid", false },
+    { "fromnode", "tonode", false },
+    { "sourceid", "targetid", false },
+    { "nodea", "nodeb", false },
+    { "source", "dest", false },
+    { "source", "dst", false },
+    { "src", "target", false },
+    { "src", "tgt", false },
+    { "node1pub", "node2pub", false },
+    { "sender", "receiver", false },
+    { "peer", "neighbor", false },
+    { "peer", "neighbour", false },
+    { "node", "neighbor", false },
+    { "node", "neighbour", false },
+    { "peer1", "peer2", false },
+    { "peera", "peerb", false },
+    { "city1", "city2", false },
+    { "citya", "cityb", false },
+    { "id1", "id2", false },
+    { "vertex1", "vertex2", false },
+    { "startid", "endid", false },
+    { "von", "nach", false },
+    { "quelle", "ziel", false },
+    { "origen", "destino", false },
+    { "source", "cible", false },
+    { "parent", "child", false },
+    { "start", "end", true },
+    { "x", "y", true },
+    { "head", "tail", true },
+    { "v1", "v2", true },
+    { "client", "server", true },
 };
 
 /* True if `key` is `word` with `rest` after or before it, such as "srcregion" for "src" and "region". */
@@ -35,10 +68,12 @@ static bool find_compounds(const GPtrArray *keys, guint ends[2])
         for (ends[0] = 0; !titles[i].weak && ends[0] < keys->len; ends[0]++) {
             const char *key = keys->pdata[ends[0]], *from = titles[i].from;
             bool after = g_str_has_prefix(key, from);
-            if (!after && !g_str_has_suffix(key, from)) continue;
+            if (!after && !g_str_has_suffix(key, from))
+                continue;
             g_autofree char *rest = after ? g_strdup(key + strlen(from)) : g_strndup(key, strlen(key) - strlen(from));
             for (ends[1] = 0; strlen(rest) > 1 && ends[1] < keys->len; ends[1]++)
-                if (is_compound(keys->pdata[ends[1]], titles[i].to, rest, after)) return true;
+                if (is_compound(keys->pdata[ends[1]], titles[i].to, rest, after))
+                    return true;
         }
     return false;
 }
@@ -49,7 +84,8 @@ static bool find_areas(GPtrArray *keys, guint ends[2])
     static const char *const areas[][2] = { { "cty1", "cty2" }, { "country1", "country2" }, { "region1", "region2" } };
     for (size_t i = 0; i < G_N_ELEMENTS(areas); i++)
         if (g_ptr_array_find_with_equal_func(keys, areas[i][0], g_str_equal, &ends[0]) &&
-            g_ptr_array_find_with_equal_func(keys, areas[i][1], g_str_equal, &ends[1])) return true;
+            g_ptr_array_find_with_equal_func(keys, areas[i][1], g_str_equal, &ends[1]))
+            return true;
     return false;
 }
 
@@ -67,10 +103,12 @@ guint pair_ends_find(const Sheet *table, guint ends[2], bool weak)
             bool sure = i < CERTAIN, allowed = titles[i].weak ? weak && !row : sure || !row;
             if (allowed && (!numbers || (sure && !row)) &&
                 g_ptr_array_find_with_equal_func(keys, titles[i].from, g_str_equal, &ends[0]) &&
-                g_ptr_array_find_with_equal_func(keys, titles[i].to, g_str_equal, &ends[1])) return row;
+                g_ptr_array_find_with_equal_func(keys, titles[i].to, g_str_equal, &ends[1]))
+                return row;
         }
-        bool areas = weak || keys->len < 4;         /* with fewer columns, there are no other ends */
-        if (!row && !numbers && (find_compounds(keys, ends) || (areas && find_areas(keys, ends)))) return row;
+        bool areas = weak || keys->len < 4; /* with fewer columns, there are no other ends */
+        if (!row && !numbers && (find_compounds(keys, ends) || (areas && find_areas(keys, ends))))
+            return row;
     }
     return SHEET_NONE;
 }
@@ -79,6 +117,7 @@ bool pair_ends_are_certain(const char *from, const char *to)
 {
     g_autofree char *first = title_key(from, false), *second = title_key(to, false);
     for (size_t i = 0; i < CERTAIN; i++)
-        if (strcmp(first, titles[i].from) == 0 && strcmp(second, titles[i].to) == 0) return true;
+        if (strcmp(first, titles[i].from) == 0 && strcmp(second, titles[i].to) == 0)
+            return true;
     return false;
 }

@@ -9,35 +9,49 @@
 enum { NAME, WEIGHT, COLUMNS, GUESSED_MOST = 50 };
 
 static const SheetColumn wanted[COLUMNS] = {
-    { "name", NODE_NAME_TITLES, true, NULL }, { "weight", WEIGHT_TITLES, false, title_rank_weight },
+    { "name", NODE_NAME_TITLES, true, NULL },
+    { "weight", WEIGHT_TITLES, false, title_rank_weight },
 };
 
-static void row_clear(gpointer row) { g_free(((Weighted *)row)->name); }
+static void row_clear(gpointer row)
+{
+    g_free(((Weighted *)row)->name);
+}
 
 bool weight_read(Sheet *table, guint row, guint column, double *out, GError **error)
 {
     const char *rest = "", *cell = sheet_cell(table, row, column);
-    if (!sheet_numeral(table, row, column, out, &rest, error)) return false;
+    if (!sheet_numeral(table, row, column, out, &rest, error))
+        return false;
     bool number = !isnan(*out) && (!*rest || strcmp(rest, "%") == 0);
-    if (number && (*out == 0 || (*out >= 1e-100 && *out <= 1e100))) return true;
+    if (number && (*out == 0 || (*out >= 1e-100 && *out <= 1e100)))
+        return true;
     g_autofree char *hint = sheet_choice_hint(table, "weight", "COLUMN");
-    g_autofree char *where = !table->titles || table->width < 2 || column >= table->width ? g_strdup("")
-        : g_strdup_printf("; the weights are read from the column '%s'; to choose another, write %s",
-                          table->titles[column], hint);
+    g_autofree char *where =
+        !table->titles || table->width < 2 || column >= table->width
+            ? g_strdup("")
+            : g_strdup_printf("; the weights are read from the column '%s'; to choose another, write %s",
+                              table->titles[column], hint);
     if (number)
-        return sheet_fault(table, row, SIM_ERROR_RANGE, error, "the weight %g is out of range; use 0, or 1e-100 to "
-                           "1e100%s", *out, where);
-    if (!*cell) return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "weight missing; write a number%s", where);
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error,
+                           "the weight %g is out of range; use 0, or 1e-100 to "
+                           "1e100%s",
+                           *out, where);
+    if (!*cell)
+        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "weight missing; write a number%s", where);
     return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "weight '%s' is not a finite number%s", cell, where);
 }
 
 /* Lines such as "3,25" without a header are a node and its weight, not one number with a decimal comma. */
 static bool table_open(Sheet *table, const char *path, GError **error)
 {
-    if (!sheet_open(table, path, 1, error)) return false;
+    if (!sheet_open(table, path, 1, error))
+        return false;
     bool pairs = table->width == 1 && !table->titles;
-    for (guint row = 0; pairs && row < table->rows; row++) pairs = strchr(sheet_cell(table, row, 0), ',') != NULL;
-    if (!pairs) return true;
+    for (guint row = 0; pairs && row < table->rows; row++)
+        pairs = strchr(sheet_cell(table, row, 0), ',') != NULL;
+    if (!pairs)
+        return true;
     sheet_clear(table);
     *table = (Sheet){ 0 };
     return sheet_open(table, path, COLUMNS, error);
@@ -49,7 +63,8 @@ static bool counts_rows(const Sheet *table, guint column, guint *first)
     g_autofree bool *seen = g_new0(bool, table->rows + 1);
     for (guint row = 0; row < table->rows; row++) {
         uint64_t number;
-        if (!cell_whole(sheet_cell(table, row, column), &number) || number > table->rows || seen[number]) return false;
+        if (!cell_whole(sheet_cell(table, row, column), &number) || number > table->rows || seen[number])
+            return false;
         seen[number] = true;
     }
     *first = !seen[0];
@@ -61,7 +76,8 @@ static bool has_own_names(const Sheet *table, guint column)
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint row = 0; row < table->rows; row++) {
         const char *cell = sheet_cell(table, row, column);
-        if (!*cell || strchr("[{", *cell) || !g_hash_table_add(seen, (char *)cell)) return false;
+        if (!*cell || strchr("[{", *cell) || !g_hash_table_add(seen, (char *)cell))
+            return false;
     }
     return true;
 }
@@ -75,7 +91,8 @@ static guint guess_names(const Sheet *table, guint weights)
         int rank = title_match(table->titles[c], NAME_TITLES);
         bool possible = rank > TITLE_PART || table->width == COLUMNS || !sheet_has_numbers(table, 0, c);
         if (c != weights && rank > most && possible && !title_match(table->titles[c], INDEX_TITLES "|rank|position") &&
-            has_own_names(table, c)) most = rank, best = c;
+            has_own_names(table, c))
+            most = rank, best = c;
     }
     return best;
 }
@@ -94,7 +111,8 @@ static void read_indices(Sheet *table, const guint *at, GArray *rows)
     for (guint c = 0; table->titles && c < MIN(table->width, GUESSED_MOST); c++) {
         guint first;
         if (c == at[WEIGHT] || (!sheet_is_index(table, c) && !means_index(table->titles[c])) ||
-            !sheet_has_numbers(table, 0, c)) continue;
+            !sheet_has_numbers(table, 0, c))
+            continue;
         if (!counts_rows(table, c, &first)) {
             sheet_note(table, "column %u is not used as an index, because it does not have each number from 0 to %u",
                        c + 1, table->rows - 1);
@@ -114,35 +132,50 @@ GArray *weights_load(const char *path, GError **error)
 {
     g_auto(Sheet) table = { 0 };
     guint at[COLUMNS] = { SHEET_NONE, SHEET_NONE };
-    if (!table_open(&table, path, error)) return NULL;
-    guint skip = table.width == 1;              /* a single column has the weights */
-    if (!sheet_columns(&table, wanted + skip, COLUMNS - skip, at + skip, error)) return NULL;
-    if (table.titles && !sheet_check_filled(&table, error)) return NULL;
+    if (!table_open(&table, path, error))
+        return NULL;
+    guint skip = table.width == 1; /* a single column has the weights */
+    if (!sheet_columns(&table, wanted + skip, COLUMNS - skip, at + skip, error))
+        return NULL;
+    if (table.titles && !sheet_check_filled(&table, error))
+        return NULL;
     if (skip && table.titles && title_match(table.titles[0], NODE_NAME_TITLES) > TITLE_PART)
-        return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "the only column is '%s'; add a column "
-                           "'weight'", table.titles[0]), NULL;
+        return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error,
+                           "the only column is '%s'; add a column "
+                           "'weight'",
+                           table.titles[0]),
+               NULL;
     if (!table.titles && table.width > COLUMNS && !table_source_value(&table.source, "weight"))
-        return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "%u columns without titles; write 'NAME, WEIGHT', or "
-                           "add a header with these words", table.width), NULL;
+        return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error,
+                           "%u columns without titles; write 'NAME, WEIGHT', or "
+                           "add a header with these words",
+                           table.width),
+               NULL;
     g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(Weighted));
     g_array_set_clear_func(rows, row_clear);
     double total = 0;
     guint names = at[NAME] != SHEET_NONE ? at[NAME] : guess_names(&table, at[WEIGHT]), lacking = 0;
     bool named = table_source_value(&table.source, "name");
     for (guint row = 0; row < table.rows; row++) {
-        Weighted one = { .guessed = names != at[NAME], .index = WEIGHTED_NO_INDEX,
+        Weighted one = { .guessed = names != at[NAME],
+                         .index = WEIGHTED_NO_INDEX,
                          .line = sheet_row(&table, row)->line };
-        if (table.json && !*sheet_cell(&table, row, at[WEIGHT])) lacking++;     /* relays often have no stake */
+        if (table.json && !*sheet_cell(&table, row, at[WEIGHT]))
+            lacking++; /* relays often have no stake */
         else if (!sheet_check_row(&table, row, table.needed, error) ||
-                 !weight_read(&table, row, at[WEIGHT], &one.weight, error)) return NULL;
-        if (names != SHEET_NONE) one.name = sheet_name(&table, row, names);
+                 !weight_read(&table, row, at[WEIGHT], &one.weight, error))
+            return NULL;
+        if (names != SHEET_NONE)
+            one.name = sheet_name(&table, row, names);
         total += one.weight;
         g_array_append_val(rows, one);
     }
     if (total == 0)
         return text_fault(table.text, SIM_ERROR_RANGE, error, "no weight is above 0; write lines 'NAME, WEIGHT'"), NULL;
-    if (lacking) sheet_note(&table, "%u without a weight get%s the weight 0", lacking, lacking == 1 ? "s" : "");
-    if (!named) read_indices(&table, at, rows);
+    if (lacking)
+        sheet_note(&table, "%u without a weight get%s the weight 0", lacking, lacking == 1 ? "s" : "");
+    if (!named)
+        read_indices(&table, at, rows);
     sheet_tell(&table);
     return g_steal_pointer(&rows);
 }

@@ -7,9 +7,9 @@
 #define WEIGHTED_NO_INDEX G_MAXUINT
 
 typedef struct {
-    char *name;                 /* NULL if the table has no names */
-    bool guessed;               /* no title says that `name` is a name, so it need not fit */
-    guint index;                /* from a column such as `index` that has each number once, counted from 0 */
+    char *name;   /* NULL if the table has no names */
+    bool guessed; /* no title says that `name` is a name, so it need not fit */
+    guint index;  /* from a column such as `index` that has each number once, counted from 0 */
     double weight;
     unsigned line;
 } Weighted;

@@ -3,5 +3,5 @@
 #pragma once
 #include "detector/detector.h"
 
-uint32_t detector_heartbeat_size(const Node *self);     /* bytes */
-SimTime  detector_suspicion_time(const Node *self);     /* -1: DetectorSettings.suspicion decides */
+uint32_t detector_heartbeat_size(const Node *self); /* bytes */
+SimTime detector_suspicion_time(const Node *self);  /* -1: DetectorSettings.suspicion decides */

@@ -14,26 +14,33 @@ typedef struct {
     Store *store;
     const Plan *plan;
     const Pool *pool;
-    uint64_t *chosen;           /* for each variant, the id of the run to repeat; 0: none is stored */
-    uint32_t next;              /* the next variant */
+    uint64_t *chosen; /* for each variant, the id of the run to repeat; 0: none is stored */
+    uint32_t next;    /* the next variant */
 } Agreement;
 
-static uint64_t point_of(const Plan *plan, uint64_t id) { return (id - 1) % plan->point_count; }
+static uint64_t point_of(const Plan *plan, uint64_t id)
+{
+    return (id - 1) % plan->point_count;
+}
 
 /* Chooses the first replication at the last sweep point, because sweeps usually end with the most failures. */
 static void choose(void *data, uint64_t id, double value)
 {
     Agreement *check = data;
-    if (!id || id >= JOB_REPEAT) return;
+    if (!id || id >= JOB_REPEAT)
+        return;
     uint64_t *chosen = &check->chosen[(id - 1) % numbering_groups(check->plan) / check->plan->point_count];
-    if (!*chosen || point_of(check->plan, id) > point_of(check->plan, *chosen)) *chosen = id;
+    if (!*chosen || point_of(check->plan, id) > point_of(check->plan, *chosen))
+        *chosen = id;
 }
 
 static bool next(void *data, uint64_t *job)
 {
     Agreement *check = data;
-    while (check->next < check->plan->variant_count && !check->chosen[check->next]) check->next++;
-    if (check->next == check->plan->variant_count) return false;
+    while (check->next < check->plan->variant_count && !check->chosen[check->next])
+        check->next++;
+    if (check->next == check->plan->variant_count)
+        return false;
     *job = check->chosen[check->next++] | JOB_REPEAT;
     return true;
 }
@@ -47,7 +54,8 @@ static RunResult *work(void *data, uint64_t job, GError **error)
 /* Versions may add in another order, and round a mean time to whole nanoseconds. */
 static bool are_equal(const char *name, double then, double now)
 {
-    if (then == now || (isnan(then) && isnan(now))) return true;
+    if (then == now || (isnan(then) && isnan(now)))
+        return true;
     return isfinite(then) && fabs(then - now) <= 1e-12 * fabs(then) + (strstr(name, "_ms") ? 1e-6 : 0);
 }
 
@@ -63,10 +71,12 @@ static void list_differences(GString *out, const RunResult *stored, const RunRes
     for (guint i = 0; i < repeated->metrics->len; i++) {
         const MetricRow *now = &g_array_index(repeated->metrics, MetricRow, i);
         const MetricRow *old = g_hash_table_lookup(then, now->name);
-        if (!old || are_equal(now->name, old->value, now->value) || ++count > LISTED) continue;
+        if (!old || are_equal(now->name, old->value, now->value) || ++count > LISTED)
+            continue;
         g_string_append_printf(out, "  %s: %.10g then, %.10g now\n", now->name, old->value, now->value);
     }
-    if (count > LISTED) g_string_append_printf(out, "  and %u more\n", count - LISTED);
+    if (count > LISTED)
+        g_string_append_printf(out, "  and %u more\n", count - LISTED);
 }
 
 static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const GError *failure, GError **error)
@@ -74,17 +84,23 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
     const Agreement *check = data;
     uint64_t id = job & ~JOB_REPEAT;
     g_autoptr(RunResult) stored = store_metrics(check->store, id, error);
-    if (!stored) return POOL_FAILED;
+    if (!stored)
+        return POOL_FAILED;
     g_autoptr(GString) lines = g_string_new("");
-    if (result) list_differences(lines, stored, result);
-    else g_string_printf(lines, "  the run fails now: %s\n", failure->message);
-    if (!lines->len) return POOL_CONTINUE;
+    if (result)
+        list_differences(lines, stored, result);
+    else
+        g_string_printf(lines, "  the run fails now: %s\n", failure->message);
+    if (!lines->len)
+        return POOL_CONTINUE;
     RunKey key = numbering_key_of_id(check->plan, id);
     const char *label = check->plan->points[point_of(check->plan, id)].label;
-    error_set(error, SIM_ERROR_RESULT, "no run was added, because version %s wrote the stored results, and version %s "
+    error_set(error, SIM_ERROR_RESULT,
+              "no run was added, because version %s wrote the stored results, and version %s "
               "computes other values for %s%s%s, replication %u:\n%sthe stored runs are kept; use -o DIR to run the "
-              "experiment next to them, or --fresh to replace them", store_earlier(check->store), BANYAN_VERSION,
-              key.variant, *label ? ", " : "", label, key.replication, lines->str);
+              "experiment next to them, or --fresh to replace them",
+              store_earlier(check->store), BANYAN_VERSION, key.variant, *label ? ", " : "", label, key.replication,
+              lines->str);
     return POOL_FAILED;
 }
 

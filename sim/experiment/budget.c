@@ -26,10 +26,12 @@ static char *place_of(const Plan *plan, uint32_t index, const Burden *burden)
     for (guint i = 0; i < setting->sections->len; i++) {
         const Section *section = setting->sections->pdata[i];
         const Entry *entry = section_entry(section, burden->key);
-        if (strcmp(section->title, title) == 0) line = entry ? entry->line : section->line;
+        if (strcmp(section->title, title) == 0)
+            line = entry ? entry->line : section->line;
     }
     g_autofree char *name = g_path_get_basename(plan->path), *file = error_text(name);
-    if (!line) return g_strdup_printf("--set: [%s] %s", clean, burden->key);
+    if (!line)
+        return g_strdup_printf("--set: [%s] %s", clean, burden->key);
     return g_strdup_printf("%s:%d: [%s] %s", file, line, clean, burden->key);
 }
 
@@ -45,7 +47,8 @@ static char *run_text(const Plan *plan, uint32_t index)
 
 static char *bytes_text(double bytes)
 {
-    if (bytes < 1e9) return g_strdup_printf("%.0f MB", bytes / 1e6);
+    if (bytes < 1e9)
+        return g_strdup_printf("%.0f MB", bytes / 1e6);
     return bytes < 1e12 ? g_strdup_printf("%.1f GB", bytes / 1e9) : g_strdup_printf("%.3g TB", bytes / 1e12);
 }
 
@@ -53,10 +56,13 @@ static bool check_periods(const Plan *plan, GError **error)
 {
     for (uint32_t i = 0; plan->scenarios[i]; i++) {
         Burden period = burden_short_period(plan->scenarios[i]);
-        if (period.amount <= EVENTS_MOST) continue;
+        if (period.amount <= EVENTS_MOST)
+            continue;
         g_autofree char *place = place_of(plan, i, &period), *run = run_text(plan, i);
-        return error_set(error, SIM_ERROR_SCENARIO, "%s: a period below 1 us causes about %.0f billion events in %s; "
-                         "check the unit, or add --force to run anyway", place, period.amount / 1e9, run);
+        return error_set(error, SIM_ERROR_SCENARIO,
+                         "%s: a period below 1 us causes about %.0f billion events in %s; "
+                         "check the unit, or add --force to run anyway",
+                         place, period.amount / 1e9, run);
     }
     return true;
 }
@@ -68,7 +74,8 @@ static double largest_run(const Plan *plan, uint32_t *index, Burden *cause)
     for (uint32_t i = 0; plan->scenarios[i]; i++) {
         Burden own;
         double bytes = burden_memory(plan->scenarios[i], &own);
-        if (bytes > most) most = bytes, *index = i, *cause = own;
+        if (bytes > most)
+            most = bytes, *index = i, *cause = own;
     }
     return most;
 }
@@ -78,12 +85,15 @@ static bool check_memory(const Plan *plan, GError **error)
     uint32_t index = 0;
     Burden cause = { 0 };
     double needed = largest_run(plan, &index, &cause), available = (double)machine_process_memory();
-    if (needed <= available) return true;
+    if (needed <= available)
+        return true;
     g_autofree char *place = place_of(plan, index, &cause), *run = run_text(plan, index);
     g_autofree char *want = bytes_text(needed), *have = bytes_text(available);
-    return error_set(error, SIM_ERROR_MACHINE, "%s: %s needs about %s of memory, but only %s are free%s; %s, or add "
-                     "--force to run anyway", place, run, want, have,
-                     available < 0.9 * (double)machine_free_memory() ? " under ulimit" : "", cause.remedy);
+    return error_set(error, SIM_ERROR_MACHINE,
+                     "%s: %s needs about %s of memory, but only %s are free%s; %s, or add "
+                     "--force to run anyway",
+                     place, run, want, have, available < 0.9 * (double)machine_free_memory() ? " under ulimit" : "",
+                     cause.remedy);
 }
 
 bool budget_check(const Plan *plan, GError **error)
@@ -93,8 +103,9 @@ bool budget_check(const Plan *plan, GError **error)
 
 unsigned budget_workers(const Plan *plan, unsigned wanted, unsigned threads)
 {
-    for (uint32_t i = 0; plan->scenarios[i]; i++)           /* a run on sockets needs the whole machine */
-        if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS) return 1;
+    for (uint32_t i = 0; plan->scenarios[i]; i++) /* a run on sockets needs the whole machine */
+        if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS)
+            return 1;
     double workers = wanted ? wanted : floor((double)machine_cores() / MAX(threads, 1));
     double fit = (double)machine_free_memory() / largest_run(plan, &(uint32_t){ 0 }, &(Burden){ 0 });
     return (unsigned)fmax(1, fmin(workers, fit));
@@ -102,11 +113,16 @@ unsigned budget_workers(const Plan *plan, unsigned wanted, unsigned threads)
 
 char *budget_time_text(double seconds)
 {
-    if (seconds < 0.05) return g_strdup("less than 0.1 s");
-    if (seconds < 2) return g_strdup_printf("about %.1f s", seconds);
-    if (seconds < 120) return g_strdup_printf("about %.0f s", seconds);
-    if (seconds < 7200) return g_strdup_printf("about %.0f min", seconds / 60);
-    if (seconds < 100 * 3600) return g_strdup_printf("about %.0f h", seconds / 3600);
+    if (seconds < 0.05)
+        return g_strdup("less than 0.1 s");
+    if (seconds < 2)
+        return g_strdup_printf("about %.1f s", seconds);
+    if (seconds < 120)
+        return g_strdup_printf("about %.0f s", seconds);
+    if (seconds < 7200)
+        return g_strdup_printf("about %.0f min", seconds / 60);
+    if (seconds < 100 * 3600)
+        return g_strdup_printf("about %.0f h", seconds / 3600);
     return g_strdup_printf("about %.0f days", seconds / 86400);
 }
 
@@ -114,10 +130,13 @@ void budget_announce(const Plan *plan, double runs, unsigned cores)
 {
     double sum = 0;
     uint32_t count = 0;
-    for (; plan->scenarios[count]; count++) sum += world_seconds(plan->scenarios[count]);
+    for (; plan->scenarios[count]; count++)
+        sum += world_seconds(plan->scenarios[count]);
     double seconds = runs >= 1 ? runs * sum / count / fmin(cores, runs) : 0;
-    if (seconds <= LONG_S) return;
+    if (seconds <= LONG_S)
+        return;
     g_autofree char *time = budget_time_text(seconds);
     g_printerr("note: this is expected to take %s.  After Ctrl-C, finished runs are kept and the same command "
-               "continues.\n", time);
+               "continues.\n",
+               time);
 }

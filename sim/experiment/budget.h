@@ -7,9 +7,12 @@
 extern gboolean budget_forced;
 
 #define FORCE_OPTION \
-    { "force", 0, 0, G_OPTION_ARG_NONE, &budget_forced, \
-      "run even if the memory seems too small, a very short period causes too many events, or a run in Python " \
-      "seems to have no end", NULL }
+    { \
+        "force", 0, 0, G_OPTION_ARG_NONE, &budget_forced, \
+            "run even if the memory seems too small, a very short period causes too many events, or a run in Python " \
+            "seems to have no end", \
+            NULL \
+    }
 
 /* Returns false and sets *error if a period below 1 us causes more than 10^9 events in a run (SIM_ERROR_SCENARIO), or
  * if a run needs more memory than is available (SIM_ERROR_MACHINE).  The message names the key. */

@@ -7,16 +7,22 @@
 
 /* What differs in the results of a version and of all versions before it.  A note is given only if the results have
  * the metric `metric`; NULL: always. */
-static const struct { const char *until, *metric, *note; } changes[] = {
-    { "0.1.0", NULL, "did not record the senders of deliveries, the outcome of each publication, the metrics per "
+static const struct {
+    const char *until, *metric, *note;
+} changes[] = {
+    { "0.1.0", NULL,
+      "did not record the senders of deliveries, the outcome of each publication, the metrics per "
       "group, workload and class, or the input files.  Tables and figures leave these out." },
-    { "0.1.0", "redundancy", "had another definition of redundancy: payload messages sent per first delivery, "
+    { "0.1.0", "redundancy",
+      "had another definition of redundancy: payload messages sent per first delivery, "
       "minus 1.  Its metric duplicates counted every payload message that arrived and was no first delivery.  Both "
       "now count only the copies that arrive at a node that already has them." },
-    { "0.1.0", "delivery_ratio", "had another definition of delivery_ratio, the latencies and reach_*: a member that "
+    { "0.1.0", "delivery_ratio",
+      "had another definition of delivery_ratio, the latencies and reach_*: a member that "
       "went down after a publication counted only if it was reached.  This matters only if nodes fail or return after "
       "a publication." },
-    { "0.3.0", "recovery_ms", "gave a time to recover also for a failure that keeps striking until the run ends, such "
+    { "0.3.0", "recovery_ms",
+      "gave a time to recover also for a failure that keeps striking until the run ends, such "
       "as churn.  That time means nothing; the times of other failures are right." },
 };
 
@@ -33,7 +39,8 @@ static void add(GPtrArray *notes, char *note)
     g_autofree char *owned = note;
     char *text = g_utf8_make_valid(owned, -1);
     for (char *c = text; *c; c++)
-        if (g_ascii_iscntrl(*c)) *c = ' ';              /* the names come from the file */
+        if (g_ascii_iscntrl(*c))
+            *c = ' '; /* the names come from the file */
     g_ptr_array_add(notes, text);
 }
 
@@ -52,10 +59,11 @@ static void add_new_metrics(GPtrArray *notes, sqlite3 *db, int64_t runs)
         "HAVING NOT max(run IN (SELECT run FROM origin)) AND name NOT LIKE '%]')";
     g_autoptr(sqlite3_stmt) row = NULL;
     sqlite3_prepare_v2(db, sql, -1, &row, NULL);
-    if (sqlite3_step(row) != SQLITE_ROW || !sqlite3_column_text(row, 0)) return;
+    if (sqlite3_step(row) != SQLITE_ROW || !sqlite3_column_text(row, 0))
+        return;
     add(notes, g_strdup_printf("Only %d of the %d runs have the new metrics %s.  The column n of summary.csv has the "
-                               "number of runs of every metric.", sqlite3_column_int(row, 1), (int)runs,
-                               (const char *)sqlite3_column_text(row, 0)));
+                               "number of runs of every metric.",
+                               sqlite3_column_int(row, 1), (int)runs, (const char *)sqlite3_column_text(row, 0)));
 }
 
 char **history_notes(sqlite3 *db)
@@ -72,17 +80,21 @@ char **history_notes(sqlite3 *db)
     while (sqlite3_step(row) == SQLITE_ROW) {
         g_autofree char *stored = g_strndup((const char *)sqlite3_column_text(row, 0), 20);
         g_autofree char *version = stored ? error_text(stored) : NULL;
-        if (sqlite3_column_int(row, 3) > 1) mixed = sqlite3_column_int64(row, 2);
-        if (!version || strcmp(version, BANYAN_VERSION) == 0) continue;
+        if (sqlite3_column_int(row, 3) > 1)
+            mixed = sqlite3_column_int64(row, 2);
+        if (!version || strcmp(version, BANYAN_VERSION) == 0)
+            continue;
         if (mixed)
             add(notes, g_strdup_printf("Version %s of Banyan computed %d of these %d runs; this is version %s.",
                                        version, sqlite3_column_int(row, 1), (int)mixed, BANYAN_VERSION));
         else
             add(notes, g_strdup_printf("Version %s of Banyan computed these results; this is version %s.  The release "
-                                       "notes list the results that have changed.", version, BANYAN_VERSION));
+                                       "notes list the results that have changed.",
+                                       version, BANYAN_VERSION));
         add_changes(notes, db, version);
     }
-    if (mixed) add_new_metrics(notes, db, mixed);
+    if (mixed)
+        add_new_metrics(notes, db, mixed);
     g_ptr_array_add(notes, NULL);
     return (char **)g_ptr_array_free(notes, FALSE);
 }

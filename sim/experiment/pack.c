@@ -6,15 +6,18 @@
 
 /* How a column gets its cells.  The choice must give the same layouts in most runs. */
 typedef enum {
-    SHARED,                     /* one cell if all rows of the block have the same value; else like OWN */
-    OWN,                        /* one cell per row */
-    SPARSE,                     /* like OWN, but NULL needs no cell */
-    REPEATED,                   /* a row uses the cell of the row before it if their values are equal */
-    NAMED,                      /* no cell: the layout has the value */
-    CONSTANT,                   /* SHARED in a block that has only one value */
+    SHARED,   /* one cell if all rows of the block have the same value; else like OWN */
+    OWN,      /* one cell per row */
+    SPARSE,   /* like OWN, but NULL needs no cell */
+    REPEATED, /* a row uses the cell of the row before it if their values are equal */
+    NAMED,    /* no cell: the layout has the value */
+    CONSTANT, /* SHARED in a block that has only one value */
 } Packing;
 
-static const struct { const char *table; Packing columns[BLOCK_COLUMNS]; } packings[] = {
+static const struct {
+    const char *table;
+    Packing columns[BLOCK_COLUMNS];
+} packings[] = {
     { "metric", { NAMED, OWN, SPARSE, SPARSE } },
     { "series", { NAMED, REPEATED, OWN } },
     { "histogram", { SHARED, OWN, OWN, OWN } },
@@ -24,27 +27,40 @@ static const struct { const char *table; Packing columns[BLOCK_COLUMNS]; } packi
 static const Packing *packing_of(const ResultTable *table)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(packings); i++)
-        if (strcmp(packings[i].table, table->name) == 0) return packings[i].columns;
+        if (strcmp(packings[i].table, table->name) == 0)
+            return packings[i].columns;
     return NULL;
 }
 
-bool pack_is_packed(const ResultTable *table) { return packing_of(table) != NULL; }
+bool pack_is_packed(const ResultTable *table)
+{
+    return packing_of(table) != NULL;
+}
 
-bool pack_is_named(const ResultTable *table) { return packing_of(table)[0] == NAMED; }
+bool pack_is_named(const ResultTable *table)
+{
+    return packing_of(table)[0] == NAMED;
+}
 
 guint pack_columns(const ResultTable *table)
 {
     guint count = 0;
-    while (table->columns[count].name) count++;
+    while (table->columns[count].name)
+        count++;
     return count;
 }
 
-static Cell whole(int64_t value) { return (Cell){ .type = SQLITE_INTEGER, .whole = value }; }
+static Cell whole(int64_t value)
+{
+    return (Cell){ .type = SQLITE_INTEGER, .whole = value };
+}
 
 Cell pack_real(double value)
 {
-    if (isnan(value)) return (Cell){ .type = SQLITE_NULL };
-    if (fabs(value) < 0x1p53 && value == (double)(int64_t)value) return whole((int64_t)value);
+    if (isnan(value))
+        return (Cell){ .type = SQLITE_NULL };
+    if (fabs(value) < 0x1p53 && value == (double)(int64_t)value)
+        return whole((int64_t)value);
     return (Cell){ .type = SQLITE_FLOAT, .real = value };
 }
 
@@ -55,10 +71,14 @@ Cell pack_cell(const Column *column, const void *row)
     switch (column->type) {
     case COLUMN_TEXT:
         return *(const ResultTEXT *)value ? (Cell){ .type = SQLITE_TEXT, .text = *(const ResultTEXT *)value } : none;
-    case COLUMN_REAL: return pack_real(*(const ResultREAL *)value);
-    case COLUMN_WHOLE: return whole((int64_t)*(const ResultWHOLE *)value);
-    case COLUMN_COUNT: return whole(*(const ResultCOUNT *)value);
-    case COLUMN_NODE: return *(const ResultNODE *)value == NODE_NONE ? none : whole(*(const ResultNODE *)value);
+    case COLUMN_REAL:
+        return pack_real(*(const ResultREAL *)value);
+    case COLUMN_WHOLE:
+        return whole((int64_t) * (const ResultWHOLE *)value);
+    case COLUMN_COUNT:
+        return whole(*(const ResultCOUNT *)value);
+    case COLUMN_NODE:
+        return *(const ResultNODE *)value == NODE_NONE ? none : whole(*(const ResultNODE *)value);
     case COLUMN_TIME:
         return *(const ResultTIME *)value < 0 ? none : pack_real((double)*(const ResultTIME *)value / 1e9);
     }
@@ -67,8 +87,10 @@ Cell pack_cell(const Column *column, const void *row)
 
 static bool are_equal(const Cell *a, const Cell *b)
 {
-    if (a->type != b->type) return false;
-    if (a->type == SQLITE_TEXT) return a->text == b->text || strcmp(a->text, b->text) == 0;
+    if (a->type != b->type)
+        return false;
+    if (a->type == SQLITE_TEXT)
+        return a->text == b->text || strcmp(a->text, b->text) == 0;
     return a->type == SQLITE_NULL || a->whole == b->whole;
 }
 
@@ -80,24 +102,30 @@ static size_t cell_size(const Cell *cell)
 static guint8 *put_cell(guint8 *at, const Cell *cell)
 {
     *at++ = (guint8)cell->type;
-    if (cell->type == SQLITE_NULL) return at;
-    if (cell->type == SQLITE_TEXT) return (guint8 *)g_stpcpy((char *)at, cell->text) + 1;
+    if (cell->type == SQLITE_NULL)
+        return at;
+    if (cell->type == SQLITE_TEXT)
+        return (guint8 *)g_stpcpy((char *)at, cell->text) + 1;
     memcpy(at, &cell->whole, sizeof cell->whole);
     return at + sizeof cell->whole;
 }
 
 bool pack_read_cell(const guint8 **at, const guint8 *end, Cell *cell)
 {
-    if (*at == end) return false;
+    if (*at == end)
+        return false;
     cell->type = *(*at)++;
-    if (cell->type == SQLITE_NULL) return true;
+    if (cell->type == SQLITE_NULL)
+        return true;
     if (cell->type == SQLITE_TEXT) {
         const guint8 *nul = memchr(*at, 0, (size_t)(end - *at));
         cell->text = (const char *)*at;
-        if (nul) *at = nul + 1;
+        if (nul)
+            *at = nul + 1;
         return nul != NULL;
     }
-    if ((size_t)(end - *at) < sizeof cell->whole) return false;
+    if ((size_t)(end - *at) < sizeof cell->whole)
+        return false;
     memcpy(&cell->whole, *at, sizeof cell->whole);
     *at += sizeof cell->whole;
     return cell->type == SQLITE_INTEGER || cell->type == SQLITE_FLOAT;
@@ -107,7 +135,7 @@ bool pack_read_cell(const guint8 **at, const guint8 *end, Cell *cell)
 typedef struct {
     guint columns, rows, used;
     Packing packing[BLOCK_COLUMNS];
-    guint8 places[BLOCK_CELLS][BLOCK_COLUMNS];  /* for each row and column, the number of its cell */
+    guint8 places[BLOCK_CELLS][BLOCK_COLUMNS]; /* for each row and column, the number of its cell */
     const Cell *cells[BLOCK_CELLS + BLOCK_COLUMNS];
 } Block;
 
@@ -117,7 +145,8 @@ static void choose_packing(Block *block, const Packing *packing, const Cell *fir
     guint sure = MIN(count, BLOCK_CELLS / block->columns);
     for (guint c = 0; c < block->columns; c++) {
         guint row = 1;
-        while (packing[c] == SHARED && row < sure && are_equal(&first[c], &first[row * block->columns + c])) row++;
+        while (packing[c] == SHARED && row < sure && are_equal(&first[c], &first[row * block->columns + c]))
+            row++;
         block->packing[c] = packing[c] != SHARED ? packing[c] : row == sure ? CONSTANT : OWN;
     }
 }
@@ -141,7 +170,8 @@ static bool add_row(Block *block, const Cell *row)
             block->cells[used++] = &row[c];
         }
     }
-    if (used > BLOCK_CELLS) return false;
+    if (used > BLOCK_CELLS)
+        return false;
     block->used = used;
     block->rows++;
     return true;
@@ -157,9 +187,11 @@ static void fill(Block *block, const Cell *first, guint count)
         for (guint c = 0; c < block->columns && block->rows; c++)
             if (block->packing[c] == REPEATED && !are_equal(&row[c], &row[c] - block->columns))
                 whole_rows = block->rows, whole_used = block->used;
-        if (block->rows == BLOCK_CELLS || !add_row(block, row)) break;
+        if (block->rows == BLOCK_CELLS || !add_row(block, row))
+            break;
     }
-    if (block->rows < count && whole_rows) block->rows = whole_rows, block->used = whole_used;
+    if (block->rows < count && whole_rows)
+        block->rows = whole_rows, block->used = whole_used;
 }
 
 static uint32_t hash_of(const guint8 *bytes, size_t size)
@@ -167,8 +199,10 @@ static uint32_t hash_of(const guint8 *bytes, size_t size)
     uint64_t hash = size;
     for (size_t i = 0; i < size; i += sizeof hash) {
         uint64_t word = 0;
-        if (size - i >= sizeof word) memcpy(&word, bytes + i, sizeof word);
-        else memcpy(&word, bytes + i, size - i);
+        if (size - i >= sizeof word)
+            memcpy(&word, bytes + i, sizeof word);
+        else
+            memcpy(&word, bytes + i, size - i);
         hash = (hash ^ word ^ hash >> 32) * 0x9e3779b97f4a7c15u;
     }
     return (uint32_t)(hash >> 32);
@@ -179,16 +213,20 @@ static void put_block(GByteArray *out, const ResultTable *table, const Block *bl
     const Cell none = { .type = SQLITE_NULL };
     bool named = block->packing[0] == NAMED;
     BlockHeader header = { .layout_size = block->rows * block->columns, .table = (uint32_t)(table - result_tables) };
-    for (guint r = 0; r < block->rows; r++) header.layout_size += cell_size(named ? &first[r * block->columns] : &none);
-    for (guint i = 0; i < block->used; i++) header.cells_size += cell_size(block->cells[i]);
+    for (guint r = 0; r < block->rows; r++)
+        header.layout_size += cell_size(named ? &first[r * block->columns] : &none);
+    for (guint i = 0; i < block->used; i++)
+        header.cells_size += cell_size(block->cells[i]);
     guint start = out->len;
     g_byte_array_set_size(out, start + (guint)sizeof header + header.layout_size + header.cells_size);
     guint8 *layout = out->data + start + sizeof header, *at = layout;
     for (guint r = 0; r < block->rows; r++) {
         at = put_cell(at, named ? &first[r * block->columns] : &none);
-        for (guint c = 0; c < block->columns; c++) *at++ = block->places[r][c];
+        for (guint c = 0; c < block->columns; c++)
+            *at++ = block->places[r][c];
     }
-    for (guint i = 0; i < block->used; i++) at = put_cell(at, block->cells[i]);
+    for (guint i = 0; i < block->used; i++)
+        at = put_cell(at, block->cells[i]);
     header.layout_hash = hash_of(layout, header.layout_size);
     memcpy(out->data + start, &header, sizeof header);
 }
@@ -221,13 +259,15 @@ GByteArray *pack_tables(const RunResult *result)
     const MetricRow times[] = { { "wall_s", result->wall_s, NAN, NAN }, { "events_per_s", speed, NAN, NAN } };
     GByteArray *out = g_byte_array_sized_new(1 << 15);
     for (const ResultTable *table = result_tables; table->name; table++) {
-        if (!pack_is_packed(table)) continue;
+        if (!pack_is_packed(table))
+            continue;
         const GArray *rows = result_array(result, table);
         guint more = rows == result->metrics ? G_N_ELEMENTS(times) : 0;
         g_autofree Cell *cells = g_new0(Cell, ((size_t)rows->len + more + 1) * pack_columns(table));
         guint early = more ? MIN(result->first_columns, rows->len) : rows->len, late = rows->len - early;
         Cell *next = add_cells(add_cells(cells, table, rows->data, early), table, times, more);
-        if (late) add_cells(next, table, &g_array_index(rows, MetricRow, early), late);
+        if (late)
+            add_cells(next, table, &g_array_index(rows, MetricRow, early), late);
         pack_rows(out, table, cells, rows->len + more);
     }
     return out;
@@ -238,6 +278,7 @@ void pack_result(RunResult *result, const char *kept)
     MetricRow row = { result_text(result, kept), result_metric(result, kept), NAN, NAN };
     result->packed = pack_tables(result);
     for (const ResultTable *table = result_tables; table->name; table++)
-        if (pack_is_packed(table)) g_array_set_size(result_array(result, table), 0);
+        if (pack_is_packed(table))
+            g_array_set_size(result_array(result, table), 0);
     g_array_append_val(result->metrics, row);
 }

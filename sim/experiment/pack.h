@@ -14,17 +14,21 @@ enum { BLOCK_CELLS = 64, BLOCK_COLUMNS = 8, NO_CELL = 255 };
 
 /* A value as SQLite stores it. */
 typedef struct {
-    int type;                   /* SQLITE_NULL, SQLITE_INTEGER, SQLITE_FLOAT or SQLITE_TEXT */
-    union { int64_t whole; double real; const char *text; };
+    int type; /* SQLITE_NULL, SQLITE_INTEGER, SQLITE_FLOAT or SQLITE_TEXT */
+    union {
+        int64_t whole;
+        double real;
+        const char *text;
+    };
 } Cell;
 
 /* The bytes of a block begin with this header.  The layout follows: for each row its name as a cell, and then one byte
  * per column, the number of its cell or NO_CELL.  Then come the cells: one byte for the type, and 8 bytes for a number,
  * or a text with its NUL. */
 typedef struct {
-    uint32_t layout_size, cells_size;   /* bytes */
+    uint32_t layout_size, cells_size; /* bytes */
     uint32_t layout_hash;
-    uint32_t table;                     /* index in result_tables */
+    uint32_t table; /* index in result_tables */
 } BlockHeader;
 
 /* True if the table is stored in blocks. */

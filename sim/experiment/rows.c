@@ -4,24 +4,28 @@
 #include "experiment/blocks.h"
 #include "experiment/schema.h"
 
-enum { GROUP = 16 };                    /* number of rows per INSERT; twice as fast as one INSERT for each row */
+enum { GROUP = 16 }; /* number of rows per INSERT; twice as fast as one INSERT for each row */
 
 struct Rows {
     sqlite3 *db;
     const char *path;
     Blocks *blocks;
     sqlite3_stmt *add_run;
-    GPtrArray *one, *groups;    /* for each of result_tables, inserts 1 or GROUP rows; NULL for a packed table */
-    GPtrArray *forget;          /* for each table, deletes the rows of one run */
-    bool has_index;             /* true if the temporary table `stored` lists all runs */
+    GPtrArray *one, *groups; /* for each of result_tables, inserts 1 or GROUP rows; NULL for a packed table */
+    GPtrArray *forget;       /* for each table, deletes the rows of one run */
+    bool has_index;          /* true if the temporary table `stored` lists all runs */
 };
 
-static void finalize(gpointer statement) { sqlite3_finalize(statement); }
+static void finalize(gpointer statement)
+{
+    sqlite3_finalize(statement);
+}
 
 static bool prepare(const Rows *rows, GPtrArray *list, const char *sql)
 {
     sqlite3_stmt *statement = NULL;
-    if (sql && sqlite3_prepare_v2(rows->db, sql, -1, &statement, NULL) != SQLITE_OK) return false;
+    if (sql && sqlite3_prepare_v2(rows->db, sql, -1, &statement, NULL) != SQLITE_OK)
+        return false;
     g_ptr_array_add(list, statement);
     return true;
 }
@@ -32,7 +36,8 @@ static bool prepare_insert(const Rows *rows, GPtrArray *list, const ResultTable 
     g_string_append(sql, table->name);
     for (guint i = 0; i < count; i++) {
         g_string_append(sql, i ? "), (?" : " VALUES(?");
-        for (guint c = 0; c < pack_columns(table) + schema_numbers_rows(table); c++) g_string_append(sql, ", ?");
+        for (guint c = 0; c < pack_columns(table) + schema_numbers_rows(table); c++)
+            g_string_append(sql, ", ?");
     }
     return prepare(rows, list, pack_is_packed(table) ? NULL : g_string_append_c(sql, ')')->str);
 }
@@ -43,20 +48,23 @@ static bool prepare_all(Rows *rows)
         if (!prepare_insert(rows, rows->one, table, 1) || !prepare_insert(rows, rows->groups, table, GROUP))
             return false;
     for (const char *const *name = schema_run_tables; *name; name++) {
-        g_autofree char *sql = g_strdup_printf("DELETE FROM %s%s WHERE run = ?", *name,
-                                               schema_packed_table(*name) ? "_block" : "");
-        if (!prepare(rows, rows->forget, sql)) return false;
+        g_autofree char *sql =
+            g_strdup_printf("DELETE FROM %s%s WHERE run = ?", *name, schema_packed_table(*name) ? "_block" : "");
+        if (!prepare(rows, rows->forget, sql))
+            return false;
     }
     rows->blocks = blocks_new(rows->db);
     return rows->blocks && prepare(rows, rows->forget, "DELETE FROM run WHERE id = ?") &&
            sqlite3_prepare_v2(rows->db, "INSERT INTO run VALUES(?, ?, ?, ?, ?, ?, ?, ?)", -1, &rows->add_run, NULL) ==
-           SQLITE_OK;
+               SQLITE_OK;
 }
 
 Rows *rows_new(sqlite3 *db, const char *path, GError **error)
 {
     g_autoptr(Rows) rows = g_new(Rows, 1);
-    *rows = (Rows){ .db = db, .path = path, .one = g_ptr_array_new_with_free_func(finalize),
+    *rows = (Rows){ .db = db,
+                    .path = path,
+                    .one = g_ptr_array_new_with_free_func(finalize),
                     .groups = g_ptr_array_new_with_free_func(finalize),
                     .forget = g_ptr_array_new_with_free_func(finalize) };
     return prepare_all(rows) ? g_steal_pointer(&rows) : (database_fail(db, path, error), NULL);
@@ -64,7 +72,8 @@ Rows *rows_new(sqlite3 *db, const char *path, GError **error)
 
 void rows_free(Rows *rows)
 {
-    if (!rows) return;
+    if (!rows)
+        return;
     blocks_free(rows->blocks);
     sqlite3_finalize(rows->add_run);
     g_ptr_array_unref(rows->one);
@@ -83,7 +92,8 @@ static bool forget(const Rows *rows, int64_t id)
 {
     for (guint i = 0; i < rows->forget->len; i++) {
         sqlite3_bind_int64(rows->forget->pdata[i], 1, id);
-        if (execute(rows->forget->pdata[i]) != SQLITE_OK) return false;
+        if (execute(rows->forget->pdata[i]) != SQLITE_OK)
+            return false;
     }
     return true;
 }
@@ -103,7 +113,8 @@ static bool put_run(const Rows *rows, const RunKey *key, const RunResult *result
         sqlite3_bind_double(insert, 8, result->wall_s);
     }
     int code = execute(insert);
-    if (code == SQLITE_CONSTRAINT && forget(rows, (int64_t)key->id)) code = execute(insert);    /* it was stored */
+    if (code == SQLITE_CONSTRAINT && forget(rows, (int64_t)key->id))
+        code = execute(insert); /* it was stored */
     return code == SQLITE_OK;
 }
 
@@ -121,9 +132,11 @@ static bool put_table(const Rows *rows, guint index, int64_t run, const GArray *
                 Cell cell = pack_cell(column, array->data + r * table->row_size);
                 blocks_bind(insert, position++, &cell);
             }
-            if (numbered) sqlite3_bind_int64(insert, position++, (int64_t)r + 1);
+            if (numbered)
+                sqlite3_bind_int64(insert, position++, (int64_t)r + 1);
         }
-        if (execute(insert) != SQLITE_OK) return false;
+        if (execute(insert) != SQLITE_OK)
+            return false;
     }
     return true;
 }
@@ -131,8 +144,10 @@ static bool put_table(const Rows *rows, guint index, int64_t run, const GArray *
 bool rows_put(Rows *rows, const RunKey *key, const RunResult *result, GError **error)
 {
     rows->has_index = false;
-    if (!put_run(rows, key, result)) return database_fail(rows->db, rows->path, error);
-    if (!result) return true;
+    if (!put_run(rows, key, result))
+        return database_fail(rows->db, rows->path, error);
+    if (!result)
+        return true;
     for (guint i = 0; i < rows->one->len; i++)
         if (rows->one->pdata[i] && !put_table(rows, i, (int64_t)key->id, result_array(result, &result_tables[i])))
             return database_fail(rows->db, rows->path, error);
@@ -146,7 +161,8 @@ bool rows_forget_after(Rows *rows, const RunKey *key, uint32_t last, GError **er
     static const char index[] =
         "DROP TABLE IF EXISTS temp.stored; CREATE TEMP TABLE stored AS SELECT id, variant, point, replication FROM run;"
         "CREATE INDEX temp.stored_at ON stored(variant, point, replication)";
-    if (!rows->has_index && !database_exec(rows->db, rows->path, index, error)) return false;
+    if (!rows->has_index && !database_exec(rows->db, rows->path, index, error))
+        return false;
     rows->has_index = true;
     g_autoptr(sqlite3_stmt) later = NULL;
     sqlite3_prepare_v2(rows->db, "SELECT id FROM temp.stored WHERE variant = ? AND point = ? AND replication > ?", -1,
@@ -155,6 +171,7 @@ bool rows_forget_after(Rows *rows, const RunKey *key, uint32_t last, GError **er
     sqlite3_bind_text(later, 2, key->point, -1, SQLITE_STATIC);
     sqlite3_bind_int64(later, 3, last);
     int code;
-    while ((code = sqlite3_step(later)) == SQLITE_ROW && forget(rows, sqlite3_column_int64(later, 0))) continue;
+    while ((code = sqlite3_step(later)) == SQLITE_ROW && forget(rows, sqlite3_column_int64(later, 0)))
+        continue;
     return code == SQLITE_DONE || database_fail(rows->db, rows->path, error);
 }

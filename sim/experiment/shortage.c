@@ -10,7 +10,8 @@
 enum {
     LOOK_EVERY_US = 40000,
     /* A run can take about 100 MB between two looks.  So this much must stay free: 5 %, within these limits. */
-    RESERVE_LEAST = 32 << 20, RESERVE_MOST = 512 << 20,
+    RESERVE_LEAST = 32 << 20,
+    RESERVE_MOST = 512 << 20,
 };
 
 /* GLib and core/memory.c report a failed allocation with g_error(). */
@@ -21,8 +22,10 @@ static void fatal(const char *domain, GLogLevelFlags level, const char *message,
     static const char text[] = "banyan: not enough memory; use fewer nodes or publications, or a shorter run\n";
     int status = GPOINTER_TO_INT(data);
     for (size_t i = 0; i < G_N_ELEMENTS(signs); i++) {
-        if (!strstr(message, signs[i])) continue;
-        if (status != SHORTAGE_STATUS) (void)!write(STDERR_FILENO, text, sizeof text - 1);
+        if (!strstr(message, signs[i]))
+            continue;
+        if (status != SHORTAGE_STATUS)
+            (void)!write(STDERR_FILENO, text, sizeof text - 1);
         _exit(status);
     }
     g_log_default_handler(domain, level, message, NULL);
@@ -35,8 +38,14 @@ static void exit_on_failure(int status)
     g_log_set_handler("GLib", levels, fatal, GINT_TO_POINTER(status));
 }
 
-void shortage_exit_on_failure(void) { exit_on_failure(SHORTAGE_STATUS); }
-void shortage_fail_on_failure(void) { exit_on_failure(1); }
+void shortage_exit_on_failure(void)
+{
+    exit_on_failure(SHORTAGE_STATUS);
+}
+void shortage_fail_on_failure(void)
+{
+    exit_on_failure(1);
+}
 
 Shortage shortage_begin(void)
 {
@@ -46,7 +55,8 @@ Shortage shortage_begin(void)
 bool shortage_is_due(Shortage *shortage)
 {
     gint64 now = g_get_monotonic_time();
-    if (now < shortage->next_look) return false;
+    if (now < shortage->next_look)
+        return false;
     shortage->next_look = now + LOOK_EVERY_US;
     return true;
 }
@@ -60,10 +70,13 @@ int shortage_victim(const Shortage *shortage, const pid_t *processes, unsigned c
         uint64_t used = processes[i] ? machine_used_memory(processes[i]) : 0;
         used -= MIN(used, shortage->inherited);
         all += used;
-        if (used > *bytes) *bytes = used, largest = (int)i;
+        if (used > *bytes)
+            *bytes = used, largest = (int)i;
     }
-    if (budget_forced) return -1;               /* the user may want to use swap space */
-    if (all < 2 * reserve) return -1;           /* if memory is short, then because of other programs */
+    if (budget_forced)
+        return -1; /* the user may want to use swap space */
+    if (all < 2 * reserve)
+        return -1; /* if memory is short, then because of other programs */
     /* The second test is for a limit whose use the kernel does not count, such as that in a variable of Slurm. */
     uint64_t free_now = machine_free_memory(), most = MAX(shortage->free_at_start, free_now);
     return free_now < reserve || all + reserve > most ? largest : -1;

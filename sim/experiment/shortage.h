@@ -17,8 +17,8 @@ void shortage_fail_on_failure(void);
 /* Watches the memory of the machine while workers are running. */
 typedef struct {
     uint64_t free_at_start;
-    uint64_t inherited;         /* memory that a new worker shares with its parent */
-    gint64 next_look;           /* monotonic time, us */
+    uint64_t inherited; /* memory that a new worker shares with its parent */
+    gint64 next_look;   /* monotonic time, us */
 } Shortage;
 
 Shortage shortage_begin(void);

@@ -8,12 +8,15 @@
 
 #include "core/compare.h"
 
-enum { FEWEST_PAIRS = 6, MOST_PAIRS = 200 };    /* fewer cannot reach 5 %; with more, Student's test is as good */
+enum { FEWEST_PAIRS = 6, MOST_PAIRS = 200 }; /* fewer cannot reach 5 %; with more, Student's test is as good */
 enum { EXACT_PAIRS = 12, MOST_SUBSETS = (1 << EXACT_PAIRS) - 1 };
 enum { BYTE_VALUES = 256 };
 
 /* Subsets of the pairs.  Each has `bytes` bytes, with one bit per pair. */
-typedef struct { size_t count, bytes; guint8 *bits; } Subsets;
+typedef struct {
+    size_t count, bytes;
+    guint8 *bits;
+} Subsets;
 
 /* All subsets but the empty one, or a fixed random sample of them. */
 static Subsets subsets_new(size_t pairs)
@@ -37,7 +40,8 @@ static const Subsets *subsets_of(size_t pairs)
     static Subsets known[MOST_PAIRS + 1];
     static GMutex lock;
     g_mutex_lock(&lock);
-    if (!known[pairs].bits) known[pairs] = subsets_new(pairs);
+    if (!known[pairs].bits)
+        known[pairs] = subsets_new(pairs);
     g_mutex_unlock(&lock);
     return &known[pairs];
 }
@@ -52,11 +56,14 @@ static double *sums_of(const Subsets *subsets, const double *differences, size_t
             size_t lowest = 8 * byte + (size_t)__builtin_ctz(bits);
             of_bits[bits] = of_bits[bits & (bits - 1)] + (lowest < pairs ? sign * differences[lowest] : 0);
         }
-        for (size_t s = 0; s < subsets->count; s++) sums[s] += of_bits[subsets->bits[s * subsets->bytes + byte]];
+        for (size_t s = 0; s < subsets->count; s++)
+            sums[s] += of_bits[subsets->bits[s * subsets->bytes + byte]];
     }
-    for (size_t i = 0; i < pairs; i++) size += fabs(differences[i]);
+    for (size_t i = 0; i < pairs; i++)
+        size += fabs(differences[i]);
     for (size_t s = 0; s < subsets->count; s++)
-        if (fabs(sums[s]) <= 1e-9 * size) sums[s] = 0;
+        if (fabs(sums[s]) <= 1e-9 * size)
+            sums[s] = 0;
     return sums;
 }
 
@@ -77,17 +84,22 @@ static double lower_bound(const Subsets *subsets, double *sums, double risk)
 void sign_flip_sharpen(Paired *paired, const double *differences, double confidence)
 {
     Estimate *mean = &paired->difference;
-    if (mean->count < FEWEST_PAIRS || mean->count > MOST_PAIRS || mean->value == 0) return;
-    if (!(paired->p > 2.0 / (MOST_SUBSETS + 1))) return;
+    if (mean->count < FEWEST_PAIRS || mean->count > MOST_PAIRS || mean->value == 0)
+        return;
+    if (!(paired->p > 2.0 / (MOST_SUBSETS + 1)))
+        return;
     const Subsets *subsets = subsets_of(mean->count);
     g_autofree double *sums = sums_of(subsets, differences, mean->count, mean->value > 0 ? 1 : -1);
     size_t against = 0;
-    for (size_t s = 0; s < subsets->count; s++) against += sums[s] <= 0;
+    for (size_t s = 0; s < subsets->count; s++)
+        against += sums[s] <= 0;
     double p = 2 * (double)(against + 1) / (double)(subsets->count + 1), risk = 1 - confidence;
     if (p < risk && risk <= paired->p) {
         double bound = fmin(lower_bound(subsets, sums, risk), fabs(mean->value));
-        if (mean->value > 0) mean->low = bound;
-        else mean->high = -bound;
+        if (mean->value > 0)
+            mean->low = bound;
+        else
+            mean->high = -bound;
     }
     paired->p = fmin(paired->p, p);
 }

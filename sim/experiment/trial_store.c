@@ -13,9 +13,9 @@ enum { NAME_COLUMNS = 6 };
 
 struct TrialStore {
     bool in_file;
-    Writer writer;              /* for a store in memory, it has only `db` */
+    Writer writer; /* for a store in memory, it has only `db` */
     sqlite3_stmt *statements[STATEMENTS];
-    GError *error;              /* the first error of the database */
+    GError *error; /* the first error of the database */
 };
 
 /* `changed_metric` is for the queries of users.  `changed_result` has the whole result or problem (wire.h), and the
@@ -42,8 +42,10 @@ static const char *const statements[STATEMENTS] = {
 /* Returns false, and remembers the error, unless `code` is a success. */
 static bool succeeds(TrialStore *store, int code)
 {
-    if (code == SQLITE_OK || code == SQLITE_ROW || code == SQLITE_DONE) return true;
-    if (!store->error) database_fail(store->writer.db, store->in_file ? store->writer.path : "memory", &store->error);
+    if (code == SQLITE_OK || code == SQLITE_ROW || code == SQLITE_DONE)
+        return true;
+    if (!store->error)
+        database_fail(store->writer.db, store->in_file ? store->writer.path : "memory", &store->error);
     return false;
 }
 
@@ -62,13 +64,14 @@ TrialStore *trial_store_open(const char *directory, GError **error)
 {
     TrialStore *store = g_new0(TrialStore, 1);
     store->in_file = directory != NULL;
-    bool open = directory ? writer_open(&store->writer, directory, &store->error) &&
-                            writer_start(&store->writer, &store->error)
-                          : succeeds(store, sqlite3_open(":memory:", &store->writer.db));
+    bool open =
+        directory ? writer_open(&store->writer, directory, &store->error) && writer_start(&store->writer, &store->error)
+                  : succeeds(store, sqlite3_open(":memory:", &store->writer.db));
     open = open && execute(store, tables);
     for (int i = 0; open && i < STATEMENTS; i++)
         open = succeeds(store, sqlite3_prepare_v2(store->writer.db, statements[i], -1, &store->statements[i], NULL));
-    if (open) return store;
+    if (open)
+        return store;
     g_propagate_error(error, g_steal_pointer(&store->error));
     trial_store_close(store);
     return NULL;
@@ -76,26 +79,35 @@ TrialStore *trial_store_open(const char *directory, GError **error)
 
 void trial_store_close(TrialStore *store)
 {
-    for (int i = 0; i < STATEMENTS; i++) sqlite3_finalize(store->statements[i]);
-    if (store->in_file) writer_close(&store->writer);
-    else sqlite3_close(store->writer.db);
+    for (int i = 0; i < STATEMENTS; i++)
+        sqlite3_finalize(store->statements[i]);
+    if (store->in_file)
+        writer_close(&store->writer);
+    else
+        sqlite3_close(store->writer.db);
     g_clear_error(&store->error);
     g_free(store);
 }
 
-const char *trial_store_path(const TrialStore *store) { return store->writer.path; }
+const char *trial_store_path(const TrialStore *store)
+{
+    return store->writer.path;
+}
 
 bool trial_store_commit(TrialStore *store, GError **error)
 {
-    if (!store->error && !sqlite3_get_autocommit(store->writer.db)) (void)execute(store, "COMMIT");
-    if (store->error) g_propagate_error(error, g_error_copy(store->error));
+    if (!store->error && !sqlite3_get_autocommit(store->writer.db))
+        (void)execute(store, "COMMIT");
+    if (store->error)
+        g_propagate_error(error, g_error_copy(store->error));
     return !store->error;
 }
 
 static sqlite3_stmt *bind_name(sqlite3_stmt *statement, const TrialName *name)
 {
     const char *texts[] = { BANYAN_VERSION, name->variant, name->point, name->key, name->changed_to };
-    for (int i = 0; i < (int)G_N_ELEMENTS(texts); i++) sqlite3_bind_text(statement, i + 1, texts[i], -1, SQLITE_STATIC);
+    for (int i = 0; i < (int)G_N_ELEMENTS(texts); i++)
+        sqlite3_bind_text(statement, i + 1, texts[i], -1, SQLITE_STATIC);
     sqlite3_bind_int64(statement, NAME_COLUMNS, name->replication);
     return statement;
 }
@@ -112,10 +124,12 @@ bool trial_store_load(TrialStore *store, Trial *trial)
     bind_budget(find, NAME_COLUMNS + 1, trial->recording.budget);
     int code = sqlite3_step(find);
     const guint8 *bytes = succeeds(store, code) && code == SQLITE_ROW ? sqlite3_column_blob(find, 0) : NULL;
-    if (bytes) trial->result = wire_read(bytes, (gsize)sqlite3_column_bytes(find, 0), &trial->problem);
+    if (bytes)
+        trial->result = wire_read(bytes, (gsize)sqlite3_column_bytes(find, 0), &trial->problem);
     sqlite3_reset(find);
     bool damaged = g_error_matches(trial->problem, SIM_ERROR, SIM_ERROR_MACHINE);
-    if (damaged) g_clear_error(&trial->problem);
+    if (damaged)
+        g_clear_error(&trial->problem);
     return bytes && !damaged;
 }
 
@@ -125,7 +139,8 @@ static void metrics_save(TrialStore *store, int64_t run, const GArray *rows)
     sqlite3_bind_int64(add, 1, run);
     for (guint i = 0; i < rows->len && !store->error; i++) {
         const MetricRow *row = &g_array_index(rows, MetricRow, i);
-        if (isnan(row->value)) continue;
+        if (isnan(row->value))
+            continue;
         sqlite3_bind_text(add, 2, row->name, -1, SQLITE_STATIC);
         sqlite3_bind_double(add, 3, row->value);
         insert(store, add);
@@ -138,7 +153,8 @@ static void result_save(TrialStore *store, int64_t run, const Trial *trial)
     g_autoptr(GByteArray) bytes = g_byte_array_new();
     wire_write(bytes, trial->result, trial->problem);
     sqlite3_bind_int64(add, 1, run);
-    if (trial->end == TRIAL_TOO_LARGE) bind_budget(add, 2, trial->recording.budget);
+    if (trial->end == TRIAL_TOO_LARGE)
+        bind_budget(add, 2, trial->recording.budget);
     sqlite3_bind_blob64(add, 4, bytes->data, bytes->len, SQLITE_STATIC);
     insert(store, add);
     sqlite3_clear_bindings(add);
@@ -146,11 +162,14 @@ static void result_save(TrialStore *store, int64_t run, const Trial *trial)
 
 void trial_store_save(TrialStore *store, const Trial *trial)
 {
-    if (store->error || (sqlite3_get_autocommit(store->writer.db) && !execute(store, "BEGIN IMMEDIATE"))) return;
+    if (store->error || (sqlite3_get_autocommit(store->writer.db) && !execute(store, "BEGIN IMMEDIATE")))
+        return;
     sqlite3_stmt *add = bind_name(store->statements[ADD_RUN], &trial->name);
     sqlite3_bind_text(add, NAME_COLUMNS + 1, trial->problem ? trial->problem->message : NULL, -1, SQLITE_STATIC);
     insert(store, add);
     int64_t run = sqlite3_last_insert_rowid(store->writer.db);
-    if (trial->result && store->in_file) metrics_save(store, run, trial->result->metrics);
-    if (!store->error) result_save(store, run, trial);
+    if (trial->result && store->in_file)
+        metrics_save(store, run, trial->result->metrics);
+    if (!store->error)
+        result_save(store, run, trial);
 }

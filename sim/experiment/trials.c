@@ -13,21 +13,21 @@ enum { COMMIT_US = 500000 };
 
 struct Trials {
     unsigned workers;
-    TrialStore *store;          /* NULL until a trial has a name */
+    TrialStore *store; /* NULL until a trial has a name */
     Progress progress;
     uint64_t asked;
-    gint64 commit_due;          /* monotonic time, µs */
+    gint64 commit_due; /* monotonic time, µs */
     bool store_failed;
 
-    GPtrArray *open;            /* array of Trial *: those of the present list that must be done */
+    GPtrArray *open; /* array of Trial *: those of the present list that must be done */
     guint next;
 };
 
 Trials *trials_new(unsigned workers, bool shows_progress)
 {
     Trials *trials = g_new(Trials, 1);
-    *trials = (Trials){ .workers = workers, .progress = progress_start(0, 0, shows_progress),
-                        .open = g_ptr_array_new() };
+    *trials =
+        (Trials){ .workers = workers, .progress = progress_start(0, 0, shows_progress), .open = g_ptr_array_new() };
     return trials;
 }
 
@@ -52,7 +52,10 @@ void trials_expect(Trials *trials, uint64_t count)
     progress_draw(&trials->progress);
 }
 
-uint64_t trials_count(const Trials *trials) { return trials->asked; }
+uint64_t trials_count(const Trials *trials)
+{
+    return trials->asked;
+}
 
 /* ---- one trial ---- */
 
@@ -69,9 +72,10 @@ static RunResult *work(void *data, uint64_t job, GError **error)
 {
     const Trial *trial = ((const Trials *)data)->open->pdata[job];
     g_auto(Quiet) quiet = quiet_begin(true);
-    RunResult *result = trial->work ? trial->work(trial, error)
-                                    : world_run(trial->scenario, trial->seed, &trial->recording, error);
-    if (result && trial->name.variant) keep_remembered_rows(result);
+    RunResult *result =
+        trial->work ? trial->work(trial, error) : world_run(trial->scenario, trial->seed, &trial->recording, error);
+    if (result && trial->name.variant)
+        keep_remembered_rows(result);
     return result;
 }
 
@@ -86,9 +90,11 @@ static void trial_end(Trials *trials, Trial *trial)
 static void trial_finish(Trials *trials, Trial *trial)
 {
     trial_end(trials, trial);
-    if (trial->result) trials->progress.events += trial->result->event_count;
-    bool may_pass = g_error_matches(trial->problem, SIM_ERROR, SIM_ERROR_MACHINE);      /* in another attempt */
-    if (trial->name.variant && !may_pass) trial_store_save(trials->store, trial);
+    if (trial->result)
+        trials->progress.events += trial->result->event_count;
+    bool may_pass = g_error_matches(trial->problem, SIM_ERROR, SIM_ERROR_MACHINE); /* in another attempt */
+    if (trial->name.variant && !may_pass)
+        trial_store_save(trials->store, trial);
 }
 
 /* ---- the workers ---- */
@@ -96,7 +102,8 @@ static void trial_finish(Trials *trials, Trial *trial)
 static bool next(void *data, uint64_t *job)
 {
     Trials *trials = data;
-    if (trials->next == trials->open->len || trials->store_failed) return false;
+    if (trials->next == trials->open->len || trials->store_failed)
+        return false;
     *job = trials->next++;
     return true;
 }
@@ -105,7 +112,7 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
 {
     Trials *trials = data;
     Trial *trial = trials->open->pdata[job];
-    g_autoptr(GByteArray) copy = g_byte_array_new();            /* the pool frees the original */
+    g_autoptr(GByteArray) copy = g_byte_array_new(); /* the pool frees the original */
     wire_write(copy, result, failure);
     trial->result = wire_read(copy->data, copy->len, &trial->problem);
     trial_finish(trials, trial);
@@ -116,17 +123,23 @@ static void tick(void *data)
 {
     Trials *trials = data;
     progress_draw(&trials->progress);
-    if (!trials->store || g_get_monotonic_time() < trials->commit_due) return;
+    if (!trials->store || g_get_monotonic_time() < trials->commit_due)
+        return;
     trials->store_failed = !trial_store_commit(trials->store, NULL);
     trials->commit_due = g_get_monotonic_time() + COMMIT_US;
 }
 
 static bool run_open(Trials *trials, GError **error)
 {
-    Pool pool = { .workers = MIN(trials->workers, trials->open->len), .data = trials, .work = work, .next = next,
-                  .done = done, .tick = tick };
+    Pool pool = { .workers = MIN(trials->workers, trials->open->len),
+                  .data = trials,
+                  .work = work,
+                  .next = next,
+                  .done = done,
+                  .tick = tick };
     trials->next = 0;
-    if (pool.workers) return pool_run(&pool, error);
+    if (pool.workers)
+        return pool_run(&pool, error);
     for (uint64_t job; next(trials, &job); tick(trials)) {
         Trial *trial = trials->open->pdata[job];
         trial->result = work(trials, job, &trial->problem);
@@ -142,8 +155,10 @@ static bool recall(Trials *trials, Trial *list, size_t count, GError **error)
 {
     g_ptr_array_set_size(trials->open, 0);
     for (Trial *trial = list; trial < list + count; trial++) {
-        if (budget_forced) trial->recording.budget = (RunBudget){ 0 };
-        if (trial->name.variant && !trials->store && !trials_store(trials, NULL, error)) return false;
+        if (budget_forced)
+            trial->recording.budget = (RunBudget){ 0 };
+        if (trial->name.variant && !trials->store && !trials_store(trials, NULL, error))
+            return false;
         if (trial->name.variant && trial_store_load(trials->store, trial)) {
             trial_end(trials, trial);
             trials->progress.before++;
@@ -160,12 +175,16 @@ bool trials_run(Trials *trials, Trial *list, size_t count, GError **error)
     trials->progress.total = MAX(trials->progress.total, trials->asked);
     g_autoptr(GError) stopped = NULL;
     bool finished = recall(trials, list, count, &stopped) && run_open(trials, &stopped);
-    if (trials->store && !trial_store_commit(trials->store, error)) return false;
-    if (finished) return true;
+    if (trials->store && !trial_store_commit(trials->store, error))
+        return false;
+    if (finished)
+        return true;
     const char *path = trials->store ? trial_store_path(trials->store) : NULL;
     if (path && g_error_matches(stopped, SIM_ERROR, SIM_ERROR_INTERRUPTED))
-        return error_set(error, SIM_ERROR_INTERRUPTED, "interrupted: %" G_GUINT64_FORMAT " runs with changed keys are "
-                         "stored in %s; repeat the command to continue", trials->progress.finished, path);
+        return error_set(error, SIM_ERROR_INTERRUPTED,
+                         "interrupted: %" G_GUINT64_FORMAT " runs with changed keys are "
+                         "stored in %s; repeat the command to continue",
+                         trials->progress.finished, path);
     g_propagate_error(error, g_steal_pointer(&stopped));
     return false;
 }

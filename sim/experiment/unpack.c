@@ -5,20 +5,20 @@
 
 #include "experiment/pack.h"
 
-enum { VALUES = 3 };                    /* value, numerator and denominator */
-enum { FIRST_CELL = 4 };                /* the columns of a block are id, run, layout, deleted and the cells */
+enum { VALUES = 3 };     /* value, numerator and denominator */
+enum { FIRST_CELL = 4 }; /* the columns of a block are id, run, layout, deleted and the cells */
 
 /* One row of a layout. */
 typedef struct {
     const char *name;
     int place;
-    int cells[VALUES];          /* -1: none */
+    int cells[VALUES]; /* -1: none */
 } LayoutRow;
 
 struct Unpacker {
-    sqlite3_stmt *rows;         /* the blocks of a run, or its rows if there are no blocks */
-    sqlite3_stmt *layout;       /* NULL if there are no blocks */
-    GHashTable *layouts;        /* maps the id of a layout to an array of LayoutRow */
+    sqlite3_stmt *rows;   /* the blocks of a run, or its rows if there are no blocks */
+    sqlite3_stmt *layout; /* NULL if there are no blocks */
+    GHashTable *layouts;  /* maps the id of a layout to an array of LayoutRow */
     GStringChunk *names;
     GArray *metrics;
 };
@@ -31,17 +31,22 @@ Unpacker *unpacker_new(sqlite3 *db)
     unpacker->metrics = g_array_new(FALSE, FALSE, sizeof(MetricRow));
     bool plain = sqlite3_table_column_metadata(db, "main", "metric", NULL, NULL, NULL, NULL, NULL, NULL) == SQLITE_OK;
     if (plain)
-        sqlite3_prepare_v2(db, "SELECT name, value, numerator, denominator FROM metric WHERE run = ? AND name NOT NULL "
-                           "ORDER BY rowid", -1, &unpacker->rows, NULL);
-    else if (sqlite3_prepare_v2(db, "SELECT name, place, at1, at2, at3 FROM layout WHERE id = ? AND +name NOT NULL "
-                                "ORDER BY place", -1, &unpacker->layout, NULL) == SQLITE_OK)
+        sqlite3_prepare_v2(db,
+                           "SELECT name, value, numerator, denominator FROM metric WHERE run = ? AND name NOT NULL "
+                           "ORDER BY rowid",
+                           -1, &unpacker->rows, NULL);
+    else if (sqlite3_prepare_v2(db,
+                                "SELECT name, place, at1, at2, at3 FROM layout WHERE id = ? AND +name NOT NULL "
+                                "ORDER BY place",
+                                -1, &unpacker->layout, NULL) == SQLITE_OK)
         sqlite3_prepare_v2(db, "SELECT * FROM metric_block WHERE run = ? ORDER BY id", -1, &unpacker->rows, NULL);
     return unpacker;
 }
 
 void unpacker_free(Unpacker *unpacker)
 {
-    if (!unpacker) return;
+    if (!unpacker)
+        return;
     sqlite3_finalize(unpacker->rows);
     sqlite3_finalize(unpacker->layout);
     g_hash_table_unref(unpacker->layouts);
@@ -65,7 +70,8 @@ static double number_of(sqlite3_stmt *row, int column)
 /* Returns a number below BLOCK_CELLS, or -1 if the column has anything else. */
 static int index_of(sqlite3_stmt *row, int column)
 {
-    if (sqlite3_column_type(row, column) != SQLITE_INTEGER) return -1;
+    if (sqlite3_column_type(row, column) != SQLITE_INTEGER)
+        return -1;
     int64_t index = sqlite3_column_int64(row, column);
     return index >= 0 && index < BLOCK_CELLS ? (int)index : -1;
 }
@@ -73,15 +79,18 @@ static int index_of(sqlite3_stmt *row, int column)
 static const GArray *layout_of(const Unpacker *unpacker, int64_t id)
 {
     GArray *layout = g_hash_table_lookup(unpacker->layouts, &id);
-    if (layout) return layout;
+    if (layout)
+        return layout;
     layout = g_array_new(FALSE, FALSE, sizeof(LayoutRow));
     g_hash_table_insert(unpacker->layouts, g_memdup2(&id, sizeof id), layout);
     sqlite3_stmt *row = unpacker->layout;
     sqlite3_bind_int64(row, 1, id);
     while (layout->len < BLOCK_CELLS && sqlite3_step(row) == SQLITE_ROW) {
         LayoutRow own = { .name = name_of(unpacker, row), .place = index_of(row, 1) };
-        for (int i = 0; i < VALUES; i++) own.cells[i] = index_of(row, 2 + i);
-        if (own.place >= 0) g_array_append_val(layout, own);
+        for (int i = 0; i < VALUES; i++)
+            own.cells[i] = index_of(row, 2 + i);
+        if (own.place >= 0)
+            g_array_append_val(layout, own);
     }
     return sqlite3_reset(row) == SQLITE_OK ? layout : NULL;
 }
@@ -96,7 +105,8 @@ static bool add_block(const Unpacker *unpacker, sqlite3_stmt *block)
         for (int v = 0; v < VALUES; v++)
             values[v] = number_of(block, row->cells[v] < 0 ? -1 : FIRST_CELL + row->cells[v]);
         MetricRow metric = { row->name, values[0], values[1], values[2] };
-        if (!(deleted >> row->place & 1)) g_array_append_val(unpacker->metrics, metric);
+        if (!(deleted >> row->place & 1))
+            g_array_append_val(unpacker->metrics, metric);
     }
     return layout != NULL;
 }
@@ -104,14 +114,16 @@ static bool add_block(const Unpacker *unpacker, sqlite3_stmt *block)
 const GArray *unpacker_metrics(Unpacker *unpacker, int64_t run)
 {
     sqlite3_stmt *row = unpacker->rows;
-    if (!row) return NULL;
+    if (!row)
+        return NULL;
     g_array_set_size(unpacker->metrics, 0);
     sqlite3_reset(row);
     sqlite3_bind_int64(row, 1, run);
     int code;
     while ((code = sqlite3_step(row)) == SQLITE_ROW) {
         if (unpacker->layout) {
-            if (!add_block(unpacker, row)) return NULL;
+            if (!add_block(unpacker, row))
+                return NULL;
         } else {
             MetricRow metric = { name_of(unpacker, row), number_of(row, 1), number_of(row, 2), number_of(row, 3) };
             g_array_append_val(unpacker->metrics, metric);

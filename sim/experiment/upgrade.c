@@ -8,14 +8,19 @@
 #include "experiment/schema.h"
 
 /* How to compute a column that earlier schemas lack.  `stored` is the old row, and TABLE stands for its table. */
-static const struct { const char *table, *column, *value; } steps[] = {
+static const struct {
+    const char *table, *column, *value;
+} steps[] = {
     /* Only schema 4 lacks this column. */
     { "packet", "number", "stored.rowid + 1 - (SELECT min(rowid) FROM TABLE WHERE run = stored.run)" },
 };
 
 /* The SHA-256 of the views that unpack blocks, for each schema that has them.  With G_MESSAGES_DEBUG=all, a
  * command shows that of the results that it refuses. */
-static const struct { int schema; const char *digest; } unpacking[] = {
+static const struct {
+    int schema;
+    const char *digest;
+} unpacking[] = {
     { 5, "c83269223da5e2b433da671adfb255e9518a7ae5bf50c0d011f6dae0f074b391" },
     { 6, "c83269223da5e2b433da671adfb255e9518a7ae5bf50c0d011f6dae0f074b391" },
     { 7, "c83269223da5e2b433da671adfb255e9518a7ae5bf50c0d011f6dae0f074b391" },
@@ -30,7 +35,8 @@ static char *views_digest(sqlite3 *db)
     g_autoptr(GString) sql = g_string_new("SELECT sql FROM sqlite_master WHERE lower(name) IN ('layout'");
     for (const char *const *table = schema_tables; *table; table++) {
         g_string_append_printf(sql, ", '%s'", *table);
-        if (schema_packed_table(*table)) g_string_append_printf(sql, ", '%s_row', '%s_block'", *table, *table);
+        if (schema_packed_table(*table))
+            g_string_append_printf(sql, ", '%s_row', '%s_block'", *table, *table);
     }
     g_string_append(sql, ") AND lower(type) IN ('view', 'table') AND sql NOT LIKE 'CREATE TABLE %' ORDER BY name");
     g_autoptr(sqlite3_stmt) row = NULL;
@@ -38,33 +44,41 @@ static char *views_digest(sqlite3 *db)
     int code = sqlite3_prepare_v2(db, sql->str, -1, &row, NULL);
     while (row && (code = sqlite3_step(row)) == SQLITE_ROW)
         g_string_append_printf(all, "%s;", (const char *)sqlite3_column_text(row, 0));
-    if (code != SQLITE_DONE) return NULL;
+    if (code != SQLITE_DONE)
+        return NULL;
     return all->len ? g_compute_checksum_for_string(G_CHECKSUM_SHA256, all->str, -1) : g_strdup("");
 }
 
 static bool views_are_known(const char *digest, int64_t schema)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(unpacking); i++)
-        if (unpacking[i].schema == schema && strcmp(unpacking[i].digest, digest) == 0) return true;
+        if (unpacking[i].schema == schema && strcmp(unpacking[i].digest, digest) == 0)
+            return true;
     return !*digest;
 }
 
 bool upgrade_check(sqlite3 *db, const char *path, GError **error)
 {
     int64_t schema;
-    if (!database_number(db, path, "PRAGMA user_version", &schema, error)) return false;
+    if (!database_number(db, path, "PRAGMA user_version", &schema, error))
+        return false;
     if (schema < SCHEMA_OLDEST || schema > BANYAN_SCHEMA) {
         int64_t plain = 0;
-        database_number(db, path, "SELECT count(*) FROM sqlite_master WHERE name = 'meta' AND "
-                        "sql LIKE 'CREATE TABLE %'", &plain, NULL);
+        database_number(db, path,
+                        "SELECT count(*) FROM sqlite_master WHERE name = 'meta' AND "
+                        "sql LIKE 'CREATE TABLE %'",
+                        &plain, NULL);
         g_autofree char *version = plain ? database_version(db) : NULL;
-        return error_set(error, SIM_ERROR_RESULT, "%s: written by another version of banyan (%s, schema %d; "
-                         "this is %s, schema %d); use that version, or repeat the experiment with -o DIR", path,
-                         version ? version : "unknown", (int)schema, BANYAN_VERSION, BANYAN_SCHEMA);
+        return error_set(error, SIM_ERROR_RESULT,
+                         "%s: written by another version of banyan (%s, schema %d; "
+                         "this is %s, schema %d); use that version, or repeat the experiment with -o DIR",
+                         path, version ? version : "unknown", (int)schema, BANYAN_VERSION, BANYAN_SCHEMA);
     }
     g_autofree char *digest = views_digest(db);
-    if (!digest) return database_fail(db, path, error);
-    if (views_are_known(digest, schema)) return true;
+    if (!digest)
+        return database_fail(db, path, error);
+    if (views_are_known(digest, schema))
+        return true;
     g_debug("the views of %s have the SHA-256 %s", path, digest);
     return error_set(error, SIM_ERROR_RESULT, "%s: a table was replaced by a view; use results that 'banyan run' wrote",
                      path);
@@ -81,7 +95,8 @@ static bool has_table(sqlite3 *db, const char *name)
 static char *computed(const char *table, const char *column, const char *place)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(steps); i++) {
-        if (strcmp(steps[i].table, table) != 0 || strcmp(steps[i].column, column) != 0) continue;
+        if (strcmp(steps[i].table, table) != 0 || strcmp(steps[i].column, column) != 0)
+            continue;
         GString *value = g_string_new(steps[i].value);
         g_string_replace(value, "TABLE", place, 0);
         return g_string_free(value, FALSE);
@@ -92,7 +107,8 @@ static char *computed(const char *table, const char *column, const char *place)
 static bool has_column(sqlite3_stmt *all, const char *column)
 {
     for (int i = 0; i < sqlite3_column_count(all); i++)
-        if (strcmp(sqlite3_column_name(all, i), column) == 0) return true;
+        if (strcmp(sqlite3_column_name(all, i), column) == 0)
+            return true;
     return false;
 }
 
@@ -116,7 +132,9 @@ static char *query_of(sqlite3 *db, const char *prefix, const char *table, bool *
         *same &= stored;
     }
     g_string_append_printf(sql, "%s AS rowid FROM %s AS stored",
-                           strcmp(table, "meta") == 0 ? "key" : packed && all ? "place" : "stored.rowid",
+                           strcmp(table, "meta") == 0 ? "key"
+                           : packed && all            ? "place"
+                                                      : "stored.rowid",
                            all ? place : "(SELECT 0 AS rowid WHERE 0)");
     return g_string_free(sql, FALSE);
 }
@@ -127,7 +145,8 @@ bool upgrade_view(sqlite3 *db, const char *path, GError **error)
     for (const char *const *table = schema_run_tables; *table; table++) {
         bool same;
         g_autofree char *rows = query_of(db, "", *table, &same);
-        if (!same) g_string_append_printf(sql, "CREATE TEMP VIEW %s AS %s;", *table, rows);
+        if (!same)
+            g_string_append_printf(sql, "CREATE TEMP VIEW %s AS %s;", *table, rows);
     }
     return database_exec(db, path, sql->str, error);
 }
@@ -135,7 +154,7 @@ bool upgrade_view(sqlite3 *db, const char *path, GError **error)
 /* ---- copying ---- */
 
 typedef struct {
-    sqlite3_stmt *rows;         /* its last column is not copied */
+    sqlite3_stmt *rows; /* its last column is not copied */
     const char *from_path, *to_path;
     sqlite3 *to;
 } RowCopy;
@@ -145,14 +164,17 @@ static bool copy_plain(const RowCopy *copy, const char *name, GError **error)
     int columns = sqlite3_column_count(copy->rows) - 1, code;
     g_autoptr(GString) sql = g_string_new("");
     g_string_printf(sql, "INSERT INTO main.%s VALUES(?", name);
-    for (int c = 1; c < columns; c++) g_string_append(sql, ", ?");
+    for (int c = 1; c < columns; c++)
+        g_string_append(sql, ", ?");
     g_autoptr(sqlite3_stmt) insert = NULL;
     if (sqlite3_prepare_v2(copy->to, g_string_append_c(sql, ')')->str, -1, &insert, NULL) != SQLITE_OK)
         return database_fail(copy->to, copy->to_path, error);
     while ((code = sqlite3_step(copy->rows)) == SQLITE_ROW) {
-        for (int c = 0; c < columns; c++) sqlite3_bind_value(insert, c + 1, sqlite3_column_value(copy->rows, c));
+        for (int c = 0; c < columns; c++)
+            sqlite3_bind_value(insert, c + 1, sqlite3_column_value(copy->rows, c));
         sqlite3_step(insert);
-        if (sqlite3_reset(insert) != SQLITE_OK) return database_fail(copy->to, copy->to_path, error);
+        if (sqlite3_reset(insert) != SQLITE_OK)
+            return database_fail(copy->to, copy->to_path, error);
     }
     return code == SQLITE_DONE || database_fail(sqlite3_db_handle(copy->rows), copy->from_path, error);
 }
@@ -160,10 +182,13 @@ static bool copy_plain(const RowCopy *copy, const char *name, GError **error)
 static Cell cell_of(sqlite3_stmt *row, int column, GStringChunk *texts)
 {
     int type = sqlite3_column_type(row, column);
-    if (type == SQLITE_INTEGER) return (Cell){ .type = type, .whole = sqlite3_column_int64(row, column) };
-    if (type == SQLITE_FLOAT) return pack_real(sqlite3_column_double(row, column));
+    if (type == SQLITE_INTEGER)
+        return (Cell){ .type = type, .whole = sqlite3_column_int64(row, column) };
+    if (type == SQLITE_FLOAT)
+        return pack_real(sqlite3_column_double(row, column));
     const char *text = (const char *)sqlite3_column_text(row, column);
-    if (!text) return (Cell){ .type = SQLITE_NULL };
+    if (!text)
+        return (Cell){ .type = SQLITE_NULL };
     return (Cell){ .type = SQLITE_TEXT, .text = g_string_chunk_insert_const(texts, text) };
 }
 
@@ -171,7 +196,8 @@ static Cell cell_of(sqlite3_stmt *row, int column, GStringChunk *texts)
 static bool copy_packed(const RowCopy *copy, const ResultTable *table, GError **error)
 {
     g_autoptr(Blocks) blocks = blocks_new(copy->to);
-    if (!blocks) return database_fail(copy->to, copy->to_path, error);
+    if (!blocks)
+        return database_fail(copy->to, copy->to_path, error);
     g_autoptr(GStringChunk) texts = g_string_chunk_new(1024);
     guint columns = pack_columns(table);
     int code = sqlite3_step(copy->rows);
@@ -188,7 +214,8 @@ static bool copy_packed(const RowCopy *copy, const ResultTable *table, GError **
             count++;
         }
         pack_rows(bytes, table, &g_array_index(cells, Cell, 0), count);
-        if (!blocks_put(blocks, run, bytes, copy->to_path, error)) return false;
+        if (!blocks_put(blocks, run, bytes, copy->to_path, error))
+            return false;
     }
     return code == SQLITE_DONE || database_fail(sqlite3_db_handle(copy->rows), copy->from_path, error);
 }
@@ -199,7 +226,8 @@ static bool copy_table(sqlite3 *from, RowCopy copy, const char *prefix, const ch
     /* A scan gives the rows in the order in which they were stored, also from blocks. */
     g_autofree char *sql = query_of(from, prefix, name, &same);
     g_autoptr(sqlite3_stmt) rows = NULL;
-    if (sqlite3_prepare_v2(from, sql, -1, &rows, NULL) != SQLITE_OK) return database_fail(from, copy.from_path, error);
+    if (sqlite3_prepare_v2(from, sql, -1, &rows, NULL) != SQLITE_OK)
+        return database_fail(from, copy.from_path, error);
     copy.rows = rows;
     const ResultTable *packed = schema_packed_table(name);
     return packed ? copy_packed(&copy, packed, error) : copy_plain(&copy, name, error);
@@ -233,23 +261,28 @@ static bool set_aside(sqlite3 *db, const char *path, GError **error)
         if (has_table(db, t)) {
             g_string_append_printf(sql, "ALTER TABLE %s RENAME TO old_%s; DROP INDEX IF EXISTS %s_run;", t, t, t);
         } else if (schema_packed_table(t)) {
-            g_string_append_printf(sql, "CREATE TABLE old_%s AS SELECT * FROM %s; DROP VIEW %s; DROP VIEW %s_row;"
-                                   "DROP TABLE %s_block;", t, t, t, t, t);
+            g_string_append_printf(sql,
+                                   "CREATE TABLE old_%s AS SELECT * FROM %s; DROP VIEW %s; DROP VIEW %s_row;"
+                                   "DROP TABLE %s_block;",
+                                   t, t, t, t, t);
             has_blocks = true;
         }
     }
-    if (has_blocks) g_string_append(sql, "DROP TABLE layout;");
+    if (has_blocks)
+        g_string_append(sql, "DROP TABLE layout;");
     g_string_append(sql, "CREATE INDEX old_packet_run ON old_packet(run)");
     return database_exec(db, path, sql->str, error);
 }
 
 bool upgrade_file(sqlite3 *db, const char *path, GError **error)
 {
-    if (!set_aside(db, path, error) || !schema_create(db, path, error)) return false;
+    if (!set_aside(db, path, error) || !schema_create(db, path, error))
+        return false;
     for (const char *const *table = schema_tables; *table; table++) {
         g_autofree char *drop = g_strdup_printf("DROP TABLE IF EXISTS old_%s", *table);
         if (!copy_table(db, (RowCopy){ .from_path = path, .to_path = path, .to = db }, "old_", *table, error) ||
-            !database_exec(db, path, drop, error)) return false;
+            !database_exec(db, path, drop, error))
+            return false;
     }
     return true;
 }

@@ -11,8 +11,8 @@
 #include "core/error.h"
 
 enum {
-    QUERY_MS = 3000,            /* time to wait for the query of a reader before the first write */
-    CLOSING_MS = 200,           /* the same after the last write */
+    QUERY_MS = 3000,  /* time to wait for the query of a reader before the first write */
+    CLOSING_MS = 200, /* the same after the last write */
 };
 
 /* Locks the directory, so that two experiments cannot use it at the same time.  If the file system has no flock(),
@@ -20,23 +20,36 @@ enum {
 static bool lock_directory(Writer *writer, const char *directory, GError **error)
 {
     writer->directory = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (writer->directory < 0 || flock(writer->directory, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) return true;
-    return error_set(error, SIM_ERROR_RESULT, "%s: in use by another program; wait until it ends, or choose another "
-                     "directory with -o", writer->path);
+    if (writer->directory < 0 || flock(writer->directory, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK)
+        return true;
+    return error_set(error, SIM_ERROR_RESULT,
+                     "%s: in use by another program; wait until it ends, or choose another "
+                     "directory with -o",
+                     writer->path);
 }
 
 /* On these file systems a reader can be on another machine, and then does not see the shared memory of the log. */
 static bool is_on_network(int directory)
 {
     static const uint32_t types[] = {
-        0x6969 /* NFS */, 0xff534d42 /* CIFS */, 0xfe534d42 /* SMB2 */, 0x0bd00bd0 /* Lustre */, 0x47504653 /* GPFS */,
-        0x00c36400 /* Ceph */, 0x19830326 /* BeeGFS */, 0x5346414f /* AFS */, 0x6b414653 /* kAFS */,
-        0x01021997 /* 9P */, 0x65735546 /* FUSE, such as sshfs */,
+        0x6969 /* NFS */,
+        0xff534d42 /* CIFS */,
+        0xfe534d42 /* SMB2 */,
+        0x0bd00bd0 /* Lustre */,
+        0x47504653 /* GPFS */,
+        0x00c36400 /* Ceph */,
+        0x19830326 /* BeeGFS */,
+        0x5346414f /* AFS */,
+        0x6b414653 /* kAFS */,
+        0x01021997 /* 9P */,
+        0x65735546 /* FUSE, such as sshfs */,
     };
     struct statfs about;
-    if (directory < 0 || fstatfs(directory, &about) != 0) return false;
+    if (directory < 0 || fstatfs(directory, &about) != 0)
+        return false;
     for (size_t i = 0; i < G_N_ELEMENTS(types); i++)
-        if ((uint32_t)about.f_type == types[i]) return true;
+        if ((uint32_t)about.f_type == types[i])
+            return true;
     return false;
 }
 
@@ -55,25 +68,31 @@ static void repair_rights(const char *path)
 static bool lacks_shared_memory(const Writer *writer)
 {
     int code = sqlite3_extended_errcode(writer->db);
-    return !writer->alone && (code == SQLITE_IOERR_SHMOPEN || code == SQLITE_IOERR_SHMMAP ||
-                              code == SQLITE_IOERR_SHMLOCK);
+    return !writer->alone &&
+           (code == SQLITE_IOERR_SHMOPEN || code == SQLITE_IOERR_SHMMAP || code == SQLITE_IOERR_SHMLOCK);
 }
 
 static bool connect_to_file(Writer *writer, GError **error)
 {
     const char *path = writer->path;
     sqlite3_close(writer->db);
-    if (database_open(path, "mode=rwc", &writer->db) != SQLITE_OK) return database_fail(writer->db, path, error);
+    if (database_open(path, "mode=rwc", &writer->db) != SQLITE_OK)
+        return database_fail(writer->db, path, error);
     if (sqlite3_db_readonly(writer->db, "main") == 1)
         return error_set(error, SIM_ERROR_FILE, "%s: is read-only; choose another directory with -o", path);
     if (!database_has_locks(writer->db))
-        return error_set(error, SIM_ERROR_MACHINE, "%s: the file system does not support file locks, like some network "
-                         "file systems; choose a local directory with -o, and copy it afterwards", path);
+        return error_set(error, SIM_ERROR_MACHINE,
+                         "%s: the file system does not support file locks, like some network "
+                         "file systems; choose a local directory with -o, and copy it afterwards",
+                         path);
     /* Results can come from other people, and a trigger could run forever. */
     sqlite3_db_config(writer->db, SQLITE_DBCONFIG_ENABLE_TRIGGER, 0, NULL);
-    if (writer->alone) sqlite3_exec(writer->db, "PRAGMA locking_mode = EXCLUSIVE", NULL, NULL, NULL);
-    if (database_exec(writer->db, path, "SELECT count(*) FROM sqlite_master", NULL)) return true;
-    if (!lacks_shared_memory(writer)) return database_fail(writer->db, path, error);
+    if (writer->alone)
+        sqlite3_exec(writer->db, "PRAGMA locking_mode = EXCLUSIVE", NULL, NULL, NULL);
+    if (database_exec(writer->db, path, "SELECT count(*) FROM sqlite_master", NULL))
+        return true;
+    if (!lacks_shared_memory(writer))
+        return database_fail(writer->db, path, error);
     writer->alone = true;
     return connect_to_file(writer, error);
 }
@@ -81,7 +100,8 @@ static bool connect_to_file(Writer *writer, GError **error)
 bool writer_open(Writer *writer, const char *directory, GError **error)
 {
     *writer = (Writer){ .path = g_build_filename(directory, "results.db", NULL) };
-    if (!lock_directory(writer, directory, error)) return false;
+    if (!lock_directory(writer, directory, error))
+        return false;
     writer->alone = is_on_network(writer->directory);
     repair_rights(writer->path);
     return connect_to_file(writer, error);
@@ -90,13 +110,16 @@ bool writer_open(Writer *writer, const char *directory, GError **error)
 static bool enter_log(const Writer *writer)
 {
     sqlite3_busy_timeout(writer->db, QUERY_MS);
-    return database_exec(writer->db, writer->path, "PRAGMA synchronous = NORMAL; PRAGMA journal_mode = WAL;"
-                         "PRAGMA wal_autocheckpoint = 1; BEGIN IMMEDIATE; COMMIT", NULL);
+    return database_exec(writer->db, writer->path,
+                         "PRAGMA synchronous = NORMAL; PRAGMA journal_mode = WAL;"
+                         "PRAGMA wal_autocheckpoint = 1; BEGIN IMMEDIATE; COMMIT",
+                         NULL);
 }
 
 static bool only_a_reader_blocks(const Writer *writer)
 {
-    if (sqlite3_errcode(writer->db) != SQLITE_BUSY || database_uses_log(writer->db)) return false;
+    if (sqlite3_errcode(writer->db) != SQLITE_BUSY || database_uses_log(writer->db))
+        return false;
     return database_exec(writer->db, writer->path, "BEGIN IMMEDIATE; ROLLBACK", NULL);
 }
 
@@ -111,14 +134,18 @@ static bool leave_to_reader(Writer *writer, GError **error)
     sqlite3_backup *backup = done ? sqlite3_backup_init(db, "main", writer->db, "main") : NULL;
     done = backup && sqlite3_backup_step(backup, -1) == SQLITE_DONE;
     sqlite3_backup_finish(backup);
-    if (!done) database_fail(db, copy, error);
+    if (!done)
+        database_fail(db, copy, error);
     sqlite3_close(db);
-    if (done && g_stat(writer->path, &about) == 0) (void)g_chmod(copy, about.st_mode & 0666);
+    if (done && g_stat(writer->path, &about) == 0)
+        (void)g_chmod(copy, about.st_mode & 0666);
     if (done && g_rename(copy, writer->path) != 0)
         done = error_set(error, SIM_ERROR_FILE, "%s: cannot write: %s", writer->path, g_strerror(errno));
-    if (!done) return g_unlink(copy), false;
+    if (!done)
+        return g_unlink(copy), false;
     g_printerr("note: another program is in the middle of a query on %s, and keeps the old file; open the results "
-               "again there before its next query\n", writer->path);
+               "again there before its next query\n",
+               writer->path);
     return connect_to_file(writer, error);
 }
 
@@ -127,10 +154,12 @@ bool writer_start(Writer *writer, GError **error)
     for (bool copied = false; !enter_log(writer);) {
         if (lacks_shared_memory(writer)) {
             writer->alone = true;
-            if (!connect_to_file(writer, error)) return false;
+            if (!connect_to_file(writer, error))
+                return false;
         } else if (!copied && only_a_reader_blocks(writer)) {
             copied = true;
-            if (!leave_to_reader(writer, error)) return false;
+            if (!leave_to_reader(writer, error))
+                return false;
         } else {
             return database_fail(writer->db, writer->path, error);
         }
@@ -147,8 +176,9 @@ static bool leave_log(sqlite3 *db)
     sqlite3_busy_timeout(db, CLOSING_MS);
     for (int i = 0; i < ATTEMPTS; i++) {
         int code = sqlite3_exec(db, "PRAGMA journal_mode = DELETE", NULL, NULL, NULL);
-        if (code != SQLITE_BUSY) return code == SQLITE_OK;
-        g_usleep(1000ul * CLOSING_MS / ATTEMPTS);       /* SQLite does not wait for this lock */
+        if (code != SQLITE_BUSY)
+            return code == SQLITE_OK;
+        g_usleep(1000ul * CLOSING_MS / ATTEMPTS); /* SQLite does not wait for this lock */
     }
     sqlite3_wal_checkpoint_v2(db, "main", SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
     return false;
@@ -157,8 +187,10 @@ static bool leave_log(sqlite3 *db)
 void writer_close(Writer *writer)
 {
     g_autofree char *shared = g_strconcat(writer->path, "-shm", NULL);
-    if (writer->started && leave_log(writer->db) && writer->alone) g_unlink(shared);    /* from a failed attempt */
+    if (writer->started && leave_log(writer->db) && writer->alone)
+        g_unlink(shared); /* from a failed attempt */
     sqlite3_close(writer->db);
-    if (writer->directory >= 0) close(writer->directory);
+    if (writer->directory >= 0)
+        close(writer->directory);
     g_free(writer->path);
 }

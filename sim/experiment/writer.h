@@ -8,10 +8,10 @@
 #include "experiment/database.h"
 
 typedef struct {
-    sqlite3 *db;                /* writer_start() can replace it */
+    sqlite3 *db; /* writer_start() can replace it */
     char *path;
-    int directory;              /* file descriptor of the directory, which is locked */
-    bool alone;                 /* the file system has no shared memory, so no reader is allowed while writing */
+    int directory; /* file descriptor of the directory, which is locked */
+    bool alone;    /* the file system has no shared memory, so no reader is allowed while writing */
     bool started;
 } Writer;
 

@@ -8,7 +8,7 @@ typedef enum { MAPPING_SAMPLE, MAPPING_IN_ORDER, MAPPING_BY_NAME } Mapping;
 
 /* The configuration of the failure owns the members. */
 typedef struct {
-    const Trace *trace;         /* NULL: the failure is of another kind, has no trace, or has an error */
+    const Trace *trace; /* NULL: the failure is of another kind, has no trace, or has an error */
     const char *path;
     Mapping mapping;
 } ChurnTrace;

@@ -11,8 +11,8 @@ void failure_look_at(FailureScope *scope, SimTime at);
 /* Links that fail and recover repeatedly. */
 typedef struct {
     Distribution up, down;
-    double fraction;                /* share of the links that do so */
-    SimTime at, until;              /* no link fails before `at` or after `until`; `until` is -1 if there is no end */
+    double fraction;   /* share of the links that do so */
+    SimTime at, until; /* no link fails before `at` or after `until`; `until` is -1 if there is no end */
 } Flapping;
 
 /* Lets pairs of nodes flap without a plan: whether a pair is down is a function of the seed, the pair and the time.

@@ -4,10 +4,7 @@
 
 #include "core/facts.h"
 
-static const Param params[] = {
-    FAILURE_COMMON,
-    PARAM_END
-};
+static const Param params[] = { FAILURE_COMMON, PARAM_END };
 
 KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
 

@@ -13,15 +13,18 @@ static void sort_by_weight(FailureScope *scope, NodeId *nodes, uint32_t count)
     g_autoptr(GArray) list = g_array_new(FALSE, FALSE, sizeof(NodeId));
     g_array_append_vals(list, nodes, count);
     g_array_sort_with_data(list, heavier_first, scope);
-    for (uint32_t i = 0; i < count; i++) nodes[i] = g_array_index(list, NodeId, i);
+    for (uint32_t i = 0; i < count; i++)
+        nodes[i] = g_array_index(list, NodeId, i);
 }
 
 uint32_t failure_choose_weight(FailureScope *scope, double share, bool heaviest, NodeId *nodes, uint32_t count)
 {
     double total = 0, sum = 0;
-    for (NodeId v = 0; v < failure_node_count(scope); v++) total += failure_weight(scope, v);
+    for (NodeId v = 0; v < failure_node_count(scope); v++)
+        total += failure_weight(scope, v);
     random_shuffle(failure_random(scope), nodes, count);
-    if (heaviest) sort_by_weight(scope, nodes, count);
+    if (heaviest)
+        sort_by_weight(scope, nodes, count);
     uint32_t taken = 0;
     while (share > 0 && taken < count && sum + failure_weight(scope, nodes[taken]) / 2 <= share * total)
         sum += failure_weight(scope, nodes[taken++]);

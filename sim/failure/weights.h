@@ -3,7 +3,7 @@
 #pragma once
 #include "failure/failure.h"
 
-double failure_weight(const FailureScope *scope, NodeId node);      /* 1 without [overlay] weights */
+double failure_weight(const FailureScope *scope, NodeId node); /* 1 without [overlay] weights */
 
 /* Moves nodes to the front that have `share` of the weight of all nodes of the run, as nearly as possible, and returns
  * their number.  They are random nodes, or the heaviest ones.  A larger share includes the nodes of a smaller one. */

@@ -7,22 +7,28 @@
 
 #include "core/compare.h"
 
-#define TIE 0.005               /* publications whose reach is this near to the best one are equally typical */
-#define FIRST 1.0               /* the handicap of the first publication, from which a protocol may still be learning */
+#define TIE 0.005 /* publications whose reach is this near to the best one are equally typical */
+#define FIRST 1.0 /* the handicap of the first publication, from which a protocol may still be learning */
 
-typedef struct { double begin, end; } FailedSpan;       /* s; a node is down, a link cut, or the network partitioned */
+typedef struct {
+    double begin, end;
+} FailedSpan; /* s; a node is down, a link cut, or the network partitioned */
 
 static GArray *failed_spans(Samples *samples, gint64 run)
 {
-    g_autoptr(sqlite3_stmt) rows = query_new(
-        samples, "SELECT time_s, kind IN ('down', 'leave', 'cut', 'part') FROM event WHERE run = ? AND kind IN "
-        "('down', 'leave', 'cut', 'part', 'up', 'restart', 'mend', 'heal') ORDER BY time_s, rowid", "i", run);
+    g_autoptr(sqlite3_stmt) rows =
+        query_new(samples,
+                  "SELECT time_s, kind IN ('down', 'leave', 'cut', 'part') FROM event WHERE run = ? AND kind IN "
+                  "('down', 'leave', 'cut', 'part', 'up', 'restart', 'mend', 'heal') ORDER BY time_s, rowid",
+                  "i", run);
     GArray *spans = g_array_new(FALSE, FALSE, sizeof(FailedSpan));
     for (int failed = 0; query_next(samples, rows);) {
         FailedSpan span = { sqlite3_column_double(rows, 0), INFINITY };
         bool begins = sqlite3_column_int(rows, 1);
-        if (begins && failed == 0) g_array_append_val(spans, span);
-        if (!begins && failed == 1) g_array_index(spans, FailedSpan, spans->len - 1).end = span.begin;
+        if (begins && failed == 0)
+            g_array_append_val(spans, span);
+        if (!begins && failed == 1)
+            g_array_index(spans, FailedSpan, spans->len - 1).end = span.begin;
         failed = MAX(failed + (begins ? 1 : -1), 0);
     }
     return spans;
@@ -43,7 +49,8 @@ static double mean_reach(Samples *samples, gint64 run, const char *workload, con
     static const char metric[] = "SELECT value FROM metric WHERE run = r.id AND name = ?2";
     static const char series[] = "SELECT avg(value) FROM series WHERE run = r.id AND name = ?2 AND time_s > ?3 AND "
                                  "time_s <= ?4";
-    if (span) return mean_of_runs(samples, run, series, "delivery_ratio", span);
+    if (span)
+        return mean_of_runs(samples, run, series, "delivery_ratio", span);
     g_autofree char *own = g_strdup_printf("delivery_ratio[workload.%s]", workload ? workload : "");
     const char *name = samples_find(samples->metrics, own) >= 0 ? own : "delivery_ratio";
     return mean_of_runs(samples, run, metric, name, &(FailedSpan){ 0 });
@@ -60,7 +67,10 @@ static const char recorded[] =
     "FROM publication p LEFT JOIN copies c ON c.publication = p.publication AND c.workload IS p.workload "
     "WHERE p.run = ?1 AND (last IS NOT NULL OR delivered = 0) ORDER BY published_s, p.workload, p.publication";
 
-static void candidate_clear(gpointer candidate) { g_free(((Recorded *)candidate)->workload); }
+static void candidate_clear(gpointer candidate)
+{
+    g_free(((Recorded *)candidate)->workload);
+}
 
 GArray *candidates_read(Samples *samples, gint64 run)
 {
@@ -71,10 +81,12 @@ GArray *candidates_read(Samples *samples, gint64 run)
     g_autoptr(sqlite3_stmt) rows = query_new(samples, recorded, "i", run);
     for (guint next = 0; query_next(samples, rows);) {
         Recorded one = { query_copy(rows, 0), sqlite3_column_int64(rows, 1), sqlite3_column_double(rows, 2),
-                          .reach = sqlite3_column_double(rows, 4), .duration = sqlite3_column_double(rows, 3) };
-        while (next < spans->len && g_array_index(spans, FailedSpan, next).end <= one.published) next++;
+                         .reach = sqlite3_column_double(rows, 4), .duration = sqlite3_column_double(rows, 3) };
+        while (next < spans->len && g_array_index(spans, FailedSpan, next).end <= one.published)
+            next++;
         const FailedSpan *span = next < spans->len ? &g_array_index(spans, FailedSpan, next) : NULL;
-        if (span && span->begin > one.published) span = NULL;
+        if (span && span->begin > one.published)
+            span = NULL;
         one.failure_end = span ? span->end : NAN;
         /* With several periods of failures, as under churn, those of the other runs lie elsewhere. */
         one.after_others = span && spans->len == 1 && span->begin > sqlite3_column_double(rows, 5);
@@ -93,7 +105,8 @@ const Recorded *candidates_find(const GArray *candidates, const Picture *like)
 {
     for (guint i = 0; like && i < candidates->len; i++) {
         const Recorded *one = &g_array_index(candidates, Recorded, i);
-        if (one->number == like->number && g_strcmp0(one->workload, like->workload) == 0) return one;
+        if (one->number == like->number && g_strcmp0(one->workload, like->workload) == 0)
+            return one;
     }
     return NULL;
 }
@@ -101,15 +114,16 @@ const Recorded *candidates_find(const GArray *candidates, const Picture *like)
 /* How well one publication stands for all runs. */
 typedef struct {
     const Recorded *first;
-    guint runs;                 /* number of the runs that have recorded it */
-    bool has_copies, during;    /* in any of them */
+    guint runs;              /* number of the runs that have recorded it */
+    bool has_copies, during; /* in any of them */
     double reach_off, duration_off;
 } Score;
 
 static double usual_duration(const GArray *candidates)
 {
     g_autofree double *sorted = g_new0(double, candidates->len + 1);
-    for (guint i = 0; i < candidates->len; i++) sorted[i] = g_array_index(candidates, Recorded, i).duration;
+    for (guint i = 0; i < candidates->len; i++)
+        sorted[i] = g_array_index(candidates, Recorded, i).duration;
     qsort(sorted, candidates->len, sizeof *sorted, compare_doubles);
     return sorted[candidates->len / 2];
 }
@@ -122,7 +136,8 @@ static void scores_add(GArray *scores, GHashTable *places, const GArray *candida
         const Recorded *one = &g_array_index(candidates, Recorded, i);
         char *name = g_strdup_printf("%" G_GINT64_FORMAT " %s", one->number, one->workload ? one->workload : "");
         guint place = GPOINTER_TO_UINT(g_hash_table_lookup(places, name));
-        if (!place) place = g_array_append_vals(scores, &(Score){ .first = one }, 1)->len;
+        if (!place)
+            place = g_array_append_vals(scores, &(Score){ .first = one }, 1)->len;
         g_hash_table_insert(places, name, GUINT_TO_POINTER(place));
         Score *score = &g_array_index(scores, Score, place - 1);
         score->runs++;
@@ -137,7 +152,8 @@ static void scores_add(GArray *scores, GHashTable *places, const GArray *candida
 /* Positive if `a` suits the pictures better than `b`, before their reach is looked at. */
 static int suits_better(const Score *a, const Score *b)
 {
-    if (a->runs != b->runs) return a->runs > b->runs ? 1 : -1;
+    if (a->runs != b->runs)
+        return a->runs > b->runs ? 1 : -1;
     return a->has_copies != b->has_copies ? a->has_copies - b->has_copies : a->during - b->during;
 }
 
@@ -151,16 +167,19 @@ Picture *plot_picture_typical(Samples *samples, const gint64 *runs, guint count)
         scores_add(scores, places, lists->pdata[i]);
     }
     Picture *picture = plot_picture_new(0);
-    if (!scores->len) return picture;
+    if (!scores->len)
+        return picture;
     const Score *all = (const Score *)(void *)scores->data, *nearest = all;
     for (const Score *score = all; score < all + scores->len; score++) {
         int order = suits_better(score, nearest);
-        if (order > 0 || (order == 0 && score->reach_off < nearest->reach_off)) nearest = score;
+        if (order > 0 || (order == 0 && score->reach_off < nearest->reach_off))
+            nearest = score;
     }
     const Score *best = nearest;
     for (const Score *score = all; score < all + scores->len; score++)
         if (suits_better(score, nearest) == 0 && score->reach_off <= nearest->reach_off + TIE &&
-            score->duration_off < best->duration_off) best = score;
+            score->duration_off < best->duration_off)
+            best = score;
     picture->workload = g_strdup(best->first->workload);
     picture->number = best->first->number;
     return picture;

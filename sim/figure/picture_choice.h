@@ -6,12 +6,12 @@
 typedef struct {
     char *workload;
     gint64 number;
-    double published;           /* s */
-    double reach;               /* share of the expected members that it reached in time */
-    double mean;                /* mean of this share in all runs, for publications in the same phase; NaN: not known */
-    double duration;            /* s until its last first copy; 0: none came */
-    double failure_end;         /* s; NaN: it was not made during a failure; infinite: the failure does not end */
-    bool after_others;          /* earlier publications were made before that failure */
+    double published;   /* s */
+    double reach;       /* share of the expected members that it reached in time */
+    double mean;        /* mean of this share in all runs, for publications in the same phase; NaN: not known */
+    double duration;    /* s until its last first copy; 0: none came */
+    double failure_end; /* s; NaN: it was not made during a failure; infinite: the failure does not end */
+    bool after_others;  /* earlier publications were made before that failure */
 } Recorded;
 
 /* Returns the publications whose first copies the run has recorded, in the order of time (an array of Recorded). */

@@ -11,7 +11,10 @@ bool plot_key_is_nodes(const SweepKey *key)
            (g_str_has_suffix(key->key, ".nodes") || g_str_has_suffix(key->key, ".links"));
 }
 
-bool plot_key_is_names(const SweepKey *key) { return !key->numeric || plot_key_is_nodes(key); }
+bool plot_key_is_names(const SweepKey *key)
+{
+    return !key->numeric || plot_key_is_nodes(key);
+}
 
 static char *without_blanks(const char *text)
 {
@@ -51,9 +54,11 @@ static bool read_one(Samples *samples, const char *item, const bool *busy, int *
     g_autofree char *text = g_strstrip(g_strdup(named ? equals + 1 : item));
     for (int round = 0; round < 2; round++)
         for (guint k = 0; k < samples->keys->len; k++) {
-            if (place[k] >= 0 || (busy[k] && !round) || (name && !is_called(sweep_key(samples, k), name))) continue;
+            if (place[k] >= 0 || (busy[k] && !round) || (name && !is_called(sweep_key(samples, k), name)))
+                continue;
             place[k] = find_value(sweep_key(samples, k), text);
-            if (place[k] >= 0) return true;
+            if (place[k] >= 0)
+                return true;
         }
     g_autofree char *last = sweep_label(samples, samples->points->len - 1, G_MAXUINT, G_MAXUINT);
     return query_fail(samples, SIM_ERROR_UNKNOWN, "at: the sweep has no point '%s'%s%s", item,
@@ -63,9 +68,11 @@ static bool read_one(Samples *samples, const char *item, const bool *busy, int *
 bool plot_at_read(Samples *samples, const char *at, const bool *busy, int *place)
 {
     g_auto(GStrv) items = parse_list(at ? at : "");
-    for (guint k = 0; k < samples->keys->len; k++) place[k] = -1;
+    for (guint k = 0; k < samples->keys->len; k++)
+        place[k] = -1;
     for (guint i = 0; items[i]; i++)
-        if (!read_one(samples, items[i], busy, place)) return false;
+        if (!read_one(samples, items[i], busy, place))
+            return false;
     return true;
 }
 
@@ -77,7 +84,8 @@ int plot_default_x(Samples *samples, const PlotAsk *ask)
     for (guint k = 0; k < keys; k++)
         busy[k] = g_strcmp0(sweep_key(samples, k)->key, ask->curves) == 0 ||
                   g_strcmp0(sweep_key(samples, k)->key, ask->panels) == 0;
-    if (!plot_at_read(samples, ask->at, busy, place)) return -1;
+    if (!plot_at_read(samples, ask->at, busy, place))
+        return -1;
     int best = -1;
     guint highest = 0;
     for (guint k = 0; k < keys; k++) {
@@ -85,7 +93,8 @@ int plot_default_x(Samples *samples, const PlotAsk *ask)
         guint failure = g_str_has_prefix(key->key, "failure.") ? 2 : g_str_has_suffix(key->key, ".loss");
         guint score = (place[k] < 0 && key->count > 1) << 24 | !plot_key_is_names(key) << 23 | failure << 20 |
                       MIN(key->count, 0xfffff);
-        if (!busy[k] && score > highest) highest = score, best = (int)k;
+        if (!busy[k] && score > highest)
+            highest = score, best = (int)k;
     }
     return best;
 }
@@ -101,7 +110,8 @@ GArray *plot_variants_of(Samples *samples, const PlotAsk *ask)
             return query_fail(samples, SIM_ERROR_UNKNOWN, "variants: the results have no '%s'%s", names[i], hint), NULL;
         g_array_append_val(chosen, found);
     }
-    if (chosen->len) return g_steal_pointer(&chosen);
+    if (chosen->len)
+        return g_steal_pointer(&chosen);
     /* The order of the scenario as it is now, which may differ from that of the runs. */
     g_autoptr(GHashTable) left = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint v = 0; v < samples->variants->len; v++)
@@ -111,9 +121,11 @@ GArray *plot_variants_of(Samples *samples, const PlotAsk *ask)
         const char *name = g_str_has_prefix(*section, "variant ") ? *section + strlen("variant ") : "";
         void **slot = g_hash_table_lookup(left, name);
         guint v = slot ? (guint)(slot - samples->variants->pdata) : 0;
-        if (g_hash_table_remove(left, name)) g_array_append_val(chosen, v);
+        if (g_hash_table_remove(left, name))
+            g_array_append_val(chosen, v);
     }
     for (guint v = 0; v < samples->variants->len; v++)
-        if (g_hash_table_contains(left, samples_variant(samples, v))) g_array_append_val(chosen, v);
+        if (g_hash_table_contains(left, samples_variant(samples, v)))
+            g_array_append_val(chosen, v);
     return g_steal_pointer(&chosen);
 }

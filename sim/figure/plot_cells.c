@@ -12,9 +12,11 @@ GPtrArray *plot_sets_of(const Samples *samples)
     GPtrArray *sets = g_ptr_array_new();
     for (guint m = 0; m < samples->metrics->len; m++) {
         const char *suffix = strstr(samples_metric(samples, m), SET);
-        if (!suffix || !g_str_has_suffix(suffix, "]")) continue;
+        if (!suffix || !g_str_has_suffix(suffix, "]"))
+            continue;
         suffix = g_intern_string(suffix);
-        if (!g_ptr_array_find(sets, suffix, NULL)) g_ptr_array_add(sets, (gpointer)suffix);
+        if (!g_ptr_array_find(sets, suffix, NULL))
+            g_ptr_array_add(sets, (gpointer)suffix);
     }
     return sets;
 }
@@ -23,7 +25,8 @@ bool plot_has_sets(const Samples *samples, const char *metric)
 {
     g_autofree char *start = g_strconcat(metric, SET, NULL);
     for (guint m = 0; m < samples->metrics->len; m++)
-        if (g_str_has_prefix(samples_metric(samples, m), start)) return true;
+        if (g_str_has_prefix(samples_metric(samples, m), start))
+            return true;
     return false;
 }
 
@@ -38,7 +41,8 @@ static char *words_shared(char **labels, const char *label, bool shared)
             g_auto(GStrv) its = g_strsplit_set(*other, " ,", -1);
             in_all = in_all && g_strv_contains((const char *const *)its, *word);
         }
-        if (**word && in_all == shared) g_string_append_printf(kept, "%s%s", kept->len ? " " : "", *word);
+        if (**word && in_all == shared)
+            g_string_append_printf(kept, "%s%s", kept->len ? " " : "", *word);
     }
     return g_string_free(kept, FALSE);
 }
@@ -57,7 +61,8 @@ char **plot_metric_names(char **metrics, char **subject)
         rests[i] = words_shared(labels, labels[i], false);
         brief = brief && *rests[i] && strstr(labels[i], *subject);
     }
-    if (brief) return g_steal_pointer(&rests);
+    if (brief)
+        return g_steal_pointer(&rests);
     g_free(*subject);
     *subject = g_strjoinv(count > 2 ? ", " : " and ", labels);
     return g_steal_pointer(&labels);
@@ -97,9 +102,12 @@ char *plot_roles_heading(const PlotRoles *roles)
 
 void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet)
 {
-    if (roles->thinned) plot_sheet_explain(sheet, "%s", roles->thinned);
-    if (roles->ignored) plot_sheet_advise(sheet, "at: %s has no effect, because its key is on an axis", roles->ignored);
-    if (!roles->omitted->len) return;
+    if (roles->thinned)
+        plot_sheet_explain(sheet, "%s", roles->thinned);
+    if (roles->ignored)
+        plot_sheet_advise(sheet, "at: %s has no effect, because its key is on an axis", roles->ignored);
+    if (!roles->omitted->len)
+        return;
     plot_sheet_explain(sheet, "%s", roles->omitted->str);
     plot_sheet_advise(sheet, "%s Choose others with 'variants' or 'at' in [plot].", roles->omitted->str);
     g_string_append_printf(sheet->omitted, "%s%s", sheet->omitted->len ? " " : "", roles->omitted->str);

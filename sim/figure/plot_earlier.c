@@ -13,12 +13,13 @@ enum { MOST_CURVES = 5 };
  * means exist. */
 static bool varies(Samples *samples, const char *metric)
 {
-    g_autoptr(sqlite3_stmt) rows = query_new(
-        samples, "SELECT max(mean) > min(mean), count(mean) FROM (SELECT avg(value) AS mean FROM metric "
-        "JOIN run ON run.id = metric.run WHERE name = ? GROUP BY variant, point)", "s", metric);
+    g_autoptr(sqlite3_stmt) rows =
+        query_new(samples,
+                  "SELECT max(mean) > min(mean), count(mean) FROM (SELECT avg(value) AS mean FROM metric "
+                  "JOIN run ON run.id = metric.run WHERE name = ? GROUP BY variant, point)",
+                  "s", metric);
     guint all = samples->variants->len * samples->points->len;
-    return query_next(samples, rows) && sqlite3_column_int(rows, 0) &&
-           10 * sqlite3_column_int(rows, 1) >= 9 * (int)all;
+    return query_next(samples, rows) && sqlite3_column_int(rows, 0) && 10 * sqlite3_column_int(rows, 1) >= 9 * (int)all;
 }
 
 /* True if `chosen` already has a similar metric; for example, latency_p99_ms is similar to latency_p50_ms. */
@@ -26,10 +27,12 @@ static bool is_redundant(const GPtrArray *chosen, const char *name)
 {
     /* Two metrics count as similar if their names begin with the same word.  This rule does not work for the metrics of
      * a communication model, because all of them begin with the name of the model. */
-    if (metric_of_model(name)) return false;
+    if (metric_of_model(name))
+        return false;
     size_t length = strcspn(name, "_");
     for (guint i = 0; i < chosen->len; i++)
-        if (strncmp(chosen->pdata[i], name, length + 1) == 0) return true;
+        if (strncmp(chosen->pdata[i], name, length + 1) == 0)
+            return true;
     return false;
 }
 
@@ -38,7 +41,8 @@ static GPtrArray *main_metrics(char **names, Samples *samples)
 {
     GPtrArray *chosen = g_ptr_array_new();
     g_auto(GStrv) answer = plot_answer(samples);
-    for (guint i = 0; answer[i]; i++) g_ptr_array_add(chosen, (gpointer)g_intern_string(answer[i]));
+    for (guint i = 0; answer[i]; i++)
+        g_ptr_array_add(chosen, (gpointer)g_intern_string(answer[i]));
     guint most = MAX(chosen->len, MOST_METRICS);
     for (int rank = 1; rank < MOST_RANK && chosen->len < MOST_METRICS; rank++)
         for (guint i = 0; names[i]; i++) {
@@ -52,22 +56,24 @@ static GPtrArray *main_metrics(char **names, Samples *samples)
     if (choice_of_models(samples) && plot_has(names, "packets") && !plot_has(answer, "packets") &&
         varies(samples, "packets"))
         g_ptr_array_add(chosen, "packets");
-    if (chosen->len > most) g_ptr_array_set_size(chosen, (gint)most);
+    if (chosen->len > most)
+        g_ptr_array_set_size(chosen, (gint)most);
     return chosen;
 }
 
 char *plot_file_name(const Samples *samples, const char *metric, const char *suffix)
 {
     /* Results of earlier versions have only the copies; their figure keeps the name of its file. */
-    bool as_cost = strcmp(metric, "messages_per_delivery") == 0 &&
-                   samples_find(samples->metrics, "all_messages_per_delivery") < 0;
+    bool as_cost =
+        strcmp(metric, "messages_per_delivery") == 0 && samples_find(samples->metrics, "all_messages_per_delivery") < 0;
     g_autofree char *base = measure_base(as_cost ? "all_messages_per_delivery" : metric);
     /* This figure keeps the name that it had before its label went to copies_per_delivery. */
     g_autofree char *label = measure_label(strcmp(base, "messages_per_delivery") == 0 ? "copies_per_delivery" : base);
     g_autofree char *words = g_strconcat(label, metric + strcspn(metric, "["), suffix, NULL);
     g_strcanon(words, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_", ' ');
     g_autoptr(GString) name = g_string_new(g_strstrip(words));
-    while (g_string_replace(name, "  ", " ", 0)) continue;
+    while (g_string_replace(name, "  ", " ", 0))
+        continue;
     return g_strdelimit(g_string_free(g_steal_pointer(&name), FALSE), " ", '-');
 }
 
@@ -88,9 +94,12 @@ static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *
                    samples->points->len == first->count * second->count;
     g_autofree char *both = crowded ? g_strdup_printf("%s, %s", first->key, second->key) : NULL;
     for (guint i = 0; i < chosen->len; i++) {
-        if (both) add(requests, samples, chosen->pdata[i], "", plot_heat, both);
-        else if (first) add(requests, samples, chosen->pdata[i], "", plot_sweep, first->key);
-        else if (samples->variants->len > 1) add(requests, samples, chosen->pdata[i], "", plot_variants, "variant");
+        if (both)
+            add(requests, samples, chosen->pdata[i], "", plot_heat, both);
+        else if (first)
+            add(requests, samples, chosen->pdata[i], "", plot_sweep, first->key);
+        else if (samples->variants->len > 1)
+            add(requests, samples, chosen->pdata[i], "", plot_variants, "variant");
         else if (plot_has_sets(samples, chosen->pdata[i]))
             add(requests, samples, chosen->pdata[i], "", plot_sections, "variant");
     }
@@ -102,19 +111,21 @@ static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *
 /* True if some run recorded a publication and its overlay. */
 static bool has_overlay(Samples *samples)
 {
-    g_autoptr(sqlite3_stmt) rows = query_new(
-        samples, "SELECT 1 FROM node WHERE run IN (SELECT run FROM publication) LIMIT 1", "");
+    g_autoptr(sqlite3_stmt) rows =
+        query_new(samples, "SELECT 1 FROM node WHERE run IN (SELECT run FROM publication) LIMIT 1", "");
     return query_next(samples, rows);
 }
 
 /* True if the values of the series change, and a failure begins or ends while the series is recorded. */
 static bool changes_in_time(Samples *samples, const char *series)
 {
-    g_autoptr(sqlite3_stmt) rows = query_new(
-        samples, "SELECT 1 FROM event JOIN "
-        "(SELECT run AS r, min(time_s) AS first, max(time_s) AS last FROM series WHERE name = ? "
-        "GROUP BY run HAVING max(value) - min(value) > 0.02) ON r = run "
-        "WHERE kind <> 'absent' AND time_s > first AND time_s < last LIMIT 1", "s", series);
+    g_autoptr(sqlite3_stmt) rows =
+        query_new(samples,
+                  "SELECT 1 FROM event JOIN "
+                  "(SELECT run AS r, min(time_s) AS first, max(time_s) AS last FROM series WHERE name = ? "
+                  "GROUP BY run HAVING max(value) - min(value) > 0.02) ON r = run "
+                  "WHERE kind <> 'absent' AND time_s > first AND time_s < last LIMIT 1",
+                  "s", series);
     return query_next(samples, rows);
 }
 
@@ -124,10 +135,11 @@ static void add_sequences(GPtrArray *requests, Samples *samples)
     for (guint i = 0, drawn = 0; i < samples->variants->len && drawn < MOST_SEQUENCES; i++) {
         gint64 run = plot_recorded_run(samples, i, samples->points->len - 1, "packet");
         g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT 1 FROM packet WHERE run = ? LIMIT 1", "i", run);
-        if (!query_next(samples, row)) continue;
+        if (!query_next(samples, row))
+            continue;
         const char *variant = samples_variant(samples, i);
-        g_autofree char *name = samples->variants->len == 1 ? g_strdup("sequence")
-                                : g_strconcat("sequence-", variant, NULL);
+        g_autofree char *name =
+            samples->variants->len == 1 ? g_strdup("sequence") : g_strconcat("sequence-", variant, NULL);
         plot_choice_add(requests, name, plot_sequence, "", "sequence")->of = g_intern_string(variant);
         drawn++;
     }
@@ -141,8 +153,10 @@ static void add_sections(GPtrArray *requests, const Samples *samples, char **nam
     for (size_t m = 0; m < G_N_ELEMENTS(candidates); m++) {
         g_autofree char *start = g_strconcat(candidates[m], "[", NULL);
         guint sections = 0;
-        for (guint i = 0; names[i]; i++) sections += g_str_has_prefix(names[i], start);
-        if (sections < 2) continue;
+        for (guint i = 0; names[i]; i++)
+            sections += g_str_has_prefix(names[i], start);
+        if (sections < 2)
+            continue;
         add(requests, samples, candidates[m], "", plot_sections, "variant");
         return;
     }
@@ -156,13 +170,17 @@ void plot_choice_earlier(GPtrArray *requests, Samples *samples)
     add_sequences(requests, samples);
     add_metrics(requests, samples, chosen);
     if (choice_of_models(samples)) {
-        if (!requests->len) add_sections(requests, samples, names);
+        if (!requests->len)
+            add_sections(requests, samples, names);
         return;
     }
     if (plot_has(series, "delivery_ratio") && changes_in_time(samples, "delivery_ratio"))
         plot_choice_add(requests, "time", plot_time, "delivery_ratio", "time");
-    if (plot_has(histograms, "latency")) plot_choice_add(requests, "spread", plot_distribution, "", "latency");
+    if (plot_has(histograms, "latency"))
+        plot_choice_add(requests, "spread", plot_distribution, "", "latency");
     g_autoptr(sqlite3_stmt) timed = query_new(samples, "SELECT 1 FROM node_result WHERE latency_mean_ms >= 0", "");
-    if (query_next(samples, timed)) plot_choice_add(requests, "nodes", plot_distribution, "", "latency_mean_ms");
-    if (has_overlay(samples)) plot_choice_add(requests, "overlay", plot_overlay, "state", "overlay");
+    if (query_next(samples, timed))
+        plot_choice_add(requests, "nodes", plot_distribution, "", "latency_mean_ms");
+    if (has_overlay(samples))
+        plot_choice_add(requests, "overlay", plot_overlay, "state", "overlay");
 }

@@ -48,8 +48,8 @@ char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key, const
 
 /* Breaks the caption into lines that are at most `room` wide in the font `size`.  There are none unless the scenario
  * asks for a drawn caption. */
-char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const char *key, const char *statistics,
-                          double room, double size);
+char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const char *key, const char *statistics, double room,
+                          double size);
 
 /* Finishes a drawing that is `width` x `height` px: adds the caption if it is wanted, and sets the size on paper. */
 PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,

@@ -7,44 +7,44 @@
 
 /* What a kind of figure can show.  In a figure of rows, a curve is a row and a panel is a group of rows. */
 typedef struct {
-    guint x[2], x_count;        /* indices of the swept keys on the axes */
-    bool x_names_rows;          /* x[0] is not on an axis: its values are rows or groups of rows */
-    bool all;                   /* keys without a role become panels; false: they are fixed at one telling point */
-    bool of_metrics;            /* the figure shows the metrics or series of ask->y */
-    bool all_nodes;             /* sets of nodes are compared with all nodes, too */
-    bool no_curves;             /* each panel shows one variant at one setting */
-    bool without_first;         /* leave out the first of the chosen variants */
-    const char *worst_first;    /* a metric by which the values of x[0] are sorted, the worst first; NULL: no sorting */
-    const char *table;          /* prefer sweep points that have rows in this database table; NULL: all are equal */
+    guint x[2], x_count;     /* indices of the swept keys on the axes */
+    bool x_names_rows;       /* x[0] is not on an axis: its values are rows or groups of rows */
+    bool all;                /* keys without a role become panels; false: they are fixed at one telling point */
+    bool of_metrics;         /* the figure shows the metrics or series of ask->y */
+    bool all_nodes;          /* sets of nodes are compared with all nodes, too */
+    bool no_curves;          /* each panel shows one variant at one setting */
+    bool without_first;      /* leave out the first of the chosen variants */
+    const char *worst_first; /* a metric by which the values of x[0] are sorted, the worst first; NULL: no sorting */
+    const char *table;       /* prefer sweep points that have rows in this database table; NULL: all are equal */
     guint most_curves, most_panels;
-    guint most_parts;           /* limit of the curves of all panels together */
-    guint most_settings;        /* limit of the curves if they are settings and not variants; 0: `most_curves` */
+    guint most_parts;    /* limit of the curves of all panels together */
+    guint most_settings; /* limit of the curves if they are settings and not variants; 0: `most_curves` */
 } RoleRules;
 
 /* All runs of a variant at a sweep point, and where the figure shows them. */
 typedef struct {
     guint variant, point, curve, panel;
-    guint y;                    /* index in PlotRoles.metrics */
-    const char *set;            /* the suffix of a set of nodes, such as "[nodes.home]"; "": all nodes */
+    guint y;         /* index in PlotRoles.metrics */
+    const char *set; /* the suffix of a set of nodes, such as "[nodes.home]"; "": all nodes */
 } PlotCell;
 
 typedef struct {
-    GArray *cells;              /* array of PlotCell, sorted by panel, curve and x */
-    GPtrArray *names;           /* name of each curve (char *); "" if none is needed */
-    GPtrArray *titles;          /* title of each panel (char *); "" if none is needed */
-    char **metrics;             /* those of ask->y; empty unless RoleRules.of_metrics is set */
-    char *subject;              /* what several metrics have in common, such as "latency"; NULL for one */
-    char *listed;               /* their names, if `subject` does not have them: "p50, p99"; else NULL */
-    bool curves_are_keys;       /* the curves are values of swept keys or sets, and have colours of their own */
-    bool curves_are_metrics;    /* they have the colour of their variant, and differ in their width */
+    GArray *cells;           /* array of PlotCell, sorted by panel, curve and x */
+    GPtrArray *names;        /* name of each curve (char *); "" if none is needed */
+    GPtrArray *titles;       /* title of each panel (char *); "" if none is needed */
+    char **metrics;          /* those of ask->y; empty unless RoleRules.of_metrics is set */
+    char *subject;           /* what several metrics have in common, such as "latency"; NULL for one */
+    char *listed;            /* their names, if `subject` does not have them: "p50, p99"; else NULL */
+    bool curves_are_keys;    /* the curves are values of swept keys or sets, and have colours of their own */
+    bool curves_are_metrics; /* they have the colour of their variant, and differ in their width */
     bool has_sets;
     bool panels_are_variants;
-    guint first;                /* the first of the chosen variants */
-    char *by;                   /* the keys of the curves in words, such as "neighbors"; "" if there are none */
-    char *where;                /* what holds for the whole figure, such as "nodes crashed: 20 %" */
-    GString *omitted;           /* sentences on the variants and panels that have no room */
-    char *thinned;              /* sentence on the settings that have no room; NULL if all are shown */
-    char *ignored;              /* value of `at` that cannot be fixed; NULL: none */
+    guint first;      /* the first of the chosen variants */
+    char *by;         /* the keys of the curves in words, such as "neighbors"; "" if there are none */
+    char *where;      /* what holds for the whole figure, such as "nodes crashed: 20 %" */
+    GString *omitted; /* sentences on the variants and panels that have no room */
+    char *thinned;    /* sentence on the settings that have no room; NULL if all are shown */
+    char *ignored;    /* value of `at` that cannot be fixed; NULL: none */
 } PlotRoles;
 
 /* Returns the roles.  If the scenario names something that the results do not have, returns NULL and sets

@@ -7,12 +7,12 @@
 #include "registry.h"
 #include "figure/plot_roles.h"
 
-enum { MOST_SECTIONS = 3 };     /* the set-up describes so many sections of one kind, and only counts more */
+enum { MOST_SECTIONS = 3 }; /* the set-up describes so many sections of one kind, and only counts more */
 
 typedef struct {
     Samples *samples;
-    GArray *variants;           /* those of the figure (guint); NULL if a name is unknown */
-    char **overrides;           /* the texts of --set */
+    GArray *variants; /* those of the figure (guint); NULL if a name is unknown */
+    char **overrides; /* the texts of --set */
     GString *text;
 } Setup;
 
@@ -46,19 +46,23 @@ static const char *shared(const Setup *setup, const char *section, const char *k
     int swept = sweep_find(samples, dotted);
     if (swept >= 0)
         return sweep_key(samples, (guint)swept)->count == 1
-               ? g_intern_string(sweep_value(samples, 0, (guint)swept)->mark) : NULL;
+                   ? g_intern_string(sweep_value(samples, 0, (guint)swept)->mark)
+                   : NULL;
     for (guint i = 0; setup->variants && i < setup->variants->len; i++) {
         const char *name = samples_variant(samples, g_array_index(setup->variants, guint, i));
         g_autofree char *variant = g_strconcat("variant ", name, NULL);
         const char *value = written(setup, variant, dotted, base);
-        if (found && value != found) return NULL;
+        if (found && value != found)
+            return NULL;
         found = value;
     }
     bool plain = found == base;
     for (char **override = setup->overrides; *override; override++) {
         g_auto(GStrv) sides = g_strsplit(*override, "=", 2);
-        if (g_strv_length(sides) < 2 || !g_str_has_suffix(g_strstrip(sides[0]), dotted)) continue;
-        if (!plain || strcmp(sides[0], dotted) != 0) return NULL;
+        if (g_strv_length(sides) < 2 || !g_str_has_suffix(g_strstrip(sides[0]), dotted))
+            continue;
+        if (!plain || strcmp(sides[0], dotted) != 0)
+            return NULL;
         found = g_intern_string(g_strstrip(sides[1]));
     }
     return found;
@@ -87,7 +91,8 @@ static void G_GNUC_PRINTF(2, 3) add(Setup *setup, const char *format, ...)
 {
     va_list values;
     va_start(values, format);
-    if (setup->text->len) g_string_append(setup->text, ", ");
+    if (setup->text->len)
+        g_string_append(setup->text, ", ");
     g_string_append_vprintf(setup->text, format, values);
     va_end(values);
 }
@@ -95,14 +100,16 @@ static void G_GNUC_PRINTF(2, 3) add(Setup *setup, const char *format, ...)
 /* Adds words to the last phrase, and a value after them, unless the value is NULL. */
 static void extend(Setup *setup, const char *words, const char *value)
 {
-    if (value) g_string_append_printf(setup->text, "%s%s", words, value);
+    if (value)
+        g_string_append_printf(setup->text, "%s%s", words, value);
 }
 
 /* Writes a value or a distribution for readers: "10–100 ms" for "uniform(10 ms, 100 ms)".  NULL for NULL. */
 static const char *in_words(const char *value)
 {
     g_autofree char *inner = NULL, *function = value ? parse_call(value, &inner) : NULL;
-    if (!function) return value;
+    if (!function)
+        return value;
     g_auto(GStrv) numbers = parse_list(inner);
     guint count = g_strv_length(numbers);
     g_autofree char *text = NULL;
@@ -127,9 +134,11 @@ static bool is_zero(const char *value)
 /* The number of nodes in the first replication, if it is the same in all its runs; else 0. */
 static gint64 counted_nodes(Samples *samples)
 {
-    g_autoptr(sqlite3_stmt) row = query_new(
-        samples, "SELECT min(n), max(n) FROM (SELECT sum(count) AS n FROM histogram WHERE name = 'load' AND run IN "
-        "(SELECT id FROM run WHERE replication = (SELECT min(replication) FROM run)) GROUP BY run)", "");
+    g_autoptr(sqlite3_stmt) row =
+        query_new(samples,
+                  "SELECT min(n), max(n) FROM (SELECT sum(count) AS n FROM histogram WHERE name = 'load' AND run IN "
+                  "(SELECT id FROM run WHERE replication = (SELECT min(replication) FROM run)) GROUP BY run)",
+                  "");
     bool same = query_next(samples, row) && sqlite3_column_int64(row, 0) == sqlite3_column_int64(row, 1);
     return same ? sqlite3_column_int64(row, 0) : 0;
 }
@@ -139,17 +148,25 @@ static void add_overlay(Setup *setup)
     const char *nodes = shared(setup, "overlay", "nodes"), *protocol = given(setup, "protocol", "kind");
     const char *kind = given(setup, "overlay", "kind"), *path = given(setup, "overlay", "path");
     double number = 0;
-    if (nodes && !parse_number(nodes, &number, NULL)) number = (double)counted_nodes(setup->samples);
+    if (nodes && !parse_number(nodes, &number, NULL))
+        number = (double)counted_nodes(setup->samples);
     g_autofree char *count = measure_count(number);
-    if (protocol) add(setup, "%s", protocol);
-    if (number > 0 && protocol) g_string_append_printf(setup->text, " on %s nodes", count);
-    else if (number > 0) add(setup, "%s nodes", count);
+    if (protocol)
+        add(setup, "%s", protocol);
+    if (number > 0 && protocol)
+        g_string_append_printf(setup->text, " on %s nodes", count);
+    else if (number > 0)
+        add(setup, "%s nodes", count);
     const char *degree = given(setup, "overlay", "degree"), *arity = given(setup, "overlay", "arity");
     g_autofree char *file = path ? g_path_get_basename(path) : NULL;
-    if (file) add(setup, "the graph %s", file);
-    else if (kind && shared(setup, "overlay", "path")) add(setup, "%s overlay", kind);
-    if (kind && degree) g_string_append_printf(setup->text, " with %s neighbors", degree);
-    else if (kind && arity) g_string_append_printf(setup->text, " with %s children", arity);
+    if (file)
+        add(setup, "the graph %s", file);
+    else if (kind && shared(setup, "overlay", "path"))
+        add(setup, "%s overlay", kind);
+    if (kind && degree)
+        g_string_append_printf(setup->text, " with %s neighbors", degree);
+    else if (kind && arity)
+        g_string_append_printf(setup->text, " with %s children", arity);
 }
 
 static void add_network(Setup *setup)
@@ -158,12 +175,18 @@ static void add_network(Setup *setup)
     const char *upload = given(setup, "network", "upload"), *download = given(setup, "network", "download");
     g_autofree char *inner = NULL, *function = latency ? parse_call(latency, &inner) : NULL;
     bool model = false;
-    for (guint i = 0; function && networks[i]; i++) model |= strcmp(networks[i]->variant.name, function) == 0;
-    if (model) add(setup, "latency model %s", function);
-    else if (latency) add(setup, "latency %s", in_words(latency));
-    if (loss && !is_zero(loss)) add(setup, "loss %s", loss);
-    if (upload) add(setup, "upload %s", in_words(upload));
-    if (download) add(setup, "download %s", in_words(download));
+    for (guint i = 0; function && networks[i]; i++)
+        model |= strcmp(networks[i]->variant.name, function) == 0;
+    if (model)
+        add(setup, "latency model %s", function);
+    else if (latency)
+        add(setup, "latency %s", in_words(latency));
+    if (loss && !is_zero(loss))
+        add(setup, "loss %s", loss);
+    if (upload)
+        add(setup, "upload %s", in_words(upload));
+    if (download)
+        add(setup, "download %s", in_words(download));
 }
 
 static void add_set(Setup *setup, const char *section)
@@ -171,12 +194,14 @@ static void add_set(Setup *setup, const char *section)
     const char *members = given(setup, section, "members");
     g_auto(GStrv) keys = g_key_file_get_keys(setup->samples->scenario, section, NULL, NULL);
     g_autoptr(GString) own = g_string_new("");
-    if (members) g_string_printf(own, strchr(members, '%') ? "%s of the nodes" : "members %s", members);
+    if (members)
+        g_string_printf(own, strchr(members, '%') ? "%s of the nodes" : "members %s", members);
     for (char **key = keys; *key; key++)
         if (strchr(*key, '.') && given(setup, section, *key))
             g_string_append_printf(own, "%s%s %s", own->len ? ", " : "", strrchr(*key, '.') + 1,
                                    in_words(given(setup, section, *key)));
-    if (own->len) add(setup, "set %s (%s)", strchr(section, ' ') + 1, own->str);
+    if (own->len)
+        add(setup, "set %s (%s)", strchr(section, ' ') + 1, own->str);
 }
 
 /* Like shared(), with the default of the key in place of "". */
@@ -184,20 +209,24 @@ static const char *or_default(const Setup *setup, const char *section, const Var
 {
     const char *value = shared(setup, section, key);
     const Param *param = params_find(kind->params, key);
-    if (!value || *value) return value;
+    if (!value || *value)
+        return value;
     return param && param->fallback && *param->fallback ? param->fallback : NULL;
 }
 
 static void add_workload(Setup *setup, const char *section)
 {
     const Variant *kind = kind_of(setup, "workload", section);
-    if (!kind || !params_find(kind->params, "publications")) return;
+    if (!kind || !params_find(kind->params, "publications"))
+        return;
     const char *count = or_default(setup, section, kind, "publications"), *rate = shared(setup, section, "rate");
     bool one = g_strcmp0(count, "1") == 0;
     add(setup, "%s%s%s", count ? count : "", count ? " " : "", one ? "message" : "messages");
     extend(setup, " of ", in_words(or_default(setup, section, kind, "size")));
-    if (rate && *rate) extend(setup, " at ", rate);
-    else if (rate && !one) extend(setup, ", one every ", in_words(or_default(setup, section, kind, "interval")));
+    if (rate && *rate)
+        extend(setup, " at ", rate);
+    else if (rate && !one)
+        extend(setup, ", one every ", in_words(or_default(setup, section, kind, "interval")));
 }
 
 static char *failure_name(const Setup *setup, const char *section)
@@ -222,18 +251,25 @@ static void add_failure(Setup *setup, const char *section)
     const char *heading = NULL, *amount = NULL;
     for (const Param *param = kind ? kind->params : NULL; param && param->name; param++) {
         const char *value = given(setup, section, param->name);
-        if (value && key_is(param, KEY_AMOUNT) && is_zero(value)) return;
-        if (value && key_fact_value(param, KEY_HEADING)) heading = key_fact_value(param, KEY_HEADING), amount = value;
+        if (value && key_is(param, KEY_AMOUNT) && is_zero(value))
+            return;
+        if (value && key_fact_value(param, KEY_HEADING))
+            heading = key_fact_value(param, KEY_HEADING), amount = value;
         else if (value && key_is(param, KEY_AMOUNT))
             g_string_append_printf(details, "%s%s affected", details->len ? ", " : "", value);
         else if (value && key_is(param, KEY_PERIOD))
             g_string_append_printf(details, "%s%s %s", details->len ? ", " : "", param->name, in_words(value));
     }
-    if (!kind) return;
-    if (heading && strchr(amount, '%')) add(setup, "%s of the %s", amount, heading);
-    else if (heading) add(setup, "%s: %s", heading, amount);
-    else add(setup, "%s", name);
-    if (details->len) g_string_append_printf(setup->text, " (%s)", details->str);
+    if (!kind)
+        return;
+    if (heading && strchr(amount, '%'))
+        add(setup, "%s of the %s", amount, heading);
+    else if (heading)
+        add(setup, "%s: %s", heading, amount);
+    else
+        add(setup, "%s", name);
+    if (details->len)
+        g_string_append_printf(setup->text, " (%s)", details->str);
     const char *until = given(setup, section, "until");
     extend(setup, until || !heading ? " from " : " at ", in_words(given(setup, section, "at")));
     extend(setup, " until ", in_words(until));
@@ -244,10 +280,13 @@ static void add_sections(Setup *setup, const char *start, const char *many, void
 {
     g_auto(GStrv) sections = g_key_file_get_groups(setup->samples->scenario, NULL);
     guint count = 0;
-    for (char **section = sections; *section; section++) count += g_str_has_prefix(*section, start);
-    if (count > MOST_SECTIONS) add(setup, "%u %s", count, many);
+    for (char **section = sections; *section; section++)
+        count += g_str_has_prefix(*section, start);
+    if (count > MOST_SECTIONS)
+        add(setup, "%u %s", count, many);
     for (char **section = sections; *section && count <= MOST_SECTIONS; section++)
-        if (g_str_has_prefix(*section, start)) add_one(setup, *section);
+        if (g_str_has_prefix(*section, start))
+            add_one(setup, *section);
 }
 
 char *plot_setup(Samples *samples, const PlotAsk *ask)

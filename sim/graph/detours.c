@@ -10,9 +10,9 @@
 
 struct Detours {
     uint32_t places;
-    GArray *pairs;              /* array of LatencyPair, sorted by `from` */
-    guint *first;               /* the pairs of place p are first[p] to first[p + 1] - 1 */
-    _Atomic(double *) *rows;    /* the latencies from each place; NULL: not computed yet */
+    GArray *pairs;           /* array of LatencyPair, sorted by `from` */
+    guint *first;            /* the pairs of place p are first[p] to first[p + 1] - 1 */
+    _Atomic(double *) *rows; /* the latencies from each place; NULL: not computed yet */
 };
 
 static const LatencyPair *pair_at(const Detours *detours, guint i)
@@ -23,7 +23,8 @@ static const LatencyPair *pair_at(const Detours *detours, guint i)
 static double *unknown_row(uint32_t places)
 {
     double *row = g_new0(double, places);
-    for (uint32_t p = 0; p < places; p++) row[p] = INFINITY;
+    for (uint32_t p = 0; p < places; p++)
+        row[p] = INFINITY;
     return row;
 }
 
@@ -35,12 +36,17 @@ static double *shortest_from(const Detours *detours, uint32_t from)
     best[from] = 0;
     heap_push(&heap, (HeapItem){ .node = from });
     for (HeapItem item; heap_pop(&heap, &item);) {
-        union { SimTime key; double length; } at = { item.key }, next;
-        if (at.length > best[item.node]) continue;
+        union {
+            SimTime key;
+            double length;
+        } at = { item.key }, next;
+        if (at.length > best[item.node])
+            continue;
         for (guint i = detours->first[item.node]; i < detours->first[item.node + 1]; i++) {
             const LatencyPair *pair = pair_at(detours, i);
             next.length = at.length + pair->value;
-            if (next.length >= best[pair->to]) continue;
+            if (next.length >= best[pair->to])
+                continue;
             best[pair->to] = next.length;
             heap_push(&heap, (HeapItem){ .key = next.key, .node = pair->to });
         }
@@ -64,8 +70,10 @@ static double *row_from(const Detours *detours, uint32_t from)
         row[pair_at(detours, i)->to] = pair_at(detours, i)->value;
     g_autofree double *shortest = NULL;
     for (uint32_t p = 0; p < detours->places; p++) {
-        if (!isinf(row[p])) continue;
-        if (!shortest) shortest = shortest_from(detours, from);
+        if (!isinf(row[p]))
+            continue;
+        if (!shortest)
+            shortest = shortest_from(detours, from);
         row[p] = shortest[p];
     }
     return row;
@@ -74,10 +82,12 @@ static double *row_from(const Detours *detours, uint32_t from)
 double detours_latency(Detours *detours, uint32_t from, uint32_t to)
 {
     double *row = atomic_load(&detours->rows[from]);
-    if (row) return row[to];
+    if (row)
+        return row[to];
     double *made = row_from(detours, from);
-    if (atomic_compare_exchange_strong(&detours->rows[from], &row, made)) return made[to];
-    g_free(made);               /* another thread was faster */
+    if (atomic_compare_exchange_strong(&detours->rows[from], &row, made))
+        return made[to];
+    g_free(made); /* another thread was faster */
     return row[to];
 }
 
@@ -87,8 +97,10 @@ static Detours *of_pairs(uint32_t places, GArray *pairs)
     Detours *detours = g_new(Detours, 1);
     *detours = (Detours){ places, pairs, g_new0(guint, places + 1), g_malloc0_n(places, sizeof *detours->rows) };
     g_array_sort(pairs, latency_pair_compare);
-    for (guint i = 0; i < pairs->len; i++) detours->first[pair_at(detours, i)->from + 1]++;
-    for (uint32_t p = 0; p < places; p++) detours->first[p + 1] += detours->first[p];
+    for (guint i = 0; i < pairs->len; i++)
+        detours->first[pair_at(detours, i)->from + 1]++;
+    for (uint32_t p = 0; p < places; p++)
+        detours->first[p + 1] += detours->first[p];
     return detours;
 }
 
@@ -104,7 +116,8 @@ static uint32_t unreachable(const Latencies *latencies, bool back)
     g_autofree double *shortest = shortest_from(detours, 0);
     detours_free(detours);
     for (uint32_t p = 1; p < latencies->rows; p++)
-        if (isinf(shortest[p])) return p;
+        if (isinf(shortest[p]))
+            return p;
     return 0;
 }
 
@@ -114,12 +127,16 @@ Detours *detours_new(Latencies *latencies, bool reverse, GError **error)
     for (int back = 0; back < 2; back++) {
         uint32_t lost = unreachable(latencies, back);
         if (lost)
-            return error_set(error, SIM_ERROR_TOPOLOGY, "there is no latency from %s to %s, and no path over other "
-                             "places exists; add missing = drop", latencies->names[back ? lost : 0],
-                             latencies->names[back ? 0 : lost]), NULL;
+            return error_set(error, SIM_ERROR_TOPOLOGY,
+                             "there is no latency from %s to %s, and no path over other "
+                             "places exists; add missing = drop",
+                             latencies->names[back ? lost : 0], latencies->names[back ? 0 : lost]),
+                   NULL;
     }
-    g_string_append_printf(latencies->notes, "; %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " ordered pairs had no "
-                           "latency", holes, (uint64_t)latencies->rows * (latencies->rows - 1));
+    g_string_append_printf(latencies->notes,
+                           "; %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " ordered pairs had no "
+                           "latency",
+                           holes, (uint64_t)latencies->rows * (latencies->rows - 1));
     if (reversed)
         g_string_append_printf(latencies->notes, "; %" G_GUINT64_FORMAT " copied from the reverse direction", reversed);
     g_string_append_printf(latencies->notes, "; %" G_GUINT64_FORMAT " estimated from paths over other places",
@@ -129,8 +146,10 @@ Detours *detours_new(Latencies *latencies, bool reverse, GError **error)
 
 void detours_free(Detours *detours)
 {
-    if (!detours) return;
-    for (uint32_t p = 0; p < detours->places; p++) g_free(atomic_load(&detours->rows[p]));
+    if (!detours)
+        return;
+    for (uint32_t p = 0; p < detours->places; p++)
+        g_free(atomic_load(&detours->rows[p]));
     g_free(detours->rows);
     g_free(detours->first);
     g_array_unref(detours->pairs);
@@ -141,13 +160,15 @@ double detours_least(const Detours *detours)
 {
     double least = INFINITY;
     for (guint i = 0; i < detours->pairs->len; i++)
-        if (pair_at(detours, i)->from != pair_at(detours, i)->to) least = fmin(least, pair_at(detours, i)->value);
+        if (pair_at(detours, i)->from != pair_at(detours, i)->to)
+            least = fmin(least, pair_at(detours, i)->value);
     return least;
 }
 
 double detours_bound(const Detours *detours)
 {
     double sum = 0;
-    for (guint i = 0; i < detours->pairs->len; i++) sum += pair_at(detours, i)->value;
+    for (guint i = 0; i < detours->pairs->len; i++)
+        sum += pair_at(detours, i)->value;
     return sum;
 }

@@ -17,5 +17,5 @@ void detours_free(Detours *detours);
  * Several threads may call this function at once. */
 double detours_latency(Detours *detours, uint32_t from, uint32_t to);
 
-double detours_least(const Detours *detours);           /* the lowest latency between two different places */
-double detours_bound(const Detours *detours);           /* no latency is higher */
+double detours_least(const Detours *detours); /* the lowest latency between two different places */
+double detours_bound(const Detours *detours); /* no latency is higher */

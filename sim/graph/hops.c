@@ -10,19 +10,23 @@ typedef struct {
     const Graph *graph;
     uint32_t *hops;
     NodeId *queue;
-    uint32_t head, reached;     /* the neighbors of the nodes before queue[head] are reached */
-    uint64_t *last, *next;      /* one bit per node: the nodes of the last level and of the next one */
+    uint32_t head, reached; /* the neighbors of the nodes before queue[head] are reached */
+    uint64_t *last, *next;  /* one bit per node: the nodes of the last level and of the next one */
 } HopSearch;
 
 /* Prefetches the memory that the search needs for later nodes of its queue. */
 static inline void fetch_ahead(const Graph *graph, const uint32_t *hops, const NodeId *queue, uint32_t left)
 {
-    enum { FIRST = 32, LINKS = 16, NEIGHBORS = 6 };     /* how far ahead in the queue to prefetch */
-    if (left > FIRST) line_fetch(&graph->first[queue[FIRST]]);
-    if (left > LINKS) line_fetch(&graph->links[graph->first[queue[LINKS]]]);
-    if (left <= NEIGHBORS) return;
+    enum { FIRST = 32, LINKS = 16, NEIGHBORS = 6 }; /* how far ahead in the queue to prefetch */
+    if (left > FIRST)
+        line_fetch(&graph->first[queue[FIRST]]);
+    if (left > LINKS)
+        line_fetch(&graph->links[graph->first[queue[LINKS]]]);
+    if (left <= NEIGHBORS)
+        return;
     NodeId v = queue[NEIGHBORS];
-    for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) line_fetch(&hops[graph->links[i].to]);
+    for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
+        line_fetch(&hops[graph->links[i].to]);
 }
 
 static HopSearch search_begin(const Graph *graph, NodeId source, uint32_t *hops, NodeId *queue)
@@ -45,7 +49,8 @@ static void level_push(HopSearch *search)
         fetch_ahead(graph, hops, queue + head, reached - head);
         for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
             NodeId u = graph->links[i].to;
-            if (hops[u] != UINT32_MAX) continue;
+            if (hops[u] != UINT32_MAX)
+                continue;
             hops[u] = hops[v] + 1;
             queue[reached++] = u;
         }
@@ -57,7 +62,8 @@ static void level_push(HopSearch *search)
 uint32_t graph_hops(const Graph *graph, NodeId source, uint32_t *hops, NodeId *queue)
 {
     HopSearch search = search_begin(graph, source, hops, queue);
-    while (search.head < search.reached) level_push(&search);
+    while (search.head < search.reached)
+        level_push(&search);
     return search.reached;
 }
 
@@ -69,7 +75,8 @@ static void words_pull(void *data, uint32_t begin, uint32_t end)
     for (uint32_t word = begin; word < end; word++) {
         uint64_t found = 0;
         for (NodeId v = word * 64, after = v + MIN(64, graph->nodes - v); v < after; v++) {
-            if (search->hops[v] != UINT32_MAX) continue;
+            if (search->hops[v] != UINT32_MAX)
+                continue;
             uint64_t near = 0;
             for (uint32_t i = graph->first[v]; i < graph->first[v + 1] && !near; i++)
                 near = search->last[graph->links[i].to / 64] >> graph->links[i].to % 64 & 1;
@@ -100,7 +107,7 @@ static void level_pull(HopSearch *search, uint32_t words)
 
 uint32_t graph_distances(const Graph *graph, NodeId source, uint32_t *hops)
 {
-    enum { WIDE = 8 };          /* pull after a level with more than 1 / WIDE of the nodes, so fewer than WIDE times */
+    enum { WIDE = 8 }; /* pull after a level with more than 1 / WIDE of the nodes, so fewer than WIDE times */
     uint32_t words = (graph->nodes - 1) / 64 + 1;
     g_autofree NodeId *queue = g_new(NodeId, graph->nodes);
     g_autofree uint64_t *bits = g_new(uint64_t, 2 * (size_t)words);
@@ -108,8 +115,10 @@ uint32_t graph_distances(const Graph *graph, NodeId source, uint32_t *hops)
     search.last = bits;
     search.next = bits + words;
     while (search.head < search.reached && search.reached < graph->nodes) {
-        if (search.reached - search.head > graph->nodes / WIDE) level_pull(&search, words);
-        else level_push(&search);
+        if (search.reached - search.head > graph->nodes / WIDE)
+            level_pull(&search, words);
+        else
+            level_push(&search);
     }
     return search.reached;
 }

@@ -22,7 +22,8 @@ bool shape_clustering(const Graph *views, double *clustering, GError **error)
     g_autoptr(Graph) graph = undirected(views);
     igraph_t copy;
     door_enter(0);
-    if (!door_to_igraph(graph, &copy, error)) return false;
+    if (!door_to_igraph(graph, &copy, error))
+        return false;
     igraph_error_t status = igraph_transitivity_avglocal_undirected(&copy, clustering, IGRAPH_TRANSITIVITY_ZERO);
     igraph_destroy(&copy);
     return status == IGRAPH_SUCCESS || door_fail(error, "the clustering cannot be computed");

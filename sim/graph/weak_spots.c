@@ -7,23 +7,26 @@
 #include "core/random.h"
 #include "graph/door.h"
 
-#define COMPLETE_WORK 2e8       /* steps for which all sets are tried */
-#define CUT_WORK 2e6            /* nodes and links of the graph, times the number of minimum cuts */
+#define COMPLETE_WORK 2e8 /* steps for which all sets are tried */
+#define CUT_WORK 2e6      /* nodes and links of the graph, times the number of minimum cuts */
 enum { SOURCES_MOST = 8, CUTS_LEAST = 6, CUTS_MOST = 96, STARTS = 6 };
 
 /* A set of spots, and the share of the nodes that the sources still reach without it. */
-typedef struct { double reach; GArray *spots; } Rated;
+typedef struct {
+    double reach;
+    GArray *spots;
+} Rated;
 
 typedef struct {
     const WeakSearch *search;
     const Graph *graph;
-    uint32_t sources;           /* number of the sources that are used */
-    uint32_t counted;           /* number of nodes that count */
-    bool *gone;                 /* for each node, or each directed link: true if it has failed */
-    uint32_t *visit, visits;    /* a node is reached in the present search if visit[node] == visits */
-    NodeId *queue;              /* the nodes that the last search reached, nearest first */
+    uint32_t sources;        /* number of the sources that are used */
+    uint32_t counted;        /* number of nodes that count */
+    bool *gone;              /* for each node, or each directed link: true if it has failed */
+    uint32_t *visit, visits; /* a node is reached in the present search if visit[node] == visits */
+    NodeId *queue;           /* the nodes that the last search reached, nearest first */
     uint32_t queued;
-    GArray *best;               /* array of Rated, lowest reach first */
+    GArray *best; /* array of Rated, lowest reach first */
     uint32_t most;
 } Finder;
 
@@ -36,16 +39,20 @@ int spot_compare(const void *a, const void *b)
 double choices_count(uint64_t count, uint32_t size)
 {
     double ways = size <= count;
-    for (uint32_t i = 0; i < size && i < count; i++) ways = ways * (double)(count - i) / (i + 1);
+    for (uint32_t i = 0; i < size && i < count; i++)
+        ways = ways * (double)(count - i) / (i + 1);
     return ways;
 }
 
 bool choice_next(uint32_t *chosen, uint32_t size, uint32_t count)
 {
     uint32_t i = size;
-    while (i > 0 && chosen[i - 1] == count - size + i - 1) i--;
-    if (!i) return false;
-    for (chosen[i - 1]++; i < size; i++) chosen[i] = chosen[i - 1] + 1;
+    while (i > 0 && chosen[i - 1] == count - size + i - 1)
+        i--;
+    if (!i)
+        return false;
+    for (chosen[i - 1]++; i < size; i++)
+        chosen[i] = chosen[i - 1] + 1;
     return true;
 }
 
@@ -60,9 +67,11 @@ static void mark(Finder *finder, const GArray *spots, bool gone)
 {
     for (guint i = 0; i < spots->len; i++) {
         Spot spot = g_array_index(spots, Spot, i);
-        if (spot.b == NODE_NONE) finder->gone[spot.a] = gone;
-        else finder->gone[graph_find(finder->graph, spot.a, spot.b)] =
-                 finder->gone[graph_find(finder->graph, spot.b, spot.a)] = gone;
+        if (spot.b == NODE_NONE)
+            finder->gone[spot.a] = gone;
+        else
+            finder->gone[graph_find(finder->graph, spot.a, spot.b)] =
+                finder->gone[graph_find(finder->graph, spot.b, spot.a)] = gone;
     }
 }
 
@@ -77,7 +86,8 @@ static uint32_t spread(Finder *finder, NodeId source)
     for (uint32_t at = 0; at < finder->queued; at++)
         for (uint32_t i = graph->first[finder->queue[at]]; i < graph->first[finder->queue[at] + 1]; i++) {
             NodeId to = graph->links[i].to;
-            if (finder->visit[to] == finder->visits || finder->gone[finder->search->links ? i : to]) continue;
+            if (finder->visit[to] == finder->visits || finder->gone[finder->search->links ? i : to])
+                continue;
             finder->visit[to] = finder->visits;
             finder->queue[finder->queued++] = to;
             reached += finder->search->counts[to];
@@ -104,17 +114,24 @@ static double reach_without(Finder *finder, const GArray *spots)
 static void rank(GArray *list, uint32_t most, GArray *spots, double reach)
 {
     guint at = list->len;
-    while (at > 0 && g_array_index(list, Rated, at - 1).reach > reach) at--;
-    if (at >= most) return;
+    while (at > 0 && g_array_index(list, Rated, at - 1).reach > reach)
+        at--;
+    if (at >= most)
+        return;
     for (guint i = at; i > 0 && g_array_index(list, Rated, i - 1).reach == reach; i--) {
         const GArray *other = g_array_index(list, Rated, i - 1).spots;
-        if (other->len == spots->len && memcmp(other->data, spots->data, spots->len * sizeof(Spot)) == 0) return;
+        if (other->len == spots->len && memcmp(other->data, spots->data, spots->len * sizeof(Spot)) == 0)
+            return;
     }
     g_array_insert_vals(list, at, &(Rated){ reach, g_array_copy(spots) }, 1);
-    if (list->len > most) g_array_set_size(list, most);
+    if (list->len > most)
+        g_array_set_size(list, most);
 }
 
-static void rated_clear(gpointer rated) { g_array_unref(((Rated *)rated)->spots); }
+static void rated_clear(gpointer rated)
+{
+    g_array_unref(((Rated *)rated)->spots);
+}
 
 static GArray *ranking_new(void)
 {
@@ -130,9 +147,11 @@ static GArray *all_spots(const WeakSearch *search)
     GArray *all = g_array_new(FALSE, FALSE, sizeof(Spot));
     const Graph *graph = search->graph;
     for (NodeId v = 0; v < graph->nodes; v++) {
-        if (!search->links && !search->spared[v]) g_array_append_vals(all, &(Spot){ v, NODE_NONE }, 1);
+        if (!search->links && !search->spared[v])
+            g_array_append_vals(all, &(Spot){ v, NODE_NONE }, 1);
         for (uint32_t i = graph->first[v]; search->links && i < graph->first[v + 1]; i++)
-            if (graph->links[i].to > v) g_array_append_vals(all, &(Spot){ v, graph->links[i].to }, 1);
+            if (graph->links[i].to > v)
+                g_array_append_vals(all, &(Spot){ v, graph->links[i].to }, 1);
     }
     return all;
 }
@@ -142,10 +161,12 @@ static void try_all(Finder *finder, const GArray *all)
     uint32_t size = finder->search->size;
     g_autofree uint32_t *chosen = g_new(uint32_t, size);
     g_autoptr(GArray) spots = g_array_new(FALSE, FALSE, sizeof(Spot));
-    for (uint32_t i = 0; i < size; i++) chosen[i] = i;
+    for (uint32_t i = 0; i < size; i++)
+        chosen[i] = i;
     do {
         g_array_set_size(spots, 0);
-        for (uint32_t i = 0; i < size; i++) g_array_append_val(spots, g_array_index(all, Spot, chosen[i]));
+        for (uint32_t i = 0; i < size; i++)
+            g_array_append_val(spots, g_array_index(all, Spot, chosen[i]));
         rank(finder->best, finder->most, spots, reach_without(finder, spots));
     } while (choice_next(chosen, size, all->len));
 }
@@ -158,9 +179,12 @@ static bool network_make(const Graph *graph, igraph_t *out)
 {
     igraph_integer_t n = graph->nodes, at = 0;
     igraph_vector_int_t ends;
-    if (igraph_vector_int_init(&ends, 2 * (2 * n + graph->first[n])) != IGRAPH_SUCCESS) return false;
-    for (igraph_integer_t v = 0; v < n; v++) VECTOR(ends)[at++] = v, VECTOR(ends)[at++] = n + v;
-    for (igraph_integer_t v = 0; v < n; v++) VECTOR(ends)[at++] = 2 * n, VECTOR(ends)[at++] = v;
+    if (igraph_vector_int_init(&ends, 2 * (2 * n + graph->first[n])) != IGRAPH_SUCCESS)
+        return false;
+    for (igraph_integer_t v = 0; v < n; v++)
+        VECTOR(ends)[at++] = v, VECTOR(ends)[at++] = n + v;
+    for (igraph_integer_t v = 0; v < n; v++)
+        VECTOR(ends)[at++] = 2 * n, VECTOR(ends)[at++] = v;
     for (igraph_integer_t v = 0; v < n; v++)
         for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
             VECTOR(ends)[at++] = n + v, VECTOR(ends)[at++] = graph->links[i].to;
@@ -176,13 +200,15 @@ static void cut_add(Finder *finder, const igraph_t *network, const igraph_vector
     g_autoptr(GArray) spots = g_array_new(FALSE, FALSE, sizeof(Spot));
     for (igraph_integer_t i = 0; i < igraph_vector_int_size(arcs); i++) {
         igraph_integer_t arc = VECTOR(*arcs)[i];
-        if (arc >= n && arc < 2 * n) continue;          /* these arcs have the capacity 0 */
+        if (arc >= n && arc < 2 * n)
+            continue; /* these arcs have the capacity 0 */
         Spot spot = arc < n ? (Spot){ (NodeId)arc, NODE_NONE }
                             : spot_link((NodeId)(IGRAPH_FROM(network, arc) - n), (NodeId)IGRAPH_TO(network, arc));
         g_array_append_val(spots, spot);
     }
     g_array_sort(spots, spot_compare);
-    if (spots->len) rank(cuts, CUTS_MOST, spots, reach_without(finder, spots));
+    if (spots->len)
+        rank(cuts, CUTS_MOST, spots, reach_without(finder, spots));
 }
 
 /* Finds cuts between a source and 1, 2 or 4 random nodes.  The flow runs towards the source, because igraph returns
@@ -192,21 +218,26 @@ static bool cuts_find(Finder *finder, const igraph_t *network, igraph_real_t *ca
     const WeakSearch *search = finder->search;
     uint32_t n = finder->graph->nodes, links = finder->graph->first[n];
     double never = search->size + 1.0;
-    for (NodeId v = 0; v < n; v++) capacities[v] = search->links || search->spared[v] ? never : 1;
-    for (uint32_t i = 0; i < links; i++) capacities[2 * (size_t)n + i] = search->links ? 1 : never;
+    for (NodeId v = 0; v < n; v++)
+        capacities[v] = search->links || search->spared[v] ? never : 1;
+    for (uint32_t i = 0; i < links; i++)
+        capacities[2 * (size_t)n + i] = search->links ? 1 : never;
     igraph_vector_t view = door_view(capacities, igraph_ecount(network));
     igraph_vector_int_t arcs;
-    if (igraph_vector_int_init(&arcs, 0) != IGRAPH_SUCCESS) return false;
+    if (igraph_vector_int_init(&arcs, 0) != IGRAPH_SUCCESS)
+        return false;
     Random random = random_stream(search->seed, "graph/weak-spots", 0);
     uint32_t draws = (uint32_t)CLAMP(CUT_WORK / ((double)n + links), CUTS_LEAST, CUTS_MOST);
     bool done = true;
     for (uint32_t d = 0; done && d < draws; d++) {
         igraph_real_t value;
         memset(capacities + n, 0, n * sizeof *capacities);
-        for (uint32_t t = 0; t < 1u << d % 3; t++) capacities[n + random_below(&random, n)] = never;
+        for (uint32_t t = 0; t < 1u << d % 3; t++)
+            capacities[n + random_below(&random, n)] = never;
         done = igraph_maxflow(network, &value, NULL, &arcs, NULL, NULL, 2 * (igraph_integer_t)n,
                               source_at(finder, d / 3), &view, NULL) == IGRAPH_SUCCESS;
-        if (done && value <= search->size) cut_add(finder, network, &arcs, cuts);
+        if (done && value <= search->size)
+            cut_add(finder, network, &arcs, cuts);
     }
     igraph_vector_int_destroy(&arcs);
     return done;
@@ -217,14 +248,16 @@ static bool cuts_find(Finder *finder, const igraph_t *network, igraph_real_t *ca
 static void spot_add(GArray *spots, Spot spot)
 {
     for (guint i = 0; i < spots->len; i++)
-        if (spot_compare(&g_array_index(spots, Spot, i), &spot) == 0) return;
+        if (spot_compare(&g_array_index(spots, Spot, i), &spot) == 0)
+            return;
     g_array_append_val(spots, spot);
 }
 
 static GArray *joined(GArray *spots, const GArray *more)
 {
     GArray *both = g_array_copy(spots);
-    for (guint i = 0; i < more->len; i++) spot_add(both, g_array_index(more, Spot, i));
+    for (guint i = 0; i < more->len; i++)
+        spot_add(both, g_array_index(more, Spot, i));
     return both;
 }
 
@@ -235,11 +268,14 @@ static GArray *with_best_cut(Finder *finder, GArray *spots, const GArray *cuts)
     double before = reach_without(finder, spots), most = 0;
     for (guint i = 0; i < cuts->len; i++) {
         g_autoptr(GArray) both = joined(spots, g_array_index(cuts, Rated, i).spots);
-        if (both->len == spots->len || both->len > finder->search->size) continue;
+        if (both->len == spots->len || both->len > finder->search->size)
+            continue;
         double harm = (before - reach_without(finder, both)) / (both->len - spots->len);
-        if (harm <= most) continue;
+        if (harm <= most)
+            continue;
         most = harm;
-        if (best) g_array_unref(best);
+        if (best)
+            g_array_unref(best);
         best = g_steal_pointer(&both);
     }
     return best;
@@ -253,11 +289,13 @@ static void fill(Finder *finder, GArray *spots, const GArray *all)
     (void)reach_without(finder, spots);
     for (uint32_t at = 0; at < finder->queued && spots->len < search->size; at++) {
         NodeId v = finder->queue[at];
-        if (!search->links && !search->spared[v]) spot_add(spots, (Spot){ v, NODE_NONE });
+        if (!search->links && !search->spared[v])
+            spot_add(spots, (Spot){ v, NODE_NONE });
         for (uint32_t i = graph->first[v]; search->links && i < graph->first[v + 1] && spots->len < search->size; i++)
             spot_add(spots, spot_link(v, graph->links[i].to));
     }
-    for (guint i = 0; spots->len < search->size; i++) spot_add(spots, g_array_index(all, Spot, i));
+    for (guint i = 0; spots->len < search->size; i++)
+        spot_add(spots, g_array_index(all, Spot, i));
     g_array_sort(spots, spot_compare);
 }
 
@@ -265,16 +303,19 @@ static bool try_cuts(Finder *finder, const GArray *all, GError **error)
 {
     igraph_t network;
     door_enter(finder->search->seed);
-    if (!network_make(finder->graph, &network)) return door_fail(error, "the graph cannot be converted");
+    if (!network_make(finder->graph, &network))
+        return door_fail(error, "the graph cannot be converted");
     g_autofree igraph_real_t *capacities = g_new(igraph_real_t, igraph_ecount(&network));
     g_autoptr(GArray) cuts = ranking_new();
     bool found = cuts_find(finder, &network, capacities, cuts);
     igraph_destroy(&network);
-    if (!found) return door_fail(error, "no cut was found");
+    if (!found)
+        return door_fail(error, "no cut was found");
     for (guint start = 0; start <= MIN(cuts->len, STARTS); start++) {
-        GArray *spots = start ? g_array_copy(g_array_index(cuts, Rated, start - 1).spots)
-                              : g_array_new(FALSE, FALSE, sizeof(Spot));
-        for (GArray *more; (more = with_best_cut(finder, spots, cuts)); spots = more) g_array_unref(spots);
+        GArray *spots =
+            start ? g_array_copy(g_array_index(cuts, Rated, start - 1).spots) : g_array_new(FALSE, FALSE, sizeof(Spot));
+        for (GArray *more; (more = with_best_cut(finder, spots, cuts)); spots = more)
+            g_array_unref(spots);
         fill(finder, spots, all);
         rank(finder->best, finder->most, spots, reach_without(finder, spots));
         g_array_unref(spots);
@@ -286,16 +327,26 @@ bool weak_spots_find(const WeakSearch *search, uint32_t most, GArray *sets, GErr
 {
     const Graph *graph = search->graph;
     g_autoptr(GArray) all = all_spots(search);
-    if (all->len < search->size) return true;
+    if (all->len < search->size)
+        return true;
     g_autoptr(GArray) best = ranking_new();
     g_autofree bool *gone = g_new0(bool, MAX(graph->nodes, graph->first[graph->nodes]));
     g_autofree uint32_t *visit = g_new0(uint32_t, graph->nodes), *queue = g_new(NodeId, graph->nodes);
-    Finder finder = { .search = search, .graph = graph, .sources = MIN(search->source_count, SOURCES_MOST),
-                      .gone = gone, .visit = visit, .queue = queue, .best = best, .most = most };
-    for (NodeId v = 0; v < graph->nodes; v++) finder.counted += search->counts[v];
+    Finder finder = { .search = search,
+                      .graph = graph,
+                      .sources = MIN(search->source_count, SOURCES_MOST),
+                      .gone = gone,
+                      .visit = visit,
+                      .queue = queue,
+                      .best = best,
+                      .most = most };
+    for (NodeId v = 0; v < graph->nodes; v++)
+        finder.counted += search->counts[v];
     double steps = ((double)graph->nodes + graph->first[graph->nodes] + search->size) * finder.sources;
-    if (choices_count(all->len, search->size) * steps <= COMPLETE_WORK) try_all(&finder, all);
-    else if (!try_cuts(&finder, all, error)) return false;
+    if (choices_count(all->len, search->size) * steps <= COMPLETE_WORK)
+        try_all(&finder, all);
+    else if (!try_cuts(&finder, all, error))
+        return false;
     for (guint i = 0; i < best->len; i++)
         g_array_append_vals(sets, g_array_index(best, Rated, i).spots->data, search->size);
     return true;

@@ -10,19 +10,24 @@
 #include "graph/graph.h"
 
 /* The node `a` if b is NODE_NONE; otherwise the link between a and b, with a < b. */
-typedef struct { NodeId a, b; } Spot;
+typedef struct {
+    NodeId a, b;
+} Spot;
 
-static inline Spot spot_link(NodeId a, NodeId b) { return (Spot){ MIN(a, b), MAX(a, b) }; }
+static inline Spot spot_link(NodeId a, NodeId b)
+{
+    return (Spot){ MIN(a, b), MAX(a, b) };
+}
 int spot_compare(const void *a, const void *b);
 
 typedef struct {
     const Graph *graph;
     const NodeId *sources;
-    uint32_t source_count;      /* at least 1 */
-    const bool *spared;         /* for each node: true if it must not be in a set; the sources are spared */
-    const bool *counts;         /* for each node: true if it matters whether the node is reached */
-    bool links;                 /* the sets contain links, not nodes */
-    uint32_t size;              /* number of spots in a set */
+    uint32_t source_count; /* at least 1 */
+    const bool *spared;    /* for each node: true if it must not be in a set; the sources are spared */
+    const bool *counts;    /* for each node: true if it matters whether the node is reached */
+    bool links;            /* the sets contain links, not nodes */
+    uint32_t size;         /* number of spots in a set */
     uint64_t seed;
 } WeakSearch;
 

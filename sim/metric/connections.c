@@ -29,13 +29,16 @@ static void report(const Observation *seen, Report *out)
         report_value(out, "queue_longest_bytes", (double)seen->queue_longest_bytes);
         report_value(out, "copies_taken_back", (double)seen->taken_back);
     }
-    if (!seen->resends) return;
+    if (!seen->resends)
+        return;
     report_value(out, "retransmissions", (double)seen->retransmissions);
     report_value(out, "connections_broken", (double)seen->connections_broken);
 }
 
 const Metric metric_connections = {
-    .variant = { .name = "connections", .summary = "queues and retransmissions of connections",
+    .variant = { .name = "connections",
+                 .summary = "queues and retransmissions of connections",
                  .source = "counters at the sending end of each connection" },
-    .names = names, .report = report,
+    .names = names,
+    .report = report,
 };

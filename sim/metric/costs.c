@@ -21,7 +21,9 @@ static void report(const Observation *seen, Report *out)
 }
 
 const Metric metric_costs = {
-    .variant = { .name = "costs", .summary = "bytes and copies that are sent for each one that is delivered",
+    .variant = { .name = "costs",
+                 .summary = "bytes and copies that are sent for each one that is delivered",
                  .source = "a tree without loss has the value 1 in both; no paper" },
-    .names = names, .report = report,
+    .names = names,
+    .report = report,
 };

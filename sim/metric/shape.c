@@ -8,13 +8,13 @@ static const MetricName names[] = {
     { "clustering", "1", "clustering coefficient", BETTER_NEITHER, 0,
       "mean over the nodes of the share of the pairs of their neighbors that are linked, in any direction" ON_REQUEST },
     { "path_length", "hops", "mean path length", BETTER_LOWER, 0,
-      "mean length of the shortest paths along the directed links, from at most 100 nodes to those that they can reach"
-      ON_REQUEST },
+      "mean length of the shortest paths along the directed links, from at most 100 nodes to those that they can reach" ON_REQUEST },
     METRIC_END
 };
 
 const Metric metric_shape = {
-    .variant = { .name = "shape", .summary = "clustering and path length of the overlay",
+    .variant = { .name = "shape",
+                 .summary = "clustering and path length of the overlay",
                  .source = "D. Watts and S. Strogatz, Nature 393, 1998" },
     .names = names,
 };

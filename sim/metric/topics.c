@@ -14,23 +14,28 @@ static const MetricName names[] = {
     METRIC_END
 };
 
+/* clang-format off */
 METRIC_CASES(names,
     { "all_topics_p50_ms", "all_topics_ratio", 0.9,
       "The time until a node has all its topics counts only the nodes that received all." },
     { "all_topics_p99_ms", "all_topics_ratio", 0.99,
       "The time until a node has all its topics counts only the nodes that received all." })
+/* clang-format on */
 
 static void report(const Observation *seen, Report *out)
 {
     const Histogram *latency = &seen->rounds.latency;
     report_ratio(out, "all_topics_ratio", (double)latency->count, (double)seen->rounds.expected);
-    if (!latency->count) return;
+    if (!latency->count)
+        return;
     report_value(out, "all_topics_p50_ms", histogram_quantile(latency, 0.5) / 1e6);
     report_value(out, "all_topics_p99_ms", histogram_quantile(latency, 0.99) / 1e6);
 }
 
 const Metric metric_topics = {
-    .variant = { .name = "topics", .summary = "nodes that have the publications of all their topics",
+    .variant = { .name = "topics",
+                 .summary = "nodes that have the publications of all their topics",
                  .source = "data availability sampling in Ethereum, EIP-7594" },
-    .names = names, .report = report,
+    .names = names,
+    .report = report,
 };

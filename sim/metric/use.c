@@ -26,15 +26,20 @@ static const MetricName names[] = {
     METRIC_END
 };
 
+/* clang-format off */
 METRIC_FACTS(names, { "overloaded_nodes overflowing_nodes upload_use_max upload_use_mean download_use_max "
                       "download_use_mean processor_use_max processor_use_mean", METRIC_OF_SETS })
+/* clang-format on */
 
 /* The uses of the nodes that have one limit. */
-typedef struct { double most, sum, nodes; } Uses;
+typedef struct {
+    double most, sum, nodes;
+} Uses;
 
 static void uses_add(Uses *uses, double use)
 {
-    if (isnan(use)) return;
+    if (isnan(use))
+        return;
     uses->most = fmax(uses->most, use);
     uses->sum += use;
     uses->nodes++;
@@ -42,14 +47,16 @@ static void uses_add(Uses *uses, double use)
 
 static void uses_report(Report *out, const Uses *uses, const char *most, const char *mean)
 {
-    if (uses->nodes == 0) return;
+    if (uses->nodes == 0)
+        return;
     report_value(out, most, uses->most);
     report_value(out, mean, uses->sum / uses->nodes);
 }
 
 static void report(const Observation *seen, Report *out)
 {
-    if (!seen->uses) return;
+    if (!seen->uses)
+        return;
     Uses upload = { 0 }, download = { 0 }, processor = { 0 };
     uint32_t overloaded = 0, overflowing = 0;
     for (const NodeUse *node = seen->uses; node < seen->uses + seen->nodes; node++) {
@@ -67,7 +74,9 @@ static void report(const Observation *seen, Report *out)
 }
 
 const Metric metric_use = {
-    .variant = { .name = "use", .summary = "use of uplinks, downlinks and processors; overload",
+    .variant = { .name = "use",
+                 .summary = "use of uplinks, downlinks and processors; overload",
                  .source = "L. Kleinrock, \"Queueing systems\", vol. 1, 1975 (utilization)" },
-    .names = names, .report = report,
+    .names = names,
+    .report = report,
 };

@@ -16,9 +16,11 @@ static const MetricName names[] = {
     METRIC_END
 };
 
+/* clang-format off */
 METRIC_CASES(names,
     { "weight_two_thirds_ms", "weight_two_thirds_share", 1,
       "The time to reach two thirds of the weight counts only the publications that got so far." })
+/* clang-format on */
 
 static void report(const Observation *seen, Report *out)
 {
@@ -26,18 +28,23 @@ static void report(const Observation *seen, Report *out)
     /* The unit of weight differs between runs, so only the quotient may be combined with that of other runs. */
     double expected = 0, delivered = 0;
     int first = 0;
-    while (first < WEIGHT_LEVELS && !WEIGHT_SUM(seen, first, expected)) first++;
+    while (first < WEIGHT_LEVELS && !WEIGHT_SUM(seen, first, expected))
+        first++;
     for (int level = first; level < WEIGHT_LEVELS; level++) {
         expected += ldexp((double)WEIGHT_SUM(seen, level, expected), (first - level) * WEIGHT_STEP);
         delivered += ldexp((double)WEIGHT_SUM(seen, level, delivered), (first - level) * WEIGHT_STEP);
     }
-    if (expected > 0) report_value(out, "weight_ratio", delivered / expected);
-    if (reached > 0) report_value(out, "weight_two_thirds_ms", (double)seen->weights.reach_time / reached / 1e6);
+    if (expected > 0)
+        report_value(out, "weight_ratio", delivered / expected);
+    if (reached > 0)
+        report_value(out, "weight_two_thirds_ms", (double)seen->weights.reach_time / reached / 1e6);
     report_ratio(out, "weight_two_thirds_share", reached, (double)seen->weights.publications);
 }
 
 const Metric metric_weights = {
-    .variant = { .name = "weights", .summary = "share of the weight that publications reach, and time to two thirds",
+    .variant = { .name = "weights",
+                 .summary = "share of the weight that publications reach, and time to two thirds",
                  .source = "the quorum of Byzantine agreement; M. Castro, B. Liskov, OSDI 1999" },
-    .names = names, .report = report,
+    .names = names,
+    .report = report,
 };

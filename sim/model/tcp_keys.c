@@ -3,7 +3,8 @@
 
 void tcp_keys_read(const char *keepalive, StreamTuning *tuning, const Keys *keys)
 {
-    if (!keepalive) return;
+    if (!keepalive)
+        return;
     g_auto(GStrv) part = g_strsplit(keepalive, "/", -1);
     uint64_t probes = 0;
     bool right = g_strv_length(part) == 3 && parse_duration(g_strstrip(part[0]), &tuning->idle, NULL) &&

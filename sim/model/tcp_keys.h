@@ -6,12 +6,26 @@
 
 /* `tuning` is a StreamTuning in Config, and `text` a char * for the text of `keepalive`. */
 #define TCP_KEYS(Config, tuning, text) \
-    { "congestion", PARAM_CHOICE, offsetof(Config, tuning.congestion), "none", 0, 0, \
-      "congestion control of the data sent: none (only the buffers limit it), Reno or CUBIC", "none|reno|cubic" }, \
-    { "user-timeout", PARAM_DURATION, offsetof(Config, tuning.user_timeout), "off", 1, 0x1p62, \
-      "maximum time without an acknowledgement before the connection fails; off: 15 retransmissions", NULL }, \
-    { "keepalive", PARAM_TEXT, offsetof(Config, text), "off", 0, 0, \
-      "TCP keepalive as IDLE/INTERVAL/PROBES, for example 2 h/75 s/9", NULL }
+    { "congestion", \
+      PARAM_CHOICE, \
+      offsetof(Config, tuning.congestion), \
+      "none", \
+      0, \
+      0, \
+      "congestion control of the data sent: none (only the buffers limit it), Reno or CUBIC", \
+      "none|reno|cubic" }, \
+        { "user-timeout", \
+          PARAM_DURATION, \
+          offsetof(Config, tuning.user_timeout), \
+          "off", \
+          1, \
+          0x1p62, \
+          "maximum time without an acknowledgement before the connection fails; off: 15 retransmissions", \
+          NULL }, \
+    { \
+        "keepalive", PARAM_TEXT, offsetof(Config, text), "off", 0, 0, \
+            "TCP keepalive as IDLE/INTERVAL/PROBES, for example 2 h/75 s/9", NULL \
+    }
 
 /* Reads the text of `keepalive`, which may be NULL. */
 void tcp_keys_read(const char *keepalive, StreamTuning *tuning, const Keys *keys);

@@ -8,9 +8,9 @@ typedef enum { NUMBERS_POSITION, NUMBERS_FILE } Numbering;
 /* The configuration of the overlay owns all members. */
 typedef struct {
     char *path;
-    const Topology *used;       /* the nodes and links that runs use */
-    uint64_t *numbers;          /* the file's number of each used node; NULL: the file has no such numbers */
-    Names *names, *ids;         /* of the used nodes; NULL if Topology has none */
+    const Topology *used; /* the nodes and links that runs use */
+    uint64_t *numbers;    /* the file's number of each used node; NULL: the file has no such numbers */
+    Names *names, *ids;   /* of the used nodes; NULL if Topology has none */
 } OverlayFile;
 
 /* Returns NULL if the overlay is of another kind, or if `config` is NULL. */

@@ -45,7 +45,7 @@ static double upload_per_child(const void *data, double rate)
 }
 
 typedef struct {
-    double upload;              /* bit/s */
+    double upload; /* bit/s */
     NodeId node;
     uint32_t children;
 } Member;
@@ -53,7 +53,8 @@ typedef struct {
 static int fastest_first(const void *a, const void *b)
 {
     const Member *x = a, *y = b;
-    if (x->upload != y->upload) return x->upload > y->upload ? -1 : 1;
+    if (x->upload != y->upload)
+        return x->upload > y->upload ? -1 : 1;
     return (x->node > y->node) - (x->node < y->node);
 }
 
@@ -68,31 +69,40 @@ static Topology *build_by_upload(const void *config, const OverlayScope *scope, 
 {
     uint32_t nodes = scope->nodes;
     g_autofree Member *members = g_new(Member, nodes);
-    for (NodeId v = 0; v < nodes; v++) members[v] = (Member){ uploads[v], v, 0 };
+    for (NodeId v = 0; v < nodes; v++)
+        members[v] = (Member){ uploads[v], v, 0 };
     qsort(members + 1, nodes - 1, sizeof *members, fastest_first);
 
     NodeId *parents = g_new(NodeId, nodes);
     parents[0] = NODE_NONE;
     Heap full = { 0 };
-    uint32_t open = 0;          /* the members before this one are full */
+    uint32_t open = 0; /* the members before this one are full */
     for (uint32_t next = 1; next < nodes; next++) {
         while (open < next && members[open].children >= children_for(members[open].upload, per_child))
             offer(&full, members, open++);
         HeapItem parent = { .low = open };
-        if (open == next) heap_pop(&full, &parent);
+        if (open == next)
+            heap_pop(&full, &parent);
         parents[members[next].node] = members[parent.low].node;
         members[parent.low].children++;
-        if (open == next) offer(&full, members, parent.low);
+        if (open == next)
+            offer(&full, members, parent.low);
     }
     heap_clear(&full);
     return topology_new_trees(nodes, &parents, 1);
 }
 
 /* The tree for unlimited uploads. */
-static NodeId parent_in_star(const void *config, NodeId node, Random *random) { return 0; }
+static NodeId parent_in_star(const void *config, NodeId node, Random *random)
+{
+    return 0;
+}
 
 /* The uploads are not known yet, so this assumes four children per node. */
-static double depth(const void *config, double nodes) { return fmax(1, log2(nodes) / 2); }
+static double depth(const void *config, double nodes)
+{
+    return fmax(1, log2(nodes) / 2);
+}
 
 const Overlay overlay_upload_tree = {
     .variant = {

@@ -6,19 +6,23 @@ typedef struct Urgent {
     struct Urgent *sooner, *later;
     SimTime published;
     uint32_t publication, sent, size;
-    uint32_t smallest;          /* least size in this subtree */
+    uint32_t smallest; /* least size in this subtree */
 } Urgent;
 
 static Urgent urgent_of(const Node *self, const Piece *piece)
 {
     const Publication *publication = node_publication(self, piece->publication);
-    return (Urgent){ .published = publication->published, .publication = piece->publication, .sent = piece->rounds,
-                     .size = publication->size, .smallest = publication->size };
+    return (Urgent){ .published = publication->published,
+                     .publication = piece->publication,
+                     .sent = piece->rounds,
+                     .size = publication->size,
+                     .smallest = publication->size };
 }
 
 static bool is_sooner(const Urgent *a, const Urgent *b)
 {
-    if (a->sent != b->sent) return a->sent < b->sent;
+    if (a->sent != b->sent)
+        return a->sent < b->sent;
     return a->published != b->published ? a->published > b->published : a->publication > b->publication;
 }
 
@@ -31,15 +35,18 @@ static uint64_t rank_of(const Urgent *item)
 static Urgent *updated(Urgent *tree)
 {
     tree->smallest = tree->size;
-    if (tree->sooner) tree->smallest = MIN(tree->smallest, tree->sooner->smallest);
-    if (tree->later) tree->smallest = MIN(tree->smallest, tree->later->smallest);
+    if (tree->sooner)
+        tree->smallest = MIN(tree->smallest, tree->sooner->smallest);
+    if (tree->later)
+        tree->smallest = MIN(tree->smallest, tree->later->smallest);
     return tree;
 }
 
 /* All of `first` must be sooner than all of `second`. */
 static Urgent *joined(Urgent *first, Urgent *second)
 {
-    if (!first || !second) return first ? first : second;
+    if (!first || !second)
+        return first ? first : second;
     if (rank_of(first) > rank_of(second)) {
         first->later = joined(first->later, second);
         return updated(first);
@@ -64,14 +71,17 @@ static void split(Urgent *tree, const Urgent *at, Urgent **sooner, Urgent **othe
 
 static Urgent *without(Urgent *tree, const Urgent *item)
 {
-    if (!tree) return NULL;
+    if (!tree)
+        return NULL;
     if (tree->publication == item->publication) {
         Urgent *rest = joined(tree->sooner, tree->later);
         g_free(tree);
         return rest;
     }
-    if (is_sooner(item, tree)) tree->sooner = without(tree->sooner, item);
-    else tree->later = without(tree->later, item);
+    if (is_sooner(item, tree))
+        tree->sooner = without(tree->sooner, item);
+    else
+        tree->later = without(tree->later, item);
     return updated(tree);
 }
 
@@ -92,11 +102,15 @@ void backlog_remove(const Node *self, Backlog *backlog, const Piece *piece)
 uint32_t backlog_take(Backlog *backlog, uint64_t room)
 {
     const Urgent *at = backlog->root;
-    if (!at || at->smallest > room) return PUBLICATION_NONE;
+    if (!at || at->smallest > room)
+        return PUBLICATION_NONE;
     for (;;) {
-        if (at->sooner && at->sooner->smallest <= room) at = at->sooner;
-        else if (at->size > room) at = at->later;
-        else break;
+        if (at->sooner && at->sooner->smallest <= room)
+            at = at->sooner;
+        else if (at->size > room)
+            at = at->later;
+        else
+            break;
     }
     Urgent item = *at;
     backlog->root = without(backlog->root, &item);
@@ -105,10 +119,14 @@ uint32_t backlog_take(Backlog *backlog, uint64_t room)
 
 static void tree_free(Urgent *tree)
 {
-    if (!tree) return;
+    if (!tree)
+        return;
     tree_free(tree->sooner);
     tree_free(tree->later);
     g_free(tree);
 }
 
-void backlog_clear(Backlog *backlog) { tree_free(g_steal_pointer(&backlog->root)); }
+void backlog_clear(Backlog *backlog)
+{
+    tree_free(g_steal_pointer(&backlog->root));
+}

@@ -7,11 +7,13 @@
 #pragma once
 #include "protocol/window.h"
 
-typedef struct { struct Urgent *root; } Backlog;        /* all zero: empty */
+typedef struct {
+    struct Urgent *root;
+} Backlog; /* all zero: empty */
 
 /* Piece.rounds says how often the piece has been sent.  It must not change while the piece is in the backlog. */
 void backlog_add(const Node *self, Backlog *backlog, const Piece *piece);
-void backlog_remove(const Node *self, Backlog *backlog, const Piece *piece);    /* does nothing if it is not there */
+void backlog_remove(const Node *self, Backlog *backlog, const Piece *piece); /* does nothing if it is not there */
 
 /* Removes and returns the most urgent publication of at most `room` bytes; PUBLICATION_NONE if there is none. */
 uint32_t backlog_take(Backlog *backlog, uint64_t room);

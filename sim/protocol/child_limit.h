@@ -5,9 +5,12 @@
 #include "core/node.h"
 #include "core/param.h"
 
-#define MAX_DEGREE_UPLOAD PARAM_NO_COUNT        /* the value of max-degree = upload */
+#define MAX_DEGREE_UPLOAD PARAM_NO_COUNT /* the value of max-degree = upload */
 
-#define MAX_DEGREE_PARAM(offset, help) { "max-degree", PARAM_COUNT, offset, "0", 0, 1e9, help, "|upload" }
+#define MAX_DEGREE_PARAM(offset, help) \
+    { \
+        "max-degree", PARAM_COUNT, offset, "0", 0, 1e9, help, "|upload" \
+    }
 
 /* Returns the upload of this node in bit/s, or INFINITY.  The call is slow. */
 double node_upload(const Node *self);
@@ -19,6 +22,7 @@ uint32_t node_upload_children(const Node *self, NodeId node);
 /* Returns the most children that a node with this value of the key may have, or CHILDREN_UNLIMITED. */
 static inline uint32_t child_limit(const Node *self, NodeId node, uint32_t max_degree)
 {
-    if (max_degree == MAX_DEGREE_UPLOAD) return node_upload_children(self, node);
+    if (max_degree == MAX_DEGREE_UPLOAD)
+        return node_upload_children(self, node);
     return max_degree ? max_degree : CHILDREN_UNLIMITED;
 }

@@ -4,8 +4,8 @@
 #include "protocol/protocol.h"
 
 typedef enum {
-    DROPPED_BY_SEND_QUEUE,      /* a send queue of this node was full; the cause is queue_full */
-    DROPPED_BY_LIMIT,           /* any other limit was reached; the cause is limit */
+    DROPPED_BY_SEND_QUEUE, /* a send queue of this node was full; the cause is queue_full */
+    DROPPED_BY_LIMIT,      /* any other limit was reached; the cause is limit */
 } DroppedBy;
 
 /* Reports that this node does not send `message` to `to`.  If `to` is this node, reports that it discards a message

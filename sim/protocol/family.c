@@ -10,6 +10,12 @@ static int by_name(gconstpointer a, gconstpointer b)
     return strcmp(((const Family *)a)->name, ((const Family *)b)->name);
 }
 
-void family_add(const Family *family) { families = g_slist_insert_sorted(families, (gpointer)family, by_name); }
+void family_add(const Family *family)
+{
+    families = g_slist_insert_sorted(families, (gpointer)family, by_name);
+}
 
-const Family *family_at(unsigned i) { return g_slist_nth_data(families, i); }
+const Family *family_at(unsigned i)
+{
+    return g_slist_nth_data(families, i);
+}

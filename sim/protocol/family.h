@@ -22,21 +22,21 @@
 
 typedef struct {
     const char *key;
-    const char *values;         /* separated by commas, numbers ascending; the search begins at the one with * */
-    const char *start;          /* (optional) the search begins at the largest number that is not above this value */
-    const char *when;           /* (optional) "KEY = VALUE" or "KEY != VALUE", for an earlier key */
+    const char *values; /* separated by commas, numbers ascending; the search begins at the one with * */
+    const char *start;  /* (optional) the search begins at the largest number that is not above this value */
+    const char *when;   /* (optional) "KEY = VALUE" or "KEY != VALUE", for an earlier key */
 } FamilyKey;
 
 typedef enum {
     FAMILY_PLAIN = 0,
-    FAMILY_OWN_OVERLAY = 1,     /* it competes only on the overlay that it names */
-    FAMILY_CODED = 2,           /* it is made for publications in packets with an erasure code */
+    FAMILY_OWN_OVERLAY = 1, /* it competes only on the overlay that it names */
+    FAMILY_CODED = 2,       /* it is made for publications in packets with an erasure code */
 } FamilyFlags;
 
 typedef struct {
     const Protocol *protocol;
     const char *name;
-    unsigned flags;             /* of FamilyFlags */
+    unsigned flags; /* of FamilyFlags */
     const FamilyKey *keys;
     size_t count;
 } Family;
@@ -49,42 +49,43 @@ typedef struct {
         family_add(&family); \
     }
 
-#define FAMILY_ROW(name, list) { .key = (name), .values = (list) }
-#define FAMILY_ROW_IF(name, list, condition) { .key = (name), .values = (list), .when = (condition) }
+#define FAMILY_ROW(name, list) \
+    { \
+        .key = (name), .values = (list) \
+    }
+#define FAMILY_ROW_IF(name, list, condition) \
+    { \
+        .key = (name), .values = (list), .when = (condition) \
+    }
 
 /* Rows that several families share.  `k` is the number of children or neighbors per node. */
 #define FAMILY_TREES \
     FAMILY_ROW("overlay.kind", "*kary-tree, degree-bounded-tree, upload-tree"), \
-    { .key = "k", .values = "1, 2, 3, 4, 6, 8, 12, 16", .start = "0.5 C" }, \
-    FAMILY_ROW_IF("overlay.arity", "k", "overlay.kind = kary-tree"), \
-    FAMILY_ROW_IF("overlay.mesh", "complete", "overlay.kind = degree-bounded-tree"), \
-    FAMILY_ROW_IF("overlay.degree", "k + 1", "overlay.kind = degree-bounded-tree"), \
-    FAMILY_ROW_IF("overlay.use", "20 %, 40 %, 60 %, *80 %, 90 %", "overlay.kind = upload-tree"), \
-    FAMILY_ROW_IF("overlay.rate", "R", "overlay.kind = upload-tree")
+        { .key = "k", .values = "1, 2, 3, 4, 6, 8, 12, 16", .start = "0.5 C" }, \
+        FAMILY_ROW_IF("overlay.arity", "k", "overlay.kind = kary-tree"), \
+        FAMILY_ROW_IF("overlay.mesh", "complete", "overlay.kind = degree-bounded-tree"), \
+        FAMILY_ROW_IF("overlay.degree", "k + 1", "overlay.kind = degree-bounded-tree"), \
+        FAMILY_ROW_IF("overlay.use", "20 %, 40 %, 60 %, *80 %, 90 %", "overlay.kind = upload-tree"), \
+        FAMILY_ROW_IF("overlay.rate", "R", "overlay.kind = upload-tree")
 
 #define FAMILY_MESHES(kinds, degrees) \
-    FAMILY_ROW("overlay.kind", kinds), \
-    FAMILY_ROW("k", degrees), \
-    FAMILY_ROW_IF("overlay.degree", "k", "overlay.kind = random-regular"), \
-    FAMILY_ROW_IF("overlay.active", "k", "overlay.kind = hyparview")
+    FAMILY_ROW("overlay.kind", kinds), FAMILY_ROW("k", degrees), \
+        FAMILY_ROW_IF("overlay.degree", "k", "overlay.kind = random-regular"), \
+        FAMILY_ROW_IF("overlay.active", "k", "overlay.kind = hyparview")
 
 #define FAMILY_HEARTBEATS \
     FAMILY_ROW("protocol.heartbeat", "0.5 P, 1 P, *2 P, 4 P, 8 P, 16 P, 32 P"), \
-    FAMILY_ROW("protocol.timeout", "2.5 protocol.heartbeat")
+        FAMILY_ROW("protocol.timeout", "2.5 protocol.heartbeat")
 
 #define FAMILY_PASTRY(digit_bits) \
-    FAMILY_ROW("overlay.kind", "pastry"), \
-    FAMILY_ROW("overlay.digit-bits", digit_bits), \
-    FAMILY_HEARTBEATS, \
-    FAMILY_ROW("overlay.leaf-set", "4"), \
-    FAMILY_ROW("overlay.keep-alive", "4 protocol.heartbeat")
+    FAMILY_ROW("overlay.kind", "pastry"), FAMILY_ROW("overlay.digit-bits", digit_bits), FAMILY_HEARTBEATS, \
+        FAMILY_ROW("overlay.leaf-set", "4"), FAMILY_ROW("overlay.keep-alive", "4 protocol.heartbeat")
 
 #define FAMILY_TREE_REPAIR \
-    FAMILY_ROW("protocol.repair", "none, *backup, grandparent"), \
-    FAMILY_HEARTBEATS, \
-    FAMILY_ROW("protocol.retry", "2 H"), \
-    FAMILY_ROW_IF("protocol.max-degree", "k + 2", "overlay.kind != upload-tree"), \
-    FAMILY_ROW_IF("protocol.max-degree", "upload", "overlay.kind = upload-tree")
+    FAMILY_ROW("protocol.repair", "none, *backup, grandparent"), FAMILY_HEARTBEATS, \
+        FAMILY_ROW("protocol.retry", "2 H"), \
+        FAMILY_ROW_IF("protocol.max-degree", "k + 2", "overlay.kind != upload-tree"), \
+        FAMILY_ROW_IF("protocol.max-degree", "upload", "overlay.kind = upload-tree")
 
 /* Called by FAMILY. */
 void family_add(const Family *family);

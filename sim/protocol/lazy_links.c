@@ -5,7 +5,10 @@
 
 #include "core/memory.h"
 
-static uint32_t words_for(uint32_t degree) { return MAX((degree + 63) / 64, 1); }
+static uint32_t words_for(uint32_t degree)
+{
+    return MAX((degree + 63) / 64, 1);
+}
 
 /* Tree number tree_count is the shared one. */
 static LazyBits *bits_at(LazyLinks *links, uint32_t tree)
@@ -42,7 +45,8 @@ void lazy_insert(LazyLinks *links, uint32_t at)
     lazy_grow(links, links->degree + 1);
     for (uint32_t t = 0; t <= links->tree_count; t++) {
         uint64_t *words = lazy_words(bits_at(links, t));
-        for (uint32_t i = links->degree - 1; i > at; i--) lazy_set(words, i, lazy_get(words, i - 1));
+        for (uint32_t i = links->degree - 1; i > at; i--)
+            lazy_set(words, i, lazy_get(words, i - 1));
         lazy_set(words, at, false);
     }
 }
@@ -52,18 +56,21 @@ void lazy_remove(LazyLinks *links, uint32_t at)
     links->degree--;
     for (uint32_t t = 0; t <= links->tree_count; t++) {
         uint64_t *words = lazy_words(bits_at(links, t));
-        for (uint32_t i = at; i < links->degree; i++) lazy_set(words, i, lazy_get(words, i + 1));
+        for (uint32_t i = at; i < links->degree; i++)
+            lazy_set(words, i, lazy_get(words, i + 1));
         lazy_set(words, links->degree, false);
     }
 }
 
 void lazy_set_all(LazyLinks *links, uint32_t at, bool lazy)
 {
-    for (uint32_t t = 0; t <= links->tree_count; t++) lazy_set(lazy_words(bits_at(links, t)), at, lazy);
+    for (uint32_t t = 0; t <= links->tree_count; t++)
+        lazy_set(lazy_words(bits_at(links, t)), at, lazy);
 }
 
 void lazy_clear(LazyLinks *links)
 {
-    for (uint32_t t = 0; t <= links->tree_count; t++) g_free(bits_at(links, t)->many);
+    for (uint32_t t = 0; t <= links->tree_count; t++)
+        g_free(bits_at(links, t)->many);
     g_free(links->trees);
 }

@@ -5,21 +5,30 @@
 
 /* One bit per neighbor: 1 if it gets only announcements. */
 typedef struct {
-    uint64_t *many;             /* the bits, if there have been more than 64 neighbors; else NULL; owned */
+    uint64_t *many; /* the bits, if there have been more than 64 neighbors; else NULL; owned */
     uint64_t few;
 } LazyBits;
 
-typedef struct { NodeId source; LazyBits bits; } LazyTree;
+typedef struct {
+    NodeId source;
+    LazyBits bits;
+} LazyTree;
 
 typedef struct {
-    LazyBits shared;            /* the tree of a source begins as a copy of this one */
-    uint32_t degree;            /* number of neighbors for which the bits have space */
+    LazyBits shared; /* the tree of a source begins as a copy of this one */
+    uint32_t degree; /* number of neighbors for which the bits have space */
     uint32_t tree_count, tree_capacity;
-    LazyTree *trees;            /* ascending by source; owned */
+    LazyTree *trees; /* ascending by source; owned */
 } LazyLinks;
 
-static inline uint64_t *lazy_words(LazyBits *bits) { return bits->many ? bits->many : &bits->few; }
-static inline bool lazy_get(const uint64_t *words, uint32_t i) { return words[i / 64] >> (i % 64) & 1; }
+static inline uint64_t *lazy_words(LazyBits *bits)
+{
+    return bits->many ? bits->many : &bits->few;
+}
+static inline bool lazy_get(const uint64_t *words, uint32_t i)
+{
+    return words[i / 64] >> (i % 64) & 1;
+}
 
 static inline void lazy_set(uint64_t *words, uint32_t i, bool lazy)
 {

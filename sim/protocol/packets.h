@@ -7,10 +7,10 @@
 
 /* The place of a packet in its group. */
 typedef struct {
-    uint32_t whole;             /* the publication that the packet is a part of */
-    uint32_t first;             /* the packets of the group are the publications first .. first + count - 1 */
+    uint32_t whole; /* the publication that the packet is a part of */
+    uint32_t first; /* the packets of the group are the publications first .. first + count - 1 */
     uint32_t index, count;
-    uint32_t needed;            /* so many packets restore the group; the first `needed` packets are the data */
+    uint32_t needed; /* so many packets restore the group; the first `needed` packets are the data */
 } PacketPlace;
 
 PacketPlace node_packet(const Node *self, uint32_t publication);

@@ -4,32 +4,46 @@
 #include "protocol/note.h"
 #include "protocol/packets.h"
 
-static SimTime tick_of(SimTime timeout) { return MAX(timeout / 1024, 1); }
+static SimTime tick_of(SimTime timeout)
+{
+    return MAX(timeout / 1024, 1);
+}
 
-uint32_t pull_stamp(const Node *self, SimTime timeout) { return (uint32_t)(node_now(self) / tick_of(timeout)); }
+uint32_t pull_stamp(const Node *self, SimTime timeout)
+{
+    return (uint32_t)(node_now(self) / tick_of(timeout));
+}
 
 void pull_note_answer(Node *self, PullNotes *notes, SimTime timeout, uint32_t stamp)
 {
-    uint32_t waited = pull_stamp(self, timeout) - stamp;        /* right also if the stamps have wrapped around */
+    uint32_t waited = pull_stamp(self, timeout) - stamp; /* right also if the stamps have wrapped around */
     notes->answers++;
-    if (notes->noted_late || waited <= timeout / tick_of(timeout) + 1) return;
-    if (++notes->late < notes->answers / 10) return;
+    if (notes->noted_late || waited <= timeout / tick_of(timeout) + 1)
+        return;
+    if (++notes->late < notes->answers / 10)
+        return;
     notes->noted_late = true;
     g_autofree char *text = format_duration(timeout);
-    node_note(self, "timeout", "requests of mesh-pull timed out after %s while their answers were in a queue or in "
-              "transit, so pieces were requested again.  Set a longer timeout in [protocol].", text);
+    node_note(self, "timeout",
+              "requests of mesh-pull timed out after %s while their answers were in a queue or in "
+              "transit, so pieces were requested again.  Set a longer timeout in [protocol].",
+              text);
 }
 
 void pull_note_store(Node *self, PullNotes *notes, const Window *window, uint32_t publication)
 {
     const Piece *oldest = window->pieces;
-    if (!oldest->unsent || notes->noted_store || window_before(self, publication, oldest->publication)) return;
+    if (!oldest->unsent || notes->noted_store || window_before(self, publication, oldest->publication))
+        return;
     PacketPlace place = node_packet(self, oldest->publication);
     notes->unsent = place.first == notes->group ? notes->unsent + 1 : 1;
     notes->group = place.first;
-    if (notes->unsent <= place.count - place.needed) return;
+    if (notes->unsent <= place.count - place.needed)
+        return;
     notes->noted_store = true;
-    node_note(self, "availability", "a publication did not fit into the store of mesh-pull, which holds %u %s: the "
+    node_note(self, "availability",
+              "a publication did not fit into the store of mesh-pull, which holds %u %s: the "
               "source removed it before it was sent, so it can reach no node.  Set a larger availability in "
-              "[protocol].", window->count, place.whole == place.first ? "publications" : "packets");
+              "[protocol].",
+              window->count, place.whole == place.first ? "publications" : "packets");
 }

@@ -5,8 +5,8 @@
 
 /* A part of the state of a node. */
 typedef struct {
-    uint32_t answers, late;     /* number of pieces received, and of those whose request had timed out */
-    uint32_t group, unsent;     /* the first packet of a group, and how many of its packets were removed unsent */
+    uint32_t answers, late; /* number of pieces received, and of those whose request had timed out */
+    uint32_t group, unsent; /* the first packet of a group, and how many of its packets were removed unsent */
     bool noted_late, noted_store;
 } PullNotes;
 

@@ -5,16 +5,22 @@
 #include "protocol/protocol.h"
 
 #define FORGET_AFTER_PARAM(field) \
-    { "forget-after", PARAM_DURATION, FIELD(field), "off", 1e6, 1e18, \
-      "time after which a node forgets a publication, so that a late copy is delivered and forwarded again; see the " \
-      "metric repeated_deliveries", NULL }
+    { \
+        "forget-after", PARAM_DURATION, FIELD(field), "off", 1e6, 1e18, \
+            "time after which a node forgets a publication, so that a late copy is delivered and forwarded again; see the " \
+            "metric repeated_deliveries", \
+            NULL \
+    }
 
-typedef struct { SimTime until; uint32_t publication; } SeenOne;
+typedef struct {
+    SimTime until;
+    uint32_t publication;
+} SeenOne;
 
 /* If all bytes are zero, the node has seen nothing. */
 typedef struct {
-    GHashTable *known;          /* a set of publications */
-    SeenOne *sights;              /* the same from `first` on, the oldest first */
+    GHashTable *known; /* a set of publications */
+    SeenOne *sights;   /* the same from `first` on, the oldest first */
     uint32_t first, count, capacity;
 } Seen;
 

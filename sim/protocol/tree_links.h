@@ -17,28 +17,72 @@ typedef struct {
 } TreeConfig;
 
 #define TREE_REPAIR_PARAMS \
-    { "repair", PARAM_CHOICE, offsetof(TreeConfig, repair), "none", 0, 0, \
+    { "repair", \
+      PARAM_CHOICE, \
+      offsetof(TreeConfig, repair), \
+      "none", \
+      0, \
+      0, \
       "first candidate for a new parent: none (no repair), grandparent, root, or sibling of the parent", \
       "none|grandparent|root|backup" }, \
-    { "heartbeat", PARAM_DURATION, offsetof(TreeConfig, heartbeat), "1 s", 1, 9e18, \
-      "with repair: parents and children send each other a message at this interval", NULL }, \
-    { "timeout", PARAM_DURATION, offsetof(TreeConfig, timeout), "", 1, 9e18, \
-      "time without a heartbeat until a neighbor is declared failed; default: 3.5 heartbeats", NULL }, \
-    { "clock", PARAM_CHOICE, offsetof(TreeConfig, clock), "periodic", 0, 0, \
-      "timing of heartbeats; periodic: each node starts at a random time; synchronous: all nodes send at the " \
-      "same times", "periodic|synchronous" }, \
-    { "retry", PARAM_DURATION, offsetof(TreeConfig, retry), "1 s", 1, 9e18, \
-      "how long a node waits for an answer when it requests a new parent or a missing publication", NULL }, \
-    MAX_DEGREE_PARAM(offsetof(TreeConfig, max_degree), \
-      "maximum number of children that a node accepts; a full node redirects new nodes to its children; 0: no limit; " \
-      "upload: as many as the node would have in the overlay upload-tree"), \
-    { "new-root", PARAM_BOOL, offsetof(TreeConfig, new_root), "no", 0, 0, \
-      "when the root fails, one of its children takes its place until it returns", NULL }, \
-    { "join", PARAM_CHOICE, offsetof(TreeConfig, join), "given", 0, 0, \
-      "how the tree is built; given: use the tree of the overlay; latency: each node searches for a nearby parent, " \
-      "starting at the root", "given|latency" }, \
-    { "improve", PARAM_DURATION, offsetof(TreeConfig, improve), "30 s", 1, 9e18, \
-      "if `join` is latency: time between two searches of a node for a nearer parent", NULL }
+        { "heartbeat", \
+          PARAM_DURATION, \
+          offsetof(TreeConfig, heartbeat), \
+          "1 s", \
+          1, \
+          9e18, \
+          "with repair: parents and children send each other a message at this interval", \
+          NULL }, \
+        { "timeout", \
+          PARAM_DURATION, \
+          offsetof(TreeConfig, timeout), \
+          "", \
+          1, \
+          9e18, \
+          "time without a heartbeat until a neighbor is declared failed; default: 3.5 heartbeats", \
+          NULL }, \
+        { "clock", \
+          PARAM_CHOICE, \
+          offsetof(TreeConfig, clock), \
+          "periodic", \
+          0, \
+          0, \
+          "timing of heartbeats; periodic: each node starts at a random time; synchronous: all nodes send at the " \
+          "same times", \
+          "periodic|synchronous" }, \
+        { "retry", \
+          PARAM_DURATION, \
+          offsetof(TreeConfig, retry), \
+          "1 s", \
+          1, \
+          9e18, \
+          "how long a node waits for an answer when it requests a new parent or a missing publication", \
+          NULL }, \
+        MAX_DEGREE_PARAM( \
+            offsetof(TreeConfig, max_degree), \
+            "maximum number of children that a node accepts; a full node redirects new nodes to its children; 0: no limit; " \
+            "upload: as many as the node would have in the overlay upload-tree"), \
+        { "new-root", \
+          PARAM_BOOL, \
+          offsetof(TreeConfig, new_root), \
+          "no", \
+          0, \
+          0, \
+          "when the root fails, one of its children takes its place until it returns", \
+          NULL }, \
+        { "join", \
+          PARAM_CHOICE, \
+          offsetof(TreeConfig, join), \
+          "given", \
+          0, \
+          0, \
+          "how the tree is built; given: use the tree of the overlay; latency: each node searches for a nearby parent, " \
+          "starting at the root", \
+          "given|latency" }, \
+    { \
+        "improve", PARAM_DURATION, offsetof(TreeConfig, improve), "30 s", 1, 9e18, \
+            "if `join` is latency: time between two searches of a node for a nearer parent", NULL \
+    }
 
 enum { USE_TURN, USE_ALL };
 enum { TREE_JOIN_GIVEN, TREE_JOIN_LATENCY };
@@ -47,27 +91,39 @@ enum { TREE_CLOCK_PERIODIC, TREE_CLOCK_SYNCHRONOUS };
 /* The trees at the start of a run. */
 typedef struct {
     uint32_t trees;
-    bool by_source;             /* true: each source is the root of its own tree; false: the trees are shared */
-    NodeId **parents;           /* parents[t][v] is the parent of node v in tree t */
-    uint64_t **links;           /* links[t] has one bit per link of the overlay, which is 1 for the links of tree t.
+    bool by_source;   /* true: each source is the root of its own tree; false: the trees are shared */
+    NodeId **parents; /* parents[t][v] is the parent of node v in tree t */
+    uint64_t **links; /* links[t] has one bit per link of the overlay, which is 1 for the links of tree t.
                                  * links[t] is NULL if the tree has all links, or if the overlay is complete */
     NodeId *roots;
-    NodeId **siblings;          /* siblings[t][v] replaces node v in tree t if v fails; NULL without backups */
-    NodeId *heirs;              /* for each tree: the first child of the root; NULL without `new-root` */
+    NodeId **siblings; /* siblings[t][v] replaces node v in tree t if v fails; NULL without backups */
+    NodeId *heirs;     /* for each tree: the first child of the root; NULL without `new-root` */
 } TreeShared;
 
 /* Kinds of messages.  The lowest TREE_BITS bits of Message.word are the number of the tree.  With repair or recovery,
  * the higher bits contain the sequence number of a publication and the start time of its source. */
 enum {
-    TREE_DOWN, TREE_CLIMBING,
-    TREE_AFTER_GAP,             /* like TREE_DOWN, but the sender is still waiting for an earlier publication */
-    TREE_RECOVERED,             /* a publication that the receiver has requested */
+    TREE_DOWN,
+    TREE_CLIMBING,
+    TREE_AFTER_GAP, /* like TREE_DOWN, but the sender is still waiting for an earlier publication */
+    TREE_RECOVERED, /* a publication that the receiver has requested */
     /* The kinds below are control messages; they contain no publication. */
-    TREE_HEARTBEAT, TREE_ALIVE, TREE_ATTACH, TREE_ACCEPT, TREE_REJECT, TREE_REDIRECT, TREE_LEAVE, TREE_GONE,
-    TREE_LOOK, TREE_SHOWN, TREE_PROBE, TREE_PROBED,
-    TREE_ASK, TREE_ASK_REST,
-    TREE_FULL,                  /* a refusal by the root: no node of the tree has room for a child */
-    TREE_CLAIM,                 /* names a root, and since when it is one */
+    TREE_HEARTBEAT,
+    TREE_ALIVE,
+    TREE_ATTACH,
+    TREE_ACCEPT,
+    TREE_REJECT,
+    TREE_REDIRECT,
+    TREE_LEAVE,
+    TREE_GONE,
+    TREE_LOOK,
+    TREE_SHOWN,
+    TREE_PROBE,
+    TREE_PROBED,
+    TREE_ASK,
+    TREE_ASK_REST,
+    TREE_FULL,  /* a refusal by the root: no node of the tree has room for a child */
+    TREE_CLAIM, /* names a root, and since when it is one */
     TREE_KINDS
 };
 enum { TREE_BITS = 16, TREE_NUMBER_BITS = 24, TREES_MOST = 1 << TREE_BITS };
@@ -77,8 +133,8 @@ enum { TREE_CONTROL_BYTES = 20, TREE_ID_BYTES = 6 };
  * had stored when it accepted the child.  The child can have missed only these publications. */
 typedef struct {
     NodeId node;
-    uint16_t limit;             /* with max-degree = upload: number of children that the child may have; else 0 */
-    uint16_t room;              /* hops from the child down to the nearest node with room for a child */
+    uint16_t limit; /* with max-degree = upload: number of children that the child may have; else 0 */
+    uint16_t room;  /* hops from the child down to the nearest node with room for a child */
     SimTime heard;
     uint64_t kept;
 } TreeChild;
@@ -86,63 +142,63 @@ typedef struct {
 /* Records which publications of one source a node has received. */
 typedef struct {
     NodeId source;
-    NodeId from;                /* neighbor that sends the publications to this node */
-    uint32_t since;             /* start time of the source; after a restart, its sequence numbers begin at 0 again */
-    uint32_t end;               /* highest known sequence number + 1 */
-    uint32_t *missing;          /* sequence numbers below `end` that were not received, ascending */
+    NodeId from;       /* neighbor that sends the publications to this node */
+    uint32_t since;    /* start time of the source; after a restart, its sequence numbers begin at 0 again */
+    uint32_t end;      /* highest known sequence number + 1 */
+    uint32_t *missing; /* sequence numbers below `end` that were not received, ascending */
     uint32_t missing_count, missing_capacity, tries;
 } TreeStream;
 
-typedef struct TreeSearch TreeSearch;           /* search for a nearby parent */
+typedef struct TreeSearch TreeSearch; /* search for a nearby parent */
 
 /* State of a node in one tree. */
 typedef struct {
-    TreeChild *children;        /* sorted by node number */
-    NodeId *path;               /* parent, grandparent and so on; not cleared when the parent is lost */
-    NodeId parent;              /* NODE_NONE: this node is the root, or has lost its parent ("orphan") */
+    TreeChild *children; /* sorted by node number */
+    NodeId *path;        /* parent, grandparent and so on; not cleared when the parent is lost */
+    NodeId parent;       /* NODE_NONE: this node is the root, or has lost its parent ("orphan") */
     uint32_t path_count, path_capacity;
     bool is_root;
-    bool rooted;                /* true if the path ends at the root */
-    bool parent_answers;        /* true if the former parent is still up, so this node asks it first */
-    NodeId backup;              /* sibling of the parent, which is asked first if the parent fails */
-    NodeId sibling;             /* sibling of this node, which its children ask first if this node fails */
-    NodeId lost;                /* failed parent that is not replaced yet, or NODE_NONE */
-    NodeId asked;               /* node that was last asked to become the parent, or NODE_NONE */
+    bool rooted;         /* true if the path ends at the root */
+    bool parent_answers; /* true if the former parent is still up, so this node asks it first */
+    NodeId backup;       /* sibling of the parent, which is asked first if the parent fails */
+    NodeId sibling;      /* sibling of this node, which its children ask first if this node fails */
+    NodeId lost;         /* failed parent that is not replaced yet, or NODE_NONE */
+    NodeId asked;        /* node that was last asked to become the parent, or NODE_NONE */
     uint32_t candidate, redirects, turn;
-    SimTime heard;              /* time of the last message from the parent */
-    uint64_t watch, watch_children, retry;      /* timers that wait for the parent, the children and `asked` */
-    uint32_t count;             /* number of children */
-    uint32_t capacity;          /* capacity of `children` */
+    SimTime heard;                         /* time of the last message from the parent */
+    uint64_t watch, watch_children, retry; /* timers that wait for the parent, the children and `asked` */
+    uint32_t count;                        /* number of children */
+    uint32_t capacity;                     /* capacity of `children` */
 
-    NodeId root;                /* the root, as far as this node knows */
-    NodeId heir;                /* the child of the root that takes its place, or NODE_NONE */
-    NodeId former_root;         /* if this node has taken the place of a root: that node */
-    uint16_t room_told;         /* the last value for TreeChild.room that this node has sent */
-    uint8_t silent_rounds;      /* rounds over all candidates in a row in which no node of a whole tree answered */
-    bool answered;              /* true if such a node has answered in this round */
-    SimTime root_since;         /* time at which this node became the root; -1: it is the root of the initial tree */
-    SimTime refused_since;      /* time at which the root first told this orphan that the tree is full; -1: never */
-    uint64_t claim;             /* timer with which a new root searches for other roots */
+    NodeId root;           /* the root, as far as this node knows */
+    NodeId heir;           /* the child of the root that takes its place, or NODE_NONE */
+    NodeId former_root;    /* if this node has taken the place of a root: that node */
+    uint16_t room_told;    /* the last value for TreeChild.room that this node has sent */
+    uint8_t silent_rounds; /* rounds over all candidates in a row in which no node of a whole tree answered */
+    bool answered;         /* true if such a node has answered in this round */
+    SimTime root_since;    /* time at which this node became the root; -1: it is the root of the initial tree */
+    SimTime refused_since; /* time at which the root first told this orphan that the tree is full; -1: never */
+    uint64_t claim;        /* timer with which a new root searches for other roots */
 
-    TreeSearch *search;         /* the running search for a parent, or NULL; owned */
-    NodeId moving;              /* candidate that should replace the present parent */
-    SimTime distance;           /* round-trip time to the parent, ns; -1: unknown */
-    SimTime probed;             /* time at which the measurement of `distance` started; -1: no measurement is running */
+    TreeSearch *search; /* the running search for a parent, or NULL; owned */
+    NodeId moving;      /* candidate that should replace the present parent */
+    SimTime distance;   /* round-trip time to the parent, ns; -1: unknown */
+    SimTime probed;     /* time at which the measurement of `distance` started; -1: no measurement is running */
 
-    TreeStream *streams;        /* sorted by the node number of the source */
+    TreeStream *streams; /* sorted by the node number of the source */
     uint32_t stream_count, stream_capacity;
-    uint32_t made;              /* sequence number of this node's next publication */
-    Held kept;                  /* publications that this node stores to answer requests */
-    Held climbing;              /* publications sent towards the root, stored for resending to a new parent */
-    uint64_t ask;               /* timer that repeats requests */
-    SimTime asked_rest;         /* time at which the new parent was asked for all missing publications; -1: never */
+    uint32_t made;      /* sequence number of this node's next publication */
+    Held kept;          /* publications that this node stores to answer requests */
+    Held climbing;      /* publications sent towards the root, stored for resending to a new parent */
+    uint64_t ask;       /* timer that repeats requests */
+    SimTime asked_rest; /* time at which the new parent was asked for all missing publications; -1: never */
 } TreeView;
 
 /* State of a node: `first` for tree 0, and the array `more` for the other trees. */
 typedef struct {
     TreeView first, *more;
-    uint32_t since;             /* start time of the node, ms */
-    uint32_t limit;             /* most children that it accepts, or CHILDREN_UNLIMITED */
+    uint32_t since; /* start time of the node, ms */
+    uint32_t limit; /* most children that it accepts, or CHILDREN_UNLIMITED */
     bool noted_root, noted_full, noted_many;
 } TreeState;
 

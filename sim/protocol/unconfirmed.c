@@ -14,12 +14,14 @@ void unconfirmed_add(Unconfirmed *open, NodeId to, Announcement announcement, Si
 /* Searches from the end, because most confirmations come at once. */
 void unconfirmed_remove(Unconfirmed *open, NodeId to, uint32_t publication)
 {
-    for (uint32_t i = open->count; i--; ) {
+    for (uint32_t i = open->count; i--;) {
         const UnconfirmedOne *one = &open->list[i];
         bool is_meant = publication == PUBLICATION_NONE || one->announcement.publication == publication;
-        if (one->to != to || !is_meant) continue;
+        if (one->to != to || !is_meant)
+            continue;
         list_remove(open->list, open->count, i);
-        if (publication != PUBLICATION_NONE) return;
+        if (publication != PUBLICATION_NONE)
+            return;
     }
 }
 
@@ -28,14 +30,17 @@ void unconfirmed_repeat(Node *self, Unconfirmed *open,
 {
     uint32_t left = 0;
     for (uint32_t i = 0; i < open->count; i++)
-        if (open->list[i].until >= node_now(self)) open->list[left++] = open->list[i];
+        if (open->list[i].until >= node_now(self))
+            open->list[left++] = open->list[i];
     open->count = left;
     g_autofree Announcement *list = g_new(Announcement, left + 1);
     for (uint32_t n = 0; left && n < node_degree(self); n++) {
         NodeId to = node_neighbor(self, n);
         uint32_t count = 0;
         for (uint32_t i = 0; i < left; i++)
-            if (open->list[i].to == to) list[count++] = open->list[i].announcement;
-        if (count) send(self, to, list, count);
+            if (open->list[i].to == to)
+                list[count++] = open->list[i].announcement;
+        if (count)
+            send(self, to, list, count);
     }
 }

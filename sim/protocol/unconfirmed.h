@@ -4,17 +4,19 @@
 #include "protocol/protocol.h"
 
 /* One announcement in a message with a list of them. */
-typedef struct { uint32_t publication, hops; } Announcement;
+typedef struct {
+    uint32_t publication, hops;
+} Announcement;
 
 typedef struct {
-    SimTime until;              /* time at which the node gives up */
+    SimTime until; /* time at which the node gives up */
     Announcement announcement;
     NodeId to;
 } UnconfirmedOne;
 
 /* If all bytes are zero, the list is empty. */
 typedef struct {
-    UnconfirmedOne *list;       /* oldest first; owned */
+    UnconfirmedOne *list; /* oldest first; owned */
     uint32_t count, capacity;
 } Unconfirmed;
 

@@ -27,37 +27,52 @@ typedef struct {
 
 /* What a run has done so far; watch.c finds the usual mistakes in it. */
 typedef struct {
-    uint64_t calls, published, sent, received;  /* callbacks, publications, messages */
-    uint64_t copies_sent, copies_arrived;       /* those that arrive at their source do not count */
+    uint64_t calls, published, sent, received; /* callbacks, publications, messages */
+    uint64_t copies_sent, copies_arrived;      /* those that arrive at their source do not count */
     bool delivered, linked, measured;
-    bool had_neighbors;                         /* a source had neighbors when it published */
+    bool had_neighbors; /* a source had neighbors when it published */
     bool has_workload;
-    Node *node;                                 /* any node that has started, for notes */
-    struct { SimTime time; uint64_t received, pending, published, fresh; } instant;
-    struct { uint64_t spent, calls; } timers;
-    struct { uint64_t call, reads; } clock;
-    struct { SimTime time; uint64_t at_once, answers, copies; } created;
-    bool receiving;                             /* receive() is running */
-    struct { GHashTable *receivers; NodeId node; uint32_t publication; uint64_t copies, sent, next; } suspect;
+    Node *node; /* any node that has started, for notes */
+    struct {
+        SimTime time;
+        uint64_t received, pending, published, fresh;
+    } instant;
+    struct {
+        uint64_t spent, calls;
+    } timers;
+    struct {
+        uint64_t call, reads;
+    } clock;
+    struct {
+        SimTime time;
+        uint64_t at_once, answers, copies;
+    } created;
+    bool receiving; /* receive() is running */
+    struct {
+        GHashTable *receivers;
+        NodeId node;
+        uint32_t publication;
+        uint64_t copies, sent, next;
+    } suspect;
 } Watch;
 
 /* One run of one class: the data of node_shared() or overlay_shared(). */
 typedef struct {
-    uint64_t serial;            /* differs for each run of this process; 0: the run has not begun */
+    uint64_t serial; /* differs for each run of this process; 0: the run has not begun */
     const Role *role;
     const UserClass *definition;
-    PyObject *session;          /* a Session of _loader.py */
-    PyObject *class;            /* the user's class, from a module that belongs to this run alone */
-    const void *config;         /* the configuration whose keys the class has; a set of nodes can have another */
-    PyObject *counters;         /* dict: name of a counter -> its index */
-    PyObject *measures;         /* dict: name of a measure -> its index */
-    PyObject *random;           /* the value of self.random */
-    char *problem;              /* why the run cannot begin; NULL if it can */
+    PyObject *session;  /* a Session of _loader.py */
+    PyObject *class;    /* the user's class, from a module that belongs to this run alone */
+    const void *config; /* the configuration whose keys the class has; a set of nodes can have another */
+    PyObject *counters; /* dict: name of a counter -> its index */
+    PyObject *measures; /* dict: name of a measure -> its index */
+    PyObject *random;   /* the value of self.random */
+    char *problem;      /* why the run cannot begin; NULL if it can */
     bool failed;
-    bool connected;             /* the messages of an overlay use connections */
-    GPtrArray *timers;          /* pending timers; the index is the tag.  Each has a reference. */
+    bool connected;    /* the messages of an overlay use connections */
+    GPtrArray *timers; /* pending timers; the index is the tag.  Each has a reference. */
     GArray *free_tags;
-    GHashTable *created;        /* id -> PyPublication of new_publication(), until publish() is due; may be NULL */
+    GHashTable *created; /* id -> PyPublication of new_publication(), until publish() is due; may be NULL */
     Watch watch;
     PyGILState_STATE lock;
     struct sigaction interrupt; /* what Ctrl-C did before the run */
@@ -65,8 +80,8 @@ typedef struct {
 
 /* The data of node_state() or overlay_state(). */
 typedef struct {
-    PyObject *object;           /* the instance of the user's class */
-    PyTimer *timers;            /* list of the pending timers of this node */
+    PyObject *object; /* the instance of the user's class */
+    PyTimer *timers;  /* list of the pending timers of this node */
 } UserState;
 
 /* The callback that is running; all zero if there is none. */
@@ -79,15 +94,17 @@ typedef struct {
 extern NodeTurn turn;
 
 /* ---- interpreter.c ---- */
-typedef struct { const char *name, *text; } PythonSource;
-extern const PythonSource python_sources[];     /* the files of banyan/; the Makefile generates this table */
+typedef struct {
+    const char *name, *text;
+} PythonSource;
+extern const PythonSource python_sources[]; /* the files of banyan/; the Makefile generates this table */
 
-extern PyObject *loader;                        /* the module banyan._loader */
+extern PyObject *loader; /* the module banyan._loader */
 
 /* Starts the interpreter at the first call.  Returns NULL, or the reason for a failure; free it. */
 char *interpreter_start(void);
 
-pid_t interpreter_fork(void);                   /* fork(), with the steps that Python needs before and after it */
+pid_t interpreter_fork(void); /* fork(), with the steps that Python needs before and after it */
 
 /* Clears the current exception and returns its description for the user; free it. */
 char *exception_text(void);
@@ -95,20 +112,19 @@ char *exception_text(void);
 /* ---- member.c, node.c, peer.c: the base classes of both roles, of protocols, and of live overlays ---- */
 extern PyTypeObject member_type, node_type, peer_type;
 PyObject *core_module(void);
-PyObject *node_object_new(void);                /* creates the instance for the node whose turn it is */
+PyObject *node_object_new(void); /* creates the instance for the node whose turn it is */
 
 /* ---- publication.c ---- */
 typedef struct {
-    PyObject_HEAD
-    Publication facts;
-    uint64_t run;               /* Run.serial */
+    PyObject_HEAD Publication facts;
+    uint64_t run; /* Run.serial */
     uint32_t id;
-    NodeId owner;               /* the node that has received it */
-    NodeId sender;              /* the node from which this copy came; NODE_NONE at the source */
+    NodeId owner;  /* the node that has received it */
+    NodeId sender; /* the node from which this copy came; NODE_NONE at the source */
     uint16_t hops;
     bool held;
-    bool is_new;                /* it is in Run.created */
-    bool was_sent;              /* while it was new */
+    bool is_new;   /* it is in Run.created */
+    bool was_sent; /* while it was new */
 } PyPublication;
 
 extern PyTypeObject publication_type;
@@ -132,17 +148,17 @@ bool publication_message(PyObject *object, Message *message);
 /* ---- timer.c ---- */
 extern PyTypeObject timer_type;
 PyObject *timer_new(SimTime delay, PyObject *function, PyObject *const *arguments, Py_ssize_t count);
-PyObject *timer_fire(uint32_t tag);             /* calls the function of the timer and returns its result */
-void timers_drop(void);                         /* forgets the timers of the node whose turn it is */
+PyObject *timer_fire(uint32_t tag); /* calls the function of the timer and returns its result */
+void timers_drop(void);             /* forgets the timers of the node whose turn it is */
 
 /* ---- codec.c: plain data as bytes ---- */
 typedef struct {
     GByteArray *bytes;
-    GArray *items;              /* the publications in the data, each once: an array of BatchItem */
-    GHashTable *places;         /* for many publications: number + 1 -> index in `items` + 1; else NULL */
+    GArray *items;      /* the publications in the data, each once: an array of BatchItem */
+    GHashTable *places; /* for many publications: number + 1 -> index in `items` + 1; else NULL */
 } Encoded;
 
-bool codec_encode(PyObject *value, Encoded *out);       /* call codec_clear() also after a failure */
+bool codec_encode(PyObject *value, Encoded *out); /* call codec_clear() also after a failure */
 void codec_clear(Encoded *encoded);
 
 /* Returns a new copy of the data.  `publications` are the objects for Encoded.items. */

@@ -7,8 +7,21 @@
 #include "python/bridge.h"
 
 typedef enum {
-    TAG_NONE, TAG_FALSE, TAG_TRUE, TAG_INT, TAG_BIG, TAG_FLOAT, TAG_TEXT, TAG_BYTES, TAG_PUBLICATION,
-    TAG_TUPLE, TAG_LIST, TAG_SET, TAG_FROZENSET, TAG_DICT, TAG_OTHER,
+    TAG_NONE,
+    TAG_FALSE,
+    TAG_TRUE,
+    TAG_INT,
+    TAG_BIG,
+    TAG_FLOAT,
+    TAG_TEXT,
+    TAG_BYTES,
+    TAG_PUBLICATION,
+    TAG_TUPLE,
+    TAG_LIST,
+    TAG_SET,
+    TAG_FROZENSET,
+    TAG_DICT,
+    TAG_OTHER,
 } Tag;
 
 enum { DEPTH_MOST = 100, BYTES_MOST = 64 << 20, FEW = 16 };
@@ -16,16 +29,18 @@ enum { DEPTH_MOST = 100, BYTES_MOST = 64 << 20, FEW = 16 };
 static bool put(Encoded *out, Tag tag, const void *head, guint head_size)
 {
     guint8 bytes[1 + sizeof(uint64_t)] = { (guint8)tag };
-    if (head_size) memcpy(bytes + 1, head, head_size);
+    if (head_size)
+        memcpy(bytes + 1, head, head_size);
     g_byte_array_append(out->bytes, bytes, 1 + head_size);
     return true;
 }
 
 static bool has_room(const Encoded *out, Py_ssize_t size)
 {
-    if (size + (Py_ssize_t)out->bytes->len <= BYTES_MOST) return true;
+    if (size + (Py_ssize_t)out->bytes->len <= BYTES_MOST)
+        return true;
     PyErr_SetString(PyExc_ValueError, "the data of this message is larger than 64 MiB; to simulate a large message, "
-                    "send little data with size=BYTES");
+                                      "send little data with size=BYTES");
     return false;
 }
 
@@ -36,7 +51,8 @@ static bool put_length(Encoded *out, Tag tag, Py_ssize_t length)
 
 static bool put_bytes(Encoded *out, Tag tag, const char *bytes, Py_ssize_t size)
 {
-    if (!bytes || !put_length(out, tag, size)) return false;
+    if (!bytes || !put_length(out, tag, size))
+        return false;
     g_byte_array_append(out->bytes, (const guint8 *)bytes, (guint)size);
     return true;
 }
@@ -52,7 +68,8 @@ static bool put_int(Encoded *out, PyObject *value)
 {
     int overflow;
     long long number = PyLong_AsLongLongAndOverflow(value, &overflow);
-    if (!overflow) return put(out, TAG_INT, &number, sizeof number);
+    if (!overflow)
+        return put(out, TAG_INT, &number, sizeof number);
     PyObject *digits = PyNumber_ToBase(value, 16);
     bool done = put_text(out, TAG_BIG, digits);
     Py_XDECREF(digits);
@@ -67,7 +84,8 @@ static guint place_of(Encoded *out, const Message *message)
         while (place < count && g_array_index(out->items, BatchItem, place).publication != message->publication)
             place++;
     } else {
-        if (!out->places) out->places = g_hash_table_new(NULL, NULL);
+        if (!out->places)
+            out->places = g_hash_table_new(NULL, NULL);
         for (guint i = g_hash_table_size(out->places); i < count; i++) {
             uint32_t known = g_array_index(out->items, BatchItem, i).publication;
             g_hash_table_insert(out->places, GUINT_TO_POINTER(known + 1), GUINT_TO_POINTER(i + 1));
@@ -75,7 +93,8 @@ static guint place_of(Encoded *out, const Message *message)
         place = GPOINTER_TO_UINT(g_hash_table_lookup(out->places, GUINT_TO_POINTER(message->publication + 1)));
         place = place ? place - 1 : count;
     }
-    if (place == count) g_array_append_vals(out->items, &(BatchItem){ message->publication, message->hops }, 1);
+    if (place == count)
+        g_array_append_vals(out->items, &(BatchItem){ message->publication, message->hops }, 1);
     return place;
 }
 
@@ -99,20 +118,31 @@ static bool put_value(Encoded *out, PyObject *value, int depth)
         PyErr_SetString(PyExc_ValueError, "this message contains itself, or is nested more than 100 levels deep");
         return false;
     }
-    if (value == Py_None) return put(out, TAG_NONE, NULL, 0);
-    if (type == &PyBool_Type) return put(out, value == Py_True ? TAG_TRUE : TAG_FALSE, NULL, 0);
-    if (type == &PyLong_Type) return put_int(out, value);
-    if (type == &PyFloat_Type) return put(out, TAG_FLOAT, &(double){ PyFloat_AS_DOUBLE(value) }, sizeof(double));
-    if (type == &PyUnicode_Type) return put_text(out, TAG_TEXT, value);
-    if (type == &PyBytes_Type) return put_bytes(out, TAG_BYTES, PyBytes_AS_STRING(value), PyBytes_GET_SIZE(value));
+    if (value == Py_None)
+        return put(out, TAG_NONE, NULL, 0);
+    if (type == &PyBool_Type)
+        return put(out, value == Py_True ? TAG_TRUE : TAG_FALSE, NULL, 0);
+    if (type == &PyLong_Type)
+        return put_int(out, value);
+    if (type == &PyFloat_Type)
+        return put(out, TAG_FLOAT, &(double){ PyFloat_AS_DOUBLE(value) }, sizeof(double));
+    if (type == &PyUnicode_Type)
+        return put_text(out, TAG_TEXT, value);
+    if (type == &PyBytes_Type)
+        return put_bytes(out, TAG_BYTES, PyBytes_AS_STRING(value), PyBytes_GET_SIZE(value));
     if (type == &publication_type)
         return publication_message(value, &message) &&
                put(out, TAG_PUBLICATION, &(uint32_t){ place_of(out, &message) }, sizeof(uint32_t));
-    if (type == &PyTuple_Type) return put_all(out, TAG_TUPLE, PySequence_Tuple(value), depth);
-    if (type == &PyList_Type) return put_all(out, TAG_LIST, PySequence_Tuple(value), depth);
-    if (type == &PySet_Type) return put_all(out, TAG_SET, PySequence_Tuple(value), depth);
-    if (type == &PyFrozenSet_Type) return put_all(out, TAG_FROZENSET, PySequence_Tuple(value), depth);
-    if (type == &PyDict_Type) return put_all(out, TAG_DICT, PyDict_Items(value), depth);
+    if (type == &PyTuple_Type)
+        return put_all(out, TAG_TUPLE, PySequence_Tuple(value), depth);
+    if (type == &PyList_Type)
+        return put_all(out, TAG_LIST, PySequence_Tuple(value), depth);
+    if (type == &PySet_Type)
+        return put_all(out, TAG_SET, PySequence_Tuple(value), depth);
+    if (type == &PyFrozenSet_Type)
+        return put_all(out, TAG_FROZENSET, PySequence_Tuple(value), depth);
+    if (type == &PyDict_Type)
+        return put_all(out, TAG_DICT, PyDict_Items(value), depth);
     PyObject *parts = PyObject_CallMethod(turn.run->session, "flatten", "(O)", value);
     bool done = parts && put_all(out, TAG_OTHER, PySequence_Tuple(parts), depth);
     Py_XDECREF(parts);
@@ -138,11 +168,15 @@ typedef struct {
     uint32_t count;
 } Reader;
 
-static PyObject *damaged(void) { return PyErr_Format(PyExc_ValueError, "a damaged message has arrived"); }
+static PyObject *damaged(void)
+{
+    return PyErr_Format(PyExc_ValueError, "a damaged message has arrived");
+}
 
 static bool take(Reader *in, void *into, size_t size)
 {
-    if ((size_t)(in->end - in->at) < size) return false;
+    if ((size_t)(in->end - in->at) < size)
+        return false;
     memcpy(into, in->at, size);
     in->at += size;
     return true;
@@ -152,8 +186,10 @@ static PyObject *take_string(Reader *in, Tag tag, uint32_t size)
 {
     const char *bytes = in->at;
     in->at += size;
-    if (tag == TAG_TEXT) return PyUnicode_DecodeUTF8(bytes, size, NULL);
-    if (tag == TAG_BYTES) return PyBytes_FromStringAndSize(bytes, size);
+    if (tag == TAG_TEXT)
+        return PyUnicode_DecodeUTF8(bytes, size, NULL);
+    if (tag == TAG_BYTES)
+        return PyBytes_FromStringAndSize(bytes, size);
     g_autofree char *digits = g_strndup(bytes, size);
     return PyLong_FromString(digits, NULL, 16);
 }
@@ -165,15 +201,23 @@ static PyObject *take_all(Reader *in, Tag tag, uint32_t length, int depth)
     PyObject *items = PyTuple_New(length), *result;
     for (uint32_t i = 0; items && i < length; i++) {
         PyObject *item = take_value(in, depth + 1);
-        if (item) PyTuple_SET_ITEM(items, i, item);
-        else Py_CLEAR(items);
+        if (item)
+            PyTuple_SET_ITEM(items, i, item);
+        else
+            Py_CLEAR(items);
     }
-    if (!items || tag == TAG_TUPLE) return items;
-    if (tag == TAG_LIST) result = PySequence_List(items);
-    else if (tag == TAG_SET) result = PySet_New(items);
-    else if (tag == TAG_FROZENSET) result = PyFrozenSet_New(items);
-    else if (tag == TAG_DICT) result = PyObject_CallOneArg((PyObject *)&PyDict_Type, items);
-    else result = PyObject_CallMethod(turn.run->session, "rebuild", "O", items);
+    if (!items || tag == TAG_TUPLE)
+        return items;
+    if (tag == TAG_LIST)
+        result = PySequence_List(items);
+    else if (tag == TAG_SET)
+        result = PySet_New(items);
+    else if (tag == TAG_FROZENSET)
+        result = PyFrozenSet_New(items);
+    else if (tag == TAG_DICT)
+        result = PyObject_CallOneArg((PyObject *)&PyDict_Type, items);
+    else
+        result = PyObject_CallMethod(turn.run->session, "rebuild", "O", items);
     Py_DECREF(items);
     return result;
 }
@@ -184,18 +228,26 @@ static PyObject *take_value(Reader *in, int depth)
     long long whole;
     double real;
     uint32_t length;
-    if (depth > DEPTH_MOST || !take(in, &tag, 1) || tag > TAG_OTHER) return damaged();
-    if (tag == TAG_NONE) Py_RETURN_NONE;
-    if (tag == TAG_FALSE || tag == TAG_TRUE) return PyBool_FromLong(tag == TAG_TRUE);
-    if (tag == TAG_INT) return take(in, &whole, sizeof whole) ? PyLong_FromLongLong(whole) : damaged();
-    if (tag == TAG_FLOAT) return take(in, &real, sizeof real) ? PyFloat_FromDouble(real) : damaged();
-    if (!take(in, &length, sizeof length)) return damaged();
+    if (depth > DEPTH_MOST || !take(in, &tag, 1) || tag > TAG_OTHER)
+        return damaged();
+    if (tag == TAG_NONE)
+        Py_RETURN_NONE;
+    if (tag == TAG_FALSE || tag == TAG_TRUE)
+        return PyBool_FromLong(tag == TAG_TRUE);
+    if (tag == TAG_INT)
+        return take(in, &whole, sizeof whole) ? PyLong_FromLongLong(whole) : damaged();
+    if (tag == TAG_FLOAT)
+        return take(in, &real, sizeof real) ? PyFloat_FromDouble(real) : damaged();
+    if (!take(in, &length, sizeof length))
+        return damaged();
     if (tag == TAG_PUBLICATION) {
-        if (length >= in->count) return damaged();
+        if (length >= in->count)
+            return damaged();
         Py_INCREF(in->publications[length]);
         return in->publications[length];
     }
-    if (length > (size_t)(in->end - in->at)) return damaged();
+    if (length > (size_t)(in->end - in->at))
+        return damaged();
     return tag < TAG_TUPLE ? take_string(in, tag, length) : take_all(in, tag, length, depth);
 }
 

@@ -6,7 +6,7 @@
 #include <errno.h>
 
 #ifndef PYTHON_PROGRAM
-#define PYTHON_PROGRAM "/usr/bin/python3"       /* bridge.mk names the program that belongs to the library */
+#define PYTHON_PROGRAM "/usr/bin/python3" /* bridge.mk names the program that belongs to the library */
 #endif
 
 PyObject *loader;
@@ -45,7 +45,8 @@ static bool package_import(void)
     done = done && put(names, "sources", sources) && put(names, "core", core_module()) &&
            PyDict_SetItemString(names, "__builtins__", PyEval_GetBuiltins()) == 0;
     PyObject *result = done ? PyRun_String(importer, Py_file_input, names, names) : NULL;
-    if (result) loader = PyImport_ImportModule("banyan._loader");
+    if (result)
+        loader = PyImport_ImportModule("banyan._loader");
     Py_XDECREF(result);
     Py_XDECREF(names);
     return loader != NULL;
@@ -53,7 +54,10 @@ static bool package_import(void)
 
 #if PY_VERSION_HEX < 0x030c0000
 /* Before Python 3.12, hash(None) is its address, so the order of a set with None in it would differ between runs. */
-static Py_hash_t hash_of_none(PyObject *none) { return 0xfca86420; }
+static Py_hash_t hash_of_none(PyObject *none)
+{
+    return 0xfca86420;
+}
 #endif
 
 static void fix_hash_of_none(void)
@@ -67,10 +71,11 @@ static PyStatus initialize(void)
 {
     PyPreConfig before;
     PyPreConfig_InitPythonConfig(&before);
-    before.configure_locale = 0;                /* the locale belongs to the program */
+    before.configure_locale = 0; /* the locale belongs to the program */
     before.utf8_mode = 1;
     PyStatus status = Py_PreInitialize(&before);
-    if (PyStatus_Exception(status)) return status;
+    if (PyStatus_Exception(status))
+        return status;
     fix_hash_of_none();
     PyConfig config;
     PyConfig_InitPythonConfig(&config);
@@ -81,7 +86,8 @@ static PyStatus initialize(void)
     config.write_bytecode = 0;
     /* Without this name, Python takes its standard library from the first python3 in PATH, which may be another one. */
     status = PyConfig_SetBytesString(&config, &config.program_name, PYTHON_PROGRAM);
-    if (!PyStatus_Exception(status)) status = Py_InitializeFromConfig(&config);
+    if (!PyStatus_Exception(status))
+        status = Py_InitializeFromConfig(&config);
     PyConfig_Clear(&config);
     return status;
 }
@@ -92,7 +98,8 @@ static char *join(void)
     PyGILState_STATE lock = PyGILState_Ensure();
     fix_hash_of_none();
     bool imported = package_import();
-    if (!imported) PyErr_Print();
+    if (!imported)
+        PyErr_Print();
     PyGILState_Release(lock);
     return imported ? NULL : g_strdup("Python cannot import its standard library; check PYTHONHOME and PYTHONPATH");
 }
@@ -107,11 +114,14 @@ static bool environment_use(void)
 
 char *interpreter_start(void)
 {
-    if (loader) return NULL;
-    if (Py_IsInitialized()) return join();
+    if (loader)
+        return NULL;
+    if (Py_IsInitialized())
+        return join();
     /* Compiled modules such as numpy expect the functions of libpython to be visible to all libraries. */
     Dl_info library;
-    if (dladdr(&PyBaseObject_Type, &library)) (void)dlopen(library.dli_fname, RTLD_NOW | RTLD_NOLOAD | RTLD_GLOBAL);
+    if (dladdr(&PyBaseObject_Type, &library))
+        (void)dlopen(library.dli_fname, RTLD_NOW | RTLD_NOLOAD | RTLD_GLOBAL);
     PyStatus status = initialize();
     if (PyStatus_Exception(status))
         return g_strdup_printf("Python cannot start: %s; check PYTHONHOME and PYTHONPATH, and that %s works",
@@ -121,7 +131,7 @@ char *interpreter_start(void)
         PyErr_Print();
         problem = g_strdup("Python cannot import its standard library; check PYTHONHOME and PYTHONPATH");
     }
-    (void)PyEval_SaveThread();                  /* from now on, each use takes the lock of the interpreter */
+    (void)PyEval_SaveThread(); /* from now on, each use takes the lock of the interpreter */
     return problem;
 }
 
@@ -132,8 +142,10 @@ pid_t interpreter_fork(void)
     PyOS_BeforeFork();
     pid_t process = fork();
     int reason = errno;
-    if (process == 0) PyOS_AfterFork_Child();
-    else PyOS_AfterFork_Parent();
+    if (process == 0)
+        PyOS_AfterFork_Child();
+    else
+        PyOS_AfterFork_Parent();
     PyGILState_Release(lock);
     errno = reason;
     return process;
@@ -144,7 +156,8 @@ char *exception_text(void)
     PyObject *type, *value, *traceback;
     PyErr_Fetch(&type, &value, &traceback);
     PyErr_NormalizeException(&type, &value, &traceback);
-    if (traceback) PyException_SetTraceback(value, traceback);
+    if (traceback)
+        PyException_SetTraceback(value, traceback);
     PyObject *text = PyObject_CallMethod(loader, "explain", "(O)", value);
     const char *bytes = text ? PyBytes_AsString(text) : NULL;
     char *copy = g_strdup(bytes ? bytes : ((PyTypeObject *)type)->tp_name);

@@ -18,28 +18,32 @@
 BANYAN_EXPORT const Variant **banyan_python_load(const char *path, const gboolean *forced, const char ***sections,
                                                  char ***files, char **problem);
 
-BANYAN_EXPORT pid_t banyan_python_fork(void);           /* for core/fork.h */
+BANYAN_EXPORT pid_t banyan_python_fork(void); /* for core/fork.h */
 
 /* Returns what to do about a key that a kind does not have, or NULL; free it.  scenario/sections.c calls this. */
 BANYAN_EXPORT char *banyan_key_advice(const Variant *kind, const char *key);
 
 BANYAN_PLUGIN
 
-static GSList *protocols, *overlays;    /* lists of UserClass */
+static GSList *protocols, *overlays; /* lists of UserClass */
 
 /* The kinds of key in _keys.py.  An "integer" may be negative, which PARAM_WHOLE may not. */
-static const struct { const char *name; ParamType type; } types[] = {
-    { "whole", PARAM_WHOLE }, { "integer", PARAM_NUMBER }, { "number", PARAM_NUMBER }, { "bool", PARAM_BOOL },
-    { "text", PARAM_TEXT }, { "choice", PARAM_CHOICE }, { "duration", PARAM_DURATION }, { "share", PARAM_SHARE },
-    { "size", PARAM_SIZE }, { "rate", PARAM_RATE },
+static const struct {
+    const char *name;
+    ParamType type;
+} types[] = {
+    { "whole", PARAM_WHOLE }, { "integer", PARAM_NUMBER }, { "number", PARAM_NUMBER },     { "bool", PARAM_BOOL },
+    { "text", PARAM_TEXT },   { "choice", PARAM_CHOICE },  { "duration", PARAM_DURATION }, { "share", PARAM_SHARE },
+    { "size", PARAM_SIZE },   { "rate", PARAM_RATE },
 };
 
-static const char integer[] = "integer";        /* Param.choices of such a key; other types do not use this member */
+static const char integer[] = "integer"; /* Param.choices of such a key; other types do not use this member */
 
 static const UserClass *class_named(const GSList *list, const char *name)
 {
     for (; list; list = list->next)
-        if (g_strcmp0(((const UserClass *)list->data)->variant.name, name) == 0) return list->data;
+        if (g_strcmp0(((const UserClass *)list->data)->variant.name, name) == 0)
+            return list->data;
     return NULL;
 }
 
@@ -66,11 +70,17 @@ static void check_overlay(void *config, const Keys *keys)
 static bool read_param(PyObject *row, size_t i, Param *param)
 {
     const char *name, *type, *fallback, *help, *choices;
-    if (!PyArg_ParseTuple(row, "sszsz", &name, &type, &fallback, &help, &choices)) return false;
+    if (!PyArg_ParseTuple(row, "sszsz", &name, &type, &fallback, &help, &choices))
+        return false;
     size_t t = 0;
-    while (t + 1 < G_N_ELEMENTS(types) && strcmp(types[t].name, type) != 0) t++;
-    *param = (Param){ .name = name, .type = types[t].type, .offset = offsetof(UserConfig, values) + i * sizeof(Value),
-                      .fallback = fallback, .help = help, .choices = strcmp(type, integer) == 0 ? integer : choices };
+    while (t + 1 < G_N_ELEMENTS(types) && strcmp(types[t].name, type) != 0)
+        t++;
+    *param = (Param){ .name = name,
+                      .type = types[t].type,
+                      .offset = offsetof(UserConfig, values) + i * sizeof(Value),
+                      .fallback = fallback,
+                      .help = help,
+                      .choices = strcmp(type, integer) == 0 ? integer : choices };
     return true;
 }
 
@@ -95,7 +105,7 @@ typedef struct {
     int has_at_end, detects, publishes, creates, connected;
 } Row;
 
-enum { MEASURE_RANK = 3 };              /* the summary of a run shows the mean of each measure */
+enum { MEASURE_RANK = 3 }; /* the summary of a run shows the mean of each measure */
 
 static bool define_protocol(UserClass *definition, const Row *row)
 {
@@ -108,13 +118,17 @@ static bool define_protocol(UserClass *definition, const Row *row)
     protocol->variant.check = check_protocol;
     protocol->detects = row->detects;
     protocol->publishes = row->creates;
-    if (!row->has_at_end) protocol->at_end = NULL;
-    if (!row->publishes) kind_traits_add(&protocol->variant, &silent, 1);
-    if (row->detects) kind_traits_add(&protocol->variant, &judge, 1);
+    if (!row->has_at_end)
+        protocol->at_end = NULL;
+    if (!row->publishes)
+        kind_traits_add(&protocol->variant, &silent, 1);
+    if (row->detects)
+        kind_traits_add(&protocol->variant, &judge, 1);
     kind_traits_add(&protocol->variant, &holder, 1);
     size_t count = (size_t)PyTuple_GET_SIZE(row->keys);
-    KeyFact *facts = g_new0(KeyFact, count + 1);        /* prepare() keeps no node from having its own keys */
-    for (size_t i = 0; i < count; i++) facts[i] = (KeyFact){ row->variant.params[i].name, KEY_MAY_DIFFER, NULL };
+    KeyFact *facts = g_new0(KeyFact, count + 1); /* prepare() keeps no node from having its own keys */
+    for (size_t i = 0; i < count; i++)
+        facts[i] = (KeyFact){ row->variant.params[i].name, KEY_MAY_DIFFER, NULL };
     key_facts_add(row->variant.params, facts, count);
     return (!PyTuple_GET_SIZE(row->measures) || read_metrics(row->measures, MEASURE_RANK, &protocol->measures)) &&
            read_metrics(row->counters, 0, &protocol->counters);
@@ -131,13 +145,15 @@ static bool define_overlay(UserClass *definition, const Row *row)
     for (const Param *param = row->variant.params; param->type; param++)
         if (params_find(overlay_params, param->name))
             return Py_XDECREF(PyObject_CallMethod(row->description, "refuse_key", "s", param->name)), false;
-    if (strcmp(row->role, "graph") == 0) return true;
+    if (strcmp(row->role, "graph") == 0)
+        return true;
     overlay->build = NULL;
     overlay->live = live;
     *live = live_callbacks;
     live->detects = row->detects;
     live->connected = row->connected;
-    if (!row->has_at_end) live->at_end = NULL;
+    if (!row->has_at_end)
+        live->at_end = NULL;
     return (!PyTuple_GET_SIZE(row->measures) || read_metrics(row->measures, MEASURE_RANK, &live->measures)) &&
            (!PyTuple_GET_SIZE(row->counters) || read_metrics(row->counters, 0, &live->counters));
 }
@@ -149,11 +165,13 @@ static const Variant *define(PyObject *tuple, const char **section)
     if (!PyArg_ParseTuple(tuple, "OssssO!O!O!ppppp", &row.description, &row.role, &row.variant.name,
                           &row.variant.summary, &row.variant.source, &PyTuple_Type, &row.keys, &PyTuple_Type,
                           &row.counters, &PyTuple_Type, &row.measures, &row.has_at_end, &row.detects, &row.publishes,
-                          &row.creates, &row.connected)) return NULL;
+                          &row.creates, &row.connected))
+        return NULL;
     size_t count = (size_t)PyTuple_GET_SIZE(row.keys);
     Param *params = g_new0(Param, count + 1);
     for (size_t i = 0; i < count; i++)
-        if (!read_param(PyTuple_GET_ITEM(row.keys, i), i, &params[i])) return g_free(params), NULL;
+        if (!read_param(PyTuple_GET_ITEM(row.keys, i), i, &params[i]))
+            return g_free(params), NULL;
     row.variant.params = params;
     row.variant.config_size = sizeof(UserConfig) + count * sizeof(Value);
     UserClass *definition = g_new0(UserClass, 1);
@@ -166,11 +184,13 @@ static const Variant *define(PyObject *tuple, const char **section)
 static const Variant **load(const char *path, const char ***sections, char ***files)
 {
     PyObject *loaded = PyObject_CallMethod(loader, "load", "y", path), *rows, *imported;
-    if (!loaded || !PyArg_ParseTuple(loaded, "O!O!", &PyTuple_Type, &rows, &PyTuple_Type, &imported)) return NULL;
+    if (!loaded || !PyArg_ParseTuple(loaded, "O!O!", &PyTuple_Type, &rows, &PyTuple_Type, &imported))
+        return NULL;
     const Variant **list = g_new0(const Variant *, (size_t)PyTuple_GET_SIZE(rows) + 1);
     *sections = g_new0(const char *, (size_t)PyTuple_GET_SIZE(rows) + 1);
     for (Py_ssize_t i = 0; i < PyTuple_GET_SIZE(rows); i++)
-        if (!(list[i] = define(PyTuple_GET_ITEM(rows, i), &(*sections)[i]))) return g_free(list), NULL;
+        if (!(list[i] = define(PyTuple_GET_ITEM(rows, i), &(*sections)[i])))
+            return g_free(list), NULL;
     *files = g_new0(char *, (size_t)PyTuple_GET_SIZE(imported) + 1);
     for (Py_ssize_t i = 0; i < PyTuple_GET_SIZE(imported); i++)
         (*files)[i] = g_strdup(PyBytes_AsString(PyTuple_GET_ITEM(imported, i)));
@@ -185,12 +205,13 @@ const Variant **banyan_python_load(const char *path, const gboolean *forced, con
     struct sigaction interrupt;
     sigaction(SIGINT, NULL, &interrupt);
 #ifdef __SANITIZE_ADDRESS__
-    __lsan_disable();                   /* the interpreter is never ended, and the sanitizer cannot search its memory */
+    __lsan_disable(); /* the interpreter is never ended, and the sanitizer cannot search its memory */
 #endif
     if (!(*problem = interpreter_start())) {
         PyGILState_STATE lock = PyGILState_Ensure();
-        sigaction(SIGINT, &interrupt, NULL);            /* _loader.py imports `signal`, which sets its own handler */
-        if (!(list = load(path, sections, files))) *problem = exception_text();
+        sigaction(SIGINT, &interrupt, NULL); /* _loader.py imports `signal`, which sets its own handler */
+        if (!(list = load(path, sections, files)))
+            *problem = exception_text();
         PyGILState_Release(lock);
     }
 #ifdef __SANITIZE_ADDRESS__
@@ -200,20 +221,25 @@ const Variant **banyan_python_load(const char *path, const gboolean *forced, con
     return list;
 }
 
-pid_t banyan_python_fork(void) { return interpreter_fork(); }
+pid_t banyan_python_fork(void)
+{
+    return interpreter_fork();
+}
 
 /* The registry copies a kind, but not the table of its keys. */
 static const UserClass *class_with(const GSList *list, const Param *params)
 {
     for (; list; list = list->next)
-        if (((const UserClass *)list->data)->variant.params == params) return list->data;
+        if (((const UserClass *)list->data)->variant.params == params)
+            return list->data;
     return NULL;
 }
 
 char *banyan_key_advice(const Variant *kind, const char *key)
 {
     const UserClass *definition = class_with(protocols, kind->params);
-    if (!definition && !(definition = class_with(overlays, kind->params))) return NULL;
+    if (!definition && !(definition = class_with(overlays, kind->params)))
+        return NULL;
     PyGILState_STATE lock = PyGILState_Ensure();
     PyObject *text = PyObject_CallMethod(definition->description, "advice", "s", key);
     char *advice = text && text != Py_None ? g_strdup(PyUnicode_AsUTF8(text)) : NULL;

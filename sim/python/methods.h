@@ -4,19 +4,19 @@
 #pragma once
 #include "python/bridge.h"
 
-enum { CONTROL_BYTES = 20 };    /* default size of a message without publications */
+enum { CONTROL_BYTES = 20 }; /* default size of a message without publications */
 enum { KEYWORDS = METH_FASTCALL | METH_KEYWORDS };
 
 typedef struct {
-    PyObject_HEAD
-    NodeId id;
+    PyObject_HEAD NodeId id;
 } PyNode;
 
 static inline bool is_turn_of(PyObject *self)
 {
-    if (G_LIKELY(turn.state && turn.state->object == self)) return true;
+    if (G_LIKELY(turn.state && turn.state->object == self))
+        return true;
     PyErr_SetString(PyExc_RuntimeError, "this object is not the node that is running now; nodes can only send "
-                    "messages to each other");
+                                        "messages to each other");
     return false;
 }
 
@@ -29,7 +29,8 @@ static inline bool read_whole(PyObject *object, const char *what, long long most
         return false;
     }
     *number = PyLong_AsLongLongAndOverflow(object, &overflow);
-    if (G_LIKELY(*number >= 0 && *number <= most)) return true;
+    if (G_LIKELY(*number >= 0 && *number <= most))
+        return true;
     if (!PyErr_Occurred())
         PyErr_Format(PyExc_ValueError, "%s must be from 0 to %lld, not %R", what, most, object);
     return false;
@@ -38,15 +39,18 @@ static inline bool read_whole(PyObject *object, const char *what, long long most
 static inline bool read_node(PyObject *object, NodeId *node)
 {
     long long number;
-    if (!read_whole(object, "a node", (long long)node_count(turn.node) - 1, &number)) return false;
+    if (!read_whole(object, "a node", (long long)node_count(turn.node) - 1, &number))
+        return false;
     *node = (NodeId)number;
     return true;
 }
 
 static inline bool read_other(PyObject *self, PyObject *object, NodeId *node)
 {
-    if (!is_turn_of(self) || !read_node(object, node)) return false;
-    if (G_LIKELY(*node != ((PyNode *)self)->id)) return true;
+    if (!is_turn_of(self) || !read_node(object, node))
+        return false;
+    if (G_LIKELY(*node != ((PyNode *)self)->id))
+        return true;
     PyErr_Format(PyExc_ValueError, "node %u is this node itself; use another node, or self.after() for a timer", *node);
     return false;
 }
@@ -57,18 +61,22 @@ static inline bool read_arguments(const char *function, const char *const *names
                                   PyObject *const *arguments, Py_ssize_t count, PyObject *keywords, PyObject **found)
 {
     Py_ssize_t most = 0;
-    for (; names[most]; most++) found[most] = most < count ? arguments[most] : NULL;
-    if (count > most) return PyErr_Format(PyExc_TypeError, "%s() takes at most %zd arguments", function, most), false;
+    for (; names[most]; most++)
+        found[most] = most < count ? arguments[most] : NULL;
+    if (count > most)
+        return PyErr_Format(PyExc_TypeError, "%s() takes at most %zd arguments", function, most), false;
     for (Py_ssize_t k = 0; keywords && k < PyTuple_GET_SIZE(keywords); k++) {
         PyObject *keyword = PyTuple_GET_ITEM(keywords, k);
         Py_ssize_t i = 0;
-        while (i < most && PyUnicode_CompareWithASCIIString(keyword, names[i]) != 0) i++;
+        while (i < most && PyUnicode_CompareWithASCIIString(keyword, names[i]) != 0)
+            i++;
         if (i == most || found[i])
             return PyErr_Format(PyExc_TypeError, "%s() got an unexpected argument %R", function, keyword), false;
         found[i] = arguments[count + k];
     }
     for (Py_ssize_t i = 0; i < most; i++) {
-        if (i >= required && found[i] == Py_None) found[i] = NULL;
+        if (i >= required && found[i] == Py_None)
+            found[i] = NULL;
         if (i < required && !found[i])
             return PyErr_Format(PyExc_TypeError, "%s() needs the argument '%s'", function, names[i]), false;
     }
@@ -88,10 +96,19 @@ static inline bool read_arguments(const char *function, const char *const *names
     }
 
 #define ATTRIBUTE(name, result) \
-    static PyObject *get_##name(PyObject *self, void *unused) { return is_turn_of(self) ? (result) : NULL; }
+    static PyObject *get_##name(PyObject *self, void *unused) \
+    { \
+        return is_turn_of(self) ? (result) : NULL; \
+    }
 
-#define READ_ONLY(name) { #name, get_##name, attribute_refuse, NULL, #name }
-#define METHOD(name, form) { #name, (PyCFunction)(void (*)(void))py_##name, form, NULL }
+#define READ_ONLY(name) \
+    { \
+#name, get_##name, attribute_refuse, NULL, #name \
+    }
+#define METHOD(name, form) \
+    { \
+#name, (PyCFunction)(void (*)(void))py_##name, form, NULL \
+    }
 
 int attribute_refuse(PyObject *self, PyObject *value, void *name);
 

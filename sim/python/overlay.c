@@ -4,8 +4,8 @@
 #include "overlay/measures.h"
 #include "python/run.h"
 
-static const Role role = { &peer_type, overlay_random, overlay_after, overlay_cancel, overlay_counter_add,
-                           overlay_measure_value, overlay_found_down };
+static const Role role = { &peer_type,          overlay_random,        overlay_after,     overlay_cancel,
+                           overlay_counter_add, overlay_measure_value, overlay_found_down };
 
 /* `connected` is a constant of the class, or one of its keys. */
 static bool connects(const void *data)
@@ -22,7 +22,10 @@ static void prepare(const void *config, const LiveScope *scope, void *shared)
     run->connected = run->definition->live.connected || connects(config);
 }
 
-static NodeTurn enter(Node *self) { return turn_begin(self, (Run *)overlay_shared(self), overlay_state(self)); }
+static NodeTurn enter(Node *self)
+{
+    return turn_begin(self, (Run *)overlay_shared(self), overlay_state(self));
+}
 
 TURN_CALLBACK(start(Node *self), turn_start(overlay_config(self)))
 TURN_CALLBACK(stop(Node *self), turn_stop())
@@ -41,12 +44,25 @@ static void receive(Node *self, NodeId from, const Message *message)
     turn = before;
 }
 
-static double heap(const void *config, double nodes) { return OBJECT_BYTES; }
+static double heap(const void *config, double nodes)
+{
+    return OBJECT_BYTES;
+}
 
 const LiveOverlay live_callbacks = {
-    .state_size = sizeof(UserState), .shared_size = sizeof(Run), .one_thread = true, .heap = heap,
-    .connects = connects, .prepare = prepare, .release = run_end, .start = start, .stop = stop, .receive = receive,
-    .timer = timer, .unreachable = unreachable, .at_end = at_end,
+    .state_size = sizeof(UserState),
+    .shared_size = sizeof(Run),
+    .one_thread = true,
+    .heap = heap,
+    .connects = connects,
+    .prepare = prepare,
+    .release = run_end,
+    .start = start,
+    .stop = stop,
+    .receive = receive,
+    .timer = timer,
+    .unreachable = unreachable,
+    .at_end = at_end,
 };
 
 static Topology *build(const void *data, const OverlayScope *scope, GError **error)
@@ -54,14 +70,14 @@ static Topology *build(const void *data, const OverlayScope *scope, GError **err
     const UserConfig *config = data;
     Run run = { 0 };
     Topology *topology = NULL;
-    const char *a, *b;          /* the two ends of each link, as arrays of NodeId */
+    const char *a, *b; /* the two ends of each link, as arrays of NodeId */
     Py_ssize_t a_size, b_size;
     run_open(&run);
     PyObject *ends = PyObject_CallMethod(loader, "links", "ONKI", config->definition->description, values_of(config),
                                          (unsigned long long)scope->seed, scope->nodes);
     if (ends && PyArg_ParseTuple(ends, "y#y#", &a, &a_size, &b, &b_size)) {
-        topology = topology_new(scope->nodes, graph_new(scope->nodes, (const void *)a, (const void *)b,
-                                                        (size_t)a_size / sizeof(NodeId)));
+        topology = topology_new(
+            scope->nodes, graph_new(scope->nodes, (const void *)a, (const void *)b, (size_t)a_size / sizeof(NodeId)));
     } else {
         g_autofree char *text = exception_text();
         overlay_error(error, "[overlay] kind = %s: %s", config->definition->variant.name, text);
@@ -72,6 +88,9 @@ static Topology *build(const void *data, const OverlayScope *scope, GError **err
 }
 
 /* A guess for the estimate of the cost; only a run shows the degree. */
-static double degree(const void *config, double nodes) { return MIN(8, nodes - 1); }
+static double degree(const void *config, double nodes)
+{
+    return MIN(8, nodes - 1);
+}
 
 const Overlay overlay_callbacks = { .build = build, .degree = degree };

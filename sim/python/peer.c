@@ -11,7 +11,8 @@ static PyObject *py_send(FAST_ARGUMENTS)
     Encoded data;
     long long size = CONTROL_BYTES;
     if (!READ_ARGUMENTS("send", 2, found, "to", "message", "size") || !read_other(self, found[0], &to) ||
-        (found[2] && !read_whole(found[2], "size", UINT32_MAX, &size))) return NULL;
+        (found[2] && !read_whole(found[2], "size", UINT32_MAX, &size)))
+        return NULL;
     bool allowed = codec_encode(found[1], &data) && watch_send();
     if (allowed && data.items->len) {
         PyErr_SetString(PyExc_TypeError, "an overlay cannot send a publication; let the protocol send it");
@@ -22,15 +23,18 @@ static PyObject *py_send(FAST_ARGUMENTS)
         (turn.run->connected ? overlay_send_connected : overlay_send)(turn.node, to, &message);
     }
     codec_clear(&data);
-    if (!allowed) return NULL;
+    if (!allowed)
+        return NULL;
     Py_RETURN_NONE;
 }
 
 static PyObject *py_contact(PyObject *self, PyObject *unused)
 {
-    if (!is_turn_of(self)) return NULL;
+    if (!is_turn_of(self))
+        return NULL;
     NodeId contact = overlay_contact(turn.node);
-    if (contact == NODE_NONE) Py_RETURN_NONE;
+    if (contact == NODE_NONE)
+        Py_RETURN_NONE;
     return PyLong_FromLong(contact);
 }
 
@@ -48,7 +52,8 @@ static PyMethodDef methods[] = {
 };
 
 PyTypeObject peer_type = {
-    PyVarObject_HEAD_INIT(NULL, 0)
-    .tp_name = "banyan.Peer", .tp_base = &member_type, .tp_flags = Py_TPFLAGS_DEFAULT | Py_TPFLAGS_BASETYPE,
+    PyVarObject_HEAD_INIT(NULL, 0).tp_name = "banyan.Peer",
+    .tp_base = &member_type,
+    .tp_flags = Py_TPFLAGS_DEFAULT | Py_TPFLAGS_BASETYPE,
     .tp_methods = methods,
 };

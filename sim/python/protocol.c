@@ -3,8 +3,8 @@
 #include "protocol/measures.h"
 #include "python/run.h"
 
-static const Role role = { &node_type, node_random, node_after, node_cancel, node_counter_add, node_measure,
-                           node_found_down };
+static const Role role = { &node_type,       node_random,  node_after,     node_cancel,
+                           node_counter_add, node_measure, node_found_down };
 
 static bool prepare(const void *config, const ProtocolScope *scope, void *shared, GError **error)
 {
@@ -14,7 +14,10 @@ static bool prepare(const void *config, const ProtocolScope *scope, void *shared
     return true;
 }
 
-static NodeTurn enter(Node *self) { return turn_begin(self, node_shared(self), node_state(self)); }
+static NodeTurn enter(Node *self)
+{
+    return turn_begin(self, node_shared(self), node_state(self));
+}
 
 TURN_CALLBACK(start(Node *self), turn_start(node_config(self)))
 TURN_CALLBACK(stop(Node *self), turn_stop())
@@ -29,7 +32,8 @@ static void publish(Node *self, const Message *message)
     turn.run->watch.published++;
     turn.run->watch.had_neighbors |= node_degree(self) > 0;
     PyObject *publication = publication_for_source(message);
-    if (!publication || !((PyPublication *)publication)->was_sent) turn_call(hooks.publish, publication, NULL, 1);
+    if (!publication || !((PyPublication *)publication)->was_sent)
+        turn_call(hooks.publish, publication, NULL, 1);
     publication_return(publication);
     turn = before;
 }
@@ -37,7 +41,8 @@ static void publish(Node *self, const Message *message)
 static PyObject *copy_lend(NodeId from, const Message *message)
 {
     PyPublication *copy = (PyPublication *)publication_lend(from, message);
-    if (copy) turn.run->watch.copies_arrived += copy->facts.source != copy->owner;
+    if (copy)
+        turn.run->watch.copies_arrived += copy->facts.source != copy->owner;
     return (PyObject *)copy;
 }
 
@@ -53,7 +58,8 @@ static void receive_data(NodeId from, PyObject *sender, const Message *message)
     PyObject *data = complete ? codec_decode(message->data, batch_data_size(message), publications, count) : NULL;
     turn_call(hooks.receive, sender, data, 2);
     Py_XDECREF(data);
-    for (uint32_t i = 0; i < count; i++) publication_return(publications[i]);
+    for (uint32_t i = 0; i < count; i++)
+        publication_return(publications[i]);
 }
 
 static void receive(Node *self, NodeId from, const Message *message)
@@ -74,10 +80,24 @@ static void receive(Node *self, NodeId from, const Message *message)
     turn = before;
 }
 
-static double heap(const void *config, const RunSize *run) { return OBJECT_BYTES; }
+static double heap(const void *config, const RunSize *run)
+{
+    return OBJECT_BYTES;
+}
 
 const Protocol protocol_callbacks = {
-    .state_size = sizeof(UserState), .shared_size = sizeof(Run), .one_thread = true, .heap = heap,
-    .prepare = prepare, .release = run_end, .start = start, .stop = stop, .publish = publish, .receive = receive,
-    .timer = timer, .neighbor_up = neighbor_up, .neighbor_down = neighbor_down, .at_end = at_end,
+    .state_size = sizeof(UserState),
+    .shared_size = sizeof(Run),
+    .one_thread = true,
+    .heap = heap,
+    .prepare = prepare,
+    .release = run_end,
+    .start = start,
+    .stop = stop,
+    .publish = publish,
+    .receive = receive,
+    .timer = timer,
+    .neighbor_up = neighbor_up,
+    .neighbor_down = neighbor_down,
+    .at_end = at_end,
 };

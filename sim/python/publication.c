@@ -5,12 +5,13 @@
 
 #include <structmember.h>
 
-static PyPublication *spare;    /* an object that nobody has kept, to be used again */
+static PyPublication *spare; /* an object that nobody has kept, to be used again */
 
 PyObject *publication_lend(NodeId sender, const Message *message)
 {
     PyPublication *object = spare ? g_steal_pointer(&spare) : PyObject_New(PyPublication, &publication_type);
-    if (!object) return NULL;
+    if (!object)
+        return NULL;
     object->facts = *node_publication(turn.node, message->publication);
     object->run = turn.run->serial;
     object->id = message->publication;
@@ -21,15 +22,20 @@ PyObject *publication_lend(NodeId sender, const Message *message)
     return (PyObject *)object;
 }
 
-static void object_drop(gpointer object) { Py_DECREF((PyObject *)object); }
+static void object_drop(gpointer object)
+{
+    Py_DECREF((PyObject *)object);
+}
 
 /* The object does not hold its publication before the node uses it, so that the simulator makes it at the same point
  * as for a protocol in C. */
 PyObject *publication_created(uint32_t id)
 {
     PyObject *object = publication_lend(NODE_NONE, &(Message){ .publication = id });
-    if (!object) return NULL;
-    if (!turn.run->created) turn.run->created = g_hash_table_new_full(NULL, NULL, NULL, object_drop);
+    if (!object)
+        return NULL;
+    if (!turn.run->created)
+        turn.run->created = g_hash_table_new_full(NULL, NULL, NULL, object_drop);
     ((PyPublication *)object)->is_new = true;
     g_hash_table_insert(turn.run->created, GUINT_TO_POINTER(id), object);
     Py_INCREF(object);
@@ -44,7 +50,8 @@ static PyPublication *created_find(uint32_t id)
 PyObject *publication_for_source(const Message *message)
 {
     PyPublication *object = created_find(message->publication);
-    if (!object) return publication_lend(NODE_NONE, message);
+    if (!object)
+        return publication_lend(NODE_NONE, message);
     g_hash_table_steal(turn.run->created, GUINT_TO_POINTER(object->id));
     object->is_new = false;
     return (PyObject *)object;
@@ -53,19 +60,22 @@ PyObject *publication_for_source(const Message *message)
 void publication_note_sent(uint32_t id)
 {
     PyPublication *object = created_find(id);
-    if (object) object->was_sent = true;
+    if (object)
+        object->was_sent = true;
 }
 
 static void hold(PyPublication *object)
 {
-    if (!object->held) node_hold(turn.node, object->id);
+    if (!object->held)
+        node_hold(turn.node, object->id);
     object->held = true;
 }
 
 void publication_return(PyObject *publication)
 {
     PyPublication *object = (PyPublication *)publication;
-    if (!object) return;
+    if (!object)
+        return;
     if (Py_REFCNT(publication) > 1) {
         hold(object);
     } else if (!spare && !object->held) {
@@ -87,12 +97,17 @@ bool publication_message(PyObject *object, Message *message)
         return false;
     }
     if (publication->owner != node_id(turn.node)) {
-        PyErr_Format(PyExc_ValueError, "node %u has received this publication, not node %u; nodes share nothing, so "
-                     "create lists, sets and dicts in start()", publication->owner, node_id(turn.node));
+        PyErr_Format(PyExc_ValueError,
+                     "node %u has received this publication, not node %u; nodes share nothing, so "
+                     "create lists, sets and dicts in start()",
+                     publication->owner, node_id(turn.node));
         return false;
     }
-    if (G_UNLIKELY(publication->is_new)) hold(publication);
-    *message = (Message){ .publication = publication->id, .size = publication->facts.size, .hops = publication->hops,
+    if (G_UNLIKELY(publication->is_new))
+        hold(publication);
+    *message = (Message){ .publication = publication->id,
+                          .size = publication->facts.size,
+                          .hops = publication->hops,
                           .flags = MESSAGE_PAYLOAD };
     return true;
 }
@@ -101,7 +116,8 @@ bool publication_message(PyObject *object, Message *message)
 static void dealloc(PyObject *self)
 {
     const PyPublication *object = (PyPublication *)self;
-    if (object->held && turn.run && turn.run->serial == object->run) node_release(turn.node, object->id);
+    if (object->held && turn.run && turn.run->serial == object->run)
+        node_release(turn.node, object->id);
     PyObject_Free(self);
 }
 
@@ -110,11 +126,15 @@ static PyObject *refuse_new(PyTypeObject *type, PyObject *arguments, PyObject *k
     return PyErr_Format(PyExc_TypeError, "only Banyan creates a Publication; to publish, call self.new_publication()");
 }
 
-static Py_hash_t hash(PyObject *self) { return (Py_hash_t)((PyPublication *)self)->id; }
+static Py_hash_t hash(PyObject *self)
+{
+    return (Py_hash_t)((PyPublication *)self)->id;
+}
 
 static PyObject *compare(PyObject *a, PyObject *b, int operation)
 {
-    if (Py_TYPE(b) != &publication_type) Py_RETURN_NOTIMPLEMENTED;
+    if (Py_TYPE(b) != &publication_type)
+        Py_RETURN_NOTIMPLEMENTED;
     Py_RETURN_RICHCOMPARE(((PyPublication *)a)->id, ((PyPublication *)b)->id, operation);
 }
 
@@ -131,7 +151,10 @@ static PyObject *get_published(PyObject *self, void *unused)
 }
 
 /* A publication cannot be changed, so it is its own copy. */
-static PyObject *itself(PyObject *self, PyObject *unused) { return Py_INCREF(self), self; }
+static PyObject *itself(PyObject *self, PyObject *unused)
+{
+    return Py_INCREF(self), self;
+}
 
 static PyMemberDef members[] = {
     { "id", T_UINT, offsetof(PyPublication, id), READONLY, NULL },
@@ -143,12 +166,21 @@ static PyMemberDef members[] = {
 };
 static PyGetSetDef attributes[] = { { "published", get_published, NULL, NULL, NULL }, { 0 } };
 static PyMethodDef methods[] = {
-    { "__copy__", itself, METH_NOARGS, NULL }, { "__deepcopy__", itself, METH_O, NULL }, { 0 },
+    { "__copy__", itself, METH_NOARGS, NULL },
+    { "__deepcopy__", itself, METH_O, NULL },
+    { 0 },
 };
 
 PyTypeObject publication_type = {
-    PyVarObject_HEAD_INIT(NULL, 0)
-    .tp_name = "banyan.Publication", .tp_basicsize = sizeof(PyPublication), .tp_flags = Py_TPFLAGS_DEFAULT,
-    .tp_dealloc = dealloc, .tp_hash = hash, .tp_richcompare = compare, .tp_repr = describe, .tp_members = members,
-    .tp_getset = attributes, .tp_methods = methods, .tp_new = refuse_new,
+    PyVarObject_HEAD_INIT(NULL, 0).tp_name = "banyan.Publication",
+    .tp_basicsize = sizeof(PyPublication),
+    .tp_flags = Py_TPFLAGS_DEFAULT,
+    .tp_dealloc = dealloc,
+    .tp_hash = hash,
+    .tp_richcompare = compare,
+    .tp_repr = describe,
+    .tp_members = members,
+    .tp_getset = attributes,
+    .tp_methods = methods,
+    .tp_new = refuse_new,
 };

@@ -13,14 +13,26 @@ HookNames hooks;
 static PyObject *value_of(ParamType type, const Value *value)
 {
     switch (type) {
-    case PARAM_BOOL: return PyBool_FromLong(value->yes);
-    case PARAM_CHOICE: return PyLong_FromLong(value->choice);
-    case PARAM_TEXT: if (value->text) return PyUnicode_DecodeFSDefault(value->text); break;
-    case PARAM_DURATION: if (value->time >= 0) return PyFloat_FromDouble((double)value->time / SIM_S); break;
-    case PARAM_WHOLE: case PARAM_SIZE:
-        if (value->whole != UINT64_MAX) return PyLong_FromUnsignedLongLong(value->whole);
+    case PARAM_BOOL:
+        return PyBool_FromLong(value->yes);
+    case PARAM_CHOICE:
+        return PyLong_FromLong(value->choice);
+    case PARAM_TEXT:
+        if (value->text)
+            return PyUnicode_DecodeFSDefault(value->text);
         break;
-    default: if (!isnan(value->number)) return PyFloat_FromDouble(value->number);
+    case PARAM_DURATION:
+        if (value->time >= 0)
+            return PyFloat_FromDouble((double)value->time / SIM_S);
+        break;
+    case PARAM_WHOLE:
+    case PARAM_SIZE:
+        if (value->whole != UINT64_MAX)
+            return PyLong_FromUnsignedLongLong(value->whole);
+        break;
+    default:
+        if (!isnan(value->number))
+            return PyFloat_FromDouble(value->number);
     }
     Py_RETURN_NONE;
 }
@@ -31,7 +43,8 @@ PyObject *values_of(const UserConfig *config)
     PyObject *values = PyList_New(0);
     for (size_t i = 0; values && params[i].type; i++) {
         PyObject *value = value_of(params[i].type, &config->values[i]);
-        if (!value || PyList_Append(values, value)) Py_CLEAR(values);
+        if (!value || PyList_Append(values, value))
+            Py_CLEAR(values);
         Py_XDECREF(value);
     }
     return values;
@@ -46,8 +59,10 @@ static bool session_begin(Run *run, const UserConfig *config, uint64_t seed)
     if (!run->session || !(run->class = PyObject_GetAttrString(run->session, "kind")) ||
         !(run->counters = PyObject_GetAttrString(run->session, "counters")) ||
         !(run->measures = PyObject_GetAttrString(run->session, "measures")) ||
-        !(run->random = PyObject_GetAttrString(run->session, "random"))) return false;
-    if (PyType_Check(run->class) && PyType_IsSubtype((PyTypeObject *)run->class, run->role->type)) return true;
+        !(run->random = PyObject_GetAttrString(run->session, "random")))
+        return false;
+    if (PyType_Check(run->class) && PyType_IsSubtype((PyTypeObject *)run->class, run->role->type))
+        return true;
     PyErr_SetString(PyExc_TypeError, "the file does not define the same classes each time");
     return false;
 }
@@ -55,15 +70,18 @@ static bool session_begin(Run *run, const UserConfig *config, uint64_t seed)
 static void hooks_name(void)
 {
     hooks = (HookNames){
-        .init = PyUnicode_InternFromString("__init__"), .start = PyUnicode_InternFromString("start"),
-        .publish = PyUnicode_InternFromString("publish"), .receive = PyUnicode_InternFromString("receive"),
+        .init = PyUnicode_InternFromString("__init__"),
+        .start = PyUnicode_InternFromString("start"),
+        .publish = PyUnicode_InternFromString("publish"),
+        .receive = PyUnicode_InternFromString("receive"),
         .neighbor_up = PyUnicode_InternFromString("neighbor_up"),
         .neighbor_down = PyUnicode_InternFromString("neighbor_down"),
-        .unreachable = PyUnicode_InternFromString("unreachable"), .at_end = PyUnicode_InternFromString("at_end"),
+        .unreachable = PyUnicode_InternFromString("unreachable"),
+        .at_end = PyUnicode_InternFromString("at_end"),
     };
 }
 
-static unsigned open_runs;      /* 2 if both the overlay and the protocol are in Python; they share their modules */
+static unsigned open_runs; /* 2 if both the overlay and the protocol are in Python; they share their modules */
 
 void run_open(Run *run)
 {
@@ -73,11 +91,13 @@ void run_open(Run *run)
     run->serial = runs;
     run->timers = g_ptr_array_new();
     run->free_tags = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    if (!hooks.init) hooks_name();
+    if (!hooks.init)
+        hooks_name();
     /* A handler of the program cannot end an endless loop in Python, so Ctrl-C ends the process during a run.  A
      * worker ignores Ctrl-C, because its parent ends it. */
     sigaction(SIGINT, NULL, &run->interrupt);
-    if (run->interrupt.sa_handler != SIG_IGN) (void)signal(SIGINT, SIG_DFL);
+    if (run->interrupt.sa_handler != SIG_IGN)
+        (void)signal(SIGINT, SIG_DFL);
 }
 
 void run_begin(Run *run, const Role *role, const UserConfig *config, uint64_t seed)
@@ -85,13 +105,15 @@ void run_begin(Run *run, const Role *role, const UserConfig *config, uint64_t se
     run_open(run);
     run->role = role;
     run->definition = config->definition;
-    if (!session_begin(run, config, seed)) run->problem = exception_text();     /* turn_start() reports it */
+    if (!session_begin(run, config, seed))
+        run->problem = exception_text(); /* turn_start() reports it */
 }
 
 void run_end(void *shared)
 {
     Run *run = shared;
-    if (!run->serial) return;
+    if (!run->serial)
+        return;
     watch_end(run);
     g_clear_pointer(&run->created, g_hash_table_unref);
     Py_XDECREF(run->class);
@@ -99,7 +121,8 @@ void run_end(void *shared)
     Py_XDECREF(run->measures);
     Py_XDECREF(run->random);
     Py_XDECREF(run->session);
-    if (!--open_runs) Py_XDECREF(PyObject_CallMethod(loader, "forget", NULL));
+    if (!--open_runs)
+        Py_XDECREF(PyObject_CallMethod(loader, "forget", NULL));
     PyErr_Clear();
     g_free(run->problem);
     g_ptr_array_unref(run->timers);
@@ -117,8 +140,10 @@ void turn_fail(const char *text)
 void turn_conclude(PyObject *result)
 {
     if (result && (PyGen_Check(result) || PyCoro_CheckExact(result))) {
-        PyErr_Format(PyExc_TypeError, "%R was never run: a method of a node must not use yield or async; to wait, "
-                     "use self.after(seconds, function)", result);
+        PyErr_Format(PyExc_TypeError,
+                     "%R was never run: a method of a node must not use yield or async; to wait, "
+                     "use self.after(seconds, function)",
+                     result);
         Py_CLEAR(result);
     }
     if (result) {
@@ -132,8 +157,10 @@ void turn_conclude(PyObject *result)
 void turn_start(const UserConfig *config)
 {
     turn.run->watch.node = turn.node;
-    if (turn.run->problem) turn_fail(turn.run->problem);
-    else if (!(turn.state->object = node_object_new())) turn_conclude(NULL);
+    if (turn.run->problem)
+        turn_fail(turn.run->problem);
+    else if (!(turn.state->object = node_object_new()))
+        turn_conclude(NULL);
     else if (config != turn.run->config)
         turn_conclude(PyObject_CallMethod(turn.run->session, "equip", "ON", turn.state->object, values_of(config)));
     if (turn.state->object && Py_TYPE(turn.state->object)->tp_init != PyBaseObject_Type.tp_init)
@@ -146,14 +173,16 @@ void turn_stop(void)
     PyObject *object = g_steal_pointer(&turn.state->object);
     timers_drop();
     /* Break cycles now, so that the node lets go of its publications whenever the garbage collector runs. */
-    if (object && Py_REFCNT(object) > 1 && Py_TYPE(object)->tp_clear) Py_TYPE(object)->tp_clear(object);
+    if (object && Py_REFCNT(object) > 1 && Py_TYPE(object)->tp_clear)
+        Py_TYPE(object)->tp_clear(object);
     Py_XDECREF(object);
 }
 
 void turn_timer(uint32_t tag)
 {
     turn.run->watch.calls++;
-    if (!turn.run->failed) turn_conclude(timer_fire(tag));
+    if (!turn.run->failed)
+        turn_conclude(timer_fire(tag));
 }
 
 void turn_call_about(PyObject *name, NodeId other)

@@ -3,7 +3,7 @@
 #pragma once
 #include "python/bridge.h"
 
-enum { OBJECT_BYTES = 400 };    /* the estimate for an object with a few attributes and one small set */
+enum { OBJECT_BYTES = 400 }; /* the estimate for an object with a few attributes and one small set */
 
 /* One class of the user. */
 struct UserClass {
@@ -13,7 +13,7 @@ struct UserClass {
         Overlay overlay;
     };
     LiveOverlay live;
-    PyObject *description;      /* a Description of _keys.py */
+    PyObject *description; /* a Description of _keys.py */
 };
 
 /* The value of one key; its type says which member is used. */
@@ -29,7 +29,7 @@ typedef union {
 /* The configuration of a protocol or overlay. */
 typedef struct {
     const UserClass *definition;
-    Value values[];             /* one for each of its params */
+    Value values[]; /* one for each of its params */
 } UserConfig;
 
 /* ---- protocol.c, overlay.c: all functions are set, but `variant`, `counters` and `measures` are not ---- */
@@ -44,7 +44,7 @@ typedef struct {
 
 extern HookNames hooks;
 
-PyObject *values_of(const UserConfig *config);          /* returns a list with the value of each key */
+PyObject *values_of(const UserConfig *config); /* returns a list with the value of each key */
 
 /* Both take the lock of the interpreter until run_end().  run_begin() also prepares the class for its nodes. */
 void run_open(Run *run);
@@ -72,20 +72,22 @@ void turn_start(const UserConfig *config);
 void turn_stop(void);
 void turn_timer(uint32_t tag);
 void turn_fail(const char *text);
-void turn_conclude(PyObject *result);   /* takes the result of a call of Python code; NULL after an exception */
+void turn_conclude(PyObject *result); /* takes the result of a call of Python code; NULL after an exception */
 void turn_call_about(PyObject *name, NodeId other);
 
 /* Calls a method of the running node with up to two arguments. */
 static inline void turn_call(PyObject *name, PyObject *first, PyObject *second, size_t count)
 {
     PyObject *arguments[] = { turn.state->object, first, second };
-    bool complete = (count < 1 || first) && (count < 2 || second);      /* else an exception is set */
+    bool complete = (count < 1 || first) && (count < 2 || second); /* else an exception is set */
     turn.run->watch.calls++;
     if (G_UNLIKELY(turn.run->failed || !arguments[0])) {
         PyErr_Clear();
         return;
     }
     PyObject *result = complete ? PyObject_VectorcallMethod(name, arguments, 1 + count, NULL) : NULL;
-    if (G_LIKELY(result == Py_None)) Py_DECREF(result);
-    else turn_conclude(result);
+    if (G_LIKELY(result == Py_None))
+        Py_DECREF(result);
+    else
+        turn_conclude(result);
 }

@@ -21,7 +21,7 @@ static G_GNUC_PRINTF(1, 2) bool stop(const char *format, ...)
                                             place ? PyBytes_AS_STRING(place) : "");
     Py_XDECREF(place);
     turn_fail(text);
-    PyErr_SetString(PyExc_SystemExit, "the run has ended");     /* ends a loop, also one with `except Exception` */
+    PyErr_SetString(PyExc_SystemExit, "the run has ended"); /* ends a loop, also one with `except Exception` */
     return false;
 }
 
@@ -30,24 +30,29 @@ bool watch_timer(SimTime delay, PyObject *function)
 {
     enum { EARNED = 100, SHORT_NS = 1000 };
     Watch *watch = &turn.run->watch;
-    if (delay >= SHORT_NS || *watch_forced) return true;
+    if (delay >= SHORT_NS || *watch_forced)
+        return true;
     uint64_t earned = watch->calls > watch->timers.calls ? EARNED * (watch->calls - watch->timers.calls) : 0;
-    watch->timers.calls = MAX(watch->calls, watch->timers.calls) + 1;       /* the call of this timer earns nothing */
+    watch->timers.calls = MAX(watch->calls, watch->timers.calls) + 1; /* the call of this timer earns nothing */
     watch->timers.spent += 1 - MIN(earned, watch->timers.spent);
-    if (watch->timers.spent < MANY + (uint64_t)EARNED * node_count(turn.node)) return true;
+    if (watch->timers.spent < MANY + (uint64_t)EARNED * node_count(turn.node))
+        return true;
     PyObject *name = PyObject_GetAttrString(function, "__name__");
     g_autofree char *called = g_strdup(name && PyUnicode_Check(name) ? PyUnicode_AsUTF8(name) : NULL);
     Py_XDECREF(name);
     PyErr_Clear();
     return stop("simulated time stands still: a timer calls %s() again and again without a delay; give self.after() "
-                "a delay, such as 0.1", called ? called : "a function");
+                "a delay, such as 0.1",
+                called ? called : "a function");
 }
 
 bool watch_clock(void)
 {
     Watch *watch = &turn.run->watch;
-    if (watch->clock.call != watch->calls) watch->clock.call = watch->calls, watch->clock.reads = 0;
-    if (++watch->clock.reads < UINT64_C(10) * MANY || *watch_forced) return true;
+    if (watch->clock.call != watch->calls)
+        watch->clock.call = watch->calls, watch->clock.reads = 0;
+    if (++watch->clock.reads < UINT64_C(10) * MANY || *watch_forced)
+        return true;
     return stop("simulated time stands still: self.now does not change while a method runs; to wait, use "
                 "self.after(seconds, function) and return");
 }
@@ -67,7 +72,8 @@ bool watch_instant(void)
     double floods = (double)(watch->published - watch->instant.fresh + 1);
     double allowed = MANY + (double)watch->instant.pending +
                      node_count(turn.node) * (4 * floods * node_degree(turn.node) + (double)watch->published);
-    if ((double)(watch->received - watch->instant.received) < allowed || *watch_forced) return true;
+    if ((double)(watch->received - watch->instant.received) < allowed || *watch_forced)
+        return true;
     return stop("simulated time stands still: the nodes answer each other's messages without end, and messages take no "
                 "time; stop answering, or set a latency in [network]");
 }
@@ -77,19 +83,23 @@ static bool answers_judge(Watch *watch)
 {
     enum { PER_NODE = 4 };
     uint64_t answers = ++watch->created.answers, before = watch->created.copies;
-    if (answers & (answers - 1)) return true;
+    if (answers & (answers - 1))
+        return true;
     uint64_t copies = watch->created.copies = node_copies_in_transit(turn.node, PUBLICATION_NONE);
     if (copies < MANY / 4 || copies < before + before / 2 || answers < (uint64_t)PER_NODE * node_count(turn.node))
         return true;
     return stop("publications keep multiplying: %" G_GUINT64_FORMAT " copies are under way, because each answer is "
-                "answered by several nodes; answer only some, as in: if publication.source == 0: …", copies);
+                "answered by several nodes; answer only some, as in: if publication.source == 0: …",
+                copies);
 }
 
 bool watch_publication(void)
 {
     Watch *watch = &turn.run->watch;
-    if (*watch_forced) return true;
-    if (watch->created.time != node_now(turn.node)) watch->created.at_once = 0;
+    if (*watch_forced)
+        return true;
+    if (watch->created.time != node_now(turn.node))
+        watch->created.at_once = 0;
     watch->created.time = node_now(turn.node);
     if (++watch->created.at_once >= MANY / 10 + UINT64_C(10) * node_count(turn.node))
         return stop("simulated time stands still: new publications are made without end; publish() is called for "
@@ -97,7 +107,10 @@ bool watch_publication(void)
     return !watch->receiving || answers_judge(watch);
 }
 
-static void suspect_drop(Watch *watch) { g_clear_pointer(&watch->suspect.receivers, g_hash_table_unref); }
+static void suspect_drop(Watch *watch)
+{
+    g_clear_pointer(&watch->suspect.receivers, g_hash_table_unref);
+}
 
 /* Copies multiply if their number has doubled, and one node has sent many to the same receivers.  A large flood does
  * only the first, and a publication that circles only the second. */
@@ -106,9 +119,11 @@ static bool suspect_judge(Watch *watch)
     enum { REPEATS = 8 };
     uint64_t copies = node_copies_in_transit(turn.node, watch->suspect.publication), before = watch->suspect.copies;
     bool repeats = watch->suspect.sent >= (uint64_t)REPEATS * g_hash_table_size(watch->suspect.receivers);
-    if (copies > before / 2 && copies < (repeats ? 2 : 4) * before) return true;
+    if (copies > before / 2 && copies < (repeats ? 2 : 4) * before)
+        return true;
     suspect_drop(watch);
-    if (copies < before || !repeats || node_copies_in_transit(turn.node, PUBLICATION_NONE) < MANY) return true;
+    if (copies < before || !repeats || node_copies_in_transit(turn.node, PUBLICATION_NONE) < MANY)
+        return true;
     return stop("the copies of publication %u keep multiplying: %" G_GUINT64_FORMAT " are under way, because nodes "
                 "forward it again and again; forward only the first copy, as in: if self.deliver(publication): …",
                 watch->suspect.publication, copies);
@@ -119,7 +134,8 @@ static void suspect_choose(Watch *watch, uint32_t publication)
 {
     enum { COPIES_LEAST = 500 };
     watch->suspect.copies = node_copies_in_transit(turn.node, publication);
-    if (watch->suspect.copies < COPIES_LEAST) return;
+    if (watch->suspect.copies < COPIES_LEAST)
+        return;
     watch->suspect.receivers = g_hash_table_new(NULL, NULL);
     watch->suspect.node = node_id(turn.node);
     watch->suspect.publication = publication;
@@ -131,8 +147,10 @@ static bool is_time_to_count(Watch *watch)
 {
     uint64_t missing = watch->sent - MIN(watch->received, watch->sent), next = missing + missing / 4;
     bool is_time = missing >= MAX(watch->suspect.next, MANY / 2) && !*watch_forced;
-    if (is_time || next < watch->suspect.next) watch->suspect.next = next;
-    if (missing < MANY / 4) suspect_drop(watch);
+    if (is_time || next < watch->suspect.next)
+        watch->suspect.next = next;
+    if (missing < MANY / 4)
+        suspect_drop(watch);
     return is_time;
 }
 
@@ -140,11 +158,14 @@ bool watch_suspect(NodeId to, uint32_t publication)
 {
     Watch *watch = &turn.run->watch;
     if (watch->copies_sent % WATCH_EVERY == 0 && is_time_to_count(watch)) {
-        if (watch->suspect.receivers && !suspect_judge(watch)) return false;
-        if (!watch->suspect.receivers) suspect_choose(watch, publication);
+        if (watch->suspect.receivers && !suspect_judge(watch))
+            return false;
+        if (!watch->suspect.receivers)
+            suspect_choose(watch, publication);
     }
     if (!watch->suspect.receivers || watch->suspect.publication != publication ||
-        watch->suspect.node != node_id(turn.node)) return true;
+        watch->suspect.node != node_id(turn.node))
+        return true;
     g_hash_table_add(watch->suspect.receivers, GUINT_TO_POINTER(to));
     watch->suspect.sent++;
     return true;
@@ -154,11 +175,16 @@ bool watch_suspect(NodeId to, uint32_t publication)
 static const char *silence(const Run *run)
 {
     const Watch *watch = &run->watch;
-    if (run->role->type == &peer_type) return watch->linked || (watch->sent && watch->measured) ? NULL : "unlinked";
-    if (!watch->has_workload) return watch->sent || watch->measured ? NULL : "idle";
-    if (!watch->published || watch->delivered) return NULL;
-    if (!watch->sent) return watch->had_neighbors ? "unsent" : "alone";
-    if (watch->copies_arrived) return "undelivered";
+    if (run->role->type == &peer_type)
+        return watch->linked || (watch->sent && watch->measured) ? NULL : "unlinked";
+    if (!watch->has_workload)
+        return watch->sent || watch->measured ? NULL : "idle";
+    if (!watch->published || watch->delivered)
+        return NULL;
+    if (!watch->sent)
+        return watch->had_neighbors ? "unsent" : "alone";
+    if (watch->copies_arrived)
+        return "undelivered";
     return watch->received && !watch->copies_sent ? "empty" : NULL;
 }
 
@@ -168,7 +194,8 @@ void watch_end(Run *run)
     suspect_drop(&run->watch);
     const char *topic = node && !run->failed && node_count(node) > 1 ? silence(run) : NULL;
     PyObject *text = topic ? PyObject_CallMethod(run->definition->description, "silence", "s", topic) : NULL;
-    if (text) node_note(node, topic, "%s", PyBytes_AS_STRING(text));
+    if (text)
+        node_note(node, topic, "%s", PyBytes_AS_STRING(text));
     Py_XDECREF(text);
     PyErr_Clear();
 }

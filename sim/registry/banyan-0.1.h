@@ -35,10 +35,13 @@ static inline bool node_is_member(const Node *self, uint32_t publication)
 
 #ifdef BANYAN_0_1_OVERLAY
 #undef BANYAN_0_1_OVERLAY
-static inline char *banyan_0_1_joined(const char *const *blamed) { return g_strjoinv(" ", (char **)blamed); }
+static inline char *banyan_0_1_joined(const char *const *blamed)
+{
+    return g_strjoinv(" ", (char **)blamed);
+}
 
-G_GNUC_PRINTF(3, 4) static inline void banyan_0_1_fault(const Keys *keys, const char *const *blamed,
-                                                        const char *format, ...)
+G_GNUC_PRINTF(3, 4)
+static inline void banyan_0_1_fault(const Keys *keys, const char *const *blamed, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
@@ -66,7 +69,8 @@ static inline void banyan_0_1_fits_links(const Keys *keys, const char *const *bl
 static inline uint32_t *banyan_0_1_place(const NetworkScope *scope, uint32_t places)
 {
     uint32_t count = MAX(scope->nodes, places), *table = g_new(uint32_t, count);
-    for (uint32_t i = 0; i < count; i++) table[i] = i % places;
+    for (uint32_t i = 0; i < count; i++)
+        table[i] = i % places;
     return table;
 }
 #define network_place banyan_0_1_place
@@ -91,7 +95,10 @@ static inline uint32_t workload_node_count(const WorkloadScope *scope)
 #ifdef BANYAN_0_1_FAILURE
 #undef BANYAN_0_1_FAILURE
 typedef FailureSelection FailureWho;
-typedef struct { FailureWho who; SimTime at, until; } FailureStrike;
+typedef struct {
+    FailureWho who;
+    SimTime at, until;
+} FailureStrike;
 #define FAILURE_WHO FAILURE_SELECTION
 #define FAILURE_STRIKE FAILURE_COMMON
 #define failure_strike_check failure_common_check
@@ -106,7 +113,6 @@ static inline void failure_check_who(const Keys *keys, bool needed)
 #ifdef BANYAN_0_1_METRIC
 #undef BANYAN_0_1_METRIC
 #define DETECTED_BY_NOBODY DETECTED_BY_NOTHING
-G_GNUC_UNUSED static const char *const drop_names[DROP_REASONS] = {
-    "loss", "node_down", "link_cut", "no_route", "partition", "withheld", "queue_full", "carrier"
-};
+G_GNUC_UNUSED static const char *const drop_names[DROP_REASONS] = { "loss",      "node_down", "link_cut",   "no_route",
+                                                                    "partition", "withheld",  "queue_full", "carrier" };
 #endif

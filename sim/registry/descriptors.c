@@ -11,7 +11,7 @@
 
 typedef enum { OF_NETWORK, OF_OVERLAY, OF_PROTOCOL, OF_WORKLOAD, OF_FAILURE, OF_METRIC, OF_LIVE, SHAPES } Shape;
 
-#define UP_TO(type, last) (offsetof(type, last) + sizeof(void *))       /* `last` is a pointer */
+#define UP_TO(type, last) (offsetof(type, last) + sizeof(void *)) /* `last` is a pointer */
 
 /* The bytes of each descriptor, in each contract.  A new contract needs a row for the one before it. */
 static const size_t sizes[][SHAPES] = {
@@ -21,8 +21,8 @@ static const size_t sizes[][SHAPES] = {
       UP_TO(Workload, plan), UP_TO(Failure, up), UP_TO(Metric, deliveries), UP_TO(LiveOverlay, release) },
     { UP_TO(Network, weighted), UP_TO(Overlay, notes), UP_TO(Protocol, at_end), UP_TO(Workload, plan),
       UP_TO(Failure, up), UP_TO(Metric, deliveries), offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { sizeof(Network), sizeof(Overlay), sizeof(Protocol), sizeof(Workload),
-      sizeof(Failure), sizeof(Metric), sizeof(LiveOverlay) },
+    { sizeof(Network), sizeof(Overlay), sizeof(Protocol), sizeof(Workload), sizeof(Failure), sizeof(Metric),
+      sizeof(LiveOverlay) },
 };
 G_STATIC_ASSERT(G_N_ELEMENTS(sizes) == BANYAN_CONTRACT - CONTRACT_OLDEST + 1);
 
@@ -36,9 +36,9 @@ typedef struct Adopted {
         Failure failure;
         Metric metric;
     } copy;
-    LiveOverlay live;           /* the copy of Overlay.live */
+    LiveOverlay live; /* the copy of Overlay.live */
     unsigned contract;
-    Protocol *chosen;           /* for a result of work(): what the plug-in gave, to recognize it again; else NULL */
+    Protocol *chosen; /* for a result of work(): what the plug-in gave, to recognize it again; else NULL */
     struct Adopted *next;
 } Adopted;
 
@@ -57,13 +57,17 @@ static const MetricName *names_completed(const MetricName *names)
     bool complete = true;
     for (; names && names[count].name; count++)
         complete = complete && names[count].unit && names[count].label && names[count].help;
-    if (complete) return names;
+    if (complete)
+        return names;
     MetricName *copy = g_new0(MetricName, count + 1);
     for (size_t i = 0; i < count; i++) {
         copy[i] = names[i];
-        if (!copy[i].unit) copy[i].unit = "1";
-        if (!copy[i].help) copy[i].help = copy[i].label ? copy[i].label : "a metric of a plug-in";
-        if (!copy[i].label) copy[i].label = copy[i].name;
+        if (!copy[i].unit)
+            copy[i].unit = "1";
+        if (!copy[i].help)
+            copy[i].help = copy[i].label ? copy[i].label : "a metric of a plug-in";
+        if (!copy[i].label)
+            copy[i].label = copy[i].name;
     }
     return copy;
 }
@@ -73,15 +77,21 @@ static const Param *params_completed(const Param *params)
 {
     size_t count = 0;
     bool complete = true;
-    for (; params && params[count].type; count++) complete = complete && params[count].help;
-    if (complete) return params;
+    for (; params && params[count].type; count++)
+        complete = complete && params[count].help;
+    if (complete)
+        return params;
     Param *copy = g_memdup2(params, (count + 1) * sizeof *params);
     for (size_t i = 0; i < count; i++)
-        if (!copy[i].help) copy[i].help = "a key of a plug-in";
+        if (!copy[i].help)
+            copy[i].help = "a key of a plug-in";
     return copy;
 }
 
-static double no_control(const void *config, double nodes, double seconds) { return 0; }
+static double no_control(const void *config, double nodes, double seconds)
+{
+    return 0;
+}
 
 static void no_timer(Node *self, uint32_t tag)
 {
@@ -92,15 +102,21 @@ static Adopted *keep(const Adopted *draft, Shape shape)
 {
     Adopted *kept = g_memdup2(draft, sizeof *draft);
     Variant *variant = &kept->copy.variant;
-    if (!variant->summary || !*variant->summary) variant->summary = "from a plug-in";
+    if (!variant->summary || !*variant->summary)
+        variant->summary = "from a plug-in";
     variant->params = params_completed(variant->params);
-    if (shape == OF_OVERLAY && kept->copy.overlay.live) kept->copy.overlay.live = &kept->live;
-    if (!kept->live.control) kept->live.control = no_control;
-    if (!kept->live.timer) kept->live.timer = no_timer;
+    if (shape == OF_OVERLAY && kept->copy.overlay.live)
+        kept->copy.overlay.live = &kept->live;
+    if (!kept->live.control)
+        kept->live.control = no_control;
+    if (!kept->live.timer)
+        kept->live.timer = no_timer;
     kept->live.counters = names_completed(kept->live.counters);
-    if (shape == OF_METRIC) kept->copy.metric.names = names_completed(kept->copy.metric.names);
+    if (shape == OF_METRIC)
+        kept->copy.metric.names = names_completed(kept->copy.metric.names);
     if (shape == OF_PROTOCOL) {
-        if (!kept->copy.protocol.timer) kept->copy.protocol.timer = no_timer;
+        if (!kept->copy.protocol.timer)
+            kept->copy.protocol.timer = no_timer;
         kept->copy.protocol.counters = names_completed(kept->copy.protocol.counters);
         kept->copy.protocol.values = names_completed(kept->copy.protocol.values);
     }
@@ -113,28 +129,49 @@ static Adopted *keep(const Adopted *draft, Shape shape)
 static size_t value_size(ParamType type)
 {
     switch (type) {
-    case PARAM_COUNT: return sizeof(uint32_t);
-    case PARAM_WHOLE: case PARAM_SIZE: case PARAM_DURATION: return sizeof(uint64_t);
-    case PARAM_NUMBER: case PARAM_SHARE: case PARAM_RATE: return sizeof(double);
-    case PARAM_BOOL: return sizeof(bool);
-    case PARAM_TEXT: case PARAM_FILE: return sizeof(char *);
-    case PARAM_CHOICE: return sizeof(int);
-    case PARAM_NODES: case PARAM_MEMBERS: return sizeof(Nodes);
-    case PARAM_LOSS: return sizeof(Loss);
-    case PARAM_DURATION_LAW: case PARAM_SIZE_LAW: case PARAM_BANDWIDTH_LAW: return sizeof(Distribution);
-    case PARAM_END_TYPE: break;
+    case PARAM_COUNT:
+        return sizeof(uint32_t);
+    case PARAM_WHOLE:
+    case PARAM_SIZE:
+    case PARAM_DURATION:
+        return sizeof(uint64_t);
+    case PARAM_NUMBER:
+    case PARAM_SHARE:
+    case PARAM_RATE:
+        return sizeof(double);
+    case PARAM_BOOL:
+        return sizeof(bool);
+    case PARAM_TEXT:
+    case PARAM_FILE:
+        return sizeof(char *);
+    case PARAM_CHOICE:
+        return sizeof(int);
+    case PARAM_NODES:
+    case PARAM_MEMBERS:
+        return sizeof(Nodes);
+    case PARAM_LOSS:
+        return sizeof(Loss);
+    case PARAM_DURATION_LAW:
+    case PARAM_SIZE_LAW:
+    case PARAM_BANDWIDTH_LAW:
+        return sizeof(Distribution);
+    case PARAM_END_TYPE:
+        break;
     }
     return 0;
 }
 
 static bool default_check(const Variant *variant, const Param *param, GError **error)
 {
-    if (!param->fallback || param->type == PARAM_FILE) return true;
-    if (g_strv_contains((const char *const[]){ "", "off", "unlimited", NULL }, param->fallback)) return true;
+    if (!param->fallback || param->type == PARAM_FILE)
+        return true;
+    if (g_strv_contains((const char *const[]){ "", "off", "unlimited", NULL }, param->fallback))
+        return true;
     g_autofree void *config = g_malloc0(variant->config_size);
     bool valid = param_read(param, param->fallback, ".", config, error);
     params_clear((const Param[]){ *param, PARAM_END }, config);
-    if (!valid) g_prefix_error(error, "has a wrong default for the key '%s': ", param->name);
+    if (!valid)
+        g_prefix_error(error, "has a wrong default for the key '%s': ", param->name);
     return valid;
 }
 
@@ -145,56 +182,76 @@ static bool params_check(const Variant *variant, GError **error)
         if (!p->name || !*p->name || !size)
             return error_set(error, SIM_ERROR_RANGE, "has a key without a name or type; end `params` with PARAM_END");
         if (size > variant->config_size || p->offset > variant->config_size - size)
-            return error_set(error, SIM_ERROR_RANGE, "has no room for the key '%s'; set .config_size = sizeof(Config), "
-                             "and give the field the C type of the key (core/param.h)", p->name);
+            return error_set(error, SIM_ERROR_RANGE,
+                             "has no room for the key '%s'; set .config_size = sizeof(Config), "
+                             "and give the field the C type of the key (core/param.h)",
+                             p->name);
         if (p->type == PARAM_CHOICE && !p->choices)
             return error_set(error, SIM_ERROR_RANGE, "has no `choices` for the key '%s'", p->name);
-        if (!default_check(variant, p, error)) return false;
+        if (!default_check(variant, p, error))
+            return false;
     }
     return true;
 }
 
 const char *descriptor_protocol_lacks(const Protocol *protocol)
 {
-    if (!protocol->publish) return "has no publish()";
-    if (!protocol->receive) return "has no receive()";
-    if (protocol->values && protocol->values->name && !protocol->value) return "has `values` but no value()";
+    if (!protocol->publish)
+        return "has no publish()";
+    if (!protocol->receive)
+        return "has no receive()";
+    if (protocol->values && protocol->values->name && !protocol->value)
+        return "has `values` but no value()";
     return NULL;
 }
 
 static const char *network_lacks(const Network *network)
 {
-    if (!network->latency) return "has no latency()";
-    if (network->path && !network->links) return "has path() but no links()";
-    if (network->path && !network->degree) return "has path() but no degree()";
-    if (network->path && !network->places) return "has path() but no places()";
+    if (!network->latency)
+        return "has no latency()";
+    if (network->path && !network->links)
+        return "has path() but no links()";
+    if (network->path && !network->degree)
+        return "has path() but no degree()";
+    if (network->path && !network->places)
+        return "has path() but no places()";
     return NULL;
 }
 
 static const char *overlay_lacks(const Overlay *overlay, const LiveOverlay *live)
 {
-    if (!overlay->live) return overlay->build || overlay->parent ? NULL : "has no build(), parent() or `live`";
-    if (!live->start) return "has no start() in `live`";
-    if (!live->receive) return "has no receive() in `live`";
+    if (!overlay->live)
+        return overlay->build || overlay->parent ? NULL : "has no build(), parent() or `live`";
+    if (!live->start)
+        return "has no start() in `live`";
+    if (!live->receive)
+        return "has no receive() in `live`";
     return NULL;
 }
 
 static const char *lacks(const Adopted *draft, Shape shape)
 {
     switch (shape) {
-    case OF_NETWORK: return network_lacks(&draft->copy.network);
-    case OF_OVERLAY: return overlay_lacks(&draft->copy.overlay, &draft->live);
+    case OF_NETWORK:
+        return network_lacks(&draft->copy.network);
+    case OF_OVERLAY:
+        return overlay_lacks(&draft->copy.overlay, &draft->live);
     /* With work(), the configuration decides which functions are used; the scenario checks those. */
-    case OF_PROTOCOL: return draft->copy.protocol.work ? NULL : descriptor_protocol_lacks(&draft->copy.protocol);
-    case OF_WORKLOAD: return draft->copy.workload.plan ? NULL : "has no plan()";
-    case OF_FAILURE: return draft->copy.failure.plan ? NULL : "has no plan()";
-    default: return draft->copy.metric.names ? NULL : "has no `names`";
+    case OF_PROTOCOL:
+        return draft->copy.protocol.work ? NULL : descriptor_protocol_lacks(&draft->copy.protocol);
+    case OF_WORKLOAD:
+        return draft->copy.workload.plan ? NULL : "has no plan()";
+    case OF_FAILURE:
+        return draft->copy.failure.plan ? NULL : "has no plan()";
+    default:
+        return draft->copy.metric.names ? NULL : "has no `names`";
     }
 }
 
 static void cases_keep(const MetricName *copy, const MetricName *given)
 {
-    for (size_t i = 0; given && given[i].name; i++) declared_copy(&copy[i], &given[i]);
+    for (size_t i = 0; given && given[i].name; i++)
+        declared_copy(&copy[i], &given[i]);
 }
 
 /* Declarations belong to addresses, and keep() may have copied the kind and its tables. */
@@ -203,24 +260,28 @@ static void declarations_keep(const Adopted *kept, const Adopted *draft, const V
     declared_copy(&kept->copy.variant, given);
     for (size_t i = 0; given->params && given->params[i].type; i++)
         declared_copy(&kept->copy.variant.params[i], &given->params[i]);
-    if (shape == OF_METRIC) cases_keep(kept->copy.metric.names, draft->copy.metric.names);
-    if (shape != OF_PROTOCOL) return;
+    if (shape == OF_METRIC)
+        cases_keep(kept->copy.metric.names, draft->copy.metric.names);
+    if (shape != OF_PROTOCOL)
+        return;
     cases_keep(kept->copy.protocol.counters, draft->copy.protocol.counters);
     cases_keep(kept->copy.protocol.values, draft->copy.protocol.values);
 }
 
 const Variant *descriptor_adopt(const char *section, const Variant *given, unsigned contract, GError **error)
 {
-    Shape shape = (Shape)(category_of(section) - categories);       /* both have the same order */
+    Shape shape = (Shape)(category_of(section) - categories); /* both have the same order */
     Adopted draft;
     memset(&draft, 0, sizeof draft);
     draft.contract = contract;
     copy_shape(&draft.copy, given, shape, contract);
     if (shape == OF_OVERLAY && draft.copy.overlay.live)
         copy_shape(&draft.live, draft.copy.overlay.live, OF_LIVE, contract);
-    if (!given->name || !*given->name) return error_set(error, SIM_ERROR_RANGE, "a %s has no name", section), NULL;
+    if (!given->name || !*given->name)
+        return error_set(error, SIM_ERROR_RANGE, "a %s has no name", section), NULL;
     const char *missing = lacks(&draft, shape);
-    if (missing) error_set(error, SIM_ERROR_RANGE, "%s; see %s/%s.h", missing, section, section);
+    if (missing)
+        error_set(error, SIM_ERROR_RANGE, "%s; see %s/%s.h", missing, section, section);
     if (missing || !params_check(given, error)) {
         g_prefix_error(error, "the %s '%s' ", section, given->name);
         return NULL;
@@ -237,19 +298,25 @@ static const Adopted *adopted_find(const Variant *variant)
 {
     G_LOCK(adopted);
     const Adopted *one = adopted;
-    while (one && &one->copy.variant != variant) one = one->next;
+    while (one && &one->copy.variant != variant)
+        one = one->next;
     G_UNLOCK(adopted);
     return one;
 }
 
-bool descriptor_is_adopted(const Variant *variant) { return adopted_find(variant) != NULL; }
+bool descriptor_is_adopted(const Variant *variant)
+{
+    return adopted_find(variant) != NULL;
+}
 
 const Protocol *descriptor_work(const Protocol *named, const void *config)
 {
     const Protocol *given = named->work ? named->work(config) : NULL;
-    if (!given) return named;
+    if (!given)
+        return named;
     const Adopted *owner = adopted_find(&named->variant);
-    if (!owner) return given;
+    if (!owner)
+        return given;
     Adopted draft;
     memset(&draft, 0, sizeof draft);
     draft.contract = owner->contract;

@@ -9,8 +9,8 @@
 #include "registry.h"
 #include "registry/descriptors.h"
 
-static GSList *libraries;               /* the handles of all plug-ins */
-static GHashTable *added_metrics;       /* maps a name to its MetricName */
+static GSList *libraries;         /* the handles of all plug-ins */
+static GHashTable *added_metrics; /* maps a name to its MetricName */
 
 /* The built-in kinds of the first release, in the order of `categories`.  No plug-in can ever have used these names.  A
  * plug-in may be older than any other built-in kind, so it wins over it.  Never add a name here. */
@@ -29,16 +29,34 @@ static const char *const reserved[] = {
     " warmup ",
 };
 
-bool registry_is_added(const Variant *variant) { return descriptor_is_adopted(variant); }
+bool registry_is_added(const Variant *variant)
+{
+    return descriptor_is_adopted(variant);
+}
 
 bool registry_key_wins(const Variant *kind, const char *key)
 {
-    static const char *const shared[] = {
-        "nodes", "disconnected", "join", "mesh", "seed", "detector", "detector-period", "detector-missed",
-        "detector-timeout", "detector-indirect", "detector-probe", "detector-suspicion", "detector-gossip",
-        "detector-piggyback", "over", "over-congestion", "over-hwm", "over-deadline", "over-retry", "over-persistent",
-        NULL
-    };
+    static const char *const shared[] = { "nodes",
+                                          "disconnected",
+                                          "join",
+                                          "mesh",
+                                          "seed",
+                                          "detector",
+                                          "detector-period",
+                                          "detector-missed",
+                                          "detector-timeout",
+                                          "detector-indirect",
+                                          "detector-probe",
+                                          "detector-suspicion",
+                                          "detector-gossip",
+                                          "detector-piggyback",
+                                          "over",
+                                          "over-congestion",
+                                          "over-hwm",
+                                          "over-deadline",
+                                          "over-retry",
+                                          "over-persistent",
+                                          NULL };
     return registry_is_added(kind) && params_find(kind->params, key) && !g_strv_contains(shared, key);
 }
 
@@ -46,7 +64,8 @@ const void *registry_table(const char *symbol, unsigned i)
 {
     for (const GSList *library = libraries; library; library = library->next) {
         const void *table = dlsym(library->data, symbol);
-        if (table && i-- == 0) return table;
+        if (table && i-- == 0)
+            return table;
     }
     return NULL;
 }
@@ -60,7 +79,8 @@ static bool is_built_in(const char *metric)
 {
     for (size_t i = 0; metrics[i] && !registry_is_added(&metrics[i]->variant); i++)
         for (const MetricName *m = metrics[i]->names; m->name; m++)
-            if (strcmp(m->name, metric) == 0) return true;
+            if (strcmp(m->name, metric) == 0)
+                return true;
     return false;
 }
 
@@ -73,7 +93,8 @@ static void hidden_note(const MetricName *names)
 
 static bool metrics_add(const Metric *metric, GError **error)
 {
-    if (!added_metrics) added_metrics = g_hash_table_new(g_str_hash, g_str_equal);
+    if (!added_metrics)
+        added_metrics = g_hash_table_new(g_str_hash, g_str_equal);
     hidden_note(metric->names);
     for (const MetricName *m = metric->names; m->name; m++)
         if (!g_hash_table_insert(added_metrics, (void *)m->name, (void *)m))
@@ -91,7 +112,8 @@ static bool kind_add(const Category *category, const Variant *kind, GError **err
         bool added = wins ? registry_append(category, kind, error) : registry_add(category->section, kind, error);
         return added && metrics_add((const Metric *)kind, error);
     }
-    if (!wins) return registry_add(category->section, kind, error);
+    if (!wins)
+        return registry_add(category->section, kind, error);
     g_printerr("note: the %s '%s' of the plug-in is used in place of the built-in one\n", category->section,
                kind->name);
     registry_replace(category, present, kind);
@@ -103,11 +125,15 @@ static bool contract_check(const unsigned *contract, GError **error)
     if (!contract)
         return error_set(error, SIM_ERROR_FILE, "not a plug-in; add the line BANYAN_PLUGIN (core/variant.h)");
     if (*contract < CONTRACT_OLDEST)
-        return error_set(error, SIM_ERROR_FILE, "built for another version of banyan (contract %u; %d and later load); "
-                         "build it again", *contract, CONTRACT_OLDEST);
+        return error_set(error, SIM_ERROR_FILE,
+                         "built for another version of banyan (contract %u; %d and later load); "
+                         "build it again",
+                         *contract, CONTRACT_OLDEST);
     if (*contract > BANYAN_CONTRACT)
-        return error_set(error, SIM_ERROR_FILE, "built for another version of banyan, a newer one (contract %u; this "
-                         "program has %d); update banyan, or build the plug-in again", *contract, BANYAN_CONTRACT);
+        return error_set(error, SIM_ERROR_FILE,
+                         "built for another version of banyan, a newer one (contract %u; this "
+                         "program has %d); update banyan, or build the plug-in again",
+                         *contract, BANYAN_CONTRACT);
     return true;
 }
 
@@ -115,25 +141,29 @@ bool registry_add_kind(void *library, const char *section, const Variant *given,
 {
     const unsigned *contract = dlsym(library, "banyan_contract");
     const Variant *kind = descriptor_adopt(section, given, *contract, error);
-    if (!kind || !kind_add(category_of(section), kind, error)) return false;
+    if (!kind || !kind_add(category_of(section), kind, error))
+        return false;
     if (strcmp(section, "protocol") == 0) {
         hidden_note(((const Protocol *)kind)->counters);
         hidden_note(((const Protocol *)kind)->values);
     }
-    if (!g_slist_find(libraries, library)) libraries = g_slist_append(libraries, library);
+    if (!g_slist_find(libraries, library))
+        libraries = g_slist_append(libraries, library);
     return true;
 }
 
 bool registry_add_plugin(void *library, GError **error)
 {
     const unsigned *contract = dlsym(library, "banyan_contract");
-    if (!contract_check(contract, error) || !declared_names_check(error)) return false;
+    if (!contract_check(contract, error) || !declared_names_check(error))
+        return false;
     unsigned count = 0;
     for (const Category *category = categories; category->name; category++) {
         g_autofree char *symbol = g_strconcat("banyan_", category->name, NULL);
         /* The list can be read as a list of Variants, because each Protocol, Overlay, … starts with a Variant. */
         for (const Variant *const *list = dlsym(library, symbol); list && *list; list++, count++)
-            if (!registry_add_kind(library, category->section, *list, error)) return false;
+            if (!registry_add_kind(library, category->section, *list, error))
+                return false;
     }
     return count || error_set(error, SIM_ERROR_FILE, "contains nothing to load; add a list such as banyan_protocols");
 }

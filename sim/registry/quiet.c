@@ -13,11 +13,13 @@ Quiet quiet_begin(bool wanted)
 {
     Quiet quiet = { { -1, -1 } };
     int nowhere = wanted && registry_table("banyan_contract", 0) ? open("/dev/null", O_WRONLY | O_CLOEXEC) : -1;
-    if (nowhere < 0) return quiet;
+    if (nowhere < 0)
+        return quiet;
     (void)fflush(stdout);
     for (size_t i = 0; i < G_N_ELEMENTS(streams); i++) {
         quiet.saved[i] = fcntl(streams[i], F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
-        if (quiet.saved[i] >= 0) (void)dup2(nowhere, streams[i]);
+        if (quiet.saved[i] >= 0)
+            (void)dup2(nowhere, streams[i]);
     }
     close(nowhere);
     return quiet;
@@ -26,7 +28,8 @@ Quiet quiet_begin(bool wanted)
 void quiet_end(Quiet *quiet)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(streams); i++) {
-        if (quiet->saved[i] < 0) continue;
+        if (quiet->saved[i] < 0)
+            continue;
         (void)fflush(stdout);
         (void)dup2(quiet->saved[i], streams[i]);
         close(quiet->saved[i]);

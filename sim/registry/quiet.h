@@ -7,7 +7,9 @@
 #include <glib.h>
 #include <stdbool.h>
 
-typedef struct { int saved[2]; } Quiet;     /* copies of standard output and standard error; -1: unchanged */
+typedef struct {
+    int saved[2];
+} Quiet; /* copies of standard output and standard error; -1: unchanged */
 
 /* Does nothing if `wanted` is false, or if no plug-in is loaded. */
 Quiet quiet_begin(bool wanted);

@@ -29,8 +29,9 @@ static char *setting_text(const Samples *samples, guint variant, guint point)
 bool caution_has_topic(const Samples *samples, const char *topic)
 {
     g_autoptr(sqlite3_stmt) row = query_of_runs(
-        samples, "SELECT 1 FROM remark JOIN run ON run.id = remark.run WHERE topic = coalesce(?4, topic) AND "
-        QUERY_RUNS, topic);
+        samples,
+        "SELECT 1 FROM remark JOIN run ON run.id = remark.run WHERE topic = coalesce(?4, topic) AND " QUERY_RUNS,
+        topic);
     return row && sqlite3_step(row) == SQLITE_ROW;
 }
 
@@ -47,10 +48,12 @@ static const char topics[] =
 /* Adds the remarks that are notes, or the others. */
 static void add_remarks(const Samples *samples, bool notes, GPtrArray *cautions)
 {
-    if (!caution_has_topic(samples, NULL)) return;
+    if (!caution_has_topic(samples, NULL))
+        return;
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, topics, REMARK_CHANCE);
     while (row && cautions->len < TOPICS_MOST && sqlite3_step(row) == SQLITE_ROW) {
-        if (!g_str_has_prefix(query_text(row, 7), REMARK_NOTE) == notes) continue;
+        if (!g_str_has_prefix(query_text(row, 7), REMARK_NOTE) == notes)
+            continue;
         g_autofree char *valid = g_utf8_make_valid(query_text(row, 0), -1), *text = error_text(valid);
         int variant = samples_find(samples->variants, query_text(row, 1));
         int point = samples_find(samples->points, query_text(row, 2));
@@ -83,12 +86,16 @@ static void add_rare_crashes(const Samples *samples, GPtrArray *cautions)
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         guint v = i / samples->points->len, p = i % samples->points->len;
         const Doubt *doubt = doubt_of(samples, v, p);
-        if (!doubt->crashes) continue;
+        if (!doubt->crashes)
+            continue;
         g_autofree char *setting = setting_text(samples, v, p);
-        g_ptr_array_add(cautions, g_strdup_printf(
-            "%zu runs are too few%s%s: they have only %.0f crash%s, and a rare one can cost far more than the interval "
-            "shows.  Use at least %.0f replications.", samples_named(samples, v, p, "delivery_ratio").count,
-            *setting ? " for " : "", setting, doubt->crashes, doubt->crashes == 1 ? "" : "es", doubt->runs_needed));
+        g_ptr_array_add(
+            cautions,
+            g_strdup_printf(
+                "%zu runs are too few%s%s: they have only %.0f crash%s, and a rare one can cost far more than the interval "
+                "shows.  Use at least %.0f replications.",
+                samples_named(samples, v, p, "delivery_ratio").count, *setting ? " for " : "", setting, doubt->crashes,
+                doubt->crashes == 1 ? "" : "es", doubt->runs_needed));
         return;
     }
 }
@@ -100,17 +107,21 @@ char *caution_few_runs(const Samples *samples)
     for (guint i = 0; i < samples->variants->len * points; i++) {
         const Doubt *doubt = doubt_of(samples, i / points, i % points);
         settings += doubt->runs_needed > 0;
-        if (doubt->crashes && !warned) warned = doubt->runs_needed;
-        if (doubt->runs_needed <= needed) continue;
+        if (doubt->crashes && !warned)
+            warned = doubt->runs_needed;
+        if (doubt->runs_needed <= needed)
+            continue;
         needed = doubt->runs_needed;
         neediest = i;
     }
-    if (needed <= warned) return NULL;          /* the warning asks for enough */
+    if (needed <= warned)
+        return NULL; /* the warning asks for enough */
     g_autofree char *marked = caveat_setting(samples, neediest / points, neediest % points, "for");
     g_autofree char *setting = table_clean(marked);
     g_autoptr(GString) text = g_string_new("too few runs");
     g_string_append(text, setting);
-    if (settings > 1) g_string_append_printf(text, " (and %u more setting%s)", settings - 1, settings > 2 ? "s" : "");
+    if (settings > 1)
+        g_string_append_printf(text, " (and %u more setting%s)", settings - 1, settings > 2 ? "s" : "");
     return g_strdup_printf("%s: a rare failure can cost more than the intervals show; use %.0f replications", text->str,
                            needed);
 }
@@ -129,17 +140,20 @@ static void add_rounded(const Samples *samples, GPtrArray *notes)
 {
     for (guint m = 0; samples->keys->len == 1 && m < samples->metrics->len; m++) {
         const char *asked = samples_metric(samples, m);
-        if (!g_str_has_prefix(asked, "failure_") || !g_str_has_suffix(asked, "_share_asked")) continue;
+        if (!g_str_has_prefix(asked, "failure_") || !g_str_has_suffix(asked, "_share_asked"))
+            continue;
         g_autofree char *got = g_strndup(asked, strlen(asked) - strlen("_asked"));
         for (guint i = 1; i < samples->points->len; i++) {
             guint p = samples->order[i - 1], q = samples->order[i];
             Estimate first = samples_named(samples, 0, p, got), second = samples_named(samples, 0, q, got);
             bool same = first.count && first.least > 0 && first.least == second.most && first.most == second.least;
-            if (!same || samples_mean(samples, 0, p, m).value == samples_mean(samples, 0, q, m).value) continue;
+            if (!same || samples_mean(samples, 0, p, m).value == samples_mean(samples, 0, q, m).value)
+                continue;
             g_autofree char *one = sweep_phrase(samples, p), *other = sweep_phrase(samples, q);
             g_autofree char *share = measure_value("delivery_ratio", first.least);
             g_ptr_array_add(notes, g_strdup_printf("with %s and with %s, the same number fails, %s of all, because a "
-                                                   "share is rounded to whole nodes or links", one, other, share));
+                                                   "share is rounded to whole nodes or links",
+                                                   one, other, share));
             return;
         }
     }
@@ -151,7 +165,8 @@ GPtrArray *caution_notes(const Samples *samples)
     add_remarks(samples, true, notes);
     add_rounded(samples, notes);
     char *few_runs = caution_few_runs(samples);
-    if (few_runs) g_ptr_array_add(notes, few_runs);
+    if (few_runs)
+        g_ptr_array_add(notes, few_runs);
     return notes;
 }
 
@@ -169,7 +184,8 @@ GPtrArray *caution_remarks_of_run(const RunResult *result, const char *except)
     for (guint i = 0; i < result->remarks->len; i++) {
         const RemarkRow *row = &g_array_index(result->remarks, RemarkRow, i);
         g_autofree char *valid = g_utf8_make_valid(row->text, -1);
-        if (g_strcmp0(row->topic, except) != 0) g_ptr_array_add(remarks, error_text(valid));
+        if (g_strcmp0(row->topic, except) != 0)
+            g_ptr_array_add(remarks, error_text(valid));
     }
     return remarks;
 }
@@ -190,14 +206,16 @@ static char *too_many_nines(const Expect *expect, const Samples *samples, guint 
                                     : samples_mean(samples, variant, point, metric);
     double trials = samples_trials(samples, variant, point, metric);
     double bound = found.value == 1 ? statistics_without_miss(trials, SAMPLES_CONFIDENCE) : found.low;
-    if (!(trials > 0) || !(found.value >= expect->value) || !(bound < expect->value)) return NULL;
-    if (found.value < 1 && expect->value < 0.99) return NULL;          /* the table shows such an interval */
+    if (!(trials > 0) || !(found.value >= expect->value) || !(bound < expect->value))
+        return NULL;
+    if (found.value < 1 && expect->value < 0.99)
+        return NULL; /* the table shows such an interval */
     g_autofree char *setting = setting_text(samples, variant, point), *supported = nines_text(bound);
     g_autofree char *goal = format_number(expect->value);
-    g_autofree char *what = found.value == 1
-        ? g_strdup_printf("no miss in %.0f cases supports only %s %%, even if misses are independent", trials,
-                          supported)
-        : g_strdup_printf("the 95 %% confidence interval reaches down to %s %%", supported);
+    g_autofree char *what =
+        found.value == 1 ? g_strdup_printf("no miss in %.0f cases supports only %s %%, even if misses are independent",
+                                           trials, supported)
+                         : g_strdup_printf("the 95 %% confidence interval reaches down to %s %%", supported);
     /* The distance of the bound from the mean shrinks with the number of runs without a miss, else with its root. */
     double times = (found.value - bound) / (found.value - expect->value);
     double runs = ceil((double)found.count * (found.value == 1 ? log(bound) / log(expect->value) : times * times));
@@ -210,16 +228,20 @@ static char *doubt_about(const Expect *expect, const Plan *plan, const Samples *
 {
     int metric = samples_find(samples->metrics, expect->metric);
     bool at_least = expect->op == EXPECT_GE || expect->op == EXPECT_GT || expect->op == EXPECT_WITHIN;
-    if (metric < 0 || expect->against || !at_least || expect->value < 0.9 || expect->value >= 1) return NULL;
+    if (metric < 0 || expect->against || !at_least || expect->value < 0.9 || expect->value >= 1)
+        return NULL;
     for (uint32_t v = 0; v < plan->variant_count; v++) {
         int variant = samples_find(samples->variants, plan->variants[v]);
         for (uint32_t p = 0; variant >= 0 && p < plan->point_count; p++) {
-            if (!expectation_applies(expect, plan, v, p)) continue;
+            if (!expectation_applies(expect, plan, v, p))
+                continue;
             bool in_order = p < samples->points->len && strcmp(samples_point(samples, p), plan->points[p].json) == 0;
             int point = in_order ? (int)p : samples_find(samples->points, plan->points[p].json);
-            if (point < 0) continue;
+            if (point < 0)
+                continue;
             char *doubt = too_many_nines(expect, samples, (guint)variant, (guint)point, (guint)metric);
-            if (doubt) return doubt;
+            if (doubt)
+                return doubt;
         }
     }
     return NULL;
@@ -231,7 +253,8 @@ GPtrArray *caution_expectations(const Plan *plan, const Samples *samples)
     for (guint i = 0; i < plan->expects->len; i++) {
         const Expect *expect = plan->expects->pdata[i];
         g_autofree char *doubt = doubt_about(expect, plan, samples);
-        if (!doubt) continue;
+        if (!doubt)
+            continue;
         g_autofree char *line = g_strdup_printf("%s:%d: [expect %s] %s", plan->path, expect->line, expect->name, doubt);
         g_ptr_array_add(cautions, error_text(line));
     }

@@ -5,8 +5,8 @@
 #include "scenario/plan.h"
 #include "world/result.h"
 
-enum { CAUTIONS_SHOWN = 2 };            /* number of warnings that the overview has room for */
-enum { CAUTION_CRASHES = 100 };         /* so many crashes in all runs of a setting are enough */
+enum { CAUTIONS_SHOWN = 2 };    /* number of warnings that the overview has room for */
+enum { CAUTION_CRASHES = 100 }; /* so many crashes in all runs of a setting are enough */
 
 /* Returns the warnings as sentences (char *).  Free the array with g_ptr_array_unref(). */
 GPtrArray *caution_list(const Samples *samples);

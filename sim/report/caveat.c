@@ -10,12 +10,17 @@
 #include "report/table.h"
 
 /* Where a metric leaves out most. */
-typedef struct { const MetricCases *cases; double share; guint variant, point; } Worst;
+typedef struct {
+    const MetricCases *cases;
+    double share;
+    guint variant, point;
+} Worst;
 
 int caveat_share(const Samples *samples, const char *metric)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
-    if (!cases) return -1;
+    if (!cases)
+        return -1;
     g_autofree char *own = g_strconcat(cases->share, strchr(metric, '['), NULL);
     int found = samples_find(samples->metrics, own);
     return found >= 0 ? found : samples_find(samples->metrics, cases->share);
@@ -27,14 +32,17 @@ static Worst worst_of(const Samples *samples, guint metric)
     const char *name = samples_metric(samples, metric);
     Worst worst = { .cases = metric_cases(measure_find(name)), .share = 1 };
     int share = caveat_share(samples, name);
-    if (share < 0) worst.cases = NULL;
+    if (share < 0)
+        worst.cases = NULL;
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++) {
             guint count, runs;
-            if (!samples_of(samples, v, p, metric, &count)) continue;
+            if (!samples_of(samples, v, p, metric, &count))
+                continue;
             samples_of(samples, v, p, (guint)MAX(samples_find(samples->metrics, "events"), 0), &runs);
             double value = share < 0 ? (double)count / MAX(runs, 1) : samples_mean(samples, v, p, (guint)share).value;
-            if (value < worst.share) worst = (Worst){ worst.cases, value, v, p };
+            if (value < worst.share)
+                worst = (Worst){ worst.cases, value, v, p };
         }
     return worst;
 }
@@ -50,8 +58,10 @@ char *caveat_setting(const Samples *samples, guint variant, guint point, const c
 {
     g_autofree char *phrase = sweep_phrase(samples, point), *name = table_clean(samples_label(samples, variant));
     GString *out = g_string_new("");
-    if (samples->variants->len > 1) g_string_append_printf(out, " %s %s", preposition, name);
-    if (*phrase) g_string_append_printf(out, " with %s", phrase);
+    if (samples->variants->len > 1)
+        g_string_append_printf(out, " %s %s", preposition, name);
+    if (*phrase)
+        g_string_append_printf(out, " with %s", phrase);
     return g_string_free(out, FALSE);
 }
 
@@ -73,7 +83,8 @@ static char *text_of(const Samples *samples, guint metric, const Worst *worst)
 /* True if the delivery ratio is much lower because of nodes that went down while a publication was under way. */
 static bool counts_late_crashes(const Samples *samples, guint metric)
 {
-    if (strcmp(samples_metric(samples, metric), "delivery_ratio") != 0) return false;
+    if (strcmp(samples_metric(samples, metric), "delivery_ratio") != 0)
+        return false;
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++)
             if (samples_value(samples, v, p, "delivery_ratio_stayed") - samples_mean(samples, v, p, metric).value > 0.1)
@@ -88,8 +99,10 @@ char **caveat_list(const Samples *samples, const GArray *chosen)
     for (guint i = 0; i < chosen->len; i++) {
         guint metric = g_array_index(chosen, guint, i);
         Worst worst = worst_of(samples, metric);
-        if (worst.share >= (worst.cases ? worst.cases->enough : 1)) continue;
-        if (!g_hash_table_add(said, (gpointer)(worst.cases ? worst.cases->caveat : ""))) continue;
+        if (worst.share >= (worst.cases ? worst.cases->enough : 1))
+            continue;
+        if (!g_hash_table_add(said, (gpointer)(worst.cases ? worst.cases->caveat : "")))
+            continue;
         g_autofree char *text = text_of(samples, metric, &worst);
         g_strv_builder_add(list, text);
     }

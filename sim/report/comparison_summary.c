@@ -12,7 +12,7 @@ enum { MOST_LINES = 24, MOST_METRICS = 6, MOST_CAVEATS = 2 };
 typedef struct {
     const Samples *samples;
     guint against, metrics;
-    Finding *findings[MOST_METRICS];    /* the result of comparison_findings() for each metric */
+    Finding *findings[MOST_METRICS]; /* the result of comparison_findings() for each metric */
     Scale scales[MOST_METRICS];
 } Summary;
 
@@ -28,17 +28,21 @@ static int places_of(const Summary *summary, guint m, const guint *cells, guint 
         largest = fmax(largest, fabs(difference.value));
         whole &= !difference.count || difference.value == round(difference.value);
     }
-    if (!(largest > 0) || (whole && half == 0)) return 0;
+    if (!(largest > 0) || (whole && half == 0))
+        return 0;
     int places = 2 - (int)floor(log10(largest));
-    if (half > 0 && isfinite(half)) places = MIN(places, 1 - (int)floor(log10(half)));
+    if (half > 0 && isfinite(half))
+        places = MIN(places, 1 - (int)floor(log10(half)));
     return CLAMP(places, 0, 9);
 }
 
 static void add_cell(Table *table, const Finding *finding, Scale scale, int places)
 {
     Estimate difference = digits_scaled(finding->paired.difference, scale.factor);
-    if (!difference.count || finding_kind(finding) == FINDING_EQUAL) table_add(table, difference.count ? "0" : "–");
-    else table_printed(table, digits_signed(&difference, places), finding_mark(finding));
+    if (!difference.count || finding_kind(finding) == FINDING_EQUAL)
+        table_add(table, difference.count ? "0" : "–");
+    else
+        table_printed(table, digits_signed(&difference, places), finding_mark(finding));
 }
 
 /* Lists the values of the swept keys at a sweep point; if `point` is -1, their headings. */
@@ -67,7 +71,8 @@ static char *table_of(const Summary *summary, guint variants, guint points, guin
     int places[MOST_METRICS];
     for (guint m = 0; m < summary->metrics; m++) {
         Scale scale = summary->scales[m];
-        if (strcmp(scale.unit, "%") == 0) scale.unit = "points";
+        if (strcmp(scale.unit, "%") == 0)
+            scale.unit = "points";
         g_autofree char *heading = measure_heading(summary->findings[m]->metric, scale);
         table_column(table, 'r', heading, "");
         places[m] = places_of(summary, m, cells, rows);
@@ -103,7 +108,8 @@ static char *foot_of(const Samples *samples, const GArray *chosen, guint width)
     GString *out = g_string_new("");
     guint comparisons = (samples->variants->len - 1) * samples->points->len;
     g_auto(GStrv) caveats = caveat_list(samples, chosen);
-    for (guint i = 0; i < MOST_CAVEATS && caveats[i]; i++) layout_paragraph(out, caveats[i], width);
+    for (guint i = 0; i < MOST_CAVEATS && caveats[i]; i++)
+        layout_paragraph(out, caveats[i], width);
     g_autofree char *mean = g_strdup_printf("Mean difference in %u pairs of runs with its 95 %% confidence interval.",
                                             samples->replications);
     g_autofree char *holm = g_strdup_printf(", with Holm's correction for %u comparisons", comparisons);
@@ -111,7 +117,8 @@ static char *foot_of(const Samples *samples, const GArray *chosen, guint width)
     if (samples->replications > 1) {
         layout_paragraph(out, mean, width);
         layout_paragraph(out, test, width);
-    } else layout_paragraph(out, "With one replication a difference may be chance; add replications.", width);
+    } else
+        layout_paragraph(out, "With one replication a difference may be chance; add replications.", width);
     return g_string_free(out, FALSE);
 }
 
@@ -131,12 +138,14 @@ char *comparison_summary(const Samples *samples, guint against, const GArray *ch
         guint variants = MIN(others, room), points = room / variants;
         bool doubtful = false;
         g_autofree char *table = table_of(&summary, variants, points, width, &doubtful);
-        g_autofree char *part = variants * points < all ? g_strdup_printf("%u of %u rows.  ", variants * points, all)
-                                                        : g_strdup("");
+        g_autofree char *part =
+            variants * points < all ? g_strdup_printf("%u of %u rows.  ", variants * points, all) : g_strdup("");
         g_free(text);
-        text = g_strconcat(head, "\n", table, "\n", foot, doubtful ? FINDING_CHANCE_LEGEND "\n" : "", part,
-                           whole ? "Complete tables follow.\n" : "Complete tables: add --metric NAME or --all.\n", NULL);
+        text =
+            g_strconcat(head, "\n", table, "\n", foot, doubtful ? FINDING_CHANCE_LEGEND "\n" : "", part,
+                        whole ? "Complete tables follow.\n" : "Complete tables: add --metric NAME or --all.\n", NULL);
     }
-    for (guint m = 0; m < summary.metrics; m++) g_free(summary.findings[m]);
+    for (guint m = 0; m < summary.metrics; m++)
+        g_free(summary.findings[m]);
     return text;
 }

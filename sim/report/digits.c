@@ -4,12 +4,12 @@
 
 #include "report/measure.h"
 
-enum { DIGITS_MOST = 6 };           /* maximum number of significant digits of a mean */
+enum { DIGITS_MOST = 6 }; /* maximum number of significant digits of a mean */
 enum { PLACES_MOST = 30 };
 
 char *digits_format(const char *format, double value)
 {
-    char text[400];                     /* a double has at most 309 digits before the decimal point */
+    char text[400]; /* a double has at most 309 digits before the decimal point */
     return g_strdup(g_ascii_formatd(text, sizeof text, format, value));
 }
 
@@ -21,7 +21,8 @@ char *digits_fixed(double value, int places)
 
 char *digits_number(double value)
 {
-    if (isnan(value)) return g_strdup("–");
+    if (isnan(value))
+        return g_strdup("–");
     return digits_format(value == floor(value) && fabs(value) < 1e15 ? "%.0f" : "%.6g", value);
 }
 
@@ -52,7 +53,8 @@ static int places_of_half(double half)
 static int places_beside_zero(const Estimate *estimate, int places)
 {
     double gap = fmax(estimate->low, -estimate->high);
-    while (gap > 0 && gap * pow(10, places) < 1 && places < PLACES_MOST) places++;
+    while (gap > 0 && gap * pow(10, places) < 1 && places < PLACES_MOST)
+        places++;
     return places;
 }
 
@@ -63,7 +65,8 @@ static Printed with_exponent(const Estimate *estimate, int places)
     double value = estimate->value;
     char *number = fabs(value) < 1e-6 ? digits_format("%.3g", value) : digits_number(value);
     Printed printed = printed_with(number, estimate, places, with_minus);
-    if (!printed.around) return printed;
+    if (!printed.around)
+        return printed;
     g_autofree char *reach = digits_format("%.2g", half);
     g_free(printed.around);
     printed.around = g_strconcat("± ", reach, NULL);
@@ -81,18 +84,22 @@ static Printed printed_at(const Estimate *estimate, int places)
     int before = estimate->value ? (int)floor(log10(fabs(estimate->value))) + 1 : 0;
     bool many = places > DIGITS_MOST - MIN(before, DIGITS_MOST) && places > 0;
     bool tiny = estimate_half_width(estimate) < 1e-6 && fabs(estimate->value) < 1e-6;
-    if (many || tiny) return with_exponent(estimate, places);
+    if (many || tiny)
+        return with_exponent(estimate, places);
     return printed_with(digits_fixed(estimate->value, places), estimate, places, with_minus);
 }
 
 Printed digits_printed(const Estimate *estimate)
 {
     g_autofree char *plain = digits_number(estimate->value);
-    if (estimate->cut) return printed_alone(g_strconcat(">", plain, NULL));
-    if (!has_width(estimate)) return printed_alone(g_steal_pointer(&plain));
+    if (estimate->cut)
+        return printed_alone(g_strconcat(">", plain, NULL));
+    if (!has_width(estimate))
+        return printed_alone(g_steal_pointer(&plain));
     int places = places_of_half(estimate_half_width(estimate));
-    if (estimate->high != estimate->value) return printed_at(estimate, places);
-    double digit = pow(10, -places);            /* no miss was seen */
+    if (estimate->high != estimate->value)
+        return printed_at(estimate, places);
+    double digit = pow(10, -places); /* no miss was seen */
     g_autofree char *low = digits_fixed(floor(estimate->low / digit) * digit, places);
     return (Printed){ g_strdup(plain), NULL, g_strdup_printf("(%s to %s)", low, plain) };
 }
@@ -102,7 +109,8 @@ Printed digits_signed(const Estimate *estimate, int places)
     Printed printed;
     if (has_width(estimate)) {
         bool tiny = estimate_half_width(estimate) < 1e-6 && fabs(estimate->value) < 1e-6;
-        if (places < 0 || tiny) places = places_of_half(estimate_half_width(estimate));
+        if (places < 0 || tiny)
+            places = places_of_half(estimate_half_width(estimate));
         printed = printed_at(estimate, places_beside_zero(estimate, places));
     } else {
         bool vanishes = fabs(estimate->value) * pow(10, places) < 1;

@@ -10,10 +10,12 @@
 #include "scenario/metrics.h"
 #include "world/remark/note.h"
 
-enum { FEWEST_EVENTS = 4, WANTED_EVENTS = 10 };         /* costly failures that all runs of a setting can expect */
+enum { FEWEST_EVENTS = 4, WANTED_EVENTS = 10 }; /* costly failures that all runs of a setting can expect */
 
 /* What the runs of a setting have stored in the table `risk`; the numbers are means. */
-typedef struct { double runs, trees, second, third, cut_off, cuts; } Risks;
+typedef struct {
+    double runs, trees, second, third, cut_off, cuts;
+} Risks;
 
 /* Returns how many costly failures one run can expect; infinity if none matters.  For a tree this is the number of
  * equal failures that would give the damage its skewness. */
@@ -21,14 +23,15 @@ static double events_per_run(const Risks *risks, const Estimate *reached)
 {
     if (2 * risks->trees > risks->runs)
         return risks->third > 0 ? pow(risks->second, 3) / (risks->third * risks->third) : INFINITY;
-    double lost = risks->cut_off * reached->value;      /* a cut loses only what would have been delivered */
+    double lost = risks->cut_off * reached->value; /* a cut loses only what would have been delivered */
     return lost < fmax(0.001, (reached->value - reached->low) / 4) ? INFINITY : risks->cuts;
 }
 
 static double runs_needed(const Risks *risks, const Estimate *reached)
 {
     double events = events_per_run(risks, reached);
-    if (reached->count < 2 || !(events > 0) || (double)reached->count * events >= FEWEST_EVENTS) return 0;
+    if (reached->count < 2 || !(events > 0) || (double)reached->count * events >= FEWEST_EVENTS)
+        return 0;
     double runs = WANTED_EVENTS / events, unit = pow(10, floor(log10(runs)));
     return ceil(runs / unit - 1e-9) * unit;
 }
@@ -37,7 +40,8 @@ static double runs_needed(const Risks *risks, const Estimate *reached)
 static Doubt *doubt_in_row(const Samples *samples, sqlite3_stmt *row, guint *variant, guint *point)
 {
     int v = samples_find(samples->variants, query_text(row, 0)), p = samples_find(samples->points, query_text(row, 1));
-    if (v < 0 || p < 0) return NULL;
+    if (v < 0 || p < 0)
+        return NULL;
     *variant = (guint)v;
     *point = (guint)p;
     return &samples->doubts[*variant * samples->points->len + *point];
@@ -46,15 +50,17 @@ static Doubt *doubt_in_row(const Samples *samples, sqlite3_stmt *row, guint *var
 static void find_risks(const Samples *samples)
 {
     g_autoptr(sqlite3_stmt) row = query_of_runs(
-        samples, "SELECT variant, point, count(*), count(second), avg(second), avg(third), avg(cut_off), "
+        samples,
+        "SELECT variant, point, count(*), count(second), avg(second), avg(third), avg(cut_off), "
         "avg(cut_off * tries) FROM risk JOIN run ON run.id = risk.run WHERE " QUERY_RUNS " GROUP BY variant, point",
         NULL);
     while (row && sqlite3_step(row) == SQLITE_ROW) {
         guint variant, point;
         Doubt *doubt = doubt_in_row(samples, row, &variant, &point);
-        if (!doubt) continue;
-        Risks risks = { query_number(row, 2), query_number(row, 3), query_number(row, 4), query_number(row, 5),
-                        query_number(row, 6), query_number(row, 7) };
+        if (!doubt)
+            continue;
+        Risks risks = { query_number(row, 2), query_number(row, 3), query_number(row, 4),
+                        query_number(row, 5), query_number(row, 6), query_number(row, 7) };
         Estimate reached = samples_named(samples, variant, point, "delivery_ratio");
         doubt->runs_needed = runs_needed(&risks, &reached);
     }
@@ -62,13 +68,16 @@ static void find_risks(const Samples *samples)
 
 static void find_early_ends(const Samples *samples)
 {
-    g_autoptr(sqlite3_stmt) row = query_of_runs(
-        samples, "SELECT DISTINCT variant, point FROM remark JOIN run ON run.id = remark.run WHERE " QUERY_RUNS
-        " AND topic IN ('" REMARK_END "', '" REMARK_END_OVERLOADED "')", NULL);
+    g_autoptr(sqlite3_stmt) row =
+        query_of_runs(samples,
+                      "SELECT DISTINCT variant, point FROM remark JOIN run ON run.id = remark.run WHERE " QUERY_RUNS
+                      " AND topic IN ('" REMARK_END "', '" REMARK_END_OVERLOADED "')",
+                      NULL);
     while (row && sqlite3_step(row) == SQLITE_ROW) {
         guint variant, point;
         Doubt *doubt = doubt_in_row(samples, row, &variant, &point);
-        if (doubt) doubt->ended_early = true;
+        if (doubt)
+            doubt->ended_early = true;
     }
 }
 
@@ -79,7 +88,8 @@ static double crashes_of(const Samples *samples, const GArray *downs, guint vari
     for (guint i = 0; i < downs->len; i++) {
         guint count;
         const Sample *list = samples_of(samples, variant, point, g_array_index(downs, guint, i), &count);
-        for (guint r = 0; r < count; r++) crashes += list[r].value;
+        for (guint r = 0; r < count; r++)
+            crashes += list[r].value;
     }
     return crashes;
 }
@@ -88,12 +98,14 @@ static void find_few_crashes(const Samples *samples)
 {
     g_autoptr(GArray) downs = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint m = 0; m < samples->metrics->len; m++)
-        if (caution_counts_crashes(samples_metric(samples, m))) g_array_append_val(downs, m);
+        if (caution_counts_crashes(samples_metric(samples, m)))
+            g_array_append_val(downs, m);
     for (guint i = 0; downs->len && i < samples->variants->len * samples->points->len; i++) {
         guint v = i / samples->points->len, p = i % samples->points->len;
         Estimate reached = samples_named(samples, v, p, "delivery_ratio");
         double crashes = crashes_of(samples, downs, v, p);
-        if (!caution_few_crashes(&reached, crashes)) continue;
+        if (!caution_few_crashes(&reached, crashes))
+            continue;
         Doubt *doubt = &samples->doubts[i];
         double enough = ceil(CAUTION_CRASHES * (double)reached.count / crashes / 10) * 10;
         doubt->crashes = crashes;
@@ -104,8 +116,9 @@ static void find_few_crashes(const Samples *samples)
 const Doubt *doubt_of(const Samples *samples, guint variant, guint point)
 {
     static const Doubt none = { 0 };
-    if (variant >= samples->variants->len || point >= samples->points->len) return &none;
-    if (!samples->doubts) {             /* set first, because the searches ask for means, and so come here again */
+    if (variant >= samples->variants->len || point >= samples->points->len)
+        return &none;
+    if (!samples->doubts) { /* set first, because the searches ask for means, and so come here again */
         ((Samples *)samples)->doubts = g_new0(Doubt, (size_t)samples->variants->len * samples->points->len);
         find_risks(samples);
         find_few_crashes(samples);
@@ -118,7 +131,8 @@ const Doubt *doubt_of(const Samples *samples, guint variant, guint point)
 static bool is_cut(const Samples *samples, guint variant, guint point, const char *metric)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
-    if (!cases || !measure_is_time(metric) || strcmp(cases->share, "delivery_ratio") != 0) return false;
+    if (!cases || !measure_is_time(metric) || strcmp(cases->share, "delivery_ratio") != 0)
+        return false;
     g_autofree char *share = g_strconcat(cases->share, strchr(metric, '['), NULL);
     double reached = samples_named(samples, variant, point, share).value;
     return reached < (measure_is_tail(metric) ? 1 : cases->enough);
@@ -136,7 +150,8 @@ static bool has_in_most_runs(const Samples *samples, guint variant, guint point,
     int metric = metric_is_added(name) ? -1 : samples_find(samples->metrics, name);
     guint count = 0, positive = 0;
     const Sample *list = metric < 0 ? NULL : samples_of(samples, variant, point, (guint)metric, &count);
-    for (guint i = 0; i < count; i++) positive += list[i].value > 0;
+    for (guint i = 0; i < count; i++)
+        positive += list[i].value > 0;
     return 2 * positive > count;
 }
 

@@ -4,9 +4,9 @@
 #include "report/samples.h"
 
 typedef struct Doubt {
-    double crashes;             /* the crashes in all runs, if the results show that they are too few; else 0 */
-    double runs_needed;         /* the replications to use if the runs are too few; else 0 */
-    bool ended_early;           /* a run ended while publications were under way */
+    double crashes;     /* the crashes in all runs, if the results show that they are too few; else 0 */
+    double runs_needed; /* the replications to use if the runs are too few; else 0 */
+    bool ended_early;   /* a run ended while publications were under way */
 } Doubt;
 
 /* The doubts about a variant at a sweep point; they belong to `samples`. */

@@ -4,56 +4,90 @@
 #include <stdbool.h>
 #include <string.h>
 
-typedef struct { gunichar character; const char *latex; } Spelling;
+typedef struct {
+    gunichar character;
+    const char *latex;
+} Spelling;
 
 /* Characters that have a special meaning in LaTeX, or that its default fonts have under another name. */
 static const Spelling in_text[] = {
-    { '\\', "\\textbackslash{}" }, { '{', "\\{" }, { '}', "\\}" }, { '$', "\\$" }, { '&', "\\&" }, { '#', "\\#" },
-    { '%', "\\%" }, { '_', "\\_" }, { '^', "\\textasciicircum{}" }, { '~', "\\textasciitilde{}" },
-    { '<', "\\textless{}" }, { '>', "\\textgreater{}" }, { '|', "\\textbar{}" }, { '`', "\\textasciigrave{}" },
-    { '"', "{\\ttfamily\\symbol{34}}" }, { U'…', "\\ldots{}" }, { U'–', "--" }, { U'—', "---" }, { U'“', "``" },
-    { U'”', "''" }, { U'„', ",," }, { U'‘', "`" }, { U'’', "'" }, { U'§', "\\S{}" }, { U'°', "\\ensuremath{^\\circ}" },
-    { U'²', "\\ensuremath{^2}" }, { U'³', "\\ensuremath{^3}" }, { U'½', "1/2" }, { U'€', "EUR" }, { U'ı', "\\i{}" },
-    { U'¿', "?`" }, { U'¡', "!`" },
+    { '\\', "\\textbackslash{}" },
+    { '{', "\\{" },
+    { '}', "\\}" },
+    { '$', "\\$" },
+    { '&', "\\&" },
+    { '#', "\\#" },
+    { '%', "\\%" },
+    { '_', "\\_" },
+    { '^', "\\textasciicircum{}" },
+    { '~', "\\textasciitilde{}" },
+    { '<', "\\textless{}" },
+    { '>', "\\textgreater{}" },
+    { '|', "\\textbar{}" },
+    { '`', "\\textasciigrave{}" },
+    { '"', "{\\ttfamily\\symbol{34}}" },
+    { U'…', "\\ldots{}" },
+    { U'–', "--" },
+    { U'—', "---" },
+    { U'“', "``" },
+    { U'”', "''" },
+    { U'„', ",," },
+    { U'‘', "`" },
+    { U'’', "'" },
+    { U'§', "\\S{}" },
+    { U'°', "\\ensuremath{^\\circ}" },
+    { U'²', "\\ensuremath{^2}" },
+    { U'³', "\\ensuremath{^3}" },
+    { U'½', "1/2" },
+    { U'€', "EUR" },
+    { U'ı', "\\i{}" },
+    { U'¿', "?`" },
+    { U'¡', "!`" },
 };
 
 static const Spelling in_math[] = {
-    { U'±', "\\pm" }, { U'−', "-" }, { U'×', "\\times" }, { U'→', "\\rightarrow" }, { U'←', "\\leftarrow" },
-    { U'↔', "\\leftrightarrow" }, { U'≥', "\\geq" }, { U'≤', "\\leq" }, { U'≠', "\\neq" }, { U'≈', "\\approx" },
-    { U'µ', "\\mu" }, { U'·', "\\cdot" }, { U'•', "\\bullet" }, { U'∞', "\\infty" }, { U'✓', "\\surd" },
-    { U'✗', "\\times" }, { U'«', "\\ll" }, { U'»', "\\gg" }, { U'÷', "\\div" }, { U'√', "\\surd" },
-    { U'†', "\\dagger" }, { U'↑', "\\uparrow" },
+    { U'±', "\\pm" },         { U'−', "-" },           { U'×', "\\times" },
+    { U'→', "\\rightarrow" }, { U'←', "\\leftarrow" }, { U'↔', "\\leftrightarrow" },
+    { U'≥', "\\geq" },        { U'≤', "\\leq" },       { U'≠', "\\neq" },
+    { U'≈', "\\approx" },     { U'µ', "\\mu" },        { U'·', "\\cdot" },
+    { U'•', "\\bullet" },     { U'∞', "\\infty" },     { U'✓', "\\surd" },
+    { U'✗', "\\times" },      { U'«', "\\ll" },        { U'»', "\\gg" },
+    { U'÷', "\\div" },        { U'√', "\\surd" },      { U'†', "\\dagger" },
+    { U'↑', "\\uparrow" },
 };
 
 /* From α and from Α, in the order of Unicode. */
 static const char *const small_greek[] = {
-    "\\alpha", "\\beta", "\\gamma", "\\delta", "\\varepsilon", "\\zeta", "\\eta", "\\theta", "\\iota", "\\kappa",
-    "\\lambda", "\\mu", "\\nu", "\\xi", "o", "\\pi", "\\rho", "\\varsigma", "\\sigma", "\\tau", "\\upsilon", "\\varphi",
-    "\\chi", "\\psi", "\\omega",
+    "\\alpha", "\\beta",   "\\gamma",   "\\delta",  "\\varepsilon", "\\zeta", "\\eta",   "\\theta", "\\iota",
+    "\\kappa", "\\lambda", "\\mu",      "\\nu",     "\\xi",         "o",      "\\pi",    "\\rho",   "\\varsigma",
+    "\\sigma", "\\tau",    "\\upsilon", "\\varphi", "\\chi",        "\\psi",  "\\omega",
 };
 static const char *const capital_greek[] = {
-    "A", "B", "\\Gamma", "\\Delta", "E", "Z", "H", "\\Theta", "I", "K", "\\Lambda", "M", "N", "\\Xi", "O", "\\Pi", "P",
-    "\\Sigma", "\\Sigma", "T", "\\Upsilon", "\\Phi", "X", "\\Psi", "\\Omega",
+    "A",    "B", "\\Gamma", "\\Delta", "E",       "Z",       "H", "\\Theta",   "I",     "K", "\\Lambda", "M",       "N",
+    "\\Xi", "O", "\\Pi",    "P",       "\\Sigma", "\\Sigma", "T", "\\Upsilon", "\\Phi", "X", "\\Psi",    "\\Omega",
 };
 
 /* Combining accents that all font encodings of LaTeX have. */
 static const Spelling accents[] = {
-    { 0x300, "\\`" }, { 0x301, "\\'" }, { 0x302, "\\^" }, { 0x303, "\\~" }, { 0x304, "\\=" }, { 0x306, "\\u" },
-    { 0x307, "\\." }, { 0x308, "\\\"" }, { 0x30a, "\\r" }, { 0x30b, "\\H" }, { 0x30c, "\\v" }, { 0x323, "\\d" },
-    { 0x326, "\\c" }, { 0x327, "\\c" }, { 0x328, "\\c" },
+    { 0x300, "\\`" }, { 0x301, "\\'" }, { 0x302, "\\^" },  { 0x303, "\\~" }, { 0x304, "\\=" },
+    { 0x306, "\\u" }, { 0x307, "\\." }, { 0x308, "\\\"" }, { 0x30a, "\\r" }, { 0x30b, "\\H" },
+    { 0x30c, "\\v" }, { 0x323, "\\d" }, { 0x326, "\\c" },  { 0x327, "\\c" }, { 0x328, "\\c" },
 };
 
 static const char *spelling_of(const Spelling *table, size_t count, gunichar character)
 {
     for (size_t i = 0; i < count; i++)
-        if (table[i].character == character) return table[i].latex;
+        if (table[i].character == character)
+            return table[i].latex;
     return NULL;
 }
 
 static const char *math_of(gunichar character)
 {
-    if (character >= U'α' && character <= U'ω') return small_greek[character - U'α'];
-    if (character >= U'Α' && character <= U'Ω') return capital_greek[character - U'Α'];
+    if (character >= U'α' && character <= U'ω')
+        return small_greek[character - U'α'];
+    if (character >= U'Α' && character <= U'Ω')
+        return capital_greek[character - U'Α'];
     return spelling_of(in_math, G_N_ELEMENTS(in_math), character);
 }
 
@@ -68,9 +102,12 @@ static void append_character(GString *out, gunichar character)
 {
     const char *text = spelling_of(in_text, G_N_ELEMENTS(in_text), character), *math = math_of(character), *accent;
     gunichar base, mark;
-    if (text) g_string_append(out, text);
-    else if (math) g_string_append_printf(out, "\\ensuremath{%s}", math);
-    else if (is_usual(character)) g_string_append_unichar(out, character);
+    if (text)
+        g_string_append(out, text);
+    else if (math)
+        g_string_append_printf(out, "\\ensuremath{%s}", math);
+    else if (is_usual(character))
+        g_string_append_unichar(out, character);
     else if (g_unichar_decompose(character, &base, &mark) && g_unichar_get_script(base) != G_UNICODE_SCRIPT_CYRILLIC &&
              (accent = spelling_of(accents, G_N_ELEMENTS(accents), mark))) {
         g_string_append_printf(out, "%s{", accent);
@@ -87,9 +124,11 @@ void latex_append(GString *out, const char *text)
 {
     g_autofree char *composed = g_utf8_normalize(text, -1, G_NORMALIZE_NFC);
     /* After \\ and \item, these characters would belong to the command. */
-    if (*text == '[' || *text == '*') g_string_append(out, "{}");
+    if (*text == '[' || *text == '*')
+        g_string_append(out, "{}");
     for (const char *c = composed ? composed : ""; *c; c = g_utf8_next_char(c)) {
         append_character(out, g_utf8_get_char(c));
-        if (*c == '-' && c[1] == '-') g_string_append(out, "{}");       /* "--seed" must not get a dash */
+        if (*c == '-' && c[1] == '-')
+            g_string_append(out, "{}"); /* "--seed" must not get a dash */
     }
 }

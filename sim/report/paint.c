@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-#define LIGHTEST 125.0          /* greatest brightness of a text on white, from 0 to 255 */
+#define LIGHTEST 125.0 /* greatest brightness of a text on white, from 0 to 255 */
 
 /* page/base.css has the same colours, and plots/style.gp the first eight. */
 static const uint32_t colours[PAINTS][2] = {
@@ -28,7 +28,8 @@ Paint paint_of(guint number)
 Paint paint_of_variant(const Samples *samples, guint variant)
 {
     uint32_t rgb;
-    if (!samples_color(samples, variant, &rgb)) return paint_of(variant);
+    if (!samples_color(samples, variant, &rgb))
+        return paint_of(variant);
     double red = rgb >> 16, green = rgb >> 8 & 255, blue = rgb & 255;
     double shade = fmin(1, LIGHTEST / (0.299 * red + 0.587 * green + 0.114 * blue + 1));
     Paint paint = paint_with(variant, rgb,

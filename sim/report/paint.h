@@ -4,12 +4,12 @@
 #include "report/samples.h"
 
 typedef struct {
-    guint number;               /* from 0; also determines the dash and the mark */
-    bool own;                   /* the scenario has chosen the colour */
-    char line[8], name[8];      /* "#rrggbb" for lines and marks, and a colour for text that is readable on white */
+    guint number;          /* from 0; also determines the dash and the mark */
+    bool own;              /* the scenario has chosen the colour */
+    char line[8], name[8]; /* "#rrggbb" for lines and marks, and a colour for text that is readable on white */
 } Paint;
 
-enum { PAINTS = 12 };           /* number of different colours */
+enum { PAINTS = 12 }; /* number of different colours */
 
 Paint paint_of(guint number);
 Paint paint_of_variant(const Samples *samples, guint variant);

@@ -17,8 +17,9 @@ static char **among_inputs(sqlite3 *db)
     g_auto(GStrv) lines = g_strsplit(inputs ? inputs : "", "\n", -1);
     g_autoptr(GStrvBuilder) files = g_strv_builder_new();
     for (char **line = lines; *line; line++) {
-        const char *name = strchr(*line, ' ');          /* "SHA-256 NAME" */
-        if (!name || !(g_str_has_suffix(name, ".so") || g_str_has_suffix(name, ".py"))) continue;
+        const char *name = strchr(*line, ' '); /* "SHA-256 NAME" */
+        if (!name || !(g_str_has_suffix(name, ".so") || g_str_has_suffix(name, ".py")))
+            continue;
         g_autofree char *file = g_canonicalize_filename(name + 1, directory);
         g_strv_builder_add(files, file);
     }
@@ -46,7 +47,8 @@ char *plugin_options_in(sqlite3 *db, const char *directory)
 char *plugin_options_here(sqlite3 *db)
 {
     g_autofree char *directory = g_get_current_dir();
-    if (inputs_plugins) return options_of(inputs_plugins, directory);
+    if (inputs_plugins)
+        return options_of(inputs_plugins, directory);
     return db ? plugin_options_in(db, directory) : g_strdup("");
 }
 
@@ -54,6 +56,8 @@ bool plugins_are_named(sqlite3 *db, const char *results, GError **error)
 {
     g_autofree char *options = plugin_options_here(db);
     return inputs_plugins || !*options ||
-           error_set(error, SIM_ERROR_RESULT, "%s: these results were made with a plug-in, and Banyan loads one only "
-                     "if you name it; add%s", results, options);
+           error_set(error, SIM_ERROR_RESULT,
+                     "%s: these results were made with a plug-in, and Banyan loads one only "
+                     "if you name it; add%s",
+                     results, options);
 }

@@ -9,8 +9,8 @@
 /* Both intervals are "" if the mean is printed without one. */
 typedef struct {
     char *number;
-    char *around;               /* "± 6"; NULL if the interval is not symmetric */
-    char *range;                /* "(87 to 97)" */
+    char *around; /* "± 6"; NULL if the interval is not symmetric */
+    char *range;  /* "(87 to 97)" */
 } Printed;
 
 void printed_clear(Printed *printed);

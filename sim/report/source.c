@@ -20,12 +20,14 @@ void source_clear(ResultsSource *source)
 static bool is_scenario(const char *path)
 {
     static const char database[] = "SQLite format 3";
-    if (g_str_has_suffix(path, ".db")) return false;
+    if (g_str_has_suffix(path, ".db"))
+        return false;
     if (!g_file_test(path, G_FILE_TEST_IS_REGULAR))
         return g_str_has_suffix(path, ".ini") && !g_file_test(path, G_FILE_TEST_EXISTS);
     char start[sizeof database] = "";
     FILE *file = fopen(path, "rb");
-    if (!file) return false;
+    if (!file)
+        return false;
     size_t length = fread(start, 1, sizeof start, file);
     (void)fclose(file);
     return length != sizeof start || memcmp(start, database, sizeof start) != 0;
@@ -36,7 +38,8 @@ static char *default_results(const char *scenario)
 {
     g_autofree char *stem = g_path_get_basename(scenario), *beside = g_path_get_dirname(scenario);
     char *dot = strrchr(stem, '.');
-    if (dot && dot > stem) *dot = '\0';
+    if (dot && dot > stem)
+        *dot = '\0';
     g_autofree char *here = g_build_filename("results", stem, NULL), *there = g_build_filename(beside, here, NULL);
     bool only_there = !g_file_test(here, G_FILE_TEST_EXISTS) && g_file_test(there, G_FILE_TEST_EXISTS);
     return only_there ? g_steal_pointer(&there) : g_steal_pointer(&here);
@@ -48,7 +51,10 @@ static char *meta_text(sqlite3 *db, const char *key)
     return g_utf8_make_valid(value ? value : "", -1);
 }
 
-static int by_text(gconstpointer a, gconstpointer b) { return strcmp(*(char *const *)a, *(char *const *)b); }
+static int by_text(gconstpointer a, gconstpointer b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
 
 /* Returns the titles of the sections that affect runs.  Those of variants are sorted, because their order changes no
  * result.  Free the text. */
@@ -61,12 +67,14 @@ static char *sections_of(const char *text)
     GString *titles = g_string_new("");
     for (guint i = 0; file && i < file->sections->len; i++) {
         const Section *section = file->sections->pdata[i];
-        if (strcmp(section->kind, "variant") == 0) g_ptr_array_add(variants, (char *)section->title);
+        if (strcmp(section->kind, "variant") == 0)
+            g_ptr_array_add(variants, (char *)section->title);
         else if (section->name && section->type && section->type->affects_runs)
             g_string_append_printf(titles, "[%s]", section->title);
     }
     g_ptr_array_sort(variants, by_text);
-    for (guint i = 0; i < variants->len; i++) g_string_append_printf(titles, "[%s]", (char *)variants->pdata[i]);
+    for (guint i = 0; i < variants->len; i++)
+        g_string_append_printf(titles, "[%s]", (char *)variants->pdata[i]);
     return g_string_free(titles, FALSE);
 }
 
@@ -74,12 +82,14 @@ static char *sections_of(const char *text)
 static char *changes_of(sqlite3 *db, const Plan *plan, const char *set)
 {
     g_autofree char *hash = meta_text(db, "hash"), *text = meta_text(db, "scenario");
-    g_autofree char *inputs = database_meta(db, "inputs");      /* version 0.1.0 did not record them */
-    if (strcmp(hash, plan->hash) == 0) return g_strdup("");
+    g_autofree char *inputs = database_meta(db, "inputs"); /* version 0.1.0 did not record them */
+    if (strcmp(hash, plan->hash) == 0)
+        return g_strdup("");
     g_autofree char *settings = settings_difference(text, set, plan->text, set);
     g_autofree char *files = settings_changed_files(inputs ? inputs : plan->inputs, plan->inputs);
     g_autofree char *then = sections_of(text), *now = sections_of(plan->text);
-    if (*settings || *files || strcmp(then, now) == 0) return g_strconcat(settings, files, NULL);
+    if (*settings || *files || strcmp(then, now) == 0)
+        return g_strconcat(settings, files, NULL);
     return g_strdup("  sections were added, removed or reordered\n");
 }
 
@@ -88,28 +98,34 @@ bool source_find(ResultsSource *source, const char *argument, const char *result
     *source = (ResultsSource){ 0 };
     if (!is_scenario(argument)) {
         source->results = g_strdup(argument);
-        return !results || error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option",
-                                     argument);
+        return !results ||
+               error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option", argument);
     }
     source->results = results ? g_strdup(results) : default_results(argument);
     g_autofree char *file = layout_shell(argument), *place = layout_shell(source->results);
     g_autofree char *plugins = plugin_options_here(NULL);
     if (!g_file_test(source->results, G_FILE_TEST_EXISTS)) {
         g_autoptr(Plan) plan = plan_read(argument, NULL, error);
-        return plan && error_set(error, SIM_ERROR_FILE, "%s has no results in %s; start 'banyan run %s%s' first, or "
-                                 "name their directory with --results DIR", argument, source->results, file, plugins);
+        return plan && error_set(error, SIM_ERROR_FILE,
+                                 "%s has no results in %s; start 'banyan run %s%s' first, or "
+                                 "name their directory with --results DIR",
+                                 argument, source->results, file, plugins);
     }
     sqlite3 *db = database_read(source->results, error);
-    if (!db) return false;
+    if (!db)
+        return false;
     g_autofree char *set = meta_text(db, "overrides");
     g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
     g_autoptr(Plan) plan = plugins_are_named(db, source->results, error)
-                           ? plan_read(argument, (const char *const *)overrides, error) : NULL;
+                               ? plan_read(argument, (const char *const *)overrides, error)
+                               : NULL;
     g_autofree char *changes = plan ? changes_of(db, plan, set) : NULL;
     sqlite3_close(db);
-    if (!plan) return false;
+    if (!plan)
+        return false;
     if (*changes)
-        return error_set(error, SIM_ERROR_RESULT, "%s has results of other settings (- earlier, + now):\n%sstart "
+        return error_set(error, SIM_ERROR_RESULT,
+                         "%s has results of other settings (- earlier, + now):\n%sstart "
                          "'banyan run %s%s -o %s --fresh', or use %s in place of %s to see the earlier results",
                          source->results, changes, file, plugins, place, place, file);
     source->scenario = g_strdup(plan->text);

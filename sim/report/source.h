@@ -5,8 +5,8 @@
 #include <stdbool.h>
 
 typedef struct {
-    char *results;              /* a directory of results, or its results.db */
-    char *scenario;             /* text of the scenario file; NULL: use the text that is stored with the results */
+    char *results;  /* a directory of results, or its results.db */
+    char *scenario; /* text of the scenario file; NULL: use the text that is stored with the results */
 } ResultsSource;
 
 /* `argument` names results, or a scenario file.  The results of a scenario file are in the directory `results`; if that

@@ -9,7 +9,9 @@
 extern const Protocol gossipsub_plain, protocol_memberlist;
 
 /* The built-in metrics of each release.  This list is frozen: a release adds a row, and nothing else changes it. */
-static const struct { const char *release, *names; } released[] = {
+static const struct {
+    const char *release, *names;
+} released[] = {
     { COLUMNS_FIRST,
       "delivery_ratio delivery_ratio_at_send delivery_ratio_stayed delivery_ratio_all atomic_ratio deliveries "
       "publications publications_skipped publications_unmade latency_mean_ms latency_p50_ms latency_p90_ms "
@@ -55,7 +57,10 @@ static const struct { const char *release, *names; } released[] = {
 };
 
 /* What 0.4.0 has added to single protocols.  `gossipsub_plain` runs without a preset and the keys after it. */
-static const struct { const Protocol *protocol; const char *names; } added[] = {
+static const struct {
+    const Protocol *protocol;
+    const char *names;
+} added[] = {
     { &gossipsub_plain, "idontwants copies_saved send_queue_drops penalties graylisted mesh_degree mesh_sybils "
                         "mesh_outbound score_mean" },
     { &protocol_memberlist, "failed_probes refutations stream_messages known_members queued_broadcasts" },
@@ -68,27 +73,37 @@ static bool has_name(const char *names, const char *name)
 {
     size_t length = strlen(name);
     for (const char *at = names; length && (at = strstr(at, name)); at += length)
-        if ((at == names || at[-1] == ' ') && (!at[length] || at[length] == ' ')) return true;
+        if ((at == names || at[-1] == ' ') && (!at[length] || at[length] == ' '))
+            return true;
     return false;
 }
 
-bool column_is_first(const char *name) { return has_name(released[0].names, name); }
+bool column_is_first(const char *name)
+{
+    return has_name(released[0].names, name);
+}
 
 const char *column_release(const char *name)
 {
     const MetricName *metric = metric_find(name);
-    if (!metric || own_metric_find(name) || metric_is_added(metric->name)) return COLUMNS_FIRST;
+    if (!metric || own_metric_find(name) || metric_is_added(metric->name))
+        return COLUMNS_FIRST;
     for (size_t i = 0; i < G_N_ELEMENTS(released); i++)
-        if (has_name(released[i].names, metric->name)) return released[i].release;
-    g_autoptr(GPtrArray) declared = metrics_declared(true);     /* it lacks the metrics that are named after a section */
+        if (has_name(released[i].names, metric->name))
+            return released[i].release;
+    g_autoptr(GPtrArray) declared = metrics_declared(true); /* it lacks the metrics that are named after a section */
     return g_ptr_array_find(declared, metric, NULL) ? NULL : COLUMNS_FIRST;
 }
 
-int column_releases_compare(const char *a, const char *b) { return a && b ? strverscmp(a, b) : !a - !b; }
+int column_releases_compare(const char *a, const char *b)
+{
+    return a && b ? strverscmp(a, b) : !a - !b;
+}
 
 bool column_was_added(const char *name, const Protocol *running, bool has_graph)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(added); i++)
-        if (added[i].protocol == running && has_name(added[i].names, name)) return true;
+        if (added[i].protocol == running && has_name(added[i].names, name))
+            return true;
     return !has_graph && g_pattern_match_simple(ADDED_WITHOUT_GRAPH, name);
 }

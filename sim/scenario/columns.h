@@ -5,7 +5,7 @@
 #pragma once
 #include "protocol/protocol.h"
 
-#define COLUMNS_FIRST "0.3.0"           /* the first release that has promised the places of its columns */
+#define COLUMNS_FIRST "0.3.0" /* the first release that has promised the places of its columns */
 
 /* Returns the release that has added a metric, at least COLUMNS_FIRST; NULL for a built-in metric that no release has.
  * The user's metrics, and those that are named after a section, count as the first ones. */

@@ -10,13 +10,16 @@ static void key_write(const Plan *plan, Ini *setting, Section *section, const ch
 {
     Entry *old = section_entry(section, key);
     if (!value) {
-        if (old) g_array_remove_index(section->entries, (guint)(old - &g_array_index(section->entries, Entry, 0)));
+        if (old)
+            g_array_remove_index(section->entries, (guint)(old - &g_array_index(section->entries, Entry, 0)));
         return;
     }
     Entry entry = { g_string_chunk_insert_const(setting->strings, key),
                     g_string_chunk_insert_const(setting->strings, value), parts_new_line(plan->parts), LAYER_EDIT };
-    if (old) *old = entry;
-    else g_array_append_val(section->entries, entry);
+    if (old)
+        *old = entry;
+    else
+        g_array_append_val(section->entries, entry);
 }
 
 static void sets_follow(const Plan *plan, Ini *setting, const Edit *edit)
@@ -24,7 +27,8 @@ static void sets_follow(const Plan *plan, Ini *setting, const Edit *edit)
     g_autofree char *key = g_strconcat(edit->section, ".", edit->key, NULL);
     for (guint i = 0; i < setting->sections->len; i++) {
         Section *set = setting->sections->pdata[i];
-        if (section_borrows(set->type) && section_entry(set, key)) key_write(plan, setting, set, key, edit->value);
+        if (section_borrows(set->type) && section_entry(set, key))
+            key_write(plan, setting, set, key, edit->value);
     }
 }
 
@@ -34,15 +38,18 @@ static void edit_apply(const Plan *plan, Ini *setting, const Edit *edit)
     g_assert(wanted.type && wanted.type->affects_runs && wanted.type->named == (edit->name != NULL));
     Section *section = ini_section(setting, wanted.type, edit->name);
     if (!edit->key) {
-        if (section) g_ptr_array_remove(setting->sections, section);
+        if (section)
+            g_ptr_array_remove(setting->sections, section);
         return;
     }
     if (!section && edit->value) {
-        wanted.name = g_intern_string(edit->name);      /* the scenario may live longer than the setting */
+        wanted.name = g_intern_string(edit->name); /* the scenario may live longer than the setting */
         section = ini_add(setting, &wanted);
     }
-    if (section) key_write(plan, setting, section, edit->key, edit->value);
-    if (edit->in_sets) sets_follow(plan, setting, edit);
+    if (section)
+        key_write(plan, setting, section, edit->key, edit->value);
+    if (edit->in_sets)
+        sets_follow(plan, setting, edit);
 }
 
 Edited *plan_edit(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edits, size_t count)
@@ -50,12 +57,14 @@ Edited *plan_edit(const Plan *plan, uint32_t variant, uint32_t point, const Edit
     Edited *edited = g_new0(Edited, 1);
     edited->faults = faults_new(plan->path);
     edited->setting = layers_merge(plan->layers, variant, plan->points[point].values, edited->faults);
-    for (size_t i = 0; i < count; i++) edit_apply(plan, edited->setting, &edits[i]);
+    for (size_t i = 0; i < count; i++)
+        edit_apply(plan, edited->setting, &edits[i]);
     layers_check_edits(plan->layers, edited->setting, edited->faults);
     g_autofree char *directory = g_path_get_dirname(plan->path);
     parts_report_to(plan->parts, edited->faults);
     edited->scenario = scenario_make(edited->setting, plan->parts, edited->faults, directory);
-    if (!faults_count(edited->faults)) return edited;
+    if (!faults_count(edited->faults))
+        return edited;
     g_clear_pointer(&edited->scenario, scenario_free);
     parts_forget_faults(plan->parts);
     return edited;
@@ -63,7 +72,8 @@ Edited *plan_edit(const Plan *plan, uint32_t variant, uint32_t point, const Edit
 
 void edited_free(Edited *edited)
 {
-    if (!edited) return;
+    if (!edited)
+        return;
     g_clear_pointer(&edited->scenario, scenario_free);
     ini_free(edited->setting);
     faults_free(edited->faults);

@@ -6,16 +6,16 @@
 
 /* One change, such as { "protocol", NULL, "fanout", "8" }.  Keys and values have their usual spelling. */
 typedef struct {
-    const char *section, *name;         /* the two words of [section NAME]; `name` is NULL for [section] */
-    const char *key;                    /* NULL: the whole section is removed */
-    const char *value;                  /* NULL: the key is removed, so its default applies */
-    bool in_sets;                       /* the change also applies to the sections [nodes] that have this key */
+    const char *section, *name; /* the two words of [section NAME]; `name` is NULL for [section] */
+    const char *key;            /* NULL: the whole section is removed */
+    const char *value;          /* NULL: the key is removed, so its default applies */
+    bool in_sets;               /* the change also applies to the sections [nodes] that have this key */
 } Edit;
 
 typedef struct {
-    Scenario *scenario;                 /* NULL if there are faults */
-    Ini *setting;                       /* its sections and keys */
-    Faults *faults;                     /* read them with faults_at() */
+    Scenario *scenario; /* NULL if there are faults */
+    Ini *setting;       /* its sections and keys */
+    Faults *faults;     /* read them with faults_at() */
 } Edited;
 
 /* Applies the edits in their order.  They override the file, the variant, the sweep and --set.  A key adds its section

@@ -13,12 +13,17 @@
 enum { NAMES_SHOWN = 4 };
 
 /* The names that have no partner. */
-typedef struct { GString *first; uint32_t count; } Lonely;
+typedef struct {
+    GString *first;
+    uint32_t count;
+} Lonely;
 
 static void lonely_add(Lonely *lonely, const char *name)
 {
-    if (lonely->count < NAMES_SHOWN) g_string_append_printf(lonely->first, "%s'%s'", lonely->count ? ", " : "", name);
-    else if (lonely->count == NAMES_SHOWN) g_string_append(lonely->first, ", …");
+    if (lonely->count < NAMES_SHOWN)
+        g_string_append_printf(lonely->first, "%s'%s'", lonely->count ? ", " : "", name);
+    else if (lonely->count == NAMES_SHOWN)
+        g_string_append(lonely->first, ", …");
     lonely->count++;
 }
 
@@ -47,7 +52,8 @@ static uint32_t place_of(const Scenario *scenario, const Names *places, NodeId n
     uint32_t place = names_find(places, name);
     if (place == NODE_NONE && file && file->ids && strcmp(name, number) != 0)
         place = names_find(places, file->used->ids->pdata[node]);
-    if (place == NODE_NONE) lonely_add(lonely, name);
+    if (place == NODE_NONE)
+        lonely_add(lonely, name);
     return place;
 }
 
@@ -69,8 +75,10 @@ static void place_by_name(const Making *making, const Keys *keys)
     const OverlayFile *file = scenario_file(scenario);
     uint32_t places = scenario_network(scenario)->places(scenario->latency.config);
     if (!scenario_names(scenario) && !file && scenario->nodes > places) {
-        keys_fault(keys, "placement", "the nodes have only numbers, and there are %u nodes but %u places; use an "
-                   "overlay from a file with the names of the places, or placement = random", scenario->nodes, places);
+        keys_fault(keys, "placement",
+                   "the nodes have only numbers, and there are %u nodes but %u places; use an "
+                   "overlay from a file with the names of the places, or placement = random",
+                   scenario->nodes, places);
         return;
     }
     if (file && scenario->mesh.variant && file->used->nodes < scenario->nodes) {
@@ -81,9 +89,10 @@ static void place_by_name(const Making *making, const Keys *keys)
     Lonely lonely = { first, 0 };
     scenario->places = places_match(scenario, &lonely);
     if (lonely.count)
-        keys_fault(keys, "placement", "%u node%s no place of the same name, or several: %s; give each node's name to "
-                   "one place, or use placement = random", lonely.count, lonely.count == 1 ? " has" : "s have",
-                   first->str);
+        keys_fault(keys, "placement",
+                   "%u node%s no place of the same name, or several: %s; give each node's name to "
+                   "one place, or use placement = random",
+                   lonely.count, lonely.count == 1 ? " has" : "s have", first->str);
 }
 
 static void note_places(const Making *making, const OverlayFile *file)
@@ -93,14 +102,18 @@ static void note_places(const Making *making, const OverlayFile *file)
     const char *name = network->place_name ? network->place_name(scenario->latency.config, 0) : NULL;
     bool in_order = scenario->network.placement == PLACEMENT_IN_ORDER;
     const void *once = in_order ? (const void *)file->used : file;
-    if (!name || !*name || !parts_first(making->parts, scenario->latency.config, once)) return;
+    if (!name || !*name || !parts_first(making->parts, scenario->latency.config, once))
+        return;
     g_autoptr(GString) first = g_string_new(NULL);
     Lonely lonely = { first, 0 };
     g_autofree uint32_t *place = places_match(scenario, &lonely);
-    for (NodeId v = 0; v < file->used->nodes; v++) in_order = in_order && place[v] == v;
+    for (NodeId v = 0; v < file->used->nodes; v++)
+        in_order = in_order && place[v] == v;
     if (!lonely.count && !in_order)
-        file_note(file->path, "each node has the name of a place, but is not put there; to do so, write "
-                  "'placement = by-name' in [network]", "");
+        file_note(file->path,
+                  "each node has the name of a place, but is not put there; to do so, write "
+                  "'placement = by-name' in [network]",
+                  "");
 }
 
 /* ---- the delays of the links ---- */
@@ -119,10 +132,12 @@ static void note_delays(const Making *making, const OverlayFile *file)
     LinkAdvice advice;
     if (scenario_network(scenario)->after_overlay || scenario->mesh.variant || !file->used->columns->len ||
         network_reads(&scenario->latency, file->path) || !parts_first(making->parts, file, file) ||
-        !topology_advise(file->used, &advice) || !advice.delays) return;
+        !topology_advise(file->used, &advice) || !advice.delays)
+        return;
     g_autofree char *line = link_advice_text(&advice);
     g_autofree char *note = g_strdup_printf("the column '%s' is not used; to take the latencies from it, write "
-                                            "'latency = %s' in [network]", advice.column->name, line);
+                                            "'latency = %s' in [network]",
+                                            advice.column->name, line);
     g_autofree char *shown = error_text(note);
     file_note(file->path, shown, "");
 }
@@ -134,21 +149,24 @@ static void fit_trace(const Making *making, const Part *failure)
     const Scenario *scenario = making->scenario;
     const Keys *keys = making_keys(making, "failure", failure->name);
     ChurnTrace churn = churn_trace(failure->variant, failure->config);
-    if (!churn.trace) return;
+    if (!churn.trace)
+        return;
     g_autoptr(GString) first = g_string_new(NULL);
     Lonely lonely = { first, 0 };
     bool by_name = churn.mapping == MAPPING_BY_NAME, in_order = churn.mapping == MAPPING_IN_ORDER;
     for (uint32_t m = 0; churn.trace->names && m < churn.trace->nodes && (by_name || !lonely.count); m++) {
         NodeId node = scenario_node_named(scenario, churn.trace->names[m]);
-        if (node == NODE_NONE) lonely_add(&lonely, churn.trace->names[m]);
+        if (node == NODE_NONE)
+            lonely_add(&lonely, churn.trace->names[m]);
         in_order = in_order && node == m;
     }
     if (by_name && !churn.trace->names) {
         keys_fault(keys, "mapping", "the machines of this trace have no names; use mapping = sample or in-order");
     } else if (by_name && lonely.count) {
-        keys_fault(keys, "mapping", "%u machine%s of the trace %s no node of the same name, or several: %s; use the "
-                   "names or ids of the nodes, or mapping = sample", lonely.count, lonely.count == 1 ? "" : "s",
-                   lonely.count == 1 ? "has" : "have", first->str);
+        keys_fault(keys, "mapping",
+                   "%u machine%s of the trace %s no node of the same name, or several: %s; use the "
+                   "names or ids of the nodes, or mapping = sample",
+                   lonely.count, lonely.count == 1 ? "" : "s", lonely.count == 1 ? "has" : "have", first->str);
     } else if (!by_name && churn.trace->names && !lonely.count && !in_order) {
         g_auto(TableSource) source = { 0 };
         table_source_parse(&source, churn.path);
@@ -163,11 +181,18 @@ void fits_files(Making *making)
 {
     const Scenario *scenario = making->scenario;
     const OverlayFile *file = scenario_file(scenario);
-    if (!scenario->nodes) return;
-    for (guint i = 0; i < scenario->failures->len; i++) fit_trace(making, scenario->failures->pdata[i]);
-    if (!scenario->latency.config) return;
-    if (file) note_delays(making, file);
-    if (!scenario_network(scenario)->places) return;
-    if (scenario->network.placement == PLACEMENT_BY_NAME) place_by_name(making, making_keys(making, "network", NULL));
-    else if (file) note_places(making, file);
+    if (!scenario->nodes)
+        return;
+    for (guint i = 0; i < scenario->failures->len; i++)
+        fit_trace(making, scenario->failures->pdata[i]);
+    if (!scenario->latency.config)
+        return;
+    if (file)
+        note_delays(making, file);
+    if (!scenario_network(scenario)->places)
+        return;
+    if (scenario->network.placement == PLACEMENT_BY_NAME)
+        place_by_name(making, making_keys(making, "network", NULL));
+    else if (file)
+        note_places(making, file);
 }

@@ -9,7 +9,8 @@ void fits_topics(const Making *making, const Group *group)
     if (group->topics == PARAM_NO_COUNT) {
         static const char *const others[] = { "topics-per-node", "all-topics" };
         for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
-            if (keys_given(keys, others[i])) keys_fault(keys, others[i], "the group has no topics; add 'topics'");
+            if (keys_given(keys, others[i]))
+                keys_fault(keys, others[i], "the group has no topics; add 'topics'");
         return;
     }
     if (group->topics_per_node != PARAM_NO_COUNT && group->topics_per_node > group->topics)

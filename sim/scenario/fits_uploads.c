@@ -12,7 +12,8 @@ static uint32_t topics_each(const Scenario *scenario, const Part *workload)
 {
     Subject subject = { .scenario = scenario, .part = workload };
     Setting name = subject_setting(&subject, "group");
-    if (!name.param || name.param->type != PARAM_TEXT || !condition_holds(&subject, "to-topics = all")) return 1;
+    if (!name.param || name.param->type != PARAM_TEXT || !condition_holds(&subject, "to-topics = all"))
+        return 1;
     for (guint i = 0; i < scenario->groups->len; i++) {
         const Group *group = scenario->groups->pdata[i];
         if (g_strcmp0(group->name, *(char *const *)name.field) == 0 && group->topics != PARAM_NO_COUNT)
@@ -28,8 +29,10 @@ static double workloads_rate(const Scenario *scenario)
     for (guint i = 0; i < scenario->workloads->len; i++) {
         const Part *part = scenario->workloads->pdata[i];
         const Workload *workload = (const Workload *)part->variant;
-        if (!part->config) return NAN;
-        if (workload->rate) sum += workload->rate(part->config) * topics_each(scenario, part);
+        if (!part->config)
+            return NAN;
+        if (workload->rate)
+            sum += workload->rate(part->config) * topics_each(scenario, part);
     }
     return sum;
 }
@@ -39,7 +42,8 @@ static const Part *overlay_by_upload(const Scenario *scenario)
 {
     const Part *const parts[] = { &scenario->overlay, &scenario->mesh };
     for (size_t i = 0; i < G_N_ELEMENTS(parts); i++)
-        if (parts[i]->config && ((const Overlay *)parts[i]->variant)->upload_per_child) return parts[i];
+        if (parts[i]->config && ((const Overlay *)parts[i]->variant)->upload_per_child)
+            return parts[i];
     return NULL;
 }
 
@@ -47,26 +51,32 @@ static bool protocol_by_upload(const Scenario *scenario)
 {
     const Part *part;
     for (guint i = 0; (part = scenario_protocol_part(scenario, i)); i++)
-        if (part->config && part_has_trait(scenario, part, TRAIT_DEGREE_BY_UPLOAD)) return true;
+        if (part->config && part_has_trait(scenario, part, TRAIT_DEGREE_BY_UPLOAD))
+            return true;
     return false;
 }
 
 void fits_uploads(Making *making)
 {
     Scenario *scenario = making->scenario;
-    if (!scenario->overlay.config) return;
+    if (!scenario->overlay.config)
+        return;
     const Part *overlay = overlay_by_upload(scenario);
-    if (!overlay && !protocol_by_upload(scenario)) return;
+    if (!overlay && !protocol_by_upload(scenario))
+        return;
     double rate = workloads_rate(scenario);
     if (overlay)
         scenario->upload_per_child = ((const Overlay *)overlay->variant)->upload_per_child(overlay->config, rate);
     else
         scenario->upload_per_child = rate / CHILDREN_USE;
-    if (scenario->upload_per_child != 0) return;
+    if (scenario->upload_per_child != 0)
+        return;
     if (overlay)
-        keys_fault(making_keys(making, "overlay", NULL), "rate", "'rate' is missing, and no workload is a stream with "
+        keys_fault(making_keys(making, "overlay", NULL), "rate",
+                   "'rate' is missing, and no workload is a stream with "
                    "a rate; add the bandwidth that one child needs, such as rate = 1 Mbit/s");
     else
-        keys_fault(making_keys(making, "protocol", NULL), "max-degree", "'upload' needs a stream, but no workload has "
+        keys_fault(making_keys(making, "protocol", NULL), "max-degree",
+                   "'upload' needs a stream, but no workload has "
                    "a rate; use a number, or several publications with an interval");
 }

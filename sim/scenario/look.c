@@ -5,29 +5,37 @@
 
 #include "core/error.h"
 
-enum { NARROWEST = 50, LOWEST = 30, LARGEST = 1000 };       /* limits of the size of a figure, mm */
+enum { NARROWEST = 50, LOWEST = 30, LARGEST = 1000 }; /* limits of the size of a figure, mm */
 
 /* The colours have the same values as in CSS. */
-static const struct { const char *name; uint32_t rgb; } colors[] = {
-    { "black", 0x000000 }, { "blue", 0x0000ff }, { "brown", 0xa52a2a }, { "crimson", 0xdc143c }, { "cyan", 0x00ffff },
-    { "darkblue", 0x00008b }, { "darkgreen", 0x006400 }, { "darkorange", 0xff8c00 }, { "darkred", 0x8b0000 },
-    { "gold", 0xffd700 }, { "gray", 0x808080 }, { "green", 0x008000 }, { "grey", 0x808080 }, { "indigo", 0x4b0082 },
-    { "magenta", 0xff00ff }, { "maroon", 0x800000 }, { "navy", 0x000080 }, { "olive", 0x808000 },
-    { "orange", 0xffa500 }, { "pink", 0xffc0cb }, { "purple", 0x800080 }, { "red", 0xff0000 },
-    { "steelblue", 0x4682b4 }, { "teal", 0x008080 }, { "violet", 0xee82ee }, { "yellow", 0xffff00 },
+static const struct {
+    const char *name;
+    uint32_t rgb;
+} colors[] = {
+    { "black", 0x000000 },   { "blue", 0x0000ff },     { "brown", 0xa52a2a },     { "crimson", 0xdc143c },
+    { "cyan", 0x00ffff },    { "darkblue", 0x00008b }, { "darkgreen", 0x006400 }, { "darkorange", 0xff8c00 },
+    { "darkred", 0x8b0000 }, { "gold", 0xffd700 },     { "gray", 0x808080 },      { "green", 0x008000 },
+    { "grey", 0x808080 },    { "indigo", 0x4b0082 },   { "magenta", 0xff00ff },   { "maroon", 0x800000 },
+    { "navy", 0x000080 },    { "olive", 0x808000 },    { "orange", 0xffa500 },    { "pink", 0xffc0cb },
+    { "purple", 0x800080 },  { "red", 0xff0000 },      { "steelblue", 0x4682b4 }, { "teal", 0x008080 },
+    { "violet", 0xee82ee },  { "yellow", 0xffff00 },
 };
 
 bool look_color(const char *text, uint32_t *rgb, GError **error)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(colors); i++)
-        if (g_ascii_strcasecmp(text, colors[i].name) == 0) return *rgb = colors[i].rgb, true;
+        if (g_ascii_strcasecmp(text, colors[i].name) == 0)
+            return *rgb = colors[i].rgb, true;
     const char *digits = *text == '#' ? text + 1 : text;
     size_t count = strspn(digits, "0123456789abcdefABCDEF");
     if (digits[count] || (count != 6 && (count != 3 || digits == text)))
-        return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a colour; write for example #d95f02, or a name such "
-                         "as black, gray, blue, green, purple or teal", text);
+        return error_set(error, SIM_ERROR_SYNTAX,
+                         "'%s' is not a colour; write for example #d95f02, or a name such "
+                         "as black, gray, blue, green, purple or teal",
+                         text);
     *rgb = 0;
-    for (size_t i = 0; i < 6; i++) *rgb = *rgb << 4 | (uint32_t)g_ascii_xdigit_value(digits[i * count / 6]);
+    for (size_t i = 0; i < 6; i++)
+        *rgb = *rgb << 4 | (uint32_t)g_ascii_xdigit_value(digits[i * count / 6]);
     return true;
 }
 
@@ -35,14 +43,16 @@ bool look_color(const char *text, uint32_t *rgb, GError **error)
 bool look_value(const char *text, double *value, Unit *unit)
 {
     *unit = UNIT_NONE;
-    if (parse_number(text, value, NULL)) return true;
+    if (parse_number(text, value, NULL))
+        return true;
     if (g_str_has_suffix(text, "%")) {
         g_autofree char *number = g_strndup(text, strlen(text) - 1);
         *unit = UNIT_SHARE;
         return parse_number(number, value, NULL) && (*value /= 100, true);
     }
     for (*unit = UNIT_TIME; *unit <= UNIT_RATE; (*unit)++)
-        if (parse_quantity(text + (*text == '-'), *unit, value, NULL)) return *value *= *text == '-' ? -1 : 1, true;
+        if (parse_quantity(text + (*text == '-'), *unit, value, NULL))
+            return *value *= *text == '-' ? -1 : 1, true;
     return false;
 }
 
@@ -52,26 +62,36 @@ bool look_range(const char *text, LookRange *range, GError **error)
     Unit first = UNIT_NONE;
     bool valid = g_strv_length(ends) == 2 && look_value(g_strstrip(ends[0]), &range->low, &first) &&
                  look_value(g_strstrip(ends[1]), &range->high, &range->unit);
-    if (valid && first == UNIT_NONE && range->unit != UNIT_NONE) {      /* as in "90 .. 100 %" */
+    if (valid && first == UNIT_NONE && range->unit != UNIT_NONE) { /* as in "90 .. 100 %" */
         g_autofree char *whole = g_strconcat(ends[0], ends[1] + strspn(ends[1], "+-.0123456789"), NULL);
         valid = look_value(whole, &range->low, &first);
     }
     if (!valid || first != range->unit)
-        return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a range; write for example 0 .. 8, 90 %% .. 100 %% or "
-                         "0 ms .. 2 s", text);
-    if (range->low < range->high && range->high - range->low < 1e30) return true;
+        return error_set(error, SIM_ERROR_SYNTAX,
+                         "'%s' is not a range; write for example 0 .. 8, 90 %% .. 100 %% or "
+                         "0 ms .. 2 s",
+                         text);
+    if (range->low < range->high && range->high - range->low < 1e30)
+        return true;
     return error_set(error, SIM_ERROR_RANGE, "'%s' is empty or too wide; write the smaller number first", text);
 }
 
 /* Reads a length in mm.  *unit is the length of the unit if the text has none; it is set if the text has one. */
 static bool read_length(const char *text, double *unit, double *length)
 {
-    static const struct { const char *name; double mm; } units[] = {
-        { "mm", 1 }, { "cm", 10 }, { "in", 25.4 }, { "pt", 25.4 / 72 },
+    static const struct {
+        const char *name;
+        double mm;
+    } units[] = {
+        { "mm", 1 },
+        { "cm", 10 },
+        { "in", 25.4 },
+        { "pt", 25.4 / 72 },
     };
     g_autofree char *number = g_strstrip(g_strdup(text));
     for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
-        if (!g_str_has_suffix(number, units[i].name)) continue;
+        if (!g_str_has_suffix(number, units[i].name))
+            continue;
         number[strlen(number) - 2] = '\0';
         *unit = units[i].mm;
         break;
@@ -82,15 +102,19 @@ static bool read_length(const char *text, double *unit, double *length)
 bool look_size(const char *text, double *width, double *height, GError **error)
 {
     *height = 0;
-    if (strcmp(text, "1 column") == 0) return *width = 85, true;
-    if (strcmp(text, "2 columns") == 0) return *width = 175, true;
+    if (strcmp(text, "1 column") == 0)
+        return *width = 85, true;
+    if (strcmp(text, "2 columns") == 0)
+        return *width = 175, true;
     g_auto(GStrv) parts = g_regex_split_simple("[x×,]", text, 0, 0);
     guint count = g_strv_length(parts);
     double unit = 0;
     if (!count || count > 2 || (count == 2 && !read_length(parts[1], &unit, height)) ||
         !read_length(parts[0], &unit, width))
-        return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a size; write for example 120 x 60 mm, 3.3 in or "
-                         "2 columns", text);
+        return error_set(error, SIM_ERROR_SYNTAX,
+                         "'%s' is not a size; write for example 120 x 60 mm, 3.3 in or "
+                         "2 columns",
+                         text);
     if (*width >= NARROWEST && *width <= LARGEST && (count == 1 || *height >= LOWEST) && *height <= LARGEST)
         return true;
     return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use %d x %d mm to %d x %d mm", text, NARROWEST,
@@ -104,9 +128,11 @@ static bool read_mark(const char *text, LookMark *mark)
         number++;
     g_autofree char *name = g_strstrip(g_strndup(text, (gsize)(number - text)));
     mark->on_x = strcmp(name, "at") == 0 || g_str_has_suffix(name, " at");
-    if (mark->on_x) name[strlen(name) - 2] = '\0';
+    if (mark->on_x)
+        name[strlen(name) - 2] = '\0';
     g_strchomp(name);
-    if (g_str_has_suffix(name, ":")) name[strlen(name) - 1] = '\0';
+    if (g_str_has_suffix(name, ":"))
+        name[strlen(name) - 1] = '\0';
     mark->floor = g_str_has_suffix(name, "physical limit");
     mark->name = g_intern_string(name);
     mark->written = g_intern_string(number);
@@ -121,12 +147,19 @@ GArray *look_marks(const char *text, bool *automatic, GError **error)
     *automatic = false;
     for (char **item = items; *item; item++) {
         LookMark mark;
-        if (strcmp(*item, "auto") == 0) *automatic = true;
-        else if (read_mark(*item, &mark)) g_array_append_val(marks, mark);
-        else return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a mark; write auto, no, or a name and a value, "
-                              "such as goal 400 ms", *item), NULL;
+        if (strcmp(*item, "auto") == 0)
+            *automatic = true;
+        else if (read_mark(*item, &mark))
+            g_array_append_val(marks, mark);
+        else
+            return error_set(error, SIM_ERROR_SYNTAX,
+                             "'%s' is not a mark; write auto, no, or a name and a value, "
+                             "such as goal 400 ms",
+                             *item),
+                   NULL;
     }
-    if (marks->len <= MOST) return g_steal_pointer(&marks);
+    if (marks->len <= MOST)
+        return g_steal_pointer(&marks);
     return error_set(error, SIM_ERROR_RANGE, "%u marks are too many; use at most %d", marks->len, MOST), NULL;
 }
 

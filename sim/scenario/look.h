@@ -7,8 +7,8 @@
 bool look_color(const char *text, uint32_t *rgb, GError **error);
 
 typedef struct {
-    double low, high;           /* in the base unit of `unit` (core/units.h) */
-    Unit unit;                  /* UNIT_NONE: the numbers have no unit */
+    double low, high; /* in the base unit of `unit` (core/units.h) */
+    Unit unit;        /* UNIT_NONE: the numbers have no unit */
 } LookRange;
 
 /* Reads a range such as "0 .. 8", "90 .. 100 %" or "10 ms .. 1 s". */
@@ -25,8 +25,8 @@ typedef struct {
     const char *name, *written; /* "goal" and "400 ms"; never freed */
     double value;               /* in the base unit of `unit` */
     Unit unit;
-    bool on_x;                  /* the name ends with "at" */
-    bool floor;                 /* the name ends with "physical limit" */
+    bool on_x;  /* the name ends with "at" */
+    bool floor; /* the name ends with "physical limit" */
 } LookMark;
 
 /* Reads the key `marks`.  Returns its lines (an array of LookMark), and sets *automatic if it has the word "auto". */

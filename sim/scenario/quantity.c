@@ -8,9 +8,12 @@
 #include "scenario/own/own.h"
 
 #define USE(stage, words, thing) \
-    { stage "_use", words, PER_NODE, IN_DISTRIBUTION, stage "_use_mean", 1, .yields = true, .most = stage "_use_max", \
-      .limit = 1, .share_of = "the " thing, .needs = "a limit of the " thing " in [network]", \
-      .about = "100\u00a0% is what the " thing " of the node can do; above this, its queue grows." }
+    { \
+        stage "_use", words, PER_NODE, IN_DISTRIBUTION, stage "_use_mean", 1, \
+            .yields = true, .most = stage "_use_max", .limit = 1, .share_of = "the " thing, \
+            .needs = "a limit of the " thing " in [network]", \
+            .about = "100\u00a0% is what the " thing " of the node can do; above this, its queue grows." \
+    }
 
 static const Quantity quantities[] = {
     { "latency", "latency", PER_DELIVERY, IN_HISTOGRAM, "latency_mean_ms", 1e-6, .of_expected = true,
@@ -31,7 +34,8 @@ static const Quantity quantities[] = {
                "the end of a run count.",
       .needs = "shape = yes in [record]" },
     { "load", "messages sent per node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .most = "load_max" },
-    USE("upload", "upload needed", "uplink"), USE("download", "download needed", "downlink"),
+    USE("upload", "upload needed", "uplink"),
+    USE("download", "download needed", "downlink"),
     USE("processor", "processor time needed", "processor"),
     { "expected", "publications for a node", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true },
     { "delivered", "publications that a node received", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true },
@@ -45,7 +49,8 @@ static const Quantity quantities[] = {
 const Quantity *quantity_find(const char *name)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(quantities); i++)
-        if (g_strcmp0(quantities[i].name, name) == 0) return &quantities[i];
+        if (g_strcmp0(quantities[i].name, name) == 0)
+            return &quantities[i];
     return NULL;
 }
 
@@ -54,7 +59,8 @@ const Quantity *quantity_of_metric(const char *metric)
     for (const Quantity *quantity = quantities; quantity < quantities + G_N_ELEMENTS(quantities); quantity++) {
         const char *const sums[] = { quantity->like, quantity->median, quantity->p99, quantity->most };
         for (size_t i = 0; i < G_N_ELEMENTS(sums); i++)
-            if (g_strcmp0(sums[i], metric) == 0) return quantity;
+            if (g_strcmp0(sums[i], metric) == 0)
+                return quantity;
     }
     return NULL;
 }
@@ -64,7 +70,8 @@ static GPtrArray *known_measures(void)
 {
     GPtrArray *all = g_ptr_array_new();
     for (guint i = 0; protocols[i]; i++)
-        for (const MetricName *m = protocols[i]->measures; m && m->name; m++) g_ptr_array_add(all, (gpointer)m);
+        for (const MetricName *m = protocols[i]->measures; m && m->name; m++)
+            g_ptr_array_add(all, (gpointer)m);
     for (guint i = 0; overlays[i]; i++)
         for (const MetricName *m = overlays[i]->live ? overlays[i]->live->measures : NULL; m && m->name; m++)
             g_ptr_array_add(all, (gpointer)m);
@@ -78,19 +85,28 @@ Quantity quantity_of_measure(const char *name)
     const char *label = words;
     for (guint i = 0; i < known->len; i++) {
         const MetricName *measure = known->pdata[i];
-        if (strcmp(measure->name, name) == 0 && measure->label) label = measure->label;
+        if (strcmp(measure->name, name) == 0 && measure->label)
+            label = measure->label;
     }
-    return (Quantity){ g_intern_string(name), g_intern_string(label), PER_VALUE, IN_DISTRIBUTION,
-                       measure_metric(name, MEASURE_MEAN), 1, .median = measure_metric(name, MEASURE_P50),
-                       .p99 = measure_metric(name, MEASURE_P99), .most = measure_metric(name, MEASURE_MAX) };
+    return (Quantity){ g_intern_string(name),
+                       g_intern_string(label),
+                       PER_VALUE,
+                       IN_DISTRIBUTION,
+                       measure_metric(name, MEASURE_MEAN),
+                       1,
+                       .median = measure_metric(name, MEASURE_P50),
+                       .p99 = measure_metric(name, MEASURE_P99),
+                       .most = measure_metric(name, MEASURE_MAX) };
 }
 
 char **quantity_names(void)
 {
     g_autoptr(GStrvBuilder) names = g_strv_builder_new();
     g_autoptr(GPtrArray) measures = known_measures();
-    for (size_t i = 0; i < G_N_ELEMENTS(quantities); i++) g_strv_builder_add(names, quantities[i].name);
-    for (guint i = 0; i < measures->len; i++) g_strv_builder_add(names, ((MetricName *)measures->pdata[i])->name);
+    for (size_t i = 0; i < G_N_ELEMENTS(quantities); i++)
+        g_strv_builder_add(names, quantities[i].name);
+    for (guint i = 0; i < measures->len; i++)
+        g_strv_builder_add(names, ((MetricName *)measures->pdata[i])->name);
     return g_strv_builder_end(names);
 }
 
@@ -103,12 +119,17 @@ const char *quantity_things(const Quantity *quantity)
 /* ---- over time ---- */
 
 #define UPLINK_QUEUE(which) \
-    { COURSE_SAMPLED, "latency_mean_ms", which " queue of an uplink", \
-      "A queue is measured by the time that its uplink needs to send it; nodes that are down do not count.", \
-      "a limit of the upload in [network], and this section in the file when it runs; use --fresh" }
+    { \
+        COURSE_SAMPLED, "latency_mean_ms", which " queue of an uplink", \
+            "A queue is measured by the time that its uplink needs to send it; nodes that are down do not count.", \
+            "a limit of the upload in [network], and this section in the file when it runs; use --fresh" \
+    }
 
 /* The series that a run samples from its counters and queues. */
-static const struct { const char *name; Course course; } courses[] = {
+static const struct {
+    const char *name;
+    Course course;
+} courses[] = {
     { "available", { COURSE_SAMPLED, "available_mean", .label = "nodes up" } },
     { "connected", { COURSE_SAMPLED, "connected_mean", .label = "nodes in the largest connected part" } },
     { "messages", { COURSE_COUNTED, .like = "messages" } },
@@ -124,7 +145,8 @@ static bool is_of_deliveries(const MetricName *declared)
 {
     for (int i = 0; metrics[i]; i++)
         for (const MetricName *name = metrics[i]->names; metrics[i]->deliveries && name && name->name; name++)
-            if (name == declared) return true;
+            if (name == declared)
+                return true;
     return false;
 }
 
@@ -132,20 +154,23 @@ static bool is_overlay_counter(const char *name)
 {
     for (guint i = 0; overlays[i]; i++)
         for (const MetricName *m = overlays[i]->live ? overlays[i]->live->counters : NULL; m && m->name; m++)
-            if (strcmp(m->name, name) == 0) return true;
+            if (strcmp(m->name, name) == 0)
+                return true;
     return false;
 }
 
 Course quantity_course(const char *name)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(courses); i++)
-        if (strcmp(courses[i].name, name) == 0) return courses[i].course;
+        if (strcmp(courses[i].name, name) == 0)
+            return courses[i].course;
     g_autofree char *counted_by = metric_protocols(name);
     Course course = { COURSE_SAMPLED, .like = g_intern_string(name) };
     if (metric_of_communication(name)) {
         course.label = strcmp(metric_of_communication(name)->unit, "B") == 0 ? "bytes waiting" : "messages waiting";
-        course.about = "They have entered a queue or a socket, and have not left it.  A queue keeps a message until it is "
-                       "acknowledged.";
+        course.about =
+            "They have entered a queue or a socket, and have not left it.  A queue keeps a message until it is "
+            "acknowledged.";
     } else if (is_of_deliveries(metric_find(name))) {
         course.kind = COURSE_BY_SENDING;
     } else if (counted_by || is_overlay_counter(name)) {
@@ -154,12 +179,16 @@ Course quantity_course(const char *name)
     return course;
 }
 
-bool quantity_is_only_course(const char *name) { return strcmp(quantity_course(name).like, name) != 0; }
+bool quantity_is_only_course(const char *name)
+{
+    return strcmp(quantity_course(name).like, name) != 0;
+}
 
 /* ---- metrics ---- */
 
-#define COPIES(first, payload, all) { { "first copy", first }, { "other copies", payload }, { "control", all } }, \
-    "The parts are the first copy for each node, other copies (duplicates, lost and late ones), and control messages."
+#define COPIES(first, payload, all) \
+    { { "first copy", first }, { "other copies", payload }, { "control", all } }, \
+        "The parts are the first copy for each node, other copies (duplicates, lost and late ones), and control messages."
 
 static const MetricParts totals[] = {
     { "bytes", "deliveries", "bytes per node reached", COPIES("useful_ratio", "payload_bytes", "bytes") },
@@ -170,7 +199,8 @@ static const MetricParts totals[] = {
 const MetricParts *metric_parts(const char *metric)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(totals); i++)
-        if (strcmp(totals[i].metric, metric) == 0) return &totals[i];
+        if (strcmp(totals[i].metric, metric) == 0)
+            return &totals[i];
     return NULL;
 }
 
@@ -179,7 +209,10 @@ bool metric_is_reach(const MetricName *metric)
     return metric && strcmp(metric->label, metric_find("delivery_ratio")->label) == 0;
 }
 
-const char *metric_rest(const MetricName *metric) { return metric_is_reach(metric) ? "nodes missed" : NULL; }
+const char *metric_rest(const MetricName *metric)
+{
+    return metric_is_reach(metric) ? "nodes missed" : NULL;
+}
 
 bool metric_is_time_to_deliver(const MetricName *metric)
 {

@@ -10,24 +10,24 @@
 /* ---- quantities with many values in a run, which cdf(), ccdf(), histogram(), box() and rank() show ---- */
 
 typedef enum { PER_DELIVERY, PER_NODE, PER_LINK, PER_VALUE } QuantityPer;
-typedef enum { IN_HISTOGRAM, IN_NODE_RESULT, IN_DISTRIBUTION } QuantityTable;       /* tables of results.db */
+typedef enum { IN_HISTOGRAM, IN_NODE_RESULT, IN_DISTRIBUTION } QuantityTable; /* tables of results.db */
 
 typedef struct {
-    const char *name;           /* in [plot] and in the table; of node_result, the column */
+    const char *name; /* in [plot] and in the table; of node_result, the column */
     const char *label;
     QuantityPer per;
     QuantityTable table;
-    const char *like;           /* a metric with the unit that the values have after they are multiplied by `factor` */
+    const char *like; /* a metric with the unit that the values have after they are multiplied by `factor` */
     double factor;
     bool whole;
-    bool of_expected; /* a cdf also counts the deliveries that did not happen, so it ends at the share reached */
-    bool yields;                /* a measure of the user with this name comes first */
-    const char *along;          /* the label on the axis of a cdf; NULL: `label` */
-    const char *median, *p99, *most;    /* the metrics that give these values of a run; NULL: there is none */
-    double limit;               /* nothing can keep up with a greater value; 0: there is no such limit */
-    const char *share_of;       /* what 100 % are, such as "the uplink"; NULL: the values are no shares */
-    const char *about;          /* a sentence for the caption, or NULL */
-    const char *needs;          /* what a scenario needs to have values, or NULL */
+    bool of_expected;  /* a cdf also counts the deliveries that did not happen, so it ends at the share reached */
+    bool yields;       /* a measure of the user with this name comes first */
+    const char *along; /* the label on the axis of a cdf; NULL: `label` */
+    const char *median, *p99, *most; /* the metrics that give these values of a run; NULL: there is none */
+    double limit;                    /* nothing can keep up with a greater value; 0: there is no such limit */
+    const char *share_of;            /* what 100 % are, such as "the uplink"; NULL: the values are no shares */
+    const char *about;               /* a sentence for the caption, or NULL */
+    const char *needs;               /* what a scenario needs to have values, or NULL */
 } Quantity;
 
 /* Finds a built-in quantity; NULL if there is none. */
@@ -48,17 +48,17 @@ const char *quantity_things(const Quantity *quantity);
 /* ---- quantities over time ---- */
 
 typedef enum {
-    COURSE_SAMPLED,             /* the value at the end of each step, or the mean in it */
-    COURSE_COUNTED,             /* how much was added in each step */
-    COURSE_BY_SENDING,          /* the value for the publications that were made in each step */
+    COURSE_SAMPLED,    /* the value at the end of each step, or the mean in it */
+    COURSE_COUNTED,    /* how much was added in each step */
+    COURSE_BY_SENDING, /* the value for the publications that were made in each step */
 } CourseKind;
 
 typedef struct {
     CourseKind kind;
-    const char *like;           /* a metric with its unit */
-    const char *label;          /* NULL: that of the metric */
-    const char *about;          /* a sentence for the caption in place of the definition of the metric, or NULL */
-    const char *needs;          /* what a run needs to have this series, or NULL */
+    const char *like;  /* a metric with its unit */
+    const char *label; /* NULL: that of the metric */
+    const char *about; /* a sentence for the caption in place of the definition of the metric, or NULL */
+    const char *needs; /* what a run needs to have this series, or NULL */
 } Course;
 
 /* Describes the series `name`, which has no brackets. */
@@ -74,13 +74,15 @@ enum { METRIC_PARTS = 3 };
 /* The parts of a total, for stacked bars.  Each part ends at the numerator, or else the value, of the metric `upto`. */
 typedef struct {
     const char *metric;
-    const char *per;            /* the bars show the total divided by this metric; NULL: the total itself */
-    const char *label;          /* of the bars; NULL: that of the metric */
-    struct { const char *name, *upto; } parts[METRIC_PARTS];
+    const char *per;   /* the bars show the total divided by this metric; NULL: the total itself */
+    const char *label; /* of the bars; NULL: that of the metric */
+    struct {
+        const char *name, *upto;
+    } parts[METRIC_PARTS];
     const char *about;
 } MetricParts;
 
-const MetricParts *metric_parts(const char *metric);        /* NULL: the metric has no parts */
+const MetricParts *metric_parts(const char *metric); /* NULL: the metric has no parts */
 
 /* The label for 100 % minus a share, such as "nodes missed"; NULL if there is none. */
 const char *metric_rest(const MetricName *metric);

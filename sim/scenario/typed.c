@@ -32,9 +32,13 @@ static Typed typed_of(const SectionKind *type, const Param *param, const Section
 {
     const char *key = param ? param->name : "";
     bool is_kind = type->kind && (strcmp(key, "kind") == 0 || strcmp(key, "mesh") == 0) && param->type == PARAM_TEXT;
-    return (Typed){ .param = param, .kinds = is_kind ? category_of(type->name) : NULL, .faults = faults,
+    return (Typed){ .param = param,
+                    .kinds = is_kind ? category_of(type->name) : NULL,
+                    .faults = faults,
                     .latency = strcmp(type->name, "network") == 0 && strcmp(key, "latency") == 0,
-                    .title = section ? section->title : NULL, .key = entry->key, .line = entry->line };
+                    .title = section ? section->title : NULL,
+                    .key = entry->key,
+                    .line = entry->line };
 }
 
 static const char *stored(const Ini *file, char *text)
@@ -56,12 +60,15 @@ static void rename_key(const Ini *file, const Section *section, Entry *entry, co
 /* Returns the kind that a section of the scenario has in a variant, else in the file; or NULL. */
 static const Variant *kind_of(const Ini *file, const Section *variant, const SectionKind *type, const char *name)
 {
-    if (section_borrows(type)) type = section_kind("protocol"), name = NULL;
-    if (!type->kind) return NULL;
+    if (section_borrows(type))
+        type = section_kind("protocol"), name = NULL;
+    if (!type->kind)
+        return NULL;
     g_autofree char *path = g_strdup_printf("%s%s%s.kind", type->name, name ? "." : "", name ? name : "");
     const Section *own = ini_section(file, type, name);
     const Entry *kind = variant ? section_entry(variant, path) : NULL;
-    if (!kind && own) kind = section_entry(own, "kind");
+    if (!kind && own)
+        kind = section_entry(own, "kind");
     return kind ? category_find(category_of(type->name), kind->value, NULL) : NULL;
 }
 
@@ -75,9 +82,11 @@ static char *find_path(const Ini *file, const Section *variant, const char *path
     g_autofree char *name = last > first ? g_strndup(first + 1, (gsize)(last - first - 1)) : NULL;
     *type = section_kind(usual);
     *param = NULL;
-    if (!*type || !last) return g_strdup(path);
+    if (!*type || !last)
+        return g_strdup(path);
     *param = find_key(&(Vocabulary){ .kind = *type, .variant = kind_of(file, variant, *type, name) }, last + 1);
-    if (!*param) *param = find_key(&(Vocabulary){ .kind = *type }, last + 1);
+    if (!*param)
+        *param = find_key(&(Vocabulary){ .kind = *type }, last + 1);
     g_autofree char *key = *param ? key_spelled(*type, last + 1, *param) : g_strdup(last + 1);
     return g_strdup_printf("%s%.*s.%s", usual, (int)(last - first), first, key);
 }
@@ -87,16 +96,19 @@ static char *find_path(const Ini *file, const Section *variant, const char *path
 static bool has_other_type(const Ini *file, const Section *section, const SectionKind *type, const Param *param)
 {
     bool sweep = !section || !section->name;
-    if (section_borrows(type) && !params_find(type->params, param->name)) type = section_kind("protocol");
+    if (section_borrows(type) && !params_find(type->params, param->name))
+        type = section_kind("protocol");
     const Category *category = type->kind ? category_of(type->name) : NULL;
     for (guint i = 0; category && sweep && i < file->sections->len; i++) {
         const Section *other = file->sections->pdata[i];
         for (guint e = 0; strcmp(other->kind, "variant") == 0 && e < other->entries->len; e++) {
             const Entry *entry = &g_array_index(other->entries, Entry, e);
             const Variant *kind = g_str_has_prefix(entry->key, type->name) && g_str_has_suffix(entry->key, ".kind")
-                                ? category_find(category, entry->value, NULL) : NULL;
+                                      ? category_find(category, entry->value, NULL)
+                                      : NULL;
             const Param *same = kind ? params_find(kind->params, param->name) : NULL;
-            if (same && same->type != param->type) return true;
+            if (same && same->type != param->type)
+                return true;
         }
     }
     return false;
@@ -110,11 +122,14 @@ static void rewrite_path(const Ini *file, const Section *section, Entry *entry, 
     const Param *param;
     bool sweep = section && strcmp(section->kind, "sweep") == 0;
     g_autofree char *key = find_path(file, sweep ? NULL : section, entry->key, &type, &param);
-    if (!type) return;
+    if (!type)
+        return;
     Typed typed = typed_of(type, param, section, entry, faults);
-    if (kinds != (typed.kinds != NULL)) return;
+    if (kinds != (typed.kinds != NULL))
+        return;
     rename_key(file, section, entry, key, faults);
-    if (!param || has_other_type(file, section, type, param)) return;
+    if (!param || has_other_type(file, section, type, param))
+        return;
     entry->value = stored(file, sweep ? typed_sweep(&typed, entry->value, section_entry(section, "zip") != NULL)
                                       : typed_value(&typed, entry->value));
 }
@@ -132,7 +147,8 @@ static gboolean replace_path(const GMatchInfo *match, GString *out, gpointer fil
 static const char *rewrite_references(const Ini *file, const char *value)
 {
     g_autofree char *plain = typed_plain(value);
-    if (!strchr(plain, '.')) return stored(file, g_steal_pointer(&plain));
+    if (!strchr(plain, '.'))
+        return stored(file, g_steal_pointer(&plain));
     g_autoptr(GRegex) paths = g_regex_new("(?<![\\w\\[.-])[A-Za-z]+(\\.[^\\s=,.\\[\\]]+){1,3}", 0, 0, NULL);
     char *usual = g_regex_replace_eval(paths, plain, -1, 0, 0, replace_path, (gpointer)file, NULL);
     return usual ? stored(file, usual) : value;
@@ -145,7 +161,8 @@ static void rewrite_own(const Ini *file, const Section *section, Entry *entry, F
     g_autofree char *key = typed_word(entry->key);
     bool zip = strcmp(key, "zip") == 0;
     if (zip || (section->type->params && params_find(section->type->params, key)) || strcmp(key, "label") == 0 ||
-        strcmp(key, "color") == 0) rename_key(file, section, entry, key, faults);
+        strcmp(key, "color") == 0)
+        rename_key(file, section, entry, key, faults);
     if (zip)
         entry->value =
             rewrite_references(file, stored(file, typed_value(&(Typed){ .param = &yes_or_no }, entry->value)));
@@ -156,23 +173,31 @@ static void rewrite_entry(const Ini *file, const Section *section, Entry *entry,
     static const char *const references[] = { "metric", "of", "against",          "where",  "value", "x", "y", "curves",
                                               "panels", "at", "precision-metric", "answer", NULL };
     bool paths = strcmp(section->kind, "variant") == 0 || strcmp(section->kind, "sweep") == 0;
-    if (paths && strchr(entry->key, '.')) rewrite_path(file, section, entry, kinds, faults);
-    else if (paths && kinds) rewrite_own(file, section, entry, faults);
-    if (paths) return;
+    if (paths && strchr(entry->key, '.'))
+        rewrite_path(file, section, entry, kinds, faults);
+    else if (paths && kinds)
+        rewrite_own(file, section, entry, faults);
+    if (paths)
+        return;
     Vocabulary words = kinds ? (Vocabulary){ .kind = section->type } : section_vocabulary(section);
     g_autofree char *usual = typed_word(entry->key);
-    if (kinds != (strcmp(usual, "kind") == 0 || strcmp(usual, "mesh") == 0)) return;
+    if (kinds != (strcmp(usual, "kind") == 0 || strcmp(usual, "mesh") == 0))
+        return;
     const Param *param = find_key(&words, entry->key);
-    if (!param) return;
+    if (!param)
+        return;
     g_autofree char *key = key_spelled(section->type, entry->key, param);
     rename_key(file, section, entry, key, faults);
     Typed typed = typed_of(section->type, param, section, entry, faults);
     bool own = !section->type->affects_runs || strcmp(section->kind, "scenario") == 0;
     if (own && param->type == PARAM_TEXT && g_strv_contains(references, param->name))
         entry->value = rewrite_references(file, entry->value);
-    else if (own && param->type == PARAM_TEXT) entry->value = stored(file, quotes_removed(entry->value));
-    else if (!words.variant && !kinds && has_other_type(file, NULL, section->type, param)) return;
-    else entry->value = stored(file, typed_value(&typed, entry->value));
+    else if (own && param->type == PARAM_TEXT)
+        entry->value = stored(file, quotes_removed(entry->value));
+    else if (!words.variant && !kinds && has_other_type(file, NULL, section->type, param))
+        return;
+    else
+        entry->value = stored(file, typed_value(&typed, entry->value));
 }
 
 void typed_file(Ini *file, Faults *faults)

@@ -21,11 +21,11 @@ char *typed_word(const char *word);
 
 /* A value that is being rewritten. */
 typedef struct {
-    const Param *param;         /* its key; NULL: unknown */
-    const Category *kinds;      /* not NULL: the value is one of these kinds */
-    bool latency;               /* the key is `latency` of [network] */
+    const Param *param;    /* its key; NULL: unknown */
+    const Category *kinds; /* not NULL: the value is one of these kinds */
+    bool latency;          /* the key is `latency` of [network] */
     Faults *faults;
-    const char *title, *key;    /* where errors and warnings are reported */
+    const char *title, *key; /* where errors and warnings are reported */
     int line;
 } Typed;
 

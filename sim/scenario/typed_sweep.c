@@ -13,7 +13,8 @@
 static bool is_bare(const char *item, double *value)
 {
     Numeral numeral;
-    if (!numeral_read(item, &numeral) || *numeral.rest) return false;
+    if (!numeral_read(item, &numeral) || *numeral.rest)
+        return false;
     *value = g_ascii_strtod(numeral.plain, NULL);
     return true;
 }
@@ -22,8 +23,10 @@ static bool is_bare(const char *item, double *value)
 static bool needs_unit(const Typed *typed, const char *item)
 {
     double value;
-    if (!is_bare(item, &value) || typed_unit(typed) == UNIT_NONE) return false;
-    if (typed->param->type == PARAM_MEMBERS && !item[strspn(item, "0123456789")]) return false;
+    if (!is_bare(item, &value) || typed_unit(typed) == UNIT_NONE)
+        return false;
+    if (typed->param->type == PARAM_MEMBERS && !item[strspn(item, "0123456789")])
+        return false;
     return typed_unit(typed) != UNIT_SHARE || value > 1;
 }
 
@@ -35,9 +38,11 @@ static void warn_of_shares(const Typed *typed, char *const *items)
     double value = 0;
     for (char *const *item = items; *item; item++) {
         percent = percent || g_str_has_suffix(*item, "%");
-        if (!bare && is_bare(*item, &value) && value > 0) bare = *item;
+        if (!bare && is_bare(*item, &value) && value > 0)
+            bare = *item;
     }
-    if (!bare || !percent) return;
+    if (!bare || !percent)
+        return;
     value = g_ascii_strtod(bare, NULL);
     if (typed->param->type == PARAM_MEMBERS && !strchr(bare, '.'))
         warn(typed,
@@ -64,19 +69,21 @@ static bool rewrite_items(const Typed *typed, char **items)
 /* Rewrites "FROM .. TO step STEP".  Returns NULL if the text is no range. */
 static char *usual_range(const Typed *typed, const char *text)
 {
-    g_autoptr(GRegex) range = g_regex_new("^(.*?)\\s*(\\.\\.\\.?|\\sto\\s)\\s*(.*?),?\\s*(step|factor)\\s*(.*)$",
-                                          G_REGEX_CASELESS, 0, NULL);
+    g_autoptr(GRegex) range =
+        g_regex_new("^(.*?)\\s*(\\.\\.\\.?|\\sto\\s)\\s*(.*?),?\\s*(step|factor)\\s*(.*)$", G_REGEX_CASELESS, 0, NULL);
     g_autoptr(GMatchInfo) match = NULL;
-    if (!g_regex_match(range, text, 0, &match)) return NULL;
+    if (!g_regex_match(range, text, 0, &match))
+        return NULL;
     g_auto(GStrv) groups = g_match_info_fetch_all(match);
     g_autofree char *word = g_ascii_strdown(groups[4], -1);
     bool step = strcmp(word, "step") == 0, point = groups[2][2] == '.';
     if (point && g_ascii_isdigit(*groups[3]) && strstr(text, "...")[3] != ' ' && typed_unit(typed) == UNIT_SHARE)
-        return g_strdup(text);          /* "0...5" is a range from 0 to .5 */
+        return g_strdup(text); /* "0...5" is a range from 0 to .5 */
     g_auto(GStrv) parts = g_strdupv((char *[]){ groups[1], groups[3], step ? groups[5] : NULL, NULL });
     bool refused = needs_unit(typed, parts[0]) || needs_unit(typed, parts[1]) ||
                    (step && typed_unit(typed) != UNIT_SHARE && needs_unit(typed, parts[2]));
-    if (refused) typed_share_units(parts, typed_unit(typed));
+    if (refused)
+        typed_share_units(parts, typed_unit(typed));
     bool changed = rewrite_items(typed, parts);
     warn_of_shares(typed, parts);
     if (!refused && !changed && strcmp(groups[2], "..") == 0 && strcmp(word, groups[4]) == 0 && !strchr(text, ','))
@@ -93,14 +100,18 @@ static const char *comma_number(const Typed *typed, char *const *loose)
     for (char *const *item = loose; *item; item++) {
         Numeral numeral;
         const char *comma = strchr(*item, ',');
-        if (!comma) continue;
+        if (!comma)
+            continue;
         if (!numeral_read(*item, &numeral) || (*numeral.rest && !unit_spelled(numeral.rest, typed_unit(typed))))
             return NULL;
         bool whole = typed->param->type == PARAM_COUNT || typed->param->type == PARAM_WHOLE;
         bool thousands = numeral.doubtful || numeral.mark != ',';
-        if (whole && !thousands) return NULL;
-        if (thousands && !loose[1] && !strstr(*item, ",0") && (comma - *item == 3 || !numeral.doubtful)) return NULL;
-        if (!found) found = *item;
+        if (whole && !thousands)
+            return NULL;
+        if (thousands && !loose[1] && !strstr(*item, ",0") && (comma - *item == 3 || !numeral.doubtful))
+            return NULL;
+        if (!found)
+            found = *item;
     }
     return found;
 }
@@ -109,7 +120,8 @@ static void warn_of_comma(const Typed *typed, const char *item)
 {
     Numeral numeral;
     numeral_read(item, &numeral);
-    if (numeral.doubtful) numeral_as_thousands(&numeral);
+    if (numeral.doubtful)
+        numeral_as_thousands(&numeral);
     g_autoptr(GString) list = g_string_new(item);
     g_string_replace(list, ",", ", ", 0);
     const char *blank = *numeral.rest ? " " : "";
@@ -122,7 +134,8 @@ static bool is_refused(const Typed *typed, char *const *items, bool repeats)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     for (char *const *item = items; *item; item++)
-        if (needs_unit(typed, *item) || (!g_hash_table_add(seen, *item) && !repeats)) return true;
+        if (needs_unit(typed, *item) || (!g_hash_table_add(seen, *item) && !repeats))
+            return true;
     return false;
 }
 
@@ -134,12 +147,16 @@ static char *usual_numbers(const Typed *typed, const char *text, bool repeats)
          refused = semicolons || is_refused(typed, items, repeats);
     bool one = semicolons || (refused && comma && (loose[1] || strstr(comma, ",0")));
     char **chosen = one ? loose : items;
-    if (comma && !one) warn_of_comma(typed, comma);
+    if (comma && !one)
+        warn_of_comma(typed, comma);
     bool needy = false;
-    for (char **item = chosen; *item; item++) needy = needy || needs_unit(typed, *item);
-    if (needy) typed_share_units(chosen, typed_unit(typed));
+    for (char **item = chosen; *item; item++)
+        needy = needy || needs_unit(typed, *item);
+    if (needy)
+        typed_share_units(chosen, typed_unit(typed));
     bool changed = rewrite_items(typed, chosen);
-    if (!comma || one) warn_of_shares(typed, chosen);
+    if (!comma || one)
+        warn_of_shares(typed, chosen);
     return refused || changed ? g_strjoinv(", ", chosen) : g_strdup(text);
 }
 
@@ -147,17 +164,22 @@ char *typed_sweep(const Typed *typed, const char *text, bool repeats)
 {
     ParamType type = typed->param->type;
     bool texts = (type == PARAM_TEXT && !typed->kinds && !typed->latency) || type == PARAM_FILE || type == PARAM_NODES;
-    if (texts) return g_strdup(text);
+    if (texts)
+        return g_strdup(text);
     /* Arguments can be paths, and members can have names; there every character counts. */
     bool exact = g_str_has_suffix(text, ")") || (type == PARAM_MEMBERS && !g_ascii_isdigit(*text));
     g_autofree char *copy = exact ? g_strdup(text) : typed_plain(text);
     char *plain = copy, *last = copy + strlen(copy) - (*copy != '\0');
-    if ((*plain == '[' && *last == ']') || (*plain == '{' && *last == '}')) *last = '\0', plain++;
-    else if (*last == ',' && last > plain) *last = '\0';
+    if ((*plain == '[' && *last == ']') || (*plain == '{' && *last == '}'))
+        *last = '\0', plain++;
+    else if (*last == ',' && last > plain)
+        *last = '\0';
     g_strstrip(plain);
     char *range = typed_is_numeric(typed) && !strchr(plain, '(') ? usual_range(typed, plain) : NULL;
-    if (range) return range;
-    if (typed_is_numeric(typed)) return usual_numbers(typed, plain, repeats);
+    if (range)
+        return range;
+    if (typed_is_numeric(typed))
+        return usual_numbers(typed, plain, repeats);
     g_auto(GStrv) items = parse_list(plain);
     return rewrite_items(typed, items) ? g_strjoinv(", ", items) : g_strdup(plain);
 }

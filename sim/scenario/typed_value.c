@@ -9,14 +9,25 @@
 
 Unit typed_unit(const Typed *typed)
 {
-    if (typed->latency) return UNIT_TIME;
+    if (typed->latency)
+        return UNIT_TIME;
     switch (typed->param->type) {
-    case PARAM_DURATION: case PARAM_DURATION_LAW: return UNIT_TIME;
-    case PARAM_SIZE: case PARAM_SIZE_LAW: return UNIT_SIZE;
-    case PARAM_BANDWIDTH_LAW: return UNIT_BANDWIDTH;
-    case PARAM_RATE: return UNIT_RATE;
-    case PARAM_SHARE: case PARAM_LOSS: case PARAM_MEMBERS: return UNIT_SHARE;
-    default: return UNIT_NONE;
+    case PARAM_DURATION:
+    case PARAM_DURATION_LAW:
+        return UNIT_TIME;
+    case PARAM_SIZE:
+    case PARAM_SIZE_LAW:
+        return UNIT_SIZE;
+    case PARAM_BANDWIDTH_LAW:
+        return UNIT_BANDWIDTH;
+    case PARAM_RATE:
+        return UNIT_RATE;
+    case PARAM_SHARE:
+    case PARAM_LOSS:
+    case PARAM_MEMBERS:
+        return UNIT_SHARE;
+    default:
+        return UNIT_NONE;
     }
 }
 
@@ -34,7 +45,8 @@ bool typed_is_numeric(const Typed *typed)
 static bool is_in_name(const char *text, const char *at)
 {
     const char *before = at;
-    while (before > text && !strchr("[]() \t", before[-1])) before--;
+    while (before > text && !strchr("[]() \t", before[-1]))
+        before--;
     char after = at[strcspn(at, "[]() \t")];
     return before > text && ((before[-1] == '[' && after == ']') || (before[-1] == '(' && after == ')'));
 }
@@ -42,14 +54,19 @@ static bool is_in_name(const char *text, const char *at)
 char *typed_plain(const char *text)
 {
     g_autoptr(GString) out = g_string_new(NULL);
-    for (const char *p = text; *p; ) {
+    for (const char *p = text; *p;) {
         size_t blank = (guchar)*p < 0x80 ? 0 : blank_length(p);
         bool apart = p > text && g_ascii_isspace(p[-1]), listed = g_ascii_isdigit(p[1 + strspn(p + 1, " ")]);
-        if ((*p == ';' && !listed && !is_in_name(text, p)) || (apart && g_str_has_prefix(p, "//"))) break;
-        if (blank) g_string_append_c(out, ' '), p += blank;
-        else if (g_str_has_prefix(p, "…")) g_string_append(out, ".."), p += strlen("…");
-        else if (g_str_has_prefix(p, "‑")) g_string_append_c(out, '-'), p += strlen("‑");
-        else g_string_append_c(out, *p++);
+        if ((*p == ';' && !listed && !is_in_name(text, p)) || (apart && g_str_has_prefix(p, "//")))
+            break;
+        if (blank)
+            g_string_append_c(out, ' '), p += blank;
+        else if (g_str_has_prefix(p, "…"))
+            g_string_append(out, ".."), p += strlen("…");
+        else if (g_str_has_prefix(p, "‑"))
+            g_string_append_c(out, '-'), p += strlen("‑");
+        else
+            g_string_append_c(out, *p++);
     }
     g_autofree char *bare = quotes_removed(g_strstrip(out->str));
     return g_strdup(*g_strstrip(bare) ? bare : text);
@@ -60,11 +77,14 @@ char **typed_split_loosely(const char *text)
     g_autofree char *copy = g_strdup(text);
     bool semicolons = strchr(text, ';') != NULL;
     for (char *p = copy; *p; p++)
-        if (*p == ';') *p = ',';
+        if (*p == ';')
+            *p = ',';
         else if (*p == ',' && p > copy && g_ascii_isdigit(p[-1]) && g_ascii_isdigit(p[1]) &&
-                 (semicolons || !strchr(text, '('))) *p = '\1';
+                 (semicolons || !strchr(text, '(')))
+            *p = '\1';
     char **items = parse_list(copy);
-    for (char **item = items; *item; item++) g_strdelimit(*item, "\1", ',');
+    for (char **item = items; *item; item++)
+        g_strdelimit(*item, "\1", ',');
     return items;
 }
 
@@ -76,10 +96,13 @@ void typed_share_units(char **items, Unit unit)
     for (guint i = 0; i < count; i++)
         if (numeral_read(items[i], &numeral) && unit_spelled(numeral.rest, unit))
             name = unit_spelled(numeral.rest, unit);
-    for (guint i = count; name && i-- > 0; ) {
-        if (!numeral_read(items[i], &numeral)) continue;
-        if (unit_spelled(numeral.rest, unit)) name = unit_spelled(numeral.rest, unit);
-        if (*numeral.rest) continue;
+    for (guint i = count; name && i-- > 0;) {
+        if (!numeral_read(items[i], &numeral))
+            continue;
+        if (unit_spelled(numeral.rest, unit))
+            name = unit_spelled(numeral.rest, unit);
+        if (*numeral.rest)
+            continue;
         g_autofree char *bare = items[i];
         items[i] = g_strjoin(" ", bare, name, NULL);
     }
@@ -101,42 +124,56 @@ static char *usual_number(const Typed *typed, const char *text, bool whole)
     double value;
     if (!numeral_read(text, &numeral) || (whole ? !text[strspn(text, "0123456789")] : parse_number(text, &value, NULL)))
         return g_strdup(text);
-    double factor = strcmp(numeral.rest, "k") == 0 || strcmp(numeral.rest, "K") == 0 ? 1e3
-                  : strcmp(numeral.rest, "M") == 0 || strcmp(numeral.rest, "million") == 0 ? 1e6 : 1;
-    if (factor == 1 && *numeral.rest) return g_strdup(text);
-    if (numeral.doubtful && factor == 1 && whole && numeral.mark == ',') numeral_as_thousands(&numeral);
-    else if (numeral.doubtful && (factor == 1 || numeral.mark == ',')) refuse_doubt(typed, text, &numeral);
+    double factor = strcmp(numeral.rest, "k") == 0 || strcmp(numeral.rest, "K") == 0         ? 1e3
+                    : strcmp(numeral.rest, "M") == 0 || strcmp(numeral.rest, "million") == 0 ? 1e6
+                                                                                             : 1;
+    if (factor == 1 && *numeral.rest)
+        return g_strdup(text);
+    if (numeral.doubtful && factor == 1 && whole && numeral.mark == ',')
+        numeral_as_thousands(&numeral);
+    else if (numeral.doubtful && (factor == 1 || numeral.mark == ','))
+        refuse_doubt(typed, text, &numeral);
     value = g_ascii_strtod(numeral.plain, NULL) * factor;
-    if (whole && (signbit(value) || value >= 1e15 || fabs(value - round(value)) > 1e-6)) return g_strdup(text);
+    if (whole && (signbit(value) || value >= 1e15 || fabs(value - round(value)) > 1e-6))
+        return g_strdup(text);
     return isfinite(value) ? format_number(whole ? round(value) : value) : g_strdup(text);
 }
 
 static void warn_of_bytes(const Typed *typed, const char *text, const Numeral *numeral)
 {
     double bytes;
-    if (!numeral->doubtful || !parse_quantity(text, UNIT_SIZE, &bytes, NULL) || strcmp(numeral->rest, "B") != 0) return;
+    if (!numeral->doubtful || !parse_quantity(text, UNIT_SIZE, &bytes, NULL) || strcmp(numeral->rest, "B") != 0)
+        return;
     Numeral whole = *numeral;
     numeral_as_thousands(&whole);
-    faults_add(faults_warnings(typed->faults), typed->line, typed->title, typed->key, "'%s' is read as %.0f B, not as "
-               "%s B; write a whole number of bytes, without a point", text, round(bytes), whole.plain);
+    faults_add(faults_warnings(typed->faults), typed->line, typed->title, typed->key,
+               "'%s' is read as %.0f B, not as "
+               "%s B; write a whole number of bytes, without a point",
+               text, round(bytes), whole.plain);
 }
 
 static char *usual_quantity(const Typed *typed, const char *text, Unit unit)
 {
     Numeral numeral;
     double value;
-    if (unit == UNIT_NONE) return usual_number(typed, text, false);
-    if (!numeral_read(text, &numeral)) return g_strdup(text);
+    if (unit == UNIT_NONE)
+        return usual_number(typed, text, false);
+    if (!numeral_read(text, &numeral))
+        return g_strdup(text);
     const char *name = *numeral.rest ? unit_spelled(numeral.rest, unit) : "";
-    if (!name) return g_strdup(text);
+    if (!name)
+        return g_strdup(text);
     if (strcmp(name, numeral.rest) == 0 && parse_quantity(text, unit, &value, NULL)) {
-        if (unit == UNIT_SIZE) warn_of_bytes(typed, text, &numeral);
+        if (unit == UNIT_SIZE)
+            warn_of_bytes(typed, text, &numeral);
         return g_strdup(text);
     }
     if (numeral.doubtful && numeral.mark == ',') {
         bool bytes = unit == UNIT_SIZE && strcmp(name, "B") == 0;
-        if (bytes) numeral_as_thousands(&numeral);
-        else if (unit != UNIT_SHARE) refuse_doubt(typed, text, &numeral);
+        if (bytes)
+            numeral_as_thousands(&numeral);
+        else if (unit != UNIT_SHARE)
+            refuse_doubt(typed, text, &numeral);
     }
     return g_strchomp(g_strjoin(" ", numeral.plain, name, NULL));
 }
@@ -163,7 +200,8 @@ static char *call_of(const char *text, const char *name, char **arguments)
 static char *split_call(const char *text, char **inner)
 {
     const char *open = strchr(text, '(');
-    if (!open || !g_str_has_suffix(text, ")") || !g_ascii_isalpha(*text)) return NULL;
+    if (!open || !g_str_has_suffix(text, ")") || !g_ascii_isalpha(*text))
+        return NULL;
     g_autofree char *name = g_strndup(text, (gsize)(open - text));
     *inner = g_strstrip(g_strndup(open + 1, strlen(open) - 2));
     return typed_word(name);
@@ -174,14 +212,17 @@ static char *usual_choice(const Typed *typed, const char *text)
     g_auto(GStrv) choices = g_strsplit(typed->param->choices, "|", -1);
     g_autofree char *inner = NULL, *name = split_call(text, &inner), *word = typed_word(text);
     const char *others[] = { word, yes_or_no(word), unit_spelled(text, UNIT_TIME) };
-    for (char **choice = choices; *choice; choice++) (*choice)[strcspn(*choice, "(")] = '\0';
-    if (g_strv_contains((const char *const *)choices, text)) return g_strdup(text);
+    for (char **choice = choices; *choice; choice++)
+        (*choice)[strcspn(*choice, "(")] = '\0';
+    if (g_strv_contains((const char *const *)choices, text))
+        return g_strdup(text);
     if (name && g_strv_contains((const char *const *)choices, name))
         return g_str_has_prefix(text, name) && text[strlen(name)] == '(' ? g_strdup(text)
                                                                          : g_strdup_printf("%s(%s)", name, inner);
     for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
         for (char **choice = choices; others[i] && *choice; choice++)
-            if (g_ascii_strcasecmp(*choice, others[i]) == 0) return g_strdup(*choice);
+            if (g_ascii_strcasecmp(*choice, others[i]) == 0)
+                return g_strdup(*choice);
     return g_strdup(text);
 }
 
@@ -195,9 +236,11 @@ static char *usual_law(const Typed *typed, const char *text, const char *name, c
         return g_str_has_prefix(text, name) ? g_strdup(text) : g_strdup_printf("%s(%s)", name, inner);
     if (strchr(inner, ';') || (!loss && g_strv_length(arguments) > expected)) {
         g_auto(GStrv) loose = typed_split_loosely(inner);
-        if (loss || g_strv_length(loose) == expected) g_strfreev(arguments), arguments = g_steal_pointer(&loose);
+        if (loss || g_strv_length(loose) == expected)
+            g_strfreev(arguments), arguments = g_steal_pointer(&loose);
     }
-    if (both) typed_share_units(arguments, typed_unit(typed));
+    if (both)
+        typed_share_units(arguments, typed_unit(typed));
     for (guint i = 0; arguments[i]; i++) {
         g_autofree char *given = arguments[i];
         arguments[i] = usual_quantity(typed, given, !i || both || loss ? typed_unit(typed) : UNIT_NONE);
@@ -218,10 +261,12 @@ static char *usual_network(const Typed *typed, const char *text, const Variant *
         Typed argument = *typed;
         argument.latency = false;
         argument.param = named ? named : !equals && next && next->type ? next++ : NULL;
-        if (!argument.param) continue;
+        if (!argument.param)
+            continue;
         const char *old = named ? equals + 1 + strspn(equals + 1, " \t") : given;
         g_autofree char *value = argument.param->type == PARAM_TEXT ? quotes_removed(old) : typed_value(&argument, old);
-        if (strcmp(value, old) == 0 && (!named || strcmp(g_strstrip(key), usual) == 0)) continue;
+        if (strcmp(value, old) == 0 && (!named || strcmp(g_strstrip(key), usual) == 0))
+            continue;
         g_free(arguments[i]);
         arguments[i] = named ? g_strdup_printf("%s = %s", usual, value) : g_strdup(value);
     }
@@ -243,8 +288,10 @@ static char *usual_latency(const Typed *typed, const char *text, const char *pla
     const char *whole = call ? text : plain;
     g_autofree char *inner = NULL, *name = split_call(whole, &inner), *own = g_strndup(whole, strcspn(whole, "( "));
     const Variant *network = name ? category_find(category_of("network"), own, NULL) : NULL;
-    if (!network) network = find_kind(category_of("network"), name ? name : whole);
-    if (network) return name ? usual_network(typed, whole, network, inner) : g_strdup(network->name);
+    if (!network)
+        network = find_kind(category_of("network"), name ? name : whole);
+    if (network)
+        return name ? usual_network(typed, whole, network, inner) : g_strdup(network->name);
     return name ? usual_law(typed, whole, name, inner) : usual_quantity(typed, plain, UNIT_TIME);
 }
 
@@ -257,11 +304,14 @@ static char *usual_nodes(const Typed *typed, const char *text, const char *plain
     if (members ? nodes_parse_members(text, &nodes, NULL) : nodes_parse(text, &nodes, NULL))
         return nodes_clear(&nodes), g_strdup(text);
     g_autofree char *inner = NULL, *name = split_call(plain, &inner), *usual = NULL;
-    if (name) usual = g_strdup_printf("%s(%s)", name, inner);
-    else if (!members || !numeral_read(plain, &numeral)) usual = g_strdup(plain);
+    if (name)
+        usual = g_strdup_printf("%s(%s)", name, inner);
+    else if (!members || !numeral_read(plain, &numeral))
+        usual = g_strdup(plain);
     else if (unit_spelled(numeral.rest, UNIT_SHARE) || (numeral.mark && !*numeral.rest))
         usual = usual_quantity(typed, plain, UNIT_SHARE);
-    else usual = usual_number(typed, plain, true);
+    else
+        usual = usual_number(typed, plain, true);
     if (members ? nodes_parse_members(usual, &nodes, NULL) : nodes_parse(usual, &nodes, NULL))
         return nodes_clear(&nodes), g_steal_pointer(&usual);
     const char *comment = strstr(text, " ; ");
@@ -272,19 +322,30 @@ char *typed_value(const Typed *typed, const char *text)
 {
     const Param *param = typed->param;
     g_autofree char *plain = typed_plain(text), *word = typed_word(plain), *inner = NULL;
-    if (typed->latency) return usual_latency(typed, text, plain);
-    if (typed->kinds) return g_strdup(find_kind(typed->kinds, plain) ? find_kind(typed->kinds, plain)->name : plain);
-    if (param->type == PARAM_TEXT && param->name && strcmp(param->name, "group") == 0) return quotes_removed(text);
-    if (param->type == PARAM_TEXT || param->type == PARAM_FILE) return g_strdup(text);
-    if (param->type == PARAM_BOOL) return g_strdup(yes_or_no(word) ? yes_or_no(word) : plain);
-    if (param->type == PARAM_CHOICE) return usual_choice(typed, plain);
-    if (param->type == PARAM_NODES || param->type == PARAM_MEMBERS) return usual_nodes(typed, text, plain);
-    if (strcmp(word, "off") == 0 || strcmp(word, "unlimited") == 0 || strcmp(word, "auto") == 0) return g_strdup(word);
+    if (typed->latency)
+        return usual_latency(typed, text, plain);
+    if (typed->kinds)
+        return g_strdup(find_kind(typed->kinds, plain) ? find_kind(typed->kinds, plain)->name : plain);
+    if (param->type == PARAM_TEXT && param->name && strcmp(param->name, "group") == 0)
+        return quotes_removed(text);
+    if (param->type == PARAM_TEXT || param->type == PARAM_FILE)
+        return g_strdup(text);
+    if (param->type == PARAM_BOOL)
+        return g_strdup(yes_or_no(word) ? yes_or_no(word) : plain);
+    if (param->type == PARAM_CHOICE)
+        return usual_choice(typed, plain);
+    if (param->type == PARAM_NODES || param->type == PARAM_MEMBERS)
+        return usual_nodes(typed, text, plain);
+    if (strcmp(word, "off") == 0 || strcmp(word, "unlimited") == 0 || strcmp(word, "auto") == 0)
+        return g_strdup(word);
     if (g_strcmp0(param->fallback, "off") == 0 && g_ascii_isalpha(*word) &&
-        (g_strcmp0(yes_or_no(word), "no") == 0 || strcmp(word, "none") == 0)) return g_strdup("off");
-    if (is_whole(typed)) return usual_number(typed, plain, true);
+        (g_strcmp0(yes_or_no(word), "no") == 0 || strcmp(word, "none") == 0))
+        return g_strdup("off");
+    if (is_whole(typed))
+        return usual_number(typed, plain, true);
     bool file = g_str_has_prefix(text, "empirical") && g_str_has_suffix(text, ")");
     g_autofree char *name = file ? NULL : split_call(plain, &inner);
-    return file ? g_strdup(text) : name ? usual_law(typed, plain, name, inner)
-                                        : usual_quantity(typed, plain, typed_unit(typed));
+    return file   ? g_strdup(text)
+           : name ? usual_law(typed, plain, name, inner)
+                  : usual_quantity(typed, plain, typed_unit(typed));
 }

@@ -36,7 +36,8 @@ static void check(void *data, const Keys *keys)
         config->path = table_source_typed(config->text, keys_directory(keys));
         config->rows = weights_load(config->path, &error);
     }
-    if (error) keys_fault(keys, "weights", "%s", error->message);
+    if (error)
+        keys_fault(keys, "weights", "%s", error->message);
 }
 
 static void clear(void *data)
@@ -47,8 +48,9 @@ static void clear(void *data)
     g_clear_pointer(&config->rows, g_array_unref);
 }
 
-static const Variant weights = { .name = "weights", .params = params, .config_size = sizeof(Config), .check = check,
-                                 .clear = clear };
+static const Variant weights = {
+    .name = "weights", .params = params, .config_size = sizeof(Config), .check = check, .clear = clear
+};
 
 typedef enum { BY_NUMBER, BY_NAME, BY_INDEX, BY_ORDER } Way;
 
@@ -56,10 +58,14 @@ typedef enum { BY_NUMBER, BY_NAME, BY_INDEX, BY_ORDER } Way;
 static uint64_t node_of(const Making *making, const Weighted *rows, guint i, Way way)
 {
     uint64_t node;
-    if (way == BY_ORDER) return i;
-    if (way == BY_INDEX) return rows[i].index == WEIGHTED_NO_INDEX ? UINT64_MAX : rows[i].index;
-    if (!rows[i].name) return UINT64_MAX;
-    if (way == BY_NUMBER && cell_whole(rows[i].name, &node)) return node;
+    if (way == BY_ORDER)
+        return i;
+    if (way == BY_INDEX)
+        return rows[i].index == WEIGHTED_NO_INDEX ? UINT64_MAX : rows[i].index;
+    if (!rows[i].name)
+        return UINT64_MAX;
+    if (way == BY_NUMBER && cell_whole(rows[i].name, &node))
+        return node;
     NodeId named = scenario_node_named(making->scenario, rows[i].name);
     return named == NODE_NONE ? UINT64_MAX : named;
 }
@@ -68,10 +74,12 @@ static uint64_t node_of(const Making *making, const Weighted *rows, guint i, Way
 static guint rows_try(const Making *making, const Weighted *rows, Way way)
 {
     Scenario *scenario = making->scenario;
-    for (NodeId v = 0; v < scenario->nodes; v++) scenario->weights[v] = NAN;
+    for (NodeId v = 0; v < scenario->nodes; v++)
+        scenario->weights[v] = NAN;
     for (guint i = 0; i < scenario->nodes; i++) {
         uint64_t node = node_of(making, rows, i, way);
-        if (node >= scenario->nodes || !isnan(scenario->weights[node])) return i;
+        if (node >= scenario->nodes || !isnan(scenario->weights[node]))
+            return i;
         scenario->weights[node] = rows[i].weight;
     }
     return scenario->nodes;
@@ -94,14 +102,18 @@ static bool rows_match(const Making *making, const Weighted *rows, const char *p
     const OverlayFile *file = scenario_file(making->scenario);
     bool own = file && strcmp(file->path, path) == 0;
     bool positions = !names_numbers(making->names) && rows_try(making, rows, BY_NUMBER) == all;
-    if (positions && !own && g_strcmp0(keys_value(keys, "numbers"), "position") == 0) return true;
-    if (rows_try(making, rows, BY_NAME) < all) return positions && rows_try(making, rows, BY_NUMBER) == all;
+    if (positions && !own && g_strcmp0(keys_value(keys, "numbers"), "position") == 0)
+        return true;
+    if (rows_try(making, rows, BY_NAME) < all)
+        return positions && rows_try(making, rows, BY_NUMBER) == all;
     guint same = 0;
-    while (same < all && node_of(making, rows, same, BY_NAME) == node_of(making, rows, same, BY_NUMBER)) same++;
+    while (same < all && node_of(making, rows, same, BY_NAME) == node_of(making, rows, same, BY_NUMBER))
+        same++;
     if (positions && !own && same < all)
         note_rows(path, "its numbers are read as the ids in the overlay's file; if they count the nodes from 0, write "
-                  "'numbers = position' in [overlay]");
-    else if (rows->guessed && !own) note_rows(path, "each row belongs to the node that it names");
+                        "'numbers = position' in [overlay]");
+    else if (rows->guessed && !own)
+        note_rows(path, "each row belongs to the node that it names");
     return true;
 }
 
@@ -127,10 +139,13 @@ static void rows_assign(const Making *making, const Config *config, const Keys *
     g_auto(TableSource) source = { 0 };
     table_source_parse(&source, config->path);
     scenario->weights = g_new(double, scenario->nodes);
-    if (rows_match(making, rows, source.path, keys)) return;
+    if (rows_match(making, rows, source.path, keys))
+        return;
     if (rows_try(making, rows, BY_INDEX) == scenario->nodes) {
-        note_rows(source.path, "the column of indices assigns the rows, so the first row is node %lu; to choose "
-                  "another, write table(FILE, name = COLUMN)", scenario_node_number(scenario, rows->index));
+        note_rows(source.path,
+                  "the column of indices assigns the rows, so the first row is node %lu; to choose "
+                  "another, write table(FILE, name = COLUMN)",
+                  scenario_node_number(scenario, rows->index));
     } else if (rows->name && !rows->guessed && (named || cell_whole(rows->name, &number))) {
         refuse_row(making, rows, source.path, keys);
     } else {
@@ -146,20 +161,25 @@ void making_weights(Making *making)
 {
     Scenario *scenario = making->scenario;
     const Keys *keys = making_keys(making, "overlay", NULL);
-    if (!scenario->overlay_settings.weights) return;
+    if (!scenario->overlay_settings.weights)
+        return;
     Part part;
     part_fill(&part, making->parts,
               &(PartSource){ .variant = &weights, .kind = section_kind("overlay"), .keys = keys });
     const Config *config = part.config;
-    if (!config || !scenario->nodes) return;
+    if (!config || !scenario->nodes)
+        return;
     if (!config->rows)
         scenario->weight_law = &config->law;
     else if (config->rows->len != scenario->nodes)
-        keys_fault(keys, "weights", "the file has %u weights, but the overlay has %u nodes; use as many nodes, or draw "
-                   "from the file with empirical(%s)", config->rows->len, scenario->nodes,
+        keys_fault(keys, "weights",
+                   "the file has %u weights, but the overlay has %u nodes; use as many nodes, or draw "
+                   "from the file with empirical(%s)",
+                   config->rows->len, scenario->nodes,
                    g_str_has_prefix(config->text, "table(") ? "FILE, value = COLUMN" : config->text);
     else if (scenario->overlay_settings.disconnected == DISCONNECTED_LARGEST)
-        keys_conflict(keys, "weights", keys, "disconnected", "weights from a file do not support disconnected = "
+        keys_conflict(keys, "weights", keys, "disconnected",
+                      "weights from a file do not support disconnected = "
                       "largest, which gives the nodes new numbers; use 'keep'");
     else
         rows_assign(making, config, keys);

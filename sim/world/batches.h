@@ -18,7 +18,7 @@ static inline bool may_be_batch(const Message *message)
 /* Returns the number of publication i of a batch. */
 uint32_t batch_publication(const Message *batch, uint32_t i);
 
-void batch_use(struct World *world, const Message *message);        /* publication_use() for each publication */
+void batch_use(struct World *world, const Message *message); /* publication_use() for each publication */
 void batch_release(struct World *world, const Message *message);
 
 /* Adds to the counts of the publications; `bytes` is the size of all copies together. */

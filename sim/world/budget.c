@@ -30,7 +30,10 @@ bool budget_is_exceeded(const World *world)
     return (budget.events && used.events > budget.events) || (budget.bytes && used.bytes > budget.bytes);
 }
 
-static bool must_stop(const void *world) { return budget_is_exceeded(world); }
+static bool must_stop(const void *world)
+{
+    return budget_is_exceeded(world);
+}
 
 void budget_enforce(World *world)
 {

@@ -19,7 +19,8 @@ static bool carries(const Message *message, uint32_t publication)
     if (message->publication != PUBLICATION_NONE)
         return publication == PUBLICATION_NONE || message->publication == publication;
     for (uint32_t i = 0; may_be_batch(message) && i < batch_length(message); i++)
-        if (publication == PUBLICATION_NONE || batch_publication(message, i) == publication) return true;
+        if (publication == PUBLICATION_NONE || batch_publication(message, i) == publication)
+            return true;
     return false;
 }
 
@@ -28,6 +29,7 @@ uint64_t node_copies_in_transit(const Node *self, uint32_t publication)
     const Bodies *bodies = &self->world->bodies;
     uint64_t sum = 0;
     for (uint32_t i = 0; i < bodies->size; i++)
-        if (bodies->list[i].copies && carries(&bodies->list[i].message, publication)) sum += bodies->list[i].copies;
+        if (bodies->list[i].copies && carries(&bodies->list[i].message, publication))
+            sum += bodies->list[i].copies;
     return sum;
 }

@@ -13,16 +13,22 @@
 typedef struct Halt {
     GMutex lock;
     char *text;
-    SimTime time;               /* of several failures, the earliest counts */
+    SimTime time; /* of several failures, the earliest counts */
     NodeId node;
     bool reported;
     Protocol protocol;
     LiveOverlay live;
 } Halt;
 
-static void ignore_publication(Node *self, const Message *message) {}
-static void ignore_message(Node *self, NodeId from, const Message *message) {}
-static void ignore_number(Node *self, uint32_t tag_or_node) {}
+static void ignore_publication(Node *self, const Message *message)
+{
+}
+static void ignore_message(Node *self, NodeId from, const Message *message)
+{
+}
+static void ignore_number(Node *self, uint32_t tag_or_node)
+{
+}
 
 /* start() and stop() stay, because each needs the other. */
 static void halt_prepare(World *world)
@@ -34,7 +40,8 @@ static void halt_prepare(World *world)
     halt->protocol.receive = ignore_message;
     halt->protocol.timer = halt->protocol.neighbor_up = halt->protocol.neighbor_down = ignore_number;
     halt->protocol.forward = NULL;
-    if (!world->live) return;
+    if (!world->live)
+        return;
     halt->live = *world->live;
     halt->live.receive = halt->live.unreachable = ignore_message;
     halt->live.timer = ignore_number;
@@ -50,9 +57,11 @@ void node_fail(Node *self, const char *format, ...)
 {
     World *world = self->world;
     Halt *halt = world->halt;
-    if (world->protocol == &halt->protocol) return;
+    if (world->protocol == &halt->protocol)
+        return;
     world->protocol = &halt->protocol;
-    if (world->live) world->live = &halt->live;
+    if (world->live)
+        world->live = &halt->live;
     va_list arguments;
     va_start(arguments, format);
     g_autofree char *what = g_strdup_vprintf(format, arguments), *time = time_text(world->now);
@@ -70,21 +79,27 @@ void node_fail(Node *self, const char *format, ...)
 bool node_publication_exists(const Node *self, uint32_t publication)
 {
     const World *world = self->world;
-    if (publication >= world->publication_count) return false;
+    if (publication >= world->publication_count)
+        return false;
     const PublicationState *state = &world->publications[publication];
     return state->seen || (state->evaluated && !state->skipped);
 }
 
-const char *halt_text(const World *world) { return world->halt ? world->halt->text : NULL; }
+const char *halt_text(const World *world)
+{
+    return world->halt ? world->halt->text : NULL;
+}
 
 void halt_adopt(World *world, const char *text)
 {
-    if (!world->halt->text) world->halt->text = g_utf8_make_valid(text, -1);
+    if (!world->halt->text)
+        world->halt->text = g_utf8_make_valid(text, -1);
 }
 
 bool halt_check(World *world, GError **error)
 {
-    if (!halt_text(world)) return true;
+    if (!halt_text(world))
+        return true;
     world->halt->reported = true;
     return error_set(error, SIM_ERROR_RANGE, "%s", world->halt->text);
 }
@@ -93,8 +108,9 @@ bool halt_check(World *world, GError **error)
 static void halt_free(World *world)
 {
     Halt *halt = world->halt;
-    if (!halt) return;
-    bool is_repeated = world->rehearsal != NULL;        /* the real run reports it */
+    if (!halt)
+        return;
+    bool is_repeated = world->rehearsal != NULL; /* the real run reports it */
     if (halt->text && !halt->reported && !is_repeated)
         g_printerr("warning: after the end of the run: %s\n", halt->text);
     g_mutex_clear(&halt->lock);

@@ -5,7 +5,10 @@
 
 static Headway *reported;
 
-void headway_report_to(Headway *headway) { reported = headway; }
+void headway_report_to(Headway *headway)
+{
+    reported = headway;
+}
 
 /* The engine asks this now and then; it never stops the run. */
 static bool report(const void *data)
@@ -18,5 +21,6 @@ static bool report(const void *data)
 void headway_watch(World *world)
 {
     World *first = shard_at(world, 0);
-    if (reported && world->end > 0 && !world->rehearsal) engine_stop_if(first->engine, report, first);
+    if (reported && world->end > 0 && !world->rehearsal)
+        engine_stop_if(first->engine, report, first);
 }

@@ -9,8 +9,10 @@ enum { COUNT = G_N_ELEMENTS(modules) };
 bool modules_prepare(World *world, GError **error)
 {
     for (int i = 0; i < COUNT; i++) {
-        if (modules[i]->prepare) modules[i]->prepare(world);
-        if (modules[i]->open && !modules[i]->open(world, error)) return false;
+        if (modules[i]->prepare)
+            modules[i]->prepare(world);
+        if (modules[i]->open && !modules[i]->open(world, error))
+            return false;
     }
     return true;
 }
@@ -19,14 +21,17 @@ Needs modules_needs(const World *world)
 {
     Needs all = { 0 };
     for (int i = 0; i < COUNT; i++) {
-        if (!modules[i]->needs) continue;
+        if (!modules[i]->needs)
+            continue;
         Needs own = modules[i]->needs(world);
         all.channel |= own.channel;
         all.chance |= own.chance;
         all.holds_arrivals |= own.holds_arrivals;
         all.every_copy |= own.every_copy;
-        if (own.time_order) all.time_order = all.one_thread = own.time_order;
-        else if (own.one_thread) all.one_thread = own.one_thread;
+        if (own.time_order)
+            all.time_order = all.one_thread = own.time_order;
+        else if (own.one_thread)
+            all.one_thread = own.one_thread;
     }
     return all;
 }
@@ -34,29 +39,34 @@ Needs modules_needs(const World *world)
 void modules_divide(World *whole, World *shard)
 {
     for (int i = 0; i < COUNT; i++)
-        if (modules[i]->divide) modules[i]->divide(whole, shard);
+        if (modules[i]->divide)
+            modules[i]->divide(whole, shard);
 }
 
 void modules_add(World *whole, World *shard)
 {
     for (int i = 0; i < COUNT; i++)
-        if (modules[i]->add) modules[i]->add(whole, shard);
+        if (modules[i]->add)
+            modules[i]->add(whole, shard);
 }
 
 void modules_add_last(World *whole, const World *shard)
 {
     for (int i = 0; i < COUNT; i++)
-        if (modules[i]->add_last) modules[i]->add_last(whole, shard);
+        if (modules[i]->add_last)
+            modules[i]->add_last(whole, shard);
 }
 
 void modules_free_shard(World *shard)
 {
     for (int i = COUNT - 1; i >= 0; i--)
-        if (modules[i]->free_shard) modules[i]->free_shard(shard);
+        if (modules[i]->free_shard)
+            modules[i]->free_shard(shard);
 }
 
 void modules_free(World *world)
 {
     for (int i = COUNT - 1; i >= 0; i--)
-        if (modules[i]->free) modules[i]->free(world);
+        if (modules[i]->free)
+            modules[i]->free(world);
 }

@@ -9,12 +9,12 @@
 
 /* The shortcuts that a module rules out for a run.  All zero: none. */
 typedef struct {
-    bool channel;               /* messages must pass through transport/, not only take their latency */
-    bool chance;                /* the same, but only for loss and jitter that do not depend on the time */
-    bool holds_arrivals;        /* a message that has arrived can wait before the node handles it */
-    bool every_copy;            /* copies that the protocol ignores must arrive, too (ignored.h) */
-    const char *time_order;     /* why all events must be handled in the order of time, and so by one thread */
-    const char *one_thread;     /* another reason why the run cannot use several threads */
+    bool channel;           /* messages must pass through transport/, not only take their latency */
+    bool chance;            /* the same, but only for loss and jitter that do not depend on the time */
+    bool holds_arrivals;    /* a message that has arrived can wait before the node handles it */
+    bool every_copy;        /* copies that the protocol ignores must arrive, too (ignored.h) */
+    const char *time_order; /* why all events must be handled in the order of time, and so by one thread */
+    const char *one_thread; /* another reason why the run cannot use several threads */
 } Needs;
 
 /* Each function may be NULL. */
@@ -70,7 +70,7 @@ MODULES(MODULE_DECLARE)
 #undef MODULE_DECLARE
 
 bool modules_prepare(World *world, GError **error);
-Needs modules_needs(const World *world);                /* of several reasons, returns that of the last module */
+Needs modules_needs(const World *world); /* of several reasons, returns that of the last module */
 void modules_divide(World *whole, World *shard);
 void modules_add(World *whole, World *shard);
 void modules_add_last(World *whole, const World *shard);

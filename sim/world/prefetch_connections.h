@@ -38,7 +38,8 @@ static inline void link_step_1(const Prefetch *prefetch, const Pending *event)
     const World *world = prefetch->world;
     const Host *host = &world->connections->hosts[event->to];
     const void *content = word_is_signal(event->word) ? (const void *)signal_at(world, event->word) : host;
-    if (G_UNLIKELY(event->word < TURN_UPLINK)) content_fetch(prefetch, event);
+    if (G_UNLIKELY(event->word < TURN_UPLINK))
+        content_fetch(prefetch, event);
     line_fetch(content);
     line_fetch(&host->up);
     line_fetch(&host->peers);
@@ -53,7 +54,8 @@ static inline void delivery_plan(const Prefetch *prefetch, FetchPlan *plan, Node
     plan->message = true;
     plan->tag = body;
     state_fetch(&prefetch->protocol, node);
-    if (world->live) state_fetch(&prefetch->overlay, node);
+    if (world->live)
+        state_fetch(&prefetch->overlay, node);
 }
 
 static inline void signal_step_2(const Prefetch *prefetch, FetchPlan *plan, const Pending *event)
@@ -64,7 +66,8 @@ static inline void signal_step_2(const Prefetch *prefetch, FetchPlan *plan, cons
     if (!signal_is_piece(signal)) {
         plan->part = PART_ACK;
         plan->tag = signal->place;
-        if (signal->place < host->count) memory_fetch(&host->peers[signal->place], sizeof(LinkPeer));
+        if (signal->place < host->count)
+            memory_fetch(&host->peers[signal->place], sizeof(LinkPeer));
     } else if (host->receiving) {
         plan->part = PART_PIECE;
         incoming_slot_fetch(world, event->to, event->from);
@@ -93,28 +96,33 @@ static ALWAYS_INLINE void link_step_2(Prefetch *prefetch, const Pending *event)
         line_fetch(host->receiving);
         line_fetch(&host->receiving->last);
         turns_fetch(&host->down);
-        if (!line_is_empty(&host->down)) incoming_slot_fetch(world, event->to, plan->from);
-        if (host->receiving_content < SIGNAL_BIT) delivery_plan(prefetch, plan, event->to, host->receiving_content);
+        if (!line_is_empty(&host->down))
+            incoming_slot_fetch(world, event->to, plan->from);
+        if (host->receiving_content < SIGNAL_BIT)
+            delivery_plan(prefetch, plan, event->to, host->receiving_content);
     }
 }
 
 static inline void flow_fetch(const Flow *flow)
 {
-    for (size_t at = 0; flow && at < sizeof *flow; at += CACHE_LINE) line_fetch((const char *)flow + at);
+    for (size_t at = 0; flow && at < sizeof *flow; at += CACHE_LINE)
+        line_fetch((const char *)flow + at);
 }
 
 /* Returns the Flow that an uplink turn or an ACK will probably use, or NULL.  Earlier events can free a Flow, so each
  * step must look for it again. */
 static inline const Flow *flow_expected(const Host *host, const FetchPlan *plan)
 {
-    if (plan->part == PART_UPLINK) return (const Flow *)line_first(&host->up);
+    if (plan->part == PART_UPLINK)
+        return (const Flow *)line_first(&host->up);
     return plan->tag < host->count && host->peers[plan->tag].sends ? host->peers[plan->tag].out : NULL;
 }
 
 static inline const Incoming *incoming_expected(const World *world, const Pending *event)
 {
     const Host *host = &world->connections->hosts[event->to];
-    if (!host->receiving || host->receiving_from == event->from) return host->receiving;
+    if (!host->receiving || host->receiving_from == event->from)
+        return host->receiving;
     return map_find(&world->connections->waiting, incoming_key(event->to, event->from));
 }
 
@@ -135,7 +143,8 @@ static ALWAYS_INLINE void link_step_3(Prefetch *prefetch, const Pending *event)
         item_fetch(host->receiving->first.next, 0, host);
         item_fetch(line_first(&host->down), CACHE_LINE, host);
     }
-    if (plan->message && !plan->handler) *plan = message_plan(prefetch, plan->tag, plan->from);
+    if (plan->message && !plan->handler)
+        *plan = message_plan(prefetch, plan->tag, plan->from);
     lists_fetch(prefetch, event);
 }
 
@@ -149,7 +158,8 @@ static inline void link_step_4(Prefetch *prefetch, const Pending *event)
         return;
     }
     const Flow *flow = flow_expected(host, plan);
-    if (!flow || !flow->waiting) return;
+    if (!flow || !flow->waiting)
+        return;
     line_fetch(&world->bodies.list[flow->body]);
     line_fetch(&world->load[event->to]);
     item_fetch(flow->queues[PRIORITY_NORMAL].head, 0, host);
@@ -161,9 +171,12 @@ static G_GNUC_NO_INLINE void prefetch_connections_begin(Prefetch *prefetch)
 {
     const Engine *engine = prefetch->world->engine;
     const Pending *event;
-    for (uint32_t i = 0; i < AHEAD_CONTENT && (event = engine_ahead(engine, i)); i++) link_step_1(prefetch, event);
-    for (uint32_t i = 0; i < AHEAD_STATE && (event = engine_ahead(engine, i)); i++) link_step_2(prefetch, event);
-    for (uint32_t i = 0; i < AHEAD_LISTS && (event = engine_ahead(engine, i)); i++) link_step_3(prefetch, event);
+    for (uint32_t i = 0; i < AHEAD_CONTENT && (event = engine_ahead(engine, i)); i++)
+        link_step_1(prefetch, event);
+    for (uint32_t i = 0; i < AHEAD_STATE && (event = engine_ahead(engine, i)); i++)
+        link_step_2(prefetch, event);
+    for (uint32_t i = 0; i < AHEAD_LISTS && (event = engine_ahead(engine, i)); i++)
+        link_step_3(prefetch, event);
     prefetch->begun = true;
 }
 
@@ -172,13 +185,19 @@ static inline void prefetch_connections(Prefetch *prefetch)
 {
     const Engine *engine = prefetch->world->engine;
     const Pending *next = engine_ahead(engine, 0);
-    if (next == prefetch->next && prefetch->begun) return;
+    if (next == prefetch->next && prefetch->begun)
+        return;
     prefetch->next = next;
     const Pending *first = engine_ahead(engine, AHEAD_CONTENT), *second = engine_ahead(engine, AHEAD_STATE);
     const Pending *third = engine_ahead(engine, AHEAD_LISTS), *last = engine_ahead(engine, AHEAD_LAST);
-    if (G_UNLIKELY(engine_bucket_begins(engine) || !prefetch->begun)) prefetch_connections_begin(prefetch);
-    if (first) link_step_1(prefetch, first);
-    if (second) link_step_2(prefetch, second);
-    if (third) link_step_3(prefetch, third);
-    if (last) link_step_4(prefetch, last);
+    if (G_UNLIKELY(engine_bucket_begins(engine) || !prefetch->begun))
+        prefetch_connections_begin(prefetch);
+    if (first)
+        link_step_1(prefetch, first);
+    if (second)
+        link_step_2(prefetch, second);
+    if (third)
+        link_step_3(prefetch, third);
+    if (last)
+        link_step_4(prefetch, last);
 }

@@ -9,7 +9,8 @@ enum { UNASKED_BYTES = 1 << 20, SET_OVERHEAD = 100 };
 static bool is_asked(World *world)
 {
     bool asked = false;
-    for (uint32_t i = 0; i < shard_count(world); i++) asked |= shard_at(world, i)->publishing->asked;
+    for (uint32_t i = 0; i < shard_count(world); i++)
+        asked |= shard_at(world, i)->publishing->asked;
     return asked;
 }
 
@@ -17,7 +18,8 @@ static bool has_all(const World *world, const uint64_t *bits)
 {
     uint32_t full = world->nodes / 64, rest = world->nodes % 64;
     for (uint32_t i = 0; i < full; i++)
-        if (bits[i] != UINT64_MAX) return false;
+        if (bits[i] != UINT64_MAX)
+            return false;
     return !rest || (uint32_t)__builtin_popcountll(bits[full]) == rest;
 }
 
@@ -32,15 +34,20 @@ void receivers_keep(World *world, PublicationState *publication)
         publishing->receivers = g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL);
     g_autoptr(GBytes) set = g_bytes_new(publication->seen, bytes);
     GBytes *known = g_hash_table_lookup(publishing->receivers, set);
-    if (!known) g_hash_table_add(publishing->receivers, known = g_bytes_ref(set));
+    if (!known)
+        g_hash_table_add(publishing->receivers, known = g_bytes_ref(set));
     publication->receivers = g_bytes_get_data(known, NULL);
 }
 
 bool receivers_include(const World *world, const PublicationState *publication, NodeId node)
 {
     const uint32_t *restarted = world->publishing->restarted;
-    if (restarted && restarted[node] > publication->restarts) return false;
+    if (restarted && restarted[node] > publication->restarts)
+        return false;
     return !publication->receivers || bit_get(publication->receivers, node);
 }
 
-void receivers_free(Publications *publishing) { g_clear_pointer(&publishing->receivers, g_hash_table_unref); }
+void receivers_free(Publications *publishing)
+{
+    g_clear_pointer(&publishing->receivers, g_hash_table_unref);
+}

@@ -9,8 +9,8 @@
 void run_remark(World *world, const char *topic, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
 /* remark/failures.c */
-void remarks_of_plan(const FailureScope *scope, const Part *failure);   /* call it when the section is planned */
-void remarks_of_failures(World *world);                 /* call it when world->seen is complete */
+void remarks_of_plan(const FailureScope *scope, const Part *failure); /* call it when the section is planned */
+void remarks_of_failures(World *world);                               /* call it when world->seen is complete */
 
 /* remark/publications.c: call it after the last event, before publications_evaluate(). */
 void remarks_of_publications(World *world);
@@ -18,4 +18,4 @@ void remarks_of_publications(World *world);
 /* True if the protocol comes from a plug-in and has a timer left.  Nobody knows whether this would send something. */
 bool plugin_may_go_on(World *world);
 
-void remark_idle_connections(World *world);             /* call it when world->seen is complete */
+void remark_idle_connections(World *world); /* call it when world->seen is complete */

@@ -13,31 +13,36 @@ static bool has_drawn_changes(const World *world)
 {
     const GArray *changes = world->changes->list;
     for (guint i = 0; i < changes->len; i++)
-        if (g_array_index(changes, Change, i).drawn) return true;
+        if (g_array_index(changes, Change, i).drawn)
+            return true;
     return false;
 }
 
 void risk_watch(World *world, bool lossy)
 {
-    if (!world->publishing->planned_count || world->real || !(lossy || has_drawn_changes(world))) return;
+    if (!world->publishing->planned_count || world->real || !(lossy || has_drawn_changes(world)))
+        return;
     world->risk = g_new(Risk, 1);
     *world->risk = (Risk){ world->publishing->planned_count - 1, big_new(world->nodes, sizeof(NodeId)) };
 }
 
 static void risk_free(World *world)
 {
-    if (world->risk) big_free(world->risk->senders, world->nodes, sizeof(NodeId));
+    if (world->risk)
+        big_free(world->risk->senders, world->nodes, sizeof(NodeId));
     g_free(world->risk);
 }
 
 /* True if a copy was sent to a node that was down.  If none was, the repair has always come first. */
 static bool copies_met_crashes(const World *world)
 {
-    if (!world->seen.counters.dropped[DROP_NODE_DOWN]) return false;
+    if (!world->seen.counters.dropped[DROP_NODE_DOWN])
+        return false;
     for (guint i = 0; i < world->publishing->due->len; i++) {
         const PublicationState *publication = publication_due(world, i);
         const Traffic *traffic = &publication->traffic;
-        if (publication->counted && traffic->sent[1] > publication->delivered + traffic->duplicates) return true;
+        if (publication->counted && traffic->sent[1] > publication->delivered + traffic->duplicates)
+            return true;
     }
     return false;
 }
@@ -45,16 +50,19 @@ static bool copies_met_crashes(const World *world)
 /* The share of the nodes that were drawn at random, and were down at some time until `until`. */
 static double crashed_share(const World *world, SimTime until)
 {
-    if (!availability_changes(world) || !copies_met_crashes(world)) return 0;
+    if (!availability_changes(world) || !copies_met_crashes(world))
+        return 0;
     const GArray *changes = world->changes->list;
     g_autofree uint64_t *counted = g_new0(uint64_t, world->words + 1);
     uint32_t crashed = 0;
     for (guint i = 0; i < changes->len; i++) {
         const Change *change = &g_array_index(changes, Change, i);
-        if (!change->drawn || bit_get(counted, change->node)) continue;
+        if (!change->drawn || bit_get(counted, change->node))
+            continue;
         bool crashes = !change->up && !change->graceful && change->time <= until;
         const Outage *first = outage_at(world, change->node, 0);
-        if (!crashes && !(first && first->begin < 0)) continue;
+        if (!crashes && !(first && first->begin < 0))
+            continue;
         bit_set(counted, change->node);
         crashed++;
     }
@@ -69,7 +77,8 @@ static uint32_t *nodes_below(const NodeId *senders, uint32_t nodes)
     uint32_t *below = g_new0(uint32_t, nodes);
     g_autofree int32_t *waiting = g_new0(int32_t, nodes);
     for (NodeId v = 0; v < nodes; v++)
-        if (senders[v]) waiting[senders[v] - 1]++;
+        if (senders[v])
+            waiting[senders[v] - 1]++;
     for (NodeId start = 0; start < nodes; start++)
         for (NodeId v = start; waiting[v] == 0 && senders[v]; v = senders[v] - 1) {
             waiting[v] = DONE;
@@ -88,7 +97,8 @@ static void set_moments(const World *world, double crashed, double lost, RiskRow
     double publications = (double)MAX(world->seen.all.publications, 1);
     row->second = row->third = 0;
     for (NodeId v = 0; v < world->nodes; v++) {
-        if (!senders[v]) continue;
+        if (!senders[v])
+            continue;
         double by_crash = (double)below[v] / world->nodes, by_loss = (double)(below[v] + 1) / world->nodes;
         row->second += crashed * by_crash * by_crash + lost * by_loss * by_loss / publications;
         row->third += crashed * by_crash * by_crash * by_crash +
@@ -98,20 +108,25 @@ static void set_moments(const World *world, double crashed, double lost, RiskRow
 
 void risk_report(World *world)
 {
-    if (!world->risk || !world->seen.all.publications) return;
+    if (!world->risk || !world->seen.all.publications)
+        return;
     const PublicationState *last = &world->publications[world->risk->publication];
     const Counters *counters = &world->seen.counters;
     double lost = (double)counters->dropped[DROP_LOSS] / (double)MAX(counters->sent[0] + counters->sent[1], 1);
-    if (lost == 0 && !has_drawn_changes(world)) return;
+    if (lost == 0 && !has_drawn_changes(world))
+        return;
     RiskRow row = { .second = NAN, .third = NAN, .cut_off = 0, .tries = 1 };
     if (last->counted && !last->skipped && last->members) {
         double publications = (double)world->seen.all.publications;
         double down = has_drawn_changes(world) ? 1 - (double)last->expected / (double)last->members : 0;
         double copies = (double)world->load[last->public.source].messages / publications;
         bool spare_paths = last->packets || 2 * last->traffic.duplicates >= last->delivered;
-        if (lost > down) row.tries = world->seen.all.publications;
-        if (!spare_paths) set_moments(world, crashed_share(world, last->public.published), lost, &row);
-        else if (copies > 0) row.cut_off = pow(fmin(1, lost + down), copies);
+        if (lost > down)
+            row.tries = world->seen.all.publications;
+        if (!spare_paths)
+            set_moments(world, crashed_share(world, last->public.published), lost, &row);
+        else if (copies > 0)
+            row.cut_off = pow(fmin(1, lost + down), copies);
     }
     g_array_append_val(world->result->risks, row);
 }

@@ -7,8 +7,8 @@
 #include "world/publications.h"
 
 typedef struct Risk {
-    uint32_t publication;       /* index of the watched publication */
-    NodeId *senders;            /* for each node: 1 + the sender of its first copy; 0: none.  Threads share it. */
+    uint32_t publication; /* index of the watched publication */
+    NodeId *senders;      /* for each node: 1 + the sender of its first copy; 0: none.  Threads share it. */
 } Risk;
 
 /* Begins to watch the run, if nodes go down at random or if messages may be lost (`lossy`). */

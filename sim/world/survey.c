@@ -17,11 +17,17 @@ static void list_publications(Survey *survey)
     for (uint32_t i = 0; i < world->publishing->planned_count; i++) {
         const PublicationState *state = &world->publications[i];
         const Publication *public = &state->public;
-        if (public->published < world->warmup || public->source == NODE_NONE) continue;
+        if (public->published < world->warmup || public->source == NODE_NONE)
+            continue;
         Surveyed one = {
-            .at = public->published, .source = public->source, .bytes = publication_bytes(state),
-            .workload = state->workload, .number = public->number, .group = public->group,
-            .packets = MAX(state->packets, 1), .needed = MAX(state->needed * state->packet_groups, 1),
+            .at = public->published,
+            .source = public->source,
+            .bytes = publication_bytes(state),
+            .workload = state->workload,
+            .number = public->number,
+            .group = public->group,
+            .packets = MAX(state->packets, 1),
+            .needed = MAX(state->needed * state->packet_groups, 1),
         };
         g_array_append_val(survey->publications, one);
     }
@@ -34,7 +40,8 @@ Survey *survey_new(const Scenario *scenario, uint64_t seed, GError **error)
     survey->world = world_prepared(scenario, seed, &(Recording){ 0 });
     survey->world.result = result_new();
     survey->world.warmup = MAX(scenario->settings.warmup, 0);
-    if (!world_set_up(&survey->world, error)) return NULL;
+    if (!world_set_up(&survey->world, error))
+        return NULL;
     list_publications(survey);
     return g_steal_pointer(&survey);
 }
@@ -47,9 +54,18 @@ void survey_free(Survey *survey)
     g_free(survey);
 }
 
-uint32_t survey_nodes(const Survey *survey) { return survey->world.nodes; }
-SimTime survey_end(const Survey *survey) { return survey->world.end; }
-const GArray *survey_publications(const Survey *survey) { return survey->publications; }
+uint32_t survey_nodes(const Survey *survey)
+{
+    return survey->world.nodes;
+}
+SimTime survey_end(const Survey *survey)
+{
+    return survey->world.end;
+}
+const GArray *survey_publications(const Survey *survey)
+{
+    return survey->publications;
+}
 
 bool survey_is_member(const Survey *survey, uint32_t group, NodeId node)
 {
@@ -62,4 +78,7 @@ double survey_upload(const Survey *survey, NodeId node)
     return survey->world.access ? access_rate(&survey->world, STAGE_UPLOAD, node) / 8 : INFINITY;
 }
 
-SimTime survey_latency(const Survey *survey, NodeId from, NodeId to) { return world_latency(&survey->world, from, to); }
+SimTime survey_latency(const Survey *survey, NodeId from, NodeId to)
+{
+    return world_latency(&survey->world, from, to);
+}

@@ -9,10 +9,10 @@ typedef struct {
     SimTime at;
     NodeId source;
     uint64_t bytes;
-    uint32_t workload;          /* index in scenario->workloads */
-    uint32_t number;            /* within its workload */
-    uint32_t group;             /* for survey_is_member() */
-    uint32_t packets, needed;   /* the packets that are sent, and those that restore it; both 1 without a code */
+    uint32_t workload;        /* index in scenario->workloads */
+    uint32_t number;          /* within its workload */
+    uint32_t group;           /* for survey_is_member() */
+    uint32_t packets, needed; /* the packets that are sent, and those that restore it; both 1 without a code */
 } Surveyed;
 
 /* Sets up the run with this seed.  Returns NULL and sets *error if that is not possible.  Free the survey before the
@@ -28,5 +28,5 @@ SimTime survey_end(const Survey *survey);
 const GArray *survey_publications(const Survey *survey);
 
 bool survey_is_member(const Survey *survey, uint32_t group, NodeId node);
-double survey_upload(const Survey *survey, NodeId node);                /* B/s; INFINITY: unlimited */
-SimTime survey_latency(const Survey *survey, NodeId from, NodeId to);   /* of two different nodes, without jitter */
+double survey_upload(const Survey *survey, NodeId node);              /* B/s; INFINITY: unlimited */
+SimTime survey_latency(const Survey *survey, NodeId from, NodeId to); /* of two different nodes, without jitter */

@@ -8,8 +8,8 @@ typedef enum {
     TIMER_PROTOCOL,
     TIMER_OVERLAY,
     TIMER_DETECTOR,
-    TIMER_PAUSE,                /* a pause ends (pause.h) */
-    TIMER_RESEND,               /* the tag is the node to which a connection sends again (resend.h) */
+    TIMER_PAUSE,  /* a pause ends (pause.h) */
+    TIMER_RESEND, /* the tag is the node to which a connection sends again (resend.h) */
     TIMER_IPC,
     TIMER_OWNERS,
 } TimerOwner;
@@ -28,16 +28,20 @@ static const uint64_t timer_tags[TIMER_OWNERS + 1] = {
 };
 
 /* A timer as its owner knows it. */
-typedef struct { TimerOwner owner; uint32_t tag; } OwnedTimer;
+typedef struct {
+    TimerOwner owner;
+    uint32_t tag;
+} OwnedTimer;
 
 static inline OwnedTimer timer_owned(uint32_t engine_tag)
 {
     if (G_LIKELY(engine_tag < timer_tags[TIMER_DETECTOR]))
         return (OwnedTimer){ (TimerOwner)(engine_tag / TAGS_OF_KIND), engine_tag % TAGS_OF_KIND };
     TimerOwner owner = TIMER_DETECTOR;
-    while (engine_tag >= timer_tags[owner + 1]) owner++;
+    while (engine_tag >= timer_tags[owner + 1])
+        owner++;
     return (OwnedTimer){ owner, (uint32_t)(engine_tag - timer_tags[owner]) };
 }
 
-uint64_t world_timer(Node *self, SimTime delay, uint32_t tag, TimerOwner owner);        /* node.c */
-void world_timer_fire(World *world, const Event *event);                                /* loop.c */
+uint64_t world_timer(Node *self, SimTime delay, uint32_t tag, TimerOwner owner); /* node.c */
+void world_timer_fire(World *world, const Event *event);                         /* loop.c */

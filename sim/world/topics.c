@@ -8,31 +8,45 @@
 #include "world/publications.h"
 
 /* A round of which a node has received some publications, but not all. */
-typedef struct { uint32_t round, missing; } Open;
+typedef struct {
+    uint32_t round, missing;
+} Open;
 
 typedef struct OpenRounds {
-    Open *list;                 /* sorted by round */
+    Open *list; /* sorted by round */
     uint32_t count, room;
 } OpenRounds;
 
-static const Group *section_of(const World *world, uint32_t group) { return world->scenario->groups->pdata[group - 1]; }
+static const Group *section_of(const World *world, uint32_t group)
+{
+    return world->scenario->groups->pdata[group - 1];
+}
 
-static uint32_t topic_count(const Group *group) { return group->topics == PARAM_NO_COUNT ? 0 : group->topics; }
+static uint32_t topic_count(const Group *group)
+{
+    return group->topics == PARAM_NO_COUNT ? 0 : group->topics;
+}
 
-bool node_group_is_topic(const Node *self, uint32_t group) { return group > self->world->scenario->groups->len; }
+bool node_group_is_topic(const Node *self, uint32_t group)
+{
+    return group > self->world->scenario->groups->len;
+}
 
 uint32_t topics_of(const World *world, uint32_t group, uint32_t *first)
 {
     *first = world->scenario->groups->len + 1;
-    for (uint32_t g = 1; g < group; g++) *first += topic_count(section_of(world, g));
+    for (uint32_t g = 1; g < group; g++)
+        *first += topic_count(section_of(world, g));
     return group ? topic_count(section_of(world, group)) : 0;
 }
 
 uint32_t topics_section(const World *world, uint32_t group)
 {
     uint32_t end = world->scenario->groups->len + 1, section = 0;
-    if (group < end) return group;
-    while (group >= end) end += topic_count(section_of(world, ++section));
+    if (group < end)
+        return group;
+    while (group >= end)
+        end += topic_count(section_of(world, ++section));
     return section;
 }
 
@@ -41,16 +55,19 @@ static void members_draw(World *world, const Group *group, const Members *whole,
 {
     Random random = section_stream(world, "topics", group->name);
     uint32_t count = 0, each = MIN(group->topics_per_node, group->topics);
-    g_autofree NodeId *everywhere = group->all_topics.kind == NODES_ABSENT ? NULL
-        : nodes_resolve(&group->all_topics, world->nodes, NULL, 0, &random, &count);
+    g_autofree NodeId *everywhere = group->all_topics.kind == NODES_ABSENT
+                                        ? NULL
+                                        : nodes_resolve(&group->all_topics, world->nodes, NULL, 0, &random, &count);
     g_autofree uint32_t *chosen = g_new(uint32_t, group->topics);
     for (uint32_t i = 0, next = 0; i < whole->count; i++) {
         NodeId node = whole->members[i];
-        while (next < count && everywhere[next] < node) next++;
+        while (next < count && everywhere[next] < node)
+            next++;
         uint32_t take = next < count && everywhere[next] == node ? group->topics : each;
         Random own = random_keyed(random.key, (uint64_t)node + 1);
         random_sample(&own, group->topics, take, chosen);
-        for (uint32_t t = 0; t < take; t++) bit_set(topics[chosen[t]].is_member, node), topics[chosen[t]].count++;
+        for (uint32_t t = 0; t < take; t++)
+            bit_set(topics[chosen[t]].is_member, node), topics[chosen[t]].count++;
     }
 }
 
@@ -58,7 +75,8 @@ void topics_draw(World *world)
 {
     for (uint32_t g = 1; g <= world->scenario->groups->len; g++) {
         uint32_t first, count = topics_of(world, g, &first);
-        if (!count) continue;
+        if (!count)
+            continue;
         world->group_count += count;
         world->groups = g_renew(Members, world->groups, world->group_count);
         const Members *whole = &world->groups[g];
@@ -77,16 +95,19 @@ void topics_draw(World *world)
 
 void topics_delivered(World *world, const PublicationState *publication, NodeId node)
 {
-    if (!world->open_rounds) return;
+    if (!world->open_rounds)
+        return;
     OpenRounds *open = &world->open_rounds[node];
     uint32_t at = list_place(open->list, open->count, round, publication->round);
     if (at == open->count || open->list[at].round != publication->round) {
         uint32_t first, count = topics_of(world, topics_section(world, publication->public.group), &first), own = 0;
-        for (uint32_t t = 0; t < count; t++) own += bit_get(world->groups[first + t].is_member, node);
+        for (uint32_t t = 0; t < count; t++)
+            own += bit_get(world->groups[first + t].is_member, node);
         list_insert(open->list, open->count, open->room, at);
         open->list[at] = (Open){ publication->round, own };
     }
-    if (--open->list[at].missing) return;
+    if (--open->list[at].missing)
+        return;
     list_remove(open->list, open->count, at);
     histogram_add(&world->seen.rounds.latency, (uint64_t)(world->now - publication->public.published));
 }
@@ -95,7 +116,8 @@ void topics_end(World *world)
 {
     for (uint32_t i = 0; world->open_rounds && i < world->publishing->due->len; i++) {
         const PublicationState *publication = publication_due(world, i);
-        if (!publication->round || !publication->counted || publication->skipped) continue;
+        if (!publication->round || !publication->counted || publication->skipped)
+            continue;
         uint32_t section = topics_section(world, publication->public.group), first;
         (void)topics_of(world, section, &first);
         const Members *whole = &world->groups[section];
@@ -113,22 +135,33 @@ static void topics_prepare(World *world)
         world->open_rounds = big_new(world->nodes, sizeof(OpenRounds));
 }
 
-static void topics_divide(World *whole, World *shard) { shard->seen.rounds.latency = (Histogram){ 0 }; }
+static void topics_divide(World *whole, World *shard)
+{
+    shard->seen.rounds.latency = (Histogram){ 0 };
+}
 
 static void topics_add(World *whole, const World *shard)
 {
     histogram_merge(&whole->seen.rounds.latency, &shard->seen.rounds.latency);
 }
 
-static void topics_free_shard(World *shard) { histogram_clear(&shard->seen.rounds.latency); }
+static void topics_free_shard(World *shard)
+{
+    histogram_clear(&shard->seen.rounds.latency);
+}
 
 static void topics_free(World *world)
 {
-    if (!world->open_rounds) return;
-    for (NodeId v = 0; v < world->nodes; v++) g_free(world->open_rounds[v].list);
+    if (!world->open_rounds)
+        return;
+    for (NodeId v = 0; v < world->nodes; v++)
+        g_free(world->open_rounds[v].list);
     big_free(world->open_rounds, world->nodes, sizeof(OpenRounds));
     histogram_clear(&world->seen.rounds.latency);
 }
 
-const Module module_topics = { .prepare = topics_prepare, .divide = topics_divide, .add_last = topics_add,
-                               .free_shard = topics_free_shard, .free = topics_free };
+const Module module_topics = { .prepare = topics_prepare,
+                               .divide = topics_divide,
+                               .add_last = topics_add,
+                               .free_shard = topics_free_shard,
+                               .free = topics_free };

@@ -10,7 +10,10 @@
 #include "world/availability.h"
 #include "world/modules.h"
 
-double node_weight(const Node *self, NodeId node) { return weight_of(self->world, node); }
+double node_weight(const Node *self, NodeId node)
+{
+    return weight_of(self->world, node);
+}
 
 double *weights_new(const World *world, uint32_t nodes)
 {
@@ -26,18 +29,23 @@ double *weights_new(const World *world, uint32_t nodes)
 
 bool weights_draw(World *world, GError **error)
 {
-    if (!world->scenario->weights && !world->scenario->weight_law) return true;
+    if (!world->scenario->weights && !world->scenario->weight_law)
+        return true;
     double total = 0;
     world->weights = g_new0(Weights, 1);
     world->weights->of_node = weights_new(world, world->nodes);
-    for (NodeId v = 0; v < world->nodes; v++) total += world->weights->of_node[v];
+    for (NodeId v = 0; v < world->nodes; v++)
+        total += world->weights->of_node[v];
     if (!(total >= 1e-200))
         return error_set(error, SIM_ERROR_RANGE, "[overlay] weights: all nodes drew the weight 0; use larger weights");
     world->weights->scale = ldexp(1, 60 - ilogb(total));
     return true;
 }
 
-typedef struct { SimTime latency; uint64_t weight; } Arrival;
+typedef struct {
+    SimTime latency;
+    uint64_t weight;
+} Arrival;
 
 static int by_latency(const void *a, const void *b)
 {
@@ -81,17 +89,21 @@ void weights_evaluate(World *world, const PublicationState *publication)
         uint64_t weight = units_of(world, node, coarse);
         bool source = node == publication->public.source, got = publication->arrivals[node] > 0;
         total += weight;
-        if (source || got) list[count++] = (Arrival){ source ? 0 : publication->arrivals[node] - 1, weight };
-        if (!is_expected(world, publication, node)) continue;
+        if (source || got)
+            list[count++] = (Arrival){ source ? 0 : publication->arrivals[node] - 1, weight };
+        if (!is_expected(world, publication, node))
+            continue;
         WEIGHT_SUM(&world->seen, fine, expected) += units_of(world, node, fine);
         WEIGHT_SUM(&world->seen, fine, delivered) += got ? units_of(world, node, fine) : 0;
     }
-    if (!total) return;
+    if (!total)
+        return;
     world->seen.weights.publications++;
     qsort(list, count, sizeof *list, by_latency);
     for (uint32_t i = 0; i < count; i++) {
         sum += list[i].weight;
-        if (3 * sum < 2 * total) continue;
+        if (3 * sum < 2 * total)
+            continue;
         world->seen.weights.reached++;
         world->seen.weights.reach_time += (uint64_t)list[i].latency;
         return;
@@ -100,7 +112,8 @@ void weights_evaluate(World *world, const PublicationState *publication)
 
 static void weights_free(World *world)
 {
-    if (world->weights) g_free(world->weights->of_node);
+    if (world->weights)
+        g_free(world->weights->of_node);
     g_free(world->weights);
 }
 

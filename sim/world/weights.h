@@ -7,7 +7,7 @@
 
 typedef struct Weights {
     double *of_node;
-    double scale;               /* a power of two that converts weights to whole numbers */
+    double scale; /* a power of two that converts weights to whole numbers */
 } Weights;
 
 static inline double weight_of(const World *world, NodeId node)
@@ -15,7 +15,7 @@ static inline double weight_of(const World *world, NodeId node)
     return world->weights ? world->weights->of_node[node] : 1;
 }
 
-bool weights_draw(World *world, GError **error);        /* sets World.weights, if the scenario has weights */
+bool weights_draw(World *world, GError **error); /* sets World.weights, if the scenario has weights */
 
 /* Returns a new array with the weights of the first `nodes` nodes.  The scenario must have weights. */
 double *weights_new(const World *world, uint32_t nodes);

@@ -4,16 +4,20 @@
 #include "protocol/dropped.h"
 BANYAN_PLUGIN
 
-typedef struct { uint32_t quota; } Config;
+typedef struct {
+    uint32_t quota;
+} Config;
 
-static const Param params[] = {
-    { "quota", PARAM_COUNT, offsetof(Config, quota), "1", 1, 1000, "number of publications that a node accepts", NULL },
-    PARAM_END
-};
+static const Param params[] = { { "quota", PARAM_COUNT, offsetof(Config, quota), "1", 1, 1000,
+                                  "number of publications that a node accepts", NULL },
+                                PARAM_END };
 
 KEY_FACTS(params, { "quota", KEY_CAPACITY, "1000" })
 
-static void publish(Node *self, const Message *message) { node_send_neighbors(self, NODE_NONE, message); }
+static void publish(Node *self, const Message *message)
+{
+    node_send_neighbors(self, NODE_NONE, message);
+}
 
 static void receive(Node *self, NodeId from, const Message *message)
 {
@@ -27,9 +31,13 @@ static void receive(Node *self, NodeId from, const Message *message)
 }
 
 static const Protocol quota = {
-    .variant = { .name = "quota", .summary = "flood the first publications", .params = params,
+    .variant = { .name = "quota",
+                 .summary = "flood the first publications",
+                 .params = params,
                  .config_size = sizeof(Config) },
-    .state_size = sizeof(uint32_t), .publish = publish, .receive = receive,
+    .state_size = sizeof(uint32_t),
+    .publish = publish,
+    .receive = receive,
 };
 
 const Protocol *const banyan_protocols[] = { &quota, NULL };

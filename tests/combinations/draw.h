@@ -11,7 +11,7 @@ typedef struct {
     GPtrArray *sets;
     Random random;
     uint32_t nodes;
-    double density;             /* probability that a key with a default gets a value */
+    double density; /* probability that a key with a default gets a value */
 } Draft;
 
 static inline Draft draft_new(const char *name, uint64_t index, uint32_t nodes, double density)
@@ -19,7 +19,10 @@ static inline Draft draft_new(const char *name, uint64_t index, uint32_t nodes, 
     return (Draft){ g_ptr_array_new_with_free_func(g_free), random_stream(1, name, index), nodes, density };
 }
 
-static inline void draft_clear(Draft *draft) { g_ptr_array_unref(draft->sets); }
+static inline void draft_clear(Draft *draft)
+{
+    g_ptr_array_unref(draft->sets);
+}
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Draft, draft_clear)
 
 static inline G_GNUC_PRINTF(2, 3) void draft_set(Draft *draft, const char *format, ...)
@@ -34,12 +37,22 @@ static inline G_GNUC_PRINTF(2, 3) void draft_set(Draft *draft, const char *forma
 static inline void draft_set_all(Draft *draft, const char *list)
 {
     g_auto(GStrv) sets = g_strsplit(list, ";", -1);
-    for (char **set = sets; *set; set++) draft_set(draft, "%s", *set);
+    for (char **set = sets; *set; set++)
+        draft_set(draft, "%s", *set);
 }
 
-static inline void draft_undo(Draft *draft, guint length) { g_ptr_array_set_size(draft->sets, (gint)length); }
-static inline bool chance(Draft *draft, double probability) { return random_unit(&draft->random) < probability; }
-static inline uint32_t below(Draft *draft, uint32_t bound) { return (uint32_t)random_below(&draft->random, bound); }
+static inline void draft_undo(Draft *draft, guint length)
+{
+    g_ptr_array_set_size(draft->sets, (gint)length);
+}
+static inline bool chance(Draft *draft, double probability)
+{
+    return random_unit(&draft->random) < probability;
+}
+static inline uint32_t below(Draft *draft, uint32_t bound)
+{
+    return (uint32_t)random_below(&draft->random, bound);
+}
 
 /* Returns one of the words in "a|b|c".  Free it. */
 static inline char *one_of(Draft *draft, const char *list)
@@ -61,7 +74,8 @@ static inline Plan *draft_plan(const Draft *draft)
 static inline bool draft_keep(Draft *draft, guint length)
 {
     g_autoptr(Plan) plan = draft_plan(draft);
-    if (!plan) draft_undo(draft, length);
+    if (!plan)
+        draft_undo(draft, length);
     return plan != NULL;
 }
 
@@ -69,11 +83,12 @@ static inline bool draft_keep(Draft *draft, guint length)
 static inline bool warns_about(const Plan *plan, const char *key)
 {
     const char *last = strrchr(key, '.'), *first = strchr(key, '.');
-    g_autofree char *wanted = g_strdup_printf("[%.*s%s%.*s] %s: has no effect", (int)(first - key), key,
-                                              first < last ? " " : "", (int)MAX(last - first - 1, 0), first + 1,
-                                              last + 1);
+    g_autofree char *wanted =
+        g_strdup_printf("[%.*s%s%.*s] %s: has no effect", (int)(first - key), key, first < last ? " " : "",
+                        (int)MAX(last - first - 1, 0), first + 1, last + 1);
     for (char *const *warning = plan->warnings; *warning; warning++)
-        if (strstr(*warning, wanted)) return true;
+        if (strstr(*warning, wanted))
+            return true;
     return false;
 }
 
@@ -91,15 +106,21 @@ static inline char *draw_count(Draft *draft, const Param *param)
 static inline char *draw_value(Draft *draft, const Param *param)
 {
     static const char *const values[] = {
-        [PARAM_NUMBER] = "0.5|1|2|3.5", [PARAM_SHARE] = "5 %|20 %|40 %|70 %", [PARAM_RATE] = "1 /s|4 /s",
-        [PARAM_BOOL] = "yes|no", [PARAM_DURATION] = "30 ms|200 ms|500 ms|1 s|2 s|3 s|5 s",
-        [PARAM_SIZE] = "40 B|1500 B|4 kB|20 kB", [PARAM_NODES] = "1|1..3|0, 2|random(3)",
-        [PARAM_MEMBERS] = "50 %|5|0..5", [PARAM_LOSS] = "5 %|30 %|gilbert-elliott(0.1, 0.3)",
+        [PARAM_NUMBER] = "0.5|1|2|3.5",
+        [PARAM_SHARE] = "5 %|20 %|40 %|70 %",
+        [PARAM_RATE] = "1 /s|4 /s",
+        [PARAM_BOOL] = "yes|no",
+        [PARAM_DURATION] = "30 ms|200 ms|500 ms|1 s|2 s|3 s|5 s",
+        [PARAM_SIZE] = "40 B|1500 B|4 kB|20 kB",
+        [PARAM_NODES] = "1|1..3|0, 2|random(3)",
+        [PARAM_MEMBERS] = "50 %|5|0..5",
+        [PARAM_LOSS] = "5 %|30 %|gilbert-elliott(0.1, 0.3)",
         [PARAM_DURATION_LAW] = "100 ms|1 s|3 s|exponential(300 ms)|exponential(2 s)|uniform(0 s, 4 s)",
         [PARAM_SIZE_LAW] = "100 B|3 kB|uniform(100 B, 8 kB)",
         [PARAM_BANDWIDTH_LAW] = "100 kbit/s|2 Mbit/s|uniform(200 kbit/s, 1 Mbit/s)",
     };
-    if (param->type == PARAM_COUNT || param->type == PARAM_WHOLE) return draw_count(draft, param);
+    if (param->type == PARAM_COUNT || param->type == PARAM_WHOLE)
+        return draw_count(draft, param);
     if (param->type != PARAM_CHOICE)
         return param->type < G_N_ELEMENTS(values) && values[param->type] ? one_of(draft, values[param->type]) : NULL;
     char *choice = one_of(draft, param->choices);
@@ -118,17 +139,20 @@ static inline bool is_listed(const char *names, const char *name)
 static inline void draw_key(Draft *draft, const char *section, const Param *param)
 {
     g_autofree char *value = draw_value(draft, param);
-    if (value) draft_set(draft, "%s.%s=%s", section, param->name, value);
+    if (value)
+        draft_set(draft, "%s.%s=%s", section, param->name, value);
 }
 
 /* Sets some of the keys that have a default, except those in the list `but`. */
 static inline void draw_optional(Draft *draft, const char *section, const Param *params, const char *but)
 {
     for (const Param *p = params; p && p->type; p++) {
-        if (!p->fallback || is_listed(but, p->name) || !chance(draft, draft->density)) continue;
+        if (!p->fallback || is_listed(but, p->name) || !chance(draft, draft->density))
+            continue;
         guint before = draft->sets->len;
         draw_key(draft, section, p);
-        if (draft->sets->len > before) (void)draft_keep(draft, before);
+        if (draft->sets->len > before)
+            (void)draft_keep(draft, before);
     }
 }
 
@@ -138,7 +162,8 @@ static inline bool can_draw(const Category *category, const Variant *kind)
     for (const Param *p = kind->params; p && p->type; p++)
         if (!p->fallback && (p->type == PARAM_FILE || (p->type == PARAM_TEXT && strcmp(p->name, "target") != 0)))
             return false;
-    if (strcmp(category->section, "failure") != 0 || !params_find(kind->params, "target")) return true;
+    if (strcmp(category->section, "failure") != 0 || !params_find(kind->params, "target"))
+        return true;
     const char *target = ((const Failure *)kind)->target;
     return g_strcmp0(target, FAILURE_HOST) == 0 || g_strcmp0(target, FAILURE_LINK) == 0;
 }
@@ -147,9 +172,11 @@ static inline const Variant *draw_variant(Draft *draft, const char *section)
 {
     const Category *category = category_of(section);
     uint32_t count = 0;
-    while (category->variants[count]) count++;
+    while (category->variants[count])
+        count++;
     const Variant *kind;
-    do kind = category->variants[below(draft, count)];
+    do
+        kind = category->variants[below(draft, count)];
     while (!can_draw(category, kind));
     return kind;
 }
@@ -162,7 +189,8 @@ static inline void draw_required(Draft *draft, const char *section, const Varian
         if (p->type == PARAM_TEXT && strcmp(p->name, "target") == 0)
             draft_set(draft, "%s.target=%s", section,
                       g_strcmp0(((const Failure *)kind)->target, FAILURE_LINK) == 0 ? "0-1" : "n1");
-        else if (!p->fallback || p == wanted || chance(draft, more)) draw_key(draft, section, p);
+        else if (!p->fallback || p == wanted || chance(draft, more))
+            draw_key(draft, section, p);
     }
 }
 
@@ -173,7 +201,8 @@ static inline bool draw_section(Draft *draft, const char *section, const Variant
     for (int tries = 0; tries < 3000; tries++) {
         draft_set(draft, "%s.kind=%s", section, kind->name);
         draw_required(draft, section, kind, wanted, tries ? 0.25 : 0);
-        if (!draft_keep(draft, before)) continue;
+        if (!draft_keep(draft, before))
+            continue;
         draw_optional(draft, section, kind->params, "");
         return true;
     }
@@ -210,8 +239,10 @@ static inline bool draw_core(Draft *draft, const Variant *overlay, const Variant
         const Variant *forwarding = protocol ? protocol : draw_variant(draft, "protocol");
         draft_set(draft, "overlay.kind=%s", graph->name);
         draft_set(draft, "protocol.kind=%s", forwarding->name);
-        if (!((const Overlay *)graph)->nodes) draft_set(draft, "overlay.nodes=%u", draft->nodes);
-        if (((const Overlay *)graph)->from_mesh) draft_set(draft, "overlay.degree=4");
+        if (!((const Overlay *)graph)->nodes)
+            draft_set(draft, "overlay.nodes=%u", draft->nodes);
+        if (((const Overlay *)graph)->from_mesh)
+            draft_set(draft, "overlay.degree=4");
         draw_required(draft, "overlay", graph, NULL, 0);
         draw_required(draft, "protocol", forwarding, NULL, 0);
         g_autoptr(Plan) plan = draft_plan(draft);
@@ -229,7 +260,8 @@ static inline bool draw_core(Draft *draft, const Variant *overlay, const Variant
 /* Sets some values as one step. */
 static inline void draw_step(Draft *draft, double probability, const char *alternatives)
 {
-    if (!chance(draft, probability)) return;
+    if (!chance(draft, probability))
+        return;
     g_autofree char *step = one_of(draft, alternatives);
     guint before = draft->sets->len;
     draft_set_all(draft, step);
@@ -240,7 +272,8 @@ static inline void draw_step(Draft *draft, double probability, const char *alter
 static inline void draw_surroundings(Draft *draft)
 {
     double density = draft->density;
-    if (chance(draft, 0.25)) draw_latency(draft, draw_variant(draft, "network"));
+    if (chance(draft, 0.25))
+        draw_latency(draft, draw_variant(draft, "network"));
     draw_optional(draft, "overlay", overlay_params, "nodes");
     draw_optional(draft, "protocol", protocol_params, "");
     draft->density = density / 2;
@@ -249,10 +282,12 @@ static inline void draw_surroundings(Draft *draft)
     draw_step(draft, 0.25, "network.jitter=exponential(20 ms)|network.access=3 ms|network.processing=2 ms");
     draw_step(draft, 0.08, "network.rate=200 kbit/s;network.burst=20 kB");
     draw_step(draft, 0.1, "link.0-1.loss=40 %|link.0-1.bandwidth=50 kbit/s|link.0-2.latency=300 ms");
-    draw_step(draft, 0.25, "group.g.members=50 %;workload.w.group=g|group.g.members=0..5;workload.w.group=g|"
-                           "group.g.members=0..7;group.g.overlay=members;workload.w.group=g");
-    draw_step(draft, 0.15, "group.g.members=all;group.g.topics=6;group.g.topics-per-node=1;workload.w.group=g|"
-                           "group.g.members=all;group.g.topics=3;group.g.topics-per-node=2;workload.w.group=g");
+    draw_step(draft, 0.25,
+              "group.g.members=50 %;workload.w.group=g|group.g.members=0..5;workload.w.group=g|"
+              "group.g.members=0..7;group.g.overlay=members;workload.w.group=g");
+    draw_step(draft, 0.15,
+              "group.g.members=all;group.g.topics=6;group.g.topics-per-node=1;workload.w.group=g|"
+              "group.g.members=all;group.g.topics=3;group.g.topics-per-node=2;workload.w.group=g");
     draw_step(draft, 0.15, "scenario.warmup=3001 ms");
     draw_step(draft, 0.2, "workload.w.packets=2|workload.w.packets=4;workload.w.needed=2");
     draw_step(draft, 0.4, "workload.w.source=0..2|workload.w.source=random|workload.w.source=random-up");
@@ -277,10 +312,12 @@ static inline void culprit_set(const Draft *draft)
     const GPtrArray *sets = draft->sets;
     GString *text = g_string_new(NULL);
     g_string_printf(text, "\n%s\ntouch empty.ini; banyan run empty.ini --fresh --replications 1", g_test_get_path());
-    for (guint i = 0; i < sets->len; i++) g_string_append_printf(text, " --set '%s'", (char *)sets->pdata[i]);
+    for (guint i = 0; i < sets->len; i++)
+        g_string_append_printf(text, " --set '%s'", (char *)sets->pdata[i]);
     g_free(culprit);
     culprit = g_string_free(g_string_append_c(text, '\n'), FALSE);
     (void)signal(SIGABRT, culprit_print);
-    (void)signal(SIGTRAP, culprit_print);       /* from g_error() */
-    if (!SANITIZED) (void)signal(SIGSEGV, culprit_print);
+    (void)signal(SIGTRAP, culprit_print); /* from g_error() */
+    if (!SANITIZED)
+        (void)signal(SIGSEGV, culprit_print);
 }

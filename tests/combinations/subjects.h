@@ -3,7 +3,8 @@
 #pragma once
 #include "combinations/models.h"
 
-#define WORKLOAD_BURSTS "workload.w.publications=5;workload.w.interval=10 ms;workload.w.burst=2;workload.w.burst-every=1 s"
+#define WORKLOAD_BURSTS \
+    "workload.w.publications=5;workload.w.interval=10 ms;workload.w.burst=2;workload.w.burst-every=1 s"
 #define PRODUCER_BURSTS "producer.p.count=5;producer.p.arrivals=10 ms;producer.p.burst=2;producer.p.burst-every=1 s"
 
 /* Settings without which a key acts too rarely to be found by chance: the end of the test's path, and the settings. */
@@ -13,8 +14,10 @@ static const char *const hints[][2] = {
     { "network/connection-timeout", "protocol.over=connection;failure.p.kind=partition;failure.p.until=6 s" },
     { "gossipsub/idontwant-obey", "protocol.idontwant=yes;protocol.validation=100 ms;workload.w.size=2 kB" },
     { "turbine/resend", "protocol.fanout=2;workload.w.packets=8;workload.w.needed=3;network.loss=20 %" },
-    { "publish/burst", WORKLOAD_BURSTS }, { "publish/burst-every", WORKLOAD_BURSTS },
-    { "producer/burst", PRODUCER_BURSTS }, { "producer/burst-every", PRODUCER_BURSTS },
+    { "publish/burst", WORKLOAD_BURSTS },
+    { "publish/burst-every", WORKLOAD_BURSTS },
+    { "producer/burst", PRODUCER_BURSTS },
+    { "producer/burst-every", PRODUCER_BURSTS },
     { "network/queue", "network.upload=1 Mbit/s;workload.w.interval=1 ms;workload.w.publications=5" },
     { "crash/pick", "overlay.weights=pareto(1, 1.5)" },
     { "record/stress", "network.latency=waxman(20, 20 ms)" },
@@ -28,28 +31,34 @@ static const char *const hints[][2] = {
 };
 
 typedef struct {
-    const char *type;           /* such as "failure" */
-    const char *section;        /* such as "failure.a"; NULL: any section of a communication model */
-    const Variant *kind;        /* NULL for the keys that all kinds have */
+    const char *type;    /* such as "failure" */
+    const char *section; /* such as "failure.a"; NULL: any section of a communication model */
+    const Variant *kind; /* NULL for the keys that all kinds have */
     const Param *params, *key;
 } Subject;
 
-static inline bool is_type(const Subject *subject, const char *type) { return strcmp(subject->type, type) == 0; }
+static inline bool is_type(const Subject *subject, const char *type)
+{
+    return strcmp(subject->type, type) == 0;
+}
 
 static inline void apply_hints(Draft *draft)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(hints); i++)
-        if (g_str_has_suffix(g_test_get_path(), hints[i][0])) draw_step(draft, 1, hints[i][1]);
+        if (g_str_has_suffix(g_test_get_path(), hints[i][0]))
+            draw_step(draft, 1, hints[i][1]);
     /* `rate` stands in place of `interval`. */
     for (guint i = draft->sets->len; g_str_has_suffix(g_test_get_path(), "publish/rate") && i-- > 0;)
-        if (g_str_has_prefix(draft->sets->pdata[i], "workload.w.interval=")) g_ptr_array_remove_index(draft->sets, i);
+        if (g_str_has_prefix(draft->sets->pdata[i], "workload.w.interval="))
+            g_ptr_array_remove_index(draft->sets, i);
 }
 
 /* Draws a scenario of a communication model.  Returns one of its sections of the subject's type, or NULL.  Free it. */
 static inline char *draw_model_context(Draft *draft, const Subject *subject)
 {
     const Outline *outline = draw_outline(draft, subject->type);
-    if (!outline) g_error("no outline in models.h has a section [%s]", subject->type);
+    if (!outline)
+        g_error("no outline in models.h has a section [%s]", subject->type);
     draft->density /= 4;
     draw_models(draft, outline);
     apply_hints(draft);
@@ -57,7 +66,8 @@ static inline char *draw_model_context(Draft *draft, const Subject *subject)
     const Part *found = NULL;
     for (guint i = 0, count = 0; i < plan->scenarios[0]->models->len; i++) {
         const Part *part = plan->scenarios[0]->models->pdata[i];
-        if (is_type(subject, part->variant->name) && below(draft, ++count) == 0) found = part;
+        if (is_type(subject, part->variant->name) && below(draft, ++count) == 0)
+            found = part;
     }
     return found ? g_strconcat(subject->type, ".", found->name, NULL) : NULL;
 }
@@ -68,15 +78,20 @@ static inline bool draw_context(Draft *draft, const Subject *subject, uint32_t a
     if (!draw_core(draft, is_type(subject, "overlay") ? subject->kind : NULL,
                    is_type(subject, "protocol") ? subject->kind : NULL))
         return false;
-    if (!subject->kind || attempt % 4 == 3) draw_surroundings(draft);
-    else draw_step(draft, 0.5, "network.loss=20 %|network.loss=5 %;overlay.join=uniform(0 s, 5 s)");
-    if (is_type(subject, "link")) draw_step(draft, 1, "link.0-1.loss=30 %|link.0-1.latency=9 ms");
-    if (is_type(subject, "group")) draw_step(draft, 1, "group.g.members=0..7;workload.w.group=g");
+    if (!subject->kind || attempt % 4 == 3)
+        draw_surroundings(draft);
+    else
+        draw_step(draft, 0.5, "network.loss=20 %|network.loss=5 %;overlay.join=uniform(0 s, 5 s)");
+    if (is_type(subject, "link"))
+        draw_step(draft, 1, "link.0-1.loss=30 %|link.0-1.latency=9 ms");
+    if (is_type(subject, "group"))
+        draw_step(draft, 1, "group.g.members=0..7;workload.w.group=g");
     if (is_type(subject, "failure") && !draw_section(draft, subject->section, subject->kind, subject->key))
         return false;
-    draw_step(draft, 0.7, "failure.t.kind=crash;failure.t.fraction=30 %;failure.t.at=3100 ms;failure.t.spare=source|"
-                          "failure.t.kind=churn;failure.t.session=exponential(6 s);failure.t.downtime=1 s;"
-                          "failure.t.spare=source");
+    draw_step(draft, 0.7,
+              "failure.t.kind=crash;failure.t.fraction=30 %;failure.t.at=3100 ms;failure.t.spare=source|"
+              "failure.t.kind=churn;failure.t.session=exponential(6 s);failure.t.downtime=1 s;"
+              "failure.t.spare=source");
     apply_hints(draft);
     return true;
 }
@@ -96,9 +111,9 @@ static inline void subjects_of(SubjectVisit *visit, const char *type, const char
 static inline void subjects_visit(SubjectVisit *visit)
 {
     static const char *const sections[][2] = {
-        { "scenario", "scenario" }, { "record", "record" }, { "network", "network" }, { "link", "link.0-1" },
-        { "overlay", "overlay" }, { "protocol", "protocol" }, { "group", "group.g" }, { "workload", "workload.w" },
-        { "failure", "failure.a" },
+        { "scenario", "scenario" }, { "record", "record" },       { "network", "network" },
+        { "link", "link.0-1" },     { "overlay", "overlay" },     { "protocol", "protocol" },
+        { "group", "group.g" },     { "workload", "workload.w" }, { "failure", "failure.a" },
     };
     for (size_t s = 0; s < G_N_ELEMENTS(sections); s++) {
         const SectionKind *type = section_kind(sections[s][0]);
@@ -106,9 +121,9 @@ static inline void subjects_visit(SubjectVisit *visit)
         subjects_of(visit, type->name, sections[s][1], NULL, type->params);
         for (guint i = 0; category && category->variants[i]; i++)
             if (can_draw(category, category->variants[i]))
-                subjects_of(visit, type->name, sections[s][1], category->variants[i],
-                            category->variants[i]->params);
+                subjects_of(visit, type->name, sections[s][1], category->variants[i], category->variants[i]->params);
     }
     for (const SectionKind *type = section_kinds(); type->name; type++)
-        if (type->model) subjects_of(visit, type->name, NULL, NULL, type->params);
+        if (type->model)
+            subjects_of(visit, type->name, NULL, NULL, type->params);
 }

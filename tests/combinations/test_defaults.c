@@ -26,19 +26,26 @@ static const char *const hints[][2] = {
 
 typedef struct {
     const SectionKind *type;
-    const Variant *kind;        /* NULL for the keys that all kinds have */
+    const Variant *kind; /* NULL for the keys that all kinds have */
     const Param *params;
 } Subject;
 
-static bool is_type(const Subject *subject, const char *name) { return strcmp(subject->type->name, name) == 0; }
-static bool is_call(const Subject *subject) { return subject->kind && is_type(subject, "network"); }
+static bool is_type(const Subject *subject, const char *name)
+{
+    return strcmp(subject->type->name, name) == 0;
+}
+static bool is_call(const Subject *subject)
+{
+    return subject->kind && is_type(subject, "network");
+}
 
 /* Returns the last value that the draft gives a key; NULL: none. */
 static const char *value_in(const Draft *draft, const char *section, const char *key)
 {
     g_autofree char *start = g_strdup_printf("%s.%s=", section, key);
     for (guint i = draft->sets->len; i-- > 0;)
-        if (g_str_has_prefix(draft->sets->pdata[i], start)) return (const char *)draft->sets->pdata[i] + strlen(start);
+        if (g_str_has_prefix(draft->sets->pdata[i], start))
+            return (const char *)draft->sets->pdata[i] + strlen(start);
     return NULL;
 }
 
@@ -47,7 +54,8 @@ static const char *value_in(const Draft *draft, const char *section, const char 
 static const char *hint_of_test(void)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(hints); i++)
-        if (strcmp(g_test_get_path() + strlen("/defaults"), hints[i][0]) == 0) return hints[i][1];
+        if (strcmp(g_test_get_path() + strlen("/defaults"), hints[i][0]) == 0)
+            return hints[i][1];
     return NULL;
 }
 
@@ -60,7 +68,8 @@ static char *draw_model_part(Draft *draft, const char *type)
     const Part *found = NULL;
     for (guint i = 0, count = 0; i < plan->scenarios[0]->models->len; i++) {
         const Part *part = plan->scenarios[0]->models->pdata[i];
-        if (strcmp(type, part->variant->name) == 0 && below(draft, ++count) == 0) found = part;
+        if (strcmp(type, part->variant->name) == 0 && below(draft, ++count) == 0)
+            found = part;
     }
     return found ? g_strdup(found->name) : NULL;
 }
@@ -77,7 +86,8 @@ static bool draw_multicast(Draft *draft, const Subject *subject, const char *sec
 {
     if (hint && subject->kind) {
         draft_set_all(draft, "network.latency=20 ms;network.loss=10 %;protocol.kind=gossip;workload.w.kind=publish");
-        if (!strstr(hint, "overlay.kind")) draft_set_all(draft, "overlay.kind=complete;overlay.nodes=12");
+        if (!strstr(hint, "overlay.kind"))
+            draft_set_all(draft, "overlay.kind=complete;overlay.nodes=12");
         g_autofree char *sets = one_of(draft, hint);
         draft_set_all(draft, sets);
         return draft_keep(draft, 0);
@@ -89,9 +99,11 @@ static bool draw_multicast(Draft *draft, const Subject *subject, const char *sec
         return false;
     draw_surroundings(draft);
     draw_step(draft, 0.25, "protocol.over=connection");
-    if (hint) draw_step(draft, 1, hint);
+    if (hint)
+        draw_step(draft, 1, hint);
     draw_step(draft, 0.6, "failure.t.kind=churn;failure.t.session=exponential(6 s);failure.t.downtime=1 s");
-    if (is_call(subject)) draw_latency(draft, subject->kind);
+    if (is_call(subject))
+        draw_latency(draft, subject->kind);
     return !subject->kind || !subject->type->named || draw_section(draft, section, subject->kind, NULL);
 }
 
@@ -103,8 +115,11 @@ static char *draw_context(Draft *draft, const Subject *subject, uint32_t attempt
         g_autofree char *name = draw_model_part(draft, type);
         return name ? g_strconcat(type, ".", name, NULL) : NULL;
     }
-    const char *name = is_type(subject, "link") ? ".0-1" : is_type(subject, "group") ? ".g"
-                     : is_type(subject, "workload") && !subject->kind ? ".w" : subject->type->named ? ".a" : "";
+    const char *name = is_type(subject, "link")                         ? ".0-1"
+                       : is_type(subject, "group")                      ? ".g"
+                       : is_type(subject, "workload") && !subject->kind ? ".w"
+                       : subject->type->named                           ? ".a"
+                                                                        : "";
     g_autofree char *section = g_strconcat(type, name, NULL);
     bool drawable = !subject->kind || can_draw(category_of(type), subject->kind);
     const char *hint = subject->kind && drawable && attempt % 2 ? NULL : hint_of_test();
@@ -127,14 +142,16 @@ static char *rows_of(const Draft *draft)
     culprit_set(draft);
     g_autoptr(Plan) plan = draft_plan(draft);
     Recording recording = world_recording(plan->scenarios[0], 0, false);
-    g_autoptr(RunResult) result = world_run(plan->scenarios[0], random_replication_seed(plan->seed, 0), &recording,
-                                            NULL);
-    if (!result) return NULL;
+    g_autoptr(RunResult) result =
+        world_run(plan->scenarios[0], random_replication_seed(plan->seed, 0), &recording, NULL);
+    if (!result)
+        return NULL;
     g_array_set_size(result->remarks, 0);
-    g_array_sort(result->metrics, by_name);         /* columns keep the places that they had in earlier releases */
+    g_array_sort(result->metrics, by_name); /* columns keep the places that they had in earlier releases */
     for (guint i = 0; i < result->events->len; i++) {
         EventRow *event = &g_array_index(result->events, EventRow, i);
-        if (strcmp(event->kind, "leave") == 0) event->kind = "down";        /* it only repeats the key `graceful` */
+        if (strcmp(event->kind, "leave") == 0)
+            event->kind = "down"; /* it only repeats the key `graceful` */
     }
     return result_rows(result);
 }
@@ -145,13 +162,15 @@ static bool write_default(Draft *draft, const Subject *subject, const char *sect
     guint before = draft->sets->len;
     if (is_call(subject)) {
         const char *call = value_in(draft, section, "latency");
-        if (!g_str_has_prefix(call, subject->kind->name)) return false;
+        if (!g_str_has_prefix(call, subject->kind->name))
+            return false;
         if (strchr(call, '(')[1] == ')')
             draft_set(draft, "network.latency=%s(%s = %s)", subject->kind->name, key->name, key->fallback);
         else
             draft_set(draft, "network.latency=%.*s, %s = %s)", (int)strlen(call) - 1, call, key->name, key->fallback);
     } else {
-        if (value_in(draft, section, key->name)) return false;
+        if (value_in(draft, section, key->name))
+            return false;
         draft_set(draft, "%s.%s=%s", section, key->name, key->fallback);
     }
     return draft_keep(draft, before);
@@ -160,58 +179,70 @@ static bool write_default(Draft *draft, const Subject *subject, const char *sect
 /* Takes a key out of the draft, if it stays valid. */
 static void omit(Draft *draft, const Subject *subject, const char *section, const Param *key)
 {
-    g_autofree char *pattern = is_call(subject) ?
-        g_strdup_printf(", %s = [^,)]*|(?<=\\()%s = [^,)]*(, )?", key->name, key->name) :
-        g_strdup_printf("^\\Q%s.%s=\\E.*", section, key->name);
+    g_autofree char *pattern = is_call(subject)
+                                   ? g_strdup_printf(", %s = [^,)]*|(?<=\\()%s = [^,)]*(, )?", key->name, key->name)
+                                   : g_strdup_printf("^\\Q%s.%s=\\E.*", section, key->name);
     g_autoptr(GRegex) written = g_regex_new(pattern, 0, 0, NULL);
     g_auto(Draft) without = draft_new("", 0, 0, 0);
     for (guint i = 0; i < draft->sets->len; i++) {
         g_autofree char *rest = g_regex_replace_literal(written, draft->sets->pdata[i], -1, 0, "", 0, NULL);
-        if (*rest) draft_set(&without, "%s", rest);
+        if (*rest)
+            draft_set(&without, "%s", rest);
     }
     g_autoptr(Plan) plan = draft_plan(&without);
-    if (!plan) return;
+    if (!plan)
+        return;
     g_ptr_array_unref(draft->sets);
     draft->sets = g_ptr_array_ref(without.sets);
 }
 
-static bool has_default(const Param *key) { return key->fallback && *key->fallback; }
+static bool has_default(const Param *key)
+{
+    return key->fallback && *key->fallback;
+}
 
 /* Draws a value for the key, and keeps it if a warning says that it has no effect. */
 static void write_idle(Draft *draft, const Subject *subject, const char *section, const Param *key)
 {
-    if (is_call(subject) || value_in(draft, section, key->name)) return;
+    if (is_call(subject) || value_in(draft, section, key->name))
+        return;
     guint before = draft->sets->len;
     draw_key(draft, section, key);
     g_autoptr(Plan) plan = draft_plan(draft);
     g_autofree char *name = g_strconcat(section, ".", key->name, NULL);
-    if (!plan || !warns_about(plan, name)) draft_undo(draft, before);
+    if (!plan || !warns_about(plan, name))
+        draft_undo(draft, before);
 }
 
 static void print_difference(const char *a, const char *b)
 {
     size_t at = 0;
-    while (a[at] && a[at] == b[at]) at++;
-    while (at && a[at - 1] != '\n') at--;
+    while (a[at] && a[at] == b[at])
+        at++;
+    while (at && a[at - 1] != '\n')
+        at--;
     g_test_message("%.*s became %.*s", (int)strcspn(a + at, "\n"), a + at, (int)strcspn(b + at, "\n"), b + at);
 }
 
 /* Fails if the rows are not `plain`, and names the settings after the first `before` that change them alone. */
 static void assert_unchanged(Draft *draft, guint before, const char *plain)
 {
-    if (draft->sets->len == before) return;
+    if (draft->sets->len == before)
+        return;
     g_autofree char *written = rows_of(draft);
     g_autoptr(GPtrArray) added = g_ptr_array_new_with_free_func(g_free);
     if (g_strcmp0(plain, written) != 0) {
         print_difference(plain, written ? written : "");
         g_test_fail_printf("the last %u settings change the result: %s", draft->sets->len - before, culprit);
-        for (guint i = before; i < draft->sets->len; i++) g_ptr_array_add(added, g_strdup(draft->sets->pdata[i]));
+        for (guint i = before; i < draft->sets->len; i++)
+            g_ptr_array_add(added, g_strdup(draft->sets->pdata[i]));
     }
     draft_undo(draft, before);
     for (guint i = 0; i < added->len; i++) {
         draft_set(draft, "%s", (const char *)added->pdata[i]);
         g_autofree char *single = draft_keep(draft, before) ? rows_of(draft) : g_strdup(plain);
-        if (g_strcmp0(plain, single) != 0) g_test_message("%s changes the result", (const char *)added->pdata[i]);
+        if (g_strcmp0(plain, single) != 0)
+            g_test_message("%s changes the result", (const char *)added->pdata[i]);
         draft_undo(draft, before);
     }
 }
@@ -221,11 +252,14 @@ static void compare(Draft *draft, const Subject *subject, const char *section, G
 {
     guint before = draft->sets->len;
     g_autofree char *plain = rows_of(draft);
-    if (!plain) return;
+    if (!plain)
+        return;
     for (const Param *p = subject->params; p->type; p++)
-        if (has_default(p) && write_default(draft, subject, section, p)) g_ptr_array_remove(open, (gpointer)p);
+        if (has_default(p) && write_default(draft, subject, section, p))
+            g_ptr_array_remove(open, (gpointer)p);
     assert_unchanged(draft, before, plain);
-    for (const Param *p = subject->params; p->type; p++) write_idle(draft, subject, section, p);
+    for (const Param *p = subject->params; p->type; p++)
+        write_idle(draft, subject, section, p);
     assert_unchanged(draft, before, plain);
 }
 
@@ -240,13 +274,16 @@ static void defaults_change_nothing(gconstpointer data)
     const Subject *subject = data;
     g_autoptr(GPtrArray) open = g_ptr_array_new();
     for (const Param *p = subject->params; p->type; p++)
-        if (has_default(p) && !is_required(subject, p)) g_ptr_array_add(open, (gpointer)p);
+        if (has_default(p) && !is_required(subject, p))
+            g_ptr_array_add(open, (gpointer)p);
     uint32_t least = (subject->kind ? 3 : 6) * (g_test_slow() ? 10 : 1), compared = 0;
     for (uint32_t attempt = 0; attempt < 30 + 2 * least && (open->len || compared < least); attempt++) {
         g_auto(Draft) draft = draft_new(g_test_get_path(), attempt, 14, attempt % 3 ? 0.25 : 0.02);
         g_autofree char *section = draw_context(&draft, subject, attempt);
-        if (!section) continue;
-        for (guint i = 0; compared && i < open->len; i++) omit(&draft, subject, section, open->pdata[i]);
+        if (!section)
+            continue;
+        for (guint i = 0; compared && i < open->len; i++)
+            omit(&draft, subject, section, open->pdata[i]);
         compare(&draft, subject, section, open);
         compared++;
     }
@@ -260,9 +297,11 @@ static void add(const SectionKind *type, const Variant *kind)
 {
     Subject subject = { type, kind, kind ? kind->params : type->params };
     bool any = false;
-    for (const Param *p = subject.params; p && p->type; p++) any |= has_default(p);
+    for (const Param *p = subject.params; p && p->type; p++)
+        any |= has_default(p);
     g_autofree char *path = g_strjoin("/", "/defaults", type->name, kind ? kind->name : NULL, NULL);
-    if (any) g_test_add_data_func_full(path, g_memdup2(&subject, sizeof subject), defaults_change_nothing, g_free);
+    if (any)
+        g_test_add_data_func_full(path, g_memdup2(&subject, sizeof subject), defaults_change_nothing, g_free);
 }
 
 int main(int argc, char **argv)
@@ -270,10 +309,12 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
     for (const SectionKind *type = section_kinds(); type->name; type++) {
-        if (!type->affects_runs) continue;
+        if (!type->affects_runs)
+            continue;
         add(type, NULL);
         const Category *category = category_of(type->name);
-        for (guint i = 0; category && category->variants[i]; i++) add(type, category->variants[i]);
+        for (guint i = 0; category && category->variants[i]; i++)
+            add(type, category->variants[i]);
     }
     return g_test_run();
 }

@@ -8,16 +8,24 @@
 #define EDGE_31 (UINT64_C(1) << 31)
 #define EDGE_32 (UINT64_C(1) << 32)
 
-static bool is_duration(const Param *key) { return key->type == PARAM_DURATION || key->type == PARAM_DURATION_LAW; }
-static bool is_size(const Param *key) { return key->type == PARAM_SIZE || key->type == PARAM_SIZE_LAW; }
+static bool is_duration(const Param *key)
+{
+    return key->type == PARAM_DURATION || key->type == PARAM_DURATION_LAW;
+}
+static bool is_size(const Param *key)
+{
+    return key->type == PARAM_SIZE || key->type == PARAM_SIZE_LAW;
+}
 
 typedef struct {
     Draft *draft;
     char *key;
-    guint compared, refused, expensive;         /* how often a value had each of these outcomes */
+    guint compared, refused, expensive; /* how often a value had each of these outcomes */
 } Trial;
 
-typedef struct { double bytes, messages, seconds; } Cost;
+typedef struct {
+    double bytes, messages, seconds;
+} Cost;
 
 /* Returns the plan with this value of the key; NULL, and *error, if the scenario is refused. */
 static Plan *plan_at(const Trial *trial, uint64_t value, const char *unit, GError **error)
@@ -94,7 +102,8 @@ static const char *difference(GHashTable *a, GHashTable *b, double tolerance)
     gpointer name, value;
     for (g_hash_table_iter_init(&all, a); g_hash_table_iter_next(&all, &name, &value);) {
         const double *x = value, *y = g_hash_table_lookup(b, name);
-        if (!y || fabs(*x - *y) > tolerance * fmax(fabs(*x), fabs(*y))) return name;
+        if (!y || fabs(*x - *y) > tolerance * fmax(fabs(*x), fabs(*y)))
+            return name;
     }
     return NULL;
 }
@@ -115,7 +124,8 @@ static void size_is_not_cut(Trial *trial)
     g_autoptr(GHashTable) twice = metrics_at(trial, 2 * EDGE_32, " B");
     g_autoptr(GHashTable) edge = twice ? metrics_at(trial, EDGE_32 + 1, " B") : NULL;
     g_autoptr(GHashTable) half = edge ? metrics_at(trial, EDGE_31 + 1, " B") : NULL;
-    if (!half) return;
+    if (!half)
+        return;
     GHashTableIter all;
     gpointer name, value;
     for (g_hash_table_iter_init(&all, edge); g_hash_table_iter_next(&all, &name, &value);) {
@@ -149,7 +159,8 @@ static bool can_act(const Trial *trial, const Param *key)
     g_autoptr(Plan) plan = draft_plan(trial->draft);
     draft_undo(trial->draft, trial->draft->sets->len - 1);
     for (char *const *warning = plan ? plan->warnings : NULL; warning && *warning; warning++)
-        if (strstr(*warning, words)) return false;
+        if (strstr(*warning, words))
+            return false;
     return plan != NULL;
 }
 
@@ -162,16 +173,21 @@ static void huge_values(gconstpointer data)
     for (uint32_t attempt = 0; attempt < ATTEMPTS; attempt++) {
         g_auto(Draft) draft = draft_new(g_test_get_path(), attempt, 10, attempt ? 0.3 : 0);
         g_autofree char *section = of_model ? draw_model_context(&draft, &subject) : g_strdup(subject.section);
-        if (!section) continue;
-        if (!of_model && !draw_context(&draft, &subject, attempt)) return;      /* the key needs a file */
+        if (!section)
+            continue;
+        if (!of_model && !draw_context(&draft, &subject, attempt))
+            return; /* the key needs a file */
         g_autofree char *name = g_strconcat(section, ".", key->name, NULL);
         Trial trial = { .draft = &draft, .key = name };
-        if (attempt + 1 < ATTEMPTS && !can_act(&trial, key)) continue;
+        if (attempt + 1 < ATTEMPTS && !can_act(&trial, key))
+            continue;
         const char *unit = is_duration(key) ? " ns" : is_size(key) ? " B" : "";
         edge_is_smooth(&trial, EDGE_31, unit);
         edge_is_smooth(&trial, EDGE_32, unit);
-        if (is_size(key)) size_is_not_cut(&trial);
-        if (is_duration(key)) years_do_not_overflow(&trial);
+        if (is_size(key))
+            size_is_not_cut(&trial);
+        if (is_duration(key))
+            years_do_not_overflow(&trial);
         g_test_message("%u runs, %u refusals, %u estimates", trial.compared, trial.refused, trial.expensive);
         return;
     }
@@ -205,7 +221,8 @@ static void a_sequence_number_is_refused(void)
 static void add_key(const char *name, const Subject *subject)
 {
     const Param *key = subject->key;
-    if (key->type != PARAM_COUNT && key->type != PARAM_WHOLE && !is_size(key) && !is_duration(key)) return;
+    if (key->type != PARAM_COUNT && key->type != PARAM_WHOLE && !is_size(key) && !is_duration(key))
+        return;
     bool small = !is_duration(key) && key->type != PARAM_SIZE_LAW && key->max > 0 && key->max <= (double)EDGE_31;
     g_autofree char *path = g_strconcat("/huge/", name, NULL);
     g_test_add_data_func_full(path, g_memdup2(subject, sizeof *subject), small ? is_refused : huge_values, g_free);

@@ -10,10 +10,16 @@
 /* A key, and another key whose choices are not tried with it: with some of them, the drawn scenarios have too little
  * traffic to show an effect.  Runs on sockets are not repeatable, and resend-unconfirmed includes confirm. */
 static const char *const untried[][2] = {
-    { "", "run-on" }, { "/channel/", "start" }, { "/zmq/conflate", "type" }, { "/zmq/immediate", "type" },
-    { "/zmq/reconnect-ivl-max", "type" }, { "/zmq/heartbeat-ttl", "type" }, { "/zmq/strict-rfc", "type" },
+    { "", "run-on" },
+    { "/channel/", "start" },
+    { "/zmq/conflate", "type" },
+    { "/zmq/immediate", "type" },
+    { "/zmq/reconnect-ivl-max", "type" },
+    { "/zmq/heartbeat-ttl", "type" },
+    { "/zmq/strict-rfc", "type" },
     { "/zmq/timeout", "type" },
-    { "/producer/priority", "resend-unconfirmed" }, { "/producer/confirm", "resend-unconfirmed" },
+    { "/producer/priority", "resend-unconfirmed" },
+    { "/producer/confirm", "resend-unconfirmed" },
 };
 
 /* Keys that other tests cover, because they need files, other sections or several runs, or always get a warning. */
@@ -28,9 +34,8 @@ static const char elsewhere[] =
 
 /* Keys for which the drawn scenarios show no effect within a second.  Most need topics, attackers or full queues; a
  * hint takes a key off these lists. */
-static const char unshown[] =
-    "overlay/narada/ways "
-    "consumer/heartbeats group/all-topics group/topics-per-node workload/publish/to-topics";
+static const char unshown[] = "overlay/narada/ways "
+                              "consumer/heartbeats group/all-topics group/topics-per-node workload/publish/to-topics";
 static const char unshown_of_gossipsub[] =
     "d-score fanout-ttl "
     "bundle ihave-counts-control iwant-wait skip-senders "
@@ -45,10 +50,11 @@ typedef enum { REFUSAL, SILENCE, WARNING, EFFECT } Outcome;
 static char *rows_of(const Plan *plan)
 {
     Recording recording = world_recording(plan->scenarios[0], 0, false);
-    recording.series &= strstr(g_test_get_path(), "/record/") != NULL;      /* saves time */
+    recording.series &= strstr(g_test_get_path(), "/record/") != NULL; /* saves time */
     uint64_t seed = random_replication_seed(plan->seed, 0);
     g_autoptr(RunResult) result = world_run(plan->scenarios[0], seed, &recording, NULL);
-    if (!result) return g_strdup("refused");
+    if (!result)
+        return g_strdup("refused");
     g_array_set_size(result->remarks, 0);
     g_array_set_size(result->events, 0);
     for (guint i = result->metrics->len; i-- > 0;)
@@ -67,15 +73,18 @@ static Outcome change_key(Draft *draft, const char *key, const Param *param)
     for (int i = 0; plan && i < 3 && outcome < WARNING; i++) {
         guint before = draft->sets->len;
         g_autofree char *value = draw_value(draft, param);
-        if (!g_hash_table_add(tried, g_strdup(value))) continue;
+        if (!g_hash_table_add(tried, g_strdup(value)))
+            continue;
         draft_set(draft, "%s=%s", key, value);
         g_autoptr(Plan) changed = draft_plan(draft);
         if (changed) {
             culprit_set(draft);
-            if (!rows) rows = rows_of(plan);
+            if (!rows)
+                rows = rows_of(plan);
             g_autofree char *other = rows_of(changed);
             bool differs = strcmp(rows, other) != 0;
-            if (differs && warns_about(changed, key)) g_error("%s has an effect, but a warning denies it", key);
+            if (differs && warns_about(changed, key))
+                g_error("%s has an effect, but a warning denies it", key);
             outcome = differs ? EFFECT : warns_about(changed, key) ? WARNING : SILENCE;
         }
         draft_undo(draft, before);
@@ -88,7 +97,8 @@ static Outcome try_key(Draft *draft, const Subject *subject, const char *forced)
 {
     g_autofree char *key = g_strconcat(subject->section, ".", subject->key->name, NULL);
     guint before = draft->sets->len;
-    if (forced) draft_set(draft, "%s.%s", subject->section, forced);
+    if (forced)
+        draft_set(draft, "%s.%s", subject->section, forced);
     Outcome outcome = change_key(draft, key, subject->key);
     draft_undo(draft, before);
     return outcome;
@@ -99,11 +109,13 @@ static GPtrArray *sibling_choices(const Subject *subject)
 {
     GPtrArray *sets = g_ptr_array_new_with_free_func(g_free);
     for (const Param *p = subject->params; p->type; p++) {
-        if (p == subject->key || (p->type != PARAM_CHOICE && p->type != PARAM_BOOL)) continue;
+        if (p == subject->key || (p->type != PARAM_CHOICE && p->type != PARAM_BOOL))
+            continue;
         bool tried = true;
         for (size_t i = 0; i < G_N_ELEMENTS(untried); i++)
             tried &= !strstr(g_test_get_path(), untried[i][0]) || strcmp(p->name, untried[i][1]) != 0;
-        if (!tried) continue;
+        if (!tried)
+            continue;
         g_auto(GStrv) choices = g_strsplit(p->type == PARAM_BOOL ? "yes|no" : p->choices, "|", -1);
         for (char **c = choices; *c; c++)
             g_ptr_array_add(sets, g_strdup_printf("%s=%.*s", p->name, (int)strcspn(*c, "("), *c));
@@ -122,14 +134,19 @@ static void key_has_effect(gconstpointer data)
         uint32_t nodes = attempt % 3 == 2 ? 40 : 14;
         g_auto(Draft) draft = draft_new(g_test_get_path(), attempt, nodes, attempt % 2 ? 0.6 : 0.3);
         g_autofree char *section = of_model ? draw_model_context(&draft, subject) : NULL;
-        if (of_model) subject->section = section;
-        if (of_model ? !section : !draw_context(&draft, subject, attempt)) continue;
-        if (try_key(&draft, subject, NULL) != EFFECT) continue;
+        if (of_model)
+            subject->section = section;
+        if (of_model ? !section : !draw_context(&draft, subject, attempt))
+            continue;
+        if (try_key(&draft, subject, NULL) != EFFECT)
+            continue;
         found = true;
         for (guint i = open->len; i-- > 0;)
-            if (try_key(&draft, subject, open->pdata[i]) != SILENCE) g_ptr_array_remove_index(open, i);
+            if (try_key(&draft, subject, open->pdata[i]) != SILENCE)
+                g_ptr_array_remove_index(open, i);
     }
-    if (!found) g_test_fail_printf("no effect in %d scenarios; if it needs a rare situation, add a hint", ATTEMPTS);
+    if (!found)
+        g_test_fail_printf("no effect in %d scenarios; if it needs a rare situation, add a hint", ATTEMPTS);
     for (guint i = 0; found && i < open->len; i++)
         g_test_fail_printf("no effect and no warning with %s; add it to KEY_CONDITIONS", (char *)open->pdata[i]);
 }
@@ -137,9 +154,11 @@ static void key_has_effect(gconstpointer data)
 static void add_key(const char *name, const Subject *subject)
 {
     const Param *p = subject->key;
-    if (p->type == PARAM_TEXT || p->type == PARAM_FILE || is_listed(elsewhere, name)) return;
+    if (p->type == PARAM_TEXT || p->type == PARAM_FILE || is_listed(elsewhere, name))
+        return;
     bool gossipsub = subject->kind && strcmp(subject->kind->name, "gossipsub") == 0;
-    if (gossipsub ? is_listed(unshown_of_gossipsub, p->name) : is_listed(unshown, name)) return;
+    if (gossipsub ? is_listed(unshown_of_gossipsub, p->name) : is_listed(unshown, name))
+        return;
     g_autofree char *path = g_strconcat("/keys/", name, NULL);
     g_test_add_data_func_full(path, g_memdup2(subject, sizeof *subject), key_has_effect, g_free);
 }

@@ -23,9 +23,11 @@ static void shares_are_shares(const RunResult *result)
         const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
         g_autofree char *name = g_strndup(row->name, strcspn(row->name, "["));
         const MetricName *metric = metric_find(name);
-        if (!metric || strcmp(metric->unit, "%") != 0) continue;
-        double most = strstr(metric->help, "can exceed 100 %") ? G_MAXDOUBLE : 1 + 1e-12;      /* the use of a link */
-        if (row->value >= 0 && row->value <= most) continue;
+        if (!metric || strcmp(metric->unit, "%") != 0)
+            continue;
+        double most = strstr(metric->help, "can exceed 100 %") ? G_MAXDOUBLE : 1 + 1e-12; /* the use of a link */
+        if (row->value >= 0 && row->value <= most)
+            continue;
         g_error("%s is %g", row->name, row->value);
     }
     for (guint i = 0; i < result->publications->len; i++) {
@@ -40,7 +42,8 @@ static void messages_add_up(const RunResult *result)
     for (guint i = 0; i < result->metrics->len; i++) {
         const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
         bool never_sent = strcmp(row->name, "dropped_withheld") == 0;
-        if (g_str_has_prefix(row->name, "dropped_") && !strchr(row->name, '[') && !never_sent) dropped += row->value;
+        if (g_str_has_prefix(row->name, "dropped_") && !strchr(row->name, '[') && !never_sent)
+            dropped += row->value;
     }
     g_assert_cmpfloat(metric_value(result, "in_flight"), >=, 0);
     g_assert_cmpfloat(metric_value(result, "messages"), ==,
@@ -60,12 +63,14 @@ static NodeId source_of(const RunResult *result, const DeliveryRow *delivery)
 /* If `cut` is DIVIDED, the nodes 0 to 3 are one part. */
 static void only_reachable_nodes_are_reached(const RunResult *result, Cut cut)
 {
-    if (cut == ALL_LOST) g_assert_cmpuint(result->deliveries->len, ==, 0);
+    if (cut == ALL_LOST)
+        g_assert_cmpuint(result->deliveries->len, ==, 0);
     for (guint i = 0; i < result->deliveries->len; i++) {
         const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
         NodeId source = source_of(result, row);
         g_assert_cmpuint(row->node, !=, source);
-        if (cut == DIVIDED) g_assert_cmpint(row->node <= 3, ==, source <= 3);
+        if (cut == DIVIDED)
+            g_assert_cmpint(row->node <= 3, ==, source <= 3);
     }
 }
 
@@ -77,10 +82,11 @@ static Cut draw_cut(Draft *draft)
         draft_set(draft, "failure.wall.nodes=0..3");
         return draft_keep(draft, before) ? DIVIDED : OPEN;
     }
-    if (!chance(draft, 0.1)) return OPEN;
+    if (!chance(draft, 0.1))
+        return OPEN;
     draft_set(draft, "network.loss=100 %%");
     g_autoptr(Plan) plan = draft_plan(draft);
-    return plan->scenarios[0]->network.link_count ? OPEN : ALL_LOST;        /* [link] may replace the loss */
+    return plan->scenarios[0]->network.link_count ? OPEN : ALL_LOST; /* [link] may replace the loss */
 }
 
 static Cut draw_scenario(Draft *draft, const Focus *focus)
@@ -89,11 +95,16 @@ static Cut draw_scenario(Draft *draft, const Focus *focus)
     g_assert_true(draw_core(draft, strcmp(section, "overlay") == 0 ? focus->kind : NULL,
                             strcmp(section, "protocol") == 0 ? focus->kind : NULL));
     draw_surroundings(draft);
-    if (strcmp(section, "network") == 0) draw_latency(draft, focus->kind);
-    if (strcmp(section, "failure") == 0) g_assert_true(draw_section(draft, "failure.a", focus->kind, NULL));
-    if (strcmp(section, "workload") == 0) g_assert_true(draw_section(draft, "workload.x", focus->kind, NULL));
-    if (chance(draft, 0.7)) (void)draw_section(draft, "failure.b", draw_variant(draft, "failure"), NULL);
-    if (chance(draft, 0.3)) (void)draw_section(draft, "failure.c", draw_variant(draft, "failure"), NULL);
+    if (strcmp(section, "network") == 0)
+        draw_latency(draft, focus->kind);
+    if (strcmp(section, "failure") == 0)
+        g_assert_true(draw_section(draft, "failure.a", focus->kind, NULL));
+    if (strcmp(section, "workload") == 0)
+        g_assert_true(draw_section(draft, "workload.x", focus->kind, NULL));
+    if (chance(draft, 0.7))
+        (void)draw_section(draft, "failure.b", draw_variant(draft, "failure"), NULL);
+    if (chance(draft, 0.3))
+        (void)draw_section(draft, "failure.c", draw_variant(draft, "failure"), NULL);
     return draw_cut(draft);
 }
 
@@ -101,7 +112,8 @@ static RunResult *run_with(const Plan *plan, uint32_t threads)
 {
     Recording recording = { .overlay = true, .deliveries = DELIVERIES_ALL, .series = true, .threads = threads };
     uint32_t usual = engine_node_order_from;
-    if (threads > 1) engine_node_order_from = 0;
+    if (threads > 1)
+        engine_node_order_from = 0;
     RunResult *result = world_run(plan->scenarios[0], random_replication_seed(plan->seed, 0), &recording, NULL);
     engine_node_order_from = usual;
     return result;
@@ -111,9 +123,12 @@ static void assert_same_rows(const RunResult *one, const RunResult *other)
 {
     g_autofree char *a = result_rows(one), *b = result_rows(other);
     size_t at = 0;
-    while (a[at] && a[at] == b[at]) at++;
-    if (a[at] == b[at]) return;
-    while (at && a[at - 1] != '\n') at--;
+    while (a[at] && a[at] == b[at])
+        at++;
+    if (a[at] == b[at])
+        return;
+    while (at && a[at - 1] != '\n')
+        at--;
     g_error("one thread: %.*s; several: %.*s", (int)strcspn(a + at, "\n"), a + at, (int)strcspn(b + at, "\n"), b + at);
 }
 
@@ -122,17 +137,19 @@ static void laws_hold(gconstpointer data)
     const Focus *focus = data;
     uint32_t ran = 0;
     for (uint32_t i = 0; ran < scenarios_per_kind; i++) {
-        bool large = i % 3 == 1;                /* with up to 64 nodes, one thread does all the windows of time */
+        bool large = i % 3 == 1; /* with up to 64 nodes, one thread does all the windows of time */
         g_assert_cmpuint(i, <, 10 + 2 * scenarios_per_kind);
         g_auto(Draft) draft = draft_new(g_test_get_path(), i, large ? 70 : 10 + 2 * (i % 8), 0.25);
         Cut cut = draw_scenario(&draft, focus);
         culprit_set(&draft);
         g_autoptr(Plan) plan = draft_plan(&draft);
         g_autoptr(RunResult) result = run_with(plan, 1);
-        if (!result) continue;                  /* a refusal, such as that of a disconnected overlay */
+        if (!result)
+            continue; /* a refusal, such as that of a disconnected overlay */
         ran++;
         shares_are_shares(result);
-        if (!plan->scenarios[0]->settings.warmup) messages_add_up(result);     /* `arrived` includes the warm-up */
+        if (!plan->scenarios[0]->settings.warmup)
+            messages_add_up(result); /* `arrived` includes the warm-up */
         only_reachable_nodes_are_reached(result, cut);
         g_autoptr(RunResult) threaded = run_with(plan, 2);
         assert_same_rows(result, threaded);
@@ -196,7 +213,8 @@ int main(int argc, char **argv)
     for (const Category *category = categories; category->name; category++)
         for (guint i = 0; strcmp(category->section, "metric") != 0 && category->variants[i]; i++) {
             Focus focus = { category, category->variants[i] };
-            if (!can_draw(category, focus.kind)) continue;
+            if (!can_draw(category, focus.kind))
+                continue;
             g_autofree char *path = g_strdup_printf("/random/%s/%s", category->section, focus.kind->name);
             g_test_add_data_func_full(path, g_memdup2(&focus, sizeof focus), laws_hold, g_free);
             kinds++;
@@ -211,7 +229,8 @@ int main(int argc, char **argv)
     g_test_add_func("/random/restart-before-publishing", restart_before_publishing);
     const char *asked = g_getenv("SCENARIOS");
     scenarios_per_kind = g_test_slow() ? 3000 / MAX(kinds, 1) + 1 : 3;
-    if (asked) scenarios_per_kind = (uint32_t)g_ascii_strtoull(asked, NULL, 10);
+    if (asked)
+        scenarios_per_kind = (uint32_t)g_ascii_strtoull(asked, NULL, 10);
     g_test_message("%u scenarios", kinds * scenarios_per_kind);
     return g_test_run();
 }

@@ -10,11 +10,14 @@
 #define BASE NETWORK TREE WORK
 #define CRASH "[failure f]\nkind = crash\n"
 #define ON_NOBODY "[nodes few]\nmembers = 0 %\n[failure f]\nnodes = nodes(few)\n"
-#define RPC "[scenario]\nduration = 1 s\n" NETWORK "[overlay]\nkind = complete\nnodes = 4\n[process p]\nnode = 1\n" \
-            "[rpc r]\nserver = p\n"
+#define RPC \
+    "[scenario]\nduration = 1 s\n" NETWORK "[overlay]\nkind = complete\nnodes = 4\n[process p]\nnode = 1\n" \
+    "[rpc r]\nserver = p\n"
 
 /* A scenario, and a part of its only warning; NULL if it has none. */
-typedef struct { const char *text, *said; } Case;
+typedef struct {
+    const char *text, *said;
+} Case;
 
 static const Case warnings[] = {
     { BASE, NULL },

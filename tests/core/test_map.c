@@ -17,14 +17,17 @@ static void a_map_agrees_with_an_array(void)
         Random random = random_stream(1, "map", keys);
         void *expected[KEYS_MOST] = { 0 };
         uint64_t names[KEYS_MOST] = { 0 };
-        for (uint32_t k = 1; k < keys; k++) names[k] = random_bits(&random);
+        for (uint32_t k = 1; k < keys; k++)
+            names[k] = random_bits(&random);
         Map map = { 0 };
         for (uint32_t step = 0; step < STEPS; step++) {
             uint64_t key = random_below(&random, keys);
             bool removes = expected[key] && random_below(&random, 2);
             expected[key] = removes ? NULL : &values[step];
-            if (removes) map_remove(&map, names[key]);
-            else map_set(&map, names[key], expected[key]);
+            if (removes)
+                map_remove(&map, names[key]);
+            else
+                map_set(&map, names[key], expected[key]);
             uint32_t count = 0;
             for (uint32_t k = 0; k < keys; k++) {
                 g_assert_true(map_find(&map, names[k]) == expected[k]);
@@ -42,14 +45,18 @@ static void items_do_not_overlap(void)
     enum { ITEMS = 3000, SIZE = 3 * CACHE_LINE };
     static unsigned char *items[ITEMS];
     ItemPool pool = { 0 };
-    for (uint32_t i = 0; i < ITEMS; i++) items[i] = memset(item_new(&pool, SIZE), (unsigned char)i, SIZE);
-    for (uint32_t i = 0; i < ITEMS; i += 2) item_free(&pool, items[i], SIZE);
+    for (uint32_t i = 0; i < ITEMS; i++)
+        items[i] = memset(item_new(&pool, SIZE), (unsigned char)i, SIZE);
+    for (uint32_t i = 0; i < ITEMS; i += 2)
+        item_free(&pool, items[i], SIZE);
     guint slabs = pool.slabs->len;
-    for (uint32_t i = 0; i < ITEMS; i += 2) items[i] = memset(item_new(&pool, SIZE), (unsigned char)i, SIZE);
+    for (uint32_t i = 0; i < ITEMS; i += 2)
+        items[i] = memset(item_new(&pool, SIZE), (unsigned char)i, SIZE);
     g_assert_cmpuint(pool.slabs->len, ==, slabs);
     for (uint32_t i = 0; i < ITEMS; i++) {
         g_assert_cmpuint((uintptr_t)items[i] % CACHE_LINE, ==, 0);
-        for (uint32_t at = 0; at < SIZE; at++) g_assert_cmpuint(items[i][at], ==, i % 256);
+        for (uint32_t at = 0; at < SIZE; at++)
+            g_assert_cmpuint(items[i][at], ==, i % 256);
     }
     item_pool_clear(&pool);
 }

@@ -14,12 +14,13 @@ static bool open_text(Sheet *table, const char *data, GError **error)
 
 static void cells_are_split_like_in_other_programs(void)
 {
-    static const struct { const char *data, *cells;
+    static const struct {
+        const char *data, *cells;
     } rows[] = {
         { "a,b\r\n1, 2 \r\n", "a|b\n1|2\n" },
-        { ",source,target\n0,a,b\n", "|source|target\n0|a|b\n" }, /* pandas with its index */
+        { ",source,target\n0,a,b\n", "|source|target\n0|a|b\n" },         /* pandas with its index */
         { "\"a\" \"b\"\n\"1\" \"New York\" 5\n", "a|b\n1|New York|5\n" }, /* R: write.table */
-        { "a;b\n\"x;\"\"y\"\"\";1,5\n;\n", "a|b\nx;\"y\"|1,5\n" }, /* Excel in Germany */
+        { "a;b\n\"x;\"\"y\"\"\";1,5\n;\n", "a|b\nx;\"y\"|1,5\n" },        /* Excel in Germany */
         { "sep=;\na,b;c\n", "a,b|c\n" },
         { "a\tb c\n\t\t5\n", "a|b c\n||5\n" },
         { "# comment\n\na  b c\n% comment\n1 2 3  \n", "a|b|c\n1|2|3\n" },
@@ -56,7 +57,10 @@ static void cells_are_split_like_in_other_programs(void)
 
 static void the_table_decides_what_a_comma_means(void)
 {
-    static const struct { const char *data; double value; bool note;
+    static const struct {
+        const char *data;
+        double value;
+        bool note;
     } rows[] = {
         { "1.5,2", 1.5, false },
         { "1,5;2", 1.5, false },
@@ -85,7 +89,8 @@ static void the_table_decides_what_a_comma_means(void)
         g_test_message("%s", rows[i].data);
         g_assert_true(open_text(&table, rows[i].data, NULL));
         g_assert_true(sheet_number(&table, 0, 0, "delay", &value, NULL) == !isnan(rows[i].value));
-        if (!isnan(rows[i].value)) g_assert_cmpfloat(value, ==, rows[i].value);
+        if (!isnan(rows[i].value))
+            g_assert_cmpfloat(value, ==, rows[i].value);
         g_assert_true((strstr(table.notes->str, "ambiguous") != NULL) == rows[i].note);
     }
 }
@@ -97,7 +102,8 @@ static void decimal_points_and_commas_are_not_mixed(void)
     g_autoptr(GError) error = NULL;
     g_assert_true(open_text(&table, "1,5;2\n3;4.5\n", NULL) && sheet_number(&table, 0, 0, "delay", &value, NULL));
     g_assert_false(sheet_number(&table, 1, 1, "delay", &value, &error));
-    g_assert_cmpstr(error->message, ==, "x.csv:2: this number has a decimal point, but line 1 has a decimal comma; "
+    g_assert_cmpstr(error->message, ==,
+                    "x.csv:2: this number has a decimal point, but line 1 has a decimal comma; "
                     "use the same character in the whole file");
 }
 
@@ -105,9 +111,17 @@ static void decimal_points_and_commas_are_not_mixed(void)
 static void dates_are_read_in_their_usual_forms(void)
 {
     static const char *const forms[] = {
-        "2024-03-05 13:04:05", "2024-03-05T14:04:05+01:00", "2024-03-05 08:04:05 -0500", "2024/03/05 13:04:05.000",
-        "05.03.2024 13:04:05", "5.3.24 13:04:05", "20240305T130405Z", "Tue, 05 Mar 2024 13:04:05 GMT",
-        "Mar 5, 2024 1:04:05 PM", "3/5/2024 1:04:05 PM;x\n3/13/2024 0:00", "5/3/2024 13:04:05;x\n13/3/2024 0:00",
+        "2024-03-05 13:04:05",
+        "2024-03-05T14:04:05+01:00",
+        "2024-03-05 08:04:05 -0500",
+        "2024/03/05 13:04:05.000",
+        "05.03.2024 13:04:05",
+        "5.3.24 13:04:05",
+        "20240305T130405Z",
+        "Tue, 05 Mar 2024 13:04:05 GMT",
+        "Mar 5, 2024 1:04:05 PM",
+        "3/5/2024 1:04:05 PM;x\n3/13/2024 0:00",
+        "5/3/2024 13:04:05;x\n13/3/2024 0:00",
     };
     SimTime time;
     for (size_t i = 0; i < G_N_ELEMENTS(forms); i++) {

@@ -34,7 +34,8 @@ void *mmap(void *addr, size_t len, int prot, int flags, int fd, off_t offset)
 int mprotect(void *addr, size_t len, int prot)
 {
     if (applies("LARGE_PAGES", __builtin_return_address(0))) {
-        if ((uintptr_t)addr % PAGE) return errno = EINVAL, -1;
+        if ((uintptr_t)addr % PAGE)
+            return errno = EINVAL, -1;
         len = (len + PAGE - 1) / PAGE * PAGE;
     }
     return (int)syscall(SYS_mprotect, addr, len, prot);
@@ -42,6 +43,7 @@ int mprotect(void *addr, size_t len, int prot)
 
 int connect(int fd, __CONST_SOCKADDR_ARG addr, socklen_t len)
 {
-    if (applies("NO_ROUTE", __builtin_return_address(0))) return errno = EHOSTUNREACH, -1;
+    if (applies("NO_ROUTE", __builtin_return_address(0)))
+        return errno = EHOSTUNREACH, -1;
     return (int)syscall(SYS_connect, fd, addr.__sockaddr__, len);
 }

@@ -23,7 +23,8 @@ static int setting(const char *name)
 
 void *mmap64(void *at, size_t size, int rights, int flags, int file, off64_t offset)
 {
-    if (file >= 0 && flags & MAP_SHARED && rights & PROT_WRITE && setting("NO_SHARED")) return errno = ENODEV, MAP_FAILED;
+    if (file >= 0 && flags & MAP_SHARED && rights & PROT_WRITE && setting("NO_SHARED"))
+        return errno = ENODEV, MAP_FAILED;
     return mmap(at, size, rights, flags, file, offset);
 }
 

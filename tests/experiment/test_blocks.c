@@ -14,7 +14,8 @@ static sqlite3 *database_new(void)
     sqlite3 *db;
     g_assert_cmpint(sqlite3_open(":memory:", &db), ==, SQLITE_OK);
     g_assert_true(schema_create(db, "", NULL));
-    g_assert_true(database_exec(db, "",
+    g_assert_true(database_exec(
+        db, "",
         "CREATE TABLE plain_metric(run INTEGER, name TEXT, value REAL, numerator REAL, denominator REAL);"
         "CREATE TABLE plain_series(run INTEGER, name TEXT, time_s REAL, value REAL);"
         "CREATE TABLE plain_histogram(run INTEGER, name TEXT, low INTEGER, high INTEGER, count INTEGER);"
@@ -40,9 +41,12 @@ static char *rows_of(sqlite3 *db, const char *prefix, const char *table, const c
     while (sqlite3_step(row) == SQLITE_ROW)
         for (int c = 0; c < sqlite3_column_count(row); c++) {
             int type = sqlite3_column_type(row, c);
-            if (type == SQLITE_FLOAT) g_string_append_printf(out, "%a ", sqlite3_column_double(row, c));
-            else if (type == SQLITE_NULL) g_string_append(out, "- ");
-            else g_string_append_printf(out, "%d:%s ", type, (const char *)sqlite3_column_text(row, c));
+            if (type == SQLITE_FLOAT)
+                g_string_append_printf(out, "%a ", sqlite3_column_double(row, c));
+            else if (type == SQLITE_NULL)
+                g_string_append(out, "- ");
+            else
+                g_string_append_printf(out, "%d:%s ", type, (const char *)sqlite3_column_text(row, c));
         }
     return g_string_free(out, FALSE);
 }
@@ -50,7 +54,8 @@ static char *rows_of(sqlite3 *db, const char *prefix, const char *table, const c
 static void compare_tables(sqlite3 *db, sqlite3 *plain, const char *order)
 {
     for (const ResultTable *table = result_tables; table->name; table++) {
-        if (!pack_is_packed(table)) continue;
+        if (!pack_is_packed(table))
+            continue;
         g_autofree char *got = rows_of(db, "", table->name, order);
         g_autofree char *expected = rows_of(plain, "plain_", table->name, order);
         g_assert_cmpuint(strlen(expected), >, 100);
@@ -61,7 +66,8 @@ static void compare_tables(sqlite3 *db, sqlite3 *plain, const char *order)
 static double draw_number(Random *random)
 {
     static const double special[] = { 0, -0.0, 1, -1, NAN, INFINITY, -INFINITY, 0x1p53, 0x1p63, 5e-324, 1e308, 0.1 };
-    if (random_below(random, 2)) return special[random_below(random, G_N_ELEMENTS(special))];
+    if (random_below(random, 2))
+        return special[random_below(random, G_N_ELEMENTS(special))];
     return ldexp(random_unit(random) - 0.5, (int)random_below(random, 120) - 60);
 }
 
@@ -71,19 +77,25 @@ static void draw_value(Random *random, const Column *column, char *row, bool cha
     static const char *const texts[] = { NULL, "", "down", "12", "it's \"Wien\"\n", "delivery_ratio[workload.news]" };
     void *value = row + column->offset;
     if (column->type == COLUMN_TEXT) {
-        if (changes) *(ResultTEXT *)value = texts[random_below(random, G_N_ELEMENTS(texts))];
+        if (changes)
+            *(ResultTEXT *)value = texts[random_below(random, G_N_ELEMENTS(texts))];
         sqlite3_bind_text(plain, position, *(ResultTEXT *)value, -1, SQLITE_STATIC);
     } else if (column->type == COLUMN_REAL) {
-        if (changes) *(double *)value = draw_number(random);
+        if (changes)
+            *(double *)value = draw_number(random);
         sqlite3_bind_double(plain, position, *(double *)value);
     } else if (column->type == COLUMN_WHOLE) {
-        if (changes) *(uint64_t *)value = (uint64_t)random_below(random, 1000) << random_below(random, 54);
+        if (changes)
+            *(uint64_t *)value = (uint64_t)random_below(random, 1000) << random_below(random, 54);
         sqlite3_bind_int64(plain, position, *(int64_t *)value);
     } else {
         g_assert_cmpint(column->type, ==, COLUMN_NODE);
-        if (changes) *(NodeId *)value = random_below(random, 3) ? random_below(random, 100000) : NODE_NONE;
-        if (*(NodeId *)value == NODE_NONE) sqlite3_bind_null(plain, position);
-        else sqlite3_bind_int64(plain, position, *(NodeId *)value);
+        if (changes)
+            *(NodeId *)value = random_below(random, 3) ? random_below(random, 100000) : NODE_NONE;
+        if (*(NodeId *)value == NODE_NONE)
+            sqlite3_bind_null(plain, position);
+        else
+            sqlite3_bind_int64(plain, position, *(NodeId *)value);
     }
 }
 
@@ -92,7 +104,8 @@ static void put_random(sqlite3 *db, Blocks *blocks, const ResultTable *table, Ra
 {
     g_autoptr(GString) sql = g_string_new("");
     g_string_printf(sql, "INSERT INTO plain_%s VALUES(%d", table->name, run);
-    for (guint c = 0; c < pack_columns(table); c++) g_string_append(sql, ", ?");
+    for (guint c = 0; c < pack_columns(table); c++)
+        g_string_append(sql, ", ?");
     g_autoptr(sqlite3_stmt) plain = NULL;
     g_assert_cmpint(sqlite3_prepare_v2(db, g_string_append(sql, ")")->str, -1, &plain, NULL), ==, SQLITE_OK);
     guint count = random_below(random, 200);
@@ -119,7 +132,8 @@ static sqlite3 *random_database(int runs)
     Random random = random_stream(1, "test/blocks", 0);
     for (int run = 0; run < runs; run++)
         for (const ResultTable *table = result_tables; table->name; table++)
-            if (pack_is_packed(table)) put_random(db, blocks, table, &random, run * 7 % runs, stays[run % 4]);
+            if (pack_is_packed(table))
+                put_random(db, blocks, table, &random, run * 7 % runs, stays[run % 4]);
     return db;
 }
 
@@ -137,7 +151,7 @@ static void copies_and_conversions_keep_all_rows(void)
     for (const char *const *table = schema_tables; *table; table++)
         g_assert_true(upgrade_copy(db, "", copy, "", *table, NULL));
     compare_tables(copy, db, "");
-    g_assert_true(upgrade_file(copy, "", NULL));        /* as a later schema will convert this one */
+    g_assert_true(upgrade_file(copy, "", NULL)); /* as a later schema will convert this one */
     g_assert_true(upgrade_check(copy, "", NULL));
     compare_tables(copy, db, "");
     sqlite3_close(copy);
@@ -147,15 +161,18 @@ static void copies_and_conversions_keep_all_rows(void)
 static void views_can_be_changed_like_tables(void)
 {
     static const char *const changes[] = {
-        "DELETE FROM @metric WHERE value < 0", "UPDATE @series SET value = 2.5, name = 'x' WHERE name = 'down'",
-        "INSERT INTO @histogram VALUES(3, 'own', 1, 2, 3), (3, 'own', 1, 2, 3)", "DELETE FROM @event WHERE run = 2",
+        "DELETE FROM @metric WHERE value < 0",
+        "UPDATE @series SET value = 2.5, name = 'x' WHERE name = 'down'",
+        "INSERT INTO @histogram VALUES(3, 'own', 1, 2, 3), (3, 'own', 1, 2, 3)",
+        "DELETE FROM @event WHERE run = 2",
     };
     sqlite3 *db = random_database(4);
     for (size_t i = 0; i < 2 * G_N_ELEMENTS(changes); i++) {
         g_autoptr(GString) sql = g_string_new(changes[i / 2]);
         g_string_replace(sql, "@", i % 2 ? "plain_" : "", 0);
         g_assert_true(database_exec(db, "", sql->str, NULL));
-        if (i % 2) g_assert_cmpint(sqlite3_changes(db), >, 0);
+        if (i % 2)
+            g_assert_cmpint(sqlite3_changes(db), >, 0);
     }
     compare_tables(db, db, "ORDER BY 1, 2, 3, 4");
     sqlite3_close(db);
@@ -179,7 +196,8 @@ static void metrics_are_unpacked_without_the_view(void)
             g_assert_cmpstr(got->name, ==, (const char *)sqlite3_column_text(row, 1));
             for (int i = 0; i < 3; i++)
                 g_assert_true(sqlite3_column_type(row, 2 + i) == SQLITE_NULL
-                              ? isnan(values[i]) : values[i] == sqlite3_column_double(row, 2 + i));
+                                  ? isnan(values[i])
+                                  : values[i] == sqlite3_column_double(row, 2 + i));
         }
         g_assert_cmpuint(count, ==, rows->len);
         sqlite3_reset(row);
@@ -218,7 +236,7 @@ static void damaged_bytes_are_not_read_beyond_their_end(void)
         accepted += blocks_put(blocks, 1, cut, "", NULL);
         (void)blocks_put(blocks, 1, changed, "", NULL);
     }
-    g_assert_cmpuint(accepted, ==, 4);                  /* only the end of a block, and each table has one */
+    g_assert_cmpuint(accepted, ==, 4); /* only the end of a block, and each table has one */
     blocks_free(blocks);
     sqlite3_close(db);
 }
@@ -228,16 +246,19 @@ static void damaged_bytes_are_not_read_beyond_their_end(void)
 static void only_the_views_of_the_schema_are_accepted(void)
 {
     static const char *const changes[] = {
-        "DROP VIEW metric; CREATE VIEW METRIC" ENDLESS, "DROP VIEW series_row; CREATE VIEW Series_Row" ENDLESS,
-        "DROP TABLE event_block; CREATE VIEW event_block" ENDLESS, "DROP TABLE layout; CREATE VIEW LAYOUT" ENDLESS,
-        "DROP TABLE run; CREATE VIEW RUN" ENDLESS, "DROP TABLE origin; CREATE VIEW origin" ENDLESS,
+        "DROP VIEW metric; CREATE VIEW METRIC" ENDLESS,
+        "DROP VIEW series_row; CREATE VIEW Series_Row" ENDLESS,
+        "DROP TABLE event_block; CREATE VIEW event_block" ENDLESS,
+        "DROP TABLE layout; CREATE VIEW LAYOUT" ENDLESS,
+        "DROP TABLE run; CREATE VIEW RUN" ENDLESS,
+        "DROP TABLE origin; CREATE VIEW origin" ENDLESS,
         "PRAGMA user_version = 4",
     };
     for (size_t i = 0; i < G_N_ELEMENTS(changes); i++) {
         sqlite3 *db = database_new();
         g_autoptr(GError) error = NULL;
         g_assert_true(database_exec(db, "", "CREATE VIEW mine AS SELECT * FROM metric", NULL));
-        g_assert_true(upgrade_check(db, "", NULL));     /* if not: see `unpacking` in upgrade.c */
+        g_assert_true(upgrade_check(db, "", NULL)); /* if not: see `unpacking` in upgrade.c */
         g_assert_true(database_exec(db, "", changes[i], NULL));
         g_assert_false(upgrade_check(db, "", &error));
         g_assert_nonnull(strstr(error->message, "replaced by a view"));

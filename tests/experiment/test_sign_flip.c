@@ -20,7 +20,8 @@ static void a_steady_winner_is_seen(void)
     Paired found = test_of(wins, G_N_ELEMENTS(wins));
     g_assert_cmpfloat_with_epsilon(found.p, 2.0 / 256, 1e-12);
     g_assert_cmpfloat_with_epsilon(found.difference.low, 7.0 / 3, 1e-12);
-    for (size_t i = 0; i < G_N_ELEMENTS(wins); i++) losses[i] = -wins[i];
+    for (size_t i = 0; i < G_N_ELEMENTS(wins); i++)
+        losses[i] = -wins[i];
     g_assert_cmpfloat_with_epsilon(test_of(losses, G_N_ELEMENTS(wins)).difference.high, -7.0 / 3, 1e-12);
 }
 
@@ -48,7 +49,8 @@ static void equal_variants_rarely_differ(void)
     g_autoptr(GRand) random = g_rand_new_with_seed(1);
     for (size_t c = 0; c < G_N_ELEMENTS(counts); c++) {
         int found = 0;
-        for (int i = 0; i < 1000; i++) found += random_test(random, counts[c], 0).p < 0.05;
+        for (int i = 0; i < 1000; i++)
+            found += random_test(random, counts[c], 0).p < 0.05;
         g_test_message("%zu pairs: %d of 1000", counts[c], found);
         g_assert_cmpint(found, >=, 15);
         g_assert_cmpint(found, <=, 80);

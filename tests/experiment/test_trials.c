@@ -18,7 +18,8 @@ static Plan *ring(void)
 static void edits_set_remove_and_replace(void)
 {
     g_autoptr(Plan) plan = ring();
-    const Edit edits[] = { { "overlay", NULL, "nodes", "5", false }, { "failure", "f", NULL, NULL, false },
+    const Edit edits[] = { { "overlay", NULL, "nodes", "5", false },
+                           { "failure", "f", NULL, NULL, false },
                            { "protocol", NULL, "kind", "unicast", false } };
     g_autoptr(Edited) edited = plan_edit(plan, 0, 0, edits, G_N_ELEMENTS(edits));
     g_assert_true(edited_check(edited, NULL));
@@ -51,7 +52,7 @@ static void a_budget_ends_a_trial(void)
     g_autoptr(Edited) whole = plan_edit(plan, 0, 0, &(Edit){ .section = "failure", .name = "f" }, 1);
     for (unsigned workers = 0; workers <= 2; workers++) {
         g_autoptr(Trials) trials = trials_new(workers, false);
-        Trial list[] = { { whole->scenario, .recording.budget.events = 12 },       /* 11 messages, 1 publication */
+        Trial list[] = { { whole->scenario, .recording.budget.events = 12 }, /* 11 messages, 1 publication */
                          { whole->scenario, .recording.budget.events = 11 },
                          { whole->scenario, .recording.budget.bytes = 1 } };
         g_assert_true(trials_run(trials, list, G_N_ELEMENTS(list), NULL));
@@ -59,7 +60,8 @@ static void a_budget_ends_a_trial(void)
         g_assert_cmpfloat(result_metric(list[0].result, "messages"), ==, 11);
         g_assert_cmpint(list[1].end, ==, TRIAL_TOO_LARGE);
         g_assert_cmpint(list[2].end, ==, TRIAL_TOO_LARGE);
-        for (size_t i = 0; i < G_N_ELEMENTS(list); i++) trial_clear(&list[i]);
+        for (size_t i = 0; i < G_N_ELEMENTS(list); i++)
+            trial_clear(&list[i]);
     }
 }
 
@@ -68,7 +70,8 @@ static RunResult *signed_run(const Trial *trial, GError **error)
 {
     RunResult *result = world_run(trial->scenario, trial->seed, &trial->recording, error);
     pid_t process = getpid();
-    if (result) result->findings = g_byte_array_append(g_byte_array_new(), (const guint8 *)&process, sizeof process);
+    if (result)
+        result->findings = g_byte_array_append(g_byte_array_new(), (const guint8 *)&process, sizeof process);
     return result;
 }
 
@@ -79,7 +82,8 @@ static pid_t process_of(Trials *trials, const Plan *plan, const char *changed_to
                     .work = signed_run };
     pid_t process = 0;
     g_assert_true(trials_run(trials, &trial, 1, NULL));
-    if (trial.result) memcpy(&process, trial.result->findings->data, sizeof process);
+    if (trial.result)
+        memcpy(&process, trial.result->findings->data, sizeof process);
     trial_clear(&trial);
     return process;
 }
@@ -89,7 +93,7 @@ static void a_trial_with_a_name_is_done_once(void)
     g_autoptr(Plan) plan = ring();
     g_autoptr(Trials) trials = trials_new(1, false);
     g_assert_cmpint(process_of(trials, plan, "a", 1), ==, 0);
-    pid_t first = process_of(trials, plan, "a", 100);           /* a larger budget gets a new attempt */
+    pid_t first = process_of(trials, plan, "a", 100); /* a larger budget gets a new attempt */
     g_assert_cmpint(first, !=, 0);
     g_assert_cmpint(process_of(trials, plan, "a", 100), ==, first);
     g_assert_cmpint(process_of(trials, plan, "b", 100), !=, first);

@@ -75,10 +75,12 @@ static void connections_stay_up(void)
     g_autoptr(RunResult) result = run_text(
         "[scenario]\nduration = 2100 s\n[network]\nlatency = 10 ms\n[overlay]\n" CHAIN "\n[protocol]\nkind = flood\n"
         "over = connection\n[workload w]\nkind = publish\nstart = 5 s\nsize = 50 kB\n"
-        "[failure f]\nkind = pause\nnodes = 2\nat = 1 s\nuntil = 2000 s\n", 0);
+        "[failure f]\nkind = pause\nnodes = 2\nat = 1 s\nuntil = 2000 s\n",
+        0);
     g_assert_cmpuint(result->deliveries->len, ==, 30);
     for (guint i = 0; i < result->deliveries->len; i++)
-        if (delivery(result, i)->node == 2) g_assert_cmpint(delivery(result, i)->delivered, ==, 2000 * SIM_S);
+        if (delivery(result, i)->node == 2)
+            g_assert_cmpint(delivery(result, i)->delivered, ==, 2000 * SIM_S);
 }
 
 /* Deliveries at nodes 5 to 9 from 12 s to before 15 s, and those that they have sent then. */
@@ -114,7 +116,8 @@ static void every_protocol_and_live_overlay_stands_still(void)
     for (size_t i = 0; protocols[i]; i++)
         assert_stands_still(overlay_suitable(protocols[i], "random-regular\ndegree = 6"), protocols[i]->variant.name);
     for (size_t i = 0; overlays[i]; i++)
-        if (overlays[i]->live) assert_stands_still(overlays[i]->variant.name, "flood");
+        if (overlays[i]->live)
+            assert_stands_still(overlays[i]->variant.name, "flood");
 }
 
 int main(int argc, char **argv)

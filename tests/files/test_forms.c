@@ -13,14 +13,15 @@
 
 static const char *const places[] = { "Oslo", "Malmö", "New York", "São Paulo", "eu-west-1", "Kiel" };
 
-#define CELL(data, row, column, ...) g_snprintf((data)->cells[row][column], sizeof (data)->cells[0][0], __VA_ARGS__)
+#define CELL(data, row, column, ...) g_snprintf((data)->cells[row][column], sizeof(data)->cells[0][0], __VA_ARGS__)
 #define SAY(...) g_string_append_printf(said, __VA_ARGS__)
 
 static void set_titles(Data *data, int rows, const char *titles)
 {
     g_auto(GStrv) list = g_strsplit(titles, ",", -1);
     *data = (Data){ .rows = rows + 1, .columns = (int)g_strv_length(list) };
-    for (int c = 0; list[c]; c++) CELL(data, 0, c, "%s", list[c]);
+    for (int c = 0; list[c]; c++)
+        CELL(data, 0, c, "%s", list[c]);
 }
 
 /* A number from 1 to 3000.  The first one of a table has a fraction, so that its decimal mark is certain. */
@@ -41,7 +42,8 @@ static void make_matrix(GRand *random, Data *data, GString *said)
         CELL(data, a + 1, 0, "%s", places[a]);
         for (int b = 0; b < count; b++) {
             double value = amount(random, a + b == 1);
-            if (a == b) continue;
+            if (a == b)
+                continue;
             CELL(data, a + 1, b + 1, "#%g%s", value, unit);
             SAY("%s>%s %g\n", places[a], places[b], value);
         }
@@ -53,7 +55,8 @@ static void make_pairs(GRand *random, Data *data, GString *said, const char *tit
     set_titles(data, 12, titles);
     for (int a = 0, row = 1; a < 4; a++)
         for (int b = 0; b < 4; b++) {
-            if (a == b) continue;
+            if (a == b)
+                continue;
             double value = amount(random, row == 1);
             CELL(data, row, 0, "%s", places[a]);
             CELL(data, row, 1, "%s", places[b]);
@@ -62,7 +65,10 @@ static void make_pairs(GRand *random, Data *data, GString *said, const char *tit
         }
 }
 
-static void make_list(GRand *random, Data *data, GString *said) { make_pairs(random, data, said, "from,to,rtt"); }
+static void make_list(GRand *random, Data *data, GString *said)
+{
+    make_pairs(random, data, said, "from,to,rtt");
+}
 static void make_links(GRand *random, Data *data, GString *said)
 {
     make_pairs(random, data, said, "source,target,delay");
@@ -72,7 +78,8 @@ static bool load_latencies(const char *path, GString *said, GError **error)
 {
     g_autoptr(Latencies) l = latencies_load(&(LatencyFile){ .path = path }, error);
     for (uint32_t i = 0; l && i < l->rows * l->rows; i++)
-        if (!isnan(l->cells[i])) SAY("%s>%s %g\n", l->names[i / l->rows], l->names[i % l->rows], l->cells[i]);
+        if (!isnan(l->cells[i]))
+            SAY("%s>%s %g\n", l->names[i / l->rows], l->names[i % l->rows], l->cells[i]);
     return l;
 }
 
@@ -80,10 +87,12 @@ static bool load_links(const char *path, GString *said, GError **error)
 {
     g_autoptr(Topology) topology = topology_load(path, FORMAT_AUTO, error);
     double ns[12];
-    if (!topology) return false;
+    if (!topology)
+        return false;
     const Graph *graph = topology->graph;
     g_assert_cmpuint(graph->first[graph->nodes], ==, G_N_ELEMENTS(ns));
-    if (!topology_latencies(topology, "delay", "ms", ns, error)) return false;
+    if (!topology_latencies(topology, "delay", "ms", ns, error))
+        return false;
     for (NodeId a = 0; a < graph->nodes; a++)
         for (uint32_t i = graph->first[a]; i < graph->first[a + 1]; i++)
             SAY("%s>%s %g\n", topology->names[a], topology->names[graph->links[i].to], ns[i] / 1e6);
@@ -97,7 +106,8 @@ static void make_cities(GRand *random, Data *data, GString *said)
         double values[] = { g_rand_int_range(random, -89, 89) + 0.25, g_rand_int_range(random, -179, 179) + 0.5,
                             g_rand_int_range(random, 1, 9999999) };
         CELL(data, i + 1, 0, "%s", places[i]);
-        for (int c = 0; c < 3; c++) CELL(data, i + 1, c + 1, "#%.10g", values[c]);
+        for (int c = 0; c < 3; c++)
+            CELL(data, i + 1, c + 1, "#%.10g", values[c]);
         SAY("%s %g %g %.0f\n", places[i], values[0], values[1], values[2]);
     }
 }
@@ -163,7 +173,7 @@ static void make_churn(GRand *random, Data *data, GString *said)
     const char *date = chance(random, 3) ? NULL : PICK(random, dates);
     set_titles(data, 8, chance(random, 2) ? "time,node,event" : "timestamp,peer_id,status");
     for (int i = 0, seconds = 0; i < 8; i++, seconds += g_rand_int_range(random, 1, 100)) {
-        g_autoptr(GDateTime) time = g_date_time_new_from_unix_utc(1711367900 + seconds);        /* 25 March 2024 */
+        g_autoptr(GDateTime) time = g_date_time_new_from_unix_utc(1711367900 + seconds); /* 25 March 2024 */
         g_autofree char *text = date ? g_date_time_format(time, date) : g_strdup_printf("#%d", seconds);
         CELL(data, i + 1, 0, "%s", text);
         CELL(data, i + 1, 1, "%s", places[i % 4]);
@@ -197,8 +207,10 @@ static bool load_values(const char *path, GString *said, GError **error)
 {
     g_autofree char *call = g_strdup_printf("empirical(%s)", path);
     Distribution law;
-    if (!distribution_parse(call, UNIT_TIME, "/", &law, error)) return false;
-    for (uint32_t i = 0; i < law.count; i++) SAY("%g\n", law.values[i] / 1e6);
+    if (!distribution_parse(call, UNIT_TIME, "/", &law, error))
+        return false;
+    for (uint32_t i = 0; i < law.count; i++)
+        SAY("%g\n", law.values[i] / 1e6);
     distribution_clear(&law);
     return true;
 }
@@ -209,7 +221,10 @@ typedef struct {
     bool (*load)(const char *path, GString *said, GError **error);
 } Kind;
 
-static int by_text(const void *a, const void *b) { return strcmp(*(char *const *)a, *(char *const *)b); }
+static int by_text(const void *a, const void *b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
 
 static char *sorted_lines(const GString *text)
 {
@@ -234,7 +249,8 @@ static void every_form_gives_the_written_values(gconstpointer data)
         g_assert_true(file && fwrite(g_bytes_get_data(bytes, NULL), g_bytes_get_size(bytes), 1, file) && !fclose(file));
         bool read = kind->load(path, found, &error);
         g_autofree char *expected = sorted_lines(written), *seen = sorted_lines(found);
-        if (read && strcmp(expected, seen) == 0) continue;
+        if (read && strcmp(expected, seen) == 0)
+            continue;
         g_test_message("seed %u: %s\n%s", seed, error ? error->message : seen, g_strdelimit(shown, "\r", '\n'));
         g_test_fail();
         break;
@@ -245,10 +261,14 @@ static void every_form_gives_the_written_values(gconstpointer data)
 int main(int argc, char **argv)
 {
     static const Kind kinds[] = {
-        { "matrix", make_matrix, load_latencies }, { "pairs", make_list, load_latencies },
-        { "links", make_links, load_links }, { "cities", make_cities, load_cities },
-        { "coordinates", make_coordinates, load_coordinates }, { "classes", make_classes, load_classes },
-        { "churn", make_churn, load_churn }, { "values", make_values, load_values },
+        { "matrix", make_matrix, load_latencies },
+        { "pairs", make_list, load_latencies },
+        { "links", make_links, load_links },
+        { "cities", make_cities, load_cities },
+        { "coordinates", make_coordinates, load_coordinates },
+        { "classes", make_classes, load_classes },
+        { "churn", make_churn, load_churn },
+        { "values", make_values, load_values },
     };
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();

@@ -40,22 +40,26 @@ static void a_ring_has_its_closed_form(void)
 static void two_hops_are_as_in_the_full_matrix(void)
 {
     g_autoptr(GString) text = g_string_new("1 0 9.5\n5 5 0.25\n");
-    for (int p = 1; p < PLACES; p++) g_string_append_printf(text, "0 %d %g\n", p, 1 + p % 17 * 0.1);
-    for (int p = 1; p + 3 < PLACES; p += 2) g_string_append_printf(text, "%d %d %g\n", p, p + 3, 0.3 + p % 11);
+    for (int p = 1; p < PLACES; p++)
+        g_string_append_printf(text, "0 %d %g\n", p, 1 + p % 17 * 0.1);
+    for (int p = 1; p + 3 < PLACES; p += 2)
+        g_string_append_printf(text, "%d %d %g\n", p, p + 3, 0.3 + p % 11);
     g_autoptr(Latencies) sparse = load(text, true), full = load(text, false);
     g_assert_cmpuint(latencies_holes(sparse), ==, latencies_holes(full));
     g_assert_true(latencies_fill(full, MISSING_REVERSE, NULL));
     Detours *detours = detours_new(sparse, true, NULL);
     for (uint32_t a = 0; a < PLACES; a++)
         for (uint32_t b = 0; b < PLACES; b++)
-            if (a != b || a == 5) g_assert_cmpfloat(detours_latency(detours, a, b), ==, full->cells[a * PLACES + b]);
+            if (a != b || a == 5)
+                g_assert_cmpfloat(detours_latency(detours, a, b), ==, full->cells[a * PLACES + b]);
     detours_free(detours);
 }
 
 static void a_pair_without_a_path_is_an_error(void)
 {
     g_autoptr(GString) text = g_string_new("1 0 4\n");
-    for (int p = 1; p < PLACES; p++) g_string_append_printf(text, "0 %d 2\n", p);
+    for (int p = 1; p < PLACES; p++)
+        g_string_append_printf(text, "0 %d 2\n", p);
     g_autoptr(Latencies) latencies = load(text, true);
     g_autoptr(GError) error = NULL;
     g_assert_null(detours_new(latencies, false, &error));

@@ -6,9 +6,10 @@
 static void any_scale(void)
 {
     for (int publications = 1; publications <= 100; publications *= 100) {
-        g_autofree char *text = g_strdup_printf(
-            "[network]\nlatency = 1 ms\n[overlay]\nkind = chain\nnodes = 4\n[protocol]\nkind = flood\n"
-            "[workload w]\nkind = publish\nsource = 0\npublications = %d\n", publications);
+        g_autofree char *text =
+            g_strdup_printf("[network]\nlatency = 1 ms\n[overlay]\nkind = chain\nnodes = 4\n[protocol]\nkind = flood\n"
+                            "[workload w]\nkind = publish\nsource = 0\npublications = %d\n",
+                            publications);
         g_autoptr(RunResult) result = run_text(text, 0);
         g_assert_cmpfloat(metric_value(result, "load_max"), ==, publications);
         g_assert_cmpfloat(metric_value(result, "load_gini"), ==, 0.25);

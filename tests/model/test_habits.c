@@ -37,13 +37,15 @@ static void a_user_timeout_ends_a_dead_connection(void)
     for (int side = 0; side < 2; side++)
         g_assert_cmpfloat_with_epsilon(measured("rpc_blocked_s", HOSTS("60 s") CALLS OUTAGE "at = 1010 ms\n",
                                                 side ? "" : "user-timeout = 20 s",
-                                                side ? "calls = 2\nuser-timeout = 20 s" : "calls = 2"), 20.004, 1e-6);
+                                                side ? "calls = 2\nuser-timeout = 20 s" : "calls = 2"),
+                                       20.004, 1e-6);
 }
 
 static void keepalive_ends_an_idle_connection(void)
 {
     g_assert_cmpfloat_with_epsilon(measured("rpc_blocked_s", HOSTS("60 s") CALLS OUTAGE "at = 1010 ms\n",
-                                            "service-time = 50 s", "keepalive = 10 s/2 s/3"), 10 + 2 * 3, 0.01);
+                                            "service-time = 50 s", "keepalive = 10 s/2 s/3"),
+                                   10 + 2 * 3, 0.01);
 }
 
 /* 100 kB are 69 segments.  Slow start sends 10, 20 and 39 of them, so it needs two more round trips. */
@@ -57,18 +59,24 @@ static void congestion_control_starts_slowly(void)
 static void calls_block_until_a_crash_or_the_end(void)
 {
     g_assert_cmpfloat(measured("rpc_blocked_s", HOSTS("9 s") CALLS, "service-time = 50 s", ""), ==, 8);
-    g_assert_cmpfloat(measured("rpc_blocked_s", HOSTS("9 s") CALLS "[failure f]\nkind = process-crash\ntarget = a\n"
-                               "at = 4 s\n", "service-time = 50 s", ""), ==, 3);
+    g_assert_cmpfloat(measured("rpc_blocked_s",
+                               HOSTS("9 s") CALLS "[failure f]\nkind = process-crash\ntarget = a\n"
+                                                  "at = 4 s\n",
+                               "service-time = 50 s", ""),
+                      ==, 3);
 }
 
 /* A late reader gets what fits into 4 MiB and 128 KiB, and into two queues of 10 messages. */
 static void buffers_can_grow(void)
 {
     static const char buffers[] = "sndbuf = auto\nrcvbuf = auto";
-    double taken = measured("consumer_taken", HOSTS("60 s") "[zmq out]\nprocesses = a\ntype = PUB\nbind = a.out\n"
-                            "sndhwm = 10\n%s\n[zmq in]\nprocesses = b\ntype = SUB\nconnect = a.out\nrcvhwm = 10\n%s\n"
-                            "[producer p]\nprocesses = a\nto = out\narrivals = 500 us\ncount = 6000\nsize = 1 kB\n"
-                            "start = 1 s\n[consumer c]\nprocesses = b\nfrom = in\nstart = 10 s\n", buffers, buffers);
+    double taken = measured(
+        "consumer_taken",
+        HOSTS("60 s") "[zmq out]\nprocesses = a\ntype = PUB\nbind = a.out\n"
+                      "sndhwm = 10\n%s\n[zmq in]\nprocesses = b\ntype = SUB\nconnect = a.out\nrcvhwm = 10\n%s\n"
+                      "[producer p]\nprocesses = a\nto = out\narrivals = 500 us\ncount = 6000\nsize = 1 kB\n"
+                      "start = 1 s\n[consumer c]\nprocesses = b\nfrom = in\nstart = 10 s\n",
+        buffers, buffers);
     g_assert_cmpfloat_with_epsilon(taken, ((4 << 20) + (128 << 10)) / 1000.0 + 20, 100);
     static const Wrong rows[] = { { "keepalive = 1 s\n", "IDLE/INTERVAL/PROBES" } };
     assert_wrong(HOSTS("1 s") "[zmq out]\nprocesses = a\ntype = PUB\nbind = a.out\n", rows, G_N_ELEMENTS(rows));
@@ -80,17 +88,17 @@ static void a_busy_consumer_misses_its_heartbeats(void)
     static const char busy[] = "service-time = 200 s\nheartbeats = when-idle";
     g_assert_cmpfloat(measured("consumer_redelivered", HOSTS("900 s") JOBS, "60 s", "count = 3", busy), ==, 4);
     g_assert_cmpfloat(measured("consumer_redelivered", HOSTS("900 s") JOBS, "600 s", "count = 3", busy), ==, 0);
-    g_assert_cmpfloat(measured("consumer_redelivered", HOSTS("900 s") JOBS, "60 s", "count = 3",
-                               "service-time = 200 s"),
-                      ==, 0);
+    g_assert_cmpfloat(
+        measured("consumer_redelivered", HOSTS("900 s") JOBS, "60 s", "count = 3", "service-time = 200 s"), ==, 0);
 }
 
 static void a_producer_can_wait_for_each_confirm(void)
 {
     g_assert_cmpfloat(measured("producer_blocked_ms", HOSTS("9 s") JOBS, "60 s", "arrivals = 0 s\nconfirm = yes", ""),
                       ==, 0);
-    g_assert_cmpfloat_with_epsilon(measured("producer_blocked_ms", HOSTS("9 s") JOBS, "60 s",
-                                            "arrivals = 0 s\nwait-for-confirm = yes", ""), 2, 1e-6);
+    g_assert_cmpfloat_with_epsilon(
+        measured("producer_blocked_ms", HOSTS("9 s") JOBS, "60 s", "arrivals = 0 s\nwait-for-confirm = yes", ""), 2,
+        1e-6);
 }
 
 int main(int argc, char **argv)

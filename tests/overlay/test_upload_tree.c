@@ -24,13 +24,16 @@ static char *parents_of(const char *text)
     g_autoptr(Plan) plan = plan_text(text);
     g_autoptr(Topology) tree = world_overlay(plan->scenarios[0], 1, NULL);
     GString *parents = g_string_new(NULL);
-    for (NodeId v = 1; v < tree->nodes; v++) g_string_append_printf(parents, "%d ", (int)tree->parents[0][v]);
+    for (NodeId v = 1; v < tree->nodes; v++)
+        g_string_append_printf(parents, "%d ", (int)tree->parents[0][v]);
     return g_strchomp(g_string_free(parents, FALSE));
 }
 
 static void the_fastest_nodes_are_at_the_top(void)
 {
-    static const struct { const char *uploads, *keys, *rest, *parents; } rows[] = {
+    static const struct {
+        const char *uploads, *keys, *rest, *parents;
+    } rows[] = {
         /* 2, 0, 1, 3, 0, 0 and 0 children; 2.5 and 3.75 Mbit/s give whole numbers */
         { "2.5 1 1.25 3.75 1 1 1", "", STREAM, "3 0 0 3 3 2" },
         { "2.5 1 1.25 3.75 1 1 1", "rate = 1 Mbit/s", "[workload w]\nkind = publish\npublications = 1\n",
@@ -66,11 +69,14 @@ static void random_uploads_are_those_of_the_run(void)
 {
     g_autofree char *classes = NULL;
     close(g_file_open_tmp("banyan-XXXXXX.txt", &classes, NULL));
-    g_assert_true(g_file_set_contents(classes, "nodes 0..0, 5 Mbit/s, unlimited\n70 %, 0.2 Mbit/s, unlimited\n"
-                                               "30 %, 8 Mbit/s, unlimited\n", -1, NULL));
+    g_assert_true(g_file_set_contents(classes,
+                                      "nodes 0..0, 5 Mbit/s, unlimited\n70 %, 0.2 Mbit/s, unlimited\n"
+                                      "30 %, 8 Mbit/s, unlimited\n",
+                                      -1, NULL));
     g_autofree char *from_file = g_strconcat("classes = ", classes, NULL);
     const char *links[] = { "upload = exponential(3 Mbit/s)\n[nodes root]\nmembers = 0..0\n"
-                            "network.upload = uniform(4 Mbit/s, 9 Mbit/s)", from_file };
+                            "network.upload = uniform(4 Mbit/s, 9 Mbit/s)",
+                            from_file };
     for (size_t i = 0; i < G_N_ELEMENTS(links); i++) {
         g_autofree char *text = g_strdup_printf("[network]\nlatency = 10 ms\n%s\n[overlay]\nkind = upload-tree\n"
                                                 "nodes = 200\n[protocol]\nkind = tree\n" STREAM "publications = 50\n",
@@ -90,7 +96,8 @@ static void unequal_uplinks_carry_the_stream(void)
             "[scenario]\ndeadline = 3 s\ndrain = 3 s\n[network]\nlatency = uniform(10 ms, 100 ms)\n"
             "upload = 0.8 Mbit/s\n[nodes cable]\nmembers = 40 %\nnetwork.upload = 4 Mbit/s\n[nodes fibre]\n"
             "members = 15 %\nnetwork.upload = 50 Mbit/s\n[nodes server]\nmembers = 0..0\nnetwork.upload = 20 Mbit/s\n"
-            "[overlay]\nkind = upload-tree\nnodes = 100\n[protocol]\nkind = tree\n" STREAM "publications = 100\n", r);
+            "[overlay]\nkind = upload-tree\nnodes = 100\n[protocol]\nkind = tree\n" STREAM "publications = 100\n",
+            r);
         g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
         g_assert_cmpfloat_with_epsilon(metric_value(result, "upload_use_max"), 0.8, 0.02);
     }
@@ -99,7 +106,9 @@ static void unequal_uplinks_carry_the_stream(void)
 static void wrong_keys_are_refused(void)
 {
     static const char once[] = "[workload w]\nkind = publish\npublications = 1\n";
-    static const struct { const char *overlay, *protocol, *rest, *said; } rows[] = {
+    static const struct {
+        const char *overlay, *protocol, *rest, *said;
+    } rows[] = {
         { "upload-tree", "tree", once, "[overlay] rate: 'rate' is missing" },
         { "upload-tree\nrate = uniform(1 Mbit/s, 2 Mbit/s)", "tree", STREAM, "rate: a distribution is not supported" },
         { "upload-tree\nuse = 0 %", "tree", STREAM, "use: '0 %' is out of range" },
@@ -108,9 +117,11 @@ static void wrong_keys_are_refused(void)
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(GError) error = NULL;
-        g_autofree char *path = NULL, *text = g_strdup_printf(
-            "[network]\nlatency = 1 ms\nupload = 5 Mbit/s\n[overlay]\nnodes = 9\nkind = %s\n[protocol]\nkind = %s\n%s",
-            rows[i].overlay, rows[i].protocol, rows[i].rest);
+        g_autofree char *
+            path = NULL,
+           *text = g_strdup_printf(
+               "[network]\nlatency = 1 ms\nupload = 5 Mbit/s\n[overlay]\nnodes = 9\nkind = %s\n[protocol]\nkind = %s\n%s",
+               rows[i].overlay, rows[i].protocol, rows[i].rest);
         close(g_file_open_tmp("banyan-XXXXXX.ini", &path, NULL));
         g_assert_true(g_file_set_contents(path, text, -1, NULL));
         g_assert_null(plan_read(path, NULL, &error));

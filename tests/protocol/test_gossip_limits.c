@@ -21,7 +21,8 @@ static void a_limited_round_makes_a_burst_wait(void)
     g_autoptr(RunResult) result = run_text(
         "[scenario]\nduration = 90 s\n[network]\nlatency = 1 ms\n[overlay]\nkind = complete\nnodes = 100\n[protocol]\n"
         "kind = gossip\nfanout = 3\ninfect = forever\ninterval = 200 ms\nrounds = 4\nround-bytes = 1399 B\n"
-        "[workload w]\nkind = publish\nsource = random\npublications = 500\ninterval = 5 ms\nsize = 200 B\n", 0);
+        "[workload w]\nkind = publish\nsource = random\npublications = 500\ninterval = 5 ms\nsize = 200 B\n",
+        0);
     double have = metric_value(result, "deliveries") + 500;
     g_assert_cmpfloat(metric_value(result, "duplicates") + have - 500, ==, 12 * have);
     g_assert_cmpfloat(metric_value(result, "payload_messages"), >=, 2 * have);
@@ -36,7 +37,8 @@ static void a_limited_round_limits_the_answer_to_a_pull(void)
     g_autoptr(RunResult) result = run_text(
         "[scenario]\nduration = 9 s\n[network]\nlatency = 1 ms\n[overlay]\nkind = chain\nnodes = 2\n[protocol]\n"
         "kind = gossip\nmode = pull\nclock = synchronous\nround-bytes = 2500 B\n"
-        "[workload w]\nkind = publish\nstart = 500 ms\ninterval = 0 s\n", 0);
+        "[workload w]\nkind = publish\nstart = 500 ms\ninterval = 0 s\n",
+        0);
     g_assert_cmpfloat(metric_value(result, "payload_messages"), ==, 5);
     g_assert_cmpfloat_with_epsilon(metric_value(result, "latency_max_ms"), 4502, 1e-6);
 }
@@ -50,7 +52,8 @@ static void a_round_takes_what_fits_from_a_long_backlog(void)
         "[scenario]\nduration = 20000.5 s\n[network]\nlatency = 1 ms\n[overlay]\nkind = chain\nnodes = 2\n[protocol]\n"
         "kind = gossip\ninfect = forever\nclock = synchronous\nfanout = 1\nrounds = 1\nround-bytes = 1 kB\n"
         "keep = 1000000\n[workload small]\nkind = publish\npublications = 1\nstart = 100 ms\nsize = 300 B\n"
-        "[workload large]\nkind = publish\npublications = 100000\nstart = 200 ms\ninterval = 1 us\nsize = 600 B\n", 0);
+        "[workload large]\nkind = publish\npublications = 100000\nstart = 200 ms\ninterval = 1 us\nsize = 600 B\n",
+        0);
     g_assert_cmpfloat_with_epsilon(metric_value(result, "latency_max_ms[workload.small]"), 901, 1e-6);
     g_assert_cmpfloat(metric_value(result, "deliveries[workload.large]"), ==, 20000);
 }
@@ -59,11 +62,15 @@ static void a_round_takes_what_fits_from_a_long_backlog(void)
  * on, so two nodes deliver again at 3 s and at 4 s.  At 5 s both copies meet at node 0, and one circles on until 20 s. */
 static void a_forgotten_publication_circles(void)
 {
-    static const struct { const char *memory; double repeats; } rows[] = { { "900 ms", 2 + 2 + 16 }, { "1100 ms", 0 } };
+    static const struct {
+        const char *memory;
+        double repeats;
+    } rows[] = { { "900 ms", 2 + 2 + 16 }, { "1100 ms", 0 } };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(RunResult) result = run_format(
             "[scenario]\nduration = 20500 ms\n[network]\nlatency = 1 s\n[overlay]\nkind = ring\nnodes = 5\n[protocol]\n"
-            "kind = flood\nforget-after = %s\n[workload w]\nkind = publish\npublications = 1\n", rows[i].memory);
+            "kind = flood\nforget-after = %s\n[workload w]\nkind = publish\npublications = 1\n",
+            rows[i].memory);
         g_assert_cmpfloat(metric_value(result, "repeated_deliveries"), ==, rows[i].repeats);
         g_assert_cmpfloat(metric_value(result, "deliveries"), ==, 4);
         g_assert_cmpfloat(metric_value(result, "latency_max_ms"), ==, 2000);
@@ -71,8 +78,11 @@ static void a_forgotten_publication_circles(void)
 }
 
 static const char *const forgetful[] = {
-    "flood", "gossip\nfanout = 6", "gossip\nfanout = 6\ninfect = forever\nrounds = 2\nround-bytes = 3 kB",
-    "gossipsub\npreset = js\nover = connection", "gossipsub\npreset = go\nvalidation = 20 ms\nmcache-len = 60",
+    "flood",
+    "gossip\nfanout = 6",
+    "gossip\nfanout = 6\ninfect = forever\nrounds = 2\nround-bytes = 3 kB",
+    "gossipsub\npreset = js\nover = connection",
+    "gossipsub\npreset = go\nvalidation = 20 ms\nmcache-len = 60",
 };
 
 static RunResult *with_slow_nodes(const char *protocol, const char *memory)
@@ -80,7 +90,8 @@ static RunResult *with_slow_nodes(const char *protocol, const char *memory)
     return run_format("[scenario]\nduration = 300 s\n[network]\nlatency = uniform(40 ms, 60 ms)\n[overlay]\n"
                       "kind = random-regular\nnodes = 30\ndegree = 8\n[protocol]\nkind = %s\nforget-after = %s\n"
                       "[workload w]\nkind = publish\nstart = 5 s\n"
-                      "[failure f]\nkind = delayer\ncount = 3\ndelay = 40 s\nspare = source\n", protocol, memory);
+                      "[failure f]\nkind = delayer\ncount = 3\ndelay = 40 s\nspare = source\n",
+                      protocol, memory);
 }
 
 /* Three nodes hold each copy for 40 s.  A memory of 30 s lets a publication return every 40 s, at least five times in
@@ -90,7 +101,8 @@ static void only_a_memory_shorter_than_the_delay_repeats(void)
     static const char *const equal[] = { "deliveries", "duplicates", "messages", "latency_mean_ms", "hops_mean" };
     for (size_t i = 0; i < G_N_ELEMENTS(forgetful); i++) {
         g_test_message("%s", forgetful[i]);
-        g_autoptr(RunResult) never = with_slow_nodes(forgetful[i], "off"), late = with_slow_nodes(forgetful[i], "200 s"),
+        g_autoptr(RunResult) never = with_slow_nodes(forgetful[i], "off"),
+                             late = with_slow_nodes(forgetful[i], "200 s"),
                              soon = with_slow_nodes(forgetful[i], "30 s");
         for (size_t m = 0; m < G_N_ELEMENTS(equal); m++)
             g_assert_cmpfloat(metric_value(late, equal[m]), ==, metric_value(never, equal[m]));
@@ -104,7 +116,8 @@ static void a_workload_sends_in_bursts(void)
 {
     g_autoptr(RunResult) result = run_text(
         "[network]\nlatency = 1 ms\n[overlay]\nkind = chain\nnodes = 2\n[protocol]\nkind = flood\n[workload w]\n"
-        "kind = publish\nstart = 2 s\npublications = 8\ninterval = 10 ms\nburst = 3\nburst-every = 60 s\n", 0);
+        "kind = publish\nstart = 2 s\npublications = 8\ninterval = 10 ms\nburst = 3\nburst-every = 60 s\n",
+        0);
     static const double times[] = { 2, 2.01, 2.02, 62, 62.01, 62.02, 122, 122.01 };
     g_assert_cmpuint(result->deliveries->len, ==, G_N_ELEMENTS(times));
     for (guint i = 0; i < result->deliveries->len; i++) {
@@ -113,15 +126,17 @@ static void a_workload_sends_in_bursts(void)
     }
 }
 
-#define QUEUE "[network]\nlatency = 5 ms\n[overlay]\nkind = star\nnodes = 2\n[scenario]\nduration = 20 s\n" \
-              "[process a]\nnode = 1\n[queue q]\nnode = 0\n[producer p]\nprocesses = a\nto = q\ncount = 100\n" \
-              "arrivals = 100 ms\n"
+#define QUEUE \
+    "[network]\nlatency = 5 ms\n[overlay]\nkind = star\nnodes = 2\n[scenario]\nduration = 20 s\n" \
+    "[process a]\nnode = 1\n[queue q]\nnode = 0\n[producer p]\nprocesses = a\nto = q\ncount = 100\n" \
+    "arrivals = 100 ms\n"
 
 /* Bursts begin at 0, 6, 12 and 18 s. */
 static void a_producer_sends_in_bursts(void)
 {
     static const Wrong rows[] = {
-        { "burst = 5\n", "'burst-every' is missing" }, { "burst-every = 5 s\n", "'burst' is missing" },
+        { "burst = 5\n", "'burst-every' is missing" },
+        { "burst-every = 5 s\n", "'burst' is missing" },
         { "burst = 50\nburst-every = 1 s\n", "takes longer" },
     };
     assert_reported(QUEUE, "burst = 7\nburst-every = 6 s\n", (Expected[]){ { "producer_sent", 28 }, { NULL, 0 } });
@@ -131,9 +146,10 @@ static void a_producer_sends_in_bursts(void)
 /* 19 heartbeats in 30 s.  The scenario needs no protocol. */
 static void a_heartbeat_has_a_size(void)
 {
-    g_autoptr(RunResult) result = run_text(
-        "[scenario]\nduration = 300 s\n[network]\nlatency = 1 ms\n[overlay]\nkind = complete\nnodes = 20\n"
-        "detector = heartbeat\ndetector-period = 30 s\ndetector-size = 4300 B\n", 0);
+    g_autoptr(RunResult) result =
+        run_text("[scenario]\nduration = 300 s\n[network]\nlatency = 1 ms\n[overlay]\nkind = complete\nnodes = 20\n"
+                 "detector = heartbeat\ndetector-period = 30 s\ndetector-size = 4300 B\n",
+                 0);
     g_assert_cmpfloat_with_epsilon(metric_value(result, "detector_bytes_per_node_s"), 19 * 4300 / 30.0, 1);
 }
 
@@ -147,8 +163,10 @@ static void a_suspicion_can_be_a_duration(void)
         g_autoptr(RunResult) result = run_format(
             "[scenario]\nduration = 150 s\n[network]\nlatency = 1 ms\n[overlay]\nkind = complete\nnodes = 30\n"
             "detector = swim\ndetector-period = 5 s\ndetector-timeout = 2 s\ndetector-suspicion = %s\n"
-            "[failure f]\nkind = crash\nnodes = 7\nat = 60 s\n", lengths[i]);
-        if (!i) first = metric_value(result, "detection_first_ms");
+            "[failure f]\nkind = crash\nnodes = 7\nat = 60 s\n",
+            lengths[i]);
+        if (!i)
+            first = metric_value(result, "detection_first_ms");
         g_assert_cmpfloat_with_epsilon(metric_value(result, "detection_first_ms"), first + later_ms[i], 1e-6);
     }
 }

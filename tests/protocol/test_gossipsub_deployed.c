@@ -34,12 +34,13 @@ static void real_sizes(void)
 {
     g_autoptr(RunResult) push = run(NULL, PAIR, "real-sizes = yes", ONE "size = 100 kB");
     g_assert_cmpfloat(metric_value(push, "payload_bytes"), ==, 100051);
-    g_assert_cmpfloat(metric_value(push, "control_bytes"), ==, 2 * 45);                 /* two GRAFTs */
+    g_assert_cmpfloat(metric_value(push, "control_bytes"), ==, 2 * 45); /* two GRAFTs */
     g_autoptr(RunResult) pull = run(NULL, PAIR, NO_MESH "real-sizes = yes\nmcache-gossip = 1", ONE "size = 240 B");
     g_assert_cmpfloat(metric_value(pull, "payload_bytes"), ==, 288);
-    g_assert_cmpfloat(metric_value(pull, "control_bytes"), ==, 2 * 67 + 27);            /* two IHAVEs, one IWANT */
-    g_assert_cmpfloat(measure("control_bytes", NULL, TRIANGLE, "real-sizes = yes\nidontwant = yes",
-                              ONE "size = 2 kB\n" LATE), ==, 2 * 27);
+    g_assert_cmpfloat(metric_value(pull, "control_bytes"), ==, 2 * 67 + 27); /* two IHAVEs, one IWANT */
+    g_assert_cmpfloat(
+        measure("control_bytes", NULL, TRIANGLE, "real-sizes = yes\nidontwant = yes", ONE "size = 2 kB\n" LATE), ==,
+        2 * 27);
 }
 
 static void validation_delays_each_hop(void)
@@ -51,8 +52,12 @@ static void validation_delays_each_hop(void)
 /* Both receivers have the publication at the same time.  Their IDONTWANT needs 10 ms. */
 static void idontwant_must_arrive_before_the_validation_ends(void)
 {
-    static const struct { const char *keys; double duplicates; } rows[] = {
-        { "idontwant = yes\nvalidation = 11 ms", 0 }, { "idontwant = yes\nvalidation = 9 ms", 2 },
+    static const struct {
+        const char *keys;
+        double duplicates;
+    } rows[] = {
+        { "idontwant = yes\nvalidation = 11 ms", 0 },
+        { "idontwant = yes\nvalidation = 9 ms", 2 },
         { "idontwant = no\nvalidation = 11 ms", 2 },
         { "idontwant = yes\nvalidation = 11 ms\nidontwant-size = 3 kB", 2 },
     };
@@ -87,7 +92,7 @@ static void subscriptions_take_time(void)
     g_assert_cmpfloat(measure("delivery_ratio", NULL, star, "idontwant = yes", early), ==, 1);
     g_assert_cmpfloat(measure("delivery_ratio", NULL, star, "preset = spec", early), ==, 0);
     g_assert_cmpfloat(measure("delivery_ratio", NULL, star, "preset = spec", ONE), ==, 1);
-    g_assert_cmpfloat(measure("delivery_ratio", NULL, star, "preset = rust", later), ==, 1);    /* graft-at-once */
+    g_assert_cmpfloat(measure("delivery_ratio", NULL, star, "preset = rust", later), ==, 1); /* graft-at-once */
     g_assert_cmpfloat(measure("delivery_ratio", NULL, star, "subscribe = 20 s", ONE), ==, 0);
 }
 
@@ -116,8 +121,10 @@ static void a_restarted_node_learns_the_subscriptions(void)
 {
     static const char *const keys[] = { "preset = go", "preset = go\nover = connection" };
     for (size_t i = 0; i < G_N_ELEMENTS(keys); i++) {
-        g_autoptr(RunResult) result = run(NULL, "kind = star\nnodes = 4", keys[i], PUBLISH "source = 1\nstart = 10 s\n"
-                                          "[failure f]\nkind = crash\nat = 3 s\nnodes = 0\nrecover-after = 2 s");
+        g_autoptr(RunResult) result =
+            run(NULL, "kind = star\nnodes = 4", keys[i],
+                PUBLISH "source = 1\nstart = 10 s\n"
+                        "[failure f]\nkind = crash\nat = 3 s\nnodes = 0\nrecover-after = 2 s");
         g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
         g_assert_cmpfloat(metric_value(result, "mesh_degree"), ==, 1.5);
     }
@@ -136,8 +143,9 @@ static void limits_of_gossip(void)
 /* Node 1 announces what it has received, but is mute.  Node 2 requests it three times; this is one broken promise. */
 static void a_broken_promise_costs_a_penalty(void)
 {
-    g_autoptr(RunResult) result = run(NULL, "kind = star\nnodes = 3", NO_MESH "scores = yes\np2-weight = 0\n"
-                                      "p7-weight = -3\np7-decay = 1",
+    g_autoptr(RunResult) result = run(NULL, "kind = star\nnodes = 3",
+                                      NO_MESH "scores = yes\np2-weight = 0\n"
+                                              "p7-weight = -3\np7-decay = 1",
                                       ONE "source = 1\n[failure m]\nkind = mute\nnodes = 0\n[scenario]\ndrain = 20 s");
     g_assert_cmpfloat(metric_value(result, "penalties"), ==, 1);
     g_assert_cmpfloat(metric_value(result, "score_mean"), ==, -1);
@@ -157,15 +165,16 @@ static void invalid_publications_lead_to_the_graylist(void)
 /* The center gives three of its four neighbors -4. */
 static void neighbors_with_one_address(void)
 {
-    g_autoptr(RunResult) result = run(NULL, "kind = star\nnodes = 5",
-                                      "scores = yes\ntopic-weight = 0\nsame-address = 1..3\np6-weight = -1", ONE);
+    g_autoptr(RunResult) result =
+        run(NULL, "kind = star\nnodes = 5", "scores = yes\ntopic-weight = 0\nsame-address = 1..3\np6-weight = -1", ONE);
     g_assert_cmpfloat(metric_value(result, "score_mean"), ==, -3.0 / 5);
     g_assert_cmpfloat(metric_value(result, "mesh_degree"), ==, 2.0 / 5);
 }
 
 #define CROWD "kind = complete\nnodes = 80"
-#define ATTACK PUBLISH "source = 0..19\nstart = 5 s\ninterval = 100 ms\npublications = 200\n" \
-               "[failure m]\nkind = mute\nnodes = 20..79\n[scenario]\ndrain = 1 s\n"
+#define ATTACK \
+    PUBLISH "source = 0..19\nstart = 5 s\ninterval = 100 ms\npublications = 200\n" \
+            "[failure m]\nkind = mute\nnodes = 20..79\n[scenario]\ndrain = 1 s\n"
 
 /* Sybils open all their connections, so an honest node's outbound neighbors are honest. */
 static void defenses_against_sybils(void)
@@ -174,8 +183,10 @@ static void defenses_against_sybils(void)
     g_autofree char *open = g_strconcat(keys, "full-mesh-refuses = no\n", NULL);
     g_autofree char *quota = g_strconcat(open, "d-out = 6", NULL);
     g_autofree char *scores = g_strconcat(keys, "scores = yes\np3-activation = 3 s\np3-threshold = 1", NULL);
-    g_autofree char *better = g_strconcat(open, "scores = yes\nopportunistic-threshold = 1\n"
-                                          "opportunistic-heartbeats = 2", NULL);
+    g_autofree char *better = g_strconcat(open,
+                                          "scores = yes\nopportunistic-threshold = 1\n"
+                                          "opportunistic-heartbeats = 2",
+                                          NULL);
     g_assert_cmpfloat(measure("mesh_sybils", NULL, CROWD, keys, ATTACK), ==, 12);
     double plain = measure("mesh_sybils", NULL, CROWD, open, ATTACK);
     g_assert_cmpfloat(plain, ==, 6);
@@ -188,19 +199,20 @@ static void live_overlays(void)
 {
     g_assert_cmpfloat(measure("delivery_ratio_stayed", NULL, "kind = hyparview\nnodes = 100", "preset = ethereum",
                               PUBLISH "start = 200 s\n[failure f]\nkind = crash\nat = 20 s\nfraction = 30 %\n"
-                              "spare = source"), ==, 1);
+                                      "spare = source"),
+                      ==, 1);
 }
 
 static void threads_give_equal_rows(gconstpointer keys)
 {
-    g_autofree char *text = text_of(
-        "latency = uniform(20 ms, 60 ms)\nupload = 5 Mbit/s\nloss = 1 %",
-        "kind = random-regular\nnodes = 150\ndegree = 16", keys,
-        "[group g]\nmembers = all\ntopics = 4\ntopics-per-node = 2\nall-topics = 10 %\n"
-        PUBLISH "source = random-up\ngroup = g\nstart = 3 s\npublications = 4\nsize = 5 kB\n"
-        "[scenario]\nduration = 10 s\n"
-        "[failure c]\nkind = churn\nsession = exponential(20 s)\ndowntime = exponential(1 s)\n"
-        "[failure m]\nkind = mute\nfraction = 20 %\nat = 4 s");
+    g_autofree char *text =
+        text_of("latency = uniform(20 ms, 60 ms)\nupload = 5 Mbit/s\nloss = 1 %",
+                "kind = random-regular\nnodes = 150\ndegree = 16", keys,
+                "[group g]\nmembers = all\ntopics = 4\ntopics-per-node = 2\nall-topics = 10 %\n" PUBLISH
+                "source = random-up\ngroup = g\nstart = 3 s\npublications = 4\nsize = 5 kB\n"
+                "[scenario]\nduration = 10 s\n"
+                "[failure c]\nkind = churn\nsession = exponential(20 s)\ndowntime = exponential(1 s)\n"
+                "[failure m]\nkind = mute\nfraction = 20 %\nat = 4 s");
     g_autoptr(RunResult) one = run_threads(text, 0, 1);
     g_autofree char *rows = result_rows(one);
     threads_busy_from = 20;
@@ -210,7 +222,8 @@ static void threads_give_equal_rows(gconstpointer keys)
         g_autofree char *others = result_rows(several);
         g_assert_cmpuint(threads_parallel_windows, >, 0);
         g_auto(GStrv) a = g_strsplit(rows, "\n", -1), b = g_strsplit(others, "\n", -1);
-        for (size_t i = 0; a[i]; i++) g_assert_cmpstr(a[i], ==, b[i]);
+        for (size_t i = 0; a[i]; i++)
+            g_assert_cmpstr(a[i], ==, b[i]);
     }
 }
 
@@ -231,8 +244,10 @@ int main(int argc, char **argv)
     ADD(neighbors_with_one_address);
     ADD(defenses_against_sybils);
     ADD(live_overlays);
-    g_test_add_data_func("/gossipsub/deployed/threads/rust", "preset = rust\nover = connection\nscores = yes\n"
-                         "validation = uniform(1 ms, 9 ms)\nsubscribe = uniform(0 s, 2 s)", threads_give_equal_rows);
+    g_test_add_data_func("/gossipsub/deployed/threads/rust",
+                         "preset = rust\nover = connection\nscores = yes\n"
+                         "validation = uniform(1 ms, 9 ms)\nsubscribe = uniform(0 s, 2 s)",
+                         threads_give_equal_rows);
     g_test_add_data_func("/gossipsub/deployed/threads/js", "preset = js\nsybils = 140..149", threads_give_equal_rows);
     g_test_add_data_func("/gossipsub/deployed/threads/basic", "over = connection", threads_give_equal_rows);
     return g_test_run();

@@ -29,11 +29,11 @@ static void a_source_fills_up_to_d(void)
 static void forwarded_copies_expire(void)
 {
     for (int on = 0; on < 2; on++) {
-        g_autoptr(RunResult) result = run("latency = 1 ms\nupload = 8 Mbit/s", "kind = star\nnodes = 6",
-                                          "over = connection\nmcache-gossip = 0\nreal-sizes = yes\n",
-                                          on ? "forward-expiry = 1 s" : "",
-                                          "[workload w]\nkind = publish\nsource = 1\npublications = 20\nstart = 5 s\n"
-                                          "interval = 150 ms\nsize = 100 kB\n");
+        g_autoptr(RunResult) result =
+            run("latency = 1 ms\nupload = 8 Mbit/s", "kind = star\nnodes = 6",
+                "over = connection\nmcache-gossip = 0\nreal-sizes = yes\n", on ? "forward-expiry = 1 s" : "",
+                "[workload w]\nkind = publish\nsource = 1\npublications = 20\nstart = 5 s\n"
+                "interval = 150 ms\nsize = 100 kB\n");
         double longest = metric_value(result, "queue_wait_max_ms");
         g_assert_cmpfloat_with_epsilon(longest, on ? 900 : 5200, on ? 100 : 400);
         g_assert_cmpfloat(metric_value(result, "deliveries") + metric_value(result, "copies_taken_back"), ==, 20 * 5);
@@ -48,8 +48,10 @@ static void announcements_per_heartbeat_are_limited(void)
                                           NO_MESH, limit == 1 ? "ihave-messages = 1" : "ihave-messages = 2",
                                           "[workload w]\nkind = publish\npublications = 100\nstart = 5 s\n");
         double deliveries = metric_value(result, "deliveries");
-        if (limit == 2) g_assert_cmpfloat(deliveries, ==, 100);
-        else g_assert_true(deliveries >= 50 && deliveries < 100);
+        if (limit == 2)
+            g_assert_cmpfloat(deliveries, ==, 100);
+        else
+            g_assert_true(deliveries >= 50 && deliveries < 100);
     }
 }
 
@@ -70,7 +72,7 @@ static void neighbors_below_the_threshold_get_no_gossip(void)
     for (int above = 0; above < 2; above++) {
         g_autoptr(RunResult) result = run("latency = 10 ms", "kind = complete\nnodes = 3",
                                           NO_MESH "scores = yes\ntopic-weight = 0\nsame-address = 0..2\n"
-                                          "p6-weight = -10\n",
+                                                  "p6-weight = -10\n",
                                           above ? "gossip-threshold = -11" : "gossip-threshold = -9", ONE);
         g_assert_cmpfloat(metric_value(result, "deliveries"), ==, above ? 2 : 0);
         g_assert_cmpfloat(metric_value(result, "control_messages"), ==, above ? 3 * 2 + 2 : 0);
@@ -81,11 +83,11 @@ static void neighbors_below_the_threshold_get_no_gossip(void)
 static void gossip_from_below_the_threshold_is_ignored(void)
 {
     for (int above = 0; above < 2; above++) {
-        g_autoptr(RunResult) result = run("latency = 10 ms", "kind = star\nnodes = 3",
-                                          NO_MESH "scores = yes\ntopic-weight = 0\nsame-address = 1..2\n"
-                                          "p6-weight = -10\n",
-                                          above ? "gossip-threshold = -11" : "gossip-threshold = -9",
-                                          ONE "source = 1\n");
+        g_autoptr(RunResult) result =
+            run("latency = 10 ms", "kind = star\nnodes = 3",
+                NO_MESH "scores = yes\ntopic-weight = 0\nsame-address = 1..2\n"
+                        "p6-weight = -10\n",
+                above ? "gossip-threshold = -11" : "gossip-threshold = -9", ONE "source = 1\n");
         g_assert_cmpfloat(metric_value(result, "requests"), ==, above ? 2 : 0);
     }
 }
@@ -97,7 +99,7 @@ static void a_prune_carries_its_backoff(void)
         g_autoptr(RunResult) result = run("latency = 10 ms", "kind = complete\nnodes = 2", "prune-backoff = 1 s\n",
                                           deployed ? "real-sizes = yes" : "",
                                           ONE "[nodes alone]\nmembers = 0..0\nprotocol.d = 0\nprotocol.d-low = 0\n"
-                                          "protocol.d-high = 0\nprotocol.prune-backoff = 1 h\n");
+                                              "protocol.d-high = 0\nprotocol.prune-backoff = 1 h\n");
         g_assert_cmpfloat(metric_value(result, "prunes"), ==, 1);
     }
 }

@@ -14,13 +14,16 @@
 enum { GO, RUST, JS, ETHEREUM, PRESETS };
 static const char *const presets[] = { "go", "rust", "js", "ethereum" };
 
-typedef struct { const char *network, *overlay, *keys, *rest; } Setting;
+typedef struct {
+    const char *network, *overlay, *keys, *rest;
+} Setting;
 
 static RunResult *run(const Setting *setting, int preset)
 {
-    g_autofree char *text = g_strdup_printf("[network]\n%s\n[overlay]\n%s\n[protocol]\nkind = gossipsub\npreset = %s\n"
-                                            "%s\n%s\n", setting->network, setting->overlay, presets[preset],
-                                            setting->keys, setting->rest);
+    g_autofree char *text =
+        g_strdup_printf("[network]\n%s\n[overlay]\n%s\n[protocol]\nkind = gossipsub\npreset = %s\n"
+                        "%s\n%s\n",
+                        setting->network, setting->overlay, presets[preset], setting->keys, setting->rest);
     return run_text(text, 0);
 }
 
@@ -42,7 +45,7 @@ static void rust_requests_once(void)
     const Setting far = { "latency = 1.2 s", PAIR, NO_MESH, ONE };
     EXPECT(far, "requests", 3, 1, 3, 3);
     const Setting short_wait = { "latency = 1.2 s", PAIR, NO_MESH "iwant-wait = 1.5 s", ONE };
-    EXPECT(short_wait, "requests", 2, 2, 2, 1);             /* Ethereum's third announcement comes after 1.4 s */
+    EXPECT(short_wait, "requests", 2, 2, 2, 1); /* Ethereum's third announcement comes after 1.4 s */
 }
 
 /* One heartbeat announces 64 topics.  They pass the limit of 10, and Go's queue of 32, only as one message. */
@@ -149,9 +152,15 @@ static void go_counts_other_control_messages(void)
 
 static void a_publication_above_the_limit_gets_a_note(void)
 {
-    static const struct { const char *size; bool noted[PRESETS]; } rows[] = {
-        { "60 kB", { 0 } }, { "70 kB", { [RUST] = true } }, { "2 MB", { true, true } },
-        { "5 MB", { true, true, true } }, { "11 MB", { true, true, true, true } },
+    static const struct {
+        const char *size;
+        bool noted[PRESETS];
+    } rows[] = {
+        { "60 kB", { 0 } },
+        { "70 kB", { [RUST] = true } },
+        { "2 MB", { true, true } },
+        { "5 MB", { true, true, true } },
+        { "11 MB", { true, true, true, true } },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)
         for (int preset = 0; preset < PRESETS; preset++) {

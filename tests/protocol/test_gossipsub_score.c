@@ -5,23 +5,35 @@
 #include "protocol/gossipsub/score.h"
 
 #define ADD(name) g_test_add_func("/gossipsub/score/" #name, name)
-#define RULES(...) { .topic_weight = 1, .quantum = SIM_S, __VA_ARGS__ }
+#define RULES(...) \
+    { \
+        .topic_weight = 1, .quantum = SIM_S, __VA_ARGS__ \
+    }
 
 static void deliver(const ScoreRules *rules, Score *score, bool valid)
 {
-    for (int i = 0; i < 100; i++) score_validated(rules, &(Copies){ 0 }, score, 0, valid, 0);
+    for (int i = 0; i < 100; i++)
+        score_validated(rules, &(Copies){ 0 }, score, 0, valid, 0);
 }
 
 static double after(const ScoreRules *rules, Score *score, int ticks)
 {
-    while (ticks--) score_decay(rules, score, SIM_S);
+    while (ticks--)
+        score_decay(rules, score, SIM_S);
     return score_value(rules, score, 1);
 }
 
 static void first_deliveries(void)
 {
-    static const struct { double cap, decay; int ticks; double value; } rows[] = {
-        { 2000, 1, 1, 100 }, { 50, 1, 1, 50 }, { 2000, 0.9, 1, 90 }, { 2000, 0.9, 11, 31.381059609 },
+    static const struct {
+        double cap, decay;
+        int ticks;
+        double value;
+    } rows[] = {
+        { 2000, 1, 1, 100 },
+        { 50, 1, 1, 50 },
+        { 2000, 0.9, 1, 90 },
+        { 2000, 0.9, 11, 31.381059609 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         ScoreRules rules = RULES(.first = { 1, rows[i].decay, rows[i].cap, 0 });

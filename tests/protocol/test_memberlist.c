@@ -8,7 +8,8 @@
 static char *cluster_text(uint32_t nodes, uint32_t seconds, const char *rest)
 {
     return g_strdup_printf("[scenario]\nduration = %u s\n[network]\nlatency = 10 ms\n[overlay]\nkind = complete\n"
-                           "nodes = %u\n[protocol]\nkind = memberlist\n%s\n", seconds, nodes, rest);
+                           "nodes = %u\n[protocol]\nkind = memberlist\n%s\n",
+                           seconds, nodes, rest);
 }
 
 static RunResult *cluster(uint32_t nodes, uint32_t seconds, const char *rest, uint32_t replication)
@@ -20,10 +21,15 @@ static RunResult *cluster(uint32_t nodes, uint32_t seconds, const char *rest, ui
 /* Each node that has a publication sends it retransmit-mult * ceil(log10(nodes + 1)) times. */
 static void copies_follow_the_size_of_the_cluster(void)
 {
-    static const struct { uint32_t nodes; double copies; } rows[] = { { 9, 5 }, { 10, 10 }, { 99, 10 }, { 100, 15 } };
+    static const struct {
+        uint32_t nodes;
+        double copies;
+    } rows[] = { { 9, 5 }, { 10, 10 }, { 99, 10 }, { 100, 15 } };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
-        g_autoptr(RunResult) result = cluster(rows[i].nodes, 20, "retransmit-mult = 5\n[workload w]\nkind = publish\n"
-                                                                 "publications = 1\nsize = 100 B", 0);
+        g_autoptr(RunResult) result = cluster(rows[i].nodes, 20,
+                                              "retransmit-mult = 5\n[workload w]\nkind = publish\n"
+                                              "publications = 1\nsize = 100 B",
+                                              0);
         double have = metric_value(result, "deliveries") + 1;
         g_assert_cmpfloat(metric_value(result, "payload_messages"), ==, have * rows[i].copies);
     }
@@ -34,7 +40,8 @@ static void copies_follow_the_size_of_the_cluster(void)
 static void a_crash_is_found_after_the_suspicion(void)
 {
     for (uint32_t mult = 4; mult <= 12; mult += 8) {
-        g_autofree char *keys = g_strdup_printf("suspicion-mult = %u\n[failure f]\nkind = crash\nnodes = 7\nat = 3 s", mult);
+        g_autofree char *keys =
+            g_strdup_printf("suspicion-mult = %u\n[failure f]\nkind = crash\nnodes = 7\nat = 3 s", mult);
         g_autoptr(RunResult) result = cluster(100, 50, keys, 0);
         g_assert_cmpfloat(metric_value(result, "detection_first_ms"), >=, 2000 * mult + 980);
         g_assert_cmpfloat(metric_value(result, "detection_first_ms"), <, 2000 * mult + 6000);
@@ -48,7 +55,8 @@ static void only_a_long_pause_is_taken_for_a_crash(void)
 {
     for (uint32_t r = 0; r < 4; r++) {
         g_autoptr(RunResult) brief = cluster(64, 60, "[failure f]\nkind = pause\ncount = 1\nat = 5 s\nuntil = 12 s", r);
-        g_autoptr(RunResult) longer = cluster(64, 60, "[failure f]\nkind = pause\ncount = 1\nat = 5 s\nuntil = 35 s", r);
+        g_autoptr(RunResult) longer =
+            cluster(64, 60, "[failure f]\nkind = pause\ncount = 1\nat = 5 s\nuntil = 35 s", r);
         g_assert_cmpfloat(metric_value(brief, "false_suspicions"), ==, 0);
         g_assert_cmpfloat(metric_value(longer, "false_suspicions"), ==, 63);
         g_assert_cmpfloat(metric_value(longer, "known_members"), ==, 64);
@@ -100,7 +108,8 @@ static void a_note_says_that_a_detector_hides_its_verdicts(void)
 {
     g_autoptr(RunResult) alone = cluster(4, 2, "", 0);
     g_autoptr(RunResult) both = run_text("[scenario]\nduration = 2 s\n[network]\nlatency = 10 ms\n[overlay]\n"
-                                         "kind = complete\nnodes = 4\ndetector = swim\n[protocol]\nkind = memberlist", 0);
+                                         "kind = complete\nnodes = 4\ndetector = swim\n[protocol]\nkind = memberlist",
+                                         0);
     g_autofree char *said = result_rows(both), *quiet = result_rows(alone);
     g_assert_nonnull(strstr(said, "only the verdicts of [overlay] detector"));
     g_assert_null(strstr(quiet, "only the verdicts"));
@@ -108,8 +117,10 @@ static void a_note_says_that_a_detector_hides_its_verdicts(void)
 
 static void without_probes_nobody_is_declared_dead(void)
 {
-    g_autoptr(RunResult) result = cluster(8, 100, "probe-interval = 0 s\ngossip-interval = 0 s\n"
-                                          "push-pull-interval = 0 s\n[failure f]\nkind = crash\nnodes = 2\nat = 1 s", 0);
+    g_autoptr(RunResult) result = cluster(8, 100,
+                                          "probe-interval = 0 s\ngossip-interval = 0 s\n"
+                                          "push-pull-interval = 0 s\n[failure f]\nkind = crash\nnodes = 2\nat = 1 s",
+                                          0);
     g_assert_cmpfloat(metric_value(result, "messages"), ==, 0);
     g_assert_cmpfloat(metric_value(result, "known_members"), ==, 8);
 }
@@ -118,7 +129,8 @@ static void another_overlay_is_refused(void)
 {
     g_autofree char *faults = NULL;
     g_autoptr(Plan) plan = given_plan("[network]\nlatency = 1 ms\n[overlay]\nkind = ring\nnodes = 8\n[protocol]\n"
-                                      "kind = memberlist\n[workload w]\nkind = publish\n", NULL, &faults);
+                                      "kind = memberlist\n[workload w]\nkind = publish\n",
+                                      NULL, &faults);
     g_assert_null(plan);
     g_assert_nonnull(strstr(faults, "complete"));
 }

@@ -8,7 +8,8 @@ static bool has_note(const RunResult *result, const char *part)
 {
     for (guint i = 0; i < result->remarks->len; i++) {
         const RemarkRow *row = &g_array_index(result->remarks, RemarkRow, i);
-        if (g_str_has_prefix(row->topic, "note: ") && strstr(row->text, part)) return true;
+        if (g_str_has_prefix(row->topic, "note: ") && strstr(row->text, part))
+            return true;
     }
     return false;
 }
@@ -19,7 +20,8 @@ static RunResult *run_leaf(const char *warmup, const char *keys, const char *fai
     g_autofree char *text = g_strdup_printf(
         "[scenario]\nduration = 60 s\nwarmup = %s\n[network]\nlatency = 20 ms\n[overlay]\nkind = kary-tree\narity = 4\n"
         "nodes = 85\n[protocol]\n%s\n[workload w]\nkind = publish\nsource = 84\npublications = 100\n"
-        "interval = 500 ms\nstart = 1 s\n%s\n", warmup, keys, failure);
+        "interval = 500 ms\nstart = 1 s\n%s\n",
+        warmup, keys, failure);
     g_test_message("%s\n%s", keys, failure);
     return run_text(text, replication);
 }
@@ -49,7 +51,7 @@ static void the_heir_takes_the_place_of_the_root(void)
     g_autoptr(RunResult) result = run_leaf("14.9 s", keys, CRASH("0"), 0), whole = run_leaf("0 s", keys, CRASH("0"), 0);
     g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
     g_assert_cmpfloat(metric_value(result, "duplicates"), ==, 0);
-    g_assert_cmpfloat(metric_value(result, "latency_max_ms"), ==, 6 * 20);      /* 84, 20, 4, 1, 2, 9, 37 */
+    g_assert_cmpfloat(metric_value(result, "latency_max_ms"), ==, 6 * 20); /* 84, 20, 4, 1, 2, 9, 37 */
     g_assert_cmpfloat(metric_value(whole, "repair_max_ms"), ==, 14560 - 10250);
     g_assert_false(has_note(result, "new-root"));
 }
@@ -57,13 +59,17 @@ static void the_heir_takes_the_place_of_the_root(void)
 static void all_are_reached_15_s_after_the_crash_of_the_root(void)
 {
     static const char *const keys[] = {
-        "kind = tree\nrepair = grandparent", "kind = tree\nrepair = root\nvia-root = yes",
+        "kind = tree\nrepair = grandparent",
+        "kind = tree\nrepair = root\nvia-root = yes",
         "kind = tree\nrepair = backup\nmax-degree = 4",
         "kind = tree\nrepair = grandparent\njoin = latency\nmax-degree = 4",
         "kind = tree-mesh\nmesh-degree = 0\nrepair = backup",
     };
     static const char *const cases[] = {
-        CRASH("0"), CRASH("0, 1"), CRASH("0..4"), CRASH("0") "recover-after = 8 s\n",
+        CRASH("0"),
+        CRASH("0, 1"),
+        CRASH("0..4"),
+        CRASH("0") "recover-after = 8 s\n",
         CRASH("0") "[failure g]\nkind = crash\nat = 10.25 s\nfraction = 20 %\nspare = source\n",
         CRASH("0") "[failure g]\nkind = crash\nat = 9 s\nnodes = 1, 2\nrecover-after = 9 s\n",
         CRASH("0") "[failure g]\nkind = partition\ngroups = 2\nat = 2 s\nuntil = 15 s\n",
@@ -95,10 +101,12 @@ static void with_recovery_a_new_root_loses_nothing(void)
 static void tree_mesh_repairs_like_tree(void)
 {
     static const char *const same[] = { "delivery_ratio", "payload_messages", "latency_mean_ms", "repair_max_ms" };
-    g_autoptr(RunResult) tree = run_leaf("0 s", "kind = tree\nrepair = backup\nmax-degree = 5\nclock = synchronous",
+    g_autoptr(RunResult) tree =
+        run_leaf("0 s", "kind = tree\nrepair = backup\nmax-degree = 5\nclock = synchronous", CRASH("1, 9, 20"), 0);
+    g_autoptr(RunResult) mesh = run_leaf("0 s",
+                                         "kind = tree-mesh\nmesh-degree = 0\nrepair = backup\nmax-degree = 5\n"
+                                         "clock = synchronous",
                                          CRASH("1, 9, 20"), 0);
-    g_autoptr(RunResult) mesh = run_leaf("0 s", "kind = tree-mesh\nmesh-degree = 0\nrepair = backup\nmax-degree = 5\n"
-                                         "clock = synchronous", CRASH("1, 9, 20"), 0);
     for (size_t i = 0; i < G_N_ELEMENTS(same); i++)
         g_assert_cmpfloat(metric_value(mesh, same[i]), ==, metric_value(tree, same[i]));
 }
@@ -111,7 +119,7 @@ static void peers_come_over_the_repaired_tree(void)
     g_autoptr(RunResult) alone = run_leaf("30 s", "kind = tree\nrepair = backup\nnew-root = yes", lossy, 0);
     g_autoptr(RunResult) mesh = run_leaf("30 s", "kind = tree-mesh\nrepair = backup\nnew-root = yes", lossy, 0);
     g_assert_cmpfloat(metric_value(alone, "delivery_ratio"), <, 0.9);
-    g_assert_cmpfloat(metric_value(mesh, "delivery_ratio"), >=, 82 / 83.0);             /* a root has no peers */
+    g_assert_cmpfloat(metric_value(mesh, "delivery_ratio"), >=, 82 / 83.0); /* a root has no peers */
 }
 
 /* The stream has 1 Mbit/s.  `sets` gives some nodes more upload than the 0.8 Mbit/s that serve no child. */
@@ -120,7 +128,8 @@ static RunResult *run_unequal(const char *sets, const char *overlay, const char 
     g_autofree char *text = g_strdup_printf(
         "[scenario]\nwarmup = 30 s\n[network]\nlatency = 10 ms\nupload = 0.8 Mbit/s\n%s\n[overlay]\n%s\n[protocol]\n"
         "kind = tree\nrepair = grandparent\nmax-degree = upload\n[workload w]\nkind = publish\nsize = 12.5 kB\n"
-        "interval = 100 ms\nstart = 30 s\n%s\n", sets, overlay, failure);
+        "interval = 100 ms\nstart = 30 s\n%s\n",
+        sets, overlay, failure);
     return run_text(text, 0);
 }
 
@@ -130,8 +139,8 @@ static RunResult *run_unequal(const char *sets, const char *overlay, const char 
  * the other three find the room at node 2. */
 static void seekers_find_the_only_room(void)
 {
-    g_autoptr(RunResult) result = run_unequal(ROOM("root", "0..0", "2.5") ROOM("fast", "1, 2", "5"),
-                                              "kind = upload-tree\nnodes = 8", CRASH("1"));
+    g_autoptr(RunResult) result =
+        run_unequal(ROOM("root", "0..0", "2.5") ROOM("fast", "1, 2", "5"), "kind = upload-tree\nnodes = 8", CRASH("1"));
     g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
     g_assert_cmpfloat(metric_value(result, "hops_mean"), ==, (2 * 1 + 4 * 2) / 6.0);
     g_assert_false(has_note(result, "room"));

@@ -11,7 +11,8 @@ static Plan *plan_of(const char *network, uint32_t nodes, const char *weights, c
     g_autofree char *path = NULL;
     close(g_file_open_tmp("banyan-XXXXXX.csv", &path, NULL));
     g_assert_true(g_file_set_contents(path, weights ? weights : "", -1, NULL));
-    g_autofree char *text = g_strdup_printf("[network]\nlatency = 10 ms\n%s\n[overlay]\nkind = complete\nnodes = %u\n"
+    g_autofree char *text = g_strdup_printf(
+        "[network]\nlatency = 10 ms\n%s\n[overlay]\nkind = complete\nnodes = %u\n"
         "%s%s\n[protocol]\nkind = %s\n[workload w]\nkind = publish\nsize = 10 kB\nstart = 1 s\ninterval = 30 ms\n%s\n",
         network, nodes, weights ? "weights = " : "", weights ? path : "", protocol, rest);
     Plan *plan = plan_text(text);
@@ -38,12 +39,18 @@ static void each_node_gets_each_packet_once(void)
  * weight_ratio is its own share.  One run is one sample, because the nodes of a group share the first hop. */
 static void turbine_with_loss(void)
 {
-    static const struct { uint32_t nodes, packets, needed, groups; double fails; } rows[] = {
-        { 201, 20, 16, 10, 0.689414 }, { 201, 32, 16, 15, 0.002132 }, { 3, 32, 16, 1000, 0.002132 },
+    static const struct {
+        uint32_t nodes, packets, needed, groups;
+        double fails;
+    } rows[] = {
+        { 201, 20, 16, 10, 0.689414 },
+        { 201, 32, 16, 15, 0.002132 },
+        { 3, 32, 16, 1000, 0.002132 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(GString) weights = g_string_new(NULL);
-        for (uint32_t v = 0; v < rows[i].nodes; v++) g_string_append(weights, v == 1 ? "1\n" : "0\n");
+        for (uint32_t v = 0; v < rows[i].nodes; v++)
+            g_string_append(weights, v == 1 ? "1\n" : "0\n");
         g_autofree char *rest = g_strdup_printf("publications = %u\npackets = %u\nneeded = %u", rows[i].groups,
                                                 rows[i].packets, rows[i].needed);
         g_autoptr(Plan) plan = plan_of("loss = 15 %", rows[i].nodes, weights->str, "turbine\nresend = no", rest);
@@ -61,9 +68,11 @@ static double median_reached(const char *protocol, uint32_t offline)
 {
     double shares[5];
     g_autofree char *rest = g_strdup_printf("publications = 1\npackets = 64\nneeded = 32\n[failure f]\nkind = crash\n"
-                                            "spare = source\nfraction = %u %%", offline);
+                                            "spare = source\nfraction = %u %%",
+                                            offline);
     g_autoptr(Plan) plan = plan_of("", 10001, NULL, protocol, rest);
-    for (uint32_t r = 0; r < G_N_ELEMENTS(shares); r++) shares[r] = metric_of(plan, r, "delivery_ratio_all");
+    for (uint32_t r = 0; r < G_N_ELEMENTS(shares); r++)
+        shares[r] = metric_of(plan, r, "delivery_ratio_all");
     qsort(shares, G_N_ELEMENTS(shares), sizeof *shares, compare_doubles);
     return shares[G_N_ELEMENTS(shares) / 2];
 }
@@ -79,8 +88,8 @@ static void turbine_with_nodes_offline(void)
 /* The one packet is lost if its root is node 3, which is down: with probability 4/9 without the source's weight. */
 static void the_root_is_drawn_by_weight(void)
 {
-    g_autoptr(Plan) plan = plan_of("", 4, "1\n2\n3\n4\n", "turbine",
-                                   "publications = 5000\n[failure f]\nkind = crash\nnodes = 3");
+    g_autoptr(Plan) plan =
+        plan_of("", 4, "1\n2\n3\n4\n", "turbine", "publications = 5000\n[failure f]\nkind = crash\nnodes = 3");
     judge("lost", 1 - metric_of(plan, 0, "delivery_ratio"), sqrt(4. / 9 * 5 / 9 / 5000), 4. / 9, 0);
 }
 
@@ -92,10 +101,12 @@ static void rotor_with_crashed_stake(void)
     for (uint32_t groups = 1; groups <= 4; groups += 3) {
         uint32_t blocks = BLOCKS * 4 / groups / groups;
         g_autofree char *rest = g_strdup_printf("publications = %u\npackets = 64\nneeded = 32\npacket-groups = %u\n"
-                                                "[failure f]\nkind = crash\nnodes = 3", blocks, groups);
+                                                "[failure f]\nkind = crash\nnodes = 3",
+                                                blocks, groups);
         g_autoptr(Plan) plan = plan_of("", 4, "1\n2\n3\n4\n", "rotor", rest);
         double fails = 1 - pow(1 - 0.0402, groups);
-        judge("blocks that fail", 1 - metric_of(plan, 0, "delivery_ratio"), sqrt(fails * (1 - fails) / blocks), fails, 0);
+        judge("blocks that fail", 1 - metric_of(plan, 0, "delivery_ratio"), sqrt(fails * (1 - fails) / blocks), fails,
+              0);
     }
 }
 
@@ -116,7 +127,8 @@ static void raptorcast_shares(void)
 {
     for (uint32_t down = 1; down <= 3; down++) {
         g_autofree char *rest = g_strdup_printf("publications = 1\npackets = 90\nneeded = 36\n[failure f]\n"
-                                                "kind = crash\nnodes = %u", down);
+                                                "kind = crash\nnodes = %u",
+                                                down);
         g_autoptr(Plan) plan = plan_of("", 4, "1\n2\n3\n4\n", "raptorcast", rest);
         for (uint32_t r = 0; r < 5; r++)
             g_assert_cmpfloat(metric_of(plan, r, "messages"), ==, 90 + 2 * (90 - 10 * (down + 1)));
@@ -128,7 +140,8 @@ static void raptorcast_needs_its_redundancy(void)
 {
     for (int enough = 0; enough < 2; enough++) {
         g_autofree char *rest = g_strdup_printf("publications = 1\npackets = %u\nneeded = 1800\n[failure f]\n"
-                                                "kind = crash\ncount = 30\nspare = source", enough ? 4500 : 3960);
+                                                "kind = crash\ncount = 30\nspare = source",
+                                                enough ? 4500 : 3960);
         g_autoptr(Plan) plan = plan_of("loss = 20 %", 91, NULL, "raptorcast", rest);
         judge(enough ? "2.5" : "2.2", metric_of(plan, 0, "delivery_ratio"), 0, enough, 0.05);
     }
@@ -172,14 +185,14 @@ static void complete_data_is_not_decoded(void)
 {
     g_autoptr(Plan) plan = plan_of("[link 0-1]\nloss = 50 %", 3, "1\n1\n0\n", "turbine\nresend = all",
                                    "publications = 1000\npackets = 2\nneeded = 1");
-    g_assert_cmpfloat_with_epsilon(metric_of(plan, 0, "messages") / 1000, 2 + 1.25, 0.105);     /* 4 standard errors */
+    g_assert_cmpfloat_with_epsilon(metric_of(plan, 0, "messages") / 1000, 2 + 1.25, 0.105); /* 4 standard errors */
 }
 
 /* Half of the packets of each group arrive after the node has restored it. */
 static void surplus_packets_are_duplicates(void)
 {
-    g_autoptr(Plan) plan = plan_of("", 20, NULL, "rotor",
-                                   "publications = 1\npacket-groups = 8\npackets = 64\nneeded = 32");
+    g_autoptr(Plan) plan =
+        plan_of("", 20, NULL, "rotor", "publications = 1\npacket-groups = 8\npackets = 64\nneeded = 32");
     g_assert_cmpfloat(metric_of(plan, 0, "redundancy"), ==, 1);
 }
 

@@ -8,20 +8,33 @@
 
 BANYAN_PLUGIN
 
-static void publish(Node *self, const Message *message) { node_send_neighbors(self, NODE_NONE, message); }
+static void publish(Node *self, const Message *message)
+{
+    node_send_neighbors(self, NODE_NONE, message);
+}
 
 static void receive(Node *self, NodeId from, const Message *message)
 {
-    if (node_deliver(self, message)) node_send_neighbors(self, from, message);
+    if (node_deliver(self, message))
+        node_send_neighbors(self, from, message);
 }
 
-static struct { Protocol protocol; char rest[256]; } plain = {
+static struct {
+    Protocol protocol;
+    char rest[256];
+} plain = {
     .protocol = { .variant = { .name = "plain" }, .publish = publish, .receive = receive },
 };
 
-static const Protocol *work(const void *config) { return &plain.protocol; }
+static const Protocol *work(const void *config)
+{
+    return &plain.protocol;
+}
 
-static struct { Protocol protocol; char rest[256]; } chooser = {
+static struct {
+    Protocol protocol;
+    char rest[256];
+} chooser = {
     .protocol = { .variant = { .name = "chooser" }, .work = work },
 };
 
@@ -31,18 +44,27 @@ static void start(Node *self)
     overlay_neighbor_add(self, (node_id(self) + node_count(self) - 1) % node_count(self));
 }
 
-static void ignore(Node *self, NodeId from, const Message *message) {}
+static void ignore(Node *self, NodeId from, const Message *message)
+{
+}
 
-static struct { LiveOverlay live; char rest[256]; } live = { .live = { .start = start, .receive = ignore } };
+static struct {
+    LiveOverlay live;
+    char rest[256];
+} live = { .live = { .start = start, .receive = ignore } };
 
-static struct { Overlay overlay; char rest[256]; } circle = {
+static struct {
+    Overlay overlay;
+    char rest[256];
+} circle = {
     .overlay = { .variant = { .name = "circle" }, .live = &live.live },
 };
 
 __attribute__((constructor)) static void spoil(void)
 {
     char *const rests[] = { plain.rest, chooser.rest, live.rest, circle.rest };
-    for (size_t i = 0; i < G_N_ELEMENTS(rests); i++) memset(rests[i], 1, sizeof plain.rest);
+    for (size_t i = 0; i < G_N_ELEMENTS(rests); i++)
+        memset(rests[i], 1, sizeof plain.rest);
 }
 
 const Protocol *const banyan_protocols[] = { &plain.protocol, &chooser.protocol, NULL };

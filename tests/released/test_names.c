@@ -16,23 +16,41 @@
 static const char *names_type(ParamType type)
 {
     switch (type) {
-    case PARAM_COUNT: case PARAM_WHOLE: return "whole";
-    case PARAM_NUMBER: return "number";
-    case PARAM_SHARE: return "share";
-    case PARAM_RATE: return "rate";
-    case PARAM_BOOL: return "bool";
-    case PARAM_DURATION: return "duration";
-    case PARAM_SIZE: return "size";
-    case PARAM_TEXT: return "text";
-    case PARAM_FILE: return "file";
-    case PARAM_CHOICE: return "choice";
-    case PARAM_NODES: return "nodes";
-    case PARAM_MEMBERS: return "members";
-    case PARAM_LOSS: return "loss";
-    case PARAM_DURATION_LAW: return "duration-law";
-    case PARAM_SIZE_LAW: return "size-law";
-    case PARAM_BANDWIDTH_LAW: return "bandwidth-law";
-    default: return "other";
+    case PARAM_COUNT:
+    case PARAM_WHOLE:
+        return "whole";
+    case PARAM_NUMBER:
+        return "number";
+    case PARAM_SHARE:
+        return "share";
+    case PARAM_RATE:
+        return "rate";
+    case PARAM_BOOL:
+        return "bool";
+    case PARAM_DURATION:
+        return "duration";
+    case PARAM_SIZE:
+        return "size";
+    case PARAM_TEXT:
+        return "text";
+    case PARAM_FILE:
+        return "file";
+    case PARAM_CHOICE:
+        return "choice";
+    case PARAM_NODES:
+        return "nodes";
+    case PARAM_MEMBERS:
+        return "members";
+    case PARAM_LOSS:
+        return "loss";
+    case PARAM_DURATION_LAW:
+        return "duration-law";
+    case PARAM_SIZE_LAW:
+        return "size-law";
+    case PARAM_BANDWIDTH_LAW:
+        return "bandwidth-law";
+    default:
+        return "other";
     }
 }
 
@@ -96,10 +114,9 @@ static char *names_text(void)
 }
 
 /* What 0.2.0 changed on purpose.  The release notes have the lines that restore the old values. */
-static const char *const changed[] = {
-    "default\tprotocol scribe\theartbeat\t2 s", "default\tprotocol scribe\ttimeout\t6 s",
-    "default\trecord\tdeliveries\tfirst", NULL
-};
+static const char *const changed[] = { "default\tprotocol scribe\theartbeat\t2 s",
+                                       "default\tprotocol scribe\ttimeout\t6 s", "default\trecord\tdeliveries\tfirst",
+                                       NULL };
 
 /* Never true: a link without this key has always had the loss of the network. */
 static const char misstated[] = "default\tlink\tloss\t0";
@@ -110,20 +127,25 @@ static bool range_contains(const char *now, const char *then)
     char *rest;
     double low = g_ascii_strtod(now, &rest), high = g_ascii_strtod(rest, NULL);
     double old_low = g_ascii_strtod(then, &rest), old_high = g_ascii_strtod(rest, NULL);
-    if (low == 0 && high == 0) return true;
-    if (old_low == 0 && old_high == 0) return low <= 0 && high >= 4e9;          /* more than there can be nodes */
+    if (low == 0 && high == 0)
+        return true;
+    if (old_low == 0 && old_high == 0)
+        return low <= 0 && high >= 4e9; /* more than there can be nodes */
     return low <= old_low && high >= old_high;
 }
 
 /* `lasts` maps a line without its last field to that field. */
 static bool still_holds(const char *line, GHashTable *lines, GHashTable *lasts)
 {
-    if (g_hash_table_contains(lines, line) || strcmp(line, misstated) == 0) return true;
+    if (g_hash_table_contains(lines, line) || strcmp(line, misstated) == 0)
+        return true;
     const char *then = strrchr(line, '\t') + 1;
     g_autofree char *head = g_strndup(line, (gsize)(then - line));
     const char *now = g_hash_table_lookup(lasts, head);
-    if (!now) return false;
-    if (g_str_has_prefix(line, "range\t")) return range_contains(now, then);
+    if (!now)
+        return false;
+    if (g_str_has_prefix(line, "range\t"))
+        return range_contains(now, then);
     /* A choice with yes and no takes the same spellings as a switch. */
     if (g_str_has_prefix(line, "key\t") && strcmp(then, "bool") == 0 && strcmp(now, "choice") == 0) {
         const char *key = head + strlen("key");
@@ -131,10 +153,11 @@ static bool still_holds(const char *line, GHashTable *lines, GHashTable *lasts)
         return g_hash_table_contains(lines, yes) && g_hash_table_contains(lines, no);
     }
     /* A key that takes a distribution also takes a constant. */
-    if (g_str_has_prefix(line, "key\t")) return g_str_has_prefix(now, then) && g_str_has_suffix(now, "-law");
+    if (g_str_has_prefix(line, "key\t"))
+        return g_str_has_prefix(now, then) && g_str_has_suffix(now, "-law");
     /* 0.1.0 spelled two units in another way. */
-    return g_str_has_prefix(line, "metric\t") && ((strcmp(then, "1") == 0 && strcmp(now, "%") == 0) ||
-                                                  (strcmp(then, "bytes") == 0 && strcmp(now, "B") == 0));
+    return g_str_has_prefix(line, "metric\t") &&
+           ((strcmp(then, "1") == 0 && strcmp(now, "%") == 0) || (strcmp(then, "bytes") == 0 && strcmp(now, "B") == 0));
 }
 
 /* Returns the lines of names.tsv.  Free them. */
@@ -161,7 +184,8 @@ static void released_names_still_exist(void)
     for (char **line = then; *line; line++) {
         const char *fact = strchr(*line, '\t') + 1;
         bool was_changed = g_str_has_prefix(*line, "0.1.0\t") && g_strv_contains(changed, fact);
-        if (was_changed || still_holds(fact, lines, lasts)) continue;
+        if (was_changed || still_holds(fact, lines, lasts))
+            continue;
         g_test_message("no longer true: %s", *line);
         g_test_fail();
     }
@@ -172,7 +196,8 @@ static char *first_release(char **lines, const char *metric)
 {
     g_autofree char *fact = g_strdup_printf("\tmetric\t%s\t", metric);
     for (char **line = lines; *line; line++)
-        if (g_str_has_prefix(strchr(*line, '\t'), fact)) return g_strndup(*line, strcspn(*line, "\t"));
+        if (g_str_has_prefix(strchr(*line, '\t'), fact))
+            return g_strndup(*line, strcspn(*line, "\t"));
     return NULL;
 }
 
@@ -185,7 +210,8 @@ static void columns_follow_the_releases(void)
         const char *name = ((const MetricName *)declared->pdata[i])->name;
         g_autofree char *release = first_release(lines, name);
         const char *expected = release && strverscmp(release, COLUMNS_FIRST) < 0 ? COLUMNS_FIRST : release;
-        if (g_strcmp0(column_release(name), expected) == 0 || (!release && metric_is_added(name))) continue;
+        if (g_strcmp0(column_release(name), expected) == 0 || (!release && metric_is_added(name)))
+            continue;
         g_test_message("%s was released in %s, but columns.c does not say so", name, release ? release : "no version");
         g_test_fail();
     }

@@ -23,7 +23,8 @@ static void test_conditional_metrics_are_declared(void)
             !g_regex_match_simple("counts only|do not count|successful call|such (a )?member", metric->help, 0, 0))
             continue;
         found++;
-        if (!metric_cases(metric)) g_test_fail_printf("%s counts only some cases; add METRIC_CASES", metric->name);
+        if (!metric_cases(metric))
+            g_test_fail_printf("%s counts only some cases; add METRIC_CASES", metric->name);
     }
     g_assert_cmpuint(found, >=, 10);
 }
@@ -36,7 +37,8 @@ static guint periods_check(const Variant *kind)
             !g_regex_match_simple("^(mean )?time between|^interval (at|after) which", param->help, 0, 0))
             continue;
         found++;
-        if (!key_is(param, KEY_PERIOD)) g_test_fail_printf("%s of %s needs KEY_PERIOD", param->name, kind->name);
+        if (!key_is(param, KEY_PERIOD))
+            g_test_fail_printf("%s of %s needs KEY_PERIOD", param->name, kind->name);
     }
     return found;
 }
@@ -44,8 +46,10 @@ static guint periods_check(const Variant *kind)
 static void test_periods_are_declared(void)
 {
     guint found = 0;
-    for (guint i = 0; overlays[i]; i++) found += periods_check(&overlays[i]->variant);
-    for (guint i = 0; protocols[i]; i++) found += periods_check(&protocols[i]->variant);
+    for (guint i = 0; overlays[i]; i++)
+        found += periods_check(&overlays[i]->variant);
+    for (guint i = 0; protocols[i]; i++)
+        found += periods_check(&protocols[i]->variant);
     g_assert_cmpuint(found, >=, 20);
 }
 

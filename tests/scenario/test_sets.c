@@ -22,7 +22,8 @@ static void errors(void)
         { NETWORK TREE "[protocol]\nkind = tree\n" NEWS SET "protocol.repair = root\n",
           "13: [nodes x] protocol.repair: 'tree' needs the same value at all nodes" },
         { NETWORK TREE "[protocol]\nkind = gossipsub\n" NEWS SET "protocol.d = 9\n[nodes y]\nmembers = 3\n"
-          "protocol.d-high = 8\n", "13: [nodes x and y] d: larger than 'd-high'" },
+                       "protocol.d-high = 8\n",
+          "13: [nodes x and y] d: larger than 'd-high'" },
         { GOSSIP "[nodes others]\nmembers = 3\n", "11: [nodes others] 'others' is reserved" },
         { GOSSIP "[nodes a.b]\nmembers = 3\n", "11: [nodes a.b] the name has a dot" },
         { GOSSIP "[nodes x]\nmembers = 3..15\n", "12: [nodes x] members: unknown node 15; use 0 to 14" },
@@ -33,7 +34,8 @@ static void errors(void)
         { GOSSIP "[nodes x]\nmembers = place(Oslo)\n", "12: [nodes x] members: unknown place 'Oslo'" },
         { GOSSIP "source = nodes(y)\n" SET, "11: [workload news] source: unknown set of nodes 'y'" },
         { GOSSIP "source = nodes(x)\n", "11: [workload news] source: unknown set of nodes 'x'; add a section" },
-        { GOSSIP "source = nodes(others)\n[nodes x]\nmembers = all\n", "11: [workload news] source: the set 'others' has" },
+        { GOSSIP "source = nodes(others)\n[nodes x]\nmembers = all\n",
+          "11: [workload news] source: the set 'others' has" },
         { GOSSIP SET "[scenario]\nrun-on = sockets\n", "11: [nodes x] run-on = sockets does not support sets" },
         { GOSSIP "[scenario]\nrun-on = sockets\n[record]\nnodes = yes\n", "14: [record] nodes: run-on = sockets does" },
         { GOSSIP SET "[scenario]\nanswer = bytes[nodes.y]\n", "14: [scenario] answer: unknown set of nodes 'y'" },
@@ -51,7 +53,8 @@ static void errors(void)
 static void too_many_metrics_are_refused_once(void)
 {
     g_autoptr(GString) text = g_string_new(GOSSIP);
-    for (int i = 0; i < 1005; i++) g_string_append_printf(text, "[metric m%d]\nof = bytes\nper = messages\n", i);
+    for (int i = 0; i < 1005; i++)
+        g_string_append_printf(text, "[metric m%d]\nof = bytes\nper = messages\n", i);
     g_autofree char *faults = NULL;
     g_assert_null(given_plan(text->str, NULL, &faults));
     g_assert_nonnull(strstr(faults, "[metric m1000] more than 1000 sections"));
@@ -62,17 +65,20 @@ static void a_name_can_have_a_semicolon(void)
 {
     g_autofree char *faults = NULL;
     g_autoptr(Plan) plan = given_plan(GOSSIP "source = nodes(a;b)\n[nodes a;b]\nmembers = 2\n[scenario]\n"
-                                      "answer = delivery_ratio[nodes.a;b], bytes ; a comment\n"
-                                      "[expect e]\nmetric = bytes[nodes.a;b]\nop = le\nvalue = 1000000\n", NULL, &faults);
+                                             "answer = delivery_ratio[nodes.a;b], bytes ; a comment\n"
+                                             "[expect e]\nmetric = bytes[nodes.a;b]\nop = le\nvalue = 1000000\n",
+                                      NULL, &faults);
     g_assert_cmpstr(faults ? faults : "", ==, "");
     g_assert_nonnull(plan);
 }
 
 static void too_many_sets_are_refused(void)
 {
-    g_autoptr(GString) plain = g_string_new(GOSSIP), keyed = g_string_new(NETWORK TREE NEWS "[protocol]\nkind = gossipsub\n");
+    g_autoptr(GString) plain = g_string_new(GOSSIP),
+                       keyed = g_string_new(NETWORK TREE NEWS "[protocol]\nkind = gossipsub\n");
     const Param *param = params_find(category_find(category_of("protocol"), "gossipsub", NULL)->params, "p1-weight");
-    for (int i = 0; i < SETS_MOST + 7; i++) g_string_append_printf(plain, "[nodes s%d]\nmembers = 2\n", i);
+    for (int i = 0; i < SETS_MOST + 7; i++)
+        g_string_append_printf(plain, "[nodes s%d]\nmembers = 2\n", i);
     for (int i = 0; i < 20; i++, param++)
         g_string_append_printf(keyed, "[nodes s%d]\nmembers = 2\nprotocol.%s = %s\n", i, param->name, param->fallback);
     g_autofree char *many = NULL, *mixed = NULL;
@@ -95,7 +101,7 @@ static void layers_and_spellings(void)
     g_autofree char *faults = NULL;
     g_autoptr(Plan) plan = given_plan(
         GOSSIP "[Nodes x]\nMembers = 40 %\nProtocol.Fanout = 2\nnetwork.upload = 1 Mbps\n[nodes y]\nmembers = 3\n"
-        "[variant a]\n[variant b]\nprotocol.kind = flood\n[sweep]\nNodes.y.protocol.FANOUT = 5 .. 7 step 2\n",
+               "[variant a]\n[variant b]\nprotocol.kind = flood\n[sweep]\nNodes.y.protocol.FANOUT = 5 .. 7 step 2\n",
         "nodes.x.network.access=3ms", &faults);
     g_assert_cmpstr(faults, ==, NULL);
     g_assert_cmpstr(plan->points[1].json, ==, "{\"nodes.y.protocol.fanout\": 7}");
@@ -105,7 +111,7 @@ static void layers_and_spellings(void)
     g_assert_cmpfloat(fanout_of(scenario, 3), ==, 7);
     g_assert_cmpfloat(distribution_mean(sets_link_value(scenario->sets, 3, LINK_FIELD(upload))), ==, 1e6);
     g_assert_cmpfloat(distribution_mean(sets_link_value(scenario->sets, 1, LINK_FIELD(access))), ==, 3e6);
-    g_assert_cmpuint(plan->scenarios[2]->sets->profile_count, ==, 1);           /* flood has no fanout */
+    g_assert_cmpuint(plan->scenarios[2]->sets->profile_count, ==, 1); /* flood has no fanout */
 }
 
 int main(int argc, char **argv)

@@ -7,7 +7,9 @@
 #include "scenario/ini.h"
 
 /* `usual` is the last entry after parsing; NULL: it has not changed.  `said` is part of its warning or error. */
-typedef struct { const char *section, *line, *usual, *said; } Row;
+typedef struct {
+    const char *section, *line, *usual, *said;
+} Row;
 
 static void compare(const Row *rows, size_t count)
 {
@@ -31,7 +33,7 @@ static void values_get_their_usual_spelling(void)
     static const Row rows[] = {
         { "Network", "Latency: 50\xc2\xa0msec  # one way", "latency = 50 ms", NULL },
         { "network", "latency = “0,5 sec” ; slow", "latency = 0.5 s", NULL },
-        { "network", "latency = 500 \xb5s", "latency = 500 us", NULL },                 /* Windows-1252 */
+        { "network", "latency = 500 \xb5s", "latency = 500 us", NULL }, /* Windows-1252 */
         { "network", "latency = Uniform(10, 100 MS)", "latency = uniform(10 ms, 100 ms)", NULL },
         { "network", "latency = uniform(0,5 ms, 1,5 ms)", "latency = uniform(0.5 ms, 1.5 ms)", NULL },
         { "network", "latency = Matrix(C:\\a.csv, µs, One_Way, Missing=Drop)",
@@ -42,11 +44,13 @@ static void values_get_their_usual_spelling(void)
         { "network", "loss = Gilbert_Elliott(1 percent, 0.3)", "loss = gilbert-elliott(1 %, 0.3)", NULL },
         { "network", "reorder = TRUE", "reorder = yes", NULL },
         { "overlay", "KIND = \"Random Regular\"", "kind = random-regular", NULL },
-        { "overlay", "nodes = 10k", "nodes = 10000", NULL }, { "overlay", "nodes = 2.5e3", "nodes = 2500", NULL },
+        { "overlay", "nodes = 10k", "nodes = 10000", NULL },
+        { "overlay", "nodes = 2.5e3", "nodes = 2500", NULL },
         { "overlay", "nodes = 1 000 000", "nodes = 1000000", NULL },
         { "overlay", "nodes = 1.000", "nodes = 1000", "'1.000' is ambiguous; write 1000 or 1" },
         { "failure Big_One", "recover_after = 2 Minutes", "recover-after = 2 min", NULL },
-        { "group g", "members = 1k", "members = 1000", NULL }, { "record", "stretch = false", "stretch = no", NULL },
+        { "group g", "members = 1k", "members = 1000", NULL },
+        { "record", "stretch = false", "stretch = no", NULL },
         { "scenario", "title = \"Run #2\" # for Monday", "title = Run #2", NULL },
         { "variant A", "Failure.Big_One.Recover_After = 1 sec", "failure.Big_One.recover-after = 1 s", NULL },
         { "expect e", "where = Network.Loss=5 %", "where = network.loss=5 %", NULL },
@@ -67,15 +71,22 @@ static void values_get_their_usual_spelling(void)
 static void valid_values_stay_as_they_are(void)
 {
     static const Row rows[] = {
-        { "network", "latency = 5e1ms", NULL, NULL }, { "network", "latency = uniform( 1.0ms,.2 s )", NULL, NULL },
+        { "network", "latency = 5e1ms", NULL, NULL },
+        { "network", "latency = uniform( 1.0ms,.2 s )", NULL, NULL },
         { "network", "latency = matrix(a;b.csv,ms,rtt,missing=drop)", NULL, NULL },
-        { "network", "jitter = empirical(My;File.txt)", NULL, NULL }, { "network", "loss = 5.%", NULL, NULL },
-        { "overlay", "nodes = 0100", NULL, NULL }, { "group g", "members = 1e0", NULL, NULL },
-        { "group g", "members = 1,000", NULL, NULL }, { "workload w", "source = All", NULL, NULL },
+        { "network", "jitter = empirical(My;File.txt)", NULL, NULL },
+        { "network", "loss = 5.%", NULL, NULL },
+        { "overlay", "nodes = 0100", NULL, NULL },
+        { "group g", "members = 1e0", NULL, NULL },
+        { "group g", "members = 1,000", NULL, NULL },
+        { "workload w", "source = All", NULL, NULL },
         { "scenario", "title = Trees ; meshes: a test", NULL, NULL },
-        { "sweep", "overlay.degree = 2,4,8", NULL, NULL }, { "sweep", "overlay.nodes = 100,200", NULL, NULL },
-        { "sweep", "overlay.nodes = 100,200,300", NULL, NULL }, { "sweep", "network.loss = 0,0.1,0.2", NULL, NULL },
-        { "sweep", "network.loss = 0, 5 %", NULL, NULL }, { "sweep", "network.loss = 0%..50% step 10%", NULL, NULL },
+        { "sweep", "overlay.degree = 2,4,8", NULL, NULL },
+        { "sweep", "overlay.nodes = 100,200", NULL, NULL },
+        { "sweep", "overlay.nodes = 100,200,300", NULL, NULL },
+        { "sweep", "network.loss = 0,0.1,0.2", NULL, NULL },
+        { "sweep", "network.loss = 0, 5 %", NULL, NULL },
+        { "sweep", "network.loss = 0%..50% step 10%", NULL, NULL },
         { "sweep", "network.latency = uniform(1 ms,2 ms),5ms", NULL, NULL },
         { "sweep", "network.loss = 0.1, 0.5, 1 %", NULL, "0.1 has no unit and is read as 10 %, not as 0.1 %" },
         { "sweep", "network.loss = 0 % .. 50 % step 10", NULL, "10 has no unit and is read as 1000 %" },

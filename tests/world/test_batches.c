@@ -6,7 +6,7 @@
 
 enum { COUNT = 3, KIND = 7, WORD = 99, SIZE = 250 };
 
-static const char data[] = "odd!";      /* five bytes, so that the list behind it is not aligned */
+static const char data[] = "odd!"; /* five bytes, so that the list behind it is not aligned */
 static NodeId fails_at = NODE_NONE;
 static int received;
 
@@ -14,17 +14,20 @@ static void send_on(Node *self, NodeId except, const BatchItem *items)
 {
     Message message = message_list(KIND, WORD, SIZE, data, sizeof data);
     for (uint32_t i = 0; i < node_degree(self); i++)
-        if (node_neighbor(self, i) != except) node_send_batch(self, node_neighbor(self, i), &message, items, COUNT);
+        if (node_neighbor(self, i) != except)
+            node_send_batch(self, node_neighbor(self, i), &message, items, COUNT);
 }
 
 /* The source sends all publications with the last one.  From then on only the batches hold them. */
 static void publish(Node *self, const Message *message)
 {
     node_hold(self, message->publication);
-    if (message->publication + 1 < COUNT) return;
+    if (message->publication + 1 < COUNT)
+        return;
     g_assert_true(node_publication_exists(self, COUNT - 1) && !node_publication_exists(self, COUNT));
     send_on(self, NODE_NONE, (const BatchItem[COUNT]){ { 0, 0 }, { 1, 0 }, { 2, 10 } });
-    for (uint32_t i = 0; i < COUNT; i++) node_release(self, i);
+    for (uint32_t i = 0; i < COUNT; i++)
+        node_release(self, i);
 }
 
 static void receive(Node *self, NodeId from, const Message *message)
@@ -39,8 +42,10 @@ static void receive(Node *self, NodeId from, const Message *message)
         items[i] = (BatchItem){ item.publication, item.hops };
         first = node_deliver(self, &item);
     }
-    if (first) send_on(self, from, items);
-    if (node_id(self) == fails_at) node_fail(self, "%d is %s", 1, "wrong");
+    if (first)
+        send_on(self, from, items);
+    if (node_id(self) == fails_at)
+        node_fail(self, "%d is %s", 1, "wrong");
 }
 
 static const Protocol batches = { .variant = { .name = "batches" }, .publish = publish, .receive = receive };
@@ -51,10 +56,22 @@ static const Protocol batches = { .variant = { .name = "batches" }, .publish = p
 
 static void a_batch_is_one_message_with_several_copies(void)
 {
-    static const struct { const char *name; double value; } expected[] = {
-        { "messages", 6 }, { "payload_messages", 6 }, { "arrived", 6 }, { "bytes", 6 * SIZE },
-        { "messages[workload.w]", 6 }, { "bytes[workload.w]", 6 * SIZE }, { "deliveries", 12 }, { "duplicates", 6 },
-        { "redundancy", 0.5 }, { "messages_per_delivery", 0.5 }, { "hops_max", 12 }, { "latency_max_ms", 2020 },
+    static const struct {
+        const char *name;
+        double value;
+    } expected[] = {
+        { "messages", 6 },
+        { "payload_messages", 6 },
+        { "arrived", 6 },
+        { "bytes", 6 * SIZE },
+        { "messages[workload.w]", 6 },
+        { "bytes[workload.w]", 6 * SIZE },
+        { "deliveries", 12 },
+        { "duplicates", 6 },
+        { "redundancy", 0.5 },
+        { "messages_per_delivery", 0.5 },
+        { "hops_max", 12 },
+        { "latency_max_ms", 2020 },
         { "copies_per_delivery", 1.5 },
     };
     g_autoptr(RunResult) result = run_text(RING(5), 0);

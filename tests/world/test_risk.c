@@ -17,10 +17,11 @@ static const RiskRow *risk_of(const RunResult *result)
 static void a_crash_costs_the_nodes_below(void)
 {
     for (uint32_t replication = 0; replication < 10; replication++) {
-        g_autoptr(RunResult) result = run_text(NETWORK CHAIN NEWS "[failure f]\nkind = crash\ncount = 1\nspare = source\n",
-                                               replication);
+        g_autoptr(RunResult) result =
+            run_text(NETWORK CHAIN NEWS "[failure f]\nkind = crash\ncount = 1\nspare = source\n", replication);
         double k = metric_value(result, "deliveries") / 4, squares = (k - 1) * k * (2 * k - 1) / 6;
-        if (k == 0) continue;
+        if (k == 0)
+            continue;
         g_assert_cmpfloat_with_epsilon(risk_of(result)->second, 0.1 * squares / 100, 1e-12);
         g_assert_cmpfloat_with_epsilon(risk_of(result)->third, 0.1 * pow((k - 1) * k / 2, 2) / 1000, 1e-12);
     }
@@ -39,8 +40,10 @@ static void a_loss_costs_one_publication(void)
 /* 10 of 100 receivers are down, and the source has 4 neighbors. */
 static void a_mesh_depends_on_the_neighbors_of_the_source(void)
 {
-    g_autoptr(RunResult) result = run_text(NETWORK "[overlay]\nkind = random-regular\nnodes = 101\ndegree = 4\n[protocol]\n"
-                                           "kind = flood\n" NEWS "[failure f]\nkind = crash\ncount = 10\nspare = source\n", 0);
+    g_autoptr(RunResult) result =
+        run_text(NETWORK "[overlay]\nkind = random-regular\nnodes = 101\ndegree = 4\n[protocol]\n"
+                         "kind = flood\n" NEWS "[failure f]\nkind = crash\ncount = 10\nspare = source\n",
+                 0);
     g_assert_true(isnan(risk_of(result)->second));
     g_assert_cmpfloat_with_epsilon(risk_of(result)->cut_off, 1e-4, 1e-12);
     g_assert_cmpuint(risk_of(result)->tries, ==, 1);
@@ -62,9 +65,9 @@ static void only_chance_is_a_risk(void)
 
 static void threads_give_the_same_row(void)
 {
-    static const char text[] = NETWORK "loss = 1 %\n[overlay]\nkind = kary-tree\narity = 3\nnodes = 500\n"
-                               "[protocol]\nkind = tree\n" NEWS
-                               "[failure f]\nkind = crash\ncount = 3\nspare = source\n";
+    static const char text[] =
+        NETWORK "loss = 1 %\n[overlay]\nkind = kary-tree\narity = 3\nnodes = 500\n"
+                "[protocol]\nkind = tree\n" NEWS "[failure f]\nkind = crash\ncount = 3\nspare = source\n";
     g_autoptr(RunResult) one = run_threads(text, 0, 1), several = run_threads(text, 0, 3);
     g_assert_null(several->one_thread);
     g_assert_cmpfloat(risk_of(one)->third, >, 0);
@@ -76,7 +79,8 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/risk/a_crash_costs_the_nodes_below", a_crash_costs_the_nodes_below);
     g_test_add_func("/risk/a_loss_costs_one_publication", a_loss_costs_one_publication);
-    g_test_add_func("/risk/a_mesh_depends_on_the_neighbors_of_the_source", a_mesh_depends_on_the_neighbors_of_the_source);
+    g_test_add_func("/risk/a_mesh_depends_on_the_neighbors_of_the_source",
+                    a_mesh_depends_on_the_neighbors_of_the_source);
     g_test_add_func("/risk/only_chance_is_a_risk", only_chance_is_a_risk);
     g_test_add_func("/risk/threads_give_the_same_row", threads_give_the_same_row);
     return g_test_run();

@@ -2,8 +2,9 @@
 /* Publications beyond the size of one message. */
 #include "run_text.h"
 
-#define PAIR "[scenario]\nduration = 1 h\n[network]\nlatency = 1 ms\nupload = 1 Gbit/s\n[overlay]\nkind = chain\n" \
-             "nodes = 2\n"
+#define PAIR \
+    "[scenario]\nduration = 1 h\n[network]\nlatency = 1 ms\nupload = 1 Gbit/s\n[overlay]\nkind = chain\n" \
+    "nodes = 2\n"
 #define FLOOD PAIR "[protocol]\nkind = flood\n[workload w]\nkind = publish\n"
 
 static void packets_carry_100_gb(void)
@@ -18,7 +19,10 @@ static void packets_carry_100_gb(void)
 static void larger_messages_are_refused(void)
 {
 #define PRODUCER PAIR "[process p]\nnode = 0\n[queue q]\nnode = 0\n[producer a]\nprocesses = p\nto = q\ncount = 30\n"
-    static const struct { const char *text; bool early; } rows[] = {
+    static const struct {
+        const char *text;
+        bool early;
+    } rows[] = {
         { FLOOD "size = 5 GB", true },
         { FLOOD "size = 100 GB\npackets = 30\nneeded = 20", true },
         { FLOOD "size = uniform(1 GB, 6 GB)\npublications = 30", false },
@@ -28,7 +32,8 @@ static void larger_messages_are_refused(void)
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(GError) error = NULL;
         g_autoptr(Plan) plan = plan_parse(rows[i].text, strlen(rows[i].text), "s.ini", NULL, &error);
-        if (plan) g_assert_null(world_run(plan->scenarios[0], 1, &(Recording){ .threads = 1 }, &error));
+        if (plan)
+            g_assert_null(world_run(plan->scenarios[0], 1, &(Recording){ .threads = 1 }, &error));
         g_test_message("%s", error->message);
         g_assert_cmpint(!plan, ==, rows[i].early);
         g_assert_nonnull(strstr(error->message, "4294 MB"));

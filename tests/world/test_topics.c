@@ -10,7 +10,8 @@ static RunResult *run(const char *group, const char *rest)
     g_autofree char *text = g_strdup_printf(
         "[network]\nlatency = 10 ms\n[overlay]\nkind = complete\nnodes = 101\n[protocol]\nkind = unicast\n"
         "[group before]\nmembers = 5\ntopics = 3\n[group g]\nmembers = 1..100\ntopics = 16\n%s\n"
-        "[workload w]\nkind = publish\ngroup = g\n%s\n", group, rest);
+        "[workload w]\nkind = publish\ngroup = g\n%s\n",
+        group, rest);
     return run_text(text, 0);
 }
 
@@ -35,16 +36,16 @@ static void one_topic_for_each_publication(void)
 /* A node has all 4 topics with probability 0.9^4; 0.02 is 4 standard errors of 10,000 trials. */
 static void one_missing_topic_counts(void)
 {
-    g_autoptr(RunResult) result = run("topics-per-node = 4",
-                                      "publications = 100\n[failure l]\nkind = loss\nloss = 10 %");
+    g_autoptr(RunResult) result =
+        run("topics-per-node = 4", "publications = 100\n[failure l]\nkind = loss\nloss = 10 %");
     g_assert_cmpfloat_with_epsilon(metric_value(result, "all_topics_ratio"), 0.6561, 0.02);
 }
 
 static void late_and_failed_nodes(void)
 {
     g_autoptr(RunResult) result = run("topics-per-node = 4", "start = 1 s\n[scenario]\ndeadline = 50 ms\n"
-                                      "[failure c]\nkind = crash\nnodes = 1..20\n"
-                                      "[failure s]\nkind = slow\nnodes = 21..40\ndelay = 1 s");
+                                                             "[failure c]\nkind = crash\nnodes = 1..20\n"
+                                                             "[failure s]\nkind = slow\nnodes = 21..40\ndelay = 1 s");
     g_assert_cmpfloat(metric_value(result, "all_topics_ratio"), ==, 0.75);
 }
 

@@ -15,7 +15,8 @@ static Plan *plan_with(const char *weights, const char *latency, const char *ove
 {
     g_autofree char *path = g_build_filename(directory, "s.ini", NULL);
     g_autofree char *text = g_strdup_printf("[network]\nlatency = %s\n[overlay]\n%s\n[protocol]\nkind = flood\n"
-                                            "[workload w]\nkind = publish\nstart = 1 s\n%s\n", latency, overlay, rest);
+                                            "[workload w]\nkind = publish\nstart = 1 s\n%s\n",
+                                            latency, overlay, rest);
     file_write("w.csv", weights);
     file_write("s.ini", text);
     return plan_read(path, NULL, error);
@@ -38,9 +39,12 @@ static RunResult *run_with(const char *weights, const char *latency, const char 
 static void two_thirds_in_each_form_of_file(void)
 {
     static const char *const files[] = {
-        STAKES, "stake\n1\n2\n3\n2\n1\n", "node,weight\n4,1\n3,2\n0,1\n1,2\n2,3\n",
+        STAKES,
+        "stake\n1\n2\n3\n2\n1\n",
+        "node,weight\n4,1\n3,2\n0,1\n1,2\n2,3\n",
         "0 1\n1 2\n2 3\n3 2\n4 1\n",
-        "0,1\n1,2\n2,3\n3,2\n4,1\n", "Stake;Identity\n0,5;x\n1;y\n1,5;z\n1;u\n0,5;v\n",
+        "0,1\n1,2\n2,3\n3,2\n4,1\n",
+        "Stake;Identity\n0,5;x\n1;y\n1,5;z\n1;u\n0,5;v\n",
     };
     for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {
         g_autoptr(RunResult) result = run_with(files[i], "10 ms", CHAIN, "", 1);
@@ -73,15 +77,17 @@ static void drawn_weights_and_threads(void)
 {
     g_autofree char *first = NULL;
     for (uint32_t threads = 1; threads <= 3; threads++) {
-        g_autoptr(RunResult) result = run_with("", "uniform(10 ms, 50 ms)",
-            "kind = random-regular\ndegree = 6\nnodes = 2000\nweights = uniform(0, 1)",
+        g_autoptr(RunResult) result = run_with(
+            "", "uniform(10 ms, 50 ms)", "kind = random-regular\ndegree = 6\nnodes = 2000\nweights = uniform(0, 1)",
             CRASH "at = 5500 ms\nweight = 75 %\npick = heaviest\nspare = source", threads);
         judge("weight", metric_value(result, "failure_f_weight_share"), 0, 0.75, 0.001);
         judge("nodes", metric_value(result, "failure_f_nodes") / 2000, 0.005, 0.5, 0);
         g_assert_cmpfloat(metric_value(result, "weight_two_thirds_share"), ==, 0.5);
         g_autofree char *rows = result_rows(result);
-        if (first) g_assert_true(g_str_equal(first, rows));
-        else first = g_steal_pointer(&rows);
+        if (first)
+            g_assert_true(g_str_equal(first, rows));
+        else
+            first = g_steal_pointer(&rows);
     }
 }
 
@@ -91,8 +97,9 @@ static void places_have_weights_and_names(void)
                                             "0 7 5\n7 0 6\n5 6 0\n" };
     for (size_t i = 0; i < G_N_ELEMENTS(matrices); i++) {
         file_write("m.csv", matrices[i]);
-        g_autoptr(RunResult) result = run_with("west,7\nnorth,0\neast,3\n", "matrix(m.csv, ms, rtt, weights = w.csv)",
-            "kind = ring\nnodes = 4000", "publications = 1\n[failure f]\nkind = region\nplace = west", 1);
+        g_autoptr(RunResult) result =
+            run_with("west,7\nnorth,0\neast,3\n", "matrix(m.csv, ms, rtt, weights = w.csv)",
+                     "kind = ring\nnodes = 4000", "publications = 1\n[failure f]\nkind = region\nplace = west", 1);
         judge("west", metric_value(result, "failure_f_region_share"), sqrt(0.7 * 0.3 / 4000), 0.7, 0);
     }
 }
@@ -107,7 +114,9 @@ static void light_receivers_of_a_heavy_source(void)
 
 static void bad_weights_are_refused(void)
 {
-    static const struct { const char *weights, *latency, *overlay, *says; } rows[] = {
+    static const struct {
+        const char *weights, *latency, *overlay, *says;
+    } rows[] = {
         { "1\n2\n", "1 ms", CHAIN, "the file has 2 weights, but the overlay has 5 nodes" },
         { "1\n2\n-3\n4\n5\n", "1 ms", CHAIN, "w.csv:3: the weight -3 is out of range" },
         { "node\n0\n1\n2\n3\n4\n", "1 ms", CHAIN, "the only column is 'node'" },

@@ -11,15 +11,17 @@
 #include "analysis/tune/tuning.h"
 
 enum {
-    CONFIRMING = 10,            /* runs of a confirmation, unless the file has more replications */
-    CONFIRMING_RISKY = 20,      /* if loss or failures can make a rare run miss by far */
+    CONFIRMING = 10,       /* runs of a confirmation, unless the file has more replications */
+    CONFIRMING_RISKY = 20, /* if loss or failures can make a rare run miss by far */
     CONFIRMING_MOST = 1000,
     LIMIT_RUNS_MOST = 20,
-    RUNS_EXPECTED = 45,         /* for each contender; only the progress uses it */
+    RUNS_EXPECTED = 45, /* for each contender; only the progress uses it */
     /* A run may have so many events for each node and packet, and for so many packets more. */
-    EVENTS_PER_PACKET = 100, SPARE_PACKETS = 250,
-    OWN_FACTOR = 20,            /* a variant of the user may have so many times more */
-    BYTES_PER_EVENT = 16, BYTES_LEAST = 1 << 28,
+    EVENTS_PER_PACKET = 100,
+    SPARE_PACKETS = 250,
+    OWN_FACTOR = 20, /* a variant of the user may have so many times more */
+    BYTES_PER_EVENT = 16,
+    BYTES_LEAST = 1 << 28,
 };
 
 /* ---- before the search ---- */
@@ -28,7 +30,8 @@ static uint32_t confirming_runs(const Choice *choice)
 {
     const Plan *plan = choice->question->base;
     bool all_or_nothing = choice->scale.span_s == 0;
-    for (guint i = 0; i < plan->expects->len; i++) all_or_nothing |= tuning_is_exact(plan->expects->pdata[i]);
+    for (guint i = 0; i < plan->expects->len; i++)
+        all_or_nothing |= tuning_is_exact(plan->expects->pdata[i]);
     bool risky = all_or_nothing && (choice->scale.lossy || plan->scenarios[0]->failures->len);
     uint32_t least = risky ? CONFIRMING_RISKY : CONFIRMING;
     return CLAMP(plan->replications, least, CONFIRMING_MOST);
@@ -40,7 +43,8 @@ static void complete_common(Choice *choice)
     Question *question = choice->question;
     g_autofree char *first = format_duration(choice->scale.first), *runs = format_number(choice->confirming);
     question->warmup_added = choice->scale.first && !sections_find(question->common, "scenario", NULL, "warmup");
-    if (question->warmup_added) sections_set(question->common, "scenario", NULL, "warmup", first);
+    if (question->warmup_added)
+        sections_set(question->common, "scenario", NULL, "warmup", first);
     sections_set(question->common, "scenario", NULL, "replications", runs);
 }
 
@@ -48,12 +52,16 @@ bool choice_prepare(Choice *choice, Question *question, const char *metric, GErr
 {
     const Plan *plan = question->base;
     *choice = (Choice){ .question = question, .metric = metric, .unfit = g_ptr_array_new() };
-    if (!tuning_check_cost(plan, metric, error)) return false;
+    if (!tuning_check_cost(plan, metric, error))
+        return false;
     if (measure_find(metric)->better == BETTER_HIGHER)
-        return error_set(error, SIM_ERROR_RANGE, "--minimize: more of '%s' is better, so it is no cost; make it a goal "
-                         "in an [expect] section", metric);
+        return error_set(error, SIM_ERROR_RANGE,
+                         "--minimize: more of '%s' is better, so it is no cost; make it a goal "
+                         "in an [expect] section",
+                         metric);
     uint64_t seed = random_replication_seed(plan->seed, plan->first_replication);
-    if (!scale_measure(&choice->scale, question, seed, error)) return false;
+    if (!scale_measure(&choice->scale, question, seed, error))
+        return false;
     choice->confirming = confirming_runs(choice);
     complete_common(choice);
     if (!limit_find(&choice->limit, question, &choice->scale, MIN(choice->confirming, LIMIT_RUNS_MOST), error))
@@ -61,7 +69,8 @@ bool choice_prepare(Choice *choice, Question *question, const char *metric, GErr
     choice->contenders = contenders_new(question, &choice->scale, choice->unfit);
     choice->standings = g_new0(Standing, choice->contenders->len);
     for (guint i = 0; i < choice->contenders->len; i++)
-        choice->standings[i] = (Standing){ .contender = choice->contenders->pdata[i], .verdict = VERDICT_MISSES,
+        choice->standings[i] = (Standing){ .contender = choice->contenders->pdata[i],
+                                           .verdict = VERDICT_MISSES,
                                            .runs = g_ptr_array_new() };
     return true;
 }
@@ -85,7 +94,8 @@ static RunResult *run_short_stream(const Trial *trial, GError **error)
     const QuestionScale *scale = trial->data;
     g_autoptr(RunResult) result = world_run(trial->scenario, trial->seed, &trial->recording, error);
     g_autoptr(Survey) survey = result ? survey_new(trial->scenario, trial->seed, error) : NULL;
-    if (!survey) return NULL;
+    if (!survey)
+        return NULL;
     double span_s = scale_span(survey, scale->allowed_s), use = 0;
     for (guint i = 0; span_s > 0 && i < result->node_results->len; i++) {
         const NodeResultRow *row = &g_array_index(result->node_results, NodeResultRow, i);
@@ -129,7 +139,8 @@ static void measure(const Choice *choice, Measured *run)
     const GPtrArray *goals = choice->question->base->expects;
     const RunResult *result = run->trial.result;
     run->goals = g_new(MetricRow, goals->len);
-    for (guint i = 0; i < goals->len; i++) run->goals[i] = row_of(result, ((const Expect *)goals->pdata[i])->metric);
+    for (guint i = 0; i < goals->len; i++)
+        run->goals[i] = row_of(result, ((const Expect *)goals->pdata[i])->metric);
     run->cost = row_of(result, choice->metric).value;
     run->upload_use = row_of(result, CHOICE_UPLOAD).value;
     if (isnan(run->upload_use) && result && result->findings && result->findings->len == sizeof run->upload_use)
@@ -148,7 +159,8 @@ static bool run_wanted(Choice *choice, Trials *trials, GArray *wanted, GError **
 {
     g_array_sort(wanted, by_replication);
     g_autofree Trial *list = g_new(Trial, wanted->len);
-    for (guint i = 0; i < wanted->len; i++) list[i] = trial_of(choice, &g_array_index(wanted, Wanted, i));
+    for (guint i = 0; i < wanted->len; i++)
+        list[i] = trial_of(choice, &g_array_index(wanted, Wanted, i));
     bool done = trials_run(trials, list, wanted->len, error);
     for (guint i = 0; i < wanted->len; i++) {
         Measured *run = g_array_index(wanted, Wanted, i).run;
@@ -166,11 +178,14 @@ static bool check_measured(const GArray *wanted, const char *metric, const char 
     bool delivered = false;
     for (guint i = 0; i < wanted->len; i++) {
         const RunResult *result = g_array_index(wanted, Wanted, i).run->trial.result;
-        if (!isnan(row_of(result, metric).value)) return true;
+        if (!isnan(row_of(result, metric).value))
+            return true;
         delivered |= row_of(result, "deliveries").value > 0;
     }
-    return !delivered || error_set(error, SIM_ERROR_UNKNOWN, "%s: no run of this scenario measures '%s'; use another "
-                                   "metric", place, metric);
+    return !delivered || error_set(error, SIM_ERROR_UNKNOWN,
+                                   "%s: no run of this scenario measures '%s'; use another "
+                                   "metric",
+                                   place, metric);
 }
 
 static bool check_first_runs(const Choice *choice, const GArray *wanted, GError **error)
@@ -179,7 +194,8 @@ static bool check_first_runs(const Choice *choice, const GArray *wanted, GError 
     for (guint i = 0; i < plan->expects->len; i++) {
         const Expect *goal = plan->expects->pdata[i];
         g_autofree char *place = g_strdup_printf("%s: [expect %s]", plan->path, goal->name);
-        if (!check_measured(wanted, goal->metric, place, error)) return false;
+        if (!check_measured(wanted, goal->metric, place, error))
+            return false;
     }
     return check_measured(wanted, choice->metric, "--minimize", error);
 }
@@ -192,20 +208,25 @@ double standing_mean(const Standing *standing, const char *metric)
     for (guint i = 0; i < standing->runs->len; i++) {
         const Measured *run = standing->runs->pdata[i];
         double value = strcmp(metric, CHOICE_UPLOAD) == 0 ? run->upload_use : row_of(run->trial.result, metric).value;
-        if (isnan(value)) continue;
+        if (isnan(value))
+            continue;
         sum += value;
         count++;
     }
     return count ? sum / count : NAN;
 }
 
-static double known(double value) { return isnan(value) ? INFINITY : value; }
+static double known(double value)
+{
+    return isnan(value) ? INFINITY : value;
+}
 
 static int by_standing(gconstpointer a, gconstpointer b, gpointer metric)
 {
     const Standing *x = a, *y = b;
     bool meets = x->verdict == VERDICT_MEETS;
-    if (meets != (y->verdict == VERDICT_MEETS)) return meets ? -1 : 1;
+    if (meets != (y->verdict == VERDICT_MEETS))
+        return meets ? -1 : 1;
     double first = meets ? known(standing_mean(x, metric)) : x->shortfall;
     double second = meets ? known(standing_mean(y, metric)) : y->shortfall;
     return first != second ? (first < second ? -1 : 1) : strcmp(x->contender->name, y->contender->name);
@@ -219,11 +240,14 @@ static void rank(Choice *choice)
     g_array_append_vals(sorted, list, count);
     g_array_sort_with_data(sorted, by_standing, (gpointer)choice->metric);
     memcpy(list, sorted->data, count * sizeof *list);
-    while (choice->meeting < count && list[choice->meeting].verdict == VERDICT_MEETS) choice->meeting++;
-    if (!choice->meeting) return;
+    while (choice->meeting < count && list[choice->meeting].verdict == VERDICT_MEETS)
+        choice->meeting++;
+    if (!choice->meeting)
+        return;
     double least = known(standing_mean(list, choice->metric)), tied = least + CHOICE_TIE * fabs(least);
     for (guint i = 1; i < choice->meeting && known(standing_mean(&list[i], choice->metric)) <= tied; i++)
-        if (standing_mean(&list[i], CHOICE_LATENCY) < standing_mean(&list[best], CHOICE_LATENCY)) best = i;
+        if (standing_mean(&list[i], CHOICE_LATENCY) < standing_mean(&list[best], CHOICE_LATENCY))
+            best = i;
     Standing winner = list[best];
     memmove(list + 1, list, best * sizeof *list);
     list[0] = winner;
@@ -236,10 +260,12 @@ static Trials *trials_open(const Choice *choice, const Experiment *experiment, G
     g_autofree char *directory = g_build_filename(experiment->directory, CHOICE_SEARCH, NULL);
     g_autofree char *file = g_build_filename(directory, "results.db", NULL);
     unsigned workers;
-    if (!experiment_workers(experiment, &workers, error)) return NULL;
+    if (!experiment_workers(experiment, &workers, error))
+        return NULL;
     if (experiment->fresh || !g_file_test(file, G_FILE_TEST_EXISTS)) {
         g_autoptr(Store) store = store_open(directory, choice->question->written, experiment->overrides, true, error);
-        if (!store) return NULL;
+        if (!store)
+            return NULL;
     }
     g_autoptr(Trials) trials = trials_new(workers, experiment->progress);
     return trials_store(trials, directory, error) ? g_steal_pointer(&trials) : NULL;
@@ -248,18 +274,24 @@ static Trials *trials_open(const Choice *choice, const Experiment *experiment, G
 bool choice_search(Choice *choice, const Experiment *experiment, GError **error)
 {
     g_autoptr(Trials) trials = trials_open(choice, experiment, error);
-    if (!trials) return false;
+    if (!trials)
+        return false;
     for (bool first = true;; first = false) {
         g_autoptr(GArray) wanted = g_array_new(FALSE, FALSE, sizeof(Wanted));
         uint64_t expected = 0;
         for (Standing *one = choice->standings; one < choice->standings + choice->contenders->len; one++) {
-            if (!one->decided) search_continue(one, choice->confirming, wanted);
-            if (!one->decided) expected += MAX(RUNS_EXPECTED - (int)g_hash_table_size(one->contender->by_text), 10);
+            if (!one->decided)
+                search_continue(one, choice->confirming, wanted);
+            if (!one->decided)
+                expected += MAX(RUNS_EXPECTED - (int)g_hash_table_size(one->contender->by_text), 10);
         }
-        if (!wanted->len) break;
+        if (!wanted->len)
+            break;
         trials_expect(trials, MAX(expected, wanted->len));
-        if (!run_wanted(choice, trials, wanted, error)) return false;
-        if (first && !check_first_runs(choice, wanted, error)) return false;
+        if (!run_wanted(choice, trials, wanted, error))
+            return false;
+        if (first && !check_first_runs(choice, wanted, error))
+            return false;
     }
     rank(choice);
     return true;

@@ -9,24 +9,24 @@
 #define CHOICE_LATENCY "latency_p99_ms"
 #define CHOICE_UPLOAD "upload_use_max"
 #define CHOICE_FILE "chosen.ini"
-#define CHOICE_SEARCH "search"          /* the directory for the runs of the search */
+#define CHOICE_SEARCH "search" /* the directory for the runs of the search */
 
 /* Of the costs within this share of the lowest, the one with the lowest latency wins. */
 #define CHOICE_TIE 0.02
 
 typedef struct {
     Question *question;
-    const char *metric;         /* the cost */
+    const char *metric; /* the cost */
     QuestionScale scale;
     Limit limit;
-    uint32_t confirming;        /* runs of one confirmation */
-    GPtrArray *contenders;      /* array of Contender * */
-    GPtrArray *unfit;           /* array of const char *: the families that cannot run in this scenario */
+    uint32_t confirming;   /* runs of one confirmation */
+    GPtrArray *contenders; /* array of Contender * */
+    GPtrArray *unfit;      /* array of const char *: the families that cannot run in this scenario */
 
     /* One for each contender: the winner, the others that meet the goals by their cost, the rest by their shortfall. */
     Standing *standings;
-    guint meeting;              /* so many meet the goals */
-    uint64_t runs, too_large;   /* all runs, and those that were stopped */
+    guint meeting;            /* so many meet the goals */
+    uint64_t runs, too_large; /* all runs, and those that were stopped */
 } Choice;
 
 /* Measures the question, finds the limit, and lists the contenders; nothing is simulated yet.  It adds `warmup` and

@@ -26,7 +26,8 @@ static void setup_free(gpointer data)
 static void contender_free(gpointer data)
 {
     Contender *contender = data;
-    for (guint i = 0; i < contender->ladder_count; i++) g_strfreev(contender->ladders[i].values);
+    for (guint i = 0; i < contender->ladder_count; i++)
+        g_strfreev(contender->ladders[i].values);
     g_hash_table_unref(contender->by_picks);
     g_hash_table_unref(contender->by_text);
     g_free(contender->name);
@@ -59,7 +60,8 @@ static Edited *edited_with(const Contender *contender, const Ini *keys)
         g_array_append_val(edits, ((Edit){ .section = "scenario", .key = "warmup", .value = warmup->value }));
     if (scale_needs_node_rows(contender->scale))
         g_array_append_val(edits, ((Edit){ .section = "record", .key = "nodes", .value = "yes" }));
-    if (keys) add_edits(edits, keys);
+    if (keys)
+        add_edits(edits, keys);
     const Plan *plan = keys ? question->base : question->written;
     return plan_edit(plan, contender->variant, 0, (const Edit *)(void *)edits->data, edits->len);
 }
@@ -74,7 +76,8 @@ static bool drop_idle_keys(Ini *keys, const Edited *edited)
         for (guint s = 0; fault->key && s < keys->sections->len; s++) {
             Section *section = keys->sections->pdata[s];
             const Entry *entry = g_strcmp0(section->title, fault->section) ? NULL : section_entry(section, fault->key);
-            if (!entry) continue;
+            if (!entry)
+                continue;
             g_array_remove_index(section->entries, (guint)(entry - &g_array_index(section->entries, Entry, 0)));
             dropped = true;
         }
@@ -124,11 +127,14 @@ Setup *contender_setup(Contender *contender, const Picks *picks)
 {
     g_autoptr(GBytes) key = g_bytes_new(picks, sizeof *picks);
     Setup *setup = g_hash_table_lookup(contender->by_picks, key);
-    if (setup) return setup;
+    if (setup)
+        return setup;
     Setup *made = setup_new(contender, picks);
     setup = g_hash_table_lookup(contender->by_text, made->text);
-    if (setup) setup_free(made);
-    else g_hash_table_insert(contender->by_text, made->text, setup = made);
+    if (setup)
+        setup_free(made);
+    else
+        g_hash_table_insert(contender->by_text, made->text, setup = made);
     g_hash_table_insert(contender->by_picks, g_steal_pointer(&key), setup);
     return setup;
 }
@@ -149,11 +155,13 @@ static Contender *contender_new(const Question *question, const QuestionScale *s
 /* If the start does not fit the question, looks for one that differs in one key.  Returns false if there is none. */
 static bool find_start(Contender *contender)
 {
-    if (contender_setup(contender, &contender->start)->edited->scenario) return true;
+    if (contender_setup(contender, &contender->start)->edited->scenario)
+        return true;
     for (guint i = 0; i < contender->ladder_count; i++) {
         Picks other = contender->start;
         for (other.of[i] = 0; other.of[i] < contender->ladders[i].count; other.of[i]++) {
-            if (!contender_setup(contender, &other)->edited->scenario) continue;
+            if (!contender_setup(contender, &other)->edited->scenario)
+                continue;
             contender->start = other;
             return true;
         }
@@ -163,7 +171,8 @@ static bool find_start(Contender *contender)
 
 static bool suits_overlay(const Family *family, const Question *question)
 {
-    if (!question->overlay_stays || !(family->flags & FAMILY_OWN_OVERLAY)) return true;
+    if (!question->overlay_stays || !(family->flags & FAMILY_OWN_OVERLAY))
+        return true;
     for (size_t i = 0; i < family->count; i++)
         if (strcmp(family->keys[i].key, "overlay.kind") == 0)
             return strcmp(family->keys[i].values, question->base->scenarios[0]->overlay.variant->name) == 0;
@@ -173,7 +182,8 @@ static bool suits_overlay(const Family *family, const Question *question)
 static bool is_taken(const GPtrArray *contenders, const char *name)
 {
     for (guint i = 0; i < contenders->len; i++)
-        if (strcmp(((const Contender *)contenders->pdata[i])->name, name) == 0) return true;
+        if (strcmp(((const Contender *)contenders->pdata[i])->name, name) == 0)
+            return true;
     return false;
 }
 
@@ -181,9 +191,10 @@ static bool is_taken(const GPtrArray *contenders, const char *name)
 static void add_own(GPtrArray *contenders, const Question *question, const QuestionScale *scale, uint32_t variant)
 {
     const Plan *plan = question->written;
-    g_autoptr(GString) name = g_string_new(question->has_variants ? plan->variants[variant]
-                                                                  : plan->scenarios[0]->protocol.variant->name);
-    while (is_taken(contenders, name->str)) g_string_append(name, "-own");
+    g_autoptr(GString) name =
+        g_string_new(question->has_variants ? plan->variants[variant] : plan->scenarios[0]->protocol.variant->name);
+    while (is_taken(contenders, name->str))
+        g_string_append(name, "-own");
     Contender *contender = contender_new(question, scale, name->str);
     contender->variant = variant;
     g_ptr_array_add(contenders, contender);
@@ -199,7 +210,8 @@ GPtrArray *contenders_new(const Question *question, const QuestionScale *scale, 
         values_add_ladders(contender);
         if (suits_overlay(family, question) && find_start(contender))
             g_ptr_array_add(contenders, g_steal_pointer(&contender));
-        else g_ptr_array_add(unfit, (gpointer)family->name);
+        else
+            g_ptr_array_add(unfit, (gpointer)family->name);
     }
     for (uint32_t v = 0; question->has_own && v < question->written->variant_count; v++)
         add_own(contenders, question, scale, v);

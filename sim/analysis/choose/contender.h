@@ -9,34 +9,36 @@ enum { LADDERS_MOST = 32 };
 
 /* The values that one key can take. */
 typedef struct {
-    const char *key, *when;     /* as in FamilyKey */
-    char **values;              /* owned */
+    const char *key, *when; /* as in FamilyKey */
+    char **values;          /* owned */
     guint count;
-    bool ordered;               /* the values are numbers, so only the next ones are worth a try */
+    bool ordered; /* the values are numbers, so only the next ones are worth a try */
 } Ladder;
 
 /* For each ladder, the index of its value. */
-typedef struct { uint8_t of[LADDERS_MOST]; } Picks;
+typedef struct {
+    uint8_t of[LADDERS_MOST];
+} Picks;
 
 /* A setting as a scenario.  Picks that differ only in keys without an effect share it. */
 typedef struct {
-    Ini *keys;                  /* what it adds to the common sections */
-    char *text;                 /* the same as text, which tells it from the other settings of its contender */
-    Edited *edited;             /* edited->scenario is NULL if the keys do not fit the question */
-    double packets;             /* of all publications */
-    GHashTable *runs;           /* maps a replication to its Measured; the search fills it */
+    Ini *keys;        /* what it adds to the common sections */
+    char *text;       /* the same as text, which tells it from the other settings of its contender */
+    Edited *edited;   /* edited->scenario is NULL if the keys do not fit the question */
+    double packets;   /* of all publications */
+    GHashTable *runs; /* maps a replication to its Measured; the search fills it */
 } Setup;
 
 typedef struct {
     char *name;
     const Question *question;
     const QuestionScale *scale;
-    const Family *family;       /* NULL: a variant of the user */
-    uint32_t variant;           /* without a family: its index in question->written */
+    const Family *family; /* NULL: a variant of the user */
+    uint32_t variant;     /* without a family: its index in question->written */
     Ladder ladders[LADDERS_MOST];
     guint ladder_count;
     Picks start;
-    GHashTable *by_picks, *by_text;     /* the setups so far */
+    GHashTable *by_picks, *by_text; /* the setups so far */
 } Contender;
 
 /* Returns the families and the variants of the user (Contender *).  Adds the names of the families that cannot run in

@@ -22,7 +22,8 @@ double goal_least(const Expect *goal)
 
 double goal_most(const Expect *goal)
 {
-    if (goal->op == EXPECT_WITHIN) return goal->high;
+    if (goal->op == EXPECT_WITHIN)
+        return goal->high;
     return goal->op == EXPECT_LE || goal->op == EXPECT_LT || goal->op == EXPECT_EQ ? goal->value : INFINITY;
 }
 
@@ -30,18 +31,22 @@ bool goal_is_reach(const Expect *goal)
 {
     const MetricName *declared = measure_find(goal->metric);
     for (const MetricName *metric = metric_delivery.names; metric->name; metric++)
-        if (metric == declared) return measure_is_share(goal->metric) && isfinite(goal_least(goal));
+        if (metric == declared)
+            return measure_is_share(goal->metric) && isfinite(goal_least(goal));
     return false;
 }
 
 static double miss_of(const Expect *goal, double value)
 {
-    if (expectation_holds(goal, value)) return 0;
+    if (expectation_holds(goal, value))
+        return 0;
     double least = goal_least(goal), most = goal_most(goal), factor = 1;
     if (value < least && least <= 1 && measure_is_share(goal->metric))
         factor = (1 - value + REMAINDER) / (1 - least + REMAINDER);
-    else if (value < least) factor = value > 0 ? least / value : 2 + least - value;
-    else if (value > most) factor = most > 0 ? value / most : 2 + value - most;
+    else if (value < least)
+        factor = value > 0 ? least / value : 2 + least - value;
+    else if (value > most)
+        factor = most > 0 ? value / most : 2 + value - most;
     return fmax(log(factor), SMALLEST_SHORTFALL);
 }
 
@@ -50,15 +55,19 @@ static double goal_shortfall(const Expect *goal, guint index, const Measured *co
     g_autofree double *values = g_new(double, count), *denominators = g_new(double, count);
     for (guint i = 0; i < count; i++) {
         const MetricRow *row = &runs[i]->goals[index];
-        if (isnan(row->value)) return WITHOUT_VALUE;
+        if (isnan(row->value))
+            return WITHOUT_VALUE;
         values[i] = goal->pooled ? row->numerator : row->value;
         denominators[i] = row->denominator;
     }
     Estimate estimate = goal->pooled ? statistics_ratio(values, denominators, count, SAMPLES_CONFIDENCE)
                                      : statistics_mean(values, count, SAMPLES_CONFIDENCE);
-    if (isnan(estimate.value)) return WITHOUT_VALUE;
-    if (!surely) return miss_of(goal, estimate.value);
-    if (measure_is_share(goal->metric) && estimate.most <= 1) estimate.high = fmin(estimate.high, 1);
+    if (isnan(estimate.value))
+        return WITHOUT_VALUE;
+    if (!surely)
+        return miss_of(goal, estimate.value);
+    if (measure_is_share(goal->metric) && estimate.most <= 1)
+        estimate.high = fmin(estimate.high, 1);
     return fmax(miss_of(goal, estimate.low), miss_of(goal, estimate.high));
 }
 
@@ -66,10 +75,12 @@ double goals_shortfall(const GPtrArray *goals, const Measured *const *runs, guin
 {
     double use = 1;
     for (guint i = 0; i < count; i++) {
-        if (runs[i]->trial.end != TRIAL_DONE) return INFINITY;
+        if (runs[i]->trial.end != TRIAL_DONE)
+            return INFINITY;
         use = fmax(use, runs[i]->use);
     }
     double total = log(use);
-    for (guint i = 0; i < goals->len; i++) total += goal_shortfall(goals->pdata[i], i, runs, count, surely);
+    for (guint i = 0; i < goals->len; i++)
+        total += goal_shortfall(goals->pdata[i], i, runs, count, surely);
     return total;
 }

@@ -7,10 +7,10 @@
 /* One trial of the search, with the values that the search compares. */
 typedef struct {
     Trial trial;
-    MetricRow *goals;           /* the metric of each goal; its value is NaN if the run has none */
-    double cost;                /* NaN: unknown */
-    double upload_use;          /* of the busiest uplink; NaN unless the workload is a stream over limited uplinks */
-    double use;                 /* the largest use of any link or processor; 0 if there is none */
+    MetricRow *goals;  /* the metric of each goal; its value is NaN if the run has none */
+    double cost;       /* NaN: unknown */
+    double upload_use; /* of the busiest uplink; NaN unless the workload is a stream over limited uplinks */
+    double use;        /* the largest use of any link or processor; 0 if there is none */
 } Measured;
 
 /* True if the goal is a least share of the nodes that are reached. */

@@ -18,8 +18,8 @@
 
 /* The bounds of one run. */
 typedef struct {
-    Histogram times;            /* of all deliveries, ns */
-    double timely;              /* the number of those that can be in time */
+    Histogram times; /* of all deliveries, ns */
+    double timely;   /* the number of those that can be in time */
     double upload_use;
 } Bounds;
 
@@ -31,15 +31,17 @@ void limit_paths(const Survey *survey, NodeId source, SimTime *times)
         waiting[v] = v;
         times[v] = v == source ? 0 : SIM_NEVER;
     }
-    for (uint32_t nearest = source; open;) {            /* Dijkstra's algorithm on a complete graph */
+    for (uint32_t nearest = source; open;) { /* Dijkstra's algorithm on a complete graph */
         NodeId from = waiting[nearest];
         waiting[nearest] = waiting[--open];
         nearest = 0;
         for (uint32_t i = 0; i < open; i++) {
             NodeId to = waiting[i];
             SimTime latency = survey_latency(survey, from, to);
-            if (latency < times[to] - times[from]) times[to] = times[from] + latency;
-            if (times[to] < times[waiting[nearest]]) nearest = i;
+            if (latency < times[to] - times[from])
+                times[to] = times[from] + latency;
+            if (times[to] < times[waiting[nearest]])
+                nearest = i;
         }
     }
 }
@@ -47,7 +49,8 @@ void limit_paths(const Survey *survey, NodeId source, SimTime *times)
 double limit_all_uploads(const Survey *survey)
 {
     double sum = 0;
-    for (NodeId v = 0; v < survey_nodes(survey); v++) sum += survey_upload(survey, v);
+    for (NodeId v = 0; v < survey_nodes(survey); v++)
+        sum += survey_upload(survey, v);
     return sum;
 }
 
@@ -61,7 +64,8 @@ SimTime limit_delivery(const Survey *survey, const Surveyed *publication, SimTim
 static int by_source(const void *a, const void *b)
 {
     const Surveyed *x = a, *y = b;
-    if (x->source != y->source) return x->source < y->source ? -1 : 1;
+    if (x->source != y->source)
+        return x->source < y->source ? -1 : 1;
     return (x->group > y->group) - (x->group < y->group);
 }
 
@@ -90,10 +94,13 @@ static void bounds_find(Bounds *bounds, const Survey *survey, SimTime deadline, 
         if (!i || one[-1].source != one->source) {
             of_source = 0;
             pairs -= (double)nodes * nodes / 2;
-            if (pairs >= 0) limit_paths(survey, one->source, paths);
-            else memset(paths, 0, nodes * sizeof *paths);
+            if (pairs >= 0)
+                limit_paths(survey, one->source, paths);
+            else
+                memset(paths, 0, nodes * sizeof *paths);
         }
-        if (!i || by_source(one - 1, one)) receivers = receivers_sort(survey, one, paths, sorted);
+        if (!i || by_source(one - 1, one))
+            receivers = receivers_sort(survey, one, paths, sorted);
         SimTime allowed = MIN(survey_end(survey) - one->at, deadline >= 0 ? deadline : SIM_NEVER);
         for (uint32_t m = 1; m <= receivers; m++) {
             SimTime time = limit_delivery(survey, one, (SimTime)sorted[m - 1], m, all_uploads);
@@ -121,7 +128,8 @@ static double reach_required(const GPtrArray *goals)
 {
     double reach = 0;
     for (guint i = 0; i < goals->len; i++)
-        if (is_reach_of_all(goals->pdata[i])) reach = fmax(reach, goal_least(goals->pdata[i]));
+        if (is_reach_of_all(goals->pdata[i]))
+            reach = fmax(reach, goal_least(goals->pdata[i]));
     return fmin(reach, 1);
 }
 
@@ -129,17 +137,22 @@ static double reach_required(const GPtrArray *goals)
 static double least_latency_ms(const Bounds *bounds, double quantile, double reach)
 {
     const Histogram *times = &bounds->times;
-    if (isnan(quantile) && reach >= 1) return histogram_mean(times) / SIM_MS;
-    if (isnan(quantile) || reach <= 0) return (double)times->least / SIM_MS;
+    if (isnan(quantile) && reach >= 1)
+        return histogram_mean(times) / SIM_MS;
+    if (isnan(quantile) || reach <= 0)
+        return (double)times->least / SIM_MS;
     return histogram_quantile(times, quantile * reach) / SIM_MS;
 }
 
 double limit_of(const Limit *limit, const char *metric)
 {
     for (size_t i = 0; i < SCALE_LATENCIES; i++)
-        if (strcmp(metric, scale_latencies[i].metric) == 0) return limit->latency_ms[i];
-    if (strcmp(metric, "upload_use_max") == 0) return limit->upload_use;
-    if (strcmp(metric, "bytes_per_byte") == 0) return 1;
+        if (strcmp(metric, scale_latencies[i].metric) == 0)
+            return limit->latency_ms[i];
+    if (strcmp(metric, "upload_use_max") == 0)
+        return limit->upload_use;
+    if (strcmp(metric, "bytes_per_byte") == 0)
+        return 1;
     return is_reach_of_all(&(Expect){ .metric = (char *)metric, .op = EXPECT_GE }) ? limit->reach : NAN;
 }
 
@@ -147,10 +160,11 @@ static char *goal_beyond(const Expect *goal, const Limit *limit, const Bounds *b
 {
     const LatencyMetric *latency = scale_latency_of(goal);
     double least = latency || goal_is_reach(goal) ? 0 : limit_of(limit, goal->metric) * reach;
-    double reach_of_one = 1 - runs * (1 - reach);       /* one run may have all the misses that the goal allows */
+    double reach_of_one = 1 - runs * (1 - reach); /* one run may have all the misses that the goal allows */
     for (uint32_t r = 0; latency && r < runs; r++)
         least += least_latency_ms(&bounds[r], latency->quantile, reach_of_one) / runs;
-    if (!(least > goal_most(goal) * BEYOND)) return NULL;
+    if (!(least > goal_most(goal) * BEYOND))
+        return NULL;
     g_autofree char *label = measure_label(goal->metric), *value = measure_value(goal->metric, least);
     return g_strdup_printf("no protocol can bring its %s below %s", label, value);
 }
@@ -169,8 +183,10 @@ static void find_beyond(Limit *limit, const Question *question, const Bounds *bo
         g_free(why);
         why = g_strdup_printf("with any protocol, the stream needs at least %s %% of some uplink", use);
     }
-    for (guint i = 0; !why && i < goals->len; i++) why = goal_beyond(goals->pdata[i], limit, bounds, runs, reach);
-    if (!why) return;
+    for (guint i = 0; !why && i < goals->len; i++)
+        why = goal_beyond(goals->pdata[i], limit, bounds, runs, reach);
+    if (!why)
+        return;
     limit->proved = !question->base->scenarios[0]->failures->len || (limit->reach == 0 && reach > 0);
     limit->beyond = g_strdup_printf("The goal lies beyond the physical limit%s: %s.",
                                     limit->proved ? "" : " if all nodes are up", why);
@@ -186,7 +202,8 @@ bool limit_find(Limit *limit, const Question *question, const QuestionScale *sca
     for (; done < runs; done++) {
         uint64_t seed = random_replication_seed(plan->seed, (uint64_t)plan->first_replication + done);
         g_autoptr(Survey) survey = survey_new(scenario, seed, error);
-        if (!survey) break;
+        if (!survey)
+            break;
         Bounds *one = &bounds[done];
         bounds_find(one, survey, scenario->settings.deadline, scale_span(survey, scale->allowed_s), PAIRS_MOST / runs);
         limit->reach += one->times.count ? one->timely / (double)one->times.count : 1;
@@ -195,7 +212,9 @@ bool limit_find(Limit *limit, const Question *question, const QuestionScale *sca
             limit->latency_ms[i] += least_latency_ms(one, scale_latencies[i].quantile, 1) / runs;
     }
     limit->reach /= runs;
-    if (done == runs) find_beyond(limit, question, bounds, runs);
-    for (uint32_t r = 0; r < runs; r++) histogram_clear(&bounds[r].times);
+    if (done == runs)
+        find_beyond(limit, question, bounds, runs);
+    for (uint32_t r = 0; r < runs; r++)
+        histogram_clear(&bounds[r].times);
     return done == runs;
 }

@@ -13,11 +13,11 @@
 
 /* Means over several runs. */
 typedef struct {
-    double reach;               /* share of the deliveries that can be in time */
-    double latency_ms[SCALE_LATENCIES];     /* in the order of scale_latencies */
-    double upload_use;          /* of the busiest uplink; NaN unless the workload is a stream over limited uplinks */
-    char *beyond;               /* a sentence that says which goal lies beyond the limit; NULL: none does; owned */
-    bool proved;                /* failures cannot change this, although they take nodes out of the count */
+    double reach;                       /* share of the deliveries that can be in time */
+    double latency_ms[SCALE_LATENCIES]; /* in the order of scale_latencies */
+    double upload_use; /* of the busiest uplink; NaN unless the workload is a stream over limited uplinks */
+    char *beyond;      /* a sentence that says which goal lies beyond the limit; NULL: none does; owned */
+    bool proved;       /* failures cannot change this, although they take nodes out of the count */
 } Limit;
 
 /* Finds the limit in the first `runs` replications of the question.  Returns false if a run cannot be set up. */

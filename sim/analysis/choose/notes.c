@@ -7,7 +7,7 @@
 #include "analysis/choose/choice.h"
 #include "report/layout.h"
 
-enum { FORMING_HANDOVERS = 20 };        /* a live overlay needs about so long to form */
+enum { FORMING_HANDOVERS = 20 }; /* a live overlay needs about so long to form */
 
 static void note(GPtrArray *notes, char *text)
 {
@@ -19,10 +19,11 @@ static void note_unfinished(GPtrArray *notes, const Standing *standing)
 {
     for (guint i = 0; i < standing->runs->len; i++) {
         const Trial *trial = &((const Measured *)standing->runs->pdata[i])->trial;
-        if (!trial->problem) continue;
+        if (!trial->problem)
+            continue;
         note(notes, g_strdup_printf("%s could not be tried: %s", standing->contender->name,
                                     trial->end == TRIAL_FAILED ? trial->problem->message
-                                    : "its runs are too large; --force lifts the limit"));
+                                                               : "its runs are too large; --force lifts the limit"));
         return;
     }
 }
@@ -30,7 +31,8 @@ static void note_unfinished(GPtrArray *notes, const Standing *standing)
 /* True for the keys that the families may change too. */
 static bool is_free(const Section *section, const Entry *entry)
 {
-    if (section_borrows(section->type)) return g_str_has_prefix(entry->key, "protocol.");
+    if (section_borrows(section->type))
+        return g_str_has_prefix(entry->key, "protocol.");
     if (strcmp(section->kind, "workload") == 0)
         return g_strv_contains((const char *const[]){ "packets", "needed", "packet-groups", NULL }, entry->key);
     return strcmp(section->kind, "protocol") == 0 ||
@@ -45,10 +47,12 @@ static void note_other_conditions(GPtrArray *notes, const Standing *standing)
         const Section *section = sections->pdata[i];
         for (guint k = 0; k < section->entries->len; k++) {
             const Entry *entry = &g_array_index(section->entries, Entry, k);
-            if (!is_free(section, entry)) g_ptr_array_add(paths, sections_path(section, entry));
+            if (!is_free(section, entry))
+                g_ptr_array_add(paths, sections_path(section, entry));
         }
     }
-    if (!paths->len) return;
+    if (!paths->len)
+        return;
     g_autofree char *list = layout_list(paths);
     note(notes, g_strdup_printf("%s changes %s, so it does not compete under the same conditions",
                                 standing->contender->name, list));
@@ -60,10 +64,12 @@ static void note_early_start(GPtrArray *notes, const Choice *choice)
     bool live_misses = false;
     for (guint i = choice->meeting; i < choice->contenders->len; i++)
         live_misses |= scenario_overlay(choice->standings[i].setup->edited->scenario)->live != NULL;
-    if (first_s >= needed_s || !live_misses) return;
+    if (first_s >= needed_s || !live_misses)
+        return;
     g_autofree char *first = format_duration(choice->scale.first), *needed = measure_duration(needed_s);
     note(notes, g_strdup_printf("the first publication is at %s, when live overlays and meshes are still forming; to "
-                                "give them a fair chance, set `start` of the workload to at least %s", first, needed));
+                                "give them a fair chance, set `start` of the workload to at least %s",
+                                first, needed));
 }
 
 /* Adds the remarks of the winner's first run. */
@@ -78,15 +84,18 @@ static void note_remarks(GPtrArray *notes, const Standing *best)
 GPtrArray *choice_notes(const Choice *choice)
 {
     GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
-    if (!choice->runs) return notes;
+    if (!choice->runs)
+        return notes;
     for (const Standing *one = choice->standings; one < choice->standings + choice->contenders->len; one++) {
         note_unfinished(notes, one);
-        if (!one->contender->family) note_other_conditions(notes, one);
+        if (!one->contender->family)
+            note_other_conditions(notes, one);
     }
     if (choice->too_large)
         note(notes, g_strdup_printf("%" G_GUINT64_FORMAT " of the runs had too many events, and count as misses",
                                     choice->too_large));
     note_early_start(notes, choice);
-    if (choice->meeting) note_remarks(notes, choice->standings);
+    if (choice->meeting)
+        note_remarks(notes, choice->standings);
     return notes;
 }

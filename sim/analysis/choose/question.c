@@ -16,8 +16,8 @@
 typedef struct {
     char *bytes;
     gsize length;
-    Layers *layers;             /* NULL: the file is no text */
-    Ini *shared;                /* the file with --set, without any variant */
+    Layers *layers; /* NULL: the file is no text */
+    Ini *shared;    /* the file with --set, without any variant */
     Faults *faults;
 } Draft;
 
@@ -35,7 +35,8 @@ static const Section *first_section(const Ini *file, const char *kind)
 {
     for (guint i = 0; i < file->sections->len; i++) {
         const Section *section = file->sections->pdata[i];
-        if (strcmp(section->kind, kind) == 0) return section;
+        if (strcmp(section->kind, kind) == 0)
+            return section;
     }
     return NULL;
 }
@@ -44,7 +45,8 @@ static const Section *first_section(const Ini *file, const char *kind)
 static Ini *merged(const Layers *layers, uint32_t variant)
 {
     g_autofree char **values = g_new0(char *, layers->swept->sections->len + 1);
-    for (guint i = 0; layers->axes[i].key; i++) values[i] = layers->axes[i].values[0];
+    for (guint i = 0; layers->axes[i].key; i++)
+        values[i] = layers->axes[i].values[0];
     Faults *ignored = faults_new("");
     Ini *setting = layers_merge(layers, variant, values, ignored);
     faults_free(ignored);
@@ -53,17 +55,22 @@ static Ini *merged(const Layers *layers, uint32_t variant)
 
 static bool draft_read(Draft *draft, const char *path, const char *const *overrides, GError **error)
 {
-    if (!plan_file_read(path, &draft->bytes, &draft->length, error)) return false;
+    if (!plan_file_read(path, &draft->bytes, &draft->length, error))
+        return false;
     draft->faults = faults_new(path);
     Ini *file = ini_parse(draft->bytes, draft->length, draft->faults);
-    if (!file) return true;
+    if (!file)
+        return true;
     draft->layers = layers_read(file, overrides, draft->faults);
     g_ptr_array_add(draft->layers->of_variants, ini_new());
     draft->shared = merged(draft->layers, draft->layers->of_variants->len - 1);
     return true;
 }
 
-static bool has_kind(const Ini *setting, const char *section) { return sections_find(setting, section, NULL, "kind"); }
+static bool has_kind(const Ini *setting, const char *section)
+{
+    return sections_find(setting, section, NULL, "kind");
+}
 
 static bool has_own(const Draft *draft)
 {
@@ -88,7 +95,8 @@ static bool is_of_a_kind(const Ini *shared, const Section *section, const Entry 
         return words.kind->params == protocol_params;
     }
     bool common = params_find(section->type->params, entry->key) != NULL;
-    if (strcmp(section->kind, "protocol") == 0) return has_kind(shared, "protocol") || !common;
+    if (strcmp(section->kind, "protocol") == 0)
+        return has_kind(shared, "protocol") || !common;
     return strcmp(section->kind, "overlay") == 0 && !has_kind(shared, "overlay") && !common;
 }
 
@@ -98,11 +106,14 @@ static void refuse_keys_of_kinds(const Draft *draft)
         const Section *section = draft->shared->sections->pdata[i];
         for (guint k = 0; k < section->entries->len; k++) {
             const Entry *entry = &g_array_index(section->entries, Entry, k);
-            if (!is_of_a_kind(draft->shared, section, entry)) continue;
+            if (!is_of_a_kind(draft->shared, section, entry))
+                continue;
             const char *what = strcmp(section->kind, "overlay") == 0 ? "overlay" : "protocol";
-            faults_add(draft->faults, entry->line, section->title, entry->key, "only some %ss have this key, but there "
+            faults_add(draft->faults, entry->line, section->title, entry->key,
+                       "only some %ss have this key, but there "
                        "is no 'kind'; remove the key, so that choose searches it, or give each %s of your own a "
-                       "[variant NAME] with %s.kind", what, what, what);
+                       "[variant NAME] with %s.kind",
+                       what, what, what);
         }
     }
 }
@@ -115,10 +126,13 @@ static void refuse_partial_variants(const Draft *draft)
         g_autoptr(Ini) setting = merged(layers, v);
         const Section *variant = ini_section(layers->file, section_kind("variant"), layers->variants[v]);
         for (size_t i = 0; i < G_N_ELEMENTS(needed); i++) {
-            if (has_kind(setting, needed[i])) continue;
+            if (has_kind(setting, needed[i]))
+                continue;
             if (variant)
-                faults_add(draft->faults, variant->line, variant->title, NULL, "%s.kind is missing; a variant competes "
-                           "as it is written, so add its %s, or remove the variant", needed[i], needed[i]);
+                faults_add(draft->faults, variant->line, variant->title, NULL,
+                           "%s.kind is missing; a variant competes "
+                           "as it is written, so add its %s, or remove the variant",
+                           needed[i], needed[i]);
             else
                 faults_add(draft->faults, sections_find(setting, "protocol", NULL, "kind")->line, "protocol", "kind",
                            "this protocol has no overlay; move it to a [variant NAME] with protocol.kind and "
@@ -137,9 +151,11 @@ static void refuse_other_questions(const Draft *draft)
     const Ini *file = draft->layers->file;
     const Section *sweep = first_section(file, "sweep");
     bool has_goal = false;
-    for (guint i = 0; i < file->sections->len; i++) has_goal |= is_goal(file->sections->pdata[i]);
+    for (guint i = 0; i < file->sections->len; i++)
+        has_goal |= is_goal(file->sections->pdata[i]);
     if (!has_goal)
-        faults_add(draft->faults, 1, "expect", NULL, "there is no goal for all protocols to meet; add [expect goal] "
+        faults_add(draft->faults, 1, "expect", NULL,
+                   "there is no goal for all protocols to meet; add [expect goal] "
                    "with, for example, metric = delivery_ratio, op = ge and value = 99 %%");
     if (!first_section(draft->shared, "workload"))
         faults_add(draft->faults, 1, "workload", NULL, "section missing; add [workload NAME] with kind = publish");
@@ -148,18 +164,23 @@ static void refuse_other_questions(const Draft *draft)
         faults_add(draft->faults, overlay ? MAX(overlay->line, 1) : 1, "overlay", NULL,
                    "the number of nodes is missing; add for example nodes = 100 to [overlay]");
     if (sweep)
-        faults_add(draft->faults, sweep->line, "sweep", NULL, "choose answers one question at a time; remove this "
+        faults_add(draft->faults, sweep->line, "sweep", NULL,
+                   "choose answers one question at a time; remove this "
                    "section and give each value with --set, or search the sweep with 'banyan tune'");
-    else if (has_own(draft)) refuse_partial_variants(draft);
-    else refuse_keys_of_kinds(draft);
+    else if (has_own(draft))
+        refuse_partial_variants(draft);
+    else
+        refuse_keys_of_kinds(draft);
 }
 
 static bool refuse_sockets(const Plan *plan, GError **error)
 {
     for (uint32_t i = 0; plan->scenarios[i]; i++)
         if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS)
-            return error_set(error, SIM_ERROR_RESULT, "%s: runs on sockets take real time and do not repeat; choose in "
-                             "the simulator, with --set scenario.run-on=simulator", plan->path);
+            return error_set(error, SIM_ERROR_RESULT,
+                             "%s: runs on sockets take real time and do not repeat; choose in "
+                             "the simulator, with --set scenario.run-on=simulator",
+                             plan->path);
     return true;
 }
 
@@ -185,17 +206,23 @@ static void add_goals(Question *question, const Ini *file, const Ini *shared)
     question->reach_added = true;
     for (guint i = 0; i < file->sections->len; i++) {
         const Section *section = file->sections->pdata[i];
-        if (is_goal(section)) copy_section(question->common, shared, section);
-        else if (strcmp(section->kind, "expect") == 0) note_unused(question, section, "because it names a variant");
-        else if (strcmp(section->kind, "plot") == 0) note_unused(question, section, "and is not copied to chosen.ini");
+        if (is_goal(section))
+            copy_section(question->common, shared, section);
+        else if (strcmp(section->kind, "expect") == 0)
+            note_unused(question, section, "because it names a variant");
+        else if (strcmp(section->kind, "plot") == 0)
+            note_unused(question, section, "and is not copied to chosen.ini");
     }
     for (guint i = 0; i < question->written->expects->len; i++) {
         const Expect *goal = question->written->expects->pdata[i];
-        if (goal_is_reach(goal) && !goal->of && !goal->against) question->reach_added = false;
+        if (goal_is_reach(goal) && !goal->of && !goal->against)
+            question->reach_added = false;
     }
-    if (!question->reach_added) return;
+    if (!question->reach_added)
+        return;
     g_autoptr(GString) name = g_string_new("reach");
-    while (ini_section(file, section_kind("expect"), name->str)) g_string_append(name, "-too");
+    while (ini_section(file, section_kind("expect"), name->str))
+        g_string_append(name, "-too");
     sections_set(question->common, "expect", name->str, "metric", "delivery_ratio");
     sections_set(question->common, "expect", name->str, "op", "ge");
     sections_set(question->common, "expect", name->str, "value", "99 %");
@@ -205,9 +232,11 @@ static void add_goals(Question *question, const Ini *file, const Ini *shared)
 static char **with_stand_ins(const Question *question, const char *const *overrides)
 {
     g_autoptr(GStrvBuilder) list = g_strv_builder_new();
-    if (overrides) g_strv_builder_addv(list, (const char **)overrides);
+    if (overrides)
+        g_strv_builder_addv(list, (const char **)overrides);
     g_strv_builder_add(list, PROTOCOL_STAND_IN);
-    if (!question->overlay_stays) g_strv_builder_add(list, OVERLAY_STAND_IN);
+    if (!question->overlay_stays)
+        g_strv_builder_add(list, OVERLAY_STAND_IN);
     return g_strv_builder_end(list);
 }
 
@@ -224,25 +253,31 @@ static bool make_base(Question *question, const Draft *draft, GError **error)
     sections_write(text, question->common, NULL);
     g_auto(GStrv) stand_ins = with_stand_ins(question, NULL);
     question->base = plan_parse(text->str, text->len, question->written->path, (const char *const *)stand_ins, error);
-    if (!question->base) return g_prefix_error(error, "without its variants, the scenario has errors:\n"), false;
+    if (!question->base)
+        return g_prefix_error(error, "without its variants, the scenario has errors:\n"), false;
     for (guint i = question->base->expects->len; i-- > 0;)
-        if (goal_is_reach(question->base->expects->pdata[i])) question->reach = question->base->expects->pdata[i];
+        if (goal_is_reach(question->base->expects->pdata[i]))
+            question->reach = question->base->expects->pdata[i];
     return true;
 }
 
 Question *question_read(const char *path, const char *const *overrides, GError **error)
 {
     g_auto(Draft) draft = { 0 };
-    if (!draft_read(&draft, path, overrides, error)) return NULL;
-    if (!faults_count(draft.faults)) refuse_other_questions(&draft);
+    if (!draft_read(&draft, path, overrides, error))
+        return NULL;
+    if (!faults_count(draft.faults))
+        refuse_other_questions(&draft);
     if (faults_count(draft.faults)) {
         g_autofree char *errors = faults_text(draft.faults);
         return error_set(error, SIM_ERROR_SCENARIO, "%s", errors), NULL;
     }
     g_autoptr(Question) question = g_new(Question, 1);
-    *question = (Question){ .has_own = has_own(&draft), .overlay_stays = has_kind(draft.shared, "overlay"),
+    *question = (Question){ .has_own = has_own(&draft),
+                            .overlay_stays = has_kind(draft.shared, "overlay"),
                             .has_variants = first_section(draft.layers->file, "variant") != NULL,
-                            .common = ini_new(), .notes = g_ptr_array_new_with_free_func(g_free) };
+                            .common = ini_new(),
+                            .notes = g_ptr_array_new_with_free_func(g_free) };
     g_auto(GStrv) stand_ins = with_stand_ins(question, overrides);
     question->written = plan_parse(draft.bytes, draft.length, path,
                                    question->has_own ? overrides : (const char *const *)stand_ins, error);

@@ -4,18 +4,18 @@
 #include "scenario/ini.h"
 
 typedef struct {
-    Plan *written;              /* the file; if it has no protocol, with one that stands in for it */
-    bool has_own;               /* the variants of `written` are the user's own, and compete */
-    bool has_variants;          /* they are sections [variant], not only a [protocol] */
-    bool overlay_stays;         /* the file has a whole overlay */
+    Plan *written;      /* the file; if it has no protocol, with one that stands in for it */
+    bool has_own;       /* the variants of `written` are the user's own, and compete */
+    bool has_variants;  /* they are sections [variant], not only a [protocol] */
+    bool overlay_stays; /* the file has a whole overlay */
 
-    Ini *common;                /* the sections that all families share, with the goals */
-    bool warmup_added;          /* `common` has a warm-up that the file and `base` do not have */
-    Plan *base;                 /* `common` with stand-ins; its [expect] sections are the goals */
-    const Expect *reach;        /* the first goal that is about the nodes reached */
-    bool reach_added;           /* the file has no such goal */
+    Ini *common;         /* the sections that all families share, with the goals */
+    bool warmup_added;   /* `common` has a warm-up that the file and `base` do not have */
+    Plan *base;          /* `common` with stand-ins; its [expect] sections are the goals */
+    const Expect *reach; /* the first goal that is about the nodes reached */
+    bool reach_added;    /* the file has no such goal */
 
-    GPtrArray *notes;           /* array of char *: what the file says without an effect on the choice */
+    GPtrArray *notes; /* array of char *: what the file says without an effect on the choice */
 } Question;
 
 /* Reads and checks a question.  Arguments and errors are those of plan_read(). */

@@ -9,22 +9,24 @@
 #include "analysis/choose/goals.h"
 
 enum {
-    SAMPLED_NODES = 64,         /* the median round trip is that between so many nodes */
-    STREAM_PUBLICATIONS = 5,    /* fewer are no stream */
-    IDLE_PERIODS = 2000, PERIODS_PER_PUBLICATION = 20,      /* a run has at most so many periods P */
+    SAMPLED_NODES = 64,      /* the median round trip is that between so many nodes */
+    STREAM_PUBLICATIONS = 5, /* fewer are no stream */
+    IDLE_PERIODS = 2000,
+    PERIODS_PER_PUBLICATION = 20, /* a run has at most so many periods P */
 };
 
-#define LASTING_S 2.0           /* publications that last so long are a stream, however much time they are allowed */
+#define LASTING_S 2.0 /* publications that last so long are a stream, however much time they are allowed */
 
 const LatencyMetric scale_latencies[SCALE_LATENCIES] = {
-    { "latency_mean_ms", NAN }, { "latency_p50_ms", 0.5 }, { "latency_p90_ms", 0.9 }, { "latency_p99_ms", 0.99 },
-    { "latency_max_ms", 1 },
+    { "latency_mean_ms", NAN }, { "latency_p50_ms", 0.5 }, { "latency_p90_ms", 0.9 },
+    { "latency_p99_ms", 0.99 }, { "latency_max_ms", 1 },
 };
 
 const LatencyMetric *scale_latency_of(const Expect *goal)
 {
     for (size_t i = 0; i < SCALE_LATENCIES && isfinite(goal_most(goal)); i++)
-        if (strcmp(goal->metric, scale_latencies[i].metric) == 0) return &scale_latencies[i];
+        if (strcmp(goal->metric, scale_latencies[i].metric) == 0)
+            return &scale_latencies[i];
     return NULL;
 }
 
@@ -36,7 +38,8 @@ static double time_allowed(const Question *question, const Survey *survey)
     double allowed = (double)(deadline >= 0 ? deadline : drain) / SIM_S;
     for (guint i = 0; i < question->base->expects->len; i++) {
         const Expect *goal = question->base->expects->pdata[i];
-        if (scale_latency_of(goal)) allowed = fmin(allowed, goal_most(goal) / 1e3);
+        if (scale_latency_of(goal))
+            allowed = fmin(allowed, goal_most(goal) / 1e3);
     }
     return fmax(allowed, 1e-6);
 }
@@ -45,7 +48,8 @@ double scale_span(const Survey *survey, double allowed_s)
 {
     const GArray *publications = survey_publications(survey);
     guint count = publications->len;
-    if (count < STREAM_PUBLICATIONS) return 0;
+    if (count < STREAM_PUBLICATIONS)
+        return 0;
     SimTime first = g_array_index(publications, Surveyed, 0).at;
     double between = (double)(g_array_index(publications, Surveyed, count - 1).at - first) / SIM_S;
     return between >= fmin(allowed_s, LASTING_S) ? between * count / (count - 1) : 0;
@@ -80,7 +84,7 @@ static void measure_workloads(QuestionScale *scale, const Survey *survey, guint 
 static double median_round_trip(const Survey *survey)
 {
     uint32_t nodes = survey_nodes(survey), sampled = MIN(nodes, SAMPLED_NODES);
-    g_autofree double *times = g_new(double, (size_t)sampled * sampled);
+    g_autofree double *times = g_new(double, (size_t)sampled *sampled);
     size_t count = 0;
     for (uint64_t a = 0; a < sampled; a++) {
         for (uint64_t b = 0; b < a; b++) {
@@ -100,7 +104,8 @@ static void measure_network(QuestionScale *scale, const Survey *survey, const Ne
     }
     scale->upload = gsl_stats_select(uploads, 1, scale->nodes, scale->nodes / 2);
     scale->lossy = loss_any(&network->loss);
-    for (uint32_t i = 0; i < network->link_count; i++) scale->lossy |= loss_any(&network->links[i].loss);
+    for (uint32_t i = 0; i < network->link_count; i++)
+        scale->lossy |= loss_any(&network->links[i].loss);
 
     /* A random delay of messages lengthens a round trip, and timers that ignore it fire too early. */
     double delays = (distribution_quantile(&network->jitter, 0.5) + distribution_quantile(&network->processing, 0.5));
@@ -112,12 +117,16 @@ bool scale_measure(QuestionScale *scale, const Question *question, uint64_t seed
 {
     const Scenario *scenario = question->base->scenarios[0];
     g_autoptr(Survey) survey = survey_new(scenario, seed, error);
-    if (!survey) return false;
+    if (!survey)
+        return false;
     const GArray *publications = survey_publications(survey);
     if (!publications->len || survey_nodes(survey) < 2)
-        return error_set(error, SIM_ERROR_RESULT, "%s: there is nothing to deliver; use two or more nodes, and publish "
-                         "between the warm-up and the end of the run", question->base->path);
-    *scale = (QuestionScale){ .nodes = survey_nodes(survey), .publications = publications->len,
+        return error_set(error, SIM_ERROR_RESULT,
+                         "%s: there is nothing to deliver; use two or more nodes, and publish "
+                         "between the warm-up and the end of the run",
+                         question->base->path);
+    *scale = (QuestionScale){ .nodes = survey_nodes(survey),
+                              .publications = publications->len,
                               .first = g_array_index(publications, Surveyed, 0).at,
                               .allowed_s = time_allowed(question, survey) };
     scale->span_s = scale_span(survey, scale->allowed_s);

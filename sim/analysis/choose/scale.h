@@ -5,24 +5,24 @@
 #include "world/survey.h"
 
 typedef struct {
-    double bytes;               /* mean size of its publications; 0 if it has none */
-    uint32_t needed;            /* the packets that restore one */
+    double bytes;    /* mean size of its publications; 0 if it has none */
+    uint32_t needed; /* the packets that restore one */
 } WorkloadSize;
 
 typedef struct {
     uint32_t nodes, publications;
-    double packets;             /* of all publications, as the file writes them */
-    WorkloadSize *workloads;    /* for each workload of the scenario; owned */
-    double bytes;               /* the largest of their sizes */
-    SimTime first;              /* time of the first publication */
-    double allowed_s;           /* time in which a publication must arrive: the deadline, the drain or a goal */
-    double span_s;              /* length of the stream; 0: there is only one publication, or one burst */
-    double rate;                /* B/s; without a stream, all bytes in the time allowed */
-    double upload;              /* median, B/s; INFINITY: unlimited */
-    bool limited;               /* some node has a limited upload */
-    bool lossy;                 /* the network loses messages */
-    double handover_s;          /* the unit H */
-    double period_s;            /* the unit P */
+    double packets;          /* of all publications, as the file writes them */
+    WorkloadSize *workloads; /* for each workload of the scenario; owned */
+    double bytes;            /* the largest of their sizes */
+    SimTime first;           /* time of the first publication */
+    double allowed_s;        /* time in which a publication must arrive: the deadline, the drain or a goal */
+    double span_s;           /* length of the stream; 0: there is only one publication, or one burst */
+    double rate;             /* B/s; without a stream, all bytes in the time allowed */
+    double upload;           /* median, B/s; INFINITY: unlimited */
+    bool limited;            /* some node has a limited upload */
+    bool lossy;              /* the network loses messages */
+    double handover_s;       /* the unit H */
+    double period_s;         /* the unit P */
 } QuestionScale;
 
 /* Measures the run of `question->base` with this seed.  Returns false and sets *error if it has no publication. */
@@ -36,7 +36,10 @@ bool scale_needs_node_rows(const QuestionScale *scale);
 
 /* The metrics that are a quantile of the latencies of all deliveries, or their mean (NaN). */
 enum { SCALE_LATENCIES = 5 };
-typedef struct { const char *metric; double quantile; } LatencyMetric;
+typedef struct {
+    const char *metric;
+    double quantile;
+} LatencyMetric;
 extern const LatencyMetric scale_latencies[SCALE_LATENCIES];
 
 /* Returns the element of that list for which the goal sets an upper bound; NULL for other goals. */

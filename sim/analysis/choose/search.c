@@ -6,10 +6,10 @@
 
 enum { PASSES = 3, TRAIL_MOST = 32, SEEDS_MOST = SEARCH_SEEDS + SEARCH_CONFIRMATIONS };
 
-#define HOPELESS 2.0            /* a search ends if its shortfall is larger after a pass */
-#define PROGRESS 0.05           /* a setting that misses the goals must lower the shortfall by so much */
-#define SAVING 0.01             /* a setting that meets them must save this share of the cost */
-#define BAD_LUCK 0.7            /* one run may fall short by so much more, and the mean still meet the goals */
+#define HOPELESS 2.0  /* a search ends if its shortfall is larger after a pass */
+#define PROGRESS 0.05 /* a setting that misses the goals must lower the shortfall by so much */
+#define SAVING 0.01   /* a setting that meets them must save this share of the cost */
+#define BAD_LUCK 0.7  /* one run may fall short by so much more, and the mean still meet the goals */
 
 typedef struct {
     Contender *contender;
@@ -19,14 +19,16 @@ typedef struct {
     uint32_t seeds[SEEDS_MOST]; /* the replications of the search */
     guint seed_count;
     Picks best;
-    Picks trail[TRAIL_MOST];    /* the settings of the first attempt that have met the goals, ever cheaper */
+    Picks trail[TRAIL_MOST]; /* the settings of the first attempt that have met the goals, ever cheaper */
     guint trail_length;
-    bool cautious;              /* the search ends as soon as the goals are met */
-    const Setup *failed[SEARCH_CONFIRMATIONS];      /* for each attempt: the setting that was not confirmed, or NULL */
+    bool cautious;                             /* the search ends as soon as the goals are met */
+    const Setup *failed[SEARCH_CONFIRMATIONS]; /* for each attempt: the setting that was not confirmed, or NULL */
 } Search;
 
 /* How good a setting is in some runs. */
-typedef struct { double shortfall, cost; } Score;
+typedef struct {
+    double shortfall, cost;
+} Score;
 
 static const Measured *run_of(Search *search, Setup *setup, uint32_t replication)
 {
@@ -48,9 +50,11 @@ static double shortfall_of_run(const Search *search, const Measured *run)
 
 static Score score_in(Search *search, Setup *setup, const uint32_t *seeds, guint count)
 {
-    if (!setup->edited->scenario) return (Score){ INFINITY, INFINITY };
+    if (!setup->edited->scenario)
+        return (Score){ INFINITY, INFINITY };
     const Measured *runs[SEEDS_MOST] = { NULL };
-    for (guint i = 0; i < count; i++) runs[i] = run_of(search, setup, seeds[i]);
+    for (guint i = 0; i < count; i++)
+        runs[i] = run_of(search, setup, seeds[i]);
     Score score = { goals_shortfall(search->goals, runs, count, false), 0 };
     for (guint i = 0; i < count; i++) {
         score.cost += isnan(runs[i]->cost) ? INFINITY : runs[i]->cost / count;
@@ -60,7 +64,10 @@ static Score score_in(Search *search, Setup *setup, const uint32_t *seeds, guint
     return score;
 }
 
-static Setup *setup_of(const Search *search, const Picks *picks) { return contender_setup(search->contender, picks); }
+static Setup *setup_of(const Search *search, const Picks *picks)
+{
+    return contender_setup(search->contender, picks);
+}
 
 static Score score_of(Search *search, const Picks *picks)
 {
@@ -72,7 +79,8 @@ static guint worst_of(const Search *search, const Measured *const *runs, guint c
 {
     guint worst = 0;
     for (guint i = 1; i < count; i++)
-        if (shortfall_of_run(search, runs[i]) > shortfall_of_run(search, runs[worst])) worst = i;
+        if (shortfall_of_run(search, runs[i]) > shortfall_of_run(search, runs[worst]))
+            worst = i;
     return worst;
 }
 
@@ -81,13 +89,14 @@ static uint32_t hardest_seed(Search *search)
 {
     const Measured *runs[SEEDS_MOST] = { NULL };
     Setup *best = setup_of(search, &search->best);
-    for (guint i = 0; i < search->seed_count; i++) runs[i] = run_of(search, best, search->seeds[i]);
+    for (guint i = 0; i < search->seed_count; i++)
+        runs[i] = run_of(search, best, search->seeds[i]);
     return search->seeds[worst_of(search, runs, search->seed_count)];
 }
 
 static bool saves(Score new, Score old, double share)
 {
-    return isinf(old.cost) ? isfinite(new.cost) : new.cost < old.cost - share * fabs(old.cost);
+    return isinf(old.cost) ? isfinite(new.cost) : new.cost < old.cost - share *fabs(old.cost);
 }
 
 static bool is_better(Search *search, const Picks *other)
@@ -96,12 +105,16 @@ static bool is_better(Search *search, const Picks *other)
     uint32_t seed = hardest_seed(search);
     Score old_there = score_in(search, setup_of(search, &search->best), &seed, 1);
     Score there = score_in(search, setup_of(search, other), &seed, 1);
-    bool promises = old.shortfall > 0 ? there.shortfall == 0 || there.shortfall < old_there.shortfall - PROGRESS / 2
-                  : there.shortfall < old_there.shortfall + BAD_LUCK && saves(there, old_there, SAVING / 2);
-    if (search->waits || !promises) return false;
+    bool promises = old.shortfall > 0
+                        ? there.shortfall == 0 || there.shortfall < old_there.shortfall - PROGRESS / 2
+                        : there.shortfall < old_there.shortfall + BAD_LUCK && saves(there, old_there, SAVING / 2);
+    if (search->waits || !promises)
+        return false;
     Score new = score_of(search, other);
-    if (search->waits) return false;
-    if (old.shortfall > 0) return new.shortfall == 0 || new.shortfall < old.shortfall - PROGRESS;
+    if (search->waits)
+        return false;
+    if (old.shortfall > 0)
+        return new.shortfall == 0 || new.shortfall < old.shortfall - PROGRESS;
     return new.shortfall == 0 && saves(new, old, SAVING);
 }
 
@@ -114,7 +127,8 @@ static void ask_ahead(Search *search, guint index)
     Picks other = search->best;
     for (int value = 0; value < (int)ladder->count; value++) {
         other.of[index] = (uint8_t)value;
-        if (all || ABS(value - search->best.of[index]) == 1) (void)score_in(search, setup_of(search, &other), &seed, 1);
+        if (all || ABS(value - search->best.of[index]) == 1)
+            (void)score_in(search, setup_of(search, &other), &seed, 1);
     }
 }
 
@@ -139,9 +153,12 @@ static void vary(Search *search, guint index)
         for (int value = from + step; value >= 0 && value < (int)ladder->count && goes_on(search); value += step) {
             Picks other = search->best;
             other.of[index] = (uint8_t)value;
-            if (!setup_of(search, &other)->edited->scenario) continue;
-            if (is_better(search, &other)) search->best = other;
-            else if (ladder->ordered && score_of(search, &search->best).shortfall == 0) break;
+            if (!setup_of(search, &other)->edited->scenario)
+                continue;
+            if (is_better(search, &other))
+                search->best = other;
+            else if (ladder->ordered && score_of(search, &search->best).shortfall == 0)
+                break;
         }
     }
 }
@@ -151,9 +168,11 @@ static void descend(Search *search)
     for (int pass = 0; pass < PASSES && !search->waits; pass++) {
         Picks before = search->best;
         for (guint i = 0; i < search->contender->ladder_count && goes_on(search); i++)
-            if (search->contender->ladders[i].count > 1) vary(search, i);
+            if (search->contender->ladders[i].count > 1)
+                vary(search, i);
         bool same = memcmp(&before, &search->best, sizeof before) == 0;
-        if (!goes_on(search) || same || score_of(search, &search->best).shortfall > HOPELESS) return;
+        if (!goes_on(search) || same || score_of(search, &search->best).shortfall > HOPELESS)
+            return;
     }
 }
 
@@ -167,7 +186,8 @@ static double shortfall_of(const Search *search, const GPtrArray *runs, bool sur
 static void list_block(Search *search, Setup *setup, uint32_t first, uint32_t count, GPtrArray *runs)
 {
     g_ptr_array_set_size(runs, 0);
-    for (uint32_t i = 0; i < count; i++) g_ptr_array_add(runs, (gpointer)run_of(search, setup, first + i));
+    for (uint32_t i = 0; i < count; i++)
+        g_ptr_array_add(runs, (gpointer)run_of(search, setup, first + i));
 }
 
 /* A setting that a later confirmation accepts must also hold in the replications of the first.  `run` uses these. */
@@ -175,7 +195,8 @@ static bool confirm(Search *search, Standing *standing, uint32_t attempt, uint32
 {
     uint32_t first = search->contender->question->base->first_replication;
     list_block(search, standing->setup, first + attempt * confirming, confirming, standing->runs);
-    if (search->waits || shortfall_of(search, standing->runs, true) > 0) return false;
+    if (search->waits || shortfall_of(search, standing->runs, true) > 0)
+        return false;
     list_block(search, standing->setup, first, confirming, standing->runs);
     return !search->waits && shortfall_of(search, standing->runs, false) == 0;
 }
@@ -186,13 +207,15 @@ static void decide(const Search *search, Standing *standing, bool meets)
     standing->shortfall = shortfall_of(search, standing->runs, false);
     standing->verdict = meets ? VERDICT_MEETS : VERDICT_MISSES;
     for (guint i = 0; i < standing->runs->len; i++)
-        if (((const Measured *)standing->runs->pdata[i])->use > 1) standing->verdict = VERDICT_OVERLOADED;
+        if (((const Measured *)standing->runs->pdata[i])->use > 1)
+            standing->verdict = VERDICT_OVERLOADED;
 }
 
 static bool has_failed(const Search *search, const Setup *setup)
 {
     for (guint i = 0; i < SEARCH_CONFIRMATIONS; i++)
-        if (search->failed[i] == setup) return true;
+        if (search->failed[i] == setup)
+            return true;
     return false;
 }
 
@@ -213,7 +236,8 @@ static bool attempt_once(Search *search, Standing *standing, uint32_t attempt, u
 {
     descend(search);
     Setup *setup = setup_of(search, &search->best);
-    if (search->waits || has_failed(search, setup)) return false;       /* more seeds would only look for luck */
+    if (search->waits || has_failed(search, setup))
+        return false; /* more seeds would only look for luck */
     standing->setup = setup;
     g_ptr_array_set_size(standing->runs, 0);
     for (guint i = 0; i < search->seed_count; i++)
@@ -221,8 +245,10 @@ static bool attempt_once(Search *search, Standing *standing, uint32_t attempt, u
 
     /* A variant of the user has only one chance, which two unlucky seeds must not take. */
     double shortfall = shortfall_of(search, standing->runs, false);
-    if (search->contender->family ? shortfall > 0 : isinf(shortfall)) return false;
-    if (confirm(search, standing, attempt, confirming)) return true;
+    if (search->contender->family ? shortfall > 0 : isinf(shortfall))
+        return false;
+    if (confirm(search, standing, attempt, confirming))
+        return true;
     search->failed[attempt] = setup;
     const Measured *const *runs = (const Measured *const *)standing->runs->pdata;
     search->seeds[search->seed_count++] = runs[worst_of(search, runs, standing->runs->len)]->trial.name.replication;
@@ -235,13 +261,16 @@ void search_continue(Standing *standing, uint32_t confirming, GArray *wanted)
     const Plan *base = contender->question->base;
     Search search = { .contender = contender, .goals = base->expects, .wanted = wanted, .best = contender->start };
     uint32_t unused = base->first_replication + SEARCH_CONFIRMATIONS * confirming;
-    while (search.seed_count < SEARCH_SEEDS) search.seeds[search.seed_count++] = unused++;
+    while (search.seed_count < SEARCH_SEEDS)
+        search.seeds[search.seed_count++] = unused++;
 
     bool meets = attempt_once(&search, standing, 0, confirming);
     bool came_close = search.failed[0] != NULL;
     for (uint32_t attempt = 1; attempt < SEARCH_CONFIRMATIONS && came_close && !meets && !search.waits; attempt++) {
-        if (attempt >= 2) retreat(&search, attempt == 2 ? TRAIL_MOST : 1);
+        if (attempt >= 2)
+            retreat(&search, attempt == 2 ? TRAIL_MOST : 1);
         meets = attempt_once(&search, standing, attempt, confirming);
     }
-    if (!search.waits) decide(&search, standing, meets);
+    if (!search.waits)
+        decide(&search, standing, meets);
 }

@@ -19,13 +19,17 @@ typedef struct {
     Contender *contender;
     bool decided;
     ChoiceVerdict verdict;
-    Setup *setup;               /* its best setting */
-    GPtrArray *runs;            /* array of Measured *: its last confirmation or search */
-    double shortfall;           /* of these runs */
+    Setup *setup;     /* its best setting */
+    GPtrArray *runs;  /* array of Measured *: its last confirmation or search */
+    double shortfall; /* of these runs */
 } Standing;
 
 /* A run that the search waits for. */
-typedef struct { const Contender *contender; const Setup *setup; Measured *run; } Wanted;
+typedef struct {
+    const Contender *contender;
+    const Setup *setup;
+    Measured *run;
+} Wanted;
 
 /* Continues the search.  Either decides the standing, or appends at least one Wanted to `wanted`; its run has only
  * trial.name.replication.  A confirmation has `confirming` runs, and the first one begins with first-replication. */

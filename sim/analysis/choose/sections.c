@@ -9,12 +9,15 @@ void sections_set(Ini *sections, const char *kind, const char *name, const char 
 {
     Section wanted = ini_describe(sections, kind, name, 0);
     Section *section = ini_section(sections, wanted.type, name);
-    if (!section) section = ini_add(sections, &wanted);
+    if (!section)
+        section = ini_add(sections, &wanted);
     Entry entry = { .key = g_string_chunk_insert_const(sections->strings, key),
                     .value = g_string_chunk_insert_const(sections->strings, value) };
     Entry *old = section_entry(section, key);
-    if (old) *old = entry;
-    else g_array_append_val(section->entries, entry);
+    if (old)
+        *old = entry;
+    else
+        g_array_append_val(section->entries, entry);
 }
 
 const Entry *sections_find(const Ini *sections, const char *kind, const char *name, const char *key)
@@ -30,7 +33,8 @@ static char *input_named(const Plan *plan, const char *text)
     g_auto(GStrv) lines = g_strsplit(plan->inputs, "\n", -1);
     for (char **line = lines; *line; line++) {
         g_autofree char *input = g_canonicalize_filename(strchr(*line, ' ') + 1, directory);
-        if (strcmp(input, path) == 0) return strchr(path, '#') ? g_strdup_printf("\"%s\"", path) : g_strdup(path);
+        if (strcmp(input, path) == 0)
+            return strchr(path, '#') ? g_strdup_printf("\"%s\"", path) : g_strdup(path);
     }
     return NULL;
 }
@@ -39,9 +43,11 @@ static char *input_named(const Plan *plan, const char *text)
 static char *rooted(const Plan *plan, const char *value)
 {
     char *path = input_named(plan, value);
-    if (path) return path;
+    if (path)
+        return path;
     g_autofree char *inner = NULL, *call = parse_call(value, &inner);
-    if (!call) return g_strdup(value);
+    if (!call)
+        return g_strdup(value);
     g_auto(GStrv) arguments = parse_list(inner);
     for (char **argument = arguments; *argument; argument++) {
         g_autofree char *old = *argument;

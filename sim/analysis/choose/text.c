@@ -11,11 +11,15 @@
 
 enum { GOALS_NAMED = 3, COLUMNS_MOST = 6 };
 
-static const Standing *standings_end(const Choice *choice) { return choice->standings + choice->contenders->len; }
+static const Standing *standings_end(const Choice *choice)
+{
+    return choice->standings + choice->contenders->len;
+}
 
 static char *name_of(const Choice *choice, const Standing *standing)
 {
-    if (standing->verdict != VERDICT_MEETS) return table_clean(standing->contender->name);
+    if (standing->verdict != VERDICT_MEETS)
+        return table_clean(standing->contender->name);
     return layout_variant(standing->contender->name, (guint)(standing - choice->standings));
 }
 
@@ -23,9 +27,11 @@ static char *name_of(const Choice *choice, const Standing *standing)
 static char *goals_text(const Choice *choice)
 {
     const GPtrArray *goals = choice->question->base->expects;
-    if (goals->len > GOALS_NAMED) return g_strdup_printf("the %u goals", goals->len);
+    if (goals->len > GOALS_NAMED)
+        return g_strdup_printf("the %u goals", goals->len);
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < goals->len; i++) g_ptr_array_add(texts, tuning_goal_text(goals->pdata[i]));
+    for (guint i = 0; i < goals->len; i++)
+        g_ptr_array_add(texts, tuning_goal_text(goals->pdata[i]));
     g_autofree char *list = layout_list(texts);
     return g_strdup_printf("the goal%s (%s)", goals->len > 1 ? "s" : "", list);
 }
@@ -42,9 +48,11 @@ static void add_cost(GString *text, const Choice *choice)
     double cost = standing_mean(best, choice->metric);
     g_autofree char *label = measure_label(choice->metric), *value = cost_text(choice->metric, cost);
     g_string_append_printf(text, "  Its cost (%s) is %s.", label, value);
-    if (choice->meeting < 2) return;
+    if (choice->meeting < 2)
+        return;
     double other = standing_mean(second, choice->metric);
-    if (!(other <= cost + CHOICE_TIE * fabs(cost))) return;
+    if (!(other <= cost + CHOICE_TIE * fabs(cost)))
+        return;
     g_autofree char *name = name_of(choice, second);
     bool faster = standing_mean(best, CHOICE_LATENCY) < standing_mean(second, CHOICE_LATENCY);
     g_string_append_printf(text, "  %s costs the same within %.0f" NO_BREAK "%%%s.", name, 100 * CHOICE_TIE,
@@ -56,12 +64,15 @@ static void add_headline(GString *text, const Choice *choice)
     g_autofree char *goals = goals_text(choice);
     if (!choice->meeting) {
         g_string_append_printf(text, "No setting %smeets %s.", choice->runs ? "that was tried " : "", goals);
-        if (choice->limit.beyond) g_string_append_printf(text, "  %s", choice->limit.beyond);
+        if (choice->limit.beyond)
+            g_string_append_printf(text, "  %s", choice->limit.beyond);
         return;
     }
     g_autofree char *name = name_of(choice, choice->standings);
-    if (choice->meeting == 1) g_string_append_printf(text, "%s is the only protocol found to meet %s.", name, goals);
-    else g_string_append_printf(text, "%s is the best of %u protocols that meet %s.", name, choice->meeting, goals);
+    if (choice->meeting == 1)
+        g_string_append_printf(text, "%s is the only protocol found to meet %s.", name, goals);
+    else
+        g_string_append_printf(text, "%s is the best of %u protocols that meet %s.", name, choice->meeting, goals);
     add_cost(text, choice);
 }
 
@@ -78,8 +89,10 @@ static void column_add(Columns *columns, const Choice *choice, const char *metri
     for (const Standing *one = choice->standings; one < standings_end(choice); one++)
         measured |= !isnan(standing_mean(one, metric));
     for (guint i = 0; i < columns->count; i++)
-        if (strcmp(columns->metrics[i], metric) == 0) return;
-    if (measured && columns->count < COLUMNS_MOST) columns->metrics[columns->count++] = metric;
+        if (strcmp(columns->metrics[i], metric) == 0)
+            return;
+    if (measured && columns->count < COLUMNS_MOST)
+        columns->metrics[columns->count++] = metric;
 }
 
 /* The goals come first.  The usual latency is shown only if no goal is about another. */
@@ -93,7 +106,8 @@ static Columns columns_of(const Choice *choice)
         column_add(&columns, choice, ((const Expect *)goals->pdata[i])->metric);
         timed |= scale_latency_of(goals->pdata[i]) != NULL;
     }
-    if (!timed) column_add(&columns, choice, CHOICE_LATENCY);
+    if (!timed)
+        column_add(&columns, choice, CHOICE_LATENCY);
     column_add(&columns, choice, choice->metric);
     column_add(&columns, choice, CHOICE_UPLOAD);
     return columns;
@@ -102,10 +116,14 @@ static Columns columns_of(const Choice *choice)
 /* Shares of nodes are rounded down, so that 99.996 % does not look like all. */
 static char *cell_text(const Choice *choice, const char *metric, double value, Scale scale)
 {
-    if (isnan(value)) return g_strdup("–");
-    if (strcmp(metric, choice->question->reach->metric) == 0) return digits_fixed(floor(1e4 * value + 1e-6) / 100, 2);
-    if (strcmp(metric, CHOICE_UPLOAD) == 0) return digits_fixed(100 * value, 0);
-    if (strcmp(metric, CHOICE_COST) == 0) return cost_text(metric, value);
+    if (isnan(value))
+        return g_strdup("–");
+    if (strcmp(metric, choice->question->reach->metric) == 0)
+        return digits_fixed(floor(1e4 * value + 1e-6) / 100, 2);
+    if (strcmp(metric, CHOICE_UPLOAD) == 0)
+        return digits_fixed(100 * value, 0);
+    if (strcmp(metric, CHOICE_COST) == 0)
+        return cost_text(metric, value);
     double shown = value * scale.factor;
     return shown >= 10 && !measure_is_share(metric) ? measure_count(round(shown)) : measure_number(value, scale);
 }
@@ -114,15 +132,20 @@ static char *cell_text(const Choice *choice, const char *metric, double value, S
 static void add_heading(Table *table, const Choice *choice, const char *metric, Scale scale)
 {
     g_autofree char *label = measure_label(metric), *unit = g_strdup_printf(*scale.unit ? "(%s)" : "%s", scale.unit);
-    if (strcmp(metric, choice->question->reach->metric) == 0) table_column(table, 'r', "reached", "(%)");
-    else if (strcmp(metric, CHOICE_UPLOAD) == 0) table_column(table, 'r', "busiest", "uplink (%)");
-    else if (strcmp(metric, CHOICE_COST) == 0) table_column(table, 'r', "bytes", "per byte");
-    else table_column(table, 'r', label, unit);
+    if (strcmp(metric, choice->question->reach->metric) == 0)
+        table_column(table, 'r', "reached", "(%)");
+    else if (strcmp(metric, CHOICE_UPLOAD) == 0)
+        table_column(table, 'r', "busiest", "uplink (%)");
+    else if (strcmp(metric, CHOICE_COST) == 0)
+        table_column(table, 'r', "bytes", "per byte");
+    else
+        table_column(table, 'r', label, unit);
 }
 
 static const char *verdict_text(const Standing *standing)
 {
-    if (standing->verdict != VERDICT_MISSES) return standing->verdict == VERDICT_MEETS ? "meets" : "overloaded";
+    if (standing->verdict != VERDICT_MISSES)
+        return standing->verdict == VERDICT_MEETS ? "meets" : "overloaded";
     return standing->contender->family ? "none found" : "misses";
 }
 
@@ -161,7 +184,8 @@ static void add_method(GString *text, const Choice *choice)
         g_string_append_printf(text, "  Each \"meets\" was confirmed with %u new seeds.", choice->confirming);
     if (choice->question->base->scenarios[0]->failures->len)
         g_string_append(text, "  The limit holds if all nodes are up.");
-    if (!choice->unfit->len) return;
+    if (!choice->unfit->len)
+        return;
     g_autofree char *list = layout_list(choice->unfit);
     g_string_append_printf(text, "  %s cannot run %s.", list,
                            choice->question->overlay_stays ? "on this overlay" : "in this scenario");
@@ -172,9 +196,11 @@ char *choice_text(const Choice *choice, guint width)
     g_autoptr(GString) headline = g_string_new(""), method = g_string_new("");
     GString *out = g_string_new("");
     add_headline(headline, choice);
-    if (!choice->runs) g_string_append(headline, "  Nothing was searched; --force finds what comes closest.");
+    if (!choice->runs)
+        g_string_append(headline, "  Nothing was searched; --force finds what comes closest.");
     layout_paragraph(out, headline->str, width);
-    if (!choice->runs) return g_string_free(out, FALSE);
+    if (!choice->runs)
+        return g_string_free(out, FALSE);
     g_string_append_c(out, '\n');
     add_table(out, choice);
     if (choice->meeting) {
@@ -219,7 +245,8 @@ static void add_standing(JsonBuilder *json, const Choice *choice, const Standing
     json_add(json, "{ family: %s, verdict: %s", standing->contender->name, verdicts[standing->verdict]);
     add_keys(json, standing->setup ? standing->setup->keys : NULL);
     add_member(json, "cost", standing_mean(standing, choice->metric));
-    for (size_t i = 0; i < G_N_ELEMENTS(means); i++) add_member(json, means[i], standing_mean(standing, means[i]));
+    for (size_t i = 0; i < G_N_ELEMENTS(means); i++)
+        add_member(json, means[i], standing_mean(standing, means[i]));
     json_add(json, "goals: {");
     for (guint i = 0; i < goals->len; i++) {
         const Expect *goal = goals->pdata[i];
@@ -243,9 +270,11 @@ char *choice_json(const Choice *choice)
     json_add(json, "{ best: %s, runs: %t, minimize: %s, limit: {",
              choice->meeting ? choice->standings->contender->name : NULL, (gint64)choice->runs, choice->metric);
     add_member(json, "cost", limit_of(&choice->limit, choice->metric));
-    for (size_t i = 0; i < G_N_ELEMENTS(means); i++) add_member(json, means[i], limit_of(&choice->limit, means[i]));
+    for (size_t i = 0; i < G_N_ELEMENTS(means); i++)
+        add_member(json, means[i], limit_of(&choice->limit, means[i]));
     json_add(json, "beyond: %s }, families: [", choice->limit.beyond);
-    for (guint i = 0; i < sorted->len; i++) add_standing(json, choice, &g_array_index(sorted, Standing, i));
+    for (guint i = 0; i < sorted->len; i++)
+        add_standing(json, choice, &g_array_index(sorted, Standing, i));
     json_add(json, "]}");
     return json_end(json);
 }

@@ -7,10 +7,10 @@
 #include "report/measure.h"
 
 enum {
-    DATAGRAM_MOST = 14480,      /* B; with limited bandwidth, larger messages travel over connections */
-    PIECE_LEAST = 1000,         /* B */
-    WINDOW_LEAST = 8,           /* the least W */
-    WINDOW_MOST = 30000,        /* twice as many still fit the buffers of all protocols */
+    DATAGRAM_MOST = 14480, /* B; with limited bandwidth, larger messages travel over connections */
+    PIECE_LEAST = 1000,    /* B */
+    WINDOW_LEAST = 8,      /* the least W */
+    WINDOW_MOST = 30000,   /* twice as many still fit the buffers of all protocols */
 };
 
 #define LEFT_OUT "-"
@@ -22,11 +22,14 @@ typedef struct {
     const char *name;
     Sort sort;
     double number;
-    const char *word;           /* for SORT_WORD */
+    const char *word; /* for SORT_WORD */
 } Known;
 
 enum { UNITS = 5 };
-typedef struct { Known list[UNITS + LADDERS_MOST]; guint count; } Knowns;
+typedef struct {
+    Known list[UNITS + LADDERS_MOST];
+    guint count;
+} Knowns;
 
 /* `pieces` is the number of packets that each packet of the file becomes. */
 static Knowns units_of(const QuestionScale *scale, double pieces)
@@ -34,23 +37,28 @@ static Knowns units_of(const QuestionScale *scale, double pieces)
     double in_time = scale->span_s > 0 ? fmin(1, scale->allowed_s / scale->span_s) : 1;
     double window = fmax(in_time * scale->publications, 1) * scale->packets / scale->publications * pieces;
     Known rate = { "R", scale->span_s > 0 ? SORT_WORD : SORT_BYTES_PER_SECOND, scale->rate, LEFT_OUT };
-    return (Knowns){ .count = UNITS, .list = {
-        { "H", SORT_SECONDS, scale->handover_s, NULL },
-        { "P", SORT_SECONDS, scale->period_s, NULL },
-        { "C", SORT_COUNT, scale->upload / scale->rate, NULL },
-        { "W", SORT_COUNT, CLAMP(window, WINDOW_LEAST, WINDOW_MOST), NULL },
-        rate,
-    } };
+    return (Knowns){ .count = UNITS,
+                     .list = {
+                         { "H", SORT_SECONDS, scale->handover_s, NULL },
+                         { "P", SORT_SECONDS, scale->period_s, NULL },
+                         { "C", SORT_COUNT, scale->upload / scale->rate, NULL },
+                         { "W", SORT_COUNT, CLAMP(window, WINDOW_LEAST, WINDOW_MOST), NULL },
+                         rate,
+                     } };
 }
 
 static const Known *known_find(const Knowns *knowns, const char *name)
 {
     for (guint i = 0; i < knowns->count; i++)
-        if (g_strcmp0(knowns->list[i].name, name) == 0) return &knowns->list[i];
+        if (g_strcmp0(knowns->list[i].name, name) == 0)
+            return &knowns->list[i];
     return NULL;
 }
 
-static double number_of(const char *text) { return g_ascii_strtod(text, NULL); }
+static double number_of(const char *text)
+{
+    return g_ascii_strtod(text, NULL);
+}
 
 static Known evaluate(const Knowns *knowns, const char *text)
 {
@@ -58,11 +66,16 @@ static Known evaluate(const Knowns *knowns, const char *text)
     guint count = g_strv_length(words);
     const Known *first = known_find(knowns, words[0]), *last = known_find(knowns, words[count - 1]);
     Known value = first ? *first : last ? *last : (Known){ .sort = SORT_WORD, .number = number_of(text), .word = text };
-    if (count == 1 || (!first && !last)) return value;
-    if (value.sort == SORT_WORD) value.sort = SORT_COUNT;
-    if (first) value.number += number_of(words[2]);
-    else if (count == 2) value.number *= number_of(words[0]);
-    else value.number = pow(number_of(words[0]), value.number);
+    if (count == 1 || (!first && !last))
+        return value;
+    if (value.sort == SORT_WORD)
+        value.sort = SORT_COUNT;
+    if (first)
+        value.number += number_of(words[2]);
+    else if (count == 2)
+        value.number *= number_of(words[0]);
+    else
+        value.number = pow(number_of(words[0]), value.number);
     return value;
 }
 
@@ -75,9 +88,12 @@ static double three_digits(double number)
 /* Returns a value as in a scenario.  Free it. */
 static char *value_text(const Known *value)
 {
-    if (value->sort == SORT_WORD) return g_strdup(value->word);
-    if (value->sort == SORT_COUNT) return format_number(ceil(value->number));
-    if (value->sort == SORT_SECONDS) return format_duration(llround(fmin(three_digits(value->number), 1e9) * SIM_S));
+    if (value->sort == SORT_WORD)
+        return g_strdup(value->word);
+    if (value->sort == SORT_COUNT)
+        return format_number(ceil(value->number));
+    if (value->sort == SORT_SECONDS)
+        return format_duration(llround(fmin(three_digits(value->number), 1e9) * SIM_S));
     bool fast = 8 * value->number >= 1e6;
     g_autofree char *number = format_number(three_digits(8 * value->number / (fast ? 1e6 : 1e3)));
     return g_strconcat(number, fast ? " Mbit/s" : " kbit/s", NULL);
@@ -85,7 +101,8 @@ static char *value_text(const Known *value)
 
 static bool applies(const Knowns *knowns, const char *when)
 {
-    if (!when) return true;
+    if (!when)
+        return true;
     g_auto(GStrv) words = g_strsplit(when, " ", 3);
     const Known *known = known_find(knowns, words[0]);
     bool equal = known && known->sort == SORT_WORD && strcmp(known->word, words[2]) == 0;
@@ -104,8 +121,10 @@ static void ladder_add(Contender *contender, const FamilyKey *row)
     double bound = row->start ? evaluate(&units, row->start).number : -INFINITY;
     for (char *value; (value = ladder->values[ladder->count]); ladder->count++) {
         bool marked = *value == '*';
-        if (marked) memmove(value, value + 1, strlen(value));
-        if (marked || number_of(value) <= bound) *start = (uint8_t)ladder->count;
+        if (marked)
+            memmove(value, value + 1, strlen(value));
+        if (marked || number_of(value) <= bound)
+            *start = (uint8_t)ladder->count;
         ladder->ordered = g_ascii_isdigit(*value);
     }
 }
@@ -126,13 +145,15 @@ static void add_pieces(Contender *contender)
     bool coded = contender->family->flags & FAMILY_CODED, stream = scale->span_s > 0;
     double bytes = 0;
     for (guint w = 0; w < contender->question->base->scenarios[0]->workloads->len; w++)
-        if (can_split(contender->question, w)) bytes = fmax(bytes, scale->workloads[w].bytes);
+        if (can_split(contender->question, w))
+            bytes = fmax(bytes, scale->workloads[w].bytes);
     guint steps = (bytes >= 8 * PIECE_LEAST) + (bytes >= 32 * PIECE_LEAST) + (bytes >= 128 * PIECE_LEAST);
-    if (!steps || !(coded || (scale->limited && bytes > DATAGRAM_MOST))) return;
+    if (!steps || !(coded || (scale->limited && bytes > DATAGRAM_MOST)))
+        return;
     /* In a stream, the publications themselves keep all links busy, so it needs fewer pieces. */
     ladder_add(contender, &(FamilyKey){ .key = "pieces", .values = lists[steps], .start = stream ? "8" : "32" });
-    ladder_add(contender, &(FamilyKey){ .key = "code", .values = "1, 1.125, 1.25, 1.5, 2",
-                                        .start = coded ? "1.5" : "1" });
+    ladder_add(contender,
+               &(FamilyKey){ .key = "code", .values = "1, 1.125, 1.25, 1.5, 2", .start = coded ? "1.5" : "1" });
 }
 
 void values_add_ladders(Contender *contender)
@@ -156,7 +177,8 @@ void values_add_ladders(Contender *contender)
 static double picked(const Contender *contender, const Picks *picks, const char *key)
 {
     for (guint i = 0; i < contender->ladder_count; i++)
-        if (strcmp(contender->ladders[i].key, key) == 0) return number_of(contender->ladders[i].values[picks->of[i]]);
+        if (strcmp(contender->ladders[i].key, key) == 0)
+            return number_of(contender->ladders[i].values[picks->of[i]]);
     return 1;
 }
 
@@ -164,10 +186,13 @@ static double picked(const Contender *contender, const Picks *picks, const char 
 static void key_set(Ini *keys, const Question *question, const char *path, const char *value)
 {
     const char *dot = strchr(path, '.');
-    if (!dot || strcmp(value, LEFT_OUT) == 0) return;
+    if (!dot || strcmp(value, LEFT_OUT) == 0)
+        return;
     g_autofree char *section = g_strndup(path, (size_t)(dot - path));
-    if (strcmp(section, "overlay") == 0 && question->overlay_stays) return;
-    if (!sections_find(question->common, section, NULL, dot + 1)) sections_set(keys, section, NULL, dot + 1, value);
+    if (strcmp(section, "overlay") == 0 && question->overlay_stays)
+        return;
+    if (!sections_find(question->common, section, NULL, dot + 1))
+        sections_set(keys, section, NULL, dot + 1, value);
 }
 
 /* Splits the large workloads.  Returns the size of the largest message, B. */
@@ -180,10 +205,12 @@ static double split_workloads(Ini *keys, const Contender *contender, double piec
         const WorkloadSize *size = &contender->scale->workloads[w];
         bool split = pieces > 1 && size->bytes >= pieces * PIECE_LEAST && can_split(contender->question, w);
         largest = fmax(largest, size->bytes / (split ? pieces : MAX(size->needed, 1)));
-        if (!split) continue;
+        if (!split)
+            continue;
         const char *name = ((const Part *)parts->pdata[w])->name;
         sections_set(keys, "workload", name, "packets", sent);
-        if (packets > pieces) sections_set(keys, "workload", name, "needed", needed);
+        if (packets > pieces)
+            sections_set(keys, "workload", name, "needed", needed);
     }
     return largest;
 }
@@ -198,7 +225,8 @@ Ini *values_keys(const Contender *contender, const Picks *picks, double *packets
     sections_set(keys, "protocol", NULL, "kind", contender->family->protocol->variant.name);
     for (guint i = 0; i < contender->ladder_count; i++) {
         const Ladder *ladder = &contender->ladders[i];
-        if (!applies(&knowns, ladder->when)) continue;
+        if (!applies(&knowns, ladder->when))
+            continue;
         Known value = evaluate(&knowns, ladder->values[picks->of[i]]);
         g_autofree char *text = value_text(&value);
         key_set(keys, question, ladder->key, text);
@@ -206,7 +234,8 @@ Ini *values_keys(const Contender *contender, const Picks *picks, double *packets
         knowns.list[knowns.count++] = value;
     }
     double largest = split_workloads(keys, contender, pieces, sent);
-    if (contender->scale->limited && largest > DATAGRAM_MOST) key_set(keys, question, "protocol.over", "connection");
+    if (contender->scale->limited && largest > DATAGRAM_MOST)
+        key_set(keys, question, "protocol.over", "connection");
     *packets = contender->scale->packets * sent;
     return keys;
 }

@@ -15,8 +15,8 @@
 typedef struct {
     Sensitivity *sensitivity;
     Runs *runs;
-    GArray *gaps;               /* array of Gap */
-    GArray *candidates;         /* array of Effect: those that are tested with new seeds */
+    GArray *gaps;       /* array of Gap */
+    GArray *candidates; /* array of Effect: those that are tested with new seeds */
     Screening verdicts[SENSITIVITY_TESTED];
 } Search;
 
@@ -32,7 +32,8 @@ static bool has_key(const GPtrArray *keys, const char *key)
 
 static void add_key(GPtrArray *keys, const char *key)
 {
-    if (!has_key(keys, key)) g_ptr_array_add(keys, (gpointer)key);
+    if (!has_key(keys, key))
+        g_ptr_array_add(keys, (gpointer)key);
 }
 
 /* ---- the cost ---- */
@@ -41,9 +42,10 @@ static bool is_expensive(const Sensitivity *sensitivity, const Variation *variat
 {
     for (uint32_t v = 0; !budget_forced && v < sensitivity->plan->variant_count; v++) {
         const Scenario *changed = variation->of[v].scenario;
-        if (changed && (burden_memory(changed, &(Burden){ 0 }) > (double)machine_process_memory() ||
-                        world_seconds(changed) >
-                        fmax(EXPENSIVE_S, EXPENSIVE_TIMES * world_seconds(written_of(sensitivity, v))))) return true;
+        if (changed &&
+            (burden_memory(changed, &(Burden){ 0 }) > (double)machine_process_memory() ||
+             world_seconds(changed) > fmax(EXPENSIVE_S, EXPENSIVE_TIMES * world_seconds(written_of(sensitivity, v)))))
+            return true;
     }
     return false;
 }
@@ -54,19 +56,22 @@ SensitivityCost sensitivity_cost(const Sensitivity *sensitivity)
     uint32_t count = sensitivity->plan->variant_count;
     g_autoptr(GPtrArray) keys = g_ptr_array_new();
     double each = 0, runs = 0, seconds = 0;
-    for (uint32_t v = 0; v < count; v++) each += world_seconds(written_of(sensitivity, v));
+    for (uint32_t v = 0; v < count; v++)
+        each += world_seconds(written_of(sensitivity, v));
     for (guint i = 0; i < list->len; i++) {
         const Variation *variation = list->pdata[i];
         bool expensive = is_expensive(sensitivity, variation);
         for (uint32_t v = 0; !expensive && v < count; v++) {
-            if (!variation->of[v].scenario) continue;
+            if (!variation->of[v].scenario)
+                continue;
             runs++;
             seconds += world_seconds(variation->of[v].scenario);
             add_key(keys, variation->key);
         }
     }
     double least = 1 + NEW_SEEDS_FEW, most = 1 + NEW_SEEDS_MOST * (1.0 + MIN(keys->len, SENSITIVITY_TESTED));
-    return (SensitivityCost){ keys->len, { runs + least * count, runs + most * count },
+    return (SensitivityCost){ keys->len,
+                              { runs + least * count, runs + most * count },
                               { seconds + least * each, seconds + most * each } };
 }
 
@@ -87,7 +92,8 @@ static bool is_given_up(const Sensitivity *sensitivity, const Variation *variati
 static bool applies(const Sensitivity *sensitivity, const Variation *variation)
 {
     bool any = false;
-    for (uint32_t v = 0; v < sensitivity->plan->variant_count; v++) any |= variation->of[v].scenario != NULL;
+    for (uint32_t v = 0; v < sensitivity->plan->variant_count; v++)
+        any |= variation->of[v].scenario != NULL;
     return any && !is_given_up(sensitivity, variation);
 }
 
@@ -96,7 +102,8 @@ static const char *problem_of(const Search *search, const Variation *variation)
 {
     for (uint32_t v = 0; v < search->sensitivity->plan->variant_count; v++) {
         const char *problem = runs_ask(search->runs, variation, v, 0)->problem;
-        if (problem) return problem;
+        if (problem)
+            return problem;
     }
     return NULL;
 }
@@ -109,7 +116,8 @@ static bool ask_first_runs(Search *search)
     for (guint i = 0; i < list->len; i++)
         for (uint32_t v = applies(sensitivity, list->pdata[i]) ? sensitivity->plan->variant_count : 0; v-- > 0;)
             done &= runs_ask(search->runs, list->pdata[i], v, 0) != NULL;
-    if (!search->gaps) search->gaps = effect_gaps(search->sensitivity, search->runs);
+    if (!search->gaps)
+        search->gaps = effect_gaps(search->sensitivity, search->runs);
     return done && search->gaps;
 }
 
@@ -141,8 +149,10 @@ static void add_promising(GArray *promising, const Effect *effect)
 {
     for (guint i = 0; i < promising->len; i++) {
         Effect *other = &g_array_index(promising, Effect, i);
-        if (strcmp(other->variation->key, effect->variation->key) != 0) continue;
-        if (by_importance(effect, other) < 0) *other = *effect;
+        if (strcmp(other->variation->key, effect->variation->key) != 0)
+            continue;
+        if (by_importance(effect, other) < 0)
+            *other = *effect;
         return;
     }
     g_array_append_val(promising, *effect);
@@ -168,14 +178,19 @@ static void screen(Search *search)
     g_autoptr(GArray) promising = g_array_new(FALSE, FALSE, sizeof(Effect));
     for (guint i = 0; i < list->len; i++) {
         Variation *variation = list->pdata[i];
-        if (!applies(sensitivity, variation)) continue;
+        if (!applies(sensitivity, variation))
+            continue;
         const char *problem = problem_of(search, variation);
         Effect effect = { .variation = variation };
         Screening found = problem ? SCREEN_NOTHING : effect_screen(sensitivity, search->runs, search->gaps, &effect);
-        if (problem) give_up(sensitivity, variation, problem);
-        else add_key(sensitivity->tried, variation->key);
-        if (found == SCREEN_PROPORTIONAL) add_key(sensitivity->proportional, variation->key);
-        if (found == SCREEN_PROMISING) add_promising(promising, &effect);
+        if (problem)
+            give_up(sensitivity, variation, problem);
+        else
+            add_key(sensitivity->tried, variation->key);
+        if (found == SCREEN_PROPORTIONAL)
+            add_key(sensitivity->proportional, variation->key);
+        if (found == SCREEN_PROMISING)
+            add_promising(promising, &effect);
     }
     choose(search, promising);
 }
@@ -194,7 +209,8 @@ static bool confirm(Search *search)
 static void remove_key(GPtrArray *keys, const char *key)
 {
     guint index;
-    if (g_ptr_array_find_with_equal_func(keys, key, g_str_equal, &index)) g_ptr_array_remove_index(keys, index);
+    if (g_ptr_array_find_with_equal_func(keys, key, g_str_equal, &index))
+        g_ptr_array_remove_index(keys, index);
 }
 
 static void conclude(Search *search)
@@ -219,26 +235,33 @@ static void conclude(Search *search)
     g_autoptr(GPtrArray) named = g_ptr_array_copy(sensitivity->tried, NULL, NULL);
     for (guint i = 0; i < sensitivity->variations->list->len; i++) {
         Variation *variation = sensitivity->variations->list->pdata[i];
-        if (!variation->obstacle || is_given_up(sensitivity, variation)) continue;
-        if (has_key(named, variation->key) && !applies(sensitivity, variation)) continue;
+        if (!variation->obstacle || is_given_up(sensitivity, variation))
+            continue;
+        if (has_key(named, variation->key) && !applies(sensitivity, variation))
+            continue;
         g_ptr_array_add(named, variation->key);
         g_ptr_array_add(sensitivity->left_out, variation);
     }
 }
 
-static bool measure(Search *search) { return effect_measure(search->sensitivity, search->runs); }
+static bool measure(Search *search)
+{
+    return effect_measure(search->sensitivity, search->runs);
+}
 
 /* Repeats a step until all runs that it needs are done. */
 static bool settle(Search *search, bool (*step)(Search *), GError **error)
 {
     while (!step(search))
-        if (!runs_work(search->runs, error)) return false;
+        if (!runs_work(search->runs, error))
+            return false;
     const Plan *plan = search->sensitivity->plan;
     const char *problem = problem_of(search, NULL);
     g_autofree char *text = problem ? error_text(problem) : NULL;
-    return !problem || error_set(error, SIM_ERROR_RESULT, "%s: a run with a new seed failed: %s; to see it, use "
-                                 "`run` with --set scenario.first-replication=%u --replications %d", plan->path, text,
-                                 plan->first_replication + NEW_SEEDS_FROM, NEW_SEEDS_MOST);
+    return !problem || error_set(error, SIM_ERROR_RESULT,
+                                 "%s: a run with a new seed failed: %s; to see it, use "
+                                 "`run` with --set scenario.first-replication=%u --replications %d",
+                                 plan->path, text, plan->first_replication + NEW_SEEDS_FROM, NEW_SEEDS_MOST);
 }
 
 static void begin(Sensitivity *sensitivity)
@@ -266,11 +289,14 @@ bool sensitivity_search(const Experiment *experiment, Sensitivity *sensitivity, 
     Search search = { .sensitivity = sensitivity, .runs = runs, .candidates = candidates };
     bool done = runs && settle(&search, ask_first_runs, error);
     g_autoptr(GArray) gaps = search.gaps;
-    if (!done) return false;
+    if (!done)
+        return false;
     screen(&search);
-    if (!settle(&search, confirm, error)) return false;
+    if (!settle(&search, confirm, error))
+        return false;
     conclude(&search);
-    if (!settle(&search, measure, error)) return false;
+    if (!settle(&search, measure, error))
+        return false;
     sensitivity->ranked = gaps->len > 0;
     sensitivity->runs = runs_count(runs);
     return true;

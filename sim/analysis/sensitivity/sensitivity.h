@@ -7,7 +7,7 @@
 #pragma once
 #include "analysis/sensitivity/sensitivity_runs.h"
 
-enum { SENSITIVITY_TESTED = 8 };        /* the most keys that are tested with new seeds */
+enum { SENSITIVITY_TESTED = 8 }; /* the most keys that are tested with new seeds */
 
 typedef enum { ORDER_REVERSED, ORDER_ERASED, ORDER_KEPT } OrderChange;
 
@@ -15,51 +15,54 @@ typedef enum { ORDER_REVERSED, ORDER_ERASED, ORDER_KEPT } OrderChange;
 typedef struct {
     uint32_t lower, higher;
     OrderChange order;
-    bool clear;                 /* shown also with the correction for all pairs; else it can only be reversed */
+    bool clear; /* shown also with the correction for all pairs; else it can only be reversed */
 } Gap;
 
 /* The mean of a metric in one variant; NaN if most runs have no value. */
 typedef struct {
     uint32_t variant;
     double before, after;
-    uint32_t runs, lacking;     /* number of changed runs, and of those without a value */
+    uint32_t runs, lacking; /* number of changed runs, and of those without a value */
 } Shift;
 
 /* What a variation does. */
 typedef struct {
     const Variation *variation;
-    guint metric;               /* index in Sensitivity.metrics of the metric that moves most, */
-    uint32_t variant;           /* and in which variant */
-    double size;                /* in units of the least effect that counts */
+    guint metric;     /* index in Sensitivity.metrics of the metric that moves most, */
+    uint32_t variant; /* and in which variant */
+    double size;      /* in units of the least effect that counts */
     int sign;
-    OrderChange order;          /* the strongest of `gaps`; after the screening, only a suspicion */
-    uint32_t seeds;             /* number of pairs of runs */
-    GArray *gaps;               /* array of Gap: those that are reversed or erased */
-    GArray *shifts;             /* array of Shift: first `variant`, then others that move or are in `gaps` */
+    OrderChange order; /* the strongest of `gaps`; after the screening, only a suspicion */
+    uint32_t seeds;    /* number of pairs of runs */
+    GArray *gaps;      /* array of Gap: those that are reversed or erased */
+    GArray *shifts;    /* array of Shift: first `variant`, then others that move or are in `gaps` */
 } Effect;
 
 typedef struct {
     const Plan *plan;
     uint32_t point;
-    char **metrics;             /* the metric of the answer; then delivery_ratio, if that is another one */
-    char *next;                 /* the next metric of the answer, which is not watched; or NULL */
+    char **metrics; /* the metric of the answer; then delivery_ratio, if that is another one */
+    char *next;     /* the next metric of the answer, which is not watched; or NULL */
     Variations *variations;
 
     /* sensitivity_search() sets these members. */
-    double *present;            /* the first metric of each variant as written */
-    bool ranked;                /* at least two variants differ */
-    GArray *found;              /* array of Effect, the most important first */
-    GPtrArray *tried;           /* array of const char *: the keys that were changed */
-    GPtrArray *proportional;    /* of these, written quantities that act at most in proportion */
-    GPtrArray *untested;        /* and those that passed the screening, but were not among the most promising */
-    GPtrArray *left_out;        /* array of const Variation *: those that only some variants allow, and one for each
+    double *present;         /* the first metric of each variant as written */
+    bool ranked;             /* at least two variants differ */
+    GArray *found;           /* array of Effect, the most important first */
+    GPtrArray *tried;        /* array of const char *: the keys that were changed */
+    GPtrArray *proportional; /* of these, written quantities that act at most in proportion */
+    GPtrArray *untested;     /* and those that passed the screening, but were not among the most promising */
+    GPtrArray *left_out;     /* array of const Variation *: those that only some variants allow, and one for each
                                  * key that could not be changed */
-    GPtrArray *failed;          /* array of const Variation *: a run failed, or would have been too expensive */
+    GPtrArray *failed;       /* array of const Variation *: a run failed, or would have been too expensive */
     uint64_t runs;
 } Sensitivity;
 
 /* The least and the most runs that a search needs, and their estimated time on one core. */
-typedef struct { guint keys; double runs[2], seconds[2]; } SensitivityCost;
+typedef struct {
+    guint keys;
+    double runs[2], seconds[2];
+} SensitivityCost;
 SensitivityCost sensitivity_cost(const Sensitivity *sensitivity);
 
 /* Does the search.  Returns false and sets *error if a run of the unchanged scenario fails, or after Ctrl-C. */
@@ -68,7 +71,10 @@ bool sensitivity_search(const Experiment *experiment, Sensitivity *sensitivity, 
 void sensitivity_clear(Sensitivity *sensitivity);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Sensitivity, sensitivity_clear)
 
-static inline const Varied *effect_varied(const Effect *effect) { return &effect->variation->of[effect->variant]; }
+static inline const Varied *effect_varied(const Effect *effect)
+{
+    return &effect->variation->of[effect->variant];
+}
 
 /* ---- sensitivity_effect.c: the rules for one variation ---- */
 
@@ -82,8 +88,7 @@ Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray
 
 /* Tests a promising effect with new seeds, and sets *verdict.  Returns false if runs are missing; call it again when
  * they are done. */
-bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect,
-                    Screening *verdict);
+bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect, Screening *verdict);
 void effect_clear(Effect *effect);
 
 /* Sets sensitivity->present and the Shifts of all found effects from the same seeds, so that a variant has one value as

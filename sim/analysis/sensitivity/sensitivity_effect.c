@@ -9,37 +9,46 @@
 /* The least effect that counts is one step. */
 #define STEP_SHARE 0.02
 #define STEP_FACTOR 1.1
-#define FACTOR_MOST 100.0       /* also that of a value against none, such as a time that never comes */
-#define GAP_LEAST 0.25          /* steps between two variants that have an order */
+#define FACTOR_MOST 100.0 /* also that of a value against none, such as a time that never comes */
+#define GAP_LEAST 0.25    /* steps between two variants that have an order */
 
-#define RISK 0.05               /* that any of the reported effects is chance */
-#define LOOKS 2                 /* the runs are judged after NEW_SEEDS_FEW and after NEW_SEEDS_MOST */
-#define HOPELESS 0.2            /* with a larger p-value, more seeds are not tried */
+#define RISK 0.05    /* that any of the reported effects is chance */
+#define LOOKS 2      /* the runs are judged after NEW_SEEDS_FEW and after NEW_SEEDS_MOST */
+#define HOPELESS 0.2 /* with a larger p-value, more seeds are not tried */
 
 /* ---- differences ---- */
 
 static double steps(bool share, double old, double new)
 {
-    if (share) return isnan(old - new) ? 0 : (new - old) / STEP_SHARE;
+    if (share)
+        return isnan(old - new) ? 0 : (new - old) / STEP_SHARE;
     double most = log(FACTOR_MOST) / log(STEP_FACTOR);
-    if (!isfinite(old) || !isfinite(new)) return most * (!isfinite(new) - !isfinite(old));
-    if (old == new) return 0;
-    double rest = 1 - fabs(new - old) / fmax(fabs(old), fabs(new));     /* the smaller divided by the larger */
+    if (!isfinite(old) || !isfinite(new))
+        return most * (!isfinite(new) - !isfinite(old));
+    if (old == new)
+        return 0;
+    double rest = 1 - fabs(new - old) / fmax(fabs(old), fabs(new)); /* the smaller divided by the larger */
     return copysign(rest > 1 / FACTOR_MOST ? -log(rest) / log(STEP_FACTOR) : most, new - old);
 }
 
 /* The steps between the runs with equal seeds. */
-typedef struct { double of[NEW_SEEDS_MOST]; uint32_t count; } Steps;
+typedef struct {
+    double of[NEW_SEEDS_MOST];
+    uint32_t count;
+} Steps;
 
 static Steps steps_between(bool share, const double *old, const double *new, uint32_t count)
 {
     Steps all = { .count = count };
-    for (uint32_t i = 0; i < count; i++) all.of[i] = steps(share, old[i], new[i]);
+    for (uint32_t i = 0; i < count; i++)
+        all.of[i] = steps(share, old[i], new[i]);
     return all;
 }
 
 /* The mean of a - b, and the one-sided p-value of Student's test for its sign. */
-typedef struct { double mean, p; } Test;
+typedef struct {
+    double mean, p;
+} Test;
 
 static Test test_of(const Steps *a, const Steps *b)
 {
@@ -52,8 +61,10 @@ static double mean_of(const double *values, uint32_t count, uint32_t *lacking)
     double sum = 0;
     uint32_t known = 0;
     for (uint32_t i = 0; i < count; i++)
-        if (isfinite(values[i])) sum += values[i], known++;
-    if (lacking) *lacking = count - known;
+        if (isfinite(values[i]))
+            sum += values[i], known++;
+    if (lacking)
+        *lacking = count - known;
     return 2 * known >= count ? sum / known : NAN;
 }
 
@@ -84,12 +95,15 @@ GArray *effect_gaps(const Sensitivity *sensitivity, Runs *runs)
             Gap gap = { i / count, i % count, ORDER_KEPT, false };
             Steps all = gap_steps(share, runs, NULL, gap, seeds);
             Test test = test_of(&all, NULL);
-            if (test.mean < GAP_LEAST) continue;
+            if (test.mean < GAP_LEAST)
+                continue;
             gap.clear = test.p * count * (count - 1) < RISK / LOOKS;
             open |= !gap.clear;
-            if (test.p < RISK / 2) g_array_append_val(gaps, gap);
+            if (test.p < RISK / 2)
+                g_array_append_val(gaps, gap);
         }
-        if (!open || seeds == NEW_SEEDS_MOST) return g_steal_pointer(&gaps);
+        if (!open || seeds == NEW_SEEDS_MOST)
+            return g_steal_pointer(&gaps);
     }
     return NULL;
 }
@@ -99,15 +113,17 @@ GArray *effect_gaps(const Sensitivity *sensitivity, Runs *runs)
 /* True for a written quantity that moves a metric at most in proportion, as in "twice the latency, twice as late". */
 static bool is_proportional(const Variation *variation, uint32_t variant, bool share, double old, double new)
 {
-    if (!variation->factor || !variation->of[variant].written || isnan(old - new)) return false;
-    if (share) return fabs(new - old) <= 1.2 * fmin(old, 1 - old);
+    if (!variation->factor || !variation->of[variant].written || isnan(old - new))
+        return false;
+    if (share)
+        return fabs(new - old) <= 1.2 * fmin(old, 1 - old);
     return fmax(fabs(old), fabs(new)) <= 2.2 * fmin(fabs(old), fabs(new));
 }
 
 static OrderChange order_of(Gap gap, double old, double new)
 {
     double least = fmin(1, fmax(old, GAP_LEAST) / 2);
-    return new <= -least ? ORDER_REVERSED : new < least && gap.clear ? ORDER_ERASED : ORDER_KEPT;
+    return new <= -least ? ORDER_REVERSED : new < least &&gap.clear ? ORDER_ERASED : ORDER_KEPT;
 }
 
 /* If one of two variants refuses a change that concerns both, their runs are not those of one scenario. */
@@ -121,7 +137,8 @@ static void suspect(bool share, Runs *runs, const Variation *variation, const GA
 {
     for (guint i = 0; i < gaps->len; i++) {
         Gap gap = g_array_index(gaps, Gap, i);
-        if (!can_compare(variation, gap)) continue;
+        if (!can_compare(variation, gap))
+            continue;
         double new = steps(share, runs_ask(runs, variation, gap.lower, 0)->screened[0],
                            runs_ask(runs, variation, gap.higher, 0)->screened[0]);
         Steps old = gap_steps(share, runs, NULL, gap, NEW_SEEDS_FEW);
@@ -135,7 +152,8 @@ static void suspect(bool share, Runs *runs, const Variation *variation, const GA
 static double spread_of(bool share, const double *values)
 {
     double mean = mean_of(values, NEW_SEEDS_FEW, NULL), around[NEW_SEEDS_FEW];
-    for (uint32_t i = 0; i < NEW_SEEDS_FEW; i++) around[i] = steps(share, mean, values[i]);
+    for (uint32_t i = 0; i < NEW_SEEDS_FEW; i++)
+        around[i] = steps(share, mean, values[i]);
     return sqrt(statistics_mean(around, NEW_SEEDS_FEW, 1 - RISK).variance);
 }
 
@@ -150,7 +168,8 @@ Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray
     const Variation *variation = effect->variation;
     uint32_t count = sensitivity->plan->variant_count;
     g_autofree OrderChange *orders = g_new(OrderChange, count);
-    for (uint32_t v = 0; v < count; v++) orders[v] = ORDER_KEPT;
+    for (uint32_t v = 0; v < count; v++)
+        orders[v] = ORDER_KEPT;
     suspect(measure_is_share(sensitivity->metrics[0]), runs, variation, gaps, orders);
     Screening found = SCREEN_NOTHING;
     for (uint32_t v = 0; v < count; v++) {
@@ -159,9 +178,17 @@ Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray
         for (guint m = 0; sensitivity->metrics[m] && !expects_nothing(sensitivity, old, new); m++) {
             bool share = measure_is_share(sensitivity->metrics[m]);
             double moved = steps(share, old->screened[m], new->screened[m]);
-            Effect own = { variation, m, v, fabs(moved) / fmax(1, spread_of(share, old->confirmed[m])),
-                           moved > 0 ? 1 : -1, m ? ORDER_KEPT : orders[v], 0, NULL, NULL };
-            if (own.size < 1) continue;
+            Effect own = { variation,
+                           m,
+                           v,
+                           fabs(moved) / fmax(1, spread_of(share, old->confirmed[m])),
+                           moved > 0 ? 1 : -1,
+                           m ? ORDER_KEPT : orders[v],
+                           0,
+                           NULL,
+                           NULL };
+            if (own.size < 1)
+                continue;
             if (own.order == ORDER_KEPT && is_proportional(variation, v, share, old->screened[m], new->screened[m]))
                 found = MAX(found, SCREEN_PROPORTIONAL);
             else if (found < SCREEN_PROMISING || own.order < effect->order ||
@@ -199,15 +226,19 @@ static bool judge_order(bool share, Runs *runs, const GArray *gaps, Effect *effe
     effect->order = ORDER_KEPT;
     for (guint i = 0; i < gaps->len; i++) {
         Gap gap = g_array_index(gaps, Gap, i);
-        if (!can_compare(effect->variation, gap)) continue;
+        if (!can_compare(effect->variation, gap))
+            continue;
         Steps old = gap_steps(share, runs, NULL, gap, effect->seeds);
         Steps new = gap_steps(share, runs, effect->variation, gap, effect->seeds);
         Test now = test_of(&new, NULL), shrunk = test_of(&old, &new);
         OrderChange seen = order_of(gap, now.mean + shrunk.mean, now.mean);
-        if (seen == ORDER_REVERSED && now.p < risk) gap.order = ORDER_REVERSED;
-        else if (seen != ORDER_KEPT && gap.clear && shrunk.mean > 0 && shrunk.p < risk) gap.order = ORDER_ERASED;
+        if (seen == ORDER_REVERSED && now.p < risk)
+            gap.order = ORDER_REVERSED;
+        else if (seen != ORDER_KEPT && gap.clear && shrunk.mean > 0 && shrunk.p < risk)
+            gap.order = ORDER_ERASED;
         decided &= gap.order == seen;
-        if (gap.order != ORDER_KEPT) g_array_append_val(effect->gaps, gap);
+        if (gap.order != ORDER_KEPT)
+            g_array_append_val(effect->gaps, gap);
         effect->order = MIN(effect->order, gap.order);
     }
     return decided;
@@ -233,25 +264,29 @@ void effect_clear(Effect *effect)
     g_clear_pointer(&effect->shifts, g_array_unref);
 }
 
-bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect,
-                    Screening *verdict)
+bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect, Screening *verdict)
 {
     for (effect->seeds = NEW_SEEDS_FEW;; effect->seeds = NEW_SEEDS_MOST) {
         bool last = effect->seeds == NEW_SEEDS_MOST;
         const ChangedRuns *old = runs_ask(runs, NULL, effect->variant, effect->seeds);
-        if (!runs_ask(runs, effect->variation, effect->variant, effect->seeds) || !old) return false;
+        if (!runs_ask(runs, effect->variation, effect->variant, effect->seeds) || !old)
+            return false;
         Shift shift;
         Test test = effect_test(sensitivity, runs, effect, effect->variant, &shift);
         bool shown = test.p < RISK / LOOKS / SENSITIVITY_TESTED;
         *verdict = SCREEN_NOTHING;
-        if (effect->sign * test.mean < 1 || test.p > HOPELESS || (last && !shown)) return true;
-        if (!shown) continue;
-        if (!ask_all(sensitivity, runs, effect->variation, effect->seeds)) return false;
+        if (effect->sign * test.mean < 1 || test.p > HOPELESS || (last && !shown))
+            return true;
+        if (!shown)
+            continue;
+        if (!ask_all(sensitivity, runs, effect->variation, effect->seeds))
+            return false;
         effect_clear(effect);
         effect->size = fabs(test.mean);
         effect->gaps = g_array_new(FALSE, FALSE, sizeof(Gap));
         effect->shifts = g_array_append_val(g_array_new(FALSE, FALSE, sizeof(Shift)), shift);
-        if (!judge_order(measure_is_share(sensitivity->metrics[0]), runs, gaps, effect) && !last) continue;
+        if (!judge_order(measure_is_share(sensitivity->metrics[0]), runs, gaps, effect) && !last)
+            continue;
         add_other_shifts(sensitivity, runs, effect);
         bool plain = effect->order == ORDER_KEPT && !shift.lacking &&
                      is_proportional(effect->variation, effect->variant,
@@ -266,7 +301,8 @@ bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *ga
 static Shift *effect_shift(const Effect *effect, uint32_t variant)
 {
     for (guint i = 0; i < effect->shifts->len; i++)
-        if (g_array_index(effect->shifts, Shift, i).variant == variant) return &g_array_index(effect->shifts, Shift, i);
+        if (g_array_index(effect->shifts, Shift, i).variant == variant)
+            return &g_array_index(effect->shifts, Shift, i);
     return NULL;
 }
 
@@ -275,7 +311,8 @@ static uint32_t seeds_of(const Sensitivity *sensitivity, Runs *runs, uint32_t va
 {
     for (guint i = 0; i < sensitivity->found->len; i++) {
         const Effect *effect = &g_array_index(sensitivity->found, Effect, i);
-        if (effect->seeds == NEW_SEEDS_MOST && effect_shift(effect, variant)) return NEW_SEEDS_MOST;
+        if (effect->seeds == NEW_SEEDS_MOST && effect_shift(effect, variant))
+            return NEW_SEEDS_MOST;
     }
     const ChangedRuns *old = runs_ask(runs, NULL, variant, NEW_SEEDS_FEW);
     bool share = measure_is_share(sensitivity->metrics[0]);
@@ -288,13 +325,15 @@ bool effect_measure(Sensitivity *sensitivity, Runs *runs)
     for (uint32_t v = 0; v < sensitivity->plan->variant_count; v++) {
         uint32_t seeds = seeds_of(sensitivity, runs, v);
         const ChangedRuns *old = runs_ask(runs, NULL, v, seeds);
-        if (old) sensitivity->present[v] = mean_of(old->confirmed[0], seeds, NULL);
+        if (old)
+            sensitivity->present[v] = mean_of(old->confirmed[0], seeds, NULL);
         done &= old != NULL;
         for (guint i = 0; i < sensitivity->found->len; i++) {
             const Effect *effect = &g_array_index(sensitivity->found, Effect, i);
             Shift *shift = effect_shift(effect, v);
             const ChangedRuns *new = shift ? runs_ask(runs, effect->variation, v, seeds) : NULL;
-            if (old && new) *shift = shift_of(v, old->confirmed[effect->metric], new->confirmed[effect->metric], seeds);
+            if (old && new)
+                *shift = shift_of(v, old->confirmed[effect->metric], new->confirmed[effect->metric], seeds);
             done &= new || !shift;
         }
     }

@@ -9,14 +9,14 @@
 #include "report/query.h"
 #include "analysis/sensitivity/sensitivity.h"
 
-#define SIZE (PLOT_FONT * CANVAS_MM)    /* of the letters, px */
-#define LINE 14.0                       /* distance between rows, px */
+#define SIZE (PLOT_FONT * CANVAS_MM) /* of the letters, px */
+#define LINE 14.0                    /* distance between rows, px */
 #define SPACE 6.0
 #define INK "#1f2429"
 #define SOFT "#59626d"
 #define RULE "#dde1e5"
 
-enum { ARROWS_MOST = 8, ROWS_MOST = 100 };      /* in one group, and in all */
+enum { ARROWS_MOST = 8, ROWS_MOST = 100 }; /* in one group, and in all */
 
 /* One variant in a group of rows.  The group 0 is the scenario as written. */
 typedef struct {
@@ -41,10 +41,10 @@ static const char rows_sql[] =
 typedef struct {
     Samples *samples;
     Canvas *canvas;
-    GArray *rows;               /* array of Row */
-    guint omitted;              /* number of rows that are not drawn */
-    double width, left, right;  /* of the drawing, and the ends of the axes, px */
-    double y;                   /* top of the next row */
+    GArray *rows;              /* array of Row */
+    guint omitted;             /* number of rows that are not drawn */
+    double width, left, right; /* of the drawing, and the ends of the axes, px */
+    double y;                  /* top of the next row */
 } Chart;
 
 static void row_clear(gpointer data)
@@ -62,15 +62,23 @@ static void read_rows(Chart *chart)
     while (query_next(chart->samples, row)) {
         bool fits = sqlite3_column_int(row, 7) < ARROWS_MOST && chart->rows->len < ROWS_MOST;
         chart->omitted += !fits;
-        if (!fits) continue;
-        Row read = { sqlite3_column_int(row, 0), font_printable(query_text(row, 1)), font_printable(query_text(row, 2)),
-                     font_printable(query_text(row, 3)), font_printable(query_text(row, 4)), query_number(row, 5),
+        if (!fits)
+            continue;
+        Row read = { sqlite3_column_int(row, 0),
+                     font_printable(query_text(row, 1)),
+                     font_printable(query_text(row, 2)),
+                     font_printable(query_text(row, 3)),
+                     font_printable(query_text(row, 4)),
+                     query_number(row, 5),
                      query_number(row, 6) };
         g_array_append_val(chart->rows, read);
     }
 }
 
-static const Row *row_at(const Chart *chart, guint i) { return &g_array_index(chart->rows, Row, i); }
+static const Row *row_at(const Chart *chart, guint i)
+{
+    return &g_array_index(chart->rows, Row, i);
+}
 
 static void write_text(const Chart *chart, double x, const CanvasFont *font, double room, const char *text)
 {
@@ -92,7 +100,8 @@ static PlotAxis axis_for(const Chart *chart, const char *metric)
     g_autoptr(PlotSheet) unused = plot_sheet_new("canvas.gp", 0, 0, "");
     if (axis.is_share && extent.least > 60 && extent.most <= 100)
         axis_span(&axis, 10 * ceil(extent.least / 10 - 1), 100, false, &extent, unused, chart->samples);
-    else axis_fit(&axis, &extent, extent.most > 20 * extent.least, unused, chart->samples);
+    else
+        axis_fit(&axis, &extent, extent.most > 20 * extent.least, unused, chart->samples);
     return axis;
 }
 
@@ -128,7 +137,8 @@ static char *value_words(const Row *row)
 static const char *label_of(const Chart *chart, const Row *row)
 {
     int variant = samples_find(chart->samples->variants, row->variant);
-    if (chart->samples->variants->len < 2) return "";
+    if (chart->samples->variants->len < 2)
+        return "";
     return variant < 0 ? row->variant : samples_label(chart->samples, (guint)variant);
 }
 
@@ -141,9 +151,11 @@ static void draw_arrow(const Chart *chart, const PlotAxis *axis, const Row *row,
     double head = copysign(fmin(7, fabs(to - from)), to - from);
     bool beyond = isnan(row->after - row->before);
     canvas_layer(chart->canvas, &(CanvasLook){ .stroke = colour, .width = 1.8, .dashed = beyond });
-    if (to != from) canvas_line(chart->canvas, from, y, to - head, y);
+    if (to != from)
+        canvas_line(chart->canvas, from, y, to - head, y);
     canvas_layer(chart->canvas, &(CanvasLook){ .fill = colour });
-    if (!isnan(row->before)) canvas_disc(chart->canvas, from, y, 2.6);
+    if (!isnan(row->before))
+        canvas_disc(chart->canvas, from, y, 2.6);
     if (fabs(to - from) > 1)
         canvas_shape(chart->canvas, (double[]){ to, y, to - head, y - 3.6, to - head, y + 3.6 }, 3);
 }
@@ -160,7 +172,8 @@ static void draw_row(Chart *chart, const PlotAxis *axis, const GArray *ticks, co
     draw_arrow(chart, axis, row, g_intern_string(paint.line));
     g_autofree char *name = font_printable(label_of(chart, row)), *words = value_words(row);
     CanvasFont font = { .size = SIZE, .colour = g_intern_string(paint.name), .anchor = CANVAS_RIGHT };
-    if (*name) write_text(chart, chart->left - 2 * SPACE, &font, chart->left - 2 * SPACE, name);
+    if (*name)
+        write_text(chart, chart->left - 2 * SPACE, &font, chart->left - 2 * SPACE, name);
     write_text(chart, chart->width - 2, &(CanvasFont){ .size = SIZE, .colour = INK, .anchor = CANVAS_RIGHT },
                chart->width - chart->right, words);
     chart->y += LINE;
@@ -169,13 +182,15 @@ static void draw_row(Chart *chart, const PlotAxis *axis, const GArray *ticks, co
 static void draw_title(Chart *chart, const Row *row)
 {
     const char *order = strcmp(row->order, "reversed") == 0 ? "reverses the order"
-                      : strcmp(row->order, "erased") == 0 ? "erases a difference" : "";
+                        : strcmp(row->order, "erased") == 0 ? "erases a difference"
+                                                            : "";
     chart->y += SPACE / 2;
     write_text(chart, 2, &(CanvasFont){ .size = SIZE, .colour = INK },
                chart->width - font_width(order, SIZE, true) - SPACE, row->title);
     if (*order)
-        write_text(chart, chart->width - 2, &(CanvasFont){ .size = SIZE, .colour = INK, .bold = true,
-                                                           .anchor = CANVAS_RIGHT }, chart->width, order);
+        write_text(chart, chart->width - 2,
+                   &(CanvasFont){ .size = SIZE, .colour = INK, .bold = true, .anchor = CANVAS_RIGHT }, chart->width,
+                   order);
     chart->y += LINE;
 }
 
@@ -185,8 +200,10 @@ static void draw_metric(Chart *chart, const char *metric)
     g_autoptr(GArray) ticks = axis_ticks(&axis, (chart->right - chart->left) / CANVAS_MM, true);
     for (guint i = 0; i < chart->rows->len; i++) {
         const Row *row = row_at(chart, i);
-        if (strcmp(row->metric, metric) != 0) continue;
-        if (!i || row[-1].group != row->group) draw_title(chart, row);
+        if (strcmp(row->metric, metric) != 0)
+            continue;
+        if (!i || row[-1].group != row->group)
+            draw_title(chart, row);
         draw_row(chart, &axis, ticks, row);
     }
     draw_axis(chart, &axis, ticks);
@@ -203,16 +220,23 @@ static void draw_note(Chart *chart, const char *text)
 
 static void draw_notes(Chart *chart)
 {
-    g_autoptr(sqlite3_stmt) row = query_new(chart->samples, "SELECT json_extract(value, '$.point_label') FROM meta "
-                                            "WHERE key = ?", "s", SENSITIVITY_META);
+    g_autoptr(sqlite3_stmt) row = query_new(chart->samples,
+                                            "SELECT json_extract(value, '$.point_label') FROM meta "
+                                            "WHERE key = ?",
+                                            "s", SENSITIVITY_META);
     g_autofree char *point = font_printable(query_next(chart->samples, row) ? query_text(row, 0) : "");
     g_autoptr(GString) text = g_string_new(NULL);
     bool unwritten = false;
-    for (guint i = 0; i < chart->rows->len; i++) unwritten |= *row_at(chart, i)->title == '*';
-    if (*point) g_string_append_printf(text, "With %s.  ", point);
-    if (!row_at(chart, chart->rows->len - 1)->group) g_string_append(text, "Keys that decide: none found.  ");
-    if (chart->omitted) g_string_append_printf(text, "%u rows of further variants are not shown.  ", chart->omitted);
-    if (unwritten) g_string_append(text, "* not written in the scenario.");
+    for (guint i = 0; i < chart->rows->len; i++)
+        unwritten |= *row_at(chart, i)->title == '*';
+    if (*point)
+        g_string_append_printf(text, "With %s.  ", point);
+    if (!row_at(chart, chart->rows->len - 1)->group)
+        g_string_append(text, "Keys that decide: none found.  ");
+    if (chart->omitted)
+        g_string_append_printf(text, "%u rows of further variants are not shown.  ", chart->omitted);
+    if (unwritten)
+        g_string_append(text, "* not written in the scenario.");
     draw_note(chart, g_strchomp(text->str));
 }
 
@@ -231,21 +255,25 @@ PlotSheet *plot_sensitivity(Samples *samples, const PlotAsk *ask)
         g_autofree char *value = value_words(row_at(&chart, i));
         names = fmax(names, font_width(label_of(&chart, row_at(&chart, i)), SIZE, false));
         words = fmax(words, font_width(value, SIZE, false));
-        if (strcmp(row_at(&chart, i)->metric, first) != 0) second = row_at(&chart, i)->metric;
+        if (strcmp(row_at(&chart, i)->metric, first) != 0)
+            second = row_at(&chart, i)->metric;
     }
     chart.left = fmin(names, 0.25 * width) + 3 * SPACE;
     chart.right = width - fmin(words, 0.4 * width) - 3 * SPACE;
     canvas_paper(canvas, paper, 0);
     draw_metric(&chart, first);
-    if (second) draw_metric(&chart, second);
+    if (second)
+        draw_metric(&chart, second);
     draw_notes(&chart);
-    return plot_caption_sheet(canvas, samples, ask, "The keys that decide the answer, changed one at a time. Dot: as "
-                              "written; arrow: after the change. Means of 5 or 20 runs with new seeds.", width,
-                              chart.y + 2);
+    return plot_caption_sheet(canvas, samples, ask,
+                              "The keys that decide the answer, changed one at a time. Dot: as "
+                              "written; arrow: after the change. Means of 5 or 20 runs with new seeds.",
+                              width, chart.y + 2);
 }
 
 void plot_choice_sensitivity(GPtrArray *requests, Samples *samples)
 {
     g_autofree char *stored = database_meta(samples->db, SENSITIVITY_META);
-    if (stored) plot_choice_add(requests, "sensitivity", plot_sensitivity, "", "");
+    if (stored)
+        plot_choice_add(requests, "sensitivity", plot_sensitivity, "", "");
 }

@@ -10,20 +10,23 @@ typedef struct {
     const Variation *variation; /* NULL: as written */
     uint32_t variant;
     const Scenario *scenario;
-    uint32_t asked, missing;    /* numbers of runs */
+    uint32_t asked, missing; /* numbers of runs */
 } Series;
 
 /* Run number 0 of a series screens; the others confirm. */
-typedef struct { Series *series; uint32_t number; } Order;
+typedef struct {
+    Series *series;
+    uint32_t number;
+} Order;
 
 struct Runs {
     const Plan *plan;
     uint32_t point;
     const char *const *metrics;
     Trials *trials;
-    GHashTable *series;         /* maps a Scenario to its Series */
-    GArray *written, *changed;  /* arrays of Order: the missing runs without and with a variation */
-    RunBudget *budgets;         /* for each variant: that of its changed runs */
+    GHashTable *series;        /* maps a Scenario to its Series */
+    GArray *written, *changed; /* arrays of Order: the missing runs without and with a variation */
+    RunBudget *budgets;        /* for each variant: that of its changed runs */
 };
 
 static void series_free(gpointer series)
@@ -35,9 +38,12 @@ static void series_free(gpointer series)
 Runs *runs_open(const Experiment *experiment, uint32_t point, const char *const *watched, GError **error)
 {
     unsigned workers;
-    if (!experiment_workers(experiment, &workers, error)) return NULL;
+    if (!experiment_workers(experiment, &workers, error))
+        return NULL;
     g_autoptr(Runs) runs = g_new(Runs, 1);
-    *runs = (Runs){ .plan = experiment->plan, .point = point, .metrics = watched,
+    *runs = (Runs){ .plan = experiment->plan,
+                    .point = point,
+                    .metrics = watched,
                     .trials = trials_new(workers, experiment->progress),
                     .series = g_hash_table_new_full(NULL, NULL, NULL, series_free),
                     .written = g_array_new(FALSE, FALSE, sizeof(Order)),
@@ -58,7 +64,8 @@ void runs_close(Runs *runs)
 
 const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t variant, uint32_t seeds)
 {
-    if (variation && !variation->of[variant].scenario) variation = NULL;
+    if (variation && !variation->of[variant].scenario)
+        variation = NULL;
     const Scenario *scenario = variation ? variation->of[variant].scenario
                                          : runs->plan->scenarios[variant * runs->plan->point_count + runs->point];
     Series *series = g_hash_table_lookup(runs->series, scenario);
@@ -75,7 +82,10 @@ const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t var
     return series->missing ? NULL : &series->values;
 }
 
-uint64_t runs_count(const Runs *runs) { return trials_count(runs->trials); }
+uint64_t runs_count(const Runs *runs)
+{
+    return trials_count(runs->trials);
+}
 
 static RunResult *varied_run(const Trial *trial, GError **error)
 {
@@ -88,9 +98,11 @@ static Trial trial_of(const Runs *runs, Order order)
     const Plan *plan = runs->plan;
     const Series *series = order.series;
     uint32_t replication = plan->first_replication + (order.number ? NEW_SEEDS_FROM + order.number - 1 : 0);
-    Trial trial = { .scenario = series->scenario, .seed = random_replication_seed(plan->seed, replication),
+    Trial trial = { .scenario = series->scenario,
+                    .seed = random_replication_seed(plan->seed, replication),
                     .name = { plan->variants[series->variant], plan->points[runs->point].json, "", "", replication } };
-    if (!series->variation) return trial;
+    if (!series->variation)
+        return trial;
     const Varied *varied = &series->variation->of[series->variant];
     trial.name.key = series->variation->key;
     trial.name.changed_to = varied->to;
@@ -106,10 +118,13 @@ static void trial_read(Runs *runs, Order order, const Trial *trial)
     ChangedRuns *values = &series->values;
     for (guint m = 0; runs->metrics[m]; m++) {
         double value = trial->result ? result_metric(trial->result, runs->metrics[m]) : NAN;
-        if (order.number) values->confirmed[m][order.number - 1] = value;
-        else values->screened[m] = value;
+        if (order.number)
+            values->confirmed[m][order.number - 1] = value;
+        else
+            values->screened[m] = value;
     }
-    if (trial->problem && !values->problem) values->problem = g_utf8_make_valid(trial->problem->message, -1);
+    if (trial->problem && !values->problem)
+        values->problem = g_utf8_make_valid(trial->problem->message, -1);
     if (!series->variation && !order.number)
         runs->budgets[series->variant] = trial_budget(trial->result ? trial->result->used : (RunBudget){ 0 });
     series->missing--;
@@ -124,10 +139,12 @@ static bool orders_run(Runs *runs, GArray *orders, GError **error)
 {
     g_array_sort(orders, by_seed);
     g_autofree Trial *list = g_new(Trial, orders->len + 1);
-    for (guint i = 0; i < orders->len; i++) list[i] = trial_of(runs, g_array_index(orders, Order, i));
+    for (guint i = 0; i < orders->len; i++)
+        list[i] = trial_of(runs, g_array_index(orders, Order, i));
     bool done = trials_run(runs->trials, list, orders->len, error);
     for (guint i = 0; i < orders->len; i++) {
-        if (done) trial_read(runs, g_array_index(orders, Order, i), &list[i]);
+        if (done)
+            trial_read(runs, g_array_index(orders, Order, i), &list[i]);
         trial_clear(&list[i]);
     }
     g_array_set_size(orders, 0);

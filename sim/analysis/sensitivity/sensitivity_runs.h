@@ -6,16 +6,17 @@
 #include "scenario/effect/variation.h"
 
 enum {
-    WATCHED_MOST = 2,           /* metrics */
-    NEW_SEEDS_FEW = 5, NEW_SEEDS_MOST = 20,
-    NEW_SEEDS_FROM = 1000,      /* the first replication that confirms, counted from first-replication */
+    WATCHED_MOST = 2, /* metrics */
+    NEW_SEEDS_FEW = 5,
+    NEW_SEEDS_MOST = 20,
+    NEW_SEEDS_FROM = 1000, /* the first replication that confirms, counted from first-replication */
 };
 
 /* The runs of one variant with one variation, or as written. */
 typedef struct {
-    double screened[WATCHED_MOST];                      /* in the first replication */
-    double confirmed[WATCHED_MOST][NEW_SEEDS_MOST];     /* with the new seeds */
-    char *problem;              /* why one of the runs failed or was too large; else NULL */
+    double screened[WATCHED_MOST];                  /* in the first replication */
+    double confirmed[WATCHED_MOST][NEW_SEEDS_MOST]; /* with the new seeds */
+    char *problem;                                  /* why one of the runs failed or was too large; else NULL */
 } ChangedRuns;
 
 typedef struct Runs Runs;
@@ -32,4 +33,4 @@ const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t var
 /* Does the ordered runs on all workers, and stores them, also after Ctrl-C. */
 bool runs_work(Runs *runs, GError **error);
 
-uint64_t runs_count(const Runs *runs);       /* the number of runs that were asked for, stored or not */
+uint64_t runs_count(const Runs *runs); /* the number of runs that were asked for, stored or not */

@@ -52,18 +52,22 @@ static char *headline(const Sensitivity *sensitivity)
     g_autofree char *label = measure_label(sensitivity->metrics[0]), *clean = table_clean(label);
     g_autofree char *point = table_clean(plan->points[sensitivity->point].label);
     GString *text = g_string_new(clean);
-    if (!strchr(clean, '_')) *text->str = g_ascii_toupper(*text->str);
+    if (!strchr(clean, '_'))
+        *text->str = g_ascii_toupper(*text->str);
     g_string_append_printf(text, "%s%s:", *point ? ", with " : "", point);
     g_autoptr(GArray) order = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (guint v = 0; v < plan->variant_count; v++) g_array_append_val(order, v);
+    for (guint v = 0; v < plan->variant_count; v++)
+        g_array_append_val(order, v);
     g_array_sort_with_data(order, by_value, sensitivity->present);
     for (guint i = 0; i < MIN(order->len, VARIANTS_NAMED); i++) {
         guint v = g_array_index(order, guint, i);
         g_string_append(text, i ? ", " : " ");
-        if (order->len > 1) append_taken(text, name_of(sensitivity, v)), g_string_append(text, NO_BREAK);
+        if (order->len > 1)
+            append_taken(text, name_of(sensitivity, v)), g_string_append(text, NO_BREAK);
         append_taken(text, sensitivity_value(sensitivity->metrics[0], sensitivity->present[v]));
     }
-    if (order->len > VARIANTS_NAMED) g_string_append_printf(text, ", and %u more", order->len - VARIANTS_NAMED);
+    if (order->len > VARIANTS_NAMED)
+        g_string_append_printf(text, ", and %u more", order->len - VARIANTS_NAMED);
     g_string_append_c(text, '.');
     if (!sensitivity->found->len)
         g_string_append(text, "  Keys that decide this answer: none found.");
@@ -84,13 +88,16 @@ static void add_order(GString *text, const Sensitivity *sensitivity, const Effec
     bool rose = effect->sign > 0;
     for (guint i = 0; i < effect->gaps->len; i++) {
         const Gap *gap = &g_array_index(effect->gaps, Gap, i);
-        if (gap->order != effect->order) continue;
-        if (!first) first = gap;
+        if (gap->order != effect->order)
+            continue;
+        if (!first)
+            first = gap;
         bool is_lower = effect->variant == gap->lower, is_in = is_lower || effect->variant == gap->higher;
         if (!effect->metric && is_in && (is_lower == rose || gap->order == ORDER_ERASED))
             g_ptr_array_add(others, name_of(sensitivity, is_lower ? gap->higher : gap->lower));
     }
-    if (!first) return;
+    if (!first)
+        return;
     g_string_append(text, others->len ? ": now " : "; ");
     if (!others->len) {
         g_autofree char *name = name_of(sensitivity, first->lower), *label = measure_label(sensitivity->metrics[0]);
@@ -99,9 +106,10 @@ static void add_order(GString *text, const Sensitivity *sensitivity, const Effec
         rose = true;
     }
     bool lacking = isnan(g_array_index(effect->shifts, Shift, 0).after);
-    g_string_append(text, effect->order == ORDER_ERASED ? (lacking ? "like " : "close to ")
+    g_string_append(text, effect->order == ORDER_ERASED      ? (lacking ? "like " : "close to ")
                           : is_time(sensitivity->metrics[0]) ? (rose ? "slower than " : "faster than ")
-                          : rose ? "above " : "below ");
+                          : rose                             ? "above "
+                                                             : "below ");
     append_taken(text, others->len > RIVALS_NAMED ? g_strdup_printf("%u variants", others->len) : layout_list(others));
 }
 
@@ -112,7 +120,8 @@ static char *effect_text(const Sensitivity *sensitivity, const Effect *effect)
     GString *text = g_string_new(NULL);
     if (sensitivity->plan->variant_count > 1)
         append_taken(text, name_of(sensitivity, effect->variant)), g_string_append(text, effect->metric ? ", " : " ");
-    if (effect->metric) append_taken(text, measure_label(metric)), g_string_append_c(text, ' ');
+    if (effect->metric)
+        append_taken(text, measure_label(metric)), g_string_append_c(text, ' ');
     append_taken(text, sensitivity_value(metric, shift->before));
     g_string_append(text, NO_BREAK "→" NO_BREAK);
     append_taken(text, sensitivity_value(metric, shift->after));
@@ -141,7 +150,8 @@ static void add_table(GString *out, const Sensitivity *sensitivity, guint rows, 
     g_ptr_array_add(cells, g_strdup("  key"));
     g_ptr_array_add(cells, g_strdup("from"));
     g_ptr_array_add(cells, g_strdup("changed to"));
-    for (guint i = 0; i < rows; i++) add_cells(cells, effect_at(sensitivity, i));
+    for (guint i = 0; i < rows; i++)
+        add_cells(cells, effect_at(sensitivity, i));
     guint widths[CELLS] = { 0 };
     for (guint i = 0; i < cells->len; i++)
         widths[i % CELLS] = MAX(widths[i % CELLS], layout_width(cells->pdata[i]) + 2);
@@ -150,9 +160,11 @@ static void add_table(GString *out, const Sensitivity *sensitivity, guint rows, 
         g_autofree char *effect = row ? effect_text(sensitivity, effect_at(sensitivity, row - 1)) : g_strdup("effect");
         g_autoptr(GPtrArray) lines = layout_wrap(effect, width - indent);
         guint used = widths[KEY] + widths[FROM] + layout_width(cells->pdata[row * CELLS + TO]);
-        for (guint c = 0; c < CELLS; c++) layout_pad(out, cells->pdata[row * CELLS + c], c < TO ? widths[c] : 0, true);
+        for (guint c = 0; c < CELLS; c++)
+            layout_pad(out, cells->pdata[row * CELLS + c], c < TO ? widths[c] : 0, true);
         for (guint i = 0; i < lines->len; i++) {
-            if (i || used + 2 > indent) layout_end_line(out), used = 0;
+            if (i || used + 2 > indent)
+                layout_end_line(out), used = 0;
             g_string_append_printf(out, "%*s%s", (int)(indent - used), "", (char *)lines->pdata[i]);
         }
         layout_end_line(out);
@@ -163,12 +175,14 @@ static void add_table(GString *out, const Sensitivity *sensitivity, guint rows, 
 
 static void add_failed(GString *text, const GPtrArray *failed)
 {
-    if (!failed->len) return;
+    if (!failed->len)
+        return;
     const Variation *first = failed->pdata[0];
     g_autofree char *why = g_strndup(first->obstacle, strcspn(first->obstacle, ";\n"));
     g_autofree char *whole = g_strdup_printf("%s, %s (%s)", first->key, first->how, why), *clean = table_clean(whole);
     g_string_append_printf(text, "  Could not be run: %s", clean);
-    if (failed->len > 1) g_string_append_printf(text, ", and %u more", failed->len - 1);
+    if (failed->len > 1)
+        g_string_append_printf(text, ", and %u more", failed->len - 1);
     g_string_append_c(text, '.');
 }
 
@@ -177,8 +191,10 @@ static char *footer(const Sensitivity *sensitivity, guint rows)
     GString *text = g_string_new(NULL);
     guint tried = sensitivity->tried->len, plain = sensitivity->proportional->len, more = sensitivity->untested->len;
     bool unwritten = false;
-    for (guint i = 0; i < rows; i++) unwritten |= !effect_varied(effect_at(sensitivity, i))->written;
-    if (unwritten) g_string_append(text, "* not written in the scenario.  ");
+    for (guint i = 0; i < rows; i++)
+        unwritten |= !effect_varied(effect_at(sensitivity, i))->written;
+    if (unwritten)
+        g_string_append(text, "* not written in the scenario.  ");
     if (rows < sensitivity->found->len)
         g_string_append_printf(text, "The figure has %u more.  ", sensitivity->found->len - rows);
     g_string_append_printf(text, "%u key%s tried, one at a time", tried, tried == 1 ? " was" : "s were");
@@ -187,8 +203,10 @@ static char *footer(const Sensitivity *sensitivity, guint rows)
         g_string_append_printf(text, "  %u %s not listed, because %s effect is no more than proportional.", plain,
                                plain == 1 ? "key is" : "keys are", plain == 1 ? "its" : "their");
     if (more)
-        g_string_append_printf(text, "  %u more may matter, but only %d are tested with new seeds; --format json names "
-                               "all.", more, SENSITIVITY_TESTED);
+        g_string_append_printf(text,
+                               "  %u more may matter, but only %d are tested with new seeds; --format json names "
+                               "all.",
+                               more, SENSITIVITY_TESTED);
     add_failed(text, sensitivity->failed);
     if (sensitivity->next && !sensitivity->ranked) {
         g_autofree char *quoted = layout_shell(sensitivity->next), *clean = table_clean(quoted);
@@ -205,16 +223,19 @@ char *sensitivity_text(const Sensitivity *sensitivity, guint width)
         g_autofree char *foot = footer(sensitivity, rows);
         layout_paragraph(out, head, width);
         g_string_append_c(out, '\n');
-        if (rows) add_table(out, sensitivity, rows, width), g_string_append_c(out, '\n');
+        if (rows)
+            add_table(out, sensitivity, rows, width), g_string_append_c(out, '\n');
         layout_paragraph(out, foot, width);
-        if (rows <= 1 || layout_lines(out->str) <= LINES_MOST) return g_strdup(out->str);
+        if (rows <= 1 || layout_lines(out->str) <= LINES_MOST)
+            return g_strdup(out->str);
     }
 }
 
 /* ---- JSON ---- */
 
-static const char *const order_names[] = { [ORDER_REVERSED] = "reversed", [ORDER_ERASED] = "erased",
-                                           [ORDER_KEPT] = "kept" };
+static const char *const order_names[] = {
+    [ORDER_REVERSED] = "reversed", [ORDER_ERASED] = "erased", [ORDER_KEPT] = "kept"
+};
 
 static void add_shift(JsonBuilder *json, const Plan *plan, const Shift *shift)
 {
@@ -248,7 +269,8 @@ static void add_keys(JsonBuilder *json, const char *name, const GPtrArray *keys)
 {
     json_builder_set_member_name(json, name);
     json_add(json, "[");
-    for (guint i = 0; i < keys->len; i++) json_add(json, "%s", keys->pdata[i]);
+    for (guint i = 0; i < keys->len; i++)
+        json_add(json, "%s", keys->pdata[i]);
     json_add(json, "]");
 }
 
@@ -271,9 +293,10 @@ char *sensitivity_json(const Sensitivity *sensitivity)
     json_add(json, "point_label: %s, variants: [", point->label);
     for (uint32_t v = 0; v < plan->variant_count; v++)
         json_add(json, "{ variant: %s, value:", plan->variants[v]), json_add_number(json, sensitivity->present[v]),
-        json_add(json, "}");
+            json_add(json, "}");
     json_add(json, "] keys: [");
-    for (guint i = 0; i < sensitivity->found->len; i++) add_effect(json, sensitivity, effect_at(sensitivity, i));
+    for (guint i = 0; i < sensitivity->found->len; i++)
+        add_effect(json, sensitivity, effect_at(sensitivity, i));
     json_add(json, "]");
     add_keys(json, "tried", sensitivity->tried);
     add_keys(json, "proportional", sensitivity->proportional);

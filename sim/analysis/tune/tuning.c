@@ -22,18 +22,21 @@ enum { FIRST_RUNS = 3, LEAST_RUNS = 6, EXACT_RUNS = 30 };
 typedef struct {
     Tuning *tuning;
     Experiment experiment;
-    uint32_t *wanted;           /* for each variant and point: number of replications to run */
-    uint32_t most;              /* largest number of replications for the search, and again for the confirmation */
-    uint32_t exact_runs;        /* number of runs in which a goal of exactly 0 or 100 % must not be missed */
+    uint32_t *wanted;    /* for each variant and point: number of replications to run */
+    uint32_t most;       /* largest number of replications for the search, and again for the confirmation */
+    uint32_t exact_runs; /* number of runs in which a goal of exactly 0 or 100 % must not be missed */
 } Tuner;
 
 bool tuning_is_exact(const Expect *goal)
 {
     const MetricName *declared = measure_find(goal->metric);
     bool share = measure_is_share(goal->metric), all = share && goal->value == 1;
-    if (goal->against || !(share || (declared && declared->better == BETTER_LOWER))) return false;
-    if (goal->op == EXPECT_EQ) return goal->value == 0 || all;
-    if (goal->op == EXPECT_WITHIN) return all || goal->high == 0;
+    if (goal->against || !(share || (declared && declared->better == BETTER_LOWER)))
+        return false;
+    if (goal->op == EXPECT_EQ)
+        return goal->value == 0 || all;
+    if (goal->op == EXPECT_WITHIN)
+        return all || goal->high == 0;
     return (goal->op == EXPECT_GE && all) || (goal->op == EXPECT_LE && goal->value == 0);
 }
 
@@ -57,17 +60,21 @@ static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, cons
     for (guint i = 0; i < count; i++) {
         uint32_t number = list[i].replication - plan->first_replication;
         a[used] = pooled ? list[i].numerator : list[i].value;
-        b[used] = pooled ? list[i].denominator
-                : base >= 0 ? samples_at(samples, (guint)base, (guint)p, (guint)m, list[i].replication) : 0;
-        if (number < from || number >= setting->runs || isnan(a[used]) || isnan(b[used])) continue;
+        b[used] = pooled      ? list[i].denominator
+                  : base >= 0 ? samples_at(samples, (guint)base, (guint)p, (guint)m, list[i].replication)
+                              : 0;
+        if (number < from || number >= setting->runs || isnan(a[used]) || isnan(b[used]))
+            continue;
         used++;
         trials += list[i].denominator;
     }
-    if (base >= 0) return statistics_paired(a, b, used, confidence).difference;
+    if (base >= 0)
+        return statistics_paired(a, b, used, confidence).difference;
     Estimate found = pooled ? statistics_ratio(a, b, used, confidence) : statistics_mean(a, used, confidence);
-    if (!measure_is_share(metric)) return found;
+    if (!measure_is_share(metric))
+        return found;
     if (found.low == 1 && found.high == 1 && samples_trials(samples, (guint)v, (guint)p, (guint)m) > 0) {
-        found.low = statistics_without_miss(trials, confidence);        /* no miss is not certainty */
+        found.low = statistics_without_miss(trials, confidence); /* no miss is not certainty */
     }
     return estimate_of_share(found, confidence);
 }
@@ -75,7 +82,8 @@ static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, cons
 /* True if no value from `low` to `high` meets the goal. */
 static bool excludes(const Expect *goal, double low, double high)
 {
-    if (isnan(low) || expectation_holds(goal, low) || expectation_holds(goal, high)) return false;
+    if (isnan(low) || expectation_holds(goal, low) || expectation_holds(goal, high))
+        return false;
     return (goal->op != EXPECT_EQ && goal->op != EXPECT_WITHIN) || goal->value < low || goal->value > high;
 }
 
@@ -83,10 +91,12 @@ static CandidateState judge_goal(const Tuner *tuner, const Candidate *setting, c
 {
     uint32_t from = setting->unseen, runs = setting->runs - from;
     Estimate usual = estimate_of(tuner->tuning, setting, goal->metric, goal, from, SAMPLES_CONFIDENCE);
-    if (!usual.count) return runs >= LEAST_RUNS ? CANDIDATE_MISSES : CANDIDATE_OPEN;
+    if (!usual.count)
+        return runs >= LEAST_RUNS ? CANDIDATE_MISSES : CANDIDATE_OPEN;
     if (tuning_is_exact(goal))
         return !expectation_holds(goal, usual.value) ? CANDIDATE_MISSES
-             : runs >= tuner->exact_runs ? CANDIDATE_MEETS : CANDIDATE_OPEN;
+               : runs >= tuner->exact_runs           ? CANDIDATE_MEETS
+                                                     : CANDIDATE_OPEN;
     bool straddles = goal->op == EXPECT_NE && usual.low <= goal->value && goal->value <= usual.high;
     if (expectation_holds(goal, usual.low) && expectation_holds(goal, usual.high) && !straddles)
         return runs >= MIN(LEAST_RUNS, tuner->most) ? CANDIDATE_MEETS : CANDIDATE_OPEN;
@@ -98,7 +108,8 @@ static CandidateState judge_goal(const Tuner *tuner, const Candidate *setting, c
 static bool decides(Candidate *setting, const Expect *goal, CandidateState state)
 {
     if (state == setting->state || setting->state == CANDIDATE_MISSES ||
-        (state == CANDIDATE_MEETS && setting->state == CANDIDATE_OPEN)) return false;
+        (state == CANDIDATE_MEETS && setting->state == CANDIDATE_OPEN))
+        return false;
     setting->state = state;
     setting->goal = goal;
     setting->cases = (Estimate){ 0 };
@@ -127,7 +138,8 @@ static Estimate crashes_of(const Tuning *tuning, const Candidate *setting, uint3
     int p = samples_find(samples->points, tuning->plan->points[setting->point].json);
     g_autofree double *crashes = g_new0(double, setting->runs + 1);
     for (guint m = 0, count; v >= 0 && p >= 0 && m < samples->metrics->len; m++) {
-        if (!caution_counts_crashes(samples_metric(samples, m))) continue;
+        if (!caution_counts_crashes(samples_metric(samples, m)))
+            continue;
         const Sample *list = samples_of(samples, (guint)v, (guint)p, m, &count);
         for (guint i = 0; i < count; i++)
             crashes[MIN(list[i].replication - tuning->plan->first_replication, setting->runs)] += list[i].value;
@@ -151,7 +163,8 @@ static bool may_hit_rarely(const Plan *plan, const Candidate *setting)
         Subject subject = { .scenario = scenario, .part = scenario->failures->pdata[i] };
         for (const Param *param = subject.part->variant->params; param && param->type; param++) {
             g_autofree char *is_set = g_strconcat(param->name, " is set", NULL);
-            if (key_is(param, KEY_ROUGH_AMOUNT) && condition_holds(&subject, is_set)) return true;
+            if (key_is(param, KEY_ROUGH_AMOUNT) && condition_holds(&subject, is_set))
+                return true;
         }
     }
     return false;
@@ -163,8 +176,10 @@ static bool awaits_crashes(const Tuner *tuner, const Candidate *setting)
 {
     Estimate crashes = crashes_of(tuner->tuning, setting, setting->unseen);
     uint32_t runs = setting->runs - setting->unseen;
-    if (runs >= tuner->most) return false;
-    if (crashes.most == 0) return runs < tuner->exact_runs && may_hit_rarely(tuner->tuning->plan, setting);
+    if (runs >= tuner->most)
+        return false;
+    if (crashes.most == 0)
+        return runs < tuner->exact_runs && may_hit_rarely(tuner->tuning->plan, setting);
     return crashes.least < crashes.most && crashes.value * (double)crashes.count < CAUTION_CRASHES;
 }
 
@@ -182,7 +197,8 @@ const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *settin
 
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
 {
-    if (!tuning->of_key) return estimate_of(tuning, setting, tuning->metric, NULL, 0, SAMPLES_CONFIDENCE);
+    if (!tuning->of_key)
+        return estimate_of(tuning, setting, tuning->metric, NULL, 0, SAMPLES_CONFIDENCE);
     double value = tuning_key_value(tuning, setting)->value;
     return (Estimate){ .value = value, .low = value, .high = value, .count = setting->runs };
 }
@@ -214,20 +230,23 @@ static void judge(const Tuner *tuner, Candidate *setting)
     setting->state = CANDIDATE_WITHOUT_GOAL;
     for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++) {
         const Expect *goal = plan->expects->pdata[i];
-        if (!expectation_applies(goal, plan, setting->variant, setting->point)) continue;
+        if (!expectation_applies(goal, plan, setting->variant, setting->point))
+            continue;
         (void)decides(setting, goal, judge_goal(tuner, setting, goal));
         judge_cases(tuner, setting, goal);
     }
     bool meets = setting->state == CANDIDATE_MEETS;
     setting->few_crashes = meets && (has_few_crashes(tuner->tuning, setting, setting->unseen) ||
                                      has_few_crashes(tuner->tuning, setting, 0));
-    if (setting->few_crashes || (meets && awaits_crashes(tuner, setting))) setting->state = CANDIDATE_OPEN;
+    if (setting->few_crashes || (meets && awaits_crashes(tuner, setting)))
+        setting->state = CANDIDATE_OPEN;
     if (setting->state == CANDIDATE_OPEN && setting->runs - setting->unseen >= tuner->most)
         setting->state = CANDIDATE_CLOSE;
-    if (is_overloaded(tuner->tuning, setting)) setting->state = CANDIDATE_OVERLOADED;
+    if (is_overloaded(tuner->tuning, setting))
+        setting->state = CANDIDATE_OVERLOADED;
     if (setting->goal)
-        setting->value = estimate_of(tuner->tuning, setting, setting->goal->metric, setting->goal, 0,
-                                     SAMPLES_CONFIDENCE);
+        setting->value =
+            estimate_of(tuner->tuning, setting, setting->goal->metric, setting->goal, 0, SAMPLES_CONFIDENCE);
 }
 
 /* ---- spending runs ---- */
@@ -237,8 +256,10 @@ static int by_cost(const void *a, const void *b)
     const Candidate *x = a, *y = b;
     double first = isnan(x->cost.value) ? INFINITY : x->cost.value;
     double second = isnan(y->cost.value) ? INFINITY : y->cost.value;
-    if (first != second) return first < second ? -1 : 1;
-    if (x->variant != y->variant) return x->variant < y->variant ? -1 : 1;
+    if (first != second)
+        return first < second ? -1 : 1;
+    if (x->variant != y->variant)
+        return x->variant < y->variant ? -1 : 1;
     return (x->point > y->point) - (x->point < y->point);
 }
 
@@ -255,7 +276,8 @@ static void want(Tuner *tuner, Candidate *setting, uint32_t runs)
                      expectation_applies(goal, plan, setting->variant, setting->point);
         }
         uint32_t *wanted = &tuner->wanted[v * plan->point_count + setting->point];
-        if (needed) *wanted = MAX(*wanted, runs);
+        if (needed)
+            *wanted = MAX(*wanted, runs);
     }
 }
 
@@ -293,16 +315,23 @@ static bool plan_round(Tuner *tuner)
     uint32_t open = 0, at_once = 2 + tuning->count / 16;
     Candidate *meeting[2] = { NULL, NULL };
     for (Candidate *s = tuning->settings; s < tuning->settings + tuning->count && !meeting[1]; s++) {
-        if (open + (meeting[0] != NULL) == at_once) break;
-        if (!can_win(s)) continue;
-        if (s->state == CANDIDATE_MEETS) meeting[meeting[0] != NULL] = s;
-        else want_more(tuner, s), open++;
+        if (open + (meeting[0] != NULL) == at_once)
+            break;
+        if (!can_win(s))
+            continue;
+        if (s->state == CANDIDATE_MEETS)
+            meeting[meeting[0] != NULL] = s;
+        else
+            want_more(tuner, s), open++;
     }
     tuning->best = meeting[0];
     tuning->second = meeting[1];
-    if (open || !meeting[0]) return open;
-    if (check_rivals(tuner, meeting[0])) return true;
-    if (meeting[0]->unseen) return false;
+    if (open || !meeting[0])
+        return open;
+    if (check_rivals(tuner, meeting[0]))
+        return true;
+    if (meeting[0]->unseen)
+        return false;
     meeting[0]->unseen = meeting[0]->runs;
     want(tuner, meeting[0], 2 * meeting[0]->runs);
     return true;
@@ -313,9 +342,12 @@ static bool has_costs(const Tuning *tuning, GError **error)
     const SweepKey *key = tuning->of_key ? tuning_key(tuning) : NULL;
     for (guint i = 0; key && i < key->count; i++)
         if (!isfinite(key->values[i].value))
-            return error_set(error, SIM_ERROR_RANGE, "--minimize %s: '%s' cannot be a cost; sweep only numbers, with "
-                             "or without a unit", tuning->metric, key->values[i].raw);
-    if (key || samples_find(tuning->samples->metrics, tuning->metric) >= 0) return true;
+            return error_set(error, SIM_ERROR_RANGE,
+                             "--minimize %s: '%s' cannot be a cost; sweep only numbers, with "
+                             "or without a unit",
+                             tuning->metric, key->values[i].raw);
+    if (key || samples_find(tuning->samples->metrics, tuning->metric) >= 0)
+        return true;
     g_autofree char *hint = suggest_from(tuning->metric, tuning->samples->metrics);
     return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: no run of this scenario measures '%s'%s", tuning->metric,
                      hint);
@@ -326,15 +358,20 @@ static bool run_round(Tuner *tuner, GError **error)
     Tuning *tuning = tuner->tuning;
     g_auto(Outcome) outcome = { 0 };
     g_clear_pointer(&tuning->samples, samples_free);
-    if (!experiment_run(&tuner->experiment, &outcome, error)) return false;
+    if (!experiment_run(&tuner->experiment, &outcome, error))
+        return false;
     tuner->experiment.fresh = false;
-    if (outcome.problem) return g_propagate_error(error, g_steal_pointer(&outcome.problem)), false;
-    tuning->samples = samples_read(tuner->experiment.directory,
-                                   (SampleRange){ .first = outcome.first, .last = outcome.last, .finished = true },
-                                   error);
-    if (!tuning->samples) return false;
-    if (!has_costs(tuning, error)) return false;
-    for (uint32_t i = 0; i < tuning->count; i++) judge(tuner, &tuning->settings[i]);
+    if (outcome.problem)
+        return g_propagate_error(error, g_steal_pointer(&outcome.problem)), false;
+    tuning->samples =
+        samples_read(tuner->experiment.directory,
+                     (SampleRange){ .first = outcome.first, .last = outcome.last, .finished = true }, error);
+    if (!tuning->samples)
+        return false;
+    if (!has_costs(tuning, error))
+        return false;
+    for (uint32_t i = 0; i < tuning->count; i++)
+        judge(tuner, &tuning->settings[i]);
     qsort(tuning->settings, tuning->count, sizeof(Candidate), by_cost);
     return true;
 }
@@ -344,7 +381,8 @@ static bool run_round(Tuner *tuner, GError **error)
 static bool is_swept(const Plan *plan, const char *key)
 {
     for (uint32_t i = 0; i < plan->axis_count; i++)
-        if (strcmp(plan->axes[i].key, key) == 0) return true;
+        if (strcmp(plan->axes[i].key, key) == 0)
+            return true;
     return false;
 }
 
@@ -352,28 +390,37 @@ bool tuning_check_cost(const Plan *plan, const char *metric, GError **error)
 {
     if (!metric_find(metric) && !is_swept(plan, metric)) {
         g_autoptr(GPtrArray) all = metrics_declared(true), names = g_ptr_array_new();
-        for (guint i = 0; i < all->len; i++) g_ptr_array_add(names, (char *)((const MetricName *)all->pdata[i])->name);
-        for (uint32_t i = 0; i < plan->axis_count; i++) g_ptr_array_add(names, plan->axes[i].key);
+        for (guint i = 0; i < all->len; i++)
+            g_ptr_array_add(names, (char *)((const MetricName *)all->pdata[i])->name);
+        for (uint32_t i = 0; i < plan->axis_count; i++)
+            g_ptr_array_add(names, plan->axes[i].key);
         g_autofree char *hint = suggest_from(metric, names);
         return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: unknown metric '%s'%s%s", metric,
                          plan->axis_count ? ", and no key of [sweep]" : "", hint);
     }
     if (samples_measures_machine(metric))
-        return error_set(error, SIM_ERROR_RANGE, "--minimize: '%s' measures this machine, not the setting; use a "
-                         "metric such as messages", metric);
+        return error_set(error, SIM_ERROR_RANGE,
+                         "--minimize: '%s' measures this machine, not the setting; use a "
+                         "metric such as messages",
+                         metric);
     return true;
 }
 
 static bool can_search(const Plan *plan, const char *metric, GError **error)
 {
-    if (!tuning_check_cost(plan, metric, error)) return false;
+    if (!tuning_check_cost(plan, metric, error))
+        return false;
     if (!plan->expects->len)
-        return error_set(error, SIM_ERROR_RESULT, "%s: there is no goal to meet; add one, for example\n"
-                         "  [expect goal]\n  metric = delivery_ratio\n  op = ge\n  value = 99 %%", plan->path);
+        return error_set(error, SIM_ERROR_RESULT,
+                         "%s: there is no goal to meet; add one, for example\n"
+                         "  [expect goal]\n  metric = delivery_ratio\n  op = ge\n  value = 99 %%",
+                         plan->path);
     for (uint64_t i = 0; i < numbering_groups(plan); i++)
         if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS)
-            return error_set(error, SIM_ERROR_RESULT, "%s: runs on sockets take real time and do not repeat; tune in "
-                             "the simulator, with --set scenario.run-on=simulator", plan->path);
+            return error_set(error, SIM_ERROR_RESULT,
+                             "%s: runs on sockets take real time and do not repeat; tune in "
+                             "the simulator, with --set scenario.run-on=simulator",
+                             plan->path);
     return true;
 }
 
@@ -398,9 +445,11 @@ static bool search(const Experiment *experiment, Plan *plan, Tuning *out, GError
             out->runs += wanted[i];
             plan->replications = MAX(plan->replications, wanted[i]);
         }
-        if (!run_round(&tuner, error)) return false;
+        if (!run_round(&tuner, error))
+            return false;
     } while (plan_round(&tuner));
-    if (out->best) out->best_at = out->of_key ? tuning_key_value(out, out->best)->at : out->best->cost.value;
+    if (out->best)
+        out->best_at = out->of_key ? tuning_key_value(out, out->best)->at : out->best->cost.value;
     return true;
 }
 
@@ -418,8 +467,10 @@ bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric,
 {
     uint32_t replications = plan->replications;
     *out = (Tuning){ .plan = plan, .metric = metric, .of_key = is_swept(plan, metric) };
-    if (!can_search(plan, metric, error) || !search(experiment, plan, out, error)) return false;
-    if (out->best || !lacks_only_tail(out)) return true;
+    if (!can_search(plan, metric, error) || !search(experiment, plan, out, error))
+        return false;
+    if (out->best || !lacks_only_tail(out))
+        return true;
     tuning_clear(out);
     *out = (Tuning){ .plan = plan, .metric = metric, .of_key = out->of_key, .lenient = true };
     plan->replications = replications;

@@ -11,37 +11,37 @@
 #include "report/sweep.h"
 
 typedef enum {
-    CANDIDATE_OPEN,               /* needs more runs, or is too expensive to be worth them */
-    CANDIDATE_MEETS,              /* the whole interval meets each goal */
+    CANDIDATE_OPEN,  /* needs more runs, or is too expensive to be worth them */
+    CANDIDATE_MEETS, /* the whole interval meets each goal */
     CANDIDATE_MISSES,
-    CANDIDATE_CLOSE,              /* too close to a goal to decide within replications-max */
-    CANDIDATE_WITHOUT_GOAL,       /* no [expect] section applies to it */
-    CANDIDATE_OVERLOADED,         /* more than half of its runs have an overloaded node, and no goal allows this */
+    CANDIDATE_CLOSE,        /* too close to a goal to decide within replications-max */
+    CANDIDATE_WITHOUT_GOAL, /* no [expect] section applies to it */
+    CANDIDATE_OVERLOADED,   /* more than half of its runs have an overloaded node, and no goal allows this */
 } CandidateState;
 
 typedef struct {
     uint32_t variant, point;
     CandidateState state;
-    uint32_t runs;              /* its replications 0 to runs - 1 are judged, counted from first-replication */
-    uint32_t unseen;            /* the replications from this one on confirm it; 0: it is not being confirmed */
+    uint32_t runs;   /* its replications 0 to runs - 1 are judged, counted from first-replication */
+    uint32_t unseen; /* the replications from this one on confirm it; 0: it is not being confirmed */
     Estimate cost;
-    const Expect *goal;         /* the goal that it misses; else one that is undecided; else its first; may be NULL */
-    Estimate value;             /* its value for that goal, in all its runs */
-    Estimate cases;             /* the share of the cases that the metric of `goal` counts, if that is what decides;
+    const Expect *goal; /* the goal that it misses; else one that is undecided; else its first; may be NULL */
+    Estimate value;     /* its value for that goal, in all its runs */
+    Estimate cases;     /* the share of the cases that the metric of `goal` counts, if that is what decides;
                                  * else its count is 0 */
-    bool few_crashes;           /* it meets its goals, but its runs have too few crashes to trust this */
+    bool few_crashes;   /* it meets its goals, but its runs have too few crashes to trust this */
 } Candidate;
 
 typedef struct {
     const Plan *plan;
-    const char *metric;         /* the cost: a metric or a swept key */
-    bool of_key;                /* it is a swept key; its values are in the units of core/units.h */
-    Candidate *settings;        /* the cheapest first */
+    const char *metric;  /* the cost: a metric or a swept key */
+    bool of_key;         /* it is a swept key; its values are in the units of core/units.h */
+    Candidate *settings; /* the cheapest first */
     uint32_t count;
-    const Candidate *best;      /* NULL: no setting meets the goals */
-    const Candidate *second;    /* the next cheapest that meets them; may be NULL */
-    double best_at;             /* the cost of `best`; for a key, in the unit of its axis in a figure */
-    bool lenient;               /* no setting had the cases for a goal on a p99 or a maximum, so fewer were accepted */
+    const Candidate *best;   /* NULL: no setting meets the goals */
+    const Candidate *second; /* the next cheapest that meets them; may be NULL */
+    double best_at;          /* the cost of `best`; for a key, in the unit of its axis in a figure */
+    bool lenient;            /* no setting had the cases for a goal on a p99 or a maximum, so fewer were accepted */
     uint64_t runs;
     Samples *samples;
 } Tuning;

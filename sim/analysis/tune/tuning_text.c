@@ -39,9 +39,11 @@ char *tuning_goal_text(const Expect *goal)
     g_autofree char *label = measure_label(goal->metric), *low = goal_value(goal, goal->value);
     g_autofree char *high = goal_value(goal, goal->high);
     GString *text = g_string_new(label);
-    if (goal->against) g_string_append_printf(text, ", minus that of %s,", goal->against);
+    if (goal->against)
+        g_string_append_printf(text, ", minus that of %s,", goal->against);
     g_string_append_printf(text, " %s" NO_BREAK "%s", signs[goal->op], low);
-    if (goal->op == EXPECT_WITHIN) g_string_append_printf(text, " to %s", high);
+    if (goal->op == EXPECT_WITHIN)
+        g_string_append_printf(text, " to %s", high);
     return g_string_free(text, FALSE);
 }
 
@@ -54,7 +56,8 @@ static char *goals_text(const Tuning *tuning, const Candidate *setting)
         if (!setting || expectation_applies(goal, tuning->plan, setting->variant, setting->point))
             g_ptr_array_add(texts, tuning_goal_text(goal));
     }
-    if (texts->len > GOALS_NAMED) return g_strdup_printf("the %u goals", texts->len);
+    if (texts->len > GOALS_NAMED)
+        return g_strdup_printf("the %u goals", texts->len);
     g_autofree char *list = layout_list(texts);
     return g_strdup_printf("the goal%s (%s)", texts->len > 1 ? "s" : "", list);
 }
@@ -79,8 +82,9 @@ static void add_headline(GString *text, const Tuning *tuning)
     g_autofree char *goals = goals_text(tuning, best);
     g_autofree char *cost = tuning->of_key ? table_clean(tuning_key(tuning)->heading) : measure_label(tuning->metric);
     uint32_t close = count_in(tuning, CANDIDATE_CLOSE, best);
-    g_autofree char *lenient = tuning->lenient ? g_strdup_printf(" if %.0f" NO_BREAK "%% of the cases are enough",
-                                                                 100 * EXPECTATION_CASES) : g_strdup("");
+    g_autofree char *lenient =
+        tuning->lenient ? g_strdup_printf(" if %.0f" NO_BREAK "%% of the cases are enough", 100 * EXPECTATION_CASES)
+                        : g_strdup("");
     if (best) {
         g_autofree char *name = name_of(tuning, best), *value = cost_text(tuning, best);
         g_string_append_printf(text, "%s is the cheapest setting that %s %s%s.  Its cost (%s) is %s.", name,
@@ -94,13 +98,17 @@ static void add_headline(GString *text, const Tuning *tuning)
         bool same = second->cost.high == best->cost.low && second->cost.low == best->cost.high;
         bool alike = !(second->cost.low > best->cost.high);
         g_string_append_printf(text, "  The runner-up is %s, with %s%s.", name, value,
-                               same ? ", which is the same cost" : alike ? "; the intervals of the two costs overlap" : "");
+                               same    ? ", which is the same cost"
+                               : alike ? "; the intervals of the two costs overlap"
+                                       : "");
     } else if (best) {
         g_string_append(text, "  There is no runner-up.");
     }
     if (close)
-        g_string_append_printf(text, "  %u %ssetting%s too close to a goal to decide; a larger replications-max may "
-                               "decide it.", close, best ? "cheaper " : "", close > 1 ? "s are" : " is");
+        g_string_append_printf(text,
+                               "  %u %ssetting%s too close to a goal to decide; a larger replications-max may "
+                               "decide it.",
+                               close, best ? "cheaper " : "", close > 1 ? "s are" : " is");
     uint32_t overloaded = count_in(tuning, CANDIDATE_OVERLOADED, best);
     if (overloaded)
         g_string_append_printf(text, "  %u %ssetting%s overloaded, and would get worse in a longer run.", overloaded,
@@ -110,9 +118,12 @@ static void add_headline(GString *text, const Tuning *tuning)
 static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
 {
     static const char *const words[] = { "not needed", "meets", "misses", "too close", "has no goal", "overloaded" };
-    if (isnan(setting->cost.value)) return "cost unknown";
-    if (setting->state == CANDIDATE_CLOSE && setting->few_crashes) return "too few crashes";
-    if (setting->state == CANDIDATE_MISSES && setting->cases.count) return "too few cases";
+    if (isnan(setting->cost.value))
+        return "cost unknown";
+    if (setting->state == CANDIDATE_CLOSE && setting->few_crashes)
+        return "too few crashes";
+    if (setting->state == CANDIDATE_MISSES && setting->cases.count)
+        return "too few cases";
     return setting == tuning->best ? "best" : setting == tuning->second ? "runner-up" : words[setting->state];
 }
 
@@ -134,7 +145,8 @@ static Table *table_of(const Tuning *tuning, uint32_t first, uint32_t shown, boo
 {
     bool one = tuning->plan->expects->len == 1;
     double largest = 0;
-    for (uint32_t i = first; i < first + shown; i++) largest = fmax(largest, fabs(tuning->settings[i].cost.value));
+    for (uint32_t i = first; i < first + shown; i++)
+        largest = fmax(largest, fabs(tuning->settings[i].cost.value));
     Scale scale = measure_scale(tuning->metric, largest);
     g_autofree char *cost = tuning->of_key ? g_strdup("cost") : measure_heading(tuning->metric, scale);
     const char *goal = ((const Expect *)tuning->plan->expects->pdata[0])->metric;
@@ -143,9 +155,12 @@ static Table *table_of(const Tuning *tuning, uint32_t first, uint32_t shown, boo
     table_row(table, "", cost, "verdict", one ? label : "deciding goal", "runs", NULL);
     for (const Candidate *s = tuning->settings + first; s < tuning->settings + first + shown; s++) {
         table_take(table, name_of(tuning, s));
-        if (tuning->of_key) table_take(table, cost_text(tuning, s));
-        else if (intervals) table_estimate(table, &s->cost, scale);
-        else table_take(table, measure_number(s->cost.value, scale));
+        if (tuning->of_key)
+            table_take(table, cost_text(tuning, s));
+        else if (intervals)
+            table_estimate(table, &s->cost, scale);
+        else
+            table_take(table, measure_number(s->cost.value, scale));
         table_add(table, verdict_of(tuning, s));
         add_value(table, s, !one);
         table_take(table, g_strdup_printf("%u", s->runs));
@@ -159,15 +174,18 @@ static void add_table(GString *out, const Tuning *tuning, guint rows, guint widt
     uint32_t center = tuning->best ? (uint32_t)(tuning->best - tuning->settings) : tuning->count;
     uint32_t shown = MIN(rows, tuning->count), first = MIN(center - MIN(center, shown / 2), tuning->count - shown);
     g_autoptr(Table) wide = table_of(tuning, first, shown, true), narrow = table_of(tuning, first, shown, false);
-    g_autofree char *text = table_screen(table_columns_shown(wide, shown, width) == COLUMNS ? wide : narrow, shown,
-                                         width);
+    g_autofree char *text =
+        table_screen(table_columns_shown(wide, shown, width) == COLUMNS ? wide : narrow, shown, width);
     g_string_append(out, text);
     if (shown < tuning->count)
         g_string_append_printf(out, "(%u of %u settings; --format json lists all)\n", shown, tuning->count);
 }
 
 /* The share of runs that may miss a goal although none of `runs` did, with 95 % confidence. */
-static double miss_bound(uint32_t runs) { return 1 - pow(1 - SAMPLES_CONFIDENCE, 1.0 / runs); }
+static double miss_bound(uint32_t runs)
+{
+    return 1 - pow(1 - SAMPLES_CONFIDENCE, 1.0 / runs);
+}
 
 static bool has_exact_goal(const Tuning *tuning, const Candidate *setting)
 {
@@ -184,11 +202,14 @@ static void add_cases(GString *text, const Tuning *tuning)
 {
     const Candidate *last = NULL, *end = tuning->best ? tuning->best : tuning->settings + tuning->count;
     for (const Candidate *s = tuning->settings; s < end; s++)
-        if (s->cases.count && s->state != CANDIDATE_OPEN) last = s;
-    if (!last) return;
+        if (s->cases.count && s->state != CANDIDATE_OPEN)
+            last = s;
+    if (!last)
+        return;
     g_autofree char *name = name_of(tuning, last), *share = measure_value("delivery_ratio", last->cases.value);
     g_autofree char *metric = table_clean(last->goal->metric);
-    g_string_append_printf(text, "  %s counts only some cases, and its goal needs %.0f" NO_BREAK "%% of them; %s has %s.",
+    g_string_append_printf(text,
+                           "  %s counts only some cases, and its goal needs %.0f" NO_BREAK "%% of them; %s has %s.",
                            metric, 100 * tuning_cases(tuning, last->goal), name, share);
 }
 
@@ -198,11 +219,12 @@ char *tuning_note(const Tuning *tuning)
     for (guint i = 0; tuning->lenient && best && i < tuning->plan->expects->len; i++) {
         const Expect *goal = tuning->plan->expects->pdata[i];
         const char *share = expectation_share(goal, tuning->plan, tuning->samples, best->variant, best->point);
-        if (!share || expectation_cases(goal->metric) == EXPECTATION_CASES) continue;
+        if (!share || expectation_cases(goal->metric) == EXPECTATION_CASES)
+            continue;
         g_autofree char *text = g_strdup_printf(
             "no setting is known to meet [expect %s] with %.0f %% of the cases, so %.0f %% were accepted; add an "
-            "[expect] for %s to choose the share", goal->name, 100 * expectation_cases(goal->metric),
-            100 * EXPECTATION_CASES, share);
+            "[expect] for %s to choose the share",
+            goal->name, 100 * expectation_cases(goal->metric), 100 * EXPECTATION_CASES, share);
         return table_clean(text);
     }
     return NULL;
@@ -211,16 +233,22 @@ char *tuning_note(const Tuning *tuning)
 static void add_method(GString *text, const Tuning *tuning)
 {
     const Candidate *best = tuning->best;
-    g_string_append_printf(text, "%" G_GUINT64_FORMAT " runs in all.  A goal is met if the whole 95" NO_BREAK
-                           "%% confidence interval meets it.", tuning->runs);
+    g_string_append_printf(text,
+                           "%" G_GUINT64_FORMAT " runs in all.  A goal is met if the whole 95" NO_BREAK
+                           "%% confidence interval meets it.",
+                           tuning->runs);
     add_cases(text, tuning);
-    if (!best) return;
+    if (!best)
+        return;
     g_string_append_printf(text, "  The best setting was confirmed in %u runs with new seeds.",
                            best->runs - best->unseen);
-    if (!has_exact_goal(tuning, best)) return;
+    if (!has_exact_goal(tuning, best))
+        return;
     g_autofree char *bound = digits_format("%.2g", 100 * miss_bound(best->runs));
-    g_string_append_printf(text, "  A goal of exactly 0 or 100" NO_BREAK "%% cannot be proved: none of its %u runs "
-                           "missed, so at most %s" NO_BREAK "%% of all runs would.", best->runs, bound);
+    g_string_append_printf(text,
+                           "  A goal of exactly 0 or 100" NO_BREAK "%% cannot be proved: none of its %u runs "
+                           "missed, so at most %s" NO_BREAK "%% of all runs would.",
+                           best->runs, bound);
 }
 
 char *tuning_text(const Tuning *tuning, guint width)
@@ -235,7 +263,8 @@ char *tuning_text(const Tuning *tuning, guint width)
         add_table(out, tuning, rows, width);
         g_string_append_c(out, '\n');
         layout_paragraph(out, method->str, width);
-        if (rows == 1 || layout_lines(out->str) <= LINES_MOST) return g_strdup(out->str);
+        if (rows == 1 || layout_lines(out->str) <= LINES_MOST)
+            return g_strdup(out->str);
     }
 }
 
@@ -248,8 +277,8 @@ bool tuning_store(const Tuning *tuning, const char *directory, GError **error)
     g_autofree char *cost = best ? format_number(tuning->best_at) : NULL;
     g_autofree char *marked = best ? name_of(tuning, best) : NULL;
     g_autofree char *name = layout_print(marked ? marked : "", false);
-    g_autofree char *text = g_strjoin("\n", tuning->metric, goal->metric, low ? low : "", high ? high : "",
-                                      cost ? cost : "", name, NULL);
+    g_autofree char *text =
+        g_strjoin("\n", tuning->metric, goal->metric, low ? low : "", high ? high : "", cost ? cost : "", name, NULL);
     return store_set_meta(directory, "tune", text, error);
 }
 
@@ -276,9 +305,12 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
         json_add(json, "verdict: %s, runs: %d, confirming_runs: %d, cost:", states[setting->state], setting->runs,
                  setting->unseen ? setting->runs - setting->unseen : 0);
         add_estimate(json, &setting->cost);
-        if (setting->goal) json_add(json, "goal: %s, value:", setting->goal->name), add_estimate(json, &setting->value);
-        if (setting->cases.count) json_add(json, "cases:"), add_estimate(json, &setting->cases);
-        if (setting->few_crashes) json_add(json, "too_few_crashes:"), json_builder_add_boolean_value(json, true);
+        if (setting->goal)
+            json_add(json, "goal: %s, value:", setting->goal->name), add_estimate(json, &setting->value);
+        if (setting->cases.count)
+            json_add(json, "cases:"), add_estimate(json, &setting->cases);
+        if (setting->few_crashes)
+            json_add(json, "too_few_crashes:"), json_builder_add_boolean_value(json, true);
     }
     json_add(json, "}");
 }
@@ -292,7 +324,8 @@ char *tuning_json(const Tuning *tuning)
     if (tuning->best && has_exact_goal(tuning, tuning->best))
         json_add(json, "miss_bound: %f", miss_bound(tuning->best->runs));
     json_add(json, "settings: [");
-    for (uint32_t i = 0; i < tuning->count; i++) add_setting(json, tuning, &tuning->settings[i], true);
+    for (uint32_t i = 0; i < tuning->count; i++)
+        add_setting(json, tuning, &tuning->settings[i], true);
     json_add(json, "]}");
     return json_end(json);
 }

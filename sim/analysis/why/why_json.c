@@ -6,9 +6,15 @@
 #include "analysis/why/why_late.h"
 #include "report/table.h"
 
-static double ms(SimTime time) { return (double)time / SIM_MS; }
+static double ms(SimTime time)
+{
+    return (double)time / SIM_MS;
+}
 
-static gint64 number_of(const Why *why, NodeId node) { return (gint64)why->numbers[node]; }
+static gint64 number_of(const Why *why, NodeId node)
+{
+    return (gint64)why->numbers[node];
+}
 
 static void add_name(JsonBuilder *json, const Why *why, NodeId node)
 {
@@ -19,12 +25,16 @@ static void add_name(JsonBuilder *json, const Why *why, NodeId node)
 /* Adds the members for a node, or for a link if `other` is a node, too. */
 static void add_place(JsonBuilder *json, const Why *why, NodeId node, NodeId other)
 {
-    if (other == NODE_NONE) json_add(json, "node: %t", number_of(why, node));
-    else json_add(json, "link: [%t, %t]", number_of(why, node), number_of(why, other));
-    if (!why->names) return;
+    if (other == NODE_NONE)
+        json_add(json, "node: %t", number_of(why, node));
+    else
+        json_add(json, "link: [%t, %t]", number_of(why, node), number_of(why, other));
+    if (!why->names)
+        return;
     json_add(json, other == NODE_NONE ? "name:" : "names: [");
     add_name(json, why, node);
-    if (other != NODE_NONE) add_name(json, why, other), json_add(json, "]");
+    if (other != NODE_NONE)
+        add_name(json, why, other), json_add(json, "]");
 }
 
 /* A failure that drops nothing itself gives its kind as the cause. */
@@ -37,11 +47,13 @@ static void add_causes(JsonBuilder *json, const Why *why)
 {
     g_autoptr(JsonObject) causes = json_object_new();
     for (int c = 0; c < CAUSE_OTHER; c++)
-        if (why->causes[c]) json_object_set_int_member(causes, cause_name(c), (gint64)why->causes[c]);
+        if (why->causes[c])
+            json_object_set_int_member(causes, cause_name(c), (gint64)why->causes[c]);
     for (int i = 0; i < (int)why->suspects->len; i++) {
         const Suspect *suspect = why_suspect(why, i);
         const char *name = name_of_cause(suspect->cause, suspect);
-        if (suspect->cause != CAUSE_OTHER || !suspect->indirect) continue;
+        if (suspect->cause != CAUSE_OTHER || !suspect->indirect)
+            continue;
         gint64 before = json_object_get_int_member_with_default(causes, name, 0);
         json_object_set_int_member(causes, name, before + (gint64)suspect->indirect);
     }
@@ -52,8 +64,10 @@ static void add_causes(JsonBuilder *json, const Why *why)
 static void add_count(JsonBuilder *json, const char *name, uint64_t count, bool known)
 {
     json_builder_set_member_name(json, name);
-    if (known) json_builder_add_int_value(json, (gint64)count);
-    else json_builder_add_null_value(json);
+    if (known)
+        json_builder_add_int_value(json, (gint64)count);
+    else
+        json_builder_add_null_value(json);
 }
 
 static void add_suspects(JsonBuilder *json, const Why *why)
@@ -80,9 +94,11 @@ static void add_untried(JsonBuilder *json, const Why *why)
     for (guint i = 0; i < why->untried->len; i++) {
         const Untried *untried = &g_array_index(why->untried, Untried, i);
         json_add(json, "{ without: [");
-        for (char **name = untried->without; *name; name++) json_add(json, "%s", *name);
+        for (char **name = untried->without; *name; name++)
+            json_add(json, "%s", *name);
         json_add(json, "], reason: %s", untried->stopped < 0 ? "too_large" : "stopped");
-        if (untried->stopped >= 0) json_add(json, "after_end_ms: %f", ms(untried->stopped));
+        if (untried->stopped >= 0)
+            json_add(json, "after_end_ms: %f", ms(untried->stopped));
         json_add(json, "}");
     }
     json_add(json, "]");
@@ -90,11 +106,15 @@ static void add_untried(JsonBuilder *json, const Why *why)
 
 static void add_copy(JsonBuilder *json, const Why *why, const Copy *copy)
 {
-    const char *fate = copy->end == COPY_ARRIVED ? "arrived" : copy->end == COPY_UNDER_WAY ? "under_way"
-                     : copy->end == COPY_LACKED ? "sender_missed" : cause_name(copy->end);
+    const char *fate = copy->end == COPY_ARRIVED     ? "arrived"
+                       : copy->end == COPY_UNDER_WAY ? "under_way"
+                       : copy->end == COPY_LACKED    ? "sender_missed"
+                                                     : cause_name(copy->end);
     json_add(json, "{ from: %t, fate: %s", number_of(why, copy->from), fate);
-    if (copy->sent >= 0) json_add(json, "sent_ms: %f", ms(copy->sent));
-    if (copy->ended >= 0) json_add(json, "ended_ms: %f", ms(copy->ended));
+    if (copy->sent >= 0)
+        json_add(json, "sent_ms: %f", ms(copy->sent));
+    if (copy->ended >= 0)
+        json_add(json, "ended_ms: %f", ms(copy->ended));
     json_add(json, "}");
 }
 
@@ -105,12 +125,15 @@ static void add_story(JsonBuilder *json, const Why *why, const Story *story)
     add_place(json, why, story->node, NODE_NONE);
     json_add(json, "workload: %s, publication: %d, published_ms: %f, outcome: %s", story->workload, story->publication,
              ms(story->published), kinds[story->kind]);
-    if (story->packet != UINT32_MAX) json_add(json, "packet: %d", story->packet);
+    if (story->packet != UINT32_MAX)
+        json_add(json, "packet: %d", story->packet);
     const Blame *blame = &story->blame;
-    const Suspect *suspect = blame->suspect == SUSPECT_NONE || story->kind != STORY_MISSED
-                           ? NULL : why_suspect(why, blame->suspect);
-    if (story->kind == STORY_MISSED) json_add(json, "cause: %s", name_of_cause(blame->cause, suspect));
-    if (suspect) json_add(json, "disturbance: %s", suspect->name);
+    const Suspect *suspect =
+        blame->suspect == SUSPECT_NONE || story->kind != STORY_MISSED ? NULL : why_suspect(why, blame->suspect);
+    if (story->kind == STORY_MISSED)
+        json_add(json, "cause: %s", name_of_cause(blame->cause, suspect));
+    if (suspect)
+        json_add(json, "disturbance: %s", suspect->name);
     if (story->kind == STORY_MISSED && story->blame.from != NODE_NONE)
         json_add(json, "hop: [%t, %t]", number_of(why, blame->from), number_of(why, blame->to));
     if (story->kind == STORY_MISSED && blame->node != NODE_NONE)
@@ -119,9 +142,12 @@ static void add_story(JsonBuilder *json, const Why *why, const Story *story)
     for (guint i = 0; i < story->path->len; i++)
         json_add(json, "%t", number_of(why, g_array_index(story->path, NodeId, i)));
     json_add(json, "]");
-    if (story->latency >= 0) json_add(json, "latency_ms: %f", ms(story->latency));
-    if (story->hops) why_hops_json(json, why);
-    if (story->copies) json_add(json, "copies: [");
+    if (story->latency >= 0)
+        json_add(json, "latency_ms: %f", ms(story->latency));
+    if (story->hops)
+        why_hops_json(json, why);
+    if (story->copies)
+        json_add(json, "copies: [");
     for (guint i = 0; story->copies && i < story->copies->len; i++)
         add_copy(json, why, &g_array_index(story->copies, Copy, i));
     json_add(json, story->copies ? "]}" : "}");
@@ -147,9 +173,11 @@ char *why_json(const Why *why, const WhyRun *run)
         json_add(json, "}");
     }
     json_add(json, "]");
-    if (why->story) add_story(json, why, why->story);
+    if (why->story)
+        add_story(json, why, why->story);
     add_suspects(json, why);
-    if (why->untried->len) add_untried(json, why);
+    if (why->untried->len)
+        add_untried(json, why);
     why_late_json(json, why);
     json_add(json, "}");
     return json_end(json);

@@ -9,7 +9,9 @@
 #include "report/table.h"
 
 /* The name of a node follows `wait`. */
-static const struct { const char *words, *wait; } parts_told[TIME_PARTS] = {
+static const struct {
+    const char *words, *wait;
+} parts_told[TIME_PARTS] = {
     [TIME_TRAVELLING] = { "travelling", "on the way from node " },
     [TIME_SENDING] = { "sending", "on the link of node " },
     [TIME_UPLOAD] = { "upload queue", "in the upload queue of node " },
@@ -20,7 +22,10 @@ static const struct { const char *words, *wait; } parts_told[TIME_PARTS] = {
     [TIME_PAUSE] = { "pause", "in the pause of node " },
 };
 
-const char *why_part_words(TimePart part) { return parts_told[part].words; }
+const char *why_part_words(TimePart part)
+{
+    return parts_told[part].words;
+}
 
 char *why_wait_text(const Why *why, TimePart part, NodeId node)
 {
@@ -28,7 +33,10 @@ char *why_wait_text(const Why *why, TimePart part, NodeId node)
     return g_strconcat(parts_told[part].wait, name, NULL);
 }
 
-static char *mean_time_text(double time) { return why_time_text((SimTime)llround(time)); }
+static char *mean_time_text(double time)
+{
+    return why_time_text((SimTime)llround(time));
+}
 
 /* ---- the causes ---- */
 
@@ -57,11 +65,13 @@ char *why_causes_text(const Why *why)
 static void cause_add(GString *out, const Why *why, const LateCause *cause, guint width)
 {
     g_autofree char *title = cause_title(why, cause), *after = mean_time_text(cause->without.latency);
-    const char *how = cause->sort == LATE_TIMER ? "With a quarter of it"
-                    : cause->sort == LATE_LIMIT ? "Without this limit" : "Without it";
+    const char *how = cause->sort == LATE_TIMER   ? "With a quarter of it"
+                      : cause->sort == LATE_LIMIT ? "Without this limit"
+                                                  : "Without it";
     g_autoptr(GString) text = g_string_new("Cause: ");
     g_string_append(text, title);
-    if (cause->load) g_string_append_printf(text, " (%s)", cause->load);
+    if (cause->load)
+        g_string_append_printf(text, " (%s)", cause->load);
     g_string_append_printf(text, ".  %s, the slowest take %s.", cause->joint ? "Without all suspects" : how, after);
     layout_paragraph(out, text->str, width);
 }
@@ -91,8 +101,10 @@ static void part_line_add(GString *out, const char *time, const char *part, cons
 static TimePart longest_take(double *parts, double whole)
 {
     TimePart longest = 0;
-    for (TimePart part = 0; part < TIME_PARTS; part++) longest = parts[part] > parts[longest] ? part : longest;
-    if (parts[longest] == 0 || parts[longest] < whole / 100) return TIME_PARTS;
+    for (TimePart part = 0; part < TIME_PARTS; part++)
+        longest = parts[part] > parts[longest] ? part : longest;
+    if (parts[longest] == 0 || parts[longest] < whole / 100)
+        return TIME_PARTS;
     parts[longest] = 0;
     return longest;
 }
@@ -117,20 +129,25 @@ void why_late_add(GString *out, const Why *why, guint parts, guint width)
     const Late *late = why->late;
     g_autofree char *count = why_count_text(late->slowest.count), *all = why_count_text(late->slowest.all);
     g_autofree char *time = mean_time_text(late->slowest.latency);
-    g_autofree char *head = late->slowest.count == 1
-        ? g_strdup_printf("The slowest of %s deliver%s takes %s.", all, late->slowest.all == 1 ? "y" : "ies", time)
-        : g_strdup_printf("The %s slowest of %s deliveries take %s on average.", count, all, time);
+    g_autofree char *head =
+        late->slowest.count == 1
+            ? g_strdup_printf("The slowest of %s deliver%s takes %s.", all, late->slowest.all == 1 ? "y" : "ies", time)
+            : g_strdup_printf("The %s slowest of %s deliveries take %s on average.", count, all, time);
     layout_paragraph(out, head, width);
-    if (late->slowest.latency == 0) return;
+    if (late->slowest.latency == 0)
+        return;
     guint shown = MIN(late->causes->len, parts ? CAUSES_MOST : 1);
-    for (guint i = 0; i < shown; i++) cause_add(out, why, &g_array_index(late->causes, LateCause, i), width);
+    for (guint i = 0; i < shown; i++)
+        cause_add(out, why, &g_array_index(late->causes, LateCause, i), width);
     if (shown < late->causes->len)
         g_string_append_printf(out, "(%u of %u causes; --format json lists all)\n", shown, late->causes->len);
-    if (!shown) no_cause_add(out, &late->slowest, width);
+    if (!shown)
+        no_cause_add(out, &late->slowest, width);
     if (late->too_large)
         g_string_append_printf(out, "Not tried, because it is too large without --force: %u repeated run%s.\n",
                                late->too_large, late->too_large > 1 ? "s" : "");
-    if (parts) parts_add(out, why, parts);
+    if (parts)
+        parts_add(out, why, parts);
 }
 
 /* ---- the hops of the story ---- */
@@ -138,7 +155,8 @@ void why_late_add(GString *out, const Why *why, guint parts, guint width)
 static SimTime hop_time(const StoryHop *hop)
 {
     SimTime sum = 0;
-    for (TimePart part = 0; part < TIME_PARTS; part++) sum += hop->parts[part];
+    for (TimePart part = 0; part < TIME_PARTS; part++)
+        sum += hop->parts[part];
     return sum;
 }
 
@@ -148,7 +166,8 @@ static char *hop_text(const Why *why, const StoryHop *hop)
     GString *text = g_string_new("");
     g_string_printf(text, "%s" NO_BREAK "→" NO_BREAK "%s: ", from, to);
     double left[TIME_PARTS];
-    for (TimePart part = 0; part < TIME_PARTS; part++) left[part] = (double)hop->parts[part];
+    for (TimePart part = 0; part < TIME_PARTS; part++)
+        left[part] = (double)hop->parts[part];
     guint told = 0;
     for (TimePart part; (part = longest_take(left, (double)hop_time(hop))) != TIME_PARTS; told++) {
         bool waits = part != TIME_TRAVELLING && part != TIME_SENDING;
@@ -157,8 +176,10 @@ static char *hop_text(const Why *why, const StoryHop *hop)
         g_string_append_printf(text, "%s%s %s%s", told ? ", " : "", time,
                                part == TIME_PROTOCOL || part == TIME_PROCESSOR ? "waiting " : "", where);
     }
-    if (!told) g_string_append(text, "no time");
-    if (hop->request) g_string_append_printf(text, "; it answered %s", *hop->request ? hop->request : "a request");
+    if (!told)
+        g_string_append(text, "no time");
+    if (hop->request)
+        g_string_append_printf(text, "; it answered %s", *hop->request ? hop->request : "a request");
     return g_string_free(text, FALSE);
 }
 
@@ -178,9 +199,11 @@ void why_hops_add(GString *out, const Why *why, guint most, guint width)
 {
     const GArray *hops = why->story->hops;
     g_autoptr(GPtrArray) shown = g_ptr_array_new();
-    for (guint i = 0; i < hops->len; i++) g_ptr_array_add(shown, &g_array_index(hops, StoryHop, i));
+    for (guint i = 0; i < hops->len; i++)
+        g_ptr_array_add(shown, &g_array_index(hops, StoryHop, i));
     g_ptr_array_sort(shown, longest_first);
-    if (hops->len > most) g_ptr_array_set_size(shown, (gint)MAX(most, 2) - 1);
+    if (hops->len > most)
+        g_ptr_array_set_size(shown, (gint)MAX(most, 2) - 1);
     g_ptr_array_sort(shown, by_address);
     for (guint i = 0; i < shown->len; i++) {
         g_autofree char *text = hop_text(why, shown->pdata[i]);
@@ -198,8 +221,10 @@ void why_hops_add(GString *out, const Why *why, guint most, guint width)
 static void node_json(JsonBuilder *json, const Why *why, const char *member, NodeId node)
 {
     json_builder_set_member_name(json, member);
-    if (node == NODE_NONE) json_builder_add_null_value(json);
-    else json_builder_add_int_value(json, (gint64)why->numbers[node]);
+    if (node == NODE_NONE)
+        json_builder_add_null_value(json);
+    else
+        json_builder_add_int_value(json, (gint64)why->numbers[node]);
 }
 
 static void parts_json(JsonBuilder *json, const double *parts)
@@ -243,7 +268,8 @@ static void hop_json(JsonBuilder *json, const Why *why, const StoryHop *hop)
     for (TimePart part = 0; part < TIME_PARTS; part++) {
         parts[part] = (double)hop->parts[part];
         bool waits = part != TIME_TRAVELLING && part != TIME_SENDING && parts[part] > 0;
-        if (waits && (longest == TIME_TRAVELLING || parts[part] > parts[longest])) longest = part;
+        if (waits && (longest == TIME_TRAVELLING || parts[part] > parts[longest]))
+            longest = part;
     }
     json_add(json, "{");
     node_json(json, why, "from", hop->from);
@@ -252,7 +278,8 @@ static void hop_json(JsonBuilder *json, const Why *why, const StoryHop *hop)
     node_json(json, why, "waited_at", longest == TIME_TRAVELLING ? NODE_NONE : hop->at[longest]);
     json_add(json, "requested:");
     json_builder_add_boolean_value(json, hop->request != NULL);
-    if (hop->request && *hop->request) json_add(json, "request: %s", hop->request);
+    if (hop->request && *hop->request)
+        json_add(json, "request: %s", hop->request);
     json_add(json, "}");
 }
 
@@ -264,7 +291,8 @@ void why_hops_json(JsonBuilder *json, const Why *why)
     for (guint i = 0; i < hops->len; i++) {
         const StoryHop *hop = &g_array_index(hops, StoryHop, i);
         hop_json(json, why, hop);
-        for (TimePart part = 0; part < TIME_PARTS; part++) parts[part] += (double)hop->parts[part];
+        for (TimePart part = 0; part < TIME_PARTS; part++)
+            parts[part] += (double)hop->parts[part];
     }
     json_add(json, "]");
     parts_json(json, parts);

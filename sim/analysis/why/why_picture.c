@@ -9,33 +9,46 @@
 #include "analysis/why/why_late.h"
 
 #define WIDTH (85 * CANVAS_MM)
-#define LARGE 10.5              /* sizes of the texts, px */
+#define LARGE 10.5 /* sizes of the texts, px */
 #define SMALL 9.0
-#define ROW 23.0                /* distance of the bars, px */
+#define ROW 23.0 /* distance of the bars, px */
 #define INK "#14181f"
 #define SOFT "#59616e"
 
-static const struct { const char *fill; bool dark; } shades[TIME_PARTS] = {
+static const struct {
+    const char *fill;
+    bool dark;
+} shades[TIME_PARTS] = {
     [TIME_TRAVELLING] = { "#1d2f4f", true }, [TIME_SENDING] = { "#5483c6", true },
-    [TIME_UPLOAD] = { "#c3d3ec", false }, [TIME_DOWNLOAD] = { "#6b4f9e", true },
-    [TIME_WINDOW] = { "#8fcfc6", false }, [TIME_PROCESSOR] = { "#f0c987", false },
-    [TIME_PROTOCOL] = { "#7f8c1d", true }, [TIME_PAUSE] = { "#b5482a", true },
+    [TIME_UPLOAD] = { "#c3d3ec", false },    [TIME_DOWNLOAD] = { "#6b4f9e", true },
+    [TIME_WINDOW] = { "#8fcfc6", false },    [TIME_PROCESSOR] = { "#f0c987", false },
+    [TIME_PROTOCOL] = { "#7f8c1d", true },   [TIME_PAUSE] = { "#b5482a", true },
 };
 
-typedef struct { char *name; const Slowest *times; int variant; } Bar;        /* -1: it is no variant */
+typedef struct {
+    char *name;
+    const Slowest *times;
+    int variant;
+} Bar; /* -1: it is no variant */
 
 typedef struct {
     Canvas *canvas;
-    GArray *bars;               /* array of Bar */
-    double left, right;         /* ends of the axis, px */
-    double y;                   /* how far down the drawing has come */
-    double unit;                /* ns in one unit of the axis */
-    double longest;             /* ns at the right end */
+    GArray *bars;       /* array of Bar */
+    double left, right; /* ends of the axis, px */
+    double y;           /* how far down the drawing has come */
+    double unit;        /* ns in one unit of the axis */
+    double longest;     /* ns at the right end */
 } Drawing;
 
-static void bar_clear(gpointer bar) { g_free(((Bar *)bar)->name); }
+static void bar_clear(gpointer bar)
+{
+    g_free(((Bar *)bar)->name);
+}
 
-static void bar_add(GArray *bars, Bar bar) { g_array_append_val(bars, bar); }
+static void bar_add(GArray *bars, Bar bar)
+{
+    g_array_append_val(bars, bar);
+}
 
 static GArray *bars_of(const Why *why, const WhyRun *run, const Slowest *variants, guint count)
 {
@@ -43,8 +56,10 @@ static GArray *bars_of(const Why *why, const WhyRun *run, const Slowest *variant
     GArray *bars = g_array_new(FALSE, FALSE, sizeof(Bar));
     g_array_set_clear_func(bars, bar_clear);
     for (guint v = 0; v < count; v++)
-        if (variants[v].all) bar_add(bars, (Bar){ font_printable(run->plan->variants[v]), &variants[v], (int)v });
-    if (bars->len) return bars;
+        if (variants[v].all)
+            bar_add(bars, (Bar){ font_printable(run->plan->variants[v]), &variants[v], (int)v });
+    if (bars->len)
+        return bars;
     g_autofree char *slow = why_count_text(late->slowest.count);
     bar_add(bars, (Bar){ g_strdup("all"), &late->mean, -1 });
     bar_add(bars, (Bar){ g_strconcat(slow, " slowest", NULL), &late->slowest, -1 });
@@ -74,7 +89,8 @@ static char *value_text(const Drawing *drawing, double time)
 static bool is_visible(const Drawing *drawing, TimePart part)
 {
     for (guint i = 0; i < drawing->bars->len; i++)
-        if (g_array_index(drawing->bars, Bar, i).times->parts[part] >= drawing->longest / 500) return true;
+        if (g_array_index(drawing->bars, Bar, i).times->parts[part] >= drawing->longest / 500)
+            return true;
     return false;
 }
 
@@ -83,7 +99,8 @@ static void key_draw(Drawing *drawing)
     const double side = 8;
     double x = 2;
     for (TimePart part = 0; part < TIME_PARTS; part++) {
-        if (!is_visible(drawing, part)) continue;
+        if (!is_visible(drawing, part))
+            continue;
         const char *words = part == TIME_PROTOCOL || part == TIME_WINDOW ? time_part_name(part) : why_part_words(part);
         double width = side + 3 + font_width(words, SMALL, false);
         if (x + width > drawing->right) {
@@ -121,7 +138,8 @@ static void axis_draw(const Drawing *drawing, double bottom)
 static void bar_draw(const Drawing *drawing, const Bar *bar, double middle)
 {
     Paint paint = paint_of((guint)MAX(bar->variant, 0));
-    CanvasFont font = { .size = LARGE, .colour = bar->variant < 0 ? INK : g_intern_string(paint.name),
+    CanvasFont font = { .size = LARGE,
+                        .colour = bar->variant < 0 ? INK : g_intern_string(paint.name),
                         .anchor = CANVAS_RIGHT };
     g_autofree char *name = font_shorten(bar->name, drawing->left - 5, LARGE, false);
     g_autofree char *total = value_text(drawing, bar->times->latency);
@@ -132,7 +150,8 @@ static void bar_draw(const Drawing *drawing, const Bar *bar, double middle)
     for (TimePart part = 0; part < TIME_PARTS; part++) {
         double left = x_of(drawing, before), right = x_of(drawing, before + bar->times->parts[part]);
         before += bar->times->parts[part];
-        if (right <= left) continue;
+        if (right <= left)
+            continue;
         box(drawing->canvas, shades[part].fill, left, middle - 0.32 * ROW, right, middle + 0.32 * ROW);
         g_autofree char *value = value_text(drawing, bar->times->parts[part]);
         CanvasFont inside = { .size = SMALL, .colour = shades[part].dark ? "#ffffff" : INK, .anchor = CANVAS_CENTER };
@@ -146,7 +165,8 @@ static void caption_draw(Drawing *drawing, const Why *why, const WhyRun *run, bo
     g_autofree char *causes = of_variants ? NULL : why_causes_text(why), *all = why_count_text(why->late->mean.all);
     g_autofree char *nodes = why_count_text(why->nodes);
     g_autoptr(GString) text = g_string_new("Mean latency, divided along the path of each first copy.");
-    if (!of_variants) g_string_append_printf(text, " The first bar has all %s deliveries.", all);
+    if (!of_variants)
+        g_string_append_printf(text, " The first bar has all %s deliveries.", all);
     if (causes)
         g_string_append_printf(text, " The last has the slowest of a repeated run. %s: %s.",
                                why->late->causes->len > 1 ? "Causes" : "Cause", causes);
@@ -173,7 +193,8 @@ bool why_draw(const Why *why, const WhyRun *run, const Slowest *variants, guint 
     key_draw(&drawing);
     double bottom = drawing.y + ROW * bars->len;
     axis_draw(&drawing, bottom);
-    for (guint i = 0; i < bars->len; i++) bar_draw(&drawing, &g_array_index(bars, Bar, i), drawing.y + ROW * (i + 0.5));
+    for (guint i = 0; i < bars->len; i++)
+        bar_draw(&drawing, &g_array_index(bars, Bar, i), drawing.y + ROW * (i + 0.5));
     drawing.y = bottom + 38;
     caption_draw(&drawing, why, run, g_array_index(bars, Bar, 0).variant >= 0);
     g_autoptr(PlotSheet) sheet = canvas_sheet(canvas, drawing.y + 6);

@@ -16,10 +16,12 @@ enum { SEND_QUEUE = CAUSES, HELD, WORDS };
 
 char *why_node_name(const Why *why, NodeId node)
 {
-    if (!why->names) return g_strdup_printf("%lu", why->numbers[node]);
+    if (!why->names)
+        return g_strdup_printf("%lu", why->numbers[node]);
     g_autofree char *clean = table_clean(why->names[node]);
     bool cut = g_utf8_strlen(clean, -1) > NAME_MOST;
-    if (cut) *g_utf8_offset_to_pointer(clean, NAME_MOST - 1) = '\0';
+    if (cut)
+        *g_utf8_offset_to_pointer(clean, NAME_MOST - 1) = '\0';
     return g_strconcat(clean, cut ? "…" : NULL, NULL);
 }
 
@@ -32,13 +34,16 @@ char *why_count_text(uint64_t count)
 {
     GString *text = g_string_new("");
     g_string_printf(text, "%" G_GUINT64_FORMAT, count);
-    for (gssize at = (gssize)text->len - 3; at > 0; at -= 3) g_string_insert_c(text, at, ',');
+    for (gssize at = (gssize)text->len - 3; at > 0; at -= 3)
+        g_string_insert_c(text, at, ',');
     return g_string_free(text, FALSE);
 }
 
 /* For each cause: what happened at a node or link, and what happened at several.  The name or number follows
  * `before`. */
-static const struct { const char *before, *after, *several; } words[WORDS] = {
+static const struct {
+    const char *before, *after, *several;
+} words[WORDS] = {
     [DROP_LOSS] = { "a copy was lost on link ", "", "copies were lost on %s links" },
     [DROP_NODE_DOWN] = { "node ", " was down", "%s nodes were down" },
     [DROP_LINK_CUT] = { "link ", " was cut", "%s links were cut" },
@@ -66,16 +71,21 @@ static int words_for(int cause, NodeId other)
 static char *event_of(const Why *why, int cause, NodeId node, NodeId other)
 {
     int row = words_for(cause, other);
-    if (!words[row].before) return g_strdup(words[row].several);
+    if (!words[row].before)
+        return g_strdup(words[row].several);
     g_autofree char *first = why_node_name(why, node), *second = other == NODE_NONE ? NULL : why_node_name(why, other);
     return g_strconcat(words[row].before, first, second ? "–" : "", second ? second : "", words[row].after, NULL);
 }
 
-static bool is_delay(int cause) { return cause == CAUSE_TOO_LATE || cause == CAUSE_RUN_ENDED; }
+static bool is_delay(int cause)
+{
+    return cause == CAUSE_TOO_LATE || cause == CAUSE_RUN_ENDED;
+}
 
 static char *event_of_culprit(const Why *why, const Culprit *culprit)
 {
-    if (!is_delay(culprit->cause)) return event_of(why, culprit->cause, culprit->node, culprit->other);
+    if (!is_delay(culprit->cause))
+        return event_of(why, culprit->cause, culprit->node, culprit->other);
     g_autofree char *place = why_wait_text(why, culprit->part, culprit->node);
     return g_strconcat(culprit->cause == CAUSE_TOO_LATE ? "copies waited " : "copies still waited ", place, NULL);
 }
@@ -85,32 +95,38 @@ static char *title_of(const Suspect *suspect)
 {
     g_autofree char *name = table_clean(suspect->name);
     int section = (int)strcspn(name, ".");
-    if (suspect->kind) return g_strdup_printf("[%.*s %s]", section, name, name + section + 1);
+    if (suspect->kind)
+        return g_strdup_printf("[%.*s %s]", section, name, name + section + 1);
     return g_strdup_printf("[%.*s] %s", section, name, name + section + 1);
 }
 
 static char *event_of_delay(const Why *why, const Blame *blame)
 {
     g_autofree char *time = why_time_text(MAX(blame->time, 0)), *deadline = why_time_text(MAX(why->deadline, 0));
-    g_autofree char *what = blame->cause == CAUSE_RUN_ENDED ? g_strdup(words[CAUSE_RUN_ENDED].several)
-                          : g_strdup_printf("it took %s, and the deadline is %s", time, deadline);
-    if (blame->node == NODE_NONE) return g_steal_pointer(&what);
+    g_autofree char *what = blame->cause == CAUSE_RUN_ENDED
+                                ? g_strdup(words[CAUSE_RUN_ENDED].several)
+                                : g_strdup_printf("it took %s, and the deadline is %s", time, deadline);
+    if (blame->node == NODE_NONE)
+        return g_steal_pointer(&what);
     g_autofree char *place = why_wait_text(why, blame->part, blame->node);
     return g_strconcat(what, "; it waited longest ", place, NULL);
 }
 
 static char *event_of_blame(const Why *why, const Blame *blame)
 {
-    if (is_delay(blame->cause)) return event_of_delay(why, blame);
+    if (is_delay(blame->cause))
+        return event_of_delay(why, blame);
     if (blame->suspect != SUSPECT_NONE && blame->node == NODE_NONE && blame->from == NODE_NONE) {
         const Suspect *suspect = why_suspect(why, blame->suspect);
         g_autofree char *title = title_of(suspect);
         return g_strconcat(title, suspect->capacity ? " was too small" : " prevented it in an indirect way", NULL);
     }
     g_autofree char *time = why_time_text(MAX(blame->time, 0));
-    if (blame->node == NODE_NONE) return event_of(why, blame->cause, blame->from, blame->to);
+    if (blame->node == NODE_NONE)
+        return event_of(why, blame->cause, blame->from, blame->to);
     g_autofree char *event = event_of(why, blame->cause, blame->node, NODE_NONE);
-    if (blame->cause != DROP_NODE_DOWN && blame->cause != CAUSE_PAUSE) return g_steal_pointer(&event);
+    if (blame->cause != DROP_NODE_DOWN && blame->cause != CAUSE_PAUSE)
+        return g_steal_pointer(&event);
     return blame->time < 0 ? g_strconcat(event, ", because it had not joined yet", NULL)
                            : g_strconcat(event, " from ", time, NULL);
 }
@@ -133,14 +149,22 @@ static gint by_misses(gconstpointer a, gconstpointer b, gpointer why)
 int *why_suspects_order(const Why *why)
 {
     GArray *order = g_array_new(FALSE, FALSE, sizeof(int));
-    for (int i = 0; i < (int)why->suspects->len; i++) g_array_append_val(order, i);
+    for (int i = 0; i < (int)why->suspects->len; i++)
+        g_array_append_val(order, i);
     g_array_sort_with_data(order, by_misses, (gpointer)why);
     return (int *)(void *)g_array_free(order, FALSE);
 }
 
-typedef struct { uint64_t missed; char *text; const Suspect *suspect; } Row;
+typedef struct {
+    uint64_t missed;
+    char *text;
+    const Suspect *suspect;
+} Row;
 
-static void row_clear(gpointer row) { g_free(((Row *)row)->text); }
+static void row_clear(gpointer row)
+{
+    g_free(((Row *)row)->text);
+}
 
 static gint by_row(gconstpointer a, gconstpointer b)
 {
@@ -151,8 +175,10 @@ static gint by_row(gconstpointer a, gconstpointer b)
 /* Returns a row for each of the first `most` suspects, for each cause without a suspect, and for the other suspects. */
 static GArray *rows_of(const Why *why, guint most)
 {
-    static const char *const owners[CAUSES] = { [CAUSE_NEVER_SENT] = "the protocol", [CAUSE_TOO_LATE] = "delay",
-                                                [CAUSE_RUN_ENDED] = "delay", [CAUSE_NOT_DELIVERED] = "the protocol" };
+    static const char *const owners[CAUSES] = { [CAUSE_NEVER_SENT] = "the protocol",
+                                                [CAUSE_TOO_LATE] = "delay",
+                                                [CAUSE_RUN_ENDED] = "delay",
+                                                [CAUSE_NOT_DELIVERED] = "the protocol" };
     GArray *rows = g_array_new(FALSE, FALSE, sizeof(Row));
     g_array_set_clear_func(rows, row_clear);
     g_autofree int *order = why_suspects_order(why);
@@ -160,17 +186,21 @@ static GArray *rows_of(const Why *why, guint most)
     Row others = { 0 };
     for (guint i = 0; i < count; i++) {
         const Suspect *suspect = why_suspect(why, order[i]);
-        if (i < shown) g_array_append_vals(rows, &(Row){ suspect->missed, title_of(suspect), suspect }, 1);
-        else others.missed += suspect->missed;
+        if (i < shown)
+            g_array_append_vals(rows, &(Row){ suspect->missed, title_of(suspect), suspect }, 1);
+        else
+            others.missed += suspect->missed;
     }
     for (int c = 0; c < CAUSES; c++) {
-        if (!why->own[c]) continue;
+        if (!why->own[c])
+            continue;
         char *text = owners[c] ? g_strconcat(owners[c], ": ", words[c].several, NULL)
                                : g_strconcat("dropped copies: ", cause_name(c), NULL);
         g_array_append_vals(rows, &(Row){ why->own[c], text, NULL }, 1);
     }
     g_array_sort(rows, by_row);
-    if (shown < count) others.text = g_strdup_printf("%u others", count - shown), g_array_append_val(rows, others);
+    if (shown < count)
+        others.text = g_strdup_printf("%u others", count - shown), g_array_append_val(rows, others);
     return rows;
 }
 
@@ -186,8 +216,10 @@ static void add_line(GString *out, const Why *why, const char *const cells[4], g
     layout_pad(out, cells[0], digits_of(why), false);
     g_string_append(out, "   ");
     layout_pad(out, cells[1], cells[2] ? width : 0, true);
-    if (cells[2]) layout_pad(out, cells[2], strlen("   without it"), false);
-    if (cells[2]) layout_pad(out, cells[3], strlen("   with it alone"), false);
+    if (cells[2])
+        layout_pad(out, cells[2], strlen("   without it"), false);
+    if (cells[2])
+        layout_pad(out, cells[3], strlen("   with it alone"), false);
     g_string_append_c(out, '\n');
 }
 
@@ -196,9 +228,11 @@ static void add_suspects(GString *out, const Why *why, guint most)
     g_autoptr(GArray) rows = rows_of(why, most);
     guint width = NAME_MOST + 1;
     for (const Row *row = &g_array_index(rows, Row, 0); row < &g_array_index(rows, Row, rows->len); row++)
-        if (row->suspect) width = MAX(width, layout_width(row->text));
-    add_line(out, why, (const char *[]){ "missing", "because of", why->suspects->len ? "without it" : NULL,
-                                         "with it alone" }, width);
+        if (row->suspect)
+            width = MAX(width, layout_width(row->text));
+    add_line(out, why,
+             (const char *[]){ "missing", "because of", why->suspects->len ? "without it" : NULL, "with it alone" },
+             width);
     for (const Row *row = &g_array_index(rows, Row, 0); row < &g_array_index(rows, Row, rows->len); row++) {
         const Suspect *suspect = row->suspect;
         bool measured = suspect && suspect_is_measured(suspect);
@@ -214,13 +248,19 @@ static char *trials_text(const Why *why)
     g_autofree char *count = why_count_text(why->undisturbed);
     GString *text = g_string_new("");
     guint together = 0;
-    for (int i = 0; i < (int)why->suspects->len; i++) together += !why_suspect(why, i)->tried;
+    for (int i = 0; i < (int)why->suspects->len; i++)
+        together += !why_suspect(why, i)->tried;
     const char *all = why->suspects->len > 1 ? "any of them" : "it";
-    if (why->undisturbed == UINT64_MAX) g_string_printf(text, "The run without %s is too large.", all);
-    else if (!why->undisturbed) g_string_printf(text, "Without %s, nothing is missing.", all);
-    else g_string_printf(text, "Without %s, %s %s missing.", all, count, why->undisturbed == 1 ? "is" : "are");
-    if (why->causes[CAUSE_RUN_ENDED]) g_string_append(text, "  The repeated runs wait for what is still under way.");
-    if (together) g_string_append_printf(text, "  To save time, %u were not tried alone, only together.", together);
+    if (why->undisturbed == UINT64_MAX)
+        g_string_printf(text, "The run without %s is too large.", all);
+    else if (!why->undisturbed)
+        g_string_printf(text, "Without %s, nothing is missing.", all);
+    else
+        g_string_printf(text, "Without %s, %s %s missing.", all, count, why->undisturbed == 1 ? "is" : "are");
+    if (why->causes[CAUSE_RUN_ENDED])
+        g_string_append(text, "  The repeated runs wait for what is still under way.");
+    if (together)
+        g_string_append_printf(text, "  To save time, %u were not tried alone, only together.", together);
     return g_string_free(text, FALSE);
 }
 
@@ -231,8 +271,8 @@ static char *untried_item(const Untried *untried)
     if (!count)
         return g_strconcat("waiting more than ", time, " after the end for copies that were still queued or under way",
                            NULL);
-    g_autofree char *names = count > 2 ? g_strdup_printf("%u disturbances", count)
-                                       : g_strjoinv(" and ", untried->without);
+    g_autofree char *names =
+        count > 2 ? g_strdup_printf("%u disturbances", count) : g_strjoinv(" and ", untried->without);
     g_autofree char *clean = table_clean(names);
     return g_strdup_printf("%s run without %s", untried->stopped < 0 ? "the" : "waiting for the last copies in the",
                            clean);
@@ -262,13 +302,19 @@ static void add_place(GString *out, const Why *why, uint64_t missed, const char 
 /* A partition divides all links between its parts, so none of them is a weak spot. */
 static void add_culprits(GString *out, const Why *why, guint most)
 {
-    struct { uint64_t missed, count; const Culprit *last; bool named; } rest[WORDS] = { 0 };
+    struct {
+        uint64_t missed, count;
+        const Culprit *last;
+        bool named;
+    } rest[WORDS] = { 0 };
     guint shown = 0;
     for (guint i = 0; i < why->culprits->len; i++) {
         const Culprit *culprit = &g_array_index(why->culprits, Culprit, i);
         int row = is_delay(culprit->cause) ? HELD : words_for(culprit->cause, culprit->other);
-        if (culprit->cause == DROP_PARTITION) continue;
-        if (!shown) add_line(g_string_append_c(out, '\n'), why, (const char *[4]){ "missing", "where" }, 0);
+        if (culprit->cause == DROP_PARTITION)
+            continue;
+        if (!shown)
+            add_line(g_string_append_c(out, '\n'), why, (const char *[4]){ "missing", "where" }, 0);
         if (shown++ >= most) {
             rest[row].missed += culprit->missed, rest[row].count++, rest[row].last = culprit;
             continue;
@@ -281,7 +327,8 @@ static void add_culprits(GString *out, const Why *why, guint most)
     }
     for (int row = 0; row < WORDS; row++) {
         const Culprit *last = rest[row].last;
-        if (!last) continue;
+        if (!last)
+            continue;
         g_autofree char *count = why_count_text(rest[row].count);
         g_autofree char *number = g_strconcat(count, rest[row].named ? " other" : NULL, NULL);
         g_autoptr(GString) text = g_string_new(words[row].several);
@@ -290,8 +337,10 @@ static void add_culprits(GString *out, const Why *why, guint most)
         add_place(out, why, rest[row].missed, single ? single : text->str);
     }
     uint64_t indirect = 0;
-    for (int i = 0; i < (int)why->suspects->len; i++) indirect += why_suspect(why, i)->indirect;
-    if (shown && indirect) add_place(out, why, indirect, "unknown: only the repeated runs show the cause");
+    for (int i = 0; i < (int)why->suspects->len; i++)
+        indirect += why_suspect(why, i)->indirect;
+    if (shown && indirect)
+        add_place(out, why, indirect, "unknown: only the repeated runs show the cause");
 }
 
 /* ---- the story ---- */
@@ -307,7 +356,8 @@ static void add_path(GString *text, const Why *why, const GArray *path)
         if (shown || !g_str_has_suffix(text->str, "…"))
             g_string_append_printf(text, "%s%s", i ? NO_BREAK "→ " : "", shown ? name : "…");
     }
-    if (path->len > PATH_MOST) g_string_append_printf(text, " (%u hops)", path->len - 1);
+    if (path->len > PATH_MOST)
+        g_string_append_printf(text, " (%u hops)", path->len - 1);
 }
 
 static void add_miss(GString *text, const Why *why, const Story *story)
@@ -323,10 +373,14 @@ static void add_miss(GString *text, const Why *why, const Story *story)
             g_string_append(text, "  No disturbance was shown to cause this.");
         return;
     }
-    if (story->arrived) g_string_append(text, ": its first ");
-    else g_string_append_printf(text, ": without %s its first ", removed ? removed : "the harmful disturbances");
-    if (story->packet == UINT32_MAX) g_string_append(text, "copy comes through ");
-    else g_string_append_printf(text, "copy of packet %u comes through ", story->packet);
+    if (story->arrived)
+        g_string_append(text, ": its first ");
+    else
+        g_string_append_printf(text, ": without %s its first ", removed ? removed : "the harmful disturbances");
+    if (story->packet == UINT32_MAX)
+        g_string_append(text, "copy comes through ");
+    else
+        g_string_append_printf(text, "copy of packet %u comes through ", story->packet);
     add_path(text, why, story->path);
     bool refused = story->blame.cause == CAUSE_NOT_DELIVERED;
     g_string_append_printf(text, ", but %s.", refused ? "the protocol did not deliver it" : reason);
@@ -340,14 +394,17 @@ static char *story_text(const Why *why)
     g_autofree char *name = why_node_name(why, story->node), *workload = table_clean(story->workload);
     GString *text = g_string_new("");
     g_string_printf(text, "Node %s %s publication %u", name, verbs[story->kind], story->publication);
-    if (why->several_workloads) g_string_append_printf(text, " of %s", workload);
+    if (why->several_workloads)
+        g_string_append_printf(text, " of %s", workload);
     if (story->kind == STORY_MISSED) {
         add_miss(text, why, story);
     } else if (story->kind == STORY_REACHED) {
         g_autofree char *latency = why_time_text(story->latency);
         g_string_append_printf(text, " after %s", latency);
-        if (story->packet != UINT32_MAX) g_string_append_printf(text, ", with packet %u", story->packet);
-        if (story->path->len) g_string_append(text, ", through "), add_path(text, why, story->path);
+        if (story->packet != UINT32_MAX)
+            g_string_append_printf(text, ", with packet %u", story->packet);
+        if (story->path->len)
+            g_string_append(text, ", through "), add_path(text, why, story->path);
         g_string_append_c(text, '.');
     } else {
         g_string_append(text, ", so it is not expected to get it.");
@@ -358,10 +415,14 @@ static char *story_text(const Why *why)
 static char *fate_of(const Why *why, const Copy *copy)
 {
     g_autofree char *ended = why_time_text(MAX(copy->ended - why->story->published, 0));
-    if (copy->end == COPY_ARRIVED) return g_strdup_printf("arrived after %s", ended);
-    if (copy->end == COPY_UNDER_WAY) return g_strdup("still under way when the run ended");
-    if (copy->end == COPY_LACKED) return g_strdup("not sent: the sender never got it");
-    if (copy->end == CAUSE_NEVER_SENT) return g_strdup("not sent");
+    if (copy->end == COPY_ARRIVED)
+        return g_strdup_printf("arrived after %s", ended);
+    if (copy->end == COPY_UNDER_WAY)
+        return g_strdup("still under way when the run ended");
+    if (copy->end == COPY_LACKED)
+        return g_strdup("not sent: the sender never got it");
+    if (copy->end == CAUSE_NEVER_SENT)
+        return g_strdup("not sent");
     g_autofree char *event = copy->node != NODE_NONE ? event_of(why, copy->end, copy->node, NODE_NONE)
                                                      : event_of(why, copy->end, copy->from, copy->to);
     return copy->sent < 0 ? g_strconcat("not sent: ", event, NULL) : g_strdup_printf("%s, after %s", event, ended);
@@ -376,7 +437,8 @@ static void add_copies(GString *out, const Why *why, guint most)
         g_autofree char *from = why_node_name(why, copy->from), *fate = fate_of(why, copy);
         g_string_append_printf(out, "  copy from %s: %s\n", from, fate);
     }
-    if (shown < copies->len) g_string_append_printf(out, "  %u more copies: see --format json\n", copies->len - shown);
+    if (shown < copies->len)
+        g_string_append_printf(out, "  %u more copies: see --format json\n", copies->len - shown);
 }
 
 /* ---- the whole text ---- */
@@ -388,8 +450,10 @@ static char *headline(const Why *why, const WhyRun *run)
     g_autofree char *point = table_clean(plan->points[run->point].label);
     g_autofree char *missed = why_count_text(why->missed), *expected = why_count_text(why->expected);
     GString *text = g_string_new("");
-    if (plan->variant_count > 1) g_string_append_printf(text, "%s, ", variant);
-    if (*point) g_string_append_printf(text, "%s, ", point);
+    if (plan->variant_count > 1)
+        g_string_append_printf(text, "%s, ", variant);
+    if (*point)
+        g_string_append_printf(text, "%s, ", point);
     g_string_append_printf(text, "%cun %u: %s of %s deliveries %s missing.", text->len ? 'r' : 'R', run->replication,
                            why->missed ? missed : "none", expected, why->missed > 1 ? "are" : "is");
     return g_string_free(text, FALSE);
@@ -412,8 +476,10 @@ static void add_story(GString *out, const Why *why, const char *story, guint les
 {
     g_string_append_c(out, '\n');
     layout_paragraph(out, story, width);
-    if (why->story->hops) why_hops_add(out, why, HOPS_SHOWN - CLAMP((int)less - 5, 0, HOPS_SHOWN - 2), width);
-    if (why->story->copies) add_copies(out, why, COPIES_MOST - CLAMP((int)less - 3, 0, COPIES_MOST - 1));
+    if (why->story->hops)
+        why_hops_add(out, why, HOPS_SHOWN - CLAMP((int)less - 5, 0, HOPS_SHOWN - 2), width);
+    if (why->story->copies)
+        add_copies(out, why, COPIES_MOST - CLAMP((int)less - 3, 0, COPIES_MOST - 1));
 }
 
 char *why_text(const Why *why, const WhyRun *run, guint width)
@@ -421,22 +487,32 @@ char *why_text(const Why *why, const WhyRun *run, guint width)
     g_autofree char *head = headline(why, run), *story = why->story && !is_about_time(why) ? story_text(why) : NULL;
     g_autofree char *trials = why->suspects->len ? trials_text(why) : NULL;
     g_autofree char *untried = why->untried->len ? untried_text(why) : NULL;
-    for (guint less = 0;; less++) {             /* first fewer culprits, then fewer copies, then fewer disturbances */
+    for (guint less = 0;; less++) { /* first fewer culprits, then fewer copies, then fewer disturbances */
         guint parts = is_about_time(why) ? PARTS_MOST - CLAMP((int)less - 3, 0, PARTS_MOST - 2) : 0;
         guint suspects = SUSPECTS_MOST - CLAMP((int)less - CULPRITS_MOST, 0, SUSPECTS_MOST - 2);
         bool last = less >= CULPRITS_MOST + SUSPECTS_MOST;
         g_autoptr(GString) out = g_string_new("");
         layout_paragraph(out, head, width);
-        if (why->missed) g_string_append_c(out, '\n'), add_suspects(out, why, suspects);
-        if (trials) g_string_append_c(out, '\n'), layout_paragraph(out, trials, width);
-        if (untried && !trials) g_string_append_c(out, '\n');
-        if (untried) layout_paragraph(out, untried, width);
-        if (!last) add_culprits(out, why, CULPRITS_MOST - MIN(less, CULPRITS_MOST));
+        if (why->missed)
+            g_string_append_c(out, '\n'), add_suspects(out, why, suspects);
+        if (trials)
+            g_string_append_c(out, '\n'), layout_paragraph(out, trials, width);
+        if (untried && !trials)
+            g_string_append_c(out, '\n');
+        if (untried)
+            layout_paragraph(out, untried, width);
+        if (!last)
+            add_culprits(out, why, CULPRITS_MOST - MIN(less, CULPRITS_MOST));
         if (parts || (tells_time(why) && less <= CULPRITS_MOST))
             why_late_add(g_string_append_c(out, '\n'), why, parts, width);
-        if (why->untimed) layout_paragraph(out, "There is too little memory to divide the latencies; choose a "
-                                           "--publication.", width);
-        if (story) add_story(out, why, story, less, width);
-        if (layout_lines(out->str) <= LINES_MOST || last) return g_strdup(out->str);
+        if (why->untimed)
+            layout_paragraph(out,
+                             "There is too little memory to divide the latencies; choose a "
+                             "--publication.",
+                             width);
+        if (story)
+            add_story(out, why, story, less, width);
+        if (layout_lines(out->str) <= LINES_MOST || last)
+            return g_strdup(out->str);
     }
 }

@@ -9,25 +9,28 @@
 #include "experiment/statistics.h"
 
 enum { RANDOM_RUNS = 20, FROM_CUTS = 8, EXCHANGES = 32, NEW_SEEDS = 30 };
-enum { RECORDED_RUNS = 2 };     /* the run without added failures, and the run that shows the result */
+enum { RECORDED_RUNS = 2 }; /* the run without added failures, and the run that shows the result */
 
 typedef struct {
     Target target;
-    uint32_t budget;            /* number of strikes that may be done */
+    uint32_t budget; /* number of strikes that may be done */
     uint32_t nodes;
-    GArray *sources;            /* array of NodeId */
-    bool *spared, *counts;      /* for each node: it is a source; it received a publication */
-    Graph *overlay;             /* NULL: every two nodes are neighbors */
-    Graph *paths;               /* the links over which first copies came */
-    GArray *spots;              /* array of Spot: all that can fail; NULL: every pair of nodes */
+    GArray *sources;       /* array of NodeId */
+    bool *spared, *counts; /* for each node: it is a source; it received a publication */
+    Graph *overlay;        /* NULL: every two nodes are neighbors */
+    Graph *paths;          /* the links over which first copies came */
+    GArray *spots;         /* array of Spot: all that can fail; NULL: every pair of nodes */
     uint64_t spot_count;
-    GArray *done;               /* array of Strike; those from `ran` on wait for their run */
+    GArray *done; /* array of Strike; those from `ran` on wait for their run */
     uint32_t ran;
-    GHashTable *known;          /* the spots of all strikes, as GBytes */
+    GHashTable *known; /* the spots of all strikes, as GBytes */
     Random random;
 } Search;
 
-static Strike *strike_at(const Search *search, guint i) { return &g_array_index(search->done, Strike, i); }
+static Strike *strike_at(const Search *search, guint i)
+{
+    return &g_array_index(search->done, Strike, i);
+}
 
 /* ---- what the run without added failures shows ---- */
 
@@ -69,17 +72,23 @@ static void learn(Search *search, const RunResult *plain)
     for (guint i = 0; i < plain->deliveries->len; i++)
         search->counts[g_array_index(plain->deliveries, DeliveryRow, i).node] = true;
     for (NodeId v = 0; v < nodes; v++)
-        if (search->spared[v]) g_array_append_val(search->sources, v);
+        if (search->spared[v])
+            g_array_append_val(search->sources, v);
     search->overlay = overlay_of(plain, nodes);
     search->paths = paths_of(plain, nodes);
     search->spot_count = (uint64_t)nodes * (nodes - 1) / 2;
-    if (search->target.links && !search->overlay && search->spot_count > search->budget) return;
+    if (search->target.links && !search->overlay && search->spot_count > search->budget)
+        return;
     search->spots = g_array_new(FALSE, FALSE, sizeof(Spot));
     for (NodeId v = 0; !search->target.links && v < nodes; v++)
-        if (!search->spared[v]) g_array_append_vals(search->spots, &(Spot){ v, NODE_NONE }, 1);
-    if (search->target.links && !search->overlay) search->overlay = graph_new_complete(nodes);
-    if (search->target.links) links_list(search->overlay, NULL, search->spots);
-    if (search->target.links) links_list(search->paths, search->overlay, search->spots);
+        if (!search->spared[v])
+            g_array_append_vals(search->spots, &(Spot){ v, NODE_NONE }, 1);
+    if (search->target.links && !search->overlay)
+        search->overlay = graph_new_complete(nodes);
+    if (search->target.links)
+        links_list(search->overlay, NULL, search->spots);
+    if (search->target.links)
+        links_list(search->paths, search->overlay, search->spots);
     search->spot_count = search->spots->len;
 }
 
@@ -89,13 +98,15 @@ static void learn(Search *search, const RunResult *plain)
 static void propose(Search *search, const Spot *spots)
 {
     size_t size = search->target.size, bytes = size * sizeof *spots;
-    if (search->done->len >= search->budget) return;
+    if (search->done->len >= search->budget)
+        return;
     g_autofree Spot *sorted = g_memdup2(spots, bytes);
     qsort(sorted, size, sizeof *sorted, spot_compare);
     for (size_t i = 0; i < size; i++)
         if ((i && !spot_compare(&sorted[i], &sorted[i - 1])) || (!search->target.links && search->spared[sorted[i].a]))
             return;
-    if (!g_hash_table_add(search->known, g_bytes_new(sorted, bytes))) return;
+    if (!g_hash_table_add(search->known, g_bytes_new(sorted, bytes)))
+        return;
     g_array_append_vals(search->done, &(Strike){ .spots = g_steal_pointer(&sorted) }, 1);
 }
 
@@ -109,7 +120,8 @@ static bool run_proposed(Search *search, GError **error)
 /* True if `a` hurts more.  With equal delivery ratios, later deliveries hurt more: they are a step towards a cut. */
 static bool is_worse(const Strike *a, const Strike *b)
 {
-    if (isnan(a->ratio) || isnan(b->ratio)) return !isnan(a->ratio);
+    if (isnan(a->ratio) || isnan(b->ratio))
+        return !isnan(a->ratio);
     return a->ratio != b->ratio ? a->ratio < b->ratio : a->latency > b->latency;
 }
 
@@ -128,9 +140,11 @@ static void propose_all(Search *search)
     uint32_t size = search->target.size;
     g_autofree uint32_t *chosen = g_new(uint32_t, size);
     g_autofree Spot *spots = g_new(Spot, size);
-    for (uint32_t i = 0; i < size; i++) chosen[i] = i;
+    for (uint32_t i = 0; i < size; i++)
+        chosen[i] = i;
     do {
-        for (uint32_t i = 0; i < size; i++) spots[i] = g_array_index(search->spots, Spot, chosen[i]);
+        for (uint32_t i = 0; i < size; i++)
+            spots[i] = g_array_index(search->spots, Spot, chosen[i]);
         propose(search, spots);
     } while (choice_next(chosen, size, search->spots->len));
 }
@@ -140,9 +154,11 @@ static Spot *spots_draw(Search *search)
     uint32_t size = search->target.size;
     g_autofree uint32_t *chosen = g_new(uint32_t, MAX(size, 2));
     Spot *spots = g_new(Spot, size);
-    if (search->spots) random_sample(&search->random, search->spots->len, size, chosen);
+    if (search->spots)
+        random_sample(&search->random, search->spots->len, size, chosen);
     for (uint32_t i = 0; i < size; i++) {
-        if (!search->spots) random_sample(&search->random, search->nodes, 2, chosen);
+        if (!search->spots)
+            random_sample(&search->random, search->nodes, 2, chosen);
         spots[i] = search->spots ? g_array_index(search->spots, Spot, chosen[i]) : (Spot){ chosen[0], chosen[1] };
     }
     return spots;
@@ -158,12 +174,21 @@ static void propose_random(Search *search, uint32_t count)
 
 static bool propose_cuts(Search *search, const Graph *graph, uint32_t most, GError **error)
 {
-    if (!graph) return true;
+    if (!graph)
+        return true;
     g_autoptr(GArray) sets = g_array_new(FALSE, FALSE, sizeof(Spot));
-    WeakSearch weak = { graph, (const NodeId *)(void *)search->sources->data, search->sources->len, search->spared,
-                        search->counts, search->target.links, search->target.size, search->target.seed };
-    if (!weak_spots_find(&weak, most, sets, error)) return false;
-    for (guint i = 0; i < sets->len; i += weak.size) propose(search, &g_array_index(sets, Spot, i));
+    WeakSearch weak = { graph,
+                        (const NodeId *)(void *)search->sources->data,
+                        search->sources->len,
+                        search->spared,
+                        search->counts,
+                        search->target.links,
+                        search->target.size,
+                        search->target.seed };
+    if (!weak_spots_find(&weak, most, sets, error))
+        return false;
+    for (guint i = 0; i < sets->len; i += weak.size)
+        propose(search, &g_array_index(sets, Spot, i));
     return true;
 }
 
@@ -186,9 +211,11 @@ static bool improve(Search *search, GError **error)
 {
     g_autofree bool *used = g_new0(bool, search->budget);
     for (guint from; search->ran < search->budget && (from = worst_of(search, used)) != G_MAXUINT;) {
-        if (strike_at(search, from)->ratio == 0) break;
+        if (strike_at(search, from)->ratio == 0)
+            break;
         used[from] = !propose_exchanges(search, from);
-        if (!run_proposed(search, error)) return false;
+        if (!run_proposed(search, error))
+            return false;
     }
     return true;
 }
@@ -197,22 +224,28 @@ static bool explore(Search *search, Worst *out, GError **error)
 {
     uint32_t from_cuts = CLAMP(search->budget / 4, 1, FROM_CUTS);
     out->complete = choices_count(search->spot_count, search->target.size) < search->budget + 0.5 && search->spots;
-    if (out->complete) propose_all(search);
-    else propose_random(search, MIN(RANDOM_RUNS, search->budget / 3));
-    if (!run_proposed(search, error)) return false;
+    if (out->complete)
+        propose_all(search);
+    else
+        propose_random(search, MIN(RANDOM_RUNS, search->budget / 3));
+    if (!run_proposed(search, error))
+        return false;
     double sum = 0;
     for (guint i = 0; i < search->ran; i++)
-        if (!isnan(strike_at(search, i)->ratio)) sum += strike_at(search, i)->ratio, out->random_runs++;
+        if (!isnan(strike_at(search, i)->ratio))
+            sum += strike_at(search, i)->ratio, out->random_runs++;
     out->random = out->random_runs ? sum / out->random_runs : NAN;
-    return out->complete ||
-           (propose_cuts(search, search->overlay, from_cuts, error) &&
-            propose_cuts(search, search->paths, from_cuts, error) && run_proposed(search, error) &&
-            improve(search, error));
+    return out->complete || (propose_cuts(search, search->overlay, from_cuts, error) &&
+                             propose_cuts(search, search->paths, from_cuts, error) && run_proposed(search, error) &&
+                             improve(search, error));
 }
 
 /* ---- luck or structure ---- */
 
-static void strike_clear(gpointer strike) { g_free(((Strike *)strike)->spots); }
+static void strike_clear(gpointer strike)
+{
+    g_free(((Strike *)strike)->spots);
+}
 
 /* Runs `count` new seeds, always the same, with these failures; NULL stands for random ones. */
 static bool seeds_run(Search *search, const Spot *spots, uint32_t count, double *ratios, GError **error)
@@ -222,11 +255,13 @@ static bool seeds_run(Search *search, const Spot *spots, uint32_t count, double 
     Random seeds = random_stream(search->target.seed, "search/confirm", 0);
     for (uint32_t i = 0; i < count; i++) {
         Strike strike = { .spots = spots ? g_memdup2(spots, search->target.size * sizeof *spots) : spots_draw(search),
-                        .luck = random_bits(&seeds) | 1 };
+                          .luck = random_bits(&seeds) | 1 };
         g_array_append_val(list, strike);
     }
-    if (!strikes_run(&search->target, &g_array_index(list, Strike, 0), count, error)) return false;
-    for (uint32_t i = 0; i < count; i++) ratios[i] = g_array_index(list, Strike, i).ratio;
+    if (!strikes_run(&search->target, &g_array_index(list, Strike, 0), count, error))
+        return false;
+    for (uint32_t i = 0; i < count; i++)
+        ratios[i] = g_array_index(list, Strike, i).ratio;
     return true;
 }
 
@@ -236,8 +271,10 @@ static bool confirm(Search *search, Worst *out, GError **error)
     uint32_t pairs = 0;
     out->seeds = MIN(NEW_SEEDS, (search->budget + RECORDED_RUNS) / 2);
     out->confirmed = out->confirmed_random = NAN;
-    if (isnan(out->ratio)) return true;
-    if (!seeds_run(search, out->spots, out->seeds, found, error)) return false;
+    if (isnan(out->ratio))
+        return true;
+    if (!seeds_run(search, out->spots, out->seeds, found, error))
+        return false;
     Estimate again = statistics_mean(found, out->seeds, 0.95);
     if (again.least == out->ratio && again.most == out->ratio) {
         out->confirmed = out->ratio;
@@ -245,9 +282,11 @@ static bool confirm(Search *search, Worst *out, GError **error)
         return true;
     }
     out->confirmed = again.value;
-    if (!seeds_run(search, NULL, out->seeds, random, error)) return false;
+    if (!seeds_run(search, NULL, out->seeds, random, error))
+        return false;
     for (uint32_t i = 0; i < out->seeds; i++)
-        if (!isnan(random[i])) found[pairs] = found[i], random[pairs++] = random[i];
+        if (!isnan(random[i]))
+            found[pairs] = found[i], random[pairs++] = random[i];
     out->confirmed_random = statistics_mean(random, pairs, 0.95).value;
     out->weak_spot = statistics_paired(found, random, pairs, 0.95).difference.high < 0;
     return true;
@@ -259,7 +298,8 @@ static bool confirm(Search *search, Worst *out, GError **error)
 static SimTime time_to_strike(const Scenario *scenario, const RunResult *plain)
 {
     const Protocol *protocol = scenario_protocol(scenario);
-    if (!scenario_overlay(scenario)->live && !protocol->timer && !protocol->neighbor_down) return 0;
+    if (!scenario_overlay(scenario)->live && !protocol->timer && !protocol->neighbor_down)
+        return 0;
     return g_array_index(plain->publications, PublicationRow, 0).published;
 }
 
@@ -267,26 +307,34 @@ static bool has_enough(const Search *search, GError **error)
 {
     uint32_t size = search->target.size;
     if (search->target.links && size > search->spot_count)
-        return error_set(error, SIM_ERROR_RANGE, "--cut %u: the overlay has only %" G_GUINT64_FORMAT " links; "
-                         "use fewer", size, search->spot_count);
-    if (search->target.links || size < search->spot_count + (search->sources->len > 1)) return true;
-    return error_set(error, SIM_ERROR_RANGE, "--crash %u: %u of the %u nodes publish and are spared, and a receiver "
-                     "must stay up; crash fewer nodes, or use fewer sources", size, search->sources->len,
-                     search->nodes);
+        return error_set(error, SIM_ERROR_RANGE,
+                         "--cut %u: the overlay has only %" G_GUINT64_FORMAT " links; "
+                         "use fewer",
+                         size, search->spot_count);
+    if (search->target.links || size < search->spot_count + (search->sources->len > 1))
+        return true;
+    return error_set(error, SIM_ERROR_RANGE,
+                     "--crash %u: %u of the %u nodes publish and are spared, and a receiver "
+                     "must stay up; crash fewer nodes, or use fewer sources",
+                     size, search->sources->len, search->nodes);
 }
 
 static bool search_all(Search *search, Worst *out, GError **error)
 {
     g_autoptr(RunResult) plain = strike_record(&search->target, NULL, error);
-    if (!plain) return false;
+    if (!plain)
+        return false;
     search->target.budget = trial_budget(plain->used);
     out->plain = result_metric(plain, "delivery_ratio");
     if (isnan(out->plain) || !plain->publications->len)
-        return error_set(error, SIM_ERROR_RESULT, "no publication of this run has a receiver, so no failure can hurt; "
+        return error_set(error, SIM_ERROR_RESULT,
+                         "no publication of this run has a receiver, so no failure can hurt; "
                          "see what 'banyan run' says about the scenario");
-    if (search->target.at < 0) search->target.at = time_to_strike(search->target.scenario, plain);
+    if (search->target.at < 0)
+        search->target.at = time_to_strike(search->target.scenario, plain);
     learn(search, plain);
-    if (!has_enough(search, error) || !explore(search, out, error)) return false;
+    if (!has_enough(search, error) || !explore(search, out, error))
+        return false;
     const Strike *worst = strike_at(search, worst_of(search, NULL));
     out->spots = g_memdup2(worst->spots, search->target.size * sizeof(Spot));
     out->section = strike_section(&search->target, out->spots);
@@ -296,7 +344,8 @@ static bool search_all(Search *search, Worst *out, GError **error)
     out->runs = search->ran + RECORDED_RUNS;
     out->result = strike_record(&search->target, out->spots, error);
     out->complete &= !search->target.too_large;
-    if (!out->result || !confirm(search, out, error)) return false;
+    if (!out->result || !confirm(search, out, error))
+        return false;
     out->too_large = search->target.too_large;
     return true;
 }
@@ -305,11 +354,15 @@ bool worst_search(const Target *target, uint32_t budget, Worst *out, GError **er
 {
     g_autoptr(GArray) sources = g_array_new(FALSE, FALSE, sizeof(NodeId));
     g_autoptr(GArray) done = g_array_new(FALSE, FALSE, sizeof(Strike));
-    g_autoptr(GHashTable) known = g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref,
-                                                        NULL);
+    g_autoptr(GHashTable) known =
+        g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL);
     g_array_set_clear_func(done, strike_clear);
-    Search search = { .target = *target, .budget = budget - RECORDED_RUNS, .sources = sources, .done = done,
-                      .known = known, .random = random_stream(target->seed, "search/worst", 0) };
+    Search search = { .target = *target,
+                      .budget = budget - RECORDED_RUNS,
+                      .sources = sources,
+                      .done = done,
+                      .known = known,
+                      .random = random_stream(target->seed, "search/worst", 0) };
     *out = (Worst){ 0 };
     bool found = search_all(&search, out, error);
     g_free(search.spared);
@@ -317,7 +370,8 @@ bool worst_search(const Target *target, uint32_t budget, Worst *out, GError **er
     g_clear_pointer(&search.overlay, graph_free);
     g_clear_pointer(&search.paths, graph_free);
     g_clear_pointer(&search.spots, g_array_unref);
-    if (!found) worst_clear(out);
+    if (!found)
+        worst_clear(out);
     return found;
 }
 

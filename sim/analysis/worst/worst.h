@@ -12,23 +12,23 @@
 enum { WORST_RUNS_LEAST = 10 };
 
 typedef struct {
-    Spot *spots;                /* the worst failures that were found */
-    SimTime at;                 /* their time */
-    char *section;              /* the section [failure] that repeats them */
-    double ratio;               /* delivery ratio with these failures */
-    double random;              /* mean delivery ratio with as many random failures */
-    double plain;               /* delivery ratio without added failures */
-    uint32_t random_runs;       /* number of runs in `random` */
-    uint32_t runs;              /* number of all runs but the confirming ones */
-    uint32_t too_large;         /* number of the runs that exceeded their budget, and have no result */
+    Spot *spots;          /* the worst failures that were found */
+    SimTime at;           /* their time */
+    char *section;        /* the section [failure] that repeats them */
+    double ratio;         /* delivery ratio with these failures */
+    double random;        /* mean delivery ratio with as many random failures */
+    double plain;         /* delivery ratio without added failures */
+    uint32_t random_runs; /* number of runs in `random` */
+    uint32_t runs;        /* number of all runs but the confirming ones */
+    uint32_t too_large;   /* number of the runs that exceeded their budget, and have no result */
     /* Mean delivery ratios with new seeds of the protocol: with these failures, and with random ones.  The second is NaN
      * if the seeds make no difference. */
     double confirmed, confirmed_random;
-    uint32_t seeds;             /* number of these seeds */
-    bool weak_spot;             /* with these seeds, too, the failures were shown to hurt more than random ones */
-    bool complete;              /* all choices were tried */
-    bool *members;              /* for each node: true if it gets a publication without the added failures */
-    RunResult *result;          /* the run with these failures, with overlay and deliveries */
+    uint32_t seeds;    /* number of these seeds */
+    bool weak_spot;    /* with these seeds, too, the failures were shown to hurt more than random ones */
+    bool complete;     /* all choices were tried */
+    bool *members;     /* for each node: true if it gets a publication without the added failures */
+    RunResult *result; /* the run with these failures, with overlay and deliveries */
 } Worst;
 
 /* Searches with at most `budget` runs, which must be at least WORST_RUNS_LEAST; the confirmation adds at most as many.

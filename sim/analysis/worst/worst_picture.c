@@ -16,11 +16,14 @@ static const PublicationRow *shown_publication(const RunResult *result)
     for (guint i = 0; i < result->publications->len; i++)
         delivered += g_array_index(result->publications, PublicationRow, i).delivered;
     const DeliveryRow *only = delivered > result->deliveries->len && result->deliveries->len
-                                  ? &g_array_index(result->deliveries, DeliveryRow, 0) : NULL;
+                                  ? &g_array_index(result->deliveries, DeliveryRow, 0)
+                                  : NULL;
     for (guint i = 0; i < result->publications->len; i++) {
         const PublicationRow *row = &g_array_index(result->publications, PublicationRow, i);
-        if (only && (row->publication != only->publication || !g_str_equal(row->workload, only->workload))) continue;
-        if (!found || row->delivered < found->delivered) found = row;
+        if (only && (row->publication != only->publication || !g_str_equal(row->workload, only->workload)))
+            continue;
+        if (!found || row->delivered < found->delivered)
+            found = row;
     }
     return found;
 }
@@ -39,7 +42,8 @@ static void add_own_failures(Picture *picture, const RunResult *result, SimTime 
 
 static void add_copy(Picture *picture, const PublicationRow *shown, const ArrivalRow *row)
 {
-    if (row->publication != shown->publication || !g_str_equal(row->workload, shown->workload)) return;
+    if (row->publication != shown->publication || !g_str_equal(row->workload, shown->workload))
+        return;
     PictureNode *node = &picture->node[row->node];
     node->arrival = (double)(row->delivered - row->published) / SIM_MS;
     node->latency = row->reason ? NAN : node->arrival;
@@ -51,8 +55,9 @@ static void add_copies(Picture *picture, const PublicationRow *shown, const RunR
 {
     for (guint i = 0; i < result->deliveries->len; i++) {
         const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
-        add_copy(picture, shown, &(ArrivalRow){ row->workload, row->publication, row->node, row->sender, row->published,
-                                                row->delivered, row->hops, NULL });
+        add_copy(picture, shown,
+                 &(ArrivalRow){ row->workload, row->publication, row->node, row->sender, row->published, row->delivered,
+                                row->hops, NULL });
     }
     for (guint i = 0; i < result->arrivals->len; i++)
         add_copy(picture, shown, &g_array_index(result->arrivals, ArrivalRow, i));
@@ -69,7 +74,8 @@ static Picture *picture_of(const WorstAnswer *answer, const Worst *worst)
     picture->copies = (double)shown->payload_messages;
     picture->placed = true;
     add_own_failures(picture, result, shown->published);
-    for (uint32_t i = 0; !answer->links && i < answer->size; i++) picture->node[worst->spots[i].a].failures++;
+    for (uint32_t i = 0; !answer->links && i < answer->size; i++)
+        picture->node[worst->spots[i].a].failures++;
     add_copies(picture, shown, result);
     for (NodeId v = 0; v < picture->nodes; v++) {
         PictureNode *node = &picture->node[v];
@@ -78,8 +84,11 @@ static Picture *picture_of(const WorstAnswer *answer, const Worst *worst)
         node->x = row->x;
         node->y = row->y;
         picture->placed &= isfinite(row->x) && isfinite(row->y);
-        node->state = v == shown->source ? PICTURE_SOURCE : !isnan(node->latency) ? PICTURE_REACHED
-                    : node->failures > 0 ? PICTURE_DOWN : worst->members[v] ? PICTURE_CUT_OFF : PICTURE_ASIDE;
+        node->state = v == shown->source      ? PICTURE_SOURCE
+                      : !isnan(node->latency) ? PICTURE_REACHED
+                      : node->failures > 0    ? PICTURE_DOWN
+                      : worst->members[v]     ? PICTURE_CUT_OFF
+                                              : PICTURE_ASIDE;
     }
     for (guint i = 0; i < result->links->len; i++) {
         const LinkRow *row = &g_array_index(result->links, LinkRow, i);
@@ -97,7 +106,8 @@ bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *dra
     g_autoptr(GPtrArray) pictures = g_ptr_array_new_with_free_func((GDestroyNotify)plot_picture_free);
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     SpreadPanel panels[SPREAD_PANELS_MOST];
-    SpreadOrder order = { panels, MIN(answer->plan->variant_count, SPREAD_PANELS_MOST), SPREAD_STATE, PLOT_ONE_COLUMN, 0 };
+    SpreadOrder order = { panels, MIN(answer->plan->variant_count, SPREAD_PANELS_MOST), SPREAD_STATE, PLOT_ONE_COLUMN,
+                          0 };
     for (guint v = 0; v < order.count; v++) {
         const char *what = answer->found[v].complete ? "the worst" : "the worst found";
         bool named = answer->plan->variant_count > 1;

@@ -7,9 +7,9 @@
 #include "scenario/edit.h"
 #include "scenario/node_names.h"
 
-#define DELIVERIES_MOST 2e6     /* a larger run records the deliveries of one publication only */
+#define DELIVERIES_MOST 2e6 /* a larger run records the deliveries of one publication only */
 
-enum { AT_ONCE = 1024 };        /* the most strikes whose results are in memory */
+enum { AT_ONCE = 1024 }; /* the most strikes whose results are in memory */
 
 /* ---- the added failure ---- */
 
@@ -35,8 +35,10 @@ static char *unused_name(const Scenario *scenario)
     for (guint number = 1;; number++) {
         g_autofree char *name = number > 1 ? g_strdup_printf("worst%u", number) : g_strdup("worst");
         bool used = false;
-        for (guint i = 0; i < parts->len; i++) used |= strcmp(((const Part *)parts->pdata[i])->name, name) == 0;
-        if (!used) return g_steal_pointer(&name);
+        for (guint i = 0; i < parts->len; i++)
+            used |= strcmp(((const Part *)parts->pdata[i])->name, name) == 0;
+        if (!used)
+            return g_steal_pointer(&name);
     }
 }
 
@@ -45,7 +47,8 @@ static Added added_of(const Target *target, const Spot *spots)
     GString *list = g_string_new("");
     for (uint32_t i = 0; i < target->size; i++) {
         g_string_append_printf(list, "%s%lu", i ? ", " : "", scenario_node_number(target->scenario, spots[i].a));
-        if (target->links) g_string_append_printf(list, "-%lu", scenario_node_number(target->scenario, spots[i].b));
+        if (target->links)
+            g_string_append_printf(list, "-%lu", scenario_node_number(target->scenario, spots[i].b));
     }
     Added added = { .name = unused_name(target->scenario), .spots = g_string_free(list, FALSE) };
     added.at = target->at % SIM_S ? g_strdup_printf("%" G_GINT64_FORMAT " ns", target->at)
@@ -68,15 +71,21 @@ char *strike_section(const Target *target, const Spot *spots)
 
 /* ---- the nodes or links that carry most ---- */
 
-typedef struct { gint64 key; uint64_t load; } Load;
+typedef struct {
+    gint64 key;
+    uint64_t load;
+} Load;
 
 static gint by_publication(gconstpointer a, gconstpointer b)
 {
     const DeliveryRow *x = a, *y = b;
     int workload = x->workload == y->workload ? 0 : strcmp(x->workload, y->workload);
-    if (workload) return workload;
-    if (x->publication != y->publication) return x->publication < y->publication ? -1 : 1;
-    if (x->delivered != y->delivered) return x->delivered < y->delivered ? -1 : 1;
+    if (workload)
+        return workload;
+    if (x->publication != y->publication)
+        return x->publication < y->publication ? -1 : 1;
+    if (x->delivered != y->delivered)
+        return x->delivered < y->delivered ? -1 : 1;
     return (x->hops > y->hops) - (x->hops < y->hops);
 }
 
@@ -93,13 +102,15 @@ static GPtrArray *loads_count(GArray *deliveries, uint32_t nodes, bool links)
     g_autoptr(GHashTable) found = g_hash_table_new(g_int64_hash, g_int64_equal);
     g_autofree uint32_t *behind = g_new0(uint32_t, nodes);
     g_array_sort(deliveries, by_publication);
-    for (guint i = deliveries->len; i-- > 0;) {         /* a node comes before the node from which it got its copy */
+    for (guint i = deliveries->len; i-- > 0;) { /* a node comes before the node from which it got its copy */
         const DeliveryRow *row = &g_array_index(deliveries, DeliveryRow, i);
         uint32_t load = behind[row->node] + 1;
-        if (row->sender != NODE_NONE) behind[row->sender] += load;
+        if (row->sender != NODE_NONE)
+            behind[row->sender] += load;
         if (i && (row[-1].publication != row->publication || row[-1].workload != row->workload))
             memset(behind, 0, nodes * sizeof *behind);
-        if (links && (row->sender == NODE_NONE || row->sender == row->node)) continue;
+        if (links && (row->sender == NODE_NONE || row->sender == row->node))
+            continue;
         Spot spot = links ? spot_link(row->node, row->sender) : (Spot){ row->node, 0 };
         gint64 key = (gint64)spot.a * nodes + spot.b;
         Load *carrier = g_hash_table_lookup(found, &key);
@@ -125,15 +136,20 @@ static void reduce(RunResult *result, uint32_t nodes, bool links)
     for (guint i = 0; i < loads->len && result->findings->len < STRIKE_CARRIERS * sizeof(Spot); i++) {
         gint64 key = ((const Load *)loads->pdata[i])->key;
         Spot spot = { (NodeId)(key / nodes), links ? (NodeId)(key % nodes) : NODE_NONE };
-        if (links || !is_source[spot.a]) g_byte_array_append(result->findings, (const guint8 *)&spot, sizeof spot);
+        if (links || !is_source[spot.a])
+            g_byte_array_append(result->findings, (const guint8 *)&spot, sizeof spot);
     }
     for (const ResultTable *table = result_tables; table->name; table++)
-        if (result_array(result, table) != result->metrics) g_array_set_size(result_array(result, table), 0);
+        if (result_array(result, table) != result->metrics)
+            g_array_set_size(result_array(result, table), 0);
 }
 
 /* ---- the trials ---- */
 
-typedef struct { const Target *target; const Spot *spots; } Order;
+typedef struct {
+    const Target *target;
+    const Spot *spots;
+} Order;
 
 /* The worker edits the scenario, because the plan keeps the configuration of each edit. */
 static RunResult *work(const Trial *trial, GError **error)
@@ -142,9 +158,11 @@ static RunResult *work(const Trial *trial, GError **error)
     const Target *target = order->target;
     g_auto(Added) added = added_of(target, order->spots);
     g_autoptr(Edited) edited = plan_edit(target->plan, target->variant, target->point, added.keys, ADDED_KEYS);
-    if (!edited_check(edited, error)) return NULL;
+    if (!edited_check(edited, error))
+        return NULL;
     RunResult *result = world_run(edited->scenario, trial->seed, &trial->recording, error);
-    if (result && !trial->recording.overlay) reduce(result, target->scenario->nodes, target->links);
+    if (result && !trial->recording.overlay)
+        reduce(result, target->scenario->nodes, target->links);
     return result;
 }
 
@@ -154,7 +172,9 @@ static Trial trial_of(const Order *order)
     uint64_t bytes;
     double messages;
     world_estimate(target->scenario, &bytes, &messages);
-    return (Trial){ .scenario = target->scenario, .seed = target->seed, .work = order->spots ? work : NULL,
+    return (Trial){ .scenario = target->scenario,
+                    .seed = target->seed,
+                    .work = order->spots ? work : NULL,
                     .data = order,
                     .recording = { .deliveries = messages > DELIVERIES_MOST ? DELIVERIES_LAST : DELIVERIES_ALL,
                                    .budget = target->budget } };
@@ -163,11 +183,13 @@ static Trial trial_of(const Order *order)
 static bool strike_read(Target *target, Strike *strike, Trial *trial, GError **error)
 {
     const RunResult *result = trial->result;
-    if (trial->end == TRIAL_FAILED) return g_propagate_error(error, g_steal_pointer(&trial->problem)), false;
+    if (trial->end == TRIAL_FAILED)
+        return g_propagate_error(error, g_steal_pointer(&trial->problem)), false;
     target->too_large += trial->end == TRIAL_TOO_LARGE;
     strike->ratio = result ? result_metric(result, "delivery_ratio") : NAN;
     strike->latency = result ? fmax(result_metric(result, "latency_mean_ms"), 0) : 0;
-    if (!result || !result->findings) return true;
+    if (!result || !result->findings)
+        return true;
     strike->carrier_count = result->findings->len / sizeof(Spot);
     memcpy(strike->carriers, result->findings->data, result->findings->len);
     return true;
@@ -193,7 +215,8 @@ static bool batch_run(Target *target, Strike *list, uint32_t count, GError **err
 bool strikes_run(Target *target, Strike *list, uint32_t count, GError **error)
 {
     for (uint32_t first = 0; first < count; first += AT_ONCE)
-        if (!batch_run(target, list + first, MIN(count - first, AT_ONCE), error)) return false;
+        if (!batch_run(target, list + first, MIN(count - first, AT_ONCE), error))
+            return false;
     return true;
 }
 
@@ -205,7 +228,8 @@ RunResult *strike_record(const Target *target, const Spot *spots, GError **error
     RunResult *result = NULL;
     if (trials_run(target->trials, &trial, 1, error)) {
         result = g_steal_pointer(&trial.result);
-        if (!result) g_propagate_error(error, g_steal_pointer(&trial.problem));
+        if (!result)
+            g_propagate_error(error, g_steal_pointer(&trial.problem));
     }
     trial_clear(&trial);
     return result;

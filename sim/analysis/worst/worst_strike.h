@@ -11,21 +11,21 @@ enum { STRIKE_CARRIERS = 16 };
 typedef struct {
     const Plan *plan;
     uint32_t variant, point;
-    const Scenario *scenario;   /* of this variant and point */
+    const Scenario *scenario; /* of this variant and point */
     uint64_t seed;
-    SimTime at;                 /* time of the failures */
-    bool links;                 /* links are cut; otherwise nodes crash */
-    uint32_t size;              /* number of failures in a strike */
+    SimTime at;    /* time of the failures */
+    bool links;    /* links are cut; otherwise nodes crash */
+    uint32_t size; /* number of failures in a strike */
     Trials *trials;
-    RunBudget budget;           /* of each strike */
-    uint32_t too_large;         /* number of the strikes that have exceeded it */
+    RunBudget budget;   /* of each strike */
+    uint32_t too_large; /* number of the strikes that have exceeded it */
 } Target;
 
 typedef struct {
-    Spot *spots;                /* what fails, in ascending order */
-    uint64_t luck;              /* for Recording.luck; 0 in the search */
-    double ratio;               /* delivery_ratio; NaN if no node was expected to receive anything, or too large */
-    double latency;             /* latency_mean_ms; 0 if no node was reached */
+    Spot *spots;    /* what fails, in ascending order */
+    uint64_t luck;  /* for Recording.luck; 0 in the search */
+    double ratio;   /* delivery_ratio; NaN if no node was expected to receive anything, or too large */
+    double latency; /* latency_mean_ms; 0 if no node was reached */
     /* The nodes or links through which the most first copies passed in this run, the busiest first. */
     Spot carriers[STRIKE_CARRIERS];
     uint32_t carrier_count;

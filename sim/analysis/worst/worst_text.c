@@ -24,9 +24,11 @@ static char *spots_text(const WorstAnswer *answer, const Worst *worst, guint wid
     GString *text = g_string_new("");
     for (uint32_t i = 0; i < answer->size; i++) {
         gsize before = text->len;
-        if (i) g_string_append(text, ", ");
+        if (i)
+            g_string_append(text, ", ");
         add_node(text, worst, worst->spots[i].a);
-        if (answer->links) g_string_append(text, "–"), add_node(text, worst, worst->spots[i].b);
+        if (answer->links)
+            g_string_append(text, "–"), add_node(text, worst, worst->spots[i].b);
         if (i && layout_width(text->str) > width)
             return g_string_free(g_string_append(g_string_truncate(text, before), ", …"), FALSE);
     }
@@ -38,7 +40,8 @@ static char *spots_text(const WorstAnswer *answer, const Worst *worst, guint wid
 /* Says what the new seeds show, if they make a difference. */
 static void add_confirmation(GString *text, const Worst *worst)
 {
-    if (isnan(worst->confirmed_random)) return;
+    if (isnan(worst->confirmed_random))
+        return;
     g_autofree char *same = measure_value("delivery_ratio", worst->confirmed);
     g_autofree char *random = measure_value("delivery_ratio", worst->confirmed_random);
     g_string_append_printf(text, "  With new seeds of the protocol, the two give %s and %s: %s.", same, random,
@@ -53,13 +56,16 @@ static void add_sentence(GString *text, const WorstAnswer *answer, uint32_t vari
     g_autofree char *random = measure_value("delivery_ratio", worst->random);
     bool one = answer->size == 1;
     g_string_append_printf(text, "%sWith the worst ", text->len ? "  " : "");
-    if (!one) g_string_append_printf(text, "%u ", answer->size);
+    if (!one)
+        g_string_append_printf(text, "%u ", answer->size);
     g_string_append(text, answer->links ? (one ? "cut link" : "cut links") : one ? "crash" : "crashes");
-    if (!worst->complete) g_string_append(text, one ? " that was found" : " that were found");
+    if (!worst->complete)
+        g_string_append(text, one ? " that was found" : " that were found");
     g_string_append_printf(text, ", %s reaches %s of the receivers that are up; with %s, %s.",
                            answer->plan->variant_count > 1 ? name : "a publication", ratio,
                            one ? "a random one" : "random ones", random);
-    if (answer->plan->variant_count < SENTENCES_MOST) add_confirmation(text, worst);
+    if (answer->plan->variant_count < SENTENCES_MOST)
+        add_confirmation(text, worst);
 }
 
 static Table *table_of(const WorstAnswer *answer)
@@ -91,9 +97,10 @@ static char *luck_text(const WorstAnswer *answer)
         if (!worst->weak_spot && !isnan(worst->confirmed_random) && worst->ratio < worst->random)
             g_ptr_array_add(names, layout_variant(plan->variants[v], v));
     }
-    if (!names->len) return g_strdup("");
-    g_autofree char *list = names->len > SENTENCES_MOST ? g_strdup_printf("%u variants", names->len)
-                                                        : layout_list(names);
+    if (!names->len)
+        return g_strdup("");
+    g_autofree char *list =
+        names->len > SENTENCES_MOST ? g_strdup_printf("%u variants", names->len) : layout_list(names);
     return g_strdup_printf("For %s, new seeds show that the worst may be only bad luck.  ", list);
 }
 
@@ -128,7 +135,8 @@ char *worst_text(const WorstAnswer *answer, guint width)
     g_autofree char *method = method_text(answer);
     for (uint32_t v = 0; v < plan->variant_count && plan->variant_count <= SENTENCES_MOST; v++)
         add_sentence(sentences, answer, v);
-    if (sentences->len) layout_paragraph(out, sentences->str, width), g_string_append_c(out, '\n');
+    if (sentences->len)
+        layout_paragraph(out, sentences->str, width), g_string_append_c(out, '\n');
     layout_paragraph(end, method, width);
     enum { SECTION_LINES = 5, OTHER_LINES = 4 };
     guint used = layout_lines(out->str) + layout_lines(end->str) + SECTION_LINES + OTHER_LINES;
@@ -144,7 +152,8 @@ char *worst_text(const WorstAnswer *answer, guint width)
         g_string_append_printf(out, "%s# This section repeats it%s%s:\n%s", v ? "" : "\n",
                                plan->variant_count > 1 ? " for " : "", plan->variant_count > 1 ? name : "",
                                answer->found[v].section);
-        if (!g_array_index(answer->found[v].result->nodes, NodeRow, 0).name) continue;
+        if (!g_array_index(answer->found[v].result->nodes, NodeRow, 0).name)
+            continue;
         g_autofree char *names = spots_text(answer, &answer->found[v], NAMES_WIDTH);
         g_string_append_printf(out, "# %s\n", names);
     }
@@ -180,7 +189,8 @@ static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t v
     json_add(json, "without: %f, runs: %d, random_runs: %d, section: %s, tried_all:", worst->plain, worst->runs,
              worst->random_runs, worst->section);
     json_builder_add_boolean_value(json, worst->complete);
-    if (worst->too_large) json_add(json, "too_large: %d", worst->too_large);
+    if (worst->too_large)
+        json_add(json, "too_large: %d", worst->too_large);
     json_add(json, "}");
 }
 
@@ -188,7 +198,8 @@ char *worst_json(const WorstAnswer *answer)
 {
     JsonBuilder *json = json_builder_new();
     json_add(json, "{ variants: [");
-    for (uint32_t v = 0; v < answer->plan->variant_count; v++) add_variant(json, answer, v);
+    for (uint32_t v = 0; v < answer->plan->variant_count; v++)
+        add_variant(json, answer, v);
     json_add(json, "], replication: %d, point:", answer->replication);
     json_builder_add_value(json, json_from_string(answer->plan->points[answer->point].json, NULL));
     json_add(json, "}");

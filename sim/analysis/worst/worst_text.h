@@ -7,9 +7,9 @@
 typedef struct {
     const Plan *plan;
     uint32_t point, replication;
-    bool links;                 /* links were cut; otherwise nodes crashed */
-    uint32_t size;              /* number of failures */
-    const Worst *found;         /* one for each variant */
+    bool links;         /* links were cut; otherwise nodes crashed */
+    uint32_t size;      /* number of failures */
+    const Worst *found; /* one for each variant */
 } WorstAnswer;
 
 /* The answer for a terminal of this width, in at most 22 lines, with the marks of report/layout.h.  Free it. */

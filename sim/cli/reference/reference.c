@@ -12,16 +12,19 @@ void reference_text(GString *page, const char *text)
 {
     bool code = false;
     for (const char *c = text; *c; c++) {
-        if (*c == '`') code = !code && strchr(c + 1, '`');
+        if (*c == '`')
+            code = !code && strchr(c + 1, '`');
         bool link = *c == '(' && c > text && c[-1] == ']';
-        if (*c == '|' || (!code && (link || strchr("<*\\", *c)))) g_string_append_c(page, '\\');
+        if (*c == '|' || (!code && (link || strchr("<*\\", *c))))
+            g_string_append_c(page, '\\');
         g_string_append_c(page, *c == '\n' ? ' ' : *c);
     }
 }
 
 void reference_item(GString *page, const char *label, const char *text)
 {
-    if (!text) return;
+    if (!text)
+        return;
     g_string_append_printf(page, "- %s: ", label);
     reference_text(page, text);
     g_string_append_c(page, '\n');
@@ -31,7 +34,8 @@ static void add_sections(GString *page, const char *heading, bool of_models)
 {
     g_string_append_printf(page, "\n## %s\n\n| section | content |\n|---|---|\n", heading);
     for (const SectionKind *section = section_kinds(); section->name; section++) {
-        if ((section->model != NULL) != of_models) continue;
+        if ((section->model != NULL) != of_models)
+            continue;
         g_string_append_printf(page, "| [`[%s%s]`](%s.md) | ", section->name, section->named ? " NAME" : "",
                                section->name);
         reference_text(page, section->summary);
@@ -78,12 +82,15 @@ bool reference_write(const char *directory, GError **error)
     g_autoptr(GString) page = g_string_new(NULL);
     for (const SectionKind *section = section_kinds(); section->name; section++) {
         reference_section(page, section);
-        if (!page_write(directory, section->name, page, error)) return false;
+        if (!page_write(directory, section->name, page, error))
+            return false;
     }
     reference_metrics(page);
-    if (!page_write(directory, "metrics", page, error)) return false;
+    if (!page_write(directory, "metrics", page, error))
+        return false;
     reference_commands(page);
-    if (!page_write(directory, "commands", page, error)) return false;
+    if (!page_write(directory, "commands", page, error))
+        return false;
     add_index(page);
     return page_write(directory, "README", page, error);
 }

@@ -24,13 +24,17 @@ static void add_details(GString *page, const char *details)
     bool in_block = false;
     for (char **line = lines; *line; line++) {
         bool indented = **line == ' ';
-        if (indented != in_block) g_string_append(page, indented ? "\n```plain\n" : "```\n\n");
+        if (indented != in_block)
+            g_string_append(page, indented ? "\n```plain\n" : "```\n\n");
         in_block = indented;
-        if (indented) g_string_append(page, *line);
-        else reference_text(page, *line);
+        if (indented)
+            g_string_append(page, *line);
+        else
+            reference_text(page, *line);
         g_string_append_c(page, '\n');
     }
-    if (in_block) g_string_append(page, "```\n");
+    if (in_block)
+        g_string_append(page, "```\n");
 }
 
 static void add_command(GString *page, const Command *command)
@@ -38,7 +42,8 @@ static void add_command(GString *page, const Command *command)
     g_autofree char *usage = words_usage(command);
     g_string_append_printf(page, "\n## %s\n\n`%s`\n\n", command->name, usage);
     add_details(page, command->details);
-    if (command->options->long_name) g_string_append(page, "\n| option | meaning |\n|---|---|\n");
+    if (command->options->long_name)
+        g_string_append(page, "\n| option | meaning |\n|---|---|\n");
     for (const GOptionEntry *entry = command->options; entry->long_name; entry++) {
         g_autofree char *option = words_option(entry), *code = g_strdup_printf("`%s`", g_strstrip(option));
         g_string_append(page, "| ");
@@ -53,5 +58,6 @@ void reference_commands(GString *page)
 {
     g_string_append(page, "# Commands\n\n`banyan help COMMAND` prints the entry of one command.\n\n");
     add_overview(page);
-    for (guint i = 0; commands[i]; i++) add_command(page, commands[i]);
+    for (guint i = 0; commands[i]; i++)
+        add_command(page, commands[i]);
 }

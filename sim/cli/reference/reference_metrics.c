@@ -14,7 +14,8 @@ static void add_row(GString *page, const char *prefix, const MetricName *metric)
     g_string_append_printf(page, " | %s | ", metric->better < G_N_ELEMENTS(better) ? better[metric->better] : "");
     reference_text(page, metric->help);
     const MetricCases *cases = metric_cases(metric);
-    if (cases) g_string_append_printf(page, ".  The share of the cases that count is `%s`", cases->share);
+    if (cases)
+        g_string_append_printf(page, ".  The share of the cases that count is `%s`", cases->share);
     g_string_append(page, " |\n");
 }
 
@@ -25,8 +26,10 @@ static void add_head(GString *page)
 
 void reference_metric_table(GString *page, const char *prefix, const MetricName *names)
 {
-    if (names && names->name) add_head(page);
-    for (const MetricName *metric = names; metric && metric->name; metric++) add_row(page, prefix, metric);
+    if (names && names->name)
+        add_head(page);
+    for (const MetricName *metric = names; metric && metric->name; metric++)
+        add_row(page, prefix, metric);
 }
 
 static void add_heading(GString *page, const char *heading, const Variant *owner)
@@ -40,7 +43,8 @@ static bool is_of_kind(const MetricName *metric)
 {
     for (guint i = 0; metrics[i]; i++)
         for (const MetricName *m = metrics[i]->names; m->name; m++)
-            if (strcmp(m->name, metric->name) == 0) return true;
+            if (strcmp(m->name, metric->name) == 0)
+                return true;
     return false;
 }
 
@@ -51,13 +55,16 @@ static void add_others(GString *page, bool of_protocols)
     add_head(page);
     for (guint i = 0; i < declared->len; i++) {
         g_autofree char *owners = metric_protocols(((const MetricName *)declared->pdata[i])->name);
-        if (of_protocols ? !owners : owners || is_of_kind(declared->pdata[i])) continue;
+        if (of_protocols ? !owners : owners || is_of_kind(declared->pdata[i]))
+            continue;
         add_row(page, "", declared->pdata[i]);
-        if (!owners) continue;
+        if (!owners)
+            continue;
         g_string_truncate(page, page->len - strlen(" |\n"));
         g_string_append_printf(page, " (%s) |\n", owners);
     }
-    if (!of_protocols) add_row(page, "", metric_find("failure_"));
+    if (!of_protocols)
+        add_row(page, "", metric_find("failure_"));
 }
 
 void reference_metrics(GString *page)
@@ -73,11 +80,13 @@ void reference_metrics(GString *page)
     g_string_append(page, "\n## Of the run and its failures\n");
     add_others(page, false);
     for (guint i = 0; models[i]; i++) {
-        if (!models[i]->books && !(models[i]->metrics && models[i]->metrics->name)) continue;
+        if (!models[i]->books && !(models[i]->metrics && models[i]->metrics->name))
+            continue;
         g_autofree char *heading = g_strconcat("Of the model ", models[i]->variant.name, NULL);
         g_autofree char *prefix = g_strconcat(models[i]->books ? models[i]->books : "", "_", NULL);
         add_heading(page, heading, &models[i]->variant);
         reference_metric_table(page, "", models[i]->metrics);
-        if (models[i]->books) reference_metric_table(page, prefix, accounting_metrics(models[i]));
+        if (models[i]->books)
+            reference_metric_table(page, prefix, accounting_metrics(models[i]));
     }
 }

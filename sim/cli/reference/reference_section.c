@@ -10,11 +10,15 @@
 
 static void add_facts(GString *page, const Param *param)
 {
-    if (key_is(param, KEY_PERIOD) && param->type != PARAM_RATE) g_string_append(page, ".  A period");
-    if (key_is(param, KEY_ASSUMPTION)) g_string_append(page, ".  An assumption of the model");
-    if (key_is(param, KEY_MAY_NOT_DIFFER)) g_string_append(page, ".  The same for all nodes");
+    if (key_is(param, KEY_PERIOD) && param->type != PARAM_RATE)
+        g_string_append(page, ".  A period");
+    if (key_is(param, KEY_ASSUMPTION))
+        g_string_append(page, ".  An assumption of the model");
+    if (key_is(param, KEY_MAY_NOT_DIFFER))
+        g_string_append(page, ".  The same for all nodes");
     const char *lift = key_fact_value(param, KEY_CAPACITY);
-    if (lift && *lift) g_string_append_printf(page, ".  A capacity, which `%s` lifts", lift);
+    if (lift && *lift)
+        g_string_append_printf(page, ".  A capacity, which `%s` lifts", lift);
 }
 
 static void add_key(GString *page, const Param *param)
@@ -22,22 +26,28 @@ static void add_key(GString *page, const Param *param)
     g_autofree char *type = param_type_text(param), *range = words_range(param), *when = words_condition(param);
     g_string_append_printf(page, "| `%s` | ", param->name);
     reference_text(page, type);
-    if (range) g_string_append_printf(page, ", %s", range);
+    if (range)
+        g_string_append_printf(page, ", %s", range);
     g_string_append(page, " | ");
     reference_text(page, param->fallback ? param->fallback : "required");
     g_string_append(page, " | ");
     reference_text(page, param->help);
     add_facts(page, param);
-    if (when) g_string_append(page, ".  Applies only if ");
-    if (when) reference_text(page, when);
+    if (when)
+        g_string_append(page, ".  Applies only if ");
+    if (when)
+        reference_text(page, when);
     g_string_append(page, " |\n");
 }
 
 static void add_keys(GString *page, const Param *params)
 {
-    if (params && params->type) g_string_append(page, "\n| key | value | default | meaning |\n|---|---|---|---|\n");
-    for (const Param *param = params; param && param->type; param++) add_key(page, param);
-    if (presets_of(params)) g_string_append(page, "\n| preset | values | source |\n|---|---|---|\n");
+    if (params && params->type)
+        g_string_append(page, "\n| key | value | default | meaning |\n|---|---|---|---|\n");
+    for (const Param *param = params; param && param->type; param++)
+        add_key(page, param);
+    if (presets_of(params))
+        g_string_append(page, "\n| preset | values | source |\n|---|---|---|\n");
     for (const Preset *row = presets_of(params); row && row->name; row++) {
         g_string_append_printf(page, "| `%s` | ", row->name);
         reference_text(page, row->values);
@@ -57,12 +67,14 @@ static void add_origin(GString *page, const Variant *kind)
 static void add_traits(GString *page, const char *section, const Variant *kind)
 {
     g_autoptr(GString) all = g_string_new(NULL);
-    if (strcmp(section, "overlay") == 0) g_string_append(all, ((const Overlay *)kind)->live ? "is live" : "is static");
+    if (strcmp(section, "overlay") == 0)
+        g_string_append(all, ((const Overlay *)kind)->live ? "is live" : "is static");
     const KindTrait *row;
     for (unsigned i = 0; (row = kind_trait(kind, i)); i++) {
         g_autofree char *when = row->when ? key_condition_text(row->when) : NULL;
         g_string_append_printf(all, "%s%s", all->len ? "; " : "", trait_text(section, row->trait));
-        if (when) g_string_append_printf(all, " if %s", when);
+        if (when)
+            g_string_append_printf(all, " if %s", when);
     }
     reference_item(page, "Traits", all->len ? all->str : NULL);
 }
@@ -74,7 +86,8 @@ static void add_kind(GString *page, const char *section, const Variant *kind)
     add_origin(page, kind);
     add_traits(page, section, kind);
     add_keys(page, kind->params);
-    if (strcmp(section, "protocol") != 0) return;
+    if (strcmp(section, "protocol") != 0)
+        return;
     reference_metric_table(page, "", ((const Protocol *)kind)->counters);
     reference_metric_table(page, "", ((const Protocol *)kind)->values);
 }
@@ -94,13 +107,17 @@ void reference_section(GString *page, const SectionKind *section)
     g_string_append_printf(page, "# [%s%s]\n\n", section->name, section->named ? " NAME" : "");
     reference_item(page, "Content", section->summary);
     const Variant *of_model;
-    if (model_of(section->name, &of_model)) add_origin(page, of_model->source ? of_model : &section->model->variant);
+    if (model_of(section->name, &of_model))
+        add_origin(page, of_model->source ? of_model : &section->model->variant);
     /* [network] names its kind in the key `latency`.  The kinds of metrics are not those of a section. */
     const Category *category = section->kind || section->params == network_params ? category_of(section->name) : NULL;
-    if (category) add_overview(page, category, section->kind ? section->kind->name : "latency");
+    if (category)
+        add_overview(page, category, section->kind ? section->kind->name : "latency");
     if (category && !section->kind)
         g_string_append(page, "\nTheir keys are arguments, as in `latency = matrix(FILE, missing = drop)`.\n");
-    if (category && section->params) g_string_append(page, "\n## Keys of the section\n");
+    if (category && section->params)
+        g_string_append(page, "\n## Keys of the section\n");
     add_keys(page, section->params);
-    for (guint i = 0; category && category->variants[i]; i++) add_kind(page, section->name, category->variants[i]);
+    for (guint i = 0; category && category->variants[i]; i++)
+        add_kind(page, section->name, category->variants[i]);
 }

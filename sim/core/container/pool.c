@@ -4,11 +4,15 @@
 /* Each slab is twice as large as the one before, up to the size of a huge page. */
 enum { SLAB_FIRST = 1 << 13, DOUBLINGS = 8 };
 
-static size_t slab_lines(guint slab) { return ((size_t)SLAB_FIRST << MIN(slab, DOUBLINGS)) / CACHE_LINE; }
+static size_t slab_lines(guint slab)
+{
+    return ((size_t)SLAB_FIRST << MIN(slab, DOUBLINGS)) / CACHE_LINE;
+}
 
 void item_pool_extend(ItemPool *pool, size_t size)
 {
-    if (!pool->slabs) pool->slabs = g_ptr_array_new();
+    if (!pool->slabs)
+        pool->slabs = g_ptr_array_new();
     size_t lines = slab_lines(pool->slabs->len);
     pool->next = big_new(lines, CACHE_LINE);
     pool->end = pool->next + lines * CACHE_LINE / size * size;
@@ -21,6 +25,7 @@ void item_pool_clear(ItemPool *pool)
         ASAN_UNPOISON_MEMORY_REGION(pool->slabs->pdata[i], slab_lines(i) * CACHE_LINE);
         big_free(pool->slabs->pdata[i], slab_lines(i), CACHE_LINE);
     }
-    if (pool->slabs) g_ptr_array_unref(pool->slabs);
+    if (pool->slabs)
+        g_ptr_array_unref(pool->slabs);
     *pool = (ItemPool){ 0 };
 }

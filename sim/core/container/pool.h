@@ -13,13 +13,13 @@
 
 /* All zero: an empty pool. */
 typedef struct {
-    void *free;                 /* the first free item; each one begins with a pointer to the next */
-    char *next, *end;           /* the part of the newest slab that has never been used */
+    void *free;       /* the first free item; each one begins with a pointer to the next */
+    char *next, *end; /* the part of the newest slab that has never been used */
     GPtrArray *slabs;
 } ItemPool;
 
 void item_pool_extend(ItemPool *pool, size_t size);
-void item_pool_clear(ItemPool *pool);           /* frees all items */
+void item_pool_clear(ItemPool *pool); /* frees all items */
 
 /* Returns an item with any content.  `size` must be the same in all calls for a pool, a multiple of 8, and at most
  * 4 kB. */
@@ -27,14 +27,16 @@ static inline void *item_new(ItemPool *pool, size_t size)
 {
     char *item = pool->free;
     if (!item) {
-        if (pool->next == pool->end) item_pool_extend(pool, size);
+        if (pool->next == pool->end)
+            item_pool_extend(pool, size);
         pool->next += size;
         return pool->next - size;
     }
     ASAN_UNPOISON_MEMORY_REGION(item, size);
     memcpy((void *)&pool->free, item, sizeof pool->free);
     const char *next = pool->free ? pool->free : item;
-    for (size_t at = 0; at < size; at += CACHE_LINE) line_fetch(next + at);
+    for (size_t at = 0; at < size; at += CACHE_LINE)
+        line_fetch(next + at);
     return item;
 }
 

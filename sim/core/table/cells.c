@@ -6,17 +6,19 @@
 #include "core/spelling.h"
 #include "core/table/sheet.h"
 
-enum { DECIMAL = 1, THOUSANDS };        /* values of Sheet.doubts */
+enum { DECIMAL = 1, THOUSANDS }; /* values of Sheet.doubts */
 
 bool cell_is_missing(const char *cell)
 {
     static const char *const words[] = {
-        "-", "--", "---", "–", "—", "−", "?", ".", "na", "n/a", "n.a.", "n.a", "#n/a", "#nv", "<na>", "nan", "-nan",
-        "null", "none", "nil", "\\n", "missing", "#value!", "#div/0!",
+        "-",    "--",  "---",  "–",   "—",    "−",    "?",    ".",   "na",  "n/a",     "n.a.",    "n.a",
+        "#n/a", "#nv", "<na>", "nan", "-nan", "null", "none", "nil", "\\n", "missing", "#value!", "#div/0!",
     };
-    if (g_ascii_isdigit(*cell)) return false;
+    if (g_ascii_isdigit(*cell))
+        return false;
     for (size_t i = 0; i < G_N_ELEMENTS(words); i++)
-        if (g_ascii_strcasecmp(cell, words[i]) == 0) return true;
+        if (g_ascii_strcasecmp(cell, words[i]) == 0)
+            return true;
     return !*cell;
 }
 
@@ -31,12 +33,14 @@ bool cell_whole(const char *cell, uint64_t *out)
     uint64_t whole = 0;
     const char *p = cell;
     for (; g_ascii_isdigit(*p); p++) {
-        if (whole > (G_MAXUINT64 - (uint64_t)(*p - '0')) / 10) return false;
+        if (whole > (G_MAXUINT64 - (uint64_t)(*p - '0')) / 10)
+            return false;
         whole = whole * 10 + (uint64_t)(*p - '0');
     }
-    if (p == cell) return false;
+    if (p == cell)
+        return false;
     if (*p && strcmp(p, ".0") != 0) {
-        double value;           /* numpy.savetxt() writes 1.000000000000000000e+00; but 1e5 can be a name */
+        double value; /* numpy.savetxt() writes 1.000000000000000000e+00; but 1e5 can be a name */
         if (*p != '.' || !strstr(p, "e+") || !text_is_number(cell, &value) || value != floor(value) || value > 0x1p53)
             return false;
         whole = (uint64_t)value;
@@ -47,8 +51,8 @@ bool cell_whole(const char *cell, uint64_t *out)
 
 /* What the other numbers of a table say about a number such as 1,200. */
 typedef struct {
-    bool same, other;           /* some number certainly has this decimal mark, or the other one */
-    bool hundreds;              /* a column has such a number and a whole one such as 950 or 1,200,000 */
+    bool same, other; /* some number certainly has this decimal mark, or the other one */
+    bool hundreds;    /* a column has such a number and a whole one such as 950 or 1,200,000 */
 } Evidence;
 
 static Evidence evidence_for(const Sheet *table, char mark)
@@ -59,11 +63,16 @@ static Evidence evidence_for(const Sheet *table, char mark)
         for (guint row = 0; row < table->rows && !evidence.same; row++) {
             Numeral n;
             const char *cell = sheet_cell(table, row, column);
-            if (!numeral_read(cell, &n) || (*n.rest && !unit_is_known(n.rest))) continue;
-            if (n.doubtful) doubtful |= n.mark == mark;
-            else if (n.mark) *(n.mark == mark ? &evidence.same : &evidence.other) = true;
-            else if (strlen(n.plain) == 3 || (strlen(n.plain) > 6 && strchr(cell, mark))) hundreds = true;
-            else thousands |= strlen(n.plain) > 3;
+            if (!numeral_read(cell, &n) || (*n.rest && !unit_is_known(n.rest)))
+                continue;
+            if (n.doubtful)
+                doubtful |= n.mark == mark;
+            else if (n.mark)
+                *(n.mark == mark ? &evidence.same : &evidence.other) = true;
+            else if (strlen(n.plain) == 3 || (strlen(n.plain) > 6 && strchr(cell, mark)))
+                hundreds = true;
+            else
+                thousands |= strlen(n.plain) > 3;
         }
         evidence.hundreds |= doubtful && hundreds && !thousands;
     }
@@ -73,15 +82,18 @@ static Evidence evidence_for(const Sheet *table, char mark)
 static char decide(Sheet *table, const char *cell, const Numeral *numeral)
 {
     Evidence evidence = evidence_for(table, numeral->mark);
-    if (evidence.same) return DECIMAL;
+    if (evidence.same)
+        return DECIMAL;
     bool comma = numeral->mark == ',';
     bool thousands = evidence.other || (comma && (evidence.hundreds || table->separator == ','));
     Numeral whole = *numeral;
     numeral_as_thousands(&whole);
     g_autofree char *small = format_number(g_ascii_strtod(numeral->plain, NULL));
     if (comma || thousands || evidence.hundreds)
-        sheet_note(table, "'%s' is ambiguous and is read as %s, not as %s; to be sure, write numbers without a "
-                   "separator of thousands", cell, thousands ? whole.plain : small, thousands ? small : whole.plain);
+        sheet_note(table,
+                   "'%s' is ambiguous and is read as %s, not as %s; to be sure, write numbers without a "
+                   "separator of thousands",
+                   cell, thousands ? whole.plain : small, thousands ? small : whole.plain);
     return thousands ? THOUSANDS : DECIMAL;
 }
 
@@ -89,10 +101,12 @@ static bool check_mark(Sheet *table, guint row, char mark, GError **error)
 {
     bool comma = mark == ',';
     unsigned *seen = comma ? &table->commas : &table->points, other = comma ? table->points : table->commas;
-    if (!*seen) *seen = sheet_row(table, row)->line;
-    return !other || sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "this number has a decimal %s, but line %u has a "
-                                 "decimal %s; use the same character in the whole file", comma ? "comma" : "point",
-                                 other, comma ? "point" : "comma");
+    if (!*seen)
+        *seen = sheet_row(table, row)->line;
+    return !other || sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
+                                 "this number has a decimal %s, but line %u has a "
+                                 "decimal %s; use the same character in the whole file",
+                                 comma ? "comma" : "point", other, comma ? "point" : "comma");
 }
 
 /* Reads the number at the start of a cell, with the decimal mark of the table.  Sets *found to false if there is none.
@@ -100,11 +114,14 @@ static bool check_mark(Sheet *table, guint row, char mark, GError **error)
 static bool read_numeral(Sheet *table, guint row, const char *cell, Numeral *numeral, bool *found, GError **error)
 {
     *found = numeral_read(cell, numeral);
-    if (!*found) return true;
+    if (!*found)
+        return true;
     if (numeral->doubtful) {
         char *doubt = &table->doubts[numeral->mark == ','];
-        if (!*doubt) *doubt = decide(table, cell, numeral);
-        if (*doubt == THOUSANDS) numeral_as_thousands(numeral);
+        if (!*doubt)
+            *doubt = decide(table, cell, numeral);
+        if (*doubt == THOUSANDS)
+            numeral_as_thousands(numeral);
     }
     return !numeral->mark || check_mark(table, row, numeral->mark, error);
 }
@@ -116,9 +133,12 @@ static double value_of(const char *plain)
     double digits = 0, scale = 0;
     const char *start = plain + (*plain == '-');
     for (const char *p = start; *p; p++) {
-        if (p - start == 15 || *p > '9') return g_ascii_strtod(plain, NULL);
-        if (*p == '.') scale = 1;
-        else digits = digits * 10 + (*p - '0'), scale *= 10;
+        if (p - start == 15 || *p > '9')
+            return g_ascii_strtod(plain, NULL);
+        if (*p == '.')
+            scale = 1;
+        else
+            digits = digits * 10 + (*p - '0'), scale *= 10;
     }
     return (start > plain ? -digits : digits) / (scale ? scale : 1);
 }
@@ -130,31 +150,40 @@ bool sheet_numeral(Sheet *table, guint row, guint column, double *out, const cha
     bool found;
     *rest = "";
     *out = NAN;
-    if (!read_numeral(table, row, cell, &numeral, &found, error)) return false;
-    if (found) *out = value_of(numeral.plain), *rest = numeral.rest;
-    else if (!text_is_number(cell, out)) *rest = cell;          /* else a number with very many digits */
-    if (isinf(*out)) *out = NAN;
+    if (!read_numeral(table, row, cell, &numeral, &found, error))
+        return false;
+    if (found)
+        *out = value_of(numeral.plain), *rest = numeral.rest;
+    else if (!text_is_number(cell, out))
+        *rest = cell; /* else a number with very many digits */
+    if (isinf(*out))
+        *out = NAN;
     return true;
 }
 
 bool sheet_number(Sheet *table, guint row, guint column, const char *what, double *out, GError **error)
 {
     const char *rest;
-    if (!sheet_numeral(table, row, column, out, &rest, error)) return false;
-    if (!isnan(*out) && !*rest) return true;
+    if (!sheet_numeral(table, row, column, out, &rest, error))
+        return false;
+    if (!isnan(*out) && !*rest)
+        return true;
     const char *cell = sheet_cell(table, row, column);
-    if (!*cell) return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "%s missing; write a number", what);
+    if (!*cell)
+        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "%s missing; write a number", what);
     return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "%s '%s' is not a finite number", what, cell);
 }
 
 /* Returns the size of a unit, such as 1e6 for ms; 0 if it is unknown.  Most cells have the unit of the cell before. */
 static double unit_size(Sheet *table, const char *word, Unit unit)
 {
-    if (table->last.unit == unit && strcmp(table->last.word, word) == 0) return table->last.size;
+    if (table->last.unit == unit && strcmp(table->last.word, word) == 0)
+        return table->last.size;
     g_autofree char *one = g_strconcat("1 ", word, NULL);
     table->last.unit = unit;
     if (g_strlcpy(table->last.word, word, sizeof table->last.word) >= sizeof table->last.word ||
-        !parse_quantity(one, unit, &table->last.size, NULL)) table->last.size = 0;
+        !parse_quantity(one, unit, &table->last.size, NULL))
+        table->last.size = 0;
     return table->last.size;
 }
 
@@ -164,18 +193,22 @@ bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *ou
     g_autoptr(GError) reason = NULL;
     Numeral numeral;
     bool found;
-    if (!read_numeral(table, row, cell, &numeral, &found, error)) return false;
+    if (!read_numeral(table, row, cell, &numeral, &found, error))
+        return false;
     bool bare = found && !*numeral.rest && table->titles && column < table->width;
-    const char *titled = found && !*numeral.rest && unit != UNIT_SHARE ? table_source_value(&table->source, "unit")
-                                                                       : NULL;
-    if (bare && !titled) titled = title_unit(table->titles[column], unit);
+    const char *titled =
+        found && !*numeral.rest && unit != UNIT_SHARE ? table_source_value(&table->source, "unit") : NULL;
+    if (bare && !titled)
+        titled = title_unit(table->titles[column], unit);
     if (found && unit != UNIT_SHARE && *numeral.plain != '-') {
         *out = value_of(numeral.plain) * unit_size(table, titled ? titled : numeral.rest, unit);
-        if (*out > 0 && isfinite(*out)) return true;
+        if (*out > 0 && isfinite(*out))
+            return true;
     }
     bool usual = !found || (!titled && g_str_has_prefix(cell, numeral.plain));
     g_autofree char *text = usual ? NULL : g_strjoin(" ", numeral.plain, titled ? titled : numeral.rest, NULL);
-    if (parse_quantity(usual ? cell : g_strchomp(text), unit, out, &reason)) return true;
+    if (parse_quantity(usual ? cell : g_strchomp(text), unit, out, &reason))
+        return true;
     if (!found && *cell && reason->code == SIM_ERROR_SYNTAX)
         return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "'%s' is not a number; write one, with its unit", cell);
     bool lacks = found && !*numeral.rest && !titled && table->takes_unit && unit != UNIT_SHARE;

@@ -31,7 +31,8 @@ guint sheet_find_title(const Sheet *table, guint row, const char *title)
     for (int loosely = 0; loosely < 3; loosely++)
         for (guint c = 0; c < sheet_count(table, row); c++) {
             g_autofree char *other = loosely ? title_key(sheet_cell(table, row, c), loosely == 2) : NULL;
-            if (other ? *key && strcmp(other, key) == 0 : strcmp(sheet_cell(table, row, c), title) == 0) return c;
+            if (other ? *key && strcmp(other, key) == 0 : strcmp(sheet_cell(table, row, c), title) == 0)
+                return c;
         }
     return SHEET_NONE;
 }
@@ -45,20 +46,25 @@ guint sheet_numbered_column(const Sheet *table, const char *chosen)
 bool sheet_has_numbers(const Sheet *table, guint first, guint column)
 {
     for (guint row = first; row < MIN(table->rows, first + SAMPLE); row++)
-        if (cell_is_quantity(sheet_cell(table, row, column))) return true;
+        if (cell_is_quantity(sheet_cell(table, row, column)))
+            return true;
     return false;
 }
 
 static bool check_title(const Sheet *table, const char *title, GError **error)
 {
     g_autoptr(GPtrArray) titles = g_ptr_array_new();
-    if (!table->rows || sheet_numbered_column(table, title) != SHEET_NONE) return true;
+    if (!table->rows || sheet_numbered_column(table, title) != SHEET_NONE)
+        return true;
     for (guint row = 0; row < MIN(table->rows, HEADER_LATEST) && !sheet_has_value(table, row); row++) {
-        if (sheet_find_title(table, row, title) != SHEET_NONE) return true;
-        for (guint c = 0; c < sheet_count(table, row); c++) g_ptr_array_add(titles, (char *)sheet_cell(table, row, c));
+        if (sheet_find_title(table, row, title) != SHEET_NONE)
+            return true;
+        for (guint c = 0; c < sheet_count(table, row); c++)
+            g_ptr_array_add(titles, (char *)sheet_cell(table, row, c));
     }
-    g_autofree char *hint = titles->len ? suggest_from(title, titles)
-                          : g_strdup_printf("; the table has no header, so write a number from 1 to %u", table->width);
+    g_autofree char *hint =
+        titles->len ? suggest_from(title, titles)
+                    : g_strdup_printf("; the table has no header, so write a number from 1 to %u", table->width);
     return sheet_fault(table, 0, SIM_ERROR_UNKNOWN, error, "unknown column '%s'%s", title, hint);
 }
 
@@ -66,8 +72,10 @@ bool sheet_check_choices(const Sheet *table, const SheetColumn *wanted, guint co
 {
     const TableSource *source = &table->source;
     g_autoptr(GPtrArray) keys = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < count; i++) g_ptr_array_add(keys, sheet_key(&wanted[i]));
-    if (table->takes_unit) g_ptr_array_add(keys, g_strdup("unit"));
+    for (guint i = 0; i < count; i++)
+        g_ptr_array_add(keys, sheet_key(&wanted[i]));
+    if (table->takes_unit)
+        g_ptr_array_add(keys, g_strdup("unit"));
     for (guint i = 0; source->keys && i < source->keys->len; i++) {
         const char *key = source->keys->pdata[i], *value = source->values->pdata[i];
         g_autofree char *hint = suggest_from(key, keys);
@@ -76,7 +84,8 @@ bool sheet_check_choices(const Sheet *table, const SheetColumn *wanted, guint co
             return error_set(error, SIM_ERROR_UNKNOWN, "unknown argument '%s'%s", key, hint);
         if (table_source_value(source, key) != value)
             return error_set(error, SIM_ERROR_SYNTAX, "argument '%s' is repeated; remove one", key);
-        if (role < count && !sheet_declines(table, &wanted[role]) && !check_title(table, value, error)) return false;
+        if (role < count && !sheet_declines(table, &wanted[role]) && !check_title(table, value, error))
+            return false;
     }
     return true;
 }
@@ -96,7 +105,8 @@ char *title_typed(const char *title)
 static bool is_rival(const Sheet *table, const SheetColumn *wanted, guint column, guint taken)
 {
     const char *title = table->titles[column];
-    if (!wanted->rank) return *title && title_match(title, wanted->names);
+    if (!wanted->rank)
+        return *title && title_match(title, wanted->names);
     bool sure = taken != SHEET_NONE && wanted->rank(table->titles[taken]) >= TITLE_SURE;
     return *title && !sheet_is_index(table, column) && sheet_has_numbers(table, 0, column) &&
            (!sure || wanted->rank(title));
@@ -108,11 +118,15 @@ static void note_choice(Sheet *table, const SheetColumn *wanted, guint taken, co
     g_autofree char *key = sheet_key(wanted), *example = NULL;
     guint rivals = 0;
     for (guint c = 0; c < MIN(table->width, COLUMNS_MOST); c++) {
-        if (used[c] || !is_rival(table, wanted, c, taken)) continue;
-        if (!example) example = title_typed(table->titles[c]);
-        if (rivals++ < RIVALS_SHOWN) g_string_append_printf(others, "%s'%s'", rivals > 1 ? ", " : "", table->titles[c]);
+        if (used[c] || !is_rival(table, wanted, c, taken))
+            continue;
+        if (!example)
+            example = title_typed(table->titles[c]);
+        if (rivals++ < RIVALS_SHOWN)
+            g_string_append_printf(others, "%s'%s'", rivals > 1 ? ", " : "", table->titles[c]);
     }
-    if (rivals > RIVALS_SHOWN) g_string_append_printf(others, " and %u more", rivals - RIVALS_SHOWN);
+    if (rivals > RIVALS_SHOWN)
+        g_string_append_printf(others, " and %u more", rivals - RIVALS_SHOWN);
     g_autofree char *hint = sheet_choice_hint(table, key, example ? example : "COLUMN");
     g_autofree char *none = sheet_choice_hint(table, key, "none");
     bool optional = wanted->rank && wanted->optional;
@@ -131,7 +145,8 @@ static void note_choice(Sheet *table, const SheetColumn *wanted, guint taken, co
 void sheet_note_choices(Sheet *table, const SheetColumn *wanted, guint count, const guint *found)
 {
     g_autofree bool *used = g_new0(bool, table->width + 1);
-    for (guint i = 0; i < count; i++) used[MIN(found[i], table->width)] = true;
+    for (guint i = 0; i < count; i++)
+        used[MIN(found[i], table->width)] = true;
     for (guint i = 0; table->titles && i < count; i++)
         if (!sheet_chosen(table, &wanted[i]))
             note_choice(table, &wanted[i], found[i] < table->width ? found[i] : SHEET_NONE, used);

@@ -13,10 +13,12 @@ static char *last_part(const char *title, size_t *before)
 {
     size_t end = strlen(title), start = end;
     bool framed = end && strchr(")]", title[end - 1]);
-    while (start && !strchr(framed ? "([" : " _-.,", title[start - 1])) start--;
+    while (start && !strchr(framed ? "([" : " _-.,", title[start - 1]))
+        start--;
     *before = start;
     char *part = g_strstrip(g_strndup(title + start, end - start - (framed && end > start)));
-    if (g_str_has_prefix(part, "in ")) memmove(part, part + 3, strlen(part + 3) + 1);
+    if (g_str_has_prefix(part, "in "))
+        memmove(part, part + 3, strlen(part + 3) + 1);
     return part;
 }
 
@@ -28,13 +30,17 @@ const char *title_unit(const char *title, Unit unit)
     bool framed = before && strchr("([", title[before - 1]);
     if (unit == UNIT_TIME && name && !framed) {
         /* rtt_min is a minimum, and "US" a country. */
-        if (g_ascii_strcasecmp(part, "min") == 0 || strcmp(part, "US") == 0 || (!before && !part[1])) return NULL;
-        if (strcmp(name, "d") == 0 && !g_str_has_suffix(part, "s")) return NULL;
+        if (g_ascii_strcasecmp(part, "min") == 0 || strcmp(part, "US") == 0 || (!before && !part[1]))
+            return NULL;
+        if (strcmp(name, "d") == 0 && !g_str_has_suffix(part, "s"))
+            return NULL;
     }
-    if (!name && unit == UNIT_TIME && strlen(title) > 2 && g_str_has_suffix(title, "Ms")) return "ms";
+    if (!name && unit == UNIT_TIME && strlen(title) > 2 && g_str_has_suffix(title, "Ms"))
+        return "ms";
     if (!name && unit == UNIT_BANDWIDTH) {
         g_autofree char *lower = g_ascii_strdown(part, -1);
-        if (g_str_has_suffix(lower, "bps") && !strstr(part, "Bps")) name = unit_spelled(lower, unit);
+        if (g_str_has_suffix(lower, "bps") && !strstr(part, "Bps"))
+            name = unit_spelled(lower, unit);
     }
     return name;
 }
@@ -48,10 +54,13 @@ static char *words_of(const char *title, size_t length)
     for (const char *p = start; *p; p++) {
         bool letter = g_ascii_isalnum(*p) || (guchar)*p >= 0x80;
         bool begins = p > start && g_ascii_isupper(*p) && g_ascii_islower(p[-1]);
-        if ((!letter || begins) && words->str[words->len - 1] != '|') g_string_append_c(words, '|');
-        if (letter) g_string_append_c(words, g_ascii_tolower(*p));
+        if ((!letter || begins) && words->str[words->len - 1] != '|')
+            g_string_append_c(words, '|');
+        if (letter)
+            g_string_append_c(words, g_ascii_tolower(*p));
     }
-    if (words->str[words->len - 1] != '|') g_string_append_c(words, '|');
+    if (words->str[words->len - 1] != '|')
+        g_string_append_c(words, '|');
     return g_string_free(words, FALSE);
 }
 
@@ -61,19 +70,25 @@ char *title_key(const char *title, bool bare)
     g_autofree char *part = bare ? last_part(title, &before) : NULL;
     bool cut = before > 1 && (strchr("([", title[before - 1]) || unit_is_known(part));
     char *key = words_of(title, cut ? before : strlen(title));
-    if (cut && g_str_has_suffix(key, "|in|")) key[strlen(key) - 3] = '\0';
+    if (cut && g_str_has_suffix(key, "|in|"))
+        key[strlen(key) - 3] = '\0';
     for (const char *p = key; *p; p++)
-        if (*p != '|') key[kept++] = *p;
+        if (*p != '|')
+            key[kept++] = *p;
     key[kept] = '\0';
     return key;
 }
 
-char *title_words(const char *title) { return words_of(title, strlen(title)); }
+char *title_words(const char *title)
+{
+    return words_of(title, strlen(title));
+}
 
 static bool is_taken(const guint *found, guint count, guint column)
 {
     for (guint i = 0; i < count; i++)
-        if (found[i] == column) return true;
+        if (found[i] == column)
+            return true;
     return false;
 }
 
@@ -81,7 +96,8 @@ static bool is_taken(const guint *found, guint count, guint column)
  * numbers comes last, so that an error can name it.  It does not count if the table makes sense without it. */
 static int rank_by_cells(const Sheet *table, guint first, guint column, guint count, int rank)
 {
-    if (sheet_has_numbers(table, first, column)) return rank;
+    if (sheet_has_numbers(table, first, column))
+        return rank;
     return count == 2 && table->width == 2 && sheet_has_numbers(table, first, !column) ? 0 : 1;
 }
 
@@ -92,11 +108,14 @@ static guint best_title(const Sheet *table, guint row, const SheetColumn *wanted
     guint best = SHEET_NONE;
     for (guint c = 0; c < MIN(sheet_count(table, row), TITLES_MOST); c++) {
         const char *title = sheet_cell(table, row, c);
-        if (!*title || g_ascii_isdigit(*title) || is_taken(found, count, c)) continue;
+        if (!*title || g_ascii_isdigit(*title) || is_taken(found, count, c))
+            continue;
         int rank = wanted->rank ? wanted->rank(title) : title_match(title, wanted->names);
         guint moved = row + 1 < table->rows && sheet_count(table, row + 1) == sheet_count(table, row) + 1;
-        if (rank > least && wanted->rank) rank = rank_by_cells(table, row + 1, c + moved, count, rank);
-        if (rank > least) least = rank, best = c;
+        if (rank > least && wanted->rank)
+            rank = rank_by_cells(table, row + 1, c + moved, count, rank);
+        if (rank > least)
+            least = rank, best = c;
     }
     return best;
 }
@@ -108,14 +127,16 @@ static bool match_titles(const Sheet *table, guint row, const SheetColumn *wante
     for (guint i = 0; i < count; i++) {
         const char *chosen = sheet_chosen(table, &wanted[i]);
         found[i] = chosen ? sheet_find_title(table, row, chosen) : SHEET_NONE;
-        if (chosen && found[i] == SHEET_NONE) found[i] = sheet_numbered_column(table, chosen);
+        if (chosen && found[i] == SHEET_NONE)
+            found[i] = sheet_numbered_column(table, chosen);
         all = all && (!chosen || found[i] != SHEET_NONE || sheet_declines(table, &wanted[i]));
     }
     for (int least = TITLE_PART; least >= 0; least -= TITLE_PART)
         for (guint i = 0; i < count; i++) {
             if (found[i] == SHEET_NONE && !sheet_declines(table, &wanted[i]))
                 found[i] = best_title(table, row, &wanted[i], least, found, count);
-            if (!least) all = all && (wanted[i].optional || found[i] != SHEET_NONE);
+            if (!least)
+                all = all && (wanted[i].optional || found[i] != SHEET_NONE);
         }
     return all;
 }
@@ -125,7 +146,8 @@ bool sheet_has_value(const Sheet *table, guint row)
     for (guint c = 0; c < sheet_count(table, row); c++) {
         const char *cell = sheet_cell(table, row, c);
         if (cell_is_quantity(cell) || (g_ascii_isdigit(*cell) && strpbrk(cell, ":-/.°")) ||
-            g_ascii_strcasecmp(cell, "unlimited") == 0) return true;
+            g_ascii_strcasecmp(cell, "unlimited") == 0)
+            return true;
     }
     return false;
 }
@@ -141,9 +163,11 @@ static bool has_all_titles(const Sheet *table, guint row, const SheetColumn *wan
 guint sheet_find_header(const Sheet *table, const SheetColumn *wanted, guint count, guint *found)
 {
     for (guint row = 0, values = 0; row < MIN(table->rows, HEADER_LATEST) && values < 4; row++) {
-        if (sheet_has_value(table, row)) values++;
+        if (sheet_has_value(table, row))
+            values++;
         else if (match_titles(table, row, wanted, count, found) &&
-                 (!is_taken(found, count, SHEET_NONE) || !has_all_titles(table, row + 1, wanted, count))) return row;
+                 (!is_taken(found, count, SHEET_NONE) || !has_all_titles(table, row + 1, wanted, count)))
+            return row;
     }
     return SHEET_NONE;
 }
@@ -151,7 +175,8 @@ guint sheet_find_header(const Sheet *table, const SheetColumn *wanted, guint cou
 static bool repeats_header(const Sheet *table, guint row)
 {
     for (guint c = 0; c < table->width; c++)
-        if (strcmp(sheet_cell(table, row, c), table->titles[c]) != 0) return false;
+        if (strcmp(sheet_cell(table, row, c), table->titles[c]) != 0)
+            return false;
     return true;
 }
 
@@ -159,13 +184,16 @@ static bool repeats_header(const Sheet *table, guint row)
 static bool take_units(Sheet *table)
 {
     guint empty = 0;
-    if (table->rows < 2) return false;
+    if (table->rows < 2)
+        return false;
     for (int pass = 0; pass < 2; pass++) {
         for (guint c = 0; c < table->width; c++) {
             g_autofree char *copy = g_strdelimit(g_strdup(sheet_cell(table, 0, c)), "()[]", ' ');
             const char *unit = g_strstrip(copy);
-            if (!*unit || strcmp(unit, "-") == 0) empty++;
-            else if (!unit_is_known(unit) || (!unit[1] && g_ascii_isalpha(*unit) && *unit != 's')) return false;
+            if (!*unit || strcmp(unit, "-") == 0)
+                empty++;
+            else if (!unit_is_known(unit) || (!unit[1] && g_ascii_isalpha(*unit) && *unit != 's'))
+                return false;
             else if (pass) {
                 g_autofree char *title = table->titles[c];
                 table->titles[c] = g_strdup_printf("%s (%s)", title, unit);
@@ -173,29 +201,35 @@ static bool take_units(Sheet *table)
         }
         /* The first row of a matrix can be empty, too; and "us" can be a place. */
         bool square = empty == table->width && table->rows == table->width;
-        if (!pass && (square || strcmp(sheet_cell(table, 0, 0), "us") == 0)) return false;
+        if (!pass && (square || strcmp(sheet_cell(table, 0, 0), "us") == 0))
+            return false;
     }
     return true;
 }
 
 guint sheet_take_header(Sheet *table, guint row)
 {
-    if (row) sheet_note(table, "the text above line %u is ignored", sheet_row(table, row)->line);
+    if (row)
+        sheet_note(table, "the text above line %u is ignored", sheet_row(table, row)->line);
     guint count = sheet_count(table, row), below = row + 1 < table->rows ? sheet_count(table, row + 1) : 0;
     guint moved = below == count + 1 && *sheet_cell(table, row, count - 1) && *sheet_cell(table, row + 1, count);
     for (guint r = row + 2; moved && r < MIN(table->rows, row + HEADER_LATEST); r++)
         moved = sheet_count(table, r) == below;
-    if (row || moved) table->width = count + moved;
+    if (row || moved)
+        table->width = count + moved;
     table->titles = g_new0(char *, table->width + 1);
     for (guint c = 0; c < table->width; c++)
         table->titles[c] = c < moved ? g_strdup("") : g_strdup(sheet_cell(table, row, c - moved));
     table->top += row + 1;
     table->rows -= row + 1;
-    if (take_units(table)) table->top++, table->rows--;
-    if (!table->width || strlen(table->titles[table->width > 1]) < 2) return moved;
+    if (take_units(table))
+        table->top++, table->rows--;
+    if (!table->width || strlen(table->titles[table->width > 1]) < 2)
+        return moved;
     guint kept = 0;
     for (guint r = 0; r < table->rows; r++)
-        if (!repeats_header(table, r)) g_array_index(table->kept, SheetRow, table->top + kept++) = *sheet_row(table, r);
+        if (!repeats_header(table, r))
+            g_array_index(table->kept, SheetRow, table->top + kept++) = *sheet_row(table, r);
     table->rows = kept;
     return moved;
 }
@@ -205,9 +239,11 @@ bool sheet_is_index(const Sheet *table, guint column)
     static const char *const names[] = { "", "unnamed0", "index", "no", "nr", "row", NULL };
     g_autofree char *key = title_key(table->titles[column], false);
     uint64_t number;
-    if (!g_strv_contains(names, key)) return false;
+    if (!g_strv_contains(names, key))
+        return false;
     for (guint row = 0; row < MIN(table->rows, HEADER_LATEST); row++)
-        if (!cell_whole(sheet_cell(table, row, column), &number)) return false;
+        if (!cell_whole(sheet_cell(table, row, column), &number))
+            return false;
     return true;
 }
 
@@ -216,7 +252,8 @@ void sheet_role(Sheet *table, const char *what, guint column)
     g_string_append_printf(table->roles, "%s%s: column ", table->roles->len ? ", " : "", what);
     if (table->titles && column < table->width && *table->titles[column])
         g_string_append_printf(table->roles, "'%s'", table->titles[column]);
-    else g_string_append_printf(table->roles, "%u", column + 1);
+    else
+        g_string_append_printf(table->roles, "%u", column + 1);
 }
 
 /* True for the header ",0,1" that pandas writes for columns without names. */
@@ -224,7 +261,8 @@ static bool has_numbered_header(const Sheet *table)
 {
     uint64_t number;
     for (guint c = 1; c < table->width; c++)
-        if (!cell_whole(sheet_cell(table, 0, c), &number) || number != c - 1) return false;
+        if (!cell_whole(sheet_cell(table, 0, c), &number) || number != c - 1)
+            return false;
     return table->width > 1 && table->rows > 1 && !*sheet_cell(table, 0, 0) &&
            strcmp(sheet_cell(table, 1, 0), "0") == 0;
 }
@@ -233,42 +271,53 @@ static bool has_numbered_header(const Sheet *table)
 static bool assign_others(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
 {
     guint unused = 0, open = 0, required = 0, next = 0;
-    for (guint c = 0; c < table->width; c++) unused += !is_taken(found, count, c) && !sheet_is_index(table, c);
+    for (guint c = 0; c < table->width; c++)
+        unused += !is_taken(found, count, c) && !sheet_is_index(table, c);
     for (guint i = 0; i < count; i++) {
         open += found[i] == SHEET_NONE;
         required += found[i] == SHEET_NONE && !wanted[i].optional;
     }
     guint spare = unused - MIN(unused, required);
     for (guint i = 0; i < count; i++) {
-        if (found[i] != SHEET_NONE || (wanted[i].optional && !spare) || sheet_declines(table, &wanted[i])) continue;
+        if (found[i] != SHEET_NONE || (wanted[i].optional && !spare) || sheet_declines(table, &wanted[i]))
+            continue;
         if (unused < required || unused > open) {
-            if (wanted[i].optional) continue;
+            if (wanted[i].optional)
+                continue;
             g_autofree char *all = g_strjoinv(", ", table->titles);
             g_autofree char *key = sheet_key(&wanted[i]);
             g_autofree char *hint = sheet_choice_hint(table, key, "COLUMN");
-            return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "the columns are %s; give the column with "
-                               "the %s the title '%s', or write %s", all, wanted[i].what, key, hint);
+            return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, error,
+                               "the columns are %s; give the column with "
+                               "the %s the title '%s', or write %s",
+                               all, wanted[i].what, key, hint);
         }
         spare -= wanted[i].optional;
-        while (is_taken(found, count, next) || sheet_is_index(table, next)) next++;
+        while (is_taken(found, count, next) || sheet_is_index(table, next))
+            next++;
         found[i] = next;
-        if (count > 1) sheet_note(table, "the column '%s' is read as the %s", table->titles[next], wanted[i].what);
+        if (count > 1)
+            sheet_note(table, "the column '%s' is read as the %s", table->titles[next], wanted[i].what);
     }
     return true;
 }
 
 bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
 {
-    if (!sheet_check_choices(table, wanted, count, error)) return false;
+    if (!sheet_check_choices(table, wanted, count, error))
+        return false;
     guint header = sheet_find_header(table, wanted, count, found), required = 0;
     bool named = header != SHEET_NONE;
     if (!named && table->rows && (!sheet_has_value(table, 0) || has_numbered_header(table)))
         match_titles(table, header = 0, wanted, count, found);
-    for (guint i = 0; i < count; i++) required += !wanted[i].optional;
+    for (guint i = 0; i < count; i++)
+        required += !wanted[i].optional;
     if (header != SHEET_NONE) {
         guint moved = sheet_take_header(table, header);
-        for (guint i = 0; i < count; i++) found[i] += found[i] == SHEET_NONE ? 0 : moved;
-        if (!named && !assign_others(table, wanted, count, found, error)) return false;
+        for (guint i = 0; i < count; i++)
+            found[i] += found[i] == SHEET_NONE ? 0 : moved;
+        if (!named && !assign_others(table, wanted, count, found, error))
+            return false;
         sheet_note_choices(table, wanted, count, found);
     } else {
         /* Optional columns at the end can be in some rows only.  Others are present if the table is wide enough. */
@@ -281,13 +330,17 @@ bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *
             bool present = !wanted[i].optional || !left || spare;
             spare -= wanted[i].optional && spare;
             left -= !wanted[i].optional;
-            while (is_taken(found, count, next)) next++;
-            if (found[i] == SHEET_NONE && present && !sheet_declines(table, &wanted[i])) found[i] = next++;
+            while (is_taken(found, count, next))
+                next++;
+            if (found[i] == SHEET_NONE && present && !sheet_declines(table, &wanted[i]))
+                found[i] = next++;
         }
     }
     for (guint i = 0; i < count; i++) {
-        if (found[i] < table->width) sheet_role(table, wanted[i].what, found[i]);
-        if (!wanted[i].optional) table->needed = MAX(table->needed, found[i] + 1);
+        if (found[i] < table->width)
+            sheet_role(table, wanted[i].what, found[i]);
+        if (!wanted[i].optional)
+            table->needed = MAX(table->needed, found[i] + 1);
     }
     return true;
 }

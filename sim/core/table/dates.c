@@ -4,26 +4,28 @@
 
 #include "core/table/sheet.h"
 
-enum { DAY_FIRST = 1, MONTH_FIRST, UNDECIDED };         /* values of Sheet.date_order */
+enum { DAY_FIRST = 1, MONTH_FIRST, UNDECIDED }; /* values of Sheet.date_order */
 
 typedef struct {
-    int year, month, day;       /* all 0 for a time without a date */
-    bool doubtful;              /* month and day can also be the other way round, as in 01/02/2024 */
-    SimTime time;               /* since midnight, minus the offset of the time zone */
+    int year, month, day; /* all 0 for a time without a date */
+    bool doubtful;        /* month and day can also be the other way round, as in 01/02/2024 */
+    SimTime time;         /* since midnight, minus the offset of the time zone */
 } Date;
 
 /* Reads up to four digits, and returns how many. */
 static int take_number(const char **p, int *out)
 {
     int digits = 0;
-    for (*out = 0; digits < 4 && g_ascii_isdigit(**p); digits++) *out = *out * 10 + *(*p)++ - '0';
+    for (*out = 0; digits < 4 && g_ascii_isdigit(**p); digits++)
+        *out = *out * 10 + *(*p)++ - '0';
     return digits;
 }
 
 static bool take_word(const char **p, const char *word)
 {
     const char *start = *p + strspn(*p, " ");
-    if (g_ascii_strncasecmp(start, word, strlen(word)) != 0) return false;
+    if (g_ascii_strncasecmp(start, word, strlen(word)) != 0)
+        return false;
     *p = start + strlen(word);
     return true;
 }
@@ -32,8 +34,10 @@ static bool take_word(const char **p, const char *word)
 static int take_name(const char **p, const char *names)
 {
     for (size_t i = 0; names[i]; i += 3) {
-        if (g_ascii_strncasecmp(*p, names + i, 3) != 0) continue;
-        while (g_ascii_isalpha(**p)) (*p)++;
+        if (g_ascii_strncasecmp(*p, names + i, 3) != 0)
+            continue;
+        while (g_ascii_isalpha(**p))
+            (*p)++;
         return (int)i / 3 + 1;
     }
     return 0;
@@ -42,24 +46,35 @@ static int take_name(const char **p, const char *names)
 static bool take_day(const char **p, Date *date)
 {
     int parts[3], digits[3], named = -1;
-    if (take_name(p, "montuewedthufrisatsun")) *p += strspn(*p, ", ");
+    if (take_name(p, "montuewedthufrisatsun"))
+        *p += strspn(*p, ", ");
     char mark = '\0';
     for (int i = 0; i < 3; i++) {
         if (i) {
             size_t marks = strspn(*p, "-/., ");
-            if (!marks || marks > 2) return false;
+            if (!marks || marks > 2)
+                return false;
             mark = **p;
             *p += marks;
         }
         digits[i] = take_number(p, &parts[i]);
-        if (digits[i]) continue;
-        if (named >= 0 || i == 2 || !(parts[i] = take_name(p, "janfebmaraprmayjunjulaugsepoctnovdec"))) return false;
+        if (digits[i])
+            continue;
+        if (named >= 0 || i == 2 || !(parts[i] = take_name(p, "janfebmaraprmayjunjulaugsepoctnovdec")))
+            return false;
         named = i;
     }
-    if (digits[0] == 4) *date = (Date){ .year = parts[0], .month = parts[1], .day = parts[2] };
-    else if (digits[2] != 4 && digits[2] != 2) return false;
-    else *date = (Date){ .year = parts[2] + (digits[2] == 4 ? 0 : parts[2] < 70 ? 2000 : 1900),
-                         .month = parts[named != 0], .day = parts[named == 0], .doubtful = named < 0 && mark != '.' };
+    if (digits[0] == 4)
+        *date = (Date){ .year = parts[0], .month = parts[1], .day = parts[2] };
+    else if (digits[2] != 4 && digits[2] != 2)
+        return false;
+    else
+        *date = (Date){ .year = parts[2] + (digits[2] == 4  ? 0
+                                            : parts[2] < 70 ? 2000
+                                                            : 1900),
+                        .month = parts[named != 0],
+                        .day = parts[named == 0],
+                        .doubtful = named < 0 && mark != '.' };
     return named >= 0 || mark != ' ';
 }
 
@@ -68,10 +83,13 @@ static bool take_zone(const char **p, Date *date)
     int hours, minutes = 0;
     (void)(take_word(p, "Z") || take_word(p, "UTC") || take_word(p, "GMT"));
     int sign = take_word(p, "+") ? 1 : take_word(p, "-") ? -1 : 0;
-    if (!sign) return true;
+    if (!sign)
+        return true;
     int digits = take_number(p, &hours);
-    if (digits == 4) minutes = hours % 100, hours /= 100;
-    else if (take_word(p, ":") && take_number(p, &minutes) != 2) return false;
+    if (digits == 4)
+        minutes = hours % 100, hours /= 100;
+    else if (take_word(p, ":") && take_number(p, &minutes) != 2)
+        return false;
     date->time -= (SimTime)sign * (hours * 60 + minutes) * 60 * SIM_S;
     (void)take_word(p, "UTC");
     return digits && hours < 24;
@@ -80,13 +98,17 @@ static bool take_zone(const char **p, Date *date)
 static bool take_time(const char **p, Date *date)
 {
     int hours, minutes, seconds = 0;
-    if (!take_number(p, &hours) || !take_word(p, ":") || take_number(p, &minutes) != 2) return false;
-    if (take_word(p, ":") && take_number(p, &seconds) != 2) return false;
+    if (!take_number(p, &hours) || !take_word(p, ":") || take_number(p, &minutes) != 2)
+        return false;
+    if (take_word(p, ":") && take_number(p, &seconds) != 2)
+        return false;
     if (**p == '.' || **p == ',')
         for (SimTime place = ((*p)++, SIM_S / 10); g_ascii_isdigit(**p); place /= 10)
             date->time += place * (*(*p)++ - '0');
-    if (take_word(p, "PM")) hours = hours % 12 + 12;
-    else if (take_word(p, "AM")) hours %= 12;
+    if (take_word(p, "PM"))
+        hours = hours % 12 + 12;
+    else if (take_word(p, "AM"))
+        hours %= 12;
     date->time += ((hours * 60LL + minutes) * 60 + seconds) * SIM_S;
     return minutes < 60 && seconds <= 60 && (hours <= 24 || !date->year) && take_zone(p, date);
 }
@@ -96,12 +118,14 @@ static bool parse_date(const char *cell, Date *date)
     const char *p = cell;
     int days;
     *date = (Date){ 0 };
-    if (take_number(&p, &days) && (take_word(&p, "days") || take_word(&p, "day"))) {    /* a time span of pandas */
+    if (take_number(&p, &days) && (take_word(&p, "days") || take_word(&p, "day"))) { /* a time span of pandas */
         date->time = days * 86400LL * SIM_S;
     } else {
         p = cell;
-        if (!take_day(&p, date)) *date = (Date){ 0 }, p = cell;
-        else if (!*p) return true;
+        if (!take_day(&p, date))
+            *date = (Date){ 0 }, p = cell;
+        else if (!*p)
+            return true;
     }
     p += strspn(p, "T ,_");
     return take_time(&p, date) && !*p;
@@ -112,22 +136,27 @@ static char find_order(const Sheet *table, guint column)
     Date date, first = { 0 };
     bool one_day = true;
     for (guint row = 0; row < table->rows; row++) {
-        if (!parse_date(sheet_cell(table, row, column), &date) || !date.doubtful) continue;
-        if (date.day > 12 || date.month > 12) return date.day > 12 ? DAY_FIRST : MONTH_FIRST;
-        if (!first.year) first = date;
+        if (!parse_date(sheet_cell(table, row, column), &date) || !date.doubtful)
+            continue;
+        if (date.day > 12 || date.month > 12)
+            return date.day > 12 ? DAY_FIRST : MONTH_FIRST;
+        if (!first.year)
+            first = date;
         one_day = one_day && date.day == first.day && date.month == first.month && date.year == first.year;
     }
-    return one_day ? DAY_FIRST : UNDECIDED;     /* within one day, both readings give the same differences */
+    return one_day ? DAY_FIRST : UNDECIDED; /* within one day, both readings give the same differences */
 }
 
 /* The forms of ISO 8601 that parse_date() does not know, such as 20240131T120000Z. */
 static SimTime other_iso(const char *cell)
 {
-    if (!g_ascii_isdigit(*cell) || !strpbrk(cell, "T ")) return -1;
+    if (!g_ascii_isdigit(*cell) || !strpbrk(cell, "T "))
+        return -1;
     g_autofree char *iso = g_strdelimit(g_strdup(cell), " ", 'T');
     g_autoptr(GTimeZone) utc = g_time_zone_new_utc();
     g_autoptr(GDateTime) date = g_date_time_new_from_iso8601(iso, utc);
-    if (!date || g_date_time_to_unix(date) < 0 || g_date_time_get_year(date) > 2200) return -1;
+    if (!date || g_date_time_to_unix(date) < 0 || g_date_time_get_year(date) > 2200)
+        return -1;
     return g_date_time_to_unix(date) * SIM_S + g_date_time_get_microsecond(date) * SIM_US;
 }
 
@@ -137,17 +166,22 @@ bool sheet_date(Sheet *table, guint row, guint column, SimTime *out, GError **er
     const char *cell = sheet_cell(table, row, column);
     Date date;
     *out = -1;
-    if (!parse_date(cell, &date)) return *out = other_iso(cell), true;
-    if (date.doubtful && !table->date_order) table->date_order = find_order(table, column);
+    if (!parse_date(cell, &date))
+        return *out = other_iso(cell), true;
+    if (date.doubtful && !table->date_order)
+        table->date_order = find_order(table, column);
     if (date.doubtful && table->date_order == UNDECIDED)
-        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "'%s' can be day/month or month/day; write dates as "
-                           "year-month-day, such as 2024-03-25", cell);
+        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
+                           "'%s' can be day/month or month/day; write dates as "
+                           "year-month-day, such as 2024-03-25",
+                           cell);
     bool turn = date.doubtful && table->date_order == MONTH_FIRST;
     int day = turn ? date.month : date.day, month = turn ? date.day : date.month;
     if (date.year || day || month) {
         GDate calendar;
         if (date.year < 1970 || date.year > 2200 || day > 31 || month > 12 ||
-            !g_date_valid_dmy((GDateDay)day, (GDateMonth)month, (GDateYear)date.year)) return true;
+            !g_date_valid_dmy((GDateDay)day, (GDateMonth)month, (GDateYear)date.year))
+            return true;
         g_date_clear(&calendar, 1);
         g_date_set_dmy(&calendar, (GDateDay)day, (GDateMonth)month, (GDateYear)date.year);
         date.time += ((SimTime)g_date_get_julian(&calendar) - JULIAN_1970) * 86400 * SIM_S;

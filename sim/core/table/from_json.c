@@ -12,17 +12,19 @@
 #include "core/table/json.h"
 #include "core/table/split.h"
 
-enum { SIZE_BASE = 1 << 24, SIZE_RATIO = 20 };          /* limit of the table, compared with the size of the JSON */
+enum { SIZE_BASE = 1 << 24, SIZE_RATIO = 20 }; /* limit of the table, compared with the size of the JSON */
 
 /* Appends a cell.  If the value is an object with statistics, takes its mean. */
 static void add_cell(GString *out, const char *text, JsonNode *value)
 {
     JsonNode *mean = json_member_among(json_map(value), "avg|mean|average|median|p50|p_50|latency|rtt|value");
     g_autofree char *own = text ? NULL : json_value_text(mean ? mean : value);
-    if (!text) text = own ? own : "";
+    if (!text)
+        text = own ? own : "";
     g_string_append_c(out, '"');
     for (const char *p = text; *p; p++) {
-        if (*p == '"') g_string_append_c(out, '"');
+        if (*p == '"')
+            g_string_append_c(out, '"');
         g_string_append_c(out, *p);
     }
     g_string_append(out, "\";");
@@ -30,7 +32,8 @@ static void add_cell(GString *out, const char *text, JsonNode *value)
 
 static void end_row(GString *out)
 {
-    if (out->str[out->len - 1] == ';') g_string_truncate(out, out->len - 1);
+    if (out->str[out->len - 1] == ';')
+        g_string_truncate(out, out->len - 1);
     g_string_append_c(out, '\n');
 }
 
@@ -48,20 +51,27 @@ static void add_objects(GString *out, const GList *rows, const GList *labels, gs
     for (const GList *row = rows; row; row = row->next) {
         g_autoptr(GList) names = json_map(row->data) ? json_object_get_members(json_map(row->data)) : NULL;
         for (const GList *name = names; name; name = name->next)
-            if (g_hash_table_add(all, name->data)) g_ptr_array_add(titles, name->data);
+            if (g_hash_table_add(all, name->data))
+                g_ptr_array_add(titles, name->data);
     }
     /* The columns of a matrix have the order of its rows, also if each row leaves out its own place. */
     g_autoptr(GPtrArray) order = g_ptr_array_new();
     for (const GList *label = labels; label; label = label->next)
-        if (g_hash_table_remove(all, label->data)) g_ptr_array_add(order, label->data);
+        if (g_hash_table_remove(all, label->data))
+            g_ptr_array_add(order, label->data);
     for (guint i = 0; i < titles->len; i++)
-        if (g_hash_table_contains(all, titles->pdata[i])) g_ptr_array_add(order, titles->pdata[i]);
-    if (labels) add_cell(out, "name", NULL);
-    for (guint i = 0; i < order->len; i++) add_cell(out, order->pdata[i], NULL);
+        if (g_hash_table_contains(all, titles->pdata[i]))
+            g_ptr_array_add(order, titles->pdata[i]);
+    if (labels)
+        add_cell(out, "name", NULL);
+    for (guint i = 0; i < order->len; i++)
+        add_cell(out, order->pdata[i], NULL);
     end_row(out);
     for (const GList *row = rows; row && out->len <= most; row = row->next) {
-        if (labels) add_cell(out, labels->data, NULL), labels = labels->next;
-        for (guint i = 0; i < order->len; i++) add_cell(out, NULL, json_member(json_map(row->data), order->pdata[i]));
+        if (labels)
+            add_cell(out, labels->data, NULL), labels = labels->next;
+        for (guint i = 0; i < order->len; i++)
+            add_cell(out, NULL, json_member(json_map(row->data), order->pdata[i]));
         end_row(out);
     }
 }
@@ -69,7 +79,8 @@ static void add_objects(GString *out, const GList *rows, const GList *labels, gs
 /* Appends columns that are lists, or objects whose keys are the numbers of the rows. */
 static void add_columns(GString *out, const GList *columns, const GList *titles, gsize most)
 {
-    for (; titles; titles = titles->next) add_cell(out, titles->data, NULL);
+    for (; titles; titles = titles->next)
+        add_cell(out, titles->data, NULL);
     end_row(out);
     JsonArray *first = json_list(columns->data);
     g_autoptr(GList) keys = first ? NULL : json_object_get_members(json_map(columns->data));
@@ -77,11 +88,14 @@ static void add_columns(GString *out, const GList *columns, const GList *titles,
     for (guint row = 0; (first ? row < json_array_get_length(first) : key != NULL) && out->len <= most; row++) {
         for (const GList *column = columns; column; column = column->next) {
             JsonArray *list = json_list(column->data);
-            add_cell(out, NULL, key ? json_member(json_map(column->data), key->data)
-                              : list && row < json_array_get_length(list) ? json_array_get_element(list, row) : NULL);
+            add_cell(out, NULL,
+                     key                                         ? json_member(json_map(column->data), key->data)
+                     : list && row < json_array_get_length(list) ? json_array_get_element(list, row)
+                                                                 : NULL);
         }
         end_row(out);
-        if (key) key = key->next;
+        if (key)
+            key = key->next;
     }
 }
 
@@ -89,9 +103,12 @@ static void add_rows(GString *out, JsonArray *rows, JsonArray *labels)
 {
     for (guint i = 0; i < json_array_get_length(rows); i++) {
         JsonNode *row = json_array_get_element(rows, i);
-        if (labels) add_cell(out, NULL, i < json_array_get_length(labels) ? json_array_get_element(labels, i) : NULL);
-        if (json_list(row)) add_list(out, json_list(row));
-        else add_cell(out, NULL, row);
+        if (labels)
+            add_cell(out, NULL, i < json_array_get_length(labels) ? json_array_get_element(labels, i) : NULL);
+        if (json_list(row))
+            add_list(out, json_list(row));
+        else
+            add_cell(out, NULL, row);
         end_row(out);
     }
 }
@@ -100,18 +117,22 @@ static void add_rows(GString *out, JsonArray *rows, JsonArray *labels)
 static JsonNode *wrapped(JsonObject *object)
 {
     JsonNode *found = json_member_among(object, "data|pingData|latencies|matrix|results|rows|events|items|records");
-    if (!found && json_map(json_member(object, "nodes"))) found = json_member(object, "nodes");
-    if (json_map(found) || json_list(found)) return found;
+    if (!found && json_map(json_member(object, "nodes")))
+        found = json_member(object, "nodes");
+    if (json_map(found) || json_list(found))
+        return found;
     g_autoptr(GList) values = json_object_get_values(object);
     guint tables = 0;
     for (const GList *value = values; value; value = value->next) {
-        if (!json_map(value->data) && !json_list(value->data)) continue;
+        if (!json_map(value->data) && !json_list(value->data))
+            continue;
         found = value->data;
         tables++;
     }
-    if (tables != 1) return NULL;
-    g_autoptr(GList) inner = json_map(found) ? json_object_get_values(json_map(found))
-                                             : json_array_get_elements(json_list(found));
+    if (tables != 1)
+        return NULL;
+    g_autoptr(GList) inner =
+        json_map(found) ? json_object_get_values(json_map(found)) : json_array_get_elements(json_list(found));
     return inner && (json_map(inner->data) || json_list(inner->data)) ? found : NULL;
 }
 
@@ -121,46 +142,56 @@ static bool add_table(GString *out, JsonNode *root, gsize most)
     JsonObject *object = json_map(root);
     if (list) {
         g_autoptr(GList) rows = json_array_get_elements(list);
-        if (rows && json_map(rows->data)) add_objects(out, rows, NULL, most);
-        else add_rows(out, list, NULL);
+        if (rows && json_map(rows->data))
+            add_objects(out, rows, NULL, most);
+        else
+            add_rows(out, list, NULL);
         return true;
     }
-    if (!object) return false;
+    if (!object)
+        return false;
     JsonArray *titles = json_list(json_member_among(object, "columns|labels|names|regions|cities|locations|nodes"));
     JsonArray *rows = json_list(json_member_among(object, "data|matrix|values|latencies|latency|rtt|rows"));
     if (titles && rows && json_array_get_length(rows) && json_list(json_array_get_element(rows, 0))) {
         JsonArray *labels = json_list(json_member(object, "index"));
-        if (labels) add_cell(out, "", NULL);
+        if (labels)
+            add_cell(out, "", NULL);
         add_list(out, titles);
         end_row(out);
         add_rows(out, rows, labels);
         return true;
     }
-    if (wrapped(object)) return add_table(out, wrapped(object), most);
+    if (wrapped(object))
+        return add_table(out, wrapped(object), most);
     g_autoptr(GList) names = json_object_get_members(object), values = json_object_get_values(object);
-    if (!values) return false;
+    if (!values)
+        return false;
     JsonObject *first = json_map(values->data);
     if (json_list(values->data) || (json_member(first, "0") && !json_member(object, "0")))
         add_columns(out, values, names, most);
-    else if (first) add_objects(out, values, names, most);
-    else for (const GList *name = names; name; name = name->next) {
-        add_cell(out, name->data, NULL);
-        add_cell(out, NULL, json_member(object, name->data));
-        end_row(out);
-    }
+    else if (first)
+        add_objects(out, values, names, most);
+    else
+        for (const GList *name = names; name; name = name->next) {
+            add_cell(out, name->data, NULL);
+            add_cell(out, NULL, json_member(object, name->data));
+            end_row(out);
+        }
     return true;
 }
 
 bool sheet_from_json(Text *text, GError **error)
 {
     g_autoptr(JsonNode) root = json_load(text, error);
-    if (!root) return false;
+    if (!root)
+        return false;
     g_autoptr(GString) out = g_string_new("sep=;\n");
     gsize most = MIN(SIZE_BASE + SIZE_RATIO * text->size, (gsize)G_MAXINT32);
     if (!add_table(out, root, most))
         return text_fault(text, SIM_ERROR_SYNTAX, error, "no table found in the JSON; write a list of objects");
     if (out->len > most)
-        return text_fault(text, SIM_ERROR_RANGE, error, "the objects in the JSON have too many different keys; write "
+        return text_fault(text, SIM_ERROR_RANGE, error,
+                          "the objects in the JSON have too many different keys; write "
                           "a list of objects with the same keys");
     g_free(text->data);
     text->size = out->len;

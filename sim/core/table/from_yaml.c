@@ -8,12 +8,12 @@ enum { SIZE_MOST = 128 << 20, DEPTH_MOST = 100, COPIES_BASE = 1 << 20, COPIES_RA
 
 typedef struct {
     yaml_parser_t parser;
-    yaml_event_t event;         /* the current one */
+    yaml_event_t event; /* the current one */
     Text *text;
     GError **error;
     GString *out;
-    GHashTable *anchors;        /* maps the name of an anchor to its value in JSON */
-    gsize room;                 /* bytes that anchors and aliases may still copy */
+    GHashTable *anchors; /* maps the name of an anchor to its value in JSON */
+    gsize room;          /* bytes that anchors and aliases may still copy */
 } Reader;
 
 #define fault(reader, code, ...) text_fault((reader)->text, code, (reader)->error, __VA_ARGS__)
@@ -22,9 +22,12 @@ typedef struct {
 static const char *filled_line(const char *line)
 {
     for (const char *p = line; *p; p++) {
-        if (*p == '#') p += strcspn(p, "\n") - 1;
-        else if (*p == '\n') line = p + 1;
-        else if (!g_ascii_isspace(*p)) break;
+        if (*p == '#')
+            p += strcspn(p, "\n") - 1;
+        else if (*p == '\n')
+            line = p + 1;
+        else if (!g_ascii_isspace(*p))
+            break;
     }
     return line;
 }
@@ -38,13 +41,18 @@ static const char *after_key(const char *p)
 
 bool text_is_yaml(const Text *text)
 {
-    if (g_regex_match_simple("\\.ya?ml(\\.gz)?$", text->file, G_REGEX_CASELESS | G_REGEX_RAW, 0)) return true;
+    if (g_regex_match_simple("\\.ya?ml(\\.gz)?$", text->file, G_REGEX_CASELESS | G_REGEX_RAW, 0))
+        return true;
     const char *line = filled_line(text->data);
-    if (g_str_has_prefix(line, "%YAML")) return true;
-    if (g_str_has_prefix(line, "---")) line = filled_line(line + 3);
-    else if (g_regex_match_simple("\\.[ct]sv(\\.gz)?$", text->file, G_REGEX_CASELESS | G_REGEX_RAW, 0)) return false;
+    if (g_str_has_prefix(line, "%YAML"))
+        return true;
+    if (g_str_has_prefix(line, "---"))
+        line = filled_line(line + 3);
+    else if (g_regex_match_simple("\\.[ct]sv(\\.gz)?$", text->file, G_REGEX_CASELESS | G_REGEX_RAW, 0))
+        return false;
     const char *rest = after_key(line);
-    if (!rest || rest[strspn(rest, " \r")] != '\n') return false;
+    if (!rest || rest[strspn(rest, " \r")] != '\n')
+        return false;
     line = filled_line(rest);
     size_t indent = strspn(line, " ");
     return g_str_has_prefix(line + indent, "- ") ? after_key(line + indent + 2) != NULL
@@ -57,28 +65,37 @@ static bool next_event(Reader *reader)
     bool ok = yaml_parser_parse(&reader->parser, &reader->event);
     const yaml_parser_t *parser = &reader->parser;
     reader->text->line = (unsigned)(ok ? reader->event.start_mark.line : parser->problem_mark.line) + 1;
-    if (ok) return true;
+    if (ok)
+        return true;
     /* For a wrong character, the library knows only the byte. */
     for (size_t i = 0; parser->error == YAML_READER_ERROR && i < MIN(parser->problem_offset, reader->text->size); i++)
         reader->text->line += reader->text->data[i] == '\n';
-    return fault(reader, SIM_ERROR_SYNTAX, "invalid YAML: %s; check the indentation, which must be blanks, and the "
-                 "quotes", parser->problem ? parser->problem : "out of memory");
+    return fault(reader, SIM_ERROR_SYNTAX,
+                 "invalid YAML: %s; check the indentation, which must be blanks, and the "
+                 "quotes",
+                 parser->problem ? parser->problem : "out of memory");
 }
 
 static bool spend(Reader *reader, gsize bytes)
 {
-    if (bytes <= reader->room) return reader->room -= bytes, true;
-    return fault(reader, SIM_ERROR_RANGE, "anchors and aliases stand for more than 1 MiB plus %d times the size of the "
-                 "file; write their values in full", COPIES_RATIO);
+    if (bytes <= reader->room)
+        return reader->room -= bytes, true;
+    return fault(reader, SIM_ERROR_RANGE,
+                 "anchors and aliases stand for more than 1 MiB plus %d times the size of the "
+                 "file; write their values in full",
+                 COPIES_RATIO);
 }
 
 static void add_string(GString *out, const char *value)
 {
     g_string_append_c(out, '"');
     for (const char *p = value; *p; p++) {
-        if ((guchar)*p < ' ') g_string_append_printf(out, "\\u%04x", (unsigned)*p);
-        else if (*p == '"' || *p == '\\') g_string_append_printf(out, "\\%c", *p);
-        else g_string_append_c(out, *p);
+        if ((guchar)*p < ' ')
+            g_string_append_printf(out, "\\u%04x", (unsigned)*p);
+        else if (*p == '"' || *p == '\\')
+            g_string_append_printf(out, "\\%c", *p);
+        else
+            g_string_append_c(out, *p);
     }
     g_string_append_c(out, '"');
 }
@@ -97,7 +114,8 @@ static bool add_scalar(Reader *reader, bool key)
     } else if (plain && length <= DIGITS_MOST && strspn(value, "0123456789_") == length && *value != '_' &&
                (*value != '0' || length == 1)) {
         for (const char *p = value; *p; p++)
-            if (*p != '_') g_string_append_c(reader->out, *p);
+            if (*p != '_')
+                g_string_append_c(reader->out, *p);
     } else {
         add_string(reader->out, value);
     }
@@ -108,9 +126,13 @@ static bool add_alias(Reader *reader)
 {
     const char *name = (const char *)reader->event.data.alias.anchor;
     const char *value = g_hash_table_lookup(reader->anchors, name);
-    if (!value) return fault(reader, SIM_ERROR_SYNTAX, "unknown alias '*%s'; write '&%s' at an earlier value that does "
-                             "not contain the alias", name, name);
-    if (!spend(reader, strlen(value))) return false;
+    if (!value)
+        return fault(reader, SIM_ERROR_SYNTAX,
+                     "unknown alias '*%s'; write '&%s' at an earlier value that does "
+                     "not contain the alias",
+                     name, name);
+    if (!spend(reader, strlen(value)))
+        return false;
     g_string_append(reader->out, value);
     return true;
 }
@@ -119,7 +141,8 @@ static bool add_value(Reader *reader, unsigned depth, bool key);
 
 static void close_with(GString *out, char bracket)
 {
-    if (out->str[out->len - 1] == ',') g_string_truncate(out, out->len - 1);
+    if (out->str[out->len - 1] == ',')
+        g_string_truncate(out, out->len - 1);
     g_string_append_c(out, bracket);
 }
 
@@ -127,8 +150,10 @@ static bool add_list(Reader *reader, unsigned depth)
 {
     g_string_append_c(reader->out, '[');
     while (next_event(reader)) {
-        if (reader->event.type == YAML_SEQUENCE_END_EVENT) return close_with(reader->out, ']'), true;
-        if (!add_value(reader, depth + 1, false)) return false;
+        if (reader->event.type == YAML_SEQUENCE_END_EVENT)
+            return close_with(reader->out, ']'), true;
+        if (!add_value(reader, depth + 1, false))
+            return false;
         g_string_append_c(reader->out, ',');
     }
     return false;
@@ -140,22 +165,29 @@ static bool merge_one(Reader *reader, unsigned depth, gsize first)
 {
     GString *out = reader->out;
     gsize start = out->len;
-    if (!add_value(reader, depth + 1, false) || !spend(reader, start - first)) return false;
-    if (out->str[start] != '{') return fault(reader, SIM_ERROR_SYNTAX, "no mapping after '<<'; write '<<: *NAME'");
+    if (!add_value(reader, depth + 1, false) || !spend(reader, start - first))
+        return false;
+    if (out->str[start] != '{')
+        return fault(reader, SIM_ERROR_SYNTAX, "no mapping after '<<'; write '<<: *NAME'");
     g_autofree char *members = g_strdup(out->str + start + 1);
     members[strlen(members) - 1] = ',';
     g_string_truncate(out, start);
-    if (members[1]) g_string_insert(out, (gssize)first, members);
+    if (members[1])
+        g_string_insert(out, (gssize)first, members);
     return true;
 }
 
 static bool merge(Reader *reader, unsigned depth, gsize first)
 {
-    if (!next_event(reader)) return false;
-    if (reader->event.type != YAML_SEQUENCE_START_EVENT) return merge_one(reader, depth, first);
+    if (!next_event(reader))
+        return false;
+    if (reader->event.type != YAML_SEQUENCE_START_EVENT)
+        return merge_one(reader, depth, first);
     while (next_event(reader)) {
-        if (reader->event.type == YAML_SEQUENCE_END_EVENT) return true;
-        if (!merge_one(reader, depth, first)) return false;
+        if (reader->event.type == YAML_SEQUENCE_END_EVENT)
+            return true;
+        if (!merge_one(reader, depth, first))
+            return false;
     }
     return false;
 }
@@ -164,13 +196,17 @@ static bool add_member(Reader *reader, unsigned depth, GHashTable *keys)
 {
     GString *out = reader->out;
     gsize start = out->len;
-    if (!add_value(reader, depth + 1, true)) return false;
-    if (g_ascii_isdigit(out->str[start])) g_string_append_c(g_string_insert_c(out, (gssize)start, '"'), '"');
-    if (out->str[start] != '"') return fault(reader, SIM_ERROR_SYNTAX, "a key is not a name; write 'NAME: VALUE'");
+    if (!add_value(reader, depth + 1, true))
+        return false;
+    if (g_ascii_isdigit(out->str[start]))
+        g_string_append_c(g_string_insert_c(out, (gssize)start, '"'), '"');
+    if (out->str[start] != '"')
+        return fault(reader, SIM_ERROR_SYNTAX, "a key is not a name; write 'NAME: VALUE'");
     if (!g_hash_table_add(keys, g_strdup(out->str + start)))
         return fault(reader, SIM_ERROR_SYNTAX, "the key %s is repeated; remove one", out->str + start);
     g_string_append_c(out, ':');
-    if (!next_event(reader) || !add_value(reader, depth + 1, false)) return false;
+    if (!next_event(reader) || !add_value(reader, depth + 1, false))
+        return false;
     g_string_append_c(out, ',');
     return true;
 }
@@ -181,10 +217,12 @@ static bool add_mapping(Reader *reader, unsigned depth)
     gsize first = g_string_append_c(reader->out, '{')->len;
     while (next_event(reader)) {
         const yaml_event_t *event = &reader->event;
-        if (event->type == YAML_MAPPING_END_EVENT) return close_with(reader->out, '}'), true;
+        if (event->type == YAML_MAPPING_END_EVENT)
+            return close_with(reader->out, '}'), true;
         bool merges = event->type == YAML_SCALAR_EVENT && event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE &&
                       strcmp((const char *)event->data.scalar.value, "<<") == 0;
-        if (!(merges ? merge(reader, depth, first) : add_member(reader, depth, keys))) return false;
+        if (!(merges ? merge(reader, depth, first) : add_member(reader, depth, keys)))
+            return false;
     }
     return false;
 }
@@ -194,29 +232,37 @@ static bool add_value(Reader *reader, unsigned depth, bool key)
 {
     const yaml_event_t *event = &reader->event;
     bool scalar = event->type == YAML_SCALAR_EVENT, list = event->type == YAML_SEQUENCE_START_EVENT;
-    if (event->type == YAML_ALIAS_EVENT) return add_alias(reader);
+    if (event->type == YAML_ALIAS_EVENT)
+        return add_alias(reader);
     if (!scalar && depth == DEPTH_MOST)
         return fault(reader, SIM_ERROR_RANGE, "more than %d nested levels; write a flatter file", DEPTH_MOST);
     const yaml_char_t *name = scalar ? event->data.scalar.anchor
-                            : list ? event->data.sequence_start.anchor : event->data.mapping_start.anchor;
+                              : list ? event->data.sequence_start.anchor
+                                     : event->data.mapping_start.anchor;
     g_autofree char *anchor = g_strdup((const char *)name);
     gsize start = reader->out->len;
-    if (!(scalar ? add_scalar(reader, key) : list ? add_list(reader, depth) : add_mapping(reader, depth))) return false;
-    if (!anchor) return true;
-    if (!spend(reader, reader->out->len - start)) return false;
+    if (!(scalar ? add_scalar(reader, key) : list ? add_list(reader, depth) : add_mapping(reader, depth)))
+        return false;
+    if (!anchor)
+        return true;
+    if (!spend(reader, reader->out->len - start))
+        return false;
     g_hash_table_replace(reader->anchors, g_steal_pointer(&anchor), g_strdup(reader->out->str + start));
     return true;
 }
 
 static bool add_document(Reader *reader)
 {
-    for (unsigned documents = 0; next_event(reader); ) {
+    for (unsigned documents = 0; next_event(reader);) {
         if (reader->event.type == YAML_STREAM_END_EVENT)
             return (documents && strchr("{[", *reader->out->str)) ||
                    fault(reader, SIM_ERROR_SYNTAX, "no mapping or list found in the YAML; write lines 'NAME: VALUE'");
-        if (reader->event.type != YAML_DOCUMENT_START_EVENT) continue;
-        if (documents++) return fault(reader, SIM_ERROR_SYNTAX, "a second document; keep only one in the file");
-        if (!next_event(reader) || !add_value(reader, 0, false)) return false;
+        if (reader->event.type != YAML_DOCUMENT_START_EVENT)
+            continue;
+        if (documents++)
+            return fault(reader, SIM_ERROR_SYNTAX, "a second document; keep only one in the file");
+        if (!next_event(reader) || !add_value(reader, 0, false))
+            return false;
     }
     return false;
 }
@@ -225,17 +271,20 @@ bool text_yaml_to_json(Text *text, GError **error)
 {
     g_autoptr(GString) out = g_string_new(NULL);
     g_autoptr(GHashTable) anchors = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    Reader reader = { .text = text, .error = error, .out = out, .anchors = anchors,
-                      .room = COPIES_BASE + COPIES_RATIO * text->size };
+    Reader reader = {
+        .text = text, .error = error, .out = out, .anchors = anchors, .room = COPIES_BASE + COPIES_RATIO * text->size
+    };
     text->line = 1;
     if (text->size > SIZE_MOST)
         return fault(&reader, SIM_ERROR_RANGE, "YAML of more than %d MiB; export the data as CSV", SIZE_MOST >> 20);
-    if (!yaml_parser_initialize(&reader.parser)) return fault(&reader, SIM_ERROR_MACHINE, "out of memory");
+    if (!yaml_parser_initialize(&reader.parser))
+        return fault(&reader, SIM_ERROR_MACHINE, "out of memory");
     yaml_parser_set_input_string(&reader.parser, (const unsigned char *)text->data, strlen(text->data));
     bool ok = add_document(&reader);
     yaml_event_delete(&reader.event);
     yaml_parser_delete(&reader.parser);
-    if (!ok) return false;
+    if (!ok)
+        return false;
     g_free(text->data);
     text->size = out->len;
     text->next = text->data = g_string_free(g_steal_pointer(&out), FALSE);

@@ -8,7 +8,8 @@ enum { DEPTH_MOST = 100, DIGITS_MOST = 18 };
 bool json_begins(const char *text)
 {
     text += strspn(text, " \t\r\n");
-    if (*text != '{' && *text != '[') return false;
+    if (*text != '{' && *text != '[')
+        return false;
     char next = text[1 + strspn(text + 1, " \t\r\n")];
     return *text == '{' ? next == '"' || next == '\'' || next == '}' : next == '{' || next == '[';
 }
@@ -17,7 +18,8 @@ bool json_begins(const char *text)
 static const char *string_end(const char *p)
 {
     char quote = *p++;
-    while (*p && *p != quote) p += 1 + (*p == '\\' && p[1] && quote == '"');
+    while (*p && *p != quote)
+        p += 1 + (*p == '\\' && p[1] && quote == '"');
     return p + (*p != '\0');
 }
 
@@ -25,8 +27,8 @@ static const char *string_end(const char *p)
 static void append_word(GString *out, const char *word, size_t length)
 {
     static const char *const words[][2] = {
-        { "NaN", "null" }, { "None", "null" }, { "True", "true" }, { "False", "false" }, { "Infinity", "\"inf\"" },
-        { "-Infinity", "\"-inf\"" },
+        { "NaN", "null" },    { "None", "null" },        { "True", "true" },
+        { "False", "false" }, { "Infinity", "\"inf\"" }, { "-Infinity", "\"-inf\"" },
     };
     for (size_t i = 0; g_ascii_isupper(word[*word == '-']) && i < G_N_ELEMENTS(words); i++)
         if (strlen(words[i][0]) == length && strncmp(word, words[i][0], length) == 0) {
@@ -34,9 +36,11 @@ static void append_word(GString *out, const char *word, size_t length)
             return;
         }
     bool large = length > DIGITS_MOST && strspn(word, "-0123456789") == length;
-    if (large) g_string_append_c(out, '"');
+    if (large)
+        g_string_append_c(out, '"');
     g_string_append_len(out, word, (gssize)length);
-    if (large) g_string_append_c(out, '"');
+    if (large)
+        g_string_append_c(out, '"');
 }
 
 /* Returns the text as a list of its values in strict JSON, with the same lines.  Returns NULL if the brackets are too
@@ -50,16 +54,25 @@ static GString *strict_json(Text *text)
         size_t word = strspn(p, "+-.0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz");
         bool comment = *p == '#' || (*p == '/' && (p[1] == '/' || p[1] == '*'));
         const char *close = comment && *p == '/' && p[1] == '*' ? strstr(p + 2, "*/") : NULL;
-        end = close ? close + 2 : comment && p[1] == '*' ? p + strlen(p) : comment ? p + strcspn(p, "\n")
-            : *p == '"' || *p == '\'' ? string_end(p) : p + MAX(word, 1);
-        if ((*p == '{' || *p == '[') && !depth++ && values++) g_string_append_c(out, ',');
-        if ((*p == '}' || *p == ']') && depth) depth--;
-        if (depth > DEPTH_MOST) return NULL;
-        if (word) append_word(out, p, word);
-        else if (!comment) g_string_append_len(out, p, end - p);
+        end = close                     ? close + 2
+              : comment && p[1] == '*'  ? p + strlen(p)
+              : comment                 ? p + strcspn(p, "\n")
+              : *p == '"' || *p == '\'' ? string_end(p)
+                                        : p + MAX(word, 1);
+        if ((*p == '{' || *p == '[') && !depth++ && values++)
+            g_string_append_c(out, ',');
+        if ((*p == '}' || *p == ']') && depth)
+            depth--;
+        if (depth > DEPTH_MOST)
+            return NULL;
+        if (word)
+            append_word(out, p, word);
+        else if (!comment)
+            g_string_append_len(out, p, end - p);
         for (const char *q = p; q < end; q++) {
             text->line += *q == '\n';
-            if (comment && *q == '\n') g_string_append_c(out, '\n');
+            if (comment && *q == '\n')
+                g_string_append_c(out, '\n');
         }
     }
     g_string_append_c(out, ']');
@@ -69,7 +82,8 @@ static GString *strict_json(Text *text)
 JsonNode *json_load(Text *text, GError **error)
 {
     g_autoptr(GString) strict = strict_json(text);
-    if (!strict) return text_fault(text, SIM_ERROR_SYNTAX, error, "more than %d nested brackets", DEPTH_MOST), NULL;
+    if (!strict)
+        return text_fault(text, SIM_ERROR_SYNTAX, error, "more than %d nested brackets", DEPTH_MOST), NULL;
     g_autoptr(JsonParser) parser = json_parser_new();
     g_autoptr(GError) reason = NULL;
     if (!json_parser_load_from_data(parser, strict->str, (gssize)strict->len, &reason)) {
@@ -77,23 +91,30 @@ JsonNode *json_load(Text *text, GError **error)
         if (g_str_has_prefix(reason->message, "<data>:"))
             text->line = (unsigned)g_ascii_strtoull(reason->message + strlen("<data>:"), NULL, 10);
         return text_fault(text, SIM_ERROR_SYNTAX, error, "invalid JSON: %s",
-                          what ? what + strlen("Parse error: ") : reason->message), NULL;
+                          what ? what + strlen("Parse error: ") : reason->message),
+               NULL;
     }
     JsonArray *values = json_list(json_parser_get_root(parser));
     text->line = 1;
-    if (!values) return text_fault(text, SIM_ERROR_SYNTAX, error, "invalid JSON: a bracket too many"), NULL;
+    if (!values)
+        return text_fault(text, SIM_ERROR_SYNTAX, error, "invalid JSON: a bracket too many"), NULL;
     return json_node_copy(json_array_get_length(values) == 1 ? json_array_get_element(values, 0)
                                                              : json_parser_get_root(parser));
 }
 
 char *json_value_text(JsonNode *node)
 {
-    if (!node || json_node_is_null(node)) return NULL;
-    if (!JSON_NODE_HOLDS_VALUE(node)) return json_to_string(node, FALSE);
+    if (!node || json_node_is_null(node))
+        return NULL;
+    if (!JSON_NODE_HOLDS_VALUE(node))
+        return json_to_string(node, FALSE);
     GType type = json_node_get_value_type(node);
-    if (type == G_TYPE_STRING) return g_utf8_make_valid(json_node_get_string(node), -1);
-    if (type == G_TYPE_BOOLEAN) return g_strdup(json_node_get_boolean(node) ? "true" : "false");
-    if (type == G_TYPE_INT64) return g_strdup_printf("%" G_GINT64_FORMAT, json_node_get_int(node));
+    if (type == G_TYPE_STRING)
+        return g_utf8_make_valid(json_node_get_string(node), -1);
+    if (type == G_TYPE_BOOLEAN)
+        return g_strdup(json_node_get_boolean(node) ? "true" : "false");
+    if (type == G_TYPE_INT64)
+        return g_strdup_printf("%" G_GINT64_FORMAT, json_node_get_int(node));
     return format_number(json_node_get_double(node));
 }
 
@@ -104,7 +125,8 @@ JsonNode *json_member_among(JsonObject *from, const char *names)
         size_t length = strcspn(p, "|");
         g_strlcpy(name, p, MIN(length + 1, sizeof name));
         JsonNode *found = json_object_get_member(from, name);
-        if (found) return found;
+        if (found)
+            return found;
         p += length;
     }
     return NULL;

@@ -11,15 +11,19 @@
 enum { TITLES_MOST = 20 };
 
 /* What a row contains. */
-typedef struct { guint filled, numbers, first; } Content;
+typedef struct {
+    guint filled, numbers, first;
+} Content;
 
 static Content content_of(const Sheet *table, guint row)
 {
     Content content = { 0 };
     for (guint column = 0; column < sheet_count(table, row); column++) {
         const char *cell = sheet_cell(table, row, column);
-        if (!*cell) continue;
-        if (!content.filled++) content.first = column;
+        if (!*cell)
+            continue;
+        if (!content.filled++)
+            content.first = column;
         content.numbers += cell_is_quantity(cell) || cell_is_missing(cell);
     }
     return content;
@@ -29,7 +33,8 @@ static Content content_of(const Sheet *table, guint row)
 static guint extent(const Sheet *table, guint row)
 {
     guint count = sheet_count(table, row);
-    while (count && !*sheet_cell(table, row, count - 1)) count--;
+    while (count && !*sheet_cell(table, row, count - 1))
+        count--;
     return count;
 }
 
@@ -37,7 +42,8 @@ static void drop_empty_rows(Sheet *table)
 {
     guint kept = 0;
     for (guint row = 0; row < table->rows; row++)
-        if (extent(table, row)) g_array_index(table->kept, SheetRow, kept++) = *sheet_row(table, row);
+        if (extent(table, row))
+            g_array_index(table->kept, SheetRow, kept++) = *sheet_row(table, row);
     table->rows = kept;
 }
 
@@ -69,21 +75,26 @@ static guint count_titles(const Sheet *table)
     guint count = MIN(table->rows, TITLES_MOST), most = 0, titles = 0;
     for (guint row = 0; row < count; row++) {
         rows[row] = content_of(table, row);
-        if (row && (rows[row].numbers || table->separator != ' ')) most = MAX(most, rows[row].filled);
+        if (row && (rows[row].numbers || table->separator != ' '))
+            most = MAX(most, rows[row].filled);
     }
-    if (!most && count > 1) most = rows[count - 1].filled;
+    if (!most && count > 1)
+        most = rows[count - 1].filled;
     while (most > 1 && titles + 1 < count && rows[titles].filled == 1 && !rows[titles].numbers &&
-           !(most == 2 && rows[titles].first > rows[titles + 1].first)) titles++;
+           !(most == 2 && rows[titles].first > rows[titles + 1].first))
+        titles++;
     while (most == 1 && titles + 2 < count && !rows[titles].numbers && !rows[titles + 1].numbers &&
-           !heads_wrong_values(table, rows, titles)) titles++;
+           !heads_wrong_values(table, rows, titles))
+        titles++;
     for (guint row = titles; row + 1 < count; row++) {
         guint cells = sheet_count(table, row), below = sheet_count(table, row + 1);
         bool fits = table->separator != ' ' || cells == below || cells + 1 == below;
         if (!rows[row].numbers && rows[row].filled > 1 && rows[row].filled + 1 >= most && fits && rows[row + 1].numbers)
             return row;
-        bool narrow = table->separator == ' ' ? cells != sheet_count(table, count - 1) : rows[row].filled + 1 < most ||
-                      cells < below;
-        if (!narrow || cell_is_quantity(sheet_cell(table, row, rows[row].first))) break;
+        bool narrow = table->separator == ' ' ? cells != sheet_count(table, count - 1)
+                                              : rows[row].filled + 1 < most || cells < below;
+        if (!narrow || cell_is_quantity(sheet_cell(table, row, rows[row].first)))
+            break;
     }
     /* Between blanks, a title has as many cells as words. */
     bool words = table->separator == ' ' && titles + 2 < count && !rows[titles].numbers && rows[titles + 1].numbers &&
@@ -95,14 +106,17 @@ static guint count_titles(const Sheet *table)
 static bool ends_with_remark(const Sheet *table)
 {
     static const char *const sums[] = { "total", "totals", "sum", "summe", "gesamt", "average", "grandtotal", NULL };
-    if (table->rows < 3) return false;
+    if (table->rows < 3)
+        return false;
     guint last = table->rows - 1;
     Content content = content_of(table, last), top = content_of(table, 0);
     const char *cell = sheet_cell(table, last, content.first);
     for (guint column = 0; column < sheet_count(table, 0); column++)
-        if (strcmp(cell, sheet_cell(table, 0, column)) == 0) return false;      /* the label of a row of a matrix */
+        if (strcmp(cell, sheet_cell(table, 0, column)) == 0)
+            return false; /* the label of a row of a matrix */
     g_autofree char *key = title_key(cell, false);
-    if (g_strv_contains(sums, key)) return content.numbers && content.numbers + 1 == content.filled;
+    if (g_strv_contains(sums, key))
+        return content.numbers && content.numbers + 1 == content.filled;
     bool apart = sheet_row(table, last)->line > sheet_row(table, last - 1)->line + 1;
     bool values = top.filled > 1 || (strchr(cell, ':') && content_of(table, last - 1).numbers);
     return values && content.filled == 1 && !content.numbers && !g_ascii_isdigit(*cell) &&
@@ -114,11 +128,14 @@ static void find_columns(Sheet *table)
     guint left = G_MAXUINT, right = 0;
     for (guint row = 0; row < table->rows; row++) {
         guint first = 0;
-        while (first < left && !*sheet_cell(table, row, first)) first++;
+        while (first < left && !*sheet_cell(table, row, first))
+            first++;
         left = first;
-        if (sheet_count(table, row) > right) right = MAX(right, extent(table, row));
+        if (sheet_count(table, row) > right)
+            right = MAX(right, extent(table, row));
     }
-    if (!table->rows) return;
+    if (!table->rows)
+        return;
     table->left = left;
     table->width = MIN(sheet_count(table, 0), right - left);
 }
@@ -140,17 +157,22 @@ bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
     table->written = g_array_new(FALSE, FALSE, sizeof(SheetRow));
     table->kept = g_array_new(FALSE, FALSE, sizeof(SheetRow));
     bool yaml = !json_begins(text->data) && text_is_yaml(text);
-    if (yaml && !text_yaml_to_json(text, error)) return false;
+    if (yaml && !text_yaml_to_json(text, error))
+        return false;
     table->json = yaml || json_begins(text->data);
-    if ((table->json && !sheet_from_json(text, error)) || !sheet_split(table, least, error)) return false;
+    if ((table->json && !sheet_from_json(text, error)) || !sheet_split(table, least, error))
+        return false;
     keep_all(table);
     drop_empty_rows(table);
     guint titles = table->json ? 0 : count_titles(table), remarks = 0;
-    if (titles) sheet_note(table, "the text above line %u is ignored", sheet_row(table, titles)->line);
+    if (titles)
+        sheet_note(table, "the text above line %u is ignored", sheet_row(table, titles)->line);
     table->top = titles;
     table->rows -= titles;
-    for (; !table->json && remarks < TITLES_MOST && ends_with_remark(table); remarks++) table->rows--;
-    if (remarks) sheet_note(table, "the text below line %u is ignored", sheet_row(table, table->rows - 1)->line);
+    for (; !table->json && remarks < TITLES_MOST && ends_with_remark(table); remarks++)
+        table->rows--;
+    if (remarks)
+        sheet_note(table, "the text below line %u is ignored", sheet_row(table, table->rows - 1)->line);
     find_columns(table);
     return true;
 }
@@ -168,7 +190,8 @@ bool sheet_restore_square(Sheet *table, int extra)
     if (width < 2 || (gint64)all->len != (gint64)width + extra || (table->rows == all->len && table->width == width))
         return false;
     for (guint row = 0; row < all->len; row++)
-        if (g_array_index(all, SheetRow, row).count != width) return false;
+        if (g_array_index(all, SheetRow, row).count != width)
+            return false;
     keep_all(table);
     table->width = width;
     g_string_assign(table->notes, table->text->converted ? TEXT_CONVERTED : "");
@@ -199,7 +222,8 @@ char *sheet_name(const Sheet *table, guint row, guint column)
 
 bool sheet_begins_section(const Sheet *table, guint row)
 {
-    if (!row || row + 1 >= table->rows || table->json) return false;
+    if (!row || row + 1 >= table->rows || table->json)
+        return false;
     Content content = content_of(table, row);
     bool apart = sheet_row(table, row)->line > sheet_row(table, row - 1)->line + 1;
     return content.filled == 1 && !content.numbers && extent(table, row + 1) > 1 &&
@@ -214,9 +238,11 @@ bool sheet_check_filled(const Sheet *table, GError **error)
 bool sheet_check_row(const Sheet *table, guint row, guint least, GError **error)
 {
     guint count = sheet_count(table, row);
-    if (count >= least && (count <= table->width || extent(table, row) <= table->width)) return true;
+    if (count >= least && (count <= table->width || extent(table, row) <= table->width))
+        return true;
     if (sheet_begins_section(table, row))
-        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "the file has several sections, and '%s' begins the "
+        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
+                           "the file has several sections, and '%s' begins the "
                            "next; save the section that you need, such as the links alone, as a file of its own",
                            sheet_cell(table, row, content_of(table, row).first));
     return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
@@ -231,11 +257,15 @@ bool sheet_fault(const Sheet *table, guint row, SimError code, GError **error, c
     g_autofree char *what = g_strdup_vprintf(format, args);
     va_end(args);
     Text at = { .file = table->text->file, .line = table->text->line };
-    if (row == SHEET_NONE && table->titles) at.line = g_array_index(table->kept, SheetRow, table->top - 1).line;
-    else if (table->rows) at.line = sheet_row(table, row < table->rows ? row : 0)->line;
-    if (!table->json) return text_fault(&at, code, error, "%s", what);
+    if (row == SHEET_NONE && table->titles)
+        at.line = g_array_index(table->kept, SheetRow, table->top - 1).line;
+    else if (table->rows)
+        at.line = sheet_row(table, row < table->rows ? row : 0)->line;
+    if (!table->json)
+        return text_fault(&at, code, error, "%s", what);
     at.line = 1;
-    if (row == SHEET_NONE) return text_fault(&at, code, error, "in the JSON: %s", what);
+    if (row == SHEET_NONE)
+        return text_fault(&at, code, error, "in the JSON: %s", what);
     return text_fault(&at, code, error, "entry %u of the JSON: %s", row + 1, what);
 }
 

@@ -20,30 +20,37 @@
 #include "core/table/titles.h"
 #include "core/text.h"
 
-#define SHEET_NONE G_MAXUINT            /* in place of a column that the table does not have */
+#define SHEET_NONE G_MAXUINT /* in place of a column that the table does not have */
 
-typedef struct { guint32 first, count; unsigned line; } SheetRow;       /* `count` cells, from cells[first] on */
+typedef struct {
+    guint32 first, count;
+    unsigned line;
+} SheetRow; /* `count` cells, from cells[first] on */
 
 typedef struct {
     Text *text;
-    guint rows, width;          /* size of the table; the header is no row once it has been taken */
-    guint needed;               /* set by sheet_columns(): a row needs this many cells */
-    char **titles;              /* the header, `width` texts and NULL; NULL: it has none, or has not been taken */
-    char separator;             /* ' ': blanks; '\n': the table has one column */
-    GString *notes;             /* what was guessed or ignored, separated by "; " */
-    GString *roles;             /* set by sheet_columns(): which column was taken for what */
-    TableSource source;         /* set by sheet_open(): what the user has chosen */
-    bool takes_unit;            /* set it before sheet_columns() if the user may choose the unit of bare numbers */
-    bool json;                  /* the file is JSON or YAML */
+    guint rows, width;  /* size of the table; the header is no row once it has been taken */
+    guint needed;       /* set by sheet_columns(): a row needs this many cells */
+    char **titles;      /* the header, `width` texts and NULL; NULL: it has none, or has not been taken */
+    char separator;     /* ' ': blanks; '\n': the table has one column */
+    GString *notes;     /* what was guessed or ignored, separated by "; " */
+    GString *roles;     /* set by sheet_columns(): which column was taken for what */
+    TableSource source; /* set by sheet_open(): what the user has chosen */
+    bool takes_unit;    /* set it before sheet_columns() if the user may choose the unit of bare numbers */
+    bool json;          /* the file is JSON or YAML */
     /* The other members are private. */
     Text own;
-    GArray *cells;              /* array of guint32: the position of each cell in text->data */
-    GArray *written, *kept;     /* arrays of SheetRow: all rows of the file, and those of the table */
-    guint top, left;            /* the first row in `kept` and the first column that belong to the table */
-    unsigned points, commas;    /* line of the first number with a decimal point, and with a decimal comma; or 0 */
-    char doubts[2];             /* how 1.200 and 1,200 are read; 0: not yet decided */
-    struct { char word[16]; Unit unit; double size; } last;     /* the unit of the last quantity */
-    char date_order;            /* how 01/02/2024 is read; 0: not yet decided */
+    GArray *cells;           /* array of guint32: the position of each cell in text->data */
+    GArray *written, *kept;  /* arrays of SheetRow: all rows of the file, and those of the table */
+    guint top, left;         /* the first row in `kept` and the first column that belong to the table */
+    unsigned points, commas; /* line of the first number with a decimal point, and with a decimal comma; or 0 */
+    char doubts[2];          /* how 1.200 and 1,200 are read; 0: not yet decided */
+    struct {
+        char word[16];
+        Unit unit;
+        double size;
+    } last;          /* the unit of the last quantity */
+    char date_order; /* how 01/02/2024 is read; 0: not yet decided */
 } Sheet;
 
 /* Reads a file, or the rest of a text, which it changes and does not own.  `least` is the number of columns that the
@@ -72,7 +79,8 @@ static inline guint sheet_count(const Sheet *table, guint row)
 /* A cell without quotes and without blanks around it; "" if the row has no such cell, or `column` is SHEET_NONE. */
 static inline const char *sheet_cell(const Sheet *table, guint row, guint column)
 {
-    if (column >= sheet_count(table, row)) return "";
+    if (column >= sheet_count(table, row))
+        return "";
     return table->text->data +
            g_array_index(table->cells, guint32, sheet_row(table, row)->first + table->left + column);
 }
@@ -105,11 +113,11 @@ bool sheet_restore_square(Sheet *table, int extra);
 /* ---- columns ---- */
 
 typedef struct {
-    const char *what;           /* the role of the column in messages, such as "latitude" */
-    const char *names;          /* its titles, the best first, in lower case and only letters and digits: "lat|y".
+    const char *what;  /* the role of the column in messages, such as "latitude" */
+    const char *names; /* its titles, the best first, in lower case and only letters and digits: "lat|y".
                                  * Users choose the column with the key `what` if that is among them, else with the first */
     bool optional;
-    int (*rank)(const char *title);     /* for a weight or value, which any column of numbers could be; else NULL */
+    int (*rank)(const char *title); /* for a weight or value, which any column of numbers could be; else NULL */
 } SheetColumn;
 
 /* Takes the header, if there is one, and sets found[i] to the column of wanted[i], or to SHEET_NONE.  Without known

@@ -9,10 +9,12 @@
 static bool take_choice(TableSource *source, char *inner)
 {
     char *equals = strrchr(inner, '='), *comma = equals ? g_strrstr_len(inner, equals - inner, ",") : NULL;
-    if (!comma) return false;
+    if (!comma)
+        return false;
     const char *key = comma + 1 + strspn(comma + 1, " \t");
     size_t length = strspn(key, "abcdefghijklmnopqrstuvwxyz-");
-    if (!length || key + length + strspn(key + length, " \t") != equals) return false;
+    if (!length || key + length + strspn(key + length, " \t") != equals)
+        return false;
     g_ptr_array_insert(source->keys, 0, g_strndup(key, length));
     g_ptr_array_insert(source->values, 0, quotes_removed(g_strstrip(equals + 1)));
     *comma = '\0';
@@ -24,7 +26,8 @@ void table_source_parse(TableSource *source, const char *text)
     char *inner = NULL, *call = g_file_test(text, G_FILE_TEST_EXISTS) ? NULL : parse_call(text, &inner);
     *source = (TableSource){ call ? call : g_strdup("table"), call ? inner : g_strdup(text),
                              g_ptr_array_new_with_free_func(g_free), g_ptr_array_new_with_free_func(g_free) };
-    while (call && !g_file_test(inner, G_FILE_TEST_EXISTS) && take_choice(source, inner)) g_strchomp(inner);
+    while (call && !g_file_test(inner, G_FILE_TEST_EXISTS) && take_choice(source, inner))
+        g_strchomp(inner);
 }
 
 void table_source_clear(TableSource *source)
@@ -45,7 +48,8 @@ const char *table_source_value(const TableSource *source, const char *key)
 char *table_source_typed(const char *text, const char *directory)
 {
     g_autofree char *whole = path_typed(text, directory), *inner = NULL, *call = parse_call(text, &inner);
-    if (!call || g_file_test(whole, G_FILE_TEST_EXISTS)) return g_steal_pointer(&whole);
+    if (!call || g_file_test(whole, G_FILE_TEST_EXISTS))
+        return g_steal_pointer(&whole);
     g_auto(TableSource) source = { 0 };
     table_source_parse(&source, text);
     g_autofree char *path = path_typed(source.path, directory);
@@ -62,6 +66,7 @@ char *table_source_text(const char *call, const char *path, const char *const *c
     GString *text = g_string_new(NULL);
     g_string_printf(text, "%s(%s", call, path);
     for (; *choices; choices += 2)
-        if (choices[1]) g_string_append_printf(text, ", %s = %s", choices[0], choices[1]);
+        if (choices[1])
+            g_string_append_printf(text, ", %s = %s", choices[0], choices[1]);
     return g_string_free(g_string_append_c(text, ')'), FALSE);
 }

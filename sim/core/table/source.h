@@ -7,9 +7,9 @@
 #include <stdbool.h>
 
 typedef struct {
-    char *call;                 /* the word before the parenthesis */
+    char *call; /* the word before the parenthesis */
     char *path;
-    GPtrArray *keys, *values;   /* the choices, as texts */
+    GPtrArray *keys, *values; /* the choices, as texts */
 } TableSource;
 
 /* Splits a text.  The name of a file that exists is always a path. */

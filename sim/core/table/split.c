@@ -6,18 +6,21 @@
 
 #include "core/spelling.h"
 
-enum { SAMPLE = 40, WIDE = 2 };         /* WIDE is a separator: two or more blanks */
+enum { SAMPLE = 40, WIDE = 2 }; /* WIDE is a separator: two or more blanks */
 
 typedef struct {
     const char *p;
     char separator;
     unsigned line;
-    bool started;                       /* a line with cells has been found */
-    bool plain;                         /* a bracket in this line is not closed, so brackets have no effect */
-    bool unclosed;                      /* a quote is not closed */
+    bool started;  /* a line with cells has been found */
+    bool plain;    /* a bracket in this line is not closed, so brackets have no effect */
+    bool unclosed; /* a quote is not closed */
 } Cursor;
 
-typedef struct { const char *start, *end; bool quoted; } Field;
+typedef struct {
+    const char *start, *end;
+    bool quoted;
+} Field;
 
 /* True for a line such as |---|:--:| in Markdown, or +----+ in the output of a database. */
 static bool is_ruler(const char *line)
@@ -30,13 +33,17 @@ static bool is_ruler(const char *line)
 
 static bool is_comment(const Cursor *c, const char *start)
 {
-    if (*start == '%') return c->separator == ' ' || start[1] == ' ' || start[1] == '%';
-    if (*start == '`') return g_str_has_prefix(start, "```");
-    if (*start != '#') return false;
+    if (*start == '%')
+        return c->separator == ' ' || start[1] == ' ' || start[1] == '%';
+    if (*start == '`')
+        return g_str_has_prefix(start, "```");
+    if (*start != '#')
+        return false;
     bool index_title = !c->started && (start[1] == ',' || start[1] == ';') && g_ascii_isalpha(start[2]);
     static const char *const errors[] = { "#N/A", "#DIV/0!", "#VALUE!", "#REF!", "#NUM!", "#NAME?" }; /* of a formula */
     for (size_t i = 0; i < G_N_ELEMENTS(errors); i++)
-        if (g_str_has_prefix(start, errors[i])) return false;
+        if (g_str_has_prefix(start, errors[i]))
+            return false;
     return !index_title;
 }
 
@@ -45,7 +52,8 @@ static bool next_line(Cursor *c)
 {
     while (*c->p) {
         const char *start = c->p;
-        while (*start == ' ' || *start == '\t' || *start == '\r') start++;
+        while (*start == ' ' || *start == '\t' || *start == '\r')
+            start++;
         c->line++;
         c->plain = false;
         if (*start && *start != '\n' && !is_comment(c, start) && !(strchr("-=+|:", *start) && is_ruler(start)))
@@ -62,7 +70,8 @@ static const char *closing_bracket(Cursor *c, const char *p)
     unsigned depth = 0;
     for (const char *q = p; !c->plain && *q && *q != '\n'; q++) {
         depth += *q == '(' || *q == '{';
-        if ((*q == ')' || *q == '}') && !--depth) return q;
+        if ((*q == ')' || *q == '}') && !--depth)
+            return q;
     }
     c->plain = true;
     return p;
@@ -73,8 +82,10 @@ static const char *field_end(Cursor *c, const char *p)
     char separator = c->separator == WIDE ? '\t' : c->separator;
     bool blanks = separator == ' ' || c->separator == WIDE, brackets = separator == ',' || separator == ' ';
     for (; *p && *p != '\n' && *p != separator; p++) {
-        if (blanks && (*p == '\t' || *p == '\r' || (*p == ' ' && p[1] == ' '))) break;
-        if (brackets && (*p == '(' || *p == '{')) p = closing_bracket(c, p);
+        if (blanks && (*p == '\t' || *p == '\r' || (*p == ' ' && p[1] == ' ')))
+            break;
+        if (brackets && (*p == '(' || *p == '{'))
+            p = closing_bracket(c, p);
     }
     return p;
 }
@@ -84,27 +95,33 @@ static const char *field_end(Cursor *c, const char *p)
 static bool belongs_to(const Field *field, const char *next)
 {
     char word[12];
-    if (g_ascii_isdigit(*next) && field->end - field->start != 10) return false;
+    if (g_ascii_isdigit(*next) && field->end - field->start != 10)
+        return false;
     size_t length = strcspn(next, " \t\r\n");
     bool number = g_ascii_isdigit(field->end[-1]), framed = length > 2 && strchr("([", *next);
     if (g_ascii_isdigit(*next))
         return number && length > 4 && next[2] == ':' &&
                (field->start[4] == '-' || field->start[2] == '.' || field->start[2] == '/');
-    if (length >= sizeof word || (!number && !framed)) return false;
+    if (length >= sizeof word || (!number && !framed))
+        return false;
     g_snprintf(word, sizeof word, "%.*s", (int)length - 2 * framed, next + framed);
-    if (framed) return unit_is_known(word);
-    return g_ascii_isdigit(*field->start) && (strcmp(word, "ms") == 0 || strcmp(word, "µs") == 0 ||
-           strcmp(word, "%") == 0 || strcmp(word, "UTC") == 0 || unit_spelled(word, UNIT_BANDWIDTH));
+    if (framed)
+        return unit_is_known(word);
+    return g_ascii_isdigit(*field->start) &&
+           (strcmp(word, "ms") == 0 || strcmp(word, "µs") == 0 || strcmp(word, "%") == 0 || strcmp(word, "UTC") == 0 ||
+            unit_spelled(word, UNIT_BANDWIDTH));
 }
 
 /* Reads one field and the separator after it.  True if the line has more fields. */
 static bool next_field(Cursor *c, Field *field)
 {
     const char *p = c->p;
-    while (*p == ' ' || *p == '\r' || (*p == '\t' && c->separator != '\t')) p++;
+    while (*p == ' ' || *p == '\r' || (*p == '\t' && c->separator != '\t'))
+        p++;
     *field = (Field){ .start = p + (*p == '"'), .quoted = *p == '"' };
     if (field->quoted) {
-        for (p++; *p && (*p != '"' || p[1] == '"'); p += 1 + (*p == '"')) c->line += *p == '\n';
+        for (p++; *p && (*p != '"' || p[1] == '"'); p += 1 + (*p == '"'))
+            c->line += *p == '\n';
         c->unclosed = !*p;
         field->end = p;
         p = field_end(c, p + !c->unclosed);
@@ -115,8 +132,10 @@ static bool next_field(Cursor *c, Field *field)
     if (c->separator == ' ' || c->separator == WIDE) {
         if (!field->quoted && p > field->start && *p == ' ' && (guchar)p[1] > ' ' && belongs_to(field, p + 1))
             field->end = p = field_end(c, p + 1);
-        while (*p == ' ' || *p == '\t' || *p == '\r') p++;
-        if (*p == '#' && p[1] == ' ') p += strcspn(p, "\n");
+        while (*p == ' ' || *p == '\t' || *p == '\r')
+            p++;
+        if (*p == '#' && p[1] == ' ')
+            p += strcspn(p, "\n");
         more = *p && *p != '\n';
         c->p = p + (*p == '\n');
     } else {
@@ -130,9 +149,12 @@ static bool has_decimal_commas(const char *line)
 {
     unsigned blanks = 0, commas = 0, early = 0, in_word = 0;
     for (const char *p = line; *p && *p != '\n'; p++) {
-        if (g_ascii_isspace(*p) && p[1] && !g_ascii_isspace(p[1])) blanks++, in_word = 0;
-        if (*p != ',') continue;
-        if (p == line || !g_ascii_isdigit(p[-1]) || !g_ascii_isdigit(p[1]) || in_word++) return false;
+        if (g_ascii_isspace(*p) && p[1] && !g_ascii_isspace(p[1]))
+            blanks++, in_word = 0;
+        if (*p != ',')
+            continue;
+        if (p == line || !g_ascii_isdigit(p[-1]) || !g_ascii_isdigit(p[1]) || in_word++)
+            return false;
         commas++;
         early += blanks < 2;
     }
@@ -141,11 +163,11 @@ static bool has_decimal_commas(const char *line)
 
 /* How the first lines of a text look with one separator. */
 typedef struct {
-    unsigned lines;                     /* lines that have a filled cell */
-    unsigned split;                     /* lines that have several */
-    unsigned marked;                    /* lines that have the separator, if only at their end */
-    unsigned first, least, most;        /* cells in the first line, and in the others */
-    bool last;                          /* the last line has several filled cells */
+    unsigned lines;              /* lines that have a filled cell */
+    unsigned split;              /* lines that have several */
+    unsigned marked;             /* lines that have the separator, if only at their end */
+    unsigned first, least, most; /* cells in the first line, and in the others */
+    bool last;                   /* the last line has several filled cells */
 } Trial;
 
 static Trial try_separator(const char *text, char separator)
@@ -161,12 +183,18 @@ static Trial try_separator(const char *text, char separator)
             more = next_field(&c, &field);
             filled += field.end > field.start && *field.start != '\r';
         }
-        if (*line == '%' || strspn(line, ",;|\t\r \"") == (size_t)length) continue;
-        if (separator == ',' && has_decimal_commas(line)) filled = 1;
-        if (separator == '\t' && (g_strstr_len(line, length, ",\t") || g_strstr_len(line, length, ";\t"))) filled = 1;
-        if (separator == ' ' && g_strstr_len(line, length, ", ")) count = 0;
-        if (!trial.lines++) trial.first = count;
-        else trial.least = MIN(trial.least, count), trial.most = MAX(trial.most, count);
+        if (*line == '%' || strspn(line, ",;|\t\r \"") == (size_t)length)
+            continue;
+        if (separator == ',' && has_decimal_commas(line))
+            filled = 1;
+        if (separator == '\t' && (g_strstr_len(line, length, ",\t") || g_strstr_len(line, length, ";\t")))
+            filled = 1;
+        if (separator == ' ' && g_strstr_len(line, length, ", "))
+            count = 0;
+        if (!trial.lines++)
+            trial.first = count;
+        else
+            trial.least = MIN(trial.least, count), trial.most = MAX(trial.most, count);
         trial.marked += count > 1;
         trial.split += trial.last = filled > 1;
     }
@@ -184,27 +212,35 @@ static bool has_one_column(const char *text)
         next_field(&c, &field);
         g_autofree char *copy = g_strndup(field.start, (gsize)(field.end - field.start));
         const char *line = blanks_trim(copy);
-        if (field.quoted && !c.unclosed && !strchr("\n", field.end[1 + strspn(field.end + 1, " \r")])) return false;
-        if (cell_is_quantity(line)) numbers++;
-        else if (g_ascii_isdigit(*line) && strpbrk(line, ",;\t|")) return false;
-        else if (!numbers) header_split = strpbrk(line, ",;\t|") != NULL;
+        if (field.quoted && !c.unclosed && !strchr("\n", field.end[1 + strspn(field.end + 1, " \r")]))
+            return false;
+        if (cell_is_quantity(line))
+            numbers++;
+        else if (g_ascii_isdigit(*line) && strpbrk(line, ",;\t|"))
+            return false;
+        else if (!numbers)
+            header_split = strpbrk(line, ",;\t|") != NULL;
     }
     return numbers && !header_split;
 }
 
 static char find_separator(const char *text, guint least)
 {
-    if (least == 1 && has_one_column(text)) return '\n';
+    if (least == 1 && has_one_column(text))
+        return '\n';
     Trial blanks = try_separator(text, ' '), best = { 0 };
     char found = ' ';
     for (const char *separator = "\t;|,"; *separator; separator++) {
         Trial trial = try_separator(text, *separator);
-        if (least == 1 && !trial.split && 2 * trial.marked > trial.lines) return *separator;
-        if (trial.split > best.split) best = trial, found = *separator;
+        if (least == 1 && !trial.split && 2 * trial.marked > trial.lines)
+            return *separator;
+        if (trial.split > best.split)
+            best = trial, found = *separator;
     }
     bool even = blanks.least == blanks.most, whole = even && blanks.first == blanks.most && blanks.first > 1;
     if (found != ' ' && !(whole && best.first == 1 && found != '\t') &&
-        (2 * best.split >= best.lines || (best.last && best.split > 1) || least == 1 || best.first > 1)) return found;
+        (2 * best.split >= best.lines || (best.last && best.split > 1) || least == 1 || best.first > 1))
+        return found;
     Trial wide = try_separator(text, WIDE);
     return !whole && wide.most > 1 && wide.least == wide.most && (!even || wide.first == wide.most) ? WIDE : ' ';
 }
@@ -213,7 +249,8 @@ static char find_separator(const char *text, guint least)
 static char declared_separator(Cursor *c)
 {
     Cursor ahead = *c;
-    if (!next_line(&ahead)) return '\0';
+    if (!next_line(&ahead))
+        return '\0';
     const char *line = ahead.p + (*ahead.p == '"');
     if (g_ascii_strncasecmp(line, "sep=", 4) != 0 || !line[4] || line[4] == '\n' || (guchar)line[4] >= 0x80)
         return '\0';
@@ -227,7 +264,8 @@ char sheet_separator(const Text *text, guint least)
 {
     Cursor c = { .p = text->next ? text->next : "" };
     char separator = declared_separator(&c);
-    if (!separator) separator = find_separator(c.p, least);
+    if (!separator)
+        separator = find_separator(c.p, least);
     return separator == WIDE ? ' ' : separator;
 }
 
@@ -237,14 +275,17 @@ static char *cut_field(const Field *field, char separator)
     char *start = (char *)field->start, *end = (char *)field->end;
     if (field->quoted) {
         end = start;
-        for (const char *p = start; p < field->end; p += 1 + (*p == '"')) *end++ = *p;
+        for (const char *p = start; p < field->end; p += 1 + (*p == '"'))
+            *end++ = *p;
     }
     *end = '\0';
     if (end > start && (*start <= ' ' || (guchar)*start >= 0x80 || end[-1] <= ' ' || (guchar)end[-1] >= 0x80))
         start = blanks_trim(start);
-    if (separator != '|') return start;
-    size_t marks = strspn(start, "*`"), length = strlen(start);         /* bold text and code in Markdown */
-    if (!marks || length <= 2 * marks || strspn(start + length - marks, "*`") != marks) return start;
+    if (separator != '|')
+        return start;
+    size_t marks = strspn(start, "*`"), length = strlen(start); /* bold text and code in Markdown */
+    if (!marks || length <= 2 * marks || strspn(start + length - marks, "*`") != marks)
+        return start;
     start[length - marks] = '\0';
     return start + marks;
 }
@@ -258,34 +299,43 @@ static void unwrap_lines(char *text)
         next_field(&c, &field);
         size_t length = (size_t)(field.end - field.start);
         if (!field.quoted || c.unclosed || !strchr("\r\n", field.end[1]) || memchr(field.start, '\n', length) ||
-            strcspn(field.start, ",;\t") >= length) return;
+            strcspn(field.start, ",;\t") >= length)
+            return;
     }
-    if (lines < 2) return;
+    if (lines < 2)
+        return;
     char *out = text;
     bool inside = false;
     for (const char *p = text; *p; p++)
-        if (*p != '"') *out++ = *p;
-        else if (inside && p[1] == '"') *out++ = *p++;
-        else inside = !inside;
+        if (*p != '"')
+            *out++ = *p;
+        else if (inside && p[1] == '"')
+            *out++ = *p++;
+        else
+            inside = !inside;
     *out = '\0';
 }
 
 bool sheet_split(Sheet *table, guint least, GError **error)
 {
     Text *text = table->text;
-    if (text->next && least > 1) unwrap_lines(text->next);
+    if (text->next && least > 1)
+        unwrap_lines(text->next);
     Cursor c = { .p = text->next ? text->next : "", .line = text->line };
     c.separator = declared_separator(&c);
-    if (!c.separator) c.separator = find_separator(c.p, least);
+    if (!c.separator)
+        c.separator = find_separator(c.p, least);
     table->separator = c.separator == WIDE ? ' ' : c.separator;
-    for (guint32 used = 0; next_line(&c); ) {
+    for (guint32 used = 0; next_line(&c);) {
         SheetRow row = { used, 0, c.line };
         for (bool more = true; more; row.count++) {
             Field field;
             text->line = c.line;
             more = next_field(&c, &field);
-            if (c.unclosed) return text_fault(text, SIM_ERROR_SYNTAX, error, "closing quote missing");
-            if (used == table->cells->len) g_array_set_size(table->cells, used + used / 2 + 64);
+            if (c.unclosed)
+                return text_fault(text, SIM_ERROR_SYNTAX, error, "closing quote missing");
+            if (used == table->cells->len)
+                g_array_set_size(table->cells, used + used / 2 + 64);
             g_array_index(table->cells, guint32, used++) = (guint32)(cut_field(&field, c.separator) - text->data);
         }
         g_array_append_val(table->written, row);

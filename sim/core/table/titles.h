@@ -8,24 +8,26 @@
  * that of a place.  NAME_TITLES has all titles that can mean a name. */
 #define NODE_NAME_TITLES "node|name|place|region|id|validator|identity|city|country|location|site|label"
 #define PLACE_NAME_TITLES "name|city|place|town|label|location|site|region|node|capital|stadt|ort|ville"
-#define NAME_TITLES "name|node|city|place|town|label|location|site|region|id|validator|identity|country|host|peer|" \
-                    "capital|stadt|ort|ville"
+#define NAME_TITLES \
+    "name|node|city|place|town|label|location|site|region|id|validator|identity|country|host|peer|" \
+    "capital|stadt|ort|ville"
 #define LATITUDE_TITLES "latitude|lat|breite|breitengrad|latitud"
-#define WEIGHT_TITLES "weight|stake|activatedstake|activestake|totalstake|votingpower|power|balance|tokens|" \
-                      "share|nodes|count|population|value|" CROWD_TITLES
-#define CROWD_TITLES "pop|inhabitants|users|peers|einwohner|gewicht"    /* a node's weight only if nothing else is */
+#define WEIGHT_TITLES \
+    "weight|stake|activatedstake|activestake|totalstake|votingpower|power|balance|tokens|" \
+    "share|nodes|count|population|value|" CROWD_TITLES
+#define CROWD_TITLES "pop|inhabitants|users|peers|einwohner|gewicht" /* a node's weight only if nothing else is */
 
 enum {
-    TITLE_PART = 1000,          /* highest result of title_match() if only one word of the title fits */
-    TITLE_WHOLE = 2000,         /* highest result if the whole title fits, with or without its unit */
-    TITLE_SURE = 1950,          /* lowest result for the first titles of a list, which leave no doubt */
-    TITLE_LATENCY = 25,         /* lowest result of title_rank_latency() for a title that surely means a latency */
+    TITLE_PART = 1000,  /* highest result of title_match() if only one word of the title fits */
+    TITLE_WHOLE = 2000, /* highest result if the whole title fits, with or without its unit */
+    TITLE_SURE = 1950,  /* lowest result for the first titles of a list, which leave no doubt */
+    TITLE_LATENCY = 25, /* lowest result of title_rank_latency() for a title that surely means a latency */
 };
 
 /* These functions return the more, the better the title fits; 0 if it does not.  `names` are separated by |. */
 int title_match(const char *title, const char *names);
 int title_rank_weight(const char *title);
-int title_rank_place_weight(const char *title);         /* the power or value of a place is not its weight */
+int title_rank_place_weight(const char *title); /* the power or value of a place is not its weight */
 int title_rank_latency(const char *title);
 
 /* True if the title has one of these terms (titles.c) as a word.  A word that consists only of terms and digits has

@@ -7,15 +7,17 @@
 #include "figure/frame/frame.h"
 #include "report/query.h"
 
-#define GAP 2.0                 /* smallest distance between the texts of two ticks, mm */
+#define GAP 2.0 /* smallest distance between the texts of two ticks, mm */
 enum { MOST_TICKS = 7, MOST_KEY_TICKS = 11 };
 
 void extent_add(Extent *extent, double value)
 {
-    if (!isfinite(value)) return;
+    if (!isfinite(value))
+        return;
     extent->least = fmin(extent->least, value);
     extent->most = fmax(extent->most, value);
-    if (value > 0) extent->least_positive = fmin(extent->least_positive, value);
+    if (value > 0)
+        extent->least_positive = fmin(extent->least_positive, value);
 }
 
 /* ---- title and unit ---- */
@@ -26,7 +28,8 @@ static double unit_size(const char *name, Unit *kind)
     g_autofree char *one = g_strconcat("1 ", strcmp(name, "µs") == 0 ? "us" : name, NULL);
     double size;
     for (*kind = UNIT_TIME; *name && *kind <= UNIT_SHARE; (*kind)++)
-        if (parse_quantity(one, *kind, &size, NULL)) return size;
+        if (parse_quantity(one, *kind, &size, NULL))
+            return size;
     *kind = UNIT_NONE;
     return NAN;
 }
@@ -45,7 +48,8 @@ static void take_label(PlotAxis *axis, const char *label)
             axis->scale = (Scale){ .factor = axis->scale.factor * size / wanted, .unit = g_intern_string(words[i]) };
         }
         axis->unit_at_tick = strcmp(words[i], axis->scale.unit) != 0;
-        if (*words[i]) break;
+        if (*words[i])
+            break;
     }
 }
 
@@ -53,14 +57,16 @@ void axis_rename(PlotAxis *axis, const char *noun)
 {
     g_autofree char *title = *axis->scale.unit ? g_strdup_printf("%s (%s)", noun, axis->scale.unit) : g_strdup(noun);
     axis->noun = g_intern_string(noun);
-    if (!axis->wish.label) axis->title = g_intern_string(title);
+    if (!axis->wish.label)
+        axis->title = g_intern_string(title);
 }
 
 PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish)
 {
     PlotAxis axis = { .scale = scale, .is_share = strcmp(scale.unit, "%") == 0, .wish = *wish };
     axis_rename(&axis, noun);
-    if (wish->label) take_label(&axis, wish->label);
+    if (wish->label)
+        take_label(&axis, wish->label);
     return axis;
 }
 
@@ -74,7 +80,8 @@ PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish)
 {
     g_autofree char *unit = g_strstrip(g_strdelimit(g_strdup(key->label + strlen(key->heading)), "()", ' '));
     bool whole = true;
-    for (guint i = 0; i < key->count; i++) whole = whole && key->values[i].at == round(key->values[i].at);
+    for (guint i = 0; i < key->count; i++)
+        whole = whole && key->values[i].at == round(key->values[i].at);
     Scale scale = { .factor = 1, .unit = g_intern_string(unit), .whole = whole };
     PlotAxis axis = axis_new(key->heading, scale, wish);
     axis.key = key;
@@ -93,7 +100,8 @@ double axis_value(const PlotAxis *axis, double value, Unit unit)
 {
     Unit kind;
     double size = unit_size(axis->scale.unit, &kind);
-    if (unit != UNIT_NONE) return unit == kind ? value / size : NAN;
+    if (unit != UNIT_NONE)
+        return unit == kind ? value / size : NAN;
     return value * (!axis->is_share ? axis->scale.factor : fabs(value) <= 1 ? 100 : 1);
 }
 
@@ -126,8 +134,10 @@ void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *
     }
     axis->low = isfinite(low) ? low : 0;
     axis->high = high > axis->low && isfinite(high) ? high : axis->log ? 10 * axis->low : axis->low + 1;
-    if (axis->wish.range_key) take_range(axis, samples);
-    if (!sheet) return;
+    if (axis->wish.range_key)
+        take_range(axis, samples);
+    if (!sheet)
+        return;
     double slack = 1e-6 * (axis->log ? axis->low : axis->high - axis->low);
     if (axis->log && values->least <= 0)
         plot_sheet_note(sheet, "Values of 0 or less are not drawn, because the axis '%s' is logarithmic.", axis->title);
@@ -152,18 +162,23 @@ void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet 
 
 double axis_share(const PlotAxis *axis, double value)
 {
-    if (!axis->log) return (value - axis->low) / (axis->high - axis->low);
+    if (!axis->log)
+        return (value - axis->low) / (axis->high - axis->low);
     return value > 0 ? log(value / axis->low) / log(axis->high / axis->low) : axis->zero ? 0 : -1;
 }
 
 /* ---- ticks ---- */
 
-static AxisTick *tick_at(const GArray *ticks, guint i) { return &g_array_index(ticks, AxisTick, i); }
+static AxisTick *tick_at(const GArray *ticks, guint i)
+{
+    return &g_array_index(ticks, AxisTick, i);
+}
 
 static void add_tick(GArray *ticks, const PlotAxis *axis, double at)
 {
     double share = axis_share(axis, at);
-    if (!(share >= -1e-6 && share <= 1 + 1e-6)) return;
+    if (!(share >= -1e-6 && share <= 1 + 1e-6))
+        return;
     AxisTick tick = { .at = at };
     char digits[G_ASCII_DTOSTR_BUF_SIZE];
     g_ascii_formatd(digits, sizeof digits, "%.10g", fabs(at));
@@ -185,33 +200,41 @@ static bool accept(GArray *ticks, const PlotAxis *axis, double length, bool hori
         double needed = horizontal ? (frame_width(a->text) + frame_width(b->text)) / 2 + GAP : FRAME_LINE + GAP / 2;
         fits = (axis_share(axis, b->at) - axis_share(axis, a->at)) * length >= needed;
     }
-    if (!fits) g_array_set_size(ticks, 0);
+    if (!fits)
+        g_array_set_size(ticks, 0);
     return fits;
 }
 
 static bool key_ticks(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
     const SweepKey *key = axis->key;
-    if (!key || axis->wish.range_key) return false;
+    if (!key || axis->wish.range_key)
+        return false;
     guint stride = (key->count - 1) / MOST_KEY_TICKS + 1, longest = axis->log && key->logarithmic ? key->count / 2 : 1;
     for (; stride <= longest; stride++) {
-        for (guint i = 0; i < key->count; i += stride) add_tick(ticks, axis, key->values[i].at * axis->scale.factor);
-        if (accept(ticks, axis, length, horizontal)) return true;
+        for (guint i = 0; i < key->count; i += stride)
+            add_tick(ticks, axis, key->values[i].at * axis->scale.factor);
+        if (accept(ticks, axis, length, horizontal))
+            return true;
     }
     return false;
 }
 
 static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
-    if (!axis->log || axis->high < 5 * axis->low) return false;
+    if (!axis->log || axis->high < 5 * axis->low)
+        return false;
     int first = (int)floor(log10(axis->low)), last = (int)ceil(log10(axis->high));
     for (int stride = axis->high <= 101 * axis->low && !axis->zero ? 0 : 1; stride <= last - first; stride++) {
-        if (axis->zero) g_array_append_vals(ticks, &(AxisTick){ axis->low, "0" }, 1);
+        if (axis->zero)
+            g_array_append_vals(ticks, &(AxisTick){ axis->low, "0" }, 1);
         for (int power = first + axis->zero; power <= last; power += MAX(stride, 1)) {
             add_tick(ticks, axis, pow(10, power));
-            if (!stride) add_tick(ticks, axis, 2 * pow(10, power)), add_tick(ticks, axis, 5 * pow(10, power));
+            if (!stride)
+                add_tick(ticks, axis, 2 * pow(10, power)), add_tick(ticks, axis, 5 * pow(10, power));
         }
-        if (accept(ticks, axis, length, horizontal)) return true;
+        if (accept(ticks, axis, length, horizontal))
+            return true;
     }
     return false;
 }
@@ -222,7 +245,8 @@ static bool step_ticks(GArray *ticks, const PlotAxis *axis, double length, bool 
     for (long stride = 1; stride <= steps; stride++) {
         for (long k = 0; k <= steps && steps % stride == 0; k += stride)
             add_tick(ticks, axis, axis->low + (double)k * axis->step);
-        if (accept(ticks, axis, length, horizontal)) return true;
+        if (accept(ticks, axis, length, horizontal))
+            return true;
     }
     return false;
 }
@@ -232,26 +256,33 @@ GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal)
     static const double factors[] = { 1, 2, 5, 10, 20, 50, 100 };
     GArray *ticks = g_array_new(FALSE, FALSE, sizeof(AxisTick));
     if (key_ticks(ticks, axis, length, horizontal) || log_ticks(ticks, axis, length, horizontal) ||
-        step_ticks(ticks, axis, length, horizontal)) return ticks;
+        step_ticks(ticks, axis, length, horizontal))
+        return ticks;
     double range = axis->high - axis->low, power = pow(10, floor(log10(range)) - 1);
     for (size_t i = 0; i < G_N_ELEMENTS(factors); i++) {
         double step = factors[i] * power, first = ceil(axis->low / step - 1e-6);
-        if (range / step > MOST_TICKS + 0.5 || (axis->scale.whole && step < 1 && range >= 1)) continue;
-        for (int k = 0; k <= MOST_TICKS + 1; k++) add_tick(ticks, axis, (first + k) * step);
-        if (accept(ticks, axis, length, horizontal)) break;
+        if (range / step > MOST_TICKS + 0.5 || (axis->scale.whole && step < 1 && range >= 1))
+            continue;
+        for (int k = 0; k <= MOST_TICKS + 1; k++)
+            add_tick(ticks, axis, (first + k) * step);
+        if (accept(ticks, axis, length, horizontal))
+            break;
     }
-    if (ticks->len > 1) return ticks;
+    if (ticks->len > 1)
+        return ticks;
     g_autoptr(GArray) single = ticks;
-    GArray *ends = g_array_new(FALSE, FALSE, sizeof(AxisTick));         /* one tick alone would show no scale */
+    GArray *ends = g_array_new(FALSE, FALSE, sizeof(AxisTick)); /* one tick alone would show no scale */
     add_tick(ends, axis, axis->key && !axis->wish.range_key ? axis->key->values[0].at * axis->scale.factor : axis->low);
     add_tick(ends, axis, axis->high);
-    if (!accept(ends, axis, length, horizontal)) g_array_append_vals(ends, single->data, single->len);
+    if (!accept(ends, axis, length, horizontal))
+        g_array_append_vals(ends, single->data, single->len);
     return ends;
 }
 
 double axis_widest(const GArray *ticks)
 {
     double widest = 0;
-    for (guint i = 0; i < ticks->len; i++) widest = fmax(widest, frame_width(tick_at(ticks, i)->text));
+    for (guint i = 0; i < ticks->len; i++)
+        widest = fmax(widest, frame_width(tick_at(ticks, i)->text));
     return widest;
 }

@@ -6,29 +6,31 @@
 
 /* What [plot] says about an axis. */
 typedef struct {
-    const char *label;          /* NULL: the default */
-    const char *range_key;      /* "x-range" or "y-range"; NULL: no range is given */
+    const char *label;     /* NULL: the default */
+    const char *range_key; /* "x-range" or "y-range"; NULL: no range is given */
     LookRange range;
     enum { AXIS_AUTO, AXIS_LINEAR, AXIS_LOG } scale;
 } AxisWish;
 
 typedef struct {
-    const char *title;          /* such as "nodes reached (%)" */
-    const char *noun;           /* the same without its unit, for captions */
-    Scale scale;                /* unit of the axis, and the factor that converts values to it */
-    bool is_share;              /* by default, the axis goes from 0 to 100 % */
-    bool unit_at_tick;          /* the title does not name the unit, so the last tick does */
-    const SweepKey *key;        /* the swept key on this axis, or NULL */
+    const char *title;   /* such as "nodes reached (%)" */
+    const char *noun;    /* the same without its unit, for captions */
+    Scale scale;         /* unit of the axis, and the factor that converts values to it */
+    bool is_share;       /* by default, the axis goes from 0 to 100 % */
+    bool unit_at_tick;   /* the title does not name the unit, so the last tick does */
+    const SweepKey *key; /* the swept key on this axis, or NULL */
     AxisWish wish;
-    double low, high;           /* the ends, in the unit of the axis; set by axis_fit() or axis_span() */
+    double low, high; /* the ends, in the unit of the axis; set by axis_fit() or axis_span() */
     bool log;
-    double step;                /* both ends are multiples of it and get a tick; 0: they need none */
-    bool missed;                /* the axis shows 100 % minus the share; set by axis_show_missed() */
-    bool zero;                  /* the low end of this logarithmic axis stands for 0 */
+    double step; /* both ends are multiples of it and get a tick; 0: they need none */
+    bool missed; /* the axis shows 100 % minus the share; set by axis_show_missed() */
+    bool zero;   /* the low end of this logarithmic axis stands for 0 */
 } PlotAxis;
 
 /* The least and the greatest of some values. */
-typedef struct { double least, most, least_positive; } Extent;
+typedef struct {
+    double least, most, least_positive;
+} Extent;
 #define EXTENT_EMPTY ((Extent){ NAN, NAN, NAN })
 void extent_add(Extent *extent, double value);
 
@@ -79,8 +81,11 @@ int axis_places(const PlotAxis *axis);
 /* The position of a value: 0 at the low end, 1 at the high end. */
 double axis_share(const PlotAxis *axis, double value);
 
-typedef struct { double at; char text[48]; } AxisTick;
+typedef struct {
+    double at;
+    char text[48];
+} AxisTick;
 
 /* Returns ticks (an array of AxisTick) whose texts do not touch on an axis that is `length` mm long. */
 GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal);
-double axis_widest(const GArray *ticks);        /* width of the widest text, mm */
+double axis_widest(const GArray *ticks); /* width of the widest text, mm */

@@ -3,17 +3,24 @@
 
 #include <string.h>
 
-#define MARK 1.2                /* distance from the middle of a mark to its name */
-#define TEXT 1.45               /* half the height of a name */
+#define MARK 1.2  /* distance from the middle of a mark to its name */
+#define TEXT 1.45 /* half the height of a name */
 
-typedef struct { double x, y, half_width, half_height; } Area;
-typedef struct { double x0, y0, x1, y1; } Line;
-typedef struct { Area area; const char *name; } Mark;
+typedef struct {
+    double x, y, half_width, half_height;
+} Area;
+typedef struct {
+    double x0, y0, x1, y1;
+} Line;
+typedef struct {
+    Area area;
+    const char *name;
+} Mark;
 
 struct Board {
     PlotSheet *sheet;
     FrameBox box;
-    GArray *lines, *marks, *names;      /* arrays of Line, Mark and Area */
+    GArray *lines, *marks, *names; /* arrays of Line, Mark and Area */
 };
 
 Board *board_new(PlotSheet *sheet, const FrameBox *box)
@@ -62,13 +69,16 @@ static bool is_free(const Board *board, const Area *area, const char *name)
 {
     Area wider = { area->x, area->y, area->half_width + 1, area->half_height + 1 };
     for (guint i = 0; i < board->names->len; i++)
-        if (touch(area, &g_array_index(board->names, Area, i))) return false;
+        if (touch(area, &g_array_index(board->names, Area, i)))
+            return false;
     for (guint i = 0; i < board->marks->len; i++) {
         const Mark *mark = &g_array_index(board->marks, Mark, i);
-        if (touch(name && strcmp(mark->name, name) != 0 ? &wider : area, &mark->area)) return false;
+        if (touch(name && strcmp(mark->name, name) != 0 ? &wider : area, &mark->area))
+            return false;
     }
     for (guint i = 0; i < board->lines->len; i++)
-        if (crosses(area, &g_array_index(board->lines, Line, i))) return false;
+        if (crosses(area, &g_array_index(board->lines, Line, i)))
+            return false;
     return true;
 }
 
@@ -89,16 +99,20 @@ static bool is_inside(const Board *board, const Area *area)
 static void write_name(Board *board, const Area *area, double x, const char *text, int colour)
 {
     double reach = area->half_width - 0.3;
-    if (area->x - reach >= x) frame_word(board->sheet, area->x - reach, area->y, FRAME_LEFT, colour, text);
-    else if (area->x + reach <= x) frame_word(board->sheet, area->x + reach, area->y, FRAME_RIGHT, colour, text);
-    else frame_word(board->sheet, area->x, area->y, FRAME_CENTER, colour, text);
+    if (area->x - reach >= x)
+        frame_word(board->sheet, area->x - reach, area->y, FRAME_LEFT, colour, text);
+    else if (area->x + reach <= x)
+        frame_word(board->sheet, area->x + reach, area->y, FRAME_RIGHT, colour, text);
+    else
+        frame_word(board->sheet, area->x, area->y, FRAME_CENTER, colour, text);
     g_array_append_vals(board->names, area, 1);
 }
 
 static bool crosses_names(const Board *board, const Line *line)
 {
     for (guint i = 0; i < board->names->len; i++)
-        if (crosses(&g_array_index(board->names, Area, i), line)) return true;
+        if (crosses(&g_array_index(board->names, Area, i), line))
+            return true;
     return false;
 }
 
@@ -116,8 +130,10 @@ static bool name_around(Board *board, double x, double y, const char *text, int 
         if (!is_inside(board, &area) || !is_free(board, &area, text) || (leader && crosses_names(board, &line)))
             continue;
         write_name(board, &area, x, text, colour);
-        if (leader) frame_line(board->sheet, line.x0, line.y0, line.x1, line.y1, FRAME_FAINT);
-        if (leader) g_array_append_val(board->lines, line);
+        if (leader)
+            frame_line(board->sheet, line.x0, line.y0, line.x1, line.y1, FRAME_FAINT);
+        if (leader)
+            g_array_append_val(board->lines, line);
         return true;
     }
     return false;
@@ -127,9 +143,11 @@ bool board_name(Board *board, double x, double y, const char *text, int colour, 
 {
     enum { FARTHEST = 14 };
     if (name_around(board, x, y, text, colour, MARK + 0.1, false) ||
-        name_around(board, x, y, text, colour, MARK + 1.1, false)) return true;
+        name_around(board, x, y, text, colour, MARK + 1.1, false))
+        return true;
     for (int gap = 3; leader && gap <= FARTHEST; gap++)
-        if (name_around(board, x, y, text, colour, gap, true)) return true;
+        if (name_around(board, x, y, text, colour, gap, true))
+            return true;
     return false;
 }
 
@@ -139,7 +157,8 @@ bool board_name_line(Board *board, double y, const char *text, int colour, bool 
     for (int step = 0; step + 2 * half < board->box.width; step++)
         for (int side = -1; side <= (below ? 1 : -1); side += 2) {
             Area area = { board->box.left + 0.4 + step + half, y + side * (TEXT + 0.5), half, TEXT };
-            if (!is_inside(board, &area) || !is_free(board, &area, text)) continue;
+            if (!is_inside(board, &area) || !is_free(board, &area, text))
+                continue;
             write_name(board, &area, board->box.left, text, colour);
             return true;
         }

@@ -6,7 +6,7 @@
 #include "figure/font.h"
 #include "report/table.h"
 
-enum { STYLE_COLOURS = 8 };     /* number of colours in plots/style.gp */
+enum { STYLE_COLOURS = 8 }; /* number of colours in plots/style.gp */
 
 /* Adds a row to the layout; plots/frame.gp describes the columns. */
 static void put(PlotSheet *sheet, const char *kind, const double numbers[6], const char *text)
@@ -47,29 +47,35 @@ double frame_height(const char *text, double room)
 
 void frame_word(PlotSheet *sheet, double x, double y, FrameAnchor anchor, int colour, const char *text)
 {
-    if (*text) put(sheet, "text", (double[6]){ x, y, anchor, colour }, text);
+    if (*text)
+        put(sheet, "text", (double[6]){ x, y, anchor, colour }, text);
 }
 
 void frame_small(PlotSheet *sheet, double x, double y, FrameAnchor anchor, int colour, const char *text)
 {
-    if (*text) put(sheet, "text", (double[6]){ x, y, anchor, colour, 1 }, text);
+    if (*text)
+        put(sheet, "text", (double[6]){ x, y, anchor, colour, 1 }, text);
 }
 
 void frame_upright(PlotSheet *sheet, double x, double y, const char *text)
 {
-    if (*text) put(sheet, "text", (double[6]){ x, y, FRAME_CENTER, FRAME_INK, 0, 90 }, text);
+    if (*text)
+        put(sheet, "text", (double[6]){ x, y, FRAME_CENTER, FRAME_INK, 0, 90 }, text);
 }
 
-double frame_text(PlotSheet *sheet, double x, double top, double room, FrameAnchor anchor, int colour,
-                  const char *text)
+double frame_text(PlotSheet *sheet, double x, double top, double room, FrameAnchor anchor, int colour, const char *text)
 {
     g_auto(GStrv) lines = lines_of(text, room);
     guint count = 0;
-    for (; lines[count]; count++) frame_word(sheet, x, top + FRAME_LINE * (count + 0.5), anchor, colour, lines[count]);
+    for (; lines[count]; count++)
+        frame_word(sheet, x, top + FRAME_LINE * (count + 0.5), anchor, colour, lines[count]);
     return FRAME_LINE * count;
 }
 
-static double text_room(const PlotSheet *sheet) { return sheet->width - 2 * FRAME_EDGE; }
+static double text_room(const PlotSheet *sheet)
+{
+    return sheet->width - 2 * FRAME_EDGE;
+}
 
 double frame_head(PlotSheet *sheet, const char *left, const char *right)
 {
@@ -101,9 +107,11 @@ void frame_foot(PlotSheet *sheet, const char *title, double center, double top)
 
 double frame_share_height(PlotSheet *sheet, double rest, guint count, double usual, double least)
 {
-    if (sheet->width <= PLOT_ONE_COLUMN) usual = fmin(usual, (FRAME_HIGHEST - rest) / count);
+    if (sheet->width <= PLOT_ONE_COLUMN)
+        usual = fmin(usual, (FRAME_HIGHEST - rest) / count);
     double each = sheet->height > 0 ? (sheet->height - rest) / count : fmax(usual, least);
-    if (each >= least) return each;
+    if (each >= least)
+        return each;
     plot_sheet_advise(sheet, "size: the texts need a height of %.0f mm, so the figure is higher than %.0f mm",
                       ceil(rest + least * count), sheet->height);
     return least;
@@ -113,7 +121,7 @@ double frame_share_height(PlotSheet *sheet, double rest, guint count, double usu
 
 int frame_look(PlotSheet *sheet, const Paint *paint, double width)
 {
-    bool styled = !paint->own && paint->number < STYLE_COLOURS;         /* then --style may change the colour */
+    bool styled = !paint->own && paint->number < STYLE_COLOURS; /* then --style may change the colour */
     g_autofree char *colours = g_strdup_printf("0x%s 0x%s", paint->line + 1, paint->name + 1);
     put(sheet, "look", (double[6]){ paint->number, width }, styled ? "" : colours);
     return ++sheet->looks;
@@ -147,9 +155,12 @@ void frame_guide(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, co
     FrameBox below = guide->vertical ? (FrameBox){ box->left, box->top, x - box->left, box->height }
                                      : (FrameBox){ box->left, y, box->width, bottom - y };
     int colour = guide->floor ? FRAME_SOFT : FRAME_DASHED;
-    if (guide->floor) frame_fill(sheet, &below, 0xe9ebef);
-    if (guide->vertical) frame_line(sheet, x, box->top, x, bottom, colour);
-    else frame_line(sheet, box->left, y, right, y, colour);
+    if (guide->floor)
+        frame_fill(sheet, &below, 0xe9ebef);
+    if (guide->vertical)
+        frame_line(sheet, x, box->top, x, bottom, colour);
+    else
+        frame_line(sheet, box->left, y, right, y, colour);
 }
 
 void frame_block(PlotSheet *sheet, int look, bool hollow)
@@ -168,8 +179,10 @@ void frame_axis(PlotSheet *sheet, char name, const PlotAxis *axis, const GArray 
     g_autofree char *least = g_strdup_printf("%cmin", name), *most = g_strdup_printf("%cmax", name);
     plot_sheet_number(sheet, least, axis->low);
     plot_sheet_number(sheet, most, axis->high);
-    if (axis->log) plot_sheet_number(sheet, name == 'x' ? "xlog" : "ylog", 1);
-    if (axis->zero) plot_sheet_number(sheet, "zero", axis->low);
+    if (axis->log)
+        plot_sheet_number(sheet, name == 'x' ? "xlog" : "ylog", 1);
+    if (axis->zero)
+        plot_sheet_number(sheet, "zero", axis->low);
     put(sheet, name == 'x' ? "xaxis" : "yaxis", (double[6]){ axis->low, axis->high, axis->log, axis->zero }, "");
     for (guint i = 0; ticks && i < ticks->len; i++)
         put(sheet, name == 'x' ? "xtick" : "ytick", (double[6]){ g_array_index(ticks, AxisTick, i).at }, "");

@@ -9,15 +9,17 @@
 #include "figure/frame/axis.h"
 #include "report/paint.h"
 
-#define FRAME_LINE 3.4          /* distance between two lines of text */
-#define FRAME_EDGE 0.8          /* margin of the paper */
-#define FRAME_TICKS 5.0         /* height of the numbers below an axis */
-#define FRAME_SMALL 0.875       /* size of the letters of frame_small(), as a share of the usual size */
-#define FRAME_HIGHEST 209.0     /* greatest height of a figure in one column, unless the scenario sets its size */
+#define FRAME_LINE 3.4      /* distance between two lines of text */
+#define FRAME_EDGE 0.8      /* margin of the paper */
+#define FRAME_TICKS 5.0     /* height of the numbers below an axis */
+#define FRAME_SMALL 0.875   /* size of the letters of frame_small(), as a share of the usual size */
+#define FRAME_HIGHEST 209.0 /* greatest height of a figure in one column, unless the scenario sets its size */
 
 /* Colours of texts and lines.  Positive numbers come from frame_look(). */
 enum { FRAME_INK = 0, FRAME_SOFT = -1, FRAME_DOWN = -2, FRAME_WHITE = -3, FRAME_FAINT = -4, FRAME_DASHED = -5 };
-typedef struct { double left, top, width, height; } FrameBox;
+typedef struct {
+    double left, top, width, height;
+} FrameBox;
 typedef enum { FRAME_LEFT, FRAME_CENTER, FRAME_RIGHT } FrameAnchor;
 
 double frame_width(const char *text);
@@ -45,7 +47,7 @@ int frame_look(PlotSheet *sheet, const Paint *paint, double width);
 /* Fills a box behind the data with the colour 0xrrggbb.  White lies in front, and hides the grid. */
 void frame_fill(PlotSheet *sheet, const FrameBox *box, uint32_t rgb);
 
-void frame_ring(PlotSheet *sheet, double x, double y);          /* a black ring around a mark */
+void frame_ring(PlotSheet *sheet, double x, double y); /* a black ring around a mark */
 
 void frame_line(PlotSheet *sheet, double x0, double y0, double x1, double y1, int colour);
 void frame_mark(PlotSheet *sheet, double x, double y, int look);
@@ -78,13 +80,13 @@ void frame_y_ticks(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, 
 
 /* A line across the panels, such as a deadline. */
 typedef struct {
-    double at;                  /* in the unit of its axis */
+    double at; /* in the unit of its axis */
     bool vertical;
-    bool floor;                 /* no value can be lower: the line is solid, and the area below it grey */
-    bool asked;                 /* the axis grows by any length to show it */
-    bool cuts;                  /* greater values are left out, so the axis grows more than usual to show it */
-    const char *word, *text;    /* a short and a complete name, such as "goal" and "goal: at most 400 ms" */
-    const char *about;          /* a sentence for the caption, or NULL */
+    bool floor;              /* no value can be lower: the line is solid, and the area below it grey */
+    bool asked;              /* the axis grows by any length to show it */
+    bool cuts;               /* greater values are left out, so the axis grows more than usual to show it */
+    const char *word, *text; /* a short and a complete name, such as "goal" and "goal: at most 400 ms" */
+    const char *about;       /* a sentence for the caption, or NULL */
 } FrameGuide;
 
 /* Draws the line in a panel; `axis` is the one that it crosses. */
@@ -95,15 +97,18 @@ void frame_guide(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, co
 typedef struct {
     const char *text;
     int look;
-    double end;                 /* height at which the curve ends */
-    guint panel;                /* in which it ends, from 0 */
+    double end;  /* height at which the curve ends */
+    guint panel; /* in which it ends, from 0 */
 } FrameName;
 
 /* Writes the names (an array of FrameName) as a legend from `top` downwards, and returns its height. */
 double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool lines, bool marks);
 
 /* A colour of areas, and what it means. */
-typedef struct { const char *text; uint32_t rgb; } FrameSwatch;
+typedef struct {
+    const char *text;
+    uint32_t rgb;
+} FrameSwatch;
 
 /* Writes `count` colours as a legend from `top` downwards, between `left` and `right` if they fit there in one line.
  * Returns its height. */

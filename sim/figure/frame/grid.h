@@ -4,41 +4,47 @@
 #include "figure/frame/frame.h"
 
 typedef struct {
-    const char *title;          /* "": none */
-    int colour;                 /* of the title */
-    guint first, last;          /* its blocks of the data, counted from 1 */
+    const char *title; /* "": none */
+    int colour;        /* of the title */
+    guint first, last; /* its blocks of the data, counted from 1 */
 } GridPanel;
 
-typedef struct { double from, until; const char *text; } GridFailure;       /* in the unit of the x axis */
+typedef struct {
+    double from, until;
+    const char *text;
+} GridFailure; /* in the unit of the x axis */
 
 /* A point of the data, which texts must not cover. */
 typedef struct {
-    double x, y;                /* in the units of the axes */
-    const char *text;           /* its name; NULL: it has neither a name nor a mark */
+    double x, y;      /* in the units of the axes */
+    const char *text; /* its name; NULL: it has neither a name nor a mark */
     guint block;
-    bool joined;                /* a line leads to it from the point before */
-    bool ring;                  /* draw a ring around it */
-    int mark;                   /* draw a mark with this look; 0: none */
-    int colour;                 /* of the name */
+    bool joined; /* a line leads to it from the point before */
+    bool ring;   /* draw a ring around it */
+    int mark;    /* draw a mark with this look; 0: none */
+    int colour;  /* of the name */
 } GridPoint;
 
 enum { GRID_COLUMNS = 5 };
-typedef struct { const char *cells[GRID_COLUMNS]; int look; } GridRow;      /* the look is that of the first cell */
+typedef struct {
+    const char *cells[GRID_COLUMNS];
+    int look;
+} GridRow; /* the look is that of the first cell */
 
 typedef struct {
     const PlotAxis *x, *y;
-    const char *where;          /* what holds for the whole figure, such as "nodes crashed: 20 %" */
-    GArray *panels;             /* array of GridPanel */
-    GArray *names;              /* array of FrameName; `end` is the last value in the last panel, or NaN */
-    GArray *failures;           /* array of GridFailure, or NULL */
-    GArray *guides;             /* array of FrameGuide, or NULL */
-    GArray *points;             /* array of GridPoint, or NULL */
-    GArray *table;              /* array of GridRow for a corner, the headings first; or NULL */
-    bool lines, marks;          /* the curves have lines; they have marks */
-    bool named_points;          /* points have names; those of horizontal guides then also stand inside the panel */
-    bool column;                /* the panels stand below each other, and `names` has the curves of each of them */
-    bool aligned;               /* it is one of several parts, whose panels have the same left and right ends */
-    double height;              /* of a single panel, mm; 0: the usual one */
+    const char *where; /* what holds for the whole figure, such as "nodes crashed: 20 %" */
+    GArray *panels;    /* array of GridPanel */
+    GArray *names;     /* array of FrameName; `end` is the last value in the last panel, or NaN */
+    GArray *failures;  /* array of GridFailure, or NULL */
+    GArray *guides;    /* array of FrameGuide, or NULL */
+    GArray *points;    /* array of GridPoint, or NULL */
+    GArray *table;     /* array of GridRow for a corner, the headings first; or NULL */
+    bool lines, marks; /* the curves have lines; they have marks */
+    bool named_points; /* points have names; those of horizontal guides then also stand inside the panel */
+    bool column;       /* the panels stand below each other, and `names` has the curves of each of them */
+    bool aligned;      /* it is one of several parts, whose panels have the same left and right ends */
+    double height;     /* of a single panel, mm; 0: the usual one */
 } Grid;
 
 /* Returns false if the table, or the names of some points, have no room. */

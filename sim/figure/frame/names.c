@@ -2,33 +2,41 @@
 /* Writes the names of curves: at their ends, or as a legend. */
 #include "figure/frame/frame.h"
 
-#define SAMPLE 7.5              /* length of the line in a legend */
-#define LEADER 6.0              /* distance from a panel to the names at the ends of its curves */
+#define SAMPLE 7.5 /* length of the line in a legend */
+#define LEADER 6.0 /* distance from a panel to the names at the ends of its curves */
 
-static FrameName *name_at(const GArray *names, guint i) { return &g_array_index(names, FrameName, i); }
+static FrameName *name_at(const GArray *names, guint i)
+{
+    return &g_array_index(names, FrameName, i);
+}
 
 static double widest_of(const GArray *names)
 {
     double widest = 0;
-    for (guint i = 0; i < names->len; i++) widest = fmax(widest, frame_width(name_at(names, i)->text));
+    for (guint i = 0; i < names->len; i++)
+        widest = fmax(widest, frame_width(name_at(names, i)->text));
     return widest;
 }
 
 double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool lines, bool marks)
 {
     double room = sheet->width - 2 * FRAME_EDGE, sample = lines ? SAMPLE : 2.5, around = sample + 1.2, all = -3;
-    for (guint i = 0; i < names->len; i++) all += around + frame_width(name_at(names, i)->text) + 3;
+    for (guint i = 0; i < names->len; i++)
+        all += around + frame_width(name_at(names, i)->text) + 3;
     /* Names that need several lines stand in columns. */
     double text = fmin(widest_of(names), room - around), x = 0, y = 0, high = 0;
     for (guint i = 0; i < names->len; i++) {
         const FrameName *name = name_at(names, i);
         double width = around + (all <= room ? frame_width(name->text) : text);
-        if (x > 0 && x + width > room + 1e-6) x = 0, y += high, high = 0;
+        if (x > 0 && x + width > room + 1e-6)
+            x = 0, y += high, high = 0;
         double left = FRAME_EDGE + x, middle = top + y + FRAME_LINE / 2;
         high = fmax(high, frame_height(name->text, text) + 0.4);
         x += width + 3;
-        if (lines || name->look <= 0) frame_line(sheet, left, middle, left + sample, middle, name->look);
-        if (marks && name->look > 0) frame_mark(sheet, left + sample / 2, middle, name->look);
+        if (lines || name->look <= 0)
+            frame_line(sheet, left, middle, left + sample, middle, name->look);
+        if (marks && name->look > 0)
+            frame_mark(sheet, left + sample / 2, middle, name->look);
         frame_text(sheet, left + around, top + y, text, FRAME_LEFT, name->look, name->text);
     }
     return y + high;
@@ -38,11 +46,13 @@ double frame_swatches(PlotSheet *sheet, const FrameSwatch *swatches, guint count
 {
     const double side = 2.2, gap = 2.0;
     double all = -gap, y = top + FRAME_LINE / 2;
-    for (guint i = 0; i < count; i++) all += side + 0.7 + FRAME_SMALL * frame_width(swatches[i].text) + gap;
+    for (guint i = 0; i < count; i++)
+        all += side + 0.7 + FRAME_SMALL * frame_width(swatches[i].text) + gap;
     double x = fmax(fmin(left, right - all), FRAME_EDGE);
     for (guint i = 0; i < count; i++) {
         double width = side + 0.7 + FRAME_SMALL * frame_width(swatches[i].text);
-        if (i && x + width > right + 1e-6) x = FRAME_EDGE, y += FRAME_LINE;
+        if (i && x + width > right + 1e-6)
+            x = FRAME_EDGE, y += FRAME_LINE;
         frame_fill(sheet, &(FrameBox){ x, y - side / 2, side, side }, swatches[i].rgb);
         frame_small(sheet, x + side + 0.7, y, FRAME_LEFT, FRAME_INK, swatches[i].text);
         x += width + gap;
@@ -63,7 +73,8 @@ double frame_ends_width(const PlotSheet *sheet, const GArray *names)
 double frame_ends_height(const PlotSheet *sheet, const GArray *names)
 {
     double room = ends_room(sheet, names), height = 0;
-    for (guint i = 0; i < names->len; i++) height += frame_height(name_at(names, i)->text, room);
+    for (guint i = 0; i < names->len; i++)
+        height += frame_height(name_at(names, i)->text, room);
     return height;
 }
 
@@ -78,12 +89,12 @@ void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box, bool marks
     double room = ends_room(sheet, names), right = box->left + box->width, limit = -INFINITY;
     g_autofree double *tops = g_new(double, names->len + 1);
     g_array_sort(names, by_end);
-    for (guint i = 0; i < names->len; i++) {            /* move names down until they do not touch */
+    for (guint i = 0; i < names->len; i++) { /* move names down until they do not touch */
         tops[i] = fmax(name_at(names, i)->end - FRAME_LINE / 2, limit);
         limit = tops[i] + frame_height(name_at(names, i)->text, room);
     }
     limit = box->top + box->height + 1;
-    for (guint i = names->len; i-- > 0;)                /* and up if they are below the panel */
+    for (guint i = names->len; i-- > 0;) /* and up if they are below the panel */
         limit = tops[i] = fmin(tops[i], limit - frame_height(name_at(names, i)->text, room));
     bool moved = false;
     for (guint i = 0; i < names->len; i++)
@@ -92,8 +103,10 @@ void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box, bool marks
         const FrameName *name = name_at(names, i);
         double middle = tops[i] + FRAME_LINE / 2;
         frame_text(sheet, right + (moved ? LEADER : 2.2), tops[i], room, FRAME_LEFT, name->look, name->text);
-        if (!moved) continue;
+        if (!moved)
+            continue;
         frame_line(sheet, right + 1.2, name->end, right + LEADER - (marks ? 2.6 : 0.6), middle, FRAME_FAINT);
-        if (marks && name->look > 0) frame_mark(sheet, right + LEADER - 1.5, middle, name->look);
+        if (marks && name->look > 0)
+            frame_mark(sheet, right + LEADER - 1.5, middle, name->look);
     }
 }

@@ -5,14 +5,22 @@
 #include "figure/frame/board.h"
 #include "figure/frame/grid.h"
 
-#define MARK 1.2                /* radius of a mark, mm */
-#define RING 2.0                /* radius of a ring around a mark, mm */
-#define SHARED 3.0              /* equal names of points that are closer than this are written once, mm */
-#define TABLE_LINE 3.0          /* distance between the rows of a table, mm */
+#define MARK 1.2       /* radius of a mark, mm */
+#define RING 2.0       /* radius of a ring around a mark, mm */
+#define SHARED 3.0     /* equal names of points that are closer than this are written once, mm */
+#define TABLE_LINE 3.0 /* distance between the rows of a table, mm */
 
-typedef struct { double x, y; const GridPoint *point; const char *text; bool named; } Spot;
+typedef struct {
+    double x, y;
+    const GridPoint *point;
+    const char *text;
+    bool named;
+} Spot;
 
-static Spot *spot_at(const GArray *spots, guint i) { return &g_array_index(spots, Spot, i); }
+static Spot *spot_at(const GArray *spots, guint i)
+{
+    return &g_array_index(spots, Spot, i);
+}
 
 static double x_of(const Grid *grid, const FrameBox *box, double value)
 {
@@ -28,8 +36,8 @@ static bool named_nearby(const Spot *own, const GArray *spots)
 {
     for (guint i = 0; i < spots->len; i++) {
         const Spot *spot = spot_at(spots, i);
-        if (spot->named && hypot(spot->x - own->x, spot->y - own->y) < SHARED &&
-            strcmp(spot->text, own->text) == 0) return true;
+        if (spot->named && hypot(spot->x - own->x, spot->y - own->y) < SHARED && strcmp(spot->text, own->text) == 0)
+            return true;
     }
     return false;
 }
@@ -41,9 +49,11 @@ static void join_names(GArray *spots)
         const Spot *start = spot_at(spots, first);
         for (end = first + 1; end < spots->len && spot_at(spots, end)->point->joined; end++)
             if (spot_at(spots, end)->point->ring || start->point->ring ||
-                hypot(spot_at(spots, end)->x - start->x, spot_at(spots, end)->y - start->y) >= SHARED) break;
+                hypot(spot_at(spots, end)->x - start->x, spot_at(spots, end)->y - start->y) >= SHARED)
+                break;
         g_autofree char *text = g_strconcat(start->text, " to ", spot_at(spots, end - 1)->text, NULL);
-        for (guint i = first; i < end && end > first + 1; i++) spot_at(spots, i)->text = g_intern_string(text);
+        for (guint i = first; i < end && end > first + 1; i++)
+            spot_at(spots, i)->text = g_intern_string(text);
     }
 }
 
@@ -54,12 +64,17 @@ static GArray *spots_of(Board *board, PlotSheet *sheet, const Grid *grid, const 
     Spot last = { 0 };
     for (guint i = 0; i < grid->points->len; i++) {
         const GridPoint *point = &g_array_index(grid->points, GridPoint, i);
-        if (point->block < panel->first || point->block > panel->last) continue;
+        if (point->block < panel->first || point->block > panel->last)
+            continue;
         Spot spot = { x_of(grid, box, point->x), y_of(grid, box, point->y), point, point->text, false };
-        if (point->joined) board_line(board, last.x, last.y, spot.x, spot.y);
-        if (point->ring) frame_ring(sheet, spot.x, spot.y);
-        if (point->mark) frame_mark(sheet, spot.x, spot.y, point->mark);
-        if (point->text) g_array_append_val(spots, spot);
+        if (point->joined)
+            board_line(board, last.x, last.y, spot.x, spot.y);
+        if (point->ring)
+            frame_ring(sheet, spot.x, spot.y);
+        if (point->mark)
+            frame_mark(sheet, spot.x, spot.y, point->mark);
+        if (point->text)
+            g_array_append_val(spots, spot);
         last = spot;
     }
     return spots;
@@ -70,29 +85,33 @@ static void name_guides(Board *board, const Grid *grid, const FrameBox *box)
     for (guint i = 0; grid->guides && i < grid->guides->len; i++) {
         const FrameGuide *guide = &g_array_index(grid->guides, FrameGuide, i);
         double x = x_of(grid, box, guide->at), y = y_of(grid, box, guide->at);
-        if (guide->vertical) board_line(board, x, box->top, x, box->top + box->height);
-        else board_line(board, box->left, y, box->left + box->width, y);
+        if (guide->vertical)
+            board_line(board, x, box->top, x, box->top + box->height);
+        else
+            board_line(board, box->left, y, box->left + box->width, y);
     }
     for (guint i = 0; grid->named_points && grid->guides && i < grid->guides->len; i++) {
         const FrameGuide *guide = &g_array_index(grid->guides, FrameGuide, i);
         double y = y_of(grid, box, guide->at);
         int colour = guide->floor ? FRAME_SOFT : FRAME_INK;
         if (!guide->vertical && !board_name_line(board, y, guide->text, colour, !guide->floor))
-            (void)board_name_line(board, y, guide->word, colour, !guide->floor);        /* the caption names it, too */
+            (void)board_name_line(board, y, guide->word, colour, !guide->floor); /* the caption names it, too */
     }
 }
 
 static bool name_spots(Board *board, const Grid *grid, GArray *spots)
 {
-    for (int round = 0; round < 3; round++)             /* rings first; lines to names only where nothing else helps */
+    for (int round = 0; round < 3; round++) /* rings first; lines to names only where nothing else helps */
         for (guint i = 0; i < spots->len; i++) {
             Spot *spot = spot_at(spots, i);
-            if ((round == 0 && !spot->point->ring) || (round == 2 && grid->lines && !spot->point->ring)) continue;
+            if ((round == 0 && !spot->point->ring) || (round == 2 && grid->lines && !spot->point->ring))
+                continue;
             if (!named_nearby(spot, spots))
                 spot->named = board_name(board, spot->x, spot->y, spot->text, spot->point->colour, round == 2);
         }
     for (guint i = 0; i < spots->len; i++)
-        if (!named_nearby(spot_at(spots, i), spots)) return false;
+        if (!named_nearby(spot_at(spots, i), spots))
+            return false;
     return true;
 }
 
@@ -103,13 +122,15 @@ static bool write_table(PlotSheet *sheet, const Board *board, const GArray *tabl
     for (int c = 0; c < GRID_COLUMNS; c++) {
         for (guint r = 0; r < table->len; r++) {
             const char *text = g_array_index(table, GridRow, r).cells[c];
-            if (text && *text) widths[c] = fmax(widths[c], FRAME_SMALL * frame_width(text) + 2);
+            if (text && *text)
+                widths[c] = fmax(widths[c], FRAME_SMALL * frame_width(text) + 2);
         }
         all += widths[c];
     }
     double height = TABLE_LINE * table->len;
     FrameBox corner = { box->left + box->width - all, box->top + box->height - height - 0.5, all, height };
-    if (all > box->width || height > box->height / 2 || !board_is_free(board, &corner)) return false;
+    if (all > box->width || height > box->height / 2 || !board_is_free(board, &corner))
+        return false;
     frame_fill(sheet, &corner, 0xffffff);
     for (guint r = 0; r < table->len; r++) {
         const GridRow *row = &g_array_index(table, GridRow, r);
@@ -117,7 +138,10 @@ static bool write_table(PlotSheet *sheet, const Board *board, const GArray *tabl
         for (int c = 0; c < GRID_COLUMNS; c++) {
             x += widths[c];
             frame_small(sheet, x, corner.top + TABLE_LINE * (r + 0.5), FRAME_RIGHT,
-                        !r ? FRAME_SOFT : c ? FRAME_INK : row->look, row->cells[c] ? row->cells[c] : "");
+                        !r  ? FRAME_SOFT
+                        : c ? FRAME_INK
+                            : row->look,
+                        row->cells[c] ? row->cells[c] : "");
         }
     }
     return true;
@@ -125,11 +149,13 @@ static bool write_table(PlotSheet *sheet, const Board *board, const GArray *tabl
 
 bool grid_fill_panel(PlotSheet *sheet, const Grid *grid, const GridPanel *panel, const FrameBox *box)
 {
-    enum { MOST = 200 };        /* more points leave no room for names */
+    enum { MOST = 200 }; /* more points leave no room for names */
     g_autoptr(Board) board = board_new(sheet, box);
     g_autoptr(GArray) spots = spots_of(board, sheet, grid, panel, box);
-    if (spots->len > MOST) return false;
-    if (grid->lines) join_names(spots);
+    if (spots->len > MOST)
+        return false;
+    if (grid->lines)
+        join_names(spots);
     for (guint i = 0; i < spots->len; i++) {
         const Spot *spot = spot_at(spots, i);
         board_mark(board, spot->x, spot->y, spot->point->ring ? RING : MARK, spot->text);

@@ -1,19 +1,33 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/frame/rows.h"
 
-enum { SPACIOUS = 6 };          /* up to this number, rows are further apart */
+enum { SPACIOUS = 6 }; /* up to this number, rows are further apart */
 
 /* The parts of bars have these colours in all rows; plots/rows.gp gets them as labels. */
-static const struct { uint32_t rgb; bool dark; } shades[ROWS_PARTS] = {
+static const struct {
+    uint32_t rgb;
+    bool dark;
+} shades[ROWS_PARTS] = {
     { 0x1d2f4f, true }, { 0xa9c0e2, false }, { 0x7f8c1d, true }, { 0x5483c6, true }, { 0xd9c9a8, false },
 };
 
 /* The widths of the columns of texts. */
-typedef struct { double names, more, words; } Columns;
+typedef struct {
+    double names, more, words;
+} Columns;
 
-static const FrameRow *row_at(const FrameRows *rows, guint i) { return &g_array_index(rows->rows, FrameRow, i); }
-static guint part_count(const FrameRows *rows) { return g_strv_length((char **)rows->parts); }
-static double head_width(const char *head) { return head ? FRAME_SMALL * frame_width(head) : 0; }
+static const FrameRow *row_at(const FrameRows *rows, guint i)
+{
+    return &g_array_index(rows->rows, FrameRow, i);
+}
+static guint part_count(const FrameRows *rows)
+{
+    return g_strv_length((char **)rows->parts);
+}
+static double head_width(const char *head)
+{
+    return head ? FRAME_SMALL * frame_width(head) : 0;
+}
 
 static double x_of(const FrameRows *rows, const FrameBox *box, double value)
 {
@@ -34,7 +48,8 @@ static Columns divide_width(const PlotSheet *sheet, const FrameRows *rows, Frame
         const FrameRow *row = row_at(rows, i);
         if (!row->words && frame_width(row->name) < 0.3 * sheet->width)
             room.names = fmax(room.names, frame_width(row->name));
-        if (!row->words) continue;
+        if (!row->words)
+            continue;
         room.names = fmax(room.names, frame_width(row->name));
         room.more = fmax(room.more, row->more ? frame_width(row->more) : 0);
         room.words = fmax(room.words, frame_width(row->words));
@@ -94,8 +109,10 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
                look, row->name);
     frame_text(sheet, right, top + (step - frame_height(row->words, room->words)) / 2, room->words, FRAME_RIGHT,
                FRAME_INK, row->words);
-    if (row->more) frame_word(sheet, right - room->words - 2, top + step / 2, FRAME_RIGHT, FRAME_INK, row->more);
-    if (!rows->guides || !rows->guides->len) name_parts(sheet, rows, row, &line);
+    if (row->more)
+        frame_word(sheet, right - room->words - 2, top + step / 2, FRAME_RIGHT, FRAME_INK, row->more);
+    if (!rows->guides || !rows->guides->len)
+        name_parts(sheet, rows, row, &line);
     if (rows->sides[0] && zero >= 0 && zero <= 1)
         frame_line(sheet, x_of(rows, box, 0), top, x_of(rows, box, 0), top + step, FRAME_INK);
     for (guint g = 0; rows->guides && g < rows->guides->len; g++)
@@ -121,8 +138,10 @@ static void write_heads(PlotSheet *sheet, const FrameRows *rows, FrameBox *box, 
         double x = CLAMP(x_of(rows, box, guide->at), half + FRAME_EDGE, right - half);
         box->top += frame_text(sheet, x, box->top - 0.5, 2 * half, FRAME_CENTER, FRAME_INK, text);
     }
-    if (!rows->heads[1]) return;
-    if (guided || !part_count(rows)) box->top += FRAME_LINE;
+    if (!rows->heads[1])
+        return;
+    if (guided || !part_count(rows))
+        box->top += FRAME_LINE;
     frame_small(sheet, right, box->top - FRAME_LINE / 2, FRAME_RIGHT, FRAME_SOFT, rows->heads[1]);
     if (rows->heads[0])
         frame_small(sheet, right - room->words - 2, box->top - FRAME_LINE / 2, FRAME_RIGHT, FRAME_SOFT, rows->heads[0]);
@@ -136,7 +155,8 @@ static double least_height(const PlotSheet *sheet, const FrameRows *rows, const 
     for (guint i = 0; i < rows->rows->len; i++) {
         const FrameRow *row = row_at(rows, i);
         least = fmax(least, frame_height(row->name, row->words ? room->names : paper) + 0.4);
-        if (row->words) least = fmax(least, frame_height(row->words, room->words) + 0.4);
+        if (row->words)
+            least = fmax(least, frame_height(row->words, room->words) + 0.4);
     }
     return least;
 }
@@ -147,7 +167,8 @@ static void write_sides(PlotSheet *sheet, const FrameRows *rows, const FrameBox 
     for (int i = 0; i < 2; i++) {
         double reach = fmax(box->width / 2, fmin(frame_width(rows->sides[i]), half) + 1.5);
         double inner = reach - 0.75 * fmin(frame_width(rows->sides[i]), half);
-        if (i ? middle + inner < zero : middle - inner > zero) continue;        /* it would stand on the wrong side */
+        if (i ? middle + inner < zero : middle - inner > zero)
+            continue; /* it would stand on the wrong side */
         frame_text(sheet, i ? middle + reach : middle - reach, box->top + box->height + FRAME_TICKS, half,
                    i ? FRAME_RIGHT : FRAME_LEFT, FRAME_SOFT, rows->sides[i]);
     }
@@ -162,16 +183,18 @@ void rows_place(PlotSheet *sheet, const FrameRows *rows)
     double middle = box.left + box.width / 2, half = fmax(box.width / 2 - 1.5, fmin(middle, sheet->width - middle) - 3);
     double sides = rows->sides[0] ? fmax(frame_height(rows->sides[0], half), frame_height(rows->sides[1], half)) : 0;
     double rest = box.top + FRAME_TICKS + sides + frame_foot_height(sheet, rows->axis.title);
-    box.height = count * frame_share_height(sheet, rest, count, count > SPACIOUS ? 4.6 : 7,
-                                            least_height(sheet, rows, &room));
+    box.height =
+        count * frame_share_height(sheet, rest, count, count > SPACIOUS ? 4.6 : 7, least_height(sheet, rows, &room));
     g_autoptr(GArray) ticks = axis_ticks(&rows->axis, box.width, true);
     plot_sheet_number(sheet, "form", rows->form);
     plot_sheet_number(sheet, "stack", part_count(rows));
     frame_axis(sheet, 'x', &rows->axis, ticks);
     frame_axis(sheet, 'y', &(PlotAxis){ .low = 0.5, .high = count + 0.5 }, NULL);
-    for (guint i = 0; i < count; i++) write_row(sheet, rows, i, &box, &room);
+    for (guint i = 0; i < count; i++)
+        write_row(sheet, rows, i, &box, &room);
     frame_panel(sheet, &box, first, sheet->blocks);
     frame_x_ticks(sheet, &box, &rows->axis, ticks);
-    if (rows->sides[0]) write_sides(sheet, rows, &box, half);
+    if (rows->sides[0])
+        write_sides(sheet, rows, &box, half);
     frame_foot(sheet, rows->axis.title, middle, box.top + box.height + FRAME_TICKS + sides);
 }

@@ -3,29 +3,29 @@
 #pragma once
 #include "figure/frame/frame.h"
 
-enum { ROWS_PARTS = 5 };        /* most parts of a bar */
+enum { ROWS_PARTS = 5 }; /* most parts of a bar */
 
 typedef struct {
-    const char *name, *words;   /* `words` is NULL in a row that is only the title of the rows below it */
-    const char *more;           /* a further number, left of `words`; NULL: none */
-    const char *printed;        /* the value as the answer has it, for the data; NULL: none */
+    const char *name, *words; /* `words` is NULL in a row that is only the title of the rows below it */
+    const char *more;         /* a further number, left of `words`; NULL: none */
+    const char *printed;      /* the value as the answer has it, for the data; NULL: none */
     Paint paint;
-    double value, low, high, inner_low, inner_high;     /* in the unit of the axis; NaN: not drawn */
-    double stored;              /* the value itself if the axis shows the share missed */
-    double parts[ROWS_PARTS];   /* the lengths of the parts of a bar */
+    double value, low, high, inner_low, inner_high; /* in the unit of the axis; NaN: not drawn */
+    double stored;                                  /* the value itself if the axis shows the share missed */
+    double parts[ROWS_PARTS];                       /* the lengths of the parts of a bar */
     bool hollow;
 } FrameRow;
 
 typedef struct {
-    GArray *rows;               /* array of FrameRow, from the top */
+    GArray *rows; /* array of FrameRow, from the top */
     enum { ROWS_MARKS, ROWS_BARS, ROWS_BOXES } form;
     PlotAxis axis;
-    const char *heading;        /* of the names */
-    const char *where;          /* what holds for the whole figure */
-    const char *heads[2];       /* of the columns `more` and `words`; NULL: none */
-    const char *parts[ROWS_PARTS + 1];  /* names of the parts of the bars, ended by NULL */
-    const char *sides[2];       /* what values below and above 0 mean; NULL: no line at 0 */
-    GArray *guides;             /* array of vertical FrameGuide, or NULL */
+    const char *heading;               /* of the names */
+    const char *where;                 /* what holds for the whole figure */
+    const char *heads[2];              /* of the columns `more` and `words`; NULL: none */
+    const char *parts[ROWS_PARTS + 1]; /* names of the parts of the bars, ended by NULL */
+    const char *sides[2];              /* what values below and above 0 mean; NULL: no line at 0 */
+    GArray *guides;                    /* array of vertical FrameGuide, or NULL */
 } FrameRows;
 
 /* Makes an empty sheet for rows_place(). */

@@ -6,11 +6,11 @@
 #include "figure/frame/axis.h"
 #include "scenario/quantity.h"
 
-#define NEAR 40.0               /* shares within this distance of 0 or 100 % get an axis of their own, % */
-#define MOST_STEPS 6            /* between the ends of an axis near 100 % */
-#define USED 0.45               /* such shares use at least this part of their axis */
-#define EQUAL 1e-7              /* shares that differ less are equal, % */
-#define ZERO_ROOM 4.0           /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
+#define NEAR 40.0     /* shares within this distance of 0 or 100 % get an axis of their own, % */
+#define MOST_STEPS 6  /* between the ends of an axis near 100 % */
+#define USED 0.45     /* such shares use at least this part of their axis */
+#define EQUAL 1e-7    /* shares that differ less are equal, % */
+#define ZERO_ROOM 4.0 /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
 
 bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares)
 {
@@ -22,23 +22,28 @@ bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares)
     guint none = 0, some = 0;
     for (guint i = 0; i < shares->len; i++) {
         double value = 100 * (1 - g_array_index(shares, double, i));
-        if (value < -EQUAL) return false;
-        if (value > EQUAL) extent_add(&missed, value), some++;
-        else none += !isnan(value);
+        if (value < -EQUAL)
+            return false;
+        if (value > EQUAL)
+            extent_add(&missed, value), some++;
+        else
+            none += !isnan(value);
     }
     double ratio = missed.most / missed.least;
-    if (none > some || !((missed.most <= 2 && ratio >= 20) || (missed.most <= 11 && ratio >= 300))) return false;
+    if (none > some || !((missed.most <= 2 && ratio >= 20) || (missed.most <= 11 && ratio >= 300)))
+        return false;
     const char *rest = metric_rest(known);
     g_autofree char *object = measure_object(metric);
-    g_autofree char *noun = rest ? g_strconcat(rest, object ? ", " : NULL, object, NULL)
-                                 : g_strconcat("100 minus ", axis->noun, NULL);
+    g_autofree char *noun =
+        rest ? g_strconcat(rest, object ? ", " : NULL, object, NULL) : g_strconcat("100 minus ", axis->noun, NULL);
     axis_rename(axis, noun);
     return axis->missed = true;
 }
 
 Estimate axis_estimate(const PlotAxis *axis, Estimate share)
 {
-    if (!axis->missed) return share;
+    if (!axis->missed)
+        return share;
     double low = share.low, missed = 1 - share.value;
     share.value = 100 * missed <= EQUAL ? 0 : missed;
     share.low = share.high > 1 ? 0 : 1 - share.high;
@@ -54,8 +59,10 @@ static void fit_missed(PlotAxis *axis, const Extent *means, const Extent *bands,
     double power = pow(10, floor(log10(bands->most))), factor = bands->most / power;
     axis->high = power * (factor <= 2 ? 2 : factor <= 5 ? 5 : 10);
     axis->zero = means->least <= 0;
-    if (axis->zero) axis->low /= ZERO_ROOM;
-    if (!sheet) return;
+    if (axis->zero)
+        axis->low /= ZERO_ROOM;
+    if (!sheet)
+        return;
     plot_sheet_explain(sheet, "The axis shows what is missing to 100\u00a0%%; it is logarithmic%s.",
                        axis->zero ? ", with 0 at its end" : "");
     if (!axis->zero && bands->least < axis->low)
@@ -74,9 +81,11 @@ static double ends_near_all(const Extent *bands, bool equal, double *low, double
         step = factors[i] * pow(10, floor(log10(range)) - 1);
         *low = fmax(floor((bands->least - 0.02 * range) / step) * step, 0);
         *high = to_all ? 100 : fmin(ceil(most / step - 1e-9) * step, 100);
-        if (used >= USED * (100 - *low)) *high = 100;
+        if (used >= USED * (100 - *low))
+            *high = 100;
     }
-    if (*low < NEAR) *low = 0, *high = 100;         /* wide intervals: too little is gained */
+    if (*low < NEAR)
+        *low = 0, *high = 100; /* wide intervals: too little is gained */
     return *low > 0 ? step : 0;
 }
 
@@ -91,7 +100,8 @@ void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bo
     } else if (shares && means->least >= 100 - NEAR) {
         axis->step = ends_near_all(bands, means->most - means->least <= EQUAL, &low, &high);
         axis_span(axis, low, high, false, bands, sheet, samples);
-        if (sheet && low > 0) plot_sheet_explain(sheet, "The axis of the shares does not begin at 0.");
+        if (sheet && low > 0)
+            plot_sheet_explain(sheet, "The axis of the shares does not begin at 0.");
     } else if (shares && means->most > 0 && means->most <= NEAR) {
         double step = axis_step(bands->most);
         axis_span(axis, 0, fmin(ceil(bands->most / step - 1e-9) * step, 100), false, bands, sheet, samples);

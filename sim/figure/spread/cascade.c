@@ -11,25 +11,28 @@
 #include "figure/spread/losses.h"
 
 enum {
-    ROWS = 240,                 /* thinner bars than one of so many are joined with their neighbors */
+    ROWS = 240, /* thinner bars than one of so many are joined with their neighbors */
     SHADES = 8,
-    SLOWER = 8,                 /* panels that take so many times as long as the fastest get a second axis */
-    FACTS = 5, LOST_FACTS = 2,
+    SLOWER = 8, /* panels that take so many times as long as the fastest get a second axis */
+    FACTS = 5,
+    LOST_FACTS = 2,
 };
 
-#define LEFT 9.0                /* where the panels begin */
+#define LEFT 9.0 /* where the panels begin */
 #define AXIS_HEIGHT 8.0
-#define TEXT_HEIGHT 2.6         /* of a block with room for a text */
+#define TEXT_HEIGHT 2.6 /* of a block with room for a text */
 
 /* What the caption must explain. */
-typedef struct { bool arrows, late, deadline, failure_end; } Used;
+typedef struct {
+    bool arrows, late, deadline, failure_end;
+} Used;
 
 typedef struct {
     Pen *pen;
     const Skeleton *skeleton;
     const char *colour;
     double right, top, height;
-    double span;                /* s from the left to the right end */
+    double span; /* s from the left to the right end */
     Used *used;
 } Cascade;
 
@@ -46,21 +49,26 @@ static double y_of(const Cascade *cascade, double nodes)
 /* The time at which this share of the nodes with a copy have it, s. */
 static double time_of_share(const Skeleton *skeleton, double share)
 {
-    if (!skeleton->with_copy) return 0;
+    if (!skeleton->with_copy)
+        return 0;
     return skeleton_time(skeleton, skeleton->order[MIN((guint)(share * skeleton->with_copy), skeleton->with_copy - 1)]);
 }
 
 static guint most_hops(const Skeleton *skeleton)
 {
     guint most = 1;
-    for (guint i = 1; i < skeleton->with_copy; i++) most = MAX(most, skeleton->picture->node[skeleton->order[i]].hops);
+    for (guint i = 1; i < skeleton->with_copy; i++)
+        most = MAX(most, skeleton->picture->node[skeleton->order[i]].hops);
     return most;
 }
 
 /* ---- the nodes that were reached ---- */
 
 /* The rows of a branch: a node itself, if it counts, and then the branches of its children in the order of time. */
-typedef struct { guint first, size, filled; bool slowest; } Branch;
+typedef struct {
+    guint first, size, filled;
+    bool slowest;
+} Branch;
 
 /* Gives rows to the nodes that are late, or to those in time. */
 static Branch *branches_of(const Skeleton *skeleton, bool late)
@@ -102,18 +110,23 @@ static void bar_draw(const Cascade *cascade, NodeId v, const Branch *branch, gui
     const PictureNode *node = &skeleton->picture->node[v];
     double grain = fmax(1, (double)skeleton->picture->expected / ROWS);
     double low = round(branch->first / grain) * grain, high = round((branch->first + branch->size) / grain) * grain;
-    if (low == high && branch->slowest) high += grain;          /* the path to the last node is never left out */
-    if (low == high || !branch->size) return;
+    if (low == high && branch->slowest)
+        high += grain; /* the path to the last node is never left out */
+    if (low == high || !branch->size)
+        return;
     const char *colour = late ? PEN_ORANGE : cascade->colour;
     Place begin = { x_of(cascade, skeleton_time(skeleton, skeleton->above[v])), y_of(cascade, low) };
     Place end = { x_of(cascade, skeleton_time(skeleton, v)), y_of(cascade, high) };
-    if (begin.x >= cascade->right) return;
-    if (skeleton_time(skeleton, v) > cascade->span) arrow_draw(cascade, colour, (Place){ begin.x, (begin.y + end.y) / 2 });
+    if (begin.x >= cascade->right)
+        return;
+    if (skeleton_time(skeleton, v) > cascade->span)
+        arrow_draw(cascade, colour, (Place){ begin.x, (begin.y + end.y) / 2 });
     guint shade = (MAX(node->hops, 1) - 1) * (guint64)(SHADES - 1) / MAX(hops - 1, 3);
     pen_box(cascade->pen, SHADES - (int)shade, pen_pale(colour, 0.6 * shade / (SHADES - 1)), begin,
             (Place){ end.x, end.y - 0.08 });
     cascade->used->late |= late;
-    if (begin.y - end.y <= 0.6) return;
+    if (begin.y - end.y <= 0.6)
+        return;
     pen_line(cascade->pen, STROKE_GAP, PEN_WHITE, (Place){ begin.x, end.y }, end);
     pen_line(cascade->pen, STROKE_GAP, PEN_WHITE, (Place){ end.x, begin.y }, end);
 }
@@ -136,7 +149,8 @@ static double free_end(const Cascade *cascade, double width)
 {
     const Picture *picture = cascade->skeleton->picture;
     double end = cascade->right - 1;
-    const double rules[] = { fmax(picture->deadline, picture->failure_left), fmin(picture->deadline, picture->failure_left) };
+    const double rules[] = { fmax(picture->deadline, picture->failure_left),
+                             fmin(picture->deadline, picture->failure_left) };
     for (size_t i = 0; i < G_N_ELEMENTS(rules); i++)
         if (rules[i] <= cascade->span && x_of(cascade, rules[i]) > end - width - 1)
             end = fmin(end, x_of(cascade, rules[i]) - 1);
@@ -152,15 +166,18 @@ static void blocks_draw(const Cascade *cascade, const LossBlock *blocks, guint c
         double from = y_of(cascade, *row), to = y_of(cascade, *row += blocks[i].nodes);
         x = fmin(x_of(cascade, blocks[i].time), cascade->right - 0.6);
         pen_box(pen, 20, PEN_ORANGE_PALE, (Place){ x, from + 0.04 }, (Place){ cascade->right, to });
-        if (blocks[i].cause != LOSS_OTHER) pen_box(pen, 22, PEN_RED, (Place){ x, from }, (Place){ x + 0.6, to });
+        if (blocks[i].cause != LOSS_OTHER)
+            pen_box(pen, 22, PEN_RED, (Place){ x, from }, (Place){ x + 0.6, to });
     }
     double top = y_of(cascade, *row);
     if (bottom - cascade->top < 0.8)
         pen_box(pen, 21, PEN_ORANGE, (Place){ x, cascade->top + 0.25 }, (Place){ cascade->right, cascade->top - 0.2 });
-    else pen_line(pen, STROKE_GAP, PEN_WHITE, (Place){ LEFT, bottom }, (Place){ cascade->right, bottom });
+    else
+        pen_line(pen, STROKE_GAP, PEN_WHITE, (Place){ LEFT, bottom }, (Place){ cascade->right, bottom });
     g_autofree char *text = losses_text(blocks, count);
     double width = pen_width(text, TEXT_SMALL), end = free_end(cascade, width);
-    if (!*text || bottom - top < TEXT_HEIGHT || end - width < LEFT + 1) return;
+    if (!*text || bottom - top < TEXT_HEIGHT || end - width < LEFT + 1)
+        return;
     pen_text(pen, &(PenFont){ TEXT_SMALL, PEN_ORANGE_INK, CANVAS_RIGHT, false },
              (Place){ end, fmin((bottom + top) / 2, count > 1 ? top + 2.2 : INFINITY) }, text);
 }
@@ -177,12 +194,14 @@ static void losses_draw(const Cascade *cascade)
     g_autoptr(GArray) losses = losses_of(skeleton);
     LossBlock *blocks = (LossBlock *)(void *)losses->data;
     guint thin = 0, row = skeleton->in_time + skeleton->late;
-    while (thin < losses->len && y_of(cascade, 0) - y_of(cascade, blocks[thin].nodes) < TEXT_HEIGHT) thin++;
+    while (thin < losses->len && y_of(cascade, 0) - y_of(cascade, blocks[thin].nodes) < TEXT_HEIGHT)
+        thin++;
     if (thin) {
         qsort(blocks, thin, sizeof *blocks, latest_first);
         blocks_draw(cascade, blocks, thin, &row);
     }
-    for (guint i = thin; i < losses->len; i++) blocks_draw(cascade, &blocks[i], 1, &row);
+    for (guint i = thin; i < losses->len; i++)
+        blocks_draw(cascade, &blocks[i], 1, &row);
 }
 
 /* ---- the texts at the right ---- */
@@ -201,12 +220,14 @@ static void facts_of(const Skeleton *skeleton, char *facts[FACTS])
     facts[0] = counted(lost, isnan(picture->deadline) || skeleton->late ? " not reached" : " not in time");
     facts[1] = counted(skeleton->late, " too late");
     facts[2] = facts[3] = facts[4] = NULL;
-    if (skeleton->with_copy < 2) return;
+    if (skeleton->with_copy < 2)
+        return;
     guint hops = most_hops(skeleton);
     g_autofree char *last = measure_duration(time_of_share(skeleton, 1));
     facts[2] = g_strconcat("last after ", last, NULL);
     facts[3] = hops > 1 ? g_strdup_printf("up to %u hops", hops) : g_strdup("1 hop");
-    if (isfinite(picture->copies)) facts[4] = digits_format("%.1f copies/node", picture->copies / (skeleton->with_copy - 1));
+    if (isfinite(picture->copies))
+        facts[4] = digits_format("%.1f copies/node", picture->copies / (skeleton->with_copy - 1));
 }
 
 static double facts_width(const Drawing *spread)
@@ -216,7 +237,8 @@ static double facts_width(const Drawing *spread)
         char *facts[FACTS];
         facts_of(spread->skeletons[p], facts);
         for (int i = 0; i < FACTS; i++) {
-            if (facts[i]) widest = fmax(widest, pen_width(facts[i], TEXT_SMALL));
+            if (facts[i])
+                widest = fmax(widest, pen_width(facts[i], TEXT_SMALL));
             g_free(facts[i]);
         }
     }
@@ -230,12 +252,16 @@ static void facts_draw(const Cascade *cascade)
     facts_of(cascade->skeleton, facts);
     guint lines = (guint)(cascade->height / 3 + 0.2), lost = 0, others = 0;
     for (int i = 0; i < FACTS; i++) {
-        if (facts[i] && i < LOST_FACTS) lost++;
-        else if (facts[i] && lost + others < lines) others++;
-        else g_clear_pointer(&facts[i], g_free);
+        if (facts[i] && i < LOST_FACTS)
+            lost++;
+        else if (facts[i] && lost + others < lines)
+            others++;
+        else
+            g_clear_pointer(&facts[i], g_free);
     }
     for (guint i = 0, line = 0; i < FACTS; i++) {
-        if (!facts[i]) continue;
+        if (!facts[i])
+            continue;
         double y = i < LOST_FACTS ? cascade->top + 1 + 3.0 * line
                                   : cascade->top + cascade->height - 1.2 - 3.0 * (lost + others - 1 - line);
         pen_text(cascade->pen, &(PenFont){ .size = TEXT_SMALL, .colour = i < LOST_FACTS ? PEN_ORANGE_INK : PEN_SOFT },
@@ -250,7 +276,8 @@ static void facts_draw(const Cascade *cascade)
 /* Draws a vertical line, and returns true, if the axis has this time. */
 static bool rule_draw(const Cascade *cascade, Stroke stroke, const char *colour, double time)
 {
-    if (!(time <= cascade->span)) return false;
+    if (!(time <= cascade->span))
+        return false;
     double x = x_of(cascade, time);
     pen_line(cascade->pen, stroke, colour, (Place){ x, cascade->top }, (Place){ x, cascade->top + cascade->height });
     return true;
@@ -260,7 +287,8 @@ static bool rule_draw(const Cascade *cascade, Stroke stroke, const char *colour,
 static double step_of(const Cascade *cascade)
 {
     double step = axis_step(cascade->span), least = 10 * cascade->span / (cascade->right - LEFT);
-    for (int times = 2; step < least; times++) step = axis_step(cascade->span * (1 + times / 4.0));
+    for (int times = 2; step < least; times++)
+        step = axis_step(cascade->span * (1 + times / 4.0));
     return step;
 }
 
@@ -268,7 +296,8 @@ static void frame_draw(const Cascade *cascade)
 {
     const Picture *picture = cascade->skeleton->picture;
     double bottom = cascade->top + cascade->height, step = step_of(cascade);
-    for (int tick = 0; rule_draw(cascade, STROKE_GRID, PEN_RULE, tick * step);) tick++;
+    for (int tick = 0; rule_draw(cascade, STROKE_GRID, PEN_RULE, tick * step);)
+        tick++;
     for (int share = 0; share <= 100; share += 50) {
         g_autofree char *text = g_strdup_printf("%d", share);
         pen_text(cascade->pen, &(PenFont){ TEXT_BIG, PEN_SOFT, CANVAS_RIGHT, false },
@@ -288,7 +317,8 @@ static void axis_draw(const Cascade *cascade, double top)
                  (Place){ x_of(cascade, tick * step), top + 2 }, text);
     }
     pen_text(cascade->pen, &(PenFont){ TEXT_BIG, PEN_INK, CANVAS_CENTER, false },
-             (Place){ (LEFT + cascade->right) / 2, top + 5.6 }, factor == 1 ? "time since sending (s)" : "time since sending (ms)");
+             (Place){ (LEFT + cascade->right) / 2, top + 5.6 },
+             factor == 1 ? "time since sending (s)" : "time since sending (ms)");
 }
 
 /* ---- the panels ---- */
@@ -300,11 +330,13 @@ static guint axes_assign(const Drawing *spread, bool *slow)
     guint axes = 1;
     for (guint p = 0; p < spread->order->count; p++) {
         double bulk = time_of_share(spread->skeletons[p], 0.95);
-        if (bulk > 0) fastest = fmin(fastest, bulk);
+        if (bulk > 0)
+            fastest = fmin(fastest, bulk);
     }
     for (guint p = 0; p < spread->order->count; p++) {
         slow[p] = time_of_share(spread->skeletons[p], 0.95) > SLOWER * fastest;
-        if (slow[p]) axes = 2;
+        if (slow[p])
+            axes = 2;
     }
     return axes;
 }
@@ -315,7 +347,8 @@ static double span_of(const Drawing *spread, const bool *slow, bool of_slow)
 {
     double last = 0, bulk = 0, deadline = NAN;
     for (guint p = 0; p < spread->order->count; p++) {
-        if (slow[p] != of_slow) continue;
+        if (slow[p] != of_slow)
+            continue;
         last = fmax(last, time_of_share(spread->skeletons[p], 1));
         bulk = fmax(bulk, time_of_share(spread->skeletons[p], 0.95));
         deadline = fmax(deadline, spread->skeletons[p]->picture->deadline);
@@ -339,10 +372,11 @@ static void title_draw(const Drawing *spread)
     for (guint p = 0; p < spread->order->count; p++) {
         const Picture *picture = spread->skeletons[p]->picture;
         grouped |= picture->grouped;
-        for (guint i = 0; i < picture->nodes; i++) any_down |= picture->node[i].state == PICTURE_DOWN;
+        for (guint i = 0; i < picture->nodes; i++)
+            any_down |= picture->node[i].state == PICTURE_DOWN;
     }
-    g_autofree char *title = g_strconcat(grouped ? "members" : "nodes", any_down ? " that are up" : "",
-                                         " (%), branch by branch", NULL);
+    g_autofree char *title =
+        g_strconcat(grouped ? "members" : "nodes", any_down ? " that are up" : "", " (%), branch by branch", NULL);
     pen_text(spread->pen, &(PenFont){ .size = TEXT_BIG, .colour = PEN_INK },
              (Place){ SPREAD_MARGIN, spread->order->top + 2.5 }, title);
 }
@@ -350,14 +384,21 @@ static void title_draw(const Drawing *spread)
 static void key_write(const Drawing *spread, const Used *used)
 {
     bool unknown = false;
-    for (guint p = 0; p < spread->order->count; p++) unknown |= spread->skeletons[p]->sender_unknown;
-    g_string_append(spread->key, " A bar is the first copy to a node: it begins when the sender had the message, and is "
-                                 "as high as the branch that it feeds.");
-    if (unknown) g_string_append(spread->key, " Where that time is not known, the bar begins at 0.");
-    if (used->late) g_string_append(spread->key, " Orange bars: the paths to the nodes that got it after the deadline.");
-    if (used->arrows) g_string_append(spread->key, " Arrows: copies that arrive later.");
-    if (used->deadline) g_string_append(spread->key, " Dashed black line: the deadline.");
-    if (used->failure_end) g_string_append(spread->key, " Dashed red line: the failure ends.");
+    for (guint p = 0; p < spread->order->count; p++)
+        unknown |= spread->skeletons[p]->sender_unknown;
+    g_string_append(spread->key,
+                    " A bar is the first copy to a node: it begins when the sender had the message, and is "
+                    "as high as the branch that it feeds.");
+    if (unknown)
+        g_string_append(spread->key, " Where that time is not known, the bar begins at 0.");
+    if (used->late)
+        g_string_append(spread->key, " Orange bars: the paths to the nodes that got it after the deadline.");
+    if (used->arrows)
+        g_string_append(spread->key, " Arrows: copies that arrive later.");
+    if (used->deadline)
+        g_string_append(spread->key, " Dashed black line: the deadline.");
+    if (used->failure_end)
+        g_string_append(spread->key, " Dashed red line: the failure ends.");
 }
 
 double cascade_draw(const Drawing *spread)
@@ -366,17 +407,22 @@ double cascade_draw(const Drawing *spread)
     bool slow[SPREAD_PANELS_MOST] = { false };
     guint axes = axes_assign(spread, slow);
     Used used = { 0 };
-    Cascade cascade = { .pen = spread->pen, .right = order->width - facts_width(spread) - 3, .used = &used,
-                        .top = order->top + 4, .height = height_of(spread, axes) };
+    Cascade cascade = { .pen = spread->pen,
+                        .right = order->width - facts_width(spread) - 3,
+                        .used = &used,
+                        .top = order->top + 4,
+                        .height = height_of(spread, axes) };
     title_draw(spread);
     for (guint axis = 0; axis < axes; axis++) {
         cascade.span = span_of(spread, slow, axis == 1);
         for (guint p = 0; p < order->count; p++) {
-            if (slow[p] != (axis == 1)) continue;
+            if (slow[p] != (axis == 1))
+                continue;
             cascade.skeleton = spread->skeletons[p];
             cascade.colour = order->panels[p].paint.line;
             cascade.top += spread_heading(spread, spread->pen, p, (Place){ LEFT, cascade.top + 0.5 },
-                                          order->width - SPREAD_MARGIN - LEFT) + 0.5;
+                                          order->width - SPREAD_MARGIN - LEFT) +
+                           0.5;
             frame_draw(&cascade);
             bars_draw(&cascade);
             losses_draw(&cascade);

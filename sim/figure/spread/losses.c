@@ -25,8 +25,10 @@ static LossCause cause_at(const Skeleton *skeleton, NodeId top)
 {
     const PictureNode *node = &skeleton->picture->node[top];
     const PictureLink *link = skeleton_link(skeleton, top, skeleton->above[top]);
-    return node->state == PICTURE_DOWN ? LOSS_NODE : link && link->cut ? LOSS_LINK
-         : node->apart != skeleton->picture->node[skeleton->above[top]].apart ? LOSS_PARTITION : LOSS_OTHER;
+    return node->state == PICTURE_DOWN                                          ? LOSS_NODE
+           : link && link->cut                                                  ? LOSS_LINK
+           : node->apart != skeleton->picture->node[skeleton->above[top]].apart ? LOSS_PARTITION
+                                                                                : LOSS_OTHER;
 }
 
 static void subtrees_add(GArray *blocks, const Skeleton *skeleton)
@@ -36,7 +38,8 @@ static void subtrees_add(GArray *blocks, const Skeleton *skeleton)
         NodeId v = skeleton->order[i], parent = skeleton->above[v];
         behind[v] += is_missed(skeleton, v);
         behind[parent] += behind[v];
-        if (!behind[v] || !skeleton_has_copy(skeleton, parent)) continue;
+        if (!behind[v] || !skeleton_has_copy(skeleton, parent))
+            continue;
         LossBlock block = { behind[v], skeleton_time(skeleton, parent), cause_at(skeleton, v) };
         g_array_append_val(blocks, block);
     }
@@ -47,7 +50,8 @@ static void partition_add(GArray *blocks, const Skeleton *skeleton)
     LossBlock block = { .cause = LOSS_PARTITION };
     for (NodeId v = 0; v < skeleton->picture->nodes; v++)
         block.nodes += skeleton->picture->node[v].apart && is_missed(skeleton, v);
-    if (block.nodes) g_array_append_val(blocks, block);
+    if (block.nodes)
+        g_array_append_val(blocks, block);
 }
 
 static gint smallest_first(gconstpointer a, gconstpointer b)
@@ -59,12 +63,16 @@ static gint smallest_first(gconstpointer a, gconstpointer b)
 GArray *losses_of(const Skeleton *skeleton)
 {
     GArray *blocks = g_array_new(FALSE, FALSE, sizeof(LossBlock));
-    if (is_tree(skeleton)) subtrees_add(blocks, skeleton);
-    else partition_add(blocks, skeleton);
+    if (is_tree(skeleton))
+        subtrees_add(blocks, skeleton);
+    else
+        partition_add(blocks, skeleton);
     guint known = skeleton->in_time + skeleton->late;
-    for (guint i = 0; i < blocks->len; i++) known += g_array_index(blocks, LossBlock, i).nodes;
+    for (guint i = 0; i < blocks->len; i++)
+        known += g_array_index(blocks, LossBlock, i).nodes;
     LossBlock rest = { .nodes = skeleton->picture->expected - MIN(known, skeleton->picture->expected) };
-    if (rest.nodes) g_array_append_val(blocks, rest);
+    if (rest.nodes)
+        g_array_append_val(blocks, rest);
     g_array_sort(blocks, smallest_first);
     return blocks;
 }
@@ -75,11 +83,14 @@ char *losses_text(const LossBlock *blocks, guint count)
     LossCause cause = blocks[0].cause;
     for (guint i = 0; i < count; i++) {
         nodes += blocks[i].nodes;
-        if (blocks[i].cause != cause) cause = LOSS_OTHER;
+        if (blocks[i].cause != cause)
+            cause = LOSS_OTHER;
     }
-    if (cause == LOSS_OTHER) return g_strdup("");
+    if (cause == LOSS_OTHER)
+        return g_strdup("");
     g_autofree char *behind = measure_count(nodes), *causes = measure_count(count);
-    if (cause == LOSS_PARTITION) return g_strdup_printf("%s behind the partition", behind);
+    if (cause == LOSS_PARTITION)
+        return g_strdup_printf("%s behind the partition", behind);
     return g_strdup_printf("%s behind %s %s%s", behind, count == 1 ? "one" : causes,
                            cause == LOSS_NODE ? "crashed node" : "cut link", count == 1 ? "" : "s");
 }

@@ -7,7 +7,7 @@ typedef enum { LOSS_OTHER, LOSS_NODE, LOSS_LINK, LOSS_PARTITION } LossCause;
 
 typedef struct {
     guint nodes;
-    double time;                /* s; when the last node on the path to them had the publication */
+    double time; /* s; when the last node on the path to them had the publication */
     LossCause cause;
 } LossBlock;
 

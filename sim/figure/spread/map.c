@@ -10,36 +10,38 @@
 enum { FEW_NODES = 16, NAMED_NODES_MOST = 100, LINKS_MOST = 8000, SHADES = 4, BOW_PIECES = 12 };
 
 #define PANEL_GAP 4.0
-#define TIME_RADIUS 2.3         /* of a node that shows its time */
+#define TIME_RADIUS 2.3 /* of a node that shows its time */
 
 static const char *const shades[SHADES] = { "#1d4480", "#4a76b8", "#8fb0dc", "#c9d8ee" };
 
 typedef enum { SIGN_SOURCE, SIGN_REACHED, SIGN_LATE, SIGN_MISSED, SIGN_DOWN, SIGN_ASIDE, SIGNS } Sign;
 
 typedef struct {
-    MapLayout layout;           /* its places are in mm after panel_place() */
-    Place corner, opposite;     /* the room for nodes and names */
-    double *values;             /* what the shades show, for each node; NULL: there are no shades */
+    MapLayout layout;       /* its places are in mm after panel_place() */
+    Place corner, opposite; /* the room for nodes and names */
+    double *values;         /* what the shades show, for each node; NULL: there are no shades */
 } MapPanel;
 
 typedef struct {
     const Drawing *spread;
     MapPanel panels[SPREAD_PANELS_MOST];
     guint across;
-    bool few, named;            /* the nodes are large; they have room for names */
-    bool timed;                 /* the nodes show when they were reached */
-    double unit;                /* of these times, per second */
-    double bounds[SHADES];      /* the upper limit of the values of each shade */
-    bool signs[SIGNS], has_paths, has_links, has_cuts;          /* what the legend must explain */
-    guint nameless;             /* names that found no place */
+    bool few, named;                                   /* the nodes are large; they have room for names */
+    bool timed;                                        /* the nodes show when they were reached */
+    double unit;                                       /* of these times, per second */
+    double bounds[SHADES];                             /* the upper limit of the values of each shade */
+    bool signs[SIGNS], has_paths, has_links, has_cuts; /* what the legend must explain */
+    guint nameless;                                    /* names that found no place */
 } Maps;
 
 /* ---- nodes ---- */
 
 static Sign sign_of(const PictureNode *node)
 {
-    static const Sign signs[] = { [PICTURE_REACHED] = SIGN_REACHED, [PICTURE_CUT_OFF] = SIGN_MISSED,
-                                  [PICTURE_DOWN] = SIGN_DOWN, [PICTURE_SOURCE] = SIGN_SOURCE,
+    static const Sign signs[] = { [PICTURE_REACHED] = SIGN_REACHED,
+                                  [PICTURE_CUT_OFF] = SIGN_MISSED,
+                                  [PICTURE_DOWN] = SIGN_DOWN,
+                                  [PICTURE_SOURCE] = SIGN_SOURCE,
                                   [PICTURE_ASIDE] = SIGN_ASIDE };
     return node->state == PICTURE_CUT_OFF && !isnan(node->arrival) ? SIGN_LATE : signs[node->state];
 }
@@ -58,7 +60,8 @@ static void sign_draw(Pen *pen, Sign sign, const char *colour, Place at, double 
     } else if (sign == SIGN_MISSED || sign == SIGN_LATE) {
         pen_disc(pen, 2, PEN_ORANGE, at, r);
         pen_disc(pen, 3, PEN_WHITE, at, fmax(r - 0.3, r / 2));
-        if (sign == SIGN_LATE) pen_disc(pen, 4, PEN_ORANGE, at, r / 3);
+        if (sign == SIGN_LATE)
+            pen_disc(pen, 4, PEN_ORANGE, at, r / 3);
     } else {
         pen_disc(pen, 0, sign == SIGN_ASIDE ? PEN_FAINT : colour, at, sign == SIGN_ASIDE ? 0.7 * r : r);
     }
@@ -75,7 +78,8 @@ static const char *colour_of(const Maps *maps, guint panel, NodeId node)
 {
     const double *values = maps->panels[panel].values;
     int shade = 0;
-    while (values && shade + 1 < SHADES && values[node] > maps->bounds[shade]) shade++;
+    while (values && shade + 1 < SHADES && values[node] > maps->bounds[shade])
+        shade++;
     return values ? shades[shade] : maps->spread->order->panels[panel].paint.line;
 }
 
@@ -84,12 +88,14 @@ static void nodes_draw(Maps *maps, guint panel)
     const Skeleton *skeleton = maps->spread->skeletons[panel];
     for (NodeId v = 0; v < skeleton->picture->nodes; v++) {
         Sign sign = sign_of(&skeleton->picture->node[v]);
-        if (maps->spread->order->shade == SPREAD_DEGREE && sign != SIGN_DOWN) sign = SIGN_REACHED;
+        if (maps->spread->order->shade == SPREAD_DEGREE && sign != SIGN_DOWN)
+            sign = SIGN_REACHED;
         Place at = maps->panels[panel].layout.at[v];
         bool timed = maps->timed && sign == SIGN_REACHED;
         maps->signs[sign] = true;
         sign_draw(maps->spread->pen, sign, colour_of(maps, panel, v), at, timed ? TIME_RADIUS : radius_of(maps, panel));
-        if (!timed) continue;
+        if (!timed)
+            continue;
         double time = maps->unit * skeleton_time(skeleton, v);
         g_autofree char *text = digits_format(time < 9.95 ? "%.1f" : "%.0f", time);
         pen_text(maps->spread->pen, &(PenFont){ time < 99.5 ? TEXT_SMALL : TEXT_TINY, PEN_WHITE, CANVAS_CENTER, false },
@@ -113,7 +119,10 @@ static void trace(Pen *pen, Stroke stroke, const char *colour, Place a, Place b,
     }
 }
 
-static bool joins(const Skeleton *tree, NodeId a, NodeId b) { return tree->above[a] == b || tree->above[b] == a; }
+static bool joins(const Skeleton *tree, NodeId a, NodeId b)
+{
+    return tree->above[a] == b || tree->above[b] == a;
+}
 
 static void links_draw(Maps *maps, guint panel)
 {
@@ -128,9 +137,12 @@ static void links_draw(Maps *maps, guint panel)
         bool used = shows_paths && joins(skeleton, link->a, link->b) && skeleton_has_copy(skeleton, link->a) &&
                     skeleton_has_copy(skeleton, link->b);
         bool cut = link->cut || picture->node[link->a].apart != picture->node[link->b].apart;
-        bool clear = maps->few || !skeleton->count || !shows_paths || (layout->rows && joins(layout->rows, link->a, link->b));
-        if (used) trace(pen, STROKE_PATH, maps->spread->order->panels[panel].paint.line, a, b, layout->rows);
-        else if (cut) trace(pen, STROKE_DASHED, PEN_RED, a, b, layout->rows);
+        bool clear =
+            maps->few || !skeleton->count || !shows_paths || (layout->rows && joins(layout->rows, link->a, link->b));
+        if (used)
+            trace(pen, STROKE_PATH, maps->spread->order->panels[panel].paint.line, a, b, layout->rows);
+        else if (cut)
+            trace(pen, STROKE_DASHED, PEN_RED, a, b, layout->rows);
         else if (picture->links->len <= LINKS_MOST)
             trace(pen, clear ? STROKE_THIN : STROKE_GRID, clear ? PEN_FAINT : PEN_RULE, a, b, layout->rows);
         maps->has_paths |= used;
@@ -144,7 +156,8 @@ static void links_draw(Maps *maps, guint panel)
 static double *values_of(const Picture *picture, SpreadShade shade)
 {
     double *values = g_new0(double, picture->nodes);
-    for (guint i = 0; i < picture->nodes && shade == SPREAD_LATENCY; i++) values[i] = picture->node[i].latency;
+    for (guint i = 0; i < picture->nodes && shade == SPREAD_LATENCY; i++)
+        values[i] = picture->node[i].latency;
     for (guint i = 0; i < picture->links->len && shade == SPREAD_DEGREE; i++) {
         values[g_array_index(picture->links, PictureLink, i).a]++;
         values[g_array_index(picture->links, PictureLink, i).b]++;
@@ -161,7 +174,8 @@ static void shades_choose(Maps *maps)
         const Picture *picture = order->panels[p].picture;
         double *values = maps->panels[p].values = values_of(picture, order->shade);
         for (guint i = 0; i < picture->nodes; i++)
-            if (!isnan(values[i]) && picture->node[i].state != PICTURE_DOWN) g_array_append_val(sorted, values[i]);
+            if (!isnan(values[i]) && picture->node[i].state != PICTURE_DOWN)
+                g_array_append_val(sorted, values[i]);
     }
     g_array_sort(sorted, compare_doubles);
     for (guint i = 0; i < SHADES && sorted->len; i++)
@@ -170,7 +184,10 @@ static void shades_choose(Maps *maps)
 
 /* ---- the legend ---- */
 
-typedef struct { const Maps *maps; Place at; } Legend;
+typedef struct {
+    const Maps *maps;
+    Place at;
+} Legend;
 
 /* Writes the text of an entry whose mark is `wide`, and returns where the mark begins. */
 static Place entry_add(Legend *legend, double wide, const char *text)
@@ -201,7 +218,8 @@ static void entry_shades(Legend *legend)
 {
     const Maps *maps = legend->maps;
     for (int i = 0; i < SHADES; i++) {
-        if (i && maps->bounds[i] == maps->bounds[i - 1]) continue;
+        if (i && maps->bounds[i] == maps->bounds[i - 1])
+            continue;
         g_autofree char *bound = digits_format(maps->bounds[i] < 100 ? "%.3g" : "%.0f", maps->bounds[i]);
         const char *unit = maps->spread->order->shade == SPREAD_DEGREE ? "neighbors" : "ms";
         g_autofree char *text = g_strdup_printf("up to %s %s", bound, unit);
@@ -211,17 +229,24 @@ static void entry_shades(Legend *legend)
 
 static double legend_draw(const Maps *maps, double top)
 {
-    const char *reached = !maps->signs[SIGN_SOURCE] ? "up" : !maps->timed ? "reached"
-                        : maps->unit == 1 ? "reached (s)" : "reached (ms)";
+    const char *reached = !maps->signs[SIGN_SOURCE] ? "up"
+                          : !maps->timed            ? "reached"
+                          : maps->unit == 1         ? "reached (s)"
+                                                    : "reached (ms)";
     const char *const texts[SIGNS] = { "source", reached, "too late", "not reached", "down", "not taking part" };
     Legend legend = { maps, { SPREAD_MARGIN, top + 2 } };
     for (Sign sign = 0; sign < SIGNS; sign++) {
-        if (sign == SIGN_REACHED && maps->panels[0].values) entry_shades(&legend);
-        else if (maps->signs[sign]) entry_sign(&legend, sign, PEN_SOFT, texts[sign]);
+        if (sign == SIGN_REACHED && maps->panels[0].values)
+            entry_shades(&legend);
+        else if (maps->signs[sign])
+            entry_sign(&legend, sign, PEN_SOFT, texts[sign]);
     }
-    if (maps->has_paths) entry_line(&legend, STROKE_PATH, PEN_SOFT, "first copy");
-    if (maps->has_links) entry_line(&legend, STROKE_THIN, PEN_FAINT, maps->has_paths ? "other link" : "link");
-    if (maps->has_cuts) entry_line(&legend, STROKE_DASHED, PEN_RED, "cut link");
+    if (maps->has_paths)
+        entry_line(&legend, STROKE_PATH, PEN_SOFT, "first copy");
+    if (maps->has_links)
+        entry_line(&legend, STROKE_THIN, PEN_FAINT, maps->has_paths ? "other link" : "link");
+    if (maps->has_cuts)
+        entry_line(&legend, STROKE_DASHED, PEN_RED, "cut link");
     return legend.at.y + 2.5;
 }
 
@@ -248,13 +273,15 @@ static double panel_place(Maps *maps, guint index, Place corner, double room, do
     double wanted = layout->rows ? layout->rows->deepest * (maps->few ? 8 : 6) : width * layout->aspect;
     double on_page = fmax((SPREAD_PAGE - 8) / rows - heading - 1 - 2 * border, 8);
     double height = fmin(fmin(wanted, maps->spread->order->count > 1 ? 60 : 80), on_page);
-    if (!layout->rows) width = fmin(width, height / layout->aspect);
+    if (!layout->rows)
+        width = fmin(width, height / layout->aspect);
     Place origin = { corner.x + labels + (room - labels - width) / 2, corner.y + border };
     for (NodeId v = 0; v < maps->spread->skeletons[index]->picture->nodes; v++)
         layout->at[v] = (Place){ origin.x + layout->at[v].x * width, origin.y + layout->at[v].y * height };
     panel->corner = corner;
     panel->opposite = (Place){ corner.x + room, origin.y + height + border };
-    if (layout->rows) rows_label(maps, panel, origin.y, height);
+    if (layout->rows)
+        rows_label(maps, panel, origin.y, height);
     return panel->opposite.y;
 }
 
@@ -285,7 +312,8 @@ static bool times_have_room(const Maps *maps)
         const Place *at = maps->panels[p].layout.at;
         for (NodeId a = 0; a < maps->spread->skeletons[p]->picture->nodes; a++)
             for (NodeId b = 0; b < a; b++)
-                if (hypot(at[a].x - at[b].x, at[a].y - at[b].y) < 2 * TIME_RADIUS + 0.4) return false;
+                if (hypot(at[a].x - at[b].x, at[a].y - at[b].y) < 2 * TIME_RADIUS + 0.4)
+                    return false;
     }
     return true;
 }
@@ -317,10 +345,14 @@ static void form_choose(Maps *maps)
 static void names_draw(Maps *maps, guint index)
 {
     const MapPanel *panel = &maps->panels[index];
-    NamedMap map = { maps->spread->skeletons[index]->picture, panel->layout.at,
-                     maps->timed ? TIME_RADIUS : radius_of(maps, index) + 0.3, panel->corner, panel->opposite,
+    NamedMap map = { maps->spread->skeletons[index]->picture,
+                     panel->layout.at,
+                     maps->timed ? TIME_RADIUS : radius_of(maps, index) + 0.3,
+                     panel->corner,
+                     panel->opposite,
                      maps->few ? TEXT_SMALL : TEXT_TINY };
-    if (panel->layout.rows) map.corner.x += pen_width("hops", TEXT_SMALL);
+    if (panel->layout.rows)
+        map.corner.x += pen_width("hops", TEXT_SMALL);
     maps->nameless += map_names_draw(maps->spread->pen, &map);
 }
 
@@ -329,17 +361,22 @@ double map_draw(const Drawing *spread)
     const SpreadOrder *order = spread->order;
     Maps maps = { .spread = spread };
     form_choose(&maps);
-    if (order->shade == SPREAD_LATENCY || order->shade == SPREAD_DEGREE) shades_choose(&maps);
-    for (guint p = 0; p < order->count; p++) maps.panels[p].layout = map_layout(spread, p);
+    if (order->shade == SPREAD_LATENCY || order->shade == SPREAD_DEGREE)
+        shades_choose(&maps);
+    for (guint p = 0; p < order->count; p++)
+        maps.panels[p].layout = map_layout(spread, p);
     double bottom = panels_place(&maps);
     maps.timed = maps.timed && times_have_room(&maps);
     for (guint p = 0; p < order->count; p++) {
         links_draw(&maps, p);
         nodes_draw(&maps, p);
-        if (maps.named) names_draw(&maps, p);
+        if (maps.named)
+            names_draw(&maps, p);
     }
-    if (order->shade != SPREAD_TOPOLOGY) bottom = legend_draw(&maps, bottom);
-    if (maps.nameless) g_string_append(spread->key, " Names that have no room are left out.");
+    if (order->shade != SPREAD_TOPOLOGY)
+        bottom = legend_draw(&maps, bottom);
+    if (maps.nameless)
+        g_string_append(spread->key, " Names that have no room are left out.");
     if (order->panels[0].picture->live && maps.has_links)
         g_string_append(spread->key, " The overlay changes; the links are those of one moment.");
     for (guint p = 0; p < order->count; p++) {

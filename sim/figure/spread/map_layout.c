@@ -7,8 +7,11 @@
 
 enum {
     PANELS_MOST = 4,
-    PLACED_NODES_MOST = 150, DIAGONALS_MOST = 60,       /* with coordinates; all links together are at most so long */
-    ROW_NODES_MOST = 64, ROWS_MOST = 10, STRAY_COPIES_MOST = 8,         /* with a row for each hop */
+    PLACED_NODES_MOST = 150,
+    DIAGONALS_MOST = 60, /* with coordinates; all links together are at most so long */
+    ROW_NODES_MOST = 64,
+    ROWS_MOST = 10,
+    STRAY_COPIES_MOST = 8, /* with a row for each hop */
 };
 #define ROW_LINKS_PER_NODE_MOST 2.5
 
@@ -28,7 +31,8 @@ static const Skeleton *model_of(const Drawing *spread, guint panel)
     const Skeleton *own = spread->skeletons[panel], *model = NULL;
     for (guint i = 0; i < spread->order->count; i++) {
         const Skeleton *other = spread->skeletons[i];
-        if ((!model || other->with_copy > model->with_copy) && share_graph(own->picture, other->picture)) model = other;
+        if ((!model || other->with_copy > model->with_copy) && share_graph(own->picture, other->picture))
+            model = other;
     }
     return model ? model : own;
 }
@@ -37,8 +41,9 @@ bool map_fits_rows(const Drawing *spread, guint panel)
 {
     const Skeleton *own = spread->skeletons[panel], *model = model_of(spread, panel);
     const Picture *picture = own->picture;
-    guint stray = 0;            /* first copies that the tree of the model does not have */
-    for (guint i = 1; i < own->with_copy; i++) stray += own->above[own->order[i]] != model->above[own->order[i]];
+    guint stray = 0; /* first copies that the tree of the model does not have */
+    for (guint i = 1; i < own->with_copy; i++)
+        stray += own->above[own->order[i]] != model->above[own->order[i]];
     return picture->nodes <= ROW_NODES_MOST && picture->links->len <= ROW_LINKS_PER_NODE_MOST * picture->nodes &&
            model->count == picture->nodes && model->deepest <= ROWS_MOST && stray <= STRAY_COPIES_MOST;
 }
@@ -62,7 +67,8 @@ static bool links_are_short(const Picture *picture)
 static bool copies_follow_links(const Skeleton *skeleton)
 {
     for (guint i = 1; i < skeleton->with_copy; i++)
-        if (!skeleton_link(skeleton, skeleton->order[i], skeleton->above[skeleton->order[i]])) return false;
+        if (!skeleton_link(skeleton, skeleton->order[i], skeleton->above[skeleton->order[i]]))
+            return false;
     return true;
 }
 
@@ -85,10 +91,12 @@ static void tidy(const Skeleton *tree, NodeId node, Place *at, guint *leaves)
 {
     double first = NAN, last = NAN;
     for (NodeId child = 0; child < tree->picture->nodes; child++) {
-        if (tree->above[child] != node) continue;
+        if (tree->above[child] != node)
+            continue;
         tidy(tree, child, at, leaves);
         last = at[child].x;
-        if (isnan(first)) first = last;
+        if (isnan(first))
+            first = last;
     }
     at[node].x = isnan(first) ? (*leaves)++ : (first + last) / 2;
     at[node].y = (double)tree->depth[node] / MAX(tree->deepest, 1);
@@ -101,12 +109,14 @@ MapLayout map_layout(const Drawing *spread, guint panel)
     if (picture->placed) {
         g_autofree double *x = g_new0(double, picture->nodes), *y = g_new0(double, picture->nodes);
         layout.aspect = plot_picture_frame(picture, x, y);
-        for (NodeId v = 0; v < picture->nodes; v++) layout.at[v] = (Place){ x[v], y[v] };
+        for (NodeId v = 0; v < picture->nodes; v++)
+            layout.at[v] = (Place){ x[v], y[v] };
         return layout;
     }
     guint leaves = 0;
     layout.rows = model_of(spread, panel);
     tidy(layout.rows, picture->source, layout.at, &leaves);
-    for (NodeId v = 0; v < picture->nodes; v++) layout.at[v].x = (layout.at[v].x + 0.5) / leaves;
+    for (NodeId v = 0; v < picture->nodes; v++)
+        layout.at[v].x = (layout.at[v].x + 0.5) / leaves;
     return layout;
 }

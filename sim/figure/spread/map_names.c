@@ -6,11 +6,13 @@
 #include "core/compare.h"
 #include "figure/spread/spread_private.h"
 
-#define NEAR 8.0                /* if two nodes are closer than this, there may not be enough room for both names */
+#define NEAR 8.0 /* if two nodes are closer than this, there may not be enough room for both names */
 
 enum { DIRECTIONS = 16, SAMPLES = 40 };
 
-typedef struct { double left, top, right, bottom; } Box;
+typedef struct {
+    double left, top, right, bottom;
+} Box;
 
 static double common_area(const Box *a, const Box *b)
 {
@@ -39,7 +41,8 @@ static double clash_of(const NamedMap *map, const GArray *taken, const Box *box)
 {
     double clash = fmax(0, map->corner.x - box->left) + fmax(0, box->right - map->opposite.x) +
                    fmax(0, map->corner.y - box->top) + fmax(0, box->bottom - map->opposite.y);
-    for (guint i = 0; i < taken->len; i++) clash += common_area(box, &g_array_index(taken, Box, i));
+    for (guint i = 0; i < taken->len; i++)
+        clash += common_area(box, &g_array_index(taken, Box, i));
     return clash;
 }
 
@@ -56,7 +59,8 @@ static bool best_box(const NamedMap *map, const GArray *taken, NodeId node, doub
             double x = at.x + CLAMP(1.5 * dx, -1, 1) * (map->radius + distances[d] + width / 2);
             double y = at.y + dy * (map->radius + distances[d] + height / 2);
             Box box = { x - width / 2, y - height / 2, x + width / 2, y + height / 2 };
-            if (clash_of(map, taken, &box) > 0) continue;
+            if (clash_of(map, taken, &box) > 0)
+                continue;
             bool inwards = dx * (at.x - middle.x) + dy * (at.y - middle.y) < 0;
             double cost = 1.2 * covered(map, &box) + 9 * distances[d] + (inwards ? 3 : 0) + 3 * fabs(dy);
             if (cost < least) {
@@ -67,7 +71,10 @@ static bool best_box(const NamedMap *map, const GArray *taken, NodeId node, doub
     return isfinite(least);
 }
 
-typedef struct { NodeId node; guint neighbors; } Crowd;
+typedef struct {
+    NodeId node;
+    guint neighbors;
+} Crowd;
 
 static int most_crowded_first(const void *a, const void *b)
 {
@@ -94,7 +101,7 @@ guint map_names_draw(Pen *pen, const NamedMap *map)
 {
     static const char *const colours[] = {
         [PICTURE_REACHED] = PEN_INK, [PICTURE_DOWN] = "#bf230a", [PICTURE_CUT_OFF] = PEN_ORANGE_INK,
-        [PICTURE_SOURCE] = PEN_INK, [PICTURE_ASIDE] = PEN_SOFT,
+        [PICTURE_SOURCE] = PEN_INK,  [PICTURE_ASIDE] = PEN_SOFT,
     };
     const Picture *picture = map->picture;
     g_autoptr(GArray) taken = g_array_new(FALSE, FALSE, sizeof(Box));
@@ -107,7 +114,8 @@ guint map_names_draw(Pen *pen, const NamedMap *map)
     guint left_out = 0;
     for (guint i = 0; i < picture->nodes; i++) {
         const PictureNode *node = &picture->node[order[i].node];
-        if (!node->name) continue;
+        if (!node->name)
+            continue;
         g_autofree char *name = pen_fit(node->name, map->size, (map->opposite.x - map->corner.x) / 2);
         Box box = { 0 };
         if (!best_box(map, taken, order[i].node, pen_width(name, map->size), &box)) {

@@ -10,24 +10,28 @@ enum { LEVELS = 32 };
 
 typedef enum { MARK_LINE, MARK_BOX, MARK_DISC, MARK_TEXT } MarkKind;
 
-static const struct { int layer; double width; } strokes[] = {         /* width in px */
-    [STROKE_GRID] = { 0, 0.7 }, [STROKE_GAP] = { 2, 0.4 }, [STROKE_THIN] = { 3, 0.6 }, [STROKE_AXIS] = { 4, 0.8 },
+static const struct {
+    int layer;
+    double width;
+} strokes[] = {
+    /* width in px */
+    [STROKE_GRID] = { 0, 0.7 },   [STROKE_GAP] = { 2, 0.4 },  [STROKE_THIN] = { 3, 0.6 },  [STROKE_AXIS] = { 4, 0.8 },
     [STROKE_DASHED] = { 5, 1.1 }, [STROKE_PATH] = { 6, 1.3 }, [STROKE_CROSS] = { 8, 1.3 },
 };
 enum { LAYER_BOXES = 1, LAYER_DISCS = 7, LAYER_TEXTS = 9 };
 
 typedef struct {
     MarkKind kind;
-    int height;                 /* layer × LEVELS + level */
-    const char *colour;         /* interned */
-    Place a, b;                 /* b.x is the radius of a disc */
+    int height;         /* layer × LEVELS + level */
+    const char *colour; /* interned */
+    Place a, b;         /* b.x is the radius of a disc */
     Stroke stroke;
     PenFont font;
     const char *text;
 } Mark;
 
 struct Pen {
-    GArray *marks;              /* array of Mark */
+    GArray *marks; /* array of Mark */
     GStringChunk *texts;
 };
 
@@ -47,7 +51,8 @@ static void add(Pen *pen, int layer, int level, Mark mark)
 
 void pen_line(Pen *pen, Stroke stroke, const char *colour, Place from, Place to)
 {
-    add(pen, strokes[stroke].layer, 0, (Mark){ .kind = MARK_LINE, .colour = colour, .a = from, .b = to, .stroke = stroke });
+    add(pen, strokes[stroke].layer, 0,
+        (Mark){ .kind = MARK_LINE, .colour = colour, .a = from, .b = to, .stroke = stroke });
 }
 
 void pen_box(Pen *pen, int level, const char *colour, Place corner, Place opposite)
@@ -62,11 +67,18 @@ void pen_disc(Pen *pen, int level, const char *colour, Place centre, double radi
 
 void pen_text(Pen *pen, const PenFont *font, Place at, const char *text)
 {
-    add(pen, LAYER_TEXTS, 0, (Mark){ .kind = MARK_TEXT, .colour = font->colour, .a = at, .font = *font,
-                                     .text = g_string_chunk_insert(pen->texts, text) });
+    add(pen, LAYER_TEXTS, 0,
+        (Mark){ .kind = MARK_TEXT,
+                .colour = font->colour,
+                .a = at,
+                .font = *font,
+                .text = g_string_chunk_insert(pen->texts, text) });
 }
 
-double pen_width(const char *text, TextSize size) { return font_width(text, size * PEN_MM_PER_PT, false); }
+double pen_width(const char *text, TextSize size)
+{
+    return font_width(text, size * PEN_MM_PER_PT, false);
+}
 
 char *pen_fit(const char *text, TextSize size, double room)
 {
@@ -89,13 +101,15 @@ const char *pen_pale(const char *colour, double share)
 static gint by_layer(gconstpointer a, gconstpointer b)
 {
     const Mark *x = a, *y = b;
-    if (x->height != y->height) return x->height - y->height;
+    if (x->height != y->height)
+        return x->height - y->height;
     return x->kind == MARK_TEXT ? 0 : strcmp(x->colour, y->colour);
 }
 
 static void layer_begin(Canvas *canvas, const Mark *mark)
 {
-    CanvasLook line = { .stroke = mark->colour, .width = strokes[mark->stroke].width,
+    CanvasLook line = { .stroke = mark->colour,
+                        .width = strokes[mark->stroke].width,
                         .dashed = mark->stroke == STROKE_DASHED };
     CanvasLook area = { .fill = mark->colour };
     canvas_layer(canvas, mark->kind == MARK_LINE ? &line : &area);
@@ -104,7 +118,7 @@ static void layer_begin(Canvas *canvas, const Mark *mark)
 static void text_draw(Canvas *canvas, const Mark *mark)
 {
     CanvasFont font;
-    memset(&font, 0, sizeof font);              /* the canvas compares fonts byte by byte */
+    memset(&font, 0, sizeof font); /* the canvas compares fonts byte by byte */
     font.size = mark->font.size * PEN_MM_PER_PT * CANVAS_MM;
     font.colour = mark->colour;
     font.halo = mark->font.halo;
@@ -117,10 +131,18 @@ static void mark_draw(Canvas *canvas, const Mark *mark)
     double x0 = mark->a.x * CANVAS_MM, y0 = mark->a.y * CANVAS_MM;
     double x1 = mark->b.x * CANVAS_MM, y1 = mark->b.y * CANVAS_MM;
     switch (mark->kind) {
-    case MARK_LINE: canvas_line(canvas, x0, y0, x1, y1); break;
-    case MARK_BOX: canvas_shape(canvas, (const double[]){ x0, y0, x1, y0, x1, y1, x0, y1 }, 4); break;
-    case MARK_DISC: canvas_disc(canvas, x0, y0, x1); break;
-    case MARK_TEXT: text_draw(canvas, mark); break;
+    case MARK_LINE:
+        canvas_line(canvas, x0, y0, x1, y1);
+        break;
+    case MARK_BOX:
+        canvas_shape(canvas, (const double[]){ x0, y0, x1, y0, x1, y1, x0, y1 }, 4);
+        break;
+    case MARK_DISC:
+        canvas_disc(canvas, x0, y0, x1);
+        break;
+    case MARK_TEXT:
+        text_draw(canvas, mark);
+        break;
     }
 }
 
@@ -129,7 +151,8 @@ void pen_finish(Pen *pen, Canvas *canvas)
     g_array_sort(pen->marks, by_layer);
     for (guint i = 0; i < pen->marks->len; i++) {
         const Mark *mark = &g_array_index(pen->marks, Mark, i);
-        if (mark->kind != MARK_TEXT && (i == 0 || by_layer(mark - 1, mark) != 0)) layer_begin(canvas, mark);
+        if (mark->kind != MARK_TEXT && (i == 0 || by_layer(mark - 1, mark) != 0))
+            layer_begin(canvas, mark);
         mark_draw(canvas, mark);
     }
     g_array_unref(pen->marks);

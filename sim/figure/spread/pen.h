@@ -14,21 +14,23 @@
 #define PEN_ORANGE_PALE "#fbdfb8"
 
 #define PEN_MM_PER_PT (25.4 / 72)
-#define PEN_LINE 3.2            /* distance between lines of small text */
+#define PEN_LINE 3.2 /* distance between lines of small text */
 
 typedef struct Pen Pen;
 
 /* The kinds of line, from the lowest to the highest.  Boxes lie above STROKE_GRID, and discs above STROKE_PATH. */
 typedef enum { STROKE_GRID, STROKE_GAP, STROKE_THIN, STROKE_AXIS, STROKE_DASHED, STROKE_PATH, STROKE_CROSS } Stroke;
 
-typedef enum { TEXT_TINY = 6, TEXT_SMALL = 7, TEXT_BIG = 8 } TextSize;          /* pt */
+typedef enum { TEXT_TINY = 6, TEXT_SMALL = 7, TEXT_BIG = 8 } TextSize; /* pt */
 
-typedef struct { double x, y; } Place;
+typedef struct {
+    double x, y;
+} Place;
 
 typedef struct {
     TextSize size;
     const char *colour;
-    int anchor;                 /* CANVAS_LEFT, CANVAS_CENTER or CANVAS_RIGHT */
+    int anchor; /* CANVAS_LEFT, CANVAS_CENTER or CANVAS_RIGHT */
     bool halo;
 } PenFont;
 

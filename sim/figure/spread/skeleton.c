@@ -48,7 +48,8 @@ static void attach_copies(Skeleton *skeleton)
     const Picture *picture = skeleton->picture;
     g_autoptr(GArray) reached = g_array_new(FALSE, FALSE, sizeof(NodeId));
     for (NodeId v = 0; v < picture->nodes; v++)
-        if (v != picture->source && skeleton_has_copy(skeleton, v)) g_array_append_val(reached, v);
+        if (v != picture->source && skeleton_has_copy(skeleton, v))
+            g_array_append_val(reached, v);
     g_array_sort_with_data(reached, by_arrival, picture->node);
     for (guint i = 0; i < reached->len; i++) {
         NodeId v = g_array_index(reached, NodeId, i);
@@ -67,17 +68,22 @@ static void attach_others(Skeleton *skeleton)
     for (guint i = 0; i < skeleton->count; i++) {
         NodeId v = skeleton->order[i];
         for (uint32_t k = graph->first[v]; k < graph->first[v + 1]; k++)
-            if (!is_attached(skeleton, graph->links[k].to)) attach(skeleton, graph->links[k].to, v);
+            if (!is_attached(skeleton, graph->links[k].to))
+                attach(skeleton, graph->links[k].to, v);
     }
 }
 
 Skeleton *skeleton_new(const Picture *picture)
 {
     Skeleton *skeleton = g_new(Skeleton, 1);
-    *skeleton = (Skeleton){ .picture = picture, .order = g_new0(NodeId, picture->nodes),
-                            .above = g_new0(NodeId, picture->nodes), .depth = g_new0(guint, picture->nodes) };
-    for (NodeId v = 0; v < picture->nodes; v++) skeleton->above[v] = NODE_NONE;
-    if (picture->source == NODE_NONE) return skeleton;
+    *skeleton = (Skeleton){ .picture = picture,
+                            .order = g_new0(NodeId, picture->nodes),
+                            .above = g_new0(NodeId, picture->nodes),
+                            .depth = g_new0(guint, picture->nodes) };
+    for (NodeId v = 0; v < picture->nodes; v++)
+        skeleton->above[v] = NODE_NONE;
+    if (picture->source == NODE_NONE)
+        return skeleton;
     attach(skeleton, picture->source, NODE_NONE);
     attach_copies(skeleton);
     skeleton->with_copy = skeleton->count;

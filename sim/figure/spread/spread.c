@@ -6,13 +6,14 @@
 #include "report/measure.h"
 #include "figure/spread/spread_private.h"
 
-enum { MAP_NODES_MOST = 2000 };         /* more could not be told apart */
+enum { MAP_NODES_MOST = 2000 }; /* more could not be told apart */
 enum { NAME_LINES_MOST = 3 };
 
 /* A share with one decimal place.  Only all is "100", and only none is "0".  Free the text. */
 static char *percent_of(double share)
 {
-    if (share >= 1 || share <= 0) return g_strdup(share > 0 ? "100" : "0");
+    if (share >= 1 || share <= 0)
+        return g_strdup(share > 0 ? "100" : "0");
     return digits_format("%.1f", CLAMP(100 * share, 0.1, 99.9));
 }
 
@@ -30,12 +31,15 @@ static char *counts_of(const Picture *picture)
 static char *reach_of(const Skeleton *skeleton)
 {
     const Picture *picture = skeleton->picture;
-    if (picture->source == NODE_NONE) return counts_of(picture);
-    if (!picture->expected) return g_strdup("no member is up");
+    if (picture->source == NODE_NONE)
+        return counts_of(picture);
+    if (!picture->expected)
+        return g_strdup("no member is up");
     double share = (double)skeleton->in_time / picture->expected;
     const char *verb = skeleton->late ? "in time" : "reached";
     g_autofree char *own = percent_of(share);
-    if (isnan(picture->mean) || (share == 1 && picture->mean == 1)) return g_strdup_printf("%s %% %s", own, verb);
+    if (isnan(picture->mean) || (share == 1 && picture->mean == 1))
+        return g_strdup_printf("%s %% %s", own, verb);
     g_autofree char *mean = percent_of(picture->mean);
     return g_strdup_printf("%s %% %s (mean %s %%)", own, verb, mean);
 }
@@ -50,8 +54,8 @@ double spread_heading(const Drawing *spread, Pen *pen, guint panel, Place at, do
     for (guint i = 0; pen && i < lines; i++) {
         g_autofree char *rest = g_strjoinv(" ", name + i);
         g_autofree char *line = pen_fit(i + 1 < lines ? name[i] : rest, TEXT_BIG, room);
-        pen_text(pen, &(PenFont){ .size = TEXT_BIG, .colour = own->paint.name }, (Place){ at.x, at.y + 2.2 + i * PEN_LINE },
-                 line);
+        pen_text(pen, &(PenFont){ .size = TEXT_BIG, .colour = own->paint.name },
+                 (Place){ at.x, at.y + 2.2 + i * PEN_LINE }, line);
     }
     g_autofree char *whole = counts ? reach_of(spread->skeletons[panel]) : g_strdup("");
     g_autofree char *reach = pen_fit(whole, TEXT_SMALL, room + 3);
@@ -59,7 +63,8 @@ double spread_heading(const Drawing *spread, Pen *pen, guint panel, Place at, do
     bool beside = !*reach || (room > 45 && !name[lines] && last + pen_width(reach, TEXT_SMALL) + 2 < room);
     Place of_reach = beside ? (Place){ at.x + room, y } : (Place){ at.x, y + PEN_LINE };
     if (pen && *reach)
-        pen_text(pen, &(PenFont){ .size = TEXT_SMALL, .colour = PEN_SOFT, .anchor = beside ? CANVAS_RIGHT : CANVAS_LEFT },
+        pen_text(pen,
+                 &(PenFont){ .size = TEXT_SMALL, .colour = PEN_SOFT, .anchor = beside ? CANVAS_RIGHT : CANVAS_LEFT },
                  of_reach, reach);
     return of_reach.y - at.y + 2.4;
 }
@@ -76,7 +81,8 @@ static void skeletons_make(Drawing *spread)
 static bool needs_map(const SpreadOrder *order)
 {
     bool published = false;
-    for (guint i = 0; i < order->count; i++) published |= order->panels[i].picture->source != NODE_NONE;
+    for (guint i = 0; i < order->count; i++)
+        published |= order->panels[i].picture->source != NODE_NONE;
     return !published || order->shade == SPREAD_DEGREE;
 }
 
@@ -85,13 +91,15 @@ static void place_all(Drawing *spread)
 {
     const SpreadOrder *order = spread->order;
     bool in_rows = true, sampled = false;
-    for (guint i = 0; i < order->count; i++) in_rows &= map_fits_rows(spread, i);
+    for (guint i = 0; i < order->count; i++)
+        in_rows &= map_fits_rows(spread, i);
     for (guint i = 0; i < order->count && !in_rows && order->shade != SPREAD_TOPOLOGY; i++) {
         sampled |= order->panels[i].picture->nodes > MAP_NODES_MOST;
         plot_picture_sample(order->panels[i].picture, MAP_NODES_MOST);
         plot_picture_place(order->panels[i].picture);
     }
-    if (sampled) g_string_append_printf(spread->key, " Only %d nodes are shown and counted.", MAP_NODES_MOST);
+    if (sampled)
+        g_string_append_printf(spread->key, " Only %d nodes are shown and counted.", MAP_NODES_MOST);
     skeletons_make(spread);
 }
 
@@ -100,10 +108,12 @@ double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key)
     g_assert(order->count >= 1 && order->count <= SPREAD_PANELS_MOST);
     Drawing spread = { .order = order, .pen = pen_new(), .key = key };
     skeletons_make(&spread);
-    if (needs_map(order)) place_all(&spread);
+    if (needs_map(order))
+        place_all(&spread);
     double bottom = needs_map(order) || map_is_readable(&spread) ? map_draw(&spread) : cascade_draw(&spread);
     pen_finish(spread.pen, canvas);
-    for (guint i = 0; i < order->count; i++) skeleton_free(spread.skeletons[i]);
+    for (guint i = 0; i < order->count; i++)
+        skeleton_free(spread.skeletons[i]);
     return bottom;
 }
 

@@ -9,24 +9,24 @@
 enum { SPREAD_PANELS_MOST = 8 };
 
 typedef struct {
-    Picture *picture;           /* a map of a large overlay keeps only the nodes near the source */
+    Picture *picture; /* a map of a large overlay keeps only the nodes near the source */
     const char *name;
     Paint paint;
 } SpreadPanel;
 
 typedef enum {
-    SPREAD_STATE,               /* the nodes have the colour of their panel */
-    SPREAD_LATENCY,             /* on a map, their shades show when they were reached */
-    SPREAD_DEGREE,              /* always a map; the shades show the numbers of neighbors */
-    SPREAD_TOPOLOGY,            /* a map without counts and legend */
+    SPREAD_STATE,    /* the nodes have the colour of their panel */
+    SPREAD_LATENCY,  /* on a map, their shades show when they were reached */
+    SPREAD_DEGREE,   /* always a map; the shades show the numbers of neighbors */
+    SPREAD_TOPOLOGY, /* a map without counts and legend */
 } SpreadShade;
 
 typedef struct {
     const SpreadPanel *panels;
-    guint count;                /* 1 to SPREAD_PANELS_MOST */
+    guint count; /* 1 to SPREAD_PANELS_MOST */
     SpreadShade shade;
-    double width;               /* mm */
-    double top;                 /* where the drawing begins on the canvas, mm */
+    double width; /* mm */
+    double top;   /* where the drawing begins on the canvas, mm */
 } SpreadOrder;
 
 /* Draws the panels, and returns where they end, in mm; that is at most about 175 mm below `top`.  Adds sentences for a

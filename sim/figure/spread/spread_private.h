@@ -4,7 +4,7 @@
 #include "figure/spread/pen.h"
 #include "figure/spread/spread.h"
 
-#define SPREAD_PAGE 170.0       /* the height of all panels together */
+#define SPREAD_PAGE 170.0 /* the height of all panels together */
 #define SPREAD_MARGIN 1.5
 
 /* ---- the paths of the first copies (skeleton.c) ---- */
@@ -12,13 +12,13 @@
 /* The tree of the first copies.  Every other node hangs below a neighbor, if it has a path to the source. */
 typedef struct {
     const Picture *picture;
-    NodeId *order;              /* the nodes of the tree, each after its parent: first those with a copy, by time */
-    guint count, with_copy;     /* length of `order`, and of its first part, which begins with the source */
-    NodeId *above;              /* the parent of each node; NODE_NONE for the source and for nodes without a path */
+    NodeId *order;          /* the nodes of the tree, each after its parent: first those with a copy, by time */
+    guint count, with_copy; /* length of `order`, and of its first part, which begins with the source */
+    NodeId *above;          /* the parent of each node; NODE_NONE for the source and for nodes without a path */
     guint *depth;
     guint deepest;
-    guint in_time, late;        /* expected members with a copy before the deadline, and after it */
-    bool sender_unknown;        /* some copy hangs below the source, because its sender had no whole copy before */
+    guint in_time, late; /* expected members with a copy before the deadline, and after it */
+    bool sender_unknown; /* some copy hangs below the source, because its sender had no whole copy before */
 } Skeleton;
 
 Skeleton *skeleton_new(const Picture *picture);
@@ -58,9 +58,9 @@ bool map_is_readable(const Drawing *spread);
 bool map_fits_rows(const Drawing *spread, guint panel);
 
 typedef struct {
-    Place *at;                  /* from 0 to 1, y downwards; free it */
-    double aspect;              /* height divided by width; only with coordinates */
-    const Skeleton *rows;       /* the tree that has a row for each hop; NULL: the nodes are at their coordinates */
+    Place *at;            /* from 0 to 1, y downwards; free it */
+    double aspect;        /* height divided by width; only with coordinates */
+    const Skeleton *rows; /* the tree that has a row for each hop; NULL: the nodes are at their coordinates */
 } MapLayout;
 
 /* Panels that share a graph and a source get the same layout. */
@@ -71,8 +71,8 @@ MapLayout map_layout(const Drawing *spread, guint panel);
 typedef struct {
     const Picture *picture;
     const Place *at;
-    double radius;              /* of the largest mark of a node */
-    Place corner, opposite;     /* the names stay in this box */
+    double radius;          /* of the largest mark of a node */
+    Place corner, opposite; /* the names stay in this box */
     TextSize size;
 } NamedMap;
 

@@ -20,13 +20,14 @@ static double amount_of(const Samples *samples, const PlotCell *cell, const char
 static Estimate total_of(const Samples *samples, const PlotCell *cell, const MetricParts *total, double *parts)
 {
     guint count, known = 0;
-    const Sample *runs = samples_of(samples, cell->variant, cell->point,
-                                    (guint)samples_find(samples->metrics, total->metric), &count);
+    const Sample *runs =
+        samples_of(samples, cell->variant, cell->point, (guint)samples_find(samples->metrics, total->metric), &count);
     g_autofree double *values = g_new(double, count + 1);
     for (const Sample *run = runs; runs && run < runs + count; run++) {
         double value = run->value / (total->per ? amount_of(samples, cell, total->per, run->replication) : 1);
         double all = amount_of(samples, cell, total->parts[METRIC_PARTS - 1].upto, run->replication), end = all;
-        if (!isfinite(value)) continue;
+        if (!isfinite(value))
+            continue;
         values[known++] = value;
         for (int k = METRIC_PARTS - 1; k >= 0 && all > 0; k--) {
             double start = k ? fmin(amount_of(samples, cell, total->parts[k - 1].upto, run->replication), end) : 0;
@@ -34,14 +35,16 @@ static Estimate total_of(const Samples *samples, const PlotCell *cell, const Met
             end = start;
         }
     }
-    for (int k = 0; k < METRIC_PARTS && known; k++) parts[k] /= known;
+    for (int k = 0; k < METRIC_PARTS && known; k++)
+        parts[k] /= known;
     return statistics_mean(values, known, SAMPLES_CONFIDENCE);
 }
 
 static bool has_parts(const Samples *samples, const MetricParts *total)
 {
     for (int k = 0; k < METRIC_PARTS; k++)
-        if (samples_find(samples->metrics, total->parts[k].upto) < 0) return false;
+        if (samples_find(samples->metrics, total->parts[k].upto) < 0)
+            return false;
     return true;
 }
 
@@ -53,9 +56,11 @@ static void tell_reach(const Rows *rows)
     for (guint i = 0; i < rows->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(rows->roles, i);
         double reached = samples_named(rows->samples, cell->variant, cell->point, "delivery_ratio").value;
-        if (reached < least) least = reached, worst = cell;
+        if (reached < least)
+            least = reached, worst = cell;
     }
-    if (!worst || rows->roles->cells->len < 2) return;
+    if (!worst || rows->roles->cells->len < 2)
+        return;
     g_autofree char *name = plot_picture_name(rows->roles, worst), *share = measure_value("delivery_ratio", least);
     plot_sheet_explain(rows->sheet, "The fewest nodes are reached with %s: %s.", name, share);
 }
@@ -64,17 +69,19 @@ PlotSheet *rows_of_parts(Rows *rows)
 {
     Samples *samples = rows->samples;
     const MetricParts *total = rows->roles->subject || rows->roles->has_sets ? NULL : metric_parts(rows->ask->y);
-    if (!total || !has_parts(samples, total)) return NULL;
+    if (!total || !has_parts(samples, total))
+        return NULL;
     guint count = rows->roles->cells->len;
     g_autoptr(GArray) means = g_array_new(FALSE, FALSE, sizeof(Estimate));
-    g_autofree double *parts = g_new0(double, (size_t)count * METRIC_PARTS);
+    g_autofree double *parts = g_new0(double, (size_t)count *METRIC_PARTS);
     for (guint i = 0; i < count; i++) {
         Estimate mean = total_of(samples, plot_cell(rows->roles, i), total, &parts[(size_t)i * METRIC_PARTS]);
         g_array_append_val(means, mean);
     }
     rows_set_axis(rows, means);
     PlotAxis *axis = &rows->frame.axis;
-    if (total->label) axis_rename(axis, total->label);
+    if (total->label)
+        axis_rename(axis, total->label);
     int places = measure_places((const Estimate *)(void *)means->data, count, axis->scale);
     double widest = 0;
     for (guint i = 0; i < count; i++) {
@@ -82,23 +89,28 @@ PlotSheet *rows_of_parts(Rows *rows)
         FrameRow row = rows_start(rows, i);
         row.value = mean.value * axis->scale.factor;
         row.low = row.high = NAN;
-        for (int k = 0; k < METRIC_PARTS; k++) row.parts[k] = parts[i * METRIC_PARTS + k] * axis->scale.factor;
+        for (int k = 0; k < METRIC_PARTS; k++)
+            row.parts[k] = parts[i * METRIC_PARTS + k] * axis->scale.factor;
         widest = fmax(widest, estimate_half_width(&mean) / mean.value);
         mean.low = mean.high = NAN;
         row.words = rows_keep(rows, rows_text(axis, &mean, places));
         rows_add(rows, row);
     }
-    for (int k = 0; k < METRIC_PARTS; k++) rows->frame.parts[k] = total->parts[k].name;
+    for (int k = 0; k < METRIC_PARTS; k++)
+        rows->frame.parts[k] = total->parts[k].name;
     rows->frame.heads[1] = "total";
     marks_add(rows->frame.guides, samples, rows->ask, total->per ? "" : total->metric, axis, true);
-    if (!axis->wish.range_key) marks_extend(rows->frame.guides, axis, true, &rows->extent);
+    if (!axis->wish.range_key)
+        marks_extend(rows->frame.guides, axis, true, &rows->extent);
     axis_fit(axis, &rows->extent, false, rows->sheet, samples);
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, NULL);
     plot_sheet_explain(rows->sheet, "%s", total->about);
     tell_reach(rows);
     view_statistics(rows->sheet, samples, total->metric, NULL);
     if (widest > 0)
-        g_string_append_printf(rows->sheet->statistics, " The 95\u00a0%% confidence intervals of the totals are within "
-                               "±\u00a0%.0f\u00a0%%.", ceil(100 * widest));
+        g_string_append_printf(rows->sheet->statistics,
+                               " The 95\u00a0%% confidence intervals of the totals are within "
+                               "±\u00a0%.0f\u00a0%%.",
+                               ceil(100 * widest));
     return rows_end(rows);
 }

@@ -5,8 +5,8 @@
 #include "figure/view/rows.h"
 #include "figure/view/spread.h"
 
-#define LONG 3.0                /* a whisker becomes an arrow if it is so many times as long as all that remains */
-#define WIDE 5.0                /* the axis is logarithmic if the medians differ by more than this factor */
+#define LONG 3.0 /* a whisker becomes an arrow if it is so many times as long as all that remains */
+#define WIDE 5.0 /* the axis is logarithmic if the medians differ by more than this factor */
 
 enum { LOW, QUARTER, MEDIAN, THREE_QUARTERS, HIGH, PLACES };
 
@@ -15,42 +15,50 @@ static void fit_axis(Rows *rows, const Quantity *quantity)
 {
     PlotAxis *axis = &rows->frame.axis;
     Extent medians = EXTENT_EMPTY, shown = rows->extent;
-    double rest = NAN;                  /* the greatest value without the longest whisker */
+    double rest = NAN; /* the greatest value without the longest whisker */
     for (guint i = 0; i < rows->frame.rows->len; i++) {
         const FrameRow *row = &g_array_index(rows->frame.rows, FrameRow, i);
-        if (!row->words) continue;
+        if (!row->words)
+            continue;
         extent_add(&medians, row->value);
         rest = fmax(rest, row->high < shown.most ? row->high : row->inner_high);
     }
     bool wide = medians.most > WIDE * medians.least && shown.least > 0 && !axis->is_share;
     bool log = axis->wish.scale == AXIS_AUTO ? wide && !axis->wish.range_key : axis->wish.scale == AXIS_LOG;
     bool cut = !log && rest > 0 && shown.most > LONG * rest && rows->roles->cells->len > 1 && !axis->wish.range_key;
-    if (cut) shown.most = 1.1 * rest;
-    if (cut) plot_sheet_explain(rows->sheet, "An arrow goes on beyond the axis.");
+    if (cut)
+        shown.most = 1.1 * rest;
+    if (cut)
+        plot_sheet_explain(rows->sheet, "An arrow goes on beyond the axis.");
     marks_add(rows->frame.guides, rows->samples, rows->ask, quantity->like, axis, true);
-    if (!axis->wish.range_key) marks_extend(rows->frame.guides, axis, true, &shown);
+    if (!axis->wish.range_key)
+        marks_extend(rows->frame.guides, axis, true, &shown);
     if (log && shown.least > 0)
         axis_span(axis, shown.least / 1.2, shown.most * 1.2, true, &shown, rows->sheet, rows->samples);
-    else axis_fit(axis, &shown, false, rows->sheet, rows->samples);
-    if (axis->log) plot_sheet_explain(rows->sheet, "The axis is logarithmic.");
+    else
+        axis_fit(axis, &shown, false, rows->sheet, rows->samples);
+    if (axis->log)
+        plot_sheet_explain(rows->sheet, "The axis is logarithmic.");
 }
 
 PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
 {
     g_auto(Rows) rows = { 0 };
     Quantity quantity = spread_quantity(samples, ask->x);
-    g_autoptr(GPtrArray) spreads = rows_begin(&rows, samples, ask, (RoleRules){ 0 })
-                                   ? spreads_read(samples, rows.roles, &quantity) : NULL;
-    if (!spreads) return NULL;
+    g_autoptr(GPtrArray) spreads =
+        rows_begin(&rows, samples, ask, (RoleRules){ 0 }) ? spreads_read(samples, rows.roles, &quantity) : NULL;
+    if (!spreads)
+        return NULL;
     /* A single node or link can be the bottleneck, so none is left out. */
     bool all = quantity.per == PER_NODE || quantity.per == PER_LINK;
     const double shares[PLACES] = { all ? 0 : 0.01, 0.25, 0.5, 0.75, all ? 1 : 0.99 };
-    g_autofree double *values = g_new0(double, (size_t)spreads->len * PLACES);
+    g_autofree double *values = g_new0(double, (size_t)spreads->len *PLACES);
     Extent medians = EXTENT_EMPTY;
     for (guint i = 0; i < spreads->len * PLACES; i++) {
         values[i] = spread_mean_quantile(samples, plot_cell(rows.roles, i / PLACES), &quantity,
                                          spreads->pdata[i / PLACES], shares[i % PLACES]);
-        if (i % PLACES == MEDIAN) extent_add(&medians, fabs(values[i]));
+        if (i % PLACES == MEDIAN)
+            extent_add(&medians, fabs(values[i]));
     }
     AxisWish wish = rows_wish(&rows, true);
     double typical = measure_typical(quantity.like, medians.least_positive, medians.most);
@@ -62,7 +70,7 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
         row.more = rows_keep(&rows, measure_number(value[MEDIAN], scale));
         row.words = rows_keep(&rows, measure_number(value[HIGH], scale));
         row.value = scale.factor * value[MEDIAN];
-        row.low = scale.factor * fmin(value[LOW], value[MEDIAN]);       /* bins are rounded up, and metrics are not */
+        row.low = scale.factor * fmin(value[LOW], value[MEDIAN]); /* bins are rounded up, and metrics are not */
         row.inner_low = scale.factor * fmin(value[QUARTER], value[MEDIAN]);
         row.inner_high = scale.factor * fmin(value[THREE_QUARTERS], value[HIGH]);
         row.high = scale.factor * value[HIGH];
@@ -75,9 +83,12 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     plot_sheet_explain(rows.sheet, "Box: the middle half of the %s; black line: the median; whiskers: %s.",
                        quantity_things(&quantity), all ? "smallest to largest value" : "1st to 99th percentile");
     spread_explain(rows.sheet, samples, &quantity);
-    if (quantity.per == PER_DELIVERY) view_caveat(rows.sheet, samples, quantity.like, true);
+    if (quantity.per == PER_DELIVERY)
+        view_caveat(rows.sheet, samples, quantity.like, true);
     fit_axis(&rows, &quantity);
-    if (samples->replications < 2) g_string_assign(rows.sheet->statistics, "One run.");
-    else g_string_printf(rows.sheet->statistics, "Each percentile is the mean of %u runs.", samples->replications);
+    if (samples->replications < 2)
+        g_string_assign(rows.sheet->statistics, "One run.");
+    else
+        g_string_printf(rows.sheet->statistics, "Each percentile is the mean of %u runs.", samples->replications);
     return rows_end(&rows);
 }

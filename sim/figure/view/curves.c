@@ -5,10 +5,10 @@
 #include <string.h>
 
 enum {
-    MOST_TOGETHER = 8,          /* greatest number of curves with bands in one picture */
-    MOST_BANDS = 4,             /* a time series shows confidence bands only up to this number of curves */
-    MOST_IN_COLUMN = 4,         /* so many panels with several metrics stand below each other */
-    WIDE_RANGE = 20,            /* an axis is logarithmic if its values differ by more than this factor */
+    MOST_TOGETHER = 8,  /* greatest number of curves with bands in one picture */
+    MOST_BANDS = 4,     /* a time series shows confidence bands only up to this number of curves */
+    MOST_IN_COLUMN = 4, /* so many panels with several metrics stand below each other */
+    WIDE_RANGE = 20,    /* an axis is logarithmic if its values differ by more than this factor */
 };
 
 static void curve_free(gpointer data)
@@ -22,7 +22,8 @@ bool curves_begin(PlotCurves *chart, Samples *samples, const PlotAsk *ask, RoleR
 {
     rules.most_curves = PLOT_MOST_CURVES;
     rules.most_panels = PLOT_MOST_PANELS;
-    if (!rules.most_parts) rules.most_parts = PLOT_MOST_PARTS;
+    if (!rules.most_parts)
+        rules.most_parts = PLOT_MOST_PARTS;
     chart->samples = samples;
     chart->ask = ask;
     chart->curves = g_ptr_array_new_with_free_func(curve_free);
@@ -44,7 +45,8 @@ PlotCurve *curves_of(PlotCurves *chart, const PlotCell *cell)
 {
     GPtrArray *curves = chart->curves;
     PlotCurve *curve = curves->len ? curves->pdata[curves->len - 1] : NULL;
-    if (curve && curve->cell->panel == cell->panel && curve->cell->curve == cell->curve) return curve;
+    if (curve && curve->cell->panel == cell->panel && curve->cell->curve == cell->curve)
+        return curve;
     curve = g_new(PlotCurve, 1);
     *curve = (PlotCurve){ .cell = cell, .points = g_array_new(FALSE, FALSE, sizeof(PlotCurvePoint)) };
     g_ptr_array_add(curves, curve);
@@ -53,12 +55,13 @@ PlotCurve *curves_of(PlotCurves *chart, const PlotCell *cell)
 
 PlotCurvePoint *curve_point(PlotCurve *curve, double x, const Estimate *mean)
 {
-    bool equal = mean->count > 1 && mean->least == mean->most;          /* a band would suggest that the runs differ */
+    bool equal = mean->count > 1 && mean->least == mean->most; /* a band would suggest that the runs differ */
     PlotCurvePoint point = { .x = x,
                              .value = mean->value,
                              .low = isfinite(mean->low) && !equal ? mean->low : mean->value,
                              .high = isfinite(mean->high) && !equal ? mean->high : mean->value };
-    if (point.value >= 0 && !(mean->least < 0)) point.low = fmax(point.low, 0);         /* no run is below 0 */
+    if (point.value >= 0 && !(mean->least < 0))
+        point.low = fmax(point.low, 0); /* no run is below 0 */
     g_array_append_val(curve->points, point);
     return &g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1);
 }
@@ -90,11 +93,13 @@ double curves_most(const PlotCurves *chart)
 /* True if the two curves look the same at every point. */
 static bool covers(const PlotCurve *a, const PlotCurve *b, const PlotAxis *y)
 {
-    if (!a->points->len || a->points->len != b->points->len) return false;
+    if (!a->points->len || a->points->len != b->points->len)
+        return false;
     for (guint i = 0; i < a->points->len; i++) {
         double apart = axis_share(y, curve_at(a, i)->value * y->scale.factor) -
                        axis_share(y, curve_at(b, i)->value * y->scale.factor);
-        if (curve_at(a, i)->x != curve_at(b, i)->x || !(fabs(apart) <= 0.01)) return false;
+        if (curve_at(a, i)->x != curve_at(b, i)->x || !(fabs(apart) <= 0.01))
+            return false;
     }
     return true;
 }
@@ -103,15 +108,22 @@ static bool covers(const PlotCurve *a, const PlotCurve *b, const PlotAxis *y)
 static bool needs_split(const PlotCurves *chart)
 {
     const GPtrArray *curves = chart->curves;
-    if (chart->kind == CURVES_HISTOGRAM) return true;
-    if (chart->roles->titles->len > 1 || chart->ask->curves || chart->kind == CURVES_TRADEOFF) return false;
-    if (chart->ask->stacked || chart->roles->subject) return false;
-    if (chart->kind == CURVES_SPREAD || chart->kind == CURVES_RANK) return curves->len > PAINTS;
-    if (curves->len > MOST_TOGETHER) return true;
-    if (chart->ask->width > 0 && chart->ask->width <= PLOT_ONE_COLUMN) return false; /* they would be too narrow */
+    if (chart->kind == CURVES_HISTOGRAM)
+        return true;
+    if (chart->roles->titles->len > 1 || chart->ask->curves || chart->kind == CURVES_TRADEOFF)
+        return false;
+    if (chart->ask->stacked || chart->roles->subject)
+        return false;
+    if (chart->kind == CURVES_SPREAD || chart->kind == CURVES_RANK)
+        return curves->len > PAINTS;
+    if (curves->len > MOST_TOGETHER)
+        return true;
+    if (chart->ask->width > 0 && chart->ask->width <= PLOT_ONE_COLUMN)
+        return false; /* they would be too narrow */
     for (guint a = 0; a < curves->len && curves->len > 2 && !chart->ask->at; a++)
         for (guint b = a + 1; b < curves->len; b++)
-            if (covers(curves->pdata[a], curves->pdata[b], &chart->y)) return true;
+            if (covers(curves->pdata[a], curves->pdata[b], &chart->y))
+                return true;
     return false;
 }
 
@@ -145,9 +157,11 @@ static void show_missed(PlotCurves *chart)
     g_autoptr(GArray) shares = g_array_new(FALSE, FALSE, sizeof(double));
     for (guint c = 0; c < chart->curves->len; c++) {
         const PlotCurve *curve = chart->curves->pdata[c];
-        for (guint i = 0; i < curve->points->len; i++) g_array_append_vals(shares, &curve_at(curve, i)->value, 1);
+        for (guint i = 0; i < curve->points->len; i++)
+            g_array_append_vals(shares, &curve_at(curve, i)->value, 1);
     }
-    if (!view_show_missed(&chart->y, chart->roles, shares)) return;
+    if (!view_show_missed(&chart->y, chart->roles, shares))
+        return;
     for (guint c = 0; c < chart->curves->len; c++) {
         const PlotCurve *curve = chart->curves->pdata[c];
         for (guint i = 0; i < curve->points->len; i++) {
@@ -165,15 +179,18 @@ static void fit_y(PlotCurves *chart, PlotSheet *sheet)
     double factor = chart->y.scale.factor;
     Extent means = curves_extent(chart, EXTENT_MEANS, factor);
     Extent all = curves_extent(chart, curves_have_bands(chart) ? EXTENT_BANDS : EXTENT_MEANS, factor);
-    if (chart->y.is_share && means.most <= 100) all.most = fmin(all.most, 100);
-    if (!chart->y.wish.range_key) marks_extend(chart->guides, &chart->y, false, &all);
+    if (chart->y.is_share && means.most <= 100)
+        all.most = fmin(all.most, 100);
+    if (!chart->y.wish.range_key)
+        marks_extend(chart->guides, &chart->y, false, &all);
     bool wide = means.least > 0 && means.most > WIDE_RANGE * means.least;
     if (means.least > 0 && all.least <= 0 && chart->ask->y_axis.scale == AXIS_LOG) {
-        if (sheet) plot_sheet_explain(sheet, "A band that reaches the lower edge goes down to 0.");
+        if (sheet)
+            plot_sheet_explain(sheet, "A band that reaches the lower edge goes down to 0.");
         all.least = all.least_positive;
     }
     axis_fit_marks(&chart->y, &means, &all, wide, sheet, chart->samples);
-    if (chart->kind == CURVES_TIME && chart->y.log && !chart->y.wish.range_key) {       /* its panels are low */
+    if (chart->kind == CURVES_TIME && chart->y.log && !chart->y.wish.range_key) { /* its panels are low */
         chart->y.low = fmax(chart->y.low, all.least_positive / 1.5);
         chart->y.high = fmin(chart->y.high, all.most * 1.5);
     }
@@ -182,11 +199,13 @@ static void fit_y(PlotCurves *chart, PlotSheet *sheet)
 PlotSheet *curves_of_metrics(PlotCurves *chart)
 {
     const PlotRoles *roles = chart->roles;
-    if (chart->kind != CURVES_TIME && !chart->ask->lines) show_missed(chart);
+    if (chart->kind != CURVES_TIME && !chart->ask->lines)
+        show_missed(chart);
     marks_add(chart->guides, chart->samples, chart->ask, chart->ask->y, &chart->y, false);
     fit_y(chart, NULL); /* the axis decides whether the curves stay together, and this whether they have bands */
     PlotSheet *sheet = curves_sheet(chart);
-    for (char **metric = roles->metrics; *metric; metric++) view_caveat(sheet, chart->samples, *metric, true);
+    for (char **metric = roles->metrics; *metric; metric++)
+        view_caveat(sheet, chart->samples, *metric, true);
     view_statistics(sheet, chart->samples, roles->metrics[0], curves_have_bands(chart) ? "bands" : NULL);
     fit_y(chart, sheet);
     return sheet;

@@ -6,18 +6,18 @@
 /* The values have the unit of the database.  If `value` is NaN, the curve has a gap. */
 typedef struct {
     double x, value, low, high;
-    const char *name;           /* NULL: none */
-    const char *printed;        /* the mean as the answer has it, for the data; NULL: none */
-    bool ring, mark;            /* it is the best point; it has a mark although the other points have none */
+    const char *name;    /* NULL: none */
+    const char *printed; /* the mean as the answer has it, for the data; NULL: none */
+    bool ring, mark;     /* it is the best point; it has a mark although the other points have none */
 } PlotCurvePoint;
 
 enum { CURVE_NUMBERS = 3 };
 
 typedef struct {
-    const PlotCell *cell;       /* the first of its cells */
-    GArray *points;             /* array of PlotCurvePoint, sorted by x */
-    double numbers[CURVE_NUMBERS];      /* of the whole curve, for further columns of the data */
-    const char *printed;        /* these numbers as the answer has them */
+    const PlotCell *cell;          /* the first of its cells */
+    GArray *points;                /* array of PlotCurvePoint, sorted by x */
+    double numbers[CURVE_NUMBERS]; /* of the whole curve, for further columns of the data */
+    const char *printed;           /* these numbers as the answer has them */
 } PlotCurve;
 
 typedef struct {
@@ -25,15 +25,15 @@ typedef struct {
     const PlotAsk *ask;
     PlotRoles *roles;
     enum { CURVES_SWEEP, CURVES_TIME, CURVES_SPREAD, CURVES_HISTOGRAM, CURVES_TRADEOFF, CURVES_RANK } kind;
-    GPtrArray *curves;          /* array of PlotCurve * */
+    GPtrArray *curves; /* array of PlotCurve * */
     PlotAxis x, y;
-    GArray *guides;             /* array of FrameGuide */
-    GArray *failures;           /* array of GridFailure, or NULL */
-    GArray *table;              /* array of GridRow for a corner, or NULL; row i + 1 is about curve i */
-    const char *numbers;        /* the headings of PlotCurve.numbers, each after a tab; NULL: there are none */
-    const char *heading;        /* words next to the title, before those of the roles; NULL: none */
-    bool bands;                 /* a distribution shows its confidence intervals */
-    bool split;                 /* each curve has a panel of its own; set by curves_sheet() */
+    GArray *guides;      /* array of FrameGuide */
+    GArray *failures;    /* array of GridFailure, or NULL */
+    GArray *table;       /* array of GridRow for a corner, or NULL; row i + 1 is about curve i */
+    const char *numbers; /* the headings of PlotCurve.numbers, each after a tab; NULL: there are none */
+    const char *heading; /* words next to the title, before those of the roles; NULL: none */
+    bool bands;          /* a distribution shows its confidence intervals */
+    bool split;          /* each curve has a panel of its own; set by curves_sheet() */
 } PlotCurves;
 
 /* Gives the roles, and returns false if this fails.  Clear the chart in any case. */
@@ -65,7 +65,7 @@ PlotSheet *curves_of_metrics(PlotCurves *chart);
 PlotSheet *curves_sheet(PlotCurves *chart);
 
 bool curves_have_bands(const PlotCurves *chart);
-bool curves_in_column(const PlotCurves *chart);         /* the panels stand below each other */
+bool curves_in_column(const PlotCurves *chart); /* the panels stand below each other */
 
 /* Writes the data and the layout (curves_write.c).  Returns false if the table has no room. */
 bool curves_finish(PlotCurves *chart, PlotSheet *sheet);

@@ -5,19 +5,19 @@
 
 #include "figure/view/curves.h"
 
-#define SMALL_STEP 0.012        /* a share of the length of an axis that is about as wide as a line */
-#define PART_HEIGHT 27.0        /* of the panel in a figure with several parts, mm */
-#define NEAR_END 0.85           /* a curve that ends before this share of the x axis is too far from a name beside it */
+#define SMALL_STEP 0.012 /* a share of the length of an axis that is about as wide as a line */
+#define PART_HEIGHT 27.0 /* of the panel in a figure with several parts, mm */
+#define NEAR_END 0.85    /* a curve that ends before this share of the x axis is too far from a name beside it */
 
-enum { MOST_MARKED = 15 };      /* a curve shows symbols at its points only up to this number of points */
+enum { MOST_MARKED = 15 }; /* a curve shows symbols at its points only up to this number of points */
 
 typedef struct {
     const PlotCurves *chart;
     PlotSheet *sheet;
     Grid grid;
-    GPtrArray *texts;           /* owns the titles of the panels */
-    bool stairs;                /* the line goes right and then up from point to point */
-    bool gaps;                  /* values are missing */
+    GPtrArray *texts; /* owns the titles of the panels */
+    bool stairs;      /* the line goes right and then up from point to point */
+    bool gaps;        /* values are missing */
 } Writing;
 
 static bool is_drawn(const PlotCurves *chart, const PlotCurvePoint *point)
@@ -29,7 +29,8 @@ static bool is_drawn(const PlotCurves *chart, const PlotCurvePoint *point)
 static bool has_points(const PlotCurves *chart, const PlotCurve *curve)
 {
     for (guint i = 0; i < curve->points->len; i++)
-        if (is_drawn(chart, curve_at(curve, i))) return true;
+        if (is_drawn(chart, curve_at(curve, i)))
+            return true;
     return false;
 }
 
@@ -42,7 +43,8 @@ static bool jumps(const PlotCurves *chart)
             const PlotCurvePoint *a = curve_at(curve, i - 1), *b = curve_at(curve, i);
             double f = chart->x.scale.factor;
             if (fabs(axis_share(&chart->y, b->value) - axis_share(&chart->y, a->value)) > SMALL_STEP &&
-                axis_share(&chart->x, b->x * f) - axis_share(&chart->x, a->x * f) > SMALL_STEP) return true;
+                axis_share(&chart->x, b->x * f) - axis_share(&chart->x, a->x * f) > SMALL_STEP)
+                return true;
         }
     }
     return false;
@@ -58,8 +60,10 @@ static void write_row(const Writing *writing, const PlotCurve *curve, const Plot
     double x = point->x * chart->x.scale.factor, low = fmax(point->low * f, fmin(lowest, y));
     const char *title = chart->roles->titles->pdata[curve->cell->panel];
     const double *numbers = curve->numbers;
-    if (!*name) name = "-";
-    if (point->printed) plot_sheet_row(writing->sheet, "snnnnss", name, x, y, low, high, title, point->printed);
+    if (!*name)
+        name = "-";
+    if (point->printed)
+        plot_sheet_row(writing->sheet, "snnnnss", name, x, y, low, high, title, point->printed);
     else
         plot_sheet_row(writing->sheet, chart->numbers ? "snnnnsnnns" : "snnnns", name, x, y, low, high, title,
                        numbers[0], numbers[1], numbers[2], curve->printed);
@@ -79,11 +83,13 @@ static double write_points(Writing *writing, const PlotCurve *curve, int look)
             drawn.joined = false;
             continue;
         }
-        if (!drawn.joined && !sheet->block_empty) g_string_append_c(sheet->data, '\n'); /* interrupts the line */
+        if (!drawn.joined && !sheet->block_empty)
+            g_string_append_c(sheet->data, '\n'); /* interrupts the line */
         write_row(writing, curve, point);
         drawn.x = point->x * chart->x.scale.factor;
         drawn.mark = 0;
-        if (writing->stairs && drawn.joined) g_array_append_val(writing->grid.points, drawn);
+        if (writing->stairs && drawn.joined)
+            g_array_append_val(writing->grid.points, drawn);
         drawn.y = point->value * chart->y.scale.factor;
         drawn.text = point->name;
         drawn.ring = point->ring;
@@ -93,7 +99,8 @@ static double write_points(Writing *writing, const PlotCurve *curve, int look)
         writing->grid.lines |= drawn.joined;
         drawn.joined = true;
         double share = axis_share(&chart->x, drawn.x);
-        if (share <= 1 + 1e-9 && (share >= NEAR_END || writing->grid.column)) last = drawn.y;
+        if (share <= 1 + 1e-9 && (share >= NEAR_END || writing->grid.column))
+            last = drawn.y;
     }
     return last;
 }
@@ -133,7 +140,8 @@ static void write_curve(Writing *writing, guint c)
     frame_block(writing->sheet, look, !has_points(chart, curve));
     double last = write_points(writing, curve, look);
     add_panel(writing, c, look);
-    if (chart->table) g_array_index(chart->table, GridRow, c + 1).look = look;
+    if (chart->table)
+        g_array_index(chart->table, GridRow, c + 1).look = look;
     bool ends = writing->grid.column || (cell->panel + 1 == roles->titles->len && chart->kind != CURVES_TRADEOFF);
     FrameName name = { roles->names->pdata[cell->curve], look, ends ? last : NAN, cell->panel };
     if (roles->curves_are_metrics && roles->panels_are_variants && !writing->grid.column) {
@@ -159,33 +167,47 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
     g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(GridPoint));
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     g_autofree char *of_roles = plot_roles_heading(chart->roles);
-    g_autofree char *heading = chart->heading ? g_strconcat(chart->heading, *of_roles ? "; " : "", of_roles, NULL)
-                                              : g_strdup(of_roles);
+    g_autofree char *heading =
+        chart->heading ? g_strconcat(chart->heading, *of_roles ? "; " : "", of_roles, NULL) : g_strdup(of_roles);
     Writing writing = { chart, sheet, .texts = texts, .stairs = chart->kind == CURVES_SPREAD && jumps(chart),
-                        .grid = { .x = &chart->x, .y = &chart->y, .where = heading, .panels = panels, .names = names,
-                                  .failures = chart->failures, .guides = chart->guides, .points = points,
-                                  .table = chart->table, .column = curves_in_column(chart),
-                                  .named_points = chart->kind == CURVES_TRADEOFF, .aligned = chart->ask->stacked,
+                        .grid = { .x = &chart->x,
+                                  .y = &chart->y,
+                                  .where = heading,
+                                  .panels = panels,
+                                  .names = names,
+                                  .failures = chart->failures,
+                                  .guides = chart->guides,
+                                  .points = points,
+                                  .table = chart->table,
+                                  .column = curves_in_column(chart),
+                                  .named_points = chart->kind == CURVES_TRADEOFF,
+                                  .aligned = chart->ask->stacked,
                                   .height = chart->ask->stacked ? PART_HEIGHT : 0 } };
     g_array_set_size(names, writing.grid.column ? chart->curves->len : chart->roles->names->len);
-    for (guint c = 0; c < chart->curves->len; c++) write_curve(&writing, c);
-    if (sheet->block_empty) g_string_append(sheet->data, "NaN\n");
+    for (guint c = 0; c < chart->curves->len; c++)
+        write_curve(&writing, c);
+    if (sheet->block_empty)
+        g_string_append(sheet->data, "NaN\n");
     sheet->block_empty = false;
     for (guint i = names->len; i-- > 0;) {
         const char *text = g_array_index(names, FrameName, i).text;
-        if (chart->split || !text || !*text) g_array_remove_index(names, i);
+        if (chart->split || !text || !*text)
+            g_array_remove_index(names, i);
     }
     writing.grid.marks = has_marks(&writing);
     plot_sheet_number(sheet, "marked", writing.grid.marks);
     plot_sheet_number(sheet, "bands", curves_have_bands(chart));
     plot_sheet_number(sheet, "steps", chart->kind == CURVES_HISTOGRAM ? 1 : writing.stairs ? 2 : 0);
-    if (writing.gaps) plot_sheet_explain(sheet, "A curve is missing where no run has a value.");
+    if (writing.gaps)
+        plot_sheet_explain(sheet, "A curve is missing where no run has a value.");
     if (chart->split && chart->kind != CURVES_HISTOGRAM) {
         plot_sheet_explain(sheet, "Grey: the curves of the other panels.");
-        if (!*heading) writing.grid.where = "grey: other curves";
+        if (!*heading)
+            writing.grid.where = "grey: other curves";
     }
     marks_finish(chart->guides, chart->ask, &chart->x, &chart->y, sheet);
     bool complete = grid_place(sheet, &writing.grid);
-    if (!complete && !chart->table) plot_sheet_explain(sheet, "Only some points have room for their name.");
+    if (!complete && !chart->table)
+        plot_sheet_explain(sheet, "Only some points have room for their name.");
     return complete;
 }

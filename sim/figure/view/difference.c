@@ -11,22 +11,24 @@ enum { FEW_ROWS = 12 };
 static void name_difference(Rows *rows)
 {
     static const char *const words[][2] = {
-        [BETTER_NEITHER] = { "less", "more" }, [BETTER_HIGHER] = { "worse", "better" },
+        [BETTER_NEITHER] = { "less", "more" },
+        [BETTER_HIGHER] = { "worse", "better" },
         [BETTER_LOWER] = { "better", "worse" },
     };
     const PlotRoles *roles = rows->roles;
     const MetricName *metric = measure_find(rows->ask->y);
     guint variant = plot_cell(roles, 0)->variant;
     bool two = true;
-    for (guint i = 0; i < roles->cells->len; i++) two = two && plot_cell(roles, i)->variant == variant;
+    for (guint i = 0; i < roles->cells->len; i++)
+        two = two && plot_cell(roles, i)->variant == variant;
     const char *base = samples_label(rows->samples, roles->first), *other = samples_label(rows->samples, variant);
     for (int i = 0; i < 2; i++)
         rows->frame.sides[i] = rows_keep(rows, g_strconcat(two ? other : "", two ? " " : "",
-                                                      words[metric ? metric->better : BETTER_NEITHER][i], NULL));
+                                                           words[metric ? metric->better : BETTER_NEITHER][i], NULL));
     PlotAxis *axis = &rows->frame.axis;
     if (!axis->wish.label)
         axis->title = rows_keep(rows, two ? g_strdup_printf("%s minus %s, %s", other, base, axis->title)
-                                     : g_strdup_printf("difference to %s, %s", base, axis->title));
+                                          : g_strdup_printf("difference to %s, %s", base, axis->title));
 }
 
 /* Formats a difference as "+4.0 ± 3.5 *", or with a range if `range` is true.  Free the text. */
@@ -45,11 +47,12 @@ static Finding *findings_of_cells(const Rows *rows)
     const Samples *samples = rows->samples;
     Finding *of_cells = g_new0(Finding, rows->roles->cells->len + 1);
     g_autofree Finding *findings = NULL;
-    int tested = -1;                    /* the metric of the findings */
+    int tested = -1; /* the metric of the findings */
     for (guint i = 0; i < rows->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(rows->roles, i);
         int metric = samples_find(samples->metrics, plot_cell_metric(rows->roles, cell));
-        if (metric < 0) continue;
+        if (metric < 0)
+            continue;
         if (metric != tested) {
             g_free(findings);
             findings = comparison_findings(samples, rows->roles->first, (guint)(tested = metric));
@@ -72,7 +75,8 @@ static bool add_rows(Rows *rows)
         doubtful |= finding_may_be_chance(&findings[i]);
     }
     for (guint i = 0; i < rows->roles->cells->len; i++) {
-        if (!findings[i].metric) continue;
+        if (!findings[i].metric)
+            continue;
         Estimate mean = digits_scaled(findings[i].paired.difference, factor);
         FrameRow row = rows_start(rows, i);
         row.value = mean.value, row.low = mean.low, row.high = mean.high;
@@ -88,13 +92,14 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     guint tests = samples->points->len * (samples->variants->len - 1);
     RoleRules rules = { .without_first = true, .all = tests <= FEW_ROWS, .of_metrics = true, .all_nodes = true };
     g_auto(Rows) rows = { 0 };
-    if (!view_has_metrics(samples, ask) || !rows_begin(&rows, samples, ask, rules)) return NULL;
+    if (!view_has_metrics(samples, ask) || !rows_begin(&rows, samples, ask, rules))
+        return NULL;
     g_autoptr(GArray) means = rows_means(&rows);
     rows_set_axis(&rows, means);
     bool doubtful = add_rows(&rows);
     name_difference(&rows);
-    g_autofree char *what = g_strdup_printf("difference to %s in %s", samples_label(samples, rows.roles->first),
-                                            rows.frame.axis.noun);
+    g_autofree char *what =
+        g_strdup_printf("difference to %s in %s", samples_label(samples, rows.roles->first), rows.frame.axis.noun);
     view_describe(rows.sheet, what, NULL, rows.roles, ask->y);
     view_caveat(rows.sheet, samples, ask->y, true);
     view_statistics(rows.sheet, samples, ask->y, "lines");

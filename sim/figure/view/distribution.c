@@ -8,10 +8,10 @@
 
 enum { MOST_SETTINGS = 8, MOST_BINS = 40, MOST_IN_TABLE = 4 };
 
-#define VISIBLE 0.25            /* smallest change of a curve that a reader can see, % */
-#define MUCH 30                 /* the axis is logarithmic if its end is more than MUCH times the smallest median */
-#define TAIL 0.998              /* the x axis ends at this quantile if outliers would make it twice as long */
-#define ZERO_ROOM 3.0           /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
+#define VISIBLE 0.25  /* smallest change of a curve that a reader can see, % */
+#define MUCH 30       /* the axis is logarithmic if its end is more than MUCH times the smallest median */
+#define TAIL 0.998    /* the x axis ends at this quantile if outliers would make it twice as long */
+#define ZERO_ROOM 3.0 /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
 
 static PlotCurvePoint *add_point(PlotCurve *curve, double x, double share)
 {
@@ -25,7 +25,8 @@ static void add_cumulative(PlotCurve *curve, const SpreadValues *values, double 
     add_point(curve, start, 0);
     for (guint i = 0; i < values->steps->len; i++) {
         const SpreadStep *step = &g_array_index(values->steps, SpreadStep, i);
-        if (step->value > end) break;
+        if (step->value > end)
+            break;
         below += 100 * step->count / values->expected;
         if (below - shown >= VISIBLE || step->value == median)
             add_point(curve, fmax(step->value, start), shown = below)->mark = step->value == median;
@@ -60,8 +61,10 @@ static void add_tail(PlotCurve *curve, const SpreadValues *values, double start)
         const SpreadStep *step = &g_array_index(values->steps, SpreadStep, i);
         above -= step->count;
         double share = 100 * above / values->total;
-        if (share < 1e-9) add_point(curve, fmax(step->value, start), shown);
-        else if (share <= 0.99 * shown) add_point(curve, fmax(step->value, start), shown = share);
+        if (share < 1e-9)
+            add_point(curve, fmax(step->value, start), shown);
+        else if (share <= 0.99 * shown)
+            add_point(curve, fmax(step->value, start), shown = share);
     }
 }
 
@@ -83,8 +86,10 @@ static void add_bins(PlotCurve *curve, const SpreadValues *values, double start,
 static PlotAxis share_axis(const PlotAsk *ask, const Quantity *quantity)
 {
     const char *things = quantity_things(quantity);
-    const char *rest = ask->form == LOOK_HISTOGRAM ? "" : ask->form == LOOK_CDF ? " up to this value"
-                       : quantity->along ? " that took longer" : " above this value";
+    const char *rest = ask->form == LOOK_HISTOGRAM ? ""
+                       : ask->form == LOOK_CDF     ? " up to this value"
+                       : quantity->along           ? " that took longer"
+                                                   : " above this value";
     g_autofree char *noun = g_strconcat(things, rest, NULL);
     return axis_new(ask->form == LOOK_CDF && quantity->of_expected ? "nodes reached" : noun,
                     (Scale){ .factor = 1, .unit = "%" }, &ask->y_axis);
@@ -123,7 +128,8 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity,
     double start = log ? pow(10, floor(log10(all.least_positive))) / (x->zero ? ZERO_ROOM : 1) : fmin(all.least, 0);
     double end = shown.most > 0 ? shown.most * 1.05 : all.least < 0 ? 0 : 1, half = bins && whole ? 0.5 : 0;
     axis_span(x, log ? start : start - half, end + half, log, &all, sheet, chart->samples);
-    if (!cut) return;
+    if (!cut)
+        return;
     g_autofree char *greatest = measure_value(quantity->like, most);
     plot_sheet_explain(sheet, "At most 0.2\u00a0%% of the values lie beyond the axis; the greatest is %s.", greatest);
 }
@@ -134,7 +140,8 @@ static const char *printed_of(const Samples *samples, const PlotCell *cell, cons
     const char *const metrics[] = { quantity->median, quantity->p99, quantity->of_expected ? "delivery_ratio" : NULL };
     g_autoptr(GString) all = g_string_new("");
     for (size_t i = 0; i < G_N_ELEMENTS(metrics); i++) {
-        if (!metrics[i]) continue;
+        if (!metrics[i])
+            continue;
         Estimate mean = samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, metrics[i]));
         g_autofree char *text = mean.count ? measure_text(metrics[i], &mean) : g_strdup("–");
         g_string_append_printf(all, "%s%s", all->len ? "; " : "", text);
@@ -154,12 +161,13 @@ static void add_numbers(PlotCurves *chart, const Quantity *quantity, const GPtrA
             curve->numbers[k] = chart->x.scale.factor *
                                 spread_mean_quantile(chart->samples, cell, quantity, spreads->pdata[i], k ? 0.99 : 0.5);
         const char *reach = plot_cell_name(cell, "delivery_ratio");
-        curve->numbers[2] = quantity->of_expected
-                            ? 100 * samples_named(chart->samples, cell->variant, cell->point, reach).value : NAN;
+        curve->numbers[2] =
+            quantity->of_expected ? 100 * samples_named(chart->samples, cell->variant, cell->point, reach).value : NAN;
         curve->printed = printed_of(chart->samples, cell, quantity);
         all_reached &= !(curve->numbers[2] < 100);
     }
-    if (roles->titles->len > 1 || chart->split || chart->curves->len > (roles->has_sets ? MOST_IN_TABLE : 1)) return;
+    if (roles->titles->len > 1 || chart->split || chart->curves->len > (roles->has_sets ? MOST_IN_TABLE : 1))
+        return;
     chart->table = g_array_new(FALSE, FALSE, sizeof(GridRow));
     g_array_append_vals(chart->table, &(GridRow){ .cells = { "", "median", "p99", all_reached ? NULL : "reached" } },
                         1);
@@ -190,27 +198,33 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Quantity *
 {
     guint runs = chart->samples->replications;
     bool reach = chart->ask->form == LOOK_CDF && quantity->of_expected;
-    g_autofree char *what = reach ? g_strdup("nodes reached")
-                                  : g_strdup_printf("distribution of the %s", quantity->label);
+    g_autofree char *what =
+        reach ? g_strdup("nodes reached") : g_strdup_printf("distribution of the %s", quantity->label);
     view_describe(sheet, what, reach ? chart->x.noun : NULL, chart->roles, reach ? "delivery_ratio" : NULL);
     spread_explain(sheet, chart->samples, quantity);
-    if (!reach && quantity->per == PER_DELIVERY) view_caveat(sheet, chart->samples, quantity->like, false);
-    if (chart->bands) plot_sheet_explain(sheet, "Marks: the medians.");
-    if (runs < 2) g_string_assign(sheet->statistics, "One run.");
-    else g_string_printf(sheet->statistics, "%s all %u runs together%s%s.", chart->table ? "Curves:" : "The values of",
-                         runs, chart->table ? "; numbers: means of the runs" : "",
-                         chart->bands ? "; bands: 95\u00a0% confidence intervals" : "");
+    if (!reach && quantity->per == PER_DELIVERY)
+        view_caveat(sheet, chart->samples, quantity->like, false);
+    if (chart->bands)
+        plot_sheet_explain(sheet, "Marks: the medians.");
+    if (runs < 2)
+        g_string_assign(sheet->statistics, "One run.");
+    else
+        g_string_printf(sheet->statistics, "%s all %u runs together%s%s.", chart->table ? "Curves:" : "The values of",
+                        runs, chart->table ? "; numbers: means of the runs" : "",
+                        chart->bands ? "; bands: 95\u00a0% confidence intervals" : "");
 }
 
 static void fit_shares(PlotCurves *chart, PlotSheet *sheet)
 {
     Extent shares = curves_extent(chart, EXTENT_MEANS, 1);
     PlotAxis *y = &chart->y;
-    if (y->wish.scale == AXIS_LOG) shares.least = shares.least_positive;
+    if (y->wish.scale == AXIS_LOG)
+        shares.least = shares.least_positive;
     y->is_share = chart->kind != CURVES_HISTOGRAM;
     if (chart->ask->form != LOOK_CCDF || y->wish.scale == AXIS_LINEAR)
         axis_fit(y, &shares, false, sheet, chart->samples);
-    else axis_span(y, pow(10, floor(log10(fmin(shares.least, 10)))), 100, true, &shares, sheet, chart->samples);
+    else
+        axis_span(y, pow(10, floor(log10(fmin(shares.least, 10)))), 100, true, &shares, sheet, chart->samples);
     y->is_share = true;
     marks_add(chart->guides, chart->samples, chart->ask, "", y, false);
 }
@@ -219,14 +233,18 @@ PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
 {
     bool bins = ask->form == LOOK_HISTOGRAM, cumulative = ask->form == LOOK_CDF;
     Quantity quantity = spread_quantity(samples, ask->x);
-    g_auto(PlotCurves) chart = { .kind = bins ? CURVES_HISTOGRAM : CURVES_SPREAD, .y = share_axis(ask, &quantity),
+    g_auto(PlotCurves) chart = { .kind = bins ? CURVES_HISTOGRAM : CURVES_SPREAD,
+                                 .y = share_axis(ask, &quantity),
                                  .numbers = cumulative ? "\tmedian\tp99\treached\tin words" : NULL };
     RoleRules rules = { .most_parts = bins ? 2 * PLOT_MOST_PANELS : 0, .most_settings = MOST_SETTINGS };
-    g_autoptr(GPtrArray) spreads = curves_begin(&chart, samples, ask, rules)
-                                   ? spreads_read(samples, chart.roles, &quantity) : NULL;
-    if (!spreads) return NULL;
-    for (guint i = 0; i < spreads->len; i++) curves_of(&chart, plot_cell(chart.roles, i));
-    if (chart.roles->has_sets) view_name_whole(&chart.y, "the set");
+    g_autoptr(GPtrArray) spreads =
+        curves_begin(&chart, samples, ask, rules) ? spreads_read(samples, chart.roles, &quantity) : NULL;
+    if (!spreads)
+        return NULL;
+    for (guint i = 0; i < spreads->len; i++)
+        curves_of(&chart, plot_cell(chart.roles, i));
+    if (chart.roles->has_sets)
+        view_name_whole(&chart.y, "the set");
     chart.bands = cumulative && chart.roles->has_sets && chart.roles->names->len <= MOST_IN_TABLE;
     PlotSheet *sheet = curves_sheet(&chart);
     set_x(&chart, sheet, &quantity, spreads);
@@ -235,15 +253,22 @@ PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < chart.curves->len && end > start; i++) {
         const Spread *spread = spreads->pdata[i];
         PlotCurve *curve = chart.curves->pdata[i];
-        if (!(spread->all.expected > 0)) add_point(curve, end, NAN);
-        else if (bins) add_bins(curve, &spread->all, first_bin, end, chart.x.scale.whole);
-        else if (!cumulative) add_tail(curve, &spread->all, start);
-        else add_cumulative(curve, &spread->all, start, end, chart.bands);
-        if (chart.bands) add_band(curve, spread->runs);
+        if (!(spread->all.expected > 0))
+            add_point(curve, end, NAN);
+        else if (bins)
+            add_bins(curve, &spread->all, first_bin, end, chart.x.scale.whole);
+        else if (!cumulative)
+            add_tail(curve, &spread->all, start);
+        else
+            add_cumulative(curve, &spread->all, start, end, chart.bands);
+        if (chart.bands)
+            add_band(curve, spread->runs);
     }
-    if (cumulative) add_numbers(&chart, &quantity, spreads);
+    if (cumulative)
+        add_numbers(&chart, &quantity, spreads);
     fit_shares(&chart, sheet);
     describe(&chart, sheet, &quantity);
-    if (!curves_finish(&chart, sheet) && chart.table) tell_table(&chart, sheet);
+    if (!curves_finish(&chart, sheet) && chart.table)
+        tell_table(&chart, sheet);
     return sheet;
 }

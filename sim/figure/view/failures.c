@@ -5,20 +5,26 @@
 
 #include "figure/view/curves.h"
 
-enum { MOST_BEGINNINGS = 12 };          /* failures that begin at more times, such as churn, are one span */
+enum { MOST_BEGINNINGS = 12 }; /* failures that begin at more times, such as churn, are one span */
 
 /* Labels for failures, such as "200 nodes crash".  Other failures are labelled with the name of their kind. */
-static const struct { const char *kind, *one, *many; } words[] = {
-    { "down", "a node crashes", "nodes crash" }, { "leave", "a node leaves", "nodes leave" },
-    { "cut", "a link is cut", "links cut" },     { "part", "network partitioned", NULL },
+static const struct {
+    const char *kind, *one, *many;
+} words[] = {
+    { "down", "a node crashes", "nodes crash" },
+    { "leave", "a node leaves", "nodes leave" },
+    { "cut", "a link is cut", "links cut" },
+    { "part", "network partitioned", NULL },
 };
 
 /* `count` is 0 if it differs between the curves or their runs. */
 static char *words_of(const char *kind, int count)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
-        if (strcmp(words[i].kind, kind) != 0) continue;
-        if (!count && words[i].many) return g_strdup(words[i].many);
+        if (strcmp(words[i].kind, kind) != 0)
+            continue;
+        if (!count && words[i].many)
+            return g_strdup(words[i].many);
         return count == 1 || !words[i].many ? g_strdup(words[i].one) : g_strdup_printf("%d %s", count, words[i].many);
     }
     return NULL;
@@ -36,7 +42,11 @@ static const char spans[] =
     "FROM event WHERE run = ? AND kind <> 'absent' GROUP BY failure ORDER BY 1";
 
 /* `kind` is "" if failures begin at many times.  `until` is infinite if they go on to the end. */
-typedef struct { double from, until; const char *kind, *section; int count; } Span;
+typedef struct {
+    double from, until;
+    const char *kind, *section;
+    int count;
+} Span;
 
 /* True if events of this kind hit more nodes or links in some runs of the cell than in others. */
 static bool count_varies(Samples *samples, const PlotCell *cell, const char *kind)
@@ -73,14 +83,17 @@ static GArray *spans_of(const PlotCurves *chart, const PlotCell *cell, double la
         if (sqlite3_column_int(row, 5) > MOST_BEGINNINGS)
             span = (Span){ time_of(chart, &span, "at", from), time_of(chart, &span, "until", INFINITY), "",
                            span.section, 0 };
-        if (span.from >= 0 && span.from <= last) g_array_append_val(found, span);
+        if (span.from >= 0 && span.from <= last)
+            g_array_append_val(found, span);
     }
     const char *kind = NULL;
     bool varies = false;
     for (guint i = 0; i < found->len; i++) {
         Span *span = &g_array_index(found, Span, i);
-        if (*span->kind && span->kind != kind) varies = count_varies(samples, cell, kind = span->kind);
-        if (varies) span->count = 0;
+        if (*span->kind && span->kind != kind)
+            varies = count_varies(samples, cell, kind = span->kind);
+        if (varies)
+            span->count = 0;
     }
     return found;
 }
@@ -101,7 +114,8 @@ GArray *curves_failure_times(const PlotCurves *chart)
 static char *name_of(const PlotCurves *chart, const Span *span)
 {
     char *name = words_of(span->kind, span->count);
-    if (!name) name = plot_failure_name(chart->samples, chart->ask, span->section);
+    if (!name)
+        name = plot_failure_name(chart->samples, chart->ask, span->section);
     return name ? name : g_strdelimit(g_strdup(*span->kind ? span->kind : "failures"), "-_", ' ');
 }
 
@@ -111,8 +125,10 @@ static void add_span(PlotCurves *chart, PlotSheet *sheet, const Span *span)
     double f = chart->x.scale.factor;
     GridFailure failure = { span->from * f, span->until * f, g_intern_string(text) };
     bool goes_on = failure.until > chart->x.high;
-    if (failure.until < chart->x.low) plot_sheet_explain(sheet, "Before the time shown, at %s: %s.", when, text);
-    if (failure.from > chart->x.high || failure.until < chart->x.low) return;
+    if (failure.until < chart->x.low)
+        plot_sheet_explain(sheet, "Before the time shown, at %s: %s.", when, text);
+    if (failure.from > chart->x.high || failure.until < chart->x.low)
+        return;
     if (!*span->kind && goes_on && axis_share(&chart->x, failure.from) < 0.03) {
         plot_sheet_explain(sheet, "During the whole time: %s.", text);
         return;
@@ -124,7 +140,8 @@ static void add_span(PlotCurves *chart, PlotSheet *sheet, const Span *span)
     failure.from = fmax(failure.from, chart->x.low);
     failure.until = fmin(failure.until, chart->x.high);
     g_array_append_val(chart->failures, failure);
-    if (chart->ask->above) return;                      /* those of the first part are drawn in all parts */
+    if (chart->ask->above)
+        return; /* those of the first part are drawn in all parts */
     plot_sheet_number(sheet, "ends", !goes_on);
     plot_sheet_number(sheet, "from", failure.from);
     plot_sheet_number(sheet, "until", failure.until);
@@ -141,13 +158,16 @@ void curves_add_failures(PlotCurves *chart, PlotSheet *sheet, double last)
         for (guint i = 0; shown && i < MIN(own->len, shown->len); i++) {
             Span *a = &g_array_index(shown, Span, i), *b = &g_array_index(own, Span, i);
             differ = differ || a->from != b->from || a->until != b->until || a->kind != b->kind;
-            if (a->count != b->count) a->count = 0;
+            if (a->count != b->count)
+                a->count = 0;
         }
-        if (shown && shown->len) continue;
+        if (shown && shown->len)
+            continue;
         g_clear_pointer(&shown, g_array_unref);
         shown = g_steal_pointer(&own);
     }
-    for (guint i = 0; shown && i < shown->len; i++) add_span(chart, sheet, &g_array_index(shown, Span, i));
+    for (guint i = 0; shown && i < shown->len; i++)
+        add_span(chart, sheet, &g_array_index(shown, Span, i));
     if (chart->failures->len)
         plot_sheet_explain(sheet, "Red: the failures of one run%s.",
                            differ ? "; they are not the same for all curves" : "");

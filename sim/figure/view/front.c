@@ -6,16 +6,16 @@
 
 #include "figure/view/view.h"
 
-#define ENOUGH 0.99             /* a variant that reaches a smaller share of the nodes is hollow */
-#define OUTLIER 5.0             /* the greatest value lies beyond the axis if it is so many times the next one */
-#define WIDE 8.0                /* an axis is logarithmic if its values differ by more than this factor */
-#define EQUAL 1e-9              /* relative difference of values that count as equal */
-#define HEIGHT 52.0             /* of the panel, mm */
+#define ENOUGH 0.99 /* a variant that reaches a smaller share of the nodes is hollow */
+#define OUTLIER 5.0 /* the greatest value lies beyond the axis if it is so many times the next one */
+#define WIDE 8.0    /* an axis is logarithmic if its values differ by more than this factor */
+#define EQUAL 1e-9  /* relative difference of values that count as equal */
+#define HEIGHT 52.0 /* of the panel, mm */
 
 typedef struct {
     const char *name;
-    Estimate x, y;              /* in the units of the database */
-    bool hollow;                /* it fails in another way, and is on the front only if all are hollow */
+    Estimate x, y; /* in the units of the database */
+    bool hollow;   /* it fails in another way, and is on the front only if all are hollow */
     bool winner;
 } FrontPoint;
 
@@ -23,15 +23,18 @@ typedef struct {
     Samples *samples;
     const PlotAsk *ask;
     PlotSheet *sheet;
-    GArray *points;             /* array of FrontPoint with both values, the best x first */
-    double sign[2];             /* for x and y: 1 if lower values are better, else -1 */
+    GArray *points; /* array of FrontPoint with both values, the best x first */
+    double sign[2]; /* for x and y: 1 if lower values are better, else -1 */
     bool all_hollow;
     PlotAxis x, y;
-    GArray *guides;             /* array of FrameGuide */
-    GArray *drawn;              /* array of GridPoint */
+    GArray *guides; /* array of FrameGuide */
+    GArray *drawn;  /* array of GridPoint */
 } Front;
 
-static const FrontPoint *point_at(const Front *front, guint i) { return &g_array_index(front->points, FrontPoint, i); }
+static const FrontPoint *point_at(const Front *front, guint i)
+{
+    return &g_array_index(front->points, FrontPoint, i);
+}
 
 static double sign_of(const char *metric)
 {
@@ -50,7 +53,10 @@ static int by_x(gconstpointer a, gconstpointer b, gpointer sign)
     return compare(((const FrontPoint *)a)->x.value, ((const FrontPoint *)b)->x.value, *(double *)sign);
 }
 
-static bool competes(const Front *front, const FrontPoint *point) { return !point->hollow || front->all_hollow; }
+static bool competes(const Front *front, const FrontPoint *point)
+{
+    return !point->hollow || front->all_hollow;
+}
 
 static bool is_on_front(const Front *front, const FrontPoint *point)
 {
@@ -58,7 +64,8 @@ static bool is_on_front(const Front *front, const FrontPoint *point)
         const FrontPoint *other = point_at(front, i);
         int x = compare(other->x.value, point->x.value, front->sign[0]);
         int y = compare(other->y.value, point->y.value, front->sign[1]);
-        if (competes(front, other) && x <= 0 && y <= 0 && x + y < 0) return false;
+        if (competes(front, other) && x <= 0 && y <= 0 && x + y < 0)
+            return false;
     }
     return competes(front, point);
 }
@@ -72,7 +79,8 @@ static double ceiling_of(const Front *front)
     for (guint i = 0; i < front->points->len; i++) {
         double value = point_at(front, i)->y.value;
         next = fmax(next, fmin(value, most));
-        if (value > most) most = value, greatest = point_at(front, i);
+        if (value > most)
+            most = value, greatest = point_at(front, i);
     }
     bool cut = front->points->len >= LEAST_POINTS && next > 0 && most > OUTLIER * next && !is_on_front(front, greatest);
     return cut && !front->ask->y_axis.range_key ? next : INFINITY;
@@ -84,15 +92,17 @@ static void fit_axis(Front *front, bool vertical, double ceiling)
     const char *metric = vertical ? ask->y : ask->x;
     PlotAxis *axis = vertical ? &front->y : &front->x;
     Extent means = EXTENT_EMPTY, all = EXTENT_EMPTY;
-    for (int pass = 0; pass < 2; pass++) {              /* the first finds the unit */
+    for (int pass = 0; pass < 2; pass++) { /* the first finds the unit */
         double f = pass ? axis->scale.factor : 1;
         means = all = EXTENT_EMPTY;
         for (guint i = 0; i < front->points->len; i++) {
             const Estimate *mean = vertical ? &point_at(front, i)->y : &point_at(front, i)->x;
-            if (mean->value > ceiling) continue;
+            if (mean->value > ceiling)
+                continue;
             extent_add(&means, f * mean->value);
             extent_add(&all, f * mean->value);
-            if (!(mean->value > 0) || isnan(mean->low)) continue;
+            if (!(mean->value > 0) || isnan(mean->low))
+                continue;
             extent_add(&all, f * fmax(mean->low, mean->value / 2));
             extent_add(&all, f * fmin(mean->high, mean->value * 2));
         }
@@ -100,16 +110,20 @@ static void fit_axis(Front *front, bool vertical, double ceiling)
             *axis = view_metric_axis(front->samples, ask, metric, means.most, vertical ? &ask->y_axis : &ask->x_axis);
     }
     marks_add(front->guides, front->samples, ask, metric, axis, !vertical);
-    if (!axis->wish.range_key) marks_extend(front->guides, axis, !vertical, &all);
+    if (!axis->wish.range_key)
+        marks_extend(front->guides, axis, !vertical, &all);
     bool wide = all.least > 0 && all.most > (vertical ? WIDE : 3 * WIDE) * all.least && !axis->is_share;
     bool log = axis->wish.scale == AXIS_AUTO ? wide : axis->wish.scale == AXIS_LOG;
     double room = isfinite(ceiling) ? 1.45 : log ? 1.25 : 1.08;
-    if (axis->is_share && !log) axis_fit_marks(axis, &means, &all, false, front->sheet, front->samples);
-    else axis_span(axis, log ? all.least_positive / 1.3 : fmin(1.08 * all.least, 0), room * all.most, log, &all,
-                   front->sheet, front->samples);
-    if (!axis->log || axis->wish.label) return;
-    g_autofree char *title = g_strdup_printf("%s (%s%slogarithmic)", axis->noun, axis->scale.unit,
-                                             *axis->scale.unit ? ", " : "");
+    if (axis->is_share && !log)
+        axis_fit_marks(axis, &means, &all, false, front->sheet, front->samples);
+    else
+        axis_span(axis, log ? all.least_positive / 1.3 : fmin(1.08 * all.least, 0), room * all.most, log, &all,
+                  front->sheet, front->samples);
+    if (!axis->log || axis->wish.label)
+        return;
+    g_autofree char *title =
+        g_strdup_printf("%s (%s%slogarithmic)", axis->noun, axis->scale.unit, *axis->scale.unit ? ", " : "");
     axis->title = g_intern_string(title);
 }
 
@@ -133,27 +147,35 @@ static void write_point(Front *front, const FrontPoint *point, int look, double 
     bool best = is_on_front(front, point), beyond = point->y.value > ceiling;
     ends_of(&front->x, &point->x, across);
     ends_of(&front->y, &point->y, up);
-    if (beyond) up[0] = up[1] = y;
+    if (beyond)
+        up[0] = up[1] = y;
     double shown = beyond ? front->y.high : y, x_share = axis_share(&front->x, x),
            y_share = axis_share(&front->y, shown);
-    if (!(x_share >= 0 && x_share <= 1 + EQUAL && y_share >= 0 && y_share <= 1 + EQUAL)) return;
+    if (!(x_share >= 0 && x_share <= 1 + EQUAL && y_share >= 0 && y_share <= 1 + EQUAL))
+        return;
     plot_sheet_row(front->sheet, "snnnnnnnn", point->name, x, y, up[0], up[1], across[0], across[1], (double)best,
                    (double)point->hollow);
     g_autofree char *value = measure_value(front->ask->y, point->y.value);
     g_autofree char *name = beyond ? g_strconcat(point->name, ": ", value, " ↑", NULL) : g_strdup(point->name);
-    if (beyond) plot_sheet_explain(front->sheet, "The mark of %s lies beyond the axis.", point->name);
-    else add_line(front, x, up[0], x, up[1]);
+    if (beyond)
+        plot_sheet_explain(front->sheet, "The mark of %s lies beyond the axis.", point->name);
+    else
+        add_line(front, x, up[0], x, up[1]);
     add_line(front, across[0], shown, across[1], shown);
-    if (point->winner) plot_front_tell_winner(front->sheet, point->name);
-    GridPoint mark = { x, shown, g_intern_string(name), .block = 1, .ring = point->winner,
-                       .colour = best ? look : FRAME_SOFT };
+    if (point->winner)
+        plot_front_tell_winner(front->sheet, point->name);
+    GridPoint mark = {
+        x, shown, g_intern_string(name), .block = 1, .ring = point->winner, .colour = best ? look : FRAME_SOFT
+    };
     g_array_append_val(front->drawn, mark);
 }
 
 static void add_corner(Front *front, GridPoint *last, double x, double y)
 {
-    GridPoint corner = { .x = CLAMP(x, front->x.low, front->x.high), .y = CLAMP(y, front->y.low, front->y.high),
-                         .block = 1, .joined = last->block };
+    GridPoint corner = { .x = CLAMP(x, front->x.low, front->x.high),
+                         .y = CLAMP(y, front->y.low, front->y.high),
+                         .block = 1,
+                         .joined = last->block };
     plot_sheet_row(front->sheet, "snn", "-", corner.x, corner.y);
     g_array_append_val(front->drawn, corner);
     *last = corner;
@@ -165,7 +187,8 @@ static void write_stairs(Front *front)
     GridPoint last = { .y = front->sign[1] * INFINITY };
     for (guint i = 0; i < front->points->len; i++) {
         const FrontPoint *point = point_at(front, i);
-        if (!is_on_front(front, point)) continue;
+        if (!is_on_front(front, point))
+            continue;
         add_corner(front, &last, point->x.value * front->x.scale.factor, last.y);
         add_corner(front, &last, last.x, point->y.value * front->y.scale.factor);
     }
@@ -179,9 +202,9 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     Paint paint = paint_of(0);
     fit_axis(front, true, ceiling);
     fit_axis(front, false, INFINITY);
-    g_autofree char *first = g_strdup_printf("%c%s against %s%s%s. Blue: no other is better in both.%s",
-                                             g_ascii_toupper(*front->y.noun), front->y.noun + 1, front->x.noun,
-                                             *where ? "; " : "", where, sheet->key->len ? " " : "");
+    g_autofree char *first =
+        g_strdup_printf("%c%s against %s%s%s. Blue: no other is better in both.%s", g_ascii_toupper(*front->y.noun),
+                        front->y.noun + 1, front->x.noun, *where ? "; " : "", where, sheet->key->len ? " " : "");
     g_string_prepend(sheet->key, first);
     int look = frame_look(sheet, &paint, 0);
     bool hollow = false;
@@ -192,17 +215,27 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     }
     frame_block(sheet, look, false);
     write_stairs(front);
-    if (hollow) plot_sheet_explain(sheet, "Hollow: %s.", hollow_means);
-    if (hollow) plot_sheet_remark(sheet, "Hollow: %s.", hollow_means);
+    if (hollow)
+        plot_sheet_explain(sheet, "Hollow: %s.", hollow_means);
+    if (hollow)
+        plot_sheet_remark(sheet, "Hollow: %s.", hollow_means);
     marks_finish(front->guides, front->ask, &front->x, &front->y, sheet);
     view_statistics(sheet, front->samples, front->ask->y, "lines");
     g_autoptr(GArray) panels = g_array_new(FALSE, FALSE, sizeof(GridPanel));
     g_autoptr(GArray) names = g_array_new(FALSE, FALSE, sizeof(FrameName));
     g_array_append_vals(panels, &(GridPanel){ "", FRAME_INK, 1, 2 }, 1);
-    Grid grid = { .x = &front->x, .y = &front->y, .where = where, .panels = panels, .names = names,
-                  .guides = front->guides, .points = front->drawn, .named_points = true, .height = HEIGHT };
+    Grid grid = { .x = &front->x,
+                  .y = &front->y,
+                  .where = where,
+                  .panels = panels,
+                  .names = names,
+                  .guides = front->guides,
+                  .points = front->drawn,
+                  .named_points = true,
+                  .height = HEIGHT };
     *named = grid_place(sheet, &grid);
-    if (!*named) plot_sheet_note(sheet, "Only some points have room for their name.");
+    if (!*named)
+        plot_sheet_note(sheet, "Only some points have room for their name.");
     return sheet;
 }
 
@@ -212,19 +245,27 @@ static PlotSheet *front_of(Samples *samples, const PlotAsk *ask, const FrontPoin
     g_autoptr(GArray) known = g_array_new(FALSE, FALSE, sizeof(FrontPoint)), guides = marks_new();
     g_autoptr(GArray) drawn = g_array_new(FALSE, FALSE, sizeof(GridPoint));
     g_autoptr(GString) missing = g_string_new("");
-    Front front = { samples, ask, .points = known, .sign = { sign_of(ask->x), sign_of(ask->y) }, .all_hollow = true,
-                    .guides = guides, .drawn = drawn };
+    Front front = { samples,
+                    ask,
+                    .points = known,
+                    .sign = { sign_of(ask->x), sign_of(ask->y) },
+                    .all_hollow = true,
+                    .guides = guides,
+                    .drawn = drawn };
     for (const FrontPoint *point = points; point < points + count; point++) {
         bool has_values = isfinite(point->x.value) && isfinite(point->y.value);
-        if (has_values) g_array_append_vals(known, point, 1), front.all_hollow &= point->hollow;
-        else g_string_append_printf(missing, "%s%s", missing->len ? ", " : "", point->name);
+        if (has_values)
+            g_array_append_vals(known, point, 1), front.all_hollow &= point->hollow;
+        else
+            g_string_append_printf(missing, "%s%s", missing->len ? ", " : "", point->name);
     }
     if (!known->len)
         return query_fail(samples, SIM_ERROR_RESULT, "no run has values of both '%s' and '%s'", ask->x, ask->y), NULL;
     g_array_sort_with_data(known, by_x, front.sign);
     front.sheet = plot_sheet_new("front.gp", view_width(ask, false), ask->height,
                                  "name\tx\ty\tlow\thigh\tlow x\thigh x\ton the front\thollow");
-    if (missing->len) plot_sheet_note(front.sheet, "Without a value: %s.", missing->str);
+    if (missing->len)
+        plot_sheet_note(front.sheet, "Without a value: %s.", missing->str);
     return draw(&front, where, hollow_means, named);
 }
 
@@ -232,7 +273,8 @@ const PlotCell *plot_front_winner(Samples *samples, const PlotRoles *roles)
 {
     g_autofree char *name = database_meta(samples->db, FRONT_WINNER);
     for (guint i = 0; name && i < roles->cells->len; i++)
-        if (strcmp(samples_variant(samples, plot_cell(roles, i)->variant), name) == 0) return plot_cell(roles, i);
+        if (strcmp(samples_variant(samples, plot_cell(roles, i)->variant), name) == 0)
+            return plot_cell(roles, i);
     return NULL;
 }
 
@@ -257,14 +299,14 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
         double reached = samples_named(samples, cell->variant, cell->point, "delivery_ratio").value;
-        points[i] = (FrontPoint){ roles->names->pdata[cell->curve],
-                                  samples_named(samples, cell->variant, cell->point, ask->x),
-                                  plot_cell_mean(samples, roles, cell), !shows_reach && reached < ENOUGH,
-                                  cell == winner };
+        points[i] =
+            (FrontPoint){ roles->names->pdata[cell->curve], samples_named(samples, cell->variant, cell->point, ask->x),
+                          plot_cell_mean(samples, roles, cell), !shows_reach && reached < ENOUGH, cell == winner };
     }
     g_autofree char *heading = plot_roles_heading(roles);
-    PlotSheet *sheet = front_of(samples, ask, points, roles->cells->len, heading,
-                                "reaches less than 99\u00a0% of the nodes", named);
-    if (sheet) plot_roles_tell(roles, sheet);
+    PlotSheet *sheet =
+        front_of(samples, ask, points, roles->cells->len, heading, "reaches less than 99\u00a0% of the nodes", named);
+    if (sheet)
+        plot_roles_tell(roles, sheet);
     return sheet;
 }

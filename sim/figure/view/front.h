@@ -3,7 +3,7 @@
 #pragma once
 #include "figure/plot_roles.h"
 
-#define FRONT_WINNER "winner"   /* the key of the table `meta` with the name of the variant that `choose` has chosen */
+#define FRONT_WINNER "winner" /* the key of the table `meta` with the name of the variant that `choose` has chosen */
 
 /* Returns the cell of that variant, which gets a ring; NULL if there is none. */
 const PlotCell *plot_front_winner(Samples *samples, const PlotRoles *roles);

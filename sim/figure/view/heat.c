@@ -5,25 +5,28 @@
 #include "figure/font.h"
 #include "figure/view/view.h"
 
-#define GAP 4.0                 /* distance between panels, mm */
-#define WIDE 0.05               /* a confidence interval that reaches further from a share gets a star */
-#define HIGHEST 150.0           /* greatest height of a panel, mm */
+#define GAP 4.0       /* distance between panels, mm */
+#define WIDE 0.05     /* a confidence interval that reaches further from a share gets a star */
+#define HIGHEST 150.0 /* greatest height of a panel, mm */
 
 /* Shares get classes, so that 90, 99 and 99.9 % differ. */
 static const double class_starts[] = { 0, 50, 90, 99, 99.9 };
-static const FrameSwatch classes[] = { { "below 50", 0xeef2f9 }, { "from 50", 0xc3d3ec }, { "from 90", 0x84a7d9 },
-                                       { "from 99", 0x3768b3 }, { "from 99.9", 0x1a3a70 } };
+static const FrameSwatch classes[] = { { "below 50", 0xeef2f9 },
+                                       { "from 50", 0xc3d3ec },
+                                       { "from 90", 0x84a7d9 },
+                                       { "from 99", 0x3768b3 },
+                                       { "from 99.9", 0x1a3a70 } };
 
 typedef struct {
     Samples *samples;
     PlotRoles *roles;
     const SweepKey *x, *y;
-    bool classes;               /* shares have one of a few colours */
-    bool stars;                 /* some cells have a wide confidence interval */
-    PlotAxis value;             /* the colours */
-    int places;                 /* decimal places of all cells */
-    double text;                /* width of the widest text in a cell or below it, mm */
-    guint x_stride, y_stride;   /* texts stand only in every so many columns and rows */
+    bool classes;             /* shares have one of a few colours */
+    bool stars;               /* some cells have a wide confidence interval */
+    PlotAxis value;           /* the colours */
+    int places;               /* decimal places of all cells */
+    double text;              /* width of the widest text in a cell or below it, mm */
+    guint x_stride, y_stride; /* texts stand only in every so many columns and rows */
 } Heat;
 
 static double mean_of(const Heat *heat, const PlotCell *cell)
@@ -34,7 +37,8 @@ static double mean_of(const Heat *heat, const PlotCell *cell)
 static guint class_of(double share)
 {
     guint class = 0;
-    while (class + 1 < G_N_ELEMENTS(classes) && share >= class_starts[class + 1] - 1e-9) class++;
+    while (class + 1 < G_N_ELEMENTS(classes) && share >= class_starts[class + 1] - 1e-9)
+        class ++;
     return class;
 }
 
@@ -82,16 +86,19 @@ static void write_cells(PlotSheet *sheet, const Heat *heat, const FrameBox *box,
     int look = 0;
     for (guint i = 0; i < heat->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(heat->roles, i);
-        if (cell->panel != panel) continue;
+        if (cell->panel != panel)
+            continue;
         Paint paint = paint_of_variant(heat->samples, cell->variant);
-        if (!look) frame_block(sheet, look = frame_look(sheet, &paint, 0), false);
+        if (!look)
+            frame_block(sheet, look = frame_look(sheet, &paint, 0), false);
         guint x = heat->x->places[cell->point], y = heat->y->places[cell->point];
         double mean = mean_of(heat, cell), shown = mean * heat->value.scale.factor;
         g_autofree char *text = text_of(heat, cell);
         if (!isnan(mean))
             plot_sheet_row(sheet, "nnnsss", x + 1.0, y + 1.0, shown, text, heat->x->values[x].mark,
                            heat->y->values[y].mark);
-        if (x % heat->x_stride || y % heat->y_stride) continue;
+        if (x % heat->x_stride || y % heat->y_stride)
+            continue;
         bool dark = heat->classes ? class_of(shown) > 2 : axis_share(&heat->value, shown) > 0.55;
         frame_word(sheet, box->left + box->width * (x + 0.5) / heat->x->count,
                    box->top + box->height * (1 - (y + 0.5) / heat->y->count), FRAME_CENTER,
@@ -116,7 +123,8 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
     guint across = grid_across(panels, room / (needed + GAP)), down = (panels + across - 1) / across;
     FrameBox box = { .width = room / across - GAP };
     heat->x_stride = (guint)fmax(ceil((heat->text + 0.8) * heat->x->count / box.width - 1e-6), 1);
-    for (guint i = 0; i < panels; i++) over = fmax(over, frame_height(roles->titles->pdata[i], box.width) + 1.8);
+    for (guint i = 0; i < panels; i++)
+        over = fmax(over, frame_height(roles->titles->pdata[i], box.width) + 1.8);
     const char *x_label = ask->x_axis.label ? ask->x_axis.label : heat->x->label;
     double top = frame_head(sheet, heat->value.title, roles->where);
     if (heat->classes)
@@ -125,7 +133,8 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
     double usual = fmax(7.0 * heat->y->count, frame_width(y_label) / down - 2 * FRAME_TICKS);
     box.height = frame_share_height(sheet, rest, down, fmin(usual, HIGHEST), 8);
     heat->y_stride = (guint)fmax(ceil(FRAME_LINE * heat->y->count / box.height - 1e-6), 1);
-    if (heat->x_stride * heat->y_stride > 1) plot_sheet_explain(sheet, "Only some cells have room for their number.");
+    if (heat->x_stride * heat->y_stride > 1)
+        plot_sheet_explain(sheet, "Only some cells have room for their number.");
     for (guint i = 0; i < panels; i++) {
         guint row = i / across;
         box.left = left + i % across * (box.width + GAP);
@@ -133,7 +142,8 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
         write_cells(sheet, heat, &box, i);
         write_ticks(sheet, heat, &box, i % across == 0);
     }
-    if (sheet->block_empty) g_string_append(sheet->data, "NaN\n");
+    if (sheet->block_empty)
+        g_string_append(sheet->data, "NaN\n");
     sheet->block_empty = false;
     double height = down * (over + box.height + FRAME_TICKS) - over - FRAME_TICKS;
     g_autofree char *upright = font_shorten(y_label, height + 2 * FRAME_TICKS + 2, PLOT_FONT, false);
@@ -156,8 +166,10 @@ static void fit_values(Heat *heat, const PlotAsk *ask, PlotSheet *sheet)
     *value = view_axis(heat->samples, ask, roles, raw.most, &wish);
     double f = value->scale.factor;
     Extent shown = { raw.least * f, raw.most * f, raw.least_positive * f };
-    if (value->is_share) axis_fit_marks(value, &shown, &shown, false, NULL, heat->samples);
-    else axis_span(value, shown.least, shown.most, false, &shown, NULL, heat->samples);
+    if (value->is_share)
+        axis_fit_marks(value, &shown, &shown, false, NULL, heat->samples);
+    else
+        axis_span(value, shown.least, shown.most, false, &shown, NULL, heat->samples);
     const MetricName *known = measure_find(ask->y);
     heat->classes = value->is_share && known && known->better == BETTER_HIGHER && !wish.range_key && !ask->stacked &&
                     class_of(shown.most) > MAX(class_of(shown.least), 1);
@@ -179,15 +191,22 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     guint a = (guint)sweep_find(samples, keys[0]), b = (guint)sweep_find(samples, keys[1]);
     /* Show the key with more values on the x axis, because this axis is longer; labels keep the order of `x`. */
     bool swap = sweep_key(samples, a)->count < sweep_key(samples, b)->count && !ask->x_axis.label && !ask->y_axis.label;
-    RoleRules rules = { .x = { swap ? b : a, swap ? a : b }, .x_count = 2, .all = true, .no_curves = true,
-                        .of_metrics = true, .most_curves = 1, .most_panels = PLOT_MOST_PANELS,
+    RoleRules rules = { .x = { swap ? b : a, swap ? a : b },
+                        .x_count = 2,
+                        .all = true,
+                        .no_curves = true,
+                        .of_metrics = true,
+                        .most_curves = 1,
+                        .most_panels = PLOT_MOST_PANELS,
                         .most_parts = PLOT_MOST_PANELS };
     g_autoptr(PlotRoles) roles = view_has_metrics(samples, ask) ? plot_roles(samples, ask, &rules) : NULL;
-    if (!roles) return NULL;
-    Heat heat = { .samples = samples, .roles = roles, .x = sweep_key(samples, rules.x[0]),
-                  .y = sweep_key(samples, rules.x[1]) };
-    PlotSheet *sheet = view_sheet(ask, plot_sheet_new("heat.gp", view_width(ask, false), ask->height,
-                                                      "x\ty\tvalue\twords\tkey of x\tkey of y"));
+    if (!roles)
+        return NULL;
+    Heat heat = {
+        .samples = samples, .roles = roles, .x = sweep_key(samples, rules.x[0]), .y = sweep_key(samples, rules.x[1])
+    };
+    PlotSheet *sheet = view_sheet(
+        ask, plot_sheet_new("heat.gp", view_width(ask, false), ask->height, "x\ty\tvalue\twords\tkey of x\tkey of y"));
     fit_values(&heat, ask, sheet);
     heat.text = widest_tick(heat.x);
     for (guint i = 0; i < roles->cells->len; i++) {

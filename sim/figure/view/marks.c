@@ -4,10 +4,10 @@
 
 #include "figure/view/view.h"
 
-#define GROWTH 1.5              /* an axis grows by at most this factor to show a line that nobody has asked for */
-#define GROWTH_TO_CUT 5.0       /* the same, if the values beyond the line are left out */
+#define GROWTH 1.5        /* an axis grows by at most this factor to show a line that nobody has asked for */
+#define GROWTH_TO_CUT 5.0 /* the same, if the values beyond the line are left out */
 
-enum { MOST_GOALS = 2 };        /* more expectations on a metric are checks of its values, not goals */
+enum { MOST_GOALS = 2 }; /* more expectations on a metric are checks of its values, not goals */
 
 typedef struct {
     GArray *guides;
@@ -17,9 +17,15 @@ typedef struct {
     bool vertical;
 } Marking;
 
-static FrameGuide *guide_at(const GArray *guides, guint i) { return &g_array_index(guides, FrameGuide, i); }
+static FrameGuide *guide_at(const GArray *guides, guint i)
+{
+    return &g_array_index(guides, FrameGuide, i);
+}
 
-GArray *marks_new(void) { return g_array_new(FALSE, FALSE, sizeof(FrameGuide)); }
+GArray *marks_new(void)
+{
+    return g_array_new(FALSE, FALSE, sizeof(FrameGuide));
+}
 
 static GArray *written_marks(const PlotAsk *ask, bool *automatic)
 {
@@ -44,13 +50,16 @@ static const char *text_of(const char *name, const char *value)
 static void add(const Marking *marking, FrameGuide guide)
 {
     guide.vertical = marking->vertical;
-    if (marking->axis->missed) guide.at = 100 - guide.at;
+    if (marking->axis->missed)
+        guide.at = 100 - guide.at;
     for (guint i = 0; i < marking->guides->len; i++) {
         const FrameGuide *other = guide_at(marking->guides, i);
         bool same_place = other->vertical == guide.vertical && fabs(other->at - guide.at) <= 1e-9 * fabs(guide.at);
-        if (other->text == guide.text || same_place) return;
+        if (other->text == guide.text || same_place)
+            return;
     }
-    if (isfinite(guide.at)) g_array_append_val(marking->guides, guide);
+    if (isfinite(guide.at))
+        g_array_append_val(marking->guides, guide);
 }
 
 static void add_deadline(const Marking *marking)
@@ -59,16 +68,19 @@ static void add_deadline(const Marking *marking)
     bool cuts = marking->ask->make == plot_time && view_misses_nodes(marking->samples);
     SimTime time;
     if (deadline && parse_duration(deadline, &time, NULL))
-        add(marking, (FrameGuide){ .at = axis_value(marking->axis, (double)time, UNIT_TIME), .word = "deadline",
-                                   .text = text_of("deadline", deadline), .about = "Later copies do not count.",
+        add(marking, (FrameGuide){ .at = axis_value(marking->axis, (double)time, UNIT_TIME),
+                                   .word = "deadline",
+                                   .text = text_of("deadline", deadline),
+                                   .about = "Later copies do not count.",
                                    .cuts = cuts });
 }
 
 /* Reads an [expect] that sets a bound on the metric for all variants and sweep points. */
 static bool read_goal(const Marking *marking, const char *section, const char *metric, FrameGuide *guide)
 {
-    static const char *const bounds[][2] = { { "ge", "at least " }, { "gt", "above " }, { "le", "at most " },
-                                             { "lt", "below " } };
+    static const char *const bounds[][2] = {
+        { "ge", "at least " }, { "gt", "above " }, { "le", "at most " }, { "lt", "below " }
+    };
     GKeyFile *file = marking->samples->scenario;
     g_autofree char *of = g_key_file_get_value(file, section, "metric", NULL);
     g_autofree char *op = g_key_file_get_value(file, section, "op", NULL);
@@ -77,16 +89,19 @@ static bool read_goal(const Marking *marking, const char *section, const char *m
     Unit unit;
     if (g_strcmp0(of, metric) != 0 || !text || !look_value(text, &value, &unit) ||
         g_key_file_has_key(file, section, "of", NULL) || g_key_file_has_key(file, section, "where", NULL) ||
-        g_key_file_has_key(file, section, "against", NULL)) return false;
+        g_key_file_has_key(file, section, "against", NULL))
+        return false;
     const PlotAxis *axis = marking->axis;
     bool plain = unit == UNIT_NONE || unit == UNIT_SHARE;
     for (size_t i = 0; i < G_N_ELEMENTS(bounds); i++) {
-        if (g_strcmp0(op, bounds[i][0]) != 0) continue;
+        if (g_strcmp0(op, bounds[i][0]) != 0)
+            continue;
         g_autofree char *number = unit == UNIT_NONE ? measure_value(metric, value) : g_strdup(text);
         g_autofree char *bound = g_strconcat(bounds[i][1], number, NULL);
-        *guide = (FrameGuide){ .at = plain ? value * axis->scale.factor : axis_value(axis, value, unit), .word = "goal",
+        *guide = (FrameGuide){ .at = plain ? value * axis->scale.factor : axis_value(axis, value, unit),
+                               .word = "goal",
                                .text = text_of("goal", bound) };
-        return value != 0 && !(axis->is_share && value == 1);           /* these are the ends of the axis */
+        return value != 0 && !(axis->is_share && value == 1); /* these are the ends of the axis */
     }
     return false;
 }
@@ -100,22 +115,27 @@ static void add_goals(const Marking *marking, const char *metric)
         if (g_str_has_prefix(*section, "expect ") && read_goal(marking, *section, metric, &guide))
             g_array_append_val(goals, guide);
     }
-    for (guint i = 0; i < goals->len && goals->len <= MOST_GOALS; i++) add(marking, *guide_at(goals, i));
+    for (guint i = 0; i < goals->len && goals->len <= MOST_GOALS; i++)
+        add(marking, *guide_at(goals, i));
 }
 
 static void add_value(const Marking *marking, const PlotLine *line, bool asked)
 {
     g_autofree char *value = measure_value(line->metric, line->value);
     const char *text = marking->axis->key ? line->name : text_of(line->name, value);
-    add(marking, (FrameGuide){ .at = line->value * marking->axis->scale.factor, .floor = line->floor, .asked = asked,
-                               .word = line->name, .text = text });
+    add(marking, (FrameGuide){ .at = line->value * marking->axis->scale.factor,
+                               .floor = line->floor,
+                               .asked = asked,
+                               .word = line->name,
+                               .text = text });
 }
 
 static void add_automatic(const Marking *marking, const char *metric)
 {
     g_autofree char *base = measure_base(metric);
     const Quantity *quantity = quantity_of_metric(base);
-    if (metric_is_time_to_deliver(measure_find(metric))) add_deadline(marking);
+    if (metric_is_time_to_deliver(measure_find(metric)))
+        add_deadline(marking);
     if (quantity && quantity->limit > 0)
         add_value(marking, &(PlotLine){ metric, quantity->limit, "limit", false }, false);
     /* A distribution has the unit of a metric, but its values are not those that a goal is about. */
@@ -133,14 +153,18 @@ void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char 
     for (guint i = 0; i < marks->len; i++) {
         const LookMark *mark = &g_array_index(marks, LookMark, i);
         if (vertical || !mark->on_x)
-            add(&marking, (FrameGuide){ .at = axis_value(axis, mark->value, mark->unit), .floor = mark->floor,
-                                        .asked = true, .word = *mark->name ? mark->name : mark->written,
+            add(&marking, (FrameGuide){ .at = axis_value(axis, mark->value, mark->unit),
+                                        .floor = mark->floor,
+                                        .asked = true,
+                                        .word = *mark->name ? mark->name : mark->written,
                                         .text = text_of(mark->name, mark->written) });
     }
     for (char **metric = names; *metric; metric++) {
-        if (automatic) add_automatic(&marking, *metric);
+        if (automatic)
+            add_automatic(&marking, *metric);
         for (const PlotLine *line = ask->lines; line && line->metric; line++)
-            if (strcmp(line->metric, *metric) == 0) add_value(&marking, line, true);
+            if (strcmp(line->metric, *metric) == 0)
+                add_value(&marking, line, true);
     }
 }
 
@@ -152,7 +176,8 @@ void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Ext
         bool near_all = axis->is_share && !axis->missed && data.most <= 100;
         bool above = guide->at <= (guide->cuts ? GROWTH_TO_CUT : GROWTH) * data.most || (near_all && data.most > 40);
         bool below = near_all ? 100 - guide->at <= GROWTH * fmax(100 - data.least, 5) : guide->at >= data.least / 10;
-        if (guide->vertical == vertical && (guide->asked || (above && below))) extent_add(values, guide->at);
+        if (guide->vertical == vertical && (guide->asked || (above && below)))
+            extent_add(values, guide->at);
     }
 }
 
@@ -163,10 +188,13 @@ static void tell_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *she
     for (guint m = 0; m < marks->len && !ask->stacked; m++) {
         const LookMark *mark = &g_array_index(marks, LookMark, m);
         bool used = false;
-        for (guint i = 0; i < guides->len; i++) used |= guide_at(guides, i)->text == text_of(mark->name, mark->written);
+        for (guint i = 0; i < guides->len; i++)
+            used |= guide_at(guides, i)->text == text_of(mark->name, mark->written);
         if (!used)
-            plot_sheet_advise(sheet, "marks: '%s' is not drawn, because its unit suits no axis or another line has its "
-                              "place", text_of(mark->name, mark->written));
+            plot_sheet_advise(sheet,
+                              "marks: '%s' is not drawn, because its unit suits no axis or another line has its "
+                              "place",
+                              text_of(mark->name, mark->written));
     }
 }
 
@@ -178,9 +206,14 @@ void marks_finish(GArray *guides, const PlotAsk *ask, const PlotAxis *x, const P
         double share = axis_share(guide->vertical ? x : y, guide->at);
         bool inside = share >= -1e-9 && share <= 1 + 1e-9;
         plot_sheet_explain(sheet, "%c%s%s.", g_ascii_toupper(*guide->text), guide->text + 1,
-                           !inside ? " (outside the axis)" : guide->floor ? " (grey line)" : " (dashed line)");
-        if (guide->about) plot_sheet_explain(sheet, "%s", guide->about);
-        if (inside) i++;
-        else g_array_remove_index(guides, i);
+                           !inside        ? " (outside the axis)"
+                           : guide->floor ? " (grey line)"
+                                          : " (dashed line)");
+        if (guide->about)
+            plot_sheet_explain(sheet, "%s", guide->about);
+        if (inside)
+            i++;
+        else
+            g_array_remove_index(guides, i);
     }
 }

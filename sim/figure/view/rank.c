@@ -11,17 +11,19 @@ enum { MOST_SETTINGS = 8, EVEN_RANKS = 300, MOST_TOLD = 3 };
  * all get a point, because a few values may be far above the others. */
 static void add_ranks(PlotCurve *curve, const GArray *runs)
 {
-    g_autofree guint *used = g_new0(guint, runs->len + 1);              /* steps of each run, from its end */
-    g_autofree double *counted = g_new0(double, runs->len + 1);         /* the values in these steps */
+    g_autofree guint *used = g_new0(guint, runs->len + 1);      /* steps of each run, from its end */
+    g_autofree double *counted = g_new0(double, runs->len + 1); /* the values in these steps */
     double last = 0;
-    for (guint r = 0; r < runs->len; r++) last = fmax(last, fmin(g_array_index(runs, SpreadValues, r).total, 1e15));
+    for (guint r = 0; r < runs->len; r++)
+        last = fmax(last, fmin(g_array_index(runs, SpreadValues, r).total, 1e15));
     for (uint64_t rank = 1; (double)rank <= last;) {
         double sum = 0, count = 0;
         for (guint r = 0; r < runs->len; r++) {
             const GArray *steps = g_array_index(runs, SpreadValues, r).steps;
             while (counted[r] < (double)rank && used[r] < steps->len)
                 counted[r] += g_array_index(steps, SpreadStep, steps->len - ++used[r]).count;
-            if (counted[r] < (double)rank) continue;
+            if (counted[r] < (double)rank)
+                continue;
             sum += g_array_index(steps, SpreadStep, steps->len - used[r]).value;
             count++;
         }
@@ -37,7 +39,8 @@ static double count_above(const Spread *spread, double limit)
     double above = 0;
     for (guint i = 0; i < spread->all.steps->len; i++) {
         const SpreadStep *step = &g_array_index(spread->all.steps, SpreadStep, i);
-        if (step->value > limit) above += step->count;
+        if (step->value > limit)
+            above += step->count;
     }
     return above / MAX(spread->runs->len, 1);
 }
@@ -51,15 +54,19 @@ static char *tell_above(const PlotCurves *chart, PlotSheet *sheet, const Quantit
     guint told = 0;
     for (guint i = 0; i < spreads->len && quantity->limit > 0; i++) {
         double above = count_above(spreads->pdata[i], quantity->limit);
-        if (above == 0) continue;
+        if (above == 0)
+            continue;
         g_autofree char *name = plot_picture_name(chart->roles, plot_cell(chart->roles, i)),
                         *count = measure_count(above);
         g_string_append_printf(text, "%s%s", told++ ? ", " : "", count);
-        if (spreads->len > 1) g_string_append_printf(text, " (%s)", name);
+        if (spreads->len > 1)
+            g_string_append_printf(text, " (%s)", name);
     }
-    if (!told) return NULL;
+    if (!told)
+        return NULL;
     plot_sheet_explain(sheet, "Nodes above the limit: %s.", text->str);
-    if (spreads->len == 1 && !*heading) return g_strconcat("nodes above the limit: ", text->str, NULL);
+    if (spreads->len == 1 && !*heading)
+        return g_strconcat("nodes above the limit: ", text->str, NULL);
     if (told <= MOST_TOLD)
         plot_sheet_remark(sheet, "Nodes above the limit: %s.", text->str);
     return NULL;
@@ -70,23 +77,29 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     Quantity quantity = spread_quantity(samples, ask->x);
     g_auto(PlotCurves) chart = { .kind = CURVES_RANK };
     g_autoptr(GPtrArray) spreads = curves_begin(&chart, samples, ask, (RoleRules){ .most_settings = MOST_SETTINGS })
-                                   ? spreads_read(samples, chart.roles, &quantity) : NULL;
-    if (!spreads) return NULL;
+                                       ? spreads_read(samples, chart.roles, &quantity)
+                                       : NULL;
+    if (!spreads)
+        return NULL;
     for (guint i = 0; i < spreads->len; i++)
         add_ranks(curves_of(&chart, plot_cell(chart.roles, i)), ((Spread *)spreads->pdata[i])->runs);
     PlotSheet *sheet = curves_sheet(&chart);
     chart.y = spread_axis(&quantity, quantity.label, curves_most(&chart), &ask->y_axis);
-    g_autofree char *noun = g_strdup_printf("%s, the %s first", quantity_things(&quantity),
-                                            quantity.limit > 0 ? "busiest" : "highest");
+    g_autofree char *noun =
+        g_strdup_printf("%s, the %s first", quantity_things(&quantity), quantity.limit > 0 ? "busiest" : "highest");
     chart.x = axis_new(noun, (Scale){ .factor = 1, .unit = "", .whole = true }, &ask->x_axis);
     Extent values = curves_extent(&chart, EXTENT_MEANS, chart.y.scale.factor),
            ranks = curves_extent(&chart, EXTENT_X, 1);
     marks_add(chart.guides, samples, ask, quantity.like, &chart.y, false);
     marks_add(chart.guides, samples, ask, "", &chart.x, true);
-    if (!chart.y.wish.range_key) marks_extend(chart.guides, &chart.y, false, &values);
-    if (chart.y.is_share && values.most <= 40) axis_fit_marks(&chart.y, &values, &values, false, sheet, samples);
-    else axis_fit(&chart.y, &values, values.most > 100 * values.least, sheet, samples);
-    if (!chart.y.log && !chart.y.wish.range_key && values.least == 0) chart.y.low = -0.02 * chart.y.high;
+    if (!chart.y.wish.range_key)
+        marks_extend(chart.guides, &chart.y, false, &values);
+    if (chart.y.is_share && values.most <= 40)
+        axis_fit_marks(&chart.y, &values, &values, false, sheet, samples);
+    else
+        axis_fit(&chart.y, &values, values.most > 100 * values.least, sheet, samples);
+    if (!chart.y.log && !chart.y.wish.range_key && values.least == 0)
+        chart.y.low = -0.02 * chart.y.high;
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
     g_autofree char *what = g_strdup_printf("%s, with the %s in falling order%s", quantity.label,
                                             quantity_things(&quantity), *chart.roles->by ? "," : "");
@@ -94,8 +107,10 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     spread_explain(sheet, samples, &quantity);
     g_autofree char *above = tell_above(&chart, sheet, &quantity, spreads);
     chart.heading = above;
-    if (samples->replications < 2) g_string_assign(sheet->statistics, "One run.");
-    else g_string_printf(sheet->statistics, "Means of %u runs, rank by rank.", samples->replications);
+    if (samples->replications < 2)
+        g_string_assign(sheet->statistics, "One run.");
+    else
+        g_string_printf(sheet->statistics, "Means of %u runs, rank by rank.", samples->replications);
     curves_finish(&chart, sheet);
     return sheet;
 }

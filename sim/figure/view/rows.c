@@ -18,23 +18,32 @@ void rows_clear(Rows *rows)
 bool rows_begin(Rows *rows, Samples *samples, const PlotAsk *ask, RoleRules rules)
 {
     rules.most_curves = rules.most_panels = rules.most_parts = MOST_ROWS;
-    *rows = (Rows){ .samples = samples, .ask = ask, .roles = plot_roles(samples, ask, &rules), .extent = EXTENT_EMPTY,
-                    .frame = { .rows = g_array_new(FALSE, FALSE, sizeof(FrameRow)), .guides = marks_new(),
+    *rows = (Rows){ .samples = samples,
+                    .ask = ask,
+                    .roles = plot_roles(samples, ask, &rules),
+                    .extent = EXTENT_EMPTY,
+                    .frame = { .rows = g_array_new(FALSE, FALSE, sizeof(FrameRow)),
+                               .guides = marks_new(),
                                .form = ask->bars ? ROWS_BARS : ROWS_MARKS },
                     .texts = g_ptr_array_new_with_free_func(g_free),
                     .sheet = view_sheet(ask, rows_sheet_new(view_width(ask, false), ask->height)) };
     return rows->roles != NULL;
 }
 
-const char *rows_keep(Rows *rows, char *text) { return g_ptr_array_add(rows->texts, text), text; }
+const char *rows_keep(Rows *rows, char *text)
+{
+    return g_ptr_array_add(rows->texts, text), text;
+}
 
 AxisWish rows_wish(Rows *rows, bool by_x)
 {
     const AxisWish *own = by_x ? &rows->ask->x_axis : &rows->ask->y_axis;
     const AxisWish *other = by_x ? &rows->ask->y_axis : &rows->ask->x_axis;
     AxisWish wish = *own;
-    if (!wish.range_key) wish.range_key = other->range_key, wish.range = other->range;
-    if (!wish.scale) wish.scale = other->scale;
+    if (!wish.range_key)
+        wish.range_key = other->range_key, wish.range = other->range;
+    if (!wish.scale)
+        wish.scale = other->scale;
     rows->frame.heading = other->label ? other->label : rows->roles->by;
     rows->frame.where = rows->roles->where;
     return wish;
@@ -54,7 +63,8 @@ void rows_set_axis(Rows *rows, const GArray *means)
 {
     Extent sizes = EXTENT_EMPTY;
     AxisWish wish = rows_wish(rows, false);
-    for (guint i = 0; i < means->len; i++) extent_add(&sizes, fabs(g_array_index(means, Estimate, i).value));
+    for (guint i = 0; i < means->len; i++)
+        extent_add(&sizes, fabs(g_array_index(means, Estimate, i).value));
     double typical = measure_typical(rows->roles->metrics[0], sizes.least_positive, sizes.most);
     rows->frame.axis = view_axis(rows->samples, rows->ask, rows->roles, typical, &wish);
 }
@@ -62,7 +72,8 @@ void rows_set_axis(Rows *rows, const GArray *means)
 static void add_title(Rows *rows, const char *title)
 {
     FrameRow row = { .name = title };
-    if (*title) g_array_append_val(rows->frame.rows, row);
+    if (*title)
+        g_array_append_val(rows->frame.rows, row);
 }
 
 void rows_add(Rows *rows, FrameRow row)
@@ -79,7 +90,9 @@ FrameRow rows_start(Rows *rows, guint i)
     const PlotCell *cell = plot_cell(rows->roles, i);
     if (!i || cell->panel != plot_cell(rows->roles, i - 1)->panel)
         add_title(rows, rows->roles->titles->pdata[cell->panel]);
-    return (FrameRow){ .name = rows->roles->names->pdata[cell->curve], .inner_low = NAN, .inner_high = NAN,
+    return (FrameRow){ .name = rows->roles->names->pdata[cell->curve],
+                       .inner_low = NAN,
+                       .inner_high = NAN,
                        .paint = paint_of_variant(rows->samples, cell->variant) };
 }
 
@@ -114,7 +127,8 @@ static void add_mean(Rows *rows, FrameRow row, const Estimate *mean)
     row.stored = 100 - row.value;
     row.low = mean->low < 0 && mean->value >= 0 && !(mean->least < 0) ? 0 : mean->low * f;
     row.high = rows->frame.axis.is_share && mean->value <= 1 && mean->high > 1 ? 100 : mean->high * f;
-    if (row.low == row.high) row.low = row.high = NAN;
+    if (row.low == row.high)
+        row.low = row.high = NAN;
     row.words = "";
     rows_add(rows, row);
 }
@@ -126,7 +140,8 @@ static bool looks_equal(const GArray *means, const PlotAxis *axis, int places)
     for (guint a = 0; a < means->len; a++)
         for (guint b = 0; b < a; b++) {
             double x = g_array_index(means, Estimate, a).value, y = g_array_index(means, Estimate, b).value;
-            if (fabs(x - y) > 1e-9 && round(f * x) == round(f * y)) return true;
+            if (fabs(x - y) > 1e-9 && round(f * x) == round(f * y))
+                return true;
         }
     return false;
 }
@@ -137,20 +152,26 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
     PlotAxis *axis = &rows->frame.axis;
     const Estimate *mean = (const Estimate *)(void *)means->data;
     Extent values = EXTENT_EMPTY;
-    for (guint i = 0; i < means->len; i++) extent_add(&values, mean[i].value * axis->scale.factor);
+    for (guint i = 0; i < means->len; i++)
+        extent_add(&values, mean[i].value * axis->scale.factor);
     for (char **metric = rows->roles->metrics; *metric; metric++)
         view_caveat(rows->sheet, rows->samples, *metric, true);
     view_statistics(rows->sheet, rows->samples, rows->roles->metrics[0], rows->interval ? "lines" : NULL);
     marks_add(rows->frame.guides, rows->samples, rows->ask, rows->ask->y, axis, true);
-    if (!axis->wish.range_key) marks_extend(rows->frame.guides, axis, true, &rows->extent);
-    if (rows->ask->bars) axis_fit(axis, &rows->extent, false, rows->sheet, rows->samples);
-    else axis_fit_marks(axis, &values, &rows->extent, prefers_log, rows->sheet, rows->samples);
+    if (!axis->wish.range_key)
+        marks_extend(rows->frame.guides, axis, true, &rows->extent);
+    if (rows->ask->bars)
+        axis_fit(axis, &rows->extent, false, rows->sheet, rows->samples);
+    else
+        axis_fit_marks(axis, &values, &rows->extent, prefers_log, rows->sheet, rows->samples);
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, axis->missed ? NULL : view_only_metric(rows->roles));
     int places = measure_places(mean, means->len, axis->scale);
-    if (looks_equal(means, axis, places)) places = MAX(places, axis_places(axis));
+    if (looks_equal(means, axis, places))
+        places = MAX(places, axis_places(axis));
     for (guint i = 0; i < rows->frame.rows->len; i++) {
         FrameRow *row = &g_array_index(rows->frame.rows, FrameRow, i);
-        if (!row->words) continue;
+        if (!row->words)
+            continue;
         Estimate alone = { .value = mean++->value, .low = NAN, .high = NAN }; /* the line shows the interval */
         row->words = rows_keep(rows, rows_text(axis, &alone, places));
     }
@@ -162,10 +183,12 @@ static GPtrArray *printed_of(const Rows *rows, const GArray *means)
     GPtrArray *texts = g_ptr_array_new();
     for (guint first = 0, end = 0; first < means->len; first = end) {
         const PlotCell *cell = plot_cell(rows->roles, first);
-        while (end < means->len && plot_cell(rows->roles, end)->panel == cell->panel) end++;
+        while (end < means->len && plot_cell(rows->roles, end)->panel == cell->panel)
+            end++;
         g_auto(GStrv) group =
             measure_texts(rows->roles->metrics[cell->y], &g_array_index(means, Estimate, first), end - first);
-        for (char **text = group; *text; text++) g_ptr_array_add(texts, (gpointer)g_intern_string(*text));
+        for (char **text = group; *text; text++)
+            g_ptr_array_add(texts, (gpointer)g_intern_string(*text));
     }
     return texts;
 }
@@ -180,12 +203,17 @@ static void add_sent(Rows *rows)
         double sent = samples_value(rows->samples, cell->variant, cell->point, "producer_sent");
         double taken = samples_value(rows->samples, cell->variant, cell->point, "consumer_taken");
         double twice = samples_value(rows->samples, cell->variant, cell->point, "consumer_duplicates");
-        if ((i && sent != first) || taken - twice > sent) return;
+        if ((i && sent != first) || taken - twice > sent)
+            return;
         first = sent;
     }
-    if (!(first > 0)) return;
+    if (!(first > 0))
+        return;
     g_autofree char *number = measure_number(first, rows->frame.axis.scale);
-    FrameGuide sent = { .at = first * rows->frame.axis.scale.factor, .vertical = true, .asked = true, .word = "sent",
+    FrameGuide sent = { .at = first * rows->frame.axis.scale.factor,
+                        .vertical = true,
+                        .asked = true,
+                        .word = "sent",
                         .text = rows_keep(rows, g_strconcat("sent: ", number, NULL)) };
     g_array_append_val(rows->frame.guides, sent);
 }
@@ -193,11 +221,14 @@ static void add_sent(Rows *rows)
 static PlotSheet *draw_means(Rows *rows)
 {
     PlotSheet *stacked = rows->ask->bars ? rows_of_parts(rows) : NULL;
-    if (stacked) return stacked;
+    if (stacked)
+        return stacked;
     g_autoptr(GArray) means = rows_means(rows), shares = g_array_new(FALSE, FALSE, sizeof(double));
     rows_set_axis(rows, means);
-    for (guint i = 0; i < means->len; i++) g_array_append_val(shares, g_array_index(means, Estimate, i).value);
-    if (!rows->ask->bars) view_show_missed(&rows->frame.axis, rows->roles, shares);
+    for (guint i = 0; i < means->len; i++)
+        g_array_append_val(shares, g_array_index(means, Estimate, i).value);
+    if (!rows->ask->bars)
+        view_show_missed(&rows->frame.axis, rows->roles, shares);
     g_autoptr(GPtrArray) printed = printed_of(rows, means);
     for (guint i = 0; i < means->len; i++) {
         Estimate *mean = &g_array_index(means, Estimate, i);
@@ -206,7 +237,8 @@ static PlotSheet *draw_means(Rows *rows)
         *mean = axis_estimate(&rows->frame.axis, *mean);
         add_mean(rows, row, mean);
     }
-    if (strcmp(rows->ask->y, "consumer_taken") == 0 && marks_are_automatic(rows->ask)) add_sent(rows);
+    if (strcmp(rows->ask->y, "consumer_taken") == 0 && marks_are_automatic(rows->ask))
+        add_sent(rows);
     finish_means(rows, means, rows->extent.most > 20 * rows->extent.least);
     return rows_end(rows);
 }
@@ -221,7 +253,11 @@ PlotSheet *plot_variants(Samples *samples, const PlotAsk *ask)
 PlotSheet *plot_names_of_key(Samples *samples, const PlotAsk *ask, guint key)
 {
     g_auto(GStrv) metrics = parse_list(ask->y);
-    RoleRules rules = { .x = { key }, .x_count = 1, .x_names_rows = true, .all = true, .of_metrics = true,
+    RoleRules rules = { .x = { key },
+                        .x_count = 1,
+                        .x_names_rows = true,
+                        .all = true,
+                        .of_metrics = true,
                         .all_nodes = true,
                         .worst_first = plot_key_is_nodes(sweep_key(samples, key)) ? *metrics : NULL };
     g_auto(Rows) rows = { 0 };
@@ -241,21 +277,25 @@ static GPtrArray *sections_of(Samples *samples, const char *y)
         const char *name = strchr(*section, ' ');
         g_autofree char *metric = g_strdup_printf("%s%s]", start, name ? name + 1 : "");
         bool new = samples_find(samples->metrics, metric) >= 0 && samples_find(found, metric) < 0;
-        if (new) g_ptr_array_add(found, g_steal_pointer(&metric));
+        if (new)
+            g_ptr_array_add(found, g_steal_pointer(&metric));
     }
     for (char **name = names; *name; name++)
-        if (g_str_has_prefix(*name, start) && samples_find(found, *name) < 0) g_ptr_array_add(found, g_strdup(*name));
+        if (g_str_has_prefix(*name, start) && samples_find(found, *name) < 0)
+            g_ptr_array_add(found, g_strdup(*name));
     return found;
 }
 
 PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
 {
-    if (g_strcmp0(ask->curves, "sets") == 0 || g_strcmp0(ask->panels, "sets") == 0) return plot_variants(samples, ask);
+    if (g_strcmp0(ask->curves, "sets") == 0 || g_strcmp0(ask->panels, "sets") == 0)
+        return plot_variants(samples, ask);
     g_autoptr(GPtrArray) found = sections_of(samples, ask->y);
     if (!found->len)
         return query_fail(samples, SIM_ERROR_RESULT, "no run has a value of the metric '%s'", ask->y), NULL;
     g_auto(Rows) rows = { 0 };
-    if (!rows_begin(&rows, samples, ask, (RoleRules){ .of_metrics = true })) return NULL;
+    if (!rows_begin(&rows, samples, ask, (RoleRules){ .of_metrics = true }))
+        return NULL;
     guint all = rows.roles->cells->len * found->len, shown = MIN(all, MOST_ROWS);
     g_autoptr(GArray) means = g_array_new(FALSE, FALSE, sizeof(Estimate));
     for (guint i = 0; i < shown; i++) {
@@ -266,7 +306,8 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
     rows_set_axis(&rows, means);
     for (guint i = 0; i < shown; i++) {
         const PlotCell *cell = plot_cell(rows.roles, i / found->len);
-        if (i % found->len == 0) add_title(&rows, rows_keep(&rows, plot_picture_name(rows.roles, cell)));
+        if (i % found->len == 0)
+            add_title(&rows, rows_keep(&rows, plot_picture_name(rows.roles, cell)));
         add_mean(&rows,
                  (FrameRow){ .name = rows_keep(&rows, measure_object(found->pdata[i % found->len])),
                              .inner_low = NAN,
@@ -274,7 +315,8 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
                              .paint = paint_of_variant(samples, cell->variant) },
                  &g_array_index(means, Estimate, i));
     }
-    if (shown < all) g_string_printf(rows.roles->omitted, "Only the first %u of %u rows are shown.", shown, all);
+    if (shown < all)
+        g_string_printf(rows.roles->omitted, "Only the first %u of %u rows are shown.", shown, all);
     finish_means(&rows, means, false);
     return rows_end(&rows);
 }

@@ -10,9 +10,9 @@ typedef struct {
     PlotRoles *roles;
     PlotSheet *sheet;
     FrameRows frame;
-    GPtrArray *texts;           /* owns the texts of `frame` */
-    Extent extent;              /* of all values and intervals */
-    bool interval;              /* at least one row has an interval */
+    GPtrArray *texts; /* owns the texts of `frame` */
+    Extent extent;    /* of all values and intervals */
+    bool interval;    /* at least one row has an interval */
 } Rows;
 
 /* Gives the roles, and returns false if this fails.  Clear the rows in any case. */
@@ -20,14 +20,14 @@ bool rows_begin(Rows *rows, Samples *samples, const PlotAsk *ask, RoleRules rule
 void rows_clear(Rows *rows);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Rows, rows_clear)
 
-const char *rows_keep(Rows *rows, char *text);          /* takes the text, and returns it */
+const char *rows_keep(Rows *rows, char *text); /* takes the text, and returns it */
 
 /* Returns what the scenario says about the axis of the values.  They are drawn from left to right, although the key `y`
  * names them; so the range and the scale of either axis apply.  `by_x` is true if the key `x` names them. */
 AxisWish rows_wish(Rows *rows, bool by_x);
 
-GArray *rows_means(const Rows *rows);                   /* an Estimate for each cell */
-void rows_set_axis(Rows *rows, const GArray *means);    /* makes the axis of the metrics, in a unit that suits these */
+GArray *rows_means(const Rows *rows);                /* an Estimate for each cell */
+void rows_set_axis(Rows *rows, const GArray *means); /* makes the axis of the metrics, in a unit that suits these */
 
 /* Formats a mean as "45 ± 6", with `places` decimal places or, for -1, as many as suit it.  Free the text. */
 char *rows_text(const PlotAxis *axis, const Estimate *mean, int places);

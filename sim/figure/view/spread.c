@@ -10,7 +10,8 @@ Quantity spread_quantity(const Samples *samples, const char *name)
     Quantity measure = quantity_of_measure(name);
     bool measured =
         samples_find(samples->metrics, measure.p99) >= 0 && samples_find(samples->metrics, measure.median) >= 0;
-    if (built_in && !(built_in->yields && measured)) return *built_in;
+    if (built_in && !(built_in->yields && measured))
+        return *built_in;
     return measured ? measure : (Quantity){ 0 };
 }
 
@@ -28,12 +29,17 @@ static sqlite3_stmt *counts_query(Samples *samples, const PlotCell *cell, const 
                                plot_cell_name(cell, quantity->name));
     g_autofree char *sql = g_strdup_printf(
         "SELECT n.run, n.%s AS value, count(*) FROM node_result n JOIN run r ON r.id = n.run WHERE r.variant = ?1 AND "
-        "r.point = ?2 AND value IS NOT NULL AND %s GROUP BY 1, 2 ORDER BY 1, 2", quantity->name, !*cell->set ? "?3 = ''"
-        : "(n.run, n.node) IN (SELECT run, node FROM membership WHERE '[nodes.' || nodes || ']' = ?3)");
+        "r.point = ?2 AND value IS NOT NULL AND %s GROUP BY 1, 2 ORDER BY 1, 2",
+        quantity->name,
+        !*cell->set ? "?3 = ''"
+                    : "(n.run, n.node) IN (SELECT run, node FROM membership WHERE '[nodes.' || nodes || ']' = ?3)");
     return plot_cell_query(samples, cell->variant, cell->point, sql, cell->set);
 }
 
-static void values_clear(gpointer values) { g_array_unref(((SpreadValues *)values)->steps); }
+static void values_clear(gpointer values)
+{
+    g_array_unref(((SpreadValues *)values)->steps);
+}
 
 static void spread_free(gpointer data)
 {
@@ -56,8 +62,10 @@ static void join_steps(GArray *steps)
     SpreadStep *step = (SpreadStep *)(void *)steps->data;
     guint kept = 0;
     for (guint i = 0; i < steps->len; i++) {
-        if (kept && step[kept - 1].value == step[i].value) step[kept - 1].count += step[i].count;
-        else step[kept++] = step[i];
+        if (kept && step[kept - 1].value == step[i].value)
+            step[kept - 1].count += step[i].count;
+        else
+            step[kept++] = step[i];
     }
     g_array_set_size(steps, kept);
 }
@@ -65,14 +73,18 @@ static void join_steps(GArray *steps)
 /* Sets the numbers of expected deliveries: the denominators of the metric delivery_ratio. */
 static void count_expected(Samples *samples, const PlotCell *cell, Spread *spread, const GArray *ids)
 {
-    g_autoptr(sqlite3_stmt) rows = plot_cell_query(
-        samples, cell->variant, cell->point, "SELECT m.run, m.denominator FROM metric m JOIN run r ON r.id = m.run "
-        "WHERE r.variant = ? AND r.point = ? AND m.name = ? ORDER BY 1", plot_cell_name(cell, "delivery_ratio"));
+    g_autoptr(sqlite3_stmt) rows =
+        plot_cell_query(samples, cell->variant, cell->point,
+                        "SELECT m.run, m.denominator FROM metric m JOIN run r ON r.id = m.run "
+                        "WHERE r.variant = ? AND r.point = ? AND m.name = ? ORDER BY 1",
+                        plot_cell_name(cell, "delivery_ratio"));
     double all = 0;
     for (guint i = 0; query_next(samples, rows);) {
         all += sqlite3_column_double(rows, 1);
-        while (i < ids->len && g_array_index(ids, gint64, i) < sqlite3_column_int64(rows, 0)) i++;
-        if (i == ids->len || g_array_index(ids, gint64, i) != sqlite3_column_int64(rows, 0)) continue;
+        while (i < ids->len && g_array_index(ids, gint64, i) < sqlite3_column_int64(rows, 0))
+            i++;
+        if (i == ids->len || g_array_index(ids, gint64, i) != sqlite3_column_int64(rows, 0))
+            continue;
         SpreadValues *run = &g_array_index(spread->runs, SpreadValues, i);
         run->expected = fmax(run->total, sqlite3_column_double(rows, 1));
     }
@@ -91,7 +103,8 @@ static Spread *spread_read(Samples *samples, const PlotCell *cell, const Quantit
         gint64 id = sqlite3_column_int64(rows, 0);
         SpreadStep step = { quantity->factor * sqlite3_column_double(rows, 1), sqlite3_column_double(rows, 2) };
         bool possible = fabs(step.value) < 1e300 && (step.value >= 0 || quantity->per == PER_VALUE);
-        if (!possible || !(step.count > 0 && isfinite(step.count))) continue;
+        if (!possible || !(step.count > 0 && isfinite(step.count)))
+            continue;
         if (!ids->len || g_array_index(ids, gint64, ids->len - 1) != id) {
             g_array_append_val(ids, id);
             g_array_append_vals(spread->runs, &(SpreadValues){ .steps = g_array_new(FALSE, FALSE, sizeof step) }, 1);
@@ -103,7 +116,8 @@ static Spread *spread_read(Samples *samples, const PlotCell *cell, const Quantit
         }
     }
     join_steps(spread->all.steps);
-    if (quantity->of_expected) count_expected(samples, cell, spread, ids);
+    if (quantity->of_expected)
+        count_expected(samples, cell, spread, ids);
     return spread;
 }
 
@@ -116,7 +130,8 @@ GPtrArray *spreads_read(Samples *samples, const PlotRoles *roles, const Quantity
         g_ptr_array_add(spreads, spread);
         found |= spread->runs->len > 0;
     }
-    if (found) return g_steal_pointer(&spreads);
+    if (found)
+        return g_steal_pointer(&spreads);
     const char *needs = quantity->needs && !roles->has_sets ? quantity->needs : "";
     const char *whose = roles->has_sets ? " for sets of nodes" : *needs ? "; they need " : "";
     query_fail(samples, SIM_ERROR_RESULT, "no run recorded the values of '%s'%s%s", quantity->name, whose, needs);
@@ -129,7 +144,8 @@ double spread_quantile(const SpreadValues *values, double share)
     for (guint i = 0; i < values->steps->len; i++) {
         const SpreadStep *step = &g_array_index(values->steps, SpreadStep, i);
         below += step->count;
-        if (below >= share * values->total * (1 - 1e-12)) return step->value;
+        if (below >= share * values->total * (1 - 1e-12))
+            return step->value;
     }
     return NAN;
 }
@@ -137,11 +153,14 @@ double spread_quantile(const SpreadValues *values, double share)
 double spread_mean_quantile(const Samples *samples, const PlotCell *cell, const Quantity *quantity,
                             const Spread *spread, double share)
 {
-    const char *metric = share == 0.5 ? quantity->median : share == 0.99 ? quantity->p99
-                         : share == 1 ? quantity->most : NULL;
+    const char *metric = share == 0.5    ? quantity->median
+                         : share == 0.99 ? quantity->p99
+                         : share == 1    ? quantity->most
+                                         : NULL;
     double printed =
         metric ? samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, metric)).value : NAN;
-    if (!isnan(printed) || !spread->runs->len) return printed;
+    if (!isnan(printed) || !spread->runs->len)
+        return printed;
     double sum = 0;
     for (guint i = 0; i < spread->runs->len; i++)
         sum += spread_quantile(&g_array_index(spread->runs, SpreadValues, i), share);
@@ -152,7 +171,8 @@ PlotAxis spread_axis(const Quantity *quantity, const char *noun, double most, co
 {
     PlotAxis axis = axis_new(noun, measure_scale(quantity->like, most), wish);
     axis.scale.whole = quantity->whole && axis.scale.factor == 1;
-    if (quantity->share_of) view_name_whole(&axis, quantity->share_of);
+    if (quantity->share_of)
+        view_name_whole(&axis, quantity->share_of);
     return axis;
 }
 
@@ -161,5 +181,6 @@ void spread_explain(PlotSheet *sheet, const Samples *samples, const Quantity *qu
     g_autofree char *version = database_meta(samples->db, "version");
     if (strcmp(quantity->name, "degree") == 0 && version && strverscmp(version, "0.4") < 0)
         plot_sheet_explain(sheet, "These results of an earlier version also count the nodes that are down.");
-    else if (quantity->about) plot_sheet_explain(sheet, "%s", quantity->about);
+    else if (quantity->about)
+        plot_sheet_explain(sheet, "%s", quantity->about);
 }

@@ -3,17 +3,19 @@
 #pragma once
 #include "figure/view/view.h"
 
-typedef struct { double value, count; } SpreadStep;     /* `count` values; of a bin, `value` is its upper end */
+typedef struct {
+    double value, count;
+} SpreadStep; /* `count` values; of a bin, `value` is its upper end */
 
 typedef struct {
-    GArray *steps;              /* array of SpreadStep, sorted by value, which has the unit of Quantity.like */
-    double total;               /* sum of all counts */
-    double expected;            /* the same, with the deliveries that did not happen if Quantity.of_expected is set */
+    GArray *steps;   /* array of SpreadStep, sorted by value, which has the unit of Quantity.like */
+    double total;    /* sum of all counts */
+    double expected; /* the same, with the deliveries that did not happen if Quantity.of_expected is set */
 } SpreadValues;
 
 typedef struct {
-    SpreadValues all;           /* of all runs together */
-    GArray *runs;               /* array of SpreadValues: each run that has values */
+    SpreadValues all; /* of all runs together */
+    GArray *runs;     /* array of SpreadValues: each run that has values */
 } Spread;
 
 /* Describes a built-in quantity, or a measure that the results have.  If there is none, its name is NULL. */

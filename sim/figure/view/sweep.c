@@ -11,8 +11,9 @@
 
 static RoleRules rules_along(int key)
 {
-    return (RoleRules){ .x = { (guint)MAX(key, 0) }, .x_count = key >= 0, .all = true, .of_metrics = true,
-                        .all_nodes = true };
+    return (RoleRules){
+        .x = { (guint)MAX(key, 0) }, .x_count = key >= 0, .all = true, .of_metrics = true, .all_nodes = true
+    };
 }
 
 /* Sets the x axis, with a little room so that the first marks do not touch the numbers of the y axis. */
@@ -24,9 +25,12 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
     AxisWish *wish = &chart->x.wish;
     bool log = wish->scale == AXIS_LOG || (wish->scale == AXIS_AUTO && key->logarithmic);
     double first = log ? x.least_positive : x.least, last = x.most;
-    if (last > first) first = log ? first / pow(last / first, 0.02) : first - 0.02 * (last - first);
-    else if (log) first /= 2, last *= 2;
-    else first -= 1, last += 1;
+    if (last > first)
+        first = log ? first / pow(last / first, 0.02) : first - 0.02 * (last - first);
+    else if (log)
+        first /= 2, last *= 2;
+    else
+        first -= 1, last += 1;
     axis_span(&chart->x, first, last, log, &x, sheet, chart->samples);
 }
 
@@ -40,11 +44,14 @@ static void tell_overloads(const PlotCurves *chart, PlotSheet *sheet)
     for (guint i = 0; i < chart->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart->roles, i);
         const MetricName *metric = measure_find(chart->roles->metrics[cell->y]);
-        if (*cell->set || !metric || !metric_is_reach(metric) || !doubt_overloaded(samples, cell->variant, cell->point) ||
-            !(plot_cell_mean(samples, chart->roles, cell).value >= 0.9) || count++ >= MOST_NAMES) continue;
+        if (*cell->set || !metric || !metric_is_reach(metric) ||
+            !doubt_overloaded(samples, cell->variant, cell->point) ||
+            !(plot_cell_mean(samples, chart->roles, cell).value >= 0.9) || count++ >= MOST_NAMES)
+            continue;
         g_ptr_array_add(names, caveat_setting(samples, cell->variant, cell->point, "for"));
     }
-    if (!count) return;
+    if (!count)
+        return;
     g_ptr_array_add(names, NULL);
     g_autofree char *list = g_strjoinv(", and", (char **)names->pdata);
     plot_sheet_remark(sheet, "Nodes are overloaded%s%s, so a longer run can reach fewer.", list,
@@ -65,16 +72,20 @@ static const char *words_of(const char *metric, const Estimate *mean, const Plot
 PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
 {
     int key = sweep_find(samples, ask->x);
-    if (!view_has_metrics(samples, ask)) return NULL;
+    if (!view_has_metrics(samples, ask))
+        return NULL;
     const SweepKey *axis = sweep_key(samples, (guint)key);
-    if (plot_key_is_names(axis) || ask->bars) return plot_names_of_key(samples, ask, (guint)key);
+    if (plot_key_is_names(axis) || ask->bars)
+        return plot_names_of_key(samples, ask, (guint)key);
     g_auto(PlotCurves) chart = { .kind = CURVES_SWEEP };
     PlotAsk of_sets = *ask;
     of_sets.curves = "sets";
-    if (!curves_begin(&chart, samples, ask, rules_along(key))) return NULL;
+    if (!curves_begin(&chart, samples, ask, rules_along(key)))
+        return NULL;
     if (!ask->curves && !chart.roles->has_sets && chart.roles->names->len == 1 && plot_has_sets(samples, ask->y)) {
         curves_clear(&chart);
-        if (!curves_begin(&chart, samples, &of_sets, rules_along(key))) return NULL;
+        if (!curves_begin(&chart, samples, &of_sets, rules_along(key)))
+            return NULL;
     }
     for (guint i = 0; i < chart.roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart.roles, i);
@@ -115,8 +126,10 @@ static void name_curves(const Samples *samples, PlotRoles *roles)
 {
     const char *key = NULL;
     for (guint k = 0; k < samples->keys->len; k++)
-        if (strcmp(sweep_key(samples, k)->heading, roles->by) == 0) key = short_name(sweep_key(samples, k));
-    if (!key) return;
+        if (strcmp(sweep_key(samples, k)->heading, roles->by) == 0)
+            key = short_name(sweep_key(samples, k));
+    if (!key)
+        return;
     for (guint i = 0; i < roles->names->len; i++) {
         g_autofree char *value = roles->names->pdata[i];
         roles->names->pdata[i] = g_strconcat(key, " ", value, NULL);
@@ -145,13 +158,15 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     int along = key_along(samples, ask);
     g_auto(PlotCurves) chart = { .kind = CURVES_TRADEOFF };
     if (plot_metric(samples, ask->x) < 0 || !view_has_metrics(samples, ask) ||
-        !curves_begin(&chart, samples, ask, rules_along(along))) return NULL;
+        !curves_begin(&chart, samples, ask, rules_along(along)))
+        return NULL;
     bool plain = along < 0 && chart.roles->titles->len == 1 && !with_keys && !ask->stacked;
     if (plain && plot_front_suits(ask, chart.roles)) {
         bool named = true;
         PlotSheet *front = plot_front_of_roles(samples, ask, chart.roles, &named);
-        if (named) return front;
-        plot_sheet_free(front);         /* a legend can name marks that crowd each other */
+        if (named)
+            return front;
+        plot_sheet_free(front); /* a legend can name marks that crowd each other */
     }
     const PlotCell *winner = plain ? plot_front_winner(samples, chart.roles) : NULL;
     add_points(&chart, along, winner ? winner : best, with_keys);
@@ -160,20 +175,26 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     chart.x = view_metric_axis(samples, ask, ask->x, curves_extent(&chart, EXTENT_X, 1).most, &ask->x_axis);
     Extent extent = curves_extent(&chart, EXTENT_X, chart.x.scale.factor), marked = extent;
     marks_add(chart.guides, samples, ask, ask->x, &chart.x, true);
-    if (!chart.x.wish.range_key) marks_extend(chart.guides, &chart.x, true, &marked);
+    if (!chart.x.wish.range_key)
+        marks_extend(chart.guides, &chart.x, true, &marked);
     axis_fit_marks(&chart.x, &extent, &marked, extent.most > 20 * extent.least, sheet, samples);
     g_autofree char *what = g_strdup_printf("%s against %s", chart.y.noun, chart.x.noun);
     const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
     g_autofree char *heading = key && !with_keys ? g_strconcat("at the points: ", key, NULL) : NULL;
     view_describe(sheet, what, key, chart.roles, NULL);
-    if (winner) plot_front_tell_winner(sheet, chart.roles->names->pdata[winner->curve]);
-    if (with_keys) name_curves(samples, chart.roles);
+    if (winner)
+        plot_front_tell_winner(sheet, chart.roles->names->pdata[winner->curve]);
+    if (with_keys)
+        name_curves(samples, chart.roles);
     chart.heading = heading;
     curves_finish(&chart, sheet);
     return sheet;
 }
 
-PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask) { return draw_tradeoff(samples, ask, NULL, false); }
+PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask)
+{
+    return draw_tradeoff(samples, ask, NULL, false);
+}
 
 PlotSheet *plot_tuned(Samples *samples, const PlotAsk *ask, const PlotCell *best)
 {

@@ -5,11 +5,11 @@
 
 #include "figure/view/curves.h"
 
-#define ROUNDING 0.08           /* the axis grows by at most this share to end at a round time */
+#define ROUNDING 0.08 /* the axis grows by at most this share to end at a round time */
 
-#define NOISY 5.0                /* a curve is averaged if it goes up and down by so many heights of the figure */
+#define NOISY 5.0 /* a curve is averaged if it goes up and down by so many heights of the figure */
 
-enum { STEPS = 100, CALM_STEPS = 24 };  /* of a series; of an averaged curve */
+enum { STEPS = 100, CALM_STEPS = 24 }; /* of a series; of an averaged curve */
 
 /* Selects the values of a series and the length of their run, sorted by their step on the time axis. */
 static const char in_steps[] =
@@ -21,15 +21,19 @@ static const char in_steps[] =
 
 typedef struct {
     Course course;
-    bool stairs;                /* a value holds from the start of its step to the next value */
-    int joined;                 /* so many steps are averaged */
-    GArray *cuts;               /* times at which averaged steps end, s (double); NULL: none */
-    double last;                /* the end of the last step with a value, s */
-    Extent lengths;             /* of the steps, s */
+    bool stairs;    /* a value holds from the start of its step to the next value */
+    int joined;     /* so many steps are averaged */
+    GArray *cuts;   /* times at which averaged steps end, s (double); NULL: none */
+    double last;    /* the end of the last step with a value, s */
+    Extent lengths; /* of the steps, s */
 } Timing;
 
 /* One value of a series, for the step that ends at `end`. */
-typedef struct { gint64 run; int step; double end, length, value; } Reading;
+typedef struct {
+    gint64 run;
+    int step;
+    double end, length, value;
+} Reading;
 
 static int by_run(gconstpointer a, gconstpointer b)
 {
@@ -47,11 +51,13 @@ static Estimate mean_of(GArray *readings, bool share)
     const Reading *reading = (const Reading *)(void *)readings->data;
     for (guint first = 0, end = 0; first < readings->len; first = end) {
         double sum = 0;
-        while (end < readings->len && reading[end].run == reading[first].run) sum += reading[end++].value;
+        while (end < readings->len && reading[end].run == reading[first].run)
+            sum += reading[end++].value;
         values[runs++] = sum / (end - first);
     }
     Estimate mean = statistics_mean(values, runs, SAMPLES_CONFIDENCE);
-    if (share) mean = estimate_of_share(mean, SAMPLES_CONFIDENCE);
+    if (share)
+        mean = estimate_of_share(mean, SAMPLES_CONFIDENCE);
     mean.low = fmax(mean.low, mean.least);
     mean.high = fmin(mean.high, mean.most);
     return mean;
@@ -62,14 +68,16 @@ static void add_steps(PlotCurve *curve, Timing *timing, GArray *readings)
 {
     const Reading *reading = (const Reading *)(void *)readings->data;
     double length = 0;
-    for (guint i = 0; i < readings->len; i++) length += reading[i].length / readings->len;
+    for (guint i = 0; i < readings->len; i++)
+        length += reading[i].length / readings->len;
     double start = fmax(reading[0].step - 1, 0) * length, end = reading[readings->len - 1].step * length;
     Estimate mean = mean_of(readings, measure_is_share(timing->course.like));
     g_array_set_size(readings, 0);
     timing->last = fmax(timing->last, end);
     extent_add(&timing->lengths, length);
     if (timing->stairs) {
-        if (curve->points->len) g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1).x = start;
+        if (curve->points->len)
+            g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1).x = start;
         curve_point(curve, start, &mean);
     }
     curve_point(curve, end, &mean);
@@ -78,10 +86,12 @@ static void add_steps(PlotCurve *curve, Timing *timing, GArray *readings)
 /* True if `next` is not averaged with the readings from `first` on. */
 static bool is_apart(const Timing *timing, const Reading *first, const Reading *next)
 {
-    if (next->step - first->step >= timing->joined) return true;
+    if (next->step - first->step >= timing->joined)
+        return true;
     for (guint i = 0; timing->cuts && i < timing->cuts->len && next->step != first->step; i++) {
         double cut = g_array_index(timing->cuts, double, i);
-        if (first->end <= cut && cut < next->end) return true;
+        if (first->end <= cut && cut < next->end)
+            return true;
     }
     return false;
 }
@@ -91,7 +101,8 @@ static void find_sending(Samples *samples, const PlotCell *cell, const char *met
 {
     g_autofree char *reach = g_strconcat("delivery_ratio", strchr(metric, '['), NULL);
     g_autoptr(sqlite3_stmt) rows = plot_cell_query(samples, cell->variant, cell->point, in_steps, reach);
-    while (query_next(samples, rows)) lengths[sqlite3_column_int(rows, 0)] = sqlite3_column_double(rows, 3) / STEPS;
+    while (query_next(samples, rows))
+        lengths[sqlite3_column_int(rows, 0)] = sqlite3_column_double(rows, 3) / STEPS;
 }
 
 /* Interrupts the curve if messages were sent after the readings and before the step `next`.  They have no value, for
@@ -99,9 +110,12 @@ static void find_sending(Samples *samples, const PlotCell *cell, const char *met
 static void add_gap(PlotCurve *curve, Timing *timing, GArray *readings, const double *sending, int next)
 {
     int first = readings->len ? g_array_index(readings, Reading, readings->len - 1).step + 1 : next, last = next - 1;
-    while (first <= last && sending[first] == 0) first++;
-    while (first <= last && sending[last] == 0) last--;
-    if (first > last) return;
+    while (first <= last && sending[first] == 0)
+        first++;
+    while (first <= last && sending[last] == 0)
+        last--;
+    if (first > last)
+        return;
     add_steps(curve, timing, readings);
     g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1).x = (first - 1) * sending[first];
     curve_point(curve, last * sending[last], &(Estimate){ .value = NAN, .low = NAN, .high = NAN });
@@ -113,22 +127,26 @@ static void add_curve(PlotCurves *chart, Timing *timing, const PlotCell *cell)
     Samples *samples = chart->samples;
     const char *name = plot_cell_metric(chart->roles, cell);
     double sending[STEPS + 1] = { 0 };
-    if (timing->stairs && timing->course.kind == COURSE_BY_SENDING) find_sending(samples, cell, name, sending);
+    if (timing->stairs && timing->course.kind == COURSE_BY_SENDING)
+        find_sending(samples, cell, name, sending);
     g_autoptr(sqlite3_stmt) rows = plot_cell_query(samples, cell->variant, cell->point, in_steps, name);
     g_autoptr(GArray) readings = g_array_new(FALSE, FALSE, sizeof(Reading));
     PlotCurve *curve = curves_of(chart, cell);
     while (query_next(samples, rows)) {
         Reading next = { sqlite3_column_int64(rows, 4), sqlite3_column_int(rows, 0), sqlite3_column_double(rows, 1),
                          sqlite3_column_double(rows, 3) / STEPS, query_number(rows, 2) };
-        if (timing->course.kind == COURSE_COUNTED) next.value /= next.length;
-        if (!isfinite(next.value)) continue;
+        if (timing->course.kind == COURSE_COUNTED)
+            next.value /= next.length;
+        if (!isfinite(next.value))
+            continue;
         add_gap(curve, timing, readings, sending, next.step);
         if (readings->len && is_apart(timing, &g_array_index(readings, Reading, 0), &next))
             add_steps(curve, timing, readings);
         g_array_append_val(readings, next);
     }
     add_gap(curve, timing, readings, sending, STEPS + 1);
-    if (readings->len) add_steps(curve, timing, readings);
+    if (readings->len)
+        add_steps(curve, timing, readings);
 }
 
 /* Returns how many steps to average so that the curves can be read. */
@@ -141,7 +159,7 @@ static int steps_to_join(const PlotCurves *chart, const Timing *timing)
         const PlotCurve *curve = chart->curves->pdata[c];
         double own = 0;
         for (guint i = 1; i < curve->points->len; i++)
-            own += fmax(fabs(curve_at(curve, i)->value - curve_at(curve, i - 1)->value), 0);    /* a gap is NaN */
+            own += fmax(fabs(curve_at(curve, i)->value - curve_at(curve, i - 1)->value), 0); /* a gap is NaN */
         way = fmax(way, own);
         points = MAX(points, curve->points->len / (timing->stairs ? 2 : 1));
     }
@@ -151,14 +169,17 @@ static int steps_to_join(const PlotCurves *chart, const Timing *timing)
 
 static void add_curves(PlotCurves *chart, Timing *timing)
 {
-    for (guint i = 0; i < chart->roles->cells->len; i++) add_curve(chart, timing, plot_cell(chart->roles, i));
+    for (guint i = 0; i < chart->roles->cells->len; i++)
+        add_curve(chart, timing, plot_cell(chart->roles, i));
     timing->joined = steps_to_join(chart, timing);
-    if (timing->joined < 2) return;
+    if (timing->joined < 2)
+        return;
     g_autoptr(GArray) cuts = curves_failure_times(chart);
     timing->cuts = cuts;
     timing->stairs = true;
     g_ptr_array_set_size(chart->curves, 0);
-    for (guint i = 0; i < chart->roles->cells->len; i++) add_curve(chart, timing, plot_cell(chart->roles, i));
+    for (guint i = 0; i < chart->roles->cells->len; i++)
+        add_curve(chart, timing, plot_cell(chart->roles, i));
     timing->cuts = NULL;
 }
 
@@ -176,7 +197,8 @@ static void set_y(PlotCurves *chart, const Course *course)
     chart->y = view_axis(chart->samples, ask, chart->roles, curves_most(chart), &ask->y_axis);
     g_autofree char *object = measure_object(chart->roles->metrics[0]);
     g_autofree char *noun = course->label && !chart->roles->subject
-                            ? g_strconcat(course->label, object ? ", " : NULL, object, NULL) : g_strdup(chart->y.noun);
+                                ? g_strconcat(course->label, object ? ", " : NULL, object, NULL)
+                                : g_strdup(chart->y.noun);
     g_autofree char *rate = g_strconcat(noun, course->kind == COURSE_COUNTED ? " per second" : NULL, NULL);
     chart->y = axis_new(rate, measure_scale(course->like, curves_most(chart)), &ask->y_axis);
 }
@@ -188,32 +210,38 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Timing *ti
     g_autofree char *what = g_strconcat(chart->y.noun, course->kind == COURSE_BY_SENDING ? NULL : " over time", NULL);
     view_describe(sheet, what, course->kind == COURSE_BY_SENDING ? "the time at which a message was sent" : NULL,
                   chart->roles, course->kind == COURSE_BY_SENDING ? metric : NULL);
-    if (course->about) plot_sheet_explain(sheet, "%s", course->about);
+    if (course->about)
+        plot_sheet_explain(sheet, "%s", course->about);
     g_autofree char *shortest = measure_duration(timing->lengths.least),
                     *longest = measure_duration(timing->lengths.most);
     bool same = strcmp(shortest, longest) == 0;
     g_autoptr(GString) steps = g_string_new("");
     g_string_printf(steps, " Time steps of %s%s%s", shortest, same ? "" : " to ", same ? "" : longest);
-    if (timing->joined > 1) g_string_append_printf(steps, ", averaged in groups of up to %d", timing->joined);
+    if (timing->joined > 1)
+        g_string_append_printf(steps, ", averaged in groups of up to %d", timing->joined);
     g_string_append_c(steps, '.');
     if (curves_have_bands(chart) && chart->samples->replications > 1)
         g_string_append(sheet->statistics, " A band ends at the lowest and the highest run.");
-    if (!strstr(sheet->statistics->str, steps->str)) g_string_append(sheet->statistics, steps->str);
+    if (!strstr(sheet->statistics->str, steps->str))
+        g_string_append(sheet->statistics, steps->str);
 }
 
 PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
 {
     g_auto(PlotCurves) chart = { .kind = CURVES_TIME };
     RoleRules rules = { .of_metrics = true, .most_settings = PLOT_MOST_SETTINGS };
-    if (!curves_begin(&chart, samples, ask, rules)) return NULL;
+    if (!curves_begin(&chart, samples, ask, rules))
+        return NULL;
     g_autofree char *base = measure_base(*chart.roles->metrics ? chart.roles->metrics[0] : "");
     Timing timing = { .course = quantity_course(base), .joined = 1, .lengths = EXTENT_EMPTY };
     bool by_sending = timing.course.kind == COURSE_BY_SENDING;
     timing.stairs = by_sending && !measure_is_share(base);
-    if (*base) add_curves(&chart, &timing);
+    if (*base)
+        add_curves(&chart, &timing);
     if (timing.last <= 0)
         return query_fail(samples, SIM_ERROR_RESULT, "no run recorded the series '%s'%s", ask->y,
-                          chart.roles->has_sets ? " for sets of nodes" : ""), NULL;
+                          chart.roles->has_sets ? " for sets of nodes" : ""),
+               NULL;
     set_y(&chart, &timing.course);
     PlotSheet *sheet = curves_of_metrics(&chart);
     chart.x = axis_new(by_sending ? "time at which a message was sent" : "time", (Scale){ .factor = 1, .unit = "s" },
@@ -221,11 +249,13 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     Extent times = curves_extent(&chart, EXTENT_X, chart.x.scale.factor);
     double first, end;
     plot_time_ends(&times, &first, &end);
-    if (ask->stacked) first = 0, end = STEPS * timing.lengths.most * chart.x.scale.factor; /* the same in all parts */
+    if (ask->stacked)
+        first = 0, end = STEPS * timing.lengths.most * chart.x.scale.factor; /* the same in all parts */
     axis_span(&chart.x, first, end, false, &times, sheet, samples);
     marks_add(chart.guides, samples, ask, "", &chart.x, true);
     describe(&chart, sheet, &timing);
-    if (marks_are_automatic(ask)) curves_add_failures(&chart, sheet, timing.last);
+    if (marks_are_automatic(ask))
+        curves_add_failures(&chart, sheet, timing.last);
     curves_finish(&chart, sheet);
     return sheet;
 }

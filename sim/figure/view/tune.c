@@ -29,7 +29,8 @@ static PlotCell best_cell(const Samples *samples, const char *metric, double cos
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++) {
             double apart = fabs(samples_named(samples, v, p, metric).value - cost);
-            if (apart < nearest) nearest = apart, best = (PlotCell){ .variant = v, .point = p };
+            if (apart < nearest)
+                nearest = apart, best = (PlotCell){ .variant = v, .point = p };
         }
     return best;
 }
@@ -39,8 +40,10 @@ static PlotSheet *plot_tune(Samples *samples, const PlotAsk *ask)
     g_auto(GStrv) lines = tune_lines(samples);
     double goal = number_of(lines[GOAL_LOW]), cost = number_of(lines[BEST_COST]);
     bool of_key = sweep_find(samples, ask->x) >= 0;
-    PlotLine goals[] = { { ask->y, goal, "goal", false }, { ask->y, number_of(lines[GOAL_HIGH]), "goal", false },
-                         { of_key ? ask->x : NULL, cost, "cheapest", false }, { 0 } };
+    PlotLine goals[] = { { ask->y, goal, "goal", false },
+                         { ask->y, number_of(lines[GOAL_HIGH]), "goal", false },
+                         { of_key ? ask->x : NULL, cost, "cheapest", false },
+                         { 0 } };
     PlotAsk guided = *ask;
     guided.lines = goals;
     guided.x_axis.scale = AXIS_LINEAR;
@@ -49,7 +52,8 @@ static PlotSheet *plot_tune(Samples *samples, const PlotAsk *ask)
         guided.y_axis = (AxisWish){ .range_key = "y-range", .range = { .low = 100 - 800 * (1 - goal), .high = 100 } };
     PlotCell best = best_cell(samples, ask->x, cost);
     PlotSheet *sheet = of_key ? plot_sweep(samples, &guided) : plot_tuned(samples, &guided, isnan(cost) ? NULL : &best);
-    if (sheet && isnan(cost)) plot_sheet_explain(sheet, "No setting meets the goal.");
+    if (sheet && isnan(cost))
+        plot_sheet_explain(sheet, "No setting meets the goal.");
     else if (sheet)
         plot_sheet_explain(sheet, "The cheapest setting that meets the goal%s: %s.", of_key ? "" : " (ring)",
                            lines[BEST_NAME]);
@@ -59,5 +63,6 @@ static PlotSheet *plot_tune(Samples *samples, const PlotAsk *ask)
 void plot_choice_tune(GPtrArray *requests, Samples *samples)
 {
     g_auto(GStrv) lines = tune_lines(samples);
-    if (lines) plot_choice_add(requests, "tune", plot_tune, lines[BENEFIT], lines[COST]);
+    if (lines)
+        plot_choice_add(requests, "tune", plot_tune, lines[BENEFIT], lines[COST]);
 }

@@ -7,7 +7,8 @@
 
 PlotSheet *view_sheet(const PlotAsk *ask, PlotSheet *fresh)
 {
-    if (!ask->above) return fresh;
+    if (!ask->above)
+        return fresh;
     plot_sheet_free(fresh);
     ask->above->height = ask->height;
     return plot_sheet_continue(ask->above);
@@ -21,9 +22,11 @@ double view_width(const PlotAsk *ask, bool wide)
 bool view_has_metrics(Samples *samples, const PlotAsk *ask)
 {
     g_auto(GStrv) metrics = parse_list(ask->y);
-    if (!*metrics) return plot_metric(samples, ask->y) >= 0;
+    if (!*metrics)
+        return plot_metric(samples, ask->y) >= 0;
     for (char **metric = metrics; *metric; metric++)
-        if (plot_metric(samples, *metric) < 0) return false;
+        if (plot_metric(samples, *metric) < 0)
+            return false;
     return true;
 }
 
@@ -37,11 +40,12 @@ static const char *unit_of(const PlotAsk *ask, const char *metric)
     const MetricName *known = measure_find(ask->make == plot_time ? course.like : metric);
     bool alone = !known || ask->make == plot_heat || ask->make == plot_tradeoff || ask->make == plot_sections ||
                  ask->make == plot_differences || (ask->bars && metric_parts(metric));
-    if (alone) return g_intern_string(metric);
+    if (alone)
+        return g_intern_string(metric);
     /* A count and a count per node have the same unit, but not the same size. */
     const char *per = strstr(known->label, " per ");
-    g_autofree char *unit = g_strdup_printf("%s%s %d", known->unit, per ? per : "",
-                                            ask->make == plot_time ? (int)course.kind : 0);
+    g_autofree char *unit =
+        g_strdup_printf("%s%s %d", known->unit, per ? per : "", ask->make == plot_time ? (int)course.kind : 0);
     return g_intern_string(unit);
 }
 
@@ -66,9 +70,10 @@ static GPtrArray *lists_of(const PlotAsk *ask)
 
 PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
 {
-    enum { USUAL = 3 };         /* more parts of the usual height would not fit on a page */
+    enum { USUAL = 3 }; /* more parts of the usual height would not fit on a page */
     g_autoptr(GPtrArray) lists = lists_of(ask);
-    if (lists->len < 2) return ask->make(samples, ask);
+    if (lists->len < 2)
+        return ask->make(samples, ask);
     g_autoptr(PlotSheet) sheet = NULL;
     double height = ask->height > 0 ? ask->height : lists->len > USUAL ? FRAME_HIGHEST : 0;
     for (guint i = 0; i < lists->len; i++) {
@@ -77,11 +82,13 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
         part.above = sheet;
         part.stacked = true;
         part.height = height * (i + 1) / lists->len;
-        if (i) part.y_axis = (AxisWish){ 0 }, part.width = sheet->width;
+        if (i)
+            part.y_axis = (AxisWish){ 0 }, part.width = sheet->width;
         PlotSheet *longer = ask->make(samples, &part);
         g_clear_pointer(&sheet, plot_sheet_free);
         sheet = longer;
-        if (!sheet || samples->error) break;
+        if (!sheet || samples->error)
+            break;
     }
     return g_steal_pointer(&sheet);
 }
@@ -99,7 +106,8 @@ bool view_misses_nodes(const Samples *samples)
 static const char *limited_as(const Samples *samples, const char *metric)
 {
     const MetricName *known = measure_find(metric);
-    if (metric_is_reach(known)) return "";
+    if (metric_is_reach(known))
+        return "";
     return metric_is_time_to_deliver(known) && view_misses_nodes(samples) ? " of copies" : NULL;
 }
 
@@ -108,7 +116,8 @@ static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, 
 {
     const char *deadline = words ? plot_shared(samples, ask, "scenario", "deadline") : "";
     SimTime time;
-    if (deadline && !parse_duration(deadline, &time, NULL)) return;
+    if (deadline && !parse_duration(deadline, &time, NULL))
+        return;
     g_autofree char *noun = g_strconcat(axis->noun, words, deadline ? " within " : " in time", deadline, NULL);
     axis_rename(axis, noun);
 }
@@ -122,11 +131,13 @@ PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metr
 
 PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, double most, const AxisWish *wish)
 {
-    if (!roles->subject) return view_metric_axis(samples, ask, roles->metrics[0], most, wish);
+    if (!roles->subject)
+        return view_metric_axis(samples, ask, roles->metrics[0], most, wish);
     PlotAxis axis = axis_new(roles->subject, measure_scale(roles->metrics[0], most), wish);
     const char *words = limited_as(samples, roles->metrics[0]);
     for (char **metric = roles->metrics; *metric; metric++)
-        if (g_strcmp0(limited_as(samples, *metric), words) != 0) return axis;
+        if (g_strcmp0(limited_as(samples, *metric), words) != 0)
+            return axis;
     name_deadline(&axis, samples, ask, words);
     return axis;
 }
@@ -134,7 +145,8 @@ PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles,
 void view_name_whole(PlotAxis *axis, const char *whole)
 {
     g_autofree char *title = g_strdup_printf("%s (%% of %s)", axis->noun, whole);
-    if (!axis->wish.label) axis->title = g_intern_string(title);
+    if (!axis->wish.label)
+        axis->title = g_intern_string(title);
 }
 
 bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shares)
@@ -144,13 +156,17 @@ bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shar
 
 /* ---- the caption ---- */
 
-const char *view_only_metric(const PlotRoles *roles) { return roles->subject ? NULL : roles->metrics[0]; }
+const char *view_only_metric(const PlotRoles *roles)
+{
+    return roles->subject ? NULL : roles->metrics[0];
+}
 
 /* Returns the definition of a metric for a reader who does not know the scenario's keys, or NULL.  Free it. */
 static char *definition_of(const char *metric)
 {
     const MetricName *known = metric ? measure_find(metric) : NULL;
-    if (!known || !known->help) return NULL;
+    if (!known || !known->help)
+        return NULL;
     g_autofree char *help = g_strndup(known->help, strcspn(known->help, ";"));
     return strpbrk(help, "_[=") || strcmp(help, known->label) == 0 ? NULL : g_steal_pointer(&help);
 }
@@ -159,15 +175,22 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
 {
     g_autofree char *definition = definition_of(metric);
     g_autoptr(GString) text = g_string_new(what);
-    if (roles->listed) g_string_append_printf(text, " (%s)", roles->listed);
-    if (by) g_string_append_printf(text, " by %s", by);
-    if (*roles->by) g_string_append_printf(text, by ? " and %s" : " by %s", roles->by);
-    if (roles->has_sets) g_string_append(text, ", for each set of nodes");
-    if (definition) g_string_append_printf(text, ": %s", definition);
-    if (*roles->where) g_string_append_printf(text, ". %c%s", g_ascii_toupper(*roles->where), roles->where + 1);
+    if (roles->listed)
+        g_string_append_printf(text, " (%s)", roles->listed);
+    if (by)
+        g_string_append_printf(text, " by %s", by);
+    if (*roles->by)
+        g_string_append_printf(text, by ? " and %s" : " by %s", roles->by);
+    if (roles->has_sets)
+        g_string_append(text, ", for each set of nodes");
+    if (definition)
+        g_string_append_printf(text, ": %s", definition);
+    if (*roles->where)
+        g_string_append_printf(text, ". %c%s", g_ascii_toupper(*roles->where), roles->where + 1);
     *text->str = g_ascii_toupper(*text->str);
     g_string_append(text, !sheet->key_start && sheet->key->len ? ". " : ".");
-    if (sheet->key_start) g_string_prepend_c(text, ' ');
+    if (sheet->key_start)
+        g_string_prepend_c(text, ' ');
     g_string_insert(sheet->key, (gssize)sheet->key_start, text->str);
     plot_roles_tell(roles, sheet);
 }
@@ -176,7 +199,8 @@ void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric, b
 {
     int index = samples_find(samples->metrics, metric);
     const char *caveat = index < 0 ? NULL : caveat_of(samples, metric);
-    if (!caveat) return;
+    if (!caveat)
+        return;
     plot_sheet_explain(sheet, "%s", caveat);
     if (drawn && !strstr(sheet->omitted->str, caveat))
         plot_sheet_remark(sheet, "%s", caveat);
@@ -189,12 +213,18 @@ void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metri
     for (guint i = 0, count; index >= 0 && i < samples->variants->len * points; i++)
         if (samples_of(samples, i / points, i % points, (guint)index, &count))
             least = MIN(least, count), most = MAX(most, count);
-    if (!most) least = most = samples->replications;
-    if (!intervals && sheet->key_start) return;         /* the part above has said it */
-    if (most < 2) g_string_assign(sheet->statistics, "One run.");
-    else if (least < most) g_string_printf(sheet->statistics, "Means of %u to %u runs", least, most);
-    else g_string_printf(sheet->statistics, "Means of %u runs", most);
+    if (!most)
+        least = most = samples->replications;
+    if (!intervals && sheet->key_start)
+        return; /* the part above has said it */
+    if (most < 2)
+        g_string_assign(sheet->statistics, "One run.");
+    else if (least < most)
+        g_string_printf(sheet->statistics, "Means of %u to %u runs", least, most);
+    else
+        g_string_printf(sheet->statistics, "Means of %u runs", most);
     if (most > 1 && intervals)
         g_string_append_printf(sheet->statistics, "; %s: 95\u00a0%% confidence intervals", intervals);
-    if (most > 1) g_string_append_c(sheet->statistics, '.');
+    if (most > 1)
+        g_string_append_c(sheet->statistics, '.');
 }

@@ -7,16 +7,20 @@
 #include "graph/format/load.h"
 #include "graph/places.h"
 
-enum { RANK_WEIGHT = 2, RANK_PLACES, RANK_LENGTH, RANK_DISTANCE };     /* all below TITLE_LATENCY */
+enum { RANK_WEIGHT = 2, RANK_PLACES, RANK_LENGTH, RANK_DISTANCE }; /* all below TITLE_LATENCY */
 
 /* The higher the result, the more likely the column gives the latencies. */
 static int rank_name(const char *name)
 {
     int latency = title_rank_latency(name);
-    if (latency >= TITLE_LATENCY) return latency;
-    if (title_says(name, "distance")) return RANK_DISTANCE;
-    if (title_says(name, "length|dist")) return RANK_LENGTH;
-    if (latency && (title_unit(name, UNIT_TIME) || title_match(name, "median|p50"))) return RANK_DISTANCE + latency / 2;
+    if (latency >= TITLE_LATENCY)
+        return latency;
+    if (title_says(name, "distance"))
+        return RANK_DISTANCE;
+    if (title_says(name, "length|dist"))
+        return RANK_LENGTH;
+    if (latency && (title_unit(name, UNIT_TIME) || title_match(name, "median|p50")))
+        return RANK_DISTANCE + latency / 2;
     return title_says(name, "weight") ? RANK_WEIGHT : 0;
 }
 
@@ -25,7 +29,8 @@ static const char *unit_in_name(const char *name)
 {
     const char *spelled = title_unit(name, UNIT_TIME);
     g_autofree char *words = title_words(name);
-    if (g_str_has_suffix(words, "|km|")) return "km";
+    if (g_str_has_suffix(words, "|km|"))
+        return "km";
     return spelled && strlen(spelled) < 3 && g_str_has_suffix(spelled, "s") ? spelled : NULL;
 }
 
@@ -33,16 +38,21 @@ static const char *unit_in_name(const char *name)
 static bool try_column(const Topology *topology, const LinkColumn *column, int rank, double *ns, LinkAdvice *advice)
 {
     uint32_t links = topology->graph->first[topology->nodes], large = 0;
-    *advice = (LinkAdvice){ .column = column, .unit = unit_in_name(column->name),
+    *advice = (LinkAdvice){ .column = column,
+                            .unit = unit_in_name(column->name),
                             .round_trip = title_is_round_trip(column->name) };
     bool has_unit = topology_latencies(topology, column->name, advice->unit, ns, NULL);
     advice->delays = rank >= TITLE_LATENCY || (has_unit && g_strcmp0(advice->unit, "km") != 0);
-    if (has_unit) return true;
-    if (advice->unit) return false;
-    for (uint32_t i = 0; column->values && i < links; i++) large += column->values[i] > 1000;
+    if (has_unit)
+        return true;
+    if (advice->unit)
+        return false;
+    for (uint32_t i = 0; column->values && i < links; i++)
+        large += column->values[i] > 1000;
     advice->guessed = true;
     advice->unit = rank == RANK_LENGTH || rank == RANK_DISTANCE ? "km"
-                 : rank >= TITLE_LATENCY && large > links / 2 ? "us" : "ms";
+                   : rank >= TITLE_LATENCY && large > links / 2 ? "us"
+                                                                : "ms";
     return topology_latencies(topology, column->name, advice->unit, ns, NULL);
 }
 
@@ -50,20 +60,23 @@ static bool try_places(const Topology *topology, double *ns, LinkAdvice *advice)
 {
     g_autoptr(Topology) placed = topology_copy(topology);
     *advice = (LinkAdvice){ .fills = !topology_latencies(topology, "great-circle", NULL, ns, NULL) };
-    if (advice->fills) places_fill(placed);
+    if (advice->fills)
+        places_fill(placed);
     return topology_latencies(placed, "great-circle", NULL, ns, NULL);
 }
 
 bool topology_advise(const Topology *topology, LinkAdvice *advice)
 {
-    if (!topology->graph || !graph_links(topology->graph)) return false;
+    if (!topology->graph || !graph_links(topology->graph))
+        return false;
     g_autofree double *ns = g_new(double, topology->graph->first[topology->nodes]);
     int best = topology->geographic && try_places(topology, ns, advice) ? RANK_PLACES : 0;
     for (guint i = 0; i < topology->columns->len; i++) {
         const LinkColumn *column = topology->columns->pdata[i];
         LinkAdvice other;
         int rank = rank_name(column->name);
-        if (rank > best && try_column(topology, column, rank, ns, &other)) best = rank, *advice = other;
+        if (rank > best && try_column(topology, column, rank, ns, &other))
+            best = rank, *advice = other;
     }
     return best > 0;
 }

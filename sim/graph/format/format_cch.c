@@ -14,16 +14,20 @@ static bool read_router(Draft *draft, char *line, GArray *pairs, GArray *routers
 {
     char *arrow = strstr(line, "->"), *fields[2];
     IdPair pair;
-    if (arrow) *arrow = '\0';
+    if (arrow)
+        *arrow = '\0';
     if (!arrow || text_fields(line, fields, 2) < 2 || *fields[1] != '@')
         return draft_fault(draft, "wrong line; write 'ID @PLACE (COUNT) -> <ID> <ID> =NAME'");
-    if (!draft_read_id(draft, fields[0], &pair.a)) return false;
+    if (!draft_read_id(draft, fields[0], &pair.a))
+        return false;
     g_array_append_vals(routers, &(IdPair){ pair.a, pair.a }, 1);
     arrow[2 + strcspn(arrow + 2, "=")] = '\0';
     for (char *open = arrow + 2, *close; (open = strchr(open, '<')); open = close + 1) {
-        if (!(close = strchr(open, '>'))) return draft_fault(draft, "'>' missing after a neighbor");
+        if (!(close = strchr(open, '>')))
+            return draft_fault(draft, "'>' missing after a neighbor");
         *close = '\0';
-        if (!draft_read_id(draft, open + 1, &pair.b)) return false;
+        if (!draft_read_id(draft, open + 1, &pair.b))
+            return false;
         g_array_append_val(pairs, pair);
     }
     return true;
@@ -34,15 +38,18 @@ bool format_cch(Draft *draft)
     g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(IdPair));
     g_autoptr(GArray) routers = g_array_new(FALSE, FALSE, sizeof(IdPair));
     unsigned outside = 0;
-    for (char *line; (line = text_data_line(draft->text)); ) {
-        if (*line == '-') outside++;
-        else if (!read_router(draft, line, pairs, routers)) return false;
+    for (char *line; (line = text_data_line(draft->text));) {
+        if (*line == '-')
+            outside++;
+        else if (!read_router(draft, line, pairs, routers))
+            return false;
     }
     guint links = pairs->len;
     g_array_append_vals(pairs, routers->data, routers->len);
     links_number(draft, pairs);
-    draft->links.count = links;         /* the other pairs only add the routers without links */
+    draft->links.count = links; /* the other pairs only add the routers without links */
     draft->directed = true;
-    if (outside) draft_note(draft, "%u router%s of other providers left out", outside, outside == 1 ? "" : "s");
+    if (outside)
+        draft_note(draft, "%u router%s of other providers left out", outside, outside == 1 ? "" : "s");
     return true;
 }

@@ -20,10 +20,12 @@ static char *next_name(char **line)
 {
     char *name = *line + strspn(*line, " \t\r,;[]"), *close = *name == '(' ? strchr(name, ')') : NULL;
     char *end = close ? close + 1 : name + strcspn(name, " \t\r,;[]");
-    if (!*name || *name == '#') return NULL;
+    if (!*name || *name == '#')
+        return NULL;
     *line = end + (*end != '\0');
     *end = '\0';
-    if (end > name + 1 && end[-1] == ':') end[-1] = '\0';
+    if (end > name + 1 && end[-1] == ':')
+        end[-1] = '\0';
     return strcmp(name, ":") == 0 || strcmp(name, "->") == 0 ? next_name(line) : name;
 }
 
@@ -34,15 +36,18 @@ static void sort_numbers(Draft *draft)
     uint64_t *ids = (uint64_t *)draft->ids->data, id;
     size_t links = draft->links.count;
     for (guint v = 0; v < draft->ids->len; v++)
-        if (!parse_count(draft->names->pdata[v], &id, NULL)) return;
-    for (guint v = 0; v < draft->ids->len; v++) parse_count(draft->names->pdata[v], &ids[v], NULL);
+        if (!parse_count(draft->names->pdata[v], &id, NULL))
+            return;
+    for (guint v = 0; v < draft->ids->len; v++)
+        parse_count(draft->names->pdata[v], &ids[v], NULL);
     for (size_t i = 0; i < links; i++)
         g_array_append_vals(pairs, &(IdPair){ ids[draft->links.a[i]], ids[draft->links.b[i]] }, 1);
-    for (guint v = 0; v < draft->ids->len; v++) g_array_append_vals(pairs, &(IdPair){ ids[v], ids[v] }, 1);
+    for (guint v = 0; v < draft->ids->len; v++)
+        g_array_append_vals(pairs, &(IdPair){ ids[v], ids[v] }, 1);
     g_array_set_size(draft->ids, 0);
     g_ptr_array_set_size(draft->names, 0);
     links_number(draft, pairs);
-    draft->links.count = links;         /* the other pairs only add the nodes without links */
+    draft->links.count = links; /* the other pairs only add the nodes without links */
 }
 
 bool format_adjlist(Draft *draft)
@@ -50,17 +55,22 @@ bool format_adjlist(Draft *draft)
     bool multiline = strchr(draft->text->data, '{') != NULL;
     NodeId from = NODE_NONE;
     draft->directed = true;
-    for (char *line; (line = text_data_line(draft->text)); ) {
+    for (char *line; (line = text_data_line(draft->text));) {
         char *attributes = strchr(line, '{');
-        if (attributes) *attributes++ = '\0';
+        if (attributes)
+            *attributes++ = '\0';
         char *name = next_name(&line);
         if (!name || (attributes && from == NODE_NONE))
             return draft_fault(draft, "node missing; write 'NODE NEIGHBOR …'");
         NodeId node = draft_mention(draft, name);
-        if (attributes) draft_link(draft, from, node);
-        else from = node;
-        if (attributes && !link_read_dictionary(draft, (guint)draft->links.count - 1, attributes)) return false;
-        while (!multiline && (name = next_name(&line))) draft_link(draft, from, draft_mention(draft, name));
+        if (attributes)
+            draft_link(draft, from, node);
+        else
+            from = node;
+        if (attributes && !link_read_dictionary(draft, (guint)draft->links.count - 1, attributes))
+            return false;
+        while (!multiline && (name = next_name(&line)))
+            draft_link(draft, from, draft_mention(draft, name));
     }
     sort_numbers(draft);
     return true;
@@ -74,7 +84,8 @@ typedef struct {
 static char *market_line(Draft *draft)
 {
     char *line;
-    do line = text_data_line(draft->text);
+    do
+        line = text_data_line(draft->text);
     while (line && *line == '%');
     return line;
 }
@@ -83,15 +94,18 @@ static bool read_sizes(Draft *draft, Market *m)
 {
     const char *start = draft->text->data + strspn(draft->text->data, " \t\r\n");
     g_autofree char *banner = g_ascii_strdown(start, *start == '%' ? (gssize)strcspn(start, "\n") : 0);
-    *m = (Market){ .dense = strstr(banner, " array"), .pattern = strstr(banner, "pattern"),
+    *m = (Market){ .dense = strstr(banner, " array"),
+                   .pattern = strstr(banner, "pattern"),
                    .symmetric = strstr(banner, "symmetric") || strstr(banner, "hermitian") };
     char *line = market_line(draft), *fields[3];
     if (!line || text_fields(line, fields, 3) != 3u - m->dense)
         return draft_fault(draft, "sizes missing; write 'ROWS COLUMNS%s'", m->dense ? "" : " ENTRIES");
     if (!draft_read_count(draft, fields[0], "number of rows", G_MAXINT32 / 2, &m->rows) ||
         !draft_read_count(draft, fields[1], "number of columns", G_MAXINT32 / 2, &m->columns) ||
-        (!m->dense && !draft_read_count(draft, fields[2], "number of entries", G_MAXUINT64, &m->entries))) return false;
-    if (m->dense) m->entries = m->symmetric ? m->rows * (m->rows + 1) / 2 : m->rows * m->columns;
+        (!m->dense && !draft_read_count(draft, fields[2], "number of entries", G_MAXUINT64, &m->entries)))
+        return false;
+    if (m->dense)
+        m->entries = m->symmetric ? m->rows * (m->rows + 1) / 2 : m->rows * m->columns;
     if (m->rows != m->columns)
         return draft_fault(draft, "%s rows, but %s columns; use a square matrix", fields[0], fields[1]);
     /* A wrong number could use all memory.  Therefore a large number must not exceed the file size in bytes. */
@@ -104,11 +118,15 @@ static bool read_entry(Draft *draft, const Market *m, char *line, uint64_t at[2]
     char *fields[3];
     unsigned count = text_fields(line, fields, 3);
     *value = NAN;
-    if (m->dense) return draft_read_number(draft, fields[0], "value", value);
-    if (count < 2) return draft_fault(draft, "wrong entry; write 'ROW COLUMN' or 'ROW COLUMN VALUE'");
+    if (m->dense)
+        return draft_read_number(draft, fields[0], "value", value);
+    if (count < 2)
+        return draft_fault(draft, "wrong entry; write 'ROW COLUMN' or 'ROW COLUMN VALUE'");
     for (int i = 0; i < 2; i++) {
-        if (!draft_read_count(draft, fields[i], i ? "column" : "row", m->rows, &at[i])) return false;
-        if (!at[i]--) return draft_fault(draft, "%s 0 is out of range; count from 1", i ? "column" : "row");
+        if (!draft_read_count(draft, fields[i], i ? "column" : "row", m->rows, &at[i]))
+            return false;
+        if (!at[i]--)
+            return draft_fault(draft, "%s 0 is out of range; count from 1", i ? "column" : "row");
     }
     return count < 3 || m->pattern || draft_read_number(draft, fields[2], "value", value);
 }
@@ -117,8 +135,10 @@ bool format_matrix_market(Draft *draft)
 {
     Market m;
     uint64_t count = 0, at[2] = { 0, 0 };
-    if (!read_sizes(draft, &m)) return false;
-    for (uint64_t id = 1; id <= m.rows; id++) g_array_append_val(draft->ids, id);
+    if (!read_sizes(draft, &m))
+        return false;
+    for (uint64_t id = 1; id <= m.rows; id++)
+        g_array_append_val(draft->ids, id);
     DraftColumn *weights = draft_column(draft, "weight");
     draft->directed = !m.symmetric;
     for (char *line; (line = market_line(draft)); count++) {
@@ -126,12 +146,16 @@ bool format_matrix_market(Draft *draft)
         if (count == m.entries)
             return draft_fault(draft, "more than %" G_GUINT64_FORMAT " entries; correct the line with the sizes",
                                count);
-        if (!read_entry(draft, &m, line, at, &value)) return false;
-        if (!m.dense || value != 0) draft_link(draft, (NodeId)at[0], (NodeId)at[1]), draft_value(weights, value);
-        if (m.dense && ++at[0] == m.rows) at[1]++, at[0] = m.symmetric ? at[1] : 0;         /* column by column */
+        if (!read_entry(draft, &m, line, at, &value))
+            return false;
+        if (!m.dense || value != 0)
+            draft_link(draft, (NodeId)at[0], (NodeId)at[1]), draft_value(weights, value);
+        if (m.dense && ++at[0] == m.rows)
+            at[1]++, at[0] = m.symmetric ? at[1] : 0; /* column by column */
     }
     draft_default_weights(draft, weights);
-    return count == m.entries ||
-           draft_fault(draft, "entries missing: the header declares %" G_GUINT64_FORMAT ", but the file has only %"
-                       G_GUINT64_FORMAT, m.entries, count);
+    return count == m.entries || draft_fault(draft,
+                                             "entries missing: the header declares %" G_GUINT64_FORMAT
+                                             ", but the file has only %" G_GUINT64_FORMAT,
+                                             m.entries, count);
 }

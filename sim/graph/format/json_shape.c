@@ -7,9 +7,12 @@
 #include "core/table/sheet.h"
 #include "graph/format/draft.h"
 
-static const struct { const char *from, *to; } end_keys[] = {
-    { "source", "target" }, { "from", "to" }, { "node1_pub", "node2_pub" }, { "source", "destination" },
-    { "src", "dst" }, { "Source", "Target" }, { "node1", "node2" }, { "u", "v" }, { "v", "w" },
+static const struct {
+    const char *from, *to;
+} end_keys[] = {
+    { "source", "target" },      { "from", "to" }, { "node1_pub", "node2_pub" },
+    { "source", "destination" }, { "src", "dst" }, { "Source", "Target" },
+    { "node1", "node2" },        { "u", "v" },     { "v", "w" },
 };
 
 static const char *const peers_keys[] = {
@@ -21,25 +24,34 @@ bool json_link_ends(JsonObject *link, JsonNode *ends[2])
     for (size_t i = 0; i < G_N_ELEMENTS(end_keys); i++) {
         ends[0] = json_member(link, end_keys[i].from);
         ends[1] = json_member(link, end_keys[i].to);
-        if (ends[0] && ends[1]) return true;
+        if (ends[0] && ends[1])
+            return true;
     }
     return false;
 }
 
-static bool is_container(JsonNode *node) { return json_list(node) || json_map(node); }
+static bool is_container(JsonNode *node)
+{
+    return json_list(node) || json_map(node);
+}
 
-static bool is_text(JsonNode *node) { return json_node_get_value_type(node) == G_TYPE_STRING; }
+static bool is_text(JsonNode *node)
+{
+    return json_node_get_value_type(node) == G_TYPE_STRING;
+}
 
 static GList *values_of(JsonNode *node)
 {
-    return json_list(node) ? json_array_get_elements(json_list(node))
-         : json_map(node) ? json_object_get_values(json_map(node)) : NULL;
+    return json_list(node)  ? json_array_get_elements(json_list(node))
+           : json_map(node) ? json_object_get_values(json_map(node))
+                            : NULL;
 }
 
 const char *json_peers_key(JsonNode *node)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(peers_keys); i++)
-        if (is_container(json_member(json_map(node), peers_keys[i]))) return peers_keys[i];
+        if (is_container(json_member(json_map(node), peers_keys[i])))
+            return peers_keys[i];
     return NULL;
 }
 
@@ -47,11 +59,13 @@ const char *json_text_for_list(JsonNode *value, unsigned depth)
 {
     for (size_t i = 0; !json_peers_key(value) && i < G_N_ELEMENTS(peers_keys); i++) {
         JsonNode *peers = json_member(json_map(value), peers_keys[i]);
-        if (peers && is_text(peers) && *json_node_get_string(peers)) return peers_keys[i];
+        if (peers && is_text(peers) && *json_node_get_string(peers))
+            return peers_keys[i];
     }
     g_autoptr(GList) inner = depth ? values_of(value) : NULL;
     const char *key = NULL;
-    for (const GList *one = inner; one && !key; one = one->next) key = json_text_for_list(one->data, depth - 1);
+    for (const GList *one = inner; one && !key; one = one->next)
+        key = json_text_for_list(one->data, depth - 1);
     return key;
 }
 
@@ -59,7 +73,8 @@ bool json_has_peers(JsonNode *nodes)
 {
     g_autoptr(GList) all = values_of(nodes);
     for (const GList *node = all; node; node = node->next)
-        if (json_peers_key(node->data)) return true;
+        if (json_peers_key(node->data))
+            return true;
     return false;
 }
 
@@ -68,14 +83,15 @@ static bool is_title(const char *key)
 {
     return !strpbrk(key, "0123456789") &&
            title_match(key, NAME_TITLES "|" WEIGHT_TITLES "|names|latency|delay|rtt|ping|time|lat|lon|lng|latitude|"
-                            "longitude|source|target|src|dst|from|to|data|result|list|index") > TITLE_PART;
+                                        "longitude|source|target|src|dst|from|to|data|result|list|index") > TITLE_PART;
 }
 
 /* True if two names are formed alike: 1 and 20, a and b, n1 and n20, Oslo and Riga, or two long keys. */
 static bool look_alike(const char *a, const char *b)
 {
     size_t stem = strcspn(a, "0123456789"), length = strlen(a);
-    if (a[stem] && stem == strcspn(b, "0123456789") && b[stem] && strncmp(a, b, stem) == 0) return true;
+    if (a[stem] && stem == strcspn(b, "0123456789") && b[stem] && strncmp(a, b, stem) == 0)
+        return true;
     if (length == strlen(b) && (length > 20 || (length == 1 && g_ascii_isalpha(*a) && g_ascii_isalpha(*b))))
         return true;
     return g_ascii_isupper(*a) && g_ascii_isupper(*b) && !is_title(a) && !is_title(b);
@@ -84,7 +100,8 @@ static bool look_alike(const char *a, const char *b)
 /* True for what can stand with a neighbor: a number, or attributes that are not the nodes of a graph. */
 static bool is_link_value(JsonNode *value)
 {
-    if (is_container(value)) return json_map(value) && !json_peers_key(value);
+    if (is_container(value))
+        return json_map(value) && !json_peers_key(value);
     g_autofree char *text = json_value_text(value);
     return !text || cell_is_quantity(text) || cell_is_missing(text) || g_str_has_suffix(text, "inf") ||
            strcmp(text, "true") == 0;
@@ -92,7 +109,11 @@ static bool is_link_value(JsonNode *value)
 
 /* `shared`: the links from one key to another.  `words`: some link has a word or a list as its value.  `titles`: such a
  * neighbor is no key, and looks like a title. */
-typedef struct { JsonObject *map; guint shared; bool alike, words, titles; } Evidence;
+typedef struct {
+    JsonObject *map;
+    guint shared;
+    bool alike, words, titles;
+} Evidence;
 
 static void weigh(Evidence *evidence, const char *node, const char *neighbor)
 {
@@ -106,17 +127,21 @@ static bool has_neighbors(Evidence *evidence, const char *node)
     g_autoptr(GList) names = json_map(value) ? json_object_get_members(json_map(value)) : NULL;
     for (const GList *name = names; name; name = name->next) {
         JsonNode *link = json_member(json_map(value), name->data);
-        if (!is_link_value(link) && !is_text(link) && !json_list(link)) return false;
+        if (!is_link_value(link) && !is_text(link) && !json_list(link))
+            return false;
         bool word = !is_link_value(link);
         evidence->words = evidence->words || word;
-        evidence->titles = evidence->titles || (word && !json_member(evidence->map, name->data) && is_title(name->data));
+        evidence->titles =
+            evidence->titles || (word && !json_member(evidence->map, name->data) && is_title(name->data));
         weigh(evidence, node, name->data);
     }
     for (guint i = 0; json_list(value) && i < json_array_get_length(json_list(value)); i++) {
         JsonNode *one = json_array_get_element(json_list(value), i);
-        if (json_list(one) || json_peers_key(one)) return false;
+        if (json_list(one) || json_peers_key(one))
+            return false;
         g_autofree char *id = json_node_id(one);
-        if (!id) return false;
+        if (!id)
+            return false;
         weigh(evidence, node, id);
     }
     return is_container(value) || json_node_is_null(value);
@@ -131,11 +156,14 @@ bool json_is_adjacency(JsonObject *map)
     Evidence evidence = { .map = map, .alike = true };
     bool some = false;
     for (const GList *name = names; name; name = name->next) {
-        if (!has_neighbors(&evidence, name->data)) return false;
+        if (!has_neighbors(&evidence, name->data))
+            return false;
         some = some || is_container(json_member(map, name->data));
     }
-    if (!some || !evidence.words) return some && (evidence.shared || evidence.alike);
-    return evidence.shared && (evidence.alike || (!evidence.titles && evidence.shared + 1 >= json_object_get_size(map)));
+    if (!some || !evidence.words)
+        return some && (evidence.shared || evidence.alike);
+    return evidence.shared &&
+           (evidence.alike || (!evidence.titles && evidence.shared + 1 >= json_object_get_size(map)));
 }
 
 /* False for a link with both its ends, and for a node with its stake or with other nodes. */
@@ -145,7 +173,8 @@ static bool may_be_attributes(JsonObject *object)
     g_autoptr(GList) names = json_object_get_members(object);
     for (const GList *name = names; name; name = name->next) {
         int weight = title_rank_weight(name->data);
-        if ((weight >= TITLE_SURE && weight < TITLE_WHOLE) || json_map(json_member(object, name->data))) return false;
+        if ((weight >= TITLE_SURE && weight < TITLE_WHOLE) || json_map(json_member(object, name->data)))
+            return false;
     }
     return !json_link_ends(object, ends) && !json_member_among(object, "source|from|src");
 }
@@ -154,7 +183,8 @@ static bool has_only_numbers(JsonNode *list)
 {
     g_autoptr(GList) values = values_of(list);
     for (const GList *value = values; value; value = value->next)
-        if (is_container(value->data) || !is_link_value(value->data)) return false;
+        if (is_container(value->data) || !is_link_value(value->data))
+            return false;
     return true;
 }
 
@@ -180,11 +210,14 @@ static bool are_parts_of_table(JsonObject *map, const char *key, const char *nex
 {
     JsonNode *one = json_member(map, key), *other = json_member(map, next);
     g_autoptr(GList) values = values_of(one), others = values_of(other);
-    if (!values || g_list_length(values) != g_list_length(others)) return false;
-    if (json_list(one)) return is_title(key) || (has_only_numbers(one) && !strpbrk(key, "0123456789"));
+    if (!values || g_list_length(values) != g_list_length(others))
+        return false;
+    if (json_list(one))
+        return is_title(key) || (has_only_numbers(one) && !strpbrk(key, "0123456789"));
     g_autoptr(GList) names = json_object_get_members(json_map(one));
     for (const GList *name = names; name; name = name->next)
-        if (!json_member(json_map(other), name->data) || json_map(json_member(json_map(one), name->data))) return false;
+        if (!json_member(json_map(other), name->data) || json_map(json_member(json_map(one), name->data)))
+            return false;
     return true;
 }
 
@@ -193,7 +226,8 @@ static bool has_titles(JsonObject *object)
 {
     g_autoptr(GList) names = object ? json_object_get_members(object) : NULL;
     for (const GList *name = names; name; name = name->next)
-        if (is_title(name->data)) return true;
+        if (is_title(name->data))
+            return true;
     return false;
 }
 
@@ -204,9 +238,11 @@ bool json_may_be_adjacency(JsonObject *map)
     bool some = false;
     for (const GList *name = names; name; name = name->next) {
         JsonNode *value = json_member(map, name->data);
-        if (!has_neighbors(&evidence, name->data) || !has_leaves(value)) return false;
+        if (!has_neighbors(&evidence, name->data) || !has_leaves(value))
+            return false;
         some = some || is_container(value);
-        if (!names->next) break;                /* a single key is neither a table nor a list of settings */
+        if (!names->next)
+            break; /* a single key is neither a table nor a list of settings */
         const GList *next = name->next ? name->next : names;
         if (evidence.words || has_titles(json_map(value)) || are_parts_of_table(map, name->data, next->data))
             return false;
@@ -220,7 +256,8 @@ bool json_is_full_matrix(JsonObject *map)
     for (const GList *row = names; row; row = row->next)
         for (const GList *column = names; column; column = column->next) {
             JsonNode *cell = json_member(json_map(json_member(map, row->data)), column->data);
-            if (!cell || is_container(cell)) return false;
+            if (!cell || is_container(cell))
+                return false;
         }
     return true;
 }
@@ -238,10 +275,12 @@ static bool has_low_diagonal(JsonArray *rows)
 {
     for (guint i = 0; i < json_array_get_length(rows); i++) {
         JsonArray *row = json_list(json_array_get_element(rows, i));
-        if (!row || i >= json_array_get_length(row)) return false;
+        if (!row || i >= json_array_get_length(row))
+            return false;
         double own = number_at(row, i);
         for (guint k = 0; own > 0 && k < json_array_get_length(row); k++)
-            if (number_at(row, k) < own) return false;
+            if (number_at(row, k) < own)
+                return false;
     }
     return true;
 }
@@ -253,23 +292,26 @@ static bool joins_ends(JsonArray *rows)
     for (guint i = 0; i < 2 * json_array_get_length(rows); i++) {
         JsonArray *row = json_list(json_array_get_element(rows, i / 2));
         char *id = row && json_array_get_length(row) > 1 ? json_node_id(json_array_get_element(row, i % 2)) : NULL;
-        if (id) g_hash_table_add(ends, id);
+        if (id)
+            g_hash_table_add(ends, id);
     }
     return g_hash_table_size(ends) > 2 && g_hash_table_size(ends) <= json_array_get_length(rows) + 1;
 }
 
 bool json_are_links(JsonArray *rows)
 {
-    bool numbers = false;               /* a long row could be one of a matrix or a table */
+    bool numbers = false; /* a long row could be one of a matrix or a table */
     for (guint i = 0; i < json_array_get_length(rows); i++) {
         JsonArray *row = json_list(json_array_get_element(rows, i));
         guint length = row ? json_array_get_length(row) : 0;
         for (guint k = 0; k < MIN(length, 2); k++) {
             JsonNode *end = json_array_get_element(row, k);
             if (JSON_NODE_HOLDS_VALUE(end) && json_node_get_value_type(end) == G_TYPE_DOUBLE &&
-                json_node_get_double(end) != floor(json_node_get_double(end))) return false;
+                json_node_get_double(end) != floor(json_node_get_double(end)))
+                return false;
         }
-        if (length > LINK_VALUES_MOST) return false;
+        if (length > LINK_VALUES_MOST)
+            return false;
         numbers = numbers || (length > 3 && !json_map(json_array_get_element(row, length - 1)) &&
                               !is_text(json_array_get_element(row, 1)));
     }
@@ -281,7 +323,8 @@ static bool is_symmetric(JsonArray *rows)
     for (guint i = 0; i < json_array_get_length(rows); i++)
         for (guint k = 0; k < i; k++)
             if (number_at(json_array_get_array_element(rows, i), k) !=
-                number_at(json_array_get_array_element(rows, k), i)) return false;
+                number_at(json_array_get_array_element(rows, k), i))
+                return false;
     return true;
 }
 
@@ -294,22 +337,24 @@ bool json_is_matrix(JsonArray *rows)
             return false;
         g_autofree char *own = json_value_text(json_array_get_element(row, i));
         double value = 0;
-        if (own && (!text_is_number(own, &value) || (count < 4 && value != 0))) return false;
+        if (own && (!text_is_number(own, &value) || (count < 4 && value != 0)))
+            return false;
     }
     return count == 3 || (count > 3 && (has_low_diagonal(rows) || is_symmetric(rows) || !json_are_links(rows)));
 }
 
 const char *json_wrapped_key(JsonObject *object)
 {
-    static const char *const usual[] = {
-        "data", "pingData", "latencies", "matrix", "adjacency", "topology", "network", "graph", "result", NULL
-    };
+    static const char *const usual[] = { "data",     "pingData", "latencies", "matrix", "adjacency",
+                                         "topology", "network",  "graph",     "result", NULL };
     g_autoptr(GList) names = object ? json_object_get_members(object) : NULL;
     const char *found = NULL;
     guint containers = 0;
     for (const GList *name = names; name; name = name->next) {
-        if (!is_container(json_member(object, name->data))) continue;
-        if (g_strv_contains(usual, name->data)) return name->data;
+        if (!is_container(json_member(object, name->data)))
+            continue;
+        if (g_strv_contains(usual, name->data))
+            return name->data;
         found = name->data;
         containers++;
     }

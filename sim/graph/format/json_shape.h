@@ -4,10 +4,11 @@
 
 #include "core/table/json.h"
 
-#define JSON_SHAPES "write {\"nodes\": […], \"links\": [{\"source\": …, \"target\": …}]}, a list of such links, " \
-                    "{\"nodes\": [{\"id\": …, \"peers\": […]}]}, or {\"a\": [\"b\"], \"b\": []} with each node as a key"
+#define JSON_SHAPES \
+    "write {\"nodes\": […], \"links\": [{\"source\": …, \"target\": …}]}, a list of such links, " \
+    "{\"nodes\": [{\"id\": …, \"peers\": […]}]}, or {\"a\": [\"b\"], \"b\": []} with each node as a key"
 
-#define JSON_PARTS "nodes|edges|links"          /* an object with one of these members is a graph */
+#define JSON_PARTS "nodes|edges|links" /* an object with one of these members is a graph */
 
 /* Sets `ends` to the two nodes of a link such as {"source": …, "target": …}.  False if it has no such members. */
 bool json_link_ends(JsonObject *link, JsonNode *ends[2]);

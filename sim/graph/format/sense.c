@@ -6,19 +6,21 @@
 #include "core/table/sheet.h"
 #include "graph/format/draft.h"
 
-enum { FEWEST_LINES = 4 };              /* with fewer lines, numbers are too often nodes by chance */
+enum { FEWEST_LINES = 4 }; /* with fewer lines, numbers are too often nodes by chance */
 
 static bool has_letter_or_digit(const char *name)
 {
     for (const char *p = name; *p; p = g_utf8_next_char(p))
-        if (g_unichar_isalnum(g_utf8_get_char(p))) return true;
+        if (g_unichar_isalnum(g_utf8_get_char(p)))
+            return true;
     return false;
 }
 
 static size_t links_at(const Draft *draft, NodeId node)
 {
     size_t count = 0;
-    for (size_t i = 0; i < draft->links.count; i++) count += draft->links.a[i] == node || draft->links.b[i] == node;
+    for (size_t i = 0; i < draft->links.count; i++)
+        count += draft->links.a[i] == node || draft->links.b[i] == node;
     return count;
 }
 
@@ -29,7 +31,8 @@ static NodeId find_odd_node(const Draft *draft)
     uint64_t number;
     for (NodeId v = 0; v < draft->names->len; v++) {
         const char *name = draft->names->pdata[v];
-        if (!has_letter_or_digit(name) || strchr(":;=", name[strlen(name) - 1])) return v;
+        if (!has_letter_or_digit(name) || strchr(":;=", name[strlen(name) - 1]))
+            return v;
         words += v && !cell_whole(name, &number);
     }
     bool alone = draft->names->len > 2 && !words && !cell_whole(draft->names->pdata[0], &number);
@@ -39,7 +42,8 @@ static NodeId find_odd_node(const Draft *draft)
 static bool check_names(Draft *draft)
 {
     NodeId odd = draft->typed ? find_odd_node(draft) : NODE_NONE;
-    if (odd == NODE_NONE) return true;
+    if (odd == NODE_NONE)
+        return true;
     const char *name = draft->names->pdata[odd];
     if (draft->guessed && link_is_arrow(name) && links_at(draft, odd) == draft->links.count) {
         draft->text->line = 1;
@@ -55,22 +59,26 @@ static void check_zeros(Draft *draft)
 {
     for (guint c = 0; c < draft->columns->len; c++) {
         const DraftColumn *column = draft->columns->pdata[c];
-        if (g_ascii_strcasecmp(column->name, "weight") != 0) continue;
+        if (g_ascii_strcasecmp(column->name, "weight") != 0)
+            continue;
         guint zeros = 0, count = column->values ? column->values->len : column->texts->len;
         for (guint i = 0; i < count; i++) {
             double value = column->values ? g_array_index(column->values, double, i) : NAN;
-            if (!column->values && column->texts->pdata[i]) (void)text_is_number(column->texts->pdata[i], &value);
+            if (!column->values && column->texts->pdata[i])
+                (void)text_is_number(column->texts->pdata[i], &value);
             zeros += value == 0 && draft->links.a[i] != draft->links.b[i];
         }
-        if (zeros) draft_note(draft, "%u link%s the weight 0; if this means no link, remove %s", zeros,
-                              zeros == 1 ? " has" : "s have", zeros == 1 ? "it" : "them");
+        if (zeros)
+            draft_note(draft, "%u link%s the weight 0; if this means no link, remove %s", zeros,
+                       zeros == 1 ? " has" : "s have", zeros == 1 ? "it" : "them");
     }
 }
 
 /* Returns a value of a link as the id of a node would be written; NULL if it is missing.  Free it. */
 static char *value_text(const DraftColumn *column, guint link)
 {
-    if (!column->values) return link < column->texts->len ? g_strdup(column->texts->pdata[link]) : NULL;
+    if (!column->values)
+        return link < column->texts->len ? g_strdup(column->texts->pdata[link]) : NULL;
     double value = g_array_index(column->values, double, link);
     return isnan(value) ? NULL : g_strdup_printf("%.17g", value);
 }
@@ -78,7 +86,8 @@ static char *value_text(const DraftColumn *column, guint link)
 /* The cells of a line are the two ends of its link, and then its values.  Free the result. */
 static char *cell_text(const Draft *draft, guint link, guint cell)
 {
-    if (cell >= 2) return value_text(draft->columns->pdata[cell - 2], link);
+    if (cell >= 2)
+        return value_text(draft->columns->pdata[cell - 2], link);
     return draft_id_text(draft, cell ? draft->links.b[link] : draft->links.a[link]);
 }
 
@@ -88,13 +97,15 @@ static bool lists_neighbors(const Draft *draft, guint own)
     g_autoptr(GHashTable) lines = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (guint link = 0; link < draft->links.count; link++) {
         char *node = cell_text(draft, link, own);
-        if (!node || !g_hash_table_insert(lines, node, GUINT_TO_POINTER(link + 1))) return false;
+        if (!node || !g_hash_table_insert(lines, node, GUINT_TO_POINTER(link + 1)))
+            return false;
     }
     for (guint link = 0; link < draft->links.count; link++)
         for (guint cell = 0; cell < 2 + draft->columns->len; cell++) {
             g_autofree char *node = cell == own ? NULL : cell_text(draft, link, cell);
             guint line = node ? GPOINTER_TO_UINT(g_hash_table_lookup(lines, node)) : 0;
-            if (node && (!line || line == link + 1)) return false;
+            if (node && (!line || line == link + 1))
+                return false;
         }
     return true;
 }
@@ -102,16 +113,20 @@ static bool lists_neighbors(const Draft *draft, guint own)
 /* A line with a node and its neighbors also looks like a link with values. */
 static bool check_columns(Draft *draft)
 {
-    if (!draft->guessed || !draft->columns->len || draft->links.count < FEWEST_LINES) return true;
+    if (!draft->guessed || !draft->columns->len || draft->links.count < FEWEST_LINES)
+        return true;
     bool unused = lists_neighbors(draft, 2);
-    if (!unused && !lists_neighbors(draft, 0)) return true;
+    if (!unused && !lists_neighbors(draft, 0))
+        return true;
     draft->rival = "the values of the links are nodes, too; if each line has a node and its neighbors, write "
                    "format = adjlist, and begin a header with #";
     const char *title = ((const DraftColumn *)draft->columns->pdata[0])->name;
     bool of_nodes = title_match(title, NAME_TITLES) > TITLE_PART && title_match(title, "id") < TITLE_WHOLE;
-    if (!unused || !of_nodes) return true;
+    if (!unused || !of_nodes)
+        return true;
     draft->text->line = 1;
-    return draft_fault(draft, "the column '%s' has the nodes, but would be no end of a link; if each line has a node "
+    return draft_fault(draft,
+                       "the column '%s' has the nodes, but would be no end of a link; if each line has a node "
                        "and its neighbors, write format = adjlist and begin the header with #; else write format = csv",
                        title);
 }

@@ -18,41 +18,45 @@
 #include "protocol/request.h"
 #include "protocol/held.h"
 
-enum { PUBLISH, GRAFT, PRUNE, IHAVE, IWANT };   /* kinds of message; in GRAFT, PRUNE and IHAVE, `word` is the group */
-enum { GRAFTS, PRUNES, REQUESTS };                      /* indices of counters */
+enum { PUBLISH, GRAFT, PRUNE, IHAVE, IWANT }; /* kinds of message; in GRAFT, PRUNE and IHAVE, `word` is the group */
+enum { GRAFTS, PRUNES, REQUESTS };            /* indices of counters */
 enum { CONTROL_BYTES = 20, ENTRY_BYTES = 20 };
 typedef enum { TO_FILL, TO_TELL } Purpose;
 
-typedef struct { SimTime until; NodeId node; } Backoff;
+typedef struct {
+    SimTime until;
+    NodeId node;
+} Backoff;
 
 enum { MESH_FEW = 16 };
 
 /* State of a node for one group.  `mesh` contains the mesh neighbors.  If this node is not a member of the group,
  * `mesh` contains the members to which this node sends its publications (fanout). */
 typedef struct {
-    NodeId *mesh;               /* points to the array `few` below, or to allocated memory if that is too small */
-    Backoff *backoffs;          /* pruned nodes, and the time until which each of them cannot return to the mesh */
-    SimTime checked;            /* time when expired elements of `backoffs` were last removed */
-    SimTime published;          /* time of this node's last publication */
+    NodeId *mesh;      /* points to the array `few` below, or to allocated memory if that is too small */
+    Backoff *backoffs; /* pruned nodes, and the time until which each of them cannot return to the mesh */
+    SimTime checked;   /* time when expired elements of `backoffs` were last removed */
+    SimTime published; /* time of this node's last publication */
     uint32_t group;
-    uint32_t count;             /* number of nodes in `mesh` */
-    uint32_t capacity;          /* number of elements allocated for `mesh` */
+    uint32_t count;    /* number of nodes in `mesh` */
+    uint32_t capacity; /* number of elements allocated for `mesh` */
     uint32_t backoff_count, backoff_capacity;
     bool member;
-    NodeId few[MESH_FEW];       /* memory for a mesh of up to MESH_FEW nodes */
+    NodeId few[MESH_FEW]; /* memory for a mesh of up to MESH_FEW nodes */
 } Topic;
 
 typedef struct {
-    Topic *topics;              /* state for each group that receives publications */
-    Held cache;                 /* recent publications; `mark` is the value of `beats` when the publication arrived */
-    uint32_t count;             /* number of elements in `topics` */
-    int64_t beats;              /* number of heartbeats since the start of the node */
+    Topic *topics;  /* state for each group that receives publications */
+    Held cache;     /* recent publications; `mark` is the value of `beats` when the publication arrived */
+    uint32_t count; /* number of elements in `topics` */
+    int64_t beats;  /* number of heartbeats since the start of the node */
 } State;
 
 static Topic *topic_of(Node *self, uint32_t group)
 {
     Topic *topic = ((State *)node_state(self))->topics;
-    while (topic->group != group) topic++;
+    while (topic->group != group)
+        topic++;
     return topic;
 }
 
@@ -63,7 +67,8 @@ static bool in_mesh(const Topic *topic, NodeId node)
 
 static void mesh_free(Topic *topic)
 {
-    if (topic->mesh != topic->few) g_free(topic->mesh);
+    if (topic->mesh != topic->few)
+        g_free(topic->mesh);
 }
 
 static void mesh_add(Topic *topic, NodeId node)
@@ -80,7 +85,8 @@ static void mesh_add(Topic *topic, NodeId node)
 static void mesh_remove(Topic *topic, NodeId node)
 {
     uint32_t at = node_find(topic->mesh, topic->count, node);
-    if (at < topic->count) topic->mesh[at] = topic->mesh[--topic->count];
+    if (at < topic->count)
+        topic->mesh[at] = topic->mesh[--topic->count];
 }
 
 static bool backs_off(const Topic *topic, NodeId node, SimTime now)
@@ -95,7 +101,8 @@ static void drop(Node *self, Topic *topic, NodeId node, const Config *sender)
     mesh_remove(topic, node);
     uint32_t i = list_find(topic->backoffs, topic->backoff_count, node, node);
     list_grow(topic->backoffs, i, topic->backoff_capacity);
-    if (i == topic->backoff_count) topic->backoffs[topic->backoff_count++] = (Backoff){ 0, node };
+    if (i == topic->backoff_count)
+        topic->backoffs[topic->backoff_count++] = (Backoff){ 0, node };
     topic->backoffs[i].until = MAX(topic->backoffs[i].until, node_now(self) + sender->prune_backoff);
 }
 
@@ -110,9 +117,12 @@ static uint32_t *outsiders(Node *self, const Topic *topic, Purpose purpose, uint
     bool connections = node_has_connections(self);
     for (uint32_t i = 0; i < degree; i++) {
         NodeId node = node_neighbor(self, i);
-        if (!node_in_group(self, node, topic->group)) continue;
-        if (connections && !node_connection_is_up(self, node)) continue;
-        if (purpose == TO_FILL && backs_off(topic, node, node_now(self))) continue;
+        if (!node_in_group(self, node, topic->group))
+            continue;
+        if (connections && !node_connection_is_up(self, node))
+            continue;
+        if (purpose == TO_FILL && backs_off(topic, node, node_now(self)))
+            continue;
         picks[found] = i;
         found += !in_mesh(topic, node);
     }
@@ -147,8 +157,10 @@ static void fill(Node *self, Topic *topic)
     uint32_t count;
     g_autofree uint32_t *picks = outsiders(self, topic, TO_FILL, &count);
     Message graft = control(GRAFT, topic->group, NULL);
-    for (uint32_t i = 0; i < count; i++) mesh_add(topic, node_neighbor(self, picks[i]));
-    if (!topic->member) return;
+    for (uint32_t i = 0; i < count; i++)
+        mesh_add(topic, node_neighbor(self, picks[i]));
+    if (!topic->member)
+        return;
     node_send_some(self, picks, count, &graft);
     node_counter_add(self, GRAFTS, count);
 }
@@ -164,7 +176,8 @@ static void start(Node *self)
         topic->group = groups[t];
         topic->mesh = topic->few, topic->capacity = MESH_FEW;
         topic->member = node_in_group(self, node_id(self), topic->group);
-        if (topic->member) fill(self, topic);
+        if (topic->member)
+            fill(self, topic);
     }
     node_after(self, (SimTime)random_below(node_random(self), (uint64_t)config->heartbeat), 0);
 }
@@ -189,12 +202,16 @@ static void gossip(Node *self, const Topic *topic)
     g_autoptr(GArray) list = NULL;
     for (uint32_t i = 0; i < state->cache.count; i++) {
         const HeldOne *cached = held_at(&state->cache, i);
-        if (node_publication(self, cached->publication)->group != topic->group) continue;
-        if (state->beats - cached->mark >= config->mcache_gossip) continue;
-        if (!list) list = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+        if (node_publication(self, cached->publication)->group != topic->group)
+            continue;
+        if (state->beats - cached->mark >= config->mcache_gossip)
+            continue;
+        if (!list)
+            list = g_array_new(FALSE, FALSE, sizeof(uint32_t));
         g_array_append_val(list, cached->publication);
     }
-    if (!list) return;
+    if (!list)
+        return;
     uint32_t count;
     g_autofree uint32_t *picks = outsiders(self, topic, TO_TELL, &count);
     Message news = control(IHAVE, topic->group, list);
@@ -209,16 +226,20 @@ static void timer(Node *self, uint32_t tag)
         Topic *topic = &state->topics[t];
         /* Expired backoffs have no effect.  They are removed from time to time to save memory. */
         bool check = node_now(self) >= topic->checked + config->prune_backoff;
-        if (check) topic->checked = node_now(self);
-        for (uint32_t i = topic->backoff_count; check && i--; )
+        if (check)
+            topic->checked = node_now(self);
+        for (uint32_t i = topic->backoff_count; check && i--;)
             if (topic->backoffs[i].until <= node_now(self))
                 topic->backoffs[i] = topic->backoffs[--topic->backoff_count];
-        if (topic->member && topic->count < config->d_low) fill(self, topic);
+        if (topic->member && topic->count < config->d_low)
+            fill(self, topic);
         if (topic->member && topic->count > config->d_high) {
             random_shuffle(node_random(self), topic->mesh, topic->count);
-            while (topic->count > config->d) prune(self, topic, topic->mesh[topic->count - 1]);
+            while (topic->count > config->d)
+                prune(self, topic, topic->mesh[topic->count - 1]);
         }
-        if (!topic->member && topic->published + config->fanout_ttl < node_now(self)) topic->count = 0;
+        if (!topic->member && topic->published + config->fanout_ttl < node_now(self))
+            topic->count = 0;
         gossip(self, topic);
     }
     held_expire(self, &state->cache, ++state->beats - config->mcache_len + 1);
@@ -230,7 +251,8 @@ static void forward(Node *self, const Topic *topic, NodeId from, const Message *
 {
     NodeId source = node_publication(self, message->publication)->source;
     for (uint32_t i = 0; i < topic->count; i++)
-        if (topic->mesh[i] != from && topic->mesh[i] != source) node_send(self, topic->mesh[i], message);
+        if (topic->mesh[i] != from && topic->mesh[i] != source)
+            node_send(self, topic->mesh[i], message);
 }
 
 static void publish(Node *self, const Message *publication)
@@ -239,12 +261,14 @@ static void publish(Node *self, const Message *publication)
     State *state = node_state(self);
     Topic *topic = topic_of(self, node_publication(self, publication->publication)->group);
     held_add(self, &state->cache, publication, state->beats);
-    if (!topic->member) fill(self, topic);
+    if (!topic->member)
+        fill(self, topic);
     topic->published = node_now(self);
     if (config->flood_publish) {
         for (uint32_t i = 0; i < node_degree(self); i++)
             if (node_in_group(self, node_neighbor(self, i), topic->group) &&
-                node_connection_is_up(self, node_neighbor(self, i))) node_send_neighbor(self, i, publication);
+                node_connection_is_up(self, node_neighbor(self, i)))
+                node_send_neighbor(self, i, publication);
     } else {
         forward(self, topic, NODE_NONE, publication);
     }
@@ -253,15 +277,20 @@ static void publish(Node *self, const Message *publication)
 static void receive_publication(Node *self, NodeId from, const Message *message)
 {
     State *state = node_state(self);
-    if (!node_deliver(self, message)) return;
+    if (!node_deliver(self, message))
+        return;
     const Topic *topic = topic_of(self, node_publication(self, message->publication)->group);
-    if (!topic->member) return;
+    if (!topic->member)
+        return;
     held_add(self, &state->cache, message, state->beats);
     forward(self, topic, from, message);
 }
 
 /* True if `self` opened the connection to `other`.  Connections are not simulated, so the two node numbers decide. */
-static bool outbound(NodeId self, NodeId other) { return ((self ^ other) & 1) == (self < other); }
+static bool outbound(NodeId self, NodeId other)
+{
+    return ((self ^ other) & 1) == (self < other);
+}
 
 /* Adds a neighbor to the mesh, or refuses it.  A full mesh accepts only neighbors to which this node opened the
  * connection. */
@@ -269,9 +298,12 @@ static void receive_graft(Node *self, NodeId from, Topic *topic)
 {
     const Config *config = node_config(self);
     bool full = topic->count >= config->d_high && !outbound(node_id(self), from);
-    if ((topic->member && in_mesh(topic, from)) || !node_connection_is_up(self, from)) return;
-    if (!topic->member || full || backs_off(topic, from, node_now(self))) prune(self, topic, from);
-    else mesh_add(topic, from);
+    if ((topic->member && in_mesh(topic, from)) || !node_connection_is_up(self, from))
+        return;
+    if (!topic->member || full || backs_off(topic, from, node_now(self)))
+        prune(self, topic, from);
+    else
+        mesh_add(topic, from);
 }
 
 static void receive_ihave(Node *self, NodeId from, const Message *message)
@@ -279,11 +311,14 @@ static void receive_ihave(Node *self, NodeId from, const Message *message)
     const uint32_t *list = message->data;
     g_autoptr(GArray) wanted = NULL;
     for (uint32_t i = 0; i < message->data_size / sizeof *list; i++) {
-        if (node_has(self, list[i])) continue;
-        if (!wanted) wanted = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+        if (node_has(self, list[i]))
+            continue;
+        if (!wanted)
+            wanted = g_array_new(FALSE, FALSE, sizeof(uint32_t));
         g_array_append_val(wanted, list[i]);
     }
-    if (!wanted) return;
+    if (!wanted)
+        return;
     Message request = control(IWANT, 0, wanted);
     node_counter_add(self, REQUESTS, wanted->len);
     node_send(self, from, &request);
@@ -299,17 +334,28 @@ static void receive_iwant(Node *self, NodeId from, const Message *message)
             node_name_request(self, iwant_name(in_mesh(topic_of(self, node_publication(self, list[i])->group), from)));
         held_send(self, &state->cache, list[i], from, PUBLISH);
     }
-    if (watched) node_name_request(self, NULL);
+    if (watched)
+        node_name_request(self, NULL);
 }
 
 static void receive(Node *self, NodeId from, const Message *message)
 {
     switch (message->kind) {
-    case PUBLISH: receive_publication(self, from, message); break;
-    case GRAFT: receive_graft(self, from, topic_of(self, (uint32_t)message->word)); break;
-    case PRUNE: drop(self, topic_of(self, (uint32_t)message->word), from, node_config_of(self, from)); break;
-    case IHAVE: receive_ihave(self, from, message); break;
-    case IWANT: receive_iwant(self, from, message); break;
+    case PUBLISH:
+        receive_publication(self, from, message);
+        break;
+    case GRAFT:
+        receive_graft(self, from, topic_of(self, (uint32_t)message->word));
+        break;
+    case PRUNE:
+        drop(self, topic_of(self, (uint32_t)message->word), from, node_config_of(self, from));
+        break;
+    case IHAVE:
+        receive_ihave(self, from, message);
+        break;
+    case IWANT:
+        receive_iwant(self, from, message);
+        break;
     }
 }
 
@@ -317,9 +363,11 @@ static unsigned fetch(const Upcoming *event)
 {
     const State *state = event->state;
     const Message *message = event->message;
-    if (message && message->kind == IHAVE) return 0;            /* an announcement usually causes no work */
+    if (message && message->kind == IHAVE)
+        return 0; /* an announcement usually causes no work */
     memory_fetch(state->topics, sizeof(Topic));
-    if (message && message->kind != PUBLISH) return 0;
+    if (message && message->kind != PUBLISH)
+        return 0;
     held_fetch(&state->cache);
     return message ? FETCH_SENDS | FETCH_NEIGHBORS : state->cache.count ? FETCH_RANDOM_SENDS : 0;
 }
@@ -327,7 +375,8 @@ static unsigned fetch(const Upcoming *event)
 static void neighbor_down(Node *self, NodeId other)
 {
     const State *state = node_state(self);
-    for (uint32_t t = 0; t < state->count; t++) mesh_remove(&state->topics[t], other);
+    for (uint32_t t = 0; t < state->count; t++)
+        mesh_remove(&state->topics[t], other);
 }
 
 static double value(Node *self, uint32_t which)
@@ -336,9 +385,11 @@ static double value(Node *self, uint32_t which)
     double sum = 0, count = 0;
     for (uint32_t t = 0; t < state->count; t++) {
         const Topic *topic = &state->topics[t];
-        if (!topic->member) continue;
+        if (!topic->member)
+            continue;
         count++;
-        if (which == MESH_DEGREE) sum += topic->count;
+        if (which == MESH_DEGREE)
+            sum += topic->count;
         for (uint32_t i = 0; which == MESH_OUTBOUND && i < topic->count; i++)
             sum += outbound(node_id(self), topic->mesh[i]);
     }

@@ -19,12 +19,12 @@ typedef struct {
     SimTime heartbeat, fanout_ttl, prune_backoff;
     bool flood_publish;
 
-    bool deployed;              /* set by check(): basic.c cannot do what the values ask for */
-    bool names_deployed;        /* set by check(): the section has a key after `preset`; this only orders the columns */
+    bool deployed;       /* set by check(): basic.c cannot do what the values ask for */
+    bool names_deployed; /* set by check(): the section has a key after `preset`; this only orders the columns */
     int preset;
     uint32_t d_out, d_score;
-    int full_mesh_refuses;      /* a value of Refusal */
-    int bundle;                 /* a value of Bundle */
+    int full_mesh_refuses; /* a value of Refusal */
+    int bundle;            /* a value of Bundle */
     bool prune_at_d_high, graft_at_once, publish_to_d, real_sizes, skip_senders, ihave_counts_control;
     uint64_t max_size;
     Distribution subscribe, validation;
@@ -34,7 +34,7 @@ typedef struct {
     uint64_t idontwant_size;
     uint32_t idontwant_beats;
     uint32_t send_queue;
-    int control_first;          /* a value of ControlFirst */
+    int control_first; /* a value of ControlFirst */
     SimTime publish_expiry, forward_expiry, forget_after;
     Nodes sybils, same_address, invalid_sources;
 
@@ -44,7 +44,7 @@ typedef struct {
     ScoreRules rules;
 } Config;
 
-enum { MESH_DEGREE, MESH_SYBILS, MESH_OUTBOUND, SCORE_MEAN };           /* indices of values */
+enum { MESH_DEGREE, MESH_SYBILS, MESH_OUTBOUND, SCORE_MEAN }; /* indices of values */
 
 /* The two differ only in their tables of metrics; see metrics.c. */
 extern const Protocol gossipsub_basic, gossipsub_plain;

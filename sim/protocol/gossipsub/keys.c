@@ -42,12 +42,14 @@ const Param gossipsub_params[] = {
       "none|spec|go|rust|js|ethereum" },
     { "subscribe", PARAM_DURATION_LAW, FIELD(subscribe), "off", 0, 0,
       "time from the start of a node until it joins its groups and tells its neighbors in a message; off: all nodes "
-      "know all groups from the start", NULL },
+      "know all groups from the start",
+      NULL },
     { "graft-at-once", PARAM_BOOL, FIELD(graft_at_once), "no", 0, 0,
       "a mesh below d-low adds a neighbor as soon as its subscription arrives, not at the next heartbeat", NULL },
     { "full-mesh-refuses", PARAM_CHOICE, FIELD(full_mesh_refuses), "yes", 0, 0,
       "a mesh of d-high neighbors refuses a GRAFT; yes: from a neighbor that has opened the connection (version 1.1); "
-      "all: from any neighbor", "no|yes|all" },
+      "all: from any neighbor",
+      "no|yes|all" },
     { "heartbeat-delay", PARAM_DURATION, FIELD(heartbeat_delay), "0 s", 0, YEAR,
       "time after the start of a node in which it has no heartbeat", NULL },
     { "prune-at-d-high", PARAM_BOOL, FIELD(prune_at_d_high), "no", 0, 0,
@@ -64,10 +66,12 @@ const Param gossipsub_params[] = {
       "largest message of the library; a larger publication is still sent, but with a note", NULL },
     { "bundle", PARAM_CHOICE, FIELD(bundle), "ihave", 0, 0,
       "what shares one message; ihave: the announcements of a heartbeat count as one for ihave-messages; all: also "
-      "for send-queue, and the answers to an IWANT travel together, up to max-size", "none|ihave|all" },
+      "for send-queue, and the answers to an IWANT travel together, up to max-size",
+      "none|ihave|all" },
     { "real-sizes", PARAM_BOOL, FIELD(real_sizes), "no", 0, 0,
       "messages have the sizes of their protobuf encoding, with Ethereum's ids and names of topics; no: 20 B for a "
-      "control message and for each id in it", NULL },
+      "control message and for each id in it",
+      NULL },
     { "ihave-messages", PARAM_COUNT, FIELD(ihave_messages), "unlimited", 1, 4e9,
       "number of announcements (IHAVE) per heartbeat that a node accepts from one neighbor", NULL },
     { "ihave-counts-control", PARAM_BOOL, FIELD(ihave_counts_control), "no", 0, 0,
@@ -98,7 +102,8 @@ const Param gossipsub_params[] = {
       "if this many messages wait for a neighbor, the node sends it no publication, IHAVE or IWANT", NULL },
     { "control-first", PARAM_CHOICE, FIELD(control_first), "idontwant", 0, 0,
       "control messages that overtake publications in the send queue; mesh: IDONTWANT, GRAFT, PRUNE and "
-      "subscriptions; all: also IHAVE and IWANT", "idontwant|mesh|all|none" },
+      "subscriptions; all: also IHAVE and IWANT",
+      "idontwant|mesh|all|none" },
     { "publish-expiry", PARAM_DURATION, FIELD(publish_expiry), "off", 1, YEAR,
       "time after which a source removes the copies of its publication from its send queues", NULL },
     { "forward-expiry", PARAM_DURATION, FIELD(forward_expiry), "off", 1, YEAR,
@@ -106,7 +111,8 @@ const Param gossipsub_params[] = {
 
     { "sybils", PARAM_NODES, FIELD(sybils), "", 0, 0,
       "attackers that connect to the other nodes, GRAFT all of them, never PRUNE and take no part in gossip; a "
-      "[failure] of kind mute makes them drop publications", NULL },
+      "[failure] of kind mute makes them drop publications",
+      NULL },
     { "invalid-sources", PARAM_NODES, FIELD(invalid_sources), "", 0, 0,
       "nodes whose publications fail the validation, so that no node delivers or forwards them", NULL },
     { "same-address", PARAM_NODES, FIELD(same_address), "", 0, 0, "nodes that share one IP address", NULL },
@@ -132,8 +138,8 @@ const Param gossipsub_params[] = {
     { "score-zero", PARAM_NUMBER, RULE(zero), "0.01", 0, 1, "a count that decays below this becomes 0", NULL },
     { "score-retain", PARAM_DURATION, RULE(retain), "30 s", 0, YEAR,
       "time for which a node keeps a score that is not positive after the connection has ended", NULL },
-    { "topic-weight", PARAM_NUMBER, RULE(topic_weight), "0.25", 0, MOST,
-      "factor for the terms P1 to P4 of each group", NULL },
+    { "topic-weight", PARAM_NUMBER, RULE(topic_weight), "0.25", 0, MOST, "factor for the terms P1 to P4 of each group",
+      NULL },
     { "topic-cap", PARAM_NUMBER, RULE(topic_cap), "0", 0, MOST,
       "largest sum of the terms P1 to P4 of all groups; 0: no limit", NULL },
     { "score-many-topics", PARAM_BOOL, FIELD(score_many_topics), "yes", 0, 0,
@@ -168,7 +174,8 @@ const Param gossipsub_params[] = {
       "number of neighbors that may have one address", NULL },
     { "p7-weight", PARAM_NUMBER, RULE(behavior.weight), "0", -MOST, 0,
       "points for the square of the penalties above p7-threshold; a GRAFT during the backoff and an IWANT without an "
-      "answer cause penalties", NULL },
+      "answer cause penalties",
+      NULL },
     { "p7-decay", PARAM_NUMBER, RULE(behavior.decay), "0.99", 0, 1, "decay of the count of penalties", NULL },
     { "p7-threshold", PARAM_NUMBER, RULE(behavior.threshold), "0", 0, MOST, "count of penalties that is free", NULL },
     { "iwant-followup", PARAM_DURATION, FIELD(iwant_followup), "3 s", 0, YEAR,
@@ -176,6 +183,7 @@ const Param gossipsub_params[] = {
     PARAM_END
 };
 
+/* clang-format off */
 KEY_CONDITIONS(gossipsub_params,
     { "publish-to-d", "flood-publish = no" },
     { "skip-senders", "validation is set" },
@@ -225,15 +233,19 @@ KEY_FACTS(gossipsub_params,
     { "heartbeat-delay skip-senders max-size bundle ihave-counts-control iwant-wait idontwant-obey", KEY_MAY_DIFFER,
       NULL },
     { "sybils invalid-sources same-address", KEY_MAY_NOT_DIFFER, NULL })
+/* clang-format on */
 
 #define WIRE "subscribe = 0 s, real-sizes = yes, d-out = 2, idontwant = yes"
 #define LIMITS "ihave-messages = 10, ihave-ids = 5000, iwant-answers = 3"
-#define GO "flood-publish = no, prune-at-d-high = yes, skip-senders = no, bundle = all, ihave-counts-control = yes, " \
-           "idontwant-publish = yes"
-#define SCORES "gossip-threshold = -10, publish-threshold = -50, graylist-threshold = -80, " \
-               "opportunistic-threshold = 20, score-zero = 0.1, score-retain = 1 h, p6-weight = -5, " \
-               "p6-threshold = 10, p7-weight = -10, p7-decay = 0.2"
+#define GO \
+    "flood-publish = no, prune-at-d-high = yes, skip-senders = no, bundle = all, ihave-counts-control = yes, " \
+    "idontwant-publish = yes"
+#define SCORES \
+    "gossip-threshold = -10, publish-threshold = -50, graylist-threshold = -80, " \
+    "opportunistic-threshold = 20, score-zero = 0.1, score-retain = 1 h, p6-weight = -5, " \
+    "p6-threshold = 10, p7-weight = -10, p7-decay = 0.2"
 
+/* clang-format off */
 KEY_PRESETS(gossipsub_params,
     { "spec", "libp2p/specs, gossipsub-v1.0.md to -v1.2.md", WIRE ", d-low = 4" },
     { "spec", "go-libp2p-pubsub, where the specification gives no number", LIMITS },
@@ -262,11 +274,13 @@ KEY_PRESETS(gossipsub_params,
       "p3-cap = 2.054757, p3-threshold = 0.684919, p3-window = 2 s, p3-activation = 384 s, p3b-weight = -0.5, "
       "p3b-decay = 0.971627951577, p4-weight = -215, p4-decay = 0.997125906771, p6-weight = -53.75, p6-threshold = 8, "
       "p7-weight = -15.88, p7-decay = 0.985711900901, p7-threshold = 6" })
+/* clang-format on */
 
 /* Reports `key` if its value is larger than that of `other`; reports `other` if the scenario sets only that. */
 static void check_order(const Keys *keys, const char *key, double value, const char *other, double limit)
 {
-    if (value <= limit) return;
+    if (value <= limit)
+        return;
     if (keys_given(keys, key) || !keys_given(keys, "preset"))
         keys_fault(keys, key, "larger than '%s'; use a smaller value", other);
     else
@@ -280,13 +294,16 @@ static void check_listed(const Keys *keys, const char *key, Nodes *nodes)
     if (nodes->kind != NODES_ABSENT && nodes->kind != NODES_LISTED && nodes->kind != NODES_SET)
         keys_fault(keys, key, "'%s' is not supported here; list the nodes, such as 100..199, or write nodes(NAME)",
                    keys_value(keys, key));
-    if (nodes->kind != NODES_LISTED) return;
+    if (nodes->kind != NODES_LISTED)
+        return;
     NodeRange *ranges = nodes->ranges;
     uint32_t last = 0;
     qsort(ranges, nodes->count, sizeof *ranges, compare_u32);
     for (uint32_t i = 1; i < nodes->count; i++) {
-        if (ranges[i].first > ranges[last].last) ranges[++last] = ranges[i];
-        else ranges[last].last = MAX(ranges[last].last, ranges[i].last);
+        if (ranges[i].first > ranges[last].last)
+            ranges[++last] = ranges[i];
+        else
+            ranges[last].last = MAX(ranges[last].last, ranges[i].last);
     }
     nodes->count = last + 1;
 }
@@ -321,8 +338,10 @@ void gossipsub_check(void *data, const Keys *keys)
     config->deployed = needs_deployed(config, g_strcmp0(keys_value(keys, "over"), "connection") == 0);
     for (const Param *p = params_find(gossipsub_params, "preset") + 1; p->type; p++)
         config->names_deployed |= keys_given(keys, p->name);
-    if (!config->scores) ignore(config, "d-score");
-    if (config->opportunistic_threshold == 0) ignore(config, "opportunistic-heartbeats");
+    if (!config->scores)
+        ignore(config, "d-score");
+    if (config->opportunistic_threshold == 0)
+        ignore(config, "opportunistic-heartbeats");
     check_order(keys, "d-low", config->d_low, "d", config->d);
     check_order(keys, "d", config->d, "d-high", config->d_high);
     check_order(keys, "mcache-gossip", config->mcache_gossip, "mcache-len", config->mcache_len);

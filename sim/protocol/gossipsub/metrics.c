@@ -4,7 +4,9 @@
 #include "protocol/measured.h"
 
 const MetricName gossipsub_counters[] = {
-    METRIC_GRAFTS, METRIC_PRUNES, METRIC_REQUESTS,
+    METRIC_GRAFTS,
+    METRIC_PRUNES,
+    METRIC_REQUESTS,
     { "idontwants", "messages", "IDONTWANT messages", BETTER_NEITHER, 0,
       "messages (IDONTWANT) that tell a neighbor not to send a publication" },
     { "copies_saved", "messages", "copies saved by IDONTWANT", BETTER_NEITHER, 0,

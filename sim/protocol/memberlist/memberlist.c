@@ -40,7 +40,8 @@ static const Param params[] = {
       "yes: do not try TCP when a ping is not answered", NULL },
     { "suspicion-mult", PARAM_COUNT, FIELD(suspicion_mult), "4", 1, 1000,
       "a confirmed suspicion lasts this many times max(1, log10(members)) probe intervals; it needs two confirmations "
-      "fewer than this number", NULL },
+      "fewer than this number",
+      NULL },
     { "suspicion-max-timeout-mult", PARAM_COUNT, FIELD(suspicion_max_timeout_mult), "6", 1, 1000,
       "a suspicion that no other member confirms lasts this many times as long (Lifeguard)", NULL },
     { "awareness-max-multiplier", PARAM_COUNT, FIELD(awareness_max_multiplier), "8", 1, 1000,
@@ -57,6 +58,7 @@ static const Param params[] = {
     PARAM_END
 };
 
+/* clang-format off */
 KEY_PRESETS(params,
     { "wan", "DefaultWANConfig() in config.go",
       "gossip-interval = 500 ms, gossip-nodes = 4, probe-interval = 5 s, probe-timeout = 3 s, suspicion-mult = 6, "
@@ -77,14 +79,15 @@ KEY_FACTS(params,
     { "udp-buffer-size", KEY_CAPACITY, "65000 B" },
     { "preset", KEY_NEVER_VARIED, NULL },
     { "rejoin-interval", KEY_TRY, "30 s" })
+/* clang-format on */
 
 static const MetricName counters[] = {
     [COUNT_FAILED_PROBES] = { "failed_probes", "probes", "probes without an answer", BETTER_LOWER, 0,
-      "probes that neither the member nor the nodes that were asked answered in time; each raises a suspicion" },
+                              "probes that neither the member nor the nodes that were asked answered in time; each raises a suspicion" },
     [COUNT_REFUTATIONS] = { "refutations", "refutations", "suspicions refuted", BETTER_LOWER, 0,
-      "number of times that a node heard of its own failure, and told the others that it is alive" },
+                            "number of times that a node heard of its own failure, and told the others that it is alive" },
     [COUNT_STREAM_MESSAGES] = { "stream_messages", "messages", "messages over TCP", BETTER_LOWER, 0,
-      "requests and answers that memberlist sends over TCP; all its other messages are UDP packets" },
+                                "requests and answers that memberlist sends over TCP; all its other messages are UDP packets" },
     METRIC_END
 };
 
@@ -101,13 +104,17 @@ static double value(Node *self, uint32_t i)
     return i ? ((const MemberlistState *)node_state(self))->publications.count : members_alive(self);
 }
 
-static void check(void *config, const Keys *keys) { preset_apply(params, keys, config); }
+static void check(void *config, const Keys *keys)
+{
+    preset_apply(params, keys, config);
+}
 
 /* How often a node sends a broadcast. */
 static uint32_t transmit_limit(const Config *config, uint32_t members)
 {
     uint32_t digits = 0;
-    for (; members; members /= 10) digits++;
+    for (; members; members /= 10)
+        digits++;
     return config->retransmit_mult * digits;
 }
 
@@ -126,13 +133,15 @@ static bool packet_send(Node *self, NodeId to, uint8_t kind, uint64_t word, uint
         broadcasts_take(self, &state->publications, &packet, PART_BYTES + USER_BYTES,
                         transmit_limit(config, node_count(self)));
     uint32_t parts = packet.news_count + packet.item_count + (size > 0);
-    if (!parts) return false;
+    if (!parts)
+        return false;
     size += (uint32_t)(room - packet.room) + (size ? PART_BYTES : 0) + CRC_BYTES;
     size = parts > 1 ? size + COMPOUND_BYTES : size - PART_BYTES;
-    Message message = message_list(kind, word, size, packet.news_count ? packet.news : NULL,
-                                   packet.news_count * sizeof(MemberNews));
+    Message message =
+        message_list(kind, word, size, packet.news_count ? packet.news : NULL, packet.news_count * sizeof(MemberNews));
     node_send_batch(self, to, &message, packet.items, packet.item_count);
-    for (uint32_t i = 0; i < packet.item_count; i++) node_release(self, packet.items[i].publication);
+    for (uint32_t i = 0; i < packet.item_count; i++)
+        node_release(self, packet.items[i].publication);
     return true;
 }
 
@@ -147,7 +156,8 @@ static void gossip_plan(Node *self)
     const Config *config = node_config(self);
     MemberlistState *state = node_state(self);
     SimTime interval = config->gossip_interval;
-    if (state->gossips || !interval || !config->gossip_nodes) return;
+    if (state->gossips || !interval || !config->gossip_nodes)
+        return;
     state->gossips = true;
     node_after(self, interval - (node_now(self) + state->gossip_phase) % interval, TICK_GOSSIP);
 }
@@ -158,9 +168,11 @@ static void gossip(Node *self)
     MemberlistState *state = node_state(self);
     NodeId contacts[CONTACTS_MOST];
     uint32_t count = members_draw(self, config->gossip_nodes, NODE_NONE, true, contacts), sent = 0;
-    while (sent < count && packet_send(self, contacts[sent], PACKET_GOSSIP, 0, 0)) sent++;
+    while (sent < count && packet_send(self, contacts[sent], PACKET_GOSSIP, 0, 0))
+        sent++;
     state->gossips = false;
-    if (state->news.count || state->publications.count) gossip_plan(self);
+    if (state->news.count || state->publications.count)
+        gossip_plan(self);
 }
 
 void memberlist_announce(Node *self, MemberNews news)
@@ -178,8 +190,10 @@ static void publish(Node *self, const Message *publication)
     uint32_t most = (uint32_t)config->udp_buffer_size - COMPOUND_BYTES - PART_BYTES - USER_BYTES;
     if (size > most && !state->noted) {
         state->noted = true;
-        node_note(self, "udp-buffer-size", "memberlist never sends a publication of more than %u B, because it does "
-                  "not fit into a packet.  Use a smaller size, or a larger udp-buffer-size in [protocol].", most);
+        node_note(self, "udp-buffer-size",
+                  "memberlist never sends a publication of more than %u B, because it does "
+                  "not fit into a packet.  Use a smaller size, or a larger udp-buffer-size in [protocol].",
+                  most);
     }
     broadcasts_add_publication(self, &state->publications, publication);
     gossip_plan(self);
@@ -188,10 +202,11 @@ static void publish(Node *self, const Message *publication)
 /* The library handles the parts of a packet from the last to the first, and those that say "alive" before the others. */
 static void news_receive(Node *self, const Message *packet, bool alive)
 {
-    for (size_t i = batch_data_size(packet) / sizeof(MemberNews); i-- > 0; ) {
+    for (size_t i = batch_data_size(packet) / sizeof(MemberNews); i-- > 0;) {
         MemberNews news;
         memcpy(&news, (const char *)packet->data + i * sizeof news, sizeof news);
-        if ((news.status == STATUS_ALIVE) == alive) members_learn(self, news);
+        if ((news.status == STATUS_ALIVE) == alive)
+            members_learn(self, news);
     }
 }
 
@@ -201,22 +216,29 @@ static void receive(Node *self, NodeId from, const Message *message)
         stream_receive(self, from, message);
         return;
     }
-    if (message->kind != PACKET_GOSSIP) probe_receive(self, from, message);
-    if (!message->data_size) return;
+    if (message->kind != PACKET_GOSSIP)
+        probe_receive(self, from, message);
+    if (!message->data_size)
+        return;
     news_receive(self, message, true);
-    for (uint32_t i = batch_length(message); i-- > 0; ) {
+    for (uint32_t i = batch_length(message); i-- > 0;) {
         Message publication = batch_item(self, message, i);
-        if (node_deliver(self, &publication)) publish(self, &publication);
+        if (node_deliver(self, &publication))
+            publish(self, &publication);
     }
     news_receive(self, message, false);
 }
 
 static void timer(Node *self, uint32_t tag)
 {
-    if (tag == TICK_GOSSIP) gossip(self);
-    else if (tag < TICK_PUSH_PULL) probe_timer(self, tag);
-    else if (tag < TICK_SUSPICION) stream_timer(self, tag);
-    else members_suspicion_ends(self, tag - TICK_SUSPICION);
+    if (tag == TICK_GOSSIP)
+        gossip(self);
+    else if (tag < TICK_PUSH_PULL)
+        probe_timer(self, tag);
+    else if (tag < TICK_SUSPICION)
+        stream_timer(self, tag);
+    else
+        members_suspicion_ends(self, tag - TICK_SUSPICION);
 }
 
 static void start(Node *self)
@@ -238,7 +260,10 @@ static void stop(Node *self)
     g_clear_pointer(&state->prober.relays, g_free);
 }
 
-static double per_second(SimTime period) { return period > 0 ? (double)SIM_S / (double)period : 0; }
+static double per_second(SimTime period)
+{
+    return period > 0 ? (double)SIM_S / (double)period : 0;
+}
 
 /* Packets of gossip about failed members that a node sends: several pieces of news for each, until all are dead. */
 static double news_packets(const Config *config, const RunSize *run)
@@ -265,7 +290,10 @@ static double heap(const void *config, const RunSize *run)
     return run->up * (pages_used * run->nodes * BYTES_MEMBER + failed * BYTES_FAILED);
 }
 
-static double copies(const void *config, const RunSize *run) { return transmit_limit(config, (uint32_t)run->nodes); }
+static double copies(const void *config, const RunSize *run)
+{
+    return transmit_limit(config, (uint32_t)run->nodes);
+}
 
 const Protocol protocol_memberlist = {
     .variant = {

@@ -13,24 +13,37 @@
 typedef struct {
     SimTime begun, shortest, longest;
     uint64_t timer;
-    uint32_t wanted;            /* so many confirmations shorten the suspicion to `shortest` */
+    uint32_t wanted; /* so many confirmations shorten the suspicion to `shortest` */
     uint32_t confirmed;
-    NodeId accusers[];          /* the first accuser, and those that have confirmed */
+    NodeId accusers[]; /* the first accuser, and those that have confirmed */
 } Suspicion;
 
 struct Member {
     uint32_t incarnation;
     MemberStatus status;
-    union { Suspicion *suspicion; SimTime died; };
+    union {
+        Suspicion *suspicion;
+        SimTime died;
+    };
 };
 
-static MemberTable *table_of(Node *self) { return &((MemberlistState *)node_state(self))->members; }
-static uint32_t page_count(const Node *self) { return (node_count(self) - 1) / PAGE_MEMBERS + 1; }
-static Member *page_of(const MemberTable *table, uint32_t page) { return table->pages ? table->pages[page] : NULL; }
+static MemberTable *table_of(Node *self)
+{
+    return &((MemberlistState *)node_state(self))->members;
+}
+static uint32_t page_count(const Node *self)
+{
+    return (node_count(self) - 1) / PAGE_MEMBERS + 1;
+}
+static Member *page_of(const MemberTable *table, uint32_t page)
+{
+    return table->pages ? table->pages[page] : NULL;
+}
 
 static Member at_start(const Node *self, bool founder, NodeId node)
 {
-    return founder && node_is_founder(self, node) ? (Member){ .incarnation = 1, .status = STATUS_ALIVE } : (Member){ 0 };
+    return founder && node_is_founder(self, node) ? (Member){ .incarnation = 1, .status = STATUS_ALIVE }
+                                                  : (Member){ 0 };
 }
 
 /* The entry of another node. */
@@ -45,7 +58,8 @@ static void member_set(Node *self, NodeId node, Member next)
 {
     MemberTable *table = table_of(self);
     NodeId first = node - node % PAGE_MEMBERS;
-    if (!table->pages) table->pages = g_new0(Member *, page_count(self));
+    if (!table->pages)
+        table->pages = g_new0(Member *, page_count(self));
     Member **page = &table->pages[node / PAGE_MEMBERS];
     if (!*page) {
         *page = g_new0(Member, PAGE_MEMBERS);
@@ -68,7 +82,8 @@ void members_start(Node *self)
     table->founder = node_now(self) == 0 && node_is_founder(self, node_id(self));
     table->listed = table->founder ? node_founder_count(self) : 1;
     table->incarnation = 1;
-    if (!table->founder) memberlist_announce(self, members_get(self, node_id(self)));
+    if (!table->founder)
+        memberlist_announce(self, members_get(self, node_id(self)));
 }
 
 void members_stop(Node *self)
@@ -76,7 +91,8 @@ void members_stop(Node *self)
     MemberTable *table = table_of(self);
     for (uint32_t p = 0; table->pages && p < page_count(self); p++) {
         for (uint32_t i = 0; table->pages[p] && i < PAGE_MEMBERS; i++)
-            if (table->pages[p][i].status == STATUS_SUSPECT) g_free(table->pages[p][i].suspicion);
+            if (table->pages[p][i].status == STATUS_SUSPECT)
+                g_free(table->pages[p][i].suspicion);
         g_free(table->pages[p]);
     }
     g_clear_pointer(&table->pages, g_free);
@@ -85,16 +101,23 @@ void members_stop(Node *self)
 MemberNews members_get(Node *self, NodeId node)
 {
     NodeId me = node_id(self);
-    if (node == me) return (MemberNews){ me, me, table_of(self)->incarnation, STATUS_ALIVE };
+    if (node == me)
+        return (MemberNews){ me, me, table_of(self)->incarnation, STATUS_ALIVE };
     Member member = member_of(self, node);
     return (MemberNews){ node, me, member.incarnation, member.status };
 }
 
-uint32_t members_alive(Node *self) { return table_of(self)->listed - table_of(self)->dead; }
+uint32_t members_alive(Node *self)
+{
+    return table_of(self)->listed - table_of(self)->dead;
+}
 
 /* ---- news ---- */
 
-static SimTime time_of(double ns) { return (SimTime)fmin(ns, 0x1p61); }
+static SimTime time_of(double ns)
+{
+    return (SimTime)fmin(ns, 0x1p61);
+}
 
 static void suspicion_begin(Node *self, MemberNews news)
 {
@@ -104,7 +127,9 @@ static void suspicion_begin(Node *self, MemberNews news)
     double scale = floor(1000 * fmax(1, log10(members)) + 1e-9) / 1000;
     double shortest = config->suspicion_mult * scale * (double)config->probe_interval;
     Suspicion *suspicion = g_malloc(sizeof *suspicion + (wanted + 1) * sizeof(NodeId));
-    *suspicion = (Suspicion){ .begun = node_now(self), .shortest = time_of(shortest), .wanted = wanted,
+    *suspicion = (Suspicion){ .begun = node_now(self),
+                              .shortest = time_of(shortest),
+                              .wanted = wanted,
                               .longest = time_of(shortest * config->suspicion_max_timeout_mult) };
     suspicion->accusers[0] = news.from;
     suspicion->timer = node_after(self, wanted ? suspicion->longest : suspicion->shortest, TICK_SUSPICION + news.node);
@@ -115,7 +140,8 @@ static void suspicion_begin(Node *self, MemberNews news)
 static bool suspicion_confirm(Node *self, Suspicion *suspicion, MemberNews news)
 {
     uint32_t known = suspicion->confirmed + 1;
-    if (known > suspicion->wanted || node_find(suspicion->accusers, known, news.from) < known) return false;
+    if (known > suspicion->wanted || node_find(suspicion->accusers, known, news.from) < known)
+        return false;
     suspicion->accusers[++suspicion->confirmed] = news.from;
     double share = log(suspicion->confirmed + 1.0) / log(suspicion->wanted + 1.0);
     SimTime length = suspicion->longest - time_of(share * (double)(suspicion->longest - suspicion->shortest));
@@ -129,7 +155,8 @@ static bool suspicion_confirm(Node *self, Suspicion *suspicion, MemberNews news)
 static void learn_about_self(Node *self, MemberNews news)
 {
     MemberTable *table = table_of(self);
-    if (news.incarnation < table->incarnation + (news.status == STATUS_ALIVE)) return;
+    if (news.incarnation < table->incarnation + (news.status == STATUS_ALIVE))
+        return;
     table->incarnation = news.incarnation + 1;
     probe_awareness_add(self, 1);
     node_counter_add(self, COUNT_REFUTATIONS, 1);
@@ -141,7 +168,8 @@ static bool learn_about_other(Node *self, MemberNews news)
 {
     Member known = member_of(self, news.node);
     if (news.status == STATUS_ALIVE) {
-        if (news.incarnation <= known.incarnation) return false;
+        if (news.incarnation <= known.incarnation)
+            return false;
         member_set(self, news.node, (Member){ .incarnation = news.incarnation, .status = STATUS_ALIVE });
         return true;
     }
@@ -152,15 +180,18 @@ static bool learn_about_other(Node *self, MemberNews news)
         node_found_down(self, news.node);
         return true;
     }
-    if (known.status == STATUS_SUSPECT) return suspicion_confirm(self, known.suspicion, news);
+    if (known.status == STATUS_SUSPECT)
+        return suspicion_confirm(self, known.suspicion, news);
     suspicion_begin(self, news);
     return true;
 }
 
 void members_learn(Node *self, MemberNews news)
 {
-    if (news.node == node_id(self)) learn_about_self(self, news);
-    else if (learn_about_other(self, news)) memberlist_announce(self, news);
+    if (news.node == node_id(self))
+        learn_about_self(self, news);
+    else if (learn_about_other(self, news))
+        memberlist_announce(self, news);
 }
 
 void members_suspicion_ends(Node *self, NodeId node)
@@ -181,7 +212,8 @@ void members_reap(Node *self)
     const MemberTable *table = table_of(self);
     for (uint32_t p = 0; table->dead && p < page_count(self); p++)
         for (uint32_t i = 0; table->pages[p] && i < PAGE_MEMBERS; i++)
-            if (is_long_dead(self, &table->pages[p][i])) member_set(self, p * PAGE_MEMBERS + i, (Member){ 0 });
+            if (is_long_dead(self, &table->pages[p][i]))
+                member_set(self, p * PAGE_MEMBERS + i, (Member){ 0 });
 }
 
 /* The library gives up after three draws per member of its list.  Three draws per node give each the same chance. */
@@ -192,11 +224,13 @@ uint32_t members_draw(Node *self, uint32_t wanted, NodeId except, bool to_gossip
     wanted = MIN(wanted, (to_gossip ? table_of(self)->listed : members_alive(self)) - 1);
     for (uint64_t draws = 0; count < wanted && draws < UINT64_C(3) * nodes; draws++) {
         NodeId node = (NodeId)random_below(random, nodes);
-        if (node == node_id(self) || node == except) continue;
+        if (node == node_id(self) || node == except)
+            continue;
         Member member = member_of(self, node);
-        bool suits = to_gossip ? member.status != STATUS_UNKNOWN && !is_long_dead(self, &member)
-                               : member.status == STATUS_ALIVE;
-        if (suits && node_find(out, count, node) == count) out[count++] = node;
+        bool suits =
+            to_gossip ? member.status != STATUS_UNKNOWN && !is_long_dead(self, &member) : member.status == STATUS_ALIVE;
+        if (suits && node_find(out, count, node) == count)
+            out[count++] = node;
     }
     return count;
 }
@@ -224,7 +258,8 @@ GArray *members_export(Node *self)
 /* A node does not believe in a death that it learns from a list: it only suspects the member. */
 static void merge_one(Node *self, NodeId node, uint32_t incarnation, MemberStatus status)
 {
-    if (status == STATUS_UNKNOWN) return;
+    if (status == STATUS_UNKNOWN)
+        return;
     members_learn(self, (MemberNews){ node, node_id(self), incarnation, MIN(status, STATUS_SUSPECT) });
 }
 
@@ -236,14 +271,16 @@ void members_merge(Node *self, const MemberNews *list, uint32_t count)
     for (uint32_t p = 0, next = 1; p < page_count(self); p++) {
         NodeId end = MIN((p + 1) * PAGE_MEMBERS, node_count(self));
         bool nothing_new = !founder || (table->founder && !page_of(table, p));
-        if (nothing_new && (next == count || list[next].node >= end)) continue;
+        if (nothing_new && (next == count || list[next].node >= end))
+            continue;
         for (NodeId v = p * PAGE_MEMBERS; v < end; v++) {
             Member member = at_start(self, founder, v);
             if (next < count && list[next].node == v) {
                 member = (Member){ .incarnation = list[next].incarnation, .status = (MemberStatus)list[next].status };
                 next++;
             }
-            if (v != list[0].node) merge_one(self, v, member.incarnation, member.status);
+            if (v != list[0].node)
+                merge_one(self, v, member.incarnation, member.status);
         }
     }
 }

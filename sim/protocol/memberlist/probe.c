@@ -7,8 +7,14 @@
 #include "core/memory.h"
 #include "protocol/memberlist/memberlist.h"
 
-static Prober *prober_of(Node *self) { return &((MemberlistState *)node_state(self))->prober; }
-static uint32_t number_next(Node *self) { return ++((MemberlistState *)node_state(self))->numbers; }
+static Prober *prober_of(Node *self)
+{
+    return &((MemberlistState *)node_state(self))->prober;
+}
+static uint32_t number_next(Node *self)
+{
+    return ++((MemberlistState *)node_state(self))->numbers;
+}
 
 void probe_awareness_add(Node *self, int64_t points)
 {
@@ -19,7 +25,10 @@ void probe_awareness_add(Node *self, int64_t points)
 
 /* ---- the order of a pass: a random permutation of 2^(2 * half) numbers that needs no array (a Feistel network) ---- */
 
-static unsigned half_bits(const Node *self) { return MAX((g_bit_storage(node_count(self) - 1) + 1) / 2, 2); }
+static unsigned half_bits(const Node *self)
+{
+    return MAX((g_bit_storage(node_count(self) - 1) + 1) / 2, 2);
+}
 
 static uint64_t permuted(uint64_t key, uint64_t position, unsigned half)
 {
@@ -49,9 +58,11 @@ static NodeId next_in_turn(Node *self)
             prober->position = 0;
         }
         uint64_t node = permuted(prober->order, prober->position++, half);
-        if (node >= node_count(self) || node == node_id(self)) continue;
+        if (node >= node_count(self) || node == node_id(self))
+            continue;
         uint32_t status = members_get(self, (NodeId)node).status;
-        if (status == STATUS_ALIVE || status == STATUS_SUSPECT) return (NodeId)node;
+        if (status == STATUS_ALIVE || status == STATUS_SUSPECT)
+            return (NodeId)node;
     }
 }
 
@@ -102,7 +113,8 @@ static void ask_others(Node *self)
     for (uint32_t i = 0; i < count; i++)
         memberlist_send(self, others[i], PACKET_ASK, (uint64_t)prober->target << 32 | prober->number, ASK_BYTES);
     prober->nacks_missing = MAX(count, 1);
-    if (!config->disable_tcp_pings) stream_open(self, STREAM_FOR_PING, prober->target, prober->deadline);
+    if (!config->disable_tcp_pings)
+        stream_open(self, STREAM_FOR_PING, prober->target, prober->deadline);
     prober->timer = node_after(self, MAX(prober->deadline - node_now(self), 0), TICK_PROBE_END);
 }
 
@@ -135,14 +147,16 @@ static void relay_end(Node *self)
     Prober *prober = prober_of(self);
     Relay relay = prober->relays[0];
     list_remove(prober->relays, prober->relay_count, 0);
-    if (!relay.answered) memberlist_send(self, relay.asker, PACKET_NACK, relay.asked, NACK_BYTES);
+    if (!relay.answered)
+        memberlist_send(self, relay.asker, PACKET_NACK, relay.asked, NACK_BYTES);
 }
 
 static void relay_answered(Node *self, uint32_t number)
 {
     Prober *prober = prober_of(self);
     uint32_t at = list_find(prober->relays, prober->relay_count, number, number);
-    if (at == prober->relay_count || prober->relays[at].answered) return;
+    if (at == prober->relay_count || prober->relays[at].answered)
+        return;
     prober->relays[at].answered = true;
     memberlist_send(self, prober->relays[at].asker, PACKET_ACK, prober->relays[at].asked, ACK_BYTES);
 }
@@ -151,10 +165,14 @@ void probe_receive(Node *self, NodeId from, const Message *message)
 {
     Prober *prober = prober_of(self);
     bool own = prober->target != NODE_NONE && message->word == prober->number;
-    if (message->kind == PACKET_PING) memberlist_send(self, from, PACKET_ACK, message->word, ACK_BYTES);
-    else if (message->kind == PACKET_ASK) relay_begin(self, from, message->word);
-    else if (message->kind == PACKET_NACK) prober->nacks_missing -= own && prober->nacks_missing;
-    else if (!own) relay_answered(self, (uint32_t)message->word);
+    if (message->kind == PACKET_PING)
+        memberlist_send(self, from, PACKET_ACK, message->word, ACK_BYTES);
+    else if (message->kind == PACKET_ASK)
+        relay_begin(self, from, message->word);
+    else if (message->kind == PACKET_NACK)
+        prober->nacks_missing -= own && prober->nacks_missing;
+    else if (!own)
+        relay_answered(self, (uint32_t)message->word);
     else {
         (void)node_cancel(self, prober->timer);
         probe_end(self, -1);
@@ -163,10 +181,14 @@ void probe_receive(Node *self, NodeId from, const Message *message)
 
 void probe_timer(Node *self, uint32_t tag)
 {
-    if (tag == TICK_PROBE) probe_begin(self);
-    else if (tag == TICK_PROBE_TIMEOUT) ask_others(self);
-    else if (tag == TICK_PROBE_END) time_is_up(self);
-    else relay_end(self);
+    if (tag == TICK_PROBE)
+        probe_begin(self);
+    else if (tag == TICK_PROBE_TIMEOUT)
+        ask_others(self);
+    else if (tag == TICK_PROBE_END)
+        time_is_up(self);
+    else
+        relay_end(self);
 }
 
 /* Founders are somewhere in a pass, as in a cluster that has been running for long. */
@@ -176,11 +198,13 @@ void probe_start(Node *self)
     Prober *prober = prober_of(self);
     Random *random = node_random(self);
     prober->target = NODE_NONE;
-    if (!config->probe_interval) return;
+    if (!config->probe_interval)
+        return;
     prober->order = random_bits(random);
     prober->position = random_below(random, UINT64_C(1) << 2 * half_bits(self));
     SimTime wait = config->probe_interval;
-    if (node_now(self) == 0) wait = (SimTime)random_below(random, (uint64_t)wait);
+    if (node_now(self) == 0)
+        wait = (SimTime)random_below(random, (uint64_t)wait);
     prober->due = node_now(self) + wait;
     node_after(self, wait, TICK_PROBE);
 }

@@ -11,8 +11,10 @@ static uint32_t place_of(const BroadcastLevel *level, uint32_t size, uint64_t se
     uint32_t low = 0, high = level->count;
     for (uint32_t at = high - 1; low < high; at = low + (high - low) / 2) {
         const Broadcast *other = level->list[at];
-        if (other->size < size || (other->size == size && other->serial < serial)) low = at + 1;
-        else high = at;
+        if (other->size < size || (other->size == size && other->serial < serial))
+            low = at + 1;
+        else
+            high = at;
     }
     return low;
 }
@@ -29,7 +31,10 @@ static void level_add(BroadcastQueue *queue, Broadcast *broadcast)
     level->list[at] = broadcast;
 }
 
-static void level_remove(BroadcastLevel *level, uint32_t at) { list_remove(level->list, level->count, at); }
+static void level_remove(BroadcastLevel *level, uint32_t at)
+{
+    list_remove(level->list, level->count, at);
+}
 
 static void insert(BroadcastQueue *queue, Broadcast *broadcast)
 {
@@ -41,15 +46,18 @@ static void insert(BroadcastQueue *queue, Broadcast *broadcast)
 /* Frees a broadcast that is no longer in a level.  Only a queue of news has the table `about`. */
 static void finish(Node *self, BroadcastQueue *queue, Broadcast *broadcast)
 {
-    if (queue->about) g_hash_table_remove(queue->about, GUINT_TO_POINTER(broadcast->news.node));
-    else node_release(self, broadcast->item.publication);
+    if (queue->about)
+        g_hash_table_remove(queue->about, GUINT_TO_POINTER(broadcast->news.node));
+    else
+        node_release(self, broadcast->item.publication);
     queue->count--;
     g_free(broadcast);
 }
 
 void broadcasts_add_news(BroadcastQueue *queue, MemberNews news, uint32_t size)
 {
-    if (!queue->about) queue->about = g_hash_table_new(NULL, NULL);
+    if (!queue->about)
+        queue->about = g_hash_table_new(NULL, NULL);
     Broadcast *broadcast = g_hash_table_lookup(queue->about, GUINT_TO_POINTER(news.node));
     if (broadcast) {
         BroadcastLevel *level = &queue->levels[broadcast->sent];
@@ -81,7 +89,7 @@ void broadcasts_take(Node *self, BroadcastQueue *queue, Compound *packet, uint32
 {
     Broadcast *taken[PARTS_MOST];
     uint32_t count = 0;
-    for (uint32_t sent = 0; sent < queue->level_count && count < queue->count && has_room(packet, overhead); ) {
+    for (uint32_t sent = 0; sent < queue->level_count && count < queue->count && has_room(packet, overhead);) {
         BroadcastLevel *level = &queue->levels[sent];
         uint32_t fitting = place_of(level, (uint32_t)packet->room - overhead, UINT64_MAX);
         if (!fitting) {
@@ -91,13 +99,18 @@ void broadcasts_take(Node *self, BroadcastQueue *queue, Compound *packet, uint32
         Broadcast *next = taken[count++] = level->list[fitting - 1];
         level_remove(level, fitting - 1);
         packet->room -= next->size + overhead;
-        if (queue->about) packet->news[packet->news_count++] = next->news;
-        else packet->items[packet->item_count++] = next->item;
+        if (queue->about)
+            packet->news[packet->news_count++] = next->news;
+        else
+            packet->items[packet->item_count++] = next->item;
     }
-    for (uint32_t i = count; i-- > 0; ) {
-        if (!queue->about) node_hold(self, taken[i]->item.publication);
-        if (++taken[i]->sent < limit) level_add(queue, taken[i]);
-        else finish(self, queue, taken[i]);
+    for (uint32_t i = count; i-- > 0;) {
+        if (!queue->about)
+            node_hold(self, taken[i]->item.publication);
+        if (++taken[i]->sent < limit)
+            level_add(queue, taken[i]);
+        else
+            finish(self, queue, taken[i]);
     }
 }
 
@@ -105,7 +118,8 @@ void broadcasts_clear(Node *self, BroadcastQueue *queue)
 {
     for (uint32_t sent = 0; sent < queue->level_count; sent++) {
         const BroadcastLevel *level = &queue->levels[sent];
-        for (uint32_t i = 0; i < level->count; i++) finish(self, queue, level->list[i]);
+        for (uint32_t i = 0; i < level->count; i++)
+            finish(self, queue, level->list[i]);
         g_free((void *)level->list);
     }
     g_clear_pointer(&queue->levels, g_free);

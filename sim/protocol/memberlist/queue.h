@@ -9,16 +9,19 @@ typedef enum { STATUS_UNKNOWN, STATUS_ALIVE, STATUS_SUSPECT, STATUS_DEAD } Membe
 /* What nodes tell each other about a member. */
 typedef struct {
     NodeId node;
-    NodeId from;                /* the node that raised a suspicion */
-    uint32_t incarnation;       /* only the member itself increases this number, to refute a suspicion */
-    uint32_t status;            /* a MemberStatus */
+    NodeId from;          /* the node that raised a suspicion */
+    uint32_t incarnation; /* only the member itself increases this number, to refute a suspicion */
+    uint32_t status;      /* a MemberStatus */
 } MemberNews;
 
 typedef struct {
-    uint32_t sent;              /* number of packets that have carried it */
-    uint32_t size;              /* bytes */
-    uint64_t serial;            /* higher for newer broadcasts */
-    union { MemberNews news; BatchItem item; };
+    uint32_t sent;   /* number of packets that have carried it */
+    uint32_t size;   /* bytes */
+    uint64_t serial; /* higher for newer broadcasts */
+    union {
+        MemberNews news;
+        BatchItem item;
+    };
 } Broadcast;
 
 /* The broadcasts that have been sent equally often, sorted by size and serial: a packet takes them from the end. */
@@ -29,9 +32,9 @@ typedef struct {
 
 /* A queue has either news or publications.  If all bytes are zero, it is empty. */
 typedef struct {
-    BroadcastLevel *levels;     /* the index is Broadcast.sent */
+    BroadcastLevel *levels; /* the index is Broadcast.sent */
     uint32_t level_count, level_capacity;
-    GHashTable *about;          /* maps a member to the Broadcast with news about it */
+    GHashTable *about; /* maps a member to the Broadcast with news about it */
     uint64_t serial;
     uint32_t count;
 } BroadcastQueue;
@@ -39,7 +42,7 @@ typedef struct {
 /* A packet that is being filled.  It has a byte for the number of its parts. */
 enum { PARTS_MOST = 255 };
 typedef struct {
-    int64_t room;               /* bytes that are still free */
+    int64_t room; /* bytes that are still free */
     uint32_t news_count, item_count;
     MemberNews news[PARTS_MOST];
     BatchItem items[PARTS_MOST];

@@ -8,7 +8,10 @@
 #include "protocol/connection.h"
 #include "protocol/memberlist/memberlist.h"
 
-static Dial *dial_of(Node *self, StreamUse use) { return &((MemberlistState *)node_state(self))->dials[use]; }
+static Dial *dial_of(Node *self, StreamUse use)
+{
+    return &((MemberlistState *)node_state(self))->dials[use];
+}
 
 static void transmit(Node *self, NodeId to, uint8_t kind, uint64_t word)
 {
@@ -25,7 +28,8 @@ static void transmit(Node *self, NodeId to, uint8_t kind, uint64_t word)
 
 static void stream_close(Node *self, Dial *dial)
 {
-    if (dial->number) (void)node_cancel(self, dial->timer);
+    if (dial->number)
+        (void)node_cancel(self, dial->timer);
     dial->number = 0;
 }
 
@@ -42,7 +46,8 @@ static void join(Node *self)
 {
     const MemberlistConfig *config = node_config(self);
     NodeId seed = node_longest_up(self);
-    if (seed != NODE_NONE) stream_open(self, STREAM_FOR_JOIN, seed, node_now(self) + config->tcp_timeout);
+    if (seed != NODE_NONE)
+        stream_open(self, STREAM_FOR_JOIN, seed, node_now(self) + config->tcp_timeout);
 }
 
 /* Sends the request, unless the time is up.  A node that could not join, and still knows no other, begins again. */
@@ -52,10 +57,12 @@ static void attempt(Node *self, StreamUse use)
     SimTime left = dial->deadline - node_now(self);
     if (left <= 0 && dial->wait > SIM_S) {
         dial->number = 0;
-        if (use == STREAM_FOR_JOIN && members_alive(self) == 1) join(self);
+        if (use == STREAM_FOR_JOIN && members_alive(self) == 1)
+            join(self);
         return;
     }
-    if (left > 0) transmit(self, dial->to, use == STREAM_FOR_PING ? STREAM_PING : STREAM_STATE, dial->number);
+    if (left > 0)
+        transmit(self, dial->to, use == STREAM_FOR_PING ? STREAM_PING : STREAM_STATE, dial->number);
     SimTime wait = MAX(dial->wait, 2 * node_round_trip(self, dial->to));
     dial->timer = node_after(self, left > 0 ? MIN(wait, left) : wait, TICK_STREAM + use);
     dial->wait = 2 * wait;
@@ -81,10 +88,13 @@ static void push_pull(Node *self)
 void stream_timer(Node *self, uint32_t tag)
 {
     const MemberlistConfig *config = node_config(self);
-    if (tag == TICK_PUSH_PULL) push_pull(self);
-    else if (tag >= TICK_STREAM) attempt(self, (StreamUse)(tag - TICK_STREAM));
+    if (tag == TICK_PUSH_PULL)
+        push_pull(self);
+    else if (tag >= TICK_STREAM)
+        attempt(self, (StreamUse)(tag - TICK_STREAM));
     else {
-        if (!dial_of(self, STREAM_FOR_JOIN)->number) join(self);
+        if (!dial_of(self, STREAM_FOR_JOIN)->number)
+            join(self);
         node_after(self, config->rejoin_interval, TICK_REJOIN);
     }
 }
@@ -94,7 +104,8 @@ static bool answered(Node *self, NodeId from, const Message *answer)
 {
     for (int use = 0; use < STREAM_USES; use++) {
         Dial *dial = dial_of(self, (StreamUse)use);
-        if (dial->number != answer->word || dial->to != from || node_now(self) > dial->deadline) continue;
+        if (dial->number != answer->word || dial->to != from || node_now(self) > dial->deadline)
+            continue;
         stream_close(self, dial);
         return true;
     }
@@ -104,11 +115,16 @@ static bool answered(Node *self, NodeId from, const Message *answer)
 void stream_receive(Node *self, NodeId from, const Message *message)
 {
     Prober *prober = &((MemberlistState *)node_state(self))->prober;
-    if (message->kind == STREAM_PING) transmit(self, from, STREAM_ACK, message->word);
-    else if (message->kind == STREAM_STATE) transmit(self, from, STREAM_STATE_BACK, message->word);
-    else if (!answered(self, from, message)) return;
-    if (message->kind == STREAM_ACK && prober->target == from) prober->reached = true;
-    if (message->kind >= STREAM_STATE) members_merge(self, message->data, message->data_size / sizeof(MemberNews));
+    if (message->kind == STREAM_PING)
+        transmit(self, from, STREAM_ACK, message->word);
+    else if (message->kind == STREAM_STATE)
+        transmit(self, from, STREAM_STATE_BACK, message->word);
+    else if (!answered(self, from, message))
+        return;
+    if (message->kind == STREAM_ACK && prober->target == from)
+        prober->reached = true;
+    if (message->kind >= STREAM_STATE)
+        members_merge(self, message->data, message->data_size / sizeof(MemberNews));
 }
 
 void stream_start(Node *self)
@@ -116,10 +132,12 @@ void stream_start(Node *self)
     const MemberlistConfig *config = node_config(self);
     bool founder = ((const MemberlistState *)node_state(self))->members.founder;
     Random *random = node_random(self);
-    if (!founder) join(self);
+    if (!founder)
+        join(self);
     if (config->rejoin_interval > 0)
         node_after(self, 1 + (SimTime)random_below(random, (uint64_t)config->rejoin_interval), TICK_REJOIN);
-    if (!config->push_pull_interval) return;
+    if (!config->push_pull_interval)
+        return;
     SimTime wait = (SimTime)random_below(random, (uint64_t)push_pull_wait(self));
     node_after(self, founder ? wait : wait + config->push_pull_interval, TICK_PUSH_PULL);
 }

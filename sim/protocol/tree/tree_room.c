@@ -11,8 +11,8 @@
 #include "protocol/note.h"
 #include "protocol/tree/tree.h"
 
-enum { ROOM_NONE = UINT16_MAX };                /* TreeChild.room if there is no room below a child */
-enum { TIMEOUTS_UNTIL_NOTE = 3 };               /* by then, the places of failed children have long been freed */
+enum { ROOM_NONE = UINT16_MAX };  /* TreeChild.room if there is no room below a child */
+enum { TIMEOUTS_UNTIL_NOTE = 3 }; /* by then, the places of failed children have long been freed */
 
 static bool is_by_upload(Node *self)
 {
@@ -30,7 +30,8 @@ TreeChild *tree_child_take(Node *self, TreeView *view, NodeId node)
 {
     TreeChild *child = tree_child_add(view, node);
     child->heard = node_now(self);
-    if (!is_by_upload(self)) return child;
+    if (!is_by_upload(self))
+        return child;
     child->limit = limit_of(self, node);
     child->room = child->limit ? 0 : ROOM_NONE;
     return child;
@@ -44,7 +45,8 @@ static bool has_room(Node *self, uint32_t tree)
     const TreeView *view = tree_view(self, tree);
     bool together = is_by_upload(self) && config->use == USE_ALL && !shared->by_source;
     uint64_t children = together ? 0 : view->count;
-    for (uint32_t t = 0; together && t < shared->trees; t++) children += tree_view(self, t)->count;
+    for (uint32_t t = 0; together && t < shared->trees; t++)
+        children += tree_view(self, t)->count;
     return children < ((const TreeState *)node_state(self))->limit || (view->is_root && !view->count);
 }
 
@@ -54,14 +56,16 @@ static const TreeChild *nearest_room(const TreeView *view)
     const TreeChild *best = NULL;
     for (uint32_t i = 0; i < view->count; i++) {
         const TreeChild *child = &view->children[(view->turn + i) % view->count];
-        if (child->room < (best ? best->room : ROOM_NONE)) best = child;
+        if (child->room < (best ? best->room : ROOM_NONE))
+            best = child;
     }
     return best;
 }
 
 static uint16_t hops_to_room(Node *self, uint32_t tree)
 {
-    if (!is_by_upload(self) || has_room(self, tree)) return 0;
+    if (!is_by_upload(self) || has_room(self, tree))
+        return 0;
     const TreeChild *child = nearest_room(tree_view(self, tree));
     return child ? child->room + 1 : ROOM_NONE;
 }
@@ -76,7 +80,8 @@ void tree_tell_room(Node *self, NodeId to, uint8_t kind, uint32_t tree)
 {
     TreeView *view = tree_view(self, tree);
     uint16_t room = hops_to_room(self, tree);
-    if (is_by_upload(self)) view->room_told = room;
+    if (is_by_upload(self))
+        view->room_told = room;
     tell_value(self, to, kind, tree, room, 0);
 }
 
@@ -93,8 +98,10 @@ static bool displace(Node *self, uint32_t tree, NodeId seeker, uint32_t limit)
     TreeView *view = tree_view(self, tree);
     const TreeChild *weakest = NULL;
     for (uint32_t i = 0; i < view->count; i++)
-        if (!weakest || view->children[i].limit < weakest->limit) weakest = &view->children[i];
-    if (!weakest || limit <= 2u * weakest->limit) return false;
+        if (!weakest || view->children[i].limit < weakest->limit)
+            weakest = &view->children[i];
+    if (!weakest || limit <= 2u * weakest->limit)
+        return false;
     tell_value(self, weakest->node, TREE_GONE, tree, seeker + 1, TREE_ID_BYTES);
     tree_child_drop(view, weakest->node);
     return true;
@@ -104,8 +111,10 @@ static bool displace(Node *self, uint32_t tree, NodeId seeker, uint32_t limit)
 static NodeId next_to_ask(TreeView *view, bool can_displace)
 {
     const TreeChild *child = nearest_room(view);
-    if (!child && can_displace && view->count) child = &view->children[view->turn % view->count];
-    if (!child) return view->parent;
+    if (!child && can_displace && view->count)
+        child = &view->children[view->turn % view->count];
+    if (!child)
+        return view->parent;
     view->turn = (uint32_t)(child - view->children) + 1;
     return child->node;
 }
@@ -113,17 +122,21 @@ static NodeId next_to_ask(TreeView *view, bool can_displace)
 bool tree_make_room(Node *self, uint32_t tree, NodeId seeker)
 {
     TreeView *view = tree_view(self, tree);
-    if (has_room(self, tree)) return true;
+    if (has_room(self, tree))
+        return true;
     NodeId next;
     if (is_by_upload(self)) {
         uint32_t limit = limit_of(self, seeker);
-        if (displace(self, tree, seeker, limit)) return true;
+        if (displace(self, tree, seeker, limit))
+            return true;
         next = next_to_ask(view, limit > 0);
     } else {
         next = view->children[view->turn++ % view->count].node;
     }
-    if (next == NODE_NONE) tree_tell(self, seeker, TREE_FULL, tree);
-    else tell_value(self, seeker, TREE_REDIRECT, tree, next, TREE_ID_BYTES);
+    if (next == NODE_NONE)
+        tree_tell(self, seeker, TREE_FULL, tree);
+    else
+        tell_value(self, seeker, TREE_REDIRECT, tree, next, TREE_ID_BYTES);
     return false;
 }
 
@@ -132,19 +145,25 @@ void tree_note_full(Node *self, uint32_t tree)
     const TreeConfig *config = node_config(self);
     TreeState *state = node_state(self);
     TreeView *view = tree_view(self, tree);
-    if (view->refused_since < 0) view->refused_since = node_now(self);
-    if (state->noted_full || (node_now(self) - view->refused_since) / TIMEOUTS_UNTIL_NOTE < config->timeout) return;
+    if (view->refused_since < 0)
+        view->refused_since = node_now(self);
+    if (state->noted_full || (node_now(self) - view->refused_since) / TIMEOUTS_UNTIL_NOTE < config->timeout)
+        return;
     state->noted_full = true;
-    node_note(self, "full", "some nodes found no parent, because the uploads of the nodes in the tree had no room for "
+    node_note(self, "full",
+              "some nodes found no parent, because the uploads of the nodes in the tree had no room for "
               "another child.  Use more upload, or a stream with a lower rate.");
 }
 
 void tree_note_many(Node *self, uint32_t tree)
 {
     TreeState *state = node_state(self);
-    if (state->noted_many || tree_view(self, tree)->count <= MAX(state->limit, tree_is_root(self, tree))) return;
-    if (!is_by_upload(self)) return;
+    if (state->noted_many || tree_view(self, tree)->count <= MAX(state->limit, tree_is_root(self, tree)))
+        return;
+    if (!is_by_upload(self))
+        return;
     state->noted_many = true;
-    node_note(self, "max-degree", "the overlay gives some nodes more children than max-degree = upload allows; the "
+    node_note(self, "max-degree",
+              "the overlay gives some nodes more children than max-degree = upload allows; the "
               "limit applies only to joins and repairs.  Use the overlay upload-tree, or join = latency.");
 }

@@ -21,9 +21,15 @@
 enum { RANDOM_ASKED = 2, SILENT_ROUNDS_MOST = 2, TIME_BYTES = 8 };
 
 /* The content of TREE_CLAIM.  An orphan sends itself with `since` = SIM_NEVER, so that any root answers. */
-typedef struct { SimTime since; NodeId root; } Claim;
+typedef struct {
+    SimTime since;
+    NodeId root;
+} Claim;
 
-static bool is_earlier(Claim a, Claim b) { return a.since != b.since ? a.since < b.since : a.root < b.root; }
+static bool is_earlier(Claim a, Claim b)
+{
+    return a.since != b.since ? a.since < b.since : a.root < b.root;
+}
 
 static Claim own_claim(Node *self, const TreeView *view)
 {
@@ -34,7 +40,8 @@ static void claim_send(Node *self, NodeId to, uint32_t tree, Claim claim)
 {
     Message message = message_list(TREE_CLAIM, tree | (uint64_t)claim.root << TREE_VALUE_SHIFT,
                                    TREE_CONTROL_BYTES + TREE_ID_BYTES + TIME_BYTES, &claim.since, sizeof claim.since);
-    if (to != node_id(self) && to != claim.root) node_send(self, to, &message);
+    if (to != node_id(self) && to != claim.root)
+        node_send(self, to, &message);
 }
 
 static void ask_around(Node *self, uint32_t tree)
@@ -52,7 +59,8 @@ void tree_claim(Node *self, uint32_t tree)
     const TreeShared *shared = node_shared(self);
     TreeView *view = tree_view(self, tree);
     ask_around(self, tree);
-    if (view->former_root != shared->roots[tree]) claim_send(self, view->former_root, tree, own_claim(self, view));
+    if (view->former_root != shared->roots[tree])
+        claim_send(self, view->former_root, tree, own_claim(self, view));
     view->claim = node_after(self, config->retry, tree * TREE_TAGS + TREE_CLAIMING);
 }
 
@@ -60,7 +68,8 @@ NodeId tree_heir(const TreeView *view)
 {
     const TreeChild *strongest = NULL;
     for (uint32_t i = 0; i < view->count; i++)
-        if (!strongest || view->children[i].limit > strongest->limit) strongest = &view->children[i];
+        if (!strongest || view->children[i].limit > strongest->limit)
+            strongest = &view->children[i];
     return strongest ? strongest->node : NODE_NONE;
 }
 
@@ -68,9 +77,11 @@ static void become_root(Node *self, uint32_t tree)
 {
     TreeView *view = tree_view(self, tree);
     tree_seek_end(self, view);
-    if (view->retry) (void)node_cancel(self, view->retry);
+    if (view->retry)
+        (void)node_cancel(self, view->retry);
     view->retry = 0;
-    if (view->lost != NODE_NONE) node_replaced(self, view->lost);
+    if (view->lost != NODE_NONE)
+        node_replaced(self, view->lost);
     view->lost = view->asked = view->backup = view->sibling = NODE_NONE;
     view->path_count = 0;
     view->former_root = view->root;
@@ -88,8 +99,10 @@ bool tree_round_failed(Node *self, uint32_t tree)
     view->silent_rounds = view->answered ? 0 : MIN(view->silent_rounds + 1, SILENT_ROUNDS_MOST);
     view->answered = false;
     bool is_due = view->silent_rounds >= (view->heir == node_id(self) ? 1 : SILENT_ROUNDS_MOST);
-    if (is_due && ((const TreeState *)node_state(self))->limit) become_root(self, tree);
-    else if (view->silent_rounds) ask_around(self, tree);
+    if (is_due && ((const TreeState *)node_state(self))->limit)
+        become_root(self, tree);
+    else if (view->silent_rounds)
+        ask_around(self, tree);
     return view->is_root;
 }
 
@@ -97,7 +110,8 @@ bool tree_round_failed(Node *self, uint32_t tree)
 static void follow(Node *self, uint32_t tree, NodeId root)
 {
     TreeView *view = tree_view(self, tree);
-    if (view->is_root) (void)node_cancel(self, view->claim);
+    if (view->is_root)
+        (void)node_cancel(self, view->claim);
     view->is_root = false;
     view->root = root;
     view->heir = NODE_NONE;
@@ -112,7 +126,8 @@ void tree_receive_claim(Node *self, NodeId from, const Message *message)
     Claim other = { .root = (NodeId)(message->word >> TREE_VALUE_SHIFT) }, own = own_claim(self, view);
     memcpy(&other.since, message->data, sizeof other.since);
     if (view->parent != NODE_NONE) {
-        if (view->rooted && from == other.root) claim_send(self, view->root, tree, other);
+        if (view->rooted && from == other.root)
+            claim_send(self, view->root, tree, other);
     } else if (view->is_root && is_earlier(own, other)) {
         claim_send(self, other.root, tree, own);
     } else if (other.since != SIM_NEVER && other.root != view->root) {
@@ -125,9 +140,11 @@ void tree_note_root(Node *self, uint32_t tree)
     const TreeConfig *config = node_config(self);
     TreeState *state = node_state(self);
     NodeId root = ((const TreeShared *)node_shared(self))->roots[tree];
-    if (config->repair == REPAIR_NONE || config->new_root || state->noted_root || node_is_up(self, root)) return;
+    if (config->repair == REPAIR_NONE || config->new_root || state->noted_root || node_is_up(self, root))
+        return;
     state->noted_root = true;
-    node_note(self, "new-root", "the root of the tree, node %lu, was down while another node published.  Repair does "
+    node_note(self, "new-root",
+              "the root of the tree, node %lu, was down while another node published.  Repair does "
               "not replace the root, so its branches were separated.  Set new-root = yes in [protocol].",
               node_number_for_users(self, root));
 }

@@ -7,8 +7,8 @@
 typedef struct {
     uint32_t count;
     NodeId *nodes;
-    uint32_t *places;           /* plan_shuffle(): the index in `nodes` of each node for which plan_is_early() is true */
-    double *up_to;              /* plan_roster(): the sum of the weights of nodes[0] to nodes[i] */
+    uint32_t *places; /* plan_shuffle(): the index in `nodes` of each node for which plan_is_early() is true */
+    double *up_to;    /* plan_roster(): the sum of the weights of nodes[0] to nodes[i] */
 } Order;
 
 /* The members without the source, shuffled for this packet.  The next place goes to one of the remaining nodes, with a

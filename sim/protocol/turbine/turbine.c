@@ -16,9 +16,11 @@ typedef struct {
     int resend;
 } Config;
 
-typedef struct { uint64_t key; } Shared;        /* the seed that all nodes know */
+typedef struct {
+    uint64_t key;
+} Shared; /* the seed that all nodes know */
 
-enum { TO_ROOT, FROM_ROOT };                    /* kinds of message of the forms with two hops */
+enum { TO_ROOT, FROM_ROOT }; /* kinds of message of the forms with two hops */
 
 static const Param params[] = {
     { "fanout", PARAM_COUNT, FIELD(fanout), "200", 1, 1e6, "most children of a node in the tree of a packet", NULL },
@@ -39,9 +41,15 @@ static bool prepare(const void *config, const ProtocolScope *scope, void *shared
     return true;
 }
 
-static uint64_t key_of(Node *self) { return ((const Shared *)node_shared(self))->key; }
+static uint64_t key_of(Node *self)
+{
+    return ((const Shared *)node_shared(self))->key;
+}
 
-static double copies(const void *config, const RunSize *run) { return 1; }
+static double copies(const void *config, const RunSize *run)
+{
+    return 1;
+}
 
 /* ---- Turbine ---- */
 
@@ -55,7 +63,8 @@ static const Order *shuffle_of(Node *self, const Message *packet)
 static void turbine_publish(Node *self, const Message *packet)
 {
     const Order *order = shuffle_of(self, packet);
-    if (order->count) node_send(self, order->nodes[0], packet);
+    if (order->count)
+        node_send(self, order->nodes[0], packet);
 }
 
 /* The places 1 to `fanout` are below the root.  After them, each run of `fanout` places shares the next fanout² places
@@ -63,7 +72,8 @@ static void turbine_publish(Node *self, const Message *packet)
 static void send_to_children(Node *self, const Message *packet)
 {
     const Order *order = shuffle_of(self, packet);
-    if (!plan_is_early(order, node_id(self))) return;
+    if (!plan_is_early(order, node_id(self)))
+        return;
     uint64_t fanout = ((const Config *)node_config(self))->fanout, place = order->places[node_id(self)];
     uint64_t offset = place ? (place - 1) % fanout : 0, child = (place - offset) * fanout + offset + 1;
     for (uint64_t i = 0; i < fanout && child < order->count; i++, child += place ? fanout : 1)
@@ -72,16 +82,21 @@ static void send_to_children(Node *self, const Message *packet)
 
 static void turbine_receive(Node *self, NodeId from, const Message *packet)
 {
-    if (!node_deliver(self, packet)) return;
+    if (!node_deliver(self, packet))
+        return;
     send_to_children(self, packet);
     int resend = ((const Config *)node_config(self))->resend;
-    if (resend == RESEND_NONE) return;
+    if (resend == RESEND_NONE)
+        return;
     PacketPlace place = node_packet(self, packet->publication);
-    if (node_packets_received(self, packet->publication) != place.needed) return;
+    if (node_packets_received(self, packet->publication) != place.needed)
+        return;
     /* A node that lacks no data packet does not decode, and so restores no code packet either. */
     for (uint32_t missed = place.first, end = place.first + place.needed; missed < end; missed++) {
-        if (!node_restore_packet(self, missed)) continue;
-        if (resend == RESEND_ALL) end = place.first + place.count;
+        if (!node_restore_packet(self, missed))
+            continue;
+        if (resend == RESEND_ALL)
+            end = place.first + place.count;
         Message restored = node_message(self, missed, packet->hops, packet->kind);
         send_to_children(self, &restored);
     }
@@ -110,20 +125,25 @@ static void send_to_all(Node *self, const Order *roster, const Message *packet)
     Message copy = *packet;
     copy.kind = FROM_ROOT;
     for (uint32_t i = 0; i < roster->count; i++)
-        if (roster->nodes[i] != own && roster->nodes[i] != source) node_send(self, roster->nodes[i], &copy);
+        if (roster->nodes[i] != own && roster->nodes[i] != source)
+            node_send(self, roster->nodes[i], &copy);
 }
 
 static void send_to_root(Node *self, const Order *roster, double share, const Message *packet)
 {
-    if (!roster->count) return;
+    if (!roster->count)
+        return;
     NodeId root = plan_node_at(roster, share);
-    if (root == node_id(self)) send_to_all(self, roster, packet);
-    else node_send(self, root, packet);
+    if (root == node_id(self))
+        send_to_all(self, roster, packet);
+    else
+        node_send(self, root, packet);
 }
 
 static void relay(Node *self, const Message *packet, bool with_source)
 {
-    if (!node_deliver(self, packet) || packet->kind != TO_ROOT) return;
+    if (!node_deliver(self, packet) || packet->kind != TO_ROOT)
+        return;
     send_to_all(self, plan_roster(self, node_packet(self, packet->publication).whole, with_source), packet);
 }
 
@@ -145,8 +165,14 @@ static void raptorcast_publish(Node *self, const Message *packet)
     send_to_root(self, plan_roster(self, place.whole, false), share, packet);
 }
 
-static void rotor_receive(Node *self, NodeId from, const Message *packet) { relay(self, packet, true); }
-static void raptorcast_receive(Node *self, NodeId from, const Message *packet) { relay(self, packet, false); }
+static void rotor_receive(Node *self, NodeId from, const Message *packet)
+{
+    relay(self, packet, true);
+}
+static void raptorcast_receive(Node *self, NodeId from, const Message *packet)
+{
+    relay(self, packet, false);
+}
 
 const Protocol protocol_rotor = {
     .variant = {
@@ -175,6 +201,7 @@ const Protocol protocol_raptorcast = {
     .receive = raptorcast_receive,
 };
 
+/* clang-format off */
 FAMILY(protocol_turbine, "turbine", FAMILY_OWN_OVERLAY | FAMILY_CODED,
     FAMILY_ROW("overlay.kind", "complete"),
     FAMILY_ROW("protocol.fanout", "4, *16, 200"),
@@ -182,3 +209,4 @@ FAMILY(protocol_turbine, "turbine", FAMILY_OWN_OVERLAY | FAMILY_CODED,
 
 FAMILY(protocol_rotor, "rotor", FAMILY_OWN_OVERLAY | FAMILY_CODED, FAMILY_ROW("overlay.kind", "complete"))
 FAMILY(protocol_raptorcast, "raptorcast", FAMILY_OWN_OVERLAY | FAMILY_CODED, FAMILY_ROW("overlay.kind", "complete"))
+/* clang-format on */

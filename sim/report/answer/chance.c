@@ -11,7 +11,8 @@
 /* Only a difference whose interval holds 0 is called "not significant". */
 static char *verdict_text(const Samples *samples, const char *what, const Finding *finding)
 {
-    if (finding_may_be_chance(finding)) return g_strdup_printf("%s may be chance among so many comparisons.", what);
+    if (finding_may_be_chance(finding))
+        return g_strdup_printf("%s may be chance among so many comparisons.", what);
     return g_strdup_printf("%s is not significant with %u replications.", what, samples->replications);
 }
 
@@ -20,7 +21,8 @@ static bool find_top(const Estimate *means, guint count, double sign, guint top[
 {
     top[0] = top[1] = G_MAXUINT;
     for (guint v = 0; v < count; v++) {
-        if (!means[v].count) continue;
+        if (!means[v].count)
+            continue;
         if (top[0] == G_MAXUINT || sign * means[v].value > sign * means[top[0]].value) {
             top[1] = top[0];
             top[0] = v;
@@ -37,15 +39,20 @@ static char *tie_text(const Samples *samples, guint point, guint metric)
     const char *name = samples_metric(samples, metric);
     const MetricName *declared = measure_find(name);
     guint count = samples->variants->len, top[2];
-    if (count < 2 || !declared || declared->better == BETTER_NEITHER || strchr(name, '[')) return NULL;
+    if (count < 2 || !declared || declared->better == BETTER_NEITHER || strchr(name, '['))
+        return NULL;
     g_autofree Estimate *means = g_new(Estimate, count);
-    for (guint v = 0; v < count; v++) means[v] = samples_mean(samples, v, point, metric);
-    if (!find_top(means, count, declared->better == BETTER_HIGHER ? 1 : -1, top)) return NULL;
+    for (guint v = 0; v < count; v++)
+        means[v] = samples_mean(samples, v, point, metric);
+    if (!find_top(means, count, declared->better == BETTER_HIGHER ? 1 : -1, top))
+        return NULL;
     g_auto(GStrv) texts = measure_texts(name, means, count);
-    if (strcmp(texts[top[0]], texts[top[1]]) == 0) return NULL;
+    if (strcmp(texts[top[0]], texts[top[1]]) == 0)
+        return NULL;
     g_autofree Finding *findings = comparison_findings(samples, MIN(top[0], top[1]), metric);
     const Finding *finding = &findings[MAX(top[0], top[1]) * samples->points->len + point];
-    if (finding_kind(finding) != FINDING_UNCLEAR) return NULL;
+    if (finding_kind(finding) != FINDING_UNCLEAR)
+        return NULL;
     g_autofree char *label = measure_noun(name), *first = layout_variant(samples_label(samples, top[0]), top[0]);
     g_autofree char *second = layout_variant(samples_label(samples, top[1]), top[1]);
     g_autofree char *what = g_strdup_printf("The difference in %s between %s and %s", label, first, second);
@@ -55,11 +62,12 @@ static char *tie_text(const Samples *samples, guint point, guint metric)
 char *chance_text(const Samples *samples, guint point, guint metric, bool compared)
 {
     guint variants = samples->variants->len;
-    if (samples->replications < 2) return NULL;
+    if (samples->replications < 2)
+        return NULL;
     if (!choice_varies(samples, metric) || choice_differs(samples, metric))
         return compared ? tie_text(samples, point, metric) : NULL;
-    g_autofree char *label = measure_noun(answer_phase(samples, metric) ? "delivery_ratio"
-                                                                        : samples_metric(samples, metric));
+    g_autofree char *label =
+        measure_noun(answer_phase(samples, metric) ? "delivery_ratio" : samples_metric(samples, metric));
     if (variants != 2)
         return g_strdup_printf("No two %s differ clearly in %s with %u replications.",
                                variants > 2 ? "variants" : "settings", label, samples->replications);

@@ -18,19 +18,29 @@
 enum { MOST_GROUPS = 4, MOST_NAMES = 4 };
 
 /* Values that are equal after rounding. */
-typedef struct { char *text; guint first, count; } Group;
+typedef struct {
+    char *text;
+    guint first, count;
+} Group;
 
-static const FactValue *value_at(const Fact *fact, guint i) { return &g_array_index(fact->values, FactValue, i); }
+static const FactValue *value_at(const Fact *fact, guint i)
+{
+    return &g_array_index(fact->values, FactValue, i);
+}
 
 /* `direction` points to 1 (ascending), -1 (descending) or 0 (as they are).  Missing values come last. */
 static int by_mean(const void *a, const void *b, void *direction)
 {
     const Estimate *x = &((const FactValue *)a)->mean, *y = &((const FactValue *)b)->mean;
-    if (!x->count || !y->count) return !x->count - !y->count;
+    if (!x->count || !y->count)
+        return !x->count - !y->count;
     return *(int *)direction * compare_doubles(&x->value, &y->value);
 }
 
-static void group_clear(void *group) { g_free(((Group *)group)->text); }
+static void group_clear(void *group)
+{
+    g_free(((Group *)group)->text);
+}
 
 static GArray *groups_of(const Fact *fact)
 {
@@ -46,8 +56,10 @@ static GArray *groups_of(const Fact *fact)
         Group *last = i ? &g_array_index(groups, Group, groups->len - 1) : NULL;
         bool alike = last && !value_at(fact, last->first)->best && !value_at(fact, i)->best &&
                      g_strcmp0(value_at(fact, last->first)->cases, value_at(fact, i)->cases) == 0;
-        if (alike && strcmp(last->text, text) == 0) last->count++;
-        else g_array_append_vals(groups, &(Group){ g_steal_pointer(&text), i, 1 }, 1);
+        if (alike && strcmp(last->text, text) == 0)
+            last->count++;
+        else
+            g_array_append_vals(groups, &(Group){ g_steal_pointer(&text), i, 1 }, 1);
     }
     return groups;
 }
@@ -57,8 +69,10 @@ static char *names_of(const Fact *fact, const Group *group)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     guint shown = group->count > MOST_NAMES ? MOST_NAMES - 1 : group->count;
-    for (guint i = 0; i < shown; i++) g_ptr_array_add(names, g_strdup(value_at(fact, group->first + i)->name));
-    if (shown < group->count) g_ptr_array_add(names, g_strdup_printf("%u more", group->count - shown));
+    for (guint i = 0; i < shown; i++)
+        g_ptr_array_add(names, g_strdup(value_at(fact, group->first + i)->name));
+    if (shown < group->count)
+        g_ptr_array_add(names, g_strdup_printf("%u more", group->count - shown));
     return layout_list(names);
 }
 
@@ -70,9 +84,12 @@ static void with_verb(const Fact *fact, const GArray *groups, const char *const 
     for (guint i = 0; i < groups->len; i++) {
         const Group *group = &g_array_index(groups, Group, i);
         g_autofree char *names = names_of(fact, group);
-        if (i) g_string_append(out, lists ? "; " : i + 1 < groups->len ? ", " : ", and ");
-        if (i) g_string_append_printf(out, "%s %s", names, group->text);
-        else g_string_append_printf(out, "%s %s %s %s", names, verb[group->count > 1], group->text, object);
+        if (i)
+            g_string_append(out, lists ? "; " : i + 1 < groups->len ? ", " : ", and ");
+        if (i)
+            g_string_append_printf(out, "%s %s", names, group->text);
+        else
+            g_string_append_printf(out, "%s %s %s %s", names, verb[group->count > 1], group->text, object);
     }
 }
 
@@ -85,9 +102,11 @@ static void with_publications(const Fact *fact, const GArray *groups, GString *o
         const Group *group = &g_array_index(groups, Group, i);
         const char *link = range ? " to " : lists ? "; " : i + 1 < groups->len ? ", " : ", and ";
         g_string_append_printf(out, "%s%s", i ? link : "", group->text);
-        if (!i) g_string_append_printf(out, " of the %s%s", fact->receivers, fact->deadline);
+        if (!i)
+            g_string_append_printf(out, " of the %s%s", fact->receivers, fact->deadline);
         g_autofree char *names = value_at(fact, 0)->name ? names_of(fact, group) : NULL;
-        if (names) g_string_append_printf(out, " with %s", names);
+        if (names)
+            g_string_append_printf(out, " with %s", names);
     }
 }
 
@@ -100,7 +119,8 @@ static bool is_reach(const Fact *fact)
 bool fact_has_deadline(const Fact *fact)
 {
     bool cases = false;
-    for (guint i = 0; i < fact->values->len; i++) cases |= value_at(fact, i)->cases != NULL;
+    for (guint i = 0; i < fact->values->len; i++)
+        cases |= value_at(fact, i)->cases != NULL;
     return *fact->deadline && (cases || is_reach(fact));
 }
 
@@ -110,12 +130,17 @@ static void add_label(const Fact *fact, const char *condition, GString *out)
     g_autofree char *base = measure_base(fact->metric), *label = measure_noun(base);
     g_autofree char *object = fact->of == FACT_SECTIONS ? NULL : measure_object(fact->metric);
     const FactValue *only = value_at(fact, 0)->name ? NULL : value_at(fact, 0);
-    if (!out->len && !g_ascii_isupper(label[1])) *label = g_ascii_toupper(*label);
+    if (!out->len && !g_ascii_isupper(label[1]))
+        *label = g_ascii_toupper(*label);
     g_string_append(out, label);
-    if (is_reach(fact)) g_string_append(out, fact->deadline);
-    if (object) g_string_append_printf(out, " (%s)", object);
-    if (only && only->mean.count && only->cases) g_string_append_printf(out, " %s", only->cases);
-    if (*condition) g_string_append_printf(out, " with %s", condition);
+    if (is_reach(fact))
+        g_string_append(out, fact->deadline);
+    if (object)
+        g_string_append_printf(out, " (%s)", object);
+    if (only && only->mean.count && only->cases)
+        g_string_append_printf(out, " %s", only->cases);
+    if (*condition)
+        g_string_append_printf(out, " with %s", condition);
 }
 
 /* "230 ms for mesh; 391 ms for tree".  In `prose`, commas and "and" join the values if there are no lists of names. */
@@ -128,12 +153,17 @@ static void add_list(const Fact *fact, const GArray *groups, bool prose, GString
         const FactValue *first = value_at(fact, group->first);
         const char *link = range ? " to " : !commas ? "; " : i + 1 < groups->len ? ", " : ", and ";
         g_string_append_printf(out, "%s%s", i ? link : "", group->text);
-        if (!first->name) continue;
+        if (!first->name)
+            continue;
         g_autofree char *names = names_of(fact, group);
-        if (fact->of == FACT_SETTINGS && group->count > 1) g_string_append(out, " in both cases");
-        else g_string_append_printf(out, " %s %s", fact->of == FACT_SETTINGS ? "with" : "for", names);
-        if (first->best) g_string_append(out, " (the best mean)");
-        if (first->cases) g_string_append_printf(out, " (%s)", first->cases);
+        if (fact->of == FACT_SETTINGS && group->count > 1)
+            g_string_append(out, " in both cases");
+        else
+            g_string_append_printf(out, " %s %s", fact->of == FACT_SETTINGS ? "with" : "for", names);
+        if (first->best)
+            g_string_append(out, " (the best mean)");
+        if (first->cases)
+            g_string_append_printf(out, " (%s)", first->cases);
     }
 }
 
@@ -142,7 +172,8 @@ static void add_missing(const Fact *fact, const GArray *groups, GString *out)
     const Group *last = groups->len ? &g_array_index(groups, Group, groups->len - 1) : NULL;
     guint known = last ? last->first + last->count : fact->values->len;
     g_autofree char *missing = names_of(fact, &(Group){ NULL, known, fact->values->len - known });
-    if (*missing) g_string_append_printf(out, "; no value %s %s", fact->of == FACT_SETTINGS ? "with" : "for", missing);
+    if (*missing)
+        g_string_append_printf(out, "; no value %s %s", fact->of == FACT_SETTINGS ? "with" : "for", missing);
 }
 
 char *fact_text(const Fact *fact)
@@ -158,17 +189,20 @@ char *fact_text(const Fact *fact)
     bool opens = *fact->condition && (verb || fact->reversed || fact->again);
     bool prose = fact->opening && groups->len && measure_is_time(fact->metric);
     GString *out = g_string_new(fact->opening);
-    if (fact->opening) g_string_append(out, prose && !fact->again ? ", and the " : "; ");
-    if (fact->phase) g_string_append_printf(out, "%s, ", fact->phase);
+    if (fact->opening)
+        g_string_append(out, prose && !fact->again ? ", and the " : "; ");
+    if (fact->phase)
+        g_string_append_printf(out, "%s, ", fact->phase);
     if (opens)
         g_string_append_printf(out, "%s %s, %s", out->len ? "with" : "With", fact->condition,
                                fact->reversed ? "the order is reversed" : "");
-    if (opens && fact->reversed) g_string_append(out, verb ? ": " : " in ");
+    if (opens && fact->reversed)
+        g_string_append(out, verb ? ": " : " in ");
     if (fact->during && groups->len) {
         with_publications(fact, groups, out);
     } else if (verb && named) {
-        g_autofree char *object = reach ? g_strconcat("of the ", fact->receivers, fact->deadline, NULL)
-                                        : measure_label(fact->metric);
+        g_autofree char *object =
+            reach ? g_strconcat("of the ", fact->receivers, fact->deadline, NULL) : measure_label(fact->metric);
         with_verb(fact, groups, reach ? (const char *[]){ "reaches", "reach" } : (const char *[]){ "sends", "send" },
                   object, out);
     } else if (verb) {

@@ -7,12 +7,16 @@
 
 enum { MOST_MODEL_FACTS = 6 };
 
-static guint at(const GArray *indices, guint i) { return g_array_index(indices, guint, i); }
+static guint at(const GArray *indices, guint i)
+{
+    return g_array_index(indices, guint, i);
+}
 
 bool answer_contains(const GArray *indices, guint index)
 {
     for (guint i = 0; i < indices->len; i++)
-        if (at(indices, i) == index) return true;
+        if (at(indices, i) == index)
+            return true;
     return false;
 }
 
@@ -25,7 +29,8 @@ const char *answer_phase(const Samples *samples, guint metric)
 {
     static const char *const phases[] = { PHASE_BEFORE, PHASE_DURING, PHASE_AFTER };
     for (size_t i = 0; i < G_N_ELEMENTS(phases); i++)
-        if (answer_is(samples, metric, phases[i])) return phases[i];
+        if (answer_is(samples, metric, phases[i]))
+            return phases[i];
     return NULL;
 }
 
@@ -33,7 +38,8 @@ const char *answer_phase(const Samples *samples, guint metric)
 static bool tells_variants_apart(const Samples *samples, guint metric)
 {
     for (guint p = 0; samples->variants->len > 1 && p < samples->points->len; p++)
-        if (!(samples_spread(samples, p, metric) < 0.02 * fabs(samples_mean(samples, 0, p, metric).value))) return true;
+        if (!(samples_spread(samples, p, metric) < 0.02 * fabs(samples_mean(samples, 0, p, metric).value)))
+            return true;
     return samples->variants->len == 1 || samples->points->len == 1;
 }
 
@@ -44,8 +50,10 @@ guint answer_subject(const Samples *samples, const GArray *chosen)
     for (guint i = first; i < chosen->len; i++) {
         guint metric = at(chosen, i);
         bool allowed = i == first || !asked->len || answer_contains(asked, metric);
-        if (!allowed || !choice_varies(samples, metric)) continue;
-        if (i == first || (tells_variants_apart(samples, metric) && choice_differs(samples, metric))) return metric;
+        if (!allowed || !choice_varies(samples, metric))
+            continue;
+        if (i == first || (tells_variants_apart(samples, metric) && choice_differs(samples, metric)))
+            return metric;
     }
     return at(chosen, first);
 }
@@ -54,7 +62,8 @@ guint answer_subject(const Samples *samples, const GArray *chosen)
 
 static void add_once(GArray *facts, int metric)
 {
-    if (metric >= 0 && !answer_contains(facts, (guint)metric)) g_array_append_val(facts, metric);
+    if (metric >= 0 && !answer_contains(facts, (guint)metric))
+        g_array_append_val(facts, metric);
 }
 
 /* True if some variant misses so many deadlines that its cost per node reached says more about them than about it. */
@@ -62,7 +71,8 @@ static bool is_often_late(const Samples *samples, guint point)
 {
     g_autofree char *deadline = proviso_deadline(samples, point);
     for (guint v = 0; *deadline && v < samples->variants->len; v++)
-        if (samples_value(samples, v, point, "delivery_ratio") < THRESHOLD_MOST) return true;
+        if (samples_value(samples, v, point, "delivery_ratio") < THRESHOLD_MOST)
+            return true;
     return false;
 }
 
@@ -72,15 +82,19 @@ static void add_usual(const Samples *samples, guint subject, guint point, GArray
     int cost = samples_find(samples->metrics, "all_messages_per_delivery");
     int bytes = samples_find(samples->metrics, "bytes_per_byte");
     add_once(wanted, samples_find(samples->metrics, "delivery_ratio"));
-    if (!answer_phase(samples, subject)) add_once(wanted, (int)subject);
+    if (!answer_phase(samples, subject))
+        add_once(wanted, (int)subject);
     if (samples->variants->len * samples->points->len == 1 && samples_find(samples->metrics, PHASE_BEFORE) < 0)
         add_once(wanted, samples_find(samples->metrics, "latency_p99_ms"));
     int recovery = samples_find(samples->metrics, "recovery_ms");
-    if (samples_find(samples->metrics, PHASE_BEFORE) >= 0 && recovery >= 0 && choice_any_value(samples, (guint)recovery))
+    if (samples_find(samples->metrics, PHASE_BEFORE) >= 0 && recovery >= 0 &&
+        choice_any_value(samples, (guint)recovery))
         add_once(wanted, recovery);
     parts_add(samples, point, true, wanted);
-    if (is_often_late(samples, point)) return;
-    if (choice_needs_bytes(samples, point)) add_once(wanted, bytes);
+    if (is_often_late(samples, point))
+        return;
+    if (choice_needs_bytes(samples, point))
+        add_once(wanted, bytes);
     add_once(wanted, cost >= 0 ? cost : samples_find(samples->metrics, "messages_per_delivery"));
 }
 
@@ -94,14 +108,17 @@ GArray *focus_facts(const Samples *samples, const GArray *chosen, guint subject,
         add_usual(samples, subject, point, wanted);
     } else {
         guint most = choice_of_models(samples) ? MOST_MODEL_FACTS : 2;
-        if (samples->variants->len == 1 && samples->points->len > 1) add_once(wanted, (int)subject);
-        for (guint i = 0; i < MIN(chosen->len, most); i++) add_once(wanted, (int)at(chosen, i));
+        if (samples->variants->len == 1 && samples->points->len > 1)
+            add_once(wanted, (int)subject);
+        for (guint i = 0; i < MIN(chosen->len, most); i++)
+            add_once(wanted, (int)at(chosen, i));
         add_once(wanted, (int)subject);
     }
     GArray *facts = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < wanted->len; i++) {
         bool split = (int)at(wanted, i) == reach && samples_find(samples->metrics, PHASE_BEFORE) >= 0;
-        if (split) add_once(facts, samples_find(samples->metrics, PHASE_DURING));
+        if (split)
+            add_once(facts, samples_find(samples->metrics, PHASE_DURING));
         add_once(facts, split ? samples_find(samples->metrics, PHASE_AFTER) : (int)at(wanted, i));
     }
     return facts;
@@ -117,8 +134,10 @@ static void choose_settings(const Samples *samples, AnswerFocus *focus)
     g_autofree double *values = g_new0(double, count + 1);
     for (guint i = 0; i < count; i++) {
         values[i] = samples_mean(samples, 0, samples->order[i], focus->subject).value;
-        if (values[i] < values[low] || isnan(values[low])) low = i;
-        if (values[i] > values[high] || isnan(values[high])) high = i;
+        if (values[i] < values[low] || isnan(values[low]))
+            low = i;
+        if (values[i] > values[high] || isnan(values[high]))
+            high = i;
     }
     bool nearly = fabs(values[count - 1] - values[0]) > 0.9 * (values[high] - values[low]);
     bool ends = low == high || (samples->keys->len == 1 && sweep_key(samples, 0)->numeric && nearly);
@@ -133,11 +152,13 @@ bool focus_has_optimum(const Samples *samples, const AnswerFocus *focus)
 {
     const MetricName *declared = measure_find(samples_metric(samples, focus->subject));
     if (samples->variants->len > 1 || samples->keys->len != 1 || !sweep_key(samples, 0)->numeric ||
-        focus->other == ANSWER_NO_POINT || !declared || declared->better == BETTER_NEITHER) return false;
+        focus->other == ANSWER_NO_POINT || !declared || declared->better == BETTER_NEITHER)
+        return false;
     for (guint i = 0; i < 2; i++) {
         guint end = samples->order[i ? samples->points->len - 1 : 0];
         Paired paired = samples_paired(samples, focus->subject, (guint[]){ 0, focus->other }, (guint[]){ 0, end });
-        if (end == focus->other || !(paired.p < 1 - SAMPLES_CONFIDENCE)) return false;
+        if (end == focus->other || !(paired.p < 1 - SAMPLES_CONFIDENCE))
+            return false;
     }
     return true;
 }
@@ -145,8 +166,9 @@ bool focus_has_optimum(const Samples *samples, const AnswerFocus *focus)
 AnswerFocus answer_focus(const Samples *samples, const GArray *chosen)
 {
     guint subject = answer_subject(samples, chosen);
-    AnswerFocus focus = { .subject = subject, .metric = subject, .point = choice_point(samples, subject),
-                          .other = ANSWER_NO_POINT };
+    AnswerFocus focus = {
+        .subject = subject, .metric = subject, .point = choice_point(samples, subject), .other = ANSWER_NO_POINT
+    };
     g_autoptr(GArray) sizes = choice_sizes(samples, focus.point);
     if (samples->variants->len == 1 && samples->points->len > 1) {
         choose_settings(samples, &focus);
@@ -155,7 +177,8 @@ AnswerFocus answer_focus(const Samples *samples, const GArray *chosen)
         focus.other = at(sizes, 0);
     }
     g_autoptr(GArray) facts = focus_facts(samples, chosen, subject, focus.point);
-    if (facts->len) focus.metric = at(facts, 0);
+    if (facts->len)
+        focus.metric = at(facts, 0);
     focus.phase = answer_phase(samples, focus.metric);
     return focus;
 }

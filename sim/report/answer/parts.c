@@ -16,7 +16,8 @@ static double distance(const Samples *samples, guint point, guint whole, guint p
     for (guint v = 0; v < samples->variants->len; v++) {
         double all = samples_mean(samples, v, point, whole).value;
         Estimate own = samples_mean(samples, v, point, part);
-        if (!own.count || (own.low <= all && all <= own.high)) continue;
+        if (!own.count || (own.low <= all && all <= own.high))
+            continue;
         farthest = fmax(farthest, fabs(own.value - all) / (share ? 0.01 : 0.2 * fmax(fabs(all), fabs(own.value))));
     }
     return farthest;
@@ -32,14 +33,17 @@ static bool is_comparable(const char *metric)
 /* Returns the form of a metric for the part that differs most from the whole; -1 if none differs clearly. */
 static int oddest_part(const Samples *samples, guint point, guint whole)
 {
-    if (!is_comparable(samples_metric(samples, whole))) return -1;
+    if (!is_comparable(samples_metric(samples, whole)))
+        return -1;
     g_autofree char *prefix = g_strconcat(samples_metric(samples, whole), "[", NULL);
     int oddest = -1;
     double farthest = 1;
     for (guint m = 0; m < samples->metrics->len; m++) {
-        if (!g_str_has_prefix(samples_metric(samples, m), prefix) || answer_phase(samples, m)) continue;
+        if (!g_str_has_prefix(samples_metric(samples, m), prefix) || answer_phase(samples, m))
+            continue;
         double far = distance(samples, point, whole, m);
-        if (far < farthest || (far == farthest && oddest >= 0)) continue;
+        if (far < farthest || (far == farthest && oddest >= 0))
+            continue;
         farthest = far;
         oddest = (int)m;
     }
@@ -54,7 +58,8 @@ static void add_part(const Samples *samples, guint part, GArray *facts)
     bool all = samples->variants->len * samples->points->len == 1;
     for (guint m = 0; m < samples->metrics->len; m++) {
         bool wanted = m == part || (all && strncmp(samples_metric(samples, m), name, kind) == 0);
-        if (wanted && !answer_phase(samples, m) && !answer_contains(facts, m)) g_array_append_val(facts, m);
+        if (wanted && !answer_phase(samples, m) && !answer_contains(facts, m))
+            g_array_append_val(facts, m);
     }
 }
 
@@ -62,9 +67,12 @@ void parts_add(const Samples *samples, guint point, bool also_latency, GArray *f
 {
     int part = -1, latency = also_latency ? samples_find(samples->metrics, "latency_p99_ms") : -1;
     for (guint i = 0; i < facts->len; i++)
-        if (strchr(samples_metric(samples, g_array_index(facts, guint, i)), '[')) return;     /* already asked for */
+        if (strchr(samples_metric(samples, g_array_index(facts, guint, i)), '['))
+            return; /* already asked for */
     for (guint i = 0; part < 0 && i < facts->len; i++)
         part = oddest_part(samples, point, g_array_index(facts, guint, i));
-    if (part < 0 && latency >= 0) part = oddest_part(samples, point, (guint)latency);
-    if (part >= 0) add_part(samples, (guint)part, facts);
+    if (part < 0 && latency >= 0)
+        part = oddest_part(samples, point, (guint)latency);
+    if (part >= 0)
+        add_part(samples, (guint)part, facts);
 }

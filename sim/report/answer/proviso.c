@@ -13,7 +13,10 @@
 
 enum { MOST_NAMES = 3 };
 
-static bool covers(guint wanted, guint point) { return wanted == ANSWER_NO_POINT || wanted == point; }
+static bool covers(guint wanted, guint point)
+{
+    return wanted == ANSWER_NO_POINT || wanted == point;
+}
 
 const char *proviso_receivers(const Samples *samples, guint point)
 {
@@ -21,7 +24,8 @@ const char *proviso_receivers(const Samples *samples, guint point)
     g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
     for (char **section = sections; *section; section++) {
         g_auto(GStrv) keys = g_key_file_get_keys(samples->scenario, *section, NULL, NULL);
-        for (char **key = keys; *key; key++) members |= strcmp(*key, "group") == 0 || g_str_has_suffix(*key, ".group");
+        for (char **key = keys; *key; key++)
+            members |= strcmp(*key, "group") == 0 || g_str_has_suffix(*key, ".group");
     }
     for (guint p = 0; p < samples->points->len; p++)
         for (guint v = 0; covers(point, p) && v < samples->variants->len; v++)
@@ -32,7 +36,8 @@ const char *proviso_receivers(const Samples *samples, guint point)
 char *proviso_least(const Samples *samples, double least)
 {
     const char *receivers = proviso_receivers(samples, ANSWER_NO_POINT);
-    if (least == 1) return g_strconcat("all ", receivers, NULL);
+    if (least == 1)
+        return g_strconcat("all ", receivers, NULL);
     g_autofree char *number = digits_format("%.1f", fmin(floor(least * 1000 + 1e-9), 999) / 10);
     return g_strdup_printf("at least %s" NO_BREAK "%% of the %s", number, receivers);
 }
@@ -50,9 +55,11 @@ static double deadline_of(const Samples *samples, char *const *overrides, guint 
     int swept = sweep_find(samples, DEADLINE);
     const char *text = swept >= 0 ? sweep_value(samples, point, (guint)swept)->raw : own ? own : common;
     for (char *const *set = overrides; *set; set++)
-        if (g_str_has_prefix(*set, DEADLINE "=")) text = strchr(*set, '=') + 1;
+        if (g_str_has_prefix(*set, DEADLINE "="))
+            text = strchr(*set, '=') + 1;
     double deadline;
-    if (!text || strcmp(text, "off") == 0) return NAN;
+    if (!text || strcmp(text, "off") == 0)
+        return NAN;
     return parse_quantity(text, UNIT_TIME, &deadline, NULL) ? deadline : INFINITY;
 }
 
@@ -69,9 +76,12 @@ char *proviso_deadline(const Samples *samples, guint point)
             least = fmin(least, deadline);
             most = fmax(most, deadline);
         }
-    if (isnan(least)) return g_strdup("");
-    if (!all || sweep_find(samples, DEADLINE) >= 0) return g_strdup(" in time");
-    if (least < most || isinf(least)) return g_strdup(" within the deadline");
+    if (isnan(least))
+        return g_strdup("");
+    if (!all || sweep_find(samples, DEADLINE) >= 0)
+        return g_strdup(" in time");
+    if (least < most || isinf(least))
+        return g_strdup(" within the deadline");
     g_autofree char *time = measure_duration(least / 1e9);
     return g_strconcat(" within the deadline of ", time, NULL);
 }
@@ -82,12 +92,14 @@ char *proviso_cases(const Samples *samples, guint variant, guint point, guint me
 {
     const char *name = samples_metric(samples, metric);
     int found = caveat_share(samples, name);
-    if (found < 0) return NULL;
+    if (found < 0)
+        return NULL;
     const MetricCases *cases = metric_cases(measure_find(name));
     bool reach = strcmp(cases->share, "delivery_ratio") == 0;
     double share = samples_mean(samples, variant, point, (guint)found).value;
     double enough = reach && *deadline && measure_is_tail(name) ? 1 : cases->enough;
-    if (!(share < enough)) return NULL;
+    if (!(share < enough))
+        return NULL;
     g_autofree char *percent = measure_value("delivery_ratio", share);
     return reach ? g_strdup_printf("of the %s reached%s", percent, deadline)
                  : g_strdup_printf("counting %s of the cases", percent);
@@ -102,14 +114,20 @@ static char *overload_at(const Samples *samples, guint point, bool *good)
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     guint count = 0;
     for (guint v = 0; v < samples->variants->len; v++) {
-        if (!doubt_overloaded(samples, v, point)) continue;
+        if (!doubt_overloaded(samples, v, point))
+            continue;
         *good |= samples_value(samples, v, point, "delivery_ratio") >= 0.9;
-        if (count++ < MOST_NAMES) g_ptr_array_add(names, layout_variant(samples_label(samples, v), v));
+        if (count++ < MOST_NAMES)
+            g_ptr_array_add(names, layout_variant(samples_label(samples, v), v));
     }
-    if (!count) return NULL;
-    if (samples->variants->len == 1) return g_strdup("some nodes are overloaded");
-    if (count == samples->variants->len) return g_strdup(count == 2 ? "both are overloaded" : "all are overloaded");
-    if (count > MOST_NAMES) g_ptr_array_add(names, g_strdup_printf("%u more", count - MOST_NAMES));
+    if (!count)
+        return NULL;
+    if (samples->variants->len == 1)
+        return g_strdup("some nodes are overloaded");
+    if (count == samples->variants->len)
+        return g_strdup(count == 2 ? "both are overloaded" : "all are overloaded");
+    if (count > MOST_NAMES)
+        g_ptr_array_add(names, g_strdup_printf("%u more", count - MOST_NAMES));
     g_autofree char *list = layout_list(names);
     return g_strdup_printf("%s %s overloaded", list, count == 1 ? "is" : "are");
 }
@@ -119,12 +137,14 @@ static char *overload_at(const Samples *samples, guint point, bool *good)
 static char *overloaded_range(const Samples *samples, const char *clause)
 {
     guint count = samples->points->len;
-    if (samples->keys->len != 1 || !sweep_key(samples, 0)->numeric || sweep_key(samples, 0)->count != count) return NULL;
+    if (samples->keys->len != 1 || !sweep_key(samples, 0)->numeric || sweep_key(samples, 0)->count != count)
+        return NULL;
     g_autofree bool *holds = g_new(bool, count);
     for (guint i = 0; i < count; i++) {
         bool good = false;
         g_autofree char *here = overload_at(samples, samples->order[i], &good);
-        if (here && strcmp(here, clause) != 0) return NULL;
+        if (here && strcmp(here, clause) != 0)
+            return NULL;
         holds[i] = here != NULL;
     }
     SweepRange range;
@@ -140,14 +160,18 @@ char *proviso_overload(const Samples *samples, const guint *points, guint count)
         g_autofree char *here = overload_at(samples, points[i], &good);
         overloaded += here != NULL;
         alike &= here && (!clause || strcmp(here, clause) == 0);
-        if (!here || clause) continue;
+        if (!here || clause)
+            continue;
         clause = g_steal_pointer(&here);
         phrase = sweep_phrase(samples, points[i]);
     }
-    if (!clause) return g_strdup("");
+    if (!clause)
+        return g_strdup("");
     const char *link = good ? ", but" : ";";
-    if (alike) return g_strdup_printf("%s %s", link, clause);
+    if (alike)
+        return g_strdup_printf("%s %s", link, clause);
     g_autofree char *range = overloaded_range(samples, clause);
-    if (range) return g_strdup_printf("%s %s with %s", link, clause, range);
+    if (range)
+        return g_strdup_printf("%s %s with %s", link, clause, range);
     return g_strdup_printf("%s %s%s with %s", link, clause, overloaded > 1 ? ", for example" : "", phrase);
 }

@@ -17,13 +17,16 @@ static void add_value(const CellGrid *sheet, Table *table, guint variant, guint 
 static bool *rows_chosen(const bool *pinned, guint count, guint rows)
 {
     bool *chosen = g_new0(bool, count + 1);
-    for (guint i = 0; i < MIN(rows, count); i++) chosen[i * (count - 1) / MAX(MIN(rows, count) - 1, 1)] = true;
+    for (guint i = 0; i < MIN(rows, count); i++)
+        chosen[i * (count - 1) / MAX(MIN(rows, count) - 1, 1)] = true;
     for (guint place = 0; place < count; place++) {
-        if (!pinned[place] || chosen[place]) continue;
-        guint nearest = count, least = G_MAXUINT;       /* the row that gives way; an end only if no other can */
+        if (!pinned[place] || chosen[place])
+            continue;
+        guint nearest = count, least = G_MAXUINT; /* the row that gives way; an end only if no other can */
         for (guint other = 0; other < count; other++) {
             guint cost = MAX(place, other) - MIN(place, other) + (other == 0 || other == count - 1 ? count : 0);
-            if (!chosen[other] || pinned[other] || cost >= least) continue;
+            if (!chosen[other] || pinned[other] || cost >= least)
+                continue;
             nearest = other;
             least = cost;
         }
@@ -44,7 +47,8 @@ static bool has_parts(const CellGrid *sheet, const char *metric)
     size_t length = strlen(metric);
     for (guint i = 0; i < sheet->chosen->len; i++) {
         const char *other = samples_metric(sheet->samples, sheet_metric(sheet, i));
-        if (strncmp(other, metric, length) == 0 && other[length] == '[') return true;
+        if (strncmp(other, metric, length) == 0 && other[length] == '[')
+            return true;
     }
     return false;
 }
@@ -86,7 +90,8 @@ void sheet_variant_rows(const CellGrid *sheet, Table *table, guint rows)
     for (guint i = 0; i < rows; i++) {
         guint v = sheet->variants[i];
         table_take(table, layout_variant(samples_label(sheet->samples, v), v));
-        for (guint m = 0; m < sheet->chosen->len; m++) add_value(sheet, table, v, sheet->point, m);
+        for (guint m = 0; m < sheet->chosen->len; m++)
+            add_value(sheet, table, v, sheet->point, m);
     }
 }
 
@@ -114,14 +119,17 @@ void sheet_setting_rows(const CellGrid *sheet, Table *table, guint rows)
         }
     }
     g_autofree bool *pinned = g_new(bool, points + 1);
-    for (guint i = 0; i < points; i++) pinned[i] = answer_contains(sheet->quoted, sheet->points[i]);
+    for (guint i = 0; i < points; i++)
+        pinned[i] = answer_contains(sheet->quoted, sheet->points[i]);
     g_autofree bool *shown = rows_chosen(pinned, points, rows);
     for (guint i = 0; i < points; i++) {
-        if (!shown[i]) continue;
+        if (!shown[i])
+            continue;
         guint point = sheet->points[i];
         table_take(table, setting_name(sheet->samples, (int)point));
         for (guint m = 0; m < sheet->chosen->len; m++)
-            for (guint v = 0; v < variants; v++) add_value(sheet, table, v, point, m);
+            for (guint v = 0; v < variants; v++)
+                add_value(sheet, table, v, point, m);
     }
 }
 
@@ -140,7 +148,8 @@ void sheet_setting_columns(const CellGrid *sheet, Table *table, guint rows)
         guint v = sheet->variants[i];
         table_take(table, layout_variant(samples_label(sheet->samples, v), v));
         for (guint m = 0; m < sheet->chosen->len; m++)
-            for (guint p = 0; p < sheet->point_count; p++) add_value(sheet, table, v, sheet->points[p], m);
+            for (guint p = 0; p < sheet->point_count; p++)
+                add_value(sheet, table, v, sheet->points[p], m);
     }
 }
 
@@ -153,19 +162,24 @@ void sheet_two_keys(const CellGrid *sheet, Table *table, guint rows)
     g_autofree char *metric = heading_of(sheet, sheet->subject);
     g_autofree char *heading = g_strdup_printf("%s, by %s", metric, across->heading);
     table_column(table, 'l', down->heading, "");
-    for (guint i = 0; i < across->count; i++) table_column(table, 'r', heading, across->values[i].text);
+    for (guint i = 0; i < across->count; i++)
+        table_column(table, 'r', heading, across->values[i].text);
     g_autofree bool *pinned = g_new0(bool, down->count + 1);
-    for (guint i = 0; i < sheet->quoted->len; i++) pinned[down->places[g_array_index(sheet->quoted, guint, i)]] = true;
+    for (guint i = 0; i < sheet->quoted->len; i++)
+        pinned[down->places[g_array_index(sheet->quoted, guint, i)]] = true;
     g_autofree bool *shown = rows_chosen(pinned, down->count, rows);
     for (guint i = 0; i < down->count; i++) {
-        if (!shown[i]) continue;
+        if (!shown[i])
+            continue;
         table_add(table, down->values[i].text);
         for (guint j = 0; j < across->count; j++) {
             guint point = 0;
-            while (point < points && (down->places[point] != i || across->places[point] != j)) point++;
-            if (point == points) table_add(table, "–");
-            else add_value(sheet, table, 0, point, sheet->subject);
+            while (point < points && (down->places[point] != i || across->places[point] != j))
+                point++;
+            if (point == points)
+                table_add(table, "–");
+            else
+                add_value(sheet, table, 0, point, sheet->subject);
         }
     }
 }
-

@@ -16,8 +16,8 @@ enum { FEWEST_VALUES = 3, MOST_CLAUSES = 4 };
 /* The sweep points that differ only in one key, for one variant. */
 typedef struct {
     guint variant;
-    guint start, step;          /* the positions of the points in `samples->order` */
-    SweepRange good;            /* the values with which enough nodes are reached, without an overload */
+    guint start, step; /* the positions of the points in `samples->order` */
+    SweepRange good;   /* the values with which enough nodes are reached, without an overload */
 } Line;
 
 typedef struct {
@@ -25,8 +25,8 @@ typedef struct {
     guint metric, key, values;
     Line *lines;
     guint count;
-    double least;               /* the lowest mean in the good ranges */
-    bool overloaded;            /* a point reaches enough nodes, but is not good because of an overload */
+    double least;    /* the lowest mean in the good ranges */
+    bool overloaded; /* a point reaches enough nodes, but is not good because of an overload */
 } Search;
 
 static guint point_of(const Search *search, const Line *line, guint place)
@@ -37,7 +37,8 @@ static guint point_of(const Search *search, const Line *line, guint place)
 /* True if a range ends inside the sweep, and has more than the value 0, with which nothing fails. */
 static bool is_telling(const Search *search, const Line *line)
 {
-    bool calm = line->good.first == 0 && line->good.count == 1 && sweep_key(search->samples, search->key)->values[0].at == 0;
+    bool calm =
+        line->good.first == 0 && line->good.count == 1 && sweep_key(search->samples, search->key)->values[0].at == 0;
     return line->good.count && line->good.count < search->values && !calm;
 }
 
@@ -54,9 +55,11 @@ static bool find_ranges(Search *search, double level)
             double mean = samples_mean(search->samples, line->variant, point, search->metric).value;
             good[i] = mean >= level && !doubt_overloaded(search->samples, line->variant, point);
             search->overloaded |= mean >= level && !good[i];
-            if (good[i]) search->least = fmin(search->least, mean);
+            if (good[i])
+                search->least = fmin(search->least, mean);
         }
-        if (!sweep_range_find(good, search->values, &line->good)) return false;
+        if (!sweep_range_find(good, search->values, &line->good))
+            return false;
         telling |= is_telling(search, line);
     }
     return telling;
@@ -64,8 +67,10 @@ static bool find_ranges(Search *search, double level)
 
 static char *range_text(const Search *search, const Line *line)
 {
-    if (!line->good.count) return g_strdup("in no setting");
-    if (line->good.count == search->values) return g_strdup("in every setting");
+    if (!line->good.count)
+        return g_strdup("in no setting");
+    if (line->good.count == search->values)
+        return g_strdup("in every setting");
     g_autofree char *phrase = sweep_range_phrase(search->samples, search->key, line->good);
     return g_strconcat(line->good.count == 1 ? "only with " : "with ", phrase, NULL);
 }
@@ -86,16 +91,20 @@ static char *text_of_variants(Search *search, const char *amount, const char *de
     g_autoptr(GString) out = g_string_new("");
     g_qsort_with_data(search->lines, (int)search->count, sizeof(Line), wider_first, NULL);
     for (guint i = 0, clauses = 0, next; i < search->count; i = next) {
-        if (++clauses > MOST_CLAUSES) return NULL;
+        if (++clauses > MOST_CLAUSES)
+            return NULL;
         g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
         for (next = i; next < search->count && same_range(&search->lines[i], &search->lines[next]); next++) {
             guint variant = search->lines[next].variant;
             g_ptr_array_add(names, layout_variant(samples_label(search->samples, variant), variant));
         }
-        if (names->len > MOST_CLAUSES) return NULL;
+        if (names->len > MOST_CLAUSES)
+            return NULL;
         g_autofree char *list = layout_list(names), *range = range_text(search, &search->lines[i]);
-        if (i) g_string_append_printf(out, "; %s %s", list, range);
-        else g_string_printf(out, "%s %s %s%s %s", list, names->len > 1 ? "reach" : "reaches", amount, deadline, range);
+        if (i)
+            g_string_append_printf(out, "; %s %s", list, range);
+        else
+            g_string_printf(out, "%s %s %s%s %s", list, names->len > 1 ? "reach" : "reaches", amount, deadline, range);
     }
     return g_strdup(out->str);
 }
@@ -106,15 +115,21 @@ static char *text_of_two_keys(const Search *search, const char *amount, const ch
 {
     GString *out = g_string_new("");
     guint first = 0, last = search->count - 1;
-    while (!is_telling(search, &search->lines[first])) first++;
-    while (!is_telling(search, &search->lines[last])) last--;
+    while (!is_telling(search, &search->lines[first]))
+        first++;
+    while (!is_telling(search, &search->lines[last]))
+        last--;
     for (guint k = 0; k < search->count; k++) {
         guint i = (first + k) % search->count;
-        if (search->count > MOST_CLAUSES && i != first && i != last) continue;
-        g_autofree char *given = sweep_phrase_of(search->samples, point_of(search, &search->lines[i], 0), 1 - search->key);
+        if (search->count > MOST_CLAUSES && i != first && i != last)
+            continue;
+        g_autofree char *given =
+            sweep_phrase_of(search->samples, point_of(search, &search->lines[i], 0), 1 - search->key);
         g_autofree char *range = range_text(search, &search->lines[i]);
-        if (k) g_string_append_printf(out, "; with %s, %s", given, range);
-        else g_string_printf(out, "With %s, %s are reached%s %s", given, amount, deadline, range);
+        if (k)
+            g_string_append_printf(out, "; with %s, %s", given, range);
+        else
+            g_string_printf(out, "With %s, %s are reached%s %s", given, amount, deadline, range);
     }
     return g_string_free(out, FALSE);
 }
@@ -125,8 +140,10 @@ static char *text_of(Search *search)
     g_autofree char *amount = proviso_least(samples, search->least);
     g_autofree char *within = proviso_deadline(samples, ANSWER_NO_POINT);
     g_autofree char *deadline = g_strconcat(within, search->overloaded ? ", without an overload," : "", NULL);
-    if (samples->variants->len > 1) return text_of_variants(search, amount, deadline);
-    if (samples->keys->len > 1) return text_of_two_keys(search, amount, deadline);
+    if (samples->variants->len > 1)
+        return text_of_variants(search, amount, deadline);
+    if (samples->keys->len > 1)
+        return text_of_two_keys(search, amount, deadline);
     g_autofree char *range = range_text(search, search->lines);
     *amount = g_ascii_toupper(*amount);
     return g_strdup_printf("%s are reached%s %s", amount, deadline, range);
@@ -135,7 +152,8 @@ static char *text_of(Search *search)
 static void set_points(const Search *search, Threshold *found)
 {
     const Line *line = search->lines;
-    while (!is_telling(search, line)) line++;
+    while (!is_telling(search, line))
+        line++;
     bool low = line->good.first == 0;
     found->inside = point_of(search, line, low ? line->good.count - 1 : line->good.first);
     found->outside = point_of(search, line, low ? line->good.count : line->good.first - 1);
@@ -145,26 +163,31 @@ static void set_points(const Search *search, Threshold *found)
 static void search_along(const Samples *samples, guint metric, guint key, double level, Threshold *found)
 {
     const SweepKey *swept = sweep_key(samples, key);
-    if (!swept->numeric || swept->count < FEWEST_VALUES) return;
+    if (!swept->numeric || swept->count < FEWEST_VALUES)
+        return;
     guint others = samples->points->len / swept->count, count = samples->variants->len * others;
     g_autofree Line *lines = g_new0(Line, count);
     for (guint i = 0; i < count; i++)
-        lines[i] = (Line){ .variant = i / others, .start = i % others * (key ? swept->count : 1), .step = key ? 1 : others };
+        lines[i] =
+            (Line){ .variant = i / others, .start = i % others * (key ? swept->count : 1), .step = key ? 1 : others };
     Search search = { samples, metric, key, swept->count, lines, count, 1, false };
-    if (find_ranges(&search, level) && (found->text = text_of(&search))) set_points(&search, found);
+    if (find_ranges(&search, level) && (found->text = text_of(&search)))
+        set_points(&search, found);
 }
 
 /* A key that the user chooses, such as the fanout, comes before a share that fails. */
 static guint first_key(const Samples *samples)
 {
-    if (samples->keys->len == 1) return 0;
+    if (samples->keys->len == 1)
+        return 0;
     return sweep_key(samples, 1)->values[0].unit != UNIT_SHARE || sweep_key(samples, 0)->values[0].unit == UNIT_SHARE;
 }
 
 /* True if the sweep has one key, or all combinations of two keys for the only variant. */
 static bool is_grid(const Samples *samples)
 {
-    if (samples->keys->len == 1) return sweep_key(samples, 0)->count == samples->points->len;
+    if (samples->keys->len == 1)
+        return sweep_key(samples, 0)->count == samples->points->len;
     return samples->keys->len == 2 && samples->variants->len == 1 &&
            sweep_key(samples, 0)->count * sweep_key(samples, 1)->count == samples->points->len;
 }

@@ -32,8 +32,10 @@ static bool matters(const char *metric, double a, double b, double times)
 /* The sign of a difference that is significant and large enough to matter; else 0. */
 static int clear_sign(const Finding *finding)
 {
-    if (finding_kind(finding) != FINDING_DIFFERENT) return 0;
-    if (!matters(finding->metric, finding->base.value, finding->other.value, 1)) return 0;
+    if (finding_kind(finding) != FINDING_DIFFERENT)
+        return 0;
+    if (!matters(finding->metric, finding->base.value, finding->other.value, 1))
+        return 0;
     return finding->paired.difference.value > 0 ? 1 : -1;
 }
 
@@ -44,7 +46,8 @@ static guint best_variant(const Samples *samples, guint point, guint metric)
     guint best = 0;
     for (guint v = 0; v < samples->variants->len; v++) {
         double merit = sign * samples_mean(samples, v, point, metric).value;
-        if (!(merit > most)) continue;
+        if (!(merit > most))
+            continue;
         most = merit;
         best = v;
     }
@@ -59,7 +62,8 @@ static OtherPoint find_reversal(const Samples *samples, guint point, guint metri
     for (guint i = 0; i < points; i++) {
         guint p = samples->order[i], steps = steps_between(samples, point, p);
         for (guint v = 0; steps && steps < nearest && v < samples->variants->len; v++) {
-            if (clear_sign(&findings[v * points + point]) * clear_sign(&findings[v * points + p]) >= 0) continue;
+            if (clear_sign(&findings[v * points + point]) * clear_sign(&findings[v * points + p]) >= 0)
+                continue;
             turn = (OtherPoint){ .point = p, .metric = metric, .reversed = true, .variants = { best, v } };
             nearest = steps;
         }
@@ -74,9 +78,11 @@ static bool has_changed(const Samples *samples, guint point, guint other, guint 
     for (guint v = 0; v < samples->variants->len; v++) {
         double here = samples_mean(samples, v, point, metric).value;
         double there = samples_mean(samples, v, other, metric).value;
-        if (!matters(samples_metric(samples, metric), here, there, MUCH)) continue;
+        if (!matters(samples_metric(samples, metric), here, there, MUCH))
+            continue;
         Paired paired = samples_paired(samples, metric, (guint[]){ v, point }, (guint[]){ v, other });
-        if (paired.difference.count == 1 || paired.p < 1 - SAMPLES_CONFIDENCE) return true;
+        if (paired.difference.count == 1 || paired.p < 1 - SAMPLES_CONFIDENCE)
+            return true;
     }
     return false;
 }
@@ -90,14 +96,18 @@ static OtherPoint find_other_end(const Samples *samples, guint point, const GArr
     for (guint i = 0; i < samples->points->len; i++) {
         guint p = samples->order[i];
         passed |= p == point;
-        if (!steps_between(samples, point, p)) continue;
-        if (passed) last = p;
-        else if (first == point) first = p;
+        if (!steps_between(samples, point, p))
+            continue;
+        if (passed)
+            last = p;
+        else if (first == point)
+            first = p;
     }
     guint end = first == point ? last : last == point ? first : point;
     for (guint i = 0; end != point && i < facts->len; i++) {
         guint metric = g_array_index(facts, guint, i);
-        if (has_changed(samples, point, end, metric)) return (OtherPoint){ .point = end, .metric = metric };
+        if (has_changed(samples, point, end, metric))
+            return (OtherPoint){ .point = end, .metric = metric };
     }
     return (OtherPoint){ .point = ANSWER_NO_POINT };
 }
@@ -106,7 +116,8 @@ static OtherPoint find_other_end(const Samples *samples, guint point, const GArr
 static bool leads(const Samples *samples, const Finding *findings, guint leader, guint point)
 {
     for (guint v = 0; v < samples->variants->len; v++)
-        if (v != leader && finding_kind(&findings[v * samples->points->len + point]) != FINDING_DIFFERENT) return false;
+        if (v != leader && finding_kind(&findings[v * samples->points->len + point]) != FINDING_DIFFERENT)
+            return false;
     return true;
 }
 
@@ -122,19 +133,23 @@ char *turn_leaders(const Samples *samples, guint metric, GArray *points)
     guint compared = G_MAXUINT, last = G_MAXUINT;
     for (guint i = 0; i < samples->points->len && clauses->len <= MOST; i++) {
         guint point = samples->order[i], best = best_variant(samples, point, metric);
-        if (best == last) continue;
+        if (best == last)
+            continue;
         if (best != compared) {
             g_free(findings);
             findings = comparison_findings(samples, best, metric);
             compared = best;
         }
-        if (!leads(samples, findings, best, point)) continue;
-        g_autofree char *name = layout_variant(samples_label(samples, best), best), *where = sweep_phrase(samples, point);
+        if (!leads(samples, findings, best, point))
+            continue;
+        g_autofree char *name = layout_variant(samples_label(samples, best), best),
+                        *where = sweep_phrase(samples, point);
         g_ptr_array_add(clauses, g_strdup_printf("%s with %s", name, where));
         g_array_append_val(quoted, point);
         last = best;
     }
-    if (clauses->len < FEWEST || clauses->len > MOST) return NULL;
+    if (clauses->len < FEWEST || clauses->len > MOST)
+        return NULL;
     g_array_append_vals(points, quoted->data, quoted->len);
     g_autofree char *list = layout_list(clauses);
     return g_strdup_printf("The order changes: the best is %s.", list);
@@ -142,7 +157,8 @@ char *turn_leaders(const Samples *samples, guint metric, GArray *points)
 
 OtherPoint turn_find(const Samples *samples, const AnswerFocus *focus, const GArray *facts)
 {
-    if (samples->variants->len < 2 || samples->points->len < 2) return (OtherPoint){ .point = ANSWER_NO_POINT };
+    if (samples->variants->len < 2 || samples->points->len < 2)
+        return (OtherPoint){ .point = ANSWER_NO_POINT };
     OtherPoint turn = find_reversal(samples, focus->point, focus->subject);
     return turn.reversed || focus->other != ANSWER_NO_POINT ? turn : find_other_end(samples, focus->point, facts);
 }

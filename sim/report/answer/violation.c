@@ -20,10 +20,12 @@ static char *text_of(Samples *samples, const Plan *plan, const MetricName *metri
     const SampleRange *range = &samples->range;
     g_autoptr(sqlite3_stmt) row = query_new(samples, first_run, "iiisss", (gint64)range->first, (gint64)range->last,
                                             (gint64)range->run, metric->name, variant, point);
-    if (!query_next(samples, row)) return NULL;
+    if (!query_next(samples, row))
+        return NULL;
     g_autoptr(GString) text = g_string_new("");
     g_string_printf(text, "First of the %s (", metric->label);
-    if (plan->variant_count > 1) g_string_append_printf(text, "%s, ", query_text(row, 1));
+    if (plan->variant_count > 1)
+        g_string_append_printf(text, "%s, ", query_text(row, 1));
     for (uint32_t p = 0; plan->point_count > 1 && p < plan->point_count; p++)
         if (strcmp(plan->points[p].json, query_text(row, 2)) == 0)
             g_string_append_printf(text, "%s, ", plan->points[p].label);
@@ -35,17 +37,20 @@ static char *text_of(Samples *samples, const Plan *plan, const MetricName *metri
 typedef struct {
     Samples *samples;
     const Plan *plan;
-    GPtrArray *told;            /* array of const MetricName * */
+    GPtrArray *told; /* array of const MetricName * */
     GPtrArray *texts;
 } Telling;
 
 static void tell(Telling *telling, const char *name, const char *variant, const char *point)
 {
     const MetricName *metric = guarantee_find(name);
-    if (!metric || samples_find(telling->samples->metrics, metric->name) < 0) return;
-    if (g_ptr_array_find(telling->told, metric, NULL)) return;
+    if (!metric || samples_find(telling->samples->metrics, metric->name) < 0)
+        return;
+    if (g_ptr_array_find(telling->told, metric, NULL))
+        return;
     char *text = text_of(telling->samples, telling->plan, metric, variant, point);
-    if (!text) return;
+    if (!text)
+        return;
     g_ptr_array_add(telling->told, (gpointer)metric);
     g_ptr_array_add(telling->texts, text);
 }
@@ -56,11 +61,13 @@ GPtrArray *violation_texts(Samples *samples, const Plan *plan, const GArray *ver
     Telling telling = { samples, plan, told, g_ptr_array_new_with_free_func(g_free) };
     for (guint i = 0; verdicts && i < verdicts->len; i++) {
         const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
-        if (!verdict->holds) tell(&telling, verdict->expect->metric, verdict->variant, verdict->point);
+        if (!verdict->holds)
+            tell(&telling, verdict->expect->metric, verdict->variant, verdict->point);
     }
     g_autofree char *answer = g_key_file_get_value(samples->scenario, "scenario", "answer", NULL);
     g_auto(GStrv) names = parse_list(answer ? answer : "");
-    for (char **name = names; *name; name++) tell(&telling, *name, NULL, NULL);
+    for (char **name = names; *name; name++)
+        tell(&telling, *name, NULL, NULL);
     for (guint i = 0; i < plan->expects->len; i++) {
         const Expect *expect = plan->expects->pdata[i];
         tell(&telling, expect->metric, expect->of, NULL);

@@ -26,7 +26,12 @@ Setting subject_setting(const Subject *subject, const char *key)
 
 bool subject_unnamed(const Scenario *scenario, const char *section, Subject *subject)
 {
-    const struct { const char *name; const Part *part; const Param *params; const void *config; } all[] = {
+    const struct {
+        const char *name;
+        const Part *part;
+        const Param *params;
+        const void *config;
+    } all[] = {
         { "scenario", NULL, settings_params, &scenario->settings },
         { "record", NULL, record_params, &scenario->record },
         { "network", NULL, network_params, &scenario->network },
@@ -34,7 +39,8 @@ bool subject_unnamed(const Scenario *scenario, const char *section, Subject *sub
         { "protocol", &scenario->protocol, protocol_params, &scenario->protocol_settings },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
-        if (strcmp(all[i].name, section) != 0) continue;
+        if (strcmp(all[i].name, section) != 0)
+            continue;
         *subject = (Subject){ scenario, NULL, all[i].part, all[i].params, all[i].config };
         return true;
     }
@@ -51,14 +57,23 @@ static double number_of(Setting setting)
 {
     const void *field = setting.field;
     switch (setting.param->type) {
-    case PARAM_COUNT: return *(const uint32_t *)field == PARAM_NO_COUNT ? NAN : *(const uint32_t *)field * 1.0;
-    case PARAM_WHOLE: case PARAM_SIZE:
+    case PARAM_COUNT:
+        return *(const uint32_t *)field == PARAM_NO_COUNT ? NAN : *(const uint32_t *)field * 1.0;
+    case PARAM_WHOLE:
+    case PARAM_SIZE:
         return *(const uint64_t *)field == UINT64_MAX ? NAN : (double)*(const uint64_t *)field;
-    case PARAM_NUMBER: case PARAM_SHARE: case PARAM_RATE: return *(const double *)field;
-    case PARAM_DURATION: return *(const SimTime *)field == -1 ? NAN : (double)*(const SimTime *)field;
-    case PARAM_DURATION_LAW: case PARAM_SIZE_LAW: case PARAM_BANDWIDTH_LAW:
+    case PARAM_NUMBER:
+    case PARAM_SHARE:
+    case PARAM_RATE:
+        return *(const double *)field;
+    case PARAM_DURATION:
+        return *(const SimTime *)field == -1 ? NAN : (double)*(const SimTime *)field;
+    case PARAM_DURATION_LAW:
+    case PARAM_SIZE_LAW:
+    case PARAM_BANDWIDTH_LAW:
         return ((const Distribution *)field)->kind == LAW_CONSTANT ? ((const Distribution *)field)->a : NAN;
-    default: return NAN;
+    default:
+        return NAN;
     }
 }
 
@@ -72,20 +87,30 @@ static const char *count_word(Setting setting)
 static bool is_set(Setting setting)
 {
     switch (setting.param->type) {
-    case PARAM_BOOL: return *(const bool *)setting.field;
-    case PARAM_CHOICE: return *(const int *)setting.field != 0;
-    case PARAM_TEXT: case PARAM_FILE: return *(char *const *)setting.field != NULL;
-    case PARAM_NODES: case PARAM_MEMBERS: return ((const Nodes *)setting.field)->kind != NODES_ABSENT;
-    case PARAM_LOSS: return loss_any(setting.field);
-    default: return is_random(setting) || count_word(setting) || fabs(number_of(setting)) > 0;
+    case PARAM_BOOL:
+        return *(const bool *)setting.field;
+    case PARAM_CHOICE:
+        return *(const int *)setting.field != 0;
+    case PARAM_TEXT:
+    case PARAM_FILE:
+        return *(char *const *)setting.field != NULL;
+    case PARAM_NODES:
+    case PARAM_MEMBERS:
+        return ((const Nodes *)setting.field)->kind != NODES_ABSENT;
+    case PARAM_LOSS:
+        return loss_any(setting.field);
+    default:
+        return is_random(setting) || count_word(setting) || fabs(number_of(setting)) > 0;
     }
 }
 
 /* Returns the value as it is written in a condition; NULL if it has no such form.  Free it. */
 static char *word_of(Setting setting)
 {
-    if (setting.param->type == PARAM_BOOL) return g_strdup(*(const bool *)setting.field ? "yes" : "no");
-    if (setting.param->type == PARAM_TEXT) return g_strdup(*(char *const *)setting.field);
+    if (setting.param->type == PARAM_BOOL)
+        return g_strdup(*(const bool *)setting.field ? "yes" : "no");
+    if (setting.param->type == PARAM_TEXT)
+        return g_strdup(*(char *const *)setting.field);
     if (setting.param->type != PARAM_CHOICE)
         return isnan(number_of(setting)) ? g_strdup(count_word(setting)) : format_number(number_of(setting));
     g_auto(GStrv) choices = g_strsplit(setting.param->choices, "|", -1);
@@ -95,9 +120,12 @@ static char *word_of(Setting setting)
 
 static bool setting_meets(const Subject *subject, Setting setting, const char *key, const char *test)
 {
-    if (strcmp(test, "is set") == 0) return setting.param && is_set(setting);
-    if (strcmp(test, "is not set") == 0) return !setting.param || !is_set(setting);
-    if (strcmp(test, "is random") == 0) return setting.param && is_random(setting);
+    if (strcmp(test, "is set") == 0)
+        return setting.param && is_set(setting);
+    if (strcmp(test, "is not set") == 0)
+        return !setting.param || !is_set(setting);
+    if (strcmp(test, "is random") == 0)
+        return setting.param && is_random(setting);
     bool equal = g_str_has_prefix(test, "= "), is_kind = subject->part && strcmp(key, "kind") == 0;
     g_autofree char *word = is_kind ? g_strdup(subject->part->variant->name) : setting.param ? word_of(setting) : NULL;
     g_auto(GStrv) words = g_strsplit(strchr(test, ' ') + 1, "|", -1);
@@ -112,7 +140,8 @@ static bool key_meets(const Subject *subject, const char *key, const char *test)
     if (subject->params != network_params || !setting.param || !key_is(setting.param, KEY_MAY_DIFFER))
         return setting_meets(subject, setting, key, test);
     for (guint i = 0; (setting.field = scenario_link_value(subject->scenario, setting.param->offset, i)); i++)
-        if (setting_meets(subject, setting, key, test)) return true;
+        if (setting_meets(subject, setting, key, test))
+            return true;
     return false;
 }
 
@@ -123,16 +152,20 @@ static bool any_section_meets(const Scenario *scenario, const char *section, con
         return key_meets(&subject, key, test);
     if (subject.part) {
         for (guint i = 0; (subject.part = scenario_protocol_part(scenario, i)); i++)
-            if (key_meets(&subject, key, test)) return true;
+            if (key_meets(&subject, key, test))
+                return true;
         return false;
     }
     const SectionKind *kind = section_kind(section);
-    const GPtrArray *parts = kind->model ? scenario->models
-                           : strcmp(section, "failure") == 0 ? scenario->failures : scenario->workloads;
+    const GPtrArray *parts = kind->model                       ? scenario->models
+                             : strcmp(section, "failure") == 0 ? scenario->failures
+                                                               : scenario->workloads;
     for (guint i = 0; i < parts->len; i++) {
         subject.part = parts->pdata[i];
-        if (kind->model && strcmp(subject.part->variant->name, section) != 0) continue;
-        if (key_meets(&subject, key, test)) return true;
+        if (kind->model && strcmp(subject.part->variant->name, section) != 0)
+            continue;
+        if (key_meets(&subject, key, test))
+            return true;
     }
     return false;
 }
@@ -140,9 +173,11 @@ static bool any_section_meets(const Scenario *scenario, const char *section, con
 static bool term_holds(const Subject *subject, const char *term)
 {
     bool holds;
-    if (fact_test(subject, term, &holds)) return holds;
+    if (fact_test(subject, term, &holds))
+        return holds;
     g_auto(GStrv) words = g_strsplit(term, " ", 2), path = g_strsplit(words[0], ".", 2);
-    if (path[1]) return any_section_meets(subject->scenario, path[0], path[1], words[1]);
+    if (path[1])
+        return any_section_meets(subject->scenario, path[0], path[1], words[1]);
     return key_meets(subject, words[0], words[1]);
 }
 
@@ -153,7 +188,8 @@ bool condition_holds(const Subject *subject, const char *when)
     for (char **alternative = alternatives; *alternative; alternative++) {
         g_auto(GStrv) terms = g_strsplit(*alternative, " and ", -1);
         bool all = true;
-        for (char **term = terms; *term; term++) all &= term_holds(subject, *term);     /* reads every term */
+        for (char **term = terms; *term; term++)
+            all &= term_holds(subject, *term); /* reads every term */
         any |= all;
     }
     return any;
@@ -162,11 +198,14 @@ bool condition_holds(const Subject *subject, const char *when)
 bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait)
 {
     Subject subject = { .scenario = scenario, .part = part };
-    if (part == &scenario->protocol) subject_unnamed(scenario, "protocol", &subject);
-    if (part == &scenario->overlay || part == &scenario->mesh) subject_unnamed(scenario, "overlay", &subject);
+    if (part == &scenario->protocol)
+        subject_unnamed(scenario, "protocol", &subject);
+    if (part == &scenario->overlay || part == &scenario->mesh)
+        subject_unnamed(scenario, "overlay", &subject);
     subject.part = part;
     const KindTrait *row;
     for (unsigned i = 0; (row = kind_trait(part->variant, i)); i++)
-        if (row->trait == trait && (!row->when || condition_holds(&subject, row->when))) return true;
+        if (row->trait == trait && (!row->when || condition_holds(&subject, row->when)))
+            return true;
     return false;
 }

@@ -11,7 +11,11 @@
 
 #define REFUSE(...) error_set(error, SIM_ERROR_UNKNOWN, __VA_ARGS__)
 
-static const struct { const char *section; Trait trait; const char *text; } traits[] = {
+static const struct {
+    const char *section;
+    Trait trait;
+    const char *text;
+} traits[] = {
     { "overlay", TRAIT_NOT_RANDOM, "has the same links with every seed" },
     { "overlay", TRAIT_ONE_COMPONENT, "is always connected" },
     { "overlay", TRAIT_NO_CHOICE_OF_TREE, "leaves a protocol no choice of a tree" },
@@ -35,7 +39,8 @@ static const struct { const char *section; Trait trait; const char *text; } trai
 const char *trait_text(const char *section, Trait trait)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(traits); i++)
-        if (traits[i].trait == trait && strcmp(traits[i].section, section) == 0) return traits[i].text;
+        if (traits[i].trait == trait && strcmp(traits[i].section, section) == 0)
+            return traits[i].text;
     return NULL;
 }
 
@@ -45,7 +50,7 @@ const char *trait_text(const char *section, Trait trait)
 typedef struct {
     const char *section;
     const Param *own;
-    bool phrases;               /* false for traits, because phrases ask for traits */
+    bool phrases; /* false for traits, because phrases ask for traits */
 } Owner;
 
 static const Param *shared_key(const char *section, const char *key)
@@ -58,7 +63,8 @@ static bool any_kind_has(const char *section, const char *key)
 {
     const Category *category = strcmp(section, "network") == 0 ? NULL : category_of(section);
     for (size_t i = 0; category && category->variants[i]; i++)
-        if (params_find(category->variants[i]->params, key)) return true;
+        if (params_find(category->variants[i]->params, key))
+            return true;
     return shared_key(section, key) != NULL;
 }
 
@@ -72,7 +78,8 @@ static bool is_choice(const Param *param, const char *word)
 {
     g_auto(GStrv) choices = g_strsplit(param->type == PARAM_BOOL ? "yes|no" : param->choices, "|", -1);
     for (char **choice = choices; *choice; choice++)
-        if (strcspn(*choice, "(") == strlen(word) && g_str_has_prefix(*choice, word)) return true;
+        if (strcspn(*choice, "(") == strlen(word) && g_str_has_prefix(*choice, word))
+            return true;
     return false;
 }
 
@@ -83,7 +90,8 @@ static bool values_check(const Param *param, const char *test, GError **error)
         return true;
     g_auto(GStrv) words = g_strsplit(strchr(test, ' ') + 1, "|", -1);
     for (char **word = words; *word; word++) {
-        if (is_choice(param, *word)) continue;
+        if (is_choice(param, *word))
+            continue;
         g_autofree char *allowed = param_type_text(param);
         return REFUSE("'%s' is never '%s'; use %s", param->name, *word, allowed);
     }
@@ -106,16 +114,20 @@ static bool unknown_phrase(const char *term, const GPtrArray *phrases, GError **
 static bool term_check(const Owner *owner, const char *term, GError **error)
 {
     g_autoptr(GPtrArray) phrases = owner->phrases ? fact_phrases(owner->own) : NULL;
-    if (phrases && g_ptr_array_find_with_equal_func(phrases, term, g_str_equal, NULL)) return true;
+    if (phrases && g_ptr_array_find_with_equal_func(phrases, term, g_str_equal, NULL))
+        return true;
     g_auto(GStrv) words = g_strsplit(term, " ", 2);
-    if (!words[0] || !*words[0] || !is_test(words[1])) return unknown_phrase(term, phrases, error);
+    if (!words[0] || !*words[0] || !is_test(words[1]))
+        return unknown_phrase(term, phrases, error);
     g_auto(GStrv) path = g_strsplit(words[0], ".", 2);
     const char *section = path[1] ? path[0] : owner->section, *key = path[1] ? path[1] : path[0];
     if (path[1] && !can_be_named(section))
         return REFUSE("a condition cannot name the section '%s'; see core/condition.h", section);
-    if (strcmp(key, "kind") == 0) return true;
+    if (strcmp(key, "kind") == 0)
+        return true;
     const Param *param = path[1] ? NULL : params_find(owner->own, key);
-    if (!param) param = shared_key(section, key);
+    if (!param)
+        param = shared_key(section, key);
     if (!param && !(path[1] && any_kind_has(section, key)))
         return REFUSE("[%s] has no key '%s'; correct the name", section, key);
     return values_check(param, words[1], error);
@@ -124,9 +136,11 @@ static bool term_check(const Owner *owner, const char *term, GError **error)
 static bool condition_check(const Owner *owner, const char *when, GError **error)
 {
     g_auto(GStrv) terms = g_regex_split_simple(" or | and ", when, 0, 0);
-    if (!terms[0]) return term_check(owner, "", error);
+    if (!terms[0])
+        return term_check(owner, "", error);
     for (char **term = terms; *term; term++)
-        if (!term_check(owner, *term, error)) return false;
+        if (!term_check(owner, *term, error))
+            return false;
     return true;
 }
 
@@ -135,7 +149,12 @@ static bool condition_check(const Owner *owner, const char *when, GError **error
 static bool is_readable(const Param *param, const char *value, GError **error)
 {
     Param alone = *param;
-    union { Distribution law; Nodes nodes; Loss loss; uint64_t number; } field;
+    union {
+        Distribution law;
+        Nodes nodes;
+        Loss loss;
+        uint64_t number;
+    } field;
     memset(&field, 0, sizeof field);
     alone.offset = 0;
     bool valid = param->type == PARAM_FILE || param_read(&alone, value, ".", &field, error);
@@ -164,7 +183,8 @@ static bool keys_check(const char *section, const Param *params, GError **error)
             if (!condition_check(&(Owner){ section, params, true }, when, error))
                 return g_prefix_error(error, "KEY_CONDITIONS of '%s': ", param->name), false;
         for (unsigned i = 0; (row = key_fact(param, i)); i++)
-            if (!fact_check(param, row, error)) return g_prefix_error(error, "KEY_FACTS of '%s': ", param->name), false;
+            if (!fact_check(param, row, error))
+                return g_prefix_error(error, "KEY_FACTS of '%s': ", param->name), false;
     }
     return true;
 }
@@ -175,7 +195,8 @@ static bool cases_check(const MetricCases *cases, GError **error)
     if (!share || strcmp(share->unit, "%") != 0)
         return REFUSE("'%s' is not a metric with the unit %%; name the share of the cases that count",
                       cases->share ? cases->share : "");
-    if (!(cases->enough > 0 && cases->enough <= 1)) return REFUSE("`enough` must be above 0 and at most 1");
+    if (!(cases->enough > 0 && cases->enough <= 1))
+        return REFUSE("`enough` must be above 0 and at most 1");
     if (!cases->caveat || !g_str_has_suffix(cases->caveat, "."))
         return REFUSE("the caveat must be a sentence with a full stop");
     return true;
@@ -201,8 +222,10 @@ static bool kind_check(const char *section, const Variant *kind, GError **error)
         if (row->when && !condition_check(&(Owner){ section, kind->params, false }, row->when, error))
             return g_prefix_error(error, "KIND_TRAITS: "), false;
     }
-    if (!keys_check(section, kind->params, error)) return false;
-    if (strcmp(section, "metric") == 0) return metrics_check(((const Metric *)kind)->names, error);
+    if (!keys_check(section, kind->params, error))
+        return false;
+    if (strcmp(section, "metric") == 0)
+        return metrics_check(((const Metric *)kind)->names, error);
     const Protocol *protocol = strcmp(section, "protocol") == 0 ? (const Protocol *)kind : NULL;
     return !protocol || (metrics_check(protocol->counters, error) && metrics_check(protocol->values, error));
 }
@@ -216,11 +239,15 @@ static bool kinds_check(bool only_added, GError **error)
     return true;
 }
 
-bool declarations_check_added(GError **error) { return kinds_check(true, error); }
+bool declarations_check_added(GError **error)
+{
+    return kinds_check(true, error);
+}
 
 bool declarations_check_all(GError **error)
 {
-    if (!declared_names_check(error)) return false;
+    if (!declared_names_check(error))
+        return false;
     for (const SectionKind *section = section_kinds(); section->name; section++)
         if (!keys_check(section->name, section->params, error) ||
             (section->model && !metrics_check(section->model->metrics, error)))

@@ -10,12 +10,12 @@
 typedef struct {
     int line;
     const char *title, *key;
-    char *why;                  /* why it has no effect in the first scenario; NULL: it has one in some scenario */
+    char *why; /* why it has no effect in the first scenario; NULL: it has one in some scenario */
 } Doubt;
 
 typedef struct {
-    GHashTable *doubts;         /* set of Doubt * */
-    GPtrArray *order;           /* the same, in the order in which they were found; owns them */
+    GHashTable *doubts; /* set of Doubt * */
+    GPtrArray *order;   /* the same, in the order in which they were found; owns them */
 } Doubts;
 
 static guint doubt_hash(gconstpointer data)
@@ -47,7 +47,8 @@ static void record(Doubts *doubts, Doubt line)
 {
     Doubt *known = g_hash_table_lookup(doubts->doubts, &line);
     if (known) {
-        if (!line.why) g_clear_pointer(&known->why, g_free);
+        if (!line.why)
+            g_clear_pointer(&known->why, g_free);
         g_free(line.why);
         return;
     }
@@ -60,7 +61,8 @@ static char *unmet_condition(const Subject *subject, const Param *param)
 {
     const char *when;
     for (unsigned i = 0; (when = key_condition(param, i)); i++) {
-        if (condition_holds(subject, when)) continue;
+        if (condition_holds(subject, when))
+            continue;
         g_autofree char *text = key_condition_text(when);
         return g_strdup_printf("has no effect; it applies only if %s", text);
     }
@@ -70,12 +72,15 @@ static char *unmet_condition(const Subject *subject, const Param *param)
 /* Says why the key `at` of a failure comes too late; NULL if it does not. */
 static char *after_the_end(const Subject *subject, Setting at)
 {
-    double least = at.param->type == PARAM_DURATION ? (double)*(const SimTime *)at.field
-                 : at.param->type == PARAM_DURATION_LAW ? distribution_least(at.field) : 0;
-    if (subject->scenario->end < 0 || least <= (double)subject->scenario->end) return NULL;
+    double least = at.param->type == PARAM_DURATION       ? (double)*(const SimTime *)at.field
+                   : at.param->type == PARAM_DURATION_LAW ? distribution_least(at.field)
+                                                          : 0;
+    if (subject->scenario->end < 0 || least <= (double)subject->scenario->end)
+        return NULL;
     g_autofree char *end = format_duration(subject->scenario->end);
     return g_strdup_printf("the failure has no effect, because it begins after the run ends (%s); use an earlier time "
-                           "or a longer duration", end);
+                           "or a longer duration",
+                           end);
 }
 
 #define REPLACED "has no effect, because all %s take this key from a %ssection [nodes]"
@@ -87,9 +92,11 @@ static char *protocol_key_doubt(const Scenario *scenario, const Param *param, in
     char *why = NULL;
     (void)subject_unnamed(scenario, "protocol", &subject);
     for (guint i = 0; (subject.part = scenario_protocol_part(scenario, i)); i++) {
-        if (scenario_key_giver(scenario, i, param) != giver) continue;
+        if (scenario_key_giver(scenario, i, param) != giver)
+            continue;
         g_free(why);
-        if (!(why = unmet_condition(&subject, param))) return NULL;
+        if (!(why = unmet_condition(&subject, param)))
+            return NULL;
     }
     return why ? why : g_strdup_printf(REPLACED, giver < 0 ? "nodes" : "nodes of the set", giver < 0 ? "" : "later ");
 }
@@ -99,7 +106,8 @@ static char *link_key_doubt(const Scenario *scenario, const Param *param, const 
 {
     const void *own = (const char *)giver + param->offset, *law;
     for (guint i = 0; (law = scenario_link_value(scenario, param->offset, i)); i++)
-        if (law == own) return NULL;
+        if (law == own)
+            return NULL;
     bool base = giver == &scenario->network;
     return g_strdup_printf(REPLACED, base ? "nodes" : "nodes of the set", base ? "" : "later ");
 }
@@ -113,13 +121,18 @@ static bool check_key_of_sets(Doubts *doubts, const Subject *subject, const Entr
     const char *key = vocabulary_enter(&words, entry->key);
     bool of_link = words.kind->params == network_params, of_protocol = words.kind->params == protocol_params;
     const Param *param = params_find(of_link ? network_params : scenario->protocol.variant->params, key);
-    if (!param || !(of_protocol || (of_link && key_is(param, KEY_MAY_DIFFER)))) return false;
+    if (!param || !(of_protocol || (of_link && key_is(param, KEY_MAY_DIFFER))))
+        return false;
     const NodeSet *set = giver < 0 ? NULL : &scenario->sets->list[giver];
     Doubt line = { entry->line, subject->section->title, entry->key, NULL };
-    if (has_effect(doubts, &line)) return true;
-    if (set && !set->size) line.why = g_strdup("has no effect, because the set has no nodes");
-    else if (of_link) line.why = link_key_doubt(scenario, param, set ? &set->network : &scenario->network);
-    else line.why = protocol_key_doubt(scenario, param, giver);
+    if (has_effect(doubts, &line))
+        return true;
+    if (set && !set->size)
+        line.why = g_strdup("has no effect, because the set has no nodes");
+    else if (of_link)
+        line.why = link_key_doubt(scenario, param, set ? &set->network : &scenario->network);
+    else
+        line.why = protocol_key_doubt(scenario, param, giver);
     record(doubts, line);
     return true;
 }
@@ -129,11 +142,13 @@ static void check_keys(Doubts *doubts, const Subject *subject)
     const Section *section = subject->section;
     for (guint i = 0; i < section->entries->len; i++) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
-        if (check_key_of_sets(doubts, subject, entry)) continue;
+        if (check_key_of_sets(doubts, subject, entry))
+            continue;
         Setting setting = subject_setting(subject, entry->key);
         bool begins = setting.param && strcmp(section->kind, "failure") == 0 && strcmp(entry->key, "at") == 0;
         Doubt line = { entry->line, section->title, entry->key, NULL };
-        if ((!begins && !key_condition(setting.param, 0)) || has_effect(doubts, &line)) continue;
+        if ((!begins && !key_condition(setting.param, 0)) || has_effect(doubts, &line))
+            continue;
         line.why = begins ? after_the_end(subject, setting) : unmet_condition(subject, setting.param);
         record(doubts, line);
     }
@@ -147,9 +162,11 @@ static void groups_collect(const GPtrArray *parts, GHashTable *used)
         for (const Param *p = part->variant->params; p && p->type; p++) {
             const void *field = (const char *)part->config + p->offset;
             char *group = p->type == PARAM_NODES && ((const Nodes *)field)->kind == NODES_MEMBERS
-                        ? ((const Nodes *)field)->group
-                        : p->type == PARAM_TEXT && strcmp(p->name, "group") == 0 ? *(char *const *)field : NULL;
-            if (group) g_hash_table_add(used, group);
+                              ? ((const Nodes *)field)->group
+                          : p->type == PARAM_TEXT && strcmp(p->name, "group") == 0 ? *(char *const *)field
+                                                                                   : NULL;
+            if (group)
+                g_hash_table_add(used, group);
         }
     }
 }
@@ -161,7 +178,8 @@ static void check_group(Doubts *doubts, const Subject *subject, GHashTable *used
     if (!g_hash_table_contains(used, group->name) && group->overlay != GROUP_MEMBERS_ONLY &&
         !scenario_protocol(subject->scenario)->publishes)
         line.why = g_strdup_printf("has no effect, because nothing is published to this group; set group = %s in a "
-                                   "[workload] section", group->name);
+                                   "[workload] section",
+                                   group->name);
     record(doubts, line);
 }
 
@@ -169,12 +187,18 @@ static void check_group(Doubts *doubts, const Subject *subject, GHashTable *used
 static Subject subject_of(const Scenario *scenario, const Section *section, guint index, guint model)
 {
     Subject subject = { .scenario = scenario };
-    if (section->type->model) subject.part = scenario->models->pdata[model];
-    else if (strcmp(section->kind, "workload") == 0) subject.part = scenario->workloads->pdata[index];
-    else if (strcmp(section->kind, "failure") == 0) subject.part = scenario->failures->pdata[index];
-    else if (strcmp(section->kind, "link") == 0) subject.config = &scenario->network.links[index];
-    else if (strcmp(section->kind, "group") == 0) subject.config = scenario->groups->pdata[index];
-    else (void)subject_unnamed(scenario, section->kind, &subject);
+    if (section->type->model)
+        subject.part = scenario->models->pdata[model];
+    else if (strcmp(section->kind, "workload") == 0)
+        subject.part = scenario->workloads->pdata[index];
+    else if (strcmp(section->kind, "failure") == 0)
+        subject.part = scenario->failures->pdata[index];
+    else if (strcmp(section->kind, "link") == 0)
+        subject.config = &scenario->network.links[index];
+    else if (strcmp(section->kind, "group") == 0)
+        subject.config = scenario->groups->pdata[index];
+    else
+        (void)subject_unnamed(scenario, section->kind, &subject);
     subject.params = section->type->params;
     subject.section = section;
     return subject;
@@ -203,7 +227,8 @@ static void check_scenario(Doubts *doubts, const Scenario *scenario, const Ini *
         guint t = (guint)(section->type - types), index = count[t]++;
         Subject subject = subject_of(scenario, section, index, first[t] + index);
         check_keys(doubts, &subject);
-        if (strcmp(section->kind, "group") == 0) check_group(doubts, &subject, used);
+        if (strcmp(section->kind, "group") == 0)
+            check_group(doubts, &subject, used);
     }
 }
 
@@ -212,9 +237,11 @@ void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults
     g_autoptr(GHashTable) set = g_hash_table_new(doubt_hash, doubt_equal);
     g_autoptr(GPtrArray) order = g_ptr_array_new_with_free_func(doubt_free);
     Doubts doubts = { set, order };
-    for (guint i = 0; i < settings->len; i++) check_scenario(&doubts, scenarios[i], settings->pdata[i]);
+    for (guint i = 0; i < settings->len; i++)
+        check_scenario(&doubts, scenarios[i], settings->pdata[i]);
     for (guint i = 0; i < order->len; i++) {
         const Doubt *doubt = order->pdata[i];
-        if (doubt->why) faults_add(idle, doubt->line, doubt->title, doubt->key, "%s", doubt->why);
+        if (doubt->why)
+            faults_add(idle, doubt->line, doubt->title, doubt->key, "%s", doubt->why);
     }
 }

@@ -12,14 +12,14 @@ void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults
 typedef struct {
     const Scenario *scenario;
     const Section *section;
-    const Part *part;           /* its kind and configuration; NULL for [scenario], [network], [record] and [link] */
-    const Param *params;        /* the keys that do not depend on the kind, */
-    const void *config;         /* and their values */
+    const Part *part;    /* its kind and configuration; NULL for [scenario], [network], [record] and [link] */
+    const Param *params; /* the keys that do not depend on the kind, */
+    const void *config;  /* and their values */
 } Subject;
 
 /* The value of a key. */
 typedef struct {
-    const Param *param;         /* NULL: the section has no such key */
+    const Param *param; /* NULL: the section has no such key */
     const void *field;
 } Setting;
 

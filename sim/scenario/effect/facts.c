@@ -5,16 +5,28 @@
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 
-static bool is_live(const Subject *subject) { return scenario_overlay(subject->scenario)->live != NULL; }
-static bool has_places(const Subject *subject) { return scenario_network(subject->scenario)->places != NULL; }
-static bool has_links(const Subject *subject) { return scenario_network(subject->scenario)->path != NULL; }
+static bool is_live(const Subject *subject)
+{
+    return scenario_overlay(subject->scenario)->live != NULL;
+}
+static bool has_places(const Subject *subject)
+{
+    return scenario_network(subject->scenario)->places != NULL;
+}
+static bool has_links(const Subject *subject)
+{
+    return scenario_network(subject->scenario)->path != NULL;
+}
 
 static bool has_publications(const Subject *subject)
 {
     return subject->scenario->workloads->len || scenario_protocol(subject->scenario)->publishes;
 }
 
-static bool has_zeromq(const Subject *subject) { return condition_holds(subject, "zmq.kind = zmq"); }
+static bool has_zeromq(const Subject *subject)
+{
+    return condition_holds(subject, "zmq.kind = zmq");
+}
 
 static bool has_bandwidth(const Subject *subject)
 {
@@ -34,7 +46,8 @@ static bool latency_is_constant(const Subject *subject)
 
 static bool latency_is_drawn(const Subject *subject)
 {
-    if (is_distribution(subject)) return !latency_is_constant(subject);
+    if (is_distribution(subject))
+        return !latency_is_constant(subject);
     return registry_is_added(subject->scenario->latency.variant);
 }
 
@@ -60,7 +73,8 @@ static bool failures_delay(const Subject *subject)
 {
     const GPtrArray *parts = subject->scenario->failures;
     for (guint i = 0; i < parts->len; i++)
-        if (may_have_trait(subject->scenario, parts->pdata[i], TRAIT_DELAYS)) return true;
+        if (may_have_trait(subject->scenario, parts->pdata[i], TRAIT_DELAYS))
+            return true;
     return false;
 }
 
@@ -76,7 +90,10 @@ static bool graph_has_trait(const Subject *subject, Trait trait)
     return !is_undeclared(&scenario->overlay) && part_has_trait(scenario, graph_of(scenario), trait);
 }
 
-static bool overlay_is_random(const Subject *subject) { return !graph_has_trait(subject, TRAIT_NOT_RANDOM); }
+static bool overlay_is_random(const Subject *subject)
+{
+    return !graph_has_trait(subject, TRAIT_NOT_RANDOM);
+}
 
 static bool may_be_disconnected(const Subject *subject)
 {
@@ -86,7 +103,8 @@ static bool may_be_disconnected(const Subject *subject)
 static bool is_mesh(const Subject *subject)
 {
     const Scenario *scenario = subject->scenario;
-    if (scenario->mesh.variant && !registry_is_added(scenario->overlay.variant)) return false;
+    if (scenario->mesh.variant && !registry_is_added(scenario->overlay.variant))
+        return false;
     return !part_has_trait(scenario, &scenario->overlay, TRAIT_NO_CHOICE_OF_TREE);
 }
 
@@ -121,7 +139,8 @@ static bool routes_over_overlay(const Subject *subject)
     const GPtrArray *parts = subject->scenario->models;
     for (guint i = 0; i < parts->len; i++) {
         Setting route = subject_setting(&(Subject){ .scenario = subject->scenario, .part = parts->pdata[i] }, "route");
-        if (route.param && *(const int *)route.field) return true;
+        if (route.param && *(const int *)route.field)
+            return true;
     }
     return false;
 }
@@ -132,35 +151,48 @@ static const char *partner_of(const Subject *subject)
     Setting key = subject_setting(subject, subject_setting(subject, "to").param ? "to" : "from");
     const char *name = *(char *const *)key.field;
     const GPtrArray *parts = subject->scenario->models;
-    if (!name) return "";
-    if (strchr(name, '@')) return "queue";
+    if (!name)
+        return "";
+    if (strchr(name, '@'))
+        return "queue";
     for (guint i = 0; i < parts->len; i++) {
         const Part *part = parts->pdata[i];
         const char *type = part->variant->name;
-        if (strcmp(part->name, name) == 0 && (strcmp(type, "zmq") == 0 || strcmp(type, "queue") == 0)) return type;
+        if (strcmp(part->name, name) == 0 && (strcmp(type, "zmq") == 0 || strcmp(type, "queue") == 0))
+            return type;
     }
     return "broker";
 }
 
-static bool uses_zeromq(const Subject *subject) { return strcmp(partner_of(subject), "zmq") == 0; }
-static bool uses_broker(const Subject *subject) { return strcmp(partner_of(subject), "broker") == 0; }
+static bool uses_zeromq(const Subject *subject)
+{
+    return strcmp(partner_of(subject), "zmq") == 0;
+}
+static bool uses_broker(const Subject *subject)
+{
+    return strcmp(partner_of(subject), "broker") == 0;
+}
 
-static bool never(const Subject *subject) { return false; }
+static bool never(const Subject *subject)
+{
+    return false;
+}
 
 static bool has_topics(const Subject *subject)
 {
     const char *name = *(char *const *)subject_setting(subject, "group").field;
     for (guint i = 0; i < subject->scenario->groups->len; i++) {
         const Group *group = subject->scenario->groups->pdata[i];
-        if (g_strcmp0(group->name, name) == 0) return group->topics != PARAM_NO_COUNT;
+        if (g_strcmp0(group->name, name) == 0)
+            return group->topics != PARAM_NO_COUNT;
     }
     return false;
 }
 
 static const struct {
-    const char *phrase, *opposite;      /* `opposite` may be NULL */
+    const char *phrase, *opposite; /* `opposite` may be NULL */
     bool (*holds)(const Subject *subject);
-    const char *needs[2];               /* the section must have one of these keys, a text; NULL: it needs none */
+    const char *needs[2]; /* the section must have one of these keys, a text; NULL: it needs none */
 } facts[] = {
     { "the overlay is live", "the overlay is static", is_live, { NULL } },
     { "the overlay is random", NULL, overlay_is_random, { NULL } },
@@ -188,7 +220,8 @@ bool fact_test(const Subject *subject, const char *phrase, bool *holds)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(facts); i++) {
         bool opposite = g_strcmp0(facts[i].opposite, phrase) == 0;
-        if (!opposite && strcmp(facts[i].phrase, phrase) != 0) continue;
+        if (!opposite && strcmp(facts[i].phrase, phrase) != 0)
+            continue;
         *holds = facts[i].holds(subject) != opposite;
         return true;
     }
@@ -202,11 +235,14 @@ GPtrArray *fact_phrases(const Param *params)
         bool usable = !facts[i].needs[0];
         for (size_t k = 0; k < G_N_ELEMENTS(facts[i].needs) && facts[i].needs[k] && !usable; k++) {
             const Param *key = params_find(params, facts[i].needs[k]);
-            if (key && key->type != PARAM_TEXT) break;
+            if (key && key->type != PARAM_TEXT)
+                break;
             usable = key != NULL;
         }
-        if (usable) g_ptr_array_add(phrases, (gpointer)facts[i].phrase);
-        if (usable && facts[i].opposite) g_ptr_array_add(phrases, (gpointer)facts[i].opposite);
+        if (usable)
+            g_ptr_array_add(phrases, (gpointer)facts[i].phrase);
+        if (usable && facts[i].opposite)
+            g_ptr_array_add(phrases, (gpointer)facts[i].opposite);
     }
     return phrases;
 }

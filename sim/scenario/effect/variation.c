@@ -19,19 +19,22 @@ typedef struct {
     uint32_t variant;
     Section *section;
     const Param *param;
-    const char *name;           /* within the section */
+    const char *name; /* within the section */
     Filed filed;
 } Key;
 
 /* A variation of a key whose scenario is still to be made. */
-typedef struct { Key key; Variation *variation; } Proposal;
+typedef struct {
+    Key key;
+    Variation *variation;
+} Proposal;
 
 typedef struct {
     Variations *all;
     uint32_t point;
-    GPtrArray *settings;        /* array of Ini *: the merged sections of each variant */
-    GHashTable *known;          /* maps "KEY HOW" to its Variation */
-    GArray *proposals;          /* array of Proposal */
+    GPtrArray *settings; /* array of Ini *: the merged sections of each variant */
+    GHashTable *known;   /* maps "KEY HOW" to its Variation */
+    GArray *proposals;   /* array of Proposal */
 } Search;
 
 static const Scenario *scenario_of(const Search *search, uint32_t variant)
@@ -44,14 +47,18 @@ static const void *field_of(const Scenario *scenario, const Key *key)
 {
     const Section *section = key->section;
     Subject subject = { .scenario = scenario };
-    if (subject_unnamed(scenario, section->kind, &subject)) return subject_setting(&subject, key->name).field;
-    const GPtrArray *parts = section->type->model ? scenario->models
-                           : strcmp(section->kind, "failure") == 0 ? scenario->failures : scenario->workloads;
+    if (subject_unnamed(scenario, section->kind, &subject))
+        return subject_setting(&subject, key->name).field;
+    const GPtrArray *parts = section->type->model                    ? scenario->models
+                             : strcmp(section->kind, "failure") == 0 ? scenario->failures
+                                                                     : scenario->workloads;
     for (guint i = 0; i < parts->len; i++) {
         subject.part = parts->pdata[i];
-        if (strcmp(subject.part->name, section->name) != 0) continue;
+        if (strcmp(subject.part->name, section->name) != 0)
+            continue;
         Setting setting = subject_setting(&subject, key->name);
-        if (setting.param == key->param) return setting.field;
+        if (setting.param == key->param)
+            return setting.field;
     }
     return NULL;
 }
@@ -70,10 +77,13 @@ static void add_keys(GArray *keys, Key key, const Param *params)
     Vocabulary words = section_vocabulary(key.section);
     for (const Param *p = params; p && p->type; p++) {
         bool own = words.variant && registry_key_wins(words.variant, p->name);
-        if (own ? params != words.variant->params : vocabulary_find(&words, p->name) != p) continue;
+        if (own ? params != words.variant->params : vocabulary_find(&words, p->name) != p)
+            continue;
         key.param = p, key.name = p->name;
-        if (key_is(p, KEY_NEVER_VARIED)) continue;
-        if (!key_is(p, KEY_VARIED_IF_WRITTEN) || section_entry(key.section, p->name)) g_array_append_val(keys, key);
+        if (key_is(p, KEY_NEVER_VARIED))
+            continue;
+        if (!key_is(p, KEY_VARIED_IF_WRITTEN) || section_entry(key.section, p->name))
+            g_array_append_val(keys, key);
     }
 }
 
@@ -83,7 +93,8 @@ static void add_borrowed_keys(GArray *keys, Key key, const Vocabulary *words)
     for (guint i = 0; i < key.section->entries->len; i++) {
         key.name = g_array_index(key.section->entries, Entry, i).key;
         key.param = vocabulary_find(words, key.name);
-        if (key.param && !key_is(key.param, KEY_NEVER_VARIED)) g_array_append_val(keys, key);
+        if (key.param && !key_is(key.param, KEY_NEVER_VARIED))
+            g_array_append_val(keys, key);
     }
 }
 
@@ -99,8 +110,10 @@ static GArray *keys_of(const Ini *setting, uint32_t variant)
             continue;
         }
         add_keys(keys, key, words.kind->params);
-        if (words.variant) add_keys(keys, key, words.variant->params);
-        if (words.mesh && words.mesh != words.variant) add_keys(keys, key, words.mesh->params);
+        if (words.variant)
+            add_keys(keys, key, words.variant->params);
+        if (words.mesh && words.mesh != words.variant)
+            add_keys(keys, key, words.mesh->params);
     }
     return keys;
 }
@@ -113,7 +126,8 @@ static GHashTable *idle_keys(const Search *search, uint32_t variant, const GArra
     g_autoptr(GPtrArray) extended = g_ptr_array_new();
     for (guint i = 0; i < keys->len; i++) {
         const Key *key = &g_array_index(keys, Key, i);
-        if (section_entry(key->section, key->name)) continue;
+        if (section_entry(key->section, key->name))
+            continue;
         g_array_append_val(key->section->entries, ((Entry){ key->name, "", 1, LAYER_SET }));
         g_ptr_array_add(extended, key->section->entries);
     }
@@ -124,7 +138,8 @@ static GHashTable *idle_keys(const Search *search, uint32_t variant, const GArra
         g_array_set_size(extended->pdata[i], ((GArray *)extended->pdata[i])->len - 1);
     for (unsigned i = 0; i < faults_count(found); i++) {
         const Fault *fault = faults_at(found, i);
-        if (fault->key) g_hash_table_add(idle, g_strdup_printf("[%s] %s", fault->section, fault->key));
+        if (fault->key)
+            g_hash_table_add(idle, g_strdup_printf("[%s] %s", fault->section, fault->key));
     }
     return idle;
 }
@@ -135,9 +150,11 @@ static Variation *variation_of(Search *search, const Key *key, const char *how)
 {
     g_autofree char *path = path_of(key), *id = g_strjoin(" ", path, how, NULL);
     Variation *variation = g_hash_table_lookup(search->known, id);
-    if (variation) return variation;
+    if (variation)
+        return variation;
     variation = g_new0(Variation, 1);
-    *variation = (Variation){ .key = g_steal_pointer(&path), .how = g_strdup(how),
+    *variation = (Variation){ .key = g_steal_pointer(&path),
+                              .how = g_strdup(how),
                               .of = g_new0(Varied, search->all->plan->variant_count) };
     g_hash_table_insert(search->known, g_steal_pointer(&id), variation);
     g_ptr_array_add(search->all->list, variation);
@@ -147,9 +164,11 @@ static Variation *variation_of(Search *search, const Key *key, const char *how)
 static Variation *propose(Search *search, const Key *key, const char *how, const char *from, const char *to)
 {
     Variation *variation = variation_of(search, key, how);
-    if (variation->of[key->variant].to) return variation;
+    if (variation->of[key->variant].to)
+        return variation;
     variation->assumption |= key_is(key->param, KEY_ASSUMPTION);
-    variation->of[key->variant] = (Varied){ .from = g_strdup(from), .to = g_strdup(to),
+    variation->of[key->variant] = (Varied){ .from = g_strdup(from),
+                                            .to = g_strdup(to),
                                             .written = section_entry(key->section, key->name) != NULL };
     g_array_append_val(search->proposals, ((Proposal){ *key, variation }));
     return variation;
@@ -158,7 +177,8 @@ static Variation *propose(Search *search, const Key *key, const char *how, const
 static Filed filed_of(const Scenario *scenario, const Key *key, const void *field, const char *value)
 {
     const NetworkSettings *network = &scenario->network;
-    if (field == &network->classes) return network->class_count ? FILED_CLASSES : FILED_NOT;
+    if (field == &network->classes)
+        return network->class_count ? FILED_CLASSES : FILED_NOT;
     if (field == &network->latency) {
         bool written = condition_holds(&(Subject){ .scenario = scenario }, "the latency is a random distribution") ||
                        g_ascii_isdigit(*value);
@@ -171,12 +191,16 @@ static Filed filed_of(const Scenario *scenario, const Key *key, const void *fiel
 
 static bool propose_scaled(Search *search, const Key *key, const char *from)
 {
-    static const struct { const char *how; double factor; } steps[] = { { "doubled", 2 }, { "halved", 0.5 } };
+    static const struct {
+        const char *how;
+        double factor;
+    } steps[] = { { "doubled", 2 }, { "halved", 0.5 } };
     bool any = false;
     for (size_t i = 0; i < (key_is(key->param, KEY_ONLY_RAISED) ? 1 : G_N_ELEMENTS(steps)); i++) {
-        g_autofree char *to = key->filed ? g_strdup(steps[i].how)
-                                         : variation_scaled(key->param, from, steps[i].factor, false);
-        if (to) propose(search, key, steps[i].how, from, to)->factor = steps[i].factor;
+        g_autofree char *to =
+            key->filed ? g_strdup(steps[i].how) : variation_scaled(key->param, from, steps[i].factor, false);
+        if (to)
+            propose(search, key, steps[i].how, from, to)->factor = steps[i].factor;
         any |= to != NULL;
     }
     return any;
@@ -195,7 +219,8 @@ static void propose_choices(Search *search, const Key *key, const char *from)
 {
     g_auto(GStrv) choices = g_strsplit(key->param->type == PARAM_BOOL ? "yes|no" : key->param->choices, "|", -1);
     for (char **choice = choices; *choice; choice++)
-        if (strcmp(*choice, from) != 0 && !strchr(*choice, '(')) propose(search, key, *choice, from, *choice);
+        if (strcmp(*choice, from) != 0 && !strchr(*choice, '('))
+            propose(search, key, *choice, from, *choice);
 }
 
 /* Replaces a single node by the last one, or the last one by the first. */
@@ -205,7 +230,8 @@ static void propose_node(Search *search, const Key *key, const char *from)
     const Scenario *scenario = scenario_of(search, key->variant);
     const OverlayFile *file = scenario_file(scenario);
     NodeId last = (file ? file->used->nodes : scenario->nodes) - 1;
-    if (!key_is(key->param, KEY_ASSUMPTION) || !parse_count(from, &node, NULL) || !last) return;
+    if (!key_is(key->param, KEY_ASSUMPTION) || !parse_count(from, &node, NULL) || !last)
+        return;
     unsigned long lowest = scenario_node_number(scenario, 0), highest = scenario_node_number(scenario, last);
     g_autofree char *to = g_strdup_printf("%lu", node == highest ? lowest : highest);
     g_autofree char *now = g_strdup_printf("%lu", section_entry(key->section, key->name) ? node : lowest);
@@ -223,13 +249,15 @@ static void propose_values(Search *search, Key key)
     if (type == PARAM_NODES) {
         propose_node(search, &key, from);
     } else if (type == PARAM_BOOL || type == PARAM_CHOICE) {
-        if (!propose_declared(search, &key, from)) propose_choices(search, &key, from);
+        if (!propose_declared(search, &key, from))
+            propose_choices(search, &key, from);
         propose_scaled(search, &key, strchr(from, '(') ? from : "");
     } else if ((type == PARAM_TEXT || type == PARAM_FILE) && !key.filed && field != &scenario->network.latency) {
         propose_declared(search, &key, from);
     } else if (!propose_scaled(search, &key, from) && !propose_declared(search, &key, from)) {
         Variation *variation = variation_of(search, &key, "");
-        if (!variation->obstacle) variation->obstacle = g_strdup_printf("'%s' cannot be halved or doubled", from);
+        if (!variation->obstacle)
+            variation->obstacle = g_strdup_printf("'%s' cannot be halved or doubled", from);
     }
 }
 
@@ -241,7 +269,8 @@ static void propose_all(Search *search, uint32_t variant)
         const Key *key = &g_array_index(keys, Key, i);
         const Entry *entry = section_entry(key->section, key->name);
         g_autofree char *id = g_strdup_printf("[%s] %s", key->section->title, key->name);
-        if (!g_hash_table_contains(idle, id) && !(entry && entry->layer == LAYER_SWEEP)) propose_values(search, *key);
+        if (!g_hash_table_contains(idle, id) && !(entry && entry->layer == LAYER_SWEEP))
+            propose_values(search, *key);
     }
 }
 
@@ -256,7 +285,8 @@ static bool is_within(const Ini *a, const Ini *b, const Key *key)
             const Entry *entry = &g_array_index(section->entries, Entry, k);
             const Entry *same = other ? section_entry(other, entry->key) : NULL;
             bool is_key = strcmp(entry->key, key->name) == 0 && strcmp(section->title, key->section->title) == 0;
-            if (!is_key && (!same || strcmp(same->value, entry->value) != 0)) return false;
+            if (!is_key && (!same || strcmp(same->value, entry->value) != 0))
+                return false;
         }
     }
     return true;
@@ -272,7 +302,8 @@ static bool gives_other_variant(const Search *search, const Proposal *proposal)
         const Section *section = ini_section(other, key->section->type, key->section->name);
         g_autofree char *value = section ? variation_present(section, key->param, NULL) : NULL;
         if (g_strcmp0(value, proposal->variation->of[key->variant].to) == 0 && is_within(own, other, key) &&
-            is_within(other, own, key)) return true;
+            is_within(other, own, key))
+            return true;
     }
     return false;
 }
@@ -282,16 +313,20 @@ static Scenario *scenario_with(Search *search, const Key *key, const char *value
 {
     Edit edit = { key->section->kind, key->section->name, key->name, value, false };
     g_autoptr(Edited) edited = plan_edit(search->all->plan, key->variant, search->point, &edit, 1);
-    if (!edited->scenario && !*problem) *problem = g_strdup(faults_at(edited->faults, 0)->problem);
+    if (!edited->scenario && !*problem)
+        *problem = g_strdup(faults_at(edited->faults, 0)->problem);
     return g_steal_pointer(&edited->scenario);
 }
 
 static void scale_filed(Varied *varied, const Key *key, double factor)
 {
-    if (key->filed == FILED_LATENCIES) variation_stretch(varied, factor);
-    if (key->filed == FILED_CLASSES) variation_scale_classes(&varied->scenario->network, factor);
+    if (key->filed == FILED_LATENCIES)
+        variation_stretch(varied, factor);
+    if (key->filed == FILED_CLASSES)
+        variation_scale_classes(&varied->scenario->network, factor);
     const Distribution *law = key->filed == FILED_SAMPLES ? field_of(varied->scenario, key) : NULL;
-    for (uint32_t i = 0; law && i < law->count; i++) law->values[i] *= factor;
+    for (uint32_t i = 0; law && i < law->count; i++)
+        law->values[i] *= factor;
 }
 
 static void make(Search *search, const Proposal *proposal)
@@ -299,17 +334,21 @@ static void make(Search *search, const Proposal *proposal)
     const Key *key = &proposal->key;
     Variation *variation = proposal->variation;
     Varied *varied = &variation->of[key->variant];
-    if (gives_other_variant(search, proposal)) return;
+    if (gives_other_variant(search, proposal))
+        return;
     g_autofree char *problem = NULL;
     varied->scenario = scenario_with(search, key, key->filed ? varied->from : varied->to, &problem);
-    if (!varied->scenario && key->param->type == PARAM_NUMBER && variation->factor) {      /* it may have to be whole */
+    if (!varied->scenario && key->param->type == PARAM_NUMBER && variation->factor) { /* it may have to be whole */
         g_autofree char *whole = variation_scaled(key->param, varied->from, variation->factor, true);
         varied->scenario = whole ? scenario_with(search, key, whole, &problem) : NULL;
-        if (varied->scenario) g_free(varied->to), varied->to = g_steal_pointer(&whole);
+        if (varied->scenario)
+            g_free(varied->to), varied->to = g_steal_pointer(&whole);
     }
     varied->refused = !varied->scenario;
-    if (varied->scenario) scale_filed(varied, key, variation->factor);
-    else if (!variation->obstacle) variation->obstacle = g_steal_pointer(&problem);
+    if (varied->scenario)
+        scale_filed(varied, key, variation->factor);
+    else if (!variation->obstacle)
+        variation->obstacle = g_steal_pointer(&problem);
 }
 
 /* Returns the merged sections of a variant, with those that are absent but whose defaults apply. */
@@ -319,7 +358,8 @@ static Ini *setting_of(const Plan *plan, uint32_t variant, uint32_t point)
     Ini *setting = layers_merge(plan->layers, variant, plan->points[point].values, faults);
     faults_free(faults);
     Section absent = ini_describe(setting, "scenario", NULL, 1);
-    if (!ini_section(setting, absent.type, NULL)) ini_add(setting, &absent);
+    if (!ini_section(setting, absent.type, NULL))
+        ini_add(setting, &absent);
     return setting;
 }
 
@@ -335,10 +375,14 @@ Variations *variations_new(const Plan *plan, uint32_t point, GError **error)
         g_ptr_array_add(settings, setting_of(plan, v, point));
         propose_all(&search, v);
         if (proposals->len > VARIATIONS_MOST)
-            return error_set(error, SIM_ERROR_SCENARIO, "%s: the keys of all variants have more than %d other values; "
-                             "use fewer variants or sections", plan->path, VARIATIONS_MOST), NULL;
+            return error_set(error, SIM_ERROR_SCENARIO,
+                             "%s: the keys of all variants have more than %d other values; "
+                             "use fewer variants or sections",
+                             plan->path, VARIATIONS_MOST),
+                   NULL;
     }
-    for (guint i = 0; i < proposals->len; i++) make(&search, &g_array_index(proposals, Proposal, i));
+    for (guint i = 0; i < proposals->len; i++)
+        make(&search, &g_array_index(proposals, Proposal, i));
     return g_steal_pointer(&all);
 }
 

@@ -6,30 +6,30 @@
 #pragma once
 #include "scenario/ini.h"
 
-enum { VARIATIONS_MOST = 5000 };        /* limit for the changes of all variants together */
+enum { VARIATIONS_MOST = 5000 }; /* limit for the changes of all variants together */
 
 /* A variation in one variant. */
 typedef struct {
-    char *from, *to;            /* values as in a scenario; `to` is "halved" or "doubled" if they come from a file */
-    bool written;               /* the scenario or --set has the key */
-    bool refused;               /* the key applies, but this variant cannot have the new value */
-    Scenario *scenario;         /* NULL: the variation does not apply to this variant */
-    Network *stretched;         /* the network of `scenario` if all its latencies have a factor; else NULL */
+    char *from, *to;    /* values as in a scenario; `to` is "halved" or "doubled" if they come from a file */
+    bool written;       /* the scenario or --set has the key */
+    bool refused;       /* the key applies, but this variant cannot have the new value */
+    Scenario *scenario; /* NULL: the variation does not apply to this variant */
+    Network *stretched; /* the network of `scenario` if all its latencies have a factor; else NULL */
 } Varied;
 
 typedef struct {
-    char *key;                  /* such as "workload.news.size" */
-    char *how;                  /* "halved", "doubled", "another node", or the new value */
-    double factor;              /* 0: the key is not scaled */
-    bool assumption;            /* the key is declared as one */
-    bool ideal;                 /* it replaces 0, off or unlimited */
-    Varied *of;                 /* one for each variant of the plan */
-    char *obstacle;             /* why it cannot be tried in some variant, in a few words; else NULL */
+    char *key;       /* such as "workload.news.size" */
+    char *how;       /* "halved", "doubled", "another node", or the new value */
+    double factor;   /* 0: the key is not scaled */
+    bool assumption; /* the key is declared as one */
+    bool ideal;      /* it replaces 0, off or unlimited */
+    Varied *of;      /* one for each variant of the plan */
+    char *obstacle;  /* why it cannot be tried in some variant, in a few words; else NULL */
 } Variation;
 
 typedef struct {
     const Plan *plan;
-    GPtrArray *list;            /* array of Variation *, in the order of the sections and their keys */
+    GPtrArray *list; /* array of Variation *, in the order of the sections and their keys */
 } Variations;
 
 /* Makes the variations of all variants at one sweep point.  Swept keys stay.  If there are too many, returns NULL and

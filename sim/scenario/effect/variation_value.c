@@ -8,14 +8,19 @@
 
 /* ---- values that the scenario writes ---- */
 
-static bool is_unit(const char *text) { return !strpbrk(text, "0123456789,."); }
+static bool is_unit(const char *text)
+{
+    return !strpbrk(text, "0123456789,.");
+}
 
 static char *number_scaled(const char *text, double factor, bool whole)
 {
     char *unit, digits[G_ASCII_DTOSTR_BUF_SIZE];
     double old = g_ascii_strtod(text, &unit), value = old * factor;
-    if (whole || strcmp(unit, " B") == 0 || strcmp(unit, " ns") == 0) value = ceil(value);
-    if (unit == text || !is_unit(unit) || !isfinite(value) || value == old) return NULL;
+    if (whole || strcmp(unit, " B") == 0 || strcmp(unit, " ns") == 0)
+        value = ceil(value);
+    if (unit == text || !is_unit(unit) || !isfinite(value) || value == old)
+        return NULL;
     return g_strconcat(g_ascii_formatd(digits, sizeof digits, "%.15g", value), unit, NULL);
 }
 
@@ -28,7 +33,8 @@ static char *call_scaled(const Param *param, const char *name, const char *inner
         bool has_unit = **argument && !g_ascii_isdigit((*argument)[strlen(*argument) - 1]);
         bool scales = param->type == PARAM_LOSS ? argument == arguments : has_unit;
         char *scaled = scales ? number_scaled(*argument, factor, false) : NULL;
-        if (!scaled) continue;
+        if (!scaled)
+            continue;
         g_free(*argument);
         *argument = scaled;
         changed = true;
@@ -40,7 +46,8 @@ static char *call_scaled(const Param *param, const char *name, const char *inner
 char *variation_scaled(const Param *param, const char *text, double factor, bool whole)
 {
     g_autofree char *inner = NULL, *name = parse_call(text, &inner);
-    if (name) return call_scaled(param, name, inner, factor);
+    if (name)
+        return call_scaled(param, name, inner, factor);
     whole |= param->type == PARAM_COUNT || param->type == PARAM_WHOLE ||
              (param->type == PARAM_MEMBERS && !strpbrk(text, "%."));
     return number_scaled(text, factor, whole);
@@ -57,7 +64,8 @@ static char *preset_value(const Section *section, const char *key)
         g_auto(GStrv) values = g_strsplit(g_strcmp0(row->name, name) == 0 ? row->values : "", ", ", -1);
         for (char **value = values; *value; value++) {
             g_auto(GStrv) sides = g_strsplit(*value, " = ", 2);
-            if (strcmp(sides[0], key) != 0) continue;
+            if (strcmp(sides[0], key) != 0)
+                continue;
             g_free(found);
             found = g_strdup(sides[1]);
         }
@@ -69,8 +77,10 @@ char *variation_present(const Section *section, const Param *param, const void *
 {
     const Entry *entry = section_entry(section, param->name);
     char *value = entry ? g_strdup(entry->value) : preset_value(section, param->name);
-    if (value) return value;
-    if (param->fallback && *param->fallback) return g_strdup(param->fallback);
+    if (value)
+        return value;
+    if (param->fallback && *param->fallback)
+        return g_strdup(param->fallback);
     if (field && param->type == PARAM_DURATION && *(const SimTime *)field > 0)
         return format_duration(*(const SimTime *)field);
     return g_strdup("off");
@@ -79,7 +89,7 @@ char *variation_present(const Section *section, const Param *param, const void *
 /* ---- values that come from files ---- */
 
 typedef struct {
-    Network network;            /* must be the first member */
+    Network network; /* must be the first member */
     const Network *inner;
     double factor;
 } Stretched;
@@ -97,7 +107,10 @@ static SimTime stretched_least(const void *network)
     return (SimTime)fmin(entered->factor * (double)entered->inner->least(network), 0x1p62);
 }
 
-void varied_enter(const Varied *varied) { entered = (const Stretched *)varied->stretched; }
+void varied_enter(const Varied *varied)
+{
+    entered = (const Stretched *)varied->stretched;
+}
 
 void variation_stretch(Varied *varied, double factor)
 {
@@ -106,7 +119,8 @@ void variation_stretch(Varied *varied, double factor)
     Stretched *stretched = g_new(Stretched, 1);
     *stretched = (Stretched){ *inner, inner, factor };
     stretched->network.latency = stretched_latency;
-    if (inner->least) stretched->network.least = stretched_least;
+    if (inner->least)
+        stretched->network.least = stretched_least;
     varied->stretched = &stretched->network;
     varied->scenario->latency.variant = &stretched->network.variant;
     for (uint32_t i = 0; i < settings->override_count; i++)

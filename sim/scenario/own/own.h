@@ -33,7 +33,7 @@ void fits_measures(const Making *making);
 typedef struct {
     const char *name;
     char *of, *per;
-    bool per_second;            /* `per` is no metric, but the simulated time after the warm-up */
+    bool per_second; /* `per` is no metric, but the simulated time after the warm-up */
 } Ratio;
 
 /* Makes the sections [metric NAME] of a file known to metric_find(), in place of those of an earlier file. */

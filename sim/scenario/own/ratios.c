@@ -13,7 +13,8 @@ const Param ratio_params[] = {
     { "of", PARAM_TEXT, offsetof(Ratio, of), NULL, 0, 0, "metric that is divided", NULL },
     { "per", PARAM_TEXT, offsetof(Ratio, per), NULL, 0, 0,
       "metric by which it is divided, or `second`: the simulated time after the warm-up; a run in which it is 0 has "
-      "no value", NULL },
+      "no value",
+      NULL },
     PARAM_END
 };
 
@@ -21,17 +22,18 @@ KEY_FACTS(ratio_params, { "of per", KEY_NEVER_VARIED, NULL })
 
 typedef struct {
     MetricName metric;
-    const char *root;           /* the metric that is divided, or its root if it is a [metric] too */
+    const char *root; /* the metric that is divided, or its root if it is a [metric] too */
 } Declared;
 
-static GHashTable *all;         /* maps name and help to a Declared.  Reports keep pointers, so none is freed. */
-static GPtrArray *current;      /* the Declared of the last file, in its order */
+static GHashTable *all;    /* maps name and help to a Declared.  Reports keep pointers, so none is freed. */
+static GPtrArray *current; /* the Declared of the last file, in its order */
 
 static const Declared *declared_find(const char *name, size_t length)
 {
     for (guint i = 0; current && i < current->len; i++) {
         const Declared *one = current->pdata[i];
-        if (strncmp(one->metric.name, name, length) == 0 && !one->metric.name[length]) return one;
+        if (strncmp(one->metric.name, name, length) == 0 && !one->metric.name[length])
+            return one;
     }
     return NULL;
 }
@@ -43,13 +45,17 @@ static const char *text_of(const Section *section, const char *key)
 }
 
 /* A metric of the user may have this name too. */
-static bool is_second(const char *per) { return g_strcmp0(per, "second") == 0 && !metric_find(per); }
+static bool is_second(const char *per)
+{
+    return g_strcmp0(per, "second") == 0 && !metric_find(per);
+}
 
 /* A ratio is better in the same direction as its dividend, unless the divisor has this direction too. */
 static MetricBetter better_of(const char *of, const char *per)
 {
     const MetricName *dividend = metric_find(of), *divisor = metric_find(per);
-    if (dividend && is_second(per)) return dividend->better;
+    if (dividend && is_second(per))
+        return dividend->better;
     return dividend && divisor && dividend->better != divisor->better ? dividend->better : BETTER_NEITHER;
 }
 
@@ -60,10 +66,12 @@ static void declare(const Section *section)
     g_autofree char *help = g_strdup_printf("%s %s %s", of, is_second(per) ? "per" : "divided by", per);
     char *key = g_strconcat(section->name, " ", help, NULL);
     Declared *one = g_hash_table_lookup(all, key);
-    if (!one) one = g_new(Declared, 1);
+    if (!one)
+        one = g_new(Declared, 1);
     const Declared *earlier = declared_find(of, strlen(of));
     *one = (Declared){ { g_intern_string(section->name), "1", g_intern_string(label), better_of(of, per), RATIO_RANK,
-                         g_intern_string(help) }, earlier ? earlier->root : g_intern_string(of) };
+                         g_intern_string(help) },
+                       earlier ? earlier->root : g_intern_string(of) };
     g_hash_table_insert(all, key, one);
     g_ptr_array_add(current, one);
 }
@@ -74,7 +82,8 @@ void ratios_declare(const Ini *file)
         all = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         current = g_ptr_array_new();
     }
-    if (current->len) g_ptr_array_set_size(current, 0);
+    if (current->len)
+        g_ptr_array_set_size(current, 0);
     for (guint i = 0; i < file->sections->len && current->len < RATIOS_MOST; i++) {
         const Section *section = file->sections->pdata[i];
         if (section->name && strcmp(section->kind, "metric") == 0 && !metric_is_reserved(section->name))
@@ -83,14 +92,19 @@ void ratios_declare(const Ini *file)
 }
 
 /* The ratio of the metric `name`, which may be that of a part. */
-static const Declared *declared_of(const char *name) { return declared_find(name, strcspn(name, "[")); }
+static const Declared *declared_of(const char *name)
+{
+    return declared_find(name, strcspn(name, "["));
+}
 
 const MetricName *own_metric_find(const char *name)
 {
     const Declared *one = declared_of(name);
     const char *part = strchr(name, '[');
-    if (!one || !part) return one ? &one->metric : measures_find(name);
-    if (strchr(one->root, '[') || declared_of(one->root)) return NULL;
+    if (!one || !part)
+        return one ? &one->metric : measures_find(name);
+    if (strchr(one->root, '[') || declared_of(one->root))
+        return NULL;
     g_autofree char *of_part = g_strconcat(one->root, part, NULL);
     return metric_find(of_part) ? &one->metric : NULL;
 }
@@ -107,19 +121,23 @@ static bool is_of_failure(const Scenario *scenario, const char *name)
     for (guint i = 0; i < scenario->failures->len; i++) {
         g_autofree char *prefix =
             g_strconcat("failure_", ((const Part *)scenario->failures->pdata[i])->name, "_", NULL);
-        if (g_str_has_prefix(name, g_strdelimit(prefix, "-", '_'))) return true;
+        if (g_str_has_prefix(name, g_strdelimit(prefix, "-", '_')))
+            return true;
     }
     return false;
 }
 
 static void check_name(const Scenario *scenario, const Section *section)
 {
-    static const char *const columns[] = { "run", "variant", "point", "replication", "all", "time", "available",
-                                           "connected", "section", "difference", "overlay", "sequence", NULL };
+    static const char *const columns[] = { "run",     "variant",   "point",     "replication", "all",
+                                           "time",    "available", "connected", "section",     "difference",
+                                           "overlay", "sequence",  NULL };
     const char *name = section->name;
     if (!g_ascii_isalpha(*name) || name[strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_-")])
-        keys_fault(section->keys, NULL, "'%s' cannot be the name of a metric; begin with a letter, and use letters, "
-                   "digits, _ and -", name);
+        keys_fault(section->keys, NULL,
+                   "'%s' cannot be the name of a metric; begin with a letter, and use letters, "
+                   "digits, _ and -",
+                   name);
     else if (metric_is_reserved(name) || is_of_failure(scenario, name))
         keys_fault(section->keys, NULL, "the metric '%s' is built in; use another name, such as 'my_%s'", name, name);
     else if (metric_is_added(name))
@@ -135,7 +153,8 @@ static void check_name(const Scenario *scenario, const Section *section)
 
 static void check_operand(const Scenario *scenario, const Keys *keys, const char *key, const char *name)
 {
-    if (!name || !*name || !metric_check(keys, key, name)) return;
+    if (!name || !*name || !metric_check(keys, key, name))
+        return;
     const Declared *other = declared_of(name);
     bool is_earlier = false;
     for (guint i = 0; other && i < scenario->ratios->len && !is_earlier; i++)
@@ -165,8 +184,10 @@ static void ratio_free(gpointer ratio)
 void ratio_fill(const Making *making, const Section *section)
 {
     Scenario *scenario = making->scenario;
-    if (!scenario->ratios) scenario->ratios = g_ptr_array_new_with_free_func(ratio_free);
-    if (scenario->ratios->len > RATIOS_MOST) return;            /* the first one too many has the error */
+    if (!scenario->ratios)
+        scenario->ratios = g_ptr_array_new_with_free_func(ratio_free);
+    if (scenario->ratios->len > RATIOS_MOST)
+        return; /* the first one too many has the error */
     Ratio *ratio = g_new0(Ratio, 1);
     ratio->name = section->name;
     params_fill(ratio_params, section->keys, ratio);
@@ -175,7 +196,8 @@ void ratio_fill(const Making *making, const Section *section)
     ratio->per_second = is_second(ratio->per);
     if (means_time(ratio->per))
         keys_fault(section->keys, "per", "'%s' is not a metric; for a rate, write per = second", ratio->per);
-    else if (!ratio->per_second) check_operand(scenario, section->keys, "per", ratio->per);
+    else if (!ratio->per_second)
+        check_operand(scenario, section->keys, "per", ratio->per);
     g_ptr_array_add(scenario->ratios, ratio);
 }
 
@@ -191,7 +213,8 @@ static const char *courses_of(const Plan *plan)
     g_autoptr(GString) list = g_string_new("");
     for (guint i = 0; i < sections->len; i++) {
         const Section *section = sections->pdata[i];
-        if (strcmp(section->kind, "plot") != 0 || strcmp(text_of(section, "x"), "time") != 0) continue;
+        if (strcmp(section->kind, "plot") != 0 || strcmp(text_of(section, "x"), "time") != 0)
+            continue;
         g_auto(GStrv) names = parse_list(text_of(section, "y"));
         for (char **name = names; *name; name++)
             g_string_append_printf(list, "%s%.*s", list->len ? "," : "", (int)strcspn(*name, "["), *name);
@@ -207,12 +230,15 @@ void counters_follow_plots(const Plan *plan)
         Scenario *scenario = *s;
         const Protocol *protocol = scenario_protocol(scenario);
         scenario->record.courses = courses;
-        if (!protocol || !protocol->counters || registry_is_added(scenario->protocol.variant)) continue;
+        if (!protocol || !protocol->counters || registry_is_added(scenario->protocol.variant))
+            continue;
         g_autoptr(GHashTable) drawn = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-        for (char **name = names; *name; name++) drawn_add(drawn, *name);
+        for (char **name = names; *name; name++)
+            drawn_add(drawn, *name);
         for (guint i = scenario->ratios ? scenario->ratios->len : 0; i-- > 0;) {
             const Ratio *ratio = scenario->ratios->pdata[i];
-            if (!g_hash_table_contains(drawn, ratio->name) || !ratio->of || !ratio->per) continue;
+            if (!g_hash_table_contains(drawn, ratio->name) || !ratio->of || !ratio->per)
+                continue;
             drawn_add(drawn, ratio->of);
             drawn_add(drawn, ratio->per);
         }

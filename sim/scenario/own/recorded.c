@@ -13,38 +13,46 @@ static const MetricName *find_of(const Metric *metric, const char *name)
 {
     const MetricName *found = name ? metric_find(name) : NULL;
     for (const MetricName *m = metric->names; m->name; m++)
-        if (m == found) return m;
+        if (m == found)
+            return m;
     return NULL;
 }
 
-const MetricName *guarantee_find(const char *name) { return find_of(&metric_guarantees, name); }
+const MetricName *guarantee_find(const char *name)
+{
+    return find_of(&metric_guarantees, name);
+}
 
 void fits_guarantees(const Making *making)
 {
     const Scenario *scenario = making->scenario;
     const Protocol *protocol = scenario_protocol(scenario);
     const Keys *settings = making_keys(making, "scenario", NULL);
-    if (scenario->settings.run_on != RUN_ON_SOCKETS) return;
+    if (scenario->settings.run_on != RUN_ON_SOCKETS)
+        return;
     if (scenario->record.guarantees)
-        keys_conflict(settings, "run-on", making_keys(making, "record", NULL), "guarantees", "run-on = sockets does "
+        keys_conflict(settings, "run-on", making_keys(making, "record", NULL), "guarantees",
+                      "run-on = sockets does "
                       "not support guarantees; remove 'guarantees' or use run-on = simulator");
     if (protocol && protocol->repeats)
-        keys_conflict(settings, "run-on", making_keys(making, "protocol", NULL), "kind", "run-on = sockets does not "
+        keys_conflict(settings, "run-on", making_keys(making, "protocol", NULL), "kind",
+                      "run-on = sockets does not "
                       "support a protocol that forgets what it has seen; use run-on = simulator");
 }
 
 /* What at least one run of a plan measures. */
 typedef struct {
     bool guarantees, shape;
-    bool repeats;               /* a protocol counts repeated deliveries without being asked */
+    bool repeats; /* a protocol counts repeated deliveries without being asked */
 } Measured;
 
 /* Returns the key of [record] that a metric or a distribution needs; NULL if it needs none, or a run has it. */
 static const char *key_missing(const Measured *measured, const char *name)
 {
     const MetricName *guarantee = guarantee_find(name);
-    bool is_repeats = guarantee && !guarantee[1].name;                  /* that metric is the last of its table */
-    if (guarantee) return measured->guarantees || (is_repeats && measured->repeats) ? NULL : "guarantees";
+    bool is_repeats = guarantee && !guarantee[1].name; /* that metric is the last of its table */
+    if (guarantee)
+        return measured->guarantees || (is_repeats && measured->repeats) ? NULL : "guarantees";
     g_autofree char *inner = NULL, *function = parse_call(name, &inner);
     bool of_in_degree = function && strcmp(inner, "in_degree") == 0 && !measures_find("in_degree_mean");
     return !measured->shape && (of_in_degree || find_of(&metric_shape, name)) ? "shape" : NULL;
@@ -55,7 +63,8 @@ static void check_entry(const Section *section, const Entry *entry, const Measur
     g_auto(GStrv) names = parse_list(entry->value);
     for (char **name = names; *name; name++) {
         const char *key = key_missing(measured, *name);
-        if (!key) continue;
+        if (!key)
+            continue;
         faults_add(faults_warnings(faults), entry->line, section->title, entry->key,
                    "no run measures '%s'; add %s = yes to [record]", *name, key);
         return;
@@ -65,7 +74,9 @@ static void check_entry(const Section *section, const Entry *entry, const Measur
 void recorded_check_named(const Plan *plan, Faults *faults)
 {
     static const char *const places[][2] = { { "scenario", "answer" }, { "scenario", "precision-metric" },
-        { "expect", "metric" }, { "plot", "y" }, { "plot", "x" }, { "metric", "of" }, { "metric", "per" } };
+                                             { "expect", "metric" },   { "plot", "y" },
+                                             { "plot", "x" },          { "metric", "of" },
+                                             { "metric", "per" } };
     Measured measured = { 0 };
     for (Scenario **scenario = plan->scenarios; *scenario; scenario++) {
         measured.guarantees |= (*scenario)->record.guarantees;
@@ -77,6 +88,7 @@ void recorded_check_named(const Plan *plan, Faults *faults)
         for (size_t p = 0; p < G_N_ELEMENTS(places); p++) {
             const Section *section = sections->pdata[i];
             const Entry *entry = strcmp(section->kind, places[p][0]) == 0 ? section_entry(section, places[p][1]) : NULL;
-            if (entry) check_entry(section, entry, &measured, faults);
+            if (entry)
+                check_entry(section, entry, &measured, faults);
         }
 }

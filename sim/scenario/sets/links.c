@@ -7,7 +7,8 @@ static void refuse(const Keys *keys, const char *key)
 {
     g_autoptr(GString) allowed = g_string_new(NULL);
     for (const Param *p = network_params; p->type; p++)
-        if (key_is(p, KEY_MAY_DIFFER)) g_string_append_printf(allowed, "%s%s", allowed->len ? ", " : "", p->name);
+        if (key_is(p, KEY_MAY_DIFFER))
+            g_string_append_printf(allowed, "%s%s", allowed->len ? ", " : "", p->name);
     keys_fault(keys, key, "must be the same for all nodes; write it in [network]; a set can have its own %s",
                allowed->str);
 }
@@ -19,8 +20,10 @@ void set_link_fill(NodeSet *set, const Keys *keys)
     for (unsigned i = 0; (key = keys_name(keys, i)); i++) {
         const char *own = key_of_section(key, "network");
         const Param *param = own ? params_find(network_params, own) : NULL;
-        if (param && !key_is(param, KEY_MAY_DIFFER)) refuse(keys, key);
-        if (!param || !key_is(param, KEY_MAY_DIFFER)) continue;
+        if (param && !key_is(param, KEY_MAY_DIFFER))
+            refuse(keys, key);
+        if (!param || !key_is(param, KEY_MAY_DIFFER))
+            continue;
         Param as_written[] = { *param, PARAM_END };
         as_written[0].name = key;
         params_fill(as_written, keys, &set->network);
@@ -42,7 +45,8 @@ const void *sets_link_value(const NodeSets *sets, uint64_t in, size_t field)
 {
     const void *value = NULL;
     for (uint32_t s = sets->count; !value && s-- > 0;)
-        if (in >> s & 1) value = own_value(&sets->list[s], field);
+        if (in >> s & 1)
+            value = own_value(&sets->list[s], field);
     return value;
 }
 
@@ -52,8 +56,10 @@ const void *scenario_link_value(const Scenario *scenario, size_t field, guint i)
         const NodeSet *set = &scenario->sets->list[s];
         const void *value = own_value(set, field);
         uint32_t size = value ? set->size : 0;
-        if (size && !i--) return value;
-        if (size && size == scenario->nodes) return NULL;
+        if (size && !i--)
+            return value;
+        if (size && size == scenario->nodes)
+            return NULL;
     }
     return i ? NULL : (const char *)&scenario->network + field;
 }
@@ -62,6 +68,7 @@ bool scenario_link_is_set(const Scenario *scenario, size_t field)
 {
     const Distribution *law;
     for (guint i = 0; (law = scenario_link_value(scenario, field, i)); i++)
-        if (law->kind != LAW_ABSENT && (law->kind != LAW_CONSTANT || law->a != 0)) return true;
+        if (law->kind != LAW_ABSENT && (law->kind != LAW_CONSTANT || law->a != 0))
+            return true;
     return false;
 }

@@ -17,7 +17,8 @@ static const Section *section_of(const Making *making, uint32_t set)
 
 static bool may_differ(const Protocol *protocol, const Param *param)
 {
-    if (key_is(param, KEY_MAY_NOT_DIFFER)) return false;
+    if (key_is(param, KEY_MAY_NOT_DIFFER))
+        return false;
     return key_is(param, KEY_MAY_DIFFER) || (!protocol->prepare && !protocol->work);
 }
 
@@ -27,15 +28,20 @@ static const Param *key_accepted(const Protocol *protocol, const Keys *keys, con
 {
     const char *own = key_of_section(key, "protocol");
     const Param *param = own ? params_find(protocol->variant.params, own) : NULL;
-    if (param && may_differ(protocol, param)) return param;
+    if (param && may_differ(protocol, param))
+        return param;
     if (param)
-        keys_fault(keys, key, "'%s' needs the same value at all nodes; write it in [protocol], and compare values with "
-                   "[variant] or [sweep]", protocol->variant.name);
+        keys_fault(keys, key,
+                   "'%s' needs the same value at all nodes; write it in [protocol], and compare values with "
+                   "[variant] or [sweep]",
+                   protocol->variant.name);
     else if (own && params_find(protocol_params, own))
         keys_fault(keys, key, "must be the same for all nodes; write it in [protocol]");
     else if (g_strcmp0(own, "kind") == 0 && strcmp(keys_value(keys, key), protocol->variant.name) != 0)
-        keys_fault(keys, key, "all nodes run the same kind of protocol, here '%s'; give this set other keys of that "
-                   "kind, or compare kinds with [variant]", protocol->variant.name);
+        keys_fault(keys, key,
+                   "all nodes run the same kind of protocol, here '%s'; give this set other keys of that "
+                   "kind, or compare kinds with [variant]",
+                   protocol->variant.name);
     return NULL;
 }
 
@@ -61,7 +67,8 @@ static uint64_t givers_find(const Making *making, const Protocol *protocol)
         const Keys *keys = section_of(making, s)->keys;
         for (unsigned i = 0; keys_name(keys, i); i++) {
             const Param *param = key_accepted(protocol, keys, keys_name(keys, i));
-            if (!param || !value_check(making, protocol, param, keys, keys_name(keys, i))) continue;
+            if (!param || !value_check(making, protocol, param, keys, keys_name(keys, i)))
+                continue;
             guint index = (guint)(param - protocol->variant.params);
             g_array_set_size(sets->givers, MAX(sets->givers->len, index + 1));
             g_array_index(sets->givers, uint64_t, index) |= UINT64_C(1) << s;
@@ -71,7 +78,10 @@ static uint64_t givers_find(const Making *making, const Protocol *protocol)
     return all;
 }
 
-static uint32_t last_of(uint64_t sets) { return 63 - (uint32_t)__builtin_clzll(sets); }
+static uint32_t last_of(uint64_t sets)
+{
+    return 63 - (uint32_t)__builtin_clzll(sets);
+}
 
 /* Leaves out the sets whose keys are all replaced by later ones. */
 static uint64_t deciding(const NodeSets *sets, uint64_t in)
@@ -79,7 +89,8 @@ static uint64_t deciding(const NodeSets *sets, uint64_t in)
     uint64_t result = 0;
     for (guint i = 0; i < sets->givers->len; i++) {
         uint64_t givers = g_array_index(sets->givers, uint64_t, i) & in;
-        if (givers) result |= UINT64_C(1) << last_of(givers);
+        if (givers)
+            result |= UINT64_C(1) << last_of(givers);
     }
     return result;
 }
@@ -91,12 +102,17 @@ static void make_distinct(GArray *masks)
     uint64_t *list = (uint64_t *)(void *)masks->data;
     guint kept = 0;
     for (guint i = 0; i < masks->len; i++)
-        if (!kept || list[kept - 1] != list[i]) list[kept++] = list[i];
+        if (!kept || list[kept - 1] != list[i])
+            list[kept++] = list[i];
     g_array_set_size(masks, kept);
 }
 
 /* A node at which a range of a set begins (step 1), or the first node after it (step -1). */
-typedef struct { uint64_t node; uint32_t set; int step; } Border;
+typedef struct {
+    uint64_t node;
+    uint32_t set;
+    int step;
+} Border;
 
 /* Returns the combinations of the sets in `listed` that occur, as an array of uint64_t. */
 static GArray *listed_combinations(const NodeSets *sets, uint64_t listed, uint32_t nodes)
@@ -114,7 +130,8 @@ static GArray *listed_combinations(const NodeSets *sets, uint64_t listed, uint32
     uint64_t in = 0, from = 0;
     for (guint i = 0; i < borders->len && from < nodes; i++) {
         Border border = g_array_index(borders, Border, i);
-        if (border.node > from) g_array_append_val(found, in);
+        if (border.node > from)
+            g_array_append_val(found, in);
         from = border.node;
         depth[border.set] += border.step;
         in = (in & ~(UINT64_C(1) << border.set)) | (uint64_t)(depth[border.set] > 0) << border.set;
@@ -130,7 +147,8 @@ static GArray *combinations(const NodeSets *sets, uint64_t giving, uint32_t node
     for (uint32_t s = 0; s < sets->count; s++) {
         uint32_t size = giving >> s & 1 ? sets->list[s].size : 0;
         uint64_t *sort = size == nodes ? &full : sets->list[s].members.kind == NODES_LISTED ? &listed : &drawn;
-        if (size) *sort |= UINT64_C(1) << s;
+        if (size)
+            *sort |= UINT64_C(1) << s;
     }
     GArray *found = listed_combinations(sets, listed, nodes);
     for (guint i = 0; i < found->len; i++)
@@ -153,12 +171,13 @@ static Keys *keys_merged(const Making *making, uint64_t in)
     const Keys *base = making_keys(making, "protocol", NULL);
     g_autoptr(GString) title = g_string_new("nodes");
     for (uint32_t s = 0; s < sets->count; s++)
-        if (in >> s & 1) g_string_append_printf(title, "%s%s", strchr(title->str, ' ') ? " and " : " ",
-                                                sets->list[s].name);
+        if (in >> s & 1)
+            g_string_append_printf(title, "%s%s", strchr(title->str, ' ') ? " and " : " ", sets->list[s].name);
     Keys *keys = keys_new(making->faults, title->str, section_of(making, last_of(in))->line, keys_directory(base));
     for (guint i = 0; i < sets->givers->len; i++) {
         uint64_t givers = g_array_index(sets->givers, uint64_t, i) & in;
-        if (!givers) continue;
+        if (!givers)
+            continue;
         const char *name = making->scenario->protocol.variant->params[i].name;
         const Keys *own = section_of(making, last_of(givers))->keys;
         g_autofree char *key = g_strconcat("protocol.", name, NULL);
@@ -166,7 +185,8 @@ static Keys *keys_merged(const Making *making, uint64_t in)
     }
     const char *key;
     for (unsigned i = 0; (key = keys_name(base, i)); i++)
-        if (!keys_given(keys, key)) keys_add(keys, key, keys_value(base, key), keys_line(base, key));
+        if (!keys_given(keys, key))
+            keys_add(keys, key, keys_value(base, key), keys_line(base, key));
     return keys;
 }
 
@@ -178,8 +198,10 @@ static double profile_weight(const Scenario *scenario, uint64_t in)
     for (uint32_t s = 0; s < sets->count; s++) {
         uint32_t size = sets->list[s].size;
         double share = size == SET_SIZE_UNKNOWN ? 0.5 : (double)size / scenario->nodes;
-        if (in >> s & 1) weight *= share;
-        else if (deciding(sets, in | UINT64_C(1) << s) != in) weight *= 1 - share;
+        if (in >> s & 1)
+            weight *= share;
+        else if (deciding(sets, in | UINT64_C(1) << s) != in)
+            weight *= 1 - share;
     }
     return weight;
 }
@@ -195,7 +217,8 @@ static void profile_add(Making *making, uint64_t in)
         keys_free(keys);
     }
     NodeSets *sets = making->scenario->sets;
-    if (profile.part.config) sets->profiles[sets->profile_count++] = profile;
+    if (profile.part.config)
+        sets->profiles[sets->profile_count++] = profile;
 }
 
 void profiles_make(Making *making)
@@ -204,19 +227,26 @@ void profiles_make(Making *making)
     NodeSets *sets = scenario->sets;
     const Protocol *named = (const Protocol *)scenario->protocol.variant;
     uint64_t giving = named && making_keys(making, "protocol", NULL) ? givers_find(making, named) : 0;
-    if (!named || !scenario->protocol.config || !scenario->nodes) return;
+    if (!named || !scenario->protocol.config || !scenario->nodes)
+        return;
     g_autoptr(GArray) found = combinations(sets, giving, scenario->nodes);
     if (found->len > PROFILES_MOST) {
-        keys_fault(section_of(making, last_of(giving))->keys, NULL, "the sets overlap, and combine their keys of the "
-                   "protocol in more than %d ways; use fewer sets, or give them as ranges", PROFILES_MOST);
+        keys_fault(section_of(making, last_of(giving))->keys, NULL,
+                   "the sets overlap, and combine their keys of the "
+                   "protocol in more than %d ways; use fewer sets, or give them as ranges",
+                   PROFILES_MOST);
         return;
     }
     sets->profiles = g_new0(ProtocolProfile, found->len);
-    for (guint i = 0; i < found->len; i++) profile_add(making, g_array_index(found, uint64_t, i));
-    if (!sets->profile_count) return;
+    for (guint i = 0; i < found->len; i++)
+        profile_add(making, g_array_index(found, uint64_t, i));
+    if (!sets->profile_count)
+        return;
     double sum = 0;
-    for (guint i = 0; i < sets->profile_count; i++) sum += sets->profiles[i].share;
-    for (guint i = 0; i < sets->profile_count; i++) sets->profiles[i].share /= sum;
+    for (guint i = 0; i < sets->profile_count; i++)
+        sum += sets->profiles[i].share;
+    for (guint i = 0; i < sets->profile_count; i++)
+        sets->profiles[i].share /= sum;
     scenario->protocol = sets->profiles[0].part;
     const Protocol *first = scenario_protocol(scenario);
     for (guint i = 1; named->work && i < sets->profile_count; i++)
@@ -233,7 +263,8 @@ guint profile_index(const NodeSets *sets, uint64_t in)
 
 const Part *scenario_protocol_part(const Scenario *scenario, guint i)
 {
-    if (!i) return &scenario->protocol;
+    if (!i)
+        return &scenario->protocol;
     return scenario->sets && i < scenario->sets->profile_count ? &scenario->sets->profiles[i].part : NULL;
 }
 
@@ -241,7 +272,8 @@ int scenario_key_giver(const Scenario *scenario, guint i, const Param *param)
 {
     const NodeSets *sets = scenario->sets;
     const Param *params = scenario->protocol.variant->params;
-    if (!sets || params_find(params, param->name) != param || (guint)(param - params) >= sets->givers->len) return -1;
+    if (!sets || params_find(params, param->name) != param || (guint)(param - params) >= sets->givers->len)
+        return -1;
     uint64_t givers = g_array_index(sets->givers, uint64_t, param - params) & sets->profiles[i].sets;
     return givers ? (int)last_of(givers) : -1;
 }

@@ -10,7 +10,8 @@
 static bool any_has_set(const Plan *plan, const char *name)
 {
     for (uint32_t i = 0; plan->scenarios[i]; i++)
-        if (node_set_index(plan->scenarios[i]->sets, name) >= 0) return true;
+        if (node_set_index(plan->scenarios[i]->sets, name) >= 0)
+            return true;
     return false;
 }
 
@@ -19,7 +20,8 @@ static void check_metrics(const Plan *plan, const Section *section, const Entry 
     for (const char *at = entry->value; (at = strstr(at, SUFFIX));) {
         at += strlen(SUFFIX);
         g_autofree char *name = g_strndup(at, strcspn(at, "]"));
-        if (any_has_set(plan, name)) continue;
+        if (any_has_set(plan, name))
+            continue;
         g_autofree char *hint = node_set_hint(plan->scenarios[0]->sets, name);
         faults_add(faults, entry->line, section->title, entry->key, "unknown set of nodes '%s'%s", name, hint);
     }
@@ -29,9 +31,11 @@ static void check_distribution(const Plan *plan, const Section *section, const E
 {
     g_autofree char *inner = NULL, *function = parse_call(entry->value, &inner);
     const Quantity *quantity = function ? quantity_find(inner) : NULL;
-    if (!quantity || quantity->table != IN_NODE_RESULT) return;
+    if (!quantity || quantity->table != IN_NODE_RESULT)
+        return;
     for (uint32_t i = 0; plan->scenarios[i]; i++)
-        if (plan->scenarios[i]->record.nodes) return;
+        if (plan->scenarios[i]->record.nodes)
+            return;
     faults_add(faults, entry->line, section->title, entry->key,
                "'%s' is a result per node; add nodes = yes to [record]", inner);
 }
@@ -40,9 +44,11 @@ static void check_distribution(const Plan *plan, const Section *section, const E
 static void check_role(const Plan *plan, const Section *section, const Entry *entry, Faults *faults)
 {
     bool is_role = strcmp(entry->key, "panels") == 0 || (strcmp(entry->key, "curves") == 0 && !plan->axis_count);
-    if (!is_role || strcmp(entry->value, "sets") != 0) return;
+    if (!is_role || strcmp(entry->value, "sets") != 0)
+        return;
     for (uint32_t i = 0; plan->scenarios[i]; i++)
-        if (plan->scenarios[i]->sets) return;
+        if (plan->scenarios[i]->sets)
+            return;
     faults_add(faults, entry->line, section->title, entry->key,
                "this scenario has no sets of nodes; add a section [nodes NAME], or remove it");
 }
@@ -55,9 +61,12 @@ void sets_check_requests(const Plan *plan, Faults *faults)
         const Section *section = sections->pdata[s];
         for (guint i = 0; !section->type->kind && i < section->entries->len; i++) {
             const Entry *entry = &g_array_index(section->entries, Entry, i);
-            if (g_strv_contains(keys, entry->key)) check_metrics(plan, section, entry, faults);
-            if (section->type->params != plot_params) continue;
-            if (strcmp(entry->key, "x") == 0) check_distribution(plan, section, entry, faults);
+            if (g_strv_contains(keys, entry->key))
+                check_metrics(plan, section, entry, faults);
+            if (section->type->params != plot_params)
+                continue;
+            if (strcmp(entry->key, "x") == 0)
+                check_distribution(plan, section, entry, faults);
             check_role(plan, section, entry, faults);
         }
     }

@@ -26,7 +26,8 @@ const char *key_of_section(const char *key, const char *section)
 
 void node_sets_free(NodeSets *sets)
 {
-    if (!sets) return;
+    if (!sets)
+        return;
     for (NodeSet *set = sets->list; set < sets->list + sets->count; set++) {
         nodes_clear(&set->members);
         g_strfreev(set->places);
@@ -41,15 +42,18 @@ void node_sets_free(NodeSets *sets)
 int node_set_index(const NodeSets *sets, const char *name)
 {
     for (uint32_t s = 0; sets && s < sets->count; s++)
-        if (strcmp(sets->list[s].name, name) == 0) return (int)s;
+        if (strcmp(sets->list[s].name, name) == 0)
+            return (int)s;
     return sets && strcmp(name, SET_OTHERS) == 0 ? (int)sets->count : -1;
 }
 
 char *node_set_hint(const NodeSets *sets, const char *name)
 {
-    if (!sets) return g_strdup("; add a section [nodes NAME]");
+    if (!sets)
+        return g_strdup("; add a section [nodes NAME]");
     g_autoptr(GPtrArray) names = g_ptr_array_new();
-    for (uint32_t s = 0; s < sets->count; s++) g_ptr_array_add(names, (gpointer)sets->list[s].name);
+    for (uint32_t s = 0; s < sets->count; s++)
+        g_ptr_array_add(names, (gpointer)sets->list[s].name);
     g_ptr_array_add(names, SET_OTHERS);
     return suggest_from(name, names);
 }
@@ -58,24 +62,33 @@ uint32_t node_set_size(const NodeSet *set, uint32_t nodes)
 {
     uint32_t count = set->members.count;
     switch (set->members.kind) {
-    case NODES_ALL: return nodes;
-    case NODES_COUNT: case NODES_RANDOM: return MIN(count, nodes);
-    case NODES_SHARE: return (uint32_t)floor(set->members.share * nodes + 0.5);
-    case NODES_LISTED: g_free(nodes_resolve(&set->members, nodes, NULL, 0, NULL, &count)); return count;
-    default: return SET_SIZE_UNKNOWN;
+    case NODES_ALL:
+        return nodes;
+    case NODES_COUNT:
+    case NODES_RANDOM:
+        return MIN(count, nodes);
+    case NODES_SHARE:
+        return (uint32_t)floor(set->members.share * nodes + 0.5);
+    case NODES_LISTED:
+        g_free(nodes_resolve(&set->members, nodes, NULL, 0, NULL, &count));
+        return count;
+    default:
+        return SET_SIZE_UNKNOWN;
     }
 }
 
 static bool place_matches(const char *pattern, const char *place)
 {
-    if (!g_str_has_suffix(pattern, "*")) return strcmp(pattern, place) == 0;
+    if (!g_str_has_suffix(pattern, "*"))
+        return strcmp(pattern, place) == 0;
     return strncmp(pattern, place, strlen(pattern) - 1) == 0;
 }
 
 bool node_set_has_place(const NodeSet *set, const char *place)
 {
     for (char **pattern = set->places; place && *pattern; pattern++)
-        if (place_matches(*pattern, place)) return true;
+        if (place_matches(*pattern, place))
+            return true;
     return false;
 }
 
@@ -94,11 +107,14 @@ static GPtrArray *places_known(const Making *making)
     uint32_t named;
     char *const *names = scenario_node_names(scenario, &named);
     GPtrArray *known = g_ptr_array_new();
-    for (uint32_t v = 0; v < named; v++) g_ptr_array_add(known, names[v]);
-    if (names || !scenario->latency.config || !network->places || !network->place_name) return known;
+    for (uint32_t v = 0; v < named; v++)
+        g_ptr_array_add(known, names[v]);
+    if (names || !scenario->latency.config || !network->places || !network->place_name)
+        return known;
     for (uint32_t p = 0, count = network->places(scenario->latency.config); p < count; p++) {
         const char *name = network->place_name(scenario->latency.config, p);
-        if (name) g_ptr_array_add(known, (gpointer)name);
+        if (name)
+            g_ptr_array_add(known, (gpointer)name);
     }
     return known;
 }
@@ -108,16 +124,21 @@ static void places_read(NodeSet *set, const Keys *keys, const char *text, const 
     /* The name of a place can contain a comma. */
     bool whole = g_ptr_array_find_with_equal_func((GPtrArray *)known, text, g_str_equal, NULL);
     set->places = whole ? g_strdupv((char *[]){ (char *)text, NULL }) : parse_list(text);
-    if (!*set->places) keys_fault(keys, "members", "place missing; write place(NAME)");
+    if (!*set->places)
+        keys_fault(keys, "members", "place missing; write place(NAME)");
     for (char **place = set->places; *place; place++) {
         g_autofree char *quoted = *place;
         *place = quotes_removed(quoted);
         guint i = 0;
-        while (i < known->len && !place_matches(*place, known->pdata[i])) i++;
-        if (i < known->len) continue;
+        while (i < known->len && !place_matches(*place, known->pdata[i]))
+            i++;
+        if (i < known->len)
+            continue;
         g_autofree char *hint = known->len ? suggest_from(*place, known) : NULL;
-        keys_fault(keys, "members", "unknown place '%s'%s", *place, hint ? hint : ", because no place has a name; use "
-                   "latency = cities(FILE), a matrix with names, or an overlay file with names");
+        keys_fault(keys, "members", "unknown place '%s'%s", *place,
+                   hint ? hint
+                        : ", because no place has a name; use "
+                          "latency = cities(FILE), a matrix with names, or an overlay file with names");
     }
 }
 
@@ -137,13 +158,17 @@ static void members_read(const Making *making, NodeSet *set, const Keys *keys)
     g_autofree char *inner = NULL, *call = text ? parse_call(text, &inner) : NULL;
     bool word = text && !call && g_unichar_isalpha(g_utf8_get_char(text)) && g_ascii_strcasecmp(text, "all") != 0;
     bool place = g_strcmp0(call, "place") == 0;
-    if ((word || place) && !making->scenario->latency.config) return;      /* the error in [network] is reported */
+    if ((word || place) && !making->scenario->latency.config)
+        return; /* the error in [network] is reported */
     g_autoptr(GPtrArray) known = word || place ? places_known(making) : NULL;
-    if (place || (word && known->len)) places_read(set, keys, place ? inner : text, known);
-    else if (g_strcmp0(call, "heaviest") == 0) heaviest_read(making, set, keys, inner);
+    if (place || (word && known->len))
+        places_read(set, keys, place ? inner : text, known);
+    else if (g_strcmp0(call, "heaviest") == 0)
+        heaviest_read(making, set, keys, inner);
     else if (word || (call && strcmp(call, "random") != 0))
         keys_fault(keys, "members", "'%s' is not supported here; " FORMS, text);
-    else params_fill(nodes_params, keys, set);
+    else
+        params_fill(nodes_params, keys, set);
 }
 
 void making_set(Making *making, const Section *section)
@@ -154,12 +179,14 @@ void making_set(Making *making, const Section *section)
         sets->givers = g_array_new(FALSE, TRUE, sizeof(uint64_t));
     }
     if (sets->count == SETS_MOST) {
-        if (!sets->too_many) keys_fault(section->keys, NULL, "more than %d sets of nodes; use fewer", SETS_MOST);
+        if (!sets->too_many)
+            keys_fault(section->keys, NULL, "more than %d sets of nodes; use fewer", SETS_MOST);
         sets->too_many = true;
         return;
     }
     if (strcmp(section->name, SET_OTHERS) == 0)
-        keys_fault(section->keys, NULL, "'" SET_OTHERS "' is reserved for the nodes in no set; use another name, or "
+        keys_fault(section->keys, NULL,
+                   "'" SET_OTHERS "' is reserved for the nodes in no set; use another name, or "
                    "write the keys of these nodes in [protocol] and [network]");
     if (strchr(section->name, '.'))
         keys_fault(section->keys, NULL, "the name has a dot, which separates the parts of keys; use a hyphen");
@@ -176,7 +203,7 @@ static void members_check(const NodeSet *set, const Keys *keys, uint32_t total)
     if (largest != NODE_NONE && largest >= total)
         keys_fault(keys, "members", "unknown node %u; use 0 to %u", largest, total - 1);
     bool drawn = members->kind == NODES_RANDOM || members->kind == NODES_COUNT;
-    if (drawn && members->count == NODE_NONE)           /* a larger number is stored as this one */
+    if (drawn && members->count == NODE_NONE) /* a larger number is stored as this one */
         keys_fault(keys, "members", "'%s' is out of range; use at most %u nodes", keys_value(keys, "members"), total);
     else if (drawn && members->count > total)
         keys_fault(keys, "members", "%u nodes selected, but there are only %u; use fewer", members->count, total);
@@ -189,7 +216,8 @@ void fits_sets(Making *making)
 {
     NodeSets *sets = making->scenario->sets;
     uint32_t nodes = making->scenario->nodes;
-    if (!sets) return;
+    if (!sets)
+        return;
     for (NodeSet *set = sets->list; nodes && set < sets->list + sets->count; set++) {
         members_check(set, making_keys(making, "nodes", set->name), nodes);
         set->size = node_set_size(set, nodes);
@@ -202,8 +230,10 @@ uint32_t making_set_size(const Making *making, const char *name)
     const NodeSets *sets = making->scenario->sets;
     int index = node_set_index(sets, name);
     uint32_t total = making->scenario->nodes;
-    if (index < 0 || !total) return SET_SIZE_UNKNOWN;
-    if ((uint32_t)index < sets->count) return node_set_size(&sets->list[index], total);
+    if (index < 0 || !total)
+        return SET_SIZE_UNKNOWN;
+    if ((uint32_t)index < sets->count)
+        return node_set_size(&sets->list[index], total);
     uint32_t first = node_set_size(sets->list, total);
     return sets->count == 1 && first != SET_SIZE_UNKNOWN ? total - first : SET_SIZE_UNKNOWN;
 }
@@ -211,10 +241,12 @@ uint32_t making_set_size(const Making *making, const char *name)
 void fits_set_named(const Making *making, const Keys *keys, const char *key, const Nodes *nodes, bool needs_nodes)
 {
     const NodeSets *sets = making->scenario->sets;
-    if (nodes->kind != NODES_SET) return;
+    if (nodes->kind != NODES_SET)
+        return;
     if (needs_nodes && !making_set_size(making, nodes->group))
         keys_fault(keys, key, "the set '%s' has no nodes; give it at least one member", nodes->group);
-    if (node_set_index(sets, nodes->group) >= 0) return;
+    if (node_set_index(sets, nodes->group) >= 0)
+        return;
     g_autofree char *hint = node_set_hint(sets, nodes->group);
     keys_fault(keys, key, "unknown set of nodes '%s'%s", nodes->group, hint);
 }

@@ -6,33 +6,33 @@
 #pragma once
 #include "scenario/scenario.h"
 
-enum { SETS_MOST = 63 };                /* a run needs one more bit, for the nodes in no set */
-#define SET_OTHERS "others"             /* the name of the nodes in no set */
+enum { SETS_MOST = 63 };    /* a run needs one more bit, for the nodes in no set */
+#define SET_OTHERS "others" /* the name of the nodes in no set */
 #define SET_SIZE_UNKNOWN UINT32_MAX
 
 typedef struct {
     const char *name;
     Nodes members;
-    uint32_t size;              /* the result of node_set_size() for all nodes of the scenario */
-    bool heaviest;              /* true if the share or count in `members` takes the nodes with the largest weights */
-    char **places;              /* the members are the nodes at these places; NULL: `members` selects them */
-    NetworkSettings network;    /* only the keys in `network_keys` are filled */
-    GArray *network_keys;       /* array of Param, with PARAM_END after the last */
+    uint32_t size;           /* the result of node_set_size() for all nodes of the scenario */
+    bool heaviest;           /* true if the share or count in `members` takes the nodes with the largest weights */
+    char **places;           /* the members are the nodes at these places; NULL: `members` selects them */
+    NetworkSettings network; /* only the keys in `network_keys` are filled */
+    GArray *network_keys;    /* array of Param, with PARAM_END after the last */
 } NodeSet;
 
 /* The configuration of the protocol for some of the nodes. */
 typedef struct {
-    uint64_t sets;              /* the sets from which it has a key */
+    uint64_t sets; /* the sets from which it has a key */
     Part part;
-    double share;               /* of all nodes; an estimate */
+    double share; /* of all nodes; an estimate */
 } ProtocolProfile;
 
 typedef struct NodeSets {
     NodeSet list[SETS_MOST];
     uint32_t count;
-    bool too_many;              /* true if the file has more than SETS_MOST */
-    GArray *givers;             /* array of uint64_t: for each key of the protocol, the sets that have it */
-    ProtocolProfile *profiles;  /* all that a node can have, sorted by `sets` */
+    bool too_many;             /* true if the file has more than SETS_MOST */
+    GArray *givers;            /* array of uint64_t: for each key of the protocol, the sets that have it */
+    ProtocolProfile *profiles; /* all that a node can have, sorted by `sets` */
     guint profile_count;
 } NodeSets;
 

@@ -4,8 +4,13 @@
 #include <string.h>
 
 /* A GConverter that copies its input and counts it. */
-typedef struct { GObject parent; gsize passed; } LiveGate;
-typedef struct { GObjectClass parent; } LiveGateClass;
+typedef struct {
+    GObject parent;
+    gsize passed;
+} LiveGate;
+typedef struct {
+    GObjectClass parent;
+} LiveGateClass;
 
 static GConverterResult pass(GConverter *converter, const void *in, gsize in_size, void *out, gsize out_size,
                              GConverterFlags flags, gsize *read, gsize *written, GError **error)
@@ -17,14 +22,20 @@ static GConverterResult pass(GConverter *converter, const void *in, gsize in_siz
         return G_CONVERTER_ERROR;
     }
     gate->passed += *read = *written = size;
-    if (size) memcpy(out, in, size);
-    if (size == in_size && flags & G_CONVERTER_INPUT_AT_END) return G_CONVERTER_FINISHED;
-    if (size) return G_CONVERTER_CONVERTED;
+    if (size)
+        memcpy(out, in, size);
+    if (size == in_size && flags & G_CONVERTER_INPUT_AT_END)
+        return G_CONVERTER_FINISHED;
+    if (size)
+        return G_CONVERTER_CONVERTED;
     g_set_error_literal(error, G_IO_ERROR, in_size ? G_IO_ERROR_NO_SPACE : G_IO_ERROR_PARTIAL_INPUT, "nothing to copy");
     return G_CONVERTER_ERROR;
 }
 
-static void reset(GConverter *converter) { ((LiveGate *)converter)->passed = 0; }
+static void reset(GConverter *converter)
+{
+    ((LiveGate *)converter)->passed = 0;
+}
 
 static void fill_interface(gpointer interface, gpointer unused)
 {
@@ -35,7 +46,8 @@ static void fill_interface(gpointer interface, gpointer unused)
 static GType gate_type(void)
 {
     static GType type;
-    if (type) return type;
+    if (type)
+        return type;
     type = g_type_register_static_simple(G_TYPE_OBJECT, "BanyanLiveGate", sizeof(LiveGateClass), NULL, sizeof(LiveGate),
                                          NULL, 0);
     g_type_add_interface_static(type, G_TYPE_CONVERTER, &(GInterfaceInfo){ .interface_init = fill_interface });
@@ -45,12 +57,15 @@ static GType gate_type(void)
 GIOStream *live_gate_stream(GIOStream *connection, GObject **gate)
 {
     g_autoptr(GObject) made = *gate = g_object_new(gate_type(), NULL);
-    g_autoptr(GInputStream) input = g_converter_input_stream_new(g_io_stream_get_input_stream(connection),
-                                                                 G_CONVERTER(made));
+    g_autoptr(GInputStream) input =
+        g_converter_input_stream_new(g_io_stream_get_input_stream(connection), G_CONVERTER(made));
     GIOStream *stream = g_simple_io_stream_new(input, g_io_stream_get_output_stream(connection));
     /* The socket is closed when the stream is freed. */
     g_object_set_data_full(G_OBJECT(stream), "connection", g_object_ref(connection), g_object_unref);
     return stream;
 }
 
-void live_gate_open(GObject *gate) { reset(G_CONVERTER(gate)); }
+void live_gate_open(GObject *gate)
+{
+    reset(G_CONVERTER(gate));
+}

@@ -21,13 +21,19 @@ bool page_figure_files(Page *page, const PageOrder *report, GError **error)
     g_autoptr(GError) why = NULL;
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) captions = g_ptr_array_new_with_free_func(g_free);
-    PlotOrder order = { .results = report->results, .scenario = report->scenario, .beside = report->directory,
-                        .format = page->format == TABLE_LATEX ? "pdf" : "svg", .captions = captions, .add_figures = plot_choice_sensitivity };
+    PlotOrder order = { .results = report->results,
+                        .scenario = report->scenario,
+                        .beside = report->directory,
+                        .format = page->format == TABLE_LATEX ? "pdf" : "svg",
+                        .captions = captions,
+                        .add_figures = plot_choice_sensitivity };
     page_section(page, "Figures", "");
-    if (!plot_gnuplot_ready(&why)) return page_paragraph(page, why->message), true;
+    if (!plot_gnuplot_ready(&why))
+        return page_paragraph(page, why->message), true;
     if (!plot_results(&order, drawn, &why) && !drawn->len)
         return g_propagate_error(error, g_steal_pointer(&why)), false;
-    if (why) page_paragraph(page, why->message), g_printerr("note: the report lacks a figure: %s\n", why->message);
+    if (why)
+        page_paragraph(page, why->message), g_printerr("note: the report lacks a figure: %s\n", why->message);
     for (guint i = 0; i < drawn->len; i++) {
         g_autofree char *name = name_of(drawn->pdata[i]);
         if (page->format == TABLE_LATEX) {
@@ -56,7 +62,8 @@ static void append_image(Page *page, const char *file, const char *caption, guin
 {
     g_autofree char *svg = NULL;
     const char *start = g_file_get_contents(file, &svg, NULL, NULL) ? strstr(svg, "<svg") : NULL;
-    if (!start) return;
+    if (!start)
+        return;
     g_autoptr(GRegex) titles = g_regex_new("<(title|desc)>[^<]*</\\1>|(?<=<g) id=\"[^\"]*\"", 0, 0, NULL);
     g_autoptr(GRegex) names = g_regex_new("(?: id=['\"]|href=['\"]#|url\\(#)(?=[^<>]*>)", 0, 0, NULL);
     g_autofree char *bare = g_regex_replace_literal(titles, start + strlen("<svg"), -1, 0, "", 0, NULL);
@@ -74,20 +81,29 @@ static void append_image(Page *page, const char *file, const char *caption, guin
 
 void page_figures_inline(Page *page)
 {
-    if (page->samples->error) return;
+    if (page->samples->error)
+        return;
     g_autoptr(GError) why = NULL;
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) captions = g_ptr_array_new_with_free_func(g_free);
     g_autofree char *work = plot_gnuplot_ready(&why) ? g_dir_make_tmp("banyan-XXXXXX", &why) : NULL;
-    PlotOrder order = { .directory = work, .format = "svg", .captions = captions, .for_page = true, .add_figures = plot_choice_sensitivity };
-    if (work) (void)plot_samples(&order, page->samples, drawn, &why);
+    PlotOrder order = { .directory = work,
+                        .format = "svg",
+                        .captions = captions,
+                        .for_page = true,
+                        .add_figures = plot_choice_sensitivity };
+    if (work)
+        (void)plot_samples(&order, page->samples, drawn, &why);
     if (drawn->len || why) {
         g_string_append(page->out, "<section class=\"more\" id=\"figures\">\n<h2>Figures</h2>\n<div>\n");
-        for (guint i = 0; i < drawn->len; i++) append_image(page, drawn->pdata[i], captions->pdata[i], i);
-        if (why) page_paragraph(page, why->message);
+        for (guint i = 0; i < drawn->len; i++)
+            append_image(page, drawn->pdata[i], captions->pdata[i], i);
+        if (why)
+            page_paragraph(page, why->message);
         g_string_append(page->out, "</div>\n</section>\n");
     }
-    if (!work) return;
+    if (!work)
+        return;
     g_autofree char *data = g_build_filename(work, "data", NULL);
     plot_gnuplot_remove(data);
     plot_gnuplot_remove(work);
@@ -99,9 +115,10 @@ char *page_colours(const Samples *samples)
     for (guint v = 0; v < samples->variants->len; v++) {
         Paint paint = paint_of_variant(samples, v);
         if (paint.own)
-            g_string_append_printf(style, ".v%u { --c: color-mix(in srgb, %s, #ffffff var(--lighter)); "
-                                   "--t: color-mix(in srgb, %s, #ffffff var(--lighter)); }\n", v, paint.line,
-                                   paint.name);
+            g_string_append_printf(style,
+                                   ".v%u { --c: color-mix(in srgb, %s, #ffffff var(--lighter)); "
+                                   "--t: color-mix(in srgb, %s, #ffffff var(--lighter)); }\n",
+                                   v, paint.line, paint.name);
         else if (v >= PAINTS)
             g_string_append_printf(style, ".v%u { --c: var(--v%u); --t: var(--v%u-ink); }\n", v, v % PAINTS,
                                    v % PAINTS);

@@ -5,8 +5,8 @@
 #include "web/page/page_private.h"
 
 enum {
-    PAGE_ROWS = 36,             /* number of rows of a table that fit on a page */
-    WAITING = 12,               /* LaTeX can keep only a few figures and tables until it has room for them */
+    PAGE_ROWS = 36, /* number of rows of a table that fit on a page */
+    WAITING = 12,   /* LaTeX can keep only a few figures and tables until it has room for them */
 };
 
 /* If another document includes this text, LaTeX has already set \@nodocument to \relax. */
@@ -34,15 +34,17 @@ static void end_float(Page *page, const char *kind)
 void page_latex_figure(Page *page, const char *name, const char *caption)
 {
     g_autofree char *safe = table_escape(caption, TABLE_LATEX);
-    g_string_append_printf(page->out, "\\begin{figure}\\centering\n\\banyanfit{\\includegraphics{plots/%s.pdf}}\n"
-                           "\\caption{%s}\\label{fig:%s}\n", name, safe, name);
+    g_string_append_printf(page->out,
+                           "\\begin{figure}\\centering\n\\banyanfit{\\includegraphics{plots/%s.pdf}}\n"
+                           "\\caption{%s}\\label{fig:%s}\n",
+                           name, safe, name);
     end_float(page, "figure");
 }
 
 /* A long table becomes several, each with the headings. */
 void page_latex_table(Page *page, Table *table, const char *caption)
 {
-    enum { HEAD = 4 };                  /* number of lines before the first row */
+    enum { HEAD = 4 }; /* number of lines before the first row */
     guint rows = table_rows(table);
     g_autoptr(GString) whole = g_string_new("");
     table_end(table, TABLE_LATEX, whole);
@@ -51,11 +53,14 @@ void page_latex_table(Page *page, Table *table, const char *caption)
     g_strcanon(stem, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS, '-');
     *safe = g_ascii_toupper(*safe);
     for (guint first = 0; first < rows; first += PAGE_ROWS) {
-        g_string_append_printf(page->out, "\\begin{table}\\centering\n\\caption{%s%s}\\label{tab:%s-%u}\n"
-                               "\\smallskip\\banyanfit{%%\n", safe, first ? " (continued)" : "", stem, ++page->tables);
+        g_string_append_printf(page->out,
+                               "\\begin{table}\\centering\n\\caption{%s%s}\\label{tab:%s-%u}\n"
+                               "\\smallskip\\banyanfit{%%\n",
+                               safe, first ? " (continued)" : "", stem, ++page->tables);
         for (guint i = 0; lines[i] && *lines[i]; i++) {
             bool is_row = i >= HEAD && i < HEAD + rows;
-            if (is_row && (i < HEAD + first || i >= HEAD + first + PAGE_ROWS)) continue;
+            if (is_row && (i < HEAD + first || i >= HEAD + first + PAGE_ROWS))
+                continue;
             g_string_append_printf(page->out, "%s%s", i ? "\n" : "", lines[i]);
         }
         g_string_append(page->out, "}\n");

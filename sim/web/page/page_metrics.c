@@ -16,15 +16,18 @@
 #include "figure/plot_parts.h"
 #include "web/page/page_private.h"
 
-enum { MOST_DOTS = 100 };       /* maximum number of runs that are drawn as single dots */
+enum { MOST_DOTS = 100 }; /* maximum number of runs that are drawn as single dots */
 
 typedef struct {
     const Page *page;
-    const GArray *variants;     /* array of guint: those that the charts show */
-    const bool *shown;          /* for each sweep point */
+    const GArray *variants; /* array of guint: those that the charts show */
+    const bool *shown;      /* for each sweep point */
 } View;
 
-static guint metric_at(const Page *page, guint i) { return g_array_index(page->chosen, guint, i); }
+static guint metric_at(const Page *page, guint i)
+{
+    return g_array_index(page->chosen, guint, i);
+}
 
 const PlotAsk *page_plot_of(const Page *page, const GPtrArray *asked, guint i)
 {
@@ -32,7 +35,8 @@ const PlotAsk *page_plot_of(const Page *page, const GPtrArray *asked, guint i)
     const char *metric = samples_metric(page->samples, metric_at(page, i));
     for (guint k = 0; k < asked->len; k++) {
         const PlotAsk *ask = asked->pdata[k];
-        if ((ask->make == plot_sweep || ask->make == plot_variants) && strcmp(ask->y, metric) == 0) return ask;
+        if ((ask->make == plot_sweep || ask->make == plot_variants) && strcmp(ask->y, metric) == 0)
+            return ask;
     }
     return &none;
 }
@@ -45,7 +49,8 @@ static GArray *means_of(const View *view, guint metric)
     for (guint i = 0; i < view->variants->len; i++)
         for (guint p = 0; p < samples->points->len; p++) {
             Estimate mean = samples_mean(samples, g_array_index(view->variants, guint, i), p, metric);
-            if (view->shown[p] && mean.count) g_array_append_val(means, mean);
+            if (view->shown[p] && mean.count)
+                g_array_append_val(means, mean);
         }
     return means;
 }
@@ -62,7 +67,7 @@ static PlotAxis axis_of(const View *view, guint metric, const PlotAsk *ask, bool
         extent_add(&sizes, fabs(g_array_index(all, Estimate, i).value));
     }
     AxisWish wish = ask->y_axis;
-    if (ask->make == plot_variants && !wish.range_key)          /* rows take the range of either axis */
+    if (ask->make == plot_variants && !wish.range_key) /* rows take the range of either axis */
         wish.range_key = ask->x_axis.range_key, wish.range = ask->x_axis.range;
     g_autofree char *label = page_label(name);
     PlotAxis axis = axis_new(label, measure_scale(name, sizes.most), &wish);
@@ -76,7 +81,8 @@ static PlotAxis axis_of(const View *view, guint metric, const PlotAsk *ask, bool
     }
     bool fine = !samples->error;
     axis_fit_marks(&axis, &means, &bands, means.most > 20 * means.least, NULL, samples);
-    if (fine) g_clear_error(&samples->error);                   /* the section of the figures reports it */
+    if (fine)
+        g_clear_error(&samples->error); /* the section of the figures reports it */
     *cut = axis_share(&axis, means.least) < -1e-6 || axis_share(&axis, means.most) > 1 + 1e-6;
     return axis;
 }
@@ -97,12 +103,14 @@ static char **compared_texts(const Samples *samples, guint point, guint metric)
 static char *value_text(const char *text, const PlotAxis *axis, double value)
 {
     g_autofree char *interval = NULL, *number = NULL;
-    if (axis->missed) number = measure_number(value, (Scale){ 100, "", false });
+    if (axis->missed)
+        number = measure_number(value, (Scale){ 100, "", false });
     else if (axis_places(axis))
         number = measure_aligned(&(Estimate){ .value = value, .low = NAN, .high = NAN }, axis->scale, axis_places(axis),
                                  &interval);
-    if (number) return g_strconcat(number, "\u00a0%", NULL);
-    GString *brief = g_string_new(text);                        /* small figures have no room for "more than" */
+    if (number)
+        return g_strconcat(number, "\u00a0%", NULL);
+    GString *brief = g_string_new(text); /* small figures have no room for "more than" */
     g_string_replace(brief, "more than ", ">", 1);
     return g_string_free(brief, FALSE);
 }
@@ -119,7 +127,8 @@ static void add_cell(JsonBuilder *json, const Samples *samples, guint cell, guin
     bool exact = !isfinite(mean.low);
     double low = exact ? mean.value : mean.low, high = exact ? mean.value : mean.high, f = axis->scale.factor;
     g_autofree char *text = value_text(compared, axis, mean.value);
-    if (mean.value >= 0 && !(mean.least < 0)) low = fmax(low, 0);
+    if (mean.value >= 0 && !(mean.least < 0))
+        low = fmax(low, 0);
     json_add(json, "[%f, %f, %f, %s", mean.value * f, low * f, high * f, text);
     if (variant && findings) {
         g_autofree char *verdict = finding_verdict(&findings[cell]);
@@ -135,7 +144,8 @@ static void add_metric(JsonBuilder *json, const Samples *samples, guint metric, 
     g_autofree Finding *findings = samples->variants->len == 2 ? comparison_findings(samples, 0, metric) : NULL;
     guint points = samples->points->len;
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func((GDestroyNotify)g_strfreev);
-    for (guint p = 0; p < points; p++) g_ptr_array_add(texts, compared_texts(samples, p, metric));
+    for (guint p = 0; p < points; p++)
+        g_ptr_array_add(texts, compared_texts(samples, p, metric));
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < points; p++)
             add_cell(json, samples, v * points + p, metric, axis, findings, ((char **)texts->pdata[p])[v]);
@@ -161,17 +171,22 @@ void page_metrics(JsonBuilder *json, const Page *page, const GPtrArray *asked, c
     Samples *samples = page->samples;
     bool fine = !samples->error;
     g_autoptr(GArray) variants = plot_variants_of(samples, page_plot_of(page, asked, 0));
-    if (fine) g_clear_error(&samples->error);                   /* the section of the figures reports it */
-    if (!variants) variants = plot_variants_of(samples, &(PlotAsk){ 0 });
+    if (fine)
+        g_clear_error(&samples->error); /* the section of the figures reports it */
+    if (!variants)
+        variants = plot_variants_of(samples, &(PlotAsk){ 0 });
     json_add(json, "shown: [");
-    for (guint i = 0; i < variants->len; i++) json_add(json, "%d", g_array_index(variants, guint, i));
+    for (guint i = 0; i < variants->len; i++)
+        json_add(json, "%d", g_array_index(variants, guint, i));
     json_add(json, "], metrics: [");
     PlotAxis first = { 0 };
     for (guint i = 0; i < page->chosen->len; i++) {
         bool cut;
-        PlotAxis axis = axis_of(&(View){ page, variants, shown }, metric_at(page, i), page_plot_of(page, asked, i), &cut);
+        PlotAxis axis =
+            axis_of(&(View){ page, variants, shown }, metric_at(page, i), page_plot_of(page, asked, i), &cut);
         add_metric(json, samples, metric_at(page, i), &axis, cut);
-        if (!i) first = axis;
+        if (!i)
+            first = axis;
     }
     json_add(json, "]");
     add_runs(json, samples, metric_at(page, 0), &first);

@@ -3,12 +3,15 @@
 
 #include "world/world.h"
 
-#define SECONDS_MOST 8.0        /* estimated time of all repeated runs of a page */
-#define FULL_BUDGET_S 1.0       /* about the least time of a run that uses up its budget */
-enum { RUNS_USUAL = 4 };        /* for a picture with two disturbances */
-enum { REASONS_MOST = 5000 };   /* different reasons in all pictures together; keeps the page small */
+#define SECONDS_MOST 8.0      /* estimated time of all repeated runs of a page */
+#define FULL_BUDGET_S 1.0     /* about the least time of a run that uses up its budget */
+enum { RUNS_USUAL = 4 };      /* for a picture with two disturbances */
+enum { REASONS_MOST = 5000 }; /* different reasons in all pictures together; keeps the page small */
 
-void page_why_clear(PageWhy *why) { g_clear_pointer(&why->plan, plan_free); }
+void page_why_clear(PageWhy *why)
+{
+    g_clear_pointer(&why->plan, plan_free);
+}
 
 /* Sets *run to the run of the plan with this id.  Returns false if there is none. */
 static bool run_of(Samples *samples, const Plan *plan, gint64 id, WhyRun *run)
@@ -16,8 +19,8 @@ static bool run_of(Samples *samples, const Plan *plan, gint64 id, WhyRun *run)
     uint64_t groups = (uint64_t)plan->variant_count * plan->point_count, group = (uint64_t)(id - 1) % groups;
     *run = (WhyRun){ plan, (uint32_t)(group / plan->point_count), (uint32_t)(group % plan->point_count),
                      (uint32_t)((uint64_t)(id - 1) / groups) };
-    return id > 0 && plan->scenarios[group]->settings.run_on != RUN_ON_SOCKETS && replay_stored_misses(samples,
-    run) > 0;
+    return id > 0 && plan->scenarios[group]->settings.run_on != RUN_ON_SOCKETS &&
+           replay_stored_misses(samples, run) > 0;
 }
 
 /* True if the repeated run misses no node that the picture shows as reached. */
@@ -25,8 +28,10 @@ static bool agrees(const Why *why, const Picture *picture, NodeId *shown)
 {
     for (guint i = 0; i < picture->nodes; i++) {
         shown[i] = picture->node[i].id;
-        if (shown[i] >= why->nodes) return false;
-        if (picture->node[i].state == PICTURE_REACHED && why->blames[shown[i]].cause != CAUSES) return false;
+        if (shown[i] >= why->nodes)
+            return false;
+        if (picture->node[i].state == PICTURE_REACHED && why->blames[shown[i]].cause != CAUSES)
+            return false;
     }
     return true;
 }
@@ -34,18 +39,25 @@ static bool agrees(const Why *why, const Picture *picture, NodeId *shown)
 void page_why(JsonBuilder *json, PageWhy *state, Samples *samples, gint64 id, const Picture *picture)
 {
     bool missed = false;
-    for (guint i = 0; i < picture->nodes; i++) missed |= picture->node[i].state == PICTURE_CUT_OFF;
-    if (!missed || picture->number < 0 || state->reasons > REASONS_MOST) return;
-    if (!state->tried) state->plan = replay_plan(samples, NULL);
+    for (guint i = 0; i < picture->nodes; i++)
+        missed |= picture->node[i].state == PICTURE_CUT_OFF;
+    if (!missed || picture->number < 0 || state->reasons > REASONS_MOST)
+        return;
+    if (!state->tried)
+        state->plan = replay_plan(samples, NULL);
     state->tried = true;
     WhyRun run;
-    if (!state->plan || !run_of(samples, state->plan, id, &run)) return;
+    if (!state->plan || !run_of(samples, state->plan, id, &run))
+        return;
     double seconds = world_seconds(state->plan->scenarios[run.variant * state->plan->point_count + run.point]);
-    if (!(state->seconds + RUNS_USUAL * seconds <= SECONDS_MOST)) return;
+    if (!(state->seconds + RUNS_USUAL * seconds <= SECONDS_MOST))
+        return;
     WhyQuestion question = { NODE_NONE, (uint32_t)picture->number, picture->workload, .each = true };
     g_autoptr(Why) why = replay_why(&run, &question, NULL, NULL);
     state->seconds += (why ? why->runs : RUNS_USUAL) * seconds;
-    if (why) state->seconds += why->untried->len * FULL_BUDGET_S;
+    if (why)
+        state->seconds += why->untried->len * FULL_BUDGET_S;
     g_autofree NodeId *shown = g_new(NodeId, picture->nodes);
-    if (why && agrees(why, picture, shown)) state->reasons += why_for_page(json, why, shown, picture->nodes);
+    if (why && agrees(why, picture, shown))
+        state->reasons += why_for_page(json, why, shown, picture->nodes);
 }

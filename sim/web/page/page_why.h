@@ -6,9 +6,9 @@
 
 /* What page_why() keeps between the pictures of a page.  All zero at first. */
 typedef struct {
-    Plan *plan;                 /* the plan of the results; NULL if it cannot be run here */
-    bool tried;                 /* `plan` is set */
-    double seconds;             /* estimated time of the runs so far */
+    Plan *plan;     /* the plan of the results; NULL if it cannot be run here */
+    bool tried;     /* `plan` is set */
+    double seconds; /* estimated time of the runs so far */
     guint reasons;
 } PageWhy;
 

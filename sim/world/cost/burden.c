@@ -13,19 +13,22 @@
 /* Something that is repeated: a timer, or a cycle of failure and repair. */
 typedef struct {
     const char *key;
-    double period;              /* ns */
+    double period; /* ns */
     double events;
-    double changes;             /* how many of the events are planned before the run, and so need memory */
+    double changes; /* how many of the events are planned before the run, and so need memory */
 } Cycle;
 
 static bool applies(const Scenario *scenario, const Part *part, const Param *param)
 {
     Subject subject = { .scenario = scenario, .part = part };
-    if (part == &scenario->protocol) subject_unnamed(scenario, "protocol", &subject);
-    if (part == &scenario->overlay) subject_unnamed(scenario, "overlay", &subject);
+    if (part == &scenario->protocol)
+        subject_unnamed(scenario, "protocol", &subject);
+    if (part == &scenario->overlay)
+        subject_unnamed(scenario, "overlay", &subject);
     const char *when;
     for (unsigned i = 0; (when = key_condition(param, i)); i++)
-        if (!condition_holds(&subject, when)) return false;
+        if (!condition_holds(&subject, when))
+            return false;
     return true;
 }
 
@@ -33,7 +36,8 @@ static bool applies(const Scenario *scenario, const Part *part, const Param *par
 static double period_of(const Scenario *scenario, const Part *part, const Param *param)
 {
     double value = key_is(param, KEY_PERIOD) ? estimate_value(part, param->name) : 0;
-    if (value <= 0 || !applies(scenario, part, param)) return 0;
+    if (value <= 0 || !applies(scenario, part, param))
+        return 0;
     return param->type == PARAM_RATE ? SIM_S / value : value;
 }
 
@@ -61,9 +65,11 @@ static double set_size(const Nodes *set, double all)
 static double selected(const Part *part, double all)
 {
     double amount = amount_of(part, all);
-    if (amount > 0) return amount;
+    if (amount > 0)
+        return amount;
     for (const Param *param = part->variant->params; param && param->type; param++) {
-        if (param->type != PARAM_NODES) continue;
+        if (param->type != PARAM_NODES)
+            continue;
         const Nodes *set = (const void *)((const char *)part->config + param->offset);
         return set->kind == NODES_ABSENT ? 0 : set_size(set, all);
     }
@@ -73,8 +79,10 @@ static double selected(const Part *part, double all)
 /* The number of things that go through the cycle of a failure one by one, in the plan of a run. */
 static double cycling(const Scenario *scenario, const Part *part, const RunSize *run)
 {
-    if (part_has_trait(scenario, part, TRAIT_HITS_ALL_AT_ONCE)) return 1;
-    if (!part_has_trait(scenario, part, TRAIT_HITS_LINKS)) return selected(part, run->nodes);
+    if (part_has_trait(scenario, part, TRAIT_HITS_ALL_AT_ONCE))
+        return 1;
+    if (!part_has_trait(scenario, part, TRAIT_HITS_LINKS))
+        return selected(part, run->nodes);
     bool planned = !scenario_overlay(scenario)->live && run->degree < run->nodes - 1;
     return planned ? selected(part, run->nodes * run->degree / 2) : 0;
 }
@@ -82,7 +90,8 @@ static double cycling(const Scenario *scenario, const Part *part, const RunSize 
 static bool is_off(const Part *part, const Param *param)
 {
     const void *field = (const char *)part->config + param->offset;
-    if (param->type == PARAM_DURATION_LAW) return ((const Distribution *)field)->kind == LAW_ABSENT;
+    if (param->type == PARAM_DURATION_LAW)
+        return ((const Distribution *)field)->kind == LAW_ABSENT;
     return param->type == PARAM_DURATION && *(const SimTime *)field == -1;
 }
 
@@ -92,18 +101,22 @@ static Cycle failure_cycle(const Scenario *scenario, const Part *part, const Run
     Cycle longest = { 0 }, rate = { 0 };
     double length = 0;
     for (const Param *param = part->variant->params; param && param->type; param++) {
-        if (key_is(param, KEY_PERIOD) && is_off(part, param)) return (Cycle){ 0 };
+        if (key_is(param, KEY_PERIOD) && is_off(part, param))
+            return (Cycle){ 0 };
         Cycle one = { param->name, period_of(scenario, part, param), 0, 0 };
-        if (param->type != PARAM_RATE) length += one.period;
+        if (param->type != PARAM_RATE)
+            length += one.period;
         Cycle *kept = param->type == PARAM_RATE ? &rate : &longest;
-        if (one.period > kept->period) *kept = one;
+        if (one.period > kept->period)
+            *kept = one;
     }
     double until = estimate_value(part, "until"), end = run->seconds * SIM_S;
     double span = fmax(0, (until > 0 ? fmin(until, end) : end) - estimate_value(part, "at"));
     double count = cycling(scenario, part, run), changes = length > 0 ? 2 * count * span / length : 0;
     if (rate.key && longest.key)
         return (Cycle){ rate.key, rate.period, span / rate.period, fmin(2 * span / rate.period, changes) };
-    if (rate.key) return (Cycle){ rate.key, rate.period, 2 * count * span / rate.period, 0 };
+    if (rate.key)
+        return (Cycle){ rate.key, rate.period, 2 * count * span / rate.period, 0 };
     return (Cycle){ longest.key, longest.period, changes, changes };
 }
 
@@ -127,7 +140,8 @@ static Cycle timer_cycle(const Scenario *scenario, const Part *part, double span
     Cycle shortest = { 0 };
     for (const Param *param = part->variant->params; param && param->type; param++) {
         double period = period_of(scenario, part, param);
-        if (period > 0 && span / period > shortest.events) shortest = (Cycle){ param->name, period, span / period, 0 };
+        if (period > 0 && span / period > shortest.events)
+            shortest = (Cycle){ param->name, period, span / period, 0 };
     }
     return shortest;
 }
@@ -139,12 +153,14 @@ static Cycle protocol_cycle(const Scenario *scenario, guint profile, const RunSi
     Scenario alike = *scenario;
     alike.protocol = *scenario_protocol_part(scenario, profile);
     *set = NULL;
-    if (protocol->idle && !(protocol->idle(alike.protocol.config, run) > 0)) return (Cycle){ 0 };
+    if (protocol->idle && !(protocol->idle(alike.protocol.config, run) > 0))
+        return (Cycle){ 0 };
     double nodes = run->nodes * scenario_protocol_share(scenario, profile);
     Cycle cycle = timer_cycle(&alike, &alike.protocol, nodes * run->seconds * SIM_S);
     const Param *key = cycle.key ? params_find(alike.protocol.variant->params, cycle.key) : NULL;
     int giver = key ? scenario_key_giver(scenario, profile, key) : -1;
-    if (giver < 0) return cycle;
+    if (giver < 0)
+        return cycle;
     g_autofree char *written = g_strconcat("protocol.", cycle.key, NULL);
     cycle.key = g_intern_string(written);
     *set = scenario->sets->list[giver].name;
@@ -155,7 +171,8 @@ static Cycle detector_cycle(const Scenario *scenario, const RunSize *run)
 {
     const DetectorSettings *settings = &scenario->overlay_settings.detector;
     const Detector *detector = detector_of((DetectorKind)settings->kind);
-    if (!detector) return (Cycle){ 0 };
+    if (!detector)
+        return (Cycle){ 0 };
     double period = (double)settings->period, each = fmax(detector->rate(settings, run->degree), SIM_S / period);
     return (Cycle){ "detector-period", period, run->nodes * run->seconds * each, 0 };
 }
@@ -176,7 +193,8 @@ static double cycles(const Scenario *scenario, const RunSize *run, Burden *short
     do { \
         Cycle cycle = made; \
         sum += cycle.events; \
-        if (cycle.period < SHORT_NS) burden_keep(shortest, (Burden){ cycle.events, section, name, cycle.key, NULL }); \
+        if (cycle.period < SHORT_NS) \
+            burden_keep(shortest, (Burden){ cycle.events, section, name, cycle.key, NULL }); \
     } while (0)
     for (guint i = 0; scenario_protocol_part(scenario, i); i++) {
         const char *set;

@@ -13,7 +13,8 @@ typedef struct {
 /* Replaces *largest if `other` is larger, and returns other.amount. */
 static inline double burden_keep(Burden *largest, Burden other)
 {
-    if (other.amount > largest->amount) *largest = other;
+    if (other.amount > largest->amount)
+        *largest = other;
     return other.amount;
 }
 

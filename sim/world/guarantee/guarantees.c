@@ -15,8 +15,8 @@
 
 typedef struct Guarantees {
     NodeLog *logs;
-    bool logged;                /* false: only repeated deliveries are counted */
-    bool source_delivers;       /* a call of node_deliver() at the source is a delivery there */
+    bool logged;          /* false: only repeated deliveries are counted */
+    bool source_delivers; /* a call of node_deliver() at the source is a delivery there */
 } Guarantees;
 
 /* ---- during the run ---- */
@@ -34,7 +34,8 @@ static const PublicationState *whole_of(const World *world, const PublicationSta
 
 static void log_add(const World *world, NodeId node, LogKind kind, const PublicationState *publication)
 {
-    if (!world->guarantees->logged || (publication && !publication->counted)) return;
+    if (!world->guarantees->logged || (publication && !publication->counted))
+        return;
     NodeLog *log = &world->guarantees->logs[node];
     list_grow(log->entries, log->count, log->room);
     uint32_t index = publication ? (uint32_t)(publication - world->publications) : 0;
@@ -57,8 +58,10 @@ void guarantees_published(World *world, const PublicationState *publication)
 
 void guarantees_delivered(World *world, const PublicationState *publication, NodeId node)
 {
-    if (!is_member(world, publication, node)) return;
-    if (publication->had != publication->seen && bit_get(publication->had, node)) repeat_add(world, publication, node);
+    if (!is_member(world, publication, node))
+        return;
+    if (publication->had != publication->seen && bit_get(publication->had, node))
+        repeat_add(world, publication, node);
     if (node != publication->public.source || world->guarantees->source_delivers)
         log_add(world, node, LOG_DELIVERED, publication);
 }
@@ -70,7 +73,10 @@ bool guarantees_duplicate(World *world, const PublicationState *publication, Nod
     return false;
 }
 
-void guarantees_restart(World *world, NodeId node) { log_add(world, node, LOG_RESTARTED, NULL); }
+void guarantees_restart(World *world, NodeId node)
+{
+    log_add(world, node, LOG_RESTARTED, NULL);
+}
 
 void node_deliver_again(Node *self, const Message *publication)
 {
@@ -79,9 +85,11 @@ void node_deliver_again(Node *self, const Message *publication)
         node_fail(self, "node_deliver_again() needs .repeats = true in the protocol");
         return;
     }
-    if (node_deliver(self, publication)) return;
+    if (node_deliver(self, publication))
+        return;
     const PublicationState *state = &world->publications[publication->publication];
-    if (!state->block && is_member(world, state, self->id)) repeat_add(world, state, self->id);
+    if (!state->block && is_member(world, state, self->id))
+        repeat_add(world, state, self->id);
 }
 
 /* ---- for the checks ---- */
@@ -95,7 +103,8 @@ void violations_add(History *history, Guarantee guarantee, NodeId node, uint64_t
 {
     uint64_t *counts = history->found[guarantee].counts;
     counts[0] += count;
-    for (uint64_t in = history_sets(history, node); in; in &= in - 1) counts[1 + __builtin_ctzll(in)] += count;
+    for (uint64_t in = history_sets(history, node); in; in &= in - 1)
+        counts[1 + __builtin_ctzll(in)] += count;
 }
 
 bool violation_is_first(const History *history, Guarantee guarantee, SimTime time)
@@ -117,7 +126,7 @@ void violation_tell(History *history, Guarantee guarantee, SimTime time, NodeId 
 
 const char *history_time(const History *history, SimTime time)
 {
-    SimTime shown = time < SIM_MS ? time : time - time % 1000;          /* microseconds are exact enough */
+    SimTime shown = time < SIM_MS ? time : time - time % 1000; /* microseconds are exact enough */
     g_autofree char *number = format_number((double)shown / (double)(time && time < SIM_S ? SIM_MS : SIM_S));
     g_autofree char *text = g_strconcat(number, time && time < SIM_S ? " ms" : " s", NULL);
     return result_text(history->world->result, text);
@@ -138,8 +147,10 @@ static uint32_t rank_from(const History *history, SimTime time)
     uint32_t low = 0, high = history->count;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
-        if (history->ranked[middle]->public.published < time) low = middle + 1;
-        else high = middle;
+        if (history->ranked[middle]->public.published < time)
+            low = middle + 1;
+        else
+            high = middle;
     }
     return low;
 }
@@ -151,11 +162,12 @@ static void history_fill(History *history, NodeLog *logs)
     const World *world = history->world;
     g_autofree uint32_t *ranks = g_new0(uint32_t, world->publication_count + 1);
     g_autofree NodeId *sources = g_new0(NodeId, world->publishing->due->len + 1);
-    g_autofree uint32_t *delivered_in = g_new0(uint32_t, world->publishing->due->len + 1);      /* life of the source */
+    g_autofree uint32_t *delivered_in = g_new0(uint32_t, world->publishing->due->len + 1); /* life of the source */
     history->ranked = g_new0(const PublicationState *, world->publishing->due->len + 1);
     for (guint i = 0; i < world->publishing->due->len; i++) {
         const PublicationState *publication = publication_due(world, i);
-        if (!publication->counted || publication->skipped) continue;
+        if (!publication->counted || publication->skipped)
+            continue;
         ranks[publication - world->publications] = history->count;
         sources[history->count] = publication->public.source;
         history->ranked[history->count++] = publication;
@@ -167,7 +179,8 @@ static void history_fill(History *history, NodeLog *logs)
             life += entry.kind == LOG_RESTARTED;
             entry.publication = entry.kind == LOG_RESTARTED ? rank_from(history, entry.time) : ranks[entry.publication];
             if (entry.kind == LOG_DELIVERED && sources[entry.publication] == v) {
-                if (delivered_in[entry.publication] == life) continue;
+                if (delivered_in[entry.publication] == life)
+                    continue;
                 delivered_in[entry.publication] = life;
             }
             logs[v].entries[kept++] = entry;
@@ -180,14 +193,18 @@ static void check_repeats(History *history)
 {
     for (NodeId v = 0; v < history->world->nodes; v++) {
         const NodeLog *log = &history->logs[v];
-        if (!log->repeats) continue;
+        if (!log->repeats)
+            continue;
         violations_add(history, NO_REPEATS, v, log->repeats);
         SimTime time = log->first_repeat.time;
-        if (!violation_is_first(history, NO_REPEATS, time)) continue;
+        if (!violation_is_first(history, NO_REPEATS, time))
+            continue;
         const PublicationState *publication = &history->world->publications[log->first_repeat.publication];
-        violation_tell(history, NO_REPEATS, time, v, "At %s, node %lu delivers %s again, because it has forgotten it.  "
-                       "Node %lu published it at %s.", history_time(history, time), history_node(history, v),
-                       history_name(history, publication), history_node(history, publication->public.source),
+        violation_tell(history, NO_REPEATS, time, v,
+                       "At %s, node %lu delivers %s again, because it has forgotten it.  "
+                       "Node %lu published it at %s.",
+                       history_time(history, time), history_node(history, v), history_name(history, publication),
+                       history_node(history, publication->public.source),
                        history_time(history, publication->public.published));
     }
 }
@@ -211,7 +228,8 @@ void guarantees_report(World *world)
             g_array_append_val(world->result->metrics, count);
         }
         ViolationRow row = { name, (double)found->time / SIM_S, found->node, result_text(world->result, found->text) };
-        if (found->text) g_array_append_val(world->result->violations, row);
+        if (found->text)
+            g_array_append_val(world->result->violations, row);
         g_free(found->text);
     }
     metric_rows_yield(world, &metric_guarantees, before);
@@ -221,7 +239,8 @@ void guarantees_report(World *world)
 static void guarantees_prepare(World *world)
 {
     bool logged = world->scenario->record.guarantees && !world->rehearsal;
-    if (!logged && !world->protocol->repeats) return;
+    if (!logged && !world->protocol->repeats)
+        return;
     /* A built-in protocol makes this call only when a copy returns to the source, to learn that it is a duplicate. */
     bool source_delivers = !world->protocol->once && registry_is_added(world->scenario->protocol.variant);
     world->guarantees = g_new(Guarantees, 1);
@@ -230,8 +249,10 @@ static void guarantees_prepare(World *world)
 
 static void guarantees_free(World *world)
 {
-    if (!world->guarantees) return;
-    for (NodeId v = 0; v < world->nodes; v++) g_free(world->guarantees->logs[v].entries);
+    if (!world->guarantees)
+        return;
+    for (NodeId v = 0; v < world->nodes; v++)
+        g_free(world->guarantees->logs[v].entries);
     big_free(world->guarantees->logs, world->nodes, sizeof(NodeLog));
     g_free(world->guarantees);
 }

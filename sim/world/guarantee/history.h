@@ -18,23 +18,23 @@ typedef struct __attribute__((packed)) {
 typedef struct {
     LogEntry *entries;
     uint32_t count, room;
-    uint64_t repeats;           /* number of repeated deliveries */
-    LogEntry first_repeat;      /* its `publication` stays an index */
+    uint64_t repeats;      /* number of repeated deliveries */
+    LogEntry first_repeat; /* its `publication` stays an index */
 } NodeLog;
 
 typedef struct {
-    uint64_t counts[1 + 64];    /* for the whole run, and then for each set of nodes */
-    SimTime time;               /* of the first violation */
+    uint64_t counts[1 + 64]; /* for the whole run, and then for each set of nodes */
+    SimTime time;            /* of the first violation */
     NodeId node;
-    char *text;                 /* describes the first violation; NULL: there is none */
+    char *text; /* describes the first violation; NULL: there is none */
 } Violations;
 
 /* The logs have only counted publications, and only the first delivery of each in the life of a node. */
 typedef struct {
     World *world;
-    const NodeLog *logs;        /* one for each node */
-    uint32_t count;             /* number of publications */
-    const PublicationState **ranked;    /* the publications, sorted by time; the index is the rank */
+    const NodeLog *logs;             /* one for each node */
+    uint32_t count;                  /* number of publications */
+    const PublicationState **ranked; /* the publications, sorted by time; the index is the rank */
     Violations found[GUARANTEES];
 } History;
 
@@ -60,5 +60,5 @@ static inline unsigned long history_node(const History *history, NodeId node)
 const char *history_time(const History *history, SimTime time);
 const char *history_name(const History *history, const PublicationState *publication);
 
-void check_missing(History *history);       /* missing.c: FIFO and causal order, and both kinds of agreement */
-void check_total_order(History *history);   /* total_order.c */
+void check_missing(History *history);     /* missing.c: FIFO and causal order, and both kinds of agreement */
+void check_total_order(History *history); /* total_order.c */

@@ -11,40 +11,52 @@
 #include "world/sets/sets.h"
 
 /* Up to 64 publications: the bits of one word of a set of ranks. */
-typedef struct { uint64_t bits; uint32_t word; } Piece;
+typedef struct {
+    uint64_t bits;
+    uint32_t word;
+} Piece;
 
 /* The predecessors of all publications, for FIFO or for causal order. */
 typedef struct {
-    GArray *pieces;             /* array of Piece: the logs of all sources */
-    GArray *first;              /* array of uint32_t: for each source, its first piece */
-    struct Before { uint32_t source, end; } *of;    /* for each rank: index in `first`, and the end of its pieces */
-    uint32_t *reached;          /* for each source: its first piece of which the present node may miss something */
+    GArray *pieces; /* array of Piece: the logs of all sources */
+    GArray *first;  /* array of uint32_t: for each source, its first piece */
+    struct Before {
+        uint32_t source, end;
+    } * of;            /* for each rank: index in `first`, and the end of its pieces */
+    uint32_t *reached; /* for each source: its first piece of which the present node may miss something */
 } Predecessors;
 
 /* The earliest delivery of a publication among some nodes. */
-typedef struct { SimTime time; NodeId node; bool exists; } Earliest;
+typedef struct {
+    SimTime time;
+    NodeId node;
+    bool exists;
+} Earliest;
 
 typedef struct {
     History *history;
-    uint32_t words;             /* length of a set of ranks */
-    Predecessors before[2];     /* for FIFO and CAUSAL */
-    uint64_t *missing;          /* what the present node misses */
-    uint64_t *missed;           /* for the run and each set of nodes: what a member that stayed up has missed */
-    NodeId *missed_by;          /* for each rank: the first such member */
-    Earliest (*earliest)[2];    /* for each rank: among the nodes that stayed up, and among all */
+    uint32_t words;          /* length of a set of ranks */
+    Predecessors before[2];  /* for FIFO and CAUSAL */
+    uint64_t *missing;       /* what the present node misses */
+    uint64_t *missed;        /* for the run and each set of nodes: what a member that stayed up has missed */
+    NodeId *missed_by;       /* for each rank: the first such member */
+    Earliest (*earliest)[2]; /* for each rank: among the nodes that stayed up, and among all */
 } Walk;
 
 /* `pending` is an empty set of ranks, also afterwards. */
 static void source_add(Predecessors *before, const NodeLog *log, bool with_deliveries, uint64_t *pending)
 {
     uint32_t end = log->count, source = before->first->len;
-    while (end && log->entries[end - 1].kind != LOG_PUBLISHED) end--;
-    if (!end) return;
-    g_autoptr(GArray) words = g_array_new(FALSE, FALSE, sizeof(uint32_t));      /* those of `pending` that are not 0 */
+    while (end && log->entries[end - 1].kind != LOG_PUBLISHED)
+        end--;
+    if (!end)
+        return;
+    g_autoptr(GArray) words = g_array_new(FALSE, FALSE, sizeof(uint32_t)); /* those of `pending` that are not 0 */
     g_array_append_val(before->first, before->pieces->len);
     for (uint32_t i = 0; i < end; i++) {
         uint32_t kind = log->entries[i].kind, rank = log->entries[i].publication, word = rank / 64;
-        if (kind == LOG_RESTARTED || (kind == LOG_DELIVERED && !with_deliveries)) continue;
+        if (kind == LOG_RESTARTED || (kind == LOG_DELIVERED && !with_deliveries))
+            continue;
         if (kind == LOG_PUBLISHED) {
             for (guint w = 0; w < words->len; w++) {
                 Piece piece = { pending[g_array_index(words, uint32_t, w)], g_array_index(words, uint32_t, w) };
@@ -54,8 +66,10 @@ static void source_add(Predecessors *before, const NodeLog *log, bool with_deliv
             g_array_set_size(words, 0);
             before->of[rank] = (struct Before){ source, before->pieces->len };
         }
-        if (!pending[word]) g_array_append_val(words, word);
-        if (i + 1 < end) bit_set(pending, rank);
+        if (!pending[word])
+            g_array_append_val(words, word);
+        if (i + 1 < end)
+            bit_set(pending, rank);
     }
 }
 
@@ -65,7 +79,8 @@ static Predecessors predecessors_new(const Walk *walk, bool with_deliveries)
     Predecessors before = { g_array_new(FALSE, FALSE, sizeof(Piece)), g_array_new(TRUE, FALSE, sizeof(uint32_t)),
                             g_new0(struct Before, history->count + 1), NULL };
     g_autofree uint64_t *pending = g_new0(uint64_t, walk->words);
-    for (NodeId v = 0; v < history->world->nodes; v++) source_add(&before, &history->logs[v], with_deliveries, pending);
+    for (NodeId v = 0; v < history->world->nodes; v++)
+        source_add(&before, &history->logs[v], with_deliveries, pending);
     before.reached = g_new0(uint32_t, before.first->len + 1);
     return before;
 }
@@ -84,9 +99,11 @@ static inline uint32_t missing_before(Predecessors *before, uint32_t rank, const
     const Piece *pieces = (const Piece *)(void *)before->pieces->data;
     struct Before own = before->of[rank];
     uint32_t at = before->reached[own.source];
-    while (at < own.end && !(pieces[at].bits & missing[pieces[at].word])) at++;
+    while (at < own.end && !(pieces[at].bits & missing[pieces[at].word]))
+        at++;
     before->reached[own.source] = at;
-    if (at >= own.end) return PUBLICATION_NONE;
+    if (at >= own.end)
+        return PUBLICATION_NONE;
     return pieces[at].word * 64 + (uint32_t)__builtin_ctzll(pieces[at].bits & missing[pieces[at].word]);
 }
 
@@ -94,7 +111,8 @@ static inline uint32_t missing_before(Predecessors *before, uint32_t rank, const
 static const LogEntry *entry_of(const NodeLog *log, uint32_t from, uint32_t rank)
 {
     for (uint32_t i = from; i < log->count; i++)
-        if (log->entries[i].kind != LOG_RESTARTED && log->entries[i].publication == rank) return &log->entries[i];
+        if (log->entries[i].kind != LOG_RESTARTED && log->entries[i].publication == rank)
+            return &log->entries[i];
     return NULL;
 }
 
@@ -108,11 +126,10 @@ static void order_tell(History *history, Guarantee guarantee, NodeId node, uint3
     g_autofree char *when = later ? g_strconcat("delivers at ", history_time(history, later->time), NULL) : NULL;
     violation_tell(history, guarantee, entry->time, node,
                    "At %s, node %lu delivers %s without %s, which it %s.  Node %lu had %s that one at %s, "
-                   "before it published the other at %s.", history_time(history, entry->time),
-                   history_node(history, node),
-                   history_name(history, publication), history_name(history, history->ranked[missed]),
-                   when ? when : "never delivers", history_node(history, source),
-                   cause->kind == LOG_PUBLISHED ? "published" : "delivered",
+                   "before it published the other at %s.",
+                   history_time(history, entry->time), history_node(history, node), history_name(history, publication),
+                   history_name(history, history->ranked[missed]), when ? when : "never delivers",
+                   history_node(history, source), cause->kind == LOG_PUBLISHED ? "published" : "delivered",
                    history_time(history, cause->time), history_time(history, publication->public.published));
 }
 
@@ -124,7 +141,8 @@ static void missing_begin(Walk *walk, NodeId node)
     walk->missing[walk->words - 1] = (1ull << history->count % 64) - 1;
     for (uint32_t rank = 0; world->group_count > 1 && rank < history->count; rank++) {
         const uint64_t *members = world->groups[history->ranked[rank]->public.group].is_member;
-        if (members && !bit_get(members, node)) bit_clear(walk->missing, rank);
+        if (members && !bit_get(members, node))
+            bit_clear(walk->missing, rank);
     }
     for (Guarantee g = FIFO; g <= CAUSAL; g++)
         memcpy(walk->before[g].reached, walk->before[g].first->data, walk->before[g].first->len * sizeof(uint32_t));
@@ -137,7 +155,8 @@ static void check_order(Walk *walk, NodeId node)
     for (uint32_t i = 0, excused = 0; i < log->count; i++) {
         LogEntry entry = log->entries[i];
         if (entry.kind == LOG_RESTARTED) {
-            while (excused < entry.publication) bit_clear(walk->missing, excused++);
+            while (excused < entry.publication)
+                bit_clear(walk->missing, excused++);
             continue;
         }
         for (Guarantee g = FIFO; entry.kind == LOG_DELIVERED && g <= CAUSAL; g++) {
@@ -147,12 +166,14 @@ static void check_order(Walk *walk, NodeId node)
         }
         bit_clear(walk->missing, entry.publication);
     }
-    for (Guarantee g = FIFO; g <= CAUSAL; g++) violations_add(walk->history, g, node, counts[g]);
+    for (Guarantee g = FIFO; g <= CAUSAL; g++)
+        violations_add(walk->history, g, node, counts[g]);
 }
 
 static void earliest_update(Earliest *earliest, SimTime time, NodeId node)
 {
-    if (!earliest->exists || time < earliest->time) *earliest = (Earliest){ time, node, true };
+    if (!earliest->exists || time < earliest->time)
+        *earliest = (Earliest){ time, node, true };
 }
 
 /* Notes what a node has delivered, and what it misses at the end. */
@@ -162,11 +183,13 @@ static void agreement_add(Walk *walk, NodeId node)
     const NodeLog *log = &history->logs[node];
     bool is_up = bit_get(history->world->up, node);
     uint32_t last = log->count;
-    while (last && log->entries[last - 1].kind != LOG_RESTARTED) last--;
+    while (last && log->entries[last - 1].kind != LOG_RESTARTED)
+        last--;
     uint32_t stayed_from = last ? log->entries[last - 1].publication : 0;
     for (uint32_t i = 0; i < log->count; i++) {
         LogEntry entry = log->entries[i];
-        if (entry.kind != LOG_DELIVERED) continue;
+        if (entry.kind != LOG_DELIVERED)
+            continue;
         if (is_up && entry.publication >= stayed_from)
             earliest_update(&walk->earliest[entry.publication][0], entry.time, node);
         earliest_update(&walk->earliest[entry.publication][1], entry.time, node);
@@ -185,25 +208,29 @@ static void check_agreement(const Walk *walk, Guarantee guarantee)
     History *history = walk->history;
     for (uint32_t rank = 0; rank < history->count; rank++) {
         const Earliest *earliest = &walk->earliest[rank][guarantee == UNIFORM_AGREEMENT];
-        if (!earliest->exists || !bit_get(walk->missed, rank)) continue;
+        if (!earliest->exists || !bit_get(walk->missed, rank))
+            continue;
         for (uint32_t part = 0; part <= sets_count(history->world); part++)
             history->found[guarantee].counts[part] += bit_get(&walk->missed[(size_t)part * walk->words], rank);
-        if (history->found[guarantee].text) continue;
+        if (history->found[guarantee].text)
+            continue;
         const Publication *publication = &history->ranked[rank]->public;
         const Earliest *stayed = &walk->earliest[rank][0], *told = stayed->exists ? stayed : earliest;
         violation_tell(history, guarantee, told->time, walk->missed_by[rank],
                        "Node %lu stays up, and never delivers %s, which node %lu published at %s.  Node %lu delivers "
-                       "it at %s, and %s.", history_node(history, walk->missed_by[rank]),
-                       history_name(history, history->ranked[rank]), history_node(history, publication->source),
-                       history_time(history, publication->published), history_node(history, told->node),
-                       history_time(history, told->time), stayed->exists ? "stays up too" : "does not stay up");
+                       "it at %s, and %s.",
+                       history_node(history, walk->missed_by[rank]), history_name(history, history->ranked[rank]),
+                       history_node(history, publication->source), history_time(history, publication->published),
+                       history_node(history, told->node), history_time(history, told->time),
+                       stayed->exists ? "stays up too" : "does not stay up");
     }
 }
 
 void check_missing(History *history)
 {
     Walk walk = { .history = history, .words = history->count / 64 + 1 };
-    for (Guarantee g = FIFO; g <= CAUSAL; g++) walk.before[g] = predecessors_new(&walk, g == CAUSAL);
+    for (Guarantee g = FIFO; g <= CAUSAL; g++)
+        walk.before[g] = predecessors_new(&walk, g == CAUSAL);
     walk.missing = g_new0(uint64_t, walk.words);
     walk.missed = g_new0(uint64_t, (size_t)walk.words * (1 + sets_count(history->world)));
     walk.missed_by = g_new0(NodeId, (size_t)walk.words * 64);
@@ -215,7 +242,8 @@ void check_missing(History *history)
     }
     check_agreement(&walk, AGREEMENT);
     check_agreement(&walk, UNIFORM_AGREEMENT);
-    for (Guarantee g = FIFO; g <= CAUSAL; g++) predecessors_clear(&walk.before[g]);
+    for (Guarantee g = FIFO; g <= CAUSAL; g++)
+        predecessors_clear(&walk.before[g]);
     g_free(walk.missing);
     g_free(walk.missed);
     g_free(walk.missed_by);

@@ -18,7 +18,8 @@ static void snapshot_free(gpointer snapshot)
 
 GPtrArray *rehearsal_snapshots(const World *world)
 {
-    if (world->rehearsal) return g_ptr_array_ref(world->rehearsal->snapshots);
+    if (world->rehearsal)
+        return g_ptr_array_ref(world->rehearsal->snapshots);
     return g_ptr_array_new_with_free_func(snapshot_free);
 }
 
@@ -30,7 +31,8 @@ static Topology *overlay_now(const World *world)
         const View *view = &world->live_nodes->views[v];
         for (uint32_t i = 0; i < view->count; i++) {
             NodeId to = view->links[i].to;
-            if (!bit_get(world->up, to) || (to < v && live_is_neighbor(world, to, v))) continue;
+            if (!bit_get(world->up, to) || (to < v && live_is_neighbor(world, to, v)))
+                continue;
             g_array_append_val(a, v);
             g_array_append_val(b, to);
         }
@@ -52,7 +54,8 @@ static Topology *rehearse(const World *real, Rehearsal *rehearsal)
     if (ready) {
         world_start_all(world);
         models_settle(world);
-        if (rehearsal->stop > 0) world_advance(world, rehearsal->stop - 1);
+        if (rehearsal->stop > 0)
+            world_advance(world, rehearsal->stop - 1);
         overlay = overlay_now(world);
     }
     world_clear(world, ready);
@@ -61,9 +64,11 @@ static Topology *rehearse(const World *real, Rehearsal *rehearsal)
 
 const Topology *rehearsal_overlay(const World *world, GPtrArray *snapshots, SimTime at)
 {
-    if (at > world->end || (world->rehearsal && at >= world->rehearsal->stop)) return NULL;
+    if (at > world->end || (world->rehearsal && at >= world->rehearsal->stop))
+        return NULL;
     for (guint i = 0; i < snapshots->len; i++)
-        if (((const Snapshot *)snapshots->pdata[i])->at == at) return ((const Snapshot *)snapshots->pdata[i])->overlay;
+        if (((const Snapshot *)snapshots->pdata[i])->at == at)
+            return ((const Snapshot *)snapshots->pdata[i])->overlay;
     Snapshot snapshot = { at, rehearse(world, &(Rehearsal){ at, snapshots }) };
     g_ptr_array_add(snapshots, g_memdup2(&snapshot, sizeof snapshot));
     return snapshot.overlay;

@@ -6,7 +6,7 @@
 #include "world/world_private.h"
 
 typedef struct Rehearsal {
-    SimTime stop;               /* the rehearsal handles the events before this time */
+    SimTime stop; /* the rehearsal handles the events before this time */
     GPtrArray *snapshots;
 } Rehearsal;
 

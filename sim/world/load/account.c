@@ -15,7 +15,8 @@ static SimTime quarter_end(SimTime first, SimTime last, int quarters)
 static void marks_of_publications(const World *world, SimTime *marks)
 {
     const PublicationState *first = world->publications, *after = first + world->publishing->planned_count;
-    while (first < after && !first->counted) first++;
+    while (first < after && !first->counted)
+        first++;
     for (const PublicationState *one = first; one < after; one++)
         for (int k = 0; k <= QUARTERS; k++)
             if (one->public.published <= quarter_end(first->public.published, after[-1].public.published, k))
@@ -25,7 +26,8 @@ static void marks_of_publications(const World *world, SimTime *marks)
 static bool marks_are_apart(const SimTime *marks)
 {
     for (int k = 0; k < QUARTERS; k++)
-        if (marks[k] >= marks[k + 1]) return false;
+        if (marks[k] >= marks[k + 1])
+            return false;
     return marks[QUARTERS] - marks[0] >= SHORTEST;
 }
 
@@ -34,7 +36,8 @@ void account_open(LoadAccount *account, const World *world)
     *account = (LoadAccount){ .nodes = world->nodes };
     marks_of_publications(world, account->marks);
     if (world->protocol->publishes && !marks_are_apart(account->marks))
-        for (int k = 0; k <= QUARTERS; k++) account->marks[k] = quarter_end(world->warmup, world->end, k);
+        for (int k = 0; k <= QUARTERS; k++)
+            account->marks[k] = quarter_end(world->warmup, world->end, k);
     if (marks_are_apart(account->marks))
         account->counts = big_new(account->nodes * ENTRIES * QUARTERS, sizeof *account->counts);
 }
@@ -52,7 +55,8 @@ static int64_t *counts_of(const LoadAccount *account, int quarter)
 void account_turn(LoadAccount *account, SimTime now)
 {
     int passed = 0;
-    while (passed <= QUARTERS && account->marks[passed] <= now) passed++;
+    while (passed <= QUARTERS && account->marks[passed] <= now)
+        passed++;
     bool inside = account->counts && passed > 0 && passed <= QUARTERS;
     account->current = inside ? counts_of(account, passed - 1) : NULL;
     account->from = passed ? account->marks[passed - 1] : 0;
@@ -62,6 +66,7 @@ void account_turn(LoadAccount *account, SimTime now)
 double account_rate(const LoadAccount *account, AccountEntry entry, NodeId node, Quarters quarters)
 {
     int64_t sum = 0;
-    for (int q = quarters.first; q < quarters.after; q++) sum += counts_of(account, q)[entry * account->nodes + node];
+    for (int q = quarters.first; q < quarters.after; q++)
+        sum += counts_of(account, q)[entry * account->nodes + node];
     return (double)sum * SIM_S / (double)(account->marks[quarters.after] - account->marks[quarters.first]);
 }

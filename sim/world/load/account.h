@@ -12,36 +12,48 @@ enum { QUARTERS = 4 };
 
 /* What is counted: bytes, but messages for the processor.  The first four have the order of Stage (access.h). */
 typedef enum {
-    ASKED_SHAPER, ASKED_UPLOAD, ASKED_DOWNLOAD, ASKED_PROCESSING,
-    DROPPED_SHAPER, DROPPED_UPLOAD, DROPPED_DOWNLOAD, DROPPED_PROCESSING,
+    ASKED_SHAPER,
+    ASKED_UPLOAD,
+    ASKED_DOWNLOAD,
+    ASKED_PROCESSING,
+    DROPPED_SHAPER,
+    DROPPED_UPLOAD,
+    DROPPED_DOWNLOAD,
+    DROPPED_PROCESSING,
     /* With send-processing: the messages that a node sends on its own, those that it sends while it handles a received
      * one, and the received ones that it has handled. */
-    ASKED_SENDING, ASKED_FORWARDING, LEFT_PROCESSING,
-    LEFT_CONNECTIONS,           /* bytes that the connections of the node have sent */
+    ASKED_SENDING,
+    ASKED_FORWARDING,
+    LEFT_PROCESSING,
+    LEFT_CONNECTIONS, /* bytes that the connections of the node have sent */
     ENTRIES
 } AccountEntry;
 
 /* Each thread has its own copy of this struct.  They share `counts`, in which a node touches only its own items. */
 typedef struct {
-    int64_t *current;           /* the part of `counts` for the quarter that begins at `from`; NULL: it is no quarter */
+    int64_t *current; /* the part of `counts` for the quarter that begins at `from`; NULL: it is no quarter */
     SimTime from;
-    uint64_t length;            /* of the time for which `current` is valid, ns */
+    uint64_t length; /* of the time for which `current` is valid, ns */
     size_t nodes;
-    int64_t *counts;            /* one item for each quarter, entry and node; NULL: the run has no account */
+    int64_t *counts; /* one item for each quarter, entry and node; NULL: the run has no account */
     SimTime marks[QUARTERS + 1];
 } LoadAccount;
 
 /* The quarters `first` to `after` - 1. */
-typedef struct { int first, after; } Quarters;
+typedef struct {
+    int first, after;
+} Quarters;
 
-void account_open(LoadAccount *account, const World *world);        /* call it when the publications are scheduled */
+void account_open(LoadAccount *account, const World *world); /* call it when the publications are scheduled */
 void account_clear(LoadAccount *account);
-void account_turn(LoadAccount *account, SimTime now);               /* sets `current` for this time */
+void account_turn(LoadAccount *account, SimTime now); /* sets `current` for this time */
 
 static inline void account_add(LoadAccount *account, SimTime now, AccountEntry entry, NodeId node, int64_t amount)
 {
-    if (G_UNLIKELY((uint64_t)(now - account->from) >= account->length)) account_turn(account, now);
-    if (account->current) account->current[entry * account->nodes + node] += amount;
+    if (G_UNLIKELY((uint64_t)(now - account->from) >= account->length))
+        account_turn(account, now);
+    if (account->current)
+        account->current[entry * account->nodes + node] += amount;
 }
 
 /* Returns what was counted in these quarters, per second.  The run must have an account. */

@@ -16,7 +16,8 @@ static double rate_of(const World *world, AccountEntry entry, NodeId node, Quart
 /* A received message that still waits has not been forwarded yet.  It will cause as many sends as the others did. */
 static double sends_of(const World *world, NodeId node, Quarters quarters)
 {
-    if (!world->access->sends_take_time) return 0;
+    if (!world->access->sends_take_time)
+        return 0;
     double handled = rate_of(world, LEFT_PROCESSING, node, ALL_QUARTERS);
     double each = handled > 0 ? rate_of(world, ASKED_FORWARDING, node, ALL_QUARTERS) / handled : 0;
     return rate_of(world, ASKED_SENDING, node, quarters) + each * rate_of(world, ASKED_PROCESSING, node, quarters);
@@ -24,18 +25,23 @@ static double sends_of(const World *world, NodeId node, Quarters quarters)
 
 static double processor_use(const World *world, NodeId node, Quarters quarters)
 {
-    if (!world->access->stages[STAGE_PROCESSING].stations) return NAN;
+    if (!world->access->stages[STAGE_PROCESSING].stations)
+        return NAN;
     const Processor *processor = processor_of(world, node);
     double each = processor->receive_mean + processor->send_mean;
-    if (each == 0 || !isfinite(each)) return NAN;
+    if (each == 0 || !isfinite(each))
+        return NAN;
     return (rate_of(world, ASKED_PROCESSING, node, quarters) * processor->receive_mean +
-            sends_of(world, node, quarters) * processor->send_mean) / SIM_S;
+            sends_of(world, node, quarters) * processor->send_mean) /
+           SIM_S;
 }
 
 double use_of(const World *world, Stage stage, NodeId node, Quarters quarters)
 {
-    if (!has_account(world)) return NAN;
-    if (stage == STAGE_PROCESSING) return processor_use(world, node, quarters);
+    if (!has_account(world))
+        return NAN;
+    if (stage == STAGE_PROCESSING)
+        return processor_use(world, node, quarters);
     double rate = access_rate(world, stage, node);
     return isinf(rate) ? NAN : 8 * rate_of(world, asked_of(stage), node, quarters) / rate;
 }
@@ -80,8 +86,10 @@ char *use_text(const World *world, Stage stage, NodeId node)
 {
     double use = use_of(world, stage, node, SECOND_HALF);
     unsigned long number = scenario_node_number(world->scenario, node);
-    if (!(use >= CLEARLY_ABOVE)) return g_strdup_printf("the %s of node %lu is always busy", use_name(stage), number);
-    if (stage == STAGE_PROCESSING) return processor_text(world, node, use);
+    if (!(use >= CLEARLY_ABOVE))
+        return g_strdup_printf("the %s of node %lu is always busy", use_name(stage), number);
+    if (stage == STAGE_PROCESSING)
+        return processor_text(world, node, use);
     double rate = access_rate(world, stage, node);
     g_autofree char *rates = rates_text(use * rate, stage == STAGE_SHAPER ? " over a token bucket of" : " over", rate);
     return g_strdup_printf("node %lu must %s %s", number, stage == STAGE_DOWNLOAD ? "receive" : "send", rates);
@@ -89,8 +97,8 @@ char *use_text(const World *world, Stage stage, NodeId node)
 
 char *use_text_of_connections(const World *world, NodeId node)
 {
-    g_autofree char *rates = rates_text(8 * rate_of(world, ASKED_UPLOAD, node, SECOND_HALF),
-                                        ", but its connections carry",
-                                        8 * rate_of(world, LEFT_CONNECTIONS, node, SECOND_HALF));
+    g_autofree char *rates =
+        rates_text(8 * rate_of(world, ASKED_UPLOAD, node, SECOND_HALF), ", but its connections carry",
+                   8 * rate_of(world, LEFT_CONNECTIONS, node, SECOND_HALF));
     return g_strdup_printf("node %lu must send %s", scenario_node_number(world->scenario, node), rates);
 }

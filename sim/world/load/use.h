@@ -9,7 +9,10 @@
 #define THIRD_QUARTER ((Quarters){ 2, 3 })
 #define LAST_QUARTER ((Quarters){ 3, 4 })
 
-static inline bool has_account(const World *world) { return world->access && world->access->account.counts; }
+static inline bool has_account(const World *world)
+{
+    return world->access && world->access->account.counts;
+}
 
 /* Returns NaN if the node has no such limit, or the run no account. */
 double use_of(const World *world, Stage stage, NodeId node, Quarters quarters);

@@ -10,28 +10,31 @@
 
 extern const Metric metric_delivery, metric_latency, metric_messages;
 
-static const char *const always[] = { "delivery_ratio", "latency_mean_ms", "latency_p50_ms", "latency_p90_ms",
-                                      "latency_p99_ms", "latency_max_ms", NULL };
+static const char *const always[] = {
+    "delivery_ratio", "latency_mean_ms", "latency_p50_ms", "latency_p90_ms", "latency_p99_ms", "latency_max_ms", NULL
+};
 
 typedef struct Courses {
-    uint32_t parts;             /* 1 for the whole run, and 1 for each set of nodes */
-    Deliveries **steps;         /* SERIES_STEPS for each part; NULL for a step without publications */
-    char **asked;               /* the metrics of Record.courses */
-    bool complete;              /* some of them need more than the latency and the nodes reached */
+    uint32_t parts;     /* 1 for the whole run, and 1 for each set of nodes */
+    Deliveries **steps; /* SERIES_STEPS for each part; NULL for a step without publications */
+    char **asked;       /* the metrics of Record.courses */
+    bool complete;      /* some of them need more than the latency and the nodes reached */
 } Courses;
 
 static Deliveries *step_of(const World *world, const PublicationState *publication, uint32_t part)
 {
     uint32_t step = (uint32_t)((__int128)publication->public.published * SERIES_STEPS / MAX(world->end, 1));
     Deliveries **cell = &world->courses->steps[part * SERIES_STEPS + MIN(step, SERIES_STEPS - 1)];
-    if (!*cell) *cell = g_new0(Deliveries, 1);
+    if (!*cell)
+        *cell = g_new0(Deliveries, 1);
     return *cell;
 }
 
 void courses_evaluate(World *world, const PublicationState *publication, uint32_t part,
                       const PublicationOutcome *outcome)
 {
-    if (!world->courses) return;
+    if (!world->courses)
+        return;
     Deliveries *step = step_of(world, publication, part);
     if (world->courses->complete) {
         Histogram completion = { 0 };
@@ -46,7 +49,8 @@ void courses_evaluate(World *world, const PublicationState *publication, uint32_
 
 void courses_delivered(World *world, const PublicationState *publication, const Delivery *delivery)
 {
-    if (!world->courses || !world->courses->complete) return;
+    if (!world->courses || !world->courses->complete)
+        return;
     delivery_add(world, step_of(world, publication, 0), publication, delivery);
     for (uint64_t in = sets_count(world) ? sets_of(world, delivery->node) : 0; in; in &= in - 1)
         delivery_add(world, step_of(world, publication, 1 + (uint32_t)__builtin_ctzll(in)), publication, delivery);
@@ -59,11 +63,12 @@ static GArray *metrics_of(World *world, const Deliveries *step, uint32_t part)
 {
     GArray *rows = g_array_new(FALSE, FALSE, sizeof(MetricRow));
     if (!world->courses->complete) {
-        if (part) recorder_rows(world, &metric_delivery, step, rows);
+        if (part)
+            recorder_rows(world, &metric_delivery, step, rows);
         recorder_rows(world, &metric_latency, step, rows);
         return rows;
     }
-    for (int i = 0; metrics[i]; i++)    /* who sent the messages of a publication is not kept, so sets have no costs */
+    for (int i = 0; metrics[i]; i++) /* who sent the messages of a publication is not kept, so sets have no costs */
         if (metrics[i]->deliveries && !(part && metrics[i] == &metric_messages))
             recorder_rows(world, metrics[i], step, rows);
     return rows;
@@ -74,22 +79,26 @@ static void part_report(World *world, uint32_t part, GHashTable *taken)
     const Courses *courses = world->courses;
     for (uint32_t s = 0; s < SERIES_STEPS; s++) {
         const Deliveries *step = courses->steps[part * SERIES_STEPS + s];
-        if (!step) continue;
+        if (!step)
+            continue;
         g_autoptr(GArray) rows = metrics_of(world, step, part);
         for (guint i = 0; i < rows->len; i++) {
             const MetricRow *metric = &g_array_index(rows, MetricRow, i);
             if (!g_strv_contains(always, metric->name) &&
-                !(courses->complete && g_strv_contains((const char *const *)courses->asked, metric->name))) continue;
+                !(courses->complete && g_strv_contains((const char *const *)courses->asked, metric->name)))
+                continue;
             SeriesRow row = { part ? metric_in_part(world, metric->name, part) : metric->name,
                               (double)series_time(world, s) / 1e9, metric->value };
-            if (!g_hash_table_contains(taken, row.name)) g_array_append_val(world->result->series, row);
+            if (!g_hash_table_contains(taken, row.name))
+                g_array_append_val(world->result->series, row);
         }
     }
 }
 
 void courses_report(World *world)
 {
-    if (!world->courses || world->end == 0) return;
+    if (!world->courses || world->end == 0)
+        return;
     const GArray *series = world->result->series;
     g_autoptr(GHashTable) taken = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; world->courses->complete && i < series->len; i++)
@@ -99,28 +108,33 @@ void courses_report(World *world)
         if (publication->counted && !publication->skipped)
             costs_add(step_of(world, publication, 0), &publication->traffic);
     }
-    for (uint32_t part = 0; part < world->courses->parts; part++) part_report(world, part, taken);
+    for (uint32_t part = 0; part < world->courses->parts; part++)
+        part_report(world, part, taken);
 }
 
 /* ---- the module ---- */
 
 static void courses_prepare(World *world)
 {
-    if (!world->recording.series) return;
+    if (!world->recording.series)
+        return;
     const char *asked = world->scenario->record.courses;
     Courses *courses = world->courses = g_new0(Courses, 1);
     courses->parts = 1 + sets_count(world);
     courses->steps = g_new0(Deliveries *, (size_t)courses->parts * SERIES_STEPS);
     courses->asked = parse_list(asked ? asked : "");
-    for (char **name = courses->asked; *name; name++) courses->complete |= !g_strv_contains(always, *name);
+    for (char **name = courses->asked; *name; name++)
+        courses->complete |= !g_strv_contains(always, *name);
 }
 
 static void courses_free(World *world)
 {
     Courses *courses = g_steal_pointer(&world->courses);
-    if (!courses) return;
+    if (!courses)
+        return;
     for (uint32_t i = 0; i < courses->parts * SERIES_STEPS; i++) {
-        if (courses->steps[i]) deliveries_clear(courses->steps[i]);
+        if (courses->steps[i])
+            deliveries_clear(courses->steps[i]);
         g_free(courses->steps[i]);
     }
     g_strfreev(courses->asked);
@@ -132,13 +146,21 @@ static void courses_add(World *whole, const World *shard)
 {
     for (uint32_t i = 0; whole->courses && i < whole->courses->parts * SERIES_STEPS; i++) {
         Deliveries **sum = &whole->courses->steps[i];
-        if (!shard->courses->steps[i]) continue;
-        if (!*sum) *sum = g_new0(Deliveries, 1);
+        if (!shard->courses->steps[i])
+            continue;
+        if (!*sum)
+            *sum = g_new0(Deliveries, 1);
         deliveries_sum(*sum, shard->courses->steps[i]);
     }
 }
 
-static void courses_divide(World *whole, World *shard) { courses_prepare(shard); }
+static void courses_divide(World *whole, World *shard)
+{
+    courses_prepare(shard);
+}
 
-const Module module_courses = { .prepare = courses_prepare, .divide = courses_divide, .add_last = courses_add,
-                                .free_shard = courses_free, .free = courses_free };
+const Module module_courses = { .prepare = courses_prepare,
+                                .divide = courses_divide,
+                                .add_last = courses_add,
+                                .free_shard = courses_free,
+                                .free = courses_free };

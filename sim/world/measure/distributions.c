@@ -10,8 +10,8 @@
 #include "world/sets/sets.h"
 
 enum {
-    EVEN_ROWS = 200,            /* a row of `distribution` joins different values up to 1 / EVEN_ROWS of all values */
-    TAIL_ROWS = 10,             /* and up to 1 / TAIL_ROWS of those that are not in earlier rows */
+    EVEN_ROWS = 200, /* a row of `distribution` joins different values up to 1 / EVEN_ROWS of all values */
+    TAIL_ROWS = 10,  /* and up to 1 / TAIL_ROWS of those that are not in earlier rows */
 };
 
 static void histogram_write(World *world, const char *name, uint32_t part, const Histogram *histogram)
@@ -31,7 +31,8 @@ static void uses_write(World *world, uint32_t part, const uint64_t *is_member)
         for (NodeId v = 0; v < world->nodes; v++) {
             const NodeUse *use = &world->seen.uses[v];
             double value = i == 0 ? use->upload : i == 1 ? use->download : use->processor;
-            if (isfinite(value) && (!is_member || bit_get(is_member, v))) percentiles_add(&values, value);
+            if (isfinite(value) && (!is_member || bit_get(is_member, v)))
+                percentiles_add(&values, value);
         }
         distribution_write(world->result, metric_in_part(world, names[i], part), &values);
         percentiles_clear(&values);
@@ -46,13 +47,16 @@ static void histograms_write(World *world, uint32_t part, const Deliveries *deli
     uint64_t publications = world->seen.all.publications;
     const uint64_t *is_member = part ? world->sets->list[part - 1].is_member : NULL;
     for (NodeId v = 0; v < world->nodes; v++) {
-        if (is_member && !bit_get(is_member, v)) continue;
+        if (is_member && !bit_get(is_member, v))
+            continue;
         const NodeLoad *load = &world->load[v];
         histogram_add(&of_nodes[0], load->messages);
         histogram_add(&of_nodes[1], load->bytes);
         /* A live overlay forgets a node that is down; it would seem isolated. */
-        if (!world->live || bit_get(world->up, v)) histogram_add(&of_nodes[2], node_degree(world_node(world, v)));
-        if (publications) histogram_add(&of_nodes[3], (load->payload + publications / 2) / publications);
+        if (!world->live || bit_get(world->up, v))
+            histogram_add(&of_nodes[2], node_degree(world_node(world, v)));
+        if (publications)
+            histogram_add(&of_nodes[3], (load->payload + publications / 2) / publications);
     }
     histogram_write(world, "latency", part, &deliveries->latency);
     histogram_write(world, "hops", part, &deliveries->hops);
@@ -75,13 +79,14 @@ void distributions_of_set(World *world, uint32_t set, const Deliveries *part)
     histograms_write(world, set + 1, part);
     MembershipRow row = { .nodes = result_text(world->result, strchr(sets_part(world, set), '.') + 1) };
     for (row.node = 0; world->scenario->record.nodes && row.node < world->nodes; row.node++)
-        if (bit_get(world->sets->list[set].is_member, row.node)) g_array_append_val(world->result->memberships, row);
+        if (bit_get(world->sets->list[set].is_member, row.node))
+            g_array_append_val(world->result->memberships, row);
 }
 
 typedef struct {
     GArray *rows;
-    DistributionRow open;       /* the values that are in no row yet */
-    uint64_t all, left;         /* numbers of all values, and of those that are not in `rows` */
+    DistributionRow open; /* the values that are in no row yet */
+    uint64_t all, left;   /* numbers of all values, and of those that are not in `rows` */
 } Thinning;
 
 static void value_add(void *data, double value, uint64_t count)
@@ -101,7 +106,8 @@ void distribution_write(RunResult *result, const char *name, Percentiles *values
 {
     Thinning thinning = { result->distributions, { .name = name }, values->count, values->count };
     percentiles_visit(values, value_add, &thinning);
-    if (thinning.open.count) g_array_append_val(thinning.rows, thinning.open);
+    if (thinning.open.count)
+        g_array_append_val(thinning.rows, thinning.open);
 }
 
 void distribution_remove(RunResult *result, const char *name)

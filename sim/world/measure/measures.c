@@ -23,12 +23,12 @@
 typedef struct {
     WideCount count;
     double least, most;
-    ExactSum *sum;              /* NULL: no values */
+    ExactSum *sum; /* NULL: no values */
 } Tally;
 
 /* One measure or counter, in the whole run or in one set of nodes. */
 typedef struct {
-    Tally total;                /* since the end of the warm-up */
+    Tally total; /* since the end of the warm-up */
     Percentiles percentiles;
     Tally steps[SERIES_STEPS];
 } Quantity;
@@ -37,14 +37,17 @@ typedef enum { PROTOCOL_MEASURES, OVERLAY_MEASURES, OVERLAY_COUNTERS, PROTOCOL_C
 
 typedef struct Measures {
     const MetricName *tables[TABLES];
-    uint32_t first[TABLES + 1];     /* the number of quantities in the tables before */
-    uint32_t parts;                 /* 1 for the whole run, and 1 for each set of nodes */
-    Quantity *quantities;           /* `parts` items for each entry of the tables */
-    uint32_t step;                  /* the step of the series that has the times after `after` up to `until` */
+    uint32_t first[TABLES + 1]; /* the number of quantities in the tables before */
+    uint32_t parts;             /* 1 for the whole run, and 1 for each set of nodes */
+    Quantity *quantities;       /* `parts` items for each entry of the tables */
+    uint32_t step;              /* the step of the series that has the times after `after` up to `until` */
     SimTime after, until;
 } Measures;
 
-static bool is_counter(Table table) { return table >= OVERLAY_COUNTERS; }
+static bool is_counter(Table table)
+{
+    return table >= OVERLAY_COUNTERS;
+}
 
 static Quantity *parts_of(const Measures *measures, Table table, uint32_t i)
 {
@@ -56,7 +59,8 @@ static Quantity *parts_of(const Measures *measures, Table table, uint32_t i)
 static uint32_t step_now(const World *world)
 {
     Measures *measures = world->measures;
-    if (G_LIKELY(world->now > measures->after && world->now <= measures->until)) return measures->step;
+    if (G_LIKELY(world->now > measures->after && world->now <= measures->until))
+        return measures->step;
     uint32_t step = world->now > 0 ? (uint32_t)(((__int128)world->now * SERIES_STEPS - 1) / MAX(world->end, 1)) : 0;
     measures->step = step = MIN(step, SERIES_STEPS - 1);
     measures->after = step ? series_time(world, step - 1) : -1;
@@ -78,9 +82,12 @@ static void tally_add(Tally *tally, double value)
 /* Adds `value` to a measure, or `amount` to a counter. */
 static void quantity_add(const World *world, Quantity *quantity, Table table, double value, uint64_t amount)
 {
-    if (world->recording.series && is_counter(table)) quantity->steps[step_now(world)].count += amount;
-    else if (world->recording.series) tally_add(&quantity->steps[step_now(world)], value);
-    if (world->now < world->warmup) return;
+    if (world->recording.series && is_counter(table))
+        quantity->steps[step_now(world)].count += amount;
+    else if (world->recording.series)
+        tally_add(&quantity->steps[step_now(world)], value);
+    if (world->now < world->warmup)
+        return;
     if (is_counter(table)) {
         quantity->total.count += amount;
         return;
@@ -107,33 +114,48 @@ static void add(Node *self, Table table, uint32_t i, double value, uint64_t amou
                   world->measures->tables[table][i].name, isnan(value) ? "not a number" : "infinite");
         return;
     }
-    if (value == 0) value = 0;          /* -0 would be written with its sign */
+    if (value == 0)
+        value = 0; /* -0 would be written with its sign */
     Quantity *parts = parts_of(world->measures, table, i);
     quantity_add(world, parts, table, value, amount);
     for (uint64_t in = world->measures->parts > 1 ? sets_of(world, self->id) : 0; in; in &= in - 1)
         quantity_add(world, &parts[1 + __builtin_ctzll(in)], table, value, amount);
 }
 
-void node_measure(Node *self, uint32_t i, double value) { add(self, PROTOCOL_MEASURES, i, value, 0); }
-void overlay_measure_value(Node *self, uint32_t i, double value) { add(self, OVERLAY_MEASURES, i, value, 0); }
-void overlay_counter_add(Node *self, uint32_t i, uint64_t amount) { add(self, OVERLAY_COUNTERS, i, 0, amount); }
+void node_measure(Node *self, uint32_t i, double value)
+{
+    add(self, PROTOCOL_MEASURES, i, value, 0);
+}
+void overlay_measure_value(Node *self, uint32_t i, double value)
+{
+    add(self, OVERLAY_MEASURES, i, value, 0);
+}
+void overlay_counter_add(Node *self, uint32_t i, uint64_t amount)
+{
+    add(self, OVERLAY_COUNTERS, i, 0, amount);
+}
 
 void measures_count(Node *self, uint32_t i, uint64_t amount)
 {
-    if (is_declared(self->world->measures, PROTOCOL_COUNTERS, i)) add(self, PROTOCOL_COUNTERS, i, 0, amount);
+    if (is_declared(self->world->measures, PROTOCOL_COUNTERS, i))
+        add(self, PROTOCOL_COUNTERS, i, 0, amount);
 }
 
 void measures_at_end(World *world)
 {
-    void (*of_overlay)(Node *self) = world->live ? world->live->at_end : NULL;
-    if (!of_overlay && !world->protocol->at_end) return;
+    void (*of_overlay)(Node * self) = world->live ? world->live->at_end : NULL;
+    if (!of_overlay && !world->protocol->at_end)
+        return;
     for (NodeId v = 0; v < world->nodes && !halt_text(world); v++) {
-        if (!bit_get(world->up, v)) continue;
+        if (!bit_get(world->up, v))
+            continue;
         World *shard = shard_of(world, v);
         shard->now = world->end;
         shard->sender = NODE_NONE;
-        if (of_overlay) of_overlay(world_node(shard, v));
-        if (world->protocol->at_end) world->protocol->at_end(world_node(shard, v));
+        if (of_overlay)
+            of_overlay(world_node(shard, v));
+        if (world->protocol->at_end)
+            world->protocol->at_end(world_node(shard, v));
     }
 }
 
@@ -157,12 +179,14 @@ static void part_report(const World *world, const MetricName *names, Quantity *m
     const char *mean = metric_in_part(world, names[MEASURE_MEAN].name, part);
     const char *most = metric_in_part(world, names[MEASURE_MAX].name, part);
     for (uint32_t s = 0; s < SERIES_STEPS; s++) {
-        if (!measure->steps[s].count) continue;
+        if (!measure->steps[s].count)
+            continue;
         series_row(world, mean, s, tally_mean(&measure->steps[s]));
         series_row(world, most, s, measure->steps[s].most);
     }
     const Tally *total = &measure->total;
-    if (!total->count) return;
+    if (!total->count)
+        return;
     double values[MEASURE_METRICS] = { tally_mean(total), total->least, total->most };
     double sum = (double)exact_sum_value(total->sum);
     percentiles_find(&measure->percentiles, (const double[]){ 0.5, 0.99 }, &values[MEASURE_P50], 2);
@@ -178,7 +202,8 @@ static void part_report(const World *world, const MetricName *names, Quantity *m
 static bool has_series(const RunResult *result, const char *name)
 {
     for (guint i = 0; i < result->series->len; i++)
-        if (strcmp(g_array_index(result->series, SeriesRow, i).name, name) == 0) return true;
+        if (strcmp(g_array_index(result->series, SeriesRow, i).name, name) == 0)
+            return true;
     return false;
 }
 
@@ -187,11 +212,13 @@ static void counter_report(World *world, Table table, uint32_t i)
 {
     const char *name = world->measures->tables[table][i].name;
     bool over_time = world->recording.series && !has_series(world->result, name);
-    if (table == OVERLAY_COUNTERS) metric_rows_remove(world->result, name);
+    if (table == OVERLAY_COUNTERS)
+        metric_rows_remove(world->result, name);
     for (uint32_t part = 0; part < world->measures->parts; part++) {
         const Quantity *counter = &parts_of(world->measures, table, i)[part];
         MetricRow row = { metric_in_part(world, name, part), (double)counter->total.count, NAN, NAN };
-        if (table == OVERLAY_COUNTERS) g_array_append_val(world->result->metrics, row);
+        if (table == OVERLAY_COUNTERS)
+            g_array_append_val(world->result->metrics, row);
         for (uint32_t s = 0; over_time && s < SERIES_STEPS; s++)
             series_row(world, row.name, s, (double)counter->steps[s].count);
     }
@@ -200,7 +227,8 @@ static void counter_report(World *world, Table table, uint32_t i)
 static void measure_report(World *world, Table table, uint32_t i)
 {
     const MetricName *names = &metrics_of_measures(world->measures->tables[table])[(size_t)i * MEASURE_METRICS];
-    for (int m = 0; m < MEASURE_METRICS; m++) metric_rows_remove(world->result, names[m].name);
+    for (int m = 0; m < MEASURE_METRICS; m++)
+        metric_rows_remove(world->result, names[m].name);
     distribution_remove(world->result, world->measures->tables[table][i].name);
     for (uint32_t part = 0; part < world->measures->parts; part++) {
         Quantity *measure = &parts_of(world->measures, table, i)[part];
@@ -219,7 +247,10 @@ void measures_report(World *world)
 
 /* ---- the module ---- */
 
-static size_t quantity_count(const Measures *measures) { return (size_t)measures->first[TABLES] * measures->parts; }
+static size_t quantity_count(const Measures *measures)
+{
+    return (size_t)measures->first[TABLES] * measures->parts;
+}
 
 static void measures_prepare(World *world)
 {
@@ -239,11 +270,13 @@ static void measures_prepare(World *world)
 
 static void measures_free(World *world)
 {
-    if (!world->measures) return;
+    if (!world->measures)
+        return;
     for (size_t i = 0; i < quantity_count(world->measures); i++) {
         Quantity *quantity = &world->measures->quantities[i];
         g_free(quantity->total.sum);
-        for (int s = 0; s < SERIES_STEPS; s++) g_free(quantity->steps[s].sum);
+        for (int s = 0; s < SERIES_STEPS; s++)
+            g_free(quantity->steps[s].sum);
         percentiles_clear(&quantity->percentiles);
     }
     g_free(world->measures->quantities);
@@ -253,7 +286,8 @@ static void measures_free(World *world)
 static void tally_merge(Tally *into, const Tally *from)
 {
     if (from->sum) {
-        if (!into->sum) *into = (Tally){ 0, from->least, from->most, g_new0(ExactSum, 1) };
+        if (!into->sum)
+            *into = (Tally){ 0, from->least, from->most, g_new0(ExactSum, 1) };
         exact_sum_merge(into->sum, from->sum);
         into->least = MIN(into->least, from->least);
         into->most = MAX(into->most, from->most);
@@ -267,12 +301,19 @@ static void measures_add(World *whole, const World *shard)
         Quantity *into = &whole->measures->quantities[i];
         const Quantity *from = &shard->measures->quantities[i];
         tally_merge(&into->total, &from->total);
-        for (int s = 0; s < SERIES_STEPS; s++) tally_merge(&into->steps[s], &from->steps[s]);
+        for (int s = 0; s < SERIES_STEPS; s++)
+            tally_merge(&into->steps[s], &from->steps[s]);
         percentiles_merge(&into->percentiles, &from->percentiles);
     }
 }
 
-static void measures_divide(World *whole, World *shard) { measures_prepare(shard); }
+static void measures_divide(World *whole, World *shard)
+{
+    measures_prepare(shard);
+}
 
-const Module module_measures = { .prepare = measures_prepare, .divide = measures_divide, .add_last = measures_add,
-                                 .free_shard = measures_free, .free = measures_free };
+const Module module_measures = { .prepare = measures_prepare,
+                                 .divide = measures_divide,
+                                 .add_last = measures_add,
+                                 .free_shard = measures_free,
+                                 .free = measures_free };

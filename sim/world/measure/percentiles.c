@@ -9,7 +9,10 @@
 /* The bits of a key: 12 for the octave, 7 for the bucket in the octave, and the rest for the place in the bucket. */
 enum { OCTAVES = 1 << 12, BUCKETS = 1 << 7, PLACE_BITS = 45 };
 
-typedef struct RankBucket { unsigned __int128 sum; uint64_t count; } RankBucket;       /* `sum` adds the keys */
+typedef struct RankBucket {
+    unsigned __int128 sum;
+    uint64_t count;
+} RankBucket; /* `sum` adds the keys */
 
 static uint64_t key_of(double value)
 {
@@ -29,7 +32,8 @@ static double value_of(uint64_t key)
 static RankBucket *bucket_at(Percentiles *all, uint32_t index)
 {
     RankBucket **octave = &all->octaves[index / BUCKETS];
-    if (!*octave) *octave = g_new0(RankBucket, BUCKETS);
+    if (!*octave)
+        *octave = g_new0(RankBucket, BUCKETS);
     return *octave + index % BUCKETS;
 }
 
@@ -42,7 +46,8 @@ static void bucket_add(Percentiles *all, uint64_t key)
 
 static void use_buckets(Percentiles *all)
 {
-    if (all->octaves) return;
+    if (all->octaves)
+        return;
     all->octaves = g_new0(RankBucket *, OCTAVES);
     for (guint i = 0; all->keys && i < all->keys->len; i++)
         bucket_add(all, g_array_index(all->keys, uint64_t, i));
@@ -56,16 +61,22 @@ static void key_add(Percentiles *all, uint64_t key)
         bucket_add(all, key);
         return;
     }
-    if (!all->keys) all->keys = g_array_new(FALSE, FALSE, sizeof key);
+    if (!all->keys)
+        all->keys = g_array_new(FALSE, FALSE, sizeof key);
     g_array_append_val(all->keys, key);
 }
 
-void percentiles_add(Percentiles *all, double value) { key_add(all, key_of(value)); }
+void percentiles_add(Percentiles *all, double value)
+{
+    key_add(all, key_of(value));
+}
 
 void percentiles_merge(Percentiles *into, const Percentiles *from)
 {
-    for (guint i = 0; from->keys && i < from->keys->len; i++) key_add(into, g_array_index(from->keys, uint64_t, i));
-    if (!from->octaves) return;
+    for (guint i = 0; from->keys && i < from->keys->len; i++)
+        key_add(into, g_array_index(from->keys, uint64_t, i));
+    if (!from->octaves)
+        return;
     use_buckets(into);
     into->count += from->count;
     for (uint32_t o = 0; o < OCTAVES; o++)
@@ -78,7 +89,8 @@ void percentiles_merge(Percentiles *into, const Percentiles *from)
 
 void percentiles_clear(Percentiles *all)
 {
-    for (uint32_t o = 0; all->octaves && o < OCTAVES; o++) g_free(all->octaves[o]);
+    for (uint32_t o = 0; all->octaves && o < OCTAVES; o++)
+        g_free(all->octaves[o]);
     g_free(all->octaves);
     g_clear_pointer(&all->keys, g_array_unref);
     *all = (Percentiles){ 0 };
@@ -90,7 +102,8 @@ static double bucket_mean(const Percentiles *all, uint64_t rank)
     for (uint32_t o = 0; o < OCTAVES; o++)
         for (uint32_t b = 0; all->octaves[o] && b < BUCKETS; b++) {
             const RankBucket *bucket = &all->octaves[o][b];
-            if (bucket->count && rank <= bucket->count) return value_of((uint64_t)(bucket->sum / bucket->count));
+            if (bucket->count && rank <= bucket->count)
+                return value_of((uint64_t)(bucket->sum / bucket->count));
             rank -= bucket->count;
         }
     return NAN;
@@ -98,7 +111,8 @@ static double bucket_mean(const Percentiles *all, uint64_t rank)
 
 static void sort_keys(Percentiles *all)
 {
-    if (all->keys && all->sorted != all->count) g_array_sort(all->keys, compare_u64);
+    if (all->keys && all->sorted != all->count)
+        g_array_sort(all->keys, compare_u64);
     all->sorted = all->count;
 }
 
@@ -107,13 +121,15 @@ void percentiles_visit(Percentiles *all, void (*visit)(void *data, double value,
     sort_keys(all);
     for (guint i = 0, end = 0; all->keys && i < all->keys->len; i = end) {
         uint64_t key = g_array_index(all->keys, uint64_t, i);
-        while (end < all->keys->len && g_array_index(all->keys, uint64_t, end) == key) end++;
+        while (end < all->keys->len && g_array_index(all->keys, uint64_t, end) == key)
+            end++;
         visit(data, value_of(key), end - i);
     }
     for (uint32_t o = 0; all->octaves && o < OCTAVES; o++)
         for (uint32_t b = 0; all->octaves[o] && b < BUCKETS; b++) {
             const RankBucket *bucket = &all->octaves[o][b];
-            if (bucket->count) visit(data, value_of((uint64_t)(bucket->sum / bucket->count)), bucket->count);
+            if (bucket->count)
+                visit(data, value_of((uint64_t)(bucket->sum / bucket->count)), bucket->count);
         }
 }
 

@@ -11,9 +11,9 @@ enum { PERCENTILES_EXACT_MOST = 1000000 };
 /* All zero: no numbers. */
 typedef struct {
     uint64_t count;
-    uint64_t sorted;                /* the value of `count` when `keys` were last sorted */
-    GArray *keys;                   /* the numbers, as uint64_t with the same order; NULL if they are in buckets */
-    struct RankBucket **octaves;    /* for each sign and exponent: its buckets, or NULL */
+    uint64_t sorted;             /* the value of `count` when `keys` were last sorted */
+    GArray *keys;                /* the numbers, as uint64_t with the same order; NULL if they are in buckets */
+    struct RankBucket **octaves; /* for each sign and exponent: its buckets, or NULL */
 } Percentiles;
 
 void percentiles_add(Percentiles *all, double value);

@@ -16,18 +16,21 @@ static const char *name_with(RunResult *result, const char *name, const char *pa
 static void metrics_divide(RunResult *result, const Ratio *ratio, double seconds)
 {
     const MetricRow time = { .value = seconds };
-    g_autoptr(GHashTable) divisors = g_hash_table_new(g_str_hash, g_str_equal);     /* maps a part to its row */
+    g_autoptr(GHashTable) divisors = g_hash_table_new(g_str_hash, g_str_equal); /* maps a part to its row */
     g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(MetricRow));
     MetricRow *rows = (MetricRow *)(void *)result->metrics->data;
     for (guint i = 0; i < result->metrics->len; i++) {
         const char *part = part_after(rows[i].name, ratio->per);
-        if (part) g_hash_table_insert(divisors, (char *)part, &rows[i]);
+        if (part)
+            g_hash_table_insert(divisors, (char *)part, &rows[i]);
     }
     for (guint i = 0; i < result->metrics->len; i++) {
         const char *part = part_after(rows[i].name, ratio->of);
-        if (!part) continue;
+        if (!part)
+            continue;
         const MetricRow *per = ratio->per_second ? &time : g_hash_table_lookup(divisors, part);
-        if (!per || !isfinite(rows[i].value / per->value)) continue;
+        if (!per || !isfinite(rows[i].value / per->value))
+            continue;
         MetricRow row = { name_with(result, ratio->name, part), rows[i].value / per->value, rows[i].value, per->value };
         g_array_append_val(found, row);
     }
@@ -35,7 +38,10 @@ static void metrics_divide(RunResult *result, const Ratio *ratio, double seconds
     g_array_append_vals(result->metrics, found->data, found->len);
 }
 
-static char *point_key(const char *part, const SeriesRow *row) { return g_strdup_printf("%s %a", part, row->time_s); }
+static char *point_key(const char *part, const SeriesRow *row)
+{
+    return g_strdup_printf("%s %a", part, row->time_s);
+}
 
 /* `seconds` is the length of a step. */
 static void series_divide(RunResult *result, const Ratio *ratio, double seconds)
@@ -46,19 +52,23 @@ static void series_divide(RunResult *result, const Ratio *ratio, double seconds)
     SeriesRow *rows = (SeriesRow *)(void *)result->series->data;
     for (guint i = 0; i < result->series->len; i++) {
         const char *part = part_after(rows[i].name, ratio->per);
-        if (part) g_hash_table_insert(divisors, point_key(part, &rows[i]), &rows[i]);
+        if (part)
+            g_hash_table_insert(divisors, point_key(part, &rows[i]), &rows[i]);
     }
     for (guint i = 0; i < result->series->len; i++) {
         const char *part = part_after(rows[i].name, ratio->of);
-        if (!part) continue;
+        if (!part)
+            continue;
         g_autofree char *key = point_key(part, &rows[i]);
         const SeriesRow *per = ratio->per_second ? &time : g_hash_table_lookup(divisors, key);
-        if (!per || !isfinite(rows[i].value / per->value)) continue;
+        if (!per || !isfinite(rows[i].value / per->value))
+            continue;
         SeriesRow row = { name_with(result, ratio->name, part), rows[i].time_s, rows[i].value / per->value };
         g_array_append_val(found, row);
     }
     for (guint i = result->series->len; i-- > 0;)
-        if (part_after(rows[i].name, ratio->name)) g_array_remove_index(result->series, i);
+        if (part_after(rows[i].name, ratio->name))
+            g_array_remove_index(result->series, i);
     g_array_append_vals(result->series, found->data, found->len);
 }
 

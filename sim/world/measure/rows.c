@@ -17,23 +17,29 @@ const char *metric_in_part(const World *world, const char *name, uint32_t part)
 const char *part_after(const char *name, const char *metric)
 {
     size_t length = strlen(metric);
-    if (strncmp(name, metric, length) != 0) return NULL;
+    if (strncmp(name, metric, length) != 0)
+        return NULL;
     return !name[length] || name[length] == '[' ? name + length : NULL;
 }
 
 void metric_rows_remove(RunResult *result, const char *name)
 {
     for (guint i = result->metrics->len; i-- > 0;) {
-        if (!part_after(g_array_index(result->metrics, MetricRow, i).name, name)) continue;
-        if (i < result->first_columns) result->first_columns--;
+        if (!part_after(g_array_index(result->metrics, MetricRow, i).name, name))
+            continue;
+        if (i < result->first_columns)
+            result->first_columns--;
         g_array_remove_index(result->metrics, i);
     }
 }
 
 void own_metrics_report(World *world)
 {
-    if (world->guarantees) guarantees_report(world);
-    if (world->measures) measures_report(world);
-    if (world->shape) shape_report(world);
+    if (world->guarantees)
+        guarantees_report(world);
+    if (world->measures)
+        measures_report(world);
+    if (world->shape)
+        shape_report(world);
     ratios_report(world);
 }

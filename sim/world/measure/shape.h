@@ -4,7 +4,7 @@
 #pragma once
 #include "world/world_private.h"
 
-void shape_sample(World *world, uint32_t step);     /* adds a point to the series */
+void shape_sample(World *world, uint32_t step); /* adds a point to the series */
 
 /* Adds the series, the final values and the neighbors to the result.  Call it after the user's measures and counters,
  * which keep their names. */

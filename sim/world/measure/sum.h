@@ -9,8 +9,10 @@
 enum { SUM_DIGIT_BITS = 32, SUM_DIGITS = 64 };
 
 /* All zero: the sum is 0.  Digit i counts units of 2^(32 i - 1075).  There is room for 2^43 numbers. */
-typedef struct { __int128 digits[SUM_DIGITS]; } ExactSum;
+typedef struct {
+    __int128 digits[SUM_DIGITS];
+} ExactSum;
 
-void exact_sum_add(ExactSum *sum, double value);            /* `value` must be finite */
+void exact_sum_add(ExactSum *sum, double value); /* `value` must be finite */
 void exact_sum_merge(ExactSum *into, const ExactSum *from);
 long double exact_sum_value(const ExactSum *sum);

@@ -19,17 +19,23 @@ static G_GNUC_PRINTF(4, 5) void remark(World *world, const char *name, bool chan
     run_remark(world, topic, "the failure '%s' %s", name, text);
 }
 
-void failure_remark(FailureScope *scope, const char *text) { remark(scope->world, scope->name, false, "%s", text); }
+void failure_remark(FailureScope *scope, const char *text)
+{
+    remark(scope->world, scope->name, false, "%s", text);
+}
 
 /* Returns the least value of the keys that have this fact and type; NaN if the section sets none. */
 static double amount(const Part *failure, KeyFactKind fact, ParamType type)
 {
     double least = NAN;
     for (const Param *param = failure->variant->params; param && param->type; param++) {
-        if (param->type != type || !key_is(param, fact)) continue;
+        if (param->type != type || !key_is(param, fact))
+            continue;
         const void *field = (const char *)failure->config + param->offset;
-        if (type == PARAM_SHARE) least = fmin(least, *(const double *)field);
-        else if (*(const uint32_t *)field != PARAM_NO_COUNT) least = fmin(least, *(const uint32_t *)field);
+        if (type == PARAM_SHARE)
+            least = fmin(least, *(const double *)field);
+        else if (*(const uint32_t *)field != PARAM_NO_COUNT)
+            least = fmin(least, *(const uint32_t *)field);
     }
     return least;
 }
@@ -38,9 +44,11 @@ static double amount(const Part *failure, KeyFactKind fact, ParamType type)
 static SimTime begin_of(const Part *failure)
 {
     const Param *param = params_find(failure->variant->params, "at");
-    if (!param) return 0;
+    if (!param)
+        return 0;
     const void *field = (const char *)failure->config + param->offset;
-    if (param->type == PARAM_DURATION_LAW) return (SimTime)fmin(distribution_least(field), 0x1p62);
+    if (param->type == PARAM_DURATION_LAW)
+        return (SimTime)fmin(distribution_least(field), 0x1p62);
     return param->type == PARAM_DURATION ? *(const SimTime *)field : 0;
 }
 
@@ -48,7 +56,8 @@ static SimTime begin_of(const Part *failure)
 static bool spares_many(const FailureScope *scope, double count)
 {
     uint32_t left = scope->offered - scope->spared;
-    if (!scope->spared || count <= left) return false;
+    if (!scope->spared || count <= left)
+        return false;
     return scope->listed || !left || (scope->spared > 1 && scope->spared >= scope->offered / 10.0);
 }
 
@@ -57,7 +66,8 @@ void remarks_of_plan(const FailureScope *scope, const Part *failure)
     World *world = scope->world;
     double count = amount(failure, KEY_AMOUNT, PARAM_COUNT), share = amount(failure, KEY_AMOUNT, PARAM_SHARE);
     double rough = fmin(amount(failure, KEY_ROUGH_AMOUNT, PARAM_COUNT), amount(failure, KEY_ROUGH_AMOUNT, PARAM_SHARE));
-    if (count == 0 || share == 0 || rough == 0) return;
+    if (count == 0 || share == 0 || rough == 0)
+        return;
     uint32_t left = scope->offered - scope->spared;
     bool exact = !isnan(count) || !isnan(share) || scope->listed;
     bool chance = !exact && !part_has_trait(world->scenario, failure, TRAIT_NOT_RANDOM);
@@ -65,8 +75,10 @@ void remarks_of_plan(const FailureScope *scope, const Part *failure)
     if (begin_of(failure) > world->end)
         remark(world, scope->name, false, "hit nothing: it begins at %s, after the run ends (%s).", begin, end);
     else if (spares_many(scope, count))
-        remark(world, scope->name, false, "could hit only %u of %u nodes, because spare = source protects every node "
-               "that publishes.%s", left, scope->offered,
+        remark(world, scope->name, false,
+               "could hit only %u of %u nodes, because spare = source protects every node "
+               "that publishes.%s",
+               left, scope->offered,
                scope->spared > 1 && !scope->listed ? "  Use source = random-up without spare." : "");
     else if (scope->offered && count > left)
         remark(world, scope->name, false, "asks for %.0f nodes, but could hit only %u.", count, left);
@@ -75,20 +87,24 @@ void remarks_of_plan(const FailureScope *scope, const Part *failure)
     else if (!scope->hits)
         remark(world, scope->name, chance, "hit nothing%s.", isnan(share) ? "" : ", because its share rounds to 0");
     else if (exact && scope->late_crashes && !part_has_trait(world->scenario, failure, TRAIT_KEEPS_STRIKING))
-        remark(world, scope->name, false, "hit fewer nodes than asked: %" G_GUINT64_FORMAT " would fail after the run "
-               "ends (%s).", scope->late_crashes, end);
+        remark(world, scope->name, false,
+               "hit fewer nodes than asked: %" G_GUINT64_FORMAT " would fail after the run "
+               "ends (%s).",
+               scope->late_crashes, end);
 }
 
 /* What the planned changes of one section come to. */
 typedef struct {
     const Change *first;
-    bool matters;               /* one of them changes the state of a node, or concerns a link that can be used */
+    bool matters; /* one of them changes the state of a node, or concerns a link that can be used */
 } Summary;
 
 static bool change_matters(const World *world, const Change *change)
 {
-    if (change->type == CHANGE_NODE) return change->effective;
-    if (change->type != CHANGE_LINK || !world->graph || world->models) return true;
+    if (change->type == CHANGE_NODE)
+        return change->effective;
+    if (change->type != CHANGE_LINK || !world->graph || world->models)
+        return true;
     return world->counters.dropped[DROP_LINK_CUT] || graph_find(world->graph, change->node, change->other) != LINK_NONE;
 }
 
@@ -108,11 +124,14 @@ static SimTime delivered_by(const World *world)
 static void remark_links(World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
-    if (!world->graph || world->scenario->mesh.variant || world->warmup) return;
+    if (!world->graph || world->scenario->mesh.variant || world->warmup)
+        return;
     for (uint32_t i = 0; i < network->link_count; i++) {
         const LinkRule *link = &network->links[i];
-        if (link->b >= world->nodes || graph_find(world->graph, link->a, link->b) != LINK_NONE) continue;
-        if (link_rule_messages(world, link) > 0) continue;
+        if (link->b >= world->nodes || graph_find(world->graph, link->a, link->b) != LINK_NONE)
+            continue;
+        if (link_rule_messages(world, link) > 0)
+            continue;
         g_autofree char *topic = g_strconcat(REMARK_CHANCE "link ", link->name, NULL);
         run_remark(world, topic, "no message used [link %s]; its nodes are not neighbors in the overlay.", link->name);
     }
@@ -123,19 +142,22 @@ void remarks_of_failures(World *world)
     const GPtrArray *sections = world->scenario->failures;
     const GArray *changes = world->changes->list;
     g_autofree Summary *summaries = g_new0(Summary, sections->len + 1);
-    g_autoptr(GHashTable) by_name = g_hash_table_new(NULL, NULL);       /* Change.failure is the pointer Part.name */
+    g_autoptr(GHashTable) by_name = g_hash_table_new(NULL, NULL); /* Change.failure is the pointer Part.name */
     for (guint i = 0; i < sections->len; i++)
         g_hash_table_insert(by_name, (gpointer)((const Part *)sections->pdata[i])->name, &summaries[i]);
     for (guint i = 0; i < changes->len; i++) {
         const Change *change = &g_array_index(changes, Change, i);
         Summary *summary = g_hash_table_lookup(by_name, change->failure);
-        if (summary && !summary->first) summary->first = change;
-        if (summary && !summary->matters) summary->matters = change_matters(world, change);
+        if (summary && !summary->first)
+            summary->first = change;
+        if (summary && !summary->matters)
+            summary->matters = change_matters(world, change);
     }
     SimTime delivered = delivered_by(world);
     for (const Summary *summary = summaries; summary < summaries + sections->len; summary++) {
         const Change *first = summary->first;
-        if (!first || first->up) continue;
+        if (!first || first->up)
+            continue;
         g_autofree char *begin = format_duration(first->time);
         if (!summary->matters)
             remark(world, first->failure, true, "changed nothing: %s.",

@@ -12,9 +12,11 @@ void run_remark(World *world, const char *topic, const char *format, ...)
 {
     enum { MOST = 20 };
     GArray *remarks = world->result->remarks;
-    if (remarks->len >= MOST) return;
+    if (remarks->len >= MOST)
+        return;
     for (guint i = 0; i < remarks->len; i++)
-        if (strcmp(g_array_index(remarks, RemarkRow, i).topic, topic) == 0) return;
+        if (strcmp(g_array_index(remarks, RemarkRow, i).topic, topic) == 0)
+            return;
     va_list values;
     va_start(values, format);
     g_autofree char *text = g_strdup_vprintf(format, values);
@@ -29,7 +31,8 @@ static void note_add(RunResult *result, const char *topic, const char *text)
 {
     RemarkRow *rows = (RemarkRow *)result->remarks->data;
     guint at = 0, count = result->remarks->len;
-    while (at < count && (!g_str_has_prefix(rows[at].topic, REMARK_NOTE) || strcmp(rows[at].topic, topic) < 0)) at++;
+    while (at < count && (!g_str_has_prefix(rows[at].topic, REMARK_NOTE) || strcmp(rows[at].topic, topic) < 0))
+        at++;
     if (at == count || strcmp(rows[at].topic, topic) != 0) {
         RemarkRow row = { result_text(result, topic), result_text(result, text) };
         g_array_insert_val(result->remarks, at, row);

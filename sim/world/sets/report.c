@@ -40,7 +40,8 @@ static void parts_complete(const World *world)
     for (NodeId v = 0; v < world->nodes; v++) {
         for (uint64_t in = world->sets ? sets_of(world, v) : 0; in; in &= in - 1)
             copies_add(&tallies->parts[__builtin_ctzll(in)], world, v);
-        if (access_classes(world)) copies_add(&tallies->parts[sets_count(world) + access_classes(world)[v]], world, v);
+        if (access_classes(world))
+            copies_add(&tallies->parts[sets_count(world) + access_classes(world)[v]], world, v);
     }
     for (uint32_t p = 0; p < sets_count(world) + world->scenario->network.class_count; p++) {
         tallies->parts[p].of_class = true;
@@ -54,7 +55,8 @@ static bool exists_per_set(const Metric *metric, const char *row)
 {
     for (const MetricName *name = metric->names; name && name->name; name++)
         if (metric_is(name, METRIC_OF_SETS) &&
-            (!row || (g_str_has_prefix(row, name->name) && row[strlen(name->name)] == '['))) return true;
+            (!row || (g_str_has_prefix(row, name->name) && row[strlen(name->name)] == '[')))
+            return true;
     return false;
 }
 
@@ -64,24 +66,31 @@ static void load_report(World *world, uint32_t set, Report *report)
     const uint64_t *is_member = world->sets->list[set].is_member;
     g_autofree NodeLoad *load = g_new(NodeLoad, world->sets->list[set].size + 1);
     g_autofree NodeUse *uses = world->seen.uses ? g_new(NodeUse, world->sets->list[set].size + 1) : NULL;
-    Observation seen = { .start = world->seen.start, .end = world->seen.end, .all = world->tallies->parts[set],
-                         .load = load, .uses = uses, .detections.by = world->seen.detections.by };
+    Observation seen = { .start = world->seen.start,
+                         .end = world->seen.end,
+                         .all = world->tallies->parts[set],
+                         .load = load,
+                         .uses = uses,
+                         .detections.by = world->seen.detections.by };
     memcpy(seen.counters.sent, seen.all.sent, sizeof seen.all.sent);
     memcpy(seen.counters.bytes, seen.all.bytes, sizeof seen.all.bytes);
     for (uint32_t w = 0; w < world->words; w++)
         for (uint64_t bits = is_member[w]; bits; bits &= bits - 1) {
             NodeId node = 64 * w + (uint32_t)__builtin_ctzll(bits);
-            if (uses) uses[seen.nodes] = world->seen.uses[node];
+            if (uses)
+                uses[seen.nodes] = world->seen.uses[node];
             load[seen.nodes++] = world->load[node];
             seen.false_victims += detection_has_wronged(world, node);
         }
     GArray *rows = world->result->metrics;
     for (int i = 0; metrics[i]; i++) {
         guint before = rows->len;
-        if (!metrics[i]->report || !exists_per_set(metrics[i], NULL)) continue;
+        if (!metrics[i]->report || !exists_per_set(metrics[i], NULL))
+            continue;
         metrics[i]->report(&seen, report);
         for (guint r = rows->len; r-- > before;)
-            if (!exists_per_set(metrics[i], g_array_index(rows, MetricRow, r).name)) g_array_remove_index(rows, r);
+            if (!exists_per_set(metrics[i], g_array_index(rows, MetricRow, r).name))
+                g_array_remove_index(rows, r);
         metric_rows_yield(world, metrics[i], before);
     }
 }
@@ -103,8 +112,10 @@ static SimTime down_time(const World *world, NodeId node)
 static gint verdict_order(gconstpointer a, gconstpointer b)
 {
     const VerdictRow *x = a, *y = b;
-    if (x->time != y->time) return x->time < y->time ? -1 : 1;
-    if (x->observer != y->observer) return x->observer < y->observer ? -1 : 1;
+    if (x->time != y->time)
+        return x->time < y->time ? -1 : 1;
+    if (x->observer != y->observer)
+        return x->observer < y->observer ? -1 : 1;
     return (x->node > y->node) - (x->node < y->node);
 }
 
@@ -114,10 +125,16 @@ static void nodes_report(const World *world)
         const NodeTally *tally = &world->tallies->nodes[v];
         NodeUse use = world->seen.uses ? world->seen.uses[v] : (NodeUse){ NAN, NAN, NAN, false, false };
         NodeResultRow row = {
-            .node = v, .expected = tally->expected, .delivered = tally->delivered,
+            .node = v,
+            .expected = tally->expected,
+            .delivered = tally->delivered,
             .latency_mean_ms = tally->timed ? (double)tally->latency / tally->timed / 1e6 : NAN,
-            .messages = world->load[v].messages, .bytes = world->load[v].bytes, .down = down_time(world, v),
-            .upload_use = use.upload, .download_use = use.download, .processor_use = use.processor,
+            .messages = world->load[v].messages,
+            .bytes = world->load[v].bytes,
+            .down = down_time(world, v),
+            .upload_use = use.upload,
+            .download_use = use.download,
+            .processor_use = use.processor,
         };
         g_array_append_val(world->result->node_results, row);
     }
@@ -142,5 +159,6 @@ void tallies_report(World *world, Report *report)
         report_part(report, NULL);
         distributions_of_set(world, s, &tallies->parts[s]);
     }
-    if (tallies->nodes) nodes_report(world);
+    if (tallies->nodes)
+        nodes_report(world);
 }

@@ -6,12 +6,16 @@
 #include "world/modules.h"
 #include "world/weights.h"
 
-typedef struct { double weight; NodeId node; } Weighed;
+typedef struct {
+    double weight;
+    NodeId node;
+} Weighed;
 
 static int heaviest_first(const void *a, const void *b)
 {
     const Weighed *x = a, *y = b;
-    if (x->weight != y->weight) return x->weight > y->weight ? -1 : 1;
+    if (x->weight != y->weight)
+        return x->weight > y->weight ? -1 : 1;
     return (x->node > y->node) - (x->node < y->node);
 }
 
@@ -19,16 +23,19 @@ static void heaviest_choose(const World *world, uint32_t nodes, uint32_t size, u
 {
     g_autofree Weighed *all = g_new(Weighed, nodes);
     g_autofree double *weights = weights_new(world, nodes);
-    for (NodeId v = 0; v < nodes; v++) all[v] = (Weighed){ weights[v], v };
+    for (NodeId v = 0; v < nodes; v++)
+        all[v] = (Weighed){ weights[v], v };
     qsort(all, nodes, sizeof *all, heaviest_first);
-    for (uint32_t i = 0; i < size; i++) bit_set(is_member, all[i].node);
+    for (uint32_t i = 0; i < size; i++)
+        bit_set(is_member, all[i].node);
 }
 
 /* Takes the beginning of a random order of the nodes, so that a larger set has the same nodes and some more. */
 static void random_choose(Random *random, uint32_t nodes, uint32_t size, uint64_t *is_member)
 {
     g_autofree NodeId *left = g_new(NodeId, nodes);
-    for (NodeId v = 0; v < nodes; v++) left[v] = v;
+    for (NodeId v = 0; v < nodes; v++)
+        left[v] = v;
     for (uint32_t i = 0; i < size && i < nodes; i++) {
         uint32_t pick = i + (uint32_t)random_below(random, nodes - i);
         bit_set(is_member, left[pick]);
@@ -41,8 +48,10 @@ static const char *place_of(const World *world, NodeId node)
 {
     uint32_t named;
     char *const *names = scenario_node_names(world->scenario, &named);
-    if (names) return node < named ? names[node] : NULL;
-    if (!world->network->place_name) return NULL;
+    if (names)
+        return node < named ? names[node] : NULL;
+    if (!world->network->place_name)
+        return NULL;
     return world->network->place_name(world->scenario->latency.config, world_place(world, node));
 }
 
@@ -52,12 +61,14 @@ static void members_draw(const World *world, const NodeSet *set, uint64_t *is_me
     Random random = section_stream(world, "nodes", set->name);
     if (set->places) {
         for (NodeId v = 0; v < nodes; v++)
-            if (node_set_has_place(set, place_of(world, v))) bit_set(is_member, v);
+            if (node_set_has_place(set, place_of(world, v)))
+                bit_set(is_member, v);
     } else if (set->heaviest) {
         heaviest_choose(world, nodes, size, is_member);
     } else if (set->members.kind == NODES_LISTED || set->members.kind == NODES_ALL) {
         g_autofree NodeId *members = nodes_resolve(&set->members, nodes, NULL, 0, NULL, &size);
-        for (uint32_t i = 0; i < size; i++) bit_set(is_member, members[i]);
+        for (uint32_t i = 0; i < size; i++)
+            bit_set(is_member, members[i]);
     } else {
         random_choose(&random, nodes, size, is_member);
     }
@@ -66,7 +77,7 @@ static void members_draw(const World *world, const NodeSet *set, uint64_t *is_me
 /* Moves the members of a set into new cohorts: each cohort with a member is split in two. */
 static void cohorts_split(Sets *sets, GArray *cohorts, uint32_t set)
 {
-    g_autofree uint32_t *within = g_new0(uint32_t, cohorts->len);       /* the new cohort of each old one; 0: none */
+    g_autofree uint32_t *within = g_new0(uint32_t, cohorts->len); /* the new cohort of each old one; 0: none */
     for (uint32_t w = 0; w < (sets->nodes + 63) / 64; w++)
         for (uint64_t bits = sets->list[set].is_member[w]; bits; bits &= bits - 1) {
             uint32_t *cohort = &sets->cohort_of[64 * w + (uint32_t)__builtin_ctzll(bits)];
@@ -94,7 +105,8 @@ static void cohorts_fill(const World *world)
     const Sets *sets = world->sets;
     for (NodeId v = 0; v < sets->nodes; v++) {
         Cohort *cohort = &sets->cohorts[sets->cohort_of[v]];
-        if (cohort->config) continue;
+        if (cohort->config)
+            continue;
         cohort->config = scenario_protocol_part(scenario, profile_index(scenario->sets, cohort->sets))->config;
         const uint32_t *queue = link_value(scenario, cohort, LINK_FIELD(processing_queue));
         cohort->processor = processor_new(link_value(scenario, cohort, LINK_FIELD(processing)),
@@ -104,20 +116,25 @@ static void cohorts_fill(const World *world)
 
 static void cells_choose(Sets *sets, uint32_t cohorts)
 {
-    enum { NODES_PER_CELL = 16 };       /* with fewer, adding the cells takes longer than it saves */
+    enum { NODES_PER_CELL = 16 }; /* with fewer, adding the cells takes longer than it saves */
     bool few = cohorts <= G_N_ELEMENTS(sets->cell_sets) && cohorts <= sets->nodes / NODES_PER_CELL;
     sets->cell_count = few ? cohorts : sets->count;
-    for (uint32_t c = 0; c < cohorts; c++) sets->cohorts[c].cells = few ? UINT64_C(1) << c : sets->cohorts[c].sets;
-    for (uint32_t c = 0; c < sets->cell_count; c++) sets->cell_sets[c] = few ? sets->cohorts[c].sets : UINT64_C(1) << c;
-    if (cohorts > UINT8_MAX) return;
+    for (uint32_t c = 0; c < cohorts; c++)
+        sets->cohorts[c].cells = few ? UINT64_C(1) << c : sets->cohorts[c].sets;
+    for (uint32_t c = 0; c < sets->cell_count; c++)
+        sets->cell_sets[c] = few ? sets->cohorts[c].sets : UINT64_C(1) << c;
+    if (cohorts > UINT8_MAX)
+        return;
     sets->short_cohort_of = g_new(uint8_t, sets->nodes);
-    for (NodeId v = 0; v < sets->nodes; v++) sets->short_cohort_of[v] = (uint8_t)sets->cohort_of[v];
+    for (NodeId v = 0; v < sets->nodes; v++)
+        sets->short_cohort_of[v] = (uint8_t)sets->cohort_of[v];
 }
 
 static void sets_free(World *world)
 {
     Sets *sets = g_steal_pointer(&world->sets);
-    if (!sets) return;
+    if (!sets)
+        return;
     world->scenario = sets->written;
     for (uint32_t s = 0; s < sets->count; s++) {
         g_free(sets->list[s].part);
@@ -134,12 +151,15 @@ static void sets_free(World *world)
 bool sets_draw(World *world, GError **error)
 {
     uint32_t nodes = world->nodes;
-    if (!world->scenario->sets || (world->sets && world->sets->nodes == nodes)) return true;
+    if (!world->scenario->sets || (world->sets && world->sets->nodes == nodes))
+        return true;
     sets_free(world);
     const NodeSets *sections = world->scenario->sets;
     uint32_t others = sections->count;
     Sets *sets = world->sets = g_new(Sets, 1);
-    *sets = (Sets){ .count = others + 1, .nodes = nodes, .cohort_of = g_new0(uint32_t, nodes),
+    *sets = (Sets){ .count = others + 1,
+                    .nodes = nodes,
+                    .cohort_of = g_new0(uint32_t, nodes),
                     .written = world->scenario,
                     .copies = { g_ptr_array_new_with_free_func(g_free),
                                 g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref) } };
@@ -147,17 +167,20 @@ bool sets_draw(World *world, GError **error)
     for (uint32_t s = 0; s <= others; s++) {
         sets->list[s].part = g_strconcat("nodes.", s == others ? SET_OTHERS : sections->list[s].name, NULL);
         sets->list[s].is_member = g_new0(uint64_t, nodes / 64 + 1);
-        if (s == others) continue;
+        if (s == others)
+            continue;
         members_draw(world, &sections->list[s], sets->list[s].is_member);
         cohorts_split(sets, cohorts, s);
     }
     for (NodeId v = 0; v < nodes; v++)
-        if (!sets->cohort_of[v]) bit_set(sets->list[others].is_member, v), sets->list[others].size++;
+        if (!sets->cohort_of[v])
+            bit_set(sets->list[others].is_member, v), sets->list[others].size++;
     uint32_t cohort_count = cohorts->len;
     sets->cohorts = (Cohort *)(void *)g_array_free(cohorts, FALSE);
     sets->cohorts[0].sets = UINT64_C(1) << others;
     cells_choose(sets, cohort_count);
-    if (!sets_substitute(world, error)) return false;
+    if (!sets_substitute(world, error))
+        return false;
     cohorts_fill(world);
     return true;
 }

@@ -9,30 +9,37 @@
 
 /* The nodes that are in the same sets. */
 typedef struct {
-    uint64_t sets;              /* one bit per set */
-    uint64_t cells;             /* one bit for each cell in which its deliveries are counted */
-    const void *config;         /* configuration of the protocol */
+    uint64_t sets;      /* one bit per set */
+    uint64_t cells;     /* one bit for each cell in which its deliveries are counted */
+    const void *config; /* configuration of the protocol */
     Processor processor;
 } Cohort;
 
 typedef struct Sets {
     uint32_t count;
-    uint32_t nodes;             /* number of nodes among which the members were drawn */
-    uint32_t *cohort_of;        /* for each node: an index in `cohorts` */
-    uint8_t *short_cohort_of;   /* the same, which stays in the cache; NULL if there are too many cohorts */
+    uint32_t nodes;           /* number of nodes among which the members were drawn */
+    uint32_t *cohort_of;      /* for each node: an index in `cohorts` */
+    uint8_t *short_cohort_of; /* the same, which stays in the cache; NULL if there are too many cohorts */
     Cohort *cohorts;
     /* Deliveries are counted in cells, which are later added to their sets.  If there are few cohorts, each is a cell,
      * so that a delivery is counted only once.  Otherwise each set is one. */
     uint32_t cell_count;
     uint64_t cell_sets[SETS_MOST + 1];
-    uint32_t counters;          /* number of counters that the protocol has */
-    struct { char *part; uint32_t size; uint64_t *is_member; } list[SETS_MOST + 1];
-    const Scenario *written;    /* World.scenario is a copy of this one in which nodes(NAME) is a list of nodes */
-    GPtrArray *copies[2];       /* own what that copy needs: [0] blocks of memory, [1] arrays */
+    uint32_t counters; /* number of counters that the protocol has */
+    struct {
+        char *part;
+        uint32_t size;
+        uint64_t *is_member;
+    } list[SETS_MOST + 1];
+    const Scenario *written; /* World.scenario is a copy of this one in which nodes(NAME) is a list of nodes */
+    GPtrArray *copies[2];    /* own what that copy needs: [0] blocks of memory, [1] arrays */
 } Sets;
 
 /* Returns 0 if the scenario has no section [nodes]. */
-static inline uint32_t sets_count(const World *world) { return world->sets ? world->sets->count : 0; }
+static inline uint32_t sets_count(const World *world)
+{
+    return world->sets ? world->sets->count : 0;
+}
 
 /* The next three functions need sets_count() > 0. */
 static inline const Cohort *cohort_of(const World *world, NodeId node)
@@ -42,10 +49,16 @@ static inline const Cohort *cohort_of(const World *world, NodeId node)
 }
 
 /* Returns one bit for each set that has the node; never 0. */
-static inline uint64_t sets_of(const World *world, NodeId node) { return cohort_of(world, node)->sets; }
+static inline uint64_t sets_of(const World *world, NodeId node)
+{
+    return cohort_of(world, node)->sets;
+}
 
 /* Returns the suffix of the metrics of a set, such as "nodes.upgraded". */
-static inline const char *sets_part(const World *world, uint32_t set) { return world->sets->list[set].part; }
+static inline const char *sets_part(const World *world, uint32_t set)
+{
+    return world->sets->list[set].part;
+}
 
 /* Returns the value that a set gives to a key of the node's access link; NULL if [network] decides. */
 static inline const Distribution *node_own_law(const World *world, NodeId node, size_t field)

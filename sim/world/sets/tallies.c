@@ -13,15 +13,32 @@
 #include "world/transport/access.h"
 
 /* The deliveries of one publication in one cell or set; the members mean the same as in PublicationState. */
-typedef struct { Histogram latency[2]; uint64_t late_stayed; } Arrivals;
+typedef struct {
+    Histogram latency[2];
+    uint64_t late_stayed;
+} Arrivals;
 
 /* The members of one set for one publication. */
-typedef struct { uint64_t all, expected, stayed, reached; } SetMembers;
+typedef struct {
+    uint64_t all, expected, stayed, reached;
+} SetMembers;
 
-static uint32_t cell_count(const World *world) { return world->sets ? world->sets->cell_count : 0; }
-static uint32_t first_cell(const World *world) { return sets_count(world) + world->scenario->network.class_count; }
-static uint32_t part_count(const World *world) { return first_cell(world) + cell_count(world); }
-static uint64_t sets_if_any(const World *world, NodeId node) { return world->sets ? sets_of(world, node) : 0; }
+static uint32_t cell_count(const World *world)
+{
+    return world->sets ? world->sets->cell_count : 0;
+}
+static uint32_t first_cell(const World *world)
+{
+    return sets_count(world) + world->scenario->network.class_count;
+}
+static uint32_t part_count(const World *world)
+{
+    return first_cell(world) + cell_count(world);
+}
+static uint64_t sets_if_any(const World *world, NodeId node)
+{
+    return world->sets ? sets_of(world, node) : 0;
+}
 
 static Deliveries *class_part(const World *world, NodeId node)
 {
@@ -35,7 +52,8 @@ static void own_new(World *world, const Tallies *shared)
     tallies->parts = own_lines_new((part_count(world) + 1) * sizeof(Deliveries));
     tallies->completion = g_new0(Histogram, sets_count(world));
     tallies->arrivals = g_ptr_array_new();
-    if (world->sets) g_ptr_array_set_size(tallies->arrivals, (gint)world->publication_count);
+    if (world->sets)
+        g_ptr_array_set_size(tallies->arrivals, (gint)world->publication_count);
 }
 
 static NodeCounts node_counts_new(uint32_t nodes)
@@ -52,36 +70,45 @@ static void node_counts_free(NodeCounts counts, uint32_t nodes)
 static void tallies_prepare(World *world)
 {
     bool nodes = world->scenario->record.nodes;
-    if (!part_count(world) && !nodes) return;
-    own_new(world, &(Tallies){ .firsts = node_counts_new(world->nodes), .duplicates = node_counts_new(world->nodes),
+    if (!part_count(world) && !nodes)
+        return;
+    own_new(world, &(Tallies){ .firsts = node_counts_new(world->nodes),
+                               .duplicates = node_counts_new(world->nodes),
                                .sent = big_new(world->nodes, sizeof(NodeSent)),
                                .nodes = nodes ? big_new(world->nodes, sizeof(NodeTally)) : NULL });
 }
 
 static void arrivals_add(Arrivals *sum, const Arrivals *more)
 {
-    for (int i = 0; i < 2; i++) histogram_merge(&sum->latency[i], &more->latency[i]);
+    for (int i = 0; i < 2; i++)
+        histogram_merge(&sum->latency[i], &more->latency[i]);
     sum->late_stayed += more->late_stayed;
 }
 
 static void arrivals_clear(Arrivals *arrivals)
 {
-    for (int i = 0; i < 2; i++) histogram_clear(&arrivals->latency[i]);
+    for (int i = 0; i < 2; i++)
+        histogram_clear(&arrivals->latency[i]);
 }
 
 static void arrivals_free(const World *world, Arrivals *arrivals)
 {
-    for (uint32_t c = 0; arrivals && c < cell_count(world); c++) arrivals_clear(&arrivals[c]);
+    for (uint32_t c = 0; arrivals && c < cell_count(world); c++)
+        arrivals_clear(&arrivals[c]);
     g_free(arrivals);
 }
 
 static void own_free(World *world)
 {
     Tallies *tallies = world->tallies;
-    if (!tallies) return;
-    for (uint32_t p = 0; p < part_count(world); p++) deliveries_clear(&tallies->parts[p]);
-    for (uint32_t s = 0; s < sets_count(world); s++) histogram_clear(&tallies->completion[s]);
-    for (guint i = 0; i < tallies->arrivals->len; i++) arrivals_free(world, tallies->arrivals->pdata[i]);
+    if (!tallies)
+        return;
+    for (uint32_t p = 0; p < part_count(world); p++)
+        deliveries_clear(&tallies->parts[p]);
+    for (uint32_t s = 0; s < sets_count(world); s++)
+        histogram_clear(&tallies->completion[s]);
+    for (guint i = 0; i < tallies->arrivals->len; i++)
+        arrivals_free(world, tallies->arrivals->pdata[i]);
     g_ptr_array_unref(tallies->arrivals);
     g_free(tallies->completion);
     free(tallies->parts);
@@ -90,7 +117,8 @@ static void own_free(World *world)
 
 static void tallies_free(World *world)
 {
-    if (!world->tallies) return;
+    if (!world->tallies)
+        return;
     node_counts_free(world->tallies->firsts, world->nodes);
     node_counts_free(world->tallies->duplicates, world->nodes);
     big_free(world->tallies->sent, world->nodes, sizeof(NodeSent));
@@ -102,8 +130,10 @@ static inline Arrivals *arrivals_of(const World *world, const PublicationState *
 {
     GPtrArray *all = world->tallies->arrivals;
     guint index = (guint)(publication - world->publications);
-    if (G_UNLIKELY(index >= all->len)) g_ptr_array_set_size(all, (gint)index + 1);
-    if (G_UNLIKELY(!all->pdata[index])) all->pdata[index] = g_new0(Arrivals, cell_count(world));
+    if (G_UNLIKELY(index >= all->len))
+        g_ptr_array_set_size(all, (gint)index + 1);
+    if (G_UNLIKELY(!all->pdata[index]))
+        all->pdata[index] = g_new0(Arrivals, cell_count(world));
     return all->pdata[index];
 }
 
@@ -115,14 +145,17 @@ void tally_delivered(World *world, const PublicationState *publication, Delivery
     for (uint64_t in = arrivals ? cohort_of(world, delivery.node)->cells : 0; in; in &= in - 1) {
         uint32_t cell = (uint32_t)__builtin_ctzll(in);
         delivery_add(world, &tallies->parts[first_cell(world) + cell], publication, &delivery);
-        if (delivery.expected) histogram_add(&arrivals[cell].latency[!delivery.stayed], latency);
+        if (delivery.expected)
+            histogram_add(&arrivals[cell].latency[!delivery.stayed], latency);
     }
     if (access_classes(world)) {
         Deliveries *class = class_part(world, delivery.node);
         delivery_add(world, class, publication, &delivery);
-        if (delivery.stayed) histogram_add(&class->latency, latency);
+        if (delivery.stayed)
+            histogram_add(&class->latency, latency);
     }
-    if (!tallies->nodes) return;
+    if (!tallies->nodes)
+        return;
     NodeTally *node = &tallies->nodes[delivery.node];
     node->delivered += delivery.expected;
     node->timed += delivery.stayed;
@@ -133,7 +166,8 @@ void tally_late(World *world, const PublicationState *publication, NodeId node)
 {
     for (uint64_t in = world->sets ? cohort_of(world, node)->cells : 0; in; in &= in - 1)
         arrivals_of(world, publication)[__builtin_ctzll(in)].late_stayed++;
-    if (access_classes(world)) class_part(world, node)->delivered_stayed--;
+    if (access_classes(world))
+        class_part(world, node)->delivered_stayed--;
 }
 
 /* Moves the deliveries of a publication from the threads to the World of the whole run. */
@@ -143,7 +177,8 @@ static void arrivals_collect(World *world, const PublicationState *publication)
     for (uint32_t t = 0; world->division && t < shard_count(world); t++) {
         GPtrArray *all = shard_at(world, t)->tallies->arrivals;
         Arrivals *own = g_steal_pointer(&all->pdata[publication - world->publications]);
-        for (uint32_t c = 0; own && c < cell_count(world); c++) arrivals_add(&sum[c], &own[c]);
+        for (uint32_t c = 0; own && c < cell_count(world); c++)
+            arrivals_add(&sum[c], &own[c]);
         arrivals_free(world, own);
     }
 }
@@ -173,15 +208,18 @@ static void members_count(const World *world, const PublicationState *publicatio
     const Members *members = &world->groups[publication->public.group];
     for (uint32_t i = 0; i < members->count; i++) {
         NodeId node = members->members ? members->members[i] : i;
-        if (node == publication->public.source) continue;
+        if (node == publication->public.source)
+            continue;
         bool stays = up_during(world, node, published, until), expected = stays || up_at(world, node, published);
         bool reached = stays && bit_get(publication->had, node);
         for (uint64_t in = sets_if_any(world, node); in; in &= in - 1) {
             SetMembers *set = &of_sets[__builtin_ctzll(in)];
             set->all++, set->expected += expected, set->stayed += stays, set->reached += reached;
         }
-        if (world->tallies->nodes) world->tallies->nodes[node].expected += expected;
-        if (!access_classes(world)) continue;
+        if (world->tallies->nodes)
+            world->tallies->nodes[node].expected += expected;
+        if (!access_classes(world))
+            continue;
         Deliveries *class = class_part(world, node);
         class->members++;
         class->expected += expected;
@@ -196,17 +234,21 @@ void tallies_evaluate(World *world, const PublicationState *publication)
     SetMembers of_sets[SETS_MOST + 1] = { 0 };
     bool simple = !availability_changes(world) && !access_classes(world) && !tallies->nodes;
     (simple ? members_count_quickly : members_count)(world, publication, of_sets);
-    if (!world->sets) return;
+    if (!world->sets)
+        return;
     arrivals_collect(world, publication);
     Arrivals *arrivals = g_steal_pointer(&tallies->arrivals->pdata[publication - world->publications]);
     for (uint32_t s = 0; s < sets_count(world); s++) {
         Arrivals sum = { 0 };
         for (uint32_t c = 0; c < cell_count(world); c++)
-            if (world->sets->cell_sets[c] >> s & 1) arrivals_add(&sum, &arrivals[c]);
+            if (world->sets->cell_sets[c] >> s & 1)
+                arrivals_add(&sum, &arrivals[c]);
         const Histogram *latency = sum.latency;
-        PublicationOutcome outcome = { .members = of_sets[s].all, .expected = of_sets[s].expected,
+        PublicationOutcome outcome = { .members = of_sets[s].all,
+                                       .expected = of_sets[s].expected,
                                        .stayed = of_sets[s].stayed,
-                                       .delivered = latency[0].count + latency[1].count, .latency = latency,
+                                       .delivered = latency[0].count + latency[1].count,
+                                       .latency = latency,
                                        .reached = of_sets[s].reached - sum.late_stayed };
         outcome_add(&tallies->parts[s], &tallies->completion[s], &outcome);
         courses_evaluate(world, publication, s + 1, &outcome);
@@ -217,15 +259,20 @@ void tallies_evaluate(World *world, const PublicationState *publication)
 
 static void tallies_divide(World *whole, World *shard)
 {
-    if (whole->tallies) own_new(shard, whole->tallies);
+    if (whole->tallies)
+        own_new(shard, whole->tallies);
 }
 
 static void tallies_add(World *whole, const World *shard)
 {
-    if (!whole->tallies) return;
+    if (!whole->tallies)
+        return;
     for (uint32_t p = 0; p < part_count(whole); p++)
         deliveries_sum(&whole->tallies->parts[p], &shard->tallies->parts[p]);
 }
 
-const Module module_tallies = { .prepare = tallies_prepare, .divide = tallies_divide, .add_last = tallies_add,
-                                .free_shard = own_free, .free = tallies_free };
+const Module module_tallies = { .prepare = tallies_prepare,
+                                .divide = tallies_divide,
+                                .add_last = tallies_add,
+                                .free_shard = own_free,
+                                .free = tallies_free };

@@ -7,18 +7,22 @@
 /* What one node has received of the publications after the warm-up. */
 typedef struct {
     uint32_t expected, delivered;
-    uint32_t timed;             /* number of latencies in `latency` */
-    unsigned __int128 latency;  /* sum, ns */
+    uint32_t timed;            /* number of latencies in `latency` */
+    unsigned __int128 latency; /* sum, ns */
 } NodeTally;
 
 /* A count for each node.  Nearly all increments touch only `low`, which is small enough to stay in the cache. */
-typedef struct { uint8_t *low; uint32_t *high; } NodeCounts;
+typedef struct {
+    uint8_t *low;
+    uint32_t *high;
+} NodeCounts;
 
 static inline void node_counts_add(NodeCounts counts, NodeId node, bool one)
 {
     uint32_t sum = (uint32_t)counts.low[node] + one;
     counts.low[node] = (uint8_t)sum;
-    if (G_UNLIKELY(sum > UINT8_MAX)) counts.high[node]++;
+    if (G_UNLIKELY(sum > UINT8_MAX))
+        counts.high[node]++;
 }
 
 static inline uint64_t node_counts_get(NodeCounts counts, NodeId node)
@@ -29,18 +33,18 @@ static inline uint64_t node_counts_get(NodeCounts counts, NodeId node)
 /* What World.load does not tell about the messages of a node. */
 typedef struct {
     uint64_t control_bytes;
-    int64_t uncounted;          /* payload messages without a publication that counts */
+    int64_t uncounted; /* payload messages without a publication that counts */
 } NodeSent;
 
 typedef struct Tallies {
     /* Each thread has its own. */
-    Deliveries *parts;          /* the sets, then the classes, then the cells (sets.h) */
-    GPtrArray *arrivals;        /* for each publication that is not evaluated: one Arrivals per cell, or NULL */
-    Histogram *completion;      /* for each set: the times until publications reached all its expected members, ns */
+    Deliveries *parts;     /* the sets, then the classes, then the cells (sets.h) */
+    GPtrArray *arrivals;   /* for each publication that is not evaluated: one Arrivals per cell, or NULL */
+    Histogram *completion; /* for each set: the times until publications reached all its expected members, ns */
     /* Threads share these arrays with one element per node. */
-    NodeCounts firsts, duplicates;      /* payload messages that arrived */
+    NodeCounts firsts, duplicates; /* payload messages that arrived */
     NodeSent *sent;
-    NodeTally *nodes;           /* NULL without [record] nodes */
+    NodeTally *nodes; /* NULL without [record] nodes */
 } Tallies;
 
 /* The first delivery of a publication at a member. */
@@ -48,15 +52,17 @@ typedef struct {
     NodeId node;
     SimTime latency;
     uint32_t hops;
-    bool expected;              /* the node was up when the publication was made */
-    bool stayed;                /* the node has been up since the publication was made */
-    bool overtaken;             /* the node has already received a later publication of the same source */
+    bool expected;  /* the node was up when the publication was made */
+    bool stayed;    /* the node has been up since the publication was made */
+    bool overtaken; /* the node has already received a later publication of the same source */
 } Delivery;
 
 static inline void tally_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes)
 {
-    if (world->now < world->warmup) return;
-    if (!(message->flags & MESSAGE_PAYLOAD)) world->tallies->sent[from].control_bytes += bytes;
+    if (world->now < world->warmup)
+        return;
+    if (!(message->flags & MESSAGE_PAYLOAD))
+        world->tallies->sent[from].control_bytes += bytes;
     else if (message->publication == PUBLICATION_NONE || !world->publications[message->publication].counted)
         world->tallies->sent[from].uncounted += copies;
 }
@@ -73,8 +79,8 @@ static inline void tally_arrived(World *world, NodeId to, const PublicationState
 }
 
 void tally_delivered(World *world, const PublicationState *publication, Delivery delivery);
-void tally_late(World *world, const PublicationState *publication, NodeId node);    /* see count_late() */
-void tallies_evaluate(World *world, const PublicationState *publication);           /* see deliveries_evaluate() */
+void tally_late(World *world, const PublicationState *publication, NodeId node); /* see count_late() */
+void tallies_evaluate(World *world, const PublicationState *publication);        /* see deliveries_evaluate() */
 
 /* report.c: adds the metrics of each class and set, and the rows of the nodes.  Call it after deliveries_end(). */
 void tallies_report(World *world, Report *report);

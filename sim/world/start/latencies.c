@@ -10,7 +10,7 @@
 typedef struct {
     const World *world;
     Graph *graph;
-    atomic_bool escaped;        /* true if a latency does not fit into its Link */
+    atomic_bool escaped; /* true if a latency does not fit into its Link */
 } Task;
 
 /* Leaves out long latencies, because graph_set_latency() allocates memory for the first one. */
@@ -27,7 +27,8 @@ static void short_latencies(void *data, uint32_t begin, uint32_t end)
             graph->links[i].latency = fits ? (uint32_t)latency : LATENCY_ESCAPED;
             escaped |= !fits;
         }
-    if (escaped) atomic_store(&task->escaped, true);
+    if (escaped)
+        atomic_store(&task->escaped, true);
 }
 
 void latencies_compute(const World *world, Graph *graph)
@@ -39,7 +40,8 @@ void latencies_compute(const World *world, Graph *graph)
     if (threads > 1) {
         Task task = { .world = world, .graph = graph };
         parallel_run(threads, graph->nodes, short_latencies, &task);
-        if (!atomic_load(&task.escaped)) return;
+        if (!atomic_load(&task.escaped))
+            return;
     }
     for (NodeId v = 0; v < graph->nodes; v++)
         for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)

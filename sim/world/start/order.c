@@ -11,23 +11,28 @@ enum { PER_PERIOD = 256, PERIODS_MOST = 4096 };
 
 typedef struct {
     Change *changes;
-    uint32_t *ends;             /* for each period: index after its last change */
+    uint32_t *ends; /* for each period: index after its last change */
 } Periods;
 
 static gint by_time(gconstpointer a, gconstpointer b, gpointer unused)
 {
     const Change *x = a, *y = b;
-    if (x->time != y->time) return x->time < y->time ? -1 : 1;
-    if (x->up != y->up) return x->up ? 1 : -1;
-    if (x->node != y->node) return x->node < y->node ? -1 : 1;
-    if (x->other != y->other) return x->other < y->other ? -1 : 1;
+    if (x->time != y->time)
+        return x->time < y->time ? -1 : 1;
+    if (x->up != y->up)
+        return x->up ? 1 : -1;
+    if (x->node != y->node)
+        return x->node < y->node ? -1 : 1;
+    if (x->other != y->other)
+        return x->other < y->other ? -1 : 1;
     return strcmp(x->failure, y->failure);
 }
 
 static bool is_sorted(const Change *changes, uint32_t count)
 {
     for (uint32_t i = 1; i < count; i++)
-        if (by_time(&changes[i - 1], &changes[i], NULL) > 0) return false;
+        if (by_time(&changes[i - 1], &changes[i], NULL) > 0)
+            return false;
     return true;
 }
 
@@ -44,16 +49,21 @@ GArray *changes_sorted(GArray *list)
 {
     const Change *changes = (const Change *)(const void *)list->data;
     uint32_t count = list->len, shift = 0;
-    if (is_sorted(changes, count)) return list;
+    if (is_sorted(changes, count))
+        return list;
     SimTime first = changes[0].time, last = first;
-    for (uint32_t i = 1; i < count; i++) first = MIN(first, changes[i].time), last = MAX(last, changes[i].time);
+    for (uint32_t i = 1; i < count; i++)
+        first = MIN(first, changes[i].time), last = MAX(last, changes[i].time);
     uint64_t span = (uint64_t)last - (uint64_t)first, most = MIN(count / PER_PERIOD + 2, PERIODS_MOST);
-    while (span >> shift >= most) shift++;
+    while (span >> shift >= most)
+        shift++;
     uint32_t period_count = (uint32_t)(span >> shift) + 1;
     /* next[p] is the place for the next change of period p. */
     g_autofree uint32_t *next = g_new0(uint32_t, period_count + 1);
-    for (uint32_t i = 0; i < count; i++) next[(((uint64_t)changes[i].time - (uint64_t)first) >> shift) + 1]++;
-    for (uint32_t p = 0; p < period_count; p++) next[p + 1] += next[p];
+    for (uint32_t i = 0; i < count; i++)
+        next[(((uint64_t)changes[i].time - (uint64_t)first) >> shift) + 1]++;
+    for (uint32_t p = 0; p < period_count; p++)
+        next[p + 1] += next[p];
     GArray *sorted = g_array_set_size(g_array_sized_new(FALSE, FALSE, sizeof(Change), count), count);
     Periods periods = { (Change *)(void *)sorted->data, next };
     for (uint32_t i = 0; i < count; i++)

@@ -10,7 +10,10 @@
 enum { ITEMS_MOST = 32, BYTES_MOST = 16 << 20 };
 
 /* Each item of a Shelf begins with a size_t: the bytes that it needs. */
-typedef struct { GPtrArray *items; size_t bytes; } Shelf;
+typedef struct {
+    GPtrArray *items;
+    size_t bytes;
+} Shelf;
 
 typedef struct {
     size_t bytes;
@@ -18,7 +21,7 @@ typedef struct {
     const void *config;
     uint32_t nodes;
     uint64_t seed;
-    Graph *mesh;                /* NULL if the overlay is not computed from a mesh */
+    Graph *mesh; /* NULL if the overlay is not computed from a mesh */
     Topology *topology;
 } KeptOverlay;
 
@@ -34,31 +37,34 @@ typedef struct {
 
 /* A network can be large, so only the last one is kept. */
 typedef struct {
-    const Network *network;     /* NULL: none is kept */
+    const Network *network; /* NULL: none is kept */
     const void *config;
     NetworkScope scope;
     void *state;
-    uint32_t users;             /* number of Worlds that have `state` */
+    uint32_t users; /* number of Worlds that have `state` */
 } KeptNetwork;
 
 static _Thread_local struct {
-    uint32_t depth;             /* 0: nothing is kept */
-    Shelf overlays, latencies;  /* the latencies are those of `network` */
+    uint32_t depth;            /* 0: nothing is kept */
+    Shelf overlays, latencies; /* the latencies are those of `network` */
     KeptNetwork network;
     Reused counts;
 } kept;
 
 static void shelf_drop(Shelf *shelf, guint count)
 {
-    for (guint i = 0; i < count; i++) shelf->bytes -= *(const size_t *)shelf->items->pdata[i];
-    if (count) g_ptr_array_remove_range(shelf->items, 0, count);
+    for (guint i = 0; i < count; i++)
+        shelf->bytes -= *(const size_t *)shelf->items->pdata[i];
+    if (count)
+        g_ptr_array_remove_range(shelf->items, 0, count);
 }
 
 static void shelf_add(Shelf *shelf, void *item)
 {
     shelf->bytes += *(const size_t *)item;
     g_ptr_array_add(shelf->items, item);
-    while (shelf->items->len > ITEMS_MOST || shelf->bytes > BYTES_MOST) shelf_drop(shelf, 1);
+    while (shelf->items->len > ITEMS_MOST || shelf->bytes > BYTES_MOST)
+        shelf_drop(shelf, 1);
 }
 
 static void overlay_free(gpointer data)
@@ -82,14 +88,16 @@ static void latencies_free(gpointer data)
 static void network_drop(void)
 {
     const Network *network = kept.network.network;
-    if (network && network->free) network->free(kept.network.state);
+    if (network && network->free)
+        network->free(kept.network.state);
     kept.network = (KeptNetwork){ 0 };
     shelf_drop(&kept.latencies, kept.latencies.items->len);
 }
 
 void reuse_begin(void)
 {
-    if (kept.depth++) return;
+    if (kept.depth++)
+        return;
     kept.overlays = (Shelf){ g_ptr_array_new_with_free_func(overlay_free), 0 };
     kept.latencies = (Shelf){ g_ptr_array_new_with_free_func(latencies_free), 0 };
     kept.counts = (Reused){ 0 };
@@ -97,17 +105,24 @@ void reuse_begin(void)
 
 void reuse_end(void)
 {
-    if (--kept.depth) return;
+    if (--kept.depth)
+        return;
     g_assert(!kept.network.users);
     network_drop();
     g_clear_pointer(&kept.overlays.items, g_ptr_array_unref);
     g_clear_pointer(&kept.latencies.items, g_ptr_array_unref);
 }
 
-Reused reuse_counts(void) { return kept.counts; }
+Reused reuse_counts(void)
+{
+    return kept.counts;
+}
 
 /* Compares two arrays.  NULL is equal only to NULL. */
-static bool are_equal(const void *a, const void *b, size_t bytes) { return a && b ? !memcmp(a, b, bytes) : a == b; }
+static bool are_equal(const void *a, const void *b, size_t bytes)
+{
+    return a && b ? !memcmp(a, b, bytes) : a == b;
+}
 
 static size_t graph_bytes(const Graph *graph)
 {
@@ -122,8 +137,10 @@ static bool have_equal_degrees(const Graph *a, const Graph *b)
 static bool is_overlay_of(const KeptOverlay *item, const Part *part, const OverlayScope *scope)
 {
     const Graph *a = item->mesh, *b = scope->mesh;
-    if (item->variant != part->variant || item->config != part->config || item->nodes != scope->nodes) return false;
-    if (!a || !b) return a == b;
+    if (item->variant != part->variant || item->config != part->config || item->nodes != scope->nodes)
+        return false;
+    if (!a || !b)
+        return a == b;
     return have_equal_degrees(a, b) && are_equal(a->links, b->links, a->first[a->nodes] * sizeof *a->links);
 }
 
@@ -132,25 +149,34 @@ Topology *reuse_overlay(const Part *part, const OverlayScope *scope, GError **er
     const Overlay *overlay = (const Overlay *)part->variant;
     /* The overlay of a file is kept by its `config`. */
     if (!kept.depth || overlay->from_file || registry_is_added(part->variant) ||
-        (scope->mesh && scope->mesh->long_latencies)) return overlay_new(overlay, part->config, scope, error);
+        (scope->mesh && scope->mesh->long_latencies))
+        return overlay_new(overlay, part->config, scope, error);
     /* Runs come in the order of their replications, so an earlier seed seldom returns.  All items have one seed. */
     GPtrArray *items = kept.overlays.items;
     if (items->len && ((const KeptOverlay *)items->pdata[0])->seed != scope->seed)
         shelf_drop(&kept.overlays, items->len);
     for (guint i = 0; i < items->len; i++) {
         const KeptOverlay *item = items->pdata[i];
-        if (!is_overlay_of(item, part, scope)) continue;
+        if (!is_overlay_of(item, part, scope))
+            continue;
         kept.counts.overlays++;
         return topology_copy(item->topology);
     }
     Topology *topology = overlay_new(overlay, part->config, scope, error);
-    if (!topology) return NULL;
+    if (!topology)
+        return NULL;
     size_t per_node = topology->trees * sizeof(NodeId) + (topology->x ? 2 * sizeof(double) : 0);
     size_t bytes = graph_bytes(topology->graph) + graph_bytes(scope->mesh) + topology->nodes * per_node;
-    if (bytes > BYTES_MOST) return topology;
+    if (bytes > BYTES_MOST)
+        return topology;
     KeptOverlay *item = g_new(KeptOverlay, 1);
-    *item = (KeptOverlay){ bytes, part->variant, part->config, scope->nodes, scope->seed,
-                           scope->mesh ? graph_copy(scope->mesh) : NULL, topology_copy(topology) };
+    *item = (KeptOverlay){ bytes,
+                           part->variant,
+                           part->config,
+                           scope->nodes,
+                           scope->seed,
+                           scope->mesh ? graph_copy(scope->mesh) : NULL,
+                           topology_copy(topology) };
     shelf_add(&kept.overlays, item);
     return topology;
 }
@@ -180,7 +206,8 @@ void *reuse_network(const World *world, const NetworkScope *scope, GError **erro
         return kept.network.state;
     }
     bool room = kept.depth && !kept.network.users;
-    if (room) network_drop();
+    if (room)
+        network_drop();
     void *state = network->build ? network->build(config, scope, error) : config;
     if (state && room && !network->after_overlay && !registry_is_added(&network->variant))
         kept.network = (KeptNetwork){ network, config, *scope, state, 1 };
@@ -189,9 +216,11 @@ void *reuse_network(const World *world, const NetworkScope *scope, GError **erro
 
 void reuse_network_release(const World *world)
 {
-    if (!world->network_state) return;
+    if (!world->network_state)
+        return;
     if (!has_kept_network(world)) {
-        if (world->network->free) world->network->free(world->network_state);
+        if (world->network->free)
+            world->network->free(world->network_state);
     } else if (kept.network.users) {
         kept.network.users--;
     }
@@ -202,12 +231,14 @@ static bool are_latencies_of(const KeptLatencies *item, const World *world, cons
     const NetworkSettings *settings = &world->scenario->network;
     if (!have_equal_degrees(item->graph, graph) || item->override_count != settings->override_count ||
         !are_equal(item->place, world->place, graph->nodes * sizeof *item->place) ||
-        !are_equal(item->access, world->access_latency, graph->nodes * sizeof *item->access)) return false;
+        !are_equal(item->access, world->access_latency, graph->nodes * sizeof *item->access))
+        return false;
     if (item->override_count &&
         !are_equal(item->overrides, settings->override_list, item->override_count * sizeof *item->overrides))
         return false;
     for (uint32_t i = 0, links = graph->first[graph->nodes]; i < links; i++)
-        if (item->graph->links[i].to != graph->links[i].to) return false;
+        if (item->graph->links[i].to != graph->links[i].to)
+            return false;
     return true;
 }
 
@@ -217,7 +248,8 @@ void reuse_latencies(const World *world, Graph *graph)
     bool shared = has_kept_network(world);
     for (guint i = 0; shared && i < kept.latencies.items->len; i++) {
         const KeptLatencies *item = kept.latencies.items->pdata[i];
-        if (!are_latencies_of(item, world, graph)) continue;
+        if (!are_latencies_of(item, world, graph))
+            continue;
         kept.counts.latencies++;
         memcpy(graph->links, item->graph->links, graph->first[graph->nodes] * sizeof *graph->links);
         return;
@@ -227,10 +259,14 @@ void reuse_latencies(const World *world, Graph *graph)
     size_t access = world->access_latency ? graph->nodes * sizeof *world->access_latency : 0;
     size_t overrides = settings->override_count * sizeof *settings->override_list;
     size_t bytes = graph_bytes(graph) + places + access + overrides;
-    if (!shared || graph->long_latencies || bytes > BYTES_MOST) return;
+    if (!shared || graph->long_latencies || bytes > BYTES_MOST)
+        return;
     KeptLatencies *item = g_new(KeptLatencies, 1);
-    *item = (KeptLatencies){ bytes, graph_copy(graph), g_memdup2(world->place, places),
-                             g_memdup2(world->access_latency, access), g_memdup2(settings->override_list, overrides),
+    *item = (KeptLatencies){ bytes,
+                             graph_copy(graph),
+                             g_memdup2(world->place, places),
+                             g_memdup2(world->access_latency, access),
+                             g_memdup2(settings->override_list, overrides),
                              settings->override_count };
     shelf_add(&kept.latencies, item);
 }

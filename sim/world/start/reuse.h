@@ -8,11 +8,13 @@
 #include <stdint.h>
 
 /* How often something was used again in this thread. */
-typedef struct { uint64_t overlays, networks, latencies; } Reused;
+typedef struct {
+    uint64_t overlays, networks, latencies;
+} Reused;
 
 /* The runs that this thread does between these two calls share their set-up.  No plan of these runs may be freed in
  * between, and no World may be left at reuse_end().  Pairs can be nested.  A process that ends needs no reuse_end(). */
 void reuse_begin(void);
 void reuse_end(void);
 
-Reused reuse_counts(void);      /* counts since the outermost reuse_begin() */
+Reused reuse_counts(void); /* counts since the outermost reuse_begin() */

@@ -10,7 +10,8 @@
 
 double *uploads_new(World *world, const Members *members_only, uint32_t count)
 {
-    if (!(world->scenario->upload_per_child > 0)) return NULL;
+    if (!(world->scenario->upload_per_child > 0))
+        return NULL;
     double *uploads = g_new(double, count);
     bool limited = false;
     for (uint32_t i = 0; i < count; i++) {
@@ -18,18 +19,23 @@ double *uploads_new(World *world, const Members *members_only, uint32_t count)
         limited |= isfinite(uploads[i]);
     }
     if (!limited)
-        run_remark(world, REMARK_NOTE "uploads", "the number of children depends on the upload, but no node's upload "
+        run_remark(world, REMARK_NOTE "uploads",
+                   "the number of children depends on the upload, but no node's upload "
                    "is limited, so the root can take all nodes.  Set upload in [network].");
     return uploads;
 }
 
-double node_upload(const Node *self) { return access_upload(self->world, self->id); }
+double node_upload(const Node *self)
+{
+    return access_upload(self->world, self->id);
+}
 
 uint32_t node_upload_children(const Node *self, NodeId node)
 {
     const World *world = self->world;
     uint32_t children = children_for(access_upload(world, node), world->scenario->upload_per_child);
-    if (!scenario_overlay(world->scenario)->upload_per_child || world->topology->trees != 1) return children;
+    if (!scenario_overlay(world->scenario)->upload_per_child || world->topology->trees != 1)
+        return children;
     uint32_t links = world->graph->first[node + 1] - world->graph->first[node];
     return MAX(children, links - (world->topology->parents[0][node] != NODE_NONE));
 }

@@ -16,18 +16,18 @@
 /* The signals that are in flight (signal.h). */
 typedef struct {
     struct Signal *list;
-    uint32_t size, used;        /* length of `list`, and of its part that has ever been used */
-    uint32_t free;              /* Event.word for the first free item, whose `content` has the next one; 0: none */
+    uint32_t size, used; /* length of `list`, and of its part that has ever been used */
+    uint32_t free;       /* Event.word for the first free item, whose `content` has the next one; 0: none */
 } Signals;
 
 /* Each thread has its own, for the connections of its nodes. */
 typedef struct Connections {
-    struct Host *hosts;         /* the connections of each node (connection_state.h); all threads share this array */
+    struct Host *hosts; /* the connections of each node (connection_state.h); all threads share this array */
     Signals signals;
-    uint8_t priority;           /* Priority of the message that is being sent */
+    uint8_t priority; /* Priority of the message that is being sent */
     ItemPool flows, queued, incomings, arrived;
-    Map waiting;                /* maps incoming_key() to each Incoming that has had to wait for the downlink */
-    SimTime idle_gain;          /* see connections_idle_gain() */
+    Map waiting;       /* maps incoming_key() to each Incoming that has had to wait for the downlink */
+    SimTime idle_gain; /* see connections_idle_gain() */
 } Connections;
 
 /* Puts one copy of a message into the queue of its connection.  Takes over the caller's count in Body.copies. */

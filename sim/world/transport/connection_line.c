@@ -41,10 +41,14 @@ void line_join(Line *line, Turn *turn)
 Turn *line_next(Line *line)
 {
     Turn *turn = line_first(line);
-    if (!turn) return NULL;
-    if (turn == line->fresh.head) line->fresh.head = turn->right;
-    else if (turn == line->again.head) line->again.head = turn->right;
-    else line->heap = merge(turn->left, turn->right);
+    if (!turn)
+        return NULL;
+    if (turn == line->fresh.head)
+        line->fresh.head = turn->right;
+    else if (turn == line->again.head)
+        line->again.head = turn->right;
+    else
+        line->heap = merge(turn->left, turn->right);
     line->served = turn->tag;
     return turn;
 }

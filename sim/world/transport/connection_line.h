@@ -10,21 +10,23 @@
 
 /* The place of a connection among those that wait for an access link. */
 typedef struct Turn {
-    struct Turn *left, *right;  /* its children in a heap; in a list, `right` is the next one */
-    uint64_t tag;               /* bytes that it has been served, on the scale of Line.served */
-    uint64_t ticket;            /* of equal tags, the lower ticket is first */
+    struct Turn *left, *right; /* its children in a heap; in a list, `right` is the next one */
+    uint64_t tag;              /* bytes that it has been served, on the scale of Line.served */
+    uint64_t ticket;           /* of equal tags, the lower ticket is first */
 } Turn;
 
-typedef struct { Turn *head, *tail; } TurnList;
+typedef struct {
+    Turn *head, *tail;
+} TurnList;
 
 /* One direction of an access link.  It serves the connection that has got the fewest bytes.  Most connections join in
  * one of two sorted sequences, and wait in a list, which needs no search. */
 typedef struct {
-    TurnList fresh;             /* those that joined with the tag `served` */
-    TurnList again;             /* those that joined with a higher tag, but not below `again_tag` */
-    Turn *heap;                 /* all others */
-    uint64_t again_tag;         /* tag of again.tail */
-    uint64_t served;            /* tag of the last turn */
+    TurnList fresh;     /* those that joined with the tag `served` */
+    TurnList again;     /* those that joined with a higher tag, but not below `again_tag` */
+    Turn *heap;         /* all others */
+    uint64_t again_tag; /* tag of again.tail */
+    uint64_t served;    /* tag of the last turn */
     uint64_t tickets;
 } Line;
 
@@ -42,16 +44,18 @@ static inline bool turn_is_before(const Turn *a, const Turn *b)
 static inline Turn *line_first(const Line *line)
 {
     Turn *first = line->fresh.head, *again = line->again.head, *heap = line->heap;
-    if (again && (!first || turn_is_before(again, first))) first = again;
+    if (again && (!first || turn_is_before(again, first)))
+        first = again;
     return heap && (!first || turn_is_before(heap, first)) ? heap : first;
 }
 
 void line_join(Line *line, Turn *turn);
-Turn *line_next(Line *line);    /* removes the first turn; NULL: there is none */
+Turn *line_next(Line *line); /* removes the first turn; NULL: there is none */
 
 /* Like line_join() and line_next() for an empty line. */
 static inline void line_pass(Line *line, Turn *turn)
 {
-    if (turn->tag > line->served) line->served = turn->tag;
+    if (turn->tag > line->served)
+        line->served = turn->tag;
     turn->tag = line->served;
 }

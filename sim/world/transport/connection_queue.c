@@ -10,24 +10,32 @@
 
 enum { QUEUE_SHORT = 8 };
 
-static uint64_t index_key(int priority, uint32_t publication) { return (uint64_t)priority << 32 | publication; }
+static uint64_t index_key(int priority, uint32_t publication)
+{
+    return (uint64_t)priority << 32 | publication;
+}
 
 static void index_add(Map *index, int priority, LinkQueued *queued)
 {
-    if (queued->publication == PUBLICATION_NONE) return;
+    if (queued->publication == PUBLICATION_NONE)
+        return;
     uint64_t key = index_key(priority, queued->publication);
     LinkQueued *newest = map_find(index, key);
     queued->same = newest ? newest->same : queued;
-    if (newest) newest->same = queued;
+    if (newest)
+        newest->same = queued;
     map_set(index, key, queued);
 }
 
 static void index_remove_oldest(Map *index, int priority, const LinkQueued *oldest)
 {
-    if (oldest->publication == PUBLICATION_NONE) return;
+    if (oldest->publication == PUBLICATION_NONE)
+        return;
     uint64_t key = index_key(priority, oldest->publication);
-    if (oldest->same == oldest) map_remove(index, key);
-    else ((LinkQueued *)map_find(index, key))->same = oldest->same;
+    if (oldest->same == oldest)
+        map_remove(index, key);
+    else
+        ((LinkQueued *)map_find(index, key))->same = oldest->same;
 }
 
 static void index_build(Flow *flow)
@@ -40,7 +48,8 @@ static void index_build(Flow *flow)
 
 void flow_index_free(Flow *flow)
 {
-    if (flow->index) map_clear(flow->index);
+    if (flow->index)
+        map_clear(flow->index);
     g_free(g_steal_pointer(&flow->index));
 }
 
@@ -55,8 +64,10 @@ static void head_free(World *world, LinkQueue *queue)
 static void index_tidy(World *world, Flow *flow)
 {
     for (LinkQueue *queue = flow->queues; queue < flow->queues + PRIORITIES; queue++)
-        while (queue->head && queue->head->body == BODY_GONE) head_free(world, queue);
-    if (!flow_queued(flow)) flow_index_free(flow);
+        while (queue->head && queue->head->body == BODY_GONE)
+            head_free(world, queue);
+    if (!flow_queued(flow))
+        flow_index_free(flow);
 }
 
 void queued_add(World *world, Flow *flow, uint32_t body, Priority priority)
@@ -64,24 +75,29 @@ void queued_add(World *world, Flow *flow, uint32_t body, Priority priority)
     const Message *message = &world->bodies.list[body].message;
     LinkQueue *queue = &flow->queues[priority];
     LinkQueued *queued = item_new(&world->connections->queued, sizeof *queued);
-    *queued = (LinkQueued){ .since = world->now, .body = body,
+    *queued = (LinkQueued){ .since = world->now,
+                            .body = body,
                             .publication = message->flags & MESSAGE_PAYLOAD ? message->publication : PUBLICATION_NONE };
     *(queue->head ? &queue->tail->next : &queue->head) = queued;
     queue->tail = queued;
     flow->counts[priority]++;
-    if (G_UNLIKELY(flow->index != NULL)) index_add(flow->index, (int)priority, queued);
+    if (G_UNLIKELY(flow->index != NULL))
+        index_add(flow->index, (int)priority, queued);
 }
 
 bool queued_take(World *world, Flow *flow, LinkQueued *taken)
 {
     for (int p = PRIORITIES - 1; p >= 0; p--) {
         LinkQueue *queue = &flow->queues[p];
-        if (!queue->head) continue;
+        if (!queue->head)
+            continue;
         *taken = *queue->head;
         flow->counts[p]--;
-        if (G_UNLIKELY(flow->index != NULL)) index_remove_oldest(flow->index, p, queue->head);
+        if (G_UNLIKELY(flow->index != NULL))
+            index_remove_oldest(flow->index, p, queue->head);
         head_free(world, queue);
-        if (G_UNLIKELY(flow->index != NULL)) index_tidy(world, flow);
+        if (G_UNLIKELY(flow->index != NULL))
+            index_tidy(world, flow);
         return true;
     }
     return false;
@@ -91,7 +107,8 @@ static void copy_take_back(World *world, Flow *flow, int priority, uint32_t body
 {
     const Message *message = &world->bodies.list[body].message;
     flow->counts[priority]--;
-    if (world->witness) witness_dropped(world, flow->hop.from, flow->hop.to, message, CAUSE_NEVER_SENT);
+    if (world->witness)
+        witness_dropped(world, flow->hop.from, flow->hop.to, message, CAUSE_NEVER_SENT);
     load_count(world, ASKED_UPLOAD, flow->hop.from, -wire_bytes(link_bytes(world, body)));
     flow_waiting_remove(world, flow, link_bytes(world, body));
     copy_end(world, body);
@@ -115,7 +132,8 @@ static void take_back_by_walk(World *world, Flow *flow, int priority, uint32_t p
 static void take_back_by_index(World *world, Flow *flow, int priority, uint32_t publication)
 {
     LinkQueued *newest = map_find(flow->index, index_key(priority, publication)), *queued = newest;
-    if (!newest) return;
+    if (!newest)
+        return;
     map_remove(flow->index, index_key(priority, publication));
     do {
         queued = queued->same;
@@ -127,12 +145,16 @@ static void take_back_by_index(World *world, Flow *flow, int priority, uint32_t 
 uint32_t flow_take_back(World *world, Flow *flow, uint32_t publication)
 {
     uint32_t before = flow_queued(flow);
-    if (!before || publication == PUBLICATION_NONE) return 0;
-    if (!flow->index && before > QUEUE_SHORT) index_build(flow);
+    if (!before || publication == PUBLICATION_NONE)
+        return 0;
+    if (!flow->index && before > QUEUE_SHORT)
+        index_build(flow);
     for (int p = 0; p < PRIORITIES; p++)
         (flow->index ? take_back_by_index : take_back_by_walk)(world, flow, p, publication);
-    if (flow->index) index_tidy(world, flow);
+    if (flow->index)
+        index_tidy(world, flow);
     uint32_t taken = before - flow_queued(flow);
-    if (world->now >= world->warmup) world->seen.taken_back += taken;
+    if (world->now >= world->warmup)
+        world->seen.taken_back += taken;
     return taken;
 }

@@ -9,54 +9,56 @@
 
 enum {
     WINDOW_FIRST = 10 * SEGMENT,
-    WINDOW_MOST = 4 << 20,      /* the send buffer of Linux */
+    WINDOW_MOST = 4 << 20, /* the send buffer of Linux */
     PRIORITIES = PRIORITY_URGENT + 1,
 };
 
 /* The congestion window; see connection_window.c. */
 typedef struct {
-    float size;                 /* bytes; 0: the connection is new */
-    float threshold;            /* slow start ends at this size, and CUBIC's curve begins */
-    float age;                  /* seconds of sending since the curve began */
-    uint16_t plateau;           /* the curve is flat at this age, in ms */
-    uint16_t peak;              /* most segments in flight since the connection was idle */
+    float size;       /* bytes; 0: the connection is new */
+    float threshold;  /* slow start ends at this size, and CUBIC's curve begins */
+    float age;        /* seconds of sending since the curve began */
+    uint16_t plateau; /* the curve is flat at this age, in ms */
+    uint16_t peak;    /* most segments in flight since the connection was idle */
 } LinkWindow;
 
 /* A message in the queue of a connection. */
 typedef struct LinkQueued {
     struct LinkQueued *next;
-    struct LinkQueued *same;    /* with Flow.index: the next copy of its publication; the newest has the oldest */
+    struct LinkQueued *same; /* with Flow.index: the next copy of its publication; the newest has the oldest */
     SimTime since;
-    uint32_t body;              /* index in World.bodies; BODY_GONE if it was taken back from the middle */
-    uint32_t publication;       /* the publication whose payload it carries, or PUBLICATION_NONE */
+    uint32_t body;        /* index in World.bodies; BODY_GONE if it was taken back from the middle */
+    uint32_t publication; /* the publication whose payload it carries, or PUBLICATION_NONE */
 } LinkQueued;
 
 #define BODY_GONE UINT32_MAX
 
-typedef struct { LinkQueued *head, *tail; } LinkQueue;
+typedef struct {
+    LinkQueued *head, *tail;
+} LinkQueue;
 
 /* The sending end of a connection, while it has bytes that are not acknowledged. */
 typedef struct {
-    _Alignas(CACHE_LINE) Turn turn;     /* must be the first member */
+    _Alignas(CACHE_LINE) Turn turn; /* must be the first member */
     Hop hop;
-    uint64_t left;              /* bytes of `body` that have not left yet */
+    uint64_t left; /* bytes of `body` that have not left yet */
 
-    uint64_t waiting;           /* `left`, and the bytes in `queues` */
+    uint64_t waiting; /* `left`, and the bytes in `queues` */
     LinkWindow window;
-    SimTime opened;             /* signals about pieces from before this time belong to an earlier connection */
-    SimTime lost;               /* when a piece was sent whose loss has not reduced the window yet; else SIM_NEVER */
-    SimTime calm_until;         /* a queue at the receiver does not reduce the window again before this time */
-    Map *index;                 /* see connection_queue.c; NULL if no queue is long */
-    uint32_t in_flight;         /* bytes that are not acknowledged yet */
-    uint16_t place;             /* its probable index in Host.peers */
-    uint8_t piece;              /* segments in each piece of `body` */
+    SimTime opened;     /* signals about pieces from before this time belong to an earlier connection */
+    SimTime lost;       /* when a piece was sent whose loss has not reduced the window yet; else SIM_NEVER */
+    SimTime calm_until; /* a queue at the receiver does not reduce the window again before this time */
+    Map *index;         /* see connection_queue.c; NULL if no queue is long */
+    uint32_t in_flight; /* bytes that are not acknowledged yet */
+    uint16_t place;     /* its probable index in Host.peers */
+    uint8_t piece;      /* segments in each piece of `body` */
     bool in_line : 1;
-    bool broken : 1;            /* true if it only waits to be taken out of the line */
-    unsigned rested : 4;        /* how often Linux would have halved the kept window since its last use */
+    bool broken : 1;     /* true if it only waits to be taken out of the line */
+    unsigned rested : 4; /* how often Linux would have halved the kept window since its last use */
 
-    LinkQueue queues[PRIORITIES];       /* messages that have not begun to leave */
-    uint32_t counts[PRIORITIES];        /* their numbers */
-    uint32_t body;              /* the message that is leaving, if `left` is not 0 */
+    LinkQueue queues[PRIORITIES]; /* messages that have not begun to leave */
+    uint32_t counts[PRIORITIES];  /* their numbers */
+    uint32_t body;                /* the message that is leaving, if `left` is not 0 */
 } Flow;
 G_STATIC_ASSERT(sizeof(Flow) <= 192);
 
@@ -68,24 +70,24 @@ typedef struct Arrived {
 
 /* The receiving end of a connection, while pieces wait for the downlink. */
 typedef struct {
-    _Alignas(CACHE_LINE) Turn turn;     /* must be the first member */
+    _Alignas(CACHE_LINE) Turn turn; /* must be the first member */
     Arrived first;
-    uint64_t piled;             /* bytes of the pieces that wait */
+    uint64_t piled; /* bytes of the pieces that wait */
 
-    Arrived *last;              /* valid if first.next is not NULL */
-    uint64_t behind;            /* value of `piled` when the first piece got the downlink */
-    SimTime latency;            /* back to the sender */
+    Arrived *last;   /* valid if first.next is not NULL */
+    uint64_t behind; /* value of `piled` when the first piece got the downlink */
+    SimTime latency; /* back to the sender */
     NodeId from;
-    bool listed;                /* true if it is in Connections.waiting */
+    bool listed; /* true if it is in Connections.waiting */
 } Incoming;
 
 /* All that a node keeps of an idle connection. */
 typedef struct {
     NodeId node;
     LinkWindow window;
-    bool sends;                 /* true if `out` is valid, instead of `idle_since` and `window` */
-    bool down;                  /* true if the protocol has been told that this neighbor is down */
-    uint8_t rested;             /* as in Flow */
+    bool sends;     /* true if `out` is valid, instead of `idle_since` and `window` */
+    bool down;      /* true if the protocol has been told that this neighbor is down */
+    uint8_t rested; /* as in Flow */
     union {
         Flow *out;
         SimTime idle_since;
@@ -96,29 +98,33 @@ G_STATIC_ASSERT(sizeof(LinkPeer) <= 32);
 typedef struct Host {
     _Alignas(CACHE_LINE) Line up;
 
-    LinkPeer *peers;            /* sorted by LinkPeer.node */
+    LinkPeer *peers; /* sorted by LinkPeer.node */
     uint32_t count, room;
-    SimTime up_free;            /* the uplink is busy until this time */
-    uint64_t waiting;           /* bytes in the queues of all connections */
-    Incoming *receiving;        /* the connection that has the downlink now; NULL: none */
-    NodeId receiving_from;      /* copies of `from` and first.piece.content in `receiving` */
+    SimTime up_free;       /* the uplink is busy until this time */
+    uint64_t waiting;      /* bytes in the queues of all connections */
+    Incoming *receiving;   /* the connection that has the downlink now; NULL: none */
+    NodeId receiving_from; /* copies of `from` and first.piece.content in `receiving` */
     uint32_t receiving_content;
-    bool up_planned;            /* true if an event TURN_UPLINK is pending */
+    bool up_planned; /* true if an event TURN_UPLINK is pending */
 
     _Alignas(CACHE_LINE) Line down;
 } Host;
 
-static inline uint64_t incoming_key(NodeId node, NodeId from) { return (uint64_t)node << 32 | from; }
+static inline uint64_t incoming_key(NodeId node, NodeId from)
+{
+    return (uint64_t)node << 32 | from;
+}
 
 /* The results are valid until the next call of peer_get() for this node. */
-LinkPeer *peer_find(const World *world, NodeId node, NodeId other);         /* NULL: they have had no connection */
+LinkPeer *peer_find(const World *world, NodeId node, NodeId other); /* NULL: they have had no connection */
 LinkPeer *peer_get(World *world, NodeId node, NodeId other);
 
 /* Like peer_find(), but looks first at the index `place`, which may be any number. */
 static inline LinkPeer *peer_find_near(const World *world, NodeId node, NodeId other, uint32_t place)
 {
     const Host *host = &world->connections->hosts[node];
-    if (G_LIKELY(place < host->count && host->peers[place].node == other)) return &host->peers[place];
+    if (G_LIKELY(place < host->count && host->peers[place].node == other))
+        return &host->peers[place];
     return peer_find(world, node, other);
 }
 
@@ -132,7 +138,8 @@ static inline Flow *flow_find(const World *world, NodeId node, NodeId other, uin
 static inline uint32_t flow_queued(const Flow *flow)
 {
     uint32_t count = 0;
-    for (int p = 0; p < PRIORITIES; p++) count += flow->counts[p];
+    for (int p = 0; p < PRIORITIES; p++)
+        count += flow->counts[p];
     return count;
 }
 
@@ -161,7 +168,7 @@ static inline SimTime link_time(uint64_t bytes, double rate)
 }
 
 /* connection_window.c */
-void window_resume(const World *world, Flow *flow, const LinkPeer *peer);       /* sets the window of a new Flow */
+void window_resume(const World *world, Flow *flow, const LinkPeer *peer); /* sets the window of a new Flow */
 void window_acknowledge(const World *world, Flow *flow, const Signal *ack);
 
 /* connection_queue.c */

@@ -10,9 +10,9 @@
 #include "world/transport/connection_state.h"
 #include "world/transport/resend.h"
 
-#define BETA 0.7F                               /* what a reduction leaves of the window */
-#define CURVE (0.4F * SEGMENT)                  /* C of the RFC, in bytes per s³ */
-#define SLOPE (3 * (1 - BETA) / (1 + BETA) * SEGMENT)   /* of the line, per round trip; it gives Reno's throughput */
+#define BETA 0.7F                                     /* what a reduction leaves of the window */
+#define CURVE (0.4F * SEGMENT)                        /* C of the RFC, in bytes per s³ */
+#define SLOPE (3 * (1 - BETA) / (1 + BETA) * SEGMENT) /* of the line, per round trip; it gives Reno's throughput */
 
 enum { HALVINGS_MOST = 15 };
 
@@ -22,10 +22,12 @@ static LinkWindow window_warm(const World *world, const Hop *hop, SimTime round_
 {
     const Loss *loss = &world->scenario->network.loss;
     double rate = fmin(access_rate(world, STAGE_UPLOAD, hop->from), access_rate(world, STAGE_DOWNLOAD, hop->to));
-    double seconds = (double)MAX(round_trip, 1) / SIM_S, size = fmin(WINDOW_MOST, WINDOW_FIRST + 2 * rate / 8 * seconds);
+    double seconds = (double)MAX(round_trip, 1) / SIM_S,
+           size = fmin(WINDOW_MOST, WINDOW_FIRST + 2 * rate / 8 * seconds);
     double bad = loss_bursts(loss) ? loss->turn_bad / (loss->turn_bad + loss->turn_good) : 0;
     double share = bad * loss->bad + (1 - bad) * loss->good, allowed = WINDOW_MOST;
-    if (share > 0) allowed = fmax(2, fmax(1.22 / sqrt(share), 1.054 * pow(seconds / share, 0.75))) * SEGMENT;
+    if (share > 0)
+        allowed = fmax(2, fmax(1.22 / sqrt(share), 1.054 * pow(seconds / share, 0.75))) * SEGMENT;
     return (LinkWindow){ .size = (float)fmin(size, allowed), .threshold = (float)fmin(WINDOW_MOST, allowed) };
 }
 
@@ -36,7 +38,10 @@ static unsigned halvings_of(SimTime idle, SimTime round_trip)
     return idle < timeout ? 0 : (unsigned)MIN(idle / timeout, HALVINGS_MOST);
 }
 
-static float halved(float size, unsigned halvings) { return fmaxf(WINDOW_FIRST, size / (float)(1U << halvings)); }
+static float halved(float size, unsigned halvings)
+{
+    return fmaxf(WINDOW_FIRST, size / (float)(1U << halvings));
+}
 
 static SimTime round_trip_of(const World *world, const Hop *hop)
 {
@@ -54,7 +59,8 @@ void window_resume(const World *world, Flow *flow, const LinkPeer *peer)
     }
     *window = peer->window;
     window->peak = 0;
-    if (window->size <= WINDOW_FIRST) return;
+    if (window->size <= WINDOW_FIRST)
+        return;
     SimTime idle = world->now - peer->idle_since;
     if (settings->idle != IDLE_RESTART) {
         flow->rested = MIN(peer->rested + halvings_of(idle, 2 * flow->hop.latency), HALVINGS_MOST) & HALVINGS_MOST;
@@ -74,10 +80,14 @@ static void idle_gain_note(const World *world, Flow *flow)
     flow->rested = 0;
     for (uint64_t flight = (uint64_t)size, sent = flight; sent < flow->in_flight; sent += flight *= 2)
         gain += 2 * flow->hop.latency;
-    if (gain > *most && world->now >= world->warmup) *most = gain;
+    if (gain > *most && world->now >= world->warmup)
+        *most = gain;
 }
 
-static float cube(float x) { return x * x * x; }
+static float cube(float x)
+{
+    return x * x * x;
+}
 
 static float curve_at(const LinkWindow *window, float age)
 {
@@ -90,8 +100,10 @@ static void window_reduce(const World *world, Flow *flow, const Signal *ack, flo
     LinkWindow *window = &flow->window;
     float size = fminf(window->size, fmaxf(least, BETA * window->size)), top = window->size;
     /* Fast convergence: a window that has not reached its last plateau makes room for other connections. */
-    if (window->plateau && top < curve_at(window, (float)window->plateau / 1000)) top *= (1 + BETA) / 2;
-    *window = (LinkWindow){ .size = size, .threshold = size,
+    if (window->plateau && top < curve_at(window, (float)window->plateau / 1000))
+        top *= (1 + BETA) / 2;
+    *window = (LinkWindow){ .size = size,
+                            .threshold = size,
                             .plateau = (uint16_t)(1000 * cbrt(fmax(0, (double)(top - size) / CURVE))) };
     flow->calm_until = world_after(world, world->now - ack->sent);
 }
@@ -112,7 +124,8 @@ static void window_grow(LinkWindow *window, float bytes, float round_trip)
 void window_acknowledge(const World *world, Flow *flow, const Signal *ack)
 {
     LinkWindow *window = &flow->window;
-    if (flow->rested && flow->in_flight > WINDOW_FIRST) idle_gain_note(world, flow);
+    if (flow->rested && flow->in_flight > WINDOW_FIRST)
+        idle_gain_note(world, flow);
     /* A window grows only while it is used: up to twice the largest flight, as in the slow start of Linux. */
     float most = fminf(WINDOW_MOST, 2.0F * SEGMENT * (float)window->peak);
     bool piled = (float)signal_detail(ack) * SEGMENT > fmaxf(2.0F * SEGMENT * (float)flow->piece, window->size / 2);
@@ -124,6 +137,7 @@ void window_acknowledge(const World *world, Flow *flow, const Signal *ack)
     } else if (window->size < most) {
         if (window->size < window->threshold)
             window->size = fminf(fminf(most, window->threshold), window->size + (float)ack->bytes);
-        else window_grow(window, (float)ack->bytes, (float)MAX(world->now - ack->sent, 1) / (float)SIM_S);
+        else
+            window_grow(window, (float)ack->bytes, (float)MAX(world->now - ack->sent, 1) / (float)SIM_S);
     }
 }

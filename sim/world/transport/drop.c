@@ -10,12 +10,15 @@ void message_dropped(World *world, const Drop *drop)
 {
     if (drop->message->flags & MESSAGE_IPC) {
         world->models->packets.dropped++;
-        if (!drop->resent) packet_dropped(world, drop->message);
+        if (!drop->resent)
+            packet_dropped(world, drop->message);
         return;
     }
     world->counters.dropped[drop->reason]++;
-    if (world->witness && !drop->resent) witness_dropped(world, drop->from, drop->to, drop->message, (int)drop->reason);
-    if (!world->trace || !world->recording.trace_drops) return;
+    if (world->witness && !drop->resent)
+        witness_dropped(world, drop->from, drop->to, drop->message, (int)drop->reason);
+    if (!world->trace || !world->recording.trace_drops)
+        return;
     const Message *m = drop->message;
     (void)fprintf(world->trace, "%" G_GINT64_FORMAT "\tdrop\t%u\t%u\t%u\t%u\t%u\t%u\t%s\n", world->now, drop->to,
                   drop->from, m->kind, m->publication, m->hops, m->size, cause_name((int)drop->reason));
@@ -35,6 +38,7 @@ void copy_return(World *world, NodeId from, NodeId to, uint32_t body, DropReason
     /* A routed packet tries another next hop, unless a detector decides when a neighbor has failed. */
     bool rerouted = packet && !(world->detector && live_is_neighbor(world, from, to));
     message_dropped(world, &(Drop){ from, to, &message, reason, rerouted });
-    if (!packet || rerouted) connection_reset(world, from, to, 0, &message);
+    if (!packet || rerouted)
+        connection_reset(world, from, to, 0, &message);
     copy_end(world, body);
 }

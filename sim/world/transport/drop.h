@@ -4,10 +4,10 @@
 #include "world/world_private.h"
 
 typedef struct {
-    NodeId from, to;            /* sender and receiver on the hop where the message was dropped */
+    NodeId from, to; /* sender and receiver on the hop where the message was dropped */
     const Message *message;
     DropReason reason;
-    bool resent;                /* true if only one attempt was lost, and a connection sends the message again */
+    bool resent; /* true if only one attempt was lost, and a connection sends the message again */
 } Drop;
 
 /* Counts a dropped message.  The caller still ends the copy, with copy_end(). */

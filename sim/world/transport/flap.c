@@ -12,16 +12,19 @@ typedef struct {
     const char *failure;
     const Flapping *flapping;
     uint64_t key;
-    GHashTable *periods;        /* for each pair of nodes that was asked for: its latest Period; only saves time */
+    GHashTable *periods; /* for each pair of nodes that was asked for: its latest Period; only saves time */
 } Flap;
 
 typedef struct {
-    Random random;              /* draws the later periods */
-    SimTime begin, end;         /* end is 0 until the first period is drawn */
+    Random random;      /* draws the later periods */
+    SimTime begin, end; /* end is 0 until the first period is drawn */
     bool up;
 } Period;
 
-static void flap_clear(gpointer flap) { g_hash_table_unref(((Flap *)flap)->periods); }
+static void flap_clear(gpointer flap)
+{
+    g_hash_table_unref(((Flap *)flap)->periods);
+}
 
 void flap_add(World *world, const char *failure, const Flapping *flapping, uint64_t key)
 {
@@ -42,11 +45,13 @@ static bool pair_flaps(const Flapping *flapping, uint64_t key, NodeId a, NodeId 
 double flap_pairs(const Flapping *flapping, uint64_t key, uint32_t nodes)
 {
     enum { COUNTED_NODES = 300 };
-    if (nodes > COUNTED_NODES) return round(flapping->fraction * nodes * (nodes - 1.0) / 2);
+    if (nodes > COUNTED_NODES)
+        return round(flapping->fraction * nodes * (nodes - 1.0) / 2);
     Random random;
     uint32_t count = 0;
     for (NodeId a = 0; a < nodes; a++)
-        for (NodeId b = a + 1; b < nodes; b++) count += pair_flaps(flapping, key, a, b, &random);
+        for (NodeId b = a + 1; b < nodes; b++)
+            count += pair_flaps(flapping, key, a, b, &random);
     return count;
 }
 
@@ -54,7 +59,8 @@ static bool pair_is_down(const Flap *flap, NodeId a, NodeId b, SimTime now)
 {
     const Flapping *flapping = flap->flapping;
     Random random;
-    if (now < flapping->at || !pair_flaps(flapping, flap->key, a, b, &random)) return false;
+    if (now < flapping->at || !pair_flaps(flapping, flap->key, a, b, &random))
+        return false;
     Period *period = pair_table_get(flap->periods, a, b, sizeof *period);
     if (!period->end || now < period->begin) {
         /* At the start, the link is down with the same probability as at any later time. */
@@ -64,7 +70,8 @@ static bool pair_is_down(const Flap *flap, NodeId a, NodeId b, SimTime now)
         *period = (Period){ random, flapping->at, end, up };
     }
     while (period->end <= now) {
-        if (period->end > failure_until(flapping->until)) return false;
+        if (period->end > failure_until(flapping->until))
+            return false;
         period->up = !period->up;
         period->begin = period->end;
         SimTime lasts = distribution_time(period->up ? &flapping->up : &flapping->down, &period->random);
@@ -77,12 +84,16 @@ const char *flap_failure(const World *world, NodeId a, NodeId b)
 {
     for (guint i = 0; i < world->cuts.flaps->len; i++) {
         const Flap *flap = &g_array_index(world->cuts.flaps, Flap, i);
-        if (pair_is_down(flap, MIN(a, b), MAX(a, b), world->now)) return flap->failure;
+        if (pair_is_down(flap, MIN(a, b), MAX(a, b), world->now))
+            return flap->failure;
     }
     return NULL;
 }
 
-static Needs flap_needs(const World *world) { return (Needs){ .channel = world->cuts.flaps != NULL }; }
+static Needs flap_needs(const World *world)
+{
+    return (Needs){ .channel = world->cuts.flaps != NULL };
+}
 
 static void flap_divide(World *whole, World *shard)
 {
@@ -93,6 +104,9 @@ static void flap_divide(World *whole, World *shard)
     }
 }
 
-static void flap_free(World *world) { g_clear_pointer(&world->cuts.flaps, g_array_unref); }
+static void flap_free(World *world)
+{
+    g_clear_pointer(&world->cuts.flaps, g_array_unref);
+}
 
 const Module module_flap = { .needs = flap_needs, .divide = flap_divide, .free_shard = flap_free, .free = flap_free };

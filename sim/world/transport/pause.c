@@ -15,18 +15,24 @@
 #include "world/why/timing.h"
 #include "world/why/witness.h"
 
-typedef struct { SimTime at, until; } Standstill;
-typedef struct { PausedWork work; NodeId other; uint32_t word; } Postponed;
+typedef struct {
+    SimTime at, until;
+} Standstill;
+typedef struct {
+    PausedWork work;
+    NodeId other;
+    uint32_t word;
+} Postponed;
 
 typedef struct {
     Standstill *spans;
     Postponed *waiting;
     uint32_t span_count, span_capacity, count, capacity;
-    bool waking;                /* the node is handling what has waited */
+    bool waking; /* the node is handling what has waited */
 } Sleeper;
 
 typedef struct Pauses {
-    Sleeper **sleepers;         /* for each node; NULL if it never pauses */
+    Sleeper **sleepers; /* for each node; NULL if it never pauses */
 } Pauses;
 
 void failure_pause_nodes(FailureScope *scope, const NodeId *nodes, uint32_t count, SimTime at, SimTime until)
@@ -35,14 +41,16 @@ void failure_pause_nodes(FailureScope *scope, const NodeId *nodes, uint32_t coun
     failure_disturb(scope, &(Disturbance){ .kind = PAUSE_KIND, .nodes = nodes, .count = count }, at, until);
     if (world->scenario->models->len)
         failure_remark(scope, "does not stop the processes of the communication models, only protocol and overlay");
-    if (!count || at > world->end) return;
+    if (!count || at > world->end)
+        return;
     if (!world->pauses) {
         world->pauses = g_new(Pauses, 1);
         world->pauses->sleepers = g_new0(Sleeper *, world->nodes);
     }
     for (uint32_t i = 0; i < count; i++) {
         Sleeper **sleeper = &world->pauses->sleepers[nodes[i]];
-        if (!*sleeper) *sleeper = g_new0(Sleeper, 1);
+        if (!*sleeper)
+            *sleeper = g_new0(Sleeper, 1);
         list_grow((*sleeper)->spans, (*sleeper)->span_count, (*sleeper)->span_capacity);
         (*sleeper)->spans[(*sleeper)->span_count++] = (Standstill){ at, until };
     }
@@ -61,12 +69,14 @@ static void pauses_free(World *world)
 {
     Pauses *pauses = world->pauses;
     for (NodeId v = 0; pauses && v < world->nodes; v++) {
-        if (!pauses->sleepers[v]) continue;
+        if (!pauses->sleepers[v])
+            continue;
         g_free(pauses->sleepers[v]->spans);
         g_free(pauses->sleepers[v]->waiting);
         g_free(pauses->sleepers[v]);
     }
-    if (pauses) g_free(pauses->sleepers);
+    if (pauses)
+        g_free(pauses->sleepers);
     g_free(pauses);
 }
 
@@ -75,9 +85,12 @@ static bool wake_plan(World *world, NodeId node, const Sleeper *sleeper)
 {
     SimTime until = 0;
     for (const Standstill *span = sleeper->spans; span < sleeper->spans + sleeper->span_count; span++)
-        if (span->at <= world->now && up_during(world, node, span->at, world->now)) until = MAX(until, span->until);
-    if (until <= world->now) return false;
-    if (until <= world->end) (void)world_timer(&(Node){ world, node }, until - world->now, 0, TIMER_PAUSE);
+        if (span->at <= world->now && up_during(world, node, span->at, world->now))
+            until = MAX(until, span->until);
+    if (until <= world->now)
+        return false;
+    if (until <= world->end)
+        (void)world_timer(&(Node){ world, node }, until - world->now, 0, TIMER_PAUSE);
     return true;
 }
 
@@ -87,21 +100,32 @@ static void postponed_handle(World *world, NodeId node, Postponed item)
     world->sender = NODE_NONE;
     world->parked -= item.work <= WAITS_MESSAGE;
     switch (item.work) {
-    case WAITS_PROCESSING: access_downloaded(world, node, item.other, item.word); break;
-    case WAITS_MESSAGE: node_receive(world, node, item.other, item.word); break;
-    case WAITS_TIMER: world_timer_fire(world, &(Event){ world->now, EVENT_TIMER, node, node, item.word }); break;
+    case WAITS_PROCESSING:
+        access_downloaded(world, node, item.other, item.word);
+        break;
+    case WAITS_MESSAGE:
+        node_receive(world, node, item.other, item.word);
+        break;
+    case WAITS_TIMER:
+        world_timer_fire(world, &(Event){ world->now, EVENT_TIMER, node, node, item.word });
+        break;
     case WAITS_PUBLICATION:
-        if (bit_get(world->up, node)) publication_send(world, item.word);
+        if (bit_get(world->up, node))
+            publication_send(world, item.word);
         publication_release(world, item.word);
         break;
-    case WAITS_NEIGHBOR: if (bit_get(world->up, node)) tell(world_node(world, node), item.other); break;
+    case WAITS_NEIGHBOR:
+        if (bit_get(world->up, node))
+            tell(world_node(world, node), item.other);
+        break;
     }
 }
 
 static void wake(World *world, NodeId node, Sleeper *sleeper)
 {
     sleeper->waking = true;
-    for (uint32_t i = 0; i < sleeper->count; i++) postponed_handle(world, node, sleeper->waiting[i]);
+    for (uint32_t i = 0; i < sleeper->count; i++)
+        postponed_handle(world, node, sleeper->waiting[i]);
     sleeper->count = 0;
     sleeper->waking = false;
 }
@@ -110,13 +134,15 @@ static void wake(World *world, NodeId node, Sleeper *sleeper)
 void pause_node_down(World *world, NodeId node)
 {
     const Pauses *pauses = world->pauses;
-    if (pauses && pauses->sleepers[node]) wake(world, node, pauses->sleepers[node]);
+    if (pauses && pauses->sleepers[node])
+        wake(world, node, pauses->sleepers[node]);
 }
 
 void pause_timer(World *world, NodeId node)
 {
     Sleeper *sleeper = world->pauses->sleepers[node];
-    if (!wake_plan(world, node, sleeper)) wake(world, node, sleeper);
+    if (!wake_plan(world, node, sleeper))
+        wake(world, node, sleeper);
 }
 
 /* False for the timers of the node's kernel, which goes on, and for the one that ends the pause. */
@@ -129,20 +155,29 @@ static bool timer_waits(const World *world, uint32_t word)
 bool pause_take(World *world, NodeId node, PausedWork work, NodeId other, uint32_t word)
 {
     Sleeper *sleeper = world->pauses->sleepers[node];
-    if (!sleeper || sleeper->waking) return false;
-    if (work == WAITS_TIMER && !timer_waits(world, word)) return false;
-    if (work <= WAITS_MESSAGE && world->bodies.list[word].message.flags & MESSAGE_IPC) return false;
-    if (!sleeper->count && !wake_plan(world, node, sleeper)) return false;
+    if (!sleeper || sleeper->waking)
+        return false;
+    if (work == WAITS_TIMER && !timer_waits(world, word))
+        return false;
+    if (work <= WAITS_MESSAGE && world->bodies.list[word].message.flags & MESSAGE_IPC)
+        return false;
+    if (!sleeper->count && !wake_plan(world, node, sleeper))
+        return false;
     list_grow(sleeper->waiting, sleeper->count, sleeper->capacity);
     sleeper->waiting[sleeper->count++] = (Postponed){ work, other, word };
     world->parked += work <= WAITS_MESSAGE;
     if (world->witness && !world->access && work == WAITS_MESSAGE)
         timing_stamp(world, STAMP_DOWNLOADED, other, node, word);
-    if (world->witness && work <= WAITS_MESSAGE) witness_paused(world, other, node, &world->bodies.list[word].message);
-    if (work == WAITS_PUBLICATION) publication_use(world, word);
+    if (world->witness && work <= WAITS_MESSAGE)
+        witness_paused(world, other, node, &world->bodies.list[word].message);
+    if (work == WAITS_PUBLICATION)
+        publication_use(world, word);
     return true;
 }
 
-static Needs pauses_needs(const World *world) { return (Needs){ .holds_arrivals = world->pauses != NULL }; }
+static Needs pauses_needs(const World *world)
+{
+    return (Needs){ .holds_arrivals = world->pauses != NULL };
+}
 
 const Module module_pauses = { .needs = pauses_needs, .free = pauses_free };

@@ -6,14 +6,14 @@
 #include "world/transport/disturbance.h"
 
 typedef enum {
-    WAITS_PROCESSING,           /* a message that has not been processed yet; `word` is its body */
-    WAITS_MESSAGE,              /* `word` is its body */
-    WAITS_TIMER,                /* `word` is that of its event */
-    WAITS_PUBLICATION,          /* `word` is its index */
-    WAITS_NEIGHBOR,             /* a call of neighbor_down() if `word` is 1, else of neighbor_up() */
+    WAITS_PROCESSING,  /* a message that has not been processed yet; `word` is its body */
+    WAITS_MESSAGE,     /* `word` is its body */
+    WAITS_TIMER,       /* `word` is that of its event */
+    WAITS_PUBLICATION, /* `word` is its index */
+    WAITS_NEIGHBOR,    /* a call of neighbor_down() if `word` is 1, else of neighbor_up() */
 } PausedWork;
 
-#define PAUSE_KIND "pause"      /* Disturbance.kind of a pause */
+#define PAUSE_KIND "pause" /* Disturbance.kind of a pause */
 
 bool pause_take(World *world, NodeId node, PausedWork work, NodeId other, uint32_t word);
 
@@ -26,5 +26,5 @@ static inline bool pause_holds(World *world, NodeId node, PausedWork work, NodeI
 /* Returns for how long a node stands still between these two times. */
 SimTime pause_overlap(const World *world, NodeId node, SimTime from, SimTime until);
 
-void pause_node_down(World *world, NodeId node);        /* drops what waits; call it when the node is down */
-void pause_timer(World *world, NodeId node);            /* handles a timer of TIMER_PAUSE */
+void pause_node_down(World *world, NodeId node); /* drops what waits; call it when the node is down */
+void pause_timer(World *world, NodeId node);     /* handles a timer of TIMER_PAUSE */

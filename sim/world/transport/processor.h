@@ -5,9 +5,9 @@
 #include "core/distribution.h"
 
 typedef struct {
-    const Distribution *receive, *send;         /* time for each message, ns */
+    const Distribution *receive, *send; /* time for each message, ns */
     double receive_mean, send_mean;
-    uint32_t queue;             /* most received messages that wait; PARAM_NO_COUNT: unlimited */
+    uint32_t queue; /* most received messages that wait; PARAM_NO_COUNT: unlimited */
 } Processor;
 
 static inline Processor processor_new(const Distribution *receive, const Distribution *send, uint32_t queue)

@@ -8,42 +8,60 @@ enum { SEGMENT = 1448 };        /* bytes of data in one packet of a connection *
 enum { SEGMENT_OVERHEAD = 80 }; /* bytes of headers and acknowledgements for each segment */
 
 typedef enum {
-    SIGNAL_PIECE,               /* a piece of a message, but not the last one */
-    SIGNAL_ACK,                 /* the piece has been received */
-    SIGNAL_RESET,               /* the piece has not been received, and the connection is broken */
-    SIGNAL_CLOSE,               /* the neighbor has left, or has been silent for too long */
-    SIGNAL_DIAL,                /* a reminder of a node to itself: try to connect again */
-    SIGNAL_OPEN,                /* the neighbor opens a new connection */
-    SIGNAL_OPENED,              /* the answer to SIGNAL_OPEN */
-    SIGNAL_LAST,                /* the last piece.  It brings the message, and counts in Body.copies. */
+    SIGNAL_PIECE,  /* a piece of a message, but not the last one */
+    SIGNAL_ACK,    /* the piece has been received */
+    SIGNAL_RESET,  /* the piece has not been received, and the connection is broken */
+    SIGNAL_CLOSE,  /* the neighbor has left, or has been silent for too long */
+    SIGNAL_DIAL,   /* a reminder of a node to itself: try to connect again */
+    SIGNAL_OPEN,   /* the neighbor opens a new connection */
+    SIGNAL_OPENED, /* the answer to SIGNAL_OPEN */
+    SIGNAL_LAST,   /* the last piece.  It brings the message, and counts in Body.copies. */
 } SignalKind;
 
 typedef struct Signal {
-    SimTime sent;               /* when the piece was sent */
-    uint32_t content;           /* SIGNAL_LAST: the index of the message in World.bodies; else see signal_content() */
-    uint16_t bytes;             /* size of the piece */
-    uint16_t place;             /* probable index of the connection in Host.peers of the node that sent the piece */
+    SimTime sent;     /* when the piece was sent */
+    uint32_t content; /* SIGNAL_LAST: the index of the message in World.bodies; else see signal_content() */
+    uint16_t bytes;   /* size of the piece */
+    uint16_t place;   /* probable index of the connection in Host.peers of the node that sent the piece */
 } Signal;
 
 /* This bit marks a signal in Event.word, and the lack of a body in Signal.content.  No index of a body has it. */
 #define SIGNAL_BIT 0x80000000u
 
 /* `detail` of ACK: segments that wait at the receiver; of RESET: a DropReason; of DIAL: 1 after a start. */
-static inline uint32_t signal_content(SignalKind kind, uint16_t detail) { return SIGNAL_BIT | kind << 16 | detail; }
+static inline uint32_t signal_content(SignalKind kind, uint16_t detail)
+{
+    return SIGNAL_BIT | kind << 16 | detail;
+}
 
-static inline bool signal_has_body(const Signal *signal) { return signal->content < SIGNAL_BIT; }
-static inline bool signal_is_piece(const Signal *signal) { return signal->content <= signal_content(SIGNAL_PIECE, 0); }
-static inline uint16_t signal_detail(const Signal *signal) { return (uint16_t)signal->content; }
+static inline bool signal_has_body(const Signal *signal)
+{
+    return signal->content < SIGNAL_BIT;
+}
+static inline bool signal_is_piece(const Signal *signal)
+{
+    return signal->content <= signal_content(SIGNAL_PIECE, 0);
+}
+static inline uint16_t signal_detail(const Signal *signal)
+{
+    return (uint16_t)signal->content;
+}
 
 static inline SignalKind signal_kind(const Signal *signal)
 {
     return signal_has_body(signal) ? SIGNAL_LAST : (SignalKind)(signal->content >> 16 & 0xff);
 }
 
-static inline uint32_t segments_of(uint64_t bytes) { return bytes ? (uint32_t)((bytes - 1) / SEGMENT + 1) : 1; }
+static inline uint32_t segments_of(uint64_t bytes)
+{
+    return bytes ? (uint32_t)((bytes - 1) / SEGMENT + 1) : 1;
+}
 
 /* In the following functions, `word` belongs to an EVENT_MESSAGE. */
-static inline bool word_is_signal(uint32_t word) { return word >= SIGNAL_BIT; }
+static inline bool word_is_signal(uint32_t word)
+{
+    return word >= SIGNAL_BIT;
+}
 
 static inline Signal *signal_at(const World *world, uint32_t word)
 {
@@ -53,7 +71,8 @@ static inline Signal *signal_at(const World *world, uint32_t word)
 /* Returns the body that an event from another node brings; NULL if it is a signal without one. */
 static inline const Body *word_body(const World *world, uint32_t word)
 {
-    if (!word_is_signal(word)) return &world->bodies.list[word];
+    if (!word_is_signal(word))
+        return &world->bodies.list[word];
     const Signal *signal = signal_at(world, word);
     return signal_has_body(signal) ? &world->bodies.list[signal->content] : NULL;
 }
@@ -70,7 +89,8 @@ static inline uint32_t signal_store(World *world, const Signal *signal)
         signals->free = signal_at(world, word)->content;
         line_fetch(signal_at(world, signals->free ? signals->free : word));
     } else {
-        if (signals->used == signals->size) signals_grow(signals);
+        if (signals->used == signals->size)
+            signals_grow(signals);
         word = SIGNAL_BIT + signals->used++;
     }
     *signal_at(world, word) = *signal;
@@ -90,5 +110,6 @@ static inline Signal signal_take(World *world, uint32_t word)
 
 static inline void signal_send(World *world, SimTime arrival, NodeId to, NodeId from, const Signal *signal)
 {
-    if (arrival != SIM_NEVER) arrival_add(world, arrival, to, from, signal_store(world, signal));
+    if (arrival != SIM_NEVER)
+        arrival_add(world, arrival, to, from, signal_store(world, signal));
 }

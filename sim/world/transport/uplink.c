@@ -18,29 +18,35 @@ bool uplinks_foresee(World *world, bool steady)
     bool plain = upload->stations && !upload->shared && upload->queue == UINT64_MAX;
     /* A connection that repairs losses draws random numbers at its timers, between those of the queue. */
     access->foresees = plain && steady && world->shortcuts.any_order && !world->connections && !world->resends;
-    if (!access->foresees) return false;
-    for (NodeId v = 0; v < world->nodes; v++) uplink_reset(world, v);
+    if (!access->foresees)
+        return false;
+    for (NodeId v = 0; v < world->nodes; v++)
+        uplink_reset(world, v);
     for (int s = 0; s < STAGES; s++)
-        if (s != STAGE_UPLOAD && access->stages[s].stations) return false;
+        if (s != STAGE_UPLOAD && access->stages[s].stations)
+            return false;
     return true;
 }
 
 void uplink_node_down(World *world, NodeId node)
 {
-    if (world->access->foresees) uplink_reset(world, node);
+    if (world->access->foresees)
+        uplink_reset(world, node);
 }
 
 /* Keeps a message that will not have left when its sender goes down, or when the run ends. */
 static G_GNUC_NO_INLINE void uplink_keep(World *world, const Station *station, const Hop *hop, uint32_t body)
 {
-    if (station->event_time == world->now && !station->head) {  /* a node says goodbye, and this takes no time */
+    if (station->event_time == world->now && !station->head) { /* a node says goodbye, and this takes no time */
         channel_foresee(world, hop, body, world->now);
         return;
     }
     world->bodies.list[body].copies++;
     Waiting waiting = { .other = hop->to, .link = hop->link, .body = body };
-    if (station->last == world->end) world->parked++;
-    else station_append(world, STAGE_UPLOAD, hop->from, &waiting);
+    if (station->last == world->end)
+        world->parked++;
+    else
+        station_append(world, STAGE_UPLOAD, hop->from, &waiting);
 }
 
 static inline uint64_t bytes_of(const World *world, uint32_t body)
@@ -62,7 +68,8 @@ bool uplink_takes(World *world, NodeId from, uint32_t body, uint32_t copies, Dep
     Station *station = &world->access->stages[STAGE_UPLOAD].stations[from];
     uint64_t bytes = bytes_of(world, body);
     SimTime need = sending_time(world, from, bytes), begins = MAX(station->event_time, world->now);
-    if (G_UNLIKELY(begins + (__int128)need * copies > station->last)) return false;
+    if (G_UNLIKELY(begins + (__int128)need * copies > station->last))
+        return false;
     *departures = (Departures){ begins, need };
     station->event_time = begins + need * copies;
     load_count(world, ASKED_UPLOAD, from, (int64_t)(bytes * copies));

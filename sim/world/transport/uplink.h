@@ -16,10 +16,12 @@ bool uplinks_foresee(World *world, bool steady);
 void uplink_send(World *world, NodeId from, NodeId to, uint32_t link, SimTime latency, uint32_t body);
 
 /* Copy number i, from 1, leaves at begin + i * step. */
-typedef struct { SimTime begin, step; } Departures;
+typedef struct {
+    SimTime begin, step;
+} Departures;
 
 /* Puts several copies into the uplink; the caller must plan their arrivals.  Does nothing and returns false if not all
  * of them will leave.  Needs Access.foresees. */
 bool uplink_takes(World *world, NodeId from, uint32_t body, uint32_t copies, Departures *departures);
 
-void uplink_node_down(World *world, NodeId node);       /* call it after the queue of the node is emptied */
+void uplink_node_down(World *world, NodeId node); /* call it after the queue of the node is emptied */

@@ -14,15 +14,25 @@ typedef enum { CLUE_IN_TRANSIT, CLUE_DROP, CLUE_DOWN, CLUE_UNKNOWN_DROP, CLUE_NO
 
 static const Blame no_blame = { CAUSE_NEVER_SENT, SUSPECT_NONE, NODE_NONE, NODE_NONE, NODE_NONE, 0, 0 };
 
-static uint64_t rank_of(ClueClass class, uint32_t place) { return (uint64_t)class << 32 | place; }
-static ClueClass class_of(const Clue *clue) { return (ClueClass)(clue->rank >> 32); }
-static Clue no_clue(void) { return (Clue){ rank_of(CLUE_NONE, 0), no_blame }; }
+static uint64_t rank_of(ClueClass class, uint32_t place)
+{
+    return (uint64_t) class << 32 | place;
+}
+static ClueClass class_of(const Clue *clue)
+{
+    return (ClueClass)(clue->rank >> 32);
+}
+static Clue no_clue(void)
+{
+    return (Clue){ rank_of(CLUE_NONE, 0), no_blame };
+}
 
 Judge judge_new(Lab *lab)
 {
     const World *world = &lab->real->world;
-    Judge judge = { .lab = lab, .world = world, .stack = g_new(NodeId, world->nodes),
-                    .own = g_new0(uint64_t, lab_words(lab)) };
+    Judge judge = {
+        .lab = lab, .world = world, .stack = g_new(NodeId, world->nodes), .own = g_new0(uint64_t, lab_words(lab))
+    };
     for (int r = 0; r < LAB_REFERENCES; r++)
         judge.known[r] = g_new0(uint32_t, world->nodes), judge.clues[r] = g_new(Clue, world->nodes);
     return judge;
@@ -30,7 +40,8 @@ Judge judge_new(Lab *lab)
 
 void judge_clear(Judge *judge)
 {
-    for (int r = 0; r < LAB_REFERENCES; r++) g_free(judge->known[r]), g_free(judge->clues[r]);
+    for (int r = 0; r < LAB_REFERENCES; r++)
+        g_free(judge->known[r]), g_free(judge->clues[r]);
     g_free(judge->stack);
     g_free(judge->own);
 }
@@ -50,9 +61,12 @@ StoryKind judge_kind(const World *world, uint32_t publication, NodeId node)
 {
     const Publication *public = &world->publications[publication].public;
     const uint64_t *members = world->groups[public->group].is_member;
-    if (node == public->source) return STORY_SOURCE;
-    if (members && !bit_get(members, node)) return STORY_NO_MEMBER;
-    if (!up_at(world, node, public->published)) return STORY_DOWN;
+    if (node == public->source)
+        return STORY_SOURCE;
+    if (members && !bit_get(members, node))
+        return STORY_NO_MEMBER;
+    if (!up_at(world, node, public->published))
+        return STORY_DOWN;
     SimTime latency = latency_of(world, publication, node);
     return latency < 0 || is_late(world, latency) || public->published + latency > world->end ? STORY_MISSED
                                                                                               : STORY_REACHED;
@@ -63,10 +77,13 @@ GArray *sights_path(const Sight *sights, uint32_t nodes, NodeId source, NodeId n
     GArray *path = g_array_new(FALSE, FALSE, sizeof(NodeId));
     guint length = 1;
     NodeId at = node;
-    for (; sights && at != source && at != NODE_NONE && length <= nodes; at = sights[at].sender) length++;
-    if (at != source) return path;
+    for (; sights && at != source && at != NODE_NONE && length <= nodes; at = sights[at].sender)
+        length++;
+    if (at != source)
+        return path;
     g_array_set_size(path, length);
-    for (at = node; length > 0; at = sights ? sights[at].sender : at) g_array_index(path, NodeId, --length) = at;
+    for (at = node; length > 0; at = sights ? sights[at].sender : at)
+        g_array_index(path, NodeId, --length) = at;
     return path;
 }
 
@@ -86,11 +103,15 @@ static SimTime arrival_of(const World *world, uint32_t index, NodeId node, uint3
         const Sight *sight = &watched->sights[node];
         SimTime at = sight->handed || sight->routed ? sight->time : SIM_NEVER;
         for (const Dropped *drop = NULL; sight->refused && (drop = witness_drop(world->witness, watched, node, drop));)
-            if (drop->cause == DROP_NODE_DOWN && drop->node == node) at = MIN(at, MAX(drop->since, 0));
-        if (at < time) time = at, earliest = first + i;
+            if (drop->cause == DROP_NODE_DOWN && drop->node == node)
+                at = MIN(at, MAX(drop->since, 0));
+        if (at < time)
+            time = at, earliest = first + i;
         arrived += at != SIM_NEVER;
-        if ((i + 1) % length) continue;
-        if (arrived < needed) return -1;
+        if ((i + 1) % length)
+            continue;
+        if (arrived < needed)
+            return -1;
         arrived = 0;
     }
     *about = earliest;
@@ -109,16 +130,20 @@ static bool blame_arrived(const Judge *judge, uint32_t index, NodeId node, Blame
         return true;
     }
     SimTime arrival = arrival_of(world, index, node, about);
-    if (arrival < 0) return false;
+    if (arrival < 0)
+        return false;
     const Downtime *down = downtime_next(world->witness->suspects, NULL, node, NODE_NONE, arrival, world->end);
     int cause = down ? DROP_NODE_DOWN : CAUSE_PAUSE;
-    if (!down) down = downtime_last_pause(world, world->witness->suspects, node, world->end);
+    if (!down)
+        down = downtime_last_pause(world, world->witness->suspects, node, world->end);
     blame->cause = CAUSE_NOT_DELIVERED;
-    if (!down) return true;
+    if (!down)
+        return true;
     const Watched *watched = witness_watched(world, *about);
     NodeId from = watched->sights[node].sender;
     for (const Dropped *drop = NULL; from == NODE_NONE && (drop = witness_drop(world->witness, watched, node, drop));)
-        if (drop->node == node) from = drop->from;
+        if (drop->node == node)
+            from = drop->from;
     *blame = (Blame){ cause, lab_suspect_of(judge->lab, down->by), from, node, node, down->begin, 0 };
     return true;
 }
@@ -126,13 +151,16 @@ static bool blame_arrived(const Judge *judge, uint32_t index, NodeId node, Blame
 bool judge_needs_trials(const Judge *judge)
 {
     const Lab *lab = judge->lab;
-    if (lab->suspects->len && lab_asked(lab, lab_real_trial(lab)->late)) return true;
+    if (lab->suspects->len && lab_asked(lab, lab_real_trial(lab)->late))
+        return true;
     for (uint32_t i = 0; i < judge->world->publication_count; i++)
         for (NodeId v = 0; lab_is_asked(lab, i) && v < judge->world->nodes; v++) {
             Blame blame;
             uint32_t about;
-            if (!lab_misses(lab, lab_real_trial(lab), i, v)) continue;
-            if (!blame_arrived(judge, i, v, &blame, &about) || blame.node != NODE_NONE) return true;
+            if (!lab_misses(lab, lab_real_trial(lab), i, v))
+                continue;
+            if (!blame_arrived(judge, i, v, &blame, &about) || blame.node != NODE_NONE)
+                return true;
         }
     return false;
 }
@@ -163,14 +191,16 @@ static void drops_read(const Judge *judge, const Watched *real, NodeId node, Clu
     for (const Dropped *drop = NULL; (drop = witness_drop(witness, real, node, drop));) {
         int suspect = lab_suspect_of(judge->lab, drop->by);
         uint32_t place = lab_place(judge->lab, suspect);
-        if (suspect != SUSPECT_NONE && place == PLACE_HARMLESS) continue;
+        if (suspect != SUSPECT_NONE && place == PLACE_HARMLESS)
+            continue;
         uint64_t rank = suspect == SUSPECT_NONE ? rank_of(CLUE_UNKNOWN_DROP, 0) : rank_of(CLUE_DROP, place);
         if (rank < found.rank)
             found = (Clue){ rank, { drop->cause, suspect, drop->from, node, drop->node, drop->since, 0 } };
     }
     if (witness->unfinished && real->sights[node].flying)
         found = no_clue(), found.rank = rank_of(CLUE_IN_TRANSIT, 0), found.blame.cause = CAUSE_RUN_ENDED;
-    if (found.rank <= best->rank) *best = found;
+    if (found.rank <= best->rank)
+        *best = found;
 }
 
 /* Improves *best by the nodes of the hop to a node that were down or paused.  Of equal clues, the one nearer to the
@@ -179,7 +209,8 @@ static void downs_read(const Walk *walk, NodeId to, Clue *best)
 {
     const World *world = walk->judge->world;
     NodeId from = walk->paths[to].sender, ends[] = { from, to };
-    if (from == NODE_NONE) return;
+    if (from == NODE_NONE)
+        return;
     SimTime published = world->publications[walk->about].public.published, until = walk->paths[to].time;
     if (walk->real->sights[from].time >= 0 && walk->paths[from].time >= 0)
         until += MAX(walk->real->sights[from].time - walk->paths[from].time, 0);
@@ -190,7 +221,8 @@ static void downs_read(const Walk *walk, NodeId to, Clue *best)
              (down = downtime_next(world->witness->suspects, down, end, other, published, until));) {
             int suspect = lab_suspect_of(walk->judge->lab, down->by);
             uint32_t place = lab_place(walk->judge->lab, suspect);
-            if (place == PLACE_HARMLESS || rank_of(CLUE_DOWN, place) >= best->rank) continue;
+            if (place == PLACE_HARMLESS || rank_of(CLUE_DOWN, place) >= best->rank)
+                continue;
             *best = (Clue){ rank_of(CLUE_DOWN, place),
                             { paused ? CAUSE_PAUSE : DROP_NODE_DOWN, suspect, from, to, end, down->begin, 0 } };
         }
@@ -205,7 +237,8 @@ static Clue walk_back(const Walk *walk, int reference, NodeId node)
     uint32_t *known = judge->known[reference], depth = 0;
     Clue *clues = judge->clues[reference], best = no_clue();
     for (NodeId at = node; at != NODE_NONE && walk->paths[at].time >= 0; at = walk->paths[at].sender) {
-        if (at != node && really_has(judge->world, walk->about, at)) break;
+        if (at != node && really_has(judge->world, walk->about, at))
+            break;
         if (known[at] == walk->about + 1) {
             best = clues[at];
             break;
@@ -228,7 +261,8 @@ static Clue clue_about(Judge *judge, uint32_t about, NodeId node)
     const WhyTrial *trial = lab_reference(judge->lab, about, node);
     Walk walk = { judge, about, witness_watched(judge->world, about), NULL };
     Clue best = no_clue();
-    if (!trial) return drops_read(judge, walk.real, node, &best), best;
+    if (!trial)
+        return drops_read(judge, walk.real, node, &best), best;
     walk.paths = trial_sights(trial, about);
     return walk_back(&walk, trial != judge->lab->references[0], node);
 }
@@ -237,12 +271,15 @@ static Clue clue_about(Judge *judge, uint32_t about, NodeId node)
 static Clue clue_find(Judge *judge, uint32_t index, NodeId node, uint32_t *about)
 {
     const PublicationState *whole = &judge->world->publications[index];
-    if (!whole->packets) return clue_about(judge, index, node);
+    if (!whole->packets)
+        return clue_about(judge, index, node);
     Clue best = no_clue();
     for (uint32_t i = whole->first; i < whole->first + whole->packets && best.rank > rank_of(CLUE_DROP, 0); i++) {
-        if (really_has(judge->world, i, node)) continue;
+        if (really_has(judge->world, i, node))
+            continue;
         Clue clue = clue_about(judge, i, node);
-        if (clue.rank < best.rank || (*about == index && lab_reference(judge->lab, i, node))) best = clue, *about = i;
+        if (clue.rank < best.rank || (*about == index && lab_reference(judge->lab, i, node)))
+            best = clue, *about = i;
     }
     return best;
 }
@@ -254,7 +291,8 @@ static bool has_no_clue(Judge *judge, uint32_t index, NodeId node)
     Blame blame;
     uint32_t about = index;
     if (!lab_misses(judge->lab, lab_real_trial(judge->lab), index, node) ||
-        blame_arrived(judge, index, node, &blame, &about)) return false;
+        blame_arrived(judge, index, node, &blame, &about))
+        return false;
     Clue clue = clue_find(judge, index, node, &about);
     return class_of(&clue) == CLUE_NONE;
 }
@@ -267,7 +305,8 @@ void judge_find_own(Judge *judge)
     for (int pass = 0; pass < 2; pass++)
         for (uint32_t i = 0; i < judge->world->publication_count && left; i++)
             for (NodeId v = 0; lab->rows[i] && v < judge->world->nodes && left; v++) {
-                if (lab_misses(lab, lab->anyway, i, v) != (pass == 0) || !has_no_clue(judge, i, v)) continue;
+                if (lab_misses(lab, lab->anyway, i, v) != (pass == 0) || !has_no_clue(judge, i, v))
+                    continue;
                 bit_set(judge->own + lab_row(lab, i), v);
                 left--;
             }
@@ -279,18 +318,22 @@ Blame judge_blame(Judge *judge, uint32_t publication, NodeId node, uint32_t *abo
     Blame blame;
     *about = publication;
     bool arrived = blame_arrived(judge, publication, node, &blame, about);
-    if (blame.cause == CAUSE_TOO_LATE) blame.suspect = lab_delayer(lab, publication, node);
+    if (blame.cause == CAUSE_TOO_LATE)
+        blame.suspect = lab_delayer(lab, publication, node);
     if (blame.cause == CAUSE_TOO_LATE || blame.cause == CAUSE_RUN_ENDED)
         slowest_place(judge->world, publication, node, &blame);
-    if (arrived) return blame;
+    if (arrived)
+        return blame;
     Clue clue = clue_find(judge, publication, node, about);
     if (class_of(&clue) == CLUE_NONE && witness_watched(judge->world, publication)->cut_off) {
-        clue.blame.cause = CAUSE_RUN_ENDED;             /* a copy that is still under way may bring it */
+        clue.blame.cause = CAUSE_RUN_ENDED; /* a copy that is still under way may bring it */
         return clue.blame;
     }
-    if (class_of(&clue) < CLUE_UNKNOWN_DROP || bit_get(judge->own + lab_row(lab, publication), node)) return clue.blame;
+    if (class_of(&clue) < CLUE_UNKNOWN_DROP || bit_get(judge->own + lab_row(lab, publication), node))
+        return clue.blame;
     bool unknown = class_of(&clue) == CLUE_UNKNOWN_DROP;
-    if (unknown && lab_misses(lab, lab->anyway, publication, node)) return clue.blame;
+    if (unknown && lab_misses(lab, lab->anyway, publication, node))
+        return clue.blame;
     clue.blame.suspect = lab_saviour(lab, publication, node);
     if (!unknown && clue.blame.suspect != SUSPECT_NONE)
         clue.blame.cause = lab_suspect(lab, clue.blame.suspect)->cause;

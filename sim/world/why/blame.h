@@ -7,13 +7,13 @@ typedef struct Clue Clue;
 
 typedef struct {
     Lab *lab;
-    const World *world;         /* the real run, after its last event */
+    const World *world; /* the real run, after its last event */
     /* For each trial whose paths are followed, and each node: the best clue on its path, and the publication + 1 for
      * which that is valid. */
     Clue *clues[LAB_REFERENCES];
     uint32_t *known[LAB_REFERENCES];
     NodeId *stack;
-    uint64_t *own;              /* like WhyTrial.missed: the misses that are charged to the protocol */
+    uint64_t *own; /* like WhyTrial.missed: the misses that are charged to the protocol */
 } Judge;
 
 Judge judge_new(Lab *lab);

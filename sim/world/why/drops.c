@@ -17,30 +17,41 @@ const Dropped *witness_drop(const Witness *witness, const Watched *watched, Node
 
 static void remember(Witness *witness, Watched *watched, NodeId to, const Dropped *drop)
 {
-    if (watched->sights[to].handed) return;
-    if (!watched->drops) watched->drops = big_new(witness->nodes, sizeof *watched->drops);
+    if (watched->sights[to].handed)
+        return;
+    if (!watched->drops)
+        watched->drops = big_new(witness->nodes, sizeof *watched->drops);
     uint32_t *end = &watched->drops[to];
     for (Dropped *other; *end; end = &other->next) {
         other = &g_array_index(witness->drops, Dropped, *end - 1);
-        if (other->by == drop->by && other->cause == drop->cause) return;
+        if (other->by == drop->by && other->cause == drop->cause)
+            return;
     }
     witness->exhausted |= witness->memory < sizeof *drop || witness->drops->len == UINT32_MAX - 1;
-    if (witness->exhausted) return;
+    if (witness->exhausted)
+        return;
     witness->memory -= sizeof *drop;
     *end = witness->drops->len + 1;
     g_array_append_vals(witness->drops, drop, 1);
 }
 
 /* A message that is being dropped. */
-typedef struct { World *world; Hop hop; const Message *message; int cause; } Falling;
+typedef struct {
+    World *world;
+    Hop hop;
+    const Message *message;
+    int cause;
+} Falling;
 
 static void charge(const Falling *falling, int by, NodeId node, SimTime since)
 {
     Witness *witness = falling->world->witness;
     Dropped drop = { since, falling->hop.from, node, falling->cause, by, 0 };
     Suspect *suspect = by == SUSPECT_NONE ? NULL : suspect_at(witness->suspects, by);
-    if (suspect) suspect->drops++;
-    if (suspect && suspect->cause == CAUSE_OTHER) suspect->cause = falling->cause;
+    if (suspect)
+        suspect->drops++;
+    if (suspect && suspect->cause == CAUSE_OTHER)
+        suspect->cause = falling->cause;
     Watched *watched;
     for (uint32_t next = 0, index; (watched = witness_carried(falling->world, falling->message, &next, &index));)
         remember(witness, watched, falling->hop.to, &drop);
@@ -73,7 +84,8 @@ static void charge_cut(const Falling *falling)
     for (const Downtime *cut = NULL; (cut = downtime_next(all, cut, a, b, world->now - 1, world->now));)
         charge(falling, cut->by, NODE_NONE, 0);
     const char *flapping = world->cuts.flaps ? flap_failure(world, a, b) : NULL;
-    if (flapping) charge(falling, suspect_of_failure(all, flapping), NODE_NONE, 0);
+    if (flapping)
+        charge(falling, suspect_of_failure(all, flapping), NODE_NONE, 0);
 }
 
 static void charge_partition(const Falling *falling)
@@ -89,22 +101,26 @@ static void charge_attempt(const Falling *falling)
 {
     const Witness *witness = falling->world->witness;
     const uint32_t *number = falling->message->flags & MESSAGE_CONNECTED
-                           ? pair_table_find(witness->disturbed, falling->hop.from, falling->hop.to)
-                           : &witness->disturbance;
+                                 ? pair_table_find(witness->disturbed, falling->hop.from, falling->hop.to)
+                                 : &witness->disturbance;
     NodeId node = falling->cause == DROP_WITHHELD ? falling->hop.from : NODE_NONE;
-    if (!number || !*number) charge_key(falling, SUSPECT_LOSS, node);
-    else charge(falling, g_array_index(witness->suspects->of_disturbances, int, *number - 1), node, 0);
+    if (!number || !*number)
+        charge_key(falling, SUSPECT_LOSS, node);
+    else
+        charge(falling, g_array_index(witness->suspects->of_disturbances, int, *number - 1), node, 0);
 }
 
 /* A connection gives a copy up after many attempts.  A random loss of the last one can hide what stopped them all. */
 static void charge_hidden(const Falling *last)
 {
     Falling falling = *last;
-    if (last->cause != DROP_LOSS || !(last->message->flags & MESSAGE_CONNECTED)) return;
+    if (last->cause != DROP_LOSS || !(last->message->flags & MESSAGE_CONNECTED))
+        return;
     falling.cause = DROP_PARTITION, charge_partition(&falling);
     falling.cause = DROP_LINK_CUT, charge_cut(&falling);
     falling.cause = DROP_NODE_DOWN;
-    if (!bit_get(last->world->up, last->hop.to)) charge_down(&falling);
+    if (!bit_get(last->world->up, last->hop.to))
+        charge_down(&falling);
 }
 
 /* If a copy meets several limits, all are charged, and the trials decide. */
@@ -115,7 +131,8 @@ static void charge_queue(const Falling *falling)
     NodeId to = falling->hop.to;
     if (world->access && processor_of(world, to)->queue != PARAM_NO_COUNT)
         charge_key(falling, "network.processing-queue", NODE_NONE);
-    if (scenario->network.queue != UINT64_MAX) charge_key(falling, "network.queue", NODE_NONE);
+    if (scenario->network.queue != UINT64_MAX)
+        charge_key(falling, "network.queue", NODE_NONE);
     if (falling->world->connections && scenario->protocol_settings.queue != PARAM_NO_COUNT)
         charge_key(falling, "protocol.over-queue", NODE_NONE);
 }
@@ -126,7 +143,8 @@ static void copies_end(const Falling *falling, NodeId node)
     Watched *watched;
     for (uint32_t next = 0, index; (watched = witness_carried(world, falling->message, &next, &index));) {
         watched->sights[falling->hop.to].flying -= watched->sights[falling->hop.to].flying > 0;
-        if (falling->cause != CAUSE_PAUSE) timing_dropped(world, &falling->hop, index);
+        if (falling->cause != CAUSE_PAUSE)
+            timing_dropped(world, &falling->hop, index);
         witness_copy_end(world, &falling->hop, index, falling->cause, node);
     }
 }
@@ -136,15 +154,29 @@ void witness_dropped(World *world, NodeId from, NodeId to, const Message *messag
     Falling falling = { world, { .from = from, .to = to }, message, reason };
     bool at_node = reason == DROP_NODE_DOWN || reason == DROP_WITHHELD;
     copies_end(&falling, !at_node ? NODE_NONE : reason == DROP_NODE_DOWN && !bit_get(world->up, to) ? to : from);
-    if (world->witness->real) return;
+    if (world->witness->real)
+        return;
     switch (reason) {
-    case DROP_NODE_DOWN: charge_down(&falling); break;
-    case DROP_LINK_CUT: charge_cut(&falling); break;
-    case DROP_PARTITION: charge_partition(&falling); break;
-    case DROP_LOSS: case DROP_WITHHELD: charge_attempt(&falling), charge_hidden(&falling); break;
-    case DROP_QUEUE_FULL: charge_queue(&falling); break;
-    case CAUSE_NEVER_SENT: break;
-    default: charge(&falling, SUSPECT_NONE, NODE_NONE, 0);
+    case DROP_NODE_DOWN:
+        charge_down(&falling);
+        break;
+    case DROP_LINK_CUT:
+        charge_cut(&falling);
+        break;
+    case DROP_PARTITION:
+        charge_partition(&falling);
+        break;
+    case DROP_LOSS:
+    case DROP_WITHHELD:
+        charge_attempt(&falling), charge_hidden(&falling);
+        break;
+    case DROP_QUEUE_FULL:
+        charge_queue(&falling);
+        break;
+    case CAUSE_NEVER_SENT:
+        break;
+    default:
+        charge(&falling, SUSPECT_NONE, NODE_NONE, 0);
     }
 }
 
@@ -154,7 +186,8 @@ void witness_paused(World *world, NodeId from, NodeId to, const Message *message
     const Witness *real = world->witness->real ? NULL : world->witness;
     const Downtime *pause = real ? downtime_last_pause(world, real->suspects, to, world->now) : NULL;
     Falling falling = { world, { .from = from, .to = to }, message, CAUSE_PAUSE };
-    if (pause) copies_end(&falling, to), charge(&falling, pause->by, to, pause->begin);
+    if (pause)
+        copies_end(&falling, to), charge(&falling, pause->by, to, pause->begin);
 }
 
 /* A copy that the receiver discards does not count as arrived, unless the node has the publication. */
@@ -162,7 +195,8 @@ static void arrival_forget(World *world, NodeId node, const Message *message)
 {
     Watched *watched;
     for (uint32_t next = 0, index; (watched = witness_carried(world, message, &next, &index));) {
-        if (publication_is_known(world, index, node) || (watched->delivered && watched->delivered[node] >= 0)) continue;
+        if (publication_is_known(world, index, node) || (watched->delivered && watched->delivered[node] >= 0))
+            continue;
         watched->sights[node] = (Sight){ .time = -1, .sender = NODE_NONE, .flying = watched->sights[node].flying };
         timing_discarded(world, node, index);
     }
@@ -175,12 +209,17 @@ void node_report_drop(Node *self, NodeId to, const Message *message, DroppedBy b
         node_fail(self, "node_report_drop() needs a node from 0 to %u, and the name of a key", world->nodes - 1);
         return;
     }
-    if (!world->witness) return;
+    if (!world->witness)
+        return;
     NodeId from = to == self->id && world->sender != NODE_NONE ? world->sender : self->id;
-    Falling falling = { world, { .from = from, .to = to }, message,
-                        by == DROPPED_BY_SEND_QUEUE ? DROP_QUEUE_FULL : CAUSE_LIMIT };
-    if (to == self->id) arrival_forget(world, to, message);
-    else witness_sent(world, from, to, message), copies_end(&falling, self->id);
+    Falling falling = {
+        world, { .from = from, .to = to }, message, by == DROPPED_BY_SEND_QUEUE ? DROP_QUEUE_FULL : CAUSE_LIMIT
+    };
+    if (to == self->id)
+        arrival_forget(world, to, message);
+    else
+        witness_sent(world, from, to, message), copies_end(&falling, self->id);
     g_autofree char *name = g_strconcat("protocol.", key, NULL);
-    if (!world->witness->real) charge_key(&falling, name, self->id);
+    if (!world->witness->real)
+        charge_key(&falling, name, self->id);
 }

@@ -25,7 +25,8 @@ Spell spell_longest(const TimedHop *hop)
 {
     Spell longest = SPELL_PROTOCOL;
     for (Spell spell = 0; spell < SPELLS; spell++)
-        if (spell != SPELL_TRAVELLING && hop->spells[spell] > hop->spells[longest]) longest = spell;
+        if (spell != SPELL_TRAVELLING && hop->spells[spell] > hop->spells[longest])
+            longest = spell;
     return longest;
 }
 
@@ -37,7 +38,8 @@ static bool uses_pieces(const World *world, const Message *message)
 /* The time that the message's own bytes need on a link. */
 static SimTime sending_time(const World *world, Stage link, NodeId node, const Message *message)
 {
-    if (!world->access) return 0;
+    if (!world->access)
+        return 0;
     uint64_t bytes = message->size + world->scenario->network.header;
     double wire = uses_pieces(world, message) ? (double)wire_bytes(bytes) : (double)bytes;
     return (SimTime)fmin(wire * 8e9 / access_rate(world, link, node) + 0.5, 0x1p62);
@@ -47,10 +49,12 @@ static SimTime sending_time(const World *world, Stage link, NodeId node, const M
 static void stamps_complete(SimTime *at, SimTime now)
 {
     for (int s = STAMP_PROCESSED; s <= STAMP_LEFT; s++)
-        if (at[s] < 0) at[s] = at[s - 1];
+        if (at[s] < 0)
+            at[s] = at[s - 1];
     for (int s = STAMP_DOWNLOADED; s > STAMP_SENT; s--) {
         SimTime next = s == STAMP_DOWNLOADED ? now : at[s + 1];
-        if (at[s] < 0 || at[s] > next) at[s] = next;
+        if (at[s] < 0 || at[s] > next)
+            at[s] = next;
     }
 }
 

@@ -9,8 +9,8 @@ typedef struct {
     SimTime up_busy, down_busy; /* for how long connections used the two links while it waited to leave */
     const char *request;        /* as in StoryHop */
     NodeId from;
-    uint32_t before;            /* as in TimedHop */
-    uint32_t next;              /* index + 1 of the next copy to the same node; 0: none */
+    uint32_t before; /* as in TimedHop */
+    uint32_t next;   /* index + 1 of the next copy to the same node; 0: none */
 } Flight;
 
 /* Fills the spells of a hop whose copy reaches the protocol now.  The sender has had the publication since `had`. */

@@ -22,18 +22,22 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(LabRun, lab_run_free)
 
 static bool has_room(const Witness *witness, GError **error)
 {
-    return !witness->exhausted ||
-           error_set(error, SIM_ERROR_MACHINE, "there is not enough memory to follow every publication to every node; "
-                     "choose one with --publication");
+    return !witness->exhausted || error_set(error, SIM_ERROR_MACHINE,
+                                            "there is not enough memory to follow every publication to every node; "
+                                            "choose one with --publication");
 }
 
-static uint64_t seed_of_run(const WhyRun *run) { return random_replication_seed(run->plan->seed, run->replication); }
+static uint64_t seed_of_run(const WhyRun *run)
+{
+    return random_replication_seed(run->plan->seed, run->replication);
+}
 
 /* The few misses of one publication seldom show what matters.  So the trials watch all, if these are not too many. */
 static void watched_widen(Lab *lab, const World *world)
 {
     enum { SIGHTS_MOST = 2000000 };
-    if (world->protocol->publishes || (uint64_t)world->publication_count * world->nodes > SIGHTS_MOST) return;
+    if (world->protocol->publishes || (uint64_t)world->publication_count * world->nodes > SIGHTS_MOST)
+        return;
     lab->watched.publication = PUBLICATION_NONE;
     lab->watched.workload = NULL;
 }
@@ -47,15 +51,21 @@ LabRun *lab_run(Lab *lab, const Scenario *scenario, RunBudget budget, Witness *w
     world->result = run->result = result_new();
     world->warmup = lab->warmup;
     world->witness = witness;
-    if (!world_set_up(world, error)) return NULL;
+    if (!world_set_up(world, error))
+        return NULL;
     if (question->node != NODE_NONE && question->node >= world->nodes)
         return error_set(error, SIM_ERROR_RANGE, "--node %u: there is no such node; use 0 to %u", question->node,
-                         world->nodes - 1), NULL;
-    if (!witness->real) watched_widen(lab, world);
-    if (world->publication_count) (void)witness_watched(world, world->publication_count - 1);
-    if (!has_room(witness, error)) return NULL;
+                         world->nodes - 1),
+               NULL;
+    if (!witness->real)
+        watched_widen(lab, world);
+    if (world->publication_count)
+        (void)witness_watched(world, world->publication_count - 1);
+    if (!has_room(witness, error))
+        return NULL;
     run->ran = true;
-    if (!witness_run(world, error) || !halt_check(world, error) || !has_room(witness, error)) return NULL;
+    if (!witness_run(world, error) || !halt_check(world, error) || !has_room(witness, error))
+        return NULL;
     return g_steal_pointer(&run);
 }
 
@@ -64,7 +74,8 @@ LabRun *lab_run(Lab *lab, const Scenario *scenario, RunBudget budget, Witness *w
 WhyTrial *lab_add(Lab *lab, SuspectSet removed)
 {
     WhyTrial *trial = g_new(WhyTrial, 1);
-    *trial = (WhyTrial){ .removed = removed, .missed = g_new0(uint64_t, lab_words(lab)),
+    *trial = (WhyTrial){ .removed = removed,
+                         .missed = g_new0(uint64_t, lab_words(lab)),
                          .late = g_new0(uint64_t, lab_words(lab)),
                          .copies = g_array_new(FALSE, FALSE, sizeof(Listed)) };
     g_ptr_array_add(lab->trials, trial);
@@ -74,7 +85,8 @@ WhyTrial *lab_add(Lab *lab, SuspectSet removed)
 WhyTrial *lab_known(const Lab *lab, SuspectSet removed)
 {
     for (guint i = 0; i < lab->trials->len; i++)
-        if (((WhyTrial *)lab->trials->pdata[i])->removed == removed) return lab->trials->pdata[i];
+        if (((WhyTrial *)lab->trials->pdata[i])->removed == removed)
+            return lab->trials->pdata[i];
     return NULL;
 }
 
@@ -82,7 +94,8 @@ void lab_note_untried(Lab *lab, SuspectSet removed, SimTime stopped)
 {
     g_autoptr(GStrvBuilder) names = g_strv_builder_new();
     for (int i = 0; i < (int)lab->suspects->len; i++)
-        if (lab_suspect(lab, i)->bit & removed) g_strv_builder_add(names, lab_suspect(lab, i)->name);
+        if (lab_suspect(lab, i)->bit & removed)
+            g_strv_builder_add(names, lab_suspect(lab, i)->name);
     Untried untried = { g_strv_builder_end(names), stopped };
     g_array_append_val(lab->untried, untried);
 }
@@ -92,8 +105,10 @@ bool lab_is_asked(const Lab *lab, uint32_t publication)
     const World *world = &lab->real->world;
     const PublicationState *state = &world->publications[publication];
     const WhyQuestion *question = lab->question;
-    if (!lab->rows[publication]) return false;
-    if (question->workload && !g_str_equal(question->workload, publication_origin(world, state))) return false;
+    if (!lab->rows[publication])
+        return false;
+    if (question->workload && !g_str_equal(question->workload, publication_origin(world, state)))
+        return false;
     return question->publication == PUBLICATION_NONE || question->publication == state->public.number;
 }
 
@@ -111,10 +126,12 @@ uint64_t lab_asked(const Lab *lab, const uint64_t *bits)
 static bool warmup_find(Lab *lab, GError **error)
 {
     lab->warmup = lab->scenario->settings.warmup;
-    if (lab->warmup != WARMUP_AUTO) return true;
+    if (lab->warmup != WARMUP_AUTO)
+        return true;
     g_auto(Quiet) quiet = quiet_begin(true);
     g_autoptr(RunResult) result = world_run(lab->scenario, seed_of_run(&lab->run), &(Recording){ 0 }, error);
-    if (result) lab->warmup = (SimTime)llround(fmax(result_metric(result, "warmup_s"), 0) * 1e9);
+    if (result)
+        lab->warmup = (SimTime)llround(fmax(result_metric(result, "warmup_s"), 0) * 1e9);
     return result != NULL;
 }
 
@@ -123,7 +140,8 @@ static void real_read(Lab *lab)
     const World *world = &lab->real->world;
     lab->rows = g_new0(uint32_t, world->publication_count + 1);
     for (uint32_t i = 0; i < world->publication_count; i++)
-        if (witness_watched(world, i)->delivered && !world->publications[i].skipped) lab->rows[i] = ++lab->row_count;
+        if (witness_watched(world, i)->delivered && !world->publications[i].skipped)
+            lab->rows[i] = ++lab->row_count;
     lab->expected = g_new0(uint64_t, lab_words(lab));
     WhyTrial *real = lab_add(lab, 0);
     SimTime deadline = world->scenario->settings.deadline;
@@ -135,7 +153,8 @@ static void real_read(Lab *lab)
             if (v == public->source || (members && !bit_get(members, v)) || !up_at(world, v, public->published))
                 continue;
             bit_set(lab->expected + lab_row(lab, i), v);
-            if (delivered[v] < 0) bit_set(real->missed + lab_row(lab, i), v), real->count++;
+            if (delivered[v] < 0)
+                bit_set(real->missed + lab_row(lab, i), v), real->count++;
             else if (deadline >= 0 && delivered[v] - public->published > deadline)
                 bit_set(real->late + lab_row(lab, i), v);
         }
@@ -153,27 +172,38 @@ static void trial_free(gpointer data)
     g_free(trial);
 }
 
-static void untried_clear(gpointer untried) { g_strfreev(((Untried *)untried)->without); }
+static void untried_clear(gpointer untried)
+{
+    g_strfreev(((Untried *)untried)->without);
+}
 
 Lab *lab_new(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GError **error)
 {
     enum { ROOM_MOST = 128 << 20 };
     g_autoptr(Lab) lab = g_new(Lab, 1);
-    *lab = (Lab){ .run = *run, .question = question, .watched = *question,
-                  .memory = memory / 3, .room = MIN(memory / 16, ROOM_MOST),
+    *lab = (Lab){ .run = *run,
+                  .question = question,
+                  .watched = *question,
+                  .memory = memory / 3,
+                  .room = MIN(memory / 16, ROOM_MOST),
                   .scenario = run->plan->scenarios[run->variant * run->plan->point_count + run->point],
                   .trials = g_ptr_array_new_with_free_func(trial_free),
                   .untried = g_array_new(FALSE, FALSE, sizeof(Untried)),
-                  .suspects = suspect_array_new(), .order = g_array_new(FALSE, FALSE, sizeof(int)) };
+                  .suspects = suspect_array_new(),
+                  .order = g_array_new(FALSE, FALSE, sizeof(int)) };
     g_array_set_clear_func(lab->untried, untried_clear);
-    if (!warmup_find(lab, error)) return NULL;
+    if (!warmup_find(lab, error))
+        return NULL;
     Witness *witness = witness_new(&lab->watched, NULL, lab->memory);
-    if (!question->each || lab->scenario->settings.deadline >= 0) witness->timing = timing_new(lab->memory / 2);
+    if (!question->each || lab->scenario->settings.deadline >= 0)
+        witness->timing = timing_new(lab->memory / 2);
     lab->real = lab_run(lab, lab->scenario, (RunBudget){ 0 }, witness, error);
-    if (!lab->real) return witness_free(witness), NULL;
+    if (!lab->real)
+        return witness_free(witness), NULL;
     real_read(lab);
     overload_judge(&lab->real->world);
-    if (witness->stopped >= 0) lab_note_untried(lab, 0, witness->stopped);
+    if (witness->stopped >= 0)
+        lab_note_untried(lab, 0, witness->stopped);
     return g_steal_pointer(&lab);
 }
 

@@ -11,49 +11,49 @@ enum { LAB_REFERENCES = 2 };
 /* What a run without some suspects has shown.  All publications have their indexes of the real run. */
 typedef struct {
     SuspectSet removed;
-    bool too_large;             /* it has shown nothing, and has the misses of the real run */
-    uint64_t *missed;           /* for each row: one bit per node */
-    uint64_t count;             /* number of these bits that are set */
-    uint64_t *late;             /* like `missed`, for the deliveries after the deadline */
-    Slowest slowest;            /* its Lab.slow_count slowest deliveries; `all` is 0 if it was not timed */
-    GArray *copies;             /* array of Listed */
+    bool too_large;   /* it has shown nothing, and has the misses of the real run */
+    uint64_t *missed; /* for each row: one bit per node */
+    uint64_t count;   /* number of these bits that are set */
+    uint64_t *late;   /* like `missed`, for the deliveries after the deadline */
+    Slowest slowest;  /* its Lab.slow_count slowest deliveries; `all` is 0 if it was not timed */
+    GArray *copies;   /* array of Listed */
     /* For each publication: its sights, or NULL if the trial has none.  NULL if they were given up to save memory. */
     const Sight **paths;
-    GByteArray *findings;       /* owns the sights */
+    GByteArray *findings; /* owns the sights */
 } WhyTrial;
 
 typedef struct {
     World world;
     bool ran;
-    RunResult *result;          /* owns World.result; NULL once the answer has taken it */
+    RunResult *result; /* owns World.result; NULL once the answer has taken it */
 } LabRun;
 
 typedef struct {
     WhyRun run;
     const WhyQuestion *question;
-    WhyQuestion watched;        /* for the witnesses; it may have more publications than `question` */
+    WhyQuestion watched; /* for the witnesses; it may have more publications than `question` */
     const Scenario *scenario;
     SimTime warmup;
-    uint64_t memory;            /* bytes for each witness */
-    uint64_t room;              /* bytes that are left for paths which may never be needed */
+    uint64_t memory; /* bytes for each witness */
+    uint64_t room;   /* bytes that are left for paths which may never be needed */
     LabRun *real;
-    uint32_t *rows;             /* for each publication of the real run: its row + 1; 0: it is not watched */
+    uint32_t *rows; /* for each publication of the real run: its row + 1; 0: it is not watched */
     uint32_t row_count;
-    uint64_t *expected;         /* like WhyTrial.missed */
-    GPtrArray *trials;          /* array of WhyTrial *; the first is the real run */
-    GArray *untried;            /* array of Untried */
-    GArray *suspects;           /* array of Suspect: those that the trials judge */
+    uint64_t *expected; /* like WhyTrial.missed */
+    GPtrArray *trials;  /* array of WhyTrial *; the first is the real run */
+    GArray *untried;    /* array of Untried */
+    GArray *suspects;   /* array of Suspect: those that the trials judge */
     SuspectSet all;
-    uint64_t slow_count;        /* number of the slowest deliveries that are explained; 0: the trials take no times */
-    Slowest mean;               /* of all deliveries of the real run, if `slow_count` is not 0 */
-    uint32_t more_runs;         /* number of the runs for these deliveries that are not in `trials` */
+    uint64_t slow_count; /* number of the slowest deliveries that are explained; 0: the trials take no times */
+    Slowest mean;        /* of all deliveries of the real run, if `slow_count` is not 0 */
+    uint32_t more_runs;  /* number of the runs for these deliveries that are not in `trials` */
 
     /* The results of lab_try(). */
-    int *judged;                /* for each suspect of the witness: index in `suspects`, or SUSPECT_NONE */
-    GArray *order;              /* array of int: the suspects that matter, the strongest first */
+    int *judged;   /* for each suspect of the witness: index in `suspects`, or SUSPECT_NONE */
+    GArray *order; /* array of int: the suspects that matter, the strongest first */
     /* The trials without the major suspects, and without all that matter; NULL if none matters. */
     const WhyTrial *references[LAB_REFERENCES];
-    const WhyTrial *anyway;     /* the trial without all that matter */
+    const WhyTrial *anyway; /* the trial without all that matter */
     uint64_t undisturbed;
 } Lab;
 
@@ -94,9 +94,18 @@ static inline uint64_t lab_asked_misses(const Lab *lab, const WhyTrial *trial)
     return lab_asked(lab, trial->missed) + lab_asked(lab, trial->late);
 }
 
-static inline const WhyTrial *lab_real_trial(const Lab *lab) { return lab->trials->pdata[0]; }
-static inline Suspect *lab_suspect(const Lab *lab, int i) { return &g_array_index(lab->suspects, Suspect, i); }
-static inline size_t lab_words(const Lab *lab) { return (size_t)lab->row_count * lab->real->world.words + 1; }
+static inline const WhyTrial *lab_real_trial(const Lab *lab)
+{
+    return lab->trials->pdata[0];
+}
+static inline Suspect *lab_suspect(const Lab *lab, int i)
+{
+    return &g_array_index(lab->suspects, Suspect, i);
+}
+static inline size_t lab_words(const Lab *lab)
+{
+    return (size_t)lab->row_count * lab->real->world.words + 1;
+}
 
 /* Returns the first word of a publication in WhyTrial.missed. */
 static inline size_t lab_row(const Lab *lab, uint32_t publication)

@@ -7,18 +7,18 @@
 /* A possible cause, and how to remove it. */
 typedef struct {
     LateCause cause;
-    SuspectSet bit;             /* for a suspect of the lab; else 0 */
-    GArray *edits;              /* for the others: array of Edit, whose texts are interned */
-    uint64_t ignored;           /* for a workload: its bit in Selection.ignored */
-    double gain;                /* ns that it adds; 0: it is no cause */
+    SuspectSet bit;   /* for a suspect of the lab; else 0 */
+    GArray *edits;    /* for the others: array of Edit, whose texts are interned */
+    uint64_t ignored; /* for a workload: its bit in Selection.ignored */
+    double gain;      /* ns that it adds; 0: it is no cause */
 } LateSuspect;
 
 /* A run without some suspects. */
 typedef struct {
     SuspectSet removed;
-    const GArray *edits;        /* array of Edit: further changes */
+    const GArray *edits; /* array of Edit: further changes */
     Selection selection;
-    Slowest slowest;            /* the result; `all` is 0 if the run was not possible */
+    Slowest slowest; /* the result; `all` is 0 if the run was not possible */
     bool too_large;
 } LateTrial;
 
@@ -40,4 +40,4 @@ GArray *late_suspects(const Lab *lab, const Slowest *slowest, const SlowestDetai
 /* Appends a suspect for each sort of limit that is full at many nodes, so that lifting a few cannot help. */
 void late_suspects_add_common(const Lab *lab, GArray *suspects);
 
-void late_cause_clear(gpointer data);           /* `data` is a LateCause */
+void late_cause_clear(gpointer data); /* `data` is a LateCause */

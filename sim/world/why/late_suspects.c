@@ -51,15 +51,18 @@ static NodeId only_node(const World *world, int failure)
     const Part *part = world->scenario->failures->pdata[failure];
     const Param *key = params_find(part->variant->params, "nodes");
     const Nodes *nodes = NULL;
-    if (key && key->type == PARAM_NODES) nodes = (const void *)((const char *)part->config + key->offset);
+    if (key && key->type == PARAM_NODES)
+        nodes = (const void *)((const char *)part->config + key->offset);
     if (nodes && nodes->kind == NODES_LISTED && nodes->count == 1 && nodes->ranges->first == nodes->ranges->last)
         return nodes->ranges->first;
     const GArray *downtimes = world->witness->suspects->downtimes;
     NodeId found = NODE_NONE;
     for (guint i = 0; i < downtimes->len; i++) {
         const Downtime *down = &g_array_index(downtimes, Downtime, i);
-        if (down->by != failure) continue;
-        if ((down->b != NODE_NONE && down->b != down->a) || (found != NODE_NONE && found != down->a)) return NODE_NONE;
+        if (down->by != failure)
+            continue;
+        if ((down->b != NODE_NONE && down->b != down->a) || (found != NODE_NONE && found != down->a))
+            return NODE_NONE;
         found = down->a;
     }
     return found;
@@ -81,11 +84,13 @@ static void workloads_add(const World *world, const uint64_t *slow, GArray *susp
 {
     const GPtrArray *sections = world->scenario->workloads;
     guint own = 0, added = 0;
-    for (guint w = 1; w < sections->len + world->protocol->publishes; w++) own = slow[w] > slow[own] ? w : own;
+    for (guint w = 1; w < sections->len + world->protocol->publishes; w++)
+        own = slow[w] > slow[own] ? w : own;
     g_autofree char *end = g_strdup_printf("%" G_GINT64_FORMAT " ns", world->end);
     for (guint w = 0; w < MIN(sections->len, 64) && added < WORKLOADS_MOST; w++) {
         const Part *part = sections->pdata[w];
-        if (w == own || !params_find(part->variant->params, "publications")) continue;
+        if (w == own || !params_find(part->variant->params, "publications"))
+            continue;
         char *name = g_strconcat("workload.", part->name, NULL);
         LateSuspect *suspect = suspect_add(suspects, LATE_WORKLOAD, name, NODE_NONE);
         suspect->ignored = UINT64_C(1) << w;
@@ -97,8 +102,13 @@ static void workloads_add(const World *world, const uint64_t *slow, GArray *susp
 
 /* ---- limits of nodes ---- */
 
-static const struct { const char *key, *none; } lifts[STAGES] = {
-    { "rate", NULL }, { "upload", "unlimited" }, { "download", "unlimited" }, { "processing", "0 s" },
+static const struct {
+    const char *key, *none;
+} lifts[STAGES] = {
+    { "rate", NULL },
+    { "upload", "unlimited" },
+    { "download", "unlimited" },
+    { "processing", "0 s" },
 };
 
 /* Lifts a key for one node; for all if `node` is NODE_NONE. */
@@ -128,7 +138,8 @@ static void limit_add(const World *world, GArray *suspects, Stage limit, NodeId 
         suspect->cause.load = use_text(world, limit, node);
     for (size_t i = 0; limit == STAGE_SHAPER && i < G_N_ELEMENTS(bucket); i++)
         edit_add(suspect, (Edit){ "network", NULL, bucket[i], NULL, false });
-    if (limit != STAGE_SHAPER) key_lift(world, suspect, lifts[limit].key, lifts[limit].none, node);
+    if (limit != STAGE_SHAPER)
+        key_lift(world, suspect, lifts[limit].key, lifts[limit].none, node);
     if (limit == STAGE_PROCESSING && world->access->sends_take_time)
         key_lift(world, suspect, "send-processing", "0 s", node);
 }
@@ -137,8 +148,10 @@ static void limit_add(const World *world, GArray *suspects, Stage limit, NodeId 
 static size_t largest_take(double *scores, size_t count)
 {
     size_t largest = 0;
-    for (size_t i = 1; i < count; i++) largest = scores[i] > scores[largest] ? i : largest;
-    if (!(scores[largest] > 0)) return SIZE_MAX;
+    for (size_t i = 1; i < count; i++)
+        largest = scores[i] > scores[largest] ? i : largest;
+    if (!(scores[largest] > 0))
+        return SIZE_MAX;
     scores[largest] = 0;
     return largest;
 }
@@ -147,10 +160,12 @@ static size_t largest_take(double *scores, size_t count)
 static void times_score(const Waited *held, uint32_t nodes, double total, double *scores)
 {
     Waited all = { 0 };
-    for (NodeId v = 0; v < nodes; v++) all = (Waited){ all.time + held[v].time, all.visits + held[v].visits };
+    for (NodeId v = 0; v < nodes; v++)
+        all = (Waited){ all.time + held[v].time, all.visits + held[v].visits };
     for (NodeId v = 0; v < nodes; v++) {
         double others = (all.time - held[v].time) / fmax(all.visits - held[v].visits, 1);
-        if (held[v].time >= total / 10 && held[v].time >= 2 * others * held[v].visits) scores[v] = held[v].time;
+        if (held[v].time >= total / 10 && held[v].time >= 2 * others * held[v].visits)
+            scores[v] = held[v].time;
     }
 }
 
@@ -169,12 +184,14 @@ static void limits_add(const World *world, const Slowest *slowest, const Waited 
     bool bucket = false;
     for (int i = 0; i < 2 * LIMITS_EACH; i++) {
         size_t at = largest_take(i < LIMITS_EACH ? by_time : by_use, count);
-        if (at == SIZE_MAX) continue;
+        if (at == SIZE_MAX)
+            continue;
         Stage limit = (Stage)(at / world->nodes);
         NodeId node = (NodeId)(at % world->nodes);
         by_use[at] = 0;
         bool shaped = limit <= STAGE_UPLOAD && isfinite(access_rate(world, STAGE_SHAPER, node));
-        if (shaped && !bucket) limit_add(world, suspects, STAGE_SHAPER, node);
+        if (shaped && !bucket)
+            limit_add(world, suspects, STAGE_SHAPER, node);
         bucket |= shaped;
         if (limit == STAGE_PROCESSING || (limit != STAGE_SHAPER && isfinite(access_rate(world, limit, node))))
             limit_add(world, suspects, limit, node);
@@ -186,8 +203,10 @@ void late_suspects_add_common(const Lab *lab, GArray *suspects)
     const World *world = &lab->real->world;
     for (Stage limit = STAGE_UPLOAD; has_account(world) && limit < STAGES; limit++) {
         uint32_t full = 0;
-        for (NodeId v = 0; v < world->nodes; v++) full += use_of(world, limit, v, SECOND_HALF) >= 0.98;
-        if (full <= LIMITS_EACH) continue;
+        for (NodeId v = 0; v < world->nodes; v++)
+            full += use_of(world, limit, v, SECOND_HALF) >= 0.98;
+        if (full <= LIMITS_EACH)
+            continue;
         limit_add(world, suspects, limit, NODE_NONE);
         g_array_index(suspects, LateSuspect, suspects->len - 1).cause.load =
             g_strdup_printf("%u of them are always busy", full);
@@ -200,14 +219,17 @@ void late_suspects_add_common(const Lab *lab, GArray *suspects)
 static char *quarter_of(const Subject *subject, const Param *param)
 {
     Setting setting = subject_setting(subject, param->name);
-    if (setting.param != param) return NULL;
+    if (setting.param != param)
+        return NULL;
     for (unsigned i = 0; key_condition(param, i); i++)
-        if (!condition_holds(subject, key_condition(param, i))) return NULL;
+        if (!condition_holds(subject, key_condition(param, i)))
+            return NULL;
     const Distribution *law = param->type == PARAM_DURATION_LAW ? setting.field : NULL;
     if (param->type != PARAM_DURATION && !(law && (law->kind == LAW_CONSTANT || law->kind == LAW_EXPONENTIAL)))
         return NULL;
     SimTime quarter = (law ? (SimTime)law->a : *(const SimTime *)setting.field) / 4;
-    if (quarter <= 0) return NULL;
+    if (quarter <= 0)
+        return NULL;
     bool drawn = law && law->kind == LAW_EXPONENTIAL;
     return g_strdup_printf("%s%" G_GINT64_FORMAT " ns%s", drawn ? "exponential(" : "", quarter, drawn ? ")" : "");
 }
@@ -218,13 +240,15 @@ static void timers_add(const Scenario *scenario, GArray *suspects)
     const Param *params = scenario->protocol.variant->params;
     KeyFactKind fact = KEY_PERIOD;
     for (const Param *param = params; param && param->type; param++)
-        if (key_is(param, KEY_WAIT)) fact = KEY_WAIT;
+        if (key_is(param, KEY_WAIT))
+            fact = KEY_WAIT;
     Subject subject;
     (void)subject_unnamed(scenario, "protocol", &subject);
     guint most = suspects->len + TIMERS_MOST;
     for (const Param *param = params; param && param->type && suspects->len < most; param++) {
         g_autofree char *value = key_is(param, fact) ? quarter_of(&subject, param) : NULL;
-        if (!value) continue;
+        if (!value)
+            continue;
         char *name = g_strconcat("protocol.", param->name, NULL);
         LateSuspect *suspect = suspect_add(suspects, LATE_TIMER, name, NODE_NONE);
         edit_add(suspect, (Edit){ "protocol", NULL, param->name, value, true });
@@ -238,7 +262,9 @@ GArray *late_suspects(const Lab *lab, const Slowest *slowest, const SlowestDetai
     g_array_set_clear_func(suspects, suspect_clear);
     disturbances_add(lab, suspects);
     workloads_add(world, details->by_workload, suspects);
-    if (world->access) limits_add(world, slowest, details->held, suspects);
-    if (slowest->parts[TIME_PROTOCOL] >= slowest->latency / 3) timers_add(lab->scenario, suspects);
+    if (world->access)
+        limits_add(world, slowest, details->held, suspects);
+    if (slowest->parts[TIME_PROTOCOL] >= slowest->latency / 3)
+        timers_add(lab->scenario, suspects);
     return suspects;
 }

@@ -9,7 +9,7 @@
 #include "scenario/sets/sets.h"
 #include "world/why/lab.h"
 
-enum { TRIED_MOST = 48 };       /* leaves bits of a SuspectSet for capacities */
+enum { TRIED_MOST = 48 }; /* leaves bits of a SuspectSet for capacities */
 
 /* ---- failures, loss and joins ---- */
 
@@ -33,7 +33,8 @@ static void loss_add(Lab *lab)
     g_autoptr(Edited) written = plan_edit(lab->run.plan, lab->run.variant, lab->run.point, NULL, 0);
     for (guint i = 0; i < written->setting->sections->len; i++) {
         const Section *link = written->setting->sections->pdata[i];
-        if (!g_str_equal(link->kind, "link") || !section_entry(link, "loss")) continue;
+        if (!g_str_equal(link->kind, "link") || !section_entry(link, "loss"))
+            continue;
         Edit lossless = { "link", g_intern_string(link->name), "loss", "0", false };
         g_array_append_val(loss->removal, lossless);
     }
@@ -42,7 +43,8 @@ static void loss_add(Lab *lab)
 static bool has_loss(const NetworkSettings *network)
 {
     for (uint32_t i = 0; i < network->link_count; i++)
-        if (loss_any(&network->links[i].loss)) return true;
+        if (loss_any(&network->links[i].loss))
+            return true;
     return loss_any(&network->loss);
 }
 
@@ -54,10 +56,12 @@ static bool joins_late(const Lab *lab)
     int join = suspect_find(suspects, SUSPECT_JOIN);
     SimTime first = SIM_NEVER;
     for (uint32_t i = 0; i < world->publication_count; i++)
-        if (lab->rows[i]) first = MIN(first, world->publications[i].public.published);
+        if (lab->rows[i])
+            first = MIN(first, world->publications[i].public.published);
     for (guint i = 0; i < suspects->downtimes->len; i++) {
         const Downtime *down = &g_array_index(suspects->downtimes, Downtime, i);
-        if (down->by == join && down->end > first) return true;
+        if (down->by == join && down->end > first)
+            return true;
     }
     return false;
 }
@@ -75,7 +79,8 @@ static void bits_give(Lab *lab)
     double affordable = (seconds / world_seconds(lab->scenario) - 4) / 2;
     guint most = (guint)fmin(fmax(affordable, least), TRIED_MOST);
     g_autoptr(GPtrArray) sorted = g_ptr_array_new();
-    for (guint i = 0; i < lab->suspects->len; i++) g_ptr_array_add(sorted, lab_suspect(lab, (int)i));
+    for (guint i = 0; i < lab->suspects->len; i++)
+        g_ptr_array_add(sorted, lab_suspect(lab, (int)i));
     g_ptr_array_sort(sorted, by_drops);
     for (guint i = 0; i < sorted->len; i++) {
         Suspect *suspect = sorted->pdata[i];
@@ -96,7 +101,8 @@ void lab_list_suspects(Lab *lab)
         if (suspect->cause == CAUSE_OTHER && part_has_trait(scenario, failure, TRAIT_HITS_LINKS))
             suspect->cause = DROP_LINK_CUT;
     }
-    if (has_loss(&scenario->network)) loss_add(lab);
+    if (has_loss(&scenario->network))
+        loss_add(lab);
     if (joins_late(lab))
         (void)suspect_add(lab, SUSPECT_JOIN, DROP_NODE_DOWN, (Edit){ "overlay", NULL, "join", "0 s", false });
     bits_give(lab);
@@ -113,7 +119,8 @@ static bool is_significant(uint64_t added, uint64_t removed)
  * never delivers does not count. */
 static uint64_t more_late(const Lab *lab, const WhyTrial *these, const WhyTrial *those)
 {
-    if (these->too_large || those->too_large) return 0;
+    if (these->too_large || those->too_large)
+        return 0;
     uint64_t added = 0, removed = 0;
     for (size_t i = 0; i < lab_words(lab); i++) {
         added += (uint64_t)__builtin_popcountll(these->late[i] & ~those->late[i] & ~those->missed[i]);
@@ -125,7 +132,8 @@ static uint64_t more_late(const Lab *lab, const WhyTrial *these, const WhyTrial 
 /* True if `these` misses are more than `those`, and not only the result of other random choices. */
 static bool is_more(const Lab *lab, const WhyTrial *these, const WhyTrial *those)
 {
-    if (these->too_large || those->too_large) return false;
+    if (these->too_large || those->too_large)
+        return false;
     uint64_t added = 0, removed = 0;
     for (size_t i = 0; i < lab_words(lab); i++) {
         added += (uint64_t)__builtin_popcountll(these->missed[i] & ~those->missed[i]);
@@ -140,11 +148,15 @@ static bool is_more(const Lab *lab, const WhyTrial *these, const WhyTrial *those
 static double amount_of(const Param *param, const void *field)
 {
     switch (param->type) {
-    case PARAM_COUNT: return *(const uint32_t *)field == PARAM_NO_COUNT ? INFINITY : *(const uint32_t *)field * 1.0;
-    case PARAM_WHOLE: case PARAM_SIZE:
+    case PARAM_COUNT:
+        return *(const uint32_t *)field == PARAM_NO_COUNT ? INFINITY : *(const uint32_t *)field * 1.0;
+    case PARAM_WHOLE:
+    case PARAM_SIZE:
         return *(const uint64_t *)field == UINT64_MAX ? INFINITY : (double)*(const uint64_t *)field;
-    case PARAM_DURATION: return *(const SimTime *)field < 0 ? INFINITY : (double)*(const SimTime *)field;
-    default: return NAN;
+    case PARAM_DURATION:
+        return *(const SimTime *)field < 0 ? INFINITY : (double)*(const SimTime *)field;
+    default:
+        return NAN;
     }
 }
 
@@ -152,15 +164,19 @@ static double amount_of(const Param *param, const void *field)
 static bool can_lift(const Subject *subject, const Param *param, const char *lift)
 {
     Setting setting = subject_setting(subject, param->name);
-    if (setting.param != param) return false;
+    if (setting.param != param)
+        return false;
     for (unsigned i = 0; key_condition(param, i); i++)
-        if (!condition_holds(subject, key_condition(param, i))) return false;
+        if (!condition_holds(subject, key_condition(param, i)))
+            return false;
     double now = amount_of(param, setting.field);
-    if (isnan(now)) return true;
+    if (isnan(now))
+        return true;
     uint64_t field = 0;
     Param alone = *param;
     alone.offset = 0;
-    if (!param_read(&alone, lift, ".", &field, NULL)) return false;
+    if (!param_read(&alone, lift, ".", &field, NULL))
+        return false;
     double lifted = amount_of(param, &field);
     return lifted == 0 ? now != 0 : now < lifted;
 }
@@ -171,11 +187,14 @@ static bool can_lift_somewhere(Subject *subject, const Param *param, const char 
     if (subject->params == network_params && key_is(param, KEY_MAY_DIFFER) && param->type == PARAM_COUNT) {
         const uint32_t *count;
         for (guint i = 0; (count = scenario_link_value(subject->scenario, param->offset, i)); i++)
-            if (*count != PARAM_NO_COUNT) return true;
+            if (*count != PARAM_NO_COUNT)
+                return true;
     }
-    if (subject->part != &subject->scenario->protocol) return can_lift(subject, param, lift);
+    if (subject->part != &subject->scenario->protocol)
+        return can_lift(subject, param, lift);
     for (guint i = 0; (subject->part = scenario_protocol_part(subject->scenario, i)); i++)
-        if (can_lift(subject, param, lift)) return true;
+        if (can_lift(subject, param, lift))
+            return true;
     return false;
 }
 
@@ -184,7 +203,8 @@ static bool can_lift_somewhere(Subject *subject, const Param *param, const char 
 static bool lift_halves(Lab *lab, SuspectSet removed, SuspectSet bit, bool *halves, GError **error)
 {
     const WhyTrial *with = lab_trial(lab, removed, error);
-    if (!with || !with->count) return with != NULL;
+    if (!with || !with->count)
+        return with != NULL;
     g_autoptr(GError) problem = NULL;
     const WhyTrial *lifted = lab_trial(lab, removed | bit, &problem);
     if (g_error_matches(problem, SIM_ERROR, SIM_ERROR_INTERRUPTED) ||
@@ -204,10 +224,14 @@ static bool capacity_try(Lab *lab, Edit lift, SuspectSet *bit, GError **error)
     suspect->bit = *bit;
     *bit <<= 1;
     bool reached = suspect->drops > 0;
-    if (!reached && !lift_halves(lab, lab->all, suspect->bit, &reached, error)) return false;
-    if (!reached && !lift_halves(lab, 0, suspect->bit, &reached, error)) return false;
-    if (reached) lab->all |= suspect->bit;
-    else g_array_set_size(lab->suspects, lab->suspects->len - 1);
+    if (!reached && !lift_halves(lab, lab->all, suspect->bit, &reached, error))
+        return false;
+    if (!reached && !lift_halves(lab, 0, suspect->bit, &reached, error))
+        return false;
+    if (reached)
+        lab->all |= suspect->bit;
+    else
+        g_array_set_size(lab->suspects, lab->suspects->len - 1);
     return true;
 }
 
@@ -218,11 +242,15 @@ static bool key_try(Lab *lab, Subject subject, const Param *param, const char *s
     const World *world = &lab->real->world;
     Edit lift = { section, NULL, param->name, key_fact_value(param, KEY_CAPACITY), .in_sets = true };
     guint before = lab->suspects->len;
-    if (!lift.value || !can_lift_somewhere(&subject, param, lift.value)) return true;
-    if (!capacity_try(lab, lift, bit, error)) return false;
-    if (lab->suspects->len > before || !*bit || !world->access || param->type != PARAM_COUNT) return true;
+    if (!lift.value || !can_lift_somewhere(&subject, param, lift.value))
+        return true;
+    if (!capacity_try(lab, lift, bit, error))
+        return false;
+    if (lab->suspects->len > before || !*bit || !world->access || param->type != PARAM_COUNT)
+        return true;
     double now = amount_of(param, subject_setting(&subject, param->name).field), all = world->publication_count;
-    if (all <= now || all >= g_ascii_strtod(lift.value, NULL)) return true;
+    if (all <= now || all >= g_ascii_strtod(lift.value, NULL))
+        return true;
     g_autofree char *room = g_strdup_printf("%u", world->publication_count);
     lift.value = g_intern_string(room);
     return capacity_try(lab, lift, bit, error);
@@ -234,11 +262,13 @@ static bool capacities_add(Lab *lab, GError **error)
     SuspectSet bit = (SuspectSet)1 << TRIED_MOST;
     for (size_t s = 0; s < G_N_ELEMENTS(sections); s++) {
         Subject subject;
-        if (!subject_unnamed(lab->scenario, sections[s], &subject)) continue;
+        if (!subject_unnamed(lab->scenario, sections[s], &subject))
+            continue;
         const Param *const tables[] = { subject.params, subject.part ? subject.part->variant->params : NULL };
         for (size_t t = 0; t < G_N_ELEMENTS(tables); t++)
             for (const Param *param = tables[t]; param && param->type && bit; param++)
-                if (!key_try(lab, subject, param, sections[s], &bit, error)) return false;
+                if (!key_try(lab, subject, param, sections[s], &bit, error))
+                    return false;
     }
     return true;
 }
@@ -253,8 +283,8 @@ static void suspect_judge(const Lab *lab, Suspect *suspect, const WhyTrial *none
     suspect->too_large = without->too_large || alone->too_large || none->too_large;
     suspect->without = lab_asked_misses(lab, without);
     suspect->alone = lab_asked_misses(lab, alone);
-    suspect->matters = is_more(lab, alone, none) || is_more(lab, real, without) ||
-                       (suspect->too_large && suspect->drops);
+    suspect->matters =
+        is_more(lab, alone, none) || is_more(lab, real, without) || (suspect->too_large && suspect->drops);
     suspect->delays = MAX(more_late(lab, real, without), more_late(lab, alone, none));
     suspect->strength = (int64_t)(alone->count - none->count + real->count - without->count);
 }
@@ -266,19 +296,25 @@ static bool accomplices_find(Lab *lab, const WhyTrial *none, GError **error)
     for (;;) {
         SuspectSet removed = 0;
         for (int i = 0; i < (int)lab->suspects->len; i++)
-            if (lab_suspect(lab, i)->matters) removed |= lab_suspect(lab, i)->bit;
+            if (lab_suspect(lab, i)->matters)
+                removed |= lab_suspect(lab, i)->bit;
         const WhyTrial *left = lab_trial(lab, removed, error);
-        if (!left) return false;
-        if (2 * left->count < 2 * none->count + lab_real_trial(lab)->count || !is_more(lab, left, none)) return true;
+        if (!left)
+            return false;
+        if (2 * left->count < 2 * none->count + lab_real_trial(lab)->count || !is_more(lab, left, none))
+            return true;
         int64_t harm = (int64_t)(left->count - none->count);
         for (int i = (int)lab->suspects->len; i-- > 0;) {
             const WhyTrial *fewer = lab_trial(lab, removed | lab_suspect(lab, i)->bit, error);
-            if (!fewer) return false;
-            if (!fewer->too_large && 2 * (int64_t)(fewer->count - none->count) > harm) removed = fewer->removed;
+            if (!fewer)
+                return false;
+            if (!fewer->too_large && 2 * (int64_t)(fewer->count - none->count) > harm)
+                removed = fewer->removed;
         }
         for (int i = 0; i < (int)lab->suspects->len; i++) {
             Suspect *accomplice = lab_suspect(lab, i);
-            if (accomplice->bit & removed) continue;
+            if (accomplice->bit & removed)
+                continue;
             accomplice->matters = true;
             accomplice->strength = harm;
         }
@@ -288,7 +324,8 @@ static bool accomplices_find(Lab *lab, const WhyTrial *none, GError **error)
 static gint by_strength(gconstpointer a, gconstpointer b, gpointer lab)
 {
     const Suspect *x = lab_suspect(lab, *(const int *)a), *y = lab_suspect(lab, *(const int *)b);
-    if (x->strength != y->strength) return x->strength > y->strength ? -1 : 1;
+    if (x->strength != y->strength)
+        return x->strength > y->strength ? -1 : 1;
     return x->bit == y->bit ? by_drops(&x, &y) : 0;
 }
 
@@ -301,12 +338,15 @@ static bool references_find(Lab *lab, GError **error)
         suspect->place = i;
         matter |= suspect->bit;
         const Suspect *strongest = lab_suspect(lab, g_array_index(lab->order, int, 0));
-        if (!i || 2 * suspect->strength >= strongest->strength) major |= suspect->bit;
+        if (!i || 2 * suspect->strength >= strongest->strength)
+            major |= suspect->bit;
     }
     lab->anyway = lab_real_trial(lab);
-    if (!matter) return true;
+    if (!matter)
+        return true;
     lab->references[0] = lab_paths(lab, major, error);
-    if (!lab->references[0]) return false;
+    if (!lab->references[0])
+        return false;
     lab->references[1] = lab_paths(lab, matter, error);
     lab->anyway = lab->references[1];
     return lab->anyway != NULL;
@@ -328,19 +368,24 @@ static bool trials_prepare(Lab *lab, GError **error)
 bool lab_try(Lab *lab, GError **error)
 {
     const Suspects *witnessed = lab->real->world.witness->suspects;
-    if (!capacities_add(lab, error) || !trials_prepare(lab, error)) return false;
+    if (!capacities_add(lab, error) || !trials_prepare(lab, error))
+        return false;
     const WhyTrial *none = lab_known(lab, lab->all);
     lab->undisturbed = none->too_large ? UINT64_MAX : lab_asked_misses(lab, none);
     lab->judged = g_new(int, witnessed->list->len + 1);
-    for (guint i = 0; i < witnessed->list->len; i++) lab->judged[i] = SUSPECT_NONE;
+    for (guint i = 0; i < witnessed->list->len; i++)
+        lab->judged[i] = SUSPECT_NONE;
     for (int i = 0; i < (int)lab->suspects->len; i++) {
         int found = suspect_find(witnessed, lab_suspect(lab, i)->name);
-        if (found != SUSPECT_NONE) lab->judged[found] = i;
+        if (found != SUSPECT_NONE)
+            lab->judged[found] = i;
         suspect_judge(lab, lab_suspect(lab, i), none);
     }
-    if (!accomplices_find(lab, none, error)) return false;
+    if (!accomplices_find(lab, none, error))
+        return false;
     for (int i = 0; i < (int)lab->suspects->len; i++)
-        if (lab_suspect(lab, i)->matters) g_array_append_val(lab->order, i);
+        if (lab_suspect(lab, i)->matters)
+            g_array_append_val(lab->order, i);
     return references_find(lab, error);
 }
 
@@ -359,7 +404,8 @@ uint32_t lab_place(const Lab *lab, int suspect)
 int lab_only_suspect(const Lab *lab, SuspectSet set)
 {
     for (int i = 0; i < (int)lab->suspects->len; i++)
-        if (lab_suspect(lab, i)->bit == set && lab_suspect(lab, i)->tried) return i;
+        if (lab_suspect(lab, i)->bit == set && lab_suspect(lab, i)->tried)
+            return i;
     return SUSPECT_NONE;
 }
 
@@ -367,7 +413,8 @@ const WhyTrial *lab_reference(const Lab *lab, uint32_t about, NodeId node)
 {
     for (int r = 0; r < LAB_REFERENCES && lab->references[r]; r++) {
         const Sight *sights = trial_sights(lab->references[r], about);
-        if (sights && sights[node].time >= 0) return lab->references[r];
+        if (sights && sights[node].time >= 0)
+            return lab->references[r];
     }
     return NULL;
 }
@@ -387,10 +434,12 @@ int lab_delayer(const Lab *lab, uint32_t publication, NodeId node)
     int found = SUSPECT_NONE;
     for (int i = 0; lab->judged && i < (int)lab->suspects->len; i++) {
         const Suspect *suspect = lab_suspect(lab, i);
-        if (suspect->delays <= (found == SUSPECT_NONE ? 0 : lab_suspect(lab, found)->delays)) continue;
+        if (suspect->delays <= (found == SUSPECT_NONE ? 0 : lab_suspect(lab, found)->delays))
+            continue;
         bool suffices = is_in_time(lab, lab->all, publication, node) &&
                         is_late_in(lab, lab->all & ~suspect->bit, publication, node);
-        if (suffices || is_in_time(lab, suspect->bit, publication, node)) found = i;
+        if (suffices || is_in_time(lab, suspect->bit, publication, node))
+            found = i;
     }
     return found;
 }
@@ -399,7 +448,8 @@ int lab_saviour(const Lab *lab, uint32_t publication, NodeId node)
 {
     for (guint i = 0; i < lab->order->len; i++) {
         int suspect = g_array_index(lab->order, int, i);
-        if (!lab_misses(lab, lab_known(lab, lab_suspect(lab, suspect)->bit), publication, node)) return suspect;
+        if (!lab_misses(lab, lab_known(lab, lab_suspect(lab, suspect)->bit), publication, node))
+            return suspect;
     }
     return lab->order->len ? g_array_index(lab->order, int, 0) : SUSPECT_NONE;
 }

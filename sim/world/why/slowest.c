@@ -4,17 +4,23 @@
 #include "world/availability.h"
 #include "world/transport/pause.h"
 
-typedef struct { SimTime latency; uint32_t publication; NodeId node; } Arrival;
+typedef struct {
+    SimTime latency;
+    uint32_t publication;
+    NodeId node;
+} Arrival;
 
 /* From the arrival of the last copy, or else from the publication, until the delivery. */
-typedef struct { SimTime protocol, pause; } LastWait;
+typedef struct {
+    SimTime protocol, pause;
+} LastWait;
 
 static LastWait last_wait(const World *world, uint32_t publication, NodeId node)
 {
     const Timing *timing = world->witness->timing;
     const WaitSpot *spot = &timing_spots(timing, publication)[node];
-    SimTime since = spot->hop ? timing_hop(timing, spot->hop)->arrived
-                              : world->publications[publication].public.published;
+    SimTime since =
+        spot->hop ? timing_hop(timing, spot->hop)->arrived : world->publications[publication].public.published;
     SimTime pause = pause_overlap(world, node, since, spot->delivered - 1);
     return (LastWait){ spot->delivered - 1 - since - pause, pause };
 }
@@ -27,7 +33,8 @@ static void arrivals_add(GArray *arrivals, const World *world, uint32_t index)
     const WaitSpot *spots = timing_spots(world->witness->timing, index);
     SimTime published = world->publications[index].public.published, deadline = world->scenario->settings.deadline;
     for (NodeId v = 0; spots && v < world->nodes; v++) {
-        if (!spots[v].delivered || !up_at(world, v, published)) continue;
+        if (!spots[v].delivered || !up_at(world, v, published))
+            continue;
         Arrival arrival = { spots[v].delivered - 1 - published, index, v };
         bool late = deadline >= 0 && arrival.latency > deadline;
         if (late || up_during(world, v, published, MIN(spots[v].delivered - 1, world->end)))
@@ -48,17 +55,19 @@ static GArray *arrivals_of(const Lab *lab, const World *world, Selection selecti
     for (uint32_t i = 0; i < real->publication_count; i++) {
         uint32_t workload = real->publications[i].workload, twin = world == real ? i + 1 : world->witness->twins[i];
         bool ignored = workload < 64 && selection.ignored >> workload & 1;
-        if (twin && !ignored && lab_is_asked(lab, i)) arrivals_add(arrivals, world, twin - 1);
+        if (twin && !ignored && lab_is_asked(lab, i))
+            arrivals_add(arrivals, world, twin - 1);
     }
-    if (selection.count < arrivals->len) g_array_sort(arrivals, slowest_first);
+    if (selection.count < arrivals->len)
+        g_array_sort(arrivals, slowest_first);
     return arrivals;
 }
 
 typedef struct {
     const World *world;
-    Slowest *slowest;           /* has sums instead of means */
-    double *at_nodes;           /* for each part and node */
-    Waited *held;               /* may be NULL */
+    Slowest *slowest; /* has sums instead of means */
+    double *at_nodes; /* for each part and node */
+    Waited *held;     /* may be NULL */
 } Sums;
 
 static void time_add(const Sums *sums, TimePart part, NodeId node, double time)
@@ -73,8 +82,10 @@ static void hop_add(const Sums *sums, const TimedHop *hop, double passes)
     for (Spell spell = 0; spell < SPELLS; spell++) {
         const SpellKind *kind = &spell_kinds[spell];
         double time = (double)hop->spells[spell] * passes;
-        if (time > 0) time_add(sums, kind->part, spell_node(hop, spell), time);
-        if (!sums->held || kind->limit == STAGES) continue;
+        if (time > 0)
+            time_add(sums, kind->part, spell_node(hop, spell), time);
+        if (!sums->held || kind->limit == STAGES)
+            continue;
         Waited *held = &sums->held[held_index(sums->world, kind->limit, spell_node(hop, spell))];
         held->time += time;
         held->visits += passes;
@@ -94,7 +105,8 @@ static void paths_add(const Sums *sums, const Arrival *arrivals, uint64_t count)
         passes[timing_spots(timing, one->publication)[one->node].hop]++;
     }
     for (uint32_t number = timing_hops(timing); number > 0; number--) {
-        if (!passes[number]) continue;
+        if (!passes[number])
+            continue;
         hop_add(sums, timing_hop(timing, number), passes[number]);
         passes[timing_hop(timing, number)->before] += passes[number];
     }
@@ -106,7 +118,8 @@ static void means_take(const Sums *sums)
     for (TimePart part = 0; part < TIME_PARTS; part++) {
         const double *at = &sums->at_nodes[(size_t)part * sums->world->nodes];
         NodeId most = 0;
-        for (NodeId v = 1; v < sums->world->nodes; v++) most = at[v] > at[most] ? v : most;
+        for (NodeId v = 1; v < sums->world->nodes; v++)
+            most = at[v] > at[most] ? v : most;
         slowest->most_at[part] = most;
         slowest->most_share[part] = at[most] > 0 ? at[most] / slowest->parts[part] : 0;
         slowest->parts[part] /= (double)slowest->count;
@@ -117,11 +130,13 @@ static void means_take(const Sums *sums)
 
 Slowest slowest_of(const Lab *lab, const World *world, Selection selection, const SlowestDetails *details)
 {
-    if (!timing_is_complete(world->witness->timing)) return (Slowest){ 0 };
+    if (!timing_is_complete(world->witness->timing))
+        return (Slowest){ 0 };
     g_autoptr(GArray) arrivals = arrivals_of(lab, world, selection);
     const Arrival *list = (const Arrival *)(void *)arrivals->data;
     Slowest slowest = { .all = arrivals->len, .count = MIN(selection.count, arrivals->len) };
-    if (!slowest.count) return slowest;
+    if (!slowest.count)
+        return slowest;
     g_autofree double *at_nodes = g_new0(double, (size_t)TIME_PARTS * world->nodes);
     Sums sums = { world, &slowest, at_nodes, details ? details->held : NULL };
     paths_add(&sums, list, slowest.count);
@@ -144,19 +159,22 @@ void slowest_place(const World *world, uint32_t publication, NodeId node, Blame 
 {
     const Timing *timing = world->witness->timing;
     const WaitSpot *spot = delivery_of(world, publication, node);
-    if (!spot) return;
+    if (!spot)
+        return;
     const TimedHop *hop = timing_hop(timing, timing_hop(timing, spot->hop)->longest);
     Spell spell = spell_longest(hop);
     SimTime last = last_wait(world, publication, node).protocol;
     SimTime latency = spot->delivered - 1 - world->publications[publication].public.published;
-    if (MAX(hop->spells[spell], last) < latency / 3) return;
+    if (MAX(hop->spells[spell], last) < latency / 3)
+        return;
     blame->node = last > hop->spells[spell] ? node : spell_node(hop, spell);
     blame->part = last > hop->spells[spell] ? TIME_PROTOCOL : spell_kinds[spell].part;
 }
 
 static void story_time_add(StoryHop *hop, TimePart part, NodeId node, SimTime time)
 {
-    if (time > hop->parts[part]) hop->at[part] = node;
+    if (time > hop->parts[part])
+        hop->at[part] = node;
     hop->parts[part] += time;
 }
 
@@ -164,9 +182,11 @@ GArray *slowest_hops(const World *world, uint32_t publication, NodeId node)
 {
     const Timing *timing = world->witness->timing;
     const WaitSpot *spot = delivery_of(world, publication, node);
-    if (!spot) return NULL;
+    if (!spot)
+        return NULL;
     guint count = 0;
-    for (uint32_t number = spot->hop; number; number = timing_hop(timing, number)->before) count++;
+    for (uint32_t number = spot->hop; number; number = timing_hop(timing, number)->before)
+        count++;
     GArray *hops = g_array_set_size(g_array_new(FALSE, TRUE, sizeof(StoryHop)), count);
     for (uint32_t number = spot->hop; number; number = timing_hop(timing, number)->before) {
         const TimedHop *timed = timing_hop(timing, number);

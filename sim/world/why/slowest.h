@@ -6,12 +6,14 @@
 
 /* Which deliveries are compared. */
 typedef struct {
-    uint64_t count;             /* the slowest so many; UINT64_MAX: all */
-    uint64_t ignored;           /* one bit for each of the first 64 workloads: its deliveries are left out */
+    uint64_t count;   /* the slowest so many; UINT64_MAX: all */
+    uint64_t ignored; /* one bit for each of the first 64 workloads: its deliveries are left out */
 } Selection;
 
 /* For each link or processor and node: the time that the slowest deliveries spent in it, and how many passed it. */
-typedef struct { double time, visits; } Waited;
+typedef struct {
+    double time, visits;
+} Waited;
 
 static inline size_t held_index(const World *world, Stage limit, NodeId node)
 {
@@ -19,8 +21,8 @@ static inline size_t held_index(const World *world, Stage limit, NodeId node)
 }
 
 typedef struct {
-    Waited *held;               /* (optional) STAGES items for each node, all zero; receives the sums */
-    uint64_t *by_workload;      /* (optional) for each workload: receives the number of its slowest deliveries */
+    Waited *held;          /* (optional) STAGES items for each node, all zero; receives the sums */
+    uint64_t *by_workload; /* (optional) for each workload: receives the number of its slowest deliveries */
 } SlowestDetails;
 
 /* `world` is the real run of the lab or a trial, after its last event.  Only the publications count that the question

@@ -13,7 +13,8 @@ int suspect_find(const Suspects *all, const char *name)
 int suspect_get(Suspects *all, const char *name, int cause)
 {
     int found = suspect_find(all, name);
-    if (found != SUSPECT_NONE) return found;
+    if (found != SUSPECT_NONE)
+        return found;
     Suspect added = { .name = g_strdup(name), .cause = cause };
     g_array_append_val(all->list, added);
     g_hash_table_insert(all->by_name, added.name, GUINT_TO_POINTER(all->list->len));
@@ -30,27 +31,35 @@ int suspect_of_failure(Suspects *all, const char *failure)
 /* ---- downtimes ---- */
 
 /* The begin or end of a downtime. */
-typedef struct { Downtime at; bool up, ends_other; } Edge;
+typedef struct {
+    Downtime at;
+    bool up, ends_other;
+} Edge;
 
 static gint by_place(gconstpointer x, gconstpointer y)
 {
     const Downtime *one = x, *other = y;
-    if (one->a != other->a) return one->a < other->a ? -1 : 1;
+    if (one->a != other->a)
+        return one->a < other->a ? -1 : 1;
     return (one->b > other->b) - (one->b < other->b);
 }
 
 /* `edges` is sorted by time.  A repair ends the oldest open downtime of its section, or of any section. */
 static void downtimes_fill(GArray *downtimes, GArray *edges)
 {
-    g_array_sort(edges, by_place);              /* keeps the order of equal items */
+    g_array_sort(edges, by_place); /* keeps the order of equal items */
     for (guint i = 0, open = 0; i < edges->len; i++) {
         const Edge *edge = &g_array_index(edges, Edge, i);
-        if (i && by_place(edge, edge - 1)) open = downtimes->len;
-        if (!edge->up) g_array_append_val(downtimes, edge->at);
-        while (open < downtimes->len && g_array_index(downtimes, Downtime, open).end != SIM_NEVER) open++;
+        if (i && by_place(edge, edge - 1))
+            open = downtimes->len;
+        if (!edge->up)
+            g_array_append_val(downtimes, edge->at);
+        while (open < downtimes->len && g_array_index(downtimes, Downtime, open).end != SIM_NEVER)
+            open++;
         for (guint k = open; edge->up && k < downtimes->len; k++) {
             Downtime *downtime = &g_array_index(downtimes, Downtime, k);
-            if (downtime->end != SIM_NEVER || (downtime->by != edge->at.by && !edge->ends_other)) continue;
+            if (downtime->end != SIM_NEVER || (downtime->by != edge->at.by && !edge->ends_other))
+                continue;
             downtime->end = edge->at.begin;
             break;
         }
@@ -64,11 +73,14 @@ const Downtime *downtime_next(const Suspects *all, const Downtime *after, NodeId
     guint low = after ? (guint)(after - list) + 1 : 0, high = after ? low : all->downtimes->len;
     while (low < high) {
         guint middle = low + (high - low) / 2;
-        if (by_place(&list[middle], &wanted) < 0) low = middle + 1;
-        else high = middle;
+        if (by_place(&list[middle], &wanted) < 0)
+            low = middle + 1;
+        else
+            high = middle;
     }
     for (; low < all->downtimes->len && !by_place(&list[low], &wanted) && list[low].begin <= until; low++)
-        if (list[low].end > from) return &list[low];
+        if (list[low].end > from)
+            return &list[low];
     return NULL;
 }
 
@@ -76,7 +88,8 @@ const Downtime *downtime_last_pause(const World *world, const Suspects *all, Nod
 {
     time = MIN(time, world->end);
     for (const Downtime *pause = NULL; (pause = downtime_next(all, pause, node, node, world->end, time));)
-        if (up_during(world, node, pause->begin, time)) return pause;
+        if (up_during(world, node, pause->begin, time))
+            return pause;
     return NULL;
 }
 
@@ -84,12 +97,17 @@ const Downtime *downtime_last_pause(const World *world, const Suspects *all, Nod
 
 static int cause_of(const World *world, const Change *change)
 {
-    if (change->type == CHANGE_NODE) return DROP_NODE_DOWN;
-    if (change->type == CHANGE_LINK) return DROP_LINK_CUT;
-    if (change->type == CHANGE_PARTITION) return DROP_PARTITION;
-    if (change->type != CHANGE_DISTURBANCE) return CAUSE_OTHER;
+    if (change->type == CHANGE_NODE)
+        return DROP_NODE_DOWN;
+    if (change->type == CHANGE_LINK)
+        return DROP_LINK_CUT;
+    if (change->type == CHANGE_PARTITION)
+        return DROP_PARTITION;
+    if (change->type != CHANGE_DISTURBANCE)
+        return CAUSE_OTHER;
     const Disturbance *what = &g_array_index(world->disturbances->list, ActiveDisturbance, change->index).what;
-    if (g_strcmp0(what->kind, PAUSE_KIND) == 0) return CAUSE_PAUSE;
+    if (g_strcmp0(what->kind, PAUSE_KIND) == 0)
+        return CAUSE_PAUSE;
     return what->withheld > 0 ? DROP_WITHHELD : what->loss ? DROP_LOSS : CAUSE_OTHER;
 }
 
@@ -104,20 +122,27 @@ static void pauses_read(const World *world, const Change *change, int by, GArray
     const uint64_t *nodes = g_array_index(world->disturbances->list, ActiveDisturbance, change->index).nodes;
     for (NodeId v = 0; nodes && v < world->nodes; v++) {
         Edge edge = { { v, v, change->time, SIM_NEVER, by }, change->up, false };
-        if (bit_get(nodes, v)) g_array_append_val(edges, edge);
+        if (bit_get(nodes, v))
+            g_array_append_val(edges, edge);
     }
 }
 
 static void change_read(Suspects *all, const World *world, const Change *change, GArray *edges)
 {
     int by = suspect_of_failure(all, change->failure);
-    if (suspect_at(all, by)->cause == CAUSE_OTHER) suspect_at(all, by)->cause = cause_of(world, change);
-    if (change->type == CHANGE_PARTITION) owner_set(all->of_partitions, change->index, by);
-    if (change->type == CHANGE_DISTURBANCE) owner_set(all->of_disturbances, change->index, by);
-    if (cause_of(world, change) == CAUSE_PAUSE) pauses_read(world, change, by, edges);
-    if (change->type != CHANGE_NODE && change->type != CHANGE_LINK) return;
+    if (suspect_at(all, by)->cause == CAUSE_OTHER)
+        suspect_at(all, by)->cause = cause_of(world, change);
+    if (change->type == CHANGE_PARTITION)
+        owner_set(all->of_partitions, change->index, by);
+    if (change->type == CHANGE_DISTURBANCE)
+        owner_set(all->of_disturbances, change->index, by);
+    if (cause_of(world, change) == CAUSE_PAUSE)
+        pauses_read(world, change, by, edges);
+    if (change->type != CHANGE_NODE && change->type != CHANGE_LINK)
+        return;
     Edge edge = { { MIN(change->node, change->other), MAX(change->node, change->other), change->time, SIM_NEVER, by },
-                  change->up, change->ends_other };
+                  change->up,
+                  change->ends_other };
     g_array_append_val(edges, edge);
 }
 
@@ -139,8 +164,8 @@ Suspects *suspects_new(const World *world)
 {
     Suspects *all = g_new(Suspects, 1);
     *all = (Suspects){ suspect_array_new(), g_hash_table_new(g_str_hash, g_str_equal),
-                        g_array_new(FALSE, FALSE, sizeof(Downtime)), g_array_new(FALSE, TRUE, sizeof(int)),
-                        g_array_new(FALSE, TRUE, sizeof(int)) };
+                       g_array_new(FALSE, FALSE, sizeof(Downtime)), g_array_new(FALSE, TRUE, sizeof(int)),
+                       g_array_new(FALSE, TRUE, sizeof(int)) };
     for (guint i = 0; i < world->scenario->failures->len; i++) {
         g_autofree char *name = g_strconcat("failure.", ((Part *)world->scenario->failures->pdata[i])->name, NULL);
         (void)suspect_get(all, name, CAUSE_OTHER);
@@ -148,9 +173,11 @@ Suspects *suspects_new(const World *world)
     g_autoptr(GArray) edges = g_array_new(FALSE, FALSE, sizeof(Edge));
     for (guint i = 0; i < world->result->events->len; i++) {
         const EventRow *row = &g_array_index(world->result->events, EventRow, i);
-        Change absence = { .time = -1, .node = row->node, .other = NODE_NONE, .type = CHANGE_NODE,
-                           .failure = row->failure };
-        if (g_str_equal(row->kind, "absent")) change_read(all, world, &absence, edges);
+        Change absence = {
+            .time = -1, .node = row->node, .other = NODE_NONE, .type = CHANGE_NODE, .failure = row->failure
+        };
+        if (g_str_equal(row->kind, "absent"))
+            change_read(all, world, &absence, edges);
     }
     for (guint i = 0; i < world->changes->list->len; i++)
         change_read(all, world, &g_array_index(world->changes->list, Change, i), edges);

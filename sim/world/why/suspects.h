@@ -9,16 +9,16 @@
 
 /* A period in which a failure has the node `a` down or paused, or the link between a < b cut. */
 typedef struct {
-    NodeId a, b;                /* `b` is NODE_NONE for a node that is down, and `a` for one that is paused */
-    SimTime begin, end;         /* `begin` is -1 if the node was absent at the start */
-    int by;                     /* index in Suspects.list */
+    NodeId a, b;        /* `b` is NODE_NONE for a node that is down, and `a` for one that is paused */
+    SimTime begin, end; /* `begin` is -1 if the node was absent at the start */
+    int by;             /* index in Suspects.list */
 } Downtime;
 
 typedef struct {
-    GArray *list;               /* array of Suspect; the [failure] sections come first, in their order */
-    GHashTable *by_name;        /* maps a name to its index + 1 */
-    GArray *downtimes;          /* array of Downtime, sorted by node or link, and then by their begin */
-    GArray *of_partitions, *of_disturbances;    /* for each of these in the World: index in `list` */
+    GArray *list;                            /* array of Suspect; the [failure] sections come first, in their order */
+    GHashTable *by_name;                     /* maps a name to its index + 1 */
+    GArray *downtimes;                       /* array of Downtime, sorted by node or link, and then by their begin */
+    GArray *of_partitions, *of_disturbances; /* for each of these in the World: index in `list` */
 } Suspects;
 
 /* Reads the plan of the failures of a world that is set up. */
@@ -28,7 +28,10 @@ void suspects_free(Suspects *all);
 /* Returns an empty array of Suspect that owns their names and removals. */
 GArray *suspect_array_new(void);
 
-static inline Suspect *suspect_at(const Suspects *all, int i) { return &g_array_index(all->list, Suspect, i); }
+static inline Suspect *suspect_at(const Suspects *all, int i)
+{
+    return &g_array_index(all->list, Suspect, i);
+}
 
 /* Returns the index of a name, and adds the name with this cause if it is new. */
 int suspect_get(Suspects *all, const char *name, int cause);

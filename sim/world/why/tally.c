@@ -4,15 +4,22 @@
 
 #include "world/why/blame.h"
 
-typedef struct { Culprit culprit; uint32_t publication; NodeId node; } Charged;       /* with one of its misses */
+typedef struct {
+    Culprit culprit;
+    uint32_t publication;
+    NodeId node;
+} Charged; /* with one of its misses */
 
 typedef struct {
-    GHashTable *charged;        /* a set of Charged */
-    GHashTable *pairs;          /* a set of Pair: which nodes miss something because of which culprit */
-    const Charged **last;       /* for each node: the culprit of its last miss */
+    GHashTable *charged;  /* a set of Charged */
+    GHashTable *pairs;    /* a set of Pair: which nodes miss something because of which culprit */
+    const Charged **last; /* for each node: the culprit of its last miss */
 } Tally;
 
-typedef struct { const Charged *charged; uintptr_t node; } Pair;
+typedef struct {
+    const Charged *charged;
+    uintptr_t node;
+} Pair;
 
 static guint culprit_hash(gconstpointer key)
 {
@@ -31,15 +38,18 @@ static guint pair_hash(gconstpointer key)
     return (guint)random_hash((uintptr_t)((const Pair *)key)->charged ^ (uint64_t)((const Pair *)key)->node << 32);
 }
 
-static gboolean pair_equal(gconstpointer a, gconstpointer b) { return memcmp(a, b, sizeof(Pair)) == 0; }
+static gboolean pair_equal(gconstpointer a, gconstpointer b)
+{
+    return memcmp(a, b, sizeof(Pair)) == 0;
+}
 
 /* Returns who is to blame; the node is NODE_NONE if nobody is. */
 static Culprit culprit_of(const Blame *blame)
 {
     if (blame->node != NODE_NONE || blame->from == NODE_NONE)
         return (Culprit){ .cause = blame->cause, .node = blame->node, .other = NODE_NONE, .part = blame->part };
-    return (Culprit){ .cause = blame->cause, .node = MIN(blame->from, blame->to),
-                      .other = MAX(blame->from, blame->to) };
+    return (
+        Culprit){ .cause = blame->cause, .node = MIN(blame->from, blame->to), .other = MAX(blame->from, blame->to) };
 }
 
 /* Returns true if the pair is new. */
@@ -54,22 +64,28 @@ static void tally_add(Tally *tally, const Blame *blame, uint32_t publication, No
     Charged wanted = { culprit_of(blame), publication, node }, *charged = (Charged *)tally->last[node];
     if (!charged || !culprit_equal(charged, &wanted)) {
         charged = g_hash_table_lookup(tally->charged, &wanted);
-        if (!charged) g_hash_table_add(tally->charged, charged = g_memdup2(&wanted, sizeof wanted));
+        if (!charged)
+            g_hash_table_add(tally->charged, charged = g_memdup2(&wanted, sizeof wanted));
         /* Most nodes have only one culprit, and need no pair. */
-        if (tally->last[node]) (void)pair_add(tally, tally->last[node], node);
+        if (tally->last[node])
+            (void)pair_add(tally, tally->last[node], node);
         charged->culprit.nodes += !tally->last[node] || pair_add(tally, charged, node);
         tally->last[node] = charged;
     }
     charged->culprit.missed++;
-    if (charged->node == charged->culprit.node) charged->publication = publication, charged->node = node;
+    if (charged->node == charged->culprit.node)
+        charged->publication = publication, charged->node = node;
 }
 
 static gint by_misses(gconstpointer a, gconstpointer b)
 {
     const Culprit *x = a, *y = b;
-    if (x->missed != y->missed) return x->missed > y->missed ? -1 : 1;
-    if (x->node != y->node) return x->node < y->node ? -1 : 1;
-    if (x->other != y->other) return x->other < y->other ? -1 : 1;
+    if (x->missed != y->missed)
+        return x->missed > y->missed ? -1 : 1;
+    if (x->node != y->node)
+        return x->node < y->node ? -1 : 1;
+    if (x->other != y->other)
+        return x->other < y->other ? -1 : 1;
     return x->cause != y->cause ? x->cause - y->cause : (int)x->part - (int)y->part;
 }
 
@@ -83,8 +99,10 @@ static void blame_count(Why *why, const Blame *blame)
     }
     Suspect *suspect = why_suspect(why, blame->suspect);
     suspect->missed++;
-    if (blame->cause == CAUSE_TOO_LATE) suspect->late++;
-    else suspect->indirect += blame->node == NODE_NONE && blame->from == NODE_NONE;
+    if (blame->cause == CAUSE_TOO_LATE)
+        suspect->late++;
+    else
+        suspect->indirect += blame->node == NODE_NONE && blame->from == NODE_NONE;
 }
 
 static void count_one(Judge *judge, Why *why, Tally *tally, uint32_t index)
@@ -99,10 +117,12 @@ static void count_one(Judge *judge, Why *why, Tally *tally, uint32_t index)
             why->blames[v].cause = CAUSES;
             why->parents[v] = trial ? trial_sights(trial, index)[v].sender : NODE_NONE;
         }
-        if (kind != STORY_MISSED) continue;
+        if (kind != STORY_MISSED)
+            continue;
         uint32_t about;
         Blame blame = judge_blame(judge, index, v, &about);
-        if (each) why->blames[v] = blame;
+        if (each)
+            why->blames[v] = blame;
         blame_count(why, &blame);
         tally_add(tally, &blame, index, v);
     }
@@ -117,11 +137,14 @@ void judge_count(Judge *judge, Why *why, uint32_t *publication, NodeId *node)
     Tally tally = { charged, pairs, last };
     judge_find_own(judge);
     for (uint32_t i = 0; i < world->publication_count; i++)
-        if (lab_is_asked(judge->lab, i)) count_one(judge, why, &tally, i);
+        if (lab_is_asked(judge->lab, i))
+            count_one(judge, why, &tally, i);
     g_autoptr(GList) sorted = g_list_sort(g_hash_table_get_keys(charged), by_misses);
     for (const GList *item = sorted; item; item = item->next) {
         const Charged *one = item->data;
-        if (item == sorted) *publication = one->publication, *node = one->node;
-        if (one->culprit.node != NODE_NONE) g_array_append_val(why->culprits, one->culprit);
+        if (item == sorted)
+            *publication = one->publication, *node = one->node;
+        if (one->culprit.node != NODE_NONE)
+            g_array_append_val(why->culprits, one->culprit);
     }
 }

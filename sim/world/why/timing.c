@@ -6,23 +6,26 @@
 #include "world/why/witness.h"
 
 /* For how long connections have used a link, if the piece that it carries now is finished. */
-typedef struct { SimTime total, until; } Busy;
+typedef struct {
+    SimTime total, until;
+} Busy;
 
 struct Timing {
-    GPtrArray *spots;           /* for each publication: an array of WaitSpot, or NULL */
-    GArray *hops;               /* array of TimedHop, in the order of their arrival */
-    GArray *flights;            /* array of Flight; the unused ones form a list that begins with `unused` */
+    GPtrArray *spots; /* for each publication: an array of WaitSpot, or NULL */
+    GArray *hops;     /* array of TimedHop, in the order of their arrival */
+    GArray *flights;  /* array of Flight; the unused ones form a list that begins with `unused` */
     uint32_t unused;
-    Busy *busy;                 /* for each node: its uplink and its downlink; NULL until a connection is used */
-    const char *request;        /* the name of the request that the node handles now; may be NULL */
-    uint64_t memory;            /* bytes that may still be used */
+    Busy *busy;          /* for each node: its uplink and its downlink; NULL until a connection is used */
+    const char *request; /* the name of the request that the node handles now; may be NULL */
+    uint64_t memory;     /* bytes that may still be used */
     bool exhausted;
 };
 
 Timing *timing_new(uint64_t memory)
 {
     Timing *timing = g_new(Timing, 1);
-    *timing = (Timing){ .spots = g_ptr_array_new_with_free_func(g_free), .memory = MIN(memory, G_MAXINT32),
+    *timing = (Timing){ .spots = g_ptr_array_new_with_free_func(g_free),
+                        .memory = MIN(memory, G_MAXINT32),
                         .hops = g_array_new(FALSE, FALSE, sizeof(TimedHop)),
                         .flights = g_array_new(FALSE, FALSE, sizeof(Flight)) };
     return timing;
@@ -37,8 +40,14 @@ void timing_free(Timing *timing)
     g_free(timing);
 }
 
-bool timing_is_complete(const Timing *timing) { return timing && !timing->exhausted; }
-uint32_t timing_hops(const Timing *timing) { return timing->hops->len; }
+bool timing_is_complete(const Timing *timing)
+{
+    return timing && !timing->exhausted;
+}
+uint32_t timing_hops(const Timing *timing)
+{
+    return timing->hops->len;
+}
 
 const TimedHop *timing_hop(const Timing *timing, uint32_t number)
 {
@@ -65,7 +74,8 @@ static void memory_take(Timing *timing, uint64_t bytes)
 static WaitSpot *spot_of(const World *world, uint32_t publication, NodeId node)
 {
     Timing *timing = world->witness->timing;
-    if (publication >= timing->spots->len) g_ptr_array_set_size(timing->spots, (gint)publication + 1);
+    if (publication >= timing->spots->len)
+        g_ptr_array_set_size(timing->spots, (gint)publication + 1);
     if (!timing->spots->pdata[publication]) {
         WaitSpot *spots = timing->spots->pdata[publication] = g_new0(WaitSpot, world->nodes);
         spots[world->publications[publication].public.source].settled = true;
@@ -91,18 +101,24 @@ static void flight_add(Timing *timing, WaitSpot *spot, const Flight *flight)
     uint32_t number = timing->unused, last = spot->flights;
     timing->unused = flight_at(timing, number)->next;
     *flight_at(timing, number) = *flight;
-    while (last && flight_at(timing, last)->next) last = flight_at(timing, last)->next;
-    if (last) flight_at(timing, last)->next = number;
-    else spot->flights = number;
+    while (last && flight_at(timing, last)->next)
+        last = flight_at(timing, last)->next;
+    if (last)
+        flight_at(timing, last)->next = number;
+    else
+        spot->flights = number;
 }
 
 static void flight_remove(Timing *timing, WaitSpot *spot, uint32_t number)
 {
     Flight *flight = flight_at(timing, number);
     uint32_t before = spot->flights;
-    while (before != number && flight_at(timing, before)->next != number) before = flight_at(timing, before)->next;
-    if (before == number) spot->flights = flight->next;
-    else flight_at(timing, before)->next = flight->next;
+    while (before != number && flight_at(timing, before)->next != number)
+        before = flight_at(timing, before)->next;
+    if (before == number)
+        spot->flights = flight->next;
+    else
+        flight_at(timing, before)->next = flight->next;
     flight->next = timing->unused;
     timing->unused = number;
 }
@@ -114,7 +130,8 @@ static uint32_t flight_lacking(const Timing *timing, const WaitSpot *spot, NodeI
     uint32_t number = spot->flights;
     for (const Flight *flight; number; number = flight->next) {
         flight = flight_at(timing, number);
-        if (flight->from == from && (stamp == STAMPS || flight->at[stamp] < 0)) break;
+        if (flight->from == from && (stamp == STAMPS || flight->at[stamp] < 0))
+            break;
     }
     return number;
 }
@@ -125,7 +142,8 @@ static Flight *flight_next(const World *world, const Hop *hop, const Message *me
     const Timing *timing = timing_of(world);
     for (uint32_t publication; timing && witness_carried(world, message, next, &publication);) {
         uint32_t number = flight_lacking(timing, spot_of(world, publication, hop->to), hop->from, stamp);
-        if (number) return flight_at(timing, number);
+        if (number)
+            return flight_at(timing, number);
     }
     return NULL;
 }
@@ -138,7 +156,8 @@ static Busy *busy_of(const Timing *timing, Stage link, NodeId node)
 static SimTime busy_time(const World *world, Stage link, NodeId node)
 {
     const Timing *timing = world->witness->timing;
-    if (!timing->busy) return 0;
+    if (!timing->busy)
+        return 0;
     const Busy *busy = busy_of(timing, link, node);
     return busy->total - MAX(busy->until - world->now, 0);
 }
@@ -146,8 +165,10 @@ static SimTime busy_time(const World *world, Stage link, NodeId node)
 void timing_busy(World *world, Stage link, NodeId node, SimTime takes)
 {
     Timing *timing = timing_of(world);
-    if (!timing) return;
-    if (!timing->busy) timing->busy = g_new0(Busy, 2 * (size_t)world->nodes);
+    if (!timing)
+        return;
+    if (!timing->busy)
+        timing->busy = g_new0(Busy, 2 * (size_t)world->nodes);
     Busy *busy = busy_of(timing, link, node);
     *busy = (Busy){ busy->total + takes, world_after(world, takes) };
 }
@@ -155,10 +176,14 @@ void timing_busy(World *world, Stage link, NodeId node, SimTime takes)
 void node_name_request(Node *self, const char *name)
 {
     Timing *timing = self->world->witness ? timing_of(self->world) : NULL;
-    if (timing) timing->request = name;
+    if (timing)
+        timing->request = name;
 }
 
-bool node_is_watched(const Node *self) { return self->world->witness != NULL; }
+bool node_is_watched(const Node *self)
+{
+    return self->world->witness != NULL;
+}
 
 /* A node that has restored a packet has it since the last of the others arrived. */
 static uint32_t hop_before(const World *world, uint32_t publication, NodeId node)
@@ -171,12 +196,18 @@ void timing_sent(World *world, const Hop *hop, uint32_t publication)
 {
     Timing *timing = timing_of(world);
     WaitSpot *spot = timing ? spot_of(world, publication, hop->to) : NULL;
-    if (!spot || spot->settled) return;
+    if (!spot || spot->settled)
+        return;
     Flight flight = {
-        .at = { world->now, -1, -1, -1, -1 }, .travelled = world_latency(world, hop->from, hop->to),
-        .up_busy = busy_time(world, STAGE_UPLOAD, hop->from), .down_busy = busy_time(world, STAGE_DOWNLOAD, hop->to),
-        .request = world->sender != hop->to ? NULL : timing->request ? timing->request : "",
-        .from = hop->from, .before = hop_before(world, publication, hop->from),
+        .at = { world->now, -1, -1, -1, -1 },
+        .travelled = world_latency(world, hop->from, hop->to),
+        .up_busy = busy_time(world, STAGE_UPLOAD, hop->from),
+        .down_busy = busy_time(world, STAGE_DOWNLOAD, hop->to),
+        .request = world->sender != hop->to ? NULL
+                   : timing->request        ? timing->request
+                                            : "",
+        .from = hop->from,
+        .before = hop_before(world, publication, hop->from),
     };
     flight_add(timing, spot, &flight);
 }
@@ -204,15 +235,18 @@ void timing_attempt(World *world, const Hop *hop, const Message *message, const 
     bool leaves = attempt->first && !(world->connections && message->flags & MESSAGE_CONNECTED);
     Flight *flight;
     for (uint32_t next = 0; (flight = flight_next(world, hop, message, leaves ? STAMP_LEFT : STAMP_ARRIVED, &next));) {
-        if (leaves) flight->at[STAMP_LEFT] = world->now;
-        if (attempt->lost < attempt->segments) flight->travelled = attempt->latency;
+        if (leaves)
+            flight->at[STAMP_LEFT] = world->now;
+        if (attempt->lost < attempt->segments)
+            flight->travelled = attempt->latency;
     }
 }
 
 static bool has_moved_now(const Flight *flight, SimTime now)
 {
     for (int s = 0; s < STAMPS; s++)
-        if (flight->at[s] == now) return true;
+        if (flight->at[s] == now)
+            return true;
     return false;
 }
 
@@ -220,26 +254,36 @@ static bool has_moved_now(const Flight *flight, SimTime now)
 void timing_dropped(World *world, const Hop *hop, uint32_t publication)
 {
     Timing *timing = timing_of(world);
-    if (!timing) return;
+    if (!timing)
+        return;
     WaitSpot *spot = spot_of(world, publication, hop->to);
     uint32_t dropped = flight_lacking(timing, spot, hop->from, STAMPS);
     for (uint32_t number = dropped; number; number = flight_at(timing, number)->next) {
         const Flight *flight = flight_at(timing, number);
-        if (flight->from == hop->from && has_moved_now(flight, world->now)) dropped = number;
+        if (flight->from == hop->from && has_moved_now(flight, world->now))
+            dropped = number;
     }
-    if (dropped) flight_remove(timing, spot, dropped);
+    if (dropped)
+        flight_remove(timing, spot, dropped);
 }
 
 /* ---- the hops ---- */
 
-static SimTime longest_wait(const TimedHop *hop) { return hop->spells[spell_longest(hop)]; }
+static SimTime longest_wait(const TimedHop *hop)
+{
+    return hop->spells[spell_longest(hop)];
+}
 
 static uint32_t hop_add(World *world, const Flight *flight, NodeId to, const Message *message, uint32_t publication)
 {
     Timing *timing = world->witness->timing;
     const TimedHop *before = flight->before ? timing_hop(timing, flight->before) : NULL;
-    TimedHop hop = { .arrived = world->now, .request = flight->request, .from = flight->from, .to = to,
-                     .before = flight->before, .longest = timing->hops->len + 1 };
+    TimedHop hop = { .arrived = world->now,
+                     .request = flight->request,
+                     .from = flight->from,
+                     .to = to,
+                     .before = flight->before,
+                     .longest = timing->hops->len + 1 };
     flight_divide(world, *flight, message, before ? before->arrived : world->publications[publication].public.published,
                   &hop);
     if (before && longest_wait(timing_hop(timing, before->longest)) >= longest_wait(&hop))
@@ -252,7 +296,8 @@ static uint32_t hop_add(World *world, const Flight *flight, NodeId to, const Mes
 static void settle(Timing *timing, WaitSpot *spot)
 {
     spot->settled = true;
-    while (spot->flights) flight_remove(timing, spot, spot->flights);
+    while (spot->flights)
+        flight_remove(timing, spot, spot->flights);
 }
 
 /* A copy that is routed by key may only pass the node, so a later one can replace it. */
@@ -261,25 +306,30 @@ void timing_arrived(World *world, const Hop *hop, const Message *message, uint32
     Timing *timing = timing_of(world);
     WaitSpot *spot = timing ? spot_of(world, publication, hop->to) : NULL;
     uint32_t number = spot ? flight_lacking(timing, spot, hop->from, STAMPS) : 0;
-    if (!number) return;
+    if (!number)
+        return;
     spot->hop = hop_add(world, flight_at(timing, number), hop->to, message, publication);
     flight_remove(timing, spot, number);
-    if (!(message->flags & MESSAGE_ROUTED)) settle(timing, spot);
+    if (!(message->flags & MESSAGE_ROUTED))
+        settle(timing, spot);
     uint32_t block = world->publications[publication].block;
     WaitSpot *whole = block ? spot_of(world, block - 1, hop->to) : NULL;
-    if (whole && !whole->settled) whole->hop = spot->hop;
+    if (whole && !whole->settled)
+        whole->hop = spot->hop;
 }
 
 void timing_discarded(World *world, NodeId node, uint32_t publication)
 {
-    if (timing_of(world)) spot_of(world, publication, node)->settled = false;
+    if (timing_of(world))
+        spot_of(world, publication, node)->settled = false;
 }
 
 void timing_delivered(World *world, NodeId node, uint32_t publication)
 {
     Timing *timing = timing_of(world);
     WaitSpot *spot = timing ? spot_of(world, publication, node) : NULL;
-    if (!spot || spot->delivered) return;
+    if (!spot || spot->delivered)
+        return;
     spot->delivered = world->now + 1;
     settle(timing, spot);
 }

@@ -11,25 +11,35 @@ typedef enum { STAMP_SENT, STAMP_PROCESSED, STAMP_LEFT, STAMP_ARRIVED, STAMP_DOW
 
 /* The times of one hop, in their order. */
 typedef enum {
-    SPELL_PROTOCOL, SPELL_SENDER_PAUSED, SPELL_SENDER_PROCESSOR, SPELL_UPLOAD, SPELL_SENDING_UP, SPELL_TRAVELLING,
-    SPELL_WINDOW, SPELL_SENDING_DOWN, SPELL_DOWNLOAD, SPELL_PROCESSOR, SPELL_PAUSED, SPELLS
+    SPELL_PROTOCOL,
+    SPELL_SENDER_PAUSED,
+    SPELL_SENDER_PROCESSOR,
+    SPELL_UPLOAD,
+    SPELL_SENDING_UP,
+    SPELL_TRAVELLING,
+    SPELL_WINDOW,
+    SPELL_SENDING_DOWN,
+    SPELL_DOWNLOAD,
+    SPELL_PROCESSOR,
+    SPELL_PAUSED,
+    SPELLS
 } Spell;
 
 typedef struct {
     TimePart part;
     bool at_sender;
-    Stage limit;                /* the link or processor that takes this time; STAGES: none */
+    Stage limit; /* the link or processor that takes this time; STAGES: none */
 } SpellKind;
 
 extern const SpellKind spell_kinds[SPELLS];
 
 typedef struct {
-    SimTime spells[SPELLS];     /* from the sender's own copy until `arrived` */
+    SimTime spells[SPELLS]; /* from the sender's own copy until `arrived` */
     SimTime arrived;
-    const char *request;        /* as in StoryHop */
+    const char *request; /* as in StoryHop */
     NodeId from, to;
-    uint32_t before;            /* index + 1 of the hop that brought the sender its copy, always lower; 0: none */
-    uint32_t longest;           /* index + 1 of the hop with the longest wait on the path up to here */
+    uint32_t before;  /* index + 1 of the hop that brought the sender its copy, always lower; 0: none */
+    uint32_t longest; /* index + 1 of the hop with the longest wait on the path up to here */
 } TimedHop;
 
 static inline NodeId spell_node(const TimedHop *hop, Spell spell)
@@ -42,10 +52,10 @@ Spell spell_longest(const TimedHop *hop);
 
 /* One node and one publication or packet. */
 typedef struct {
-    SimTime delivered;          /* 1 + the time of the first delivery; 0: none */
-    uint32_t hop;               /* index + 1 of the hop that brought it, or its latest packet; 0: none */
-    uint32_t flights : 31;      /* index + 1 of the oldest copy that is on its way */
-    uint32_t settled : 1;       /* the protocol has got it, so later copies do not matter */
+    SimTime delivered;     /* 1 + the time of the first delivery; 0: none */
+    uint32_t hop;          /* index + 1 of the hop that brought it, or its latest packet; 0: none */
+    uint32_t flights : 31; /* index + 1 of the oldest copy that is on its way */
+    uint32_t settled : 1;  /* the protocol has got it, so later copies do not matter */
 } WaitSpot;
 
 typedef struct Timing Timing;
@@ -58,8 +68,8 @@ void timing_free(Timing *timing);
 bool timing_is_complete(const Timing *timing);
 
 uint32_t timing_hops(const Timing *timing);
-const TimedHop *timing_hop(const Timing *timing, uint32_t number);      /* `number` is an index + 1 */
-const WaitSpot *timing_spots(const Timing *timing, uint32_t publication);   /* per node; NULL: nothing happened */
+const TimedHop *timing_hop(const Timing *timing, uint32_t number);        /* `number` is an index + 1 */
+const WaitSpot *timing_spots(const Timing *timing, uint32_t publication); /* per node; NULL: nothing happened */
 
 /* The world calls these functions if World.witness is not NULL.  They do nothing if the witness takes no times. */
 void timing_stamp(World *world, Stamp stamp, NodeId from, NodeId to, uint32_t body);

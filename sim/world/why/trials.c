@@ -7,23 +7,30 @@
 #include "world/budget.h"
 #include "world/why/late.h"
 
-enum { FINDINGS_MOST = G_MAXINT32 };    /* bytes of sights that a worker may send */
+enum { FINDINGS_MOST = G_MAXINT32 }; /* bytes of sights that a worker may send */
 
 typedef struct {
     Lab *lab;
     SuspectSet removed;
-    bool paths;                 /* the sights are wanted */
-    const LateTrial *late;      /* NULL unless the run is only for the times of its slowest deliveries */
+    bool paths;            /* the sights are wanted */
+    const LateTrial *late; /* NULL unless the run is only for the times of its slowest deliveries */
     Edited *edited;
 } Order;
 
 /* RunResult.findings begin with this.  Then come WhyTrial.missed and WhyTrial.late, the copies, and for each
  * publication with sights its index as a uint64_t, and the sights. */
-typedef struct { SimTime stopped; uint64_t copies; Slowest slowest; } Findings;
+typedef struct {
+    SimTime stopped;
+    uint64_t copies;
+    Slowest slowest;
+} Findings;
 
 /* ---- in the worker ---- */
 
-static void put(GByteArray *bytes, const void *data, size_t size) { g_byte_array_append(bytes, data, (guint)size); }
+static void put(GByteArray *bytes, const void *data, size_t size)
+{
+    g_byte_array_append(bytes, data, (guint)size);
+}
 
 /* A publication that the protocol does not create in the trial is missed by no node. */
 static void misses_put(GByteArray *bytes, const Lab *lab, const Witness *witness)
@@ -44,7 +51,8 @@ static void misses_put(GByteArray *bytes, const Lab *lab, const Witness *witness
 static void copies_put(GByteArray *bytes, const Lab *lab, const Witness *witness)
 {
     g_autofree uint32_t *real = g_new0(uint32_t, witness->watched->len + 1);
-    for (uint32_t i = 0; i < lab->real->world.publication_count; i++) real[witness->twins[i]] = i;
+    for (uint32_t i = 0; i < lab->real->world.publication_count; i++)
+        real[witness->twins[i]] = i;
     for (guint i = 0; i < witness->copies->len; i++) {
         Listed listed = g_array_index(witness->copies, Listed, i);
         listed.publication = real[listed.publication + 1];
@@ -56,7 +64,8 @@ static void paths_put(GByteArray *bytes, const Lab *lab, const Witness *witness)
 {
     for (uint64_t i = 0; i < lab->real->world.publication_count; i++) {
         const Watched *twin = witness_twin(witness, (uint32_t)i);
-        if (!twin) continue;
+        if (!twin)
+            continue;
         put(bytes, &i, sizeof i);
         put(bytes, twin->sights, witness->nodes * sizeof(Sight));
     }
@@ -68,9 +77,11 @@ static RunResult *work(const Trial *trial, GError **error)
     Lab *lab = order->lab;
     uint64_t memory = order->paths ? MIN(lab->memory, FINDINGS_MOST) : lab->memory;
     g_autoptr(Witness) witness = witness_new(&lab->watched, &lab->real->world, memory);
-    if (lab->slow_count) witness->timing = timing_new(lab->memory / 2);
+    if (lab->slow_count)
+        witness->timing = timing_new(lab->memory / 2);
     LabRun *run = lab_run(lab, trial->scenario, trial->recording.budget, witness, error);
-    if (!run) return NULL;
+    if (!run)
+        return NULL;
     RunResult *result = result_new();
     result->event_count = budget_used(&run->world).events;
     Selection selection = order->late ? order->late->selection : (Selection){ lab->slow_count, 0 };
@@ -80,7 +91,8 @@ static RunResult *work(const Trial *trial, GError **error)
     put(result->findings, &head, sizeof head);
     misses_put(result->findings, lab, witness);
     copies_put(result->findings, lab, witness);
-    if (order->paths) paths_put(result->findings, lab, witness);
+    if (order->paths)
+        paths_put(result->findings, lab, witness);
     return result;
 }
 
@@ -111,10 +123,12 @@ static SimTime findings_read(const Order *order, WhyTrial *trial, RunResult *res
     at += words * sizeof(uint64_t);
     trial->slowest = head.slowest;
     trial->count = 0;
-    for (size_t w = 0; w < words; w++) trial->count += (uint64_t)__builtin_popcountll(trial->missed[w]);
+    for (size_t w = 0; w < words; w++)
+        trial->count += (uint64_t)__builtin_popcountll(trial->missed[w]);
     g_array_append_vals(g_array_set_size(trial->copies, 0), at, (guint)head.copies);
     at += head.copies * sizeof(Listed);
-    if (!order->paths) return head.stopped;
+    if (!order->paths)
+        return head.stopped;
     paths_read(order->lab, trial, at, end);
     trial->findings = g_steal_pointer(&result->findings);
     return head.stopped;
@@ -132,7 +146,8 @@ static void trial_take(const Order *order, RunResult *result)
         memmove(trial->missed, lab_real_trial(lab)->missed, lab_words(lab) * sizeof(uint64_t));
         memmove(trial->late, lab_real_trial(lab)->late, lab_words(lab) * sizeof(uint64_t));
     }
-    if (!known && (!result || stopped >= 0)) lab_note_untried(lab, order->removed, stopped);
+    if (!known && (!result || stopped >= 0))
+        lab_note_untried(lab, order->removed, stopped);
 }
 
 /* ---- ordering ---- */
@@ -143,15 +158,19 @@ static Edited *scenario_without(const Lab *lab, SuspectSet removed, const GArray
     g_autoptr(GArray) edits = g_array_new(FALSE, FALSE, sizeof(Edit));
     for (int i = 0; i < (int)lab->suspects->len; i++) {
         const Suspect *suspect = lab_suspect(lab, i);
-        if (suspect->bit & removed) g_array_append_vals(edits, suspect->removal->data, suspect->removal->len);
+        if (suspect->bit & removed)
+            g_array_append_vals(edits, suspect->removal->data, suspect->removal->len);
     }
-    if (more) g_array_append_vals(edits, more->data, more->len);
+    if (more)
+        g_array_append_vals(edits, more->data, more->len);
     return plan_edit(lab->run.plan, lab->run.variant, lab->run.point, (const Edit *)(void *)edits->data, edits->len);
 }
 
 static Trial trial_of(const Order *order)
 {
-    return (Trial){ .scenario = order->edited->scenario, .work = work, .data = order,
+    return (Trial){ .scenario = order->edited->scenario,
+                    .work = work,
+                    .data = order,
                     .recording = { .budget = order->lab->real->world.witness->budget } };
 }
 
@@ -167,7 +186,8 @@ static bool orders_run(Lab *lab, Order *orders, Trial *trials, size_t count, GEr
     done = done && lab->question->run_trials(lab->question->runner, trials, count, error);
     for (size_t i = 0; i < count; i++) {
         g_clear_pointer(&orders[i].edited, edited_free);
-        if (!done || trials[i].end != TRIAL_FAILED) continue;
+        if (!done || trials[i].end != TRIAL_FAILED)
+            continue;
         g_propagate_prefixed_error(error, g_steal_pointer(&trials[i].problem), "in the run with fewer disturbances: ");
         done = false;
     }
@@ -179,7 +199,8 @@ static bool orders_take(Lab *lab, Order *orders, size_t count, GError **error)
     g_autofree Trial *trials = g_new(Trial, count);
     bool done = orders_run(lab, orders, trials, count, error);
     for (size_t i = 0; i < count; i++) {
-        if (done) trial_take(&orders[i], trials[i].result);
+        if (done)
+            trial_take(&orders[i], trials[i].result);
         trial_clear(&trials[i]);
     }
     return done;
@@ -188,9 +209,10 @@ static bool orders_take(Lab *lab, Order *orders, size_t count, GError **error)
 /* Paths that may never be needed are kept while there is room for them. */
 static bool room_take(Lab *lab)
 {
-    uint64_t bytes = (uint64_t)g_hash_table_size(lab->real->world.witness->by_origin) * lab->real->world.nodes *
-                     sizeof(Sight);
-    if (bytes > lab->room) return false;
+    uint64_t bytes =
+        (uint64_t)g_hash_table_size(lab->real->world.witness->by_origin) * lab->real->world.nodes * sizeof(Sight);
+    if (bytes > lab->room)
+        return false;
     lab->room -= bytes;
     return true;
 }
@@ -201,8 +223,10 @@ bool lab_prepare(Lab *lab, const SuspectSet *sets, size_t count, GError **error)
     size_t ordered = 0;
     for (size_t i = 0; i < count; i++) {
         bool known = lab_known(lab, sets[i]) != NULL;
-        for (size_t k = 0; k < ordered; k++) known |= orders[k].removed == sets[i];
-        if (!known) orders[ordered++] = (Order){ lab, sets[i], .paths = room_take(lab) || sets[i] == lab->all };
+        for (size_t k = 0; k < ordered; k++)
+            known |= orders[k].removed == sets[i];
+        if (!known)
+            orders[ordered++] = (Order){ lab, sets[i], .paths = room_take(lab) || sets[i] == lab->all };
     }
     return !ordered || orders_take(lab, orders, ordered, error);
 }
@@ -215,7 +239,8 @@ const WhyTrial *lab_trial(Lab *lab, SuspectSet removed, GError **error)
 const WhyTrial *lab_paths(Lab *lab, SuspectSet removed, GError **error)
 {
     const WhyTrial *trial = lab_known(lab, removed);
-    if (trial && (trial->paths || trial->too_large)) return trial;
+    if (trial && (trial->paths || trial->too_large))
+        return trial;
     return orders_take(lab, &(Order){ lab, removed, .paths = true }, 1, error) ? lab_known(lab, removed) : NULL;
 }
 
@@ -224,7 +249,8 @@ const WhyTrial *lab_paths(Lab *lab, SuspectSet removed, GError **error)
 static void times_take(LateTrial *late, const Trial *trial)
 {
     Findings head = { 0 };
-    if (trial->result) memcpy(&head, trial->result->findings->data, sizeof head);
+    if (trial->result)
+        memcpy(&head, trial->result->findings->data, sizeof head);
     late->slowest = head.slowest;
     late->too_large = trial->end == TRIAL_TOO_LARGE;
 }
@@ -237,16 +263,19 @@ bool lab_time(Lab *lab, LateTrial *list, size_t count, GError **error)
     size_t ordered = 0;
     for (LateTrial *late = list; late < list + count; late++) {
         const WhyTrial *known = late->edits->len || late->selection.ignored ? NULL : lab_known(lab, late->removed);
-        if (known) late->slowest = known->slowest;
+        if (known)
+            late->slowest = known->slowest;
         g_autoptr(Edited) edited = known ? NULL : scenario_without(lab, late->removed, late->edits);
-        if (!edited || !edited->scenario) continue;
+        if (!edited || !edited->scenario)
+            continue;
         orders[ordered] = (Order){ lab, late->removed, .late = late, .edited = g_steal_pointer(&edited) };
         trials[ordered] = trial_of(&orders[ordered]);
         ordered++;
     }
     bool done = !ordered || lab->question->run_trials(lab->question->runner, trials, ordered, error);
     for (size_t i = 0; i < ordered; i++) {
-        if (done) times_take(&list[orders[i].late - list], &trials[i]);
+        if (done)
+            times_take(&list[orders[i].late - list], &trials[i]);
         trial_clear(&trials[i]);
         edited_free(orders[i].edited);
     }

@@ -12,8 +12,14 @@
 
 /* The values of DropReason come first.  CAUSE_OTHER is a failure that drops nothing itself, such as spam. */
 enum {
-    CAUSE_NEVER_SENT = DROP_REASONS, CAUSE_TOO_LATE, CAUSE_RUN_ENDED, CAUSE_NOT_DELIVERED, CAUSE_LIMIT, CAUSE_PAUSE,
-    CAUSE_OTHER, CAUSES
+    CAUSE_NEVER_SENT = DROP_REASONS,
+    CAUSE_TOO_LATE,
+    CAUSE_RUN_ENDED,
+    CAUSE_NOT_DELIVERED,
+    CAUSE_LIMIT,
+    CAUSE_PAUSE,
+    CAUSE_OTHER,
+    CAUSES
 };
 
 /* Returns the name of a cause: "node_down", "never_sent", … */
@@ -27,18 +33,19 @@ typedef struct {
     /* A cause or a CopyEnd.  If it was not sent: DROP_NODE_DOWN, COPY_LACKED (the sender never had the publication) or
      * CAUSE_NEVER_SENT. */
     int end;
-    NodeId node;                /* the node that was down, or that dropped the copy; else NODE_NONE */
-    SimTime sent, ended;        /* -1: not sent; not ended */
+    NodeId node;         /* the node that was down, or that dropped the copy; else NODE_NONE */
+    SimTime sent, ended; /* -1: not sent; not ended */
 } Copy;
 
 /* The parts of a latency. */
 typedef enum {
-    TIME_TRAVELLING,            /* latency and jitter */
-    TIME_SENDING,               /* the copy's own bytes on the two access links */
-    TIME_UPLOAD, TIME_DOWNLOAD, /* behind other messages on these links; TIME_UPLOAD also in a token bucket */
-    TIME_WINDOW,                /* a connection waits for acknowledgements, or repeats segments */
+    TIME_TRAVELLING, /* latency and jitter */
+    TIME_SENDING,    /* the copy's own bytes on the two access links */
+    TIME_UPLOAD,
+    TIME_DOWNLOAD, /* behind other messages on these links; TIME_UPLOAD also in a token bucket */
+    TIME_WINDOW,   /* a connection waits for acknowledgements, or repeats segments */
     TIME_PROCESSOR,
-    TIME_PROTOCOL,              /* a node has the copy, and does not send or deliver it yet */
+    TIME_PROTOCOL, /* a node has the copy, and does not send or deliver it yet */
     TIME_PAUSE,
     TIME_PARTS
 } TimePart;
@@ -48,7 +55,7 @@ const char *time_part_name(TimePart part);
 
 /* Means over the slowest deliveries of a run; times are in ns. */
 typedef struct {
-    uint64_t all, count;        /* the number of all deliveries, and of those in the means */
+    uint64_t all, count; /* the number of all deliveries, and of those in the means */
     double latency, hops;
     double parts[TIME_PARTS];   /* they add up to `latency` */
     NodeId most_at[TIME_PARTS]; /* the node with the largest share of a part */
@@ -59,30 +66,30 @@ typedef enum { LATE_FAILURE, LATE_KEY, LATE_WORKLOAD, LATE_LIMIT, LATE_TIMER } L
 
 /* Something without which the slowest deliveries are at least a third faster. */
 typedef struct {
-    char *name;                 /* as for --set: "failure.gc", "network.upload", "protocol.period" */
+    char *name; /* as for --set: "failure.gc", "network.upload", "protocol.period" */
     LateSort sort;
-    NodeId node;                /* NODE_NONE unless it is one node */
-    const char *limit;          /* for LATE_LIMIT: "uplink", "processor", … */
-    char *load;                 /* what is asked of this limit, if it is full; else NULL */
-    TimePart part;              /* the one that shrinks most */
-    bool joint;                 /* another cause hides it, and `without` is the run without all suspects */
+    NodeId node;       /* NODE_NONE unless it is one node */
+    const char *limit; /* for LATE_LIMIT: "uplink", "processor", … */
+    char *load;        /* what is asked of this limit, if it is full; else NULL */
+    TimePart part;     /* the one that shrinks most */
+    bool joint;        /* another cause hides it, and `without` is the run without all suspects */
     Slowest without;
 } LateCause;
 
 typedef struct {
-    Slowest slowest;            /* the late deliveries, but at least 1 % of all */
-    Slowest mean;               /* all deliveries */
-    GArray *causes;             /* array of LateCause, the most direct first */
-    uint32_t too_large;         /* number of repeated runs that were too large */
+    Slowest slowest;    /* the late deliveries, but at least 1 % of all */
+    Slowest mean;       /* all deliveries */
+    GArray *causes;     /* array of LateCause, the most direct first */
+    uint32_t too_large; /* number of repeated runs that were too large */
 } Late;
 
 typedef struct {
-    NodeId node;                /* whose story to tell; NODE_NONE: that of a node with a typical miss */
-    uint32_t publication;       /* look only at the publications with this number; PUBLICATION_NONE: at all */
-    const char *workload;       /* look only at the publications of this workload; NULL: at all */
-    bool each;                  /* fill Why.blames and Why.parents, for the first publication that is looked at */
-    bool patient;               /* the answer may take many runs, however long they are; false on pages */
-    bool unlimited;             /* no run has a budget */
+    NodeId node;          /* whose story to tell; NODE_NONE: that of a node with a typical miss */
+    uint32_t publication; /* look only at the publications with this number; PUBLICATION_NONE: at all */
+    const char *workload; /* look only at the publications of this workload; NULL: at all */
+    bool each;            /* fill Why.blames and Why.parents, for the first publication that is looked at */
+    bool patient;         /* the answer may take many runs, however long they are; false on pages */
+    bool unlimited;       /* no run has a budget */
     /* Does trials like trials_run() of experiment/trials.h, and gets `runner` as its first argument. */
     bool (*run_trials)(void *runner, Trial *list, size_t count, GError **error);
     void *runner;
@@ -103,33 +110,36 @@ enum { PLACE_HARMLESS = UINT32_MAX };
 /* What may have caused misses: a [failure] section, the network's loss, late joins, or a capacity that was reached.
  * The answer calls it a disturbance. */
 typedef struct {
-    char *name;                 /* as for --set: "failure.split", "network.loss" */
-    const char *kind;           /* the kind of a [failure] section; else NULL */
+    char *name;       /* as for --set: "failure.split", "network.loss" */
+    const char *kind; /* the kind of a [failure] section; else NULL */
     bool capacity;
-    int cause;                  /* what it does to a copy; also of the misses for which no dropped copy gives one */
-    uint64_t drops;             /* number of the messages that it dropped in the real run */
+    int cause;      /* what it does to a copy; also of the misses for which no dropped copy gives one */
+    uint64_t drops; /* number of the messages that it dropped in the real run */
 
     /* The other members are set only if it is judged by trials. */
-    GArray *removal;            /* array of Edit: how to remove it from the scenario */
+    GArray *removal; /* array of Edit: how to remove it from the scenario */
     SuspectSet bit;
-    bool tried;                 /* false: it was only tried together with others, and `without` and `alone` are theirs */
-    bool too_large;             /* a trial for it was too large, so these two are unknown */
+    bool tried;     /* false: it was only tried together with others, and `without` and `alone` are theirs */
+    bool too_large; /* a trial for it was too large, so these two are unknown */
     /* The misses and late deliveries in the run without it, and in the run with no other suspect. */
     uint64_t without, alone;
-    uint64_t delays;            /* about how many deliveries it makes late; 0: it was not shown to make any late */
-    bool matters;               /* it keeps deliveries from arriving at all */
+    uint64_t delays; /* about how many deliveries it makes late; 0: it was not shown to make any late */
+    bool matters;    /* it keeps deliveries from arriving at all */
     int64_t strength;
-    uint32_t place;             /* 0 for the strongest that matters, 1 for the next, …; or PLACE_HARMLESS */
-    uint64_t missed;            /* the misses that are charged to it */
-    uint64_t late;              /* how many of these are late */
-    uint64_t indirect;          /* how many of the others have no culprit */
+    uint32_t place;    /* 0 for the strongest that matters, 1 for the next, …; or PLACE_HARMLESS */
+    uint64_t missed;   /* the misses that are charged to it */
+    uint64_t late;     /* how many of these are late */
+    uint64_t indirect; /* how many of the others have no culprit */
 } Suspect;
 
-static inline bool suspect_is_measured(const Suspect *suspect) { return suspect->tried && !suspect->too_large; }
+static inline bool suspect_is_measured(const Suspect *suspect)
+{
+    return suspect->tried && !suspect->too_large;
+}
 
 /* A run that has reached its budget. */
 typedef struct {
-    char **without;             /* names of the suspects that it is without, ended by NULL; none for the real run */
+    char **without; /* names of the suspects that it is without, ended by NULL; none for the real run */
     /* The time after its end at which it stopped to wait for copies; -1: it did not reach its end, and has no result. */
     SimTime stopped;
 } Untried;
@@ -137,20 +147,20 @@ typedef struct {
 /* What a miss is charged to. */
 typedef struct {
     int cause;
-    int suspect;                /* index in Why.suspects, or SUSPECT_NONE */
-    NodeId from, to;            /* the hop that was not completed; NODE_NONE if no hop is to blame */
-    NodeId node;                /* the node that was down or paused, or dropped or held the copy; else NODE_NONE */
-    SimTime time;               /* since when `node` was down (-1: it had not joined); for too_late: the latency */
-    TimePart part;              /* for too_late: how `node` held the copy */
+    int suspect;     /* index in Why.suspects, or SUSPECT_NONE */
+    NodeId from, to; /* the hop that was not completed; NODE_NONE if no hop is to blame */
+    NodeId node;     /* the node that was down or paused, or dropped or held the copy; else NODE_NONE */
+    SimTime time;    /* since when `node` was down (-1: it had not joined); for too_late: the latency */
+    TimePart part;   /* for too_late: how `node` held the copy */
 } Blame;
 
 /* A node or link, and the misses that are charged to it for one cause. */
 typedef struct {
     int cause;
-    NodeId node, other;         /* `other` is NODE_NONE for a node; for a link node < other */
+    NodeId node, other; /* `other` is NODE_NONE for a node; for a link node < other */
     uint64_t missed;
-    uint32_t nodes;             /* number of different nodes that have these misses */
-    TimePart part;              /* as in Blame */
+    uint32_t nodes; /* number of different nodes that have these misses */
+    TimePart part;  /* as in Blame */
 } Culprit;
 
 typedef enum { STORY_MISSED, STORY_REACHED, STORY_SOURCE, STORY_DOWN, STORY_NO_MEMBER } StoryKind;
@@ -159,51 +169,51 @@ typedef enum { STORY_MISSED, STORY_REACHED, STORY_SOURCE, STORY_DOWN, STORY_NO_M
 typedef struct {
     NodeId from, to;
     SimTime parts[TIME_PARTS];
-    NodeId at[TIME_PARTS];      /* the end at which most of a part was spent */
-    const char *request;        /* the request that the copy answered; "" if it has no name; NULL: none */
+    NodeId at[TIME_PARTS]; /* the end at which most of a part was spent */
+    const char *request;   /* the request that the copy answered; "" if it has no name; NULL: none */
 } StoryHop;
 
 /* What happened between one publication and one node. */
 typedef struct {
     StoryKind kind;
     NodeId node;
-    uint32_t publication;       /* number in its workload */
+    uint32_t publication; /* number in its workload */
     char *workload;
     SimTime published;
-    uint32_t packet;            /* for a coded publication: the packet that `path` is about; else UINT32_MAX */
-    Blame blame;                /* for STORY_MISSED */
+    uint32_t packet; /* for a coded publication: the packet that `path` is about; else UINT32_MAX */
+    Blame blame;     /* for STORY_MISSED */
     /* Array of NodeId, from the source to the node: the real path if a copy arrived; otherwise the path in a trial.
      * Empty if there is none. */
     GArray *path;
-    bool arrived;               /* `path` is the real one */
-    int removed;                /* else: the suspect that this trial is without; SUSPECT_NONE: several */
-    bool anyway;                /* the node also misses it in the trial without all suspects that matter */
-    GArray *copies;             /* array of Copy: all copies to the node; only if the question names the node */
-    SimTime latency;            /* -1: the node did not get the publication before the end of the run */
-    GArray *hops;               /* array of StoryHop; NULL unless the question names a node that got a copy */
+    bool arrived;    /* `path` is the real one */
+    int removed;     /* else: the suspect that this trial is without; SUSPECT_NONE: several */
+    bool anyway;     /* the node also misses it in the trial without all suspects that matter */
+    GArray *copies;  /* array of Copy: all copies to the node; only if the question names the node */
+    SimTime latency; /* -1: the node did not get the publication before the end of the run */
+    GArray *hops;    /* array of StoryHop; NULL unless the question names a node that got a copy */
 } Story;
 
 typedef struct {
     uint32_t nodes;
-    char **names;               /* the name of each node; NULL if nodes have only numbers */
-    unsigned long *numbers;     /* for each node, the result of scenario_node_number() */
-    uint32_t publications;      /* number of the publications that were looked at */
+    char **names;           /* the name of each node; NULL if nodes have only numbers */
+    unsigned long *numbers; /* for each node, the result of scenario_node_number() */
+    uint32_t publications;  /* number of the publications that were looked at */
     bool several_workloads;
     SimTime end, deadline;
-    uint64_t expected, missed;  /* numbers of deliveries */
+    uint64_t expected, missed; /* numbers of deliveries */
     uint64_t causes[CAUSES];
-    uint64_t own[CAUSES];       /* how many of these are charged to no suspect */
-    GArray *suspects;           /* array of Suspect; empty if no miss needed a trial */
-    uint64_t undisturbed;       /* the misses in the run without all suspects; UINT64_MAX: it was too large */
-    GArray *untried;            /* array of Untried */
-    uint32_t runs;              /* number of the different runs that were compared */
-    GArray *culprits;           /* array of Culprit, the most misses first */
-    Late *late;                 /* NULL if there is a deadline and no delivery is late, or if there is none */
-    bool untimed;               /* the memory did not suffice to take the times, so `late` is NULL */
-    Story *story;               /* NULL if nothing was missed and the question names no node */
-    RunResult *result;          /* of the real run; it has no metrics, but the remarks */
-    Blame *blames;              /* for each node; the cause is CAUSES if it missed nothing */
-    NodeId *parents;            /* for each node: from whom it gets its first copy in the trials, or NODE_NONE */
+    uint64_t own[CAUSES]; /* how many of these are charged to no suspect */
+    GArray *suspects;     /* array of Suspect; empty if no miss needed a trial */
+    uint64_t undisturbed; /* the misses in the run without all suspects; UINT64_MAX: it was too large */
+    GArray *untried;      /* array of Untried */
+    uint32_t runs;        /* number of the different runs that were compared */
+    GArray *culprits;     /* array of Culprit, the most misses first */
+    Late *late;           /* NULL if there is a deadline and no delivery is late, or if there is none */
+    bool untimed;         /* the memory did not suffice to take the times, so `late` is NULL */
+    Story *story;         /* NULL if nothing was missed and the question names no node */
+    RunResult *result;    /* of the real run; it has no metrics, but the remarks */
+    Blame *blames;        /* for each node; the cause is CAUSES if it missed nothing */
+    NodeId *parents;      /* for each node: from whom it gets its first copy in the trials, or NODE_NONE */
 } Why;
 
 /* Answers the question for one run.  Returns NULL and sets *error if the run is not possible, if it has no such node
@@ -213,7 +223,10 @@ Why *why_run(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GE
 /* Only divides the mean latency of a run.  mean->all is 0 if nothing was delivered. */
 bool why_mean_times(const WhyRun *run, const WhyQuestion *question, uint64_t memory, Slowest *mean, GError **error);
 
-static inline Suspect *why_suspect(const Why *why, int i) { return &g_array_index(why->suspects, Suspect, i); }
+static inline Suspect *why_suspect(const Why *why, int i)
+{
+    return &g_array_index(why->suspects, Suspect, i);
+}
 
 void why_free(Why *why);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Why, why_free)

@@ -15,11 +15,21 @@
 const char *cause_name(int cause)
 {
     static const char *const names[] = {
-        [DROP_LOSS] = "loss", [DROP_NODE_DOWN] = "node_down", [DROP_LINK_CUT] = "link_cut",
-        [DROP_NO_ROUTE] = "no_route", [DROP_PARTITION] = "partition", [DROP_WITHHELD] = "withheld",
-        [DROP_QUEUE_FULL] = "queue_full", [DROP_CARRIER] = "carrier", [CAUSE_NEVER_SENT] = "never_sent",
-        [CAUSE_TOO_LATE] = "too_late", [CAUSE_RUN_ENDED] = "run_ended", [CAUSE_NOT_DELIVERED] = "not_delivered",
-        [CAUSE_LIMIT] = "limit", [CAUSE_PAUSE] = "pause", [CAUSE_OTHER] = "other",
+        [DROP_LOSS] = "loss",
+        [DROP_NODE_DOWN] = "node_down",
+        [DROP_LINK_CUT] = "link_cut",
+        [DROP_NO_ROUTE] = "no_route",
+        [DROP_PARTITION] = "partition",
+        [DROP_WITHHELD] = "withheld",
+        [DROP_QUEUE_FULL] = "queue_full",
+        [DROP_CARRIER] = "carrier",
+        [CAUSE_NEVER_SENT] = "never_sent",
+        [CAUSE_TOO_LATE] = "too_late",
+        [CAUSE_RUN_ENDED] = "run_ended",
+        [CAUSE_NOT_DELIVERED] = "not_delivered",
+        [CAUSE_LIMIT] = "limit",
+        [CAUSE_PAUSE] = "pause",
+        [CAUSE_OTHER] = "other",
     };
     return names[cause];
 }
@@ -28,12 +38,18 @@ Witness *witness_new(const WhyQuestion *question, const World *real, uint64_t me
 {
     Witness *witness = g_new(Witness, 1);
     *witness = (Witness){
-        .question = question, .real = real, .memory = memory, .listed = question->node, .stopped = -1,
-        .watched = g_array_new(FALSE, FALSE, sizeof(Watched)), .copies = g_array_new(FALSE, FALSE, sizeof(Listed)),
+        .question = question,
+        .real = real,
+        .memory = memory,
+        .listed = question->node,
+        .stopped = -1,
+        .watched = g_array_new(FALSE, FALSE, sizeof(Watched)),
+        .copies = g_array_new(FALSE, FALSE, sizeof(Listed)),
         .by_origin = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
         .twins = real ? g_new0(uint32_t, real->publication_count + 1) : NULL,
         .under_way = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_queue_free),
-        .drops = g_array_new(FALSE, FALSE, sizeof(Dropped)), .disturbed = pair_table_new(),
+        .drops = g_array_new(FALSE, FALSE, sizeof(Dropped)),
+        .disturbed = pair_table_new(),
     };
     return witness;
 }
@@ -76,7 +92,8 @@ void witness_sources(World *world)
 {
     const World *real = world->witness->real;
     GArray *planned = world->publishing->planned;
-    if (!real) return;
+    if (!real)
+        return;
     g_autoptr(GHashTable) sources = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
     for (uint32_t i = 0; i < real->publishing->planned_count; i++) {
         PublicationState *publication = &real->publications[i];
@@ -87,7 +104,8 @@ void witness_sources(World *world)
         PublicationState *publication = &g_array_index(planned, PublicationState, i);
         gint64 key = (gint64)publication->workload << 32 | publication->public.number;
         const NodeId *source = g_hash_table_lookup(sources, &key);
-        if (source) publication->public.source = *source;
+        if (source)
+            publication->public.source = *source;
     }
 }
 
@@ -106,9 +124,12 @@ static char *origin_of(const World *world, uint32_t index)
 static bool is_asked(const World *world, const PublicationState *publication)
 {
     const WhyQuestion *question = world->witness->question;
-    if (publication->block) publication = &world->publications[publication->block - 1];
-    if (!publication->counted || publication->public.published > world->end) return false;
-    if (question->workload && strcmp(question->workload, publication_origin(world, publication)) != 0) return false;
+    if (publication->block)
+        publication = &world->publications[publication->block - 1];
+    if (!publication->counted || publication->public.published > world->end)
+        return false;
+    if (question->workload && strcmp(question->workload, publication_origin(world, publication)) != 0)
+        return false;
     return question->publication == PUBLICATION_NONE || question->publication == publication->public.number;
 }
 
@@ -119,10 +140,12 @@ static bool is_wanted(const World *world, uint32_t index)
     g_autofree char *origin = origin_of(world, index);
     if (witness->real) {
         guint twin = GPOINTER_TO_UINT(g_hash_table_lookup(witness->real->witness->by_origin, origin));
-        if (twin) witness->twins[twin - 1] = index + 1;
+        if (twin)
+            witness->twins[twin - 1] = index + 1;
         return twin;
     }
-    if (!is_asked(world, &world->publications[index])) return false;
+    if (!is_asked(world, &world->publications[index]))
+        return false;
     g_hash_table_insert(witness->by_origin, g_steal_pointer(&origin), GUINT_TO_POINTER(index + 1));
     return true;
 }
@@ -132,7 +155,8 @@ static void watch_next(const World *world)
     Witness *witness = world->witness;
     uint32_t index = witness->watched->len, nodes = witness->nodes = world->nodes;
     const PublicationState *publication = &world->publications[index];
-    if (!witness->created) witness->created = g_new0(uint32_t, nodes);
+    if (!witness->created)
+        witness->created = g_new0(uint32_t, nodes);
     Watched watched = { 0 };
     uint64_t bytes = (uint64_t)nodes * (sizeof(Sight) + (witness->real ? 0 : sizeof(SimTime) + sizeof(uint32_t)));
     bool wanted = is_wanted(world, index);
@@ -140,7 +164,8 @@ static void watch_next(const World *world)
     if (wanted && !witness->exhausted) {
         witness->memory -= bytes;
         watched.sights = big_new(nodes, sizeof(Sight));
-        for (NodeId v = 0; v < nodes; v++) watched.sights[v] = (Sight){ .time = -1, .sender = NODE_NONE };
+        for (NodeId v = 0; v < nodes; v++)
+            watched.sights[v] = (Sight){ .time = -1, .sender = NODE_NONE };
         watched.sights[publication->public.source].time = publication->public.published;
         if (!publication->block && witness->real) {
             watched.got = g_new0(uint64_t, world->words + 1);
@@ -160,7 +185,8 @@ const Watched *witness_twin(const Witness *trial, uint32_t publication)
 
 const Watched *witness_watched(const World *world, uint32_t publication)
 {
-    while (G_UNLIKELY(world->witness->watched->len <= publication)) watch_next(world);
+    while (G_UNLIKELY(world->witness->watched->len <= publication))
+        watch_next(world);
     return &g_array_index(world->witness->watched, Watched, publication);
 }
 
@@ -170,7 +196,8 @@ static GQueue *under_way(Witness *witness, NodeId from, NodeId to, uint32_t publ
 {
     g_autofree char *key = g_strdup_printf("%u %u %u", from, to, publication);
     GQueue *queue = g_hash_table_lookup(witness->under_way, key);
-    if (!queue) g_hash_table_insert(witness->under_way, g_steal_pointer(&key), queue = g_queue_new());
+    if (!queue)
+        g_hash_table_insert(witness->under_way, g_steal_pointer(&key), queue = g_queue_new());
     return queue;
 }
 
@@ -182,9 +209,11 @@ static Copy *copy_at(const Witness *witness, gpointer index)
 /* Copies of one hop are alike: the oldest arrives, and one that is dropped at once is the newest. */
 void witness_copy_end(World *world, const Hop *hop, uint32_t publication, int end, NodeId node)
 {
-    if (hop->to != world->witness->listed) return;
+    if (hop->to != world->witness->listed)
+        return;
     GQueue *queue = under_way(world->witness, hop->from, hop->to, publication);
-    if (!queue->length) return;
+    if (!queue->length)
+        return;
     bool newest = end != COPY_ARRIVED && copy_at(world->witness, queue->tail->data)->sent == world->now;
     Copy *copy = copy_at(world->witness, newest ? g_queue_pop_tail(queue) : g_queue_pop_head(queue));
     copy->end = end;
@@ -196,7 +225,8 @@ void witness_copy_end(World *world, const Hop *hop, uint32_t publication, int en
 
 Watched *witness_carried(const World *world, const Message *message, uint32_t *next, uint32_t *publication)
 {
-    if ((message->flags & (MESSAGE_PAYLOAD | MESSAGE_RESET)) != MESSAGE_PAYLOAD) return NULL;
+    if ((message->flags & (MESSAGE_PAYLOAD | MESSAGE_RESET)) != MESSAGE_PAYLOAD)
+        return NULL;
     bool batch = may_be_batch(message);
     for (uint32_t count = batch ? batch_length(message) : 1; *next < count;) {
         *publication = batch ? batch_publication(message, *next) : message->publication;
@@ -210,13 +240,16 @@ Watched *witness_carried(const World *world, const Message *message, uint32_t *n
 void witness_sent(World *world, NodeId from, NodeId to, const Message *message)
 {
     Witness *witness = world->witness;
-    if (witness->real && !witness->timing && to != witness->listed) return;
+    if (witness->real && !witness->timing && to != witness->listed)
+        return;
     const Watched *watched;
     for (uint32_t next = 0, publication; (watched = witness_carried(world, message, &next, &publication));) {
         watched->sights[to].flying += watched->sights[to].flying < UINT16_MAX;
-        if (message->flags & MESSAGE_ROUTED) watched->sights[from].routed = false;
+        if (message->flags & MESSAGE_ROUTED)
+            watched->sights[from].routed = false;
         timing_sent(world, &(Hop){ .from = from, .to = to }, publication);
-        if (to != witness->listed) continue;
+        if (to != witness->listed)
+            continue;
         Listed listed = { { from, to, COPY_UNDER_WAY, NODE_NONE, world->now, -1 }, publication };
         g_queue_push_tail(under_way(witness, from, to, publication), GUINT_TO_POINTER(witness->copies->len));
         g_array_append_val(witness->copies, listed);
@@ -227,9 +260,11 @@ void witness_attempt(World *world, const Hop *hop, const Message *message, const
 {
     Witness *witness = world->witness;
     timing_attempt(world, hop, message, attempt);
-    if (attempt->lost < attempt->segments) return;
+    if (attempt->lost < attempt->segments)
+        return;
     uint32_t *last = &witness->disturbance;
-    if (message->flags & MESSAGE_CONNECTED) last = pair_table_get(witness->disturbed, hop->from, hop->to, sizeof *last);
+    if (message->flags & MESSAGE_CONNECTED)
+        last = pair_table_get(witness->disturbed, hop->from, hop->to, sizeof *last);
     *last = attempt->disturbance;
 }
 
@@ -238,14 +273,17 @@ void witness_arrived(World *world, NodeId from, NodeId to, const Message *messag
     const Watched *watched;
     for (uint32_t next = 0, publication; (watched = witness_carried(world, message, &next, &publication));) {
         Sight *sight = &watched->sights[to];
-        if (!bit_get(world->up, to)) {          /* witness_dropped() follows */
+        if (!bit_get(world->up, to)) { /* witness_dropped() follows */
             sight->refused = true;
             continue;
         }
-        if (sight->time < 0) sight->time = world->now, sight->sender = from;
+        if (sight->time < 0)
+            sight->time = world->now, sight->sender = from;
         sight->flying -= sight->flying > 0;
-        if (message->flags & MESSAGE_ROUTED) sight->routed = true;
-        else sight->handed = true;
+        if (message->flags & MESSAGE_ROUTED)
+            sight->routed = true;
+        else
+            sight->handed = true;
         Hop hop = { .from = from, .to = to };
         timing_arrived(world, &hop, message, publication);
         witness_copy_end(world, &hop, publication, COPY_ARRIVED, NODE_NONE);
@@ -256,17 +294,21 @@ void witness_delivered(World *world, const PublicationState *publication, NodeId
 {
     Witness *witness = world->witness;
     const Watched *watched = witness_watched(world, (uint32_t)(publication - world->publications));
-    if (!watched->sights) return;
+    if (!watched->sights)
+        return;
     witness->last_delivery = MAX(witness->last_delivery, world->now);
     witness->slowest = MAX(witness->slowest, world->now - publication->public.published);
-    if (watched->delivered && watched->delivered[node] < 0) watched->delivered[node] = world->now;
-    if (watched->got) bit_set(watched->got, node);
+    if (watched->delivered && watched->delivered[node] < 0)
+        watched->delivered[node] = world->now;
+    if (watched->got)
+        bit_set(watched->got, node);
     SimTime deadline = world->scenario->settings.deadline;
     if (watched->late && deadline >= 0 && world->now - publication->public.published > deadline)
         bit_set(watched->late, node);
     timing_delivered(world, node, (uint32_t)(publication - world->publications));
     Sight *sight = &watched->sights[node];
-    if (sight->time < 0 && !publication->packets) sight->time = world->now, sight->sender = world->sender;
+    if (sight->time < 0 && !publication->packets)
+        sight->time = world->now, sight->sender = world->sender;
 }
 
 /* ---- going on after the end ---- */
@@ -275,9 +317,11 @@ static bool is_under_way(const World *world)
 {
     for (uint32_t i = 0; i < world->bodies.size; i++) {
         const Message *message = &world->bodies.list[i].message;
-        if (!world->bodies.list[i].copies) continue;
+        if (!world->bodies.list[i].copies)
+            continue;
         uint32_t next = 0, publication;
-        if (witness_carried(world, message, &next, &publication)) return true;
+        if (witness_carried(world, message, &next, &publication))
+            return true;
     }
     return false;
 }
@@ -288,7 +332,8 @@ static bool is_awaited(const World *world)
     for (uint32_t i = 0; i < world->publication_count; i++) {
         const PublicationState *publication = &world->publications[i];
         if (witness_watched(world, i)->sights && !publication->block && publication->in_use &&
-            publication->delivered < publication->expected) return true;
+            publication->delivered < publication->expected)
+            return true;
     }
     return false;
 }
@@ -298,14 +343,16 @@ static bool is_on_its_way(const World *world, uint32_t publication)
 {
     const Sight *sights = world->publications[publication].in_use ? witness_watched(world, publication)->sights : NULL;
     for (NodeId v = 0; sights && v < world->nodes; v++)
-        if (sights[v].flying && sights[v].time < 0 && bit_get(world->up, v)) return true;
+        if (sights[v].flying && sights[v].time < 0 && bit_get(world->up, v))
+            return true;
     return false;
 }
 
 static bool is_coming(const World *world)
 {
     for (uint32_t i = 0; !world->witness->real && i < world->publication_count; i++)
-        if (is_on_its_way(world, i)) return true;
+        if (is_on_its_way(world, i))
+            return true;
     return false;
 }
 
@@ -317,7 +364,8 @@ static bool may_deliver(World *world, SimTime now)
     const Witness *witness = world->witness;
     SimTime quiet = now - MAX(witness->last_delivery, world->end);
     SimTime slowest = MAX(witness->slowest, witness->real ? witness->real->witness->slowest : 0);
-    if (quiet < timers || (quiet < copies && plugin_may_go_on(world))) return true;
+    if (quiet < timers || (quiet < copies && plugin_may_go_on(world)))
+        return true;
     return is_under_way(world) && (quiet < copies || quiet / 2 < slowest || is_coming(world));
 }
 
@@ -325,7 +373,8 @@ static void cut_off_mark(World *world)
 {
     for (uint32_t i = 0; i < world->publication_count; i++) {
         uint32_t block = world->publications[i].block, whole = block ? block - 1 : i;
-        if (is_on_its_way(world, i)) g_array_index(world->witness->watched, Watched, whole).cut_off = true;
+        if (is_on_its_way(world, i))
+            g_array_index(world->witness->watched, Watched, whole).cut_off = true;
     }
 }
 
@@ -335,7 +384,8 @@ static void go_on(World *world)
     Witness *witness = world->witness;
     for (SimTime more = 0; is_awaited(world) && may_deliver(world, world->end + more);) {
         witness->unfinished = more >= MIN(longest, SIM_NEVER - world->end - longest);
-        if (witness->unfinished) break;
+        if (witness->unfinished)
+            break;
         more += MAX(more / 4, 100 * SIM_MS);
         world_advance(world, world->end + more);
         if (budget_is_exceeded(world)) {
@@ -344,7 +394,8 @@ static void go_on(World *world)
             break;
         }
     }
-    if (witness->stopped >= 0 && !witness->real) cut_off_mark(world);
+    if (witness->stopped >= 0 && !witness->real)
+        cut_off_mark(world);
 }
 
 /* A page has less time than the command. */
@@ -352,9 +403,11 @@ static void budget_choose(World *world)
 {
     enum { PAGE_SHARE = 4 };
     Witness *witness = world->witness;
-    if (witness->question->unlimited) return;
+    if (witness->question->unlimited)
+        return;
     RunBudget budget = trial_budget(budget_used(world));
-    if (!witness->question->patient) budget = (RunBudget){ budget.events / PAGE_SHARE, budget.bytes / PAGE_SHARE };
+    if (!witness->question->patient)
+        budget = (RunBudget){ budget.events / PAGE_SHARE, budget.bytes / PAGE_SHARE };
     world->recording.budget = witness->budget = budget;
     budget_enforce(world);
 }
@@ -362,13 +415,17 @@ static void budget_choose(World *world)
 bool witness_run(World *world, GError **error)
 {
     Witness *witness = world->witness;
-    if (!witness->real) witness->suspects = suspects_new(world);
+    if (!witness->real)
+        witness->suspects = suspects_new(world);
     world_start_all(world);
     models_settle(world);
     world_advance(world, world->end);
-    if (!budget_was_kept(world, error)) return false;
-    if (!witness->real) budget_choose(world);
+    if (!budget_was_kept(world, error))
+        return false;
+    if (!witness->real)
+        budget_choose(world);
     go_on(world);
-    if (world->publication_count) (void)witness_watched(world, world->publication_count - 1);
+    if (world->publication_count)
+        (void)witness_watched(world, world->publication_count - 1);
     return true;
 }

@@ -8,64 +8,67 @@
 
 /* What one node has to do with one publication, or with one packet of a coded publication. */
 typedef struct {
-    SimTime time;               /* when its first copy arrived; -1: never */
-    NodeId sender;              /* who sent that copy */
+    SimTime time;  /* when its first copy arrived; -1: never */
+    NodeId sender; /* who sent that copy */
     /* The next members are valid only in the real run. */
-    uint16_t flying;            /* copies that are in transit to the node */
-    bool handed : 1;            /* the protocol of the node got a copy */
-    bool routed : 1;            /* a copy that is routed by key arrived, and did not travel on */
-    bool refused : 1;           /* a copy arrived while the node was down */
+    uint16_t flying;  /* copies that are in transit to the node */
+    bool handed : 1;  /* the protocol of the node got a copy */
+    bool routed : 1;  /* a copy that is routed by key arrived, and did not travel on */
+    bool refused : 1; /* a copy arrived while the node was down */
 } Sight;
 
 /* The first copy that one section or key dropped on its way to a node which lacked the publication. */
 typedef struct {
-    SimTime since;              /* since when `node` was down or paused; -1: it had not joined */
+    SimTime since; /* since when `node` was down or paused; -1: it had not joined */
     NodeId from;
-    NodeId node;                /* the node that was down, or that dropped the copy; NODE_NONE: it was the link */
+    NodeId node; /* the node that was down, or that dropped the copy; NODE_NONE: it was the link */
     int cause;
-    int by;                     /* index in Suspects.list; SUSPECT_NONE: unknown */
-    uint32_t next;              /* index + 1 of the next drop of this node and publication, or 0 */
+    int by;        /* index in Suspects.list; SUSPECT_NONE: unknown */
+    uint32_t next; /* index + 1 of the next drop of this node and publication, or 0 */
 } Dropped;
 
 /* The sights of one publication or packet. */
 typedef struct {
-    Sight *sights;              /* one for each node; NULL: the publication is not watched */
-    SimTime *delivered;         /* real run: for each node, time of the first delivery, or -1; NULL for a packet */
-    uint32_t *drops;            /* real run: for each node, index + 1 of its first drop, or 0; NULL: there is none */
-    bool cut_off;               /* real run: a node still waited for a copy when the budget was used up */
-    uint64_t *got;              /* trial: one bit per node, set if it has delivered; NULL for a packet */
-    uint64_t *late;             /* trial: the same for deliveries after the deadline */
+    Sight *sights;      /* one for each node; NULL: the publication is not watched */
+    SimTime *delivered; /* real run: for each node, time of the first delivery, or -1; NULL for a packet */
+    uint32_t *drops;    /* real run: for each node, index + 1 of its first drop, or 0; NULL: there is none */
+    bool cut_off;       /* real run: a node still waited for a copy when the budget was used up */
+    uint64_t *got;      /* trial: one bit per node, set if it has delivered; NULL for a packet */
+    uint64_t *late;     /* trial: the same for deliveries after the deadline */
 } Watched;
 
 typedef struct Witness {
     const WhyQuestion *question;
-    const World *real;          /* in a trial: the real run, whose sources it takes; else NULL */
+    const World *real; /* in a trial: the real run, whose sources it takes; else NULL */
     uint32_t nodes;
-    GArray *watched;            /* array of Watched, in the order of World.publications; grows on demand */
-    GHashTable *by_origin;      /* real run: maps the origin of a publication to its index + 1 */
-    uint32_t *twins;            /* trial: for each publication of the real run, its index + 1 here, or 0 */
-    uint32_t *created;          /* for each node: number of the publications that its protocol has created */
-    uint64_t memory;            /* bytes that may still be used */
-    bool exhausted;             /* the memory did not suffice */
-    SimTime last_delivery, slowest;     /* `slowest` is the largest latency */
-    bool unfinished;            /* the run was stopped long after its end, while copies were still in transit */
-    SimTime stopped;            /* the time after the end at which the budget was used up; else -1 */
-    RunBudget budget;           /* real run: for its time after the end, and for the trials */
+    GArray *watched;                /* array of Watched, in the order of World.publications; grows on demand */
+    GHashTable *by_origin;          /* real run: maps the origin of a publication to its index + 1 */
+    uint32_t *twins;                /* trial: for each publication of the real run, its index + 1 here, or 0 */
+    uint32_t *created;              /* for each node: number of the publications that its protocol has created */
+    uint64_t memory;                /* bytes that may still be used */
+    bool exhausted;                 /* the memory did not suffice */
+    SimTime last_delivery, slowest; /* `slowest` is the largest latency */
+    bool unfinished;                /* the run was stopped long after its end, while copies were still in transit */
+    SimTime stopped;                /* the time after the end at which the budget was used up; else -1 */
+    RunBudget budget;               /* real run: for its time after the end, and for the trials */
 
-    struct Timing *timing;      /* NULL: no times are taken (timing.h) */
+    struct Timing *timing; /* NULL: no times are taken (timing.h) */
 
-    NodeId listed;              /* the copies to this node are listed */
-    GArray *copies;             /* array of Listed */
-    GHashTable *under_way;      /* maps a hop and a publication to a GQueue of indexes in `copies` */
+    NodeId listed;         /* the copies to this node are listed */
+    GArray *copies;        /* array of Listed */
+    GHashTable *under_way; /* maps a hop and a publication to a GQueue of indexes in `copies` */
 
     /* Only in the real run. */
     Suspects *suspects;
-    GArray *drops;              /* array of Dropped */
-    uint32_t disturbance;       /* Attempt.disturbance of the last datagram that was lost */
-    GHashTable *disturbed;      /* the same for each pair of nodes with a connection */
+    GArray *drops;         /* array of Dropped */
+    uint32_t disturbance;  /* Attempt.disturbance of the last datagram that was lost */
+    GHashTable *disturbed; /* the same for each pair of nodes with a connection */
 } Witness;
 
-typedef struct { Copy copy; uint32_t publication; } Listed;
+typedef struct {
+    Copy copy;
+    uint32_t publication;
+} Listed;
 
 Witness *witness_new(const WhyQuestion *question, const World *real, uint64_t memory);
 void witness_free(Witness *witness);
@@ -85,12 +88,12 @@ const Dropped *witness_drop(const Witness *witness, const Watched *watched, Node
 bool witness_run(World *world, GError **error);
 
 /* The world calls these functions if World.witness is not NULL. */
-void witness_sources(World *world);             /* call it before random sources are drawn */
+void witness_sources(World *world); /* call it before random sources are drawn */
 void witness_sent(World *world, NodeId from, NodeId to, const Message *message);
 void witness_attempt(World *world, const Hop *hop, const Message *message, const Attempt *attempt);
 /* `reason` is a DropReason, or CAUSE_NEVER_SENT for a copy that its sender takes back. */
 void witness_dropped(World *world, NodeId from, NodeId to, const Message *message, int reason);
-void witness_paused(World *world, NodeId from, NodeId to, const Message *message);      /* it waits at a paused node */
+void witness_paused(World *world, NodeId from, NodeId to, const Message *message); /* it waits at a paused node */
 void witness_arrived(World *world, NodeId from, NodeId to, const Message *message);
 void witness_delivered(World *world, const PublicationState *publication, NodeId node);
 

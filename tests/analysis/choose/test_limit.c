@@ -36,8 +36,10 @@ static void expect_limit(const char *text, const char *metric, double value, con
     g_auto(Choice) choice = { 0 };
     prepare(&choice, question);
     g_assert_cmpfloat_with_epsilon(limit_of(&choice.limit, metric), value, 1e-6);
-    if (beyond) g_assert_nonnull(strstr(choice.limit.beyond, beyond));
-    else g_assert_null(choice.limit.beyond);
+    if (beyond)
+        g_assert_nonnull(strstr(choice.limit.beyond, beyond));
+    else
+        g_assert_null(choice.limit.beyond);
 }
 
 /* 10 kB take 80 ms at 1 Mbit/s, and each of the 10 nodes has that upload. */
@@ -55,11 +57,13 @@ static void by_hand(void)
 
     /* With a source of 9 Mbit/s, all uploads are 18 Mbit/s, and the ninth delivery needs 720 kbit. */
     expect_limit(TEN "[network]\nlatency = 1 ms\nupload = 1 Mbit/s\n[nodes fast]\nmembers = 0..0\n"
-                 "network.upload = 9 Mbit/s\n" GOAL, "latency_max_ms", 40, NULL);
+                     "network.upload = 9 Mbit/s\n" GOAL,
+                 "latency_max_ms", 40, NULL);
 
     /* The way over node 2 is shorter than the direct one. */
     expect_limit("[overlay]\nnodes = 3\n[workload w]\nkind = publish\n[network]\nlatency = 10 ms\n[link 0-1]\n"
-                 "latency = 70 ms\n" GOAL, "latency_max_ms", 20, NULL);
+                 "latency = 70 ms\n" GOAL,
+                 "latency_max_ms", 20, NULL);
 }
 
 /* ---- random scenarios ---- */
@@ -70,7 +74,8 @@ static void by_hand(void)
 /* The built-in protocols that `choose` does not search. */
 #define VARIANT(protocol, overlay) "[variant " protocol "]\nprotocol.kind = " protocol "\noverlay.kind = " overlay "\n"
 #define NO_FAMILIES \
-    VARIANT("lookup", "chord") VARIANT("reverse-path", "ring") VARIANT("memberlist", "complete") VARIANT("rumour", "complete")
+    VARIANT("lookup", "chord") \
+    VARIANT("reverse-path", "ring") VARIANT("memberlist", "complete") VARIANT("rumour", "complete")
 
 static char *random_question(GRand *random)
 {
@@ -92,7 +97,9 @@ static char *random_question(GRand *random)
     return g_string_free(text, FALSE);
 }
 
-typedef struct { uint64_t deliveries, near; } Tally;            /* `near`: those within 10 % of their bound */
+typedef struct {
+    uint64_t deliveries, near;
+} Tally; /* `near`: those within 10 % of their bound */
 
 static void check_publication(const Survey *survey, const Surveyed *one, const RunResult *result, Tally *tally)
 {
@@ -102,7 +109,8 @@ static void check_publication(const Survey *survey, const Surveyed *one, const R
     limit_paths(survey, one->source, paths);
     for (guint i = 0; i < result->deliveries->len; i++) {
         const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
-        if (row->publication != one->number || row->node == one->source) continue;
+        if (row->publication != one->number || row->node == one->source)
+            continue;
         SimTime time = row->delivered - row->published;
         SimTime bound = limit_delivery(survey, one, paths[row->node], 0, all_uploads);
         g_assert_cmpint(time + SIM_US, >=, bound);
@@ -157,9 +165,9 @@ static void no_delivery_beats_the_bounds(void)
 /* A value with a wrong name or range would only be left out by the search, in silence. */
 static void every_value_of_every_family_is_valid(void)
 {
-    g_autoptr(Question) question = question_of(
-        "[overlay]\nnodes = 300\n[workload w]\nkind = publish\nsize = 200 kB\n[network]\nlatency = 50 ms\n"
-        "upload = 20 Mbit/s\nloss = 1 %\n" GOAL);
+    g_autoptr(Question) question =
+        question_of("[overlay]\nnodes = 300\n[workload w]\nkind = publish\nsize = 200 kB\n[network]\nlatency = 50 ms\n"
+                    "upload = 20 Mbit/s\nloss = 1 %\n" GOAL);
     g_auto(Choice) choice = { 0 };
     prepare(&choice, question);
     g_assert_cmpuint(choice.unfit->len, ==, 0);

@@ -7,20 +7,30 @@
 
 enum { NODES_MOST = 200, PUBLICATIONS_MOST = 100, GUARANTEES = 6, PARTS = 3 };
 
-static const char *const names[GUARANTEES] = { "fifo_violations", "causal_violations", "total_order_violations",
-    "agreement_violations", "uniform_agreement_violations", "repeated_deliveries" };
+static const char *const names[GUARANTEES] = { "fifo_violations",
+                                               "causal_violations",
+                                               "total_order_violations",
+                                               "agreement_violations",
+                                               "uniform_agreement_violations",
+                                               "repeated_deliveries" };
 static const char *const parts[PARTS] = { "", "[nodes.low]", "[nodes.others]" };
 
 /* ---- the protocol ---- */
 
 typedef enum { START, PUBLISH, DELIVER, END } What;
-typedef struct { What what; NodeId node; uint32_t publication; SimTime time; bool fresh, forgotten; } Line;
+typedef struct {
+    What what;
+    NodeId node;
+    uint32_t publication;
+    SimTime time;
+    bool fresh, forgotten;
+} Line;
 
 static struct {
-    GArray *lines;                      /* NULL: the run has threads, and writes no log */
+    GArray *lines; /* NULL: the run has threads, and writes no log */
     Publication facts[PUBLICATIONS_MOST];
     bool made[PUBLICATIONS_MOST], member[PUBLICATIONS_MOST][NODES_MOST];
-    uint32_t nodes, low;                /* the nodes below `low` are a set */
+    uint32_t nodes, low; /* the nodes below `low` are a set */
     SimTime warmup;
     bool once;
 } book;
@@ -31,7 +41,9 @@ typedef struct {
     double relay;
 } Config;
 
-typedef struct { uint8_t copies[PUBLICATIONS_MOST], holds[PUBLICATIONS_MOST]; } State;
+typedef struct {
+    uint8_t copies[PUBLICATIONS_MOST], holds[PUBLICATIONS_MOST];
+} State;
 
 static const Param params[] = {
     { "wait", PARAM_DURATION, FIELD(wait), "0 s", 0, 0, "deliver so long after the publication, or later", NULL },
@@ -47,11 +59,18 @@ static void note(Node *self, Line line)
 {
     line.node = node_id(self);
     line.time = node_now(self);
-    if (book.lines) g_array_append_val(book.lines, line);
+    if (book.lines)
+        g_array_append_val(book.lines, line);
 }
 
-static void start(Node *self) { note(self, (Line){ .what = START }); }
-static void at_end(Node *self) { note(self, (Line){ .what = END }); }
+static void start(Node *self)
+{
+    note(self, (Line){ .what = START });
+}
+static void at_end(Node *self)
+{
+    note(self, (Line){ .what = END });
+}
 
 static void deliver(Node *self, const Message *message)
 {
@@ -68,8 +87,10 @@ static void later(Node *self, uint32_t publication, SimTime delay, bool sends)
 static void timer(Node *self, uint32_t tag)
 {
     Message message = node_message(self, tag / 2, 0, 0);
-    if (tag % 2) node_send_neighbors(self, NODE_NONE, &message);
-    else deliver(self, &message);
+    if (tag % 2)
+        node_send_neighbors(self, NODE_NONE, &message);
+    else
+        deliver(self, &message);
     ((State *)node_state(self))->holds[tag / 2]--;
     node_release(self, tag / 2);
 }
@@ -78,14 +99,17 @@ static void stop(Node *self)
 {
     const State *state = node_state(self);
     for (uint32_t p = 0; p < PUBLICATIONS_MOST; p++)
-        for (int i = 0; i < state->holds[p]; i++) node_release(self, p);
+        for (int i = 0; i < state->holds[p]; i++)
+            node_release(self, p);
 }
 
 static void deliver_in_turn(Node *self, const Message *message)
 {
     SimTime due = node_publication(self, message->publication)->published + ((const Config *)node_config(self))->wait;
-    if (due <= node_now(self)) deliver(self, message);
-    else later(self, message->publication, due - node_now(self), false);
+    if (due <= node_now(self))
+        deliver(self, message);
+    else
+        later(self, message->publication, due - node_now(self), false);
 }
 
 static void publish(Node *self, const Message *message)
@@ -95,12 +119,15 @@ static void publish(Node *self, const Message *message)
     g_assert_cmpuint(p, <, PUBLICATIONS_MOST);
     book.facts[p] = *node_publication(self, p);
     book.made[p] = true;
-    for (NodeId v = 0; v < node_count(self); v++) book.member[p][v] = node_in_group(self, v, book.facts[p].group);
+    for (NodeId v = 0; v < node_count(self); v++)
+        book.member[p][v] = node_in_group(self, v, book.facts[p].group);
     note(self, (Line){ .what = PUBLISH, .publication = p });
     ((State *)node_state(self))->copies[p] = 1;
-    if (config->own) deliver_in_turn(self, message);
+    if (config->own)
+        deliver_in_turn(self, message);
     node_send_neighbors(self, NODE_NONE, message);
-    if (config->again) later(self, p, config->again, true);
+    if (config->again)
+        later(self, p, config->again, true);
 }
 
 static void receive(Node *self, NodeId from, const Message *message)
@@ -110,7 +137,8 @@ static void receive(Node *self, NodeId from, const Message *message)
     *copies += *copies < UINT8_MAX;
     if (*copies == 1) {
         deliver_in_turn(self, message);
-        if (random_unit(node_random(self)) < config->relay) node_send_neighbors(self, from, message);
+        if (random_unit(node_random(self)) < config->relay)
+            node_send_neighbors(self, from, message);
     } else if (*copies == 3 && config->forgets && node_has(self, message->publication)) {
         node_deliver_again(self, message);
         note(self, (Line){ .what = DELIVER, .publication = message->publication, .forgotten = true });
@@ -119,15 +147,21 @@ static void receive(Node *self, NodeId from, const Message *message)
     }
 }
 
-#define FUNCTIONS .state_size = sizeof(State), .start = start, .publish = publish, .receive = receive, .timer = timer, \
-                  .stop = stop, .at_end = at_end
+#define FUNCTIONS \
+    .state_size = sizeof(State), .start = start, .publish = publish, .receive = receive, .timer = timer, .stop = stop, \
+    .at_end = at_end
 
 static const Protocol with_hint = { FUNCTIONS, .once = true };
-static const Protocol *work(const void *config) { return ((const Config *)config)->once ? &with_hint : NULL; }
+static const Protocol *work(const void *config)
+{
+    return ((const Config *)config)->once ? &with_hint : NULL;
+}
 
 static const Protocol logged = {
     .variant = { .name = "logged", .summary = "a flood with a log", .params = params, .config_size = sizeof(Config) },
-    FUNCTIONS, .work = work, .repeats = true,
+    FUNCTIONS,
+    .work = work,
+    .repeats = true,
 };
 
 /* ---- the definitions ---- */
@@ -135,17 +169,23 @@ static const Protocol logged = {
 typedef struct {
     SimTime started[NODES_MOST];
     bool up_at_end[NODES_MOST];
-    int last[NODES_MOST];                                   /* last delivery of this life; -1: none */
+    int last[NODES_MOST]; /* last delivery of this life; -1: none */
     bool in_life[NODES_MOST][PUBLICATIONS_MOST], ever[NODES_MOST][PUBLICATIONS_MOST];
-    bool before[2][PUBLICATIONS_MOST][PUBLICATIONS_MOST];   /* [0][p][q]: FIFO needs q before p; [1]: causal order */
+    bool before[2][PUBLICATIONS_MOST][PUBLICATIONS_MOST]; /* [0][p][q]: FIFO needs q before p; [1]: causal order */
     bool published[PUBLICATIONS_MOST], delivered[PUBLICATIONS_MOST];
     bool arc[PUBLICATIONS_MOST][PUBLICATIONS_MOST];
     double counts[GUARANTEES];
     SimTime first[GUARANTEES];
 } Oracle;
 
-static bool in_part(NodeId v, int part) { return !part || (v < book.low) == (part == 1); }
-static bool counts(uint32_t p) { return book.made[p] && book.facts[p].published >= book.warmup; }
+static bool in_part(NodeId v, int part)
+{
+    return !part || (v < book.low) == (part == 1);
+}
+static bool counts(uint32_t p)
+{
+    return book.made[p] && book.facts[p].published >= book.warmup;
+}
 
 static bool misses(const Oracle *o, NodeId v, uint32_t p)
 {
@@ -163,15 +203,21 @@ static void read_delivery(Oracle *o, const Line *line, int part)
     NodeId v = line->node;
     uint32_t p = line->publication;
     bool is_source = book.facts[p].source == v;
-    if (!counts(p) || !book.member[p][v]) return;
-    if (in_part(v, part) && (line->forgotten || (line->fresh && o->ever[v][p]))) violate(o, 5, line->time);
-    if (is_source ? book.once || o->in_life[v][p] : !line->fresh) return;
+    if (!counts(p) || !book.member[p][v])
+        return;
+    if (in_part(v, part) && (line->forgotten || (line->fresh && o->ever[v][p])))
+        violate(o, 5, line->time);
+    if (is_source ? book.once || o->in_life[v][p] : !line->fresh)
+        return;
     for (int g = 0; g < 2 && in_part(v, part); g++) {
         bool broken = false;
-        for (uint32_t q = 0; q < PUBLICATIONS_MOST; q++) broken |= o->before[g][p][q] && misses(o, v, q);
-        if (broken) violate(o, g, line->time);
+        for (uint32_t q = 0; q < PUBLICATIONS_MOST; q++)
+            broken |= o->before[g][p][q] && misses(o, v, q);
+        if (broken)
+            violate(o, g, line->time);
     }
-    if (o->last[v] >= 0 && in_part(v, part)) o->arc[o->last[v]][p] = true;
+    if (o->last[v] >= 0 && in_part(v, part))
+        o->arc[o->last[v]][p] = true;
     o->last[v] = (int)p;
     o->in_life[v][p] = o->ever[v][p] = o->delivered[p] = true;
 }
@@ -180,14 +226,17 @@ static void read_line(Oracle *o, const Line *line, int part)
 {
     NodeId v = line->node;
     uint32_t p = line->publication;
-    if (line->what == DELIVER) read_delivery(o, line, part);
-    if (line->what == END) o->up_at_end[v] = true;
+    if (line->what == DELIVER)
+        read_delivery(o, line, part);
+    if (line->what == END)
+        o->up_at_end[v] = true;
     if (line->what == START) {
         o->started[v] = line->time;
         o->last[v] = -1;
         memset(o->in_life[v], 0, sizeof o->in_life[v]);
     }
-    if (line->what != PUBLISH) return;
+    if (line->what != PUBLISH)
+        return;
     for (uint32_t q = 0; q < PUBLICATIONS_MOST; q++) {
         o->before[0][p][q] = o->published[q] && book.facts[q].source == v;
         o->before[1][p][q] = o->ever[v][q];
@@ -198,14 +247,17 @@ static void read_line(Oracle *o, const Line *line, int part)
 static Oracle *oracle_new(int part)
 {
     Oracle *o = g_new0(Oracle, 1);
-    for (guint i = 0; i < book.lines->len; i++) read_line(o, &g_array_index(book.lines, Line, i), part);
+    for (guint i = 0; i < book.lines->len; i++)
+        read_line(o, &g_array_index(book.lines, Line, i), part);
     for (int via = 0; via < PUBLICATIONS_MOST; via++)
         for (int a = 0; a < PUBLICATIONS_MOST; a++)
-            for (int b = 0; o->arc[a][via] && b < PUBLICATIONS_MOST; b++) o->arc[a][b] |= o->arc[via][b];
+            for (int b = 0; o->arc[a][via] && b < PUBLICATIONS_MOST; b++)
+                o->arc[a][b] |= o->arc[via][b];
     for (uint32_t p = 0; p < PUBLICATIONS_MOST; p++) {
         bool missed = false, by_one_that_stayed = false;
         for (NodeId v = 0; v < book.nodes; v++) {
-            if (!o->up_at_end[v] || o->started[v] > book.facts[p].published) continue;
+            if (!o->up_at_end[v] || o->started[v] > book.facts[p].published)
+                continue;
             missed |= in_part(v, part) && misses(o, v, p);
             by_one_that_stayed |= o->in_life[v][p];
         }
@@ -235,7 +287,8 @@ static char *scenario_drawn(GRand *rand, uint32_t nodes)
     GString *text = g_string_new("");
     g_string_append_printf(text, "[scenario]\nduration = 4 s\nwarmup = %d ms\n%s", (int)(book.warmup / SIM_MS),
                            ONE_OF("", "deadline = 30 ms\n"));
-    g_string_append_printf(text, "[network]\nlatency = uniform(5 ms, 80 ms)\n%s", ONE_OF("", "jitter = uniform(0 ms, 90 ms)\n"));
+    g_string_append_printf(text, "[network]\nlatency = uniform(5 ms, 80 ms)\n%s",
+                           ONE_OF("", "jitter = uniform(0 ms, 90 ms)\n"));
     g_string_append_printf(text, "loss = %s\n", ONE_OF("0 %", "0 %", "5 %", "30 %"));
     g_string_append_printf(text, "[overlay]\nnodes = %u\nkind = %s\n", nodes,
                            ONE_OF("ring", "random-tree", "random-regular\ndegree = 4", "random-regular\ndegree = 4"));
@@ -247,14 +300,17 @@ static char *scenario_drawn(GRand *rand, uint32_t nodes)
     g_string_append_printf(text, "forgets = %s\n", book.once ? "no" : ONE_OF("no", "no", "no", "yes"));
     g_string_append_printf(text, "[record]\nguarantees = yes\n[nodes low]\nmembers = 0..%u\n", book.low - 1);
     for (int w = g_rand_int_range(rand, 0, 3); w < 3; w++) {
-        g_string_append_printf(text, "[workload w%d]\nkind = publish\npublications = %d\n", w, g_rand_int_range(rand, 2, 33));
+        g_string_append_printf(text, "[workload w%d]\nkind = publish\npublications = %d\n", w,
+                               g_rand_int_range(rand, 2, 33));
         g_string_append_printf(text, "source = %s\n", ONE_OF("random", "0", "1"));
         g_string_append_printf(text, "interval = %s\n", ONE_OF("0 s", "7 ms", "40 ms", "90 ms"));
-        if (g_rand_boolean(rand)) g_string_append_printf(text, "group = g%d\n[group g%d]\nmembers = 50 %%\n", w, w);
+        if (g_rand_boolean(rand))
+            g_string_append_printf(text, "group = g%d\n[group g%d]\nmembers = 50 %%\n", w, w);
     }
-    g_string_append(text, ONE_OF("", "[failure f]\nkind = crash\nfraction = 60 %\nat = 80 ms\n",
-                                 "[failure f]\nkind = crash\nfraction = 30 %\nat = 280 ms\nrecover-after = 280 ms\n",
-                                 "[failure f]\nkind = churn\nsession = exponential(1 s)\ndowntime = exponential(200 ms)\n"));
+    g_string_append(text,
+                    ONE_OF("", "[failure f]\nkind = crash\nfraction = 60 %\nat = 80 ms\n",
+                           "[failure f]\nkind = crash\nfraction = 30 %\nat = 280 ms\nrecover-after = 280 ms\n",
+                           "[failure f]\nkind = churn\nsession = exponential(1 s)\ndowntime = exponential(200 ms)\n"));
     return g_string_free(text, FALSE);
 }
 
@@ -276,10 +332,12 @@ static unsigned compare(const RunResult *result, const char *text)
             g_autofree char *name = g_strconcat(names[g], parts[part], NULL);
             if (metric_value(result, name) != o->counts[g])
                 g_error("%s is %g, but the log gives %g\n%s", name, metric_value(result, name), o->counts[g], text);
-            if (part) continue;
+            if (part)
+                continue;
             const ViolationRow *told = violation_of(result, name);
             g_assert_cmpint(told != NULL, ==, o->counts[g] > 0);
-            if (told && (g < 2 || g == 5)) g_assert_cmpfloat(told->time_s, ==, (double)o->first[g] / SIM_S);
+            if (told && (g < 2 || g == 5))
+                g_assert_cmpfloat(told->time_s, ==, (double)o->first[g] / SIM_S);
             broken |= (unsigned)(told != NULL) << g;
         }
     }
@@ -295,7 +353,8 @@ static void test_random_scenarios(void)
         g_autoptr(GArray) lines = book.lines = g_array_new(FALSE, FALSE, sizeof(Line));
         g_autoptr(RunResult) result = run_text(text, (uint32_t)i);
         unsigned bits = compare(result, text);
-        for (int g = 0; g < GUARANTEES; g++) broken[g] += (int)(bits >> g & 1);
+        for (int g = 0; g < GUARANTEES; g++)
+            broken[g] += (int)(bits >> g & 1);
         only_causal += (bits & 3) == 2;
         only_uniform += metric_value(result, names[4]) > metric_value(result, names[3]);
     }
@@ -319,7 +378,8 @@ static void test_threads(void)
             g_autoptr(RunResult) several = run_threads(text, i, threads);
             g_autofree char *rows = result_rows(several);
             g_assert_null(several->one_thread);
-            if (strcmp(rows, expected) != 0) g_error("%u threads give other rows\n%s", threads, text);
+            if (strcmp(rows, expected) != 0)
+                g_error("%u threads give other rows\n%s", threads, text);
         }
     }
 }
@@ -356,7 +416,8 @@ static void test_coded(void)
         "[workload a]\nkind = publish\npublications = 3\ninterval = 1 s\nsource = 0\npackets = 4\nneeded = 3\n";
     static const double expected[GUARANTEES] = { 2, 2, 0, 1, 1, 0 };
     g_autoptr(RunResult) result = run_text(text, 0);
-    for (int g = 0; g < GUARANTEES; g++) g_assert_cmpfloat(metric_value(result, names[g]), ==, expected[g]);
+    for (int g = 0; g < GUARANTEES; g++)
+        g_assert_cmpfloat(metric_value(result, names[g]), ==, expected[g]);
 }
 
 int main(int argc, char **argv)

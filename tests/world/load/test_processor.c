@@ -3,8 +3,8 @@
 #include "run_text.h"
 
 #define CHAIN(nodes, network, protocol) \
-    "[network]\nlatency = 10 ms\n" network "\n[overlay]\nkind = chain\nnodes = " nodes "\n[protocol]\nkind = flood\n" \
-    protocol "\n[workload w]\nkind = publish\n"
+    "[network]\nlatency = 10 ms\n" network "\n[overlay]\nkind = chain\nnodes = " nodes \
+    "\n[protocol]\nkind = flood\n" protocol "\n[workload w]\nkind = publish\n"
 
 /* Pollaczek and Khinchine: with the use u and the constant time s, a message waits u s / (2 (1 - u)) on average. */
 static void an_md1_queue(void)
@@ -23,16 +23,20 @@ static void an_md1_queue(void)
 
 static void the_last_of_415_copies(void)
 {
-    g_autoptr(RunResult) result = run_text("[network]\nlatency = 10 ms\nsend-processing = 4 ms\n[overlay]\n"
-        "kind = complete\nnodes = 416\n[protocol]\nkind = unicast\n[workload w]\nkind = publish\npublications = 1\n", 0);
+    g_autoptr(RunResult) result = run_text(
+        "[network]\nlatency = 10 ms\nsend-processing = 4 ms\n[overlay]\n"
+        "kind = complete\nnodes = 416\n[protocol]\nkind = unicast\n[workload w]\nkind = publish\npublications = 1\n",
+        0);
     g_assert_cmpfloat(metric_value(result, "latency_max_ms"), ==, 415 * 4 + 10);
 }
 
 /* Two publications reach node 1 at 10 and 11 ms.  It processes them until 15 and 20, and sends them until 23 and 26. */
 static void sending_and_receiving_take_turns(void)
 {
-    g_autoptr(RunResult) result = run_text(CHAIN("3", "", "") "publications = 2\ninterval = 1 ms\n[nodes relay]\n"
-        "members = 1..1\nnetwork.processing = 5 ms\nnetwork.send-processing = 3 ms\n", 0);
+    g_autoptr(RunResult) result =
+        run_text(CHAIN("3", "", "") "publications = 2\ninterval = 1 ms\n[nodes relay]\n"
+                                    "members = 1..1\nnetwork.processing = 5 ms\nnetwork.send-processing = 3 ms\n",
+                 0);
     g_assert_cmpfloat(metric_value(result, "latency_mean_ms[nodes.relay]"), ==, (15 + 19) / 2.);
     g_assert_cmpfloat(metric_value(result, "latency_mean_ms[nodes.others]"), ==, (33 + 35) / 2.);
 }
@@ -42,10 +46,10 @@ static void a_full_queue_drops(void)
 {
     static const char *const texts[] = {
         CHAIN("2", "processing = 5 ms\nprocessing-queue = 32", "") "publications = 300\ninterval = 1 ms\n",
-        CHAIN("2", "processing = 5 ms\nprocessing-queue = 32", "over = connection\nover-start = warm")
-        "publications = 300\ninterval = 1 ms\n",
+        CHAIN("2", "processing = 5 ms\nprocessing-queue = 32",
+              "over = connection\nover-start = warm") "publications = 300\ninterval = 1 ms\n",
         CHAIN("2", "processing = 5 ms", "") "publications = 300\ninterval = 1 ms\n[nodes small]\nmembers = 1..1\n"
-        "network.processing-queue = 32\n",
+                                            "network.processing-queue = 32\n",
     };
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         g_autoptr(RunResult) result = run_text(texts[i], 0);
@@ -57,8 +61,10 @@ static void a_full_queue_drops(void)
 /* Of ten messages that need 100 ms each, the source sends four before it crashes. */
 static void a_crash_loses_what_waits(void)
 {
-    g_autoptr(RunResult) result = run_text(CHAIN("2", "send-processing = 100 ms", "") "interval = 1 ms\n"
-                                           "[failure source]\nkind = crash\nnodes = 0\nat = 450 ms\n", 0);
+    g_autoptr(RunResult) result =
+        run_text(CHAIN("2", "send-processing = 100 ms", "") "interval = 1 ms\n"
+                                                            "[failure source]\nkind = crash\nnodes = 0\nat = 450 ms\n",
+                 0);
     g_assert_cmpfloat(metric_value(result, "deliveries"), ==, 4);
     g_assert_cmpfloat(metric_value(result, "dropped_node_down"), ==, 6);
 }

@@ -9,7 +9,7 @@
     "rate = 2 Mbit/s\npublications = 200\n"
 #define NODE_2(keys) "[nodes one]\nmembers = 2..2\n" keys "\n"
 #define OVER "over = connection"
-#define WIRE ((12500 + 9 * 80) / 12500.)        /* nine segments */
+#define WIRE ((12500 + 9 * 80) / 12500.) /* nine segments */
 
 static void assert_near(double found, double expected, double share)
 {
@@ -49,13 +49,20 @@ static void uses_of_a_tree(void)
 
 static void the_overloaded_node_is_named(void)
 {
-    static const struct { const char *text, *note; double overloaded, overflowing; } cases[] = {
-        { TREE("", "") NODE_2("network.upload = 4 Mbit/s"), "overload: node 2 must send 6 Mbit/s over 4.  Deliveries "
-          "fall behind until the last publication, so the result depends on the length of the run.", 1, 0 },
-        { TREE("", "") NODE_2("network.upload = 4 Mbit/s") "[scenario]\ndeadline = 200 ms\n", "node 2 must send", 1, 0 },
+    static const struct {
+        const char *text, *note;
+        double overloaded, overflowing;
+    } cases[] = {
+        { TREE("", "") NODE_2("network.upload = 4 Mbit/s"),
+          "overload: node 2 must send 6 Mbit/s over 4.  Deliveries "
+          "fall behind until the last publication, so the result depends on the length of the run.",
+          1, 0 },
+        { TREE("", "") NODE_2("network.upload = 4 Mbit/s") "[scenario]\ndeadline = 200 ms\n", "node 2 must send", 1,
+          0 },
         { TREE("", "") NODE_2("network.download = 1 Mbit/s"), "overload: node 2 must receive 2 Mbit/s over 1.", 1, 0 },
         { TREE("", OVER) NODE_2("network.upload = 4 Mbit/s"), "overload: node 2 must send 6.35 Mbit/s over 4.", 1, 0 },
-        { TREE("", "") NODE_2("network.processing = 100 ms"), "node 2 must process 20 messages/s, and can do 10.", 1, 0 },
+        { TREE("", "") NODE_2("network.processing = 100 ms"), "node 2 must process 20 messages/s, and can do 10.", 1,
+          0 },
         { TREE("", "") NODE_2("network.send-processing = 25 ms"), "must process 60 messages/s, and can do 40.", 1, 0 },
         { TREE("rate = 3 Mbit/s\nburst = 20 kB\nshaped = sources", ""),
           "overload: node 0 must send 6 Mbit/s over a token bucket of 3.", 1, 0 },
@@ -80,7 +87,8 @@ static void a_queue_that_passes_is_no_overload(void)
     static const char *const texts[] = {
         TREE("upload = 6.5 Mbit/s", ""),
         TREE("upload = 10 Mbit/s", "") "[failure gc]\nkind = pause\nnodes = 1\nat = 3 s\nuntil = 5 s\n",
-        TREE("upload = 10 Mbit/s", "") "[workload burst]\nkind = publish\nsize = 12.5 kB\ninterval = 1 ms\nstart = 4 s\n",
+        TREE("upload = 10 Mbit/s",
+             "") "[workload burst]\nkind = publish\nsize = 12.5 kB\ninterval = 1 ms\nstart = 4 s\n",
         TREE("upload = 10 Mbit/s", OVER) "[failure cut]\nkind = partition\nat = 3 s\n",
     };
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
@@ -94,8 +102,11 @@ static void a_queue_that_passes_is_no_overload(void)
 /* A burst of 60 publications on top of 200 raises the use of an uplink from 6 / 6.5 to 120 %, all at the beginning. */
 static void a_use_above_all_is_noted(void)
 {
-    g_autoptr(RunResult) result = run_text(TREE("", "") NODE_2("network.upload = 6.5 Mbit/s") "[workload burst]\n"
-                                           "kind = publish\nsize = 12.5 kB\ninterval = 1 ms\npublications = 60\n", 0);
+    g_autoptr(RunResult) result = run_text(
+        TREE("", "") NODE_2(
+            "network.upload = 6.5 Mbit/s") "[workload burst]\n"
+                                           "kind = publish\nsize = 12.5 kB\ninterval = 1 ms\npublications = 60\n",
+        0);
     g_autofree char *remarks = remarks_of(result);
     g_assert_nonnull(strstr(remarks, "on average, the uplink of node 2 is asked for 120 %"));
 }
@@ -106,7 +117,8 @@ static void no_advice_of_a_larger_store(void)
         "[scenario]\ndrain = 3 s\n[network]\nlatency = uniform(10 ms, 50 ms)\nupload = 20 Mbit/s\n[overlay]\n"
         "kind = random-regular\ndegree = 6\nnodes = 50\n[protocol]\nkind = mesh-pull\n[nodes src]\nmembers = 0..0\n"
         "network.upload = 1.5 Mbit/s\n[workload stream]\nkind = publish\nsize = 12.5 kB\ninterval = 50 ms\n"
-        "publications = 600\nstart = 1 s\n", 0);
+        "publications = 600\nstart = 1 s\n",
+        0);
     g_autofree char *remarks = remarks_of(result);
     g_assert_nonnull(strstr(remarks, "overload: node 0 must send"));
     g_assert_null(strstr(remarks, "Set a l"));
@@ -115,7 +127,8 @@ static void no_advice_of_a_larger_store(void)
 /* One publication has no quarters; what still waits counts as sent, and the use tells how much that is. */
 static void short_runs_and_long_queues(void)
 {
-#define STAR "[scenario]\nduration = 10 s\n[network]\nlatency = 20 ms\nupload = 8 Mbit/s\n[overlay]\nkind = star\n" \
+#define STAR \
+    "[scenario]\nduration = 10 s\n[network]\nlatency = 20 ms\nupload = 8 Mbit/s\n[overlay]\nkind = star\n" \
     "nodes = 101\n[protocol]\nkind = tree\n[workload stream]\nkind = publish\nsize = 10 kB\ninterval = 100 ms\n"
     g_autoptr(RunResult) one = run_text(STAR "publications = 1\n", 0), all = run_text(STAR "publications = 100\n", 0);
     g_assert_null(metric_row(one, "upload_use_max"));

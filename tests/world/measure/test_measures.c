@@ -7,16 +7,18 @@
 
 enum { LEVEL, NOISE, LAST, UNUSED };
 
-static const MetricName measures[] = {
-    { "level", "1", "level", BETTER_NEITHER, 0, "the id minus 3, times the second" },
-    { "noise", "1", "noise", BETTER_LOWER, 0, "random values of very different sizes" },
-    { "last", "s", "last", BETTER_NEITHER, 0, "the time of at_end()" },
-    { "unused", "1", "unused", BETTER_NEITHER, 0, "never measured" },
-    METRIC_END
-};
+static const MetricName measures[] = { { "level", "1", "level", BETTER_NEITHER, 0, "the id minus 3, times the second" },
+                                       { "noise", "1", "noise", BETTER_LOWER, 0,
+                                         "random values of very different sizes" },
+                                       { "last", "s", "last", BETTER_NEITHER, 0, "the time of at_end()" },
+                                       { "unused", "1", "unused", BETTER_NEITHER, 0, "never measured" },
+                                       METRIC_END };
 static const MetricName counters[] = { { "ticks", "1", "ticks", BETTER_NEITHER, 0, "timers" }, METRIC_END };
 
-static void start(Node *self) { node_after(self, SIM_S, 0); }
+static void start(Node *self)
+{
+    node_after(self, SIM_S, 0);
+}
 
 static void timer(Node *self, uint32_t tag)
 {
@@ -25,13 +27,17 @@ static void timer(Node *self, uint32_t tag)
     node_after(self, SIM_S, 0);
 }
 
-static void publish(Node *self, const Message *message) { node_send_neighbors(self, NODE_NONE, message); }
+static void publish(Node *self, const Message *message)
+{
+    node_send_neighbors(self, NODE_NONE, message);
+}
 
 static void receive(Node *self, NodeId from, const Message *message)
 {
     double size = exp(40 * random_unit(node_random(self)));
     node_measure(self, NOISE, size * (random_unit(node_random(self)) - 0.5));
-    if (node_deliver(self, message)) node_send_neighbors(self, from, message);
+    if (node_deliver(self, message))
+        node_send_neighbors(self, from, message);
 }
 
 static void at_end(Node *self)
@@ -41,43 +47,68 @@ static void at_end(Node *self)
 }
 
 static const Protocol meter = {
-    .variant = { .name = "meter", .summary = "measures each second" }, .measures = measures, .counters = counters,
-    .start = start, .timer = timer, .publish = publish, .receive = receive, .at_end = at_end,
+    .variant = { .name = "meter", .summary = "measures each second" },
+    .measures = measures,
+    .counters = counters,
+    .start = start,
+    .timer = timer,
+    .publish = publish,
+    .receive = receive,
+    .at_end = at_end,
 };
 
 static const MetricName view[] = { { "view", "1", "view", BETTER_NEITHER, 0, "neighbors at the end" }, METRIC_END };
 static const MetricName linked[] = { { "linked", "1", "linked", BETTER_NEITHER, 0, "links added" }, METRIC_END };
 
-static void link_to(Node *self, NodeId other) { overlay_counter_add(self, 0, overlay_neighbor_add(self, other)); }
+static void link_to(Node *self, NodeId other)
+{
+    overlay_counter_add(self, 0, overlay_neighbor_add(self, other));
+}
 
 static void line_start(Node *self)
 {
-    if (node_id(self) > 0) link_to(self, node_id(self) - 1);
-    if (node_id(self) + 1 < node_count(self)) link_to(self, node_id(self) + 1);
+    if (node_id(self) > 0)
+        link_to(self, node_id(self) - 1);
+    if (node_id(self) + 1 < node_count(self))
+        link_to(self, node_id(self) + 1);
 }
 
-static void line_receive(Node *self, NodeId from, const Message *message) {}
-static void line_at_end(Node *self) { overlay_measure_value(self, 0, overlay_degree(self)); }
-static double no_control(const void *config, double nodes, double seconds) { return 0; }
+static void line_receive(Node *self, NodeId from, const Message *message)
+{
+}
+static void line_at_end(Node *self)
+{
+    overlay_measure_value(self, 0, overlay_degree(self));
+}
+static double no_control(const void *config, double nodes, double seconds)
+{
+    return 0;
+}
 
 static const Overlay line = {
     .variant = { .name = "line", .summary = "a chain that measures" },
-    .live = &(const LiveOverlay){ .start = line_start, .receive = line_receive, .control = no_control,
-                                  .measures = view, .counters = linked, .at_end = line_at_end },
+    .live = &(const LiveOverlay){ .start = line_start,
+                                  .receive = line_receive,
+                                  .control = no_control,
+                                  .measures = view,
+                                  .counters = linked,
+                                  .at_end = line_at_end },
 };
 
 static double series_at(const RunResult *result, const char *name, double time)
 {
     for (guint i = 0; i < result->series->len; i++) {
         const SeriesRow *row = &g_array_index(result->series, SeriesRow, i);
-        if (strcmp(row->name, name) == 0 && fabs(row->time_s - time) < 1e-9) return row->value;
+        if (strcmp(row->name, name) == 0 && fabs(row->time_s - time) < 1e-9)
+            return row->value;
     }
     return NAN;
 }
 
 #define IS(name, value) g_assert_cmpfloat(metric_value(result, name), ==, value)
-#define TEN_NODES "[network]\nlatency = 10 ms\n[overlay]\nkind = line\nnodes = 10\n[protocol]\nkind = meter\n" \
-                  "[workload news]\nkind = publish\npublications = 1\n[plot p]\nx = time\ny = ticks\n"
+#define TEN_NODES \
+    "[network]\nlatency = 10 ms\n[overlay]\nkind = line\nnodes = 10\n[protocol]\nkind = meter\n" \
+    "[workload news]\nkind = publish\npublications = 1\n[plot p]\nx = time\ny = ticks\n"
 
 /* Each of the nodes 0 to 9 measures (id - 3) × t for t = 1 to 4.  Of the 40 values, 12 are negative and 4 are 0; then
  * come 1, 2, 2, 3, 3. */
@@ -107,8 +138,8 @@ static void test_by_hand(void)
 /* The metrics count t = 3 and 4, and node 9 is down then.  The series have the warm-up too. */
 static void test_warmup_and_crash(void)
 {
-    g_autoptr(RunResult) result = run_text("[scenario]\nduration = 4 s\nwarmup = 3 s\n" TEN_NODES
-                                           "[failure f]\nkind = crash\nnodes = 9\nat = 2.5 s\n", 0);
+    g_autoptr(RunResult) result = run_text(
+        "[scenario]\nduration = 4 s\nwarmup = 3 s\n" TEN_NODES "[failure f]\nkind = crash\nnodes = 9\nat = 2.5 s\n", 0);
     IS("level_mean", 1 * 3.5);
     IS("level_max", 20);
     IS("ticks", 18 + 900);
@@ -123,7 +154,8 @@ static void test_sets_and_ratios(void)
         "[scenario]\nduration = 4 s\n" TEN_NODES "[nodes low]\nmembers = 0..3\n[nodes middle]\nmembers = 3..5\n"
         "[metric each]\nof = ticks\nper = linked\n[metric twice]\nof = level_max\nper = each\n"
         "[metric gain]\nof = level_max[nodes.others]\nper = level_max[nodes.middle]\n"
-        "[metric none]\nof = ticks\nper = duplicates\n[metric peak]\nof = level_max\nper = ticks\n", 0);
+        "[metric none]\nof = ticks\nper = duplicates\n[metric peak]\nof = level_max\nper = ticks\n",
+        0);
     IS("level_mean[nodes.low]", -1.5 * 2.5);
     IS("level_max[nodes.low]", 0);
     IS("level_mean[nodes.middle]", 2.5);
@@ -139,8 +171,9 @@ static void test_sets_and_ratios(void)
     g_assert_cmpfloat(series_at(result, "peak[nodes.middle]", 3), ==, 2);
 }
 
-#define PLUMTREE "[network]\nlatency = 10 ms\n[overlay]\nkind = ring\nnodes = 10\n[protocol]\nkind = plumtree\n" \
-                 "[workload news]\nkind = publish\npublications = 1\n"
+#define PLUMTREE \
+    "[network]\nlatency = 10 ms\n[overlay]\nkind = ring\nnodes = 10\n[protocol]\nkind = plumtree\n" \
+    "[workload news]\nkind = publish\npublications = 1\n"
 
 /* The two waves on the ring meet once, so one link is pruned from both sides. */
 static void test_built_in_counter(void)
@@ -152,7 +185,8 @@ static void test_built_in_counter(void)
     double sum = 0;
     for (guint i = 0; i < drawn->series->len; i++) {
         const SeriesRow *row = &g_array_index(drawn->series, SeriesRow, i);
-        if (strcmp(row->name, "prunes") == 0) sum += row->value;
+        if (strcmp(row->name, "prunes") == 0)
+            sum += row->value;
     }
     g_assert_cmpfloat(sum, ==, 2);
 }

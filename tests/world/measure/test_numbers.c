@@ -11,7 +11,8 @@
 static double sum_of(const double *values, size_t count)
 {
     ExactSum sum = { { 0 } };
-    for (size_t i = 0; i < count; i++) exact_sum_add(&sum, values[i]);
+    for (size_t i = 0; i < count; i++)
+        exact_sum_add(&sum, values[i]);
     return (double)exact_sum_value(&sum);
 }
 

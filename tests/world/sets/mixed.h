@@ -17,14 +17,23 @@ static inline char *other_value(const Param *param)
     double number = param->fallback ? g_ascii_strtod(param->fallback, NULL) : 0;
     g_auto(GStrv) choices = param->type == PARAM_CHOICE ? g_strsplit(param->choices, "|", -1) : NULL;
     switch (param->type) {
-    case PARAM_BOOL: return g_strdup(g_strcmp0(param->fallback, "yes") == 0 ? "no" : "yes");
-    case PARAM_CHOICE: return g_strdup(choices[g_strcmp0(param->fallback, choices[1]) == 0 ? 0 : 1]);
-    case PARAM_COUNT: return g_strdup_printf("%.0f", number > 1 ? number - 1 : number + 2);
-    case PARAM_NUMBER: return g_strdup_printf("%g", number / 2);
-    case PARAM_SHARE: return g_strdup("0.4");
-    case PARAM_SIZE: return g_strdup("600 B");
-    case PARAM_DURATION: case PARAM_DURATION_LAW: return g_strdup("370 ms");
-    default: return NULL;
+    case PARAM_BOOL:
+        return g_strdup(g_strcmp0(param->fallback, "yes") == 0 ? "no" : "yes");
+    case PARAM_CHOICE:
+        return g_strdup(choices[g_strcmp0(param->fallback, choices[1]) == 0 ? 0 : 1]);
+    case PARAM_COUNT:
+        return g_strdup_printf("%.0f", number > 1 ? number - 1 : number + 2);
+    case PARAM_NUMBER:
+        return g_strdup_printf("%g", number / 2);
+    case PARAM_SHARE:
+        return g_strdup("0.4");
+    case PARAM_SIZE:
+        return g_strdup("600 B");
+    case PARAM_DURATION:
+    case PARAM_DURATION_LAW:
+        return g_strdup("370 ms");
+    default:
+        return NULL;
     }
 }
 
@@ -40,7 +49,8 @@ static inline char *prefixed(const char *prefix, const char *keys)
 {
     g_auto(GStrv) lines = g_strsplit(keys, "\n", -1);
     GString *out = g_string_new(NULL);
-    for (char **line = lines; *line && **line; line++) g_string_append_printf(out, "%s%s\n", prefix, *line);
+    for (char **line = lines; *line && **line; line++)
+        g_string_append_printf(out, "%s%s\n", prefix, *line);
     return g_string_free(out, FALSE);
 }
 
@@ -50,11 +60,13 @@ static inline char *other_keys(const Protocol *protocol, const char *text, const
 {
     GString *keys = g_string_new(NULL);
     for (const Param *param = protocol->variant.params; param && param->type; param++) {
-        if (g_strcmp0(param->name, until) == 0) break;
+        if (g_strcmp0(param->name, until) == 0)
+            break;
         g_autofree char *value = key_may_differ(protocol, param) ? other_value(param) : NULL;
         g_autofree char *line = g_strdup_printf("%s = %s\n", param->name, value ? value : "");
         g_autofree char *tried = g_strconcat(text, keys->str, line, NULL);
-        if (value && is_valid(tried)) g_string_append(keys, line);
+        if (value && is_valid(tried))
+            g_string_append(keys, line);
     }
     return g_string_free(keys, FALSE);
 }
@@ -74,7 +86,8 @@ static inline void assert_same_lines(const char *a, const char *b)
 {
     size_t at = 0, line = 0;
     for (; a[at] && a[at] == b[at]; at++)
-        if (a[at] == '\n') line = at + 1;
+        if (a[at] == '\n')
+            line = at + 1;
     if (a[at] != b[at])
         g_error("rows differ:\n%.*s\n%.*s", (int)strcspn(a + line, "\n"), a + line, (int)strcspn(b + line, "\n"),
                 b + line);

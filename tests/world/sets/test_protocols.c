@@ -2,11 +2,15 @@
 /* Laws of sets of nodes, for every protocol. */
 #include "mixed.h"
 
-#define LINK "upload = uniform(5 Mbit/s, 9 Mbit/s)\ndownload = 20 Mbit/s\naccess = uniform(1 ms, 9 ms)\n" \
-             "processing = exponential(50 us)\n"
+#define LINK \
+    "upload = uniform(5 Mbit/s, 9 Mbit/s)\ndownload = 20 Mbit/s\naccess = uniform(1 ms, 9 ms)\n" \
+    "processing = exponential(50 us)\n"
 
 /* A protocol, keys that all its nodes share, and the first key that no set changes. */
-typedef struct { const Protocol *protocol; const char *common, *until; } Case;
+typedef struct {
+    const Protocol *protocol;
+    const char *common, *until;
+} Case;
 
 /* The text ends in [protocol]. */
 static char *scenario_of(const Case *c, const char *network)
@@ -52,7 +56,8 @@ static double sum_of_sets(const RunResult *result, const char *metric, size_t fi
     double sum = 0;
     for (size_t s = 0; s < G_N_ELEMENTS(sets); s++) {
         const MetricRow *row = row_of_set(result, metric, sets[s]);
-        if (row) sum += *(const double *)(const void *)((const char *)row + field);
+        if (row)
+            sum += *(const double *)(const void *)((const char *)row + field);
     }
     return sum;
 }
@@ -67,10 +72,12 @@ static void assert_sum(const RunResult *result, const char *metric, size_t field
 
 static void assert_parts_add_up(const RunResult *result, const Protocol *protocol)
 {
-    static const char *const counts[] = { "deliveries", "messages", "payload_messages", "control_messages", "bytes",
-                                          "payload_bytes", "control_bytes", "duplicates", "false_victims" };
+    static const char *const counts[] = { "deliveries",       "messages",   "payload_messages",
+                                          "control_messages", "bytes",      "payload_bytes",
+                                          "control_bytes",    "duplicates", "false_victims" };
     static const char *const ratios[] = { "delivery_ratio", "delivery_ratio_stayed", "delivery_ratio_all" };
-    for (size_t i = 0; i < G_N_ELEMENTS(counts); i++) assert_sum(result, counts[i], offsetof(MetricRow, value));
+    for (size_t i = 0; i < G_N_ELEMENTS(counts); i++)
+        assert_sum(result, counts[i], offsetof(MetricRow, value));
     for (const MetricName *own = protocol->counters; own && own->name; own++)
         assert_sum(result, own->name, offsetof(MetricRow, value));
     for (size_t i = 0; i < G_N_ELEMENTS(ratios); i++) {

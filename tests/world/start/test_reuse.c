@@ -11,7 +11,10 @@
 #define TWO "[variant a]\n[variant b]\n"
 
 /* `reused` is for two replications of all variants and points. */
-typedef struct { const char *name, *text; Reused reused; } Case;
+typedef struct {
+    const char *name, *text;
+    Reused reused;
+} Case;
 
 static const Case cases[] = {
     { "loss", UNIFORM MESH LOAD "[sweep]\nnetwork.loss = 0 %, 5 %, 10 %\n", { 4, 4, 4 } },
@@ -21,16 +24,20 @@ static const Case cases[] = {
     { "asymmetric", UNIFORM MESH LOAD TWO "network.asymmetric = yes\n", { 2, 0, 0 } },
     { "access", UNIFORM MESH LOAD "[sweep]\nnetwork.access = 0 ms, 1 ms, 2 ms\n", { 4, 4, 0 } },
     { "long", "[network]\nlatency = uniform(1 s, 9 s)\n" MESH LOAD TWO, { 2, 2, 0 } },
-    { "override", UNIFORM "[overlay]\nkind = ring\nnodes = 40\n" LOAD "[link 0-1]\nlatency = 1 ms\n"
-      "[sweep]\nlink.0-1.latency = 1 ms, 2 ms\n", { 2, 2, 0 } },
+    { "override",
+      UNIFORM "[overlay]\nkind = ring\nnodes = 40\n" LOAD "[link 0-1]\nlatency = 1 ms\n"
+              "[sweep]\nlink.0-1.latency = 1 ms, 2 ms\n",
+      { 2, 2, 0 } },
     { "overlay-seed", UNIFORM MESH "seed = 3\n" LOAD, { 1, 0, 0 } },
     { "network-seed", UNIFORM "seed = 3\n" MESH LOAD, { 0, 1, 0 } },
     { "routers", ROUTERS MESH LOAD TWO, { 2, 2, 2 } },
     { "placement", ROUTERS MESH LOAD TWO "network.placement = distinct\n", { 2, 0, 0 } },
     /* The mesh, the tree and the latencies of both are used again.  With other latencies, only the mesh is. */
     { "tree", UNIFORM "[overlay]\nkind = minimum-spanning-tree\ndegree = 4\nnodes = 40\n" LOAD TWO, { 4, 2, 4 } },
-    { "other-tree", UNIFORM "[overlay]\nkind = minimum-spanning-tree\ndegree = 4\nnodes = 40\n" LOAD TWO
-      "network.access = uniform(0 ms, 90 ms)\n", { 2, 2, 0 } },
+    { "other-tree",
+      UNIFORM "[overlay]\nkind = minimum-spanning-tree\ndegree = 4\nnodes = 40\n" LOAD TWO
+              "network.access = uniform(0 ms, 90 ms)\n",
+      { 2, 2, 0 } },
 };
 
 static const Recording everything = { .overlay = true, .deliveries = DELIVERIES_ALL, .series = true };

@@ -72,13 +72,17 @@ static bool is_before(const Change *a, const Change *b)
     const int64_t x[] = { a->time, a->up, a->node, a->other, a->failure[0], a->index };
     const int64_t y[] = { b->time, b->up, b->node, b->other, b->failure[0], b->index };
     size_t i = 0;
-    while (i + 1 < G_N_ELEMENTS(x) && x[i] == y[i]) i++;
+    while (i + 1 < G_N_ELEMENTS(x) && x[i] == y[i])
+        i++;
     return x[i] < y[i];
 }
 
 static void order_of_changes(void)
 {
-    static const struct { uint32_t count; uint64_t times; } sizes[] = {
+    static const struct {
+        uint32_t count;
+        uint64_t times;
+    } sizes[] = {
         { 0, 1 }, { 3, INT64_MAX }, { 2000, 1 }, { 2000, 5 }, { 5000, 1000 }, { 5000, INT64_MAX },
     };
     Random random = random_stream(1, "test", 1);
@@ -86,8 +90,12 @@ static void order_of_changes(void)
         GArray *list = g_array_new(FALSE, FALSE, sizeof(Change));
         for (uint32_t i = 0; i < sizes[s / 2].count; i++) {
             uint64_t bits = random_bits(&random);
-            Change change = { .time = (SimTime)random_below(&random, sizes[s / 2].times), .node = bits & 3, .index = i,
-                              .other = bits >> 2 & 1, .up = bits >> 3 & 1, .failure = bits & 16 ? "a" : "b" };
+            Change change = { .time = (SimTime)random_below(&random, sizes[s / 2].times),
+                              .node = bits & 3,
+                              .index = i,
+                              .other = bits >> 2 & 1,
+                              .up = bits >> 3 & 1,
+                              .failure = bits & 16 ? "a" : "b" };
             g_array_append_val(list, change);
         }
         (void)parallel_allow(s % 2 ? 3 : 1);

@@ -12,7 +12,8 @@ static Plan *plan_of(const char *network, const char *overlay, const char *proto
 {
     g_autofree char *text = g_strdup_printf(
         "[scenario]\nduration = 100 s\n[network]\n%s\n[overlay]\nkind = star\n%s\n[protocol]\nkind = flood\n"
-        "over = connection\n%s\n[workload w]\nkind = publish\n%s\n", network, overlay, protocol, workload);
+        "over = connection\n%s\n[workload w]\nkind = publish\n%s\n",
+        network, overlay, protocol, workload);
     return plan_text(text);
 }
 
@@ -32,9 +33,12 @@ static double took_ms(const RunResult *result, guint i)
 /* Round trip n carries 10 * 2^n segments: 10, 30, 70 and 150 in all. */
 static void the_window_doubles(void)
 {
-    static const struct { uint32_t segments; double ms; } rows[] = {
-        { 1, 50 }, { 10, 50 }, { 11, 150 }, { 30, 150 }, { 31, 250 }, { 70, 250 }, { 71, 350 }, { 150, 350 },
-        { 1270, 650 }, { 1271, 750 }, { 2550, 750 },
+    static const struct {
+        uint32_t segments;
+        double ms;
+    } rows[] = {
+        { 1, 50 },   { 10, 50 },   { 11, 150 },   { 30, 150 },   { 31, 250 },   { 70, 250 },
+        { 71, 350 }, { 150, 350 }, { 1270, 650 }, { 1271, 750 }, { 2550, 750 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *workload = g_strdup_printf("publications = 1\nsize = %u B", rows[i].segments * SEGMENT);
@@ -49,8 +53,13 @@ static void the_window_doubles(void)
 
 static void keys_choose_the_first_window(void)
 {
-    static const struct { const char *keys; double first, second; } rows[] = {
-        { "", 250, 50 }, { "over-idle = restart", 250, 250 }, { "over-start = warm", 50, 50 },
+    static const struct {
+        const char *keys;
+        double first, second;
+    } rows[] = {
+        { "", 250, 50 },
+        { "over-idle = restart", 250, 250 },
+        { "over-start = warm", 50, 50 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(RunResult) result =
@@ -78,7 +87,10 @@ static void access_links_are_shared_equally(void)
 /* The downlink works while the uplink does, and the token bucket and the processing still apply. */
 static void each_stage_adds_its_time(void)
 {
-    static const struct { const char *network; double ms; } rows[] = {
+    static const struct {
+        const char *network;
+        double ms;
+    } rows[] = {
         { "latency = 5 ms\nupload = " RATE, 6 },
         { "latency = 5 ms\nupload = " RATE "\ndownload = 6112 kbit/s", 7 },
         { "latency = 5 ms\nupload = 6112 kbit/s\ndownload = " RATE "\nprocessing = 3 ms", 10 },
@@ -117,7 +129,10 @@ static void the_order_is_kept(void)
 
 static void large_datagrams_are_called_optimistic(void)
 {
-    static const struct { const char *network, *protocol, *workload; guint remarks; } rows[] = {
+    static const struct {
+        const char *network, *protocol, *workload;
+        guint remarks;
+    } rows[] = {
         { "upload = " RATE, "", "size = 15 kB", 1 },
         { "download = " RATE, "", "size = 100 kB\npackets = 4", 1 },
         { "upload = " RATE, "", "size = 14 kB", 0 },
@@ -128,10 +143,12 @@ static void large_datagrams_are_called_optimistic(void)
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *text = g_strdup_printf(
             "[network]\nlatency = 1 ms\n%s\n[overlay]\nkind = star\nnodes = 2\n[protocol]\nkind = flood\n%s\n"
-            "[workload w]\nkind = publish\n%s\n", rows[i].network, rows[i].protocol, rows[i].workload);
+            "[workload w]\nkind = publish\n%s\n",
+            rows[i].network, rows[i].protocol, rows[i].workload);
         g_autoptr(RunResult) result = run_text(text, 0);
         g_assert_cmpuint(result->remarks->len, ==, rows[i].remarks);
-        if (rows[i].remarks) g_assert_nonnull(strstr(g_array_index(result->remarks, RemarkRow, 0).text, "optimistic"));
+        if (rows[i].remarks)
+            g_assert_nonnull(strstr(g_array_index(result->remarks, RemarkRow, 0).text, "optimistic"));
     }
 }
 
@@ -139,11 +156,12 @@ static void large_datagrams_are_called_optimistic(void)
 static void the_warning_has_the_right_sign(void)
 {
     for (int far = 0; far < 2; far++) {
-        g_autofree char *network = g_strdup_printf("latency = %d ms\nupload = 8 Mbit/s\ndownload = 8 Mbit/s",
-                                                   far ? 200 : 1);
+        g_autofree char *network =
+            g_strdup_printf("latency = %d ms\nupload = 8 Mbit/s\ndownload = 8 Mbit/s", far ? 200 : 1);
         g_autofree char *text = g_strdup_printf("[network]\n%s\n[overlay]\nkind = star\nnodes = 2\n[protocol]\n"
                                                 "kind = flood\n[workload w]\nkind = publish\npublications = 1\n"
-                                                "size = 1 MB\n", network);
+                                                "size = 1 MB\n",
+                                                network);
         g_autoptr(RunResult) datagram = run_text(text, 0);
         g_autoptr(RunResult) connection = run(network, "nodes = 2", "", "publications = 1\nsize = 1 MB");
         g_assert_cmpint(took_ms(datagram, 0) < took_ms(connection, 0), ==, far);
@@ -155,7 +173,10 @@ static void the_warning_has_the_right_sign(void)
 /* A note needs a large message on an idle connection, and round trips that matter beside the time of the transfer. */
 static void idle_connections_get_a_note(void)
 {
-    static const struct { const char *latency, *protocol, *workload; guint notes; } rows[] = {
+    static const struct {
+        const char *latency, *protocol, *workload;
+        guint notes;
+    } rows[] = {
         { "140 ms", "", "interval = 9 s\nsize = 2 MB", 1 },
         { "140 ms", "over-idle = keep", "interval = 9 s\nsize = 2 MB", 0 },
         { "140 ms", "over-idle = restart", "interval = 9 s\nsize = 2 MB", 0 },
@@ -167,7 +188,8 @@ static void idle_connections_get_a_note(void)
         g_autofree char *network = g_strdup_printf("upload = 1 Gbit/s\nlatency = %s", rows[i].latency);
         g_autoptr(RunResult) result = run(network, "nodes = 2", rows[i].protocol, rows[i].workload);
         g_assert_cmpuint(result->remarks->len, ==, rows[i].notes);
-        if (rows[i].notes) g_assert_cmpstr(g_array_index(result->remarks, RemarkRow, 0).topic, ==, "note: over-idle");
+        if (rows[i].notes)
+            g_assert_cmpstr(g_array_index(result->remarks, RemarkRow, 0).topic, ==, "note: over-idle");
     }
 }
 
@@ -191,7 +213,10 @@ static void note(Node *self, const char *what, uint64_t number)
                            (unsigned)number);
 }
 
-static void got(Node *self, NodeId from, const Message *message) { note(self, "got", message->word); }
+static void got(Node *self, NodeId from, const Message *message)
+{
+    note(self, "got", message->word);
+}
 
 static void went_down(Node *self, NodeId other)
 {
@@ -208,8 +233,11 @@ static void came_up(Node *self, NodeId other)
 static RunResult *probe_run(void (*publish)(Node *, const Message *), const char *network, const char *protocol,
                             const char *workload)
 {
-    const Protocol probe = { .variant = { .name = "probe" }, .publish = publish, .receive = got,
-                             .neighbor_down = went_down, .neighbor_up = came_up };
+    const Protocol probe = { .variant = { .name = "probe" },
+                             .publish = publish,
+                             .receive = got,
+                             .neighbor_down = went_down,
+                             .neighbor_up = came_up };
     g_autoptr(Plan) plan = plan_of(network, "nodes = 2", protocol, workload);
     const Variant *flood = plan->scenarios[0]->protocol.variant;
     plan->scenarios[0]->protocol.variant = &probe.variant;
@@ -261,14 +289,19 @@ static void one_end_has_opened(void)
     g_assert_true(g_str_equal(calls->str, "yn") || g_str_equal(calls->str, "ny"));
 }
 
-static void send_on(Node *self, const Message *publication) { node_send(self, 1, publication); }
+static void send_on(Node *self, const Message *publication)
+{
+    node_send(self, 1, publication);
+}
 
 /* Node 0 sends one message at 2 s, or none. */
 static void breaks_are_reported(void)
 {
 #define ONE "publications = 1\nstart = 2 s\n[failure f]\nat = 1 s\n"
 #define NONE "publications = 0\n[failure f]\nat = 1 s\n"
-    static const struct { const char *rest, *calls; } rows[] = {
+    static const struct {
+        const char *rest, *calls;
+    } rows[] = {
         { ONE "kind = crash\nnodes = 1\nrecover-after = 4 s", "2020: 0 down 1\n5010: 0 up 1\n" },
         { NONE "kind = crash\nnodes = 1", "31010: 0 down 1\n" },
         { NONE "kind = crash\nnodes = 1\nrecover-after = 4 s", "5010: 0 down 1\n5010: 0 up 1\n" },

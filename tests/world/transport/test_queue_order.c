@@ -10,7 +10,7 @@ static void the_least_served_connection_is_next(void)
     enum { TURNS = 40 };
     Random random = random_stream(1, "line", 0);
     Turn turns[TURNS] = { 0 };
-    uint64_t tags[TURNS] = { 0 }, joined[TURNS] = { 0 }, served = 0;        /* joined: the step; 0: not in line */
+    uint64_t tags[TURNS] = { 0 }, joined[TURNS] = { 0 }, served = 0; /* joined: the step; 0: not in line */
     Line line = { 0 };
     for (uint64_t step = 1; step < 20000; step++) {
         uint64_t chosen = random_below(&random, TURNS), best = TURNS;
@@ -21,8 +21,10 @@ static void the_least_served_connection_is_next(void)
             continue;
         }
         for (uint64_t i = 0; i < TURNS; i++) {
-            if (!joined[i]) continue;
-            if (best == TURNS || tags[i] < tags[best] || (tags[i] == tags[best] && joined[i] < joined[best])) best = i;
+            if (!joined[i])
+                continue;
+            if (best == TURNS || tags[i] < tags[best] || (tags[i] == tags[best] && joined[i] < joined[best]))
+                best = i;
         }
         g_assert_true(line_next(&line) == &turns[best]);
         joined[best] = 0;
@@ -33,11 +35,15 @@ static void the_least_served_connection_is_next(void)
 
 enum { PUBLICATIONS = 12, STEPS = 3000 };
 
-typedef struct { uint32_t publication; Priority priority; bool waits; } Queued;
+typedef struct {
+    uint32_t publication;
+    Priority priority;
+    bool waits;
+} Queued;
 
 static Queued queued[STEPS];
 static uint32_t queued_count, waiting, steps, longest, taken_back;
-static GArray *expected, *arrived;      /* indices in `queued` */
+static GArray *expected, *arrived; /* indices in `queued` */
 
 /* Removes the messages that have begun to leave: the oldest of the highest priority first. */
 static void departures_follow(const Node *self)
@@ -45,7 +51,8 @@ static void departures_follow(const Node *self)
     for (; waiting > node_waiting_messages(self, 1); waiting--) {
         uint32_t next = STEPS;
         for (uint32_t i = 0; i < queued_count; i++)
-            if (queued[i].waits && (next == STEPS || queued[i].priority > queued[next].priority)) next = i;
+            if (queued[i].waits && (next == STEPS || queued[i].priority > queued[next].priority))
+                next = i;
         queued[next].waits = false;
         g_array_append_val(expected, next);
     }
@@ -55,7 +62,8 @@ static void one_take_back(Node *self, uint32_t publication)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < queued_count; i++)
-        if (queued[i].waits && queued[i].publication == publication) queued[i].waits = false, count++;
+        if (queued[i].waits && queued[i].publication == publication)
+            queued[i].waits = false, count++;
     g_assert_cmpuint(node_take_back(self, 1, publication), ==, count);
     waiting -= count;
     taken_back += count;
@@ -64,8 +72,8 @@ static void one_take_back(Node *self, uint32_t publication)
 
 static void one_send(Node *self, uint32_t publication, Priority priority)
 {
-    Message message = publication == PUBLICATION_NONE ? message_list(0, 0, 1000, NULL, 0)
-                                                      : node_message(self, publication, 0, 0);
+    Message message =
+        publication == PUBLICATION_NONE ? message_list(0, 0, 1000, NULL, 0) : node_message(self, publication, 0, 0);
     message.word = queued_count;
     queued[queued_count++] = (Queued){ publication, priority, true };
     longest = MAX(longest, waiting + 1);
@@ -78,12 +86,15 @@ static void step(Node *self, uint32_t tag)
 {
     Random *random = node_random(self);
     uint32_t what = (uint32_t)random_below(random, 10), publication = (uint32_t)random_below(random, PUBLICATIONS);
-    node_hint_neighbor(self, what % 3 ? what : UINT32_MAX);         /* a wrong hint must do no harm */
+    node_hint_neighbor(self, what % 3 ? what : UINT32_MAX); /* a wrong hint must do no harm */
     node_fetch_neighbor(self, what);
     departures_follow(self);
-    if (steps++ >= STEPS) return;
-    if (what < 2) one_take_back(self, publication);
-    else one_send(self, what == 2 ? PUBLICATION_NONE : publication, (Priority)random_below(random, 3));
+    if (steps++ >= STEPS)
+        return;
+    if (what < 2)
+        one_take_back(self, publication);
+    else
+        one_send(self, what == 2 ? PUBLICATION_NONE : publication, (Priority)random_below(random, 3));
     departures_follow(self);
     (void)node_after(self, steps == STEPS ? SIM_S : steps % 300 < 200 ? 200 * SIM_US : 2 * SIM_MS, 0);
 }
@@ -91,7 +102,8 @@ static void step(Node *self, uint32_t tag)
 static void publish(Node *self, const Message *publication)
 {
     node_hold(self, publication->publication);
-    if (publication->publication == PUBLICATIONS - 1) step(self, 0);
+    if (publication->publication == PUBLICATIONS - 1)
+        step(self, 0);
 }
 
 static void receive(Node *self, NodeId from, const Message *message)

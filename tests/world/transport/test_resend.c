@@ -6,16 +6,21 @@
 static RunResult *run(const char *network, const char *overlay, const char *protocol, const char *rest)
 {
     g_autofree char *text = g_strdup_printf("[network]\n%s\n[overlay]\nkind = %s\n[protocol]\nkind = %s\n"
-                                            "[workload w]\nkind = publish\n%s\n", network, overlay, protocol, rest);
+                                            "[workload w]\nkind = publish\n%s\n",
+                                            network, overlay, protocol, rest);
     return run_text(text, 0);
 }
 
 static void nothing_comes_through_total_loss(void)
 {
     static const char *const rows[][2] = {
-        { "hyparview\nnodes = 50", "flood" }, { "chord\nnodes = 50", "lookup" }, { "pastry\nnodes = 50", "lookup" },
-        { "kademlia\nnodes = 50", "lookup" }, { "pastry\nnodes = 50", "scribe" },
-        { "cyclon\nnodes = 50", "flood\nover = connection" }, { "hyparview\nnodes = 50", "flood\nover = stream" },
+        { "hyparview\nnodes = 50", "flood" },
+        { "chord\nnodes = 50", "lookup" },
+        { "pastry\nnodes = 50", "lookup" },
+        { "kademlia\nnodes = 50", "lookup" },
+        { "pastry\nnodes = 50", "scribe" },
+        { "cyclon\nnodes = 50", "flood\nover = connection" },
+        { "hyparview\nnodes = 50", "flood\nover = stream" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(RunResult) result = run("latency = 20 ms", rows[i][0], rows[i][1],
@@ -55,9 +60,14 @@ static void each_segment_can_be_lost(void)
 
 static void only_a_long_partition_breaks(void)
 {
-    static const struct { const char *network, *until; bool breaks; } rows[] = {
-        { "latency = 5 ms", "20100 ms", false }, { "latency = 5 ms", "49 s", false },
-        { "latency = 5 ms", "60 s", true }, { "latency = 5 ms\nconnection-timeout = 2 s", "25 s", true },
+    static const struct {
+        const char *network, *until;
+        bool breaks;
+    } rows[] = {
+        { "latency = 5 ms", "20100 ms", false },
+        { "latency = 5 ms", "49 s", false },
+        { "latency = 5 ms", "60 s", true },
+        { "latency = 5 ms\nconnection-timeout = 2 s", "25 s", true },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *rest = g_strdup_printf(
@@ -73,12 +83,17 @@ static void pass_on(Node *self, NodeId from, const Message *message)
 {
     (void)node_deliver(self, message);
     for (NodeId v = 0, i = 0; message->hops == 1 && v < node_count(self); v++) {
-        if (i < node_degree(self) && node_neighbor(self, i) == v) i++;
-        else if (v != node_id(self)) node_send(self, v, message);
+        if (i < node_degree(self) && node_neighbor(self, i) == v)
+            i++;
+        else if (v != node_id(self))
+            node_send(self, v, message);
     }
 }
 
-static void to_first_neighbor(Node *self, const Message *publication) { node_send_neighbor(self, 0, publication); }
+static void to_first_neighbor(Node *self, const Message *publication)
+{
+    node_send_neighbor(self, 0, publication);
+}
 
 static void a_hop_does_not_depend_on_the_one_before(void)
 {
@@ -92,7 +107,8 @@ static void a_hop_does_not_depend_on_the_one_before(void)
 }
 
 #define SLOW "latency = uniform(10 ms, 60 ms)\nupload = 2 Mbit/s\ndownload = 3 Mbit/s\nconnection-timeout = 1 s\n"
-#define TROUBLE "start = 2 s\nsource = random\npublications = 6\ninterval = 400 ms\nsize = uniform(100 B, 20 kB)\n" \
+#define TROUBLE \
+    "start = 2 s\nsource = random\npublications = 6\ninterval = 400 ms\nsize = uniform(100 B, 20 kB)\n" \
     "[scenario]\nduration = 7 s\nwarmup = 2200 ms\n" \
     "[failure churn]\nkind = churn\nsession = exponential(8 s)\ndowntime = exponential(1 s)\ngraceful = 30 %\n" \
     "[failure split]\nkind = partition\nat = 2500 ms\nuntil = 4 s\n" \
@@ -114,8 +130,8 @@ static void threads_and_node_order_give_equal_rows(void)
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *text = g_strdup_printf("[network]\n%s\n[overlay]\nkind = %s\n[protocol]\nkind = %s\n"
-                                                "[workload w]\nkind = publish\n%s", rows[i][0], rows[i][1], rows[i][2],
-                                                TROUBLE);
+                                                "[workload w]\nkind = publish\n%s",
+                                                rows[i][0], rows[i][1], rows[i][2], TROUBLE);
         g_test_message("%s", rows[i][2]);
         g_autoptr(RunResult) one = run_threads(text, 0, 1);
         g_autofree char *expected = result_rows(one);

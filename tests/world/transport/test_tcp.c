@@ -7,15 +7,15 @@
 
 /* Median latencies in ms from ns-3 3.37 (tests/real/tcp/flood.cc): of the first publication, and of those from the
  * third on.  The networks are tests/real/tcp/NAME.edges and NAME.classes. */
-static const struct { const char *network; uint32_t bytes, publications, interval_ms; double ms[2]; } reference[] = {
-    { "home", 10000, 6, 10000, { 170, 198 } },
-    { "mixed", 10000, 6, 10000, { 154, 144 } },
-    { "equal", 30000, 12, 10, { 282, 347 } },
-    { "equal", 50000, 6, 10000, { 431, 249 } },
-    { "home", 50000, 6, 10000, { 560, 635 } },
-    { "mixed", 50000, 6, 10000, { 645, 316 } },
-    { "home", 200000, 4, 10000, { 2166, 1822 } },
-    { "mixed", 200000, 4, 10000, { 1372, 1098 } },
+static const struct {
+    const char *network;
+    uint32_t bytes, publications, interval_ms;
+    double ms[2];
+} reference[] = {
+    { "home", 10000, 6, 10000, { 170, 198 } },     { "mixed", 10000, 6, 10000, { 154, 144 } },
+    { "equal", 30000, 12, 10, { 282, 347 } },      { "equal", 50000, 6, 10000, { 431, 249 } },
+    { "home", 50000, 6, 10000, { 560, 635 } },     { "mixed", 50000, 6, 10000, { 645, 316 } },
+    { "home", 200000, 4, 10000, { 2166, 1822 } },  { "mixed", 200000, 4, 10000, { 1372, 1098 } },
     { "equal", 500000, 6, 10000, { 1731, 1615 } },
 };
 
@@ -25,7 +25,8 @@ static double median_ms(const RunResult *result, uint32_t first, uint32_t last)
     for (guint i = 0; i < result->deliveries->len; i++) {
         const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
         uint64_t took = (uint64_t)(row->delivered - row->published);
-        if (row->publication >= first && row->publication <= last) g_array_append_val(times, took);
+        if (row->publication >= first && row->publication <= last)
+            g_array_append_val(times, took);
     }
     g_assert_cmpuint(times->len, ==, 59 * (last - first + 1));
     g_array_sort(times, compare_u64);
@@ -62,8 +63,13 @@ static void a_flood_takes_as_long_as_in_ns3(void)
  * CCR 27(3), 1997.  The 50 MB are one message or many, on a link with or without a limit. */
 static void loss_limits_the_throughput(void)
 {
-    static const struct { const char *network; uint32_t messages; } forms[] = {
-        { "", 1 }, { "upload = 100 Mbit/s\ndownload = 100 Mbit/s", 1 }, { "upload = 100 Mbit/s", 500 },
+    static const struct {
+        const char *network;
+        uint32_t messages;
+    } forms[] = {
+        { "", 1 },
+        { "upload = 100 Mbit/s\ndownload = 100 Mbit/s", 1 },
+        { "upload = 100 Mbit/s", 500 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(forms); i++)
         for (uint32_t permille = 5; permille <= 20; permille *= 2) {
@@ -101,10 +107,11 @@ static void a_flood_takes_as_long_as_on_linux(void)
     g_autofree char *directory = g_canonicalize_filename("tests/real/tcp", NULL);
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(GString) text = g_string_new(NULL);
-        g_string_printf(text, "[scenario]\ndrain = 30 s\n[network]\nlatency = 50 ms\n%s\n[overlay]\n%s\n[protocol]\n"
+        g_string_printf(text,
+                        "[scenario]\ndrain = 30 s\n[network]\nlatency = 50 ms\n%s\n[overlay]\n%s\n[protocol]\n"
                         "kind = flood\nover = connection\nover-idle = restart\n[workload w]\nkind = publish\n"
-                        "size = %u B\npublications = %u\ninterval = %u ms\n", rows[i].network,
-                        rows[i].overlay, rows[i].bytes, rows[i].count, rows[i].gap_ms);
+                        "size = %u B\npublications = %u\ninterval = %u ms\n",
+                        rows[i].network, rows[i].overlay, rows[i].bytes, rows[i].count, rows[i].gap_ms);
         (void)g_string_replace(text, "%s", directory, 1);
         double p50 = 0, p99 = 0;
         for (uint32_t r = 0; r < RUNS; r++) {

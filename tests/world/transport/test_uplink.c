@@ -10,12 +10,17 @@
 #define CHURN \
     "[failure churn]\nkind = churn\nsession = exponential(4 s)\nspare = source\ndowntime = exponential(500 ms)\n"
 
-static const struct { const char *overlay, *protocol; } kinds[] = {
-    { MESH, "flood" }, { MESH, "mesh-pull" }, { MESH, "gossipsub" }, { "hyparview", "plumtree" },
+static const struct {
+    const char *overlay, *protocol;
+} kinds[] = {
+    { MESH, "flood" },      { MESH, "mesh-pull" },
+    { MESH, "gossipsub" },  { "hyparview", "plumtree" },
     { "pastry", "scribe" }, { "kary-tree\narity = 3", "tree\nrepair = backup\nrecover = yes" },
 };
 
-static const struct { const char *name, *scenario, *network, *churn; } cases[] = {
+static const struct {
+    const char *name, *scenario, *network, *churn;
+} cases[] = {
     { "plain", "", "", "" },
     { "loss_and_warm_up", "warmup = 2 s\n", "loss = 10 %\n", "" },
     { "jitter", "deadline = 1 s\n", "jitter = exponential(30 ms)\n", "" },
@@ -56,7 +61,8 @@ static G_GNUC_UNUSED double memory_of(const char *scenario, const char *workload
         char *text = g_strdup_printf(
             "[scenario]\n%s[network]\nlatency = uniform(10 ms, 100 ms)\nupload = 20 Mbit/s\n[overlay]\nkind = " MESH
             "\nnodes = 70\n[protocol]\nkind = gossip\nfanout = 3\n[workload w]\nkind = publish\npublications = %d\n"
-            "interval = 20 ms\n%s" CHURN, scenario, publications, workload);
+            "interval = 20 ms\n%s" CHURN,
+            scenario, publications, workload);
         (void)run_plan_threads(plan_text(text), 0, false, threads);
         _exit(0);
     }
@@ -73,8 +79,14 @@ static void an_old_publication_keeps_only_its_record(void)
 #if SANITIZED
     g_test_message("sanitizers keep freed memory");
 #else
-    static const struct { const char *scenario, *workload; uint32_t threads; } runs[] = {
-        { "", "", 1 }, { "deadline = 3 s\n", "", 1 }, { "", "", 2 }, { "", "packets = 2\nneeded = 2\n", 1 },
+    static const struct {
+        const char *scenario, *workload;
+        uint32_t threads;
+    } runs[] = {
+        { "", "", 1 },
+        { "deadline = 3 s\n", "", 1 },
+        { "", "", 2 },
+        { "", "packets = 2\nneeded = 2\n", 1 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(runs); i++) {
         double few = memory_of(runs[i].scenario, runs[i].workload, runs[i].threads, 500);

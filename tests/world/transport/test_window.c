@@ -19,7 +19,7 @@ static void a_long_queue_leaves_70_percent(void)
     Flow flow = { .window = { .size = 100 * SEGMENT, .threshold = WINDOW_MOST }, .piece = 1, .lost = SIM_NEVER };
     g_assert_cmpfloat_with_epsilon(after_queue(world, &flow, 10), 100, 0.01);
     g_assert_cmpfloat_with_epsilon(after_queue(world, &flow, 60), 70, 0.01);
-    g_assert_cmpfloat_with_epsilon(after_queue(world, &flow, 60), 70, 0.01);        /* once per round trip */
+    g_assert_cmpfloat_with_epsilon(after_queue(world, &flow, 60), 70, 0.01); /* once per round trip */
     world->now += 100 * SIM_MS;
     g_assert_cmpfloat_with_epsilon(after_queue(world, &flow, 60), 49, 0.01);
 }
@@ -29,7 +29,8 @@ static double after_rounds(World *world, Flow *flow, int rounds)
 {
     for (int round = 0; round < rounds; round++, world->now += 100 * SIM_MS) {
         flow->window.peak = (uint16_t)(flow->window.size / SEGMENT);
-        for (int i = flow->window.peak; i > 0; i--) (void)after_queue(world, flow, 0);
+        for (int i = flow->window.peak; i > 0; i--)
+            (void)after_queue(world, flow, 0);
     }
     return flow->window.size / SEGMENT;
 }
@@ -47,7 +48,7 @@ static void the_window_follows_the_curve(void)
     world->now = SIM_S;
     world->end = 100 * SIM_S;
     Flow flow = { .window = { .size = 972 * SEGMENT, .threshold = WINDOW_MOST }, .piece = 1 };
-    g_assert_cmpfloat_with_epsilon(after_loss(world, &flow), 680.4, 0.1);               /* K = 9 s */
+    g_assert_cmpfloat_with_epsilon(after_loss(world, &flow), 680.4, 0.1); /* K = 9 s */
     Flow early = flow;
     g_assert_cmpfloat_with_epsilon(after_rounds(world, &flow, 40), 972 - 50, 1);
     g_assert_cmpfloat_with_epsilon(after_rounds(world, &flow, 50), 972, 1);

@@ -3,14 +3,20 @@
  * order of time, from a calendar queue.  The only metrics are the mean and the largest latency. */
 #include "stream.h"
 
-enum { WIDTH_BITS = 17, BUCKETS = 4096 };       /* 131 us per bucket; the ring covers 537 ms */
+enum { WIDTH_BITS = 17, BUCKETS = 4096 }; /* 131 us per bucket; the ring covers 537 ms */
 
-typedef struct { int64_t time; int32_t node, publication; } Event;
-typedef struct { Event *list; uint32_t count, room; } Bucket;
+typedef struct {
+    int64_t time;
+    int32_t node, publication;
+} Event;
+typedef struct {
+    Event *list;
+    uint32_t count, room;
+} Bucket;
 
 static Bucket ring[BUCKETS];
 static struct graph tree;
-static int64_t *busy;                           /* for each node: when its uplink is free */
+static int64_t *busy; /* for each node: when its uplink is free */
 static uint64_t pending;
 
 static inline void event_add(Event event)
@@ -19,11 +25,13 @@ static inline void event_add(Event event)
     if (bucket->count == bucket->room) {
         bucket->room = 2 * bucket->room + 4;
         Event *longer = realloc(bucket->list, bucket->room * sizeof(Event));
-        if (!longer) abort();
+        if (!longer)
+            abort();
         bucket->list = longer;
     }
     uint32_t i = bucket->count++;
-    for (; i && bucket->list[i - 1].time > event.time; i--) bucket->list[i] = bucket->list[i - 1];
+    for (; i && bucket->list[i - 1].time > event.time; i--)
+        bucket->list[i] = bucket->list[i - 1];
     bucket->list[i] = event;
     pending++;
 }
@@ -33,7 +41,8 @@ static inline void forward(int32_t node, int32_t publication, int64_t now)
     int64_t leaves = busy[node] > now ? busy[node] : now;
     for (int32_t i = tree.off[node]; i < tree.off[node + 1]; i++) {
         // NOLINTNEXTLINE(clang-analyzer-core.UndefinedBinaryOperatorResult): graph_load() has filled all links
-        if (tree.nbr[i].v < node) continue;
+        if (tree.nbr[i].v < node)
+            continue;
         leaves += SEND_NS;
         event_add((Event){ leaves + tree.nbr[i].lat * INT64_C(1000), tree.nbr[i].v, publication });
     }
@@ -42,7 +51,8 @@ static inline void forward(int32_t node, int32_t publication, int64_t now)
 
 int main(int argc, char **argv)
 {
-    if (argc != 3) return 2;
+    if (argc != 3)
+        return 2;
     tree = graph_load(argv[1]);
     busy = calloc((size_t)tree.n, sizeof *busy);
     int32_t publications = (int32_t)strtol(argv[2], NULL, 10), made = 0;
@@ -59,7 +69,8 @@ int main(int argc, char **argv)
             Event event = bucket->list[i];
             int64_t took = event.time - event.publication * INTERVAL_NS;
             sum += took;
-            if (took > most) most = took;
+            if (took > most)
+                most = took;
             forward(event.node, event.publication, event.time);
         }
         deliveries += bucket->count;

@@ -5,4 +5,4 @@
 #include "../graph.h"
 
 #define INTERVAL_NS INT64_C(50000000)
-#define SEND_NS INT64_C(5000000)        /* 12.5 kB at 20 Mbit/s */
+#define SEND_NS INT64_C(5000000) /* 12.5 kB at 20 Mbit/s */
