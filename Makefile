@@ -10,7 +10,13 @@ ifneq ($(findstring -conda-linux-,$(BUILD)),)
 undefine BUILD
 endif
 CLANG   := $(findstring clang,$(CC))
-CFLAGS  ?= -O3 -g $(if $(CLANG),,-flto=auto)    # may be overridden; the flags below are always used
+# Each directory is optimised as far as it pays (OPTIMISE, below).  Your own CFLAGS replace that, for all files.
+OPTIMISE := -O3 $(if $(CLANG),,-flto=auto)
+ifeq ($(origin CFLAGS),undefined)
+CFLAGS       = $(OPTIMISE)
+PRECOMPILED ?= 1
+PCH_LEVELS  := O1 O2
+endif
 BUILD   ?= build/release
 PROGRAM ?= banyan
 PREFIX  ?= /usr/local
@@ -77,11 +83,13 @@ LINT_FLAGS = -std=c11 -Isim -Itests -D_GNU_SOURCE $(if $(MPI),-DHAVE_MPI) $(if $
 # Uses all cores unless make has a -j option.
 ALL_CORES = $(if $(findstring -j,$(MAKEFLAGS)),,-j$(shell nproc 2>/dev/null || echo 2))
 
-# Other builds than the release; each has its own directory.  PRECOMPILED=1 halves the time of gcc: every file then
-# begins with tests/precompiled.h.  The release does without it, and so notices a missing #include.
+# PRECOMPILED=1 halves the time of gcc: every file then begins with tests/precompiled.h.  clang does without it, and so
+# notices a missing #include.
 PCH            := $(if $(PRECOMPILED),$(if $(CLANG),,$(BUILD)/first.h))
-PCH_FILES      := $(PCH:=.gch/usual) $(if $(QUICK_BUILD),$(PCH:=.gch/plain))
+PCH_FILES      := $(PCH:=.gch/usual) $(foreach level,$(PCH_LEVELS) $(if $(QUICK_BUILD),O0),$(PCH:=.gch/$(level)))
 PCH_FLAGS      := $(filter-out -MMD -MP,$(FLAGS))
+
+# Other builds than the release; each has its own directory.
 DEBUG          := -g1
 SYSTEMS        :=
 QUICK_LINKER   := $(shell command -v mold > /dev/null && $(CC) -fuse-ld=mold -E -x c /dev/null > /dev/null 2>&1 && \
@@ -243,21 +251,31 @@ $(LIB): $(filter-out $(BUILD)/sim/main.o,$(OBJ))
 	@rm -f $@
 	@$(AR) rcsT $@ $^
 
+# Prints a directory, such as sim/world, before the first of its files is compiled.
+top_directory = $(subst $() ,/,$(wordlist 1,2,$(subst /, ,$(<D))))
+progress      = $(if $(V)$(filter $(top_directory),$(BEGUN)),,$(eval BEGUN += $(top_directory))@echo "  CC    $(top_directory)")
+objects_in    = $(foreach directory,$1,$(BUILD)/sim/$(directory)/%.o)
+
 $(BUILD)/%.o: %.c $(BUILD)/flags $(PCH_FILES)
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  CC    $<")
+	$(progress)
 	$(Q)$(CC) $(FLAGS) $(PCH:%=-include %) $(STRICT) $(CFLAGS) $(PLAIN) -c -o $@ $<
+
+# Link-time optimisation is for the event loop and what it calls.  Files, results and the communication models gain
+# little from it, and the code for texts and figures hardly appears in a profile.
+$(call objects_in,dataset experiment graph/format ipc model python web/live) $(PCH:=.gch/O2): private OPTIMISE := -O2
+$(call objects_in,analysis cli figure registry report scenario web/page) $(PCH:=.gch/O1): private OPTIMISE := -O1
 
 # QUICK_BUILD=1 does not optimise the code in which the tests spend little time.
 ifdef QUICK_BUILD
-$(addprefix $(BUILD)/,$(addsuffix /%.o,sim/cli sim/web sim/analysis sim/figure sim/report sim/registry sim/model sim/graph/format)): private PLAIN := -O0
+$(call objects_in,cli web analysis figure report registry model graph/format): private PLAIN := -O0
 $(addsuffix .o,$(filter-out $(SLOW),$(TESTS))): private PLAIN := -O0
 endif
 
 # gcc takes the file of the directory NAME.h.gch that suits its flags.
 $(PCH_FILES): $(PCH) $(BUILD)/flags
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(PCH_FLAGS) $(STRICT) $(CFLAGS) $(if $(filter %/plain,$@),-O0) -x c-header -o $@ $(PCH)
+	$(Q)$(CC) $(PCH_FLAGS) $(STRICT) $(CFLAGS) $(if $(filter %/O0,$@),-O0) -x c-header -o $@ $(PCH)
 
 $(BUILD)/first.h: tests/precompiled.h
 	@mkdir -p $(@D)
