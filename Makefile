@@ -85,8 +85,11 @@ ALL_CORES = $(if $(findstring -j,$(MAKEFLAGS)),,-j$(shell nproc 2>/dev/null || e
 
 # PRECOMPILED=1 halves the time of gcc: every file then begins with tests/precompiled.h.  clang does without it, and so
 # notices a missing #include.
-PCH            := $(if $(PRECOMPILED),$(if $(CLANG),,$(BUILD)/first.h))
-PCH_FILES      := $(PCH:=.gch/usual) $(foreach level,$(PCH_LEVELS) $(if $(QUICK_BUILD),O0),$(PCH:=.gch/$(level)))
+# Each level of optimisation has its own copy, because gcc can crash on a header that was compiled for another level.
+USE_PCH        := $(if $(CLANG),,$(PRECOMPILED))
+PCH_LEVELS     += $(if $(QUICK_BUILD),O0)
+PCH_FILES      := $(if $(USE_PCH),$(patsubst %,$(BUILD)/first-%.h.gch,usual $(PCH_LEVELS)))
+PCH_LEVEL       = $(or $(filter $(PCH_LEVELS),$(patsubst -%,%,$(or $(PLAIN),$(CFLAGS)))),usual)
 PCH_FLAGS      := $(filter-out -MMD -MP,$(FLAGS))
 
 # Other builds than the release; each has its own directory.
@@ -259,25 +262,23 @@ objects_in    = $(foreach directory,$1,$(BUILD)/sim/$(directory)/%.o)
 $(BUILD)/%.o: %.c $(BUILD)/flags $(PCH_FILES)
 	@mkdir -p $(@D)
 	$(progress)
-	$(Q)$(CC) $(FLAGS) $(PCH:%=-include %) $(STRICT) $(CFLAGS) $(PLAIN) -c -o $@ $<
+	$(Q)$(CC) $(FLAGS) $(if $(USE_PCH),-include $(BUILD)/first-$(PCH_LEVEL).h) $(STRICT) $(CFLAGS) $(PLAIN) -c -o $@ $<
 
 # Link-time optimisation is for the event loop and what it calls.  Files, results and the communication models gain
 # little from it, and the code for texts and figures hardly appears in a profile.
-$(call objects_in,dataset experiment graph/format ipc model python web/live) $(PCH:=.gch/O2): private OPTIMISE := -O2
-$(call objects_in,analysis cli figure registry report scenario web/page) $(PCH:=.gch/O1): private OPTIMISE := -O1
+$(call objects_in,dataset experiment graph/format ipc model python web/live) $(BUILD)/first-O2.h.gch: private OPTIMISE := -O2
+$(call objects_in,analysis cli figure registry report scenario web/page) $(BUILD)/first-O1.h.gch: private OPTIMISE := -O1
 
 # QUICK_BUILD=1 does not optimise the code in which the tests spend little time.
 ifdef QUICK_BUILD
 $(call objects_in,cli web analysis figure report registry model graph/format): private PLAIN := -O0
-$(addsuffix .o,$(filter-out $(SLOW),$(TESTS))): private PLAIN := -O0
+$(addsuffix .o,$(filter-out $(SLOW),$(TESTS))) $(BUILD)/first-O0.h.gch: private PLAIN := -O0
 endif
 
-# gcc takes the file of the directory NAME.h.gch that suits its flags.
-$(PCH_FILES): $(PCH) $(BUILD)/flags
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(PCH_FLAGS) $(STRICT) $(CFLAGS) $(if $(filter %/O0,$@),-O0) -x c-header -o $@ $(PCH)
+$(PCH_FILES): $(BUILD)/first-%.h.gch: $(BUILD)/first-%.h $(BUILD)/flags
+	$(Q)$(CC) $(PCH_FLAGS) $(STRICT) $(CFLAGS) $(PLAIN) -x c-header -o $@ $<
 
-$(BUILD)/first.h: tests/precompiled.h
+$(BUILD)/first-%.h: tests/precompiled.h
 	@mkdir -p $(@D)
 	@cp $< $@
 
