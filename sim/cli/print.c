@@ -13,6 +13,7 @@
 #include "report/answer/answer.h"
 #include "report/caution.h"
 #include "report/export.h"
+#include "report/settings.h"
 #include "scenario/metrics.h"
 
 char **overrides_new(const char *first, char *const *sets, const char *seed, const char *replications)
@@ -57,7 +58,7 @@ Samples *run_to_samples(const Experiment *experiment, GError **error)
 /* True if the scenario has the [failure] section that a metric such as failure_NAME_links is about. */
 static bool has_failure_of(const Samples *samples, const char *metric)
 {
-    g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
+    g_auto(GStrv) sections = settings_titles(settings_shared(samples, NULL));
     for (char **section = sections; *section; section++) {
         g_autofree char *prefix = g_strconcat(*section, "_", NULL);
         if (g_str_has_prefix(metric, g_strdelimit(prefix, " -", '_'))) return true;

@@ -16,6 +16,7 @@
 #include "report/export.h"
 #include "report/layout.h"
 #include "report/plugins.h"
+#include "report/settings.h"
 
 static char **sets, *seed, *replications, *directory, *only, *trace, *jobs, *threads;
 static gboolean trace_drops;
@@ -74,13 +75,6 @@ static void print_effort(const Outcome *outcome, const char *place)
     g_printerr("\n");
 }
 
-static void answer_from_options(Samples *samples)
-{
-    for (char **set = sets; set && *set; set++)
-        if (g_str_has_prefix(*set, "scenario.answer="))
-            g_key_file_set_value(samples->scenario, "scenario", "answer", strchr(*set, '=') + 1);
-}
-
 /* Tells the first violations of guarantees.  In a format for programs, they go to standard error. */
 static void print_violations(Samples *samples, const Plan *plan, const GArray *verdicts)
 {
@@ -104,7 +98,7 @@ static bool report(const Plan *plan, const char *place, const Outcome *outcome, 
     if (!samples) return false;
     g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
     order.results = place;
-    answer_from_options(samples);
+    settings_load(samples, sets);
     if (!export_write(samples, place, only ? NULL : verdicts, error)) return false;
     if (only) {
         uint64_t run;
@@ -112,7 +106,7 @@ static bool report(const Plan *plan, const char *place, const Outcome *outcome, 
         range.run = numbering_key(plan, run).id;
         g_autoptr(Samples) alone = samples_read(place, range, error);
         if (!alone) return false;
-        answer_from_options(alone);
+        settings_load(alone, sets);
         if (!print_results(alone, NULL, &order, error)) return false;
         print_violations(alone, plan, NULL);
         return true;

@@ -12,6 +12,7 @@
 #include "report/layout.h"
 #include "analysis/sensitivity/sensitivity.h"
 #include "analysis/sensitivity/sensitivity_picture.h"
+#include "report/settings.h"
 
 /* The most replications of the scenario itself: if there is nothing to choose, and to find what `run` would
  * describe. */
@@ -71,9 +72,7 @@ static guint usual_metric(const Samples *samples, const GArray *chosen, int at)
 static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError **error)
 {
     const Plan *plan = sensitivity->plan;
-    for (char **set = question_options.sets; set && *set; set++)
-        if (g_str_has_prefix(*set, "scenario.answer="))
-            g_key_file_set_value(samples->scenario, "scenario", "answer", strchr(*set, '=') + 1);
+    settings_load(samples, question_options.sets);
     char *given[] = { metric, NULL };
     g_autoptr(GArray) chosen = print_metrics(samples, &(PrintOrder){ .metrics = metric ? given : NULL }, error);
     if (!chosen)
@@ -82,7 +81,7 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
         return error_set(error, SIM_ERROR_RESULT, "%s: the scenario has no answer; name one with --metric", plan->path);
     int reached = samples_find(samples->metrics, REACHED);
     int at = point ? samples_find(samples->points, plan->points[sensitivity->point].json) : -1;
-    bool named = metric || g_key_file_has_key(samples->scenario, "scenario", "answer", NULL);
+    bool named = metric || settings_of_experiment(samples, "answer");
     guint first = named ? g_array_index(chosen, guint, 0) : usual_metric(samples, chosen, at);
     guint subject = choice_varies(samples, first)                            ? first
                     : reached >= 0 && choice_varies(samples, (guint)reached) ? (guint)reached

@@ -7,6 +7,7 @@
 #include "registry.h"
 #include "figure/picture_choice.h"
 #include "figure/plot_parts.h"
+#include "report/settings.h"
 #include "world/result.h"
 
 enum { MOST_PANELS = 8, MOST_POINTS = 2 };
@@ -211,20 +212,16 @@ static void read_sides(const Reader *reader)
         if (query_index(rows, 0, picture->nodes, &node)) picture->node[node].apart = true;
 }
 
-/* Returns the value of a key of a section, or NULL.  The sweep point and the variant can override the scenario. */
-static char *setting_of(const Reader *reader, const char *section, const char *key)
+/* Returns the value that a key had in the run, or NULL. */
+static const char *setting_of(const Reader *reader, const char *section, const char *key)
 {
     Samples *samples = reader->samples;
-    g_autofree char *path = g_strdelimit(g_strconcat(section, ".", key, NULL), " ", '.');
     g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT variant, point FROM run WHERE id = ?", "i", reader->run);
-    char *value = NULL;
-    if (query_next(samples, row)) {
-        int swept = sweep_find(samples, path), point = samples_find(samples->points, query_text(row, 1));
-        g_autofree char *variant = g_strconcat("variant ", query_text(row, 0), NULL);
-        if (swept >= 0 && point >= 0) value = g_strdup(sweep_value(samples, (guint)point, (guint)swept)->raw);
-        if (!value) value = g_key_file_get_value(samples->scenario, variant, path, NULL);
-    }
-    return value ? value : g_key_file_get_value(samples->scenario, section, key, NULL);
+    if (!query_next(samples, row)) return NULL;
+    int variant = samples_find(samples->variants, query_text(row, 0));
+    int point = samples_find(samples->points, query_text(row, 1));
+    if (variant < 0 || point < 0) return NULL;
+    return settings_value(settings_of(samples, (guint)variant, (guint)point), section, key);
 }
 
 /* Selects the nodes that received a publication of the workload: in this run, or in another variant that has the same
@@ -240,8 +237,8 @@ static const char members[] =
 static void set_members(const Reader *reader)
 {
     g_autofree char *section = g_strconcat("workload ", reader->picture->workload, NULL);
-    g_autofree char *group = reader->picture->workload ? setting_of(reader, section, "group") : NULL;
-    if (!group || strcmp(g_strstrip(group), "all") == 0) return;
+    const char *group = reader->picture->workload ? setting_of(reader, section, "group") : NULL;
+    if (!group || strcmp(group, "all") == 0) return;
     Picture *picture = reader->picture;
     picture->grouped = true;
     g_autoptr(sqlite3_stmt) rows = query_new(reader->samples, members, "isii", reader->run, picture->workload,
@@ -265,16 +262,16 @@ static void set_members(const Reader *reader)
 
 static bool is_live(const Reader *reader)
 {
-    g_autofree char *name = setting_of(reader, "overlay", "kind");
-    const Variant *kind = name ? category_find(category_of("overlay"), g_strstrip(name), NULL) : NULL;
+    const char *name = setting_of(reader, "overlay", "kind");
+    const Variant *kind = name ? category_find(category_of("overlay"), name, NULL) : NULL;
     return kind && ((const Overlay *)kind)->live;
 }
 
 static double deadline_of(const Reader *reader)
 {
-    g_autofree char *text = setting_of(reader, "scenario", "deadline");
+    const char *text = setting_of(reader, "scenario", "deadline");
     SimTime deadline;
-    return text && parse_duration(g_strstrip(text), &deadline, NULL) ? (double)deadline / SIM_S : NAN;
+    return text && parse_duration(text, &deadline, NULL) ? (double)deadline / SIM_S : NAN;
 }
 
 /* The number of expected members, which results of 0.1.0 lack.  It is at least that of the nodes with a copy. */

@@ -4,6 +4,7 @@
 
 #include "core/suggest.h"
 #include "figure/plot_roles.h"
+#include "report/settings.h"
 
 bool plot_key_is_nodes(const SweepKey *key)
 {
@@ -116,7 +117,7 @@ GArray *plot_variants_of(Samples *samples, const PlotAsk *ask)
     g_autoptr(GHashTable) left = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint v = 0; v < samples->variants->len; v++)
         g_hash_table_insert(left, samples->variants->pdata[v], &samples->variants->pdata[v]);
-    g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
+    g_auto(GStrv) sections = settings_titles(settings_file(samples));
     for (char **section = sections; *section; section++) {
         const char *name = g_str_has_prefix(*section, "variant ") ? *section + strlen("variant ") : "";
         void **slot = g_hash_table_lookup(left, name);

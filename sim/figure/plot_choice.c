@@ -6,6 +6,7 @@
 #include "core/suggest.h"
 #include "report/comment.h"
 #include "figure/view/spread.h"
+#include "report/settings.h"
 
 static bool taken(const GPtrArray *requests, const char *name)
 {
@@ -46,8 +47,8 @@ bool plot_has(char **names, const char *name)
 /* Returns the value of a key of a section, or `fallback` if the key is not set. */
 static const char *value_of(const Samples *samples, const char *section, const char *key, const char *fallback)
 {
-    g_autofree char *value = g_key_file_get_value(samples->scenario, section, key, NULL);
-    return value ? g_intern_string(g_strstrip(value)) : fallback;
+    const char *value = settings_value(settings_file(samples), section, key);
+    return value ? g_intern_string(value) : fallback;
 }
 
 static bool unknown(Samples *samples, const char *section, const char *key, const char *value, char **names)
@@ -206,7 +207,7 @@ static void add_asked(GPtrArray *requests, Samples *samples, const char *section
 
 void plot_choice_asked(GPtrArray *requests, Samples *samples)
 {
-    g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
+    g_auto(GStrv) sections = settings_titles(settings_file(samples));
     for (guint i = 0; sections[i] && !samples->error; i++) {
         if (!g_str_has_prefix(sections[i], "plot ") && strcmp(sections[i], "plot") != 0) continue;
         add_asked(requests, samples, sections[i]);

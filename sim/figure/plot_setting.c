@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "report/settings.h"
 #include "scenario/metrics.h"
 
 int plot_metric(Samples *samples, const char *name)
@@ -58,7 +59,7 @@ sqlite3_stmt *plot_cell_query(Samples *samples, guint variant, guint point, cons
 
 char **plot_answer(Samples *samples)
 {
-    g_autofree char *answer = g_key_file_get_value(samples->scenario, "scenario", "answer", NULL);
+    const char *answer = settings_of_experiment(samples, "answer");
     g_auto(GStrv) names = parse_list(answer ? answer : "");
     g_autoptr(GStrvBuilder) known = g_strv_builder_new();
     for (guint i = 0; names[i]; i++) {

@@ -6,66 +6,35 @@
 #include "core/declared.h"
 #include "registry.h"
 #include "figure/plot_roles.h"
+#include "report/settings.h"
+#include "scenario/ini.h"
 
 enum { MOST_SECTIONS = 3 }; /* the set-up describes so many sections of one kind, and only counts more */
 
 typedef struct {
     Samples *samples;
-    GArray *variants; /* those of the figure (guint); NULL if a name is unknown */
-    char **overrides; /* the texts of --set */
+    const Ini *settings; /* what the variants of the figure share */
     GString *text;
 } Setup;
 
 static Setup setup_of(Samples *samples, const PlotAsk *ask)
 {
-    g_autofree char *set = database_meta(samples->db, "overrides");
     PlotAsk shown = { .variants = ask->of && *ask->of ? ask->of : ask->variants };
-    return (Setup){ samples, plot_variants_of(samples, &shown), g_strsplit(set ? set : "", "\n", -1),
-                    g_string_new("") };
+    g_autoptr(GArray) variants = plot_variants_of(samples, &shown);
+    return (Setup){ samples, settings_shared(samples, variants), g_string_new("") };
 }
 
 static void setup_clear(Setup *setup)
 {
-    g_clear_pointer(&setup->variants, g_array_unref);
-    g_strfreev(setup->overrides);
     g_string_free(setup->text, TRUE);
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Setup, setup_clear)
 
-static const char *written(const Setup *setup, const char *section, const char *key, const char *fallback)
-{
-    g_autofree char *value = g_key_file_get_value(setup->samples->scenario, section, key, NULL);
-    return value ? g_intern_string(g_strstrip(value)) : fallback;
-}
-
+/* The value of a key: "" if it is not set, NULL if it varies. */
 static const char *shared(const Setup *setup, const char *section, const char *key)
 {
-    const Samples *samples = setup->samples;
-    g_autofree char *dotted = g_strdelimit(g_strconcat(section, ".", key, NULL), " ", '.');
-    const char *base = written(setup, section, key, g_intern_static_string("")), *found = NULL;
-    int swept = sweep_find(samples, dotted);
-    if (swept >= 0)
-        return sweep_key(samples, (guint)swept)->count == 1
-                   ? g_intern_string(sweep_value(samples, 0, (guint)swept)->mark)
-                   : NULL;
-    for (guint i = 0; setup->variants && i < setup->variants->len; i++) {
-        const char *name = samples_variant(samples, g_array_index(setup->variants, guint, i));
-        g_autofree char *variant = g_strconcat("variant ", name, NULL);
-        const char *value = written(setup, variant, dotted, base);
-        if (found && value != found)
-            return NULL;
-        found = value;
-    }
-    bool plain = found == base;
-    for (char **override = setup->overrides; *override; override++) {
-        g_auto(GStrv) sides = g_strsplit(*override, "=", 2);
-        if (g_strv_length(sides) < 2 || !g_str_has_suffix(g_strstrip(sides[0]), dotted))
-            continue;
-        if (!plain || strcmp(sides[0], dotted) != 0)
-            return NULL;
-        found = g_intern_string(g_strstrip(sides[1]));
-    }
-    return found;
+    const Entry *entry = settings_entry(setup->settings, section, key);
+    return g_intern_string(entry ? entry->value : "");
 }
 
 /* Like shared(), but also NULL if the key is not set. */
@@ -192,14 +161,16 @@ static void add_network(Setup *setup)
 static void add_set(Setup *setup, const char *section)
 {
     const char *members = given(setup, section, "members");
-    g_auto(GStrv) keys = g_key_file_get_keys(setup->samples->scenario, section, NULL, NULL);
+    const GArray *entries = settings_section(setup->settings, section)->entries;
     g_autoptr(GString) own = g_string_new("");
     if (members)
         g_string_printf(own, strchr(members, '%') ? "%s of the nodes" : "members %s", members);
-    for (char **key = keys; *key; key++)
-        if (strchr(*key, '.') && given(setup, section, *key))
-            g_string_append_printf(own, "%s%s %s", own->len ? ", " : "", strrchr(*key, '.') + 1,
-                                   in_words(given(setup, section, *key)));
+    for (guint i = 0; i < entries->len; i++) {
+        const Entry *entry = &g_array_index(entries, Entry, i);
+        const char *dot = strrchr(entry->key, '.');
+        if (dot && entry->value)
+            g_string_append_printf(own, "%s%s %s", own->len ? ", " : "", dot + 1, in_words(entry->value));
+    }
     if (own->len)
         add(setup, "set %s (%s)", strchr(section, ' ') + 1, own->str);
 }
@@ -223,7 +194,14 @@ static void add_workload(Setup *setup, const char *section)
     bool one = g_strcmp0(count, "1") == 0;
     add(setup, "%s%s%s", count ? count : "", count ? " " : "", one ? "message" : "messages");
     extend(setup, " of ", in_words(or_default(setup, section, kind, "size")));
-    if (rate && *rate)
+
+    const char *burst = shared(setup, section, "burst");
+    if (!burst)
+        return;
+    if (*burst && strcmp(burst, "off") != 0 && !one) {
+        extend(setup, ", in bursts of ", in_words(burst));
+        extend(setup, " every ", in_words(or_default(setup, section, kind, "burst-every")));
+    } else if (rate && *rate)
         extend(setup, " at ", rate);
     else if (rate && !one)
         extend(setup, ", one every ", in_words(or_default(setup, section, kind, "interval")));
@@ -278,7 +256,7 @@ static void add_failure(Setup *setup, const char *section)
 /* Describes the sections whose heading begins with `start`; `many` is their name in the plural. */
 static void add_sections(Setup *setup, const char *start, const char *many, void (*add_one)(Setup *, const char *))
 {
-    g_auto(GStrv) sections = g_key_file_get_groups(setup->samples->scenario, NULL);
+    g_auto(GStrv) sections = settings_titles(setup->settings);
     guint count = 0;
     for (char **section = sections; *section; section++)
         count += g_str_has_prefix(*section, start);

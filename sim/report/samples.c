@@ -13,11 +13,10 @@
 #include "report/doubt.h"
 #include "report/measure.h"
 #include "report/query.h"
+#include "report/settings.h"
 #include "report/sweep.h"
-#include "scenario/ini.h"
 #include "scenario/look.h"
 #include "scenario/metrics.h"
-#include "scenario/own/own.h"
 
 static guint64 cell_key(guint variant, guint point, guint metric)
 {
@@ -77,7 +76,7 @@ void samples_free(Samples *samples)
     g_free(samples->stem);
     g_free(samples->title);
     g_free(samples->text);
-    g_key_file_unref(samples->scenario);
+    settings_unload(samples);
     indexed_free(samples->variants);
     g_ptr_array_unref(samples->labels);
     g_array_unref(samples->places);
@@ -186,31 +185,11 @@ static void print_history(sqlite3 *db)
     printed = g_str_hash(text);
 }
 
-/* Fills samples->scenario.  Uses the parser of scenarios, so that a report reads each value as the runs did. */
-static void read_scenario(Samples *samples)
-{
-    Faults *ignored = faults_new("");
-    g_autoptr(Ini) file = ini_parse(samples->text, strlen(samples->text), ignored);
-    bool valid = file && !faults_count(ignored);
-    faults_free(ignored);
-    if (valid) ratios_declare(file);
-    g_autoptr(GString) plain = g_string_new(valid ? "" : samples->text);
-    for (guint i = 0; valid && i < file->sections->len; i++) {
-        const Section *section = file->sections->pdata[i];
-        g_string_append_printf(plain, "[%s]\n", section->title);
-        for (guint k = 0; k < section->entries->len; k++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, k);
-            g_string_append_printf(plain, "%s=%s\n", entry->key, entry->value);
-        }
-    }
-    g_key_file_load_from_data(samples->scenario, plain->str, plain->len, G_KEY_FILE_NONE, NULL);
-}
-
 /* Returns the value of a key in the section of a variant, or NULL.  Free it. */
 static char *variant_key(const Samples *samples, guint variant, const char *key)
 {
     g_autofree char *section = g_strconcat("variant ", samples_variant(samples, variant), NULL);
-    return g_key_file_get_value(samples->scenario, section, key, NULL);
+    return g_strdup(settings_value(settings_file(samples), section, key));
 }
 
 bool samples_color(const Samples *samples, guint variant, uint32_t *rgb)
@@ -246,7 +225,6 @@ Samples *samples_read_as(const char *path, const char *now, SampleRange range, G
         .stem = database_meta(db, "stem"),
         .title = database_meta(db, "title"),
         .text = g_utf8_make_valid(text ? text : "", -1),
-        .scenario = g_key_file_new(),
         .seed = seed ? g_ascii_strtoull(seed, NULL, 10) : 0,
         .variants = g_ptr_array_new_with_free_func(g_free),
         .labels = g_ptr_array_new_with_free_func(g_free),
@@ -257,10 +235,10 @@ Samples *samples_read_as(const char *path, const char *now, SampleRange range, G
         .cells = g_hash_table_new_full(hash_u64, g_int64_equal, g_free, (GDestroyNotify)g_array_unref),
     };
     if (!samples->stem) samples->stem = g_strdup("");
-    read_scenario(samples);
+    settings_load(samples, NULL);
     if (now) {
         g_free(samples->title);
-        samples->title = g_key_file_get_value(samples->scenario, "scenario", "title", NULL);
+        samples->title = g_strdup(settings_of_experiment(samples, "title"));
     }
     if (!samples->title) samples->title = g_strdup(samples->stem);
     if (add_runs(samples) && read_labels(samples) && sweep_read(samples))

@@ -30,7 +30,7 @@ typedef struct {
     GError *error;                      /* the first error of a query (report/query.h), or NULL */
     char *stem, *title;
     char *text;                         /* text of the scenario file */
-    GKeyFile *scenario;                 /* keys and values of the scenario file; empty if it cannot be parsed */
+    struct StoredSettings *settings;    /* read them with report/settings.h */
     SampleRange range;                  /* the runs that were read */
     uint64_t seed;
     uint32_t replications;              /* number of replications, including unfinished ones */

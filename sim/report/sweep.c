@@ -9,6 +9,7 @@
 #include "registry.h"
 #include "report/layout.h"
 #include "report/query.h"
+#include "report/settings.h"
 
 /* Words for a swept key.  `heading` is for tables.  If `of` is true, a share is followed by it in a sentence, as in
  * "5 % of the messages lost".  `own` is true if the key declares the heading itself (KEY_HEADING). */
@@ -31,15 +32,23 @@ static const char *short_key(const char *key)
 }
 
 /* Returns the kind of the section that has this key, such as "crash" for "failure.crashes.fraction".  Returns
- * NULL if the kind is unknown.  The caller frees the result. */
-static char *kind_of(GKeyFile *scenario, const char *key)
+ * NULL if the variants that have the key differ in their kind. */
+static const char *kind_of(const Samples *samples, const char *key)
 {
     g_autofree char *section = g_strndup(key, (gsize)(short_key(key) - key));
     if (!*section) return NULL;
     section[strlen(section) - 1] = '\0';
     char *dot = strchr(section, '.');
     if (dot) *dot = ' ';
-    return g_key_file_get_value(scenario, section, "kind", NULL);
+    const char *found = NULL;
+    for (guint v = 0; v < samples->variants->len; v++) {
+        const Ini *settings = settings_of_variant(samples, v);
+        if (!settings_entry(settings, section, short_key(key))) continue;
+        const char *kind = settings_value(settings, section, "kind");
+        if (!kind || (found && strcmp(kind, found) != 0)) return NULL;
+        found = kind;
+    }
+    return found ? found : settings_value(settings_shared(samples, NULL), section, "kind");
 }
 
 /* A key of a set of nodes is told with the name of the set: "nodes in new", "fanout in new". */
@@ -52,10 +61,11 @@ static Words words_of_set(const char *key)
     return (Words){ g_intern_string(heading), members, true };
 }
 
-static Words words_of(GKeyFile *scenario, const char *key)
+static Words words_of(const Samples *samples, const char *key)
 {
     if (g_str_has_prefix(key, "nodes.")) return words_of_set(key);
-    g_autofree char *name = kind_of(scenario, key), *section = g_strndup(key, strcspn(key, "."));
+    const char *name = kind_of(samples, key);
+    g_autofree char *section = g_strndup(key, strcspn(key, "."));
     const Category *category = name ? category_of(section) : NULL;
     const Variant *kind = category ? category_find(category, name, NULL) : NULL;
     const Param *param = kind ? params_find(kind->params, short_key(key)) : NULL;
@@ -69,7 +79,7 @@ static Words words_of(GKeyFile *scenario, const char *key)
 char *sweep_phrase_of(const Samples *samples, guint point, guint key)
 {
     const SweepKey *swept = sweep_key(samples, key);
-    Words known = words_of(samples->scenario, swept->key);
+    Words known = words_of(samples, swept->key);
     const char *text = sweep_value(samples, point, key)->text;
     bool share = sweep_value(samples, point, key)->unit == UNIT_SHARE, unique = true;
     if (known.of && share && sweep_value(samples, point, key)->value == 0)
@@ -99,7 +109,7 @@ char *sweep_range_phrase(const Samples *samples, guint key, SweepRange range)
     const SweepValue *border = &swept->values[low ? range.count - 1 : range.first];
     g_autofree char *phrase = sweep_phrase_of(samples, border->first, key);
     if (range.count == 1) return g_steal_pointer(&phrase);
-    if (words_of(samples->scenario, swept->key).of && border->unit == UNIT_SHARE)
+    if (words_of(samples, swept->key).of && border->unit == UNIT_SHARE)
         return g_strconcat(low ? "up to " : "at least ", phrase, NULL);
     return g_strconcat(phrase, low ? " or less" : " or more", NULL);
 }
@@ -192,7 +202,7 @@ static const char *scale(SweepKey *key, Unit unit)
 /* True if the scenario file writes the values of this key with "%".  The database stores only 0.2 for 20 %. */
 static bool in_percent(const Samples *samples, const char *key)
 {
-    g_autofree char *values = g_key_file_get_value(samples->scenario, "sweep", key, NULL);
+    const char *values = settings_value(settings_file(samples), "sweep", key);
     return values && strchr(values, '%');
 }
 
@@ -312,7 +322,7 @@ static bool counts_members(const SweepKey *key)
 static void add_key(Samples *samples, const char *name, const GPtrArray *objects)
 {
     SweepKey *key = g_new0(SweepKey, 1);
-    Words known = words_of(samples->scenario, name);
+    Words known = words_of(samples, name);
     key->key = g_strdup(name);
     key->heading = known.heading ? g_strdup(known.heading) : g_strdelimit(g_strdup(short_key(name)), "-", ' ');
     key->values = g_new(SweepValue, objects->len);

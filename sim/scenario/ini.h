@@ -11,13 +11,13 @@
 typedef enum { LAYER_FILE, LAYER_VARIANT, LAYER_SWEEP, LAYER_SET, LAYERS, LAYER_EDIT = LAYERS } Layer;
 
 /* A line `key = value` of a section. */
-typedef struct {
+typedef struct IniEntry {
     const char *key, *value;
     int line;                   /* line number in the scenario; 0: set on the command line */
     Layer layer;
 } Entry;
 
-typedef struct {
+typedef struct IniSection {
     const SectionKind *type;    /* NULL: unknown section */
     const char *kind, *name;    /* the two words in [kind NAME]; name is NULL in [kind] */
     const char *title;          /* kind and name, such as "failure storm" */
@@ -27,7 +27,7 @@ typedef struct {
     GHashTable *index;          /* that of the Ini which has this section */
 } Section;
 
-typedef struct {
+typedef struct Ini {
     GPtrArray *sections;        /* array of Section *, in the order of the file; no title is repeated */
     GStringChunk *strings;      /* owns all strings of the sections */
     GHashTable *index;          /* set of the sections, found by type and name; of equal ones, the first */

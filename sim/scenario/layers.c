@@ -338,6 +338,19 @@ static void check_merged(const Layers *layers, Section *section, Faults *faults)
     }
 }
 
+/* In place of check_merged(), for settings that have run.  Without its plug-in, the keys of a kind are unknown. */
+static void drop_foreign_keys(Section *section)
+{
+    Vocabulary words = section_vocabulary(section);
+    const Entry *kind = section_entry(section, "kind");
+    Layer chosen_in = kind ? kind->layer : LAYER_FILE;
+    for (guint i = words.variant ? section->entries->len : 0; i-- > 0;) {
+        const Entry *entry = &g_array_index(section->entries, Entry, i);
+        bool may_be_foreign = entry->layer == LAYER_SWEEP || entry->layer < chosen_in;
+        if (may_be_foreign && !vocabulary_find(&words, entry->key)) g_array_remove_index(section->entries, i);
+    }
+}
+
 Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, Faults *faults)
 {
     const GPtrArray *swept = layers->swept->sections;
@@ -351,7 +364,10 @@ Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, F
                 merge_section(setting, sections->pdata[i]);
         for (guint i = 0; i < setting->sections->len && layer; i++) prune(setting, setting->sections->pdata[i], layer);
     }
-    for (guint i = 0; i < setting->sections->len; i++) check_merged(layers, setting->sections->pdata[i], faults);
+    for (guint i = 0; i < setting->sections->len; i++) {
+        if (faults) check_merged(layers, setting->sections->pdata[i], faults);
+        else drop_foreign_keys(setting->sections->pdata[i]);
+    }
     return setting;
 }
 

@@ -24,7 +24,8 @@ Layers *layers_read(Ini *file, const char *const *overrides, Faults *faults);
 void layers_free(Layers *layers);
 
 /* Returns the merged sections of one variant at one point of the sweep, and reports unknown keys in them.  `values`
- * contains one value for each key of [sweep].  The strings in the result belong to the layers. */
+ * contains one value for each key of [sweep].  The strings in the result belong to the layers.  `faults` is NULL
+ * for the settings of stored results: a section of an unknown kind then keeps all its keys. */
 Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, Faults *faults);
 
 /* Does the same pruning and checking for a merged setting that has got entries of LAYER_EDIT. */

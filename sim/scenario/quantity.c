@@ -27,9 +27,10 @@ static const Quantity quantities[] = {
       .most = "stress_max", .about = "A link counts once for each message of which it carries a copy.",
       .needs = "a network of routers, such as latency = waxman(…), and stress = yes in [record] for transit-stub or "
                "more than 10,000 nodes" },
-    { "degree", "neighbors per node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true,
+    { "degree", "neighbors per node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .only_unit = true,
       .about = "In a live overlay, only the nodes that are up at the end of a run count." },
-    { "in_degree", "in-degree of a node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .yields = true,
+    { "in_degree", "in-degree of a node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .only_unit = true,
+      .yields = true,
       .about = "The in-degree of a node is the number of nodes that have it as a neighbor; only those that are up at "
                "the end of a run count.",
       .needs = "shape = yes in [record]" },
@@ -37,13 +38,16 @@ static const Quantity quantities[] = {
     USE("upload", "upload needed", "uplink"),
     USE("download", "download needed", "downlink"),
     USE("processor", "processor time needed", "processor"),
-    { "expected", "publications for a node", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true },
-    { "delivered", "publications that a node received", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true },
+    { "expected", "publications for a node", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true,
+      .only_unit = true },
+    { "delivered", "publications that a node received", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true,
+      .only_unit = true },
     { "latency_mean_ms", "mean latency of a node", PER_NODE, IN_NODE_RESULT, "latency_mean_ms", 1,
       .about = "A node that received nothing does not count." },
     { "messages", "messages that a node sent", PER_NODE, IN_NODE_RESULT, "messages", 1, .whole = true },
     { "bytes", "bytes that a node sent", PER_NODE, IN_NODE_RESULT, "bytes", 1, .whole = false },
-    { "down_s", "time that a node was down", PER_NODE, IN_NODE_RESULT, "latency_mean_ms", 1000, .whole = false },
+    { "down_s", "time that a node was down", PER_NODE, IN_NODE_RESULT, "latency_mean_ms", 1000, .whole = false,
+      .only_unit = true },
 };
 
 const Quantity *quantity_find(const char *name)
@@ -54,12 +58,17 @@ const Quantity *quantity_find(const char *name)
     return NULL;
 }
 
+const char *quantity_metric(const Quantity *quantity)
+{
+    return quantity->only_unit ? "" : quantity->like;
+}
+
 const Quantity *quantity_of_metric(const char *metric)
 {
     for (const Quantity *quantity = quantities; quantity < quantities + G_N_ELEMENTS(quantities); quantity++) {
-        const char *const sums[] = { quantity->like, quantity->median, quantity->p99, quantity->most };
+        const char *const sums[] = { quantity_metric(quantity), quantity->median, quantity->p99, quantity->most };
         for (size_t i = 0; i < G_N_ELEMENTS(sums); i++)
-            if (g_strcmp0(sums[i], metric) == 0)
+            if (*metric && g_strcmp0(sums[i], metric) == 0)
                 return quantity;
     }
     return NULL;

@@ -20,6 +20,7 @@ typedef struct {
     const char *like; /* a metric with the unit that the values have after they are multiplied by `factor` */
     double factor;
     bool whole;
+    bool only_unit;    /* `like` measures something else, so its deadline, limit and caveats do not apply */
     bool of_expected;  /* a cdf also counts the deliveries that did not happen, so it ends at the share reached */
     bool yields;       /* a measure of the user with this name comes first */
     const char *along; /* the label on the axis of a cdf; NULL: `label` */
@@ -35,6 +36,9 @@ const Quantity *quantity_find(const char *name);
 
 /* Finds the built-in quantity whose values a metric sums up, such as stress for stress_max; NULL if there is none. */
 const Quantity *quantity_of_metric(const char *metric);
+
+/* The metric whose facts also hold for the quantity; "" if there is none. */
+const char *quantity_metric(const Quantity *quantity);
 
 /* Describes the measure `name` of a protocol or an overlay, also if its plug-in is not loaded. */
 Quantity quantity_of_measure(const char *name);

@@ -105,7 +105,7 @@ static void texts_stay_text_in_every_format(Made *made, gconstpointer unused)
     static const char *const shown[] = { "\"`touch pwned` $(touch pwned)\"", "system('touch p') \\TeX{} {/S a}",
                                          "x_i^2 50 % &amp; &lt;b> \\n $x$", "#b|&lt;c" };
     made_scenario(made,
-                  "[scenario]\ntitle = " HOSTILE "\n[plot ../../evil `x`]\ncolumns = 2\ntitle = yes\n"
+                  "[scenario]\ntitle = " HOSTILE "\n[plot ../../outside]\n[plot &&&&&&evil&`x`]\ncolumns = 2\ntitle = yes\n"
                   "format = svg, pdf, png, tex\n");
     made_runs(made, names, swept);
     g_autoptr(GError) error = NULL;

@@ -30,7 +30,7 @@ static void fit_axis(Rows *rows, const Quantity *quantity)
         shown.most = 1.1 * rest;
     if (cut)
         plot_sheet_explain(rows->sheet, "An arrow goes on beyond the axis.");
-    marks_add(rows->frame.guides, rows->samples, rows->ask, quantity->like, axis, true);
+    marks_add(rows->frame.guides, rows->samples, rows->ask, quantity_metric(quantity), axis, true);
     if (!axis->wish.range_key)
         marks_extend(rows->frame.guides, axis, true, &shown);
     if (log && shown.least > 0)
@@ -84,7 +84,7 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
                        quantity_things(&quantity), all ? "smallest to largest value" : "1st to 99th percentile");
     spread_explain(rows.sheet, samples, &quantity);
     if (quantity.per == PER_DELIVERY)
-        view_caveat(rows.sheet, samples, quantity.like, true);
+        view_caveat(rows.sheet, samples, quantity_metric(&quantity), true);
     fit_axis(&rows, &quantity);
     if (samples->replications < 2)
         g_string_assign(rows.sheet->statistics, "One run.");

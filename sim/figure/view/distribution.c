@@ -123,7 +123,7 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity,
     x->zero = log && !bins && all.least == 0 && all.most > 0 && !ask->x_axis.range_key;
     all = (Extent){ (x->zero ? all.least_positive : all.least) * f, all.most * f, all.least_positive * f };
     Extent shown = { all.least, last * f, all.least_positive };
-    marks_add(chart->guides, chart->samples, ask, quantity->like, x, true);
+    marks_add(chart->guides, chart->samples, ask, quantity_metric(quantity), x, true);
     marks_extend(chart->guides, x, true, &shown);
     double start = log ? pow(10, floor(log10(all.least_positive))) / (x->zero ? ZERO_ROOM : 1) : fmin(all.least, 0);
     double end = shown.most > 0 ? shown.most * 1.05 : all.least < 0 ? 0 : 1, half = bins && whole ? 0.5 : 0;
@@ -203,7 +203,7 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Quantity *
     view_describe(sheet, what, reach ? chart->x.noun : NULL, chart->roles, reach ? "delivery_ratio" : NULL);
     spread_explain(sheet, chart->samples, quantity);
     if (!reach && quantity->per == PER_DELIVERY)
-        view_caveat(sheet, chart->samples, quantity->like, false);
+        view_caveat(sheet, chart->samples, quantity_metric(quantity), false);
     if (chart->bands)
         plot_sheet_explain(sheet, "Marks: the medians.");
     if (runs < 2)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "figure/view/view.h"
+#include "report/settings.h"
 
 #define GROWTH 1.5        /* an axis grows by at most this factor to show a line that nobody has asked for */
 #define GROWTH_TO_CUT 5.0 /* the same, if the values beyond the line are left out */
@@ -81,15 +82,15 @@ static bool read_goal(const Marking *marking, const char *section, const char *m
     static const char *const bounds[][2] = {
         { "ge", "at least " }, { "gt", "above " }, { "le", "at most " }, { "lt", "below " }
     };
-    GKeyFile *file = marking->samples->scenario;
-    g_autofree char *of = g_key_file_get_value(file, section, "metric", NULL);
-    g_autofree char *op = g_key_file_get_value(file, section, "op", NULL);
-    g_autofree char *text = g_key_file_get_value(file, section, "value", NULL);
+    const Ini *file = settings_file(marking->samples);
+    const char *of = settings_value(file, section, "metric");
+    const char *op = settings_value(file, section, "op");
+    const char *text = settings_value(file, section, "value");
     double value;
     Unit unit;
     if (g_strcmp0(of, metric) != 0 || !text || !look_value(text, &value, &unit) ||
-        g_key_file_has_key(file, section, "of", NULL) || g_key_file_has_key(file, section, "where", NULL) ||
-        g_key_file_has_key(file, section, "against", NULL))
+        settings_value(file, section, "of") || settings_value(file, section, "where") ||
+        settings_value(file, section, "against"))
         return false;
     const PlotAxis *axis = marking->axis;
     bool plain = unit == UNIT_NONE || unit == UNIT_SHARE;
@@ -108,7 +109,7 @@ static bool read_goal(const Marking *marking, const char *section, const char *m
 
 static void add_goals(const Marking *marking, const char *metric)
 {
-    g_auto(GStrv) sections = g_key_file_get_groups(marking->samples->scenario, NULL);
+    g_auto(GStrv) sections = settings_titles(settings_file(marking->samples));
     g_autoptr(GArray) goals = marks_new();
     for (char **section = sections; *section; section++) {
         FrameGuide guide;

@@ -90,7 +90,7 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     chart.x = axis_new(noun, (Scale){ .factor = 1, .unit = "", .whole = true }, &ask->x_axis);
     Extent values = curves_extent(&chart, EXTENT_MEANS, chart.y.scale.factor),
            ranks = curves_extent(&chart, EXTENT_X, 1);
-    marks_add(chart.guides, samples, ask, quantity.like, &chart.y, false);
+    marks_add(chart.guides, samples, ask, quantity_metric(&quantity), &chart.y, false);
     marks_add(chart.guides, samples, ask, "", &chart.x, true);
     if (!chart.y.wish.range_key)
         marks_extend(chart.guides, &chart.y, false, &values);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/view/rows.h"
+#include "report/settings.h"
 
 #include <math.h>
 #include <string.h>
@@ -272,7 +273,7 @@ static GPtrArray *sections_of(Samples *samples, const char *y)
 {
     GPtrArray *found = g_ptr_array_new_with_free_func(g_free);
     g_autofree char *start = g_strconcat(y, "[", NULL);
-    g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL), names = plot_names(samples, "metric");
+    g_auto(GStrv) sections = settings_titles(settings_shared(samples, NULL)), names = plot_names(samples, "metric");
     for (char **section = sections; *section; section++) {
         const char *name = strchr(*section, ' ');
         g_autofree char *metric = g_strdup_printf("%s%s]", start, name ? name + 1 : "");

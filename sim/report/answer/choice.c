@@ -6,6 +6,7 @@
 
 #include "core/units.h"
 #include "report/query.h"
+#include "report/settings.h"
 #include "scenario/metrics.h"
 
 enum { MOST = 12 };                 /* maximum number of metrics to report */
@@ -44,7 +45,7 @@ bool choice_add_named(const Samples *samples, const char *name, GArray *chosen)
 GArray *choice_answer(const Samples *samples)
 {
     GArray *asked = g_array_new(FALSE, FALSE, sizeof(guint));
-    g_autofree char *answer = g_key_file_get_value(samples->scenario, "scenario", "answer", NULL);
+    const char *answer = settings_of_experiment(samples, "answer");
     g_auto(GStrv) names = parse_list(answer ? answer : "");
     for (char **name = names; *name; name++) choice_add_named(samples, *name, asked);
     return asked;
@@ -54,8 +55,8 @@ GArray *choice_answer(const Samples *samples)
  * reader", prefers the metric with the suffix "[reader]". */
 static void add_named(const Samples *samples, const char *section, const char *key, GArray *named)
 {
-    g_autofree char *metric = g_key_file_get_value(samples->scenario, section, key, NULL);
-    g_autofree char *of = g_key_file_get_value(samples->scenario, section, "of", NULL);
+    const char *metric = settings_value(settings_file(samples), section, key);
+    const char *of = settings_value(settings_file(samples), section, "of");
     if (!metric) return;
     g_autofree char *object = of ? g_strdup_printf("%s[%s]", metric, of) : g_strdup(metric);
     int found = samples_find(samples->metrics, object);
@@ -67,7 +68,7 @@ static void add_named(const Samples *samples, const char *section, const char *k
 static GArray *named_metrics(const Samples *samples)
 {
     GArray *named = g_array_new(FALSE, FALSE, sizeof(guint));
-    g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
+    g_auto(GStrv) sections = settings_titles(settings_file(samples));
     for (char **section = sections; *section; section++)
         if (g_str_has_prefix(*section, "plot ")) add_named(samples, *section, "y", named);
     for (char **section = sections; *section; section++)

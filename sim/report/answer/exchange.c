@@ -6,6 +6,7 @@
 
 #include "ipc/host/drops.h"
 #include "registry.h"
+#include "report/settings.h"
 #include "report/table.h"
 
 bool exchange_applies(const Samples *samples)
@@ -47,7 +48,7 @@ static void add_missed(const Samples *samples, const char *consumer, Losses *los
 {
     static const char *const metrics_of[] = { "zmq_missed_early", "zmq_missed_filtered", "zmq_missed_full" };
     g_autofree char *group = g_strconcat("consumer ", consumer, NULL);
-    g_autofree char *from = g_key_file_get_value(samples->scenario, group, "from", NULL);
+    const char *from = settings_value(settings_shared(samples, NULL), group, "from");
     for (size_t i = 0; from && i < G_N_ELEMENTS(metrics_of); i++)
         add(losses, mean_in(samples, metrics_of[i], from), measure_find(metrics_of[i])->label);
 }
@@ -169,7 +170,7 @@ static void add_table(const Samples *samples, const Model *model, const char *ki
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     Part part = { samples, model, kind, names };
-    g_auto(GStrv) groups = g_key_file_get_groups(samples->scenario, NULL);
+    g_auto(GStrv) groups = settings_titles(settings_shared(samples, NULL));
     size_t length = strlen(kind);
     for (char **group = groups; *group; group++)
         if (strncmp(*group, kind, length) == 0 && (*group)[length] == ' ') g_ptr_array_add(names, *group + length + 1);

@@ -10,6 +10,8 @@
 #include "report/caveat.h"
 #include "report/doubt.h"
 #include "report/layout.h"
+#include "report/settings.h"
+#include "scenario/ini.h"
 
 enum { MOST_NAMES = 3 };
 
@@ -21,12 +23,9 @@ static bool covers(guint wanted, guint point)
 const char *proviso_receivers(const Samples *samples, guint point)
 {
     bool members = false, down = false;
-    g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
-    for (char **section = sections; *section; section++) {
-        g_auto(GStrv) keys = g_key_file_get_keys(samples->scenario, *section, NULL, NULL);
-        for (char **key = keys; *key; key++)
-            members |= strcmp(*key, "group") == 0 || g_str_has_suffix(*key, ".group");
-    }
+    const GPtrArray *sections = settings_shared(samples, NULL)->sections;
+    for (guint i = 0; i < sections->len; i++)
+        members |= section_entry(sections->pdata[i], "group") != NULL;
     for (guint p = 0; p < samples->points->len; p++)
         for (guint v = 0; covers(point, p) && v < samples->variants->len; v++)
             down |= samples_named(samples, v, p, "available_mean").value < 1;
@@ -46,17 +45,10 @@ char *proviso_least(const Samples *samples, double least)
 
 #define DEADLINE "scenario.deadline"
 
-/* Returns the deadline of a setting in ns, or NaN.  `overrides` are the options --set, which win over all else. */
-static double deadline_of(const Samples *samples, char *const *overrides, guint variant, guint point)
+/* Returns the deadline of a setting in ns, or NaN. */
+static double deadline_of(const Samples *samples, guint variant, guint point)
 {
-    g_autofree char *section = g_strconcat("variant ", samples_variant(samples, variant), NULL);
-    g_autofree char *common = g_key_file_get_value(samples->scenario, "scenario", "deadline", NULL);
-    g_autofree char *own = g_key_file_get_value(samples->scenario, section, DEADLINE, NULL);
-    int swept = sweep_find(samples, DEADLINE);
-    const char *text = swept >= 0 ? sweep_value(samples, point, (guint)swept)->raw : own ? own : common;
-    for (char *const *set = overrides; *set; set++)
-        if (g_str_has_prefix(*set, DEADLINE "="))
-            text = strchr(*set, '=') + 1;
+    const char *text = settings_value(settings_of(samples, variant, point), "scenario", "deadline");
     double deadline;
     if (!text || strcmp(text, "off") == 0)
         return NAN;
@@ -65,13 +57,11 @@ static double deadline_of(const Samples *samples, char *const *overrides, guint 
 
 char *proviso_deadline(const Samples *samples, guint point)
 {
-    g_autofree char *stored = database_meta(samples->db, "overrides");
-    g_auto(GStrv) overrides = g_strsplit(stored ? stored : "", "\n", -1);
     double least = NAN, most = NAN;
     bool all = true;
     for (guint p = 0; p < samples->points->len; p++)
         for (guint v = 0; covers(point, p) && v < samples->variants->len; v++) {
-            double deadline = deadline_of(samples, overrides, v, p);
+            double deadline = deadline_of(samples, v, p);
             all &= !isnan(deadline);
             least = fmin(least, deadline);
             most = fmax(most, deadline);

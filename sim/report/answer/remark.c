@@ -8,6 +8,7 @@
 #include "report/caveat.h"
 #include "report/expectation.h"
 #include "report/layout.h"
+#include "report/settings.h"
 #include "report/table.h"
 #include "world/result.h"
 
@@ -84,7 +85,7 @@ static G_GNUC_PRINTF(2, 3) void add(GPtrArray *remarks, const char *format, ...)
 /* Names the metrics of `[scenario] answer` that no run has. */
 static void add_unanswered(const Samples *samples, GPtrArray *remarks)
 {
-    g_autofree char *answer = g_key_file_get_value(samples->scenario, "scenario", "answer", NULL);
+    const char *answer = settings_of_experiment(samples, "answer");
     g_auto(GStrv) names = parse_list(answer ? answer : "");
     g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
     for (char **name = names; *name; name++) {

@@ -5,6 +5,7 @@
 
 #include "report/layout.h"
 #include "report/query.h"
+#include "report/settings.h"
 #include "scenario/own/own.h"
 
 /* A NULL for the variant or the point selects all. */
@@ -64,7 +65,7 @@ GPtrArray *violation_texts(Samples *samples, const Plan *plan, const GArray *ver
         if (!verdict->holds)
             tell(&telling, verdict->expect->metric, verdict->variant, verdict->point);
     }
-    g_autofree char *answer = g_key_file_get_value(samples->scenario, "scenario", "answer", NULL);
+    const char *answer = settings_of_experiment(samples, "answer");
     g_auto(GStrv) names = parse_list(answer ? answer : "");
     for (char **name = names; *name; name++)
         tell(&telling, *name, NULL, NULL);

@@ -22,6 +22,7 @@
 #include "report/answer/answer.h"
 #include "report/comment.h"
 #include "figure/plot_parts.h"
+#include "report/settings.h"
 #include "web/page/page_private.h"
 
 char *page_label(const char *metric)
@@ -34,13 +35,10 @@ char *page_label(const char *metric)
 
 /* ---- variants ---- */
 
-/* Returns the kind of overlay or protocol (`section`) that a variant uses.  Free it. */
-static char *kind_of(const Samples *samples, guint variant, const char *section)
+/* Returns the kind of overlay or protocol (`section`) that a variant uses; NULL if the sweep changes it. */
+static const char *kind_of(const Samples *samples, guint variant, const char *section)
 {
-    g_autofree char *group = g_strconcat("variant ", samples_variant(samples, variant), NULL);
-    g_autofree char *key = g_strconcat(section, ".kind", NULL);
-    char *own = g_key_file_get_value(samples->scenario, group, key, NULL);
-    return own ? own : g_key_file_get_value(samples->scenario, section, "kind", NULL);
+    return settings_value(settings_of_variant(samples, variant), section, "kind");
 }
 
 const char *page_summary(const char *section, const char *kind)
@@ -54,9 +52,9 @@ const char *page_summary(const char *section, const char *kind)
 /* True if the variants use different kinds of overlay, or of protocol; `section` says which. */
 static bool differs(const Samples *samples, const char *section)
 {
-    g_autofree char *first = kind_of(samples, 0, section);
+    const char *first = kind_of(samples, 0, section);
     for (guint v = 1; v < samples->variants->len; v++) {
-        g_autofree char *kind = kind_of(samples, v, section);
+        const char *kind = kind_of(samples, v, section);
         if (g_strcmp0(kind, first) != 0) return true;
     }
     return false;
@@ -69,7 +67,7 @@ static char *about_variant(const Samples *samples, guint variant, const char *se
     g_autofree char *group = g_strconcat("variant ", samples_variant(samples, variant), NULL);
     g_autofree char *comment = comment_above(samples->text, group);
     if (*comment || !section) return g_steal_pointer(&comment);
-    g_autofree char *kind = kind_of(samples, variant, section);
+    const char *kind = kind_of(samples, variant, section);
     return g_strdup(page_summary(section, kind));
 }
 

@@ -5,37 +5,11 @@
 #include "experiment/database.h"
 #include "figure/plot_parts.h"
 #include "report/layout.h"
+#include "report/settings.h"
 #include "web/page/page_private.h"
 #include "report/plugins.h"
 
 enum { MOST_FAILURES = 100, MOST_RUNS = 12 };
-
-static char *section_text(GKeyFile *file, const char *section)
-{
-    g_auto(GStrv) keys = g_key_file_get_keys(file, section, NULL, NULL);
-    GString *text = g_string_new(NULL);
-    g_string_append_printf(text, "%s: ", section);
-    for (guint i = 0; keys && keys[i]; i++) {
-        g_autofree char *value = g_key_file_get_value(file, section, keys[i], NULL);
-        bool kind = strcmp(keys[i], "kind") == 0;
-        const char *summary = kind ? page_summary(section, value) : "";
-        g_string_append_printf(text, "%s%s%s%s", i ? "; " : "", kind ? "" : keys[i], kind ? "" : " = ", value);
-        if (*summary) g_string_append_printf(text, " (%s)", summary);
-    }
-    return g_string_free(text, FALSE);
-}
-
-void page_setting(Page *page)
-{
-    GKeyFile *scenario = page->samples->scenario;
-    g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func(g_free);
-    page_section(page, "Set-up", "network, overlay, protocol, failures");
-    g_auto(GStrv) sections = g_key_file_get_groups(scenario, NULL);
-    for (guint i = 0; sections[i]; i++)
-        if (!g_regex_match_simple("^(plot|expect|record)", sections[i], 0, 0))
-            g_ptr_array_add(items, section_text(scenario, sections[i]));
-    page_list(page, items);
-}
 
 void page_failures(Page *page)
 {
@@ -75,7 +49,8 @@ void page_failures(Page *page)
 static void add_meta(Table *table, const Samples *samples, const char *words, const char *key)
 {
     g_autofree char *value = database_meta(samples->db, key);
-    if (value && *value) table_row(table, words, value, NULL);
+    g_auto(GStrv) lines = g_strsplit(value ? value : "", "\n", -1);
+    for (guint i = 0; lines[i]; i++) table_row(table, i ? "" : words, lines[i], NULL);
 }
 
 static void add_option(GString *command, const char *option, char *quoted)
@@ -93,8 +68,7 @@ static char *repeat_command(const Samples *samples)
     g_autofree char *file = path && *path ? g_path_get_basename(path) : g_strconcat(samples->stem, ".ini", NULL);
     g_auto(GStrv) sets = g_strsplit(set ? set : "", "\n", -1);
     /* With `precision`, the number of replications is a result, and the option would set the least number. */
-    bool precise = g_key_file_has_key(samples->scenario, "scenario", "precision", NULL) ||
-                   (set && strstr(set, "scenario.precision="));
+    bool precise = settings_of_experiment(samples, "precision");
     GString *command = g_string_new("banyan run");
     add_option(command, "", layout_shell_path(file));
     for (char **line = sets; *line; line++) {

@@ -1,0 +1,62 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Captions, reports and the terminal describe the settings that ran, wherever they were set.
+set -u
+here=$(realpath "$(dirname "$0")")
+# shellcheck source=tests/cli/functions
+. "$here/../cli/functions"
+cp "$here"/settings/*.ini .
+
+study() {               # NAME OPTION...: runs NAME.ini, and draws its figures
+    "$BANYAN" run "$1.ini" -o "$1" "${@:2}" > "$1.txt" && "$BANYAN" plot "$1" > /dev/null
+}
+words() { sed 's/\xc2\xa0/ /g' "$@" | tr -s '\n ' ' '; }
+setup() { grep -o 'Set-up: .*' "$1/plots/p.caption.md"; }
+report_setup() {
+    "$BANYAN" report "$1" --format md > /dev/null && sed -n '/^#* Set-up/,/^#/p' "$1/report.md" | words
+}
+
+study caption-of-variant
+shows 0 'chain overlay, ' "a variant's overlay loses the keys of the file's overlay" setup caption-of-variant
+shows 0 '30 % of the nodes crashed' "a failure that only the variant has is described" setup caption-of-variant
+shows 0 'bursts of 2 every 5 s' "bursts are described" setup caption-of-variant
+shows 0 'variant mesh: overlay.kind = random-regular; overlay.degree = 8 . variant line: overlay.kind = chain; failure' \
+    "the report gives the degree only for the variant that has one" report_setup caption-of-variant
+
+study deadline-on-downtime
+shows 1 '^0$' "a figure of downtimes has no deadline" \
+    grep -ci 'deadline\|later copies' deadline-on-downtime/plots/down.caption.md
+
+study chain --set 'scenario.deadline = 55 ms' --set network.latency=50ms --set overlay.nodes=21
+shows 0 'deadline (of )?55 ms' "the terminal reads --set with spaces" words chain.txt
+shows 0 'deadline = 55 ms.*latency = 50 ?ms.*nodes = 21' "the report has the values of --set" report_setup chain
+"$BANYAN" report chain > /dev/null
+shows 1 '^0$' "the options of --set are listed apart" grep -c '?network.latency' chain/report.html
+
+# The same values from each of the four layers.
+values=('network.loss = 2.5 %' 'overlay.kind = kary-tree' 'overlay.arity = 3' 'workload.news.size = 2 kB'
+        'failure.c.kind = crash' 'failure.c.at = 1 s' 'failure.c.fraction = 20 %')
+sed 's/^latency.*/&\nloss = 2.5 %/; s/^kind = chain/kind = kary-tree/; s/^nodes.*/&\narity = 3/
+     s/^kind = publish/&\nsize = 2 kB/' chain.ini > file.ini
+printf '%s\n' '[failure c]' 'kind = crash' 'at = 1 s' 'fraction = 20 %' >> file.ini
+{ cat chain.ini; printf '%s\n' '[variant default]' "${values[@]}"; } > variant.ini
+{ cat chain.ini; printf '%s\n' '[sweep]' "${values[@]}"; } > sweep.ini
+cp chain.ini set.ini
+study file
+study variant
+study sweep
+study set "${values[@]/#/--set=}"
+shows 0 'kary-tree.* 3 children.*2.5 %.*2 kB.*20 % of the nodes crashed at 1 s' "the file's values are described" setup file
+for layer in variant sweep set; do
+    diff <(setup file) <(setup $layer) >&2
+    outcome $? "the caption is the same with values from the layer '$layer'"
+    [[ $(report_setup $layer) == "$(report_setup file | sed 's/ #.*//')"* ]]
+    outcome $? "and so is the report"
+done
+
+# Results whose plug-in and data file are missing.
+sqlite3 sweep/results.db "UPDATE meta SET value = replace(replace(value, 'kind = flood', 'kind = gone
+shouts = 7'), 'latency = 10 ms', 'latency = matrix(gone.csv)') WHERE key = 'scenario'"
+shows 0 'matrix.*gone.csv.*arity = 3.*protocol: gone; shouts = 7' "a missing plug-in or file loses no setting" \
+    report_setup sweep
+echo "1..$n"
