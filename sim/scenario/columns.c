@@ -54,6 +54,9 @@ static const struct {
       "fifo_violations causal_violations total_order_violations agreement_violations uniform_agreement_violations "
       "repeated_deliveries false_victims failed_probes refutations stream_messages known_members queued_broadcasts "
       "consumer_latency_slowest_ms consumer_latency_fastest_ms" },
+    { "0.5.0",
+      "clustering path_length bytes_per_byte copies_per_delivery overloaded_nodes overflowing_nodes upload_use_max "
+      "upload_use_mean download_use_max download_use_mean processor_use_max processor_use_mean" },
 };
 
 /* What 0.4.0 has added to single protocols.  `gossipsub_plain` runs without a preset and the keys after it. */
