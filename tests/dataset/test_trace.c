@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "dataset/trace.h"
+#include "published_data.h"
 
 static Trace *load(const char *text, TraceFormat format, GError **error)
 {
@@ -201,13 +202,10 @@ static void shared_files_have_the_documented_counts(void)
         { "oversim/dht.trace", TRACE_OVERSIM, 4, 8, 4 },          /* and an empty line */
         { "oversim/partition.trace", TRACE_OVERSIM, 0, 5, 0 },
     };
-    if (!g_file_test("../shared/data/churn", G_FILE_TEST_IS_DIR)) {
-        g_test_skip("../shared/data/churn is not there");
-        return;
-    }
+    if (skipped_without_data()) return;
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(GError) error = NULL;
-        g_autofree char *path = g_build_filename("../shared/data/churn", rows[i].name, NULL);
+        g_autofree char *path = g_build_filename(with_data(DATA "churn"), rows[i].name, NULL);
         g_test_message("%s", path);
         g_autoptr(Trace) trace = trace_load(path, TRACE_GUESS, &error);
         g_assert_no_error(error);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Churn and arrivals: planned events, reported values and error messages. */
 #include "fixture.h"
+#include "published_data.h"
 
 #define RING "kind = ring\nnodes = 10"
 
@@ -107,13 +108,9 @@ static void shared_traces_are_replayed(void)
         { "oversim/dht.trace", "speed = 10", 4, 2, 0.798, 1e-12 },
         { "oversim/partition.trace", "speed = 20", 0, 0, 1, 1e-12 },
     };
-    if (!g_file_test("../shared/data/churn", G_FILE_TEST_IS_DIR)) {
-        g_test_skip("../shared/data/churn not found");
-        return;
-    }
-    g_autofree char *here = g_get_current_dir();
+    if (skipped_without_data()) return;
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
-        g_autofree char *path = g_build_filename(here, "../shared/data/churn", rows[i].name, NULL);
+        g_autofree char *path = g_build_filename(with_data(DATA "churn"), rows[i].name, NULL);
         g_autofree char *failure = g_strdup_printf("kind = churn\ntrace = %s\nmapping = in-order\n%s", path,
                                                    rows[i].rest);
         g_autofree char *overlay = g_strdup_printf("kind = ring\nnodes = %u", MAX(rows[i].nodes, 10));

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Failures of the network: partitions, regions, loss, slow nodes, latency spikes, flapping links. */
 #include "fixture.h"
+#include "published_data.h"
 
 #define RING "kind = ring\nnodes = 10"
 
@@ -46,13 +47,9 @@ static void parts_by_share(void)
 /* A file of OverSim: node types 0 and 1 are partitioned from 100 s to 200 s.  It is replayed 20 times as fast. */
 static void a_recorded_partition_is_replayed(void)
 {
-    if (!g_file_test("../shared/data/churn", G_FILE_TEST_IS_DIR)) {
-        g_test_skip("../shared/data/churn not found");
-        return;
-    }
-    g_autofree char *here = g_get_current_dir();
+    if (skipped_without_data()) return;
     g_autofree char *text = g_strdup_printf("kind = partition\nby = number\nspeed = 20\n"
-                                            "trace = %s/../shared/data/churn/oversim/partition.trace", here);
+                                            "trace = %schurn/oversim/partition.trace", with_data(DATA));
     g_autoptr(RunResult) result = failing(RING, text);
     assert_events(result, "part * 5, part * 5, heal * 10, heal * 10");
     g_assert_cmpfloat(metric_value(result, "failure_f_trace_cuts"), ==, 2);
@@ -181,20 +178,16 @@ static void spikes(void)
 /* The shared profiles of speed and latency. */
 static void shared_profiles(void)
 {
-    if (!g_file_test("../shared/data/churn", G_FILE_TEST_IS_DIR)) {
-        g_test_skip("../shared/data/churn not found");
-        return;
-    }
-    g_autofree char *here = g_get_current_dir();
+    if (skipped_without_data()) return;
     g_autofree char *speed = g_strdup_printf("kind = slow\nnodes = 1\n"
-                                             "profile = %s/../shared/data/churn/simgrid-profiles/jupiter_speed.profile",
-                                             here);
+                                             "profile = %schurn/simgrid-profiles/jupiter_speed.profile",
+                                             with_data(DATA));
     g_autoptr(RunResult) slow = failing("kind = chain\nnodes = 2", speed);
     g_assert_cmpuint(count_events(slow, "slow"), ==, 7);            /* 0, 2, 4, 6, 8 and again at 18, 20 */
     g_assert_cmpfloat_with_epsilon(metric_value(slow, "latency_max_ms"), 100, 1e-9);
     g_autofree char *link = g_strdup_printf("kind = spike\n"
-                                            "profile = %s/../shared/data/churn/simgrid-profiles/link1_latency.profile",
-                                            here);
+                                            "profile = %schurn/simgrid-profiles/link1_latency.profile",
+                                            with_data(DATA));
     g_autoptr(RunResult) spike = failing("kind = chain\nnodes = 2", link);
     g_assert_cmpuint(count_events(spike, "spike"), ==, 5);          /* 1, 3, 10, 12, 19 */
     g_assert_cmpfloat_with_epsilon(metric_value(spike, "latency_max_ms"), 25, 1e-9);

@@ -4,9 +4,8 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "published_data.h"
 #include "registry.h"
-
-#define DATA "../shared/data/"
 
 typedef struct {
     const Network *variant;
@@ -19,6 +18,7 @@ typedef struct {
 /* Parses `text` like the key in [network]. */
 static inline Fixture *fixture_read(const char *text)
 {
+    text = with_data(text);
     Fixture *f = g_new0(Fixture, 1);
     g_autofree char *inner = NULL, *name = parse_call(text, &inner);
     f->variant = name ? (const Network *)category_find(category_of("network"), name, NULL) : NULL;

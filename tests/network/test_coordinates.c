@@ -63,10 +63,7 @@ static void wrong_files_are_refused(void)
 
 static void the_shared_file_has_15000_points(void)
 {
-    if (!g_file_test(DATA "overlay", G_FILE_TEST_IS_DIR)) {
-        g_test_skip("no shared data beside the tree");
-        return;
-    }
+    if (skipped_without_data()) return;
     Fixture *f = fixture_new("coordinates(" DATA "overlay/oversim-coords/nodes_2d_15000.xml)", 15000, 1,
                              PLACEMENT_IN_ORDER);
     g_assert_cmpuint(f->variant->places(f->config), ==, 15000);

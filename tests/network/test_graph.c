@@ -104,10 +104,7 @@ static void published_files_have_the_expected_latencies(void)
         { "zoo-graphml/Kdl.graphml, graphml, great-circle, missing = neighbors", 754, 0, 0, 0 },
         { "shadow/graph-compressed.gml, gml, latency", 1, 0, 0, 0 },
     };
-    if (!g_file_test(DATA "topology", G_FILE_TEST_IS_DIR)) {
-        g_test_skip("no shared data beside the tree");
-        return;
-    }
+    if (skipped_without_data()) return;
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *text = g_strdup_printf("graph(" DATA "topology/%s)", rows[i].rest);
         g_test_message("%s", text);
@@ -126,10 +123,7 @@ static void published_files_have_the_expected_latencies(void)
 
 static void routers_without_coordinates_are_refused_or_placed(void)
 {
-    if (!g_file_test(DATA "topology", G_FILE_TEST_IS_DIR)) {
-        g_test_skip("no shared data beside the tree");
-        return;
-    }
+    if (skipped_without_data()) return;
     Fixture *f = fixture_read("graph(" DATA "topology/zoo-graphml/Geant2012.graphml, graphml, great-circle)");
     g_test_message("%s", f->faults);
     g_assert_true(g_pattern_match_simple("*/Geant2012.graphml: *without coordinates; add missing = neighbors",

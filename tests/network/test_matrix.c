@@ -294,7 +294,7 @@ static void a_missing_file_is_refused(void)
     fixture_free(f);
 }
 
-/* Files of the shared data, and the numbers in their description. */
+/* Published files, and the numbers in their description. */
 static void published_files_have_the_expected_size(void)
 {
     static const struct { const char *text; uint32_t places; const char *notes; SimTime ns01; } rows[] = {
@@ -313,10 +313,7 @@ static void published_files_have_the_expected_size(void)
           "16332 of 29756 ordered pairs had no latency; 16076 estimated from paths of two hops; "
           "256 estimated from longer paths", 18767997 },
     };
-    if (!g_file_test(DATA "latency", G_FILE_TEST_IS_DIR)) {
-        g_test_skip("no shared data beside the tree");
-        return;
-    }
+    if (skipped_without_data()) return;
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         Fixture *f = fixture_new(rows[i].text, rows[i].places, 1, PLACEMENT_IN_ORDER);
         g_assert_cmpuint(f->variant->places(f->config), ==, rows[i].places);
@@ -328,10 +325,7 @@ static void published_files_have_the_expected_size(void)
 
 static void the_two_directions_can_differ(void)
 {
-    if (!g_file_test(DATA "latency", G_FILE_TEST_IS_DIR)) {
-        g_test_skip("no shared data beside the tree");
-        return;
-    }
+    if (skipped_without_data()) return;
     Fixture *f = fixture_new("matrix(" DATA "latency/wonderproxy-227/latencies.txt, ms, one-way)", 227, 1,
                              PLACEMENT_IN_ORDER);
     uint32_t differ = 0;

@@ -8,8 +8,7 @@
 #include "core/error.h"
 #include "dataset/coordinates.h"
 #include "graph/format/load.h"
-
-#define DATA "../shared/data/"
+#include "published_data.h"
 
 /* `multi`: number of links whose two nodes already have a link. */
 typedef struct {
@@ -105,7 +104,7 @@ static uint32_t largest_degree(const Graph *graph)
 static void has_the_counts_measured(gconstpointer data)
 {
     const Row *row = data;
-    g_autofree char *path = g_strconcat(DATA, row->file, NULL);
+    g_autofree char *path = g_strconcat(with_data(DATA), row->file, NULL);
     g_autoptr(GError) error = NULL;
     g_autoptr(Topology) topology = topology_load(path, row->format, &error);
     g_assert_no_error(error);
@@ -127,7 +126,7 @@ static void has_the_counts_measured(gconstpointer data)
 
 static Topology *load(const char *file, TopologyFormat format)
 {
-    g_autofree char *path = g_strconcat(DATA, file, NULL);
+    g_autofree char *path = g_strconcat(with_data(DATA), file, NULL);
     g_autoptr(GError) error = NULL;
     Topology *topology = topology_load(path, format, &error);
     g_assert_no_error(error);
@@ -215,7 +214,7 @@ static void sparse_ids_keep_the_order_of_the_file(void)
 static void oversim_coordinates_are_read(void)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(GArray) read = coordinates_load(DATA "overlay/oversim-coords/nodes_2d_15000.xml", &error);
+    g_autoptr(GArray) read = coordinates_load(with_data(DATA "overlay/oversim-coords/nodes_2d_15000.xml"), &error);
     g_assert_no_error(error);
     double least = INFINITY, most = -INFINITY;
     for (uint32_t i = 0; i < read->len; i++) {
@@ -244,7 +243,7 @@ static void files_without_a_graph_are_refused(void)
         { "topology", FORMAT_GML, ": a directory" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(wrong); i++) {
-        g_autofree char *path = g_strconcat(DATA, wrong[i].file, NULL);
+        g_autofree char *path = g_strconcat(with_data(DATA), wrong[i].file, NULL);
         g_autoptr(GError) error = NULL;
         g_assert_null(topology_load(path, wrong[i].format, &error));
         g_test_message("%s", error->message);
@@ -256,7 +255,7 @@ static void files_without_a_graph_are_refused(void)
 static void formats_are_detected_from_the_content(void)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
-        g_autofree char *path = g_strconcat(DATA, rows[i].file, NULL), *reason = NULL;
+        g_autofree char *path = g_strconcat(with_data(DATA), rows[i].file, NULL), *reason = NULL;
         g_autoptr(GError) error = NULL;
         TopologyFormat format;
         bool guessed = topology_guess(path, &format, &reason, &error);
@@ -270,8 +269,8 @@ static void formats_are_detected_from_the_content(void)
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
-    if (!g_file_test(DATA, G_FILE_TEST_IS_DIR)) {
-        printf("1..0 # SKIP no " DATA "\n");
+    if (!has_published_data()) {
+        printf("1..0 # SKIP " NO_PUBLISHED_DATA "\n");
         return 0;
     }
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
