@@ -6,8 +6,10 @@ permissions:
 jobs:
   debian:
     runs-on: ubuntu-24.04
-    container: ${{ matrix.image }}
-    timeout-minutes: 60
+    container:
+      image: ${{ matrix.image }}
+      options: --init   # collects the processes that the tests kill
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
