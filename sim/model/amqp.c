@@ -25,7 +25,8 @@ static const Param broker_params[] = {
     { "store-latency", PARAM_DURATION, offsetof(BrokerConfig, settings.store_latency), "0 s", 0, 0x1p62,
       "time to write a persistent message to disk, before it is confirmed", NULL },
     { "heartbeat", PARAM_DURATION, offsetof(BrokerConfig, settings.heartbeat), "60 s", 0, 0x1p62,
-      "close a connection if nothing was received for this time; 0 s: never", NULL },
+      "heartbeat timeout; the broker closes a connection that is silent for two to three times this time, as RabbitMQ "
+      "does (amqp-1.0: for this time); 0 s: never", NULL },
     { "ack-timeout", PARAM_DURATION, offsetof(BrokerConfig, settings.ack_timeout), "off", 1, 0x1p62,
       "close the channel of a consumer that does not acknowledge a message within this time; off: no limit", NULL },
     { "recover-flag", PARAM_CHOICE, offsetof(BrokerConfig, settings.flag_all_after_crash), "exact", 0, 0,
@@ -221,6 +222,7 @@ static void *build_broker(const ModelSection *section, ModelScope *scope)
 {
     const BrokerConfig *config = section->config;
     BrokerSettings settings = config->settings;
+    settings.idle_timeout = config->protocol == AMQP_1_0;
     AmqpSettings client = amqp_defaults;
     settings.ack_timeout = MAX(0, settings.ack_timeout);
     client.stream.overlay = settings.stream.overlay;
@@ -339,6 +341,7 @@ static void report_queue(void *built, ModelScope *scope)
 
 static const ModelKind broker = {
     .variant = { .name = "broker", .summary = "an AMQP message broker",
+                 .omits = "RabbitMQ's limit of 16 MiB per message; clusters; quorum queues",
                  .params = broker_params, .config_size = sizeof(BrokerConfig) },
     .check = check_broker, .build = build_broker, .report = report_exchange,
 };

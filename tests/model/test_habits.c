@@ -92,6 +92,15 @@ static void a_busy_consumer_misses_its_heartbeats(void)
         measured("consumer_redelivered", HOSTS("900 s") JOBS, "60 s", "count = 3", "service-time = 200 s"), ==, 0);
 }
 
+/* RabbitMQ 4.0.5 with a heartbeat of 4 s acknowledged jobs of up to 7.5 s, and none of 14 s. */
+static void the_broker_tolerates_two_silent_heartbeats(void)
+{
+    static const char shorter[] = "service-time = 6 s\nheartbeats = when-idle";
+    static const char longer[] = "service-time = 14 s\nheartbeats = when-idle";
+    g_assert_cmpfloat(measured("consumer_redelivered", HOSTS("120 s") JOBS, "4 s", "count = 1", shorter), ==, 0);
+    g_assert_cmpfloat(measured("consumer_redelivered", HOSTS("120 s") JOBS, "4 s", "count = 1", longer), >, 0);
+}
+
 static void a_producer_can_wait_for_each_confirm(void)
 {
     g_assert_cmpfloat(measured("producer_blocked_ms", HOSTS("9 s") JOBS, "60 s", "arrivals = 0 s\nconfirm = yes", ""),
@@ -112,6 +121,7 @@ int main(int argc, char **argv)
     ADD(calls_block_until_a_crash_or_the_end);
     ADD(buffers_can_grow);
     ADD(a_busy_consumer_misses_its_heartbeats);
+    ADD(the_broker_tolerates_two_silent_heartbeats);
     ADD(a_producer_can_wait_for_each_confirm);
     return g_test_run();
 }

@@ -122,6 +122,7 @@ static void check_silence(void *subject)
 {
     AmqpHeartbeat *heartbeat = subject;
     SimTime left = heartbeat->received + heartbeat->timeout - ipc_now(heartbeat->ipc);
+    if (heartbeat->polls) left = left + heartbeat->timeout > 0 ? heartbeat->timeout : 0;
     if (left > 0) heartbeat->watch_timer = ipc_after(heartbeat->ipc, heartbeat->host, left, check_silence, heartbeat);
     else heartbeat->silent(heartbeat->owner);
 }

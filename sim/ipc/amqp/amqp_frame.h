@@ -105,6 +105,7 @@ typedef struct {
     IpcCall silent;             /* silent(owner) is called if no frame has arrived during `timeout` */
     SimTime timeout;            /* 0: no heartbeats */
     SimTime received, sent;     /* times when the last frame was received and sent */
+    bool polls;                 /* look for new data once per timeout, and give up after two looks without any */
     bool mute;                  /* no heartbeats are sent now */
     IpcTimer watch_timer, send_timer;
 } AmqpHeartbeat;

@@ -17,9 +17,10 @@ typedef struct Broker Broker;
 typedef struct {
     uint32_t port;
     SimTime store_latency;
-    /* A connection fails if no frame arrives during this time.  If the client proposes a shorter time, or if this value
-     * is 0, the broker uses the client's value. */
+    /* As in RabbitMQ, a connection fails if no frame arrives for two to three times this time.  If the client proposes
+     * a shorter time, or if this value is 0, the broker uses the client's value. */
     SimTime heartbeat;
+    bool idle_timeout;          /* as in AMQP 1.0: a connection fails after a silence of exactly `heartbeat` */
     SimTime ack_timeout;        /* if a client does not acknowledge a delivery within this time, the broker closes the
                                  * channel with the reply code 406; 0: no limit */
     /* Which messages get the flag "redelivered" after a crash.  1: all messages in stable storage, as in RabbitMQ

@@ -98,7 +98,8 @@ bool broker_connection_incoming(void *user, Connection *stream)
     BrokerConnection *connection = g_new0(BrokerConnection, 1);
     *connection = (BrokerConnection){ .broker = broker, .stream = stream, .channels = g_ptr_array_new() };
     connection->heartbeat = (AmqpHeartbeat){ .ipc = broker->ipc, .host = broker->host, .owner = connection,
-                                             .send = send_heartbeat, .silent = time_out };
+                                             .send = send_heartbeat, .silent = time_out,
+                                             .polls = !broker->set.idle_timeout };
     g_ptr_array_add(broker->connections, connection);
     connection_use(stream, &calls, connection);
     return true;

@@ -209,8 +209,8 @@ static void row_26(void)
     lab_run(bench->lab, 200 * S);
     holds(bench, "q", 1, 0);
     SimTime when = lab_when(bench->lab, "amqp.requeue", 0);
-    g_assert_cmpint(when, >, 105 * S);
-    g_assert_cmpint(when, <=, 115 * S);
+    g_assert_cmpint(when, >, 115 * S);                  /* the last frame came after 95 s */
+    g_assert_cmpint(when, <=, 130 * S);
     bench_free(bench, 1);
 }
 
@@ -226,7 +226,7 @@ static void late_ack(Bench *bench, Process *self)
     publish_text(channel, "", "q", "0");
     uint64_t tag = get_one(channel, "q", NULL);
     bench->lab->links[1][0].down = true;                /* only in the direction to the broker */
-    process_sleep(self, 30 * S);
+    process_sleep(self, 61 * S);
     holds(bench, "q", 1, 0);
     g_assert_false(amqp_is_open(connection) && amqp_ack(channel, tag, false) == 0 && amqp_recover(channel) == 0);
     drains_to(dial_channel((bench->lab->links[1][0].down = false, bench), self), "q", "0*");

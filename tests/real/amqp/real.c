@@ -211,14 +211,17 @@ void fresh(const char *name)
     fflush(stdout);
 }
 
-Chan *chan(const char *name)
+Chan *chan(const char *name) { return silent_chan(name, 0); }
+
+Chan *silent_chan(const char *name, int seconds)
 {
     Chan *c = &chans[chan_count++];
     *c = (Chan){ .connection = amqp_new_connection(), .number = CH };
     snprintf(c->name, sizeof c->name, "%s", name);
     amqp_socket_t *socket = amqp_tcp_socket_new(c->connection);
     if (amqp_socket_open(socket, "127.0.0.1", port)) die("there is no broker");
-    amqp_rpc_reply_t reply = amqp_login(c->connection, "/", 0, 131072, 0, AMQP_SASL_METHOD_PLAIN, "guest", "guest");
+    amqp_rpc_reply_t reply = amqp_login(c->connection, "/", 0, 131072, seconds, AMQP_SASL_METHOD_PLAIN, "guest",
+                                        "guest");
     if (reply.reply_type != AMQP_RESPONSE_NORMAL) die("it does not let us in");
     amqp_channel_open(c->connection, c->number);
     return c;

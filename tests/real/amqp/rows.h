@@ -10,6 +10,7 @@ typedef struct Chan Chan;
 /* Starts a test case.  Each test case has its own queues and exchanges. */
 void fresh(const char *row);
 Chan *chan(const char *name);                       /* a channel with its own connection */
+Chan *silent_chan(const char *name, int seconds);   /* agrees on this heartbeat, but sends none */
 void closes(Chan *chan);                            /* closes the connection */
 void restart(bool clean);                           /* restarts the broker after a shutdown or a crash */
 

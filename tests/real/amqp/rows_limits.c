@@ -71,8 +71,20 @@ static void requeued_to_consumer(void)
     depth(c, "q"), drains(c, "dead");
 }
 
+static void silent_consumer(void)
+{
+    fresh("a silent client loses its message after two to three heartbeats");
+    Chan *c = delivered("", 0, 0);
+    gets(silent_chan("d", 1), "q");
+    waits(1600);
+    depth(c, "q");
+    waits(2400);
+    depth(c, "q");
+}
+
 void rows_limits(void)
 {
     exclusive_mismatch(), expired_behind_live(), lease_renewed();
     rejected_together(), requeued_together(), requeued_to_consumer();
+    silent_consumer();
 }

@@ -103,12 +103,17 @@ static void note_confirm(void *user, uint64_t n, bool many, bool stored)
     }
 }
 
-Chan *chan(const char *name)
+Chan *chan(const char *name) { return silent_chan(name, 0); }
+
+Chan *silent_chan(const char *name, int seconds)
 {
     Chan *c = &chans[chan_count++];
     *c = (Chan){ .events = g_string_new(NULL) };
     g_strlcpy(c->name, name, sizeof c->name);
-    c->connection = dial(bench, self);
+    AmqpSettings settings = amqp_defaults;
+    settings.heartbeat = seconds * SIM_S;
+    g_assert_cmpint(amqp_connect(self, broker_address(bench->broker), &settings, &c->connection), ==, 0);
+    amqp_busy(c->connection, seconds > 0);
     again(c);
     return c;
 }
