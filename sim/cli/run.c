@@ -11,6 +11,7 @@
 #include "experiment/budget.h"
 #include "experiment/numbering.h"
 #include "experiment/ranks.h"
+#include "figure/stale.h"
 #include "report/answer/violation.h"
 #include "analysis/choose/question.h"
 #include "report/export.h"
@@ -35,7 +36,7 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>)", "DIR" },
     PRINT_OPTIONS(order),
-    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
+    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results, figures and reports of this directory", NULL },
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "repeat one run; the numbers of points and replications start at 0",
       "VARIANT:POINT:REPLICATION" },
     STRICT_OPTION,
@@ -179,8 +180,10 @@ static bool run(char **arguments, GError **error)
     }
     for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
     g_auto(Outcome) outcome = { 0 };
-    return experiment_run(&experiment, &outcome, error) && conclude(plan, place, &outcome, error) &&
-           warnings_conclude(error);
+    g_autofree char *replaced = fresh ? stale_results_hash(place) : NULL;
+    if (!experiment_run(&experiment, &outcome, error)) return false;
+    if (replaced) stale_remove_outputs(place, replaced);
+    return conclude(plan, place, &outcome, error) && warnings_conclude(error);
 }
 
 const Command command_run = {
