@@ -125,7 +125,7 @@ static void print_figures(const Topology *topology, const Figures *figures)
     if (figures->diameter_exact) row("mean path", "%s", path);
     else row("mean path", "%s (from %u random nodes)", path, figures->mean_path_sources);
     row("articulation points", "%u", figures->articulation_points);
-    row("clustering", "%s", clustering);
+    row("transitivity", "%s", clustering);
 }
 
 /* Prints the attributes of the links with their ranges. */

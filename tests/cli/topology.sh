@@ -44,7 +44,7 @@ trees                none
 diameter             62
 mean path            21.3333
 articulation points  0
-clustering           0" grid width=32 height=32
+transitivity         0" grid width=32 height=32
 
 prints "a tree" "\
 nodes                15
@@ -55,7 +55,7 @@ trees                1, depth 3
 diameter             6
 mean path            3.50476
 articulation points  7
-clustering           0" kary-tree nodes=15 arity=2
+transitivity         0" kary-tree nodes=15 arity=2
 
 prints "several trees" "\
 nodes                10
@@ -66,7 +66,7 @@ trees                3, depth 3
 diameter             3
 mean path            1.62222
 articulation points  0
-clustering           0.415385" multi-tree nodes=10 trees=3 arity=3
+transitivity         0.415385" multi-tree nodes=10 trees=3 arity=3
 
 prints "a complete overlay without arrays" "\
 nodes                1000000
@@ -77,7 +77,7 @@ trees                none
 diameter             1
 mean path            1
 articulation points  0
-clustering           1" complete nodes=1000000
+transitivity         1" complete nodes=1000000
 
 prints "a tree from a mesh" "\
 nodes                6
@@ -88,7 +88,7 @@ trees                1, depth 3
 diameter             5
 mean path            2.33333
 articulation points  4
-clustering           0
+transitivity         0
 note                 all links of the mesh have equal latencies" shortest-path-tree mesh=ring nodes=6
 
 prints "several components" "\
@@ -100,7 +100,7 @@ trees                none
 diameter             0
 mean path            none
 articulation points  0
-clustering           none" erdos-renyi nodes=6 degree=0
+transitivity         none" erdos-renyi nodes=6 degree=0
 
 "$program" topology random-regular nodes=40 degree=3 seed=5 > "$scratch/a" &&
     "$program" topology random-regular nodes=40 degree=3 seed=5 -o "$scratch/r.gml" > "$scratch/b" &&
@@ -127,7 +127,7 @@ trees                none
 diameter             2
 mean path            1.25
 articulation points  1
-clustering           0
+transitivity         0
 note                 read as edgelist, by its name and content: 5 nodes, 3 links; the first is 0-1" "$scratch/parts.edges"
 prints "the largest component of a file" "\
 nodes                3
@@ -138,7 +138,7 @@ trees                none in the file, but the graph is a tree
 diameter             2
 mean path            1.33333
 articulation points  1
-clustering           0
+transitivity         0
 note                 2 nodes outside the largest component removed" \
     "$scratch/parts.edges" format=edgelist disconnected=largest
 
