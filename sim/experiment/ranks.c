@@ -32,7 +32,7 @@ bool ranks_begin(GError **error)
 {
     if (launched() == 1) return true;
     return error_set(error, SIM_ERROR_MACHINE, "this program was built without MPI; install mpicc and build it again, "
-                     "or start it without the MPI launcher");
+                     "or start it without the MPI launcher (independent tasks of Slurm: srun --mpi=none)");
 }
 
 void ranks_serve(const Pool *work, const char *hash, const GError *failure)
