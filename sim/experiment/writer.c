@@ -2,11 +2,8 @@
 #include "experiment/writer.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <glib/gstdio.h>
-#include <sys/file.h>
 #include <sys/statfs.h>
-#include <unistd.h>
 
 #include "core/error.h"
 
@@ -14,19 +11,6 @@ enum {
     QUERY_MS = 3000,  /* time to wait for the query of a reader before the first write */
     CLOSING_MS = 200, /* the same after the last write */
 };
-
-/* Locks the directory, so that two experiments cannot use it at the same time.  If the file system has no flock(),
- * the directory stays unlocked, and only the locks of the database keep other experiments out. */
-static bool lock_directory(Writer *writer, const char *directory, GError **error)
-{
-    writer->directory = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (writer->directory < 0 || flock(writer->directory, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK)
-        return true;
-    return error_set(error, SIM_ERROR_RESULT,
-                     "%s: in use by another program; wait until it ends, or choose another "
-                     "directory with -o",
-                     writer->path);
-}
 
 /* On these file systems a reader can be on another machine, and then does not see the shared memory of the log. */
 static bool is_on_network(int directory)
@@ -100,9 +84,12 @@ static bool connect_to_file(Writer *writer, GError **error)
 bool writer_open(Writer *writer, const char *directory, GError **error)
 {
     *writer = (Writer){ .path = g_build_filename(directory, "results.db", NULL) };
-    if (!lock_directory(writer, directory, error))
-        return false;
-    writer->alone = is_on_network(writer->directory);
+    if (!directory_lock(&writer->lock, directory))
+        return error_set(error, SIM_ERROR_RESULT,
+                         "%s: in use by another program; wait until it ends, or choose another directory with -o",
+                         writer->path);
+
+    writer->alone = is_on_network(writer->lock.directory);
     repair_rights(writer->path);
     return connect_to_file(writer, error);
 }
@@ -116,8 +103,11 @@ static bool enter_log(const Writer *writer)
                          NULL);
 }
 
+/* A writer that is about to start looks like a reader.  On a network, it may be one whose lock we cannot see. */
 static bool only_a_reader_blocks(const Writer *writer)
 {
+    if (writer->alone || writer->lock.file < 0)
+        return false;
     if (sqlite3_errcode(writer->db) != SQLITE_BUSY || database_uses_log(writer->db))
         return false;
     return database_exec(writer->db, writer->path, "BEGIN IMMEDIATE; ROLLBACK", NULL);
@@ -190,7 +180,6 @@ void writer_close(Writer *writer)
     if (writer->started && leave_log(writer->db) && writer->alone)
         g_unlink(shared); /* from a failed attempt */
     sqlite3_close(writer->db);
-    if (writer->directory >= 0)
-        close(writer->directory);
+    directory_unlock(&writer->lock);
     g_free(writer->path);
 }

@@ -6,12 +6,13 @@
  * read from a read-only directory. */
 #pragma once
 #include "experiment/database.h"
+#include "experiment/directory_lock.h"
 
 typedef struct {
     sqlite3 *db; /* writer_start() can replace it */
     char *path;
-    int directory; /* file descriptor of the directory, which is locked */
-    bool alone;    /* the file system has no shared memory, so no reader is allowed while writing */
+    DirectoryLock lock;
+    bool alone; /* the file system has no shared memory, so no reader is allowed while writing */
     bool started;
 } Writer;
 

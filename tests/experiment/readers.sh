@@ -150,6 +150,34 @@ for code in 37 38; do
         remote NO_LOCKS=$code run two.ini -o locks
 done
 
+# Eight jobs start together.  Each adds its 8 runs to the 8 earlier ones, or is refused.
+lost=0
+for round in 1 2 3 4 5; do
+    run -o array$round 2> /dev/null
+    for job in 1 2 3 4 5 6 7 8; do
+        remote NFS=1 run two.ini -j 1 -o array$round --format none --set scenario.first-replication=$((2 * job)) \
+            2> /dev/null && echo stored &
+    done | wc -l > succeeded
+    [[ $(< succeeded) -gt 0 && $(runs array$round) = $((8 + 8 * $(< succeeded))) ]] || lost=1
+done
+outcome $lost "jobs that share a directory on NFS lose no runs"
+
+notebook array1 "rows = db.execute('SELECT id FROM run'); rows.fetchone()"
+shows 2 'in use by another program' "on NFS, a database that is in use is not replaced" \
+    remote NFS=1 run two.ini -o array1 --set scenario.first-replication=50
+notebook_end "print()"
+
+loaded_without_locks() {
+    NO_LOCKS=37 LD_PRELOAD=$PWD/remote.so PYTHONPATH=$here/../../sim/python python3 -B -c \
+        'import banyan, sys; print((banyan.load(sys.argv[1], "run").status == "done").sum())' "$1"
+}
+if python3 -c 'import pandas' 2> /dev/null; then
+    shows 0 '^12$' "banyan.load() works without locks" loaded_without_locks shared
+    shows 0 "^$stored\$" "also for a killed job" loaded_without_locks killed
+else
+    outcome 0 "# SKIP pandas is not installed"
+fi
+
 # ---- results of strangers
 endless='AS WITH RECURSIVE c(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM c) SELECT i AS run FROM c WHERE i < 0'
 chmod -R u+w released

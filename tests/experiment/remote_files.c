@@ -3,6 +3,7 @@
  *
  *   NO_SHARED=1    shared, writable mappings of files fail
  *   NO_LOCKS=37    flock() and record locks fail with this errno
+ *   NFS=1          the file system is NFS, on which flock() of a directory does not reach other machines
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -10,6 +11,8 @@
 #include <stdlib.h>
 #include <sys/file.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -28,8 +31,20 @@ void *mmap64(void *at, size_t size, int rights, int flags, int file, off64_t off
     return mmap(at, size, rights, flags, file, offset);
 }
 
+int fstatfs(int file, struct statfs *about)
+{
+    enum { NFS_MAGIC = 0x6969 };
+    int status = (int)syscall(SYS_fstatfs, file, about);
+    if (setting("NFS"))
+        about->f_type = NFS_MAGIC;
+    return status;
+}
+
 int flock(int file, int how)
 {
+    struct stat about;
+    if (setting("NFS") && fstat(file, &about) == 0 && S_ISDIR(about.st_mode))
+        return 0;
     return setting("NO_LOCKS") ? errno = setting("NO_LOCKS"), -1 : (int)syscall(SYS_flock, file, how);
 }
 

@@ -7,6 +7,8 @@ import sys
 from typing import TYPE_CHECKING, Any, Iterable, Mapping
 
 if TYPE_CHECKING:
+    import pathlib
+    import sqlite3
     import subprocess
 
     import pandas
@@ -207,6 +209,36 @@ def _runs(database: Any) -> pandas.DataFrame:
     return pd.concat([runs[["variant"]], points, runs[["replication"]], columns], axis=1).reset_index(drop=True)
 
 
+def _has_locks(path: pathlib.Path) -> bool:
+    """Try a lock that is independent of those of SQLite."""
+    import fcntl
+    with path.open("rb") as file:
+        try:
+            fcntl.lockf(file, fcntl.LOCK_SH | fcntl.LOCK_NB, 1)
+        except OSError as error:
+            return isinstance(error, (BlockingIOError, PermissionError))
+    return True
+
+
+def _connect(path: pathlib.Path) -> sqlite3.Connection:
+    """Open results.db for reading.  On a file system without locks no run can write it, so none are needed."""
+    import sqlite3
+    database = sqlite3.connect(f"{path.as_uri()}?mode=ro", uri=True)
+    try:
+        database.execute("PRAGMA schema_version")
+        return database
+    except sqlite3.OperationalError:
+        database.close()
+        if os.name != "posix" or _has_locks(path):
+            raise
+
+    # The log of a killed run has results too, and `immutable` would ignore it.
+    options = "vfs=unix-none" if path.with_name(f"{path.name}-wal").exists() else "immutable=1"
+    database = sqlite3.connect(f"{path.as_uri()}?mode=ro&{options}", uri=True)
+    database.execute("PRAGMA main.locking_mode = EXCLUSIVE")
+    return database
+
+
 def load(directory: str | os.PathLike[str], table: str = "runs") -> pandas.DataFrame:
     """Return a table of stored results.
 
@@ -224,7 +256,7 @@ def load(directory: str | os.PathLike[str], table: str = "runs") -> pandas.DataF
     try:
         if table == "summary":
             return pd.read_csv(path.with_name("summary.csv"), keep_default_na=False, na_values=[""])
-        with contextlib.closing(sqlite3.connect(f"{path.as_uri()}?mode=ro", uri=True)) as database:
+        with contextlib.closing(_connect(path)) as database:
             names = [row[0] for row in database.execute("SELECT name FROM sqlite_master WHERE type IN "
                                                         "('table', 'view') ORDER BY name")]
             if "metric" not in names:
