@@ -37,6 +37,11 @@ class Key(NamedTuple):
 
 def _kind(hint: Any) -> tuple[str | None, tuple[Any, ...]]:
     """Return the kind of key for a type, None if there is none; and the choices."""
+    if isinstance(hint, getattr(typing, "TypeAliasType", ())):      # from the statement `type`
+        try:
+            return _kind(hint.__value__)
+        except (NameError, RecursionError):
+            return None, ()
     origin, parts = typing.get_origin(hint), typing.get_args(hint)
     if origin is typing.Annotated:
         return (parts[1], ()) if parts[1] in _UNITS else _kind(parts[0])
@@ -79,6 +84,9 @@ def role_of(kind: type) -> str:
 
 
 def _hints(owner: type) -> dict[str, Any]:
+    if sys.version_info >= (3, 14):     # annotations are evaluated on demand, and may name what only a checker imports
+        import annotationlib
+        return annotationlib.get_annotations(owner, format=annotationlib.Format.FORWARDREF)
     # Before Python 3.10, the attribute of a class without annotations is that of its base.
     return owner.__annotations__ if sys.version_info >= (3, 10) else vars(owner).get("__annotations__", {})
 
