@@ -33,6 +33,19 @@ def _licence_texts(package: dict[str, Any]) -> list[Path]:
     return sorted(path for path in paths if path.is_file())
 
 
+def _debian_origin(title: str) -> str:
+    name, _, version = title.partition("_")
+    return f"{name}: Debian's package {name}, version {version}; its source: apt-get source {name}"
+
+
+def _conda_origin(library: str, package: dict[str, Any]) -> str:
+    """Name the source package of a library: one feedstock of conda-forge can build several packages."""
+    about = json.loads(Path(package["extracted_package_dir"], "info/about.json").read_text())
+    feedstock = about.get("extra", {}).get("remote_url") or "info/recipe in that package"
+    return (f"{library}: conda-forge's package {package['name']}, version {package['version']}, "
+            f"build {package['build']}; {package['license']}; its source: {feedstock}")
+
+
 class Bundle:
     """The directories bin/, fonts/ and lib/ of the wheel, and its licences."""
 
@@ -40,7 +53,7 @@ class Bundle:
         self.work, self.built, self.licences = work, into / "built", into / "licenses"
         self.packages = [json.loads(path.read_text()) for path in sorted(work.glob("tools/conda-meta/*.json"))]
         shutil.copytree(work / "parts/licenses", self.licences)
-        self.origins = {f"{path.name}: from the package of Debian" for path in self.licences.iterdir()}
+        self.origins = {_debian_origin(path.name) for path in self.licences.iterdir()}
         for directory in "bin", "lib":
             (self.built / directory).mkdir(parents=True)
         shutil.copytree(work / "parts/fonts", self.built / "fonts")
@@ -62,7 +75,7 @@ class Bundle:
         for text in texts:
             (self.licences / title).mkdir(exist_ok=True)
             shutil.copy(text, self.licences / title)
-        self.origins.add(f"{title}: build {package['build']} of conda-forge; {package['license']}")
+        self.origins.add(_conda_origin(name, package))
         return unpacked / path
 
     def add(self, source: Path, target: Path) -> None:

@@ -42,12 +42,18 @@ def _version() -> str:
     return str(re.findall(r'BANYAN_VERSION "(.*)"', (HERE / "../experiment/version.h").read_text("utf-8"))[0])
 
 
+def _licence() -> bytes:
+    installed = HERE / "LICENSE"
+    return (installed if installed.exists() else SOURCE / "LICENSE").read_bytes()
+
+
 def _write(directory: str, files: dict[str, bytes], tag: str = ANYWHERE) -> str:
     """Write a wheel, always the same bytes for the same files.  Names that begin with INFO/ describe the package."""
     version = _version() + (WITHOUT_PROGRAM if tag == ANYWHERE else "")
     stem = f"banyan_sim-{version}"
     files["INFO/METADATA"] = METADATA.format(version).encode()
     files["INFO/WHEEL"] = WHEEL.format(str(tag == ANYWHERE).lower(), tag).encode()
+    files["INFO/licenses/LICENSE"] = _licence()
     order = sorted(files, key=lambda path: (path.startswith("INFO/"), path))
     files = {re.sub("^INFO/", f"{stem}.dist-info/", path): files[path] for path in order}
     record = ""
@@ -79,7 +85,6 @@ def write_with_program(directory: str, built: Path, tag: str, licences: Path | N
     files.update({f"banyan_sim/share/banyan/{page}": (SOURCE / page).read_bytes() for page in MANUAL})
     files["banyan_sim/__init__.py"] = (HERE / "launcher.py").read_bytes()
     files["INFO/entry_points.txt"] = b"[console_scripts]\nbanyan = banyan_sim:main\n"
-    files["INFO/licenses/LICENSE"] = (SOURCE / "LICENSE").read_bytes()
     return _write(directory, {**files, **(_files(licences, "INFO/licenses") if licences else {})}, tag)
 
 

@@ -26,6 +26,8 @@ shows 0 'only the module.*source is not in this directory' "pip installs the mod
 MAKEFLAGS=PKGS=no-such-library \
     shows 0 'only the module.*are missing:.* no-such-library' "and from the checkout if libraries are missing, which it names" \
     pip "$tree/sim/python"
+grep -q 'GNU GENERAL' environment/lib/*/site-packages/banyan_sim-*/licenses/LICENSE
+outcome $? "the module has its licence"
 grep -q 'Successfully installed banyan.sim-.*+module.only' <<< "${output:?}" && [ ! -e environment/bin/banyan ]
 outcome $? "the package is called banyan-sim, says in its version that it is only the module, and hides no installed program"
 shows 2 "unknown command 'größe'" "python -m banyan is the program" environment/bin/python -m banyan größe
