@@ -126,7 +126,7 @@ demo: deps                      ## build, compare a tree with a mesh, show answe
 	@echo; echo "Figures, drawn now:"; sed 's/^/  /' results/tree-vs-mesh/figures.txt
 	@echo "Report page, to open in a browser:"; echo "  $(CURDIR)/results/tree-vs-mesh/report.html"
 
-test test-all test-times asan validate: TOOLS = sqlite3
+test test-all test-times asan tsan validate verify: TOOLS = sqlite3 prove:perl
 test: deps                      ## run the quick tests
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) WHICH=quick LEAVE_OUT="$(REAL_TIME)" $(if $(ONLY_BUILD),build-tests,run-tests)
 

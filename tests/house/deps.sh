@@ -35,8 +35,16 @@ grep -q '^apt-get install .* its-package' "$scratch/calls"
 outcome $? "the package of a further tool is installed"
 MAKEFLAGS= make -n deb | grep -q 'TOOLS="[^"]*dh:debhelper'
 outcome $? "make deb asks for debhelper"
-MAKEFLAGS= make -n test ONLY_BUILD=1 MAKE=true | grep -q 'TOOLS="sqlite3"'
-outcome $? "make test asks for sqlite3"
+MAKEFLAGS= make -n test ONLY_BUILD=1 MAKE=true | grep -q 'TOOLS="sqlite3 prove:perl"'
+outcome $? "make test asks for sqlite3 and prove"
+
+stand_in apt-get 'echo chatter of apt'
+! PATH=$scratch:$PATH .ci/deps no-such-library 2>&1 | grep -q chatter
+outcome $? "the output of apt is hidden"
+stand_in apt-get 'echo chatter of apt; exit 1'
+PATH=$scratch:$PATH .ci/deps no-such-library 2>&1 | grep -q chatter
+outcome $? "unless it fails"
+stand_in apt-get ''
 
 : > "$scratch/calls"
 output=$(SOURCE_DATE_EPOCH=1 PATH=$scratch:$PATH .ci/deps no-such-library 2>&1)
@@ -58,9 +66,9 @@ for tool in sh cat id env; do ln -s "$(command -v $tool)" "$scratch/bare/"; done
 output=$(PATH=$scratch/bare .ci/deps glib-2.0 2>&1)
 [ $? = 1 ]
 outcome $? "without apt-get it fails"
-grep -q 'missing: cc pkg-config perl prove gnuplot glib-2.0 >= 2.68' <<<"$output"
+grep -q 'missing: cc pkg-config gnuplot glib-2.0 >= 2.68' <<<"$output"
 outcome $? "naming each thing that is missing"
-grep -q 'Please install' <<<"$output"
+grep -q 'Please install' <<<"$output" && grep -q 'dnf install' <<<"$output" && grep -q 'pacman -S' <<<"$output"
 outcome $? "and what to install"
 
 # The same user with a conda, in a copy of the source.  Its stand-in makes an environment of programs that succeed.
