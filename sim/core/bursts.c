@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/bursts.h"
 
+#include <math.h>
+
 #define LATEST ((SimTime)1 << 62)
 
 void bursts_check(const Bursts *bursts, const Distribution *gap, const char *gap_key, const Keys *keys)
@@ -13,6 +15,23 @@ void bursts_check(const Bursts *bursts, const Distribution *gap, const char *gap
     if (counted && timed && distribution_mean(gap) * (bursts->length - 1.0) > (double)bursts->every)
         keys_fault(keys, "burst-every", "a burst of %u takes longer than this; use a longer time, or a shorter '%s'",
                    bursts->length, gap_key);
+}
+
+/* Returns how many of the times 0, gap, 2 gap, … are before `span`. */
+static double count_before(SimTime span, double gap)
+{
+    /* Half a nanosecond absorbs the rounding error when `span` is a multiple of `gap`. */
+    return span > 0 ? ceil(((double)span - 0.5) / gap) : 0;
+}
+
+double bursts_count_within(const Bursts *bursts, double gap, SimTime span)
+{
+    if (bursts->length == PARAM_NO_COUNT || bursts->every <= 0)
+        return count_before(span, gap);
+
+    SimTime whole_periods = span / bursts->every;
+    double in_last_burst = fmin(count_before(span % bursts->every, gap), bursts->length);
+    return (double)whole_periods * bursts->length + in_last_burst;
 }
 
 SimTime bursts_next(const Bursts *bursts, uint64_t index, SimTime before, SimTime gap)

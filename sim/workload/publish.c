@@ -15,7 +15,7 @@ typedef struct {
     Nodes source;
     uint32_t publications;
     Distribution interval, size, rate;
-    SimTime start;
+    SimTime start, duration;
     char *group;
     uint32_t packets, needed, packet_groups;
     int to_topics;              /* a value of TopicChoice */
@@ -27,6 +27,9 @@ static const Param params[] = {
       "node that publishes; if there are several, they take turns; random: a random node for each publication; "
       "random-up: a random node that is up", NULL },
     { "publications", PARAM_COUNT, FIELD(publications), "10", 0, 4e9, "total number of publications", NULL },
+    { "duration", PARAM_DURATION, FIELD(duration), "", 1, 1e18,
+      "length of the stream, in place of `publications`: as many publications as fit into this time at the mean "
+      "interval", NULL },
     { "interval", PARAM_DURATION_LAW, FIELD(interval), "1 s", 0, 0, "time between two publications", NULL },
     { "rate", PARAM_BANDWIDTH_LAW, FIELD(rate), "", 0, 0,
       "bandwidth of the stream, in place of `interval`, which is then the mean size divided by this rate", NULL },
@@ -51,10 +54,11 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_CONDITIONS(params, { "to-topics", "the group has topics" }, { "interval", "rate is not set" })
+KEY_CONDITIONS(params, { "to-topics", "the group has topics" }, { "interval", "rate is not set" },
+    { "publications", "duration is not set" })
 
 KEY_FACTS(params,
-    { "publications", KEY_NEVER_VARIED, NULL },
+    { "publications duration", KEY_NEVER_VARIED, NULL },
     { "packets packet-groups needed to-topics rate", KEY_VARIED_IF_WRITTEN, NULL },
     { "source size interval", KEY_ASSUMPTION, NULL })
 
@@ -73,11 +77,34 @@ static void interval_from_rate(Config *config, const Keys *keys)
         config->interval = (Distribution){ .kind = LAW_CONSTANT, .a = interval };
 }
 
+/* Counts the publications in [start, start + duration). */
+static void count_from_duration(Config *config, const Keys *keys)
+{
+    /* An interval that was rounded down to whole nanoseconds must not add a publication. */
+    double gap = distribution_mean(&config->interval);
+    if (config->rate.kind == LAW_CONSTANT)
+        gap = fmax(gap, distribution_mean(&config->size) * 8e9 / config->rate.a);
+    double count = bursts_count_within(&config->bursts, gap, config->duration);
+
+    if (keys_given(keys, "publications"))
+        keys_conflict(keys, "duration", keys, "publications",
+                      "'duration' and 'publications' both set the length of the workload; remove one of them");
+    else if (!isfinite(gap) || !isfinite(count))
+        keys_fault(keys, "duration", "needs a finite mean interval above 0 s; change 'interval', or set "
+                   "'publications' instead");
+    else if (count > params_find(params, "publications")->max)
+        keys_fault(keys, "duration", "%.3g publications are too many; use a shorter duration or a longer interval",
+                   count);
+    else
+        config->publications = (uint32_t)count;
+}
+
 static void check(void *data, const Keys *keys)
 {
     Config *config = data;
     if (config->rate.kind != LAW_ABSENT) interval_from_rate(config, keys);
     bursts_check(&config->bursts, &config->interval, "interval", keys);
+    if (config->duration >= 0) count_from_duration(config, keys);
     message_size_check(keys, &config->size, (double)MIN(config->needed, config->packets) * config->packet_groups,
                        "use a smaller size, or split the publication with 'packets'");
     if ((uint64_t)config->packets * config->packet_groups > 65535)
