@@ -158,6 +158,12 @@ typedef struct {
     const struct NodeUse *uses;         /* per node (metric/use.h); NULL without limits or with too few publications */
     uint64_t segment_bytes;             /* bytes that connections have added to the messages: 80 for each segment */
     double copies;                      /* copies of publications that were sent; a packet is a part of one */
+    /* All zero without [network] sites. */
+    struct {
+        uint32_t count;
+        uint64_t bytes;                 /* the part of Counters.bytes that was sent to other sites */
+        double upload_use, download_use;        /* utilization of the busiest site links; NaN: not measured */
+    } sites;
 } Observation;
 
 typedef struct Report Report;           /* collects the metrics of a run */

@@ -21,6 +21,7 @@ typedef struct {
     char *weights;              /* text of the key `weights`: a file or a distribution; NULL: not set */
     uint64_t heartbeat_size;    /* bytes */
     SimTime suspicion_time;     /* -1: detector.suspicion decides */
+    bool by_site;               /* true if the overlay is built inside each site, and once more over the sites */
 } OverlaySettings;
 
 extern const Param overlay_params[];

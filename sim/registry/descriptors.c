@@ -21,6 +21,9 @@ static const size_t sizes[][SHAPES] = {
       UP_TO(Workload, plan), UP_TO(Failure, up), UP_TO(Metric, deliveries), UP_TO(LiveOverlay, release) },
     { UP_TO(Network, weighted), UP_TO(Overlay, notes), UP_TO(Protocol, at_end), UP_TO(Workload, plan),
       UP_TO(Failure, up), UP_TO(Metric, deliveries), offsetof(LiveOverlay, one_thread) + sizeof(bool) },
+    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_upload), UP_TO(Protocol, at_end),
+      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
+      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
     { sizeof(Network), sizeof(Overlay), sizeof(Protocol), sizeof(Workload), sizeof(Failure), sizeof(Metric),
       sizeof(LiveOverlay) },
 };
