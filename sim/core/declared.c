@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/metric_text.h"
 
 static GHashTable *rows_of[DECLARED_SORTS]; /* each maps an owner to a GPtrArray of rows */
 static GError *first_fault;
@@ -91,6 +92,12 @@ void metric_facts_add(const MetricName *names, const MetricFact *rows, size_t co
         add_for_metrics(DECLARED_METRIC_FACT, names, rows[i].metrics, &rows[i]);
 }
 
+void metric_texts_add(const MetricName *names, const MetricText *rows, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        add_for_metrics(DECLARED_METRIC_TEXT, names, rows[i].metrics, &rows[i]);
+}
+
 void kind_traits_add(const Variant *kind, const KindTrait *rows, size_t count)
 {
     for (size_t i = 0; i < count; i++)
@@ -137,6 +144,15 @@ bool metric_is(const MetricName *metric, MetricFactKind fact)
         if (row->fact == fact)
             return true;
     return false;
+}
+
+const char *metric_text(const MetricName *metric, MetricTextKind kind)
+{
+    const MetricText *row;
+    for (unsigned i = 0; (row = declared_row(DECLARED_METRIC_TEXT, metric, i)); i++)
+        if (row->kind == kind)
+            return row->text;
+    return NULL;
 }
 
 bool key_fact_suits(KeyFactKind fact, ParamType type)

@@ -144,7 +144,7 @@ static void add_alone(const Choice *choice, const GArray *facts, guint i)
     for (guint k = 1; first && k < facts->len; k++) {
         const char *other = samples_metric(samples, g_array_index(facts, guint, k));
         const MetricName *known = measure_find(other);
-        if (known && strcmp(known->unit, first->unit) == 0 && !strstr(known->label, " per ") && !strchr(other, '['))
+        if (known && strcmp(known->unit, first->unit) == 0 && !metric_per(known) && !strchr(other, '['))
             g_string_append_printf(list, ", %s", other);
     }
     const MetricParts *parts = metric_parts(list->str);         /* their bars may show the metric per delivery */

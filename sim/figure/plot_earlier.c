@@ -2,6 +2,7 @@
 /* The default figures of release 0.4.0.  Documents include their files, so `plot` still writes them. */
 #include <string.h>
 
+#include "core/metric_text.h"
 #include "report/answer/answer.h"
 #include "figure/plot_parts.h"
 #include "scenario/metrics.h"
@@ -67,9 +68,10 @@ char *plot_file_name(const Samples *samples, const char *metric, const char *suf
     bool as_cost =
         strcmp(metric, "messages_per_delivery") == 0 && samples_find(samples->metrics, "all_messages_per_delivery") < 0;
     g_autofree char *base = measure_base(as_cost ? "all_messages_per_delivery" : metric);
-    /* This figure keeps the name that it had before its label went to copies_per_delivery. */
-    g_autofree char *label = measure_label(strcmp(base, "messages_per_delivery") == 0 ? "copies_per_delivery" : base);
-    g_autofree char *words = g_strconcat(label, metric + strcspn(metric, "["), suffix, NULL);
+    g_autofree char *label = measure_label(base);
+    const char *released = metric_text(measure_find(base), METRIC_FILE_NAME);
+
+    g_autofree char *words = g_strconcat(released ? released : label, metric + strcspn(metric, "["), suffix, NULL);
     g_strcanon(words, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_", ' ');
     g_autoptr(GString) name = g_string_new(g_strstrip(words));
     while (g_string_replace(name, "  ", " ", 0))

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Connections: their queues, and what loss costs on them. */
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -11,14 +12,16 @@ static const MetricName names[] = {
       "largest number of messages that waited for one connection and had not begun to leave" },
     { "queue_longest_bytes", "B", "bytes in the fullest send queue", BETTER_LOWER, 0,
       "largest number of bytes that waited for one connection" },
-    { "copies_taken_back", "messages", "copies taken back", BETTER_NEITHER, 0,
+    { "copies_taken_back", "messages", "copies cancelled", BETTER_NEITHER, 0,
       "copies that the protocol removed from a send queue; they do not count as sent" },
     { "retransmissions", "messages", "retransmissions", BETTER_LOWER, 0,
-      "times that a connection sent lost segments again; each also counts as one message dropped and one more sent" },
+      "times that a connection retransmitted lost segments; each also counts as one message dropped and one more sent" },
     { "connections_broken", "1", "connections that timed out", BETTER_LOWER, 0,
       "times that a sender gave up a connection, because nothing came through for [network] connection-timeout" },
     METRIC_END
 };
+
+METRIC_TEXTS(names, { "copies_taken_back", METRIC_FILE_NAME, "copies-taken-back" })
 
 static void report(const Observation *seen, Report *out)
 {

@@ -1,16 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What one delivery costs, whatever the protocol packs into one message. */
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
     { "bytes_per_byte", "1", "bytes sent per byte delivered", BETTER_LOWER, 0,
       "bytes of all messages sent, with 80 B for each segment of a connection, divided by the bytes of the "
       "deliveries" },
-    { "copies_per_delivery", "copies", "copies per node reached", BETTER_LOWER, 0,
+    { "copies_per_delivery", "copies", "copies per delivery", BETTER_LOWER, 0,
       "copies of publications that were sent, also several in one message, divided by the deliveries; a packet or a "
       "repeated segment counts as a part of a copy" },
     METRIC_END
 };
+
+METRIC_TEXTS(names, { "copies_per_delivery", METRIC_FILE_NAME, "copies-per-node-reached" },
+             { "copies_per_delivery", METRIC_PER, "delivery" }, { "bytes_per_byte", METRIC_PER, "byte delivered" })
 
 static void report(const Observation *seen, Report *out)
 {

@@ -1,27 +1,36 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Delivery ratios: the share of the members that a publication reaches. */
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
-    { "delivery_ratio", "%", "nodes reached", BETTER_HIGHER, 1,
-      "of the nodes that should receive a message and are up, the share that receives it" },
-    { "delivery_ratio_at_send", "%", "nodes reached", BETTER_HIGHER, 0, "another name of delivery_ratio" },
-    { "delivery_ratio_stayed", "%", "nodes reached that stayed up", BETTER_HIGHER, 0,
+    { "delivery_ratio", "%", "delivery ratio", BETTER_HIGHER, 1,
+      "share of the members that receive a publication, among those that are up when it is published" },
+    { "delivery_ratio_at_send", "%", "delivery ratio", BETTER_HIGHER, 0, "another name of delivery_ratio" },
+    { "delivery_ratio_stayed", "%", "delivery ratio (nodes that stayed up)", BETTER_HIGHER, 0,
       "like delivery_ratio, but counts only members that stayed up until the deadline or the end of the run" },
-    { "delivery_ratio_all", "%", "all members reached", BETTER_HIGHER, 0,
+    { "delivery_ratio_all", "%", "delivery ratio (all members)", BETTER_HIGHER, 0,
       "share of all members that received the publication; includes members that are down, but not the source" },
     { "atomic_ratio", "%", "publications that reached every node", BETTER_HIGHER, 6,
       "share of the publications that reached all members; members that went down do not count" },
     { "deliveries", "deliveries", "deliveries", BETTER_NEITHER, 0,
       "number of times that a member received a new publication in time; the source does not count" },
     { "publications", "publications", "publications", BETTER_NEITHER, 0, "publications made" },
-    { "publications_skipped", "publications", "publications not made, source down", BETTER_NEITHER, 0,
+    { "publications_skipped", "publications", "publications skipped, source down", BETTER_NEITHER, 0,
       "publications that were not made because their source was down; they count in no other metric" },
     { "publications_unmade", "publications", "publications after the end", BETTER_NEITHER, 0,
       "publications that were due after the end of the run" },
     METRIC_END
 };
+
+METRIC_TEXTS(names,
+    { "delivery_ratio", METRIC_FILE_NAME, "nodes-reached" },
+    { "delivery_ratio_at_send", METRIC_FILE_NAME, "nodes-reached" },
+    { "delivery_ratio_stayed", METRIC_FILE_NAME, "nodes-reached-that-stayed-up" },
+    { "delivery_ratio_all", METRIC_FILE_NAME, "all-members-reached" },
+    { "publications_skipped", METRIC_FILE_NAME, "publications-not-made-source-down" },
+    { "delivery_ratio_at_send", METRIC_ALIAS_OF, "delivery_ratio" })
 
 METRIC_FACTS(names,
     { "delivery_ratio delivery_ratio_at_send delivery_ratio_stayed delivery_ratio_all atomic_ratio", METRIC_OF_TRIALS })

@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Detection: time until neighbors detect a crash, false suspicions, and repairs. */
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
-    { "detection_ms", "ms", "time to detect a crash", BETTER_LOWER, 4,
+    { "detection_ms", "ms", "detection time", BETTER_LOWER, 4,
       "mean time from a crash until a neighbor detects it; neighbors that do not detect it do not count" },
-    { "detection_min_ms", "ms", "shortest time to detect a crash", BETTER_LOWER, 0,
+    { "detection_min_ms", "ms", "minimum detection time", BETTER_LOWER, 0,
       "shortest time from a crash until a neighbor detects it" },
-    { "detection_max_ms", "ms", "longest time to detect a crash", BETTER_LOWER, 0,
+    { "detection_max_ms", "ms", "maximum detection time", BETTER_LOWER, 0,
       "longest time from a crash until a neighbor detects it" },
     { "detection_first_ms", "ms", "time to the first detection", BETTER_LOWER, 0,
       "mean time from a crash to its first detection" },
@@ -16,7 +17,7 @@ static const MetricName names[] = {
       "share of the crashes that a neighbor detected before the node recovered or the run ended" },
     { "detections", "detections", "detections", BETTER_NEITHER, 0,
       "number of times that a node detected the crash of a neighbor" },
-    { "false_suspicions", "suspicions", "false suspicions", BETTER_LOWER, 4,
+    { "false_suspicions", "suspicions", "false positives", BETTER_LOWER, 4,
       "number of times that a node declared a neighbor failed although it was up" },
     { "false_victims", "nodes", "nodes wrongly declared failed", BETTER_LOWER, 0,
       "number of nodes that another node declared failed although they were up; each counts once" },
@@ -33,6 +34,12 @@ static const MetricName names[] = {
       "bytes that the failure detector sends per node per second" },
     METRIC_END
 };
+
+METRIC_TEXTS(names,
+    { "false_suspicions", METRIC_FILE_NAME, "false-suspicions" },
+    { "detection_ms", METRIC_FILE_NAME, "time-to-detect-a-crash" },
+    { "detection_min_ms", METRIC_FILE_NAME, "shortest-time-to-detect-a-crash" },
+    { "detection_max_ms", METRIC_FILE_NAME, "longest-time-to-detect-a-crash" })
 
 METRIC_CASES(names,
     { "detection_ms detection_min_ms detection_max_ms detection_first_ms", "detected_share", 0.9,
@@ -68,7 +75,7 @@ static void report(const Observation *seen, Report *out)
 }
 
 const Metric metric_detection = {
-    .variant = { .name = "detection", .summary = "detection time of crashes, false suspicions, repairs",
+    .variant = { .name = "detection", .summary = "detection time of crashes, false positives, repairs",
                  .source = "W. Chen, S. Toueg, M. K. Aguilera, IEEE Trans. Computers 51(5), 2002 (detection time, "
                            "mistakes)" },
     .names = names, .report = report,

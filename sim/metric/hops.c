@@ -1,18 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Hops: the number of overlay links on the path from the source to a receiver. */
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
     { "hops_mean", "hops", "hops", BETTER_LOWER, 0,
       "mean number of overlay hops of the deliveries; a neighbor of the source is at hop 1" },
-    { "hops_max", "hops", "most hops", BETTER_LOWER, 0,
+    { "hops_max", "hops", "maximum hops", BETTER_LOWER, 0,
       "largest number of overlay hops that a delivery needed" },
     METRIC_END
 };
 
+METRIC_TEXTS(names, { "hops_max", METRIC_FILE_NAME, "most-hops" })
+
 METRIC_CASES(names,
-    { "hops_mean hops_max", "delivery_ratio", 0.9, "Hops count only the nodes that were reached." })
+    { "hops_mean hops_max", "delivery_ratio", 0.9, "Hops cover successful deliveries only." })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Latency: time from publication to delivery.  Members that were down in between are counted separately. */
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -10,7 +11,7 @@ static const MetricName names[] = {
       "time from publication to delivery, 90th percentile" },
     { "latency_p99_ms", "ms", "latency p99", BETTER_LOWER, 2,
       "time from publication to delivery, 99th percentile" },
-    { "latency_max_ms", "ms", "longest latency", BETTER_LOWER, 0, "longest time from publication to delivery" },
+    { "latency_max_ms", "ms", "maximum latency", BETTER_LOWER, 0, "longest time from publication to delivery" },
     { "caught_up", "deliveries", "late deliveries after a restart", BETTER_NEITHER, 0,
       "deliveries to members that were down between publication and delivery; the latency metrics leave them out" },
     { "catch_up_mean_ms", "ms", "mean latency after a restart", BETTER_LOWER, 0,
@@ -18,10 +19,12 @@ static const MetricName names[] = {
     METRIC_END
 };
 
+METRIC_TEXTS(names, { "latency_max_ms", METRIC_FILE_NAME, "longest-latency" })
+
 METRIC_CASES(names,
     { "latency_mean_ms latency_p50_ms latency_p90_ms", "delivery_ratio", 0.9,
-      "Latency counts only the nodes that were reached." },
-    { "latency_p99_ms latency_max_ms", "delivery_ratio", 0.99, "Latency counts only the nodes that were reached." })
+      "Latency covers successful deliveries only." },
+    { "latency_p99_ms latency_max_ms", "delivery_ratio", 0.99, "Latency covers successful deliveries only." })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

@@ -4,6 +4,7 @@
 
 #include "core/compare.h"
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -21,10 +22,15 @@ static const MetricName names[] = {
       "largest number of bytes sent by one node; datagrams that still wait for its uplink at the end count too" },
     { "out_degree_mean", "copies", "copies per forwarding node", BETTER_NEITHER, 0,
       "payload messages that a node sends per publication, mean over the nodes that send any" },
-    { "out_degree_max", "copies", "most copies per forwarding node", BETTER_LOWER, 0,
+    { "out_degree_max", "copies", "maximum copies per forwarding node", BETTER_LOWER, 0,
       "payload messages that a node sends per publication, largest value of all nodes" },
     METRIC_END
 };
+
+METRIC_TEXTS(names,
+    { "out_degree_max", METRIC_FILE_NAME, "most-copies-per-forwarding-node" },
+    { "load_mean load_bytes_mean", METRIC_PER, "node" },
+    { "out_degree_mean out_degree_max", METRIC_PER, "forwarding node" })
 
 METRIC_FACTS(names, { "load_mean load_max load_gini load_jain load_bytes_mean load_bytes_max out_degree_mean "
                       "out_degree_max", METRIC_OF_SETS })

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Measurement: how exactly a run on sockets followed the latencies of the scenario. */
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -12,12 +13,17 @@ static const MetricName names[] = {
       "datagrams on real sockets that the machine lost, because a buffer was full or a node had just gone down" },
     { "datagrams_foreign", "datagrams", "datagrams from elsewhere", BETTER_NEITHER, 0,
       "datagrams that other programs sent to the nodes; the nodes ignored them" },
-    { "processor_waits", "%", "time without a processor", BETTER_LOWER, 0,
+    { "processor_waits", "%", "CPU wait time", BETTER_LOWER, 0,
       "on real sockets: share of the time in which a process had work, but other programs used the processors" },
-    { "clock_error_ms", "ms", "error of the clocks", BETTER_LOWER, 0,
+    { "clock_error_ms", "ms", "clock error", BETTER_LOWER, 0,
       "on real sockets: largest possible error when the clocks of two processes are compared" },
     METRIC_END
 };
+
+METRIC_TEXTS(names,
+    { "processor_waits", METRIC_FILE_NAME, "time-without-a-processor" },
+    { "clock_error_ms", METRIC_FILE_NAME, "error-of-the-clocks" },
+    { "hop_delay_ms hop_delay_p99_ms", METRIC_PER, "hop" })
 
 static void report(const Observation *seen, Report *out)
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Costs: messages, bytes and duplicates. */
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -17,9 +18,9 @@ static const MetricName names[] = {
       "control messages sent per node per second" },
     { "control_bytes_per_node_s", "B/s", "control bytes per node per second", BETTER_LOWER, 0,
       "bytes of control messages sent per node per second" },
-    { "all_messages_per_delivery", "messages", "messages per node reached", BETTER_LOWER, 3,
+    { "all_messages_per_delivery", "messages", "messages per delivery", BETTER_LOWER, 3,
       "all messages sent, payload and control, divided by the deliveries" },
-    { "messages_per_delivery", "messages", "payload messages per node reached", BETTER_LOWER, 3,
+    { "messages_per_delivery", "messages", "payload messages per delivery", BETTER_LOWER, 3,
       "messages that carry a publication, divided by the deliveries; control messages do not count" },
     { "link_messages", "messages", "messages over the link", BETTER_LOWER, 0,
       "messages and packets in both directions of a link that has its own section, such as [link 3-7]" },
@@ -34,6 +35,12 @@ static const MetricName names[] = {
       "events of the simulation: messages and packets that reached a node, timers that fired, and publications" },
     METRIC_END
 };
+
+METRIC_TEXTS(names,
+    { "all_messages_per_delivery", METRIC_FILE_NAME, "messages-per-node-reached" },
+    { "messages_per_delivery", METRIC_FILE_NAME, "copies-per-node-reached" },
+    { "all_messages_per_delivery messages_per_delivery", METRIC_PER, "delivery" },
+    { "redundancy", METRIC_PER, "useful copy" })
 
 METRIC_FACTS(names, { "messages_per_node_s control_per_node_s control_bytes_per_node_s", METRIC_OF_SETS })
 

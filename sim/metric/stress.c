@@ -1,14 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Stress: copies of one publication on the same physical link. */
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
-    { "stress_mean", "copies", "copies per physical link", BETTER_LOWER, 0,
+    { "stress_mean", "copies", "mean link stress", BETTER_LOWER, 0,
       "mean number of copies of a publication on a physical link; links without a copy do not count" },
-    { "stress_max", "copies", "most copies on a physical link", BETTER_LOWER, 0,
-      "most copies of one publication on one physical link" },
+    { "stress_max", "copies", "maximum link stress", BETTER_LOWER, 0,
+      "maximum number of copies of one publication on one physical link" },
     METRIC_END
 };
+
+METRIC_TEXTS(names,
+    { "stress_mean", METRIC_FILE_NAME, "copies-per-physical-link" },
+    { "stress_max", METRIC_FILE_NAME, "most-copies-on-a-physical-link" },
+    { "stress_mean", METRIC_PER, "physical link" })
 
 static void report(const Observation *seen, Report *out)
 {

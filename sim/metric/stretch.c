@@ -1,21 +1,27 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Stretch: latency over the overlay, relative to the direct path (relative delay penalty). */
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
-    { "stretch_mean", "1", "latency relative to the direct path", BETTER_LOWER, 0,
+    { "stretch_mean", "1", "mean stretch", BETTER_LOWER, 0,
       "time from publication to delivery divided by the direct latency from the source, mean" },
-    { "stretch_p90", "1", "latency relative to the direct path, p90", BETTER_LOWER, 0,
+    { "stretch_p90", "1", "stretch p90", BETTER_LOWER, 0,
       "time from publication to delivery divided by the direct latency from the source, 90th percentile" },
-    { "stretch_max", "1", "latency relative to the direct path, largest", BETTER_LOWER, 0,
+    { "stretch_max", "1", "maximum stretch", BETTER_LOWER, 0,
       "time from publication to delivery divided by the direct latency from the source, largest value" },
     METRIC_END
 };
 
+METRIC_TEXTS(names,
+    { "stretch_mean", METRIC_FILE_NAME, "latency-relative-to-the-direct-path" },
+    { "stretch_p90", METRIC_FILE_NAME, "latency-relative-to-the-direct-path-p90" },
+    { "stretch_max", METRIC_FILE_NAME, "latency-relative-to-the-direct-path-largest" })
+
 METRIC_CASES(names,
     { "stretch_mean stretch_p90 stretch_max", "delivery_ratio", 0.9,
-      "Stretch counts only the nodes that were reached." })
+      "Stretch covers successful deliveries only." })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

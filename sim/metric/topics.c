@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Publications to many topics at once: when does a node have those of all its topics? */
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
-    { "all_topics_ratio", "%", "nodes reached in all their topics", BETTER_HIGHER, 0,
+    { "all_topics_ratio", "%", "delivery ratio (all topics)", BETTER_HIGHER, 0,
       "share of the members that were up and received a publication in each of their topics in time, when a workload "
       "publishes to all topics of a group at once" },
     { "all_topics_p50_ms", "ms", "time until a node has all its topics, p50", BETTER_LOWER, 0,
@@ -13,6 +14,8 @@ static const MetricName names[] = {
       "time within which 99 % of such members have received the publication in their last topic" },
     METRIC_END
 };
+
+METRIC_TEXTS(names, { "all_topics_ratio", METRIC_FILE_NAME, "nodes-reached-in-all-their-topics" })
 
 /* clang-format off */
 METRIC_CASES(names,

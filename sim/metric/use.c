@@ -3,28 +3,35 @@
 #include <math.h>
 
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 #include "metric/use.h"
 
 #define USE_HELP(what, which) \
-    "what is asked of " what " from the first to the last publication, divided by what it can do; " which \
+    "offered load of " what " from the first to the last publication, divided by its capacity; " which \
     " of the nodes that have this limit; it can exceed 100 %"
 
 static const MetricName names[] = {
     { "overloaded_nodes", "nodes", "overloaded nodes", BETTER_LOWER, 0,
-      "nodes with a link or processor that is full while deliveries fall behind, so that the result depends on the "
+      "nodes with a link or processor that is saturated while deliveries fall behind, so that the result depends on the "
       "length of the run" },
     { "overflowing_nodes", "nodes", "overflowing nodes", BETTER_LOWER, 0,
-      "nodes with a link or processor that is full, and whose queue drops at least 1 % at the end" },
-    { "upload_use_max", "%", "use of the busiest uplink", BETTER_LOWER, 0, USE_HELP("an uplink", "the largest") },
-    { "upload_use_mean", "%", "mean use of the uplinks", BETTER_LOWER, 0, USE_HELP("an uplink", "the mean") },
-    { "download_use_max", "%", "use of the busiest downlink", BETTER_LOWER, 0, USE_HELP("a downlink", "the largest") },
-    { "download_use_mean", "%", "mean use of the downlinks", BETTER_LOWER, 0, USE_HELP("a downlink", "the mean") },
-    { "processor_use_max", "%", "use of the busiest processor", BETTER_LOWER, 0,
-      USE_HELP("a processor", "the largest") },
-    { "processor_use_mean", "%", "mean use of the processors", BETTER_LOWER, 0, USE_HELP("a processor", "the mean") },
+      "nodes with a link or processor that is saturated, and whose queue drops at least 1 % at the end" },
+    { "upload_use_max", "%", "maximum uplink utilization", BETTER_LOWER, 0, USE_HELP("an uplink", "the maximum") },
+    { "upload_use_mean", "%", "mean uplink utilization", BETTER_LOWER, 0, USE_HELP("an uplink", "the mean") },
+    { "download_use_max", "%", "maximum downlink utilization", BETTER_LOWER, 0, USE_HELP("a downlink", "the maximum") },
+    { "download_use_mean", "%", "mean downlink utilization", BETTER_LOWER, 0, USE_HELP("a downlink", "the mean") },
+    { "processor_use_max", "%", "maximum CPU utilization", BETTER_LOWER, 0, USE_HELP("a processor", "the maximum") },
+    { "processor_use_mean", "%", "mean CPU utilization", BETTER_LOWER, 0, USE_HELP("a processor", "the mean") },
     METRIC_END
 };
+
+METRIC_TEXTS(names, { "upload_use_max", METRIC_FILE_NAME, "use-of-the-busiest-uplink" },
+             { "upload_use_mean", METRIC_FILE_NAME, "mean-use-of-the-uplinks" },
+             { "download_use_max", METRIC_FILE_NAME, "use-of-the-busiest-downlink" },
+             { "download_use_mean", METRIC_FILE_NAME, "mean-use-of-the-downlinks" },
+             { "processor_use_max", METRIC_FILE_NAME, "use-of-the-busiest-processor" },
+             { "processor_use_mean", METRIC_FILE_NAME, "mean-use-of-the-processors" })
 
 /* clang-format off */
 METRIC_FACTS(names, { "overloaded_nodes overflowing_nodes upload_use_max upload_use_mean download_use_max "
@@ -75,7 +82,7 @@ static void report(const Observation *seen, Report *out)
 
 const Metric metric_use = {
     .variant = { .name = "use",
-                 .summary = "use of uplinks, downlinks and processors; overload",
+                 .summary = "utilization of uplinks, downlinks and processors; overload",
                  .source = "L. Kleinrock, \"Queueing systems\", vol. 1, 1975 (utilization)" },
     .names = names,
     .report = report,

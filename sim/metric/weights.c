@@ -3,10 +3,11 @@
 #include <math.h>
 
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/weight_levels.h"
 
 static const MetricName names[] = {
-    { "weight_ratio", "%", "weight reached", BETTER_HIGHER, 0,
+    { "weight_ratio", "%", "weighted delivery ratio", BETTER_HIGHER, 0,
       "like delivery_ratio, but each node counts with its weight from [overlay] weights" },
     { "weight_two_thirds_ms", "ms", "time to reach two thirds of the weight", BETTER_LOWER, 0,
       "mean time until members with two thirds of the weight of all members have a publication; the source and members "
@@ -15,6 +16,8 @@ static const MetricName names[] = {
       "share of the publications that reached members with two thirds of the weight of all members, up or down" },
     METRIC_END
 };
+
+METRIC_TEXTS(names, { "weight_ratio", METRIC_FILE_NAME, "weight-reached" })
 
 /* clang-format off */
 METRIC_CASES(names,

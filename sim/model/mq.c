@@ -4,6 +4,7 @@
 
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "ipc/queue/mq.h"
 #include "ipc/queue/queue_port.h"
 #include "model/model.h"
@@ -289,7 +290,7 @@ static void *build_channel(const ModelSection *section, ModelScope *scope)
 static const MetricName metrics[] = {
     { "mq_depth_max", "messages", "longest queue", BETTER_LOWER, 5,
       "maximum number of messages in the queue, including those in open transactions" },
-    { "mq_depth_mean", "messages", "mean length of the queue", BETTER_LOWER, 0,
+    { "mq_depth_mean", "messages", "mean queue length", BETTER_LOWER, 0,
       "mean number of messages in the queue over time" },
     { "mq_wait_mean_ms", "ms", "time in the queue", BETTER_LOWER, 6,
       "mean time from the put of a message to its final removal from the queue" },
@@ -316,6 +317,8 @@ static const MetricName metrics[] = {
     { "mq_running", "1", "channel running", BETTER_NEITHER, 0, "1 if the channel runs at the end, else 0" },
     METRIC_END
 };
+
+METRIC_TEXTS(metrics, { "mq_depth_mean", METRIC_FILE_NAME, "mean-length-of-the-queue" })
 
 static void report_queue(void *port, ModelScope *scope)
 {

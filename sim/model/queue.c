@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [queue NAME]: message queues on nodes. */
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "ipc/queue/queue_port.h"
 
 #include <string.h>
@@ -89,7 +90,7 @@ static void *build(const ModelSection *section, ModelScope *scope)
 static const MetricName metrics[] = {
     { "queue_depth_max", "messages", "longest queue", BETTER_LOWER, 5,
       "maximum number of messages in the queue, including those in open transactions" },
-    { "queue_depth_mean", "messages", "mean length of the queue", BETTER_LOWER, 0,
+    { "queue_depth_mean", "messages", "mean queue length", BETTER_LOWER, 0,
       "mean number of messages in the queue over time" },
     { "queue_wait_mean_ms", "ms", "time in the queue", BETTER_LOWER, 6,
       "mean time from the put of a message to its final removal from the queue" },
@@ -101,6 +102,8 @@ static const MetricName metrics[] = {
       "messages moved to the backout queue" },
     METRIC_END
 };
+
+METRIC_TEXTS(metrics, { "queue_depth_mean", METRIC_FILE_NAME, "mean-length-of-the-queue" })
 
 static void report(void *port, ModelScope *scope)
 {

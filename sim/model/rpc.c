@@ -2,6 +2,7 @@
 /* [rpc NAME]: processes that serve remote procedure calls.  Also the metrics of [rpc NAME] and [rpc-client NAME]. */
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "model/rpc_sections.h"
 
 static const Param server_params[] = {
@@ -144,9 +145,9 @@ static const Variant *const sections[] = { &server.variant, &model_rpc_client.va
 static const MetricName metrics[] = {
     { "rpc_executions", "executions", "executions", BETTER_NEITHER, 5, "calls that a server finished" },
     { "rpc_executions_begun", "executions", "executions started", BETTER_NEITHER, 6, "calls that a server started" },
-    { "rpc_repeated_effects", "executions", "work done again", BETTER_LOWER, 2,
+    { "rpc_repeated_effects", "executions", "duplicate executions", BETTER_LOWER, 2,
       "executions of calls that had been executed before, such as a second payment; always 0 for idempotent calls" },
-    { "rpc_copies_filtered", "calls", "copies not executed", BETTER_NEITHER, 6,
+    { "rpc_copies_filtered", "calls", "duplicates filtered", BETTER_NEITHER, 6,
       "duplicate calls that the server recognized and did not execute" },
     { "rpc_replies_resent", "replies", "replies resent", BETTER_NEITHER, 0,
       "replies resent from the cache of finished calls" },
@@ -158,7 +159,7 @@ static const MetricName metrics[] = {
       "executions lost because the server crashed" },
     { "rpc_late_replies", "replies", "late replies", BETTER_LOWER, 0,
       "replies for which no caller waited any more, for example because the caller had crashed" },
-    { "rpc_utilisation", "%", "utilisation of the server", BETTER_NEITHER, 0,
+    { "rpc_utilisation", "%", "server utilization", BETTER_NEITHER, 0,
       "share of time in which a thread of the server is busy; with unlimited threads: mean number of busy threads" },
     { "rpc_idle_share", "%", "idle time of the server", BETTER_NEITHER, 0,
       "share of time in which the server executed no call" },
@@ -199,6 +200,11 @@ static const MetricName metrics[] = {
       "calls without a result at the end of the run, or whose caller crashed" },
     METRIC_END
 };
+
+METRIC_TEXTS(metrics,
+    { "rpc_repeated_effects", METRIC_FILE_NAME, "work-done-again" },
+    { "rpc_copies_filtered", METRIC_FILE_NAME, "copies-not-executed" },
+    { "rpc_utilisation", METRIC_FILE_NAME, "utilisation-of-the-server" })
 
 METRIC_CASES(metrics,
     { "rpc_latency_mean_ms rpc_latency_p50_ms rpc_latency_p95_ms", "rpc_success_ratio", 0.9,

@@ -9,6 +9,7 @@
 #include "ipc/host/drops.h"
 #include "report/layout.h"
 #include "scenario/metrics.h"
+#include "scenario/quantity.h"
 
 char *measure_base(const char *metric) { return g_strndup(metric, strcspn(metric, "[")); }
 
@@ -133,7 +134,7 @@ Scale measure_scale(const char *metric, double largest)
     if (strcmp(unit, "B/s") == 0) return step_for(rates, largest);
     Scale scale = step_for(counts, largest);
     const MetricName *declared = measure_find(metric);
-    bool ratio = strcmp(unit, "1") == 0 || strchr(unit, '/') || (declared && strstr(declared->label, " per "));
+    bool ratio = strcmp(unit, "1") == 0 || strchr(unit, '/') || metric_per(declared);
     scale.whole = !ratio && scale.factor == 1;
     return scale;
 }

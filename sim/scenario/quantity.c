@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "core/metric_text.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
 
@@ -159,6 +160,12 @@ static bool is_of_deliveries(const MetricName *declared)
     return false;
 }
 
+static bool is_of_protocol(const char *name)
+{
+    g_autofree char *owners = metric_protocols(name);
+    return owners != NULL;
+}
+
 static bool is_overlay_counter(const char *name)
 {
     for (guint i = 0; overlays[i]; i++)
@@ -173,7 +180,6 @@ Course quantity_course(const char *name)
     for (size_t i = 0; i < G_N_ELEMENTS(courses); i++)
         if (strcmp(courses[i].name, name) == 0)
             return courses[i].course;
-    g_autofree char *counted_by = metric_protocols(name);
     Course course = { COURSE_SAMPLED, .like = g_intern_string(name) };
     if (metric_of_communication(name)) {
         course.label = strcmp(metric_of_communication(name)->unit, "B") == 0 ? "bytes waiting" : "messages waiting";
@@ -182,7 +188,7 @@ Course quantity_course(const char *name)
             "acknowledged.";
     } else if (is_of_deliveries(metric_find(name))) {
         course.kind = COURSE_BY_SENDING;
-    } else if (counted_by || is_overlay_counter(name)) {
+    } else if (is_of_protocol(name) || is_overlay_counter(name)) {
         course.kind = COURSE_COUNTED;
     }
     return course;
@@ -200,7 +206,7 @@ bool quantity_is_only_course(const char *name)
         "The parts are the first copy for each node, other copies (duplicates, lost and late ones), and control messages."
 
 static const MetricParts totals[] = {
-    { "bytes", "deliveries", "bytes per node reached", COPIES("useful_ratio", "payload_bytes", "bytes") },
+    { "bytes", "deliveries", "bytes per delivery", COPIES("useful_ratio", "payload_bytes", "bytes") },
     { "messages", NULL, NULL, COPIES("deliveries", "payload_messages", "messages") },
     { "all_messages_per_delivery", NULL, NULL, COPIES("deliveries", "payload_messages", "messages") },
 };
@@ -215,7 +221,20 @@ const MetricParts *metric_parts(const char *metric)
 
 bool metric_is_reach(const MetricName *metric)
 {
-    return metric && strcmp(metric->label, metric_find("delivery_ratio")->label) == 0;
+    const char *original = metric_text(metric, METRIC_ALIAS_OF);
+    return metric && strcmp(original ? original : metric->name, "delivery_ratio") == 0;
+}
+
+const char *metric_per(const MetricName *metric)
+{
+    if (!metric)
+        return NULL;
+    if (!own_metric_find(metric->name) && !metric_is_added(metric->name) && !is_of_protocol(metric->name))
+        return metric_text(metric, METRIC_PER);
+
+    /* Scenarios and plug-ins can say this only in their labels. */
+    const char *per = strstr(metric->label, " per ");
+    return per ? per + strlen(" per ") : NULL;
 }
 
 const char *metric_rest(const MetricName *metric)

@@ -91,6 +91,9 @@ const MetricParts *metric_parts(const char *metric); /* NULL: the metric has no 
 /* The label for 100 % minus a share, such as "nodes missed"; NULL if there is none. */
 const char *metric_rest(const MetricName *metric);
 
-/* True for the share of the nodes reached, and for the times of their deliveries: a deadline limits them. */
+/* The denominator of a mean, such as "delivery"; NULL for a total, and if `metric` is NULL. */
+const char *metric_per(const MetricName *metric);
+
+/* True for the delivery ratio, and for latencies: a deadline limits them. */
 bool metric_is_reach(const MetricName *metric);
 bool metric_is_time_to_deliver(const MetricName *metric);

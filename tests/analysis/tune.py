@@ -25,7 +25,7 @@ equal(len(stored), last["runs"], "the runs are stored")
 equal(ask("tune", gossip, "--seed", seeds - 1, "-o", "out"), last, "a resumed search gives the same answer")
 equal(query("out")("SELECT id, wall_s FROM run"), stored, "and repeats no run")
 equal(ask("tune", gossip, "--seed", seeds - 1, "-o", "one", "-j", 1), last, "one worker gives the same answer")
-says(0, "fanout = 5 is the cheapest setting that meets the goal (nodes reached ≥ 99 %)", "the sentence",
+says(0, "fanout = 5 is the cheapest setting that meets the goal (delivery ratio ≥ 99 %)", "the sentence",
      "tune", gossip, "--seed", seeds - 1, "-o", "out")
 text("plot", "out")
 

@@ -58,7 +58,7 @@ works 'nodes = 1$' worst line.ini --crash 1
 works 'diameter +3' topology ring nodes=6
 works 'scenarios' examples copied
 works 'flood' bench flood -n 100 -r 1
-works 'delivery_ratio|nodes reached' verify line.ini --replications 1
+works 'delivery_ratio|delivery ratio' verify line.ini --replications 1
 tried+=" live agent "
 shows 0 'http://127\.0\.0\.1|libsoup' live first_line live --no-browser
 shows 2 'ADDRESS:PORT/KEY' "agent asks for the address of verify" "$BANYAN" agent

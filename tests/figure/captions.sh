@@ -41,8 +41,8 @@ has "$plots/o.caption.md" 'A bar is the first copy' "a live overlay gets a casca
 draw parts 'kind = chain' '[scenario]' 'answer = delivery_ratio[nodes.far], delivery_ratio[group.g], fifo_violations' \
     '[nodes far]' 'members = 5..9' '[group g]' 'members = 0, 5, 9' '[workload v]' 'kind = publish' 'group = g' \
     '[record]' 'guarantees = yes' '[sweep]' 'network.loss = 0 %, 1 %'
-has "$plots/nodes-reached-nodes-far.svg" 'nodes reached, set far' "a set is named in words"
-has answer 'Nodes reached \(group g\)' "and so is a group"
+has "$plots/nodes-reached-nodes-far.svg" 'delivery ratio, set far' "a set is named in words"
+has answer 'Delivery ratio \(group g\)' "and so is a group"
 has "$plots/overlay.caption.md" 'of the workload [vw];' "of several workloads, the one shown is named"
 lacks "$plots/FIFO-violations.caption.md" record "a caption has no advice for the scenario"
 

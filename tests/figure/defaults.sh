@@ -25,14 +25,14 @@ says sets 'Median of home: 80.0 ms; p99: 90.0 ms' "without a free corner, the ca
 
 draw late "${base[@]}" 'deadline = 55 ms' "${news[@]}" "${flood[@]}" '[overlay]' 'kind = chain' '[sweep]' \
     'overlay.nodes = 4, 11'
-has nodes-reached "the deadline is named" 'nodes reached within 55 ms (%)'
+has nodes-reached "the deadline is named" 'delivery ratio within 55 ms (%)'
 has spread "and drawn" deadline
 
 draw churn "${base[@]}" "${news[@]}" 'publications = 30' 'interval = 500 ms' '[protocol]' 'kind = tree' '[overlay]' \
     'kind = kary-tree' 'arity = 2' 'nodes = 40' '[failure f]' 'kind = churn' 'session = exponential(10 s)' \
     'downtime = exponential(3 s)' 'begin = up' 'at = 6 s' 'spare = source'
 equals "$(label time from) $(label time until) $(label time bands)" "6 $(label time xmax) 1" "churn is shaded from its start"
-has time "and no message is called late" churn 'nodes reached (%)'
+has time "and no message is called late" churn 'delivery ratio (%)'
 
 draw slow "${base[@]}" "${news[@]}" "${flood[@]}" '[overlay]' 'kind = chain' 'nodes = 3' '[failure f]' 'kind = spike' \
     'extra = 30 ms' 'at = 4.5 s' 'until = 7.5 s'

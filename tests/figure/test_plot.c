@@ -67,7 +67,7 @@ static void a_sweep_has_a_curve_per_variant_in_percent(Made *made, gconstpointer
     made_runs(made, two, swept);
     g_autofree char *svg = drawn_file(made, "p.svg"), *data = made_text(made, "data/p.tsv");
     assert_text(svg, "nodes crashed (%)");
-    assert_text(svg, "nodes reached (%)");
+    assert_text(svg, "delivery ratio (%)");
     assert_text(svg, "tree");
     assert_text(svg, "mesh");
     g_assert_null(strstr(svg, "<text>Storms</text>"));              /* a title is drawn only on request */
@@ -95,9 +95,9 @@ static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unus
     g_autofree char *tex = made_text(made, "p.caption.tex");
     g_assert_null(strstr(svg, "Set-up"));
     g_assert_null(strstr(md, "Who survives?"));
-    g_assert_true(g_str_has_prefix(md, "Nodes reached by nodes crashed: "));
+    g_assert_true(g_str_has_prefix(md, "Delivery ratio by nodes crashed: "));
     g_assert_nonnull(strstr(md, "Set-up: 1,000 nodes, crash. Means of 4 runs; bands: 95 % confidence intervals."));
-    g_assert_true(g_str_has_prefix(tex, "\\caption{Nodes reached"));
+    g_assert_true(g_str_has_prefix(tex, "\\caption{Delivery ratio"));
     g_assert_nonnull(strstr(tex, "tree: One path \\& 1 \\%. Set-up: "));
     g_assert_true(g_str_has_suffix(tex, "intervals.}\\label{fig:p}\n"));
     made_scenario(made, "# Who survives?\n\n# One path.\n[variant tree]\n" STORM "# Only this figure.\n[plot p]\n"
@@ -162,7 +162,7 @@ static void a_latency_curve_ends_at_the_nodes_reached(Made *made, gconstpointer 
     g_autofree char *data = drawn_file(made, "data/p.tsv"), *svg = made_text(made, "p.svg");
     assert_row(data, "tree\t50\t", (double[]){ 60 }, 1, 1e-9);
     assert_row(data, "tree\t94.5\t", (double[]){ 80 }, 1, 1e-9);
-    assert_text(svg, "nodes reached (%)");
+    assert_text(svg, "delivery ratio (%)");
 }
 
 static void other_forms_of_a_distribution(Made *made, gconstpointer unused)

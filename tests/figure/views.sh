@@ -22,7 +22,7 @@ draw three "${base[@]}" "${news[@]}" 'publications = 2' '[overlay]' 'nodes = 11'
     '[plot odd]' 'y = hops_mean' 'marks = goal 3 s'
 readable
 equals "$(cells bytes 1 '$1, $3, $9, $10, $11')" "star 1 1 0 0 chain 1 1 0 0 all 10 1 9 0" "stacked bars, in kB"
-has bytes "and their parts have names" 'first copy' 'other copies' control total 'bytes per node reached (kB)'
+has bytes "and their parts have names" 'first copy' 'other copies' control total 'bytes per delivery (kB)'
 equals "$(label bars xmin) $(cells bars 1 '$3')" "0 10 100 10" "bars begin at 0"
 has bars "an expectation is a goal" 'goal: at most 120 ms'
 equals "$(cells front '$8 == 1' '$1')" star "only the star is on the front"
@@ -54,7 +54,7 @@ has rate "counts are rates" 'messages per second'
 area='{ for (i = 3; i < NF; i += 2) sum += ($i - $(i - 2)) * $(i + 1); printf "%.6f", sum }'
 equals "$(cells rate 1 '$2, $3' | awk "$area")" 20.000000 "the area below the averaged steps is the number of messages"
 equals "$(cells sets '$3 == 100' '$1, $7, $8' | xargs -n 3 | uniq | xargs)" "far 20 80 others 10 40" "the cdf of sets"
-has sets "has shares of each set" 'nodes reached (% of the set)'
+has sets "has shares of each set" 'delivery ratio (% of the set)'
 equals "$(cells nodes 1 '$5')" "0 10" "results per node, for each set"
 equals "$(cells rows 1 '$1, $3')" "all nodes 80 far 80 others 40" "rows of sets"
 
@@ -68,7 +68,7 @@ has p "above the limit" limit 'nodes above the limit: 1'
 draw map "${base[@]}" "${news[@]}" 'publications = 1' '[overlay]' 'kind = complete' 'nodes = 30' '[protocol]' \
     'kind = gossip' '[sweep]' 'protocol.fanout = 1, 3, 20' 'network.loss = 0 %, 50 %' '[plot p]' \
     'x = protocol.fanout, network.loss'
-equals "$(texts p | grep -m 1 .)" 'nodes reached (%)' "the title of a map names its values"
+equals "$(texts p | grep -m 1 .)" 'delivery ratio (%)' "the title of a map names its values"
 has p "its keys have their names, and its colours classes" fanout 'messages lost (%)' 'from 99.9' 100.0
 equals "$(cells p '$4 !~ /^>?[0-9]+\.[0-9]\*?$/' '$4')" "" "all cells have one decimal"
 

@@ -17,8 +17,8 @@ static Finding finding_of(const char *metric, double base, double value, double 
 static void each_kind_of_metric_has_its_unit(void)
 {
     static const struct { const char *metric; double base, value, half; const char *said; } rows[] = {
-        { "delivery_ratio", 0.7, 0.286, 0.021, "nodes reached: 28.6 ± 2.1 points higher" },
-        { "delivery_ratio", 0.7, -0.286, 0.021, "nodes reached: 28.6 ± 2.1 points lower" },
+        { "delivery_ratio", 0.7, 0.286, 0.021, "delivery ratio: 28.6 ± 2.1 points higher" },
+        { "delivery_ratio", 0.7, -0.286, 0.021, "delivery ratio: 28.6 ± 2.1 points lower" },
         { "available_mean", 0.7, 0.1, 0.01, "nodes up: 10.0 ± 1.0 points higher" },
         { "latency_p99_ms", 300, -61, 4.2, "latency p99: 61.0 ± 4.2 ms lower" },
         { "latency_p99_ms", 300, 6100, 420, "latency p99: 6.10 ± 0.42 s higher" },

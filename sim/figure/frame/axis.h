@@ -13,7 +13,7 @@ typedef struct {
 } AxisWish;
 
 typedef struct {
-    const char *title;   /* such as "nodes reached (%)" */
+    const char *title;   /* such as "delivery ratio (%)" */
     const char *noun;    /* the same without its unit, for captions */
     Scale scale;         /* unit of the axis, and the factor that converts values to it */
     bool is_share;       /* by default, the axis goes from 0 to 100 % */

@@ -82,7 +82,7 @@ static void add_bins(PlotCurve *curve, const SpreadValues *values, double start,
         add_point(curve, start + i * width - (whole ? 0.5 : 0), bins[i]);
 }
 
-/* The axis of the shares, such as "nodes reached (%)". */
+/* The axis of the shares, such as "delivery ratio (%)". */
 static PlotAxis share_axis(const PlotAsk *ask, const Quantity *quantity)
 {
     const char *things = quantity_things(quantity);
@@ -91,7 +91,7 @@ static PlotAxis share_axis(const PlotAsk *ask, const Quantity *quantity)
                        : quantity->along           ? " that took longer"
                                                    : " above this value";
     g_autofree char *noun = g_strconcat(things, rest, NULL);
-    return axis_new(ask->form == LOOK_CDF && quantity->of_expected ? "nodes reached" : noun,
+    return axis_new(ask->form == LOOK_CDF && quantity->of_expected ? "delivery ratio" : noun,
                     (Scale){ .factor = 1, .unit = "%" }, &ask->y_axis);
 }
 
@@ -134,7 +134,7 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity,
     plot_sheet_explain(sheet, "At most 0.2\u00a0%% of the values lie beyond the axis; the greatest is %s.", greatest);
 }
 
-/* Returns the median, the p99 and the nodes reached as the answer has them, as far as metrics give them. */
+/* Returns the median, the p99 and the delivery ratio as the answer has them, as far as metrics give them. */
 static const char *printed_of(const Samples *samples, const PlotCell *cell, const Quantity *quantity)
 {
     const char *const metrics[] = { quantity->median, quantity->p99, quantity->of_expected ? "delivery_ratio" : NULL };
@@ -199,7 +199,7 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Quantity *
     guint runs = chart->samples->replications;
     bool reach = chart->ask->form == LOOK_CDF && quantity->of_expected;
     g_autofree char *what =
-        reach ? g_strdup("nodes reached") : g_strdup_printf("distribution of the %s", quantity->label);
+        reach ? g_strdup("delivery ratio") : g_strdup_printf("distribution of the %s", quantity->label);
     view_describe(sheet, what, reach ? chart->x.noun : NULL, chart->roles, reach ? "delivery_ratio" : NULL);
     spread_explain(sheet, chart->samples, quantity);
     if (!reach && quantity->per == PER_DELIVERY)

@@ -43,9 +43,9 @@ static const char *unit_of(const PlotAsk *ask, const char *metric)
     if (alone)
         return g_intern_string(metric);
     /* A count and a count per node have the same unit, but not the same size. */
-    const char *per = strstr(known->label, " per ");
+    const char *per = metric_per(known);
     g_autofree char *unit =
-        g_strdup_printf("%s%s %d", known->unit, per ? per : "", ask->make == plot_time ? (int)course.kind : 0);
+        g_strdup_printf("%s/%s %d", known->unit, per ? per : "", ask->make == plot_time ? (int)course.kind : 0);
     return g_intern_string(unit);
 }
 
@@ -111,7 +111,7 @@ static const char *limited_as(const Samples *samples, const char *metric)
     return metric_is_time_to_deliver(known) && view_misses_nodes(samples) ? " of copies" : NULL;
 }
 
-/* Adds the deadline to the label, as in "nodes reached within 2 s".  `words` are those of limited_as(). */
+/* Adds the deadline to the label, as in "delivery ratio within 2 s".  `words` are those of limited_as(). */
 static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, const char *words)
 {
     const char *deadline = words ? plot_shared(samples, ask, "scenario", "deadline") : "";

@@ -23,13 +23,13 @@ bool view_misses_nodes(const Samples *samples);
 PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metric, double most, const AxisWish *wish);
 PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, double most, const AxisWish *wish);
 
-/* Says in the title of an axis of shares what 100 % are, as in "nodes reached (% of the set)". */
+/* Says in the title of an axis of shares what 100 % are, as in "delivery ratio (% of the set)". */
 void view_name_whole(PlotAxis *axis, const char *whole);
 
 /* Like axis_show_missed(), for the metrics of the roles. */
 bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shares);
 
-/* Begins the caption, as in "Nodes reached by nodes crashed, with nodes: 100".  `by` may be NULL.  `metric` is defined
+/* Begins the caption, as in "Delivery ratio by nodes crashed, with nodes: 100".  `by` may be NULL.  `metric` is defined
  * after these words, unless it is NULL. */
 void view_describe(PlotSheet *sheet, const char *what, const char *by, const PlotRoles *roles, const char *metric);
 

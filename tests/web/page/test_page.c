@@ -34,7 +34,7 @@ static void it_has_all_sections(Made *made, gconstpointer unused)
 {
     static const char *const parts[] = {
         "<title>Storms</title>", "<p class=\"question\">Who is reached?</p>", "<span class=\"t v0\">tree</span> reaches 98",
-        "Second thought.", "nodes reached (%)", "nodes reached: 20", "overlay: ring (", "nodes = 6", "<td>seed</td><td>7</td>",
+        "Second thought.", "delivery ratio (%)", "delivery ratio: 20", "overlay: ring (", "nodes = 6", "<td>seed</td><td>7</td>",
         "<td>abc</td>", "banyan run storms.ini --seed 7 --replications ", "<section class=\"first\" id=\"stage\"",
         "{\"name\":\"mesh\",\"about\":\"Forwards to two neighbors.\"}",
     };
@@ -65,7 +65,7 @@ static void other_formats_have_the_same_parts(Made *made, gconstpointer unused)
     g_assert_nonnull(strstr(markdown, "![nodes-reached.svg](plots/nodes-reached.svg)"));
     g_assert_nonnull(strstr(markdown, "    banyan run storms.ini --seed 7 --replications "));
     g_assert_nonnull(strstr(tex, "\\section{Storms}\n\nWho is reached?\n\n\\subsection{Answer}\n\n"));
-    g_assert_nonnull(strstr(tex, "\\includegraphics{plots/nodes-reached.pdf}}\n\\caption{Nodes reached"));
+    g_assert_nonnull(strstr(tex, "\\includegraphics{plots/nodes-reached.pdf}}\n\\caption{Delivery ratio"));
 }
 
 static void texts_are_escaped(void)
@@ -164,7 +164,7 @@ static void verdicts_of_expectations_are_shown(Made *made, gconstpointer unused)
 {
     static const struct { const char *json, *expected; } rows[] = {
         { "{\"name\": \"tree-holds\", \"holds\": false, \"observed\": 0.45, \"expected\": \"ge 0.9\", \"metric\": \"delivery_ratio\","
-          " \"variant\": \"tree\", \"point\": {}}", "<td>tree holds</td><td>nodes reached</td><td>tree</td><td>≥ 90 %</td><td class=\"r\">45 %</td>" },
+          " \"variant\": \"tree\", \"point\": {}}", "<td>tree holds</td><td>delivery ratio</td><td>tree</td><td>≥ 90 %</td><td class=\"r\">45 %</td>" },
         { "{\"name\": \"</td><script>\", \"holds\": true, \"observed\": null, \"expected\": \"within 1 .. 2\"}", "&lt;/td&gt;&lt;script&gt;" },
         { "{\"name\": 7, \"holds\": [], \"observed\": {}, \"expected\": 4, \"metric\": null, \"point\": \"x\"}", "no data" },
         { "7", "The scenario has no [expect] sections." },
