@@ -146,7 +146,8 @@
     X(warmup) \
     X(measurement) \
     X(costs) \
-    X(use)
+    X(use) \
+    X(sites)
 
 #define COMMANDS(X) \
     X(agent) \

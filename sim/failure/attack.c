@@ -41,7 +41,7 @@ static const Param params[] = {
 };
 
 KEY_CONDITIONS(params,
-    { "by adaptive", "overlay.kind != complete" },
+    { "by adaptive", "overlay.kind != complete or overlay.by-site = yes" },
     { "every", "count != 1" })
 
 KEY_FACTS(params, { "budget count", KEY_AMOUNT, NULL }, { "budget count", KEY_HEADING, "nodes attacked" })

@@ -19,5 +19,8 @@ typedef struct {
  * `flapping` must stay valid during the run. */
 void failure_flap_pairs(FailureScope *scope, const Flapping *flapping);
 
+/* Returns the name or number of a node's site; NULL if the network has no sites. */
+const char *failure_site(const FailureScope *scope, NodeId node);
+
 /* Adds a remark to the result.  `text` continues "the failure 'NAME' ". */
 void failure_remark(FailureScope *scope, const char *text);

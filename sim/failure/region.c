@@ -30,8 +30,8 @@ static const Param params[] = {
       "node that fails together with all its descendants; if the overlay is not a tree, a breadth-first search from "
       "the first source determines the descendants, on a live overlay at the time `at`", NULL },
     { "place", PARAM_TEXT, FIELD(place), "", 0, 0,
-      "name of the location that fails, as in the overlay file or the network; `*` at the end matches any text",
-      NULL },
+      "site that fails (its number or node set), or name of a location, as in the overlay file or the network; `*` at "
+      "the end matches any text", NULL },
     { "effect", PARAM_CHOICE, FIELD(effect), "crash", 0, 0,
       "crash: the nodes are down; isolate: they are up, but cannot reach other nodes", "crash|isolate" },
     FAILURE_SPARE(Config, spare),
@@ -76,14 +76,24 @@ static void near_point(const Config *config, const FailureScope *scope, bool *in
         in[v] = failure_position(scope, v, &x, &y) && hypot(x - config->x, y - config->y) <= config->distance;
 }
 
-static void named(const Config *config, const FailureScope *scope, bool *in)
+/* Returns false if no node has the name. */
+static bool named_by(const Config *config, const FailureScope *scope,
+                     const char *(*name_of)(const FailureScope *, NodeId), bool *in)
 {
+    bool found = false;
     size_t length = strlen(config->place);
     bool open = length && config->place[length - 1] == '*';
     for (NodeId v = 0; v < failure_node_count(scope); v++) {
-        const char *name = failure_place(scope, v);
+        const char *name = name_of(scope, v);
         in[v] = name && (open ? strncmp(name, config->place, length - 1) == 0 : strcmp(name, config->place) == 0);
+        found |= in[v];
     }
+    return found;
+}
+
+static void named(const Config *config, const FailureScope *scope, bool *in)
+{
+    if (!named_by(config, scope, failure_site, in)) (void)named_by(config, scope, failure_place, in);
 }
 
 static void below(const Config *config, FailureScope *scope, bool *in)

@@ -65,6 +65,17 @@ const Param network_params[] = {
       "with `heal`: time from a failure or recovery until the new paths are used", NULL },
     { "seed", PARAM_WHOLE, KEY(seed), "", 0, 0,
       "random seed that gives all replications the same network; not set: each replication has a new network", NULL },
+    { "sites", PARAM_TEXT, KEY(sites), "off", 0, 0,
+      "racks, offices or zones; the nodes of a site share a place, an uplink and a downlink.  A number: equal blocks "
+      "of consecutive nodes; places: one site per place; nodes(A), nodes(B): these sets, and each other node is a "
+      "site without limits", NULL },
+    { "site-upload", PARAM_BANDWIDTH_LAW, KEY(site_upload), "unlimited", 0, 0,
+      "bandwidth that a site's nodes share for messages to other sites; a distribution is drawn for each site", NULL },
+    { "site-download", PARAM_BANDWIDTH_LAW, KEY(site_download), "unlimited", 0, 0,
+      "bandwidth that a site's nodes share for messages from other sites; a distribution is drawn for each site",
+      NULL },
+    { "site-queue", PARAM_SIZE, KEY(site_queue), "unlimited", 0, 0,
+      "maximum bytes of datagrams waiting for a site's uplink or downlink; further datagrams are dropped", NULL },
     PARAM_END
 };
 
@@ -77,19 +88,25 @@ KEY_CONDITIONS(network_params,
     { "queue", "the network limits bandwidth or rate is set or protocol.over = connection" },
     { "processing-queue", "processing is set or send-processing is set" },
     { "routing heal convergence",
-      "a section has route = overlay and the overlay is static and overlay.kind != complete" },
+      "a section has route = overlay and the overlay is static and overlay.kind != complete or "
+      "a section has route = overlay and overlay.by-site = yes" },
     { "convergence", "heal = yes" },
+    { "site-upload site-download", "sites is set" },
+    { "site-queue", "site-upload is set or site-download is set" },
+    { "site-queue", "the scenario sends datagrams" },
     { "seed", "the network is random" })
 
 KEY_FACTS(network_params,
     { "seed", KEY_NEVER_VARIED, NULL },
     { "placement asymmetric connection-timeout reorder sharing", KEY_ASSUMPTION, NULL },
-    { "queue processing-queue", KEY_CAPACITY, "unlimited" },
+    { "queue processing-queue site-queue", KEY_CAPACITY, "unlimited" },
     { "send-processing processing-queue", KEY_VARIED_IF_WRITTEN, NULL },
     { "placement", KEY_TRY, "random" }, { "placement", KEY_TRY, "distinct" }, { "placement", KEY_TRY, "in-order" },
     { "loss", KEY_TRY, "1 %" },
     { "jitter", KEY_TRY, "uniform(0 ms, 10 ms)" },
     { "upload download", KEY_TRY, "100 Mbit/s" },
+    { "site-upload site-download", KEY_TRY, "1 Gbit/s" },
+    { "site-upload site-download", KEY_MAY_DIFFER, NULL },
     { "processing", KEY_TRY, "100 us" },
     { "access upload download processing send-processing processing-queue", KEY_MAY_DIFFER, NULL })
 

@@ -21,7 +21,7 @@ const Overlay overlay_complete = {
 
 KIND_SYNONYMS(overlay_complete, "full none clique all full-mesh fully-connected all-to-all")
 
-KIND_TRAITS(overlay_complete, { TRAIT_ALL_LINKED, NULL },
+KIND_TRAITS(overlay_complete, { TRAIT_ALL_LINKED, "overlay.by-site = no" },
     { TRAIT_NOT_RANDOM, NULL },
     { TRAIT_ONE_COMPONENT, NULL },
-    { TRAIT_NO_CHOICE_OF_TREE, NULL })
+    { TRAIT_NO_CHOICE_OF_TREE, "overlay.by-site = no" })

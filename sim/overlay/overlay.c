@@ -55,12 +55,16 @@ const Param overlay_params[] = {
       "swim: how often a node sends each membership update, multiplied by ceil(ln(neighbors + 2)); 0: never", NULL },
     { "detector-piggyback", PARAM_COUNT, DETECTOR(piggyback), "6", 1, 64,
       "swim: maximum number of membership updates per message", NULL },
+    { "by-site", PARAM_BOOL, offsetof(OverlaySettings, by_site), "no", 0, 0,
+      "build a static overlay inside each site, and once more over the sites, so that few links cross between sites; "
+      "needs [network] sites", NULL },
     PARAM_END
 };
 
 KEY_CONDITIONS(overlay_params,
     { "disconnected", "the overlay can have several components" },
     { "seed", "the overlay is random or weights is set" },
+    { "by-site", "network.sites is set and the overlay is static" },
     { "detector-period", "detector = heartbeat|swim" },
     { "detector-missed detector-size", "detector = heartbeat" },
     { "detector-suspicion-time", "detector = swim" },

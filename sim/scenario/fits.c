@@ -9,6 +9,7 @@
 #include "scenario/effect/effects.h"
 #include "scenario/make.h"
 #include "scenario/sets/sets.h"
+#include "scenario/sites.h"
 
 static const Keys *overlay_keys(const Making *making) { return making_keys(making, "overlay", NULL); }
 
@@ -228,11 +229,17 @@ void fits_places(Making *making)
     else if (network->after_overlay && overlay) check_link_column(making, keys);
     uint32_t places = network->places ? network->places(scenario->latency.config) : 0;
     bool shared = scenario->network.placement == PLACEMENT_RANDOM || scenario->network.placement == PLACEMENT_BY_NAME;
-    if (!places || scenario->nodes <= places || shared) return;
+    uint32_t placed = scenario_placed_count(scenario);
+    if (!places || placed <= places || shared) return;
+    if (scenario->sites && scenario->sites->placed) {
+        keys_fault(keys, "sites", "%u sites, but the network has only %u locations; use fewer sites or placement = "
+                   "random", placed, places);
+        return;
+    }
     keys_conflict(keys, keys_given(keys, "placement") ? "placement" : "latency", overlay_keys(making), size_key(making),
                   "the overlay has %u nodes, but the network has only %u locations; use fewer nodes or placement = "
-                  "random",
-                  scenario->nodes, places);
+                  "random, or fill them equally with sites = %u",
+                  scenario->nodes, places, places);
 }
 
 /* Reports that the protocol needs another overlay.  `needs` describes such an overlay, and `fix` gives examples. */
@@ -288,7 +295,9 @@ void fits_live(Making *making)
         refuse_live(making, "an overlay with clusters", CLUSTERS, NULL);
     if (part_has_trait(making->scenario, &making->scenario->protocol, TRAIT_NEEDS_ALL_LINKED) &&
         !part_has_trait(making->scenario, &making->scenario->overlay, TRAIT_ALL_LINKED))
-        refuse_overlay(making, "an overlay in which all nodes are neighbors", "kind = complete");
+        refuse_overlay(making, "an overlay in which all nodes are neighbors",
+                       making->scenario->overlay_settings.by_site ? "kind = complete without 'by-site'"
+                                                                  : "kind = complete");
     if (making->scenario->workloads->len &&
         part_has_trait(making->scenario, &making->scenario->protocol, TRAIT_TAKES_NO_WORKLOAD))
         keys_fault(making_keys(making, "protocol", NULL), "kind", "'%s' has no method publish(), but the scenario has a "

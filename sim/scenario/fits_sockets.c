@@ -35,6 +35,8 @@ void fits_sockets(const Making *making)
     const Keys *network = making_keys(making, "network", NULL), *protocol = making_keys(making, "protocol", NULL);
     refuse_key(making, network, "upload", "unlimited", "bandwidth");
     refuse_key(making, network, "download", "unlimited", "bandwidth");
+    refuse_key(making, network, "site-upload", "unlimited", "bandwidth");
+    refuse_key(making, network, "site-download", "unlimited", "bandwidth");
     refuse_key(making, network, "rate", "unlimited", "bandwidth");
     refuse_key(making, network, "classes", NULL, "bandwidth");
     refuse_key(making, network, "processing", "0 s", "processing times");

@@ -56,6 +56,7 @@ void making_weights(Making *making);            /* call it when the number of no
 void fits_nodes(Making *making);
 void fits_topics(const Making *making, const Group *group);     /* a part of fits_members() */
 void fits_members(Making *making);
+void fits_sites(Making *making);
 void fits_places(Making *making);
 void fits_files(Making *making);
 void fits_live(Making *making);

@@ -35,6 +35,7 @@ void scenario_free(Scenario *scenario)
     params_clear(protocol_params, &scenario->protocol_settings);
     g_free(scenario->weights);
     g_free(scenario->places);
+    g_free(scenario->sites);
     node_sets_free(scenario->sets);
     g_ptr_array_unref(scenario->groups);
     g_ptr_array_unref(scenario->workloads);
@@ -284,6 +285,7 @@ Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const 
     making_weights(&making);
     fits_members(&making);
     fits_sets(&making);
+    fits_sites(&making);
     fits_places(&making);
     fits_files(&making);
     fits_live(&making);

@@ -96,6 +96,7 @@ typedef struct {
     ProtocolSettings protocol_settings;
     Part protocol;              /* protocol.variant points to a Protocol; with sets, one of the configurations */
     struct NodeSets *sets;      /* the sections [nodes NAME] (sets/sets.h); NULL if there are none */
+    struct SiteLayout *sites;   /* the key `sites` (sites.h); owned; NULL if it is not set */
     bool mixes_versions;        /* true if Protocol.work() chooses different versions for the sets of nodes */
     GPtrArray *groups;          /* array of Group *, in the order of the file */
     GPtrArray *workloads;       /* array of Part *; each Part.variant points to a Workload */

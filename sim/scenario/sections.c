@@ -171,7 +171,8 @@ const Param group_params[] = {
     PARAM_END
 };
 
-KEY_CONDITIONS(group_params, { "overlay", "the overlay is static and overlay.kind != complete" })
+KEY_CONDITIONS(group_params,
+    { "overlay", "the overlay is static and overlay.kind != complete or overlay.by-site = yes" })
 
 KEY_FACTS(group_params, { "overlay", KEY_VARIED_IF_WRITTEN, NULL })
 
@@ -205,7 +206,8 @@ static const SectionKind own_kinds[] = {
     { "overlay", "which nodes are neighbors", false, true, overlay_params, &overlay_kind, NULL },
     { "protocol", "how publications are forwarded to all members", false, true, protocol_params, &protocol_kind, NULL },
     { "nodes", "a set of nodes with its own metrics and keys: protocol.KEY, network.upload, network.download, "
-      "network.access, network.processing, network.send-processing, network.processing-queue",
+      "network.access, network.processing, network.send-processing, network.processing-queue, network.site-upload, "
+      "network.site-download",
       true, true, nodes_params, NULL, NULL },
     { "group", "a set of nodes that receives publications", true, true, group_params, NULL, NULL },
     { "workload", "which nodes publish, and when", true, true, NULL, &workload_kind, NULL },

@@ -16,6 +16,7 @@
 #include "world/recording.h"
 #include "world/recording.h"
 #include "world/remarks.h"
+#include "world/sites/sites.h"
 #include "world/start/start.h"
 #include "world/transport/cut.h"
 #include "world/transport/disturbance.h"
@@ -91,6 +92,12 @@ const char *failure_place(const FailureScope *scope, NodeId node)
     if (world->topology->names) return world->topology->names[node];
     if (!world->network->place_name) return NULL;
     return world->network->place_name(world->scenario->latency.config, world_place(world, node));
+}
+
+const char *failure_site(const FailureScope *scope, NodeId node)
+{
+    const World *world = scope->world;
+    return world->sites ? site_name(world, site_of(world, node)) : NULL;
 }
 
 /* Adds a change, unless its time is after the end of the run.  Sets change.node and change.other to NODE_NONE if this

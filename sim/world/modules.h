@@ -11,6 +11,7 @@
 typedef struct {
     bool channel;           /* messages must pass through transport/, not only take their latency */
     bool chance;            /* the same, but only for loss and jitter that do not depend on the time */
+    bool each_hop;          /* every copy must pass transport_send(), even if nothing delays it */
     bool holds_arrivals;    /* a message that has arrived can wait before the node handles it */
     bool every_copy;        /* copies that the protocol ignores must arrive, too (ignored.h) */
     const char *time_order; /* why all events must be handled in the order of time, and so by one thread */
@@ -32,6 +33,7 @@ typedef struct {
 /* A module can use those before it. */
 #define MODULES(X) \
     X(sets) \
+    X(sites) \
     X(halt) \
     X(recorder) \
     X(changes) \
@@ -50,6 +52,7 @@ typedef struct {
     X(weights) \
     X(link_rules) \
     X(channel) \
+    X(site_links) \
     X(warmup) \
     X(live) \
     X(resend) \

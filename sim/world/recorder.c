@@ -25,6 +25,7 @@
 #include "world/risk.h"
 #include "world/sets/tallies.h"
 #include "world/shard.h"
+#include "world/sites/sites.h"
 #include "world/transport/access.h"
 #include "world/transport/link_rules.h"
 
@@ -273,6 +274,7 @@ void recorder_end(World *world)
     seen->end = world->end;
     seen->beyond_end = world->publishing->beyond_end;
     seen->load = world->load;
+    sites_observe(world, NULL, seen);
     seen->packets = world->models ? &world->models->packets : NULL;
     if (world->recording.series) ratios_add(world);
     /* changes_schedule() has added some rows in advance, so the rows are not in the order of time yet. */

@@ -8,6 +8,7 @@
 #include "graph/tree.h"
 #include "world/remarks.h"
 #include "world/sets/sets.h"
+#include "world/sites/sites.h"
 #include "world/start/start.h"
 #include "world/topics.h"
 #include "world/weights.h"
@@ -44,27 +45,34 @@ static void access_latencies_draw(World *world)
     }
 }
 
-/* Draws the sets of nodes, and what depends on them in the network. */
+static NetworkScope network_scope(const World *world)
+{
+    const NetworkSettings *settings = &world->scenario->network;
+    return (NetworkScope){
+        .nodes = world->nodes, .seed = seed_of(world, settings->seed), .placement = (Placement)settings->placement,
+        .asymmetric = settings->asymmetric, .overlay = world->topology,
+    };
+}
+
+/* Draws the sites and the sets of nodes, and what depends on them in the network. */
 static bool nodes_equip(World *world, GError **error)
 {
-    if (!sets_draw(world, error)) return false;
+    NetworkScope scope = network_scope(world);
+    if (!sites_draw(world, &scope, error) || !sets_draw(world, error)) return false;
     access_latencies_draw(world);
     return true;
 }
 
 static bool network_build(World *world, GError **error)
 {
-    const NetworkSettings *settings = &world->scenario->network;
-    NetworkScope scope = {
-        .nodes = world->nodes, .seed = seed_of(world, settings->seed), .placement = (Placement)settings->placement,
-        .asymmetric = settings->asymmetric, .overlay = world->topology,
-    };
+    NetworkScope scope = network_scope(world);
     void *config = world->scenario->latency.config;
     world->network_state = reuse_network(world, &scope, error);
     if (!world->network_state) return false;
     const uint32_t *named = world->scenario->places;
-    world->place = named ? g_memdup2(named, world->nodes * sizeof *named)
-                         : network_place(world->network, config, &scope);
+    const SiteLayout *sites = world->scenario->sites;
+    if (named) world->place = g_memdup2(named, world->nodes * sizeof *named);
+    else if (!sites || !sites->placed) world->place = network_place(world->network, config, &scope);
     return nodes_equip(world, error);
 }
 
@@ -171,7 +179,9 @@ static bool overlay_make(World *world, const Members *members_only, GError **err
         return components_check(world, error);
     }
     if (members_only) world->nodes = members_only->count;
-    world->topology = overlay_build(world, uploads, error);
+    if (world->scenario->overlay_settings.by_site)
+        world->topology = overlay_by_site(world, members_only ? members_only->members : NULL, uploads, error);
+    else world->topology = overlay_build(world, uploads, error);
     if (!world->topology) return false;
     world->graph = world->topology->graph;
     if (!components_check(world, error)) return false;
@@ -224,7 +234,9 @@ bool world_build(World *world, GError **error)
     if (!overlay_make(world, members_only ? &world->groups[1] : NULL, error)) return false;
     cost->overlay_s = world_lap(&since);
     if (world->network->after_overlay && !network_build(world, error)) return false;
-    if (world->sets && world->sets->nodes != world->nodes && !nodes_equip(world, error)) return false;
+    bool outdated = (world->sets && world->sets->nodes != world->nodes) ||
+                    (world->sites && world->sites->nodes != world->nodes);
+    if (outdated && !nodes_equip(world, error)) return false;
     if (world->graph) reuse_latencies(world, world->topology->graph);
     cost->network_s += world_lap(&since);
     if (!members_only) groups_draw(world);

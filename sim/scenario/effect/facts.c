@@ -33,6 +33,13 @@ static bool has_bandwidth(const Subject *subject)
     return condition_holds(subject, "network.upload is set or network.download is set or network.classes is set");
 }
 
+static bool sends_datagrams(const Subject *subject)
+{
+    const Scenario *scenario = subject->scenario;
+    return scenario->protocol_settings.over != OVER_CONNECTION || is_live(subject) || scenario->models->len ||
+           scenario->overlay_settings.detector.kind;
+}
+
 static bool is_distribution(const Subject *subject)
 {
     return strcmp(subject->scenario->latency.variant->name, "distribution") == 0;
@@ -55,7 +62,8 @@ static bool network_is_random(const Subject *subject)
 {
     return !latency_is_constant(subject) ||
            condition_holds(subject, "network.access is random or network.upload is random or network.download is "
-                                    "random or network.rate is random or network.classes is set");
+                                    "random or network.rate is random or network.classes is set or "
+                                    "network.site-upload is random or network.site-download is random");
 }
 
 /* A kind from a plug-in that declares no traits may have any. */
@@ -131,7 +139,7 @@ static bool has_place_names(const Subject *subject)
     const Part *latency = &subject->scenario->latency;
     const Network *network = scenario_network(subject->scenario);
     bool unnamed = !network->place_name || (network->places && !network->place_name(latency->config, 0));
-    return !unnamed || overlay_may_describe_nodes(subject->scenario);
+    return !unnamed || subject->scenario->sites || overlay_may_describe_nodes(subject->scenario);
 }
 
 static bool routes_over_overlay(const Subject *subject)
@@ -201,6 +209,7 @@ static const struct {
     { "the overlay has several spanning trees", NULL, is_mesh, { NULL } },
     { "the scenario has publications", NULL, has_publications, { NULL } },
     { "the scenario has a [zmq] section", NULL, has_zeromq, { NULL } },
+    { "the scenario sends datagrams", NULL, sends_datagrams, { NULL } },
     { "the group has topics", NULL, has_topics, { "group" } },
     { "the network is random", NULL, network_is_random, { NULL } },
     { "the network limits bandwidth", NULL, has_bandwidth, { NULL } },

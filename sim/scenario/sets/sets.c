@@ -14,7 +14,8 @@
 const Param nodes_params[] = {
     { "members", PARAM_MEMBERS, offsetof(NodeSet, members), NULL, 0, 0,
       "nodes of the set; a larger share has the same nodes and some more; heaviest(10 %) or heaviest(5): the nodes "
-      "with the largest weights; place(NAME, …): the nodes at these places, where `*` at the end matches any text",
+      "with the largest weights; place(NAME, …): the nodes at these places or sites, where `*` at the end matches "
+      "any text",
       NULL },
     PARAM_END
 };
@@ -119,7 +120,26 @@ static GPtrArray *places_known(const Making *making)
     return known;
 }
 
-static void places_read(NodeSet *set, const Keys *keys, const char *text, const GPtrArray *known)
+/* True if `place` is the number of a site.  The key `sites` is read only later, because it can name sets. */
+static bool is_site_number(const Scenario *scenario, const char *place)
+{
+    const char *sites = scenario->network.sites;
+    const Network *network = scenario_network(scenario);
+    uint64_t number, count;
+    if (!sites || !parse_count(place, &number, NULL) || (place[0] == '0' && place[1]))
+        return false;
+    if (parse_count(sites, &count, NULL))
+        return number < count;
+
+    const void *config = scenario->latency.config;
+    if (g_ascii_strcasecmp(sites, "places") != 0 || !network->places || number >= network->places(config))
+        return false;
+    const char *name = network->place_name ? network->place_name(config, (uint32_t)number) : NULL;
+    return !name || !*name;
+}
+
+static void places_read(const Scenario *scenario, NodeSet *set, const Keys *keys, const char *text,
+                        const GPtrArray *known)
 {
     /* The name of a place can contain a comma. */
     bool whole = g_ptr_array_find_with_equal_func((GPtrArray *)known, text, g_str_equal, NULL);
@@ -132,9 +152,13 @@ static void places_read(NodeSet *set, const Keys *keys, const char *text, const 
         guint i = 0;
         while (i < known->len && !place_matches(*place, known->pdata[i]))
             i++;
-        if (i < known->len)
+        bool is_site = is_site_number(scenario, *place);
+        set->names_sites |= is_site;
+        if (is_site || i < known->len)
             continue;
         g_autofree char *hint = known->len ? suggest_from(*place, known) : NULL;
+        if (!hint && scenario->network.sites)
+            hint = g_strdup("; with sites = N, use a site from 0 to N - 1");
         keys_fault(keys, "members", "unknown place '%s'%s", *place,
                    hint ? hint
                         : ", because no place has a name; use "
@@ -162,7 +186,7 @@ static void members_read(const Making *making, NodeSet *set, const Keys *keys)
         return; /* the error in [network] is reported */
     g_autoptr(GPtrArray) known = word || place ? places_known(making) : NULL;
     if (place || (word && known->len))
-        places_read(set, keys, place ? inner : text, known);
+        places_read(making->scenario, set, keys, place ? inner : text, known);
     else if (g_strcmp0(call, "heaviest") == 0)
         heaviest_read(making, set, keys, inner);
     else if (word || (call && strcmp(call, "random") != 0))

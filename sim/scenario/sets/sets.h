@@ -16,6 +16,7 @@ typedef struct {
     uint32_t size;           /* the result of node_set_size() for all nodes of the scenario */
     bool heaviest;           /* true if the share or count in `members` takes the nodes with the largest weights */
     char **places;           /* the members are the nodes at these places; NULL: `members` selects them */
+    bool names_sites;        /* true if the numbers among `places` are those of sites */
     NetworkSettings network; /* only the keys in `network_keys` are filled */
     GArray *network_keys;    /* array of Param, with PARAM_END after the last */
 } NodeSet;
@@ -40,6 +41,9 @@ void node_sets_free(NodeSets *sets);
 
 /* Returns the index of the set with this name; sets->count for SET_OTHERS, and -1 if there is none. */
 int node_set_index(const NodeSets *sets, const char *name);
+
+/* Returns the end of an error about an unknown set, such as "; did you mean 'a'?".  Free it. */
+char *node_set_hint(const NodeSets *sets, const char *name);
 
 /* Returns the number of members among `nodes` nodes; SET_SIZE_UNKNOWN if only a run can tell. */
 uint32_t node_set_size(const NodeSet *set, uint32_t nodes);

@@ -7,8 +7,5 @@
 /* Returns the part of `key` after "SECTION.", such as "fanout" in "protocol.fanout"; NULL if it begins otherwise. */
 const char *key_of_section(const char *key, const char *section);
 
-/* Returns the end of an error about an unknown set, such as "; did you mean 'a'?".  Free it. */
-char *node_set_hint(const NodeSets *sets, const char *name);
-
 void set_link_fill(NodeSet *set, const Keys *keys);
 void profiles_make(Making *making);

@@ -139,7 +139,7 @@ NodeId overlay_nearest(const Node *self, const NodeId *others, uint32_t count)
 {
     const World *world = self->world;
     const Network *network = world->network;
-    if (network->nearest && !world->scenario->network.override_count && !world->access_latency)
+    if (network->nearest && !world->scenario->network.override_count && !world->access_latency && !world->sites)
         return others[network->nearest(world->network_state, self->id, others, count)];
     NodeId best = others[0];
     SimTime least = overlay_measure(self, best);

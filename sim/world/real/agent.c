@@ -15,6 +15,7 @@
 #include "world/protocol_metrics.h"
 #include "world/real/real_private.h"
 #include "world/recorder.h"
+#include "world/sites/sites.h"
 #include "world/timers.h"
 
 /* Returns the time since the start of the run.  It is never less than the planned time of the last handled event. */
@@ -154,6 +155,7 @@ static bool report(World *world)
            control_write(control, real->notes->data, real->notes->len * sizeof(Noted)) &&
            control_write(control, real->samples->data, real->samples->len * sizeof(Counters)) &&
            control_write(control, world->load, world->nodes * sizeof *world->load) &&
+           (!world->sites || control_write(control, world->sites->sent, world->nodes * sizeof *world->sites->sent)) &&
            control_write(control, world->protocol_nodes.counters, counters * sizeof *world->protocol_nodes.counters) &&
            control_write(control, world->protocol_nodes.values, values * sizeof *world->protocol_nodes.values) &&
            write_publications(world) && write_views(world);

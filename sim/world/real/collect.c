@@ -13,6 +13,7 @@
 #include "world/protocol_metrics.h"
 #include "world/real/real_private.h"
 #include "world/recorder.h"
+#include "world/sites/sites.h"
 
 /* The process of an agent and the connection to it.  `process` is 0 if the agent runs on another machine. */
 typedef struct { pid_t process; int control; } Agent;
@@ -166,6 +167,10 @@ static bool read_loads(World *world, int control)
         world->load[v].payload += load[v].payload;
         world->load[v].bytes += load[v].bytes;
     }
+    if (!world->sites) return true;
+    g_autofree int64_t *sent = g_new(int64_t, world->nodes + 1);
+    if (!control_read(control, sent, world->nodes * sizeof *sent)) return false;
+    for (NodeId v = 0; v < world->nodes; v++) world->sites->sent[v] += sent[v];
     return true;
 }
 

@@ -13,6 +13,7 @@
 #include "world/recorder.h"
 #include "world/sets/sets.h"
 #include "world/sets/tallies.h"
+#include "world/sites/sites.h"
 #include "world/transport/access.h"
 
 /* Adds the messages that a node has sent and received. */
@@ -82,6 +83,7 @@ static void load_report(World *world, uint32_t set, Report *report)
             load[seen.nodes++] = world->load[node];
             seen.false_victims += detection_has_wronged(world, node);
         }
+    sites_observe(world, is_member, &seen);
     GArray *rows = world->result->metrics;
     for (int i = 0; metrics[i]; i++) {
         guint before = rows->len;

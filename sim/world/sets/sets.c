@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "world/modules.h"
+#include "world/sites/sites.h"
 #include "world/weights.h"
 
 typedef struct {
@@ -50,18 +51,29 @@ static const char *place_of(const World *world, NodeId node)
     char *const *names = scenario_node_names(world->scenario, &named);
     if (names)
         return node < named ? names[node] : NULL;
-    if (!world->network->place_name)
+    if (!world->network->place_name || (world->network->places && !world->place))
         return NULL;
     return world->network->place_name(world->scenario->latency.config, world_place(world, node));
 }
 
+static bool is_at_places(const World *world, const NodeSet *set, NodeId node)
+{
+    const char *place = place_of(world, node);
+    if (!set->names_sites)
+        return node_set_has_place(set, place);
+
+    uint64_t number;
+    return node_set_has_place(set, site_name(world, site_of(world, node))) ||
+           (place && !parse_count(place, &number, NULL) && node_set_has_place(set, place));
+}
+
 static void members_draw(const World *world, const NodeSet *set, uint64_t *is_member)
 {
-    uint32_t nodes = world->sets->nodes, size = node_set_size(set, nodes);
+    uint32_t nodes = world->nodes, size = node_set_size(set, nodes);
     Random random = section_stream(world, "nodes", set->name);
     if (set->places) {
         for (NodeId v = 0; v < nodes; v++)
-            if (node_set_has_place(set, place_of(world, v)))
+            if (is_at_places(world, set, v))
                 bit_set(is_member, v);
     } else if (set->heaviest) {
         heaviest_choose(world, nodes, size, is_member);
@@ -72,6 +84,26 @@ static void members_draw(const World *world, const NodeSet *set, uint64_t *is_me
     } else {
         random_choose(&random, nodes, size, is_member);
     }
+}
+
+uint64_t *sets_preview(const World *world)
+{
+    const NodeSets *sections = world->scenario->sets;
+    if (!sections)
+        return NULL;
+
+    uint64_t *masks = g_new0(uint64_t, world->nodes);
+    for (uint32_t s = 0; s < sections->count; s++) {
+        g_autofree uint64_t *is_member = g_new0(uint64_t, world->nodes / 64 + 1);
+        members_draw(world, &sections->list[s], is_member);
+        for (NodeId v = 0; v < world->nodes; v++)
+            masks[v] |= (uint64_t)bit_get(is_member, v) << s;
+    }
+
+    for (NodeId v = 0; v < world->nodes; v++)
+        if (!masks[v])
+            masks[v] = UINT64_C(1) << sections->count;
+    return masks;
 }
 
 /* Moves the members of a set into new cohorts: each cohort with a member is split in two. */

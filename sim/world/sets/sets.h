@@ -70,5 +70,9 @@ static inline const Distribution *node_own_law(const World *world, NodeId node, 
  * a key needs nodes of a set that has none. */
 bool sets_draw(World *world, GError **error);
 
+/* Returns what sets_of() will give for each node; NULL without sets.  Free it.  Sets of places are empty as long as the
+ * nodes have no places. */
+uint64_t *sets_preview(const World *world);
+
 /* named.c: replaces World.scenario by a copy in which each nodes(NAME) is the list of these nodes. */
 bool sets_substitute(World *world, GError **error);

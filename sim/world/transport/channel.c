@@ -4,6 +4,7 @@
 #include "core/memory.h"
 #include "world/modules.h"
 #include "world/recorder.h"
+#include "world/sites/links.h"
 #include "world/stress.h"
 #include "world/transport/cut.h"
 #include "world/transport/disturbance.h"
@@ -122,7 +123,7 @@ void channel_send(World *world, const Hop *hop, uint32_t body)
         return;
     }
     SimTime arrival = world->now + attempt.latency;
-    message_add(world, network->reorder ? arrival : channel_in_order(world, hop, arrival), hop->to, hop->from, body);
+    message_travel(world, hop, body, network->reorder ? arrival : channel_in_order(world, hop, arrival));
 }
 
 void channel_foresee(World *world, const Hop *hop, uint32_t body, SimTime leaves)
@@ -145,10 +146,11 @@ static SimTime network_least(const World *world)
     const Network *network = world->network;
     if (!network->least) return 0;
     SimTime least = network->least(world->network_state);
-    g_autofree bool *used = g_new0(bool, world->place ? network->places(world->scenario->latency.config) : 0);
+    uint32_t places = network->places ? network->places(world->scenario->latency.config) : world->nodes;
+    g_autofree bool *used = g_new0(bool, world->place ? places : 0);
     for (NodeId v = 0; world->place && v < world->nodes; v++) {
         uint32_t place = world->place[v];
-        if (used[place]) least = MIN(least, network->latency(world->network_state, place, place));
+        if (used[place]) least = MIN(least, place_latency(world, place, place));
         used[place] = true;
     }
     return least;

@@ -4,6 +4,7 @@
  * Taking back walks through short queues.  At the first one from long queues, the connection gets an index, which it
  * keeps until its queues are empty.  The index maps a priority and a publication to the newest of its waiting copies. */
 #include "world/publications.h"
+#include "world/sites/links.h"
 #include "world/transport/access.h"
 #include "world/transport/connection_state.h"
 #include "world/why/witness.h"
@@ -110,6 +111,8 @@ static void copy_take_back(World *world, Flow *flow, int priority, uint32_t body
     if (world->witness)
         witness_dropped(world, flow->hop.from, flow->hop.to, message, CAUSE_NEVER_SENT);
     load_count(world, ASKED_UPLOAD, flow->hop.from, -wire_bytes(link_bytes(world, body)));
+    if (world->site_links)
+        site_links_ask(world, &flow->hop, -wire_bytes(link_bytes(world, body)));
     flow_waiting_remove(world, flow, link_bytes(world, body));
     copy_end(world, body);
 }

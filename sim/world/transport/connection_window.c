@@ -6,6 +6,7 @@
  * Sources: RFC 6928 (first window), RFC 9438 (CUBIC), RFC 2861 (idle connections). */
 #include <math.h>
 
+#include "world/sites/links.h"
 #include "world/transport/access.h"
 #include "world/transport/connection_state.h"
 #include "world/transport/resend.h"
@@ -16,12 +17,13 @@
 
 enum { HALVINGS_MOST = 15 };
 
-/* The window that a long transfer would have reached: twice what the slower access link carries in a round trip, or
+/* The window that a long transfer would have reached: twice what the slowest link carries in a round trip, or
  * the mean that the loss allows.  That is the larger of the law of Mathis and the response function of the RFC. */
 static LinkWindow window_warm(const World *world, const Hop *hop, SimTime round_trip)
 {
     const Loss *loss = &world->scenario->network.loss;
     double rate = fmin(access_rate(world, STAGE_UPLOAD, hop->from), access_rate(world, STAGE_DOWNLOAD, hop->to));
+    rate = fmin(rate, site_path_rate(world, hop->from, hop->to));
     double seconds = (double)MAX(round_trip, 1) / SIM_S,
            size = fmin(WINDOW_MOST, WINDOW_FIRST + 2 * rate / 8 * seconds);
     double bad = loss_bursts(loss) ? loss->turn_bad / (loss->turn_bad + loss->turn_good) : 0;

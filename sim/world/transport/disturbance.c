@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "world/deliveries.h"
+#include "world/sites/sites.h"
 #include "world/transport/pair_table.h"
 
 static void disturbance_clear(gpointer data)
@@ -87,6 +88,7 @@ static bool drops(World *world, const ActiveDisturbance *disturbance, const Hop 
     if (what->withheld > 0 && attempt->first && random_unit(random) < what->withheld) {
         /* The message was already counted as sent, but the node does not send it. */
         if (!(message->flags & MESSAGE_IPC)) count_sent(world, hop->from, message, -1);
+        site_count_sent(world, hop, message, -1);
         return true;
     }
     attempt->reason = DROP_LOSS;

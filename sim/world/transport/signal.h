@@ -22,7 +22,10 @@ typedef struct Signal {
     SimTime sent;     /* when the piece was sent */
     uint32_t content; /* SIGNAL_LAST: the index of the message in World.bodies; else see signal_content() */
     uint16_t bytes;   /* size of the piece */
-    uint16_t place;   /* probable index of the connection in Host.peers of the node that sent the piece */
+    union {
+        uint16_t place;   /* probable index of the connection in Host.peers of the node that sent the piece */
+        uint16_t backlog; /* replaces this hint at site links: most segments that waited behind the piece there */
+    };
 } Signal;
 
 /* This bit marks a signal in Event.word, and the lack of a body in Signal.content.  No index of a body has it. */

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Assigns nodes and bandwidths to sites.  Both the check of a scenario and each run do so. */
+#include "scenario/sites.h"
+
+#include <string.h>
+
+#include "core/error.h"
+#include "scenario/node_names.h"
+
+bool scenario_limits_sites(const Scenario *scenario)
+{
+    return scenario->sites && (scenario_link_is_set(scenario, LINK_FIELD(site_upload)) ||
+                               scenario_link_is_set(scenario, LINK_FIELD(site_download)));
+}
+
+const char *site_set_name(const Scenario *scenario, uint32_t site)
+{
+    const SiteLayout *layout = scenario->sites;
+    if (layout->kind != SITES_SETS || site >= layout->count)
+        return NULL;
+
+    uint32_t set = layout->sets[site];
+    return set < scenario->sets->count ? scenario->sets->list[set].name : SET_OTHERS;
+}
+
+/* These are the blocks of the failure `correlated`. */
+static void assign_blocks(const SiteLayout *layout, SiteAssignment *assignment)
+{
+    uint64_t nodes = assignment->nodes;
+    assignment->count = MIN(layout->count, assignment->nodes);
+
+    NodeId node = 0;
+    for (uint32_t site = 0; site < assignment->count; site++)
+        while (node < nodes * (site + 1) / assignment->count)
+            assignment->site_of[node++] = site;
+}
+
+/* Places without nodes get no site. */
+static void assign_places(const Scenario *scenario, SiteAssignment *assignment)
+{
+    uint32_t places = scenario_network(scenario)->places(scenario->latency.config);
+    g_autofree uint32_t *site_at = g_new0(uint32_t, places);
+    for (NodeId v = 0; v < assignment->nodes; v++)
+        site_at[assignment->place[v]] = 1;
+
+    assignment->count = 0;
+    for (uint32_t place = 0; place < places; place++)
+        if (site_at[place])
+            site_at[place] = assignment->count++;
+
+    for (NodeId v = 0; v < assignment->nodes; v++)
+        assignment->site_of[v] = site_at[assignment->place[v]];
+}
+
+static bool assign_sets(const Scenario *scenario, SiteAssignment *assignment, GError **error)
+{
+    const SiteLayout *layout = scenario->sites;
+    assignment->count = layout->count;
+
+    for (NodeId v = 0; v < assignment->nodes; v++) {
+        uint32_t found = UINT32_MAX;
+        for (uint32_t site = 0; site < layout->count; site++) {
+            if (!(assignment->sets_of[v] >> layout->sets[site] & 1))
+                continue;
+            if (found != UINT32_MAX)
+                return error_set(error, SIM_ERROR_RANGE,
+                                 "the sets '%s' and '%s' overlap at node %lu; put each node into one site only",
+                                 site_set_name(scenario, found), site_set_name(scenario, site),
+                                 scenario_node_number(scenario, v));
+            found = site;
+        }
+        assignment->site_of[v] = found != UINT32_MAX ? found : assignment->count++;
+    }
+    return true;
+}
+
+bool sites_assign(const Scenario *scenario, SiteAssignment *assignment, GError **error)
+{
+    if (scenario->sites->kind == SITES_SETS)
+        return assign_sets(scenario, assignment, error);
+
+    if (scenario->sites->kind == SITES_PLACES)
+        assign_places(scenario, assignment);
+    else
+        assign_blocks(scenario->sites, assignment);
+    return true;
+}
+
+static bool laws_are_equal(const Distribution *a, const Distribution *b)
+{
+    if (a == b || !a || !b)
+        return a == b;
+    if (a->kind != b->kind || a->a != b->a || a->b != b->b || a->count != b->count)
+        return false;
+
+    for (uint32_t i = 0; i < a->count; i++)
+        if (a->values[i] != b->values[i])
+            return false;
+    return true;
+}
+
+const Distribution **site_bandwidths(const Scenario *scenario, const SiteAssignment *assignment, const char *key,
+                                     GError **error)
+{
+    size_t field = params_find(network_params, key)->offset;
+    const Distribution *common = (const void *)((const char *)&scenario->network + field);
+    g_autofree const Distribution **laws = g_new0(const Distribution *, assignment->count);
+    g_autofree NodeId *previous = g_new(NodeId, assignment->count);
+    memset(previous, 0xff, assignment->count * sizeof *previous);
+
+    for (NodeId v = 0; v < assignment->nodes; v++) {
+        uint32_t site = assignment->site_of[v];
+        bool outside = scenario->sites->kind == SITES_SETS && site >= scenario->sites->count;
+        const Distribution *law =
+            scenario->sets ? sets_link_value(scenario->sets, assignment->sets_of[v], field) : NULL;
+        if (!law && !outside)
+            law = common;
+        if (law && law->kind == LAW_ABSENT)
+            law = NULL;
+
+        if (law && outside) {
+            (void)error_set(error, SIM_ERROR_RANGE,
+                            "node %lu has network.%s, but is in no site; add its set to 'sites'",
+                            scenario_node_number(scenario, v), key);
+            return NULL;
+        }
+        if (previous[site] != NODE_NONE && !laws_are_equal(laws[site], law)) {
+            (void)error_set(error, SIM_ERROR_RANGE,
+                            "nodes %lu and %lu are in one site, but differ in %s; set network.%s for whole sites only",
+                            scenario_node_number(scenario, previous[site]), scenario_node_number(scenario, v), key,
+                            key);
+            return NULL;
+        }
+
+        laws[site] = law;
+        previous[site] = v;
+    }
+    return g_steal_pointer(&laws);
+}
