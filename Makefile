@@ -11,7 +11,8 @@ undefine BUILD
 endif
 CLANG   := $(findstring clang,$(CC))
 # Each directory is optimised as far as it pays (OPTIMISE, below).  Your own CFLAGS replace that, for all files.
-OPTIMISE := -O3 $(if $(CLANG),,-flto=auto)
+FULL     := -O3 $(if $(CLANG),,-flto=auto)
+OPTIMISE := $(FULL)
 ifeq ($(origin CFLAGS),undefined)
 CFLAGS       = $(OPTIMISE)
 PRECOMPILED ?= 1
@@ -264,10 +265,14 @@ $(BUILD)/%.o: %.c $(BUILD)/flags $(PCH_FILES)
 	$(progress)
 	$(Q)$(CC) $(FLAGS) $(if $(USE_PCH),-include $(BUILD)/first-$(PCH_LEVEL).h) $(STRICT) $(CFLAGS) $(PLAIN) -c -o $@ $<
 
-# Link-time optimisation is for the event loop and what it calls.  Files, results and the communication models gain
-# little from it, and the code for texts and figures hardly appears in a profile.
-$(call objects_in,dataset experiment graph/format ipc model python web/live) $(BUILD)/first-O2.h.gch: private OPTIMISE := -O2
-$(call objects_in,analysis cli figure registry report scenario web/page) $(BUILD)/first-O1.h.gch: private OPTIMISE := -O1
+# Link-time optimisation is for the event loop and what it calls.  Code that runs once per run or per file gains little
+# from it, and the rest spends its time in libraries.
+WARM := core/table experiment failure graph/format metric python workload world/guarantee world/host
+COLD := analysis cli dataset figure ipc model registry report scenario web world/cost world/real world/remark world/why
+$(call objects_in,$(WARM)) $(BUILD)/first-O2.h.gch: private OPTIMISE := -O2 $(if $(CLANG),,-Wno-maybe-uninitialized)
+$(call objects_in,$(COLD)) $(BUILD)/first-O1.h.gch: private OPTIMISE := -O1
+# The workloads of `banyan bench` include a protocol.
+$(BUILD)/sim/cli/bench_load.o: private OPTIMISE := $(FULL)
 
 # QUICK_BUILD=1 does not optimise the code in which the tests spend little time.
 ifdef QUICK_BUILD
