@@ -102,18 +102,19 @@ TEST_BUILD     := BUILD=build/test PROGRAM=build/test/banyan PRECOMPILED=1 QUICK
 ASAN_BUILD     := BUILD=build/asan PROGRAM=build/asan/banyan PRECOMPILED=1 \
                   CFLAGS="-O1 -g1 -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=all" $(QUICK_LINKER)
 TSAN_BUILD     := BUILD=build/tsan PRECOMPILED=1 CFLAGS="-O1 -g1 -fsanitize=thread -DWRAPPED_LOCKS"
+COVERAGE_BUILD := BUILD=build/coverage PROGRAM=build/coverage/banyan PRECOMPILED=1 CFLAGS="-Og --coverage -DTRAINING" $(QUICK_LINKER)
 FUZZ_BUILD     := BUILD=build/fuzz CC=clang CFLAGS="-O1 -g -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all"
 PGO_BUILD      := BUILD=build/pgo PROGRAM=build/pgo/banyan
 VALIDATE_BUILD := BUILD=build/validate PROGRAM=build/validate/banyan CFLAGS="-O3 -g"
 
-.PHONY: all deps demo test test-all test-times test-program test-real lint format asan tsan fuzz validate verify bench bench-ratios bench-peers build-tests run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb wheel conda missing help clean compile_commands.json FORCE
+.PHONY: all deps demo test test-all test-times test-program test-real lint format coverage asan tsan fuzz validate verify bench bench-ratios bench-peers build-tests run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb wheel conda missing help clean compile_commands.json FORCE
 .SECONDARY:
 
 all:                            ## build the optimised program ./banyan (the default)
 	@$(MAKE) $(ALL_CORES) $(PROGRAM)
 
 deps:                           ## install the compiler, libraries and programs that are missing
-	@CC="$(CC)" TOOLS="$(TOOLS)" .ci/deps $(PKGS) $(if $(filter deps deb test test-all test-times asan validate,$(MAKECMDGOALS)),python3-embed)
+	@CC="$(CC)" TOOLS="$(TOOLS)" .ci/deps $(PKGS) $(if $(filter deps deb test test-all test-times asan coverage validate,$(MAKECMDGOALS)),python3-embed)
 
 missing:
 	@CC="$(CC)" .ci/deps --missing $(PKGS)
@@ -147,6 +148,13 @@ asan: deps                      ## run most tests in C and some scripts with the
 tsan: deps                      ## run every protocol on several threads with the thread sanitizer
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) build/test/libsim.a
 	@$(MAKE) $(ALL_CORES) $(TSAN_BUILD) run-tsan
+
+coverage: TOOLS = sqlite3 prove:perl gcovr
+coverage: deps                  ## measure the line coverage of the tests; WHICH=quick: of the quick ones
+	@[ ! -d build/coverage ] || find build/coverage -name '*.gcda' -delete
+	@$(MAKE) $(ALL_CORES) $(COVERAGE_BUILD) LEAVE_OUT="$(REAL_TIME) $(STATISTICS)" build-tests
+	-@$(MAKE) $(COVERAGE_BUILD) LEAVE_OUT="$(REAL_TIME) $(STATISTICS)" run-tests
+	@.ci/coverage build/coverage
 
 lint: TOOLS = clang-format-14 clang-tidy shellcheck flake8 mypy eslint
 lint: deps                      ## run the linters on all files, or on FILES="…"

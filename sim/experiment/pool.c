@@ -93,6 +93,10 @@ void pool_serve(const Pool *pool, int connection)
         if (!control_write(connection, &length, sizeof length) ||
             !control_write(connection, bytes->data, bytes->len)) break;
     }
+#ifdef TRAINING
+    extern void __gcov_dump(void);
+    __gcov_dump();              /* writes the counts for `make coverage`, which _exit() does not do */
+#endif
     _exit(0);
 }
 
