@@ -79,17 +79,29 @@ const Model *model_of(const char *section, const Variant **which)
     return NULL;
 }
 
+static GPtrArray *kind_names(const Category *category)
+{
+    GPtrArray *names = g_ptr_array_new();
+    for (guint i = 0; category->variants[i]; i++) g_ptr_array_add(names, (gpointer)category->variants[i]->name);
+    return names;
+}
+
+const char *category_suggest(const Category *category, const char *name)
+{
+    for (guint i = 0; category->variants[i]; i++)
+        if (kind_has_synonym(category->variants[i], name)) return category->variants[i]->name;
+    g_autoptr(GPtrArray) names = kind_names(category);
+    return suggest_nearest(name, (char *const *)names->pdata, names->len);
+}
+
 const Variant *category_find(const Category *category, const char *name, GError **error)
 {
-    g_autoptr(GPtrArray) names = g_ptr_array_new();
-    for (guint i = 0; category->variants[i]; i++) {
+    for (guint i = 0; category->variants[i]; i++)
         if (strcmp(category->variants[i]->name, name) == 0) return category->variants[i];
-        g_ptr_array_add(names, (gpointer)category->variants[i]->name);
-    }
-    const Variant *const *meant = category->variants;
-    while (*meant && !kind_has_synonym(*meant, name)) meant++;
-    g_autofree char *hint = *meant ? suggest_among((*meant)->name, (char *const *)&(*meant)->name, 1)
-                                   : suggest_from(name, names);
+    if (!error) return NULL;
+    g_autoptr(GPtrArray) names = kind_names(category);
+    const char *meant = category_suggest(category, name);
+    g_autofree char *hint = meant ? suggest_name(meant) : suggest_from(name, names);
     return error_set(error, SIM_ERROR_UNKNOWN, "unknown %s '%s'%s", category->section, name, hint), NULL;
 }
 

@@ -197,6 +197,9 @@ extern const Category categories[];
  * suggestion). */
 const Variant *category_find(const Category *category, const char *name, GError **error);
 
+/* Returns the kind that an unknown name probably means, by its synonyms or its spelling; NULL if there is none. */
+const char *category_suggest(const Category *category, const char *name);
+
 /* Returns the category of a section such as "overlay"; NULL if the section belongs to no category. */
 const Category *category_of(const char *section);
 

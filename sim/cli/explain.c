@@ -216,7 +216,7 @@ static void print_mentions(Search *search)
     bool also = search->found;
     guint shown = also ? MIN(lines->len, AFTER_KEY) : lines->len;
     blank_line(search);
-    g_print(also ? "'%s' also occurs in:\n" : "'%s' is not a name, but it occurs in:\n", search->name);
+    g_print(also ? "Also related to '%s':\n" : "'%s' is not a name; related entries:\n", search->name);
     for (guint i = 0; i < shown; i++) words_print(4, "  %s", (const char *)lines->pdata[i]);
     if (shown < lines->len) g_print("  and %u more; `man banyan` has all\n", lines->len - shown);
 }
@@ -243,7 +243,7 @@ static bool run(char **arguments, GError **error)
     if (!section && search.found == search.keys) print_mentions(&search);
     if (search.found) return true;
     g_autofree char *hint = suggest_from(search.key, names);
-    bool near = g_str_has_prefix(hint, "; did");
+    bool near = suggest_nearest(search.key, (char *const *)names->pdata, names->len) != NULL;
     return error_set(error, SIM_ERROR_UNKNOWN, "explain: unknown name '%s'%s", name,
                      near ? hint : "; `banyan list` prints all names");
 }
@@ -255,7 +255,7 @@ const Command command_explain = {
     .details = "NAME can be an overlay, a protocol, a failure, a section, a key, a metric, a distribution, a set of "
                "nodes or a command.  Examples: gossip, overlay.degree, delivery_ratio, uniform, random(5).  "
                "Prints the meaning, type, range, default and source of everything with this name.  For another "
-               "word, such as swim or backup, lists the kinds, keys and metrics whose values or descriptions "
-               "contain it.",
+               "word, such as swim or backup, lists the kinds, keys and metrics whose synonyms, values or "
+               "descriptions contain it.",
     .options = plugin_options, .least = 1, .most = 1, .run = run,
 };

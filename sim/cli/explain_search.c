@@ -4,14 +4,16 @@
 #include <string.h>
 
 #include "cli/words.h"
+#include "core/synonym.h"
 #include "scenario/metrics.h"
 
 typedef struct {
     const char *word;
-    char *stem;         /* the word in small letters; without a final y, so that "retry" finds "retries" */
-    bool inside;        /* true if the stem may also begin in the middle of a word */
-    GPtrArray *by_name; /* lines for matches in names and values */
-    GPtrArray *by_text; /* lines for matches in descriptions */
+    char *stem;            /* the word in small letters; without a final y, so that "retry" finds "retries" */
+    bool inside;           /* true if the stem may also begin in the middle of a word */
+    GPtrArray *by_synonym; /* lines for the entries that declare the word */
+    GPtrArray *by_name;    /* lines for matches in names and values */
+    GPtrArray *by_text;    /* lines for matches in descriptions */
 } Finder;
 
 static bool contains(const Finder *finder, const char *text)
@@ -31,10 +33,12 @@ static bool contains(const Finder *finder, const char *text)
 }
 
 /* Returns the list to which an entry belongs; NULL if it does not match. */
-static GPtrArray *list_for(const Finder *finder, const char *name, const char *values, const char *text)
+static GPtrArray *list_for(const Finder *finder, const char *name, bool synonym, const char *values, const char *text)
 {
     if (strcmp(name, finder->word) == 0)
         return NULL;
+    if (synonym || synonyms_contain(name, finder->word))
+        return finder->by_synonym;
     if (contains(finder, name) || contains(finder, values))
         return finder->by_name;
     return contains(finder, text) ? finder->by_text : NULL;
@@ -43,7 +47,7 @@ static GPtrArray *list_for(const Finder *finder, const char *name, const char *v
 static void find_keys(const Finder *finder, const char *owner, const Param *params)
 {
     for (const Param *p = params; p && p->type; p++) {
-        GPtrArray *list = list_for(finder, p->name, p->choices, p->help);
+        GPtrArray *list = list_for(finder, p->name, key_has_synonym(p, finder->word), p->choices, p->help);
         if (!list)
             continue;
         g_autofree char *values = p->choices ? param_type_text(p) : NULL;
@@ -59,7 +63,7 @@ static void find_kind(const Finder *finder, const char *section, const Variant *
                                      { "not simulated: ", kind->omits },
                                      { "source: ", kind->source } };
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
-        GPtrArray *list = list_for(finder, kind->name, NULL, texts[i][1]);
+        GPtrArray *list = list_for(finder, kind->name, kind_has_synonym(kind, finder->word), NULL, texts[i][1]);
         if (!list)
             continue;
         g_ptr_array_add(list, g_strdup_printf("%s (%s): %s%s", kind->name, section, texts[i][0], texts[i][1]));
@@ -71,15 +75,19 @@ static void find_kind(const Finder *finder, const char *section, const Variant *
 
 static void find_metric(const Finder *finder, const MetricName *metric)
 {
-    if (list_for(finder, metric->name, metric->label, metric->help))
-        g_ptr_array_add(finder->by_text, g_strdup_printf("%s, a metric: %s", metric->name, metric->help));
+    bool synonym = metric_has_synonym(metric->name, finder->word);
+    GPtrArray *list = list_for(finder, metric->name, synonym, metric->label, metric->help);
+    if (list)
+        g_ptr_array_add(list == finder->by_name ? finder->by_text : list,
+                        g_strdup_printf("%s, a metric: %s", metric->name, metric->help));
 }
 
 static void find_all(const Finder *finder)
 {
     for (const SectionKind *kind = section_kinds(); kind->name; kind++) {
         g_autofree char *owner = g_strdup_printf("[%s]", kind->name);
-        GPtrArray *list = list_for(finder, kind->name, NULL, kind->summary);
+        GPtrArray *list =
+            list_for(finder, kind->name, synonyms_contain(kind->synonyms, finder->word), NULL, kind->summary);
         if (list)
             g_ptr_array_add(list, g_strdup_printf("%s: %s", owner, kind->summary));
         find_keys(finder, owner, kind->params);
@@ -108,12 +116,18 @@ GPtrArray *explain_search(const char *word)
     g_autofree char *stem = g_ascii_strdown(word, -1);
     if (length > SHORTEST_STEM && stem[length - 1] == 'y')
         stem[length - 1] = '\0';
-    Finder finder = { .word = word, .stem = stem, .by_name = lines, .by_text = g_ptr_array_new_with_free_func(g_free) };
+    Finder finder = { .word = word,
+                      .stem = stem,
+                      .by_synonym = lines,
+                      .by_name = g_ptr_array_new_with_free_func(g_free),
+                      .by_text = g_ptr_array_new_with_free_func(g_free) };
     find_all(&finder);
-    if (!lines->len && !finder.by_text->len && length >= SHORTEST_STEM) {
+    if (!lines->len && !finder.by_name->len && !finder.by_text->len && length >= SHORTEST_STEM) {
         finder.inside = true;
         find_all(&finder);
     }
+
+    g_ptr_array_extend_and_steal(lines, finder.by_name);
     g_ptr_array_extend_and_steal(lines, finder.by_text);
     return lines;
 }

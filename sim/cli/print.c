@@ -95,7 +95,7 @@ GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
             g_printerr("note: --metric: no run has a value of '%s'\n", shown);
             continue;
         }
-        g_autofree char *hint = suggest_from(*name, samples->metrics);
+        g_autofree char *hint = metric_hint(*name, samples->metrics);
         return error_set(error, SIM_ERROR_UNKNOWN, "--metric: the results have no metric '%s'%s", *name, hint), NULL;
     }
     return g_steal_pointer(&chosen);

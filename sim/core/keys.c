@@ -94,24 +94,12 @@ void faults_add(Faults *faults, int line, const char *section, const char *key, 
     va_end(args);
 }
 
-/* True if the error `missing` reports a missing key, and another error already shows that this key was mistyped. */
-static bool is_mistyped(const Faults *faults, const Fault *missing)
-{
-    if (!missing->key || !strstr(missing->text, "' is missing")) return false;
-    g_autofree char *hint = g_strdup_printf("; did you mean '%s'?", missing->key);
-    for (guint i = 0; i < faults->list->len; i++) {
-        const Fault *other = &g_array_index(faults->list, Fault, i);
-        if (g_strcmp0(other->section, missing->section) == 0 && g_str_has_suffix(other->text, hint)) return true;
-    }
-    return false;
-}
-
 char *faults_text(const Faults *faults)
 {
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < faults->list->len; i++) {
         const Fault *fault = &g_array_index(faults->list, Fault, i);
-        if (!is_mistyped(faults, fault)) g_string_append_printf(text, "%s%s", text->len ? "\n" : "", fault->text);
+        g_string_append_printf(text, "%s%s", text->len ? "\n" : "", fault->text);
     }
     return g_string_free(text, FALSE);
 }

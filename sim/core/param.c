@@ -9,6 +9,8 @@
 #include "core/error.h"
 #include "core/spelling.h"
 #include "core/suggest.h"
+#include "core/synonym.h"
+#include "core/value_hint.h"
 #include "core/table/source.h"
 
 static bool is_absent(const Param *param, const char *text)
@@ -142,7 +144,9 @@ static bool read_choice(const Param *param, const char *text, void *field, GErro
             *(int *)field = i;
             return true;
         }
-    g_autofree char *hint = suggest(text, (const char *const *)names);
+    char **meant = names;
+    while (*meant && !value_has_synonym(param, *meant, text)) meant++;
+    g_autofree char *hint = *meant ? suggest_name(*meant) : suggest(text, (const char *const *)names);
     return error_set(error, SIM_ERROR_UNKNOWN, "unknown value '%s'%s", text, hint);
 }
 
@@ -159,6 +163,21 @@ static bool read_file(const char *text, const char *directory, void *field, GErr
     if (wrong) return error_set(error, SIM_ERROR_FILE, "file '%s' (%s) %s", text, path, wrong);
     *(char **)field = g_steal_pointer(&whole);
     return true;
+}
+
+/* A bandwidth whose `choices` are "constant" takes no distribution. */
+static bool is_constant_bandwidth(const Param *param)
+{
+    return param->type == PARAM_BANDWIDTH_LAW && g_strcmp0(param->choices, "constant") == 0;
+}
+
+static bool read_bandwidth(const Param *param, const char *text, const char *directory, Distribution *field,
+                           GError **error)
+{
+    if (!distribution_parse(text, UNIT_BANDWIDTH, directory, field, error)) return false;
+    if (field->kind == LAW_CONSTANT || !is_constant_bandwidth(param)) return true;
+    distribution_clear(field);
+    return error_set(error, SIM_ERROR_SYNTAX, "a distribution is not supported here; use a bandwidth, such as 1 Mbit/s");
 }
 
 bool param_read(const Param *param, const char *text, const char *directory, void *config, GError **error)
@@ -183,20 +202,22 @@ bool param_read(const Param *param, const char *text, const char *directory, voi
     case PARAM_LOSS: return loss_parse(text, field, error);
     case PARAM_DURATION_LAW: return distribution_parse(text, UNIT_TIME, directory, field, error);
     case PARAM_SIZE_LAW: return distribution_parse(text, UNIT_SIZE, directory, field, error);
-    case PARAM_BANDWIDTH_LAW: return distribution_parse(text, UNIT_BANDWIDTH, directory, field, error);
+    case PARAM_BANDWIDTH_LAW: return read_bandwidth(param, text, directory, field, error);
     case PARAM_END_TYPE: break;
     }
     g_assert_not_reached();
 }
 
-static void fill(const Param *param, const char *text, const Keys *keys, const char *key, void *config)
+static void fill(const Param *params, const Param *param, const char *text, const Keys *keys, const char *key,
+                 void *config)
 {
     g_autoptr(GError) error = NULL;
     if (text && !*text) {
         keys_fault(keys, key, "value missing");
     } else if (text) {
         if (param_read(param, text, keys_directory(keys), config, &error)) return;
-        keys_fault(keys, key, "%s", error->message);
+        g_autofree char *hint = value_hint(params, param, text);
+        keys_fault(keys, key, "%s", hint ? hint : error->message);
     } else if (!param->fallback) {
         g_autofree char *type = param_type_text(param);
         g_autofree char *values = param->type == PARAM_TEXT ? g_strdup("") : g_strdup_printf(" (%s)", type);
@@ -229,7 +250,7 @@ void params_fill(const Param *params, const Keys *keys, void *config)
         if (argument && keys_given(keys, p->name))
             keys_fault(keys, p->name, "conflicts with '%s'; remove one of them", key);
         const char *own = keys_value(keys, p->name);
-        fill(p, argument ? argument : is_duration_for(params, p, own) ? NULL : own, keys, key, config);
+        fill(params, p, argument ? argument : is_duration_for(params, p, own) ? NULL : own, keys, key, config);
     }
 }
 
@@ -265,7 +286,7 @@ void params_fill_call(const Param *params, const char *inner, const Keys *keys, 
         else if (row < rows) texts[row] = value;
     }
     if (unnamed > rows) keys_fault(keys, key, "too many arguments (%u); use at most %u", g_strv_length(args), rows);
-    for (unsigned i = 0; i < rows; i++) fill(&params[i], texts[i], keys, key, config);
+    for (unsigned i = 0; i < rows; i++) fill(params, &params[i], texts[i], keys, key, config);
 }
 
 void params_clear(const Param *params, void *config)
@@ -290,6 +311,7 @@ char *param_type_text(const Param *param)
     const char *word = word_for_number(param);
     if (word) return g_strconcat(param->type == PARAM_SIZE ? "size or " : "whole number or ", word, NULL);
     if (param->type == PARAM_COUNT && param->choices) return g_strdup("whole number or duration");
+    if (is_constant_bandwidth(param)) return g_strdup("bandwidth");
     static const char *const words[] = {
         [PARAM_COUNT] = "whole number", [PARAM_WHOLE] = "whole number", [PARAM_NUMBER] = "number",
         [PARAM_SHARE] = "share", [PARAM_RATE] = "rate", [PARAM_BOOL] = "yes or no",

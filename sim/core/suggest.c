@@ -23,21 +23,33 @@ static int distance(const char *a, const char *b)
     return d[n][m];
 }
 
-char *suggest_among(const char *name, char *const *names, size_t count)
+const char *suggest_nearest(const char *name, char *const *names, size_t count)
 {
     const char *best = NULL;
     size_t length = strlen(name);
     /* Edit distance of the best name so far.  It starts at the largest distance that still counts as similar. */
-    int least = length > 5 ? 3 : length > 4 ? 2 : 1;
-    g_autoptr(GString) list = g_string_new("; use one of: ");
+    int least = CLAMP(((int)MIN(length, LONGEST) + 3) / 4, 1, 3);
     for (size_t i = 0; i < count; i++) {
-        if (i < LISTED) g_string_append_printf(list, "%s%s", i ? ", " : "", names[i]);
-        else if (i == LISTED) g_string_append(list, ", …");
         if (length > LONGEST || strlen(names[i]) > LONGEST) continue;
         int far = distance(name, names[i]);
         if (far < least || (far == least && !best)) least = far, best = names[i];
     }
-    return best ? g_strdup_printf("; did you mean '%s'?", best) : g_strdup(count ? list->str : "");
+    return best;
+}
+
+char *suggest_name(const char *meant)
+{
+    return g_strdup_printf("; did you mean '%s'?", meant);
+}
+
+char *suggest_among(const char *name, char *const *names, size_t count)
+{
+    const char *best = suggest_nearest(name, names, count);
+    if (best) return suggest_name(best);
+    GString *list = g_string_new(count ? "; use one of: " : "");
+    for (size_t i = 0; i < MIN(count, LISTED); i++) g_string_append_printf(list, "%s%s", i ? ", " : "", names[i]);
+    if (count > LISTED) g_string_append(list, ", …");
+    return g_string_free(list, FALSE);
 }
 
 char *suggest(const char *name, const char *const *names)

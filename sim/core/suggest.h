@@ -10,6 +10,12 @@ char *suggest(const char *name, const char *const *names);
 char *suggest_among(const char *name, char *const *names, size_t count);
 char *suggest_from(const char *name, const GPtrArray *names);
 
+/* Returns the name with the most similar spelling; NULL if none is similar. */
+const char *suggest_nearest(const char *name, char *const *names, size_t count);
+
+/* Returns "; did you mean 'MEANT'?".  Free it. */
+char *suggest_name(const char *meant);
+
 /* Searches an array of structs whose first member is a name.  The last struct has the name NULL. Returns the struct
  * with the given name.  If there is none, returns NULL and sets *error to a text such as "unknown format 'x'", where
  * "format" is `what`. */

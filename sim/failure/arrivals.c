@@ -8,6 +8,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/residual.h"
+#include "core/synonym.h"
 #include "failure/failure.h"
 
 typedef enum { BEGIN_STATIONARY, BEGIN_UP, BEGIN_DOWN } Begin;
@@ -198,3 +199,5 @@ const Failure failure_arrivals = {
 };
 
 KIND_TRAITS(failure_arrivals, { TRAIT_KEEPS_STRIKING, NULL })
+
+KIND_SYNONYMS(failure_arrivals, "join joins flash-crowd")

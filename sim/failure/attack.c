@@ -9,6 +9,7 @@
 
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "failure/live.h"
 #include "graph/betweenness.h"
 
@@ -163,3 +164,7 @@ const Failure failure_attack = {
 };
 
 KIND_TRAITS(failure_attack, { TRAIT_NOT_RANDOM, NULL })
+
+KIND_SYNONYMS(failure_attack, "targeted targeted-attack hubs")
+
+KEY_SYNONYMS(params, { "by", "target strategy order" }, { "budget", "fraction share percent" })

@@ -88,3 +88,5 @@ const Failure failure_crash = {
 };
 
 KIND_SYNONYMS(failure_crash, "kill fail-stop node-failure")
+
+KEY_SYNONYMS(params, { "nodes", "node target targets victim victims who ids" }, { "probability", "p chance" })

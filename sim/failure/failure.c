@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "failure/failure.h"
 
+#include "core/synonym.h"
 #include "graph/tree.h"
 
 bool failure_check_one(const Keys *keys, const char *alternatives, const char *missing)
@@ -103,3 +104,12 @@ void failure_common_check(void *common, const Keys *keys)
     failure_check_one(keys, "nodes fraction count", "no nodes selected");
     failure_check_span(keys, ((const FailureCommon *)common)->at, ((const FailureCommon *)common)->until);
 }
+
+SHARED_KEY_SYNONYMS(
+    { "at", "time start when from after begin start-time" },
+    { "until", "end stop to duration for length heal heal-at end-time" },
+    { "fraction", "percent percentage share ratio proportion amount size count nodes" },
+    { "count", "number n num" },
+    { "spare", "except exclude protect exempt" },
+    { "spare = source", "root publisher sender yes" },
+    { "recover-after", "restart restart-after recover recovery downtime duration for until rejoin mttr" })

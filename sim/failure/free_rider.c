@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that save bandwidth: they forward only a share of the publications that they receive. */
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -33,3 +34,5 @@ const Failure failure_free_rider = {
     },
     .plan = plan,
 };
+
+KIND_SYNONYMS(failure_free_rider, "selfish leech leecher freeloader")

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Overlay links fail: messages in both directions are dropped. */
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -87,3 +88,7 @@ const Failure failure_link_cut = {
 };
 
 KIND_TRAITS(failure_link_cut, { TRAIT_HITS_LINKS, NULL })
+
+KIND_SYNONYMS(failure_link_cut, "cut link links link-failure cut-link cut-links disconnect")
+
+KEY_SYNONYMS(params, { "links", "edges between" })

@@ -51,3 +51,5 @@ const Failure failure_loss = {
 };
 
 KIND_SYNONYMS(failure_loss, "drop packet-loss")
+
+KEY_SYNONYMS(params, { "loss", "rate probability p drop" })

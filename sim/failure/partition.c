@@ -137,3 +137,5 @@ const Failure failure_partition = {
 KIND_SYNONYMS(failure_partition, "split netsplit")
 
 KIND_TRAITS(failure_partition, { TRAIT_KEEPS_STRIKING, "trace is set" })
+
+KEY_SYNONYMS(params, { "groups", "parts partitions sides components" })

@@ -3,6 +3,7 @@
 #include "failure/pause.h"
 
 #include "core/facts.h"
+#include "core/synonym.h"
 
 static const Param params[] = { FAILURE_COMMON, PARAM_END };
 
@@ -30,3 +31,5 @@ const Failure failure_pause = {
 };
 
 KIND_TRAITS(failure_pause, { TRAIT_DELAYS, NULL })
+
+KIND_SYNONYMS(failure_pause, "freeze hang stall gc")

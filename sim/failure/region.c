@@ -4,6 +4,7 @@
 
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "failure/live.h"
 
 typedef enum { EFFECT_CRASH, EFFECT_ISOLATE } Effect;
@@ -143,3 +144,5 @@ const Failure failure_region = {
 };
 
 KIND_TRAITS(failure_region, { TRAIT_NOT_RANDOM, NULL })
+
+KIND_SYNONYMS(failure_region, "outage regional datacenter zone disaster")

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The latency of messages increases for some time, once or repeatedly. */
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "failure/failure.h"
 #include "dataset/profile.h"
 
@@ -125,3 +126,7 @@ KIND_TRAITS(failure_spike,
     { TRAIT_DELAYS, NULL },
     { TRAIT_HITS_ALL_AT_ONCE, NULL },
     { TRAIT_KEEPS_STRIKING, "every is set" })
+
+KIND_SYNONYMS(failure_spike, "latency latency-spike congestion")
+
+KEY_SYNONYMS(params, { "extra", "delay latency" })

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What one delivery costs, whatever the protocol packs into one message. */
 #include "core/metric_text.h"
+#include "core/synonym.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -31,3 +32,5 @@ const Metric metric_costs = {
     .names = names,
     .report = report,
 };
+
+METRIC_SYNONYMS({ "bytes_per_byte", "overhead cost amplification" })

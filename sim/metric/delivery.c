@@ -2,6 +2,7 @@
 /* Delivery ratios: the share of the members that a publication reaches. */
 #include "core/facts.h"
 #include "core/metric_text.h"
+#include "core/synonym.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -57,3 +58,6 @@ const Metric metric_delivery = {
                  .source = "J. Leitao et al., DSN 2007 (reliability)" },
     .names = names, .report = report, .deliveries = deliveries,
 };
+
+METRIC_SYNONYMS(
+    { "delivery_ratio", "reliability coverage reach reached delivered delivery delivery-rate success-rate pdr" })

@@ -2,6 +2,7 @@
 /* Costs: messages, bytes and duplicates. */
 #include "core/facts.h"
 #include "core/metric_text.h"
+#include "core/synonym.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -78,3 +79,8 @@ const Metric metric_messages = {
                  .source = "J. Leitao et al., SRDS 2007 (relative message redundancy)" },
     .names = names, .report = report, .deliveries = deliveries,
 };
+
+METRIC_SYNONYMS(
+    { "messages_per_delivery", "overhead cost" },
+    { "bytes", "traffic bandwidth" },
+    { "redundancy", "rmr" })

@@ -4,6 +4,7 @@
 
 #include "core/facts.h"
 #include "core/metric_text.h"
+#include "core/synonym.h"
 #include "metric/metric.h"
 #include "metric/use.h"
 
@@ -87,3 +88,5 @@ const Metric metric_use = {
     .names = names,
     .report = report,
 };
+
+METRIC_SYNONYMS({ "upload_use_max", "utilization utilisation" })

@@ -97,3 +97,5 @@ const Overlay overlay_barabasi_albert = {
 KIND_SYNONYMS(overlay_barabasi_albert, "scale-free power-law ba")
 
 KIND_TRAITS(overlay_barabasi_albert, { TRAIT_ONE_COMPONENT, NULL })
+
+KEY_SYNONYMS(params, { "edges", "m degree links" })

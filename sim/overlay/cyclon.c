@@ -21,6 +21,7 @@
  * overlays", JNSM 13(2), 2005. */
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/synonym.h"
 #include "overlay/overlay.h"
 
 typedef enum { SELECT_OLDEST, SELECT_RANDOM } Select;
@@ -322,3 +323,7 @@ const Overlay overlay_cyclon = {
     },
     .live = &live, .degree = degree,
 };
+
+KIND_SYNONYMS(overlay_cyclon, "peer-sampling newscast")
+
+KEY_SYNONYMS(params, { "cache", "view view-size degree neighbors" })

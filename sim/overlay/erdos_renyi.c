@@ -66,3 +66,5 @@ const Overlay overlay_erdos_renyi = {
 };
 
 KIND_SYNONYMS(overlay_erdos_renyi, "random random-graph gnp er")
+
+KEY_ADVICE(params, { "set 'degree' to the link probability times (nodes - 1)", "p probability density" })

@@ -5,6 +5,7 @@
 
 #include "core/facts.h"
 #include "core/name_list.h"
+#include "core/synonym.h"
 #include "core/warning.h"
 #include "graph/analyse.h"
 #include "graph/format/load.h"
@@ -148,3 +149,8 @@ const OverlayFile *overlay_file_of(const Variant *kind, const void *config)
 {
     return kind == &overlay_file.variant && config ? &((const Config *)config)->file : NULL;
 }
+
+KIND_SYNONYMS(overlay_file,
+    "edges edge-list links csv graphml gml graph custom import from-file topology adjacency")
+
+KEY_SYNONYMS(params, { "path", "file filename edges links input source graph topology" })

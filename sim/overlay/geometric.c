@@ -3,6 +3,7 @@
 
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -139,3 +140,5 @@ const Overlay overlay_geometric = {
 };
 
 KIND_TRAITS(overlay_geometric, { TRAIT_COORDINATES, NULL })
+
+KIND_SYNONYMS(overlay_geometric, "random-geometric rgg unit-disk")

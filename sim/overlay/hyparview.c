@@ -22,6 +22,7 @@
  * DSN 2007. */
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/synonym.h"
 #include "overlay/overlay.h"
 
 typedef struct {
@@ -473,3 +474,7 @@ const Overlay overlay_hyparview = {
     },
     .live = &live, .degree = degree, .fits = fits,
 };
+
+KIND_SYNONYMS(overlay_hyparview, "partial-view dynamic")
+
+KEY_SYNONYMS(params, { "active", "degree neighbors view view-size fanout" })

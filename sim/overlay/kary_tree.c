@@ -39,3 +39,5 @@ KIND_TRAITS(overlay_kary_tree,
     { TRAIT_NOT_RANDOM, NULL },
     { TRAIT_ONE_COMPONENT, NULL },
     { TRAIT_NO_CHOICE_OF_TREE, NULL })
+
+KEY_ADVICE(params, { "the depth follows from 'nodes' and 'arity'", "depth height levels" })

@@ -79,3 +79,5 @@ const Overlay overlay_torus = {
 
 KIND_TRAITS(overlay_grid, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })
 KIND_TRAITS(overlay_torus, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })
+
+KEY_SYNONYMS(grid_params, { "width", "columns cols" }, { "height", "rows" })

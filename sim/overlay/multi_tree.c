@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "graph/tree.h"
 #include "overlay/overlay.h"
 
@@ -83,3 +84,7 @@ KIND_TRAITS(overlay_multi_tree,
     { TRAIT_ONE_COMPONENT, NULL },
     { TRAIT_NO_CHOICE_OF_TREE, NULL },
     { TRAIT_SEVERAL_TREES, "trees != 1" })
+
+KIND_SYNONYMS(overlay_multi_tree, "forest trees multiple-trees")
+
+KEY_SYNONYMS(params, { "trees", "stripes" })

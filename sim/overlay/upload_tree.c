@@ -21,7 +21,7 @@ static const Param params[] = {
       "share of its upload that a node gives to its children; it gets use * upload / rate children, rounded down",
       NULL },
     { "rate", PARAM_BANDWIDTH_LAW, FIELD(rate), "", 0, 0,
-      "bandwidth that one child needs; default: the rate of all workloads together", NULL },
+      "bandwidth that one child needs; default: the rate of all workloads together", "constant" },
     PARAM_END
 };
 
@@ -32,9 +32,7 @@ KEY_FACTS(params, { "rate", KEY_VARIED_IF_WRITTEN, NULL })
 static void check(void *data, const Keys *keys)
 {
     const Distribution *rate = &((const Config *)data)->rate;
-    if (rate->kind > LAW_CONSTANT)
-        keys_fault(keys, "rate", "a distribution is not supported here; use a bandwidth, such as 1 Mbit/s");
-    else if (rate->kind == LAW_CONSTANT && rate->a < 1)
+    if (rate->kind == LAW_CONSTANT && rate->a < 1)
         keys_fault(keys, "rate", "'%s' is out of range; use 1 bit/s or more", keys_value(keys, "rate"));
 }
 

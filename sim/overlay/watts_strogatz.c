@@ -84,3 +84,5 @@ const Overlay overlay_watts_strogatz = {
 };
 
 KIND_SYNONYMS(overlay_watts_strogatz, "small-world ws")
+
+KEY_SYNONYMS(params, { "rewiring", "p beta probability rewire" })

@@ -20,6 +20,7 @@
  * overlay", Computer Networks 57(8), 2013; A. D. Peris, J. M. Hernandez, E. Huedo,
  * "Evaluation of the broadcast operation in Kademlia", HPCC 2012.
  */
+#include "core/synonym.h"
 #include "protocol/family.h"
 #include "protocol/protocol.h"
 
@@ -90,3 +91,5 @@ const Protocol protocol_bucket_broadcast = {
 FAMILY(protocol_bucket_broadcast, "bucket-broadcast", FAMILY_PLAIN,
     FAMILY_ROW("overlay.kind", "kademlia"),
     FAMILY_ROW("protocol.redundancy", "*1, 2, 3, 4"))
+
+KIND_SYNONYMS(protocol_bucket_broadcast, "kadcast kademlia")

@@ -15,6 +15,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/synonym.h"
 #include "protocol/backlog.h"
 #include "protocol/batch.h"
 #include "protocol/family.h"
@@ -493,3 +494,7 @@ FAMILY(protocol_gossip, "gossip", FAMILY_PLAIN,
     FAMILY_ROW("protocol.fanout", "1, *2, 3, 4, 6, 8, 12"),
     FAMILY_ROW("protocol.interval", "0.5 P, 1 P, *2 P, 4 P, 8 P"),
     FAMILY_ROW("protocol.keep", "2 W"))
+
+KIND_SYNONYMS(protocol_gossip, "epidemic push-pull anti-entropy push-gossip random-gossip")
+
+KEY_SYNONYMS(params, { "fanout", "k f degree peers targets neighbors" }, { "interval", "period round round-time" })

@@ -11,6 +11,7 @@
  * Source: Y. Dalal, R. Metcalfe, "Reverse path forwarding of broadcast packets", CACM 21(12), 1978; as in Y. Chu, S.
  * Rao, S. Seshan, H. Zhang, "A case for end system multicast", IEEE JSAC 20(8), 2002; after DVMRP (D. Waitzman et al.,
  * RFC 1075, 1988). */
+#include "core/synonym.h"
 #include "protocol/protocol.h"
 
 /* A node remembers the last KEPT publications that it has forwarded, to stop routing loops.  passed[] contains their
@@ -50,3 +51,5 @@ const Protocol protocol_reverse_path = {
     .state_size = sizeof(State), .paths = true,
     .publish = publish, .receive = receive,
 };
+
+KIND_SYNONYMS(protocol_reverse_path, "rpf dvmrp narada")

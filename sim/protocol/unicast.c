@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Unicast: the source sends one copy to each member directly.  This baseline shows how much multicast saves. */
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "protocol/family.h"
 #include "protocol/protocol.h"
 
@@ -30,3 +31,5 @@ const Protocol protocol_unicast = {
 KIND_TRAITS(protocol_unicast, { TRAIT_SOURCE_SENDS_ALL, NULL })
 
 FAMILY(protocol_unicast, "unicast", FAMILY_PLAIN, FAMILY_ROW("overlay.kind", "complete"))
+
+KIND_SYNONYMS(protocol_unicast, "direct client-server star naive point-to-point baseline server")

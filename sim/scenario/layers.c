@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "scenario/hint/hint.h"
 #include "scenario/layers.h"
 #include "scenario/make.h"
 #include "scenario/sweep.h"
@@ -19,7 +20,7 @@ static bool is_key_of_any(const Section *section, const char *key)
 static void report_unknown(const Ini *file, const Section *section, const Entry *entry, Faults *faults)
 {
     Vocabulary words = section_vocabulary(section);
-    g_autofree char *fault = vocabulary_fault(&words, entry->key);
+    g_autofree char *fault = unknown_key_text(file, &words, entry->key);
     if (entry->layer == LAYER_FILE || is_key_of_any(section, entry->key)) {
         faults_add(faults, entry->line, section->title, entry->key, "%s", fault);
         return;
@@ -46,9 +47,10 @@ static void check_keys(const Ini *file, const Section *section, Faults *faults)
 static void check_kind(const Section *section, const char *key, Faults *faults)
 {
     const Entry *entry = section_entry(section, key);
-    g_autoptr(GError) error = NULL;
-    if (entry && *entry->value && !category_find(category_of(section->kind), entry->value, &error))
-        faults_add(faults, entry->line, section->title, key, "%s", error->message);
+    const Category *category = category_of(section->kind);
+    if (!entry || !*entry->value || category_find(category, entry->value, NULL)) return;
+    g_autofree char *text = unknown_kind_text(category, entry->value);
+    faults_add(faults, entry->line, section->title, key, "%s", text);
 }
 
 static void check_file(const Ini *file, Faults *faults)
@@ -78,7 +80,7 @@ static Entry *first_entry(const Section *section) { return &g_array_index(sectio
 
 /* If the key of `entry` cannot be set in this place (such as [sweep] or --set), returns an error message; else NULL.
  * Free the message. */
-static char *misplaced(const Section *section, const Entry *entry)
+static char *misplaced(const Ini *file, const Section *section, const Entry *entry)
 {
     const SectionKind *type = section->type;
     g_autofree char *hint = type ? NULL : section_hint(section->kind, true);
@@ -94,12 +96,12 @@ static char *misplaced(const Section *section, const Entry *entry)
     if (entry->layer != LAYER_SET && strcmp(type->name, "scenario") == 0 && settings_are_common(entry->key))
         return g_strdup("must have the same value in all runs; set it in [scenario] or with --set");
     if (type->kind || is_key_of_any(section, entry->key)) return NULL;          /* layers_merge() knows the kind */
-    return vocabulary_fault(&(Vocabulary){ .kind = type }, entry->key);
+    return unknown_key_text(file, &(Vocabulary){ .kind = type }, entry->key);
 }
 
 /* Reads an entry such as `overlay.degree = 4`, and adds it to `to` as a section with one entry.  Returns this section.
  * If the entry is invalid, reports an error in the section `title` (NULL: no section) and returns NULL. */
-static Section *add_entry(Ini *to, Layer layer, const Entry *entry, const char *title, Faults *faults)
+static Section *add_entry(const Ini *file, Ini *to, Layer layer, const Entry *entry, const char *title, Faults *faults)
 {
     const char *first = strchr(entry->key, '.'), *last = path_key_dot(entry->key);
     if (!first || first == entry->key || !last[1]) {
@@ -111,7 +113,7 @@ static Section *add_entry(Ini *to, Layer layer, const Entry *entry, const char *
     Section section = ini_describe(to, kind, name, entry->line);
     Entry set = { g_string_chunk_insert_const(to->strings, last + 1),
                   g_string_chunk_insert_const(to->strings, entry->value), entry->line, layer };
-    g_autofree char *wrong = misplaced(&section, &set);
+    g_autofree char *wrong = misplaced(file, &section, &set);
     if (wrong) faults_add(faults, entry->line, title, entry->key, "%s", wrong);
     if (wrong || !*entry->value) return NULL;
     Section *added = ini_add(to, &section);
@@ -129,7 +131,7 @@ static void read_variants(Layers *layers, Faults *faults)
         for (guint k = 0; k < section->entries->len; k++) {
             const Entry *entry = &g_array_index(section->entries, Entry, k);
             if (!variant_look_check(section, entry, faults))
-                add_entry(variant, LAYER_VARIANT, entry, section->title, faults);
+                add_entry(layers->file, variant, LAYER_VARIANT, entry, section->title, faults);
         }
         g_strv_builder_add(names, section->name);
         g_ptr_array_add(layers->of_variants, variant);
@@ -169,7 +171,7 @@ static void check_range(const char *value, GError **error)
 static void read_axis(Layers *layers, const Entry *entry, bool zipped, Faults *faults)
 {
     GPtrArray *swept = layers->swept->sections;
-    const Section *section = add_entry(layers->swept, LAYER_SWEEP, entry, "sweep", faults);
+    const Section *section = add_entry(layers->file, layers->swept, LAYER_SWEEP, entry, "sweep", faults);
     if (!section) return;
     g_autoptr(GError) error = NULL;
     g_auto(GStrv) values = sweep_values(entry->value, zipped, &error);
@@ -234,7 +236,8 @@ static void read_set(Layers *layers, const char *text, Faults *faults)
     if (!*value) faults_add(faults, 0, NULL, path, "value missing");
     Entry entry = { .key = path, .value = value };
     typed_override(layers->file, &entry, faults);
-    Section *section = add_entry(layers->sets, LAYER_SET, &entry, NULL, faults);
+    correct_path(layers->file, NULL, &entry, faults);
+    Section *section = add_entry(layers->file, layers->sets, LAYER_SET, &entry, NULL, faults);
     for (const Axis *axis = layers->axes; section && axis->key; axis++) {
         if (strcmp(axis->key, entry.key) != 0) continue;
         faults_add(faults, 0, NULL, path, "conflicts with [sweep] in line %d; remove one of them", axis->line);

@@ -5,6 +5,7 @@
 
 #include "core/declared.h"
 #include "core/suggest.h"
+#include "core/synonym.h"
 #include "registry/plugins.h"
 #include "scenario/columns.h"
 #include "scenario/own/own.h"
@@ -207,15 +208,35 @@ const MetricName *metric_find(const char *name)
     return found;
 }
 
-/* Finds a metric whose label begins with the words of a name such as mean_path; NULL if there is none. */
-static const char *find_by_label(const GPtrArray *declared, const char *name)
+/* Returns how well a word fits a metric: as a synonym, as a part of its name, or as the start of its label; or 0. */
+static int metric_fit(const char *metric, const char *word)
 {
-    g_autofree char *words = g_strdelimit(g_strconcat(name, " ", NULL), "_", ' ');
-    for (guint i = 0; strchr(name, '_') && i < declared->len; i++) {
-        const MetricName *metric = declared->pdata[i];
-        if (metric->label && g_str_has_prefix(metric->label, words)) return metric->name;
+    enum { NONE, IN_NAME, STARTS_LABEL, STARTS_NAME, SAME };
+    if (synonyms_contain(metric, word) || metric_has_synonym(metric, word)) return SAME;
+    g_autofree char *whole = g_strconcat("_", metric, "_", NULL);
+    g_autofree char *part = g_strdelimit(g_strconcat("_", word, "_", NULL), " -", '_');
+    if (g_str_has_prefix(whole, part)) return STARTS_NAME;
+    const MetricName *row = strpbrk(word, "_- ") ? metric_find(metric) : NULL;
+    g_autofree char *label = g_strdelimit(g_strconcat("_", row ? row->label : "", "_", NULL), " -", '_');
+    if (g_str_has_prefix(label, part)) return STARTS_LABEL;
+    return strstr(whole, part) ? IN_NAME : NONE;
+}
+
+char *metric_hint(const char *word, const GPtrArray *names)
+{
+    enum { OTHERS_NAMED = 4 };
+    g_autoptr(GPtrArray) meant = g_ptr_array_new();
+    int best = 1;
+    for (guint i = 0; i < names->len && *word; i++) {
+        int fit = metric_fit(names->pdata[i], word);
+        if (fit > best) g_ptr_array_set_size(meant, 0);
+        best = MAX(best, fit);
+        if (fit == best && meant->len <= OTHERS_NAMED) g_ptr_array_add(meant, names->pdata[i]);
     }
-    return NULL;
+    if (meant->len < 2) return meant->len ? suggest_name(meant->pdata[0]) : suggest_from(word, names);
+    g_ptr_array_add(meant, NULL);
+    g_autofree char *others = g_strjoinv(", ", (char **)meant->pdata + 1);
+    return g_strdup_printf("; did you mean '%s'? (or %s)", (char *)meant->pdata[0], others);
 }
 
 const MetricName *metric_check(const Keys *keys, const char *key, const char *name)
@@ -223,14 +244,9 @@ const MetricName *metric_check(const Keys *keys, const char *key, const char *na
     const MetricName *found = metric_find(name);
     if (found) return found;
     g_autoptr(GPtrArray) names = g_ptr_array_new(), declared = metrics_declared(true);
-    const char *longer = NULL;          /* a metric whose name starts with the word `name` */
-    for (guint i = 0; i < declared->len; i++) {
-        const char *known = ((const MetricName *)declared->pdata[i])->name;
-        if (!longer && *name && g_str_has_prefix(known, name) && known[strlen(name)] == '_') longer = known;
-        g_ptr_array_add(names, (gpointer)known);
-    }
-    if (!longer) longer = find_by_label(declared, name);
-    g_autofree char *hint = longer ? g_strdup_printf("; did you mean '%s'?", longer) : suggest_from(name, names);
+    for (guint i = 0; i < declared->len; i++)
+        g_ptr_array_add(names, (gpointer)((const MetricName *)declared->pdata[i])->name);
+    g_autofree char *hint = metric_hint(name, names);
     keys_fault(keys, key, "unknown metric '%s'%s", name, hint);
     return NULL;
 }

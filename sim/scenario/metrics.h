@@ -42,3 +42,6 @@ const MetricName *metric_check(const Keys *keys, const char *key, const char *na
 /* Returns the full name of a metric of this model for a short name that a user wrote.  For example, `executions`
  * is rpc_executions, and dropped(peer-gone) is zmq_dropped_peer_gone.  NULL if there is no such metric.  Free it. */
 char *metric_expand(const Model *model, const char *name);
+
+/* Like suggest_from(), for a word that is none of the metrics in `names`.  Also searches their synonyms and labels. */
+char *metric_hint(const char *word, const GPtrArray *names);

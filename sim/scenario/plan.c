@@ -6,6 +6,7 @@
 #include "core/file.h"
 #include "core/warning.h"
 #include "scenario/effect/effects.h"
+#include "scenario/hint/hint.h"
 #include "scenario/inputs.h"
 #include "scenario/make.h"
 #include "scenario/own/own.h"
@@ -100,6 +101,8 @@ static void make_scenarios(Plan *plan, GPtrArray *settings, const char *director
         const Point *point = &plan->points[i % plan->point_count];
         Ini *setting = layers_merge(plan->layers, i / plan->point_count, point->values, faults);
         g_ptr_array_add(settings, setting);
+        for (guint s = 0; s < setting->sections->len && faults_count(faults); s++)
+            correct_keys(plan->layers->file, setting->sections->pdata[s]);
         plan->scenarios[i] = scenario_make(setting, plan->parts, faults, directory);
         plan->stores_deliveries |= plan->scenarios[i]->record.deliveries != RECORD_NONE;
     }
@@ -112,6 +115,7 @@ static void read_requests(Plan *plan, Faults *faults)
         const Section *section = file->sections->pdata[i];
         if (!section->name || !section->type) continue;
         if (section->type->model) plan->has_models = true;
+        if (section->type->params == expect_params || section->type->params == plot_params) correct_keys(file, section);
         if (strcmp(section->kind, "expect") == 0) g_ptr_array_add(plan->expects, expect_read(section, plan, faults));
         if (strcmp(section->kind, "plot") == 0) plot_check(section, plan, faults);
     }
@@ -239,6 +243,7 @@ Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *
     Faults *faults = faults_new(path);
     g_autofree char *text = ini_text(bytes, length, faults);
     Ini *file = text ? ini_parse(text, strlen(text), faults) : NULL;
+    if (file) correct_file(file, faults);
     g_autoptr(Plan) plan = file ? plan_new(path, layers_read(file, overrides, faults)) : NULL;
     if (plan) {
         ratios_declare(file);

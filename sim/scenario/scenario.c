@@ -6,6 +6,7 @@
 
 #include "core/error.h"
 #include "registry/plugins.h"
+#include "scenario/hint/hint.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
@@ -137,10 +138,9 @@ static void fill_kind(Making *making, Part *part, const Section *section, const 
     if (kind && !*kind) return;             /* the value is empty; ini_parse() has reported this */
     const Variant *variant = category_find(category, kind ? kind : "", &error);
     PartSource source = { .variant = variant, .kind = section->type, .keys = section->keys };
+    g_autofree char *unknown = kind && !variant ? unknown_kind_text(category, kind) : NULL;
     if (variant) part_fill(part, making->parts, &source);
-    else if (kind && strcmp(section->kind, "protocol") == 0 && !strstr(error->message, "did you mean"))
-        keys_fault(section->keys, key, "%s; for a protocol of your own, add --plugin FILE", error->message);
-    else if (kind) keys_fault(section->keys, key, "%s", error->message);
+    else if (kind) keys_fault(section->keys, key, "%s", unknown);
     else keys_fault(section->keys, key, "'kind' is missing%s", strchr(error->message, ';'));
 }
 

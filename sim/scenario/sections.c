@@ -6,7 +6,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/suggest.h"
-#include "registry/plugins.h"
+#include "core/synonym.h"
 
 #define LONGEST_TIME 0x1p63         /* limit of SimTime, ns */
 
@@ -199,29 +199,41 @@ static const Param workload_kind = { "kind", PARAM_TEXT, 0, NULL, 0, 0, "workloa
 static const Param failure_kind = { "kind", PARAM_TEXT, 0, NULL, 0, 0, "failure; see `banyan list failures`", NULL };
 
 static const SectionKind own_kinds[] = {
-    { "scenario", "title, seed, replications, length of a run", false, true, settings_params, NULL, NULL },
-    { "network", "latency, loss and bandwidth", false, true, network_params, NULL, NULL },
+    { "scenario", "title, seed, replications, length of a run", false, true, settings_params, NULL, NULL,
+      "simulation sim general experiment run settings config global options" },
+    { "network", "latency, loss and bandwidth", false, true, network_params, NULL, NULL,
+      "net underlay links latency bandwidth" },
     { "link", "latency, loss and bandwidth between two nodes, for example [link 0-5]",
-      true, true, link_params, NULL, NULL },
-    { "overlay", "which nodes are neighbors", false, true, overlay_params, &overlay_kind, NULL },
-    { "protocol", "how publications are forwarded to all members", false, true, protocol_params, &protocol_kind, NULL },
+      true, true, link_params, NULL, NULL, NULL },
+    { "overlay", "which nodes are neighbors", false, true, overlay_params, &overlay_kind, NULL,
+      "topology graph structure" },
+    { "protocol", "how publications are forwarded to all members", false, true, protocol_params, &protocol_kind, NULL,
+      "multicast algorithm dissemination routing broadcast" },
     { "nodes", "a set of nodes with its own metrics and keys: protocol.KEY, network.upload, network.download, "
       "network.access, network.processing, network.send-processing, network.processing-queue, network.site-upload, "
       "network.site-download",
-      true, true, nodes_params, NULL, NULL },
-    { "group", "a set of nodes that receives publications", true, true, group_params, NULL, NULL },
-    { "workload", "which nodes publish, and when", true, true, NULL, &workload_kind, NULL },
-    { "failure", "faults to inject, and when", true, true, NULL, &failure_kind, NULL },
-    { "record", "data to store in addition to the metrics", false, true, record_params, NULL, NULL },
-    { "metric", "a metric of your own: one metric divided by another", true, true, ratio_params, NULL, NULL },
+      true, true, nodes_params, NULL, NULL, "node hosts peers class" },
+    { "group", "a set of nodes that receives publications", true, true, group_params, NULL, NULL,
+      "topic subscribers receivers" },
+    { "workload", "which nodes publish, and when", true, true, NULL, &workload_kind, NULL,
+      "traffic stream source publisher application load messages" },
+    { "failure", "faults to inject, and when", true, true, NULL, &failure_kind, NULL,
+      "fault faults event" },
+    { "record", "data to store in addition to the metrics", false, true, record_params, NULL, NULL,
+      "output logging log" },
+    { "metric", "a metric of your own: one metric divided by another", true, true, ratio_params, NULL, NULL, NULL },
     { "variant", "a version of the scenario; section.key = value overrides a key", true, false, variant_params,
-      NULL, NULL },
+      NULL, NULL,
+      "case alternative compare configuration" },
     { "sweep",
       "run the scenario with all combinations of the values of some keys; give each section.key a list (1, 2, 4) or "
       "a range (0 .. 8 step 2; 1 .. 8 factor 2); zip = yes: all keys change together; zip = KEY, KEY: only these keys "
-      "change together", false, false, NULL, NULL, NULL },
-    { "plot", "a figure of the results", true, false, plot_params, NULL, NULL },
-    { "expect", "a condition that the results must meet", true, false, expect_params, NULL, NULL },
+      "change together", false, false, NULL, NULL, NULL,
+      "vary parameters params scan" },
+    { "plot", "a figure of the results", true, false, plot_params, NULL, NULL,
+      "figure chart" },
+    { "expect", "a condition that the results must meet", true, false, expect_params, NULL, NULL,
+      "goal target assert requirement slo sla" },
 };
 
 const SectionKind *section_kinds(void)
@@ -233,7 +245,8 @@ const SectionKind *section_kinds(void)
         kinds[n++] = own_kinds[i];
         for (size_t m = 0; own_kinds[i].kind == &workload_kind && models[m]; m++)
             for (const Variant *const *s = models[m]->sections; *s; s++)
-                kinds[n++] = (SectionKind){ (*s)->name, (*s)->summary, true, true, (*s)->params, NULL, models[m] };
+                kinds[n++] = (SectionKind){ (*s)->name, (*s)->summary, true, true, (*s)->params, NULL, models[m],
+                                            NULL };
     }
     g_assert(n < SECTION_KINDS);
     return kinds;
@@ -269,8 +282,7 @@ static bool fits_kind(const Vocabulary *words, const Param *row)
     return true;
 }
 
-/* Returns the descriptions of all keys that the section can have: an array of const Param *.  Free the result. */
-static GPtrArray *all_keys(const Vocabulary *words)
+GPtrArray *vocabulary_keys(const Vocabulary *words)
 {
     GPtrArray *keys = g_ptr_array_new();
     const SectionKind *kind = words->kind;
@@ -308,61 +320,38 @@ const Param *vocabulary_find(const Vocabulary *words, const char *key)
 {
     Vocabulary own = *words;
     key = vocabulary_enter(&own, key);
-    g_autoptr(GPtrArray) keys = all_keys(&own);
+    g_autoptr(GPtrArray) keys = vocabulary_keys(&own);
     for (guint i = 0; i < keys->len; i++)
         if (strcmp(((const Param *)keys->pdata[i])->name, key) == 0) return keys->pdata[i];
     return NULL;
 }
 
-/* The error for a key of [nodes NAME] that does not begin with a section. */
-static char *borrowed_fault(const Vocabulary *words, const char *key)
-{
-    g_autofree char *protocol = g_strconcat("protocol.", key, NULL), *network = g_strconcat("network.", key, NULL);
-    const char *meant = vocabulary_find(words, protocol) ? protocol : vocabulary_find(words, network) ? network : NULL;
-    if (meant) return g_strdup_printf("unknown key; did you mean '%s'?", meant);
-    return g_strdup("unknown key; use members, protocol.KEY or network.KEY");
-}
+SHARED_KEY_SYNONYMS(
+    { "kind", "type model name algorithm" },
+    { "over", "transport carrier tcp" },
+    { "over = connection", "tcp quic reliable" },
+    { "over = datagram", "udp" })
 
-/* The bridge to Python knows the attributes of a class that are not keys. */
-static char *advice_of_plugin(const Variant *kind, const char *key)
-{
-    typedef char *Advice(const Variant *kind, const char *key);
-    Advice *advice = kind ? (Advice *)registry_table("banyan_key_advice", 0) : NULL;
-    return advice ? advice(kind, key) : NULL;
-}
+KEY_SYNONYMS(settings_params,
+    { "title", "name description" },
+    { "replications", "runs repetitions repeats repeat reps trials iterations seeds samples" },
+    { "duration", "time length end stop until runtime sim-time simulation-time time-limit horizon" },
+    { "deadline", "max-latency latency-bound latency-limit playout playout-delay" },
+    { "drain", "cooldown" },
+    { "answer", "metric metrics" })
 
-/* Names the other kinds that have a key: " (it is a key of 'gossip')".  Returns "" if there are none. */
-static char *other_kinds_with(const Vocabulary *words, const char *key)
-{
-    enum { MOST = 3 };
-    const Category *category = category_of(words->kind->name);
-    g_autoptr(GPtrArray) kinds = g_ptr_array_new();
-    for (guint i = 0; category && category->variants[i]; i++)
-        if (params_find(category->variants[i]->params, key))
-            g_ptr_array_add(kinds, (gpointer)category->variants[i]->name);
-    GString *text = g_string_new("");
-    for (guint i = 0; i < MIN(kinds->len, MOST); i++)
-        g_string_append_printf(text, "%s'%s'", !i ? " (it is a key of " : i + 1 == kinds->len ? " and " : ", ",
-                               (char *)kinds->pdata[i]);
-    if (kinds->len > MOST) g_string_append(text, " and others");
-    if (kinds->len) g_string_append_c(text, ')');
-    return g_string_free(text, FALSE);
-}
+KEY_SYNONYMS(group_params, { "members", "nodes size count fraction share subscribers receivers" })
 
-char *vocabulary_fault(const Vocabulary *outer, const char *key)
-{
-    Vocabulary own = *outer, *words = &own;
-    key = vocabulary_enter(words, key);
-    if (section_borrows(words->kind)) return borrowed_fault(words, key);
-    g_autoptr(GPtrArray) keys = all_keys(words), names = g_ptr_array_new();
-    for (guint i = 0; i < keys->len; i++) {
-        const char *name = ((const Param *)keys->pdata[i])->name;
-        if (!g_ptr_array_find_with_equal_func(names, name, g_str_equal, NULL)) g_ptr_array_add(names, (gpointer)name);
-    }
-    g_autofree char *spelled = g_strdelimit(g_strdup(key), "_", '-');
-    g_autofree char *hint = suggest_from(spelled, names), *advice = advice_of_plugin(words->variant, spelled);
-    if (advice) return g_strdup_printf("unknown key of '%s'; %s", words->variant->name, advice);
-    if (!words->variant) return g_strdup_printf("unknown key%s", hint);
-    g_autofree char *others = other_kinds_with(words, spelled);
-    return g_strdup_printf("unknown key of '%s'%s%s", words->variant->name, hint, others);
-}
+KEY_SYNONYMS(expect_params,
+    { "op", "operator comparison condition" },
+    { "op = ge", ">= at-least min" },
+    { "op = le", "<= at-most max" },
+    { "op = gt", "> above" },
+    { "op = lt", "< below" },
+    { "op = eq", "= == equal" },
+    { "value", "threshold target limit" },
+    { "of", "variant" })
+
+KEY_ADVICE(expect_params,
+    { "write a bound with 'op' and 'value', such as op = ge and value = 99 %",
+      "min max minimum maximum at-least at-most above below" })

@@ -12,6 +12,7 @@ typedef struct {
     const Param *params;        /* the keys that do not depend on the key `kind`; NULL: none */
     const Param *kind;          /* describes the key `kind`; NULL: the section does not have this key */
     const Model *model;         /* the communication model that this section belongs to; NULL: none */
+    const char *synonyms;       /* other words for the section, as in core/synonym.h; NULL: none */
 } SectionKind;
 
 enum { SECTION_KINDS = 64 };            /* upper limit of the number of section kinds */
@@ -44,7 +45,9 @@ typedef struct {
 } Vocabulary;
 
 const Param *vocabulary_find(const Vocabulary *words, const char *key);
-char *vocabulary_fault(const Vocabulary *outer, const char *key);
+
+/* Returns the descriptions of all keys that the section can have: an array of const Param *.  Free the result. */
+GPtrArray *vocabulary_keys(const Vocabulary *words);
 
 /* True for [nodes NAME], which has keys of other sections, such as protocol.fanout. */
 static inline bool section_borrows(const SectionKind *kind) { return kind && kind->params == nodes_params; }

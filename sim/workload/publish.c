@@ -6,6 +6,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/message_size.h"
+#include "core/synonym.h"
 #include "workload/packets.h"
 #include "workload/topics.h"
 
@@ -32,7 +33,7 @@ static const Param params[] = {
       "interval", NULL },
     { "interval", PARAM_DURATION_LAW, FIELD(interval), "1 s", 0, 0, "time between two publications", NULL },
     { "rate", PARAM_BANDWIDTH_LAW, FIELD(rate), "", 0, 0,
-      "bandwidth of the stream, in place of `interval`, which is then the mean size divided by this rate", NULL },
+      "bandwidth of the stream, in place of `interval`, which is then the mean size divided by this rate", "constant" },
     BURSTS_PARAMS(Config, bursts),
     { "start", PARAM_DURATION, FIELD(start), "0 s", 0, 0, "time of the first publication", NULL },
     { "size", PARAM_SIZE_LAW, FIELD(size), "1 kB", 0, 0,
@@ -68,8 +69,6 @@ static void interval_from_rate(Config *config, const Keys *keys)
     if (keys_given(keys, "interval"))
         keys_conflict(keys, "rate", keys, "interval",
                       "'rate' and 'interval' both set the time between publications; remove one of them");
-    else if (config->rate.kind != LAW_CONSTANT)
-        keys_fault(keys, "rate", "must be one bandwidth, such as 2 Mbit/s; for random times, use 'interval' instead");
     else if (!(interval >= 1 && interval < (double)LATEST))
         keys_fault(keys, "rate", "with this size, the time between publications is not between 1 ns and 146 years; "
                    "change 'rate' or 'size'");
@@ -168,3 +167,22 @@ const Workload workload_publish = {
     },
     .last = last, .plan = plan, .rate = stream_rate,
 };
+
+KIND_SYNONYMS(workload_publish,
+    "stream streaming broadcast multicast periodic constant cbr poisson video file message messages send burst")
+
+KEY_SYNONYMS(params,
+    { "publications",
+      "count messages number n num total repeat repetitions num-messages message-count blocks events" },
+    { "duration", "length time for lasting until stop end" },
+    { "interval", "rate period every frequency gap inter-arrival message-rate publish-rate fps" },
+    { "rate", "bitrate bandwidth throughput data-rate stream-rate" },
+    { "source", "sources sender senders publisher publishers origin from root node producer" },
+    { "start", "at begin start-time offset delay" },
+    { "size", "payload bytes message-size msg-size packet-size file-size block-size" },
+    { "group",
+      "subscribers receivers recipients members audience topic channel to destination destinations "
+      "targets" },
+    { "packets", "chunk chunks chunk-size pieces fragments segments shards shreds parts split" },
+    { "needed", "fec erasure erasure-code coding redundancy parity" },
+    { "burst", "batch burst-size batch-size" })

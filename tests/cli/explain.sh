@@ -16,7 +16,7 @@ shows 0 '^  hyparview \(overlay\)' "the middle of a word is found" "$BANYAN" exp
 shows 0 'a key of \[scenario\]' "several words are found" "$BANYAN" explain 'confidence interval'
 shows 2 "did you mean 'gossip'" "a misspelled name is still corrected" "$BANYAN" explain gosip
 shows 2 'unknown name' "a word that occurs nowhere is an error" "$BANYAN" explain '%s%n'
-! "$BANYAN" explain gossip | grep -q 'occurs in'
+! "$BANYAN" explain gossip | grep -q 'Also related'
 outcome $? "the description of a kind has no list"
 
 {

@@ -12,7 +12,7 @@ for pair in full:complete none:complete line:chain small-world:watts-strogatz; d
     shows 2 "did you mean '${pair#*:}'" "${pair%:*} is ${pair#*:}" check '[overlay]' "kind = ${pair%:*}" 'nodes = 8'
 done
 grid=('overlay.kind = grid' 'overlay.width = 3' 'overlay.height = 3')
-lacking="dimensions: unknown key of 'grid'; use one of: kind, .*width"
+lacking="dimensions: unknown key of 'grid'; use one of: width, height, kind"
 shows 2 "$lacking" "a key of a variant gets no hint from another kind" check '[variant g]' "${grid[@]}" 'overlay.dimensions = 3'
 shows 2 "$lacking" "nor a key of the file" check '[overlay]' 'dimensions = 3' '[variant g]' "${grid[@]}"
 shows 2 "$lacking" "nor a swept key" check '[variant g]' "${grid[@]}" '[sweep]' 'overlay.dimensions = 2, 3'
@@ -32,4 +32,66 @@ shows 2 "arity: unknown key" "a swept key that no variant has is an error" \
 shows 0 'does not apply to the variant without this key: calm' "a swept key of a section that only one variant has" \
     check '[overlay]' 'kind = ring' 'nodes = 9' '[variant calm]' 'network.loss = 0 %' '[variant hit]' \
     'failure.f.kind = crash' '[sweep]' 'failure.f.fraction = 10 %, 20 %'
+
+# says 'LINE;LINE;…' TEXT...: a scenario with these lines has one error for each text, in this order.  The sections that
+# the lines lack are added.
+says() {
+    local lines=$1 wanted errors wrong=0 i
+    wanted=("${@:2}")
+    [[ $1 = *'[network'* ]] || lines+=';[network];latency = 1 ms'
+    [[ $1 = *'[overlay'* || $1 = *'[topology'* ]] || lines+=';[overlay];kind = ring;nodes = 9'
+    [[ $1 = *'[protocol'* ]] || lines+=';[protocol];kind = flood'
+    [[ $1 = *'[workload'* ]] || lines+=';[workload w];kind = publish'
+    tr ';' '\n' <<< "$lines" > s.ini
+
+    "$BANYAN" check s.ini > /dev/null 2> errors.txt && wrong=1
+    mapfile -t errors < errors.txt
+    [ ${#errors[@]} = ${#wanted[@]} ] || wrong=1
+    for i in "${!wanted[@]}"; do [[ ${errors[i]:-} = *"${wanted[i]}"* ]] || wrong=1; done
+    [ $wrong = 0 ] || sed 's/^/# /' errors.txt
+    outcome $wrong "$1"
+}
+
+publish='[workload w];kind = publish'
+crash='[failure c];kind = crash;fraction = 10 %'
+says '[overlay];kind = tree;nodes = 20;fanout = 3' "mean 'kary-tree'" "mean 'arity'"
+says '[variant t];overlay.kind = tree;overlay.fanout = 3' "mean 'kary-tree'" "mean 'arity'"
+says '[overlay];kind = edges;file = g3.edgelist' "mean 'file'" "mean 'path'"
+says '[topology];type = mesh;n = 1k;k = 4' "mean 'overlay'" "mean 'kind'" "mean 'random-regular'" "mean 'nodes'" "mean 'degree'"
+says "$publish;count = 100" "mean 'publications'"
+says "$publish;chunk = 4" "mean 'packets'"
+says "$publish;subscribers = g;[group g];members = 3" "mean 'group'"
+says "$publish;deadline = 1 s" "mean '[scenario] deadline'"
+says "$publish;rate = 10/s;duration = 10 s" "mean 'interval = 100 ms'"
+says "$publish;frequency = 4 msg/s" "mean 'interval'" "mean 'interval = 250 ms'"
+says "$publish;frame_size = 1 kB" "mean 'size'"
+says '[workload];kind = publish;size = 3' '[workload NAME]' 'unit missing'
+says '[protocol];kind = tree;repair = yes' "mean 'grandparent'"
+says '[protocol];kind = tree-mesh;repair = true' "mean 'grandparent'"
+says '[protocol];kind = tree;retransmit = yes' "mean 'recover'"
+says '[protocol];kind = flood;TTL = 3' "mean 'hop-limit'"
+says '[protocol];kind = flood;transport = tcp' "mean 'over'" "mean 'connection'"
+says '[protocol];kind = pull' "mean 'mesh-pull'"
+says '[protocol];kind = direct' "mean 'unicast'"
+says '[protocol];kind = mine-alone' 'add --plugin'
+says '[protocol];kind = hyparview' 'a kind of [overlay]'
+says '[failure c];kind = churn;uptime = 10 min;downtime = 1 min' "mean 'session'"
+says '[churn];session = 10 min;downtime = 1 min' '[failure NAME] with kind = churn'
+says '[failure s];kind = slow;count = 1;factor = 2;upload = 1 Mbit/s' "[nodes NAME] with 'members' and network.upload"
+says '[failure c];kind = crash;count = 20 %' "mean 'fraction = 20 %'"
+says '[nodes weak];members = 2;bandwidth = 1 Mbit/s' "mean 'network.upload'"
+says "$crash;[sweep];fraction = 10 %, 20 %" "mean 'failure.c.fraction'?"
+says "$crash;[sweep];c.fraction = 10 %, 20 %" "mean 'failure.c.fraction'?"
+says "$crash;[sweep];nodes = 10, 20" "mean 'overlay.nodes'?"
+says "$crash;${crash/ c]/ d]};[sweep];failure.fraction = 10 %, 20 %" "'failure.c.fraction' or 'failure.d.fraction'"
+says '[variant v];protocol = epidemic' "mean 'protocol.kind'" "mean 'gossip'"
+says '[expect e];metric = reliability;op = >=;value = 0.9' "mean 'delivery_ratio'" "mean 'ge'"
+
+shows 0 '^  delivery_ratio, a metric' "explain finds a metric by its words" "$BANYAN" explain 'delivery ratio'
+shows 0 '^  bytes_per_byte, a metric' "and by a synonym" "$BANYAN" explain overhead
+shows 0 '^  session, a key of the failure churn' "explain finds a key by a synonym" "$BANYAN" explain uptime
+shows 0 '^  mesh-pull \(protocol\)' "and a kind" "$BANYAN" explain swarm
+shows 0 'value +bandwidth$' "explain offers no distribution where none is allowed" "$BANYAN" explain overlay.rate
+check '[overlay]' 'kind = ring' 'nodes = 9' > /dev/null
+shows 2 'did you mean .*latency_p99_ms' "--metric names the metrics" "$BANYAN" run s.ini -o out --metric latency
 echo "1..$n"

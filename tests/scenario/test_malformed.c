@@ -72,7 +72,7 @@ static const Row rows[] = {
     { NETWORK TREE "[protocol]\nkind = goossip\n" NEWS, "8: [protocol] kind: ", "did you mean 'gossip'?", 1 },
     { NETWORK TREE FLOOD "[workload news]\nkind = publsh\n", "10: [workload news] kind: ",
       "did you mean 'publish'?", 1 },
-    { WHOLE "[failure f]\nkind = crsh\n", "12: [failure f] kind: ", "did you mean 'crash'?", 1 },
+    { WHOLE "[failure f]\nkind = crsh\ncount = 1\n", "12: [failure f] kind: ", "did you mean 'crash'?", 1 },
     { "[network]\nlatency = matrx(x)\n" TREE FLOOD NEWS, "2: [network] latency: ", "did you mean 'matrix'?", 1 },
     { "[network]\nlatency = unifrom(1 ms, 2 ms)\n" TREE FLOOD NEWS, "2: [network] latency: ",
       "did you mean 'uniform'?", 1 },
@@ -162,10 +162,10 @@ static const Row rows[] = {
 
     /* variants */
     { WHOLE "[variant a]\noverlay.arty = 3\n", "12: [variant a] overlay.arty: ", "did you mean 'arity'?", 1 },
-    { WHOLE "[variant a]\noverlay = 3\n", "12: [variant a] overlay: ", "section.key", 1 },
-    { WHOLE "[variant a]\noverlya.arity = 3\n", "12: [variant a] overlya.arity: ", "did you mean 'overlay'?", 1 },
+    { WHOLE "[variant a]\nxyz = 3\n", "12: [variant a] xyz: ", "section.key", 1 },
+    { WHOLE "[variant a]\noverlya.arity = 3\n", "12: [variant a] overlya.arity: ", "mean 'overlay.arity'?", 1 },
     { WHOLE "[variant a]\noverlay.x.arity = 3\n", "12: [variant a] overlay.x.arity: ", "write overlay.arity", 1 },
-    { WHOLE "[variant a]\nworkload.size = 3 B\n", "12: [variant a] workload.size: ", "write workload.NAME.size", 1 },
+    { WHOLE "[variant a]\nworkload.size = 3 B\n", "12: [variant a] workload.size: ", "mean 'workload.news.size'?", 1 },
     { WHOLE "[variant a]\nexpect.x.value = 3\n", "12: [variant a] expect.x.value: ", "cannot be set here", 1 },
     { WHOLE "[variant a]\nscenario.seed = 3\n", "12: [variant a] scenario.seed: ",
       "same value in all runs", 1 },
@@ -226,7 +226,7 @@ static const Row rows[] = {
     { WHOLE "[expect e]\nmetric = delivery_ratio\nvalue = 1\n", "11: [expect e] op: ", "'op' is missing", 1 },
     { WHOLE "[expect e]\nmetric = delivery_ration\nop = ge\nvalue = 1\n", "12: [expect e] metric: ",
       "did you mean 'delivery_ratio'?", 1 },
-    { WHOLE "[expect e]\nmetric = delivery_ratio\nop = >=\nvalue = 1\n", "13: [expect e] op: ", "eq, ne, lt", 1 },
+    { WHOLE "[expect e]\nmetric = delivery_ratio\nop = about\nvalue = 1\n", "13: [expect e] op: ", "eq, ne, lt", 1 },
     { WHOLE "[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = all\n", "14: [expect e] value: ",
       "is not a number", 1 },
     { WHOLE "[expect e]\nmetric = delivery_ratio\nop = within\nvalue = 1\n", "14: [expect e] value: ",
@@ -335,7 +335,7 @@ static void errors_of_set_have_no_line(void)
 static void all_errors_are_reported_at_once_by_line(void)
 {
     g_autofree char *faults = NULL;
-    g_autoptr(Plan) plan = given_plan("[network]\nlatency = 5\nlos = 1 %\n[overlya]\nkind = star\n" FLOOD NEWS
+    g_autoptr(Plan) plan = given_plan("[network]\nlatency = 5\nlos = 1 %\n[overlya]\nkind = star\nnodes = 3\n" FLOOD NEWS
                                       "[variant a]\noverlay.kind = star\noverlay.nodes = 0\n"
                                       "[variant b]\noverlay.kind = strr\n", NULL, &faults);
     g_assert_null(plan);

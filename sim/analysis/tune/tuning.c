@@ -7,7 +7,6 @@
 
 #include "core/declared.h"
 #include "core/error.h"
-#include "core/suggest.h"
 #include "experiment/numbering.h"
 #include "report/caution.h"
 #include "report/expectation.h"
@@ -348,7 +347,7 @@ static bool has_costs(const Tuning *tuning, GError **error)
                              tuning->metric, key->values[i].raw);
     if (key || samples_find(tuning->samples->metrics, tuning->metric) >= 0)
         return true;
-    g_autofree char *hint = suggest_from(tuning->metric, tuning->samples->metrics);
+    g_autofree char *hint = metric_hint(tuning->metric, tuning->samples->metrics);
     return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: no run of this scenario measures '%s'%s", tuning->metric,
                      hint);
 }
@@ -394,7 +393,7 @@ bool tuning_check_cost(const Plan *plan, const char *metric, GError **error)
             g_ptr_array_add(names, (char *)((const MetricName *)all->pdata[i])->name);
         for (uint32_t i = 0; i < plan->axis_count; i++)
             g_ptr_array_add(names, plan->axes[i].key);
-        g_autofree char *hint = suggest_from(metric, names);
+        g_autofree char *hint = metric_hint(metric, names);
         return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: unknown metric '%s'%s%s", metric,
                          plan->axis_count ? ", and no key of [sweep]" : "", hint);
     }

@@ -24,6 +24,7 @@
 
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/synonym.h"
 #include "overlay/kademlia/kademlia_table.h"
 
 enum { FIND, NODES };                                   /* messages */
@@ -272,3 +273,7 @@ const Overlay overlay_kademlia = {
     },
     .live = &live, .degree = degree,
 };
+
+KIND_SYNONYMS(overlay_kademlia, "dht kad")
+
+KEY_SYNONYMS(params, { "k", "bucket bucket-size" })

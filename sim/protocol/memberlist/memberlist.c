@@ -13,6 +13,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/preset.h"
+#include "core/synonym.h"
 #include "protocol/note.h"
 
 typedef MemberlistConfig Config;
@@ -311,3 +312,7 @@ const Protocol protocol_memberlist = {
 };
 
 KIND_TRAITS(protocol_memberlist, { TRAIT_NEEDS_ALL_LINKED, NULL }, { TRAIT_OWN_VERDICTS, NULL })
+
+KIND_SYNONYMS(protocol_memberlist, "swim serf consul lifeguard")
+
+KEY_SYNONYMS(params, { "gossip-nodes", "fanout" })

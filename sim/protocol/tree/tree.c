@@ -7,6 +7,7 @@
 
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "graph/tree.h"
 #include "protocol/family.h"
 #include "protocol/measured.h"
@@ -263,3 +264,16 @@ FAMILY(protocol_tree, "multi-tree", FAMILY_OWN_OVERLAY,
     FAMILY_ROW("protocol.recover", "no, *yes"),
     FAMILY_ROW("protocol.buffer", "2 W"),
     FAMILY_TREE_REPAIR)
+
+KIND_SYNONYMS(protocol_tree, "spanning-tree multicast tree-push push-tree tree-repair repaired-tree")
+
+SHARED_KEY_SYNONYMS(
+    { "repair", "heal healing self-healing reconnect rejoin reattach failover" },
+    { "repair = grandparent", "yes on true auto enabled" },
+    { "repair = none", "no off false" },
+    { "heartbeat", "keep-alive ping heartbeat-interval" },
+    { "max-degree", "max-children" })
+
+KEY_SYNONYMS(params,
+    { "recover", "retransmit retransmission retransmissions resend nack arq reliable recovery retries" },
+    { "buffer", "history cache" })

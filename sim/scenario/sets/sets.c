@@ -6,6 +6,7 @@
 #include "core/name_list.h"
 #include "core/spelling.h"
 #include "core/suggest.h"
+#include "core/synonym.h"
 #include "scenario/node_names.h"
 #include "scenario/sets/sets_private.h"
 
@@ -274,3 +275,5 @@ void fits_set_named(const Making *making, const Keys *keys, const char *key, con
     g_autofree char *hint = node_set_hint(sets, nodes->group);
     keys_fault(keys, key, "unknown set of nodes '%s'%s", nodes->group, hint);
 }
+
+KEY_SYNONYMS(nodes_params, { "members", "nodes count fraction share size range ids" })

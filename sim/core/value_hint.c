@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/value_hint.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "core/synonym.h"
+
+/* Returns the period of a frequency such as "10/s" or "10 msg/s"; NULL for other texts. */
+static char *period_of(const char *text)
+{
+    g_autoptr(GRegex) noun = g_regex_new("(msg|message|publication|packet|event|frame)s? *", G_REGEX_CASELESS, 0, NULL);
+    g_autofree char *bare = g_regex_replace_literal(noun, text, -1, 0, "", 0, NULL);
+    double per_second;
+    if (!bare || !parse_quantity(bare, UNIT_RATE, &per_second, NULL))
+        return NULL;
+
+    double period = SIM_S / per_second;
+    if (!(period >= 1 && period < (double)SIM_NEVER))
+        return NULL;
+
+    /* Whole microseconds keep four digits of such a period, and are easier to read. */
+    if (period >= SIM_MS)
+        return format_duration((SimTime)(period / SIM_US) * SIM_US);
+    return format_duration(llround(period));
+}
+
+static bool has_unit_of(const Param *param, const char *text)
+{
+    double value;
+    switch (param->type) {
+    case PARAM_SHARE:
+        return parse_quantity(text, UNIT_SHARE, &value, NULL);
+    case PARAM_DURATION:
+    case PARAM_DURATION_LAW:
+        return parse_quantity(text, UNIT_TIME, &value, NULL);
+    case PARAM_BANDWIDTH_LAW:
+        return parse_quantity(text, UNIT_BANDWIDTH, &value, NULL);
+    default:
+        return false;
+    }
+}
+
+char *value_hint(const Param *params, const Param *param, const char *text)
+{
+    /* With the right unit, the value is only out of range. */
+    if (has_unit_of(param, text))
+        return NULL;
+
+    g_autofree char *period = param->type == PARAM_RATE ? NULL : period_of(text);
+    const char *value = period ? period : text;
+    for (const Param *other = params; other->type; other++) {
+        bool related = other == param || key_has_synonym(other, param->name);
+        if (related && has_unit_of(other, value)) {
+            g_autofree char *type = param_type_text(param);
+            return g_strdup_printf("'%s' is not a %s; did you mean '%s = %s'?", text, type, other->name, value);
+        }
+    }
+    return NULL;
+}

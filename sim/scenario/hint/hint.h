@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Hints for the unknown words of a scenario, and error recovery by typo correction, as in a compiler: after reporting a
+ * word, the check goes on with the word that was probably meant.  So one pass also finds the errors behind it, and does
+ * not report the meant word as missing.  The scenario remains invalid. */
+#pragma once
+#include "scenario/ini.h"
+
+/* ---- unknown_key.c ---- */
+
+/* Returns the error message for an unknown key; free it.  The other sections of `file` may have the key. */
+char *unknown_key_text(const Ini *file, const Vocabulary *outer, const char *key);
+
+/* Returns the key of the same section that unknown_key_text() suggests; NULL if there is none. */
+const Param *unknown_key_meant(const Ini *file, const Vocabulary *words, const char *key);
+
+/* Returns the key that has this name, or else this synonym; NULL if there is none. */
+const Param *vocabulary_match(const Vocabulary *words, const char *word);
+
+/* ---- correction.c ---- */
+
+/* Returns the error message for an unknown kind.  Free it. */
+char *unknown_kind_text(const Category *category, const char *name);
+
+/* Reports and corrects the titles of sections, the kinds, and incomplete keys of variants and the sweep.  Leaves errors
+ * without a probable correction to layers_read(). */
+void correct_file(Ini *file, Faults *faults);
+
+/* Does the same for the key of one entry section.key = value.  `title` is NULL for --set. */
+void correct_path(const Ini *file, const char *title, Entry *entry, Faults *faults);
+
+/* Corrects the unknown keys of a section, after they have been reported. */
+void correct_keys(const Ini *file, const Section *section);

@@ -1,0 +1,215 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds what an unknown key means: a synonym, a key of another section, a misspelling, or a longer form of a key. */
+#include <string.h>
+
+#include "core/suggest.h"
+#include "core/synonym.h"
+#include "registry/plugins.h"
+#include "scenario/hint/hint.h"
+#include "scenario/typed.h"
+
+/* At most one of `advice` and `key` is set. */
+typedef struct {
+    const char *advice;
+    const Param *key;
+    const char *section; /* title of the section that has `key`; NULL: the same section */
+    bool misspelled;
+} Hint;
+
+typedef const Param *KeySearch(const Vocabulary *words, const char *word);
+
+/* Returns the names of the keys; those of the kind come first. */
+static GPtrArray *key_names(const Vocabulary *words)
+{
+    GPtrArray *names = g_ptr_array_new();
+    for (const Param *p = words->variant ? words->variant->params : NULL; p && p->type; p++)
+        g_ptr_array_add(names, (gpointer)p->name);
+
+    g_autoptr(GPtrArray) keys = vocabulary_keys(words);
+    for (guint i = 0; i < keys->len; i++) {
+        const Param *key = keys->pdata[i];
+        if (!g_ptr_array_find_with_equal_func(names, key->name, g_str_equal, NULL))
+            g_ptr_array_add(names, (gpointer)key->name);
+    }
+    return names;
+}
+
+const Param *vocabulary_match(const Vocabulary *words, const char *word)
+{
+    const Param *named = vocabulary_find(words, word);
+    if (named)
+        return named;
+
+    g_autoptr(GPtrArray) names = key_names(words);
+    for (guint i = 0; i < names->len; i++) {
+        const Param *key = vocabulary_find(words, names->pdata[i]);
+        if (key && key_has_synonym(key, word))
+            return key;
+    }
+    return NULL;
+}
+
+static const Param *match_spelling(const Vocabulary *words, const char *word)
+{
+    g_autoptr(GPtrArray) names = key_names(words);
+    const char *nearest = suggest_nearest(word, (char *const *)names->pdata, names->len);
+    return nearest ? vocabulary_find(words, nearest) : NULL;
+}
+
+/* Matches one part of a compound such as block-size or latency-ms.  The last part is usually the head noun. */
+static const Param *match_part(const Vocabulary *words, const char *word)
+{
+    g_auto(GStrv) parts = g_strsplit(word, "-", -1);
+    KeySearch *const searches[] = { vocabulary_find, vocabulary_match };
+    for (size_t s = 0; s < G_N_ELEMENTS(searches); s++)
+        for (guint i = g_strv_length(parts); i-- > 0;) {
+            const Param *key = strlen(parts[i]) > 1 ? searches[s](words, parts[i]) : NULL;
+            if (key && key != words->kind->kind)
+                return key;
+        }
+    return NULL;
+}
+
+static const Section *first_section(const Ini *file, const SectionKind *type)
+{
+    for (guint i = 0; i < file->sections->len; i++) {
+        const Section *section = file->sections->pdata[i];
+        if (section->type == type)
+            return section;
+    }
+    return NULL;
+}
+
+/* Searches the other sections of the file, and those that every scenario has implicitly. */
+static Hint search_other_sections(const Ini *file, const Vocabulary *own, const char *word, KeySearch *search)
+{
+    if (!own->kind->affects_runs || own->kind->model || params_find(own->kind->params, word))
+        return (Hint){ 0 };
+
+    for (const SectionKind *type = section_kinds(); type->name; type++) {
+        const Section *section = first_section(file, type);
+        if (type == own->kind || !type->affects_runs || section_borrows(type) || (type->named && !section))
+            continue;
+
+        Vocabulary words = section ? section_vocabulary(section) : (Vocabulary){ .kind = type };
+        const Param *key = search(&words, word);
+        if (key && key != type->kind)
+            return (Hint){ .key = key, .section = section ? section->title : type->name };
+    }
+    return (Hint){ 0 };
+}
+
+/* Declared words and exact names come before similar ones. */
+static Hint hint_find(const Ini *file, const Vocabulary *words, const char *word)
+{
+    Hint hint = { .advice = words->variant ? key_advice(words->variant->params, word) : NULL };
+    if (!hint.advice)
+        hint.advice = key_advice(words->kind->params, word);
+    if (hint.advice)
+        return hint;
+
+    hint.key = vocabulary_match(words, word);
+    if (!hint.key)
+        hint = search_other_sections(file, words, word, vocabulary_find);
+    if (!hint.key)
+        hint = (Hint){ .key = match_spelling(words, word), .misspelled = true };
+    if (!hint.key)
+        hint = search_other_sections(file, words, word, vocabulary_match);
+    if (!hint.key)
+        hint.key = match_part(words, word);
+    return hint;
+}
+
+const Param *unknown_key_meant(const Ini *file, const Vocabulary *words, const char *key)
+{
+    g_autofree char *word = typed_word(key);
+    Hint hint = hint_find(file, words, word);
+    return hint.section ? NULL : hint.key;
+}
+
+/* A synonym can differ in meaning, as `duration` does from `until`, so its hint quotes the help text. */
+static char *hint_text(const Hint *hint, const Vocabulary *words, const char *word)
+{
+    if (hint->advice)
+        return g_strconcat("; ", hint->advice, NULL);
+    if (!hint->key || hint->misspelled) {
+        g_autoptr(GPtrArray) names = key_names(words);
+        return suggest_from(word, names);
+    }
+
+    const char *help = hint->key->help ? hint->key->help : "";
+    int clause = (int)strcspn(help, ";");
+    if (hint->section)
+        return g_strdup_printf("; did you mean '[%s] %s'? (%.*s)", hint->section, hint->key->name, clause, help);
+    return g_strdup_printf("; did you mean '%s'? (%.*s)", hint->key->name, clause, help);
+}
+
+/* The error for a key of [nodes NAME] that does not begin with a section. */
+static char *borrowed_key_text(const Vocabulary *words, const char *word)
+{
+    const struct {
+        const char *prefix;
+        Vocabulary words;
+    } owners[] = {
+        { "", { .kind = words->kind } },
+        { "protocol.", { .kind = section_kind("protocol"), .variant = words->variant } },
+        { "network.", { .kind = section_kind("network") } },
+    };
+
+    KeySearch *const searches[] = { vocabulary_find, vocabulary_match };
+    for (size_t s = 0; s < G_N_ELEMENTS(searches); s++)
+        for (size_t i = 0; i < G_N_ELEMENTS(owners); i++) {
+            const Param *key = searches[s](&owners[i].words, word);
+            if (key)
+                return g_strdup_printf("unknown key; did you mean '%s%s'?", owners[i].prefix, key->name);
+        }
+    return g_strdup("unknown key; use members, protocol.KEY or network.KEY");
+}
+
+/* The bridge to Python knows the attributes of a class that are not keys. */
+static char *advice_of_plugin(const Variant *kind, const char *key)
+{
+    typedef char *Advice(const Variant *kind, const char *key);
+    Advice *advice = kind ? (Advice *)registry_table("banyan_key_advice", 0) : NULL;
+    return advice ? advice(kind, key) : NULL;
+}
+
+/* Names the other kinds that have a key: " (it is a key of 'gossip')".  Returns "" if there are none. */
+static char *other_kinds_with(const Vocabulary *words, const char *key)
+{
+    enum { KINDS_NAMED = 3 };
+    const Category *category = category_of(words->kind->name);
+    g_autoptr(GPtrArray) kinds = g_ptr_array_new();
+    for (guint i = 0; category && category->variants[i]; i++)
+        if (params_find(category->variants[i]->params, key))
+            g_ptr_array_add(kinds, (gpointer)category->variants[i]->name);
+    if (!kinds->len)
+        return g_strdup("");
+
+    GString *text = g_string_new(NULL);
+    g_string_printf(text, " (it is a key of '%s'", (char *)kinds->pdata[0]);
+    for (guint i = 1; i < MIN(kinds->len, KINDS_NAMED); i++)
+        g_string_append_printf(text, "%s'%s'", i + 1 == kinds->len ? " and " : ", ", (char *)kinds->pdata[i]);
+    g_string_append(text, kinds->len > KINDS_NAMED ? " and others)" : ")");
+    return g_string_free(text, FALSE);
+}
+
+char *unknown_key_text(const Ini *file, const Vocabulary *outer, const char *key)
+{
+    Vocabulary words = *outer;
+    g_autofree char *word = typed_word(vocabulary_enter(&words, key));
+    if (section_borrows(words.kind))
+        return borrowed_key_text(&words, word);
+
+    g_autofree char *advice = advice_of_plugin(words.variant, word);
+    Hint hint = advice ? (Hint){ .advice = advice } : hint_find(file, &words, word);
+    g_autofree char *remedy = hint_text(&hint, &words, word);
+    if (!words.variant)
+        return g_strconcat("unknown key", remedy, NULL);
+
+    bool settled = hint.advice || (hint.key && !hint.section && !hint.misspelled);
+    g_autofree char *others = settled ? g_strdup("") : other_kinds_with(&words, word);
+    if (hint.section)
+        return g_strdup_printf("unknown key of '%s'%s%s", words.variant->name, others, remedy);
+    return g_strdup_printf("unknown key of '%s'%s%s", words.variant->name, remedy, others);
+}
