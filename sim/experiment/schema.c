@@ -11,7 +11,7 @@ const char *const schema_run_tables[] = { RESULT_TABLES(NAME_OF) "problem", "ori
 const char *const schema_tables[] = { "meta", "run", RESULT_TABLES(NAME_OF) "problem", "origin", NULL };
 
 const char *const schema_detail_tables[] = {
-    "node", "link", "publication", "delivery", "arrival", "side", "packet", "step", "neighbor", NULL
+    "node", "link", "publication", "delivery", "arrival", "side", "packet", "step", "neighbor", "site", NULL
 };
 
 static const char fixed[] =

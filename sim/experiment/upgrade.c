@@ -24,6 +24,7 @@ static const struct {
     { 5, "c83269223da5e2b433da671adfb255e9518a7ae5bf50c0d011f6dae0f074b391" },
     { 6, "c83269223da5e2b433da671adfb255e9518a7ae5bf50c0d011f6dae0f074b391" },
     { 7, "c83269223da5e2b433da671adfb255e9518a7ae5bf50c0d011f6dae0f074b391" },
+    { 8, "c83269223da5e2b433da671adfb255e9518a7ae5bf50c0d011f6dae0f074b391" },
 };
 
 /* ---- the guard ---- */

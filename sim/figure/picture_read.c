@@ -48,6 +48,16 @@ static bool read_nodes(Reader *reader)
     return reader->picture != NULL;
 }
 
+static void read_sites(const Reader *reader)
+{
+    Picture *picture = reader->picture;
+    g_autoptr(sqlite3_stmt) rows = query_new(reader->samples, "SELECT node, site FROM site WHERE run = ?", "i",
+                                             reader->run);
+    for (guint node; query_next(reader->samples, rows);)
+        if (query_index(rows, 0, picture->nodes, &node))
+            picture->node[node].site = g_intern_string(query_text(rows, 1));
+}
+
 static void read_links(Reader *reader)
 {
     g_autoptr(sqlite3_stmt) rows = query_new(
@@ -293,6 +303,7 @@ Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like)
         g_clear_pointer(&reader.picture, plot_picture_free);
         return NULL;
     }
+    read_sites(&reader);
     read_links(&reader);
     choose_publication(&reader, like);
     read_deliveries(&reader);

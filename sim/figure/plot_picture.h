@@ -17,6 +17,7 @@ typedef struct { NodeId a, b; int cut; } PictureLink;          /* a < b; cut: nu
 typedef struct {
     NodeId id;                  /* number of the node in the run */
     char *name;                 /* NULL if the node has only a number */
+    const char *site;           /* from g_intern_string(); NULL if the network has no sites */
     PictureState state;
     int failures;               /* number of failures that keep the node down */
     bool crashed_later;         /* is PICTURE_DOWN, but was still up when the publication was made */

@@ -10,6 +10,7 @@
 #include "world/changes.h"
 #include "world/live/live_overlay.h"
 #include "world/modules.h"
+#include "world/sites/sites.h"
 
 typedef struct { SimTime begin, end; } Span;
 
@@ -213,6 +214,10 @@ void recording_overlay(World *world)
                         .number = result_text(world->result, number) };
         (void)world_position(world, v, &row.x, &row.y);
         g_array_append_val(world->result->nodes, row);
+        if (world->sites) {
+            SiteRow site = { v, result_text(world->result, site_name(world, site_of(world, v))) };
+            g_array_append_val(world->result->sites, site);
+        }
         links_write(world, v);
     }
 }

@@ -47,6 +47,10 @@
     X(Row, REAL, y) \
     X(Row, TEXT, number)                /* with `numbers = file`: the number in the file; else NULL */
 
+#define SITE_COLUMNS(X, Row)            /* the site of a node */ \
+    X(Row, NODE, node) \
+    X(Row, TEXT, site)
+
 #define LINK_COLUMNS(X, Row)            /* links between node a and node b, with a < b */ \
     X(Row, NODE, a) \
     X(Row, NODE, b) \
@@ -172,7 +176,8 @@
     X(arrival, arrivals, ArrivalRow, ARRIVAL_COLUMNS, "") \
     X(side, sides, SideRow, SIDE_COLUMNS, "") \
     X(risk, risks, RiskRow, RISK_COLUMNS, "") \
-    X(neighbor, neighbors, NeighborRow, NEIGHBOR_COLUMNS, "")
+    X(neighbor, neighbors, NeighborRow, NEIGHBOR_COLUMNS, "") \
+    X(site, sites, SiteRow, SITE_COLUMNS, "")
 
 /* The C type of the values in each type of column. */
 typedef const char *ResultTEXT;         /* a NULL pointer is stored as the SQL value NULL */

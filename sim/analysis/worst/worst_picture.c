@@ -81,6 +81,7 @@ static Picture *picture_of(const WorstAnswer *answer, const Worst *worst)
         PictureNode *node = &picture->node[v];
         const NodeRow *row = &g_array_index(result->nodes, NodeRow, v);
         node->name = g_strdup(row->name);
+        node->site = v < result->sites->len ? g_intern_string(g_array_index(result->sites, SiteRow, v).site) : NULL;
         node->x = row->x;
         node->y = row->y;
         picture->placed &= isfinite(row->x) && isfinite(row->y);

@@ -282,6 +282,9 @@ static double panel_place(Maps *maps, guint index, Place corner, double room, do
     panel->opposite = (Place){ corner.x + room, origin.y + height + border };
     if (layout->rows)
         rows_label(maps, panel, origin.y, height);
+    const Picture *picture = maps->spread->skeletons[index]->picture;
+    if (map_groups_sites(picture))
+        map_sites_draw(maps->spread->pen, picture, origin, (Place){ width, height });
     return panel->opposite.y;
 }
 
@@ -327,7 +330,7 @@ static void form_choose(Maps *maps)
     double slowest = 0;
     for (guint p = 0; p < order->count; p++) {
         const Picture *picture = order->panels[p].picture;
-        placed &= picture->placed;
+        placed &= picture->placed || map_groups_sites(picture);
         most = MAX(most, picture->nodes);
         for (guint i = 0; i < picture->nodes; i++) {
             has_names |= picture->node[i].name != NULL;

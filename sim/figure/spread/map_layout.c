@@ -72,15 +72,23 @@ static bool copies_follow_links(const Skeleton *skeleton)
     return true;
 }
 
+static bool has_clear_layout(const Drawing *spread, guint panel)
+{
+    const Picture *picture = spread->skeletons[panel]->picture;
+    if (map_groups_sites(picture))
+        return picture->nodes <= PLACED_NODES_MOST;
+    if (picture->placed)
+        return picture->nodes <= PLACED_NODES_MOST && links_are_short(picture);
+    return map_fits_rows(spread, panel);
+}
+
 bool map_is_readable(const Drawing *spread)
 {
     bool readable = spread->order->count <= PANELS_MOST;
     for (guint i = 0; readable && i < spread->order->count; i++) {
         const Picture *picture = spread->skeletons[i]->picture;
         readable = picture->links->len && !picture->live && !picture->members_unknown &&
-                   copies_follow_links(spread->skeletons[i]) &&
-                   (picture->placed ? picture->nodes <= PLACED_NODES_MOST && links_are_short(picture)
-                                    : map_fits_rows(spread, i));
+                   copies_follow_links(spread->skeletons[i]) && has_clear_layout(spread, i);
     }
     return readable;
 }
@@ -106,6 +114,10 @@ MapLayout map_layout(const Drawing *spread, guint panel)
 {
     const Picture *picture = spread->skeletons[panel]->picture;
     MapLayout layout = { .at = g_new0(Place, picture->nodes) };
+    if (map_groups_sites(picture)) {
+        layout.aspect = map_sites_layout(picture, layout.at);
+        return layout;
+    }
     if (picture->placed) {
         g_autofree double *x = g_new0(double, picture->nodes), *y = g_new0(double, picture->nodes);
         layout.aspect = plot_picture_frame(picture, x, y);

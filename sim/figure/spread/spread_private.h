@@ -66,6 +66,17 @@ typedef struct {
 /* Panels that share a graph and a source get the same layout. */
 MapLayout map_layout(const Drawing *spread, guint panel);
 
+/* ---- maps with a box for each site (map_sites.c) ---- */
+
+/* True if the picture has sites, and few enough sites and nodes for such a map.  The next two functions need this. */
+bool map_groups_sites(const Picture *picture);
+
+/* Sets MapLayout.at, and returns MapLayout.aspect. */
+double map_sites_layout(const Picture *picture, Place *at);
+
+/* Draws the boxes and their names.  The layout was scaled to `size`, and begins at `origin`. */
+void map_sites_draw(Pen *pen, const Picture *picture, Place origin, Place size);
+
 /* ---- the names of the nodes on a map (map_names.c) ---- */
 
 typedef struct {
