@@ -292,6 +292,14 @@ static inline void draw_surroundings(Draft *draft)
     draw_step(draft, 0.2, "workload.w.packets=2|workload.w.packets=4;workload.w.needed=2");
     draw_step(draft, 0.4, "workload.w.source=0..2|workload.w.source=random|workload.w.source=random-up");
     draw_step(draft, 0.1, "scenario.deadline=300 ms");
+    if (!chance(draft, 0.15))
+        return;
+
+    draw_step(draft, 1, "network.sites=3;network.access=1 ms|network.sites=5|network.sites=places");
+    draw_step(draft, 0.5, "overlay.by-site=yes");
+    draw_step(draft, 0.7,
+              "network.site-upload=5 Mbit/s|network.site-download=uniform(2 Mbit/s, 8 Mbit/s)|"
+              "network.site-upload=2 Mbit/s;network.site-download=2 Mbit/s;network.site-queue=4 kB");
 }
 
 /* ---- saying which scenario has failed ---- */

@@ -19,6 +19,10 @@ static const char *const hints[][2] = {
     { "producer/burst", PRODUCER_BURSTS },
     { "producer/burst-every", PRODUCER_BURSTS },
     { "network/queue", "network.upload=1 Mbit/s;workload.w.interval=1 ms;workload.w.publications=5" },
+    { "network/site-upload", "network.sites=3" },
+    { "network/site-download", "network.sites=3" },
+    { "network/site-queue", "network.sites=3;network.site-upload=100 kbit/s" },
+    { "overlay/by-site", "network.sites=3" },
     { "crash/pick", "overlay.weights=pareto(1, 1.5)" },
     { "record/stress", "network.latency=waxman(20, 20 ms)" },
     { "zmq/verbose", "zmq.a.type=XPUB;zmq.b.type=SUB;zmq.b.processes=s, m;zmq.a.connect=s.b, m.b;zmq.b.bind=s.b, m.b;"

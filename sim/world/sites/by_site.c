@@ -3,7 +3,6 @@
  * In a tree, a backbone link joins the roots of two clusters.  In a mesh, the nodes of a cluster take the backbone
  * links in turn, so that no single crash isolates the site. */
 #include <math.h>
-#include <string.h>
 
 #include "graph/edges.h"
 #include "graph/tree.h"
@@ -45,12 +44,12 @@ static void levels_fill(Hierarchy *hierarchy)
         sizes[site_of(world, run_node(hierarchy, v))]++;
 
     hierarchy->clusters = g_new0(Level, world->sites->count);
-    backbone->nodes = g_new(NodeId, world->sites->count);
+    backbone->nodes = g_new0(NodeId, world->sites->count);
     for (NodeId v = 0; v < world->nodes; v++) {
         uint32_t site = site_of(world, run_node(hierarchy, v));
         if (!cluster_of[site]) {
             cluster_of[site] = &hierarchy->clusters[backbone->count];
-            cluster_of[site]->nodes = g_new(NodeId, sizes[site]);
+            cluster_of[site]->nodes = g_new0(NodeId, sizes[site]);
             backbone->nodes[backbone->count++] = v;
         }
         cluster_of[site]->nodes[cluster_of[site]->count++] = v;
@@ -287,7 +286,7 @@ static Topology *levels_join(Hierarchy *hierarchy)
     const Graph *backbone = hierarchy->backbone.topology->graph;
     Level *clusters = hierarchy->clusters;
     Edges edges = { 0 };
-    for (uint32_t c = 0; c < backbone->nodes; c++) {
+    for (uint32_t c = 0; c < hierarchy->backbone.count; c++) {
         cluster_links_add(&clusters[c], &edges);
         for (uint32_t i = backbone->first[c]; i < backbone->first[c + 1] && backbone->links[i].to < c; i++)
             edges_add(&edges, gateway_next(&clusters[c]), gateway_next(&clusters[backbone->links[i].to]));
@@ -297,9 +296,9 @@ static Topology *levels_join(Hierarchy *hierarchy)
 
 Topology *overlay_by_site(const World *world, const NodeId *members, const double *uploads, GError **error)
 {
-    g_assert(world->nodes > 0);
     Hierarchy hierarchy = { .world = world, .members = members };
     levels_fill(&hierarchy);
+    g_assert(hierarchy.backbone.count > 0);
     Topology *topology = levels_build(&hierarchy, uploads, error) ? levels_join(&hierarchy) : NULL;
 
     for (uint32_t c = 0; c < hierarchy.backbone.count; c++)

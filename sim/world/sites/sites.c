@@ -5,6 +5,8 @@
 
 #include "core/error.h"
 #include "world/modules.h"
+#include "world/remark/note.h"
+#include "world/remarks.h"
 #include "world/sets/sets.h"
 #include "world/sites/links.h"
 
@@ -65,6 +67,13 @@ static bool sites_place(World *world, const NetworkScope *of_nodes, GError **err
     if (scope.nodes > room && !(network->places && scope.placement == PLACEMENT_RANDOM))
         return error_set(error, SIM_ERROR_RANGE, "%u sites, but the network has only %u places; use fewer sites",
                          scope.nodes, room);
+
+    /* A file with a place for each node was probably written for a scenario without sites. */
+    if (network->places && scope.placement == PLACEMENT_IN_ORDER && scope.nodes < world->nodes && world->nodes <= room)
+        run_remark(world, REMARK_NOTE "sites",
+                   "placement = in-order puts the %u sites at the first %u of %u places.  To give each node its own "
+                   "place, use placement = by-name.",
+                   scope.nodes, scope.nodes, room);
 
     g_autofree uint32_t *places = network_place(network, config, &scope);
     world->place = g_renew(uint32_t, world->place, world->nodes);
