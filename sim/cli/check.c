@@ -11,6 +11,7 @@
 #include "report/layout.h"
 #include "report/plugins.h"
 #include "scenario/plan.h"
+#include "workload/publish.h"
 #include "world/world.h"
 
 static char **overrides;
@@ -93,15 +94,41 @@ static char *end_text(const Scenario *scenario)
     return end ? g_strdup_printf("at %s", end) : g_strdup_printf("%s after the last publication", drain);
 }
 
-static void print_end(const Plan *plan)
+/* Returns one line for each workload, with the number and the times of its publications.  Free the text. */
+static char *publications_text(const Scenario *scenario)
 {
-    g_autofree char *first = end_text(plan->scenarios[0]);
+    GString *text = g_string_new("");
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *part = scenario->workloads->pdata[i];
+        PublishSchedule schedule;
+        if (!publish_schedule(part->variant, part->config, &schedule)) continue;
+
+        g_autofree char *count = grouped(schedule.publications), *name = error_text(part->name);
+        g_string_append_printf(text, "%s%s in [workload %s]", text->len ? "\n                " : "", count, name);
+        if (schedule.last > schedule.first)
+            g_string_append_printf(text, ", from %.8g s to %s%.8g s", schedule.first / SIM_S,
+                                   schedule.random ? "about " : "", schedule.last / SIM_S);
+        else if (schedule.publications)
+            g_string_append_printf(text, ", at %.8g s", schedule.first / SIM_S);
+    }
+    return g_string_free(text, FALSE);
+}
+
+static void print_of_first_run(const Plan *plan, const char *label, char *(*text_of)(const Scenario *))
+{
+    g_autofree char *first = text_of(plan->scenarios[0]);
     bool same = true;
     for (uint32_t i = 1; same && plan->scenarios[i]; i++) {
-        g_autofree char *other = end_text(plan->scenarios[i]);
+        g_autofree char *other = text_of(plan->scenarios[i]);
         same = strcmp(first, other) == 0;
     }
-    g_print("  a run ends    %s%s\n", first, same ? "" : " (first run; other runs differ)");
+    if (*first) g_print("  %-12s  %s%s\n", label, first, same ? "" : " (first run; other runs differ)");
+}
+
+static void print_times(const Plan *plan)
+{
+    print_of_first_run(plan, "publications", publications_text);
+    print_of_first_run(plan, "a run ends", end_text);
 }
 
 static void print_effort(const Plan *plan, const Effort *effort)
@@ -136,7 +163,7 @@ static bool check_question(const char *path, GError **error)
             plugins);
     g_print("  overlay       %s\n", question->overlay_stays ? "stays as it is written" : "is chosen for each protocol");
     g_print("  nodes         %s\n", nodes);
-    print_end(plan);
+    print_times(plan);
     g_print("  expectations  %u\n", plan->expects->len);
     print_notes(plan->notes);
     print_notes(question->notes);
@@ -150,7 +177,7 @@ static bool run(char **arguments, GError **error)
     g_autoptr(Plan) plan = plan_read(arguments[0], (const char *const *)overrides, error);
     if (!plan || !warnings_of_plan(plan, error)) return false;
     print_plan(plan);
-    print_end(plan);
+    print_times(plan);
     Effort effort = estimate(plan);
     print_effort(plan, &effort);
     g_print("  expectations  %u\n", plan->expects->len);
@@ -162,7 +189,7 @@ const Command command_check = {
     .name = "check",
     .usage = "SCENARIO [--set section.key=value]... [--strict] [--plugin FILE.so]...",
     .summary = "validate a scenario and estimate its run time and memory",
-    .details = "Reports all errors of a scenario with their lines.  Without errors, prints the variants, points and "
-               "runs, and estimates messages, memory and time.",
+    .details = "Reports all errors of a scenario with their lines.  Without errors, prints the variants, points, "
+               "runs and publications, and estimates messages, memory and time.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

@@ -203,6 +203,7 @@ static void make_points(Plan *plan, Faults *faults)
     plan->hash = settings_hash(plan, settings, plan->inputs);
     plan->hash_of_keys = settings_hash(plan, settings, "");
     if (!faults_count(faults)) effects_check(plan->scenarios, settings, faults_warnings(faults));
+    if (!faults_count(faults)) note_defaults(plan, settings);
     if (!faults_count(faults)) sets_check_requests(plan, faults);
     if (!faults_count(faults)) recorded_check_named(plan, faults);
 }

@@ -8,6 +8,7 @@
 #include "core/message_size.h"
 #include "core/synonym.h"
 #include "workload/packets.h"
+#include "workload/publish.h"
 #include "workload/topics.h"
 
 #define LATEST ((SimTime)1 << 62)       /* limit for the times of publications, so that they cannot overflow */
@@ -114,14 +115,31 @@ static void check(void *data, const Keys *keys)
                config->packets);
 }
 
+static double mean_last(const Config *config)
+{
+    uint32_t before = MAX(config->publications, 1) - 1, bursts = before / config->bursts.length;
+    double end = (double)config->start;
+    if (before % config->bursts.length) end += distribution_mean(&config->interval) * (before % config->bursts.length);
+    if (bursts) end += (double)config->bursts.every * bursts;
+    return end;
+}
+
+bool publish_schedule(const Variant *kind, const void *data, PublishSchedule *schedule)
+{
+    const Config *config = data;
+    if (kind->params != params) return false;
+    *schedule = (PublishSchedule){ .publications = config->publications, .first = (double)config->start,
+                                   .last = mean_last(config), .interval = distribution_mean(&config->interval),
+                                   .random = config->interval.kind != LAW_CONSTANT };
+    return true;
+}
+
 static SimTime last(const void *data)
 {
     const Config *config = data;
     if (!config->publications) return config->start;
     if (config->interval.kind != LAW_CONSTANT) return -1;
-    uint32_t before = config->publications - 1, bursts = before / config->bursts.length;
-    double end = (double)config->start + config->interval.a * (before % config->bursts.length);
-    if (bursts) end += (double)config->bursts.every * bursts;
+    double end = mean_last(config);
     return end < (double)LATEST ? (SimTime)end : LATEST;
 }
 

@@ -30,3 +30,8 @@ void correct_path(const Ini *file, const char *title, Entry *entry, Faults *faul
 
 /* Corrects the unknown keys of a section, after they have been reported. */
 void correct_keys(const Ini *file, const Section *section);
+
+/* ---- defaults.c ---- */
+
+/* Adds notes about surprising defaults to a plan without errors.  `settings` has the merged Ini of each scenario. */
+void note_defaults(Plan *plan, const GPtrArray *settings);

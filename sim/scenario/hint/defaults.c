@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Notes about defaults that can make a valid scenario simulate something else than its author expects. */
+#include "core/error.h"
+#include "scenario/effect/effects.h"
+#include "scenario/hint/hint.h"
+#include "workload/publish.h"
+
+/* The default workload and the default drain each fill half of a run, so only a smaller share is suspicious. */
+#define MIN_SHARE_OF_RUN 0.5
+
+/* With a shorter mean delay, in intervals, a message rarely catches up with its predecessor. */
+#define MIN_BLOCKING_DELAY 0.5
+
+/* Returns a note about one section, or NULL.  Free it. */
+typedef char *NoteOfPart(const Scenario *scenario, const Ini *setting, const Part *part);
+
+static bool is_written(const Ini *setting, const char *type, const char *name, const char *key)
+{
+    const Section *section = ini_section(setting, section_kind(type), name);
+    return section && section_entry(section, key);
+}
+
+static char *short_workload_note(const Scenario *scenario, const Ini *setting, const Part *workload)
+{
+    PublishSchedule schedule;
+    if (scenario->settings.duration < 0 || !publish_schedule(workload->variant, workload->config, &schedule) ||
+        is_written(setting, "workload", workload->name, "publications") ||
+        is_written(setting, "workload", workload->name, "duration"))
+        return NULL;
+
+    double run = (double)scenario->settings.duration;
+    double span = schedule.last + schedule.interval - schedule.first;
+    if (span >= MIN_SHARE_OF_RUN * (run - schedule.first))
+        return NULL;
+
+    return g_strdup_printf("[workload %s] has the default of %u publications, which cover %.4g s of the %.10g s run; "
+                           "for a longer stream, set 'duration' or 'publications' in this section",
+                           workload->name, schedule.publications, span / SIM_S, run / SIM_S);
+}
+
+/* Returns the mean of the random delay that a failure adds, ns; 0 if it adds none. */
+static double random_delay(const Scenario *scenario, const Part *failure)
+{
+    if (!part_has_trait(scenario, failure, TRAIT_DELAYS))
+        return 0;
+
+    for (const Param *p = failure->variant->params; p && p->type; p++) {
+        if (p->type != PARAM_DURATION_LAW || key_is(p, KEY_PERIOD))
+            continue;
+
+        const Distribution *delay = G_STRUCT_MEMBER_P(failure->config, p->offset);
+        if (delay->kind > LAW_CONSTANT)
+            return distribution_mean(delay);
+    }
+    return 0;
+}
+
+static char *head_of_line_note(const Scenario *scenario, const Ini *setting, const Part *failure)
+{
+    Subject subject = { .scenario = scenario, .part = failure };
+    double delay = random_delay(scenario, failure);
+    if (delay == 0 || is_written(setting, "network", NULL, "reorder") ||
+        !condition_holds(&subject, "protocol.over = datagram"))
+        return NULL;
+
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *workload = scenario->workloads->pdata[i];
+        PublishSchedule schedule;
+        if (publish_schedule(workload->variant, workload->config, &schedule) && schedule.publications > 1 &&
+            delay >= MIN_BLOCKING_DELAY * schedule.interval)
+            return g_strdup_printf("[failure %s] links keep messages in order, so each message also waits for slower "
+                                   "ones before it (mean delay %.4g s, one publication every %.4g s); for independent "
+                                   "delays, set 'reorder = yes' in [network]",
+                                   failure->name, delay / SIM_S, schedule.interval / SIM_S);
+    }
+    return NULL;
+}
+
+/* Adds one note per section, from the first variant and sweep point that calls for it. */
+static void add_notes(Plan *plan, const GPtrArray *settings, size_t parts_offset, NoteOfPart *note_of)
+{
+    g_autoptr(GHashTable) noted = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint s = 0; s < settings->len; s++) {
+        const GPtrArray *parts = G_STRUCT_MEMBER(GPtrArray *, plan->scenarios[s], parts_offset);
+        for (guint i = 0; i < parts->len; i++) {
+            const Part *part = parts->pdata[i];
+            g_autofree char *note = note_of(plan->scenarios[s], settings->pdata[s], part);
+            if (note && g_hash_table_add(noted, (gpointer)part->name))
+                g_ptr_array_add(plan->notes, error_text(note));
+        }
+    }
+}
+
+void note_defaults(Plan *plan, const GPtrArray *settings)
+{
+    add_notes(plan, settings, offsetof(Scenario, workloads), short_workload_note);
+    add_notes(plan, settings, offsetof(Scenario, failures), head_of_line_note);
+}

@@ -1,0 +1,45 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The key `duration` of a workload, and the notes about defaults that distort a stream.
+program=$(realpath "${BANYAN:-./banyan}")
+here=$(realpath "$(dirname "$0")")
+# shellcheck source=tests/cli/functions
+. "$here/../cli/functions"
+# shellcheck source=tests/files/functions
+. "$here/../files/functions"
+
+# stream LINE...: runs a chain of three nodes; the lines continue its workload
+stream() {
+    printf '%s\n' '[network]' 'latency = 1 ms' '[overlay]' 'kind = chain' 'nodes = 3' '[protocol]' 'kind = flood' \
+        '[workload w]' 'kind = publish' "$@" > s.ini
+    run s.ini --replications 1 --strict
+    what="$*"
+}
+
+minute=('[scenario]' 'duration = 60 s')
+stream 'rate = 2 Mbit/s' 'duration = 60 s' "${minute[@]}"; has '^publications=15000$' '!default of 10'
+shows 0 'publications +15,000 in .workload w., from 0 s to 59.996 s' "check prints the schedule" "$program" check s.ini
+stream 'rate = 3 Mbit/s' 'duration = 8 s'; has '^publications=3000$'    # the interval is rounded up
+stream 'rate = 6 Mbit/s' 'duration = 4 s'; has '^publications=3000$'    # and down
+stream 'interval = 3 s' 'duration = 10 s' 'start = 1 min'; has '^publications=4$'
+stream 'duration = 1 ms'; has '^publications=1$'
+stream 'interval = exponential(100 ms)' 'duration = 5 s'; has '^publications=50$'
+bursts=('burst = 5' 'burst-every = 1 s')
+stream "${bursts[@]}" 'interval = 0 s' 'duration = 3 s'; has '^publications=15$'
+stream "${bursts[@]}" 'interval = 100 ms' 'duration = 3.25 s'; has '^publications=18$'
+
+stream 'duration = 1 s' 'publications = 3'; has 'status 2' "'duration' and 'publications' both"
+stream 'duration = 1 s' 'interval = 0 s'; has 'status 2' 'interval above 0'
+stream 'duration = 1 h' 'interval = 1 ns'; has 'status 2' 'too many'
+stream 'duration = 2 min' "${minute[@]}"; has 'status 2' 'after the end of the run'
+stream 'rate = exponential(1 Mbit/s)'; has 'status 2' 'a distribution is not supported'
+
+stream 'rate = 2 Mbit/s' "${minute[@]}"; has '^publications=10$' '^note: .*cover 0.04 s of the 60 s run'
+stream 'publications = 10' "${minute[@]}"; has '!default of 10'
+stream 'interval = 5 s' "${minute[@]}"; has '!default of 10'
+
+delayer=('interval = 140 ms' '[scenario]' 'drain = 100 s' '[failure wait]' 'kind = delayer' 'nodes = 1')
+stream "${delayer[@]}" 'delay = 5 s'; has '!reorder = yes'
+stream "${delayer[@]}" 'delay = exponential(5 s)'; has '^note: .*waits for slower.*reorder = yes'
+run s.ini --set network.reorder=yes; has '!waits for slower'
+echo "1..$n"
