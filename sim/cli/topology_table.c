@@ -63,7 +63,8 @@ static void show_reading(void)
 static bool show_cities(const char *path, bool sure)
 {
     listen_to_loader();
-    g_autoptr(GArray) towns = cities_load(path, NULL);
+    g_autofree char *source = table_source_text("cities", path, (const char *const[]){ NULL });
+    g_autoptr(GArray) towns = cities_load(source, NULL);
     if (!towns || (sure && (!is_titled("latitude") || strstr(roles, "latitude: column 'y'"))))
         return false;
     const Town *first = &g_array_index(towns, Town, 0);
@@ -78,7 +79,8 @@ static bool show_cities(const char *path, bool sure)
 static bool show_coordinates(const char *path, bool sure)
 {
     listen_to_loader();
-    g_autoptr(GArray) points = coordinates_load(path, NULL);
+    g_autofree char *source = table_source_text("coordinates", path, (const char *const[]){ NULL });
+    g_autoptr(GArray) points = coordinates_load(source, NULL);
     if (!points)
         return false;
     const Coordinates *first = &g_array_index(points, Coordinates, 0);

@@ -109,6 +109,8 @@ static bool has_labels(const Sheet *table, LatencyLabels at)
     while (cells && !*sheet_cell(table, at.header, cells - 1)) cells--;     /* a line can end with separators */
     if (cells < from + 2) return false;
     if (!corner && at.column) return false;
+    /* Below a header, a row such as 2,4,5,fiber is data. */
+    if (at.header && corner && cell_is_quantity(sheet_cell(table, at.header, 0))) return false;
     g_autoptr(GHashTable) titles = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (guint c = from; c < count; c++)
         if (*sheet_cell(table, at.header, c)) g_hash_table_add(titles, name_folded(sheet_cell(table, at.header, c)));
@@ -215,6 +217,37 @@ static bool has_numbered_titles(const Sheet *table)
     return true;
 }
 
+static bool column_has(const Sheet *table, guint first_row, guint column, const char *text)
+{
+    for (guint row = first_row; row < table->rows; row++)
+        if (g_ascii_strcasecmp(sheet_cell(table, row, column), text) == 0) return true;
+    return false;
+}
+
+/* True if a header such as source,target,… shows that the rows are pairs, although `labels` would fit a matrix. */
+static bool has_header_of_pairs(const Sheet *table, LatencyLabels labels)
+{
+    guint ends[2], header = pair_ends_find(table, ends, false);
+    if (header == SHEET_NONE || header > labels.header || has_numbered_titles(table)) return false;
+
+    /* "From,To,,," above a matrix only names its axes. */
+    if (header < labels.header) {
+        if (!*sheet_cell(table, header, 0) && !*sheet_cell(table, labels.header, 0)) return false;   /* two headers */
+        for (guint c = 2; c < table->width; c++)
+            if (*sheet_cell(table, header, c)) return *sheet_cell(table, header + 1, ends[0]) != '\0';
+        return false;
+    }
+
+    /* The places of a matrix can be called source and target.  Then they also label rows, in a column of their own. */
+    guint first = header + 1, shift = sheet_count(table, first) > sheet_count(table, header);
+    for (int i = 0; i < 2; i++) {
+        const char *below = sheet_cell(table, first, ends[i] + shift);
+        if (labels.column == ends[i] + shift || !(cell_is_quantity(below) || latency_is_missing(below))) return true;
+    }
+    return !column_has(table, first, labels.column, sheet_cell(table, header, ends[0])) &&
+           !column_has(table, first, labels.column, sheet_cell(table, header, ends[1]));
+}
+
 LatencyForm latency_form(Sheet *table, const LatencyFile *file, LatencyLabels *labels, GError **error)
 {
     if (!table->rows) return text_fault(table->text, SIM_ERROR_SYNTAX, error, "no lines with data found"), FORM_WRONG;
@@ -224,7 +257,8 @@ LatencyForm latency_form(Sheet *table, const LatencyFile *file, LatencyLabels *l
     if (latency_has_choice(file))
         return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error,
                            "the first line has no column names; remove the keys 'from', 'to' and 'value'"), FORM_WRONG;
-    if (file->form != FORM_PAIRS && find_labels(table, labels)) return FORM_LABELLED;
+    if (file->form != FORM_PAIRS && find_labels(table, labels))
+        return file->form != FORM_MATRIX && has_header_of_pairs(table, *labels) ? FORM_TABLE : FORM_LABELLED;
     guint ends[2];
     if (file->form != FORM_MATRIX && pair_ends_find(table, ends, false) != SHEET_NONE && !has_numbered_titles(table))
         return FORM_TABLE;

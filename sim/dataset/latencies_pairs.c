@@ -171,13 +171,37 @@ static bool add_pair(Reader *reader, guint row, const guint *columns)
            sheet_fault(table, row, SIM_ERROR_RANGE, reader->error, "more than %u places", LATENCIES_MOST_ROWS);
 }
 
+static void note_ends(Sheet *table, const char *from, const char *to)
+{
+    sheet_note(table,
+               "the columns '%s' and '%s' are read as the places; to choose others, add from = COLUMN or "
+               "to = COLUMN",
+               from, to);
+}
+
+/* Like pair_ends_find().  If a header has both a, b and titles such as src_port, dst_port, the left pair is taken. */
+static guint find_ends(const Reader *reader, guint ends[2])
+{
+    Sheet *table = reader->table;
+    guint header = pair_ends_find(table, ends, true);
+    guint known[2];
+    if (header == SHEET_NONE || pair_ends_find(table, known, false) != header || known[0] == ends[0])
+        return header;
+
+    if (known[0] < ends[0])
+        memcpy(ends, known, sizeof known);
+    if (!reader->file->from && !reader->file->to)
+        note_ends(table, sheet_cell(table, header, ends[0]), sheet_cell(table, header, ends[1]));
+    return header;
+}
+
 /* Takes the header, and finds the columns that the user has named and those whose titles mean the ends of a pair. */
 static bool find_titled_columns(const Reader *reader, guint *columns)
 {
     Sheet *table = reader->table;
     const char *const titles[] = { reader->file->from, reader->file->to, reader->file->value };
     const char *some = titles[0] ? titles[0] : titles[1] ? titles[1] : titles[2];
-    guint ends[2], titled = pair_ends_find(table, ends, true), header = 0, latest = MIN(table->rows, HEADER_LATEST);
+    guint ends[2], titled = find_ends(reader, ends), header = 0, latest = MIN(table->rows, HEADER_LATEST);
     while (some && header < latest && sheet_find_title(table, header, some) == SHEET_NONE)
         header++;
     if (!some || header == latest)
@@ -243,10 +267,7 @@ static bool find_columns(const Reader *reader, guint *columns)
             columns[i] = next;
     }
     if (!titled && chosen && table->width > first + 3)
-        sheet_note(table,
-                   "the columns '%s' and '%s' are read as the places; to choose others, add from = COLUMN or "
-                   "to = COLUMN",
-                   table->titles[columns[0]], table->titles[columns[1]]);
+        note_ends(table, table->titles[columns[0]], table->titles[columns[1]]);
     if (columns[2] != SHEET_NONE || find_value(table, first, titled || chosen, columns))
         return true;
     g_autofree char *all = g_strjoinv(", ", table->titles);

@@ -101,6 +101,28 @@ static TraceFormat guess(const TraceDraft *draft)
     return list ? TRACE_LIST : TRACE_FTA;
 }
 
+/* Returns the share of the trace for which its nodes are up; for a trace of one instant, the share that is up then. */
+static double availability(const Trace *trace)
+{
+    double length = fmax((double)(trace->last - trace->first), 1), uptime = 0;
+    for (uint32_t v = 0; v < trace->nodes; v++) uptime += trace->up_first[v] * length;
+    for (guint i = 0; i < trace->changes->len; i++) {
+        const TraceChange *change = &g_array_index(trace->changes, TraceChange, i);
+        double remaining = length - (double)(change->time - trace->first);
+        uptime += change->up ? remaining : -remaining;
+    }
+    return fmax(uptime, 0) / (length * trace->nodes);
+}
+
+/* Gives the availability, because exchanged states show there. */
+static void note_reading(const TraceDraft *draft)
+{
+    double percent = 100 * availability(draft->trace);
+    int decimals = (percent > 0 && percent < 1) || (percent > 99 && percent < 100) ? 2 : 0;
+    g_string_append_printf(draft->notes, "%s%s; nodes are up %.*f %% of the time; %s", draft->notes->len ? "; " : "",
+                           draft->reading, decimals, percent, draft->opposite);
+}
+
 /* Says how long the trace lasts, because a wrong unit shows there. */
 static void tell(const TraceDraft *draft, const char *guess)
 {
@@ -165,6 +187,7 @@ static Trace *load(const char *path, TraceFormat format, double unit, bool told,
     g_array_sort(trace->reaches, compare_u64);          /* by `time`, the first member */
     trace->up_first = g_array_steal(up_first, NULL);
     sort_changes(trace);
+    if (draft.reading) note_reading(&draft);
     trace->names = names_of(numbers, trace->nodes);
     g_autofree char *cases = trace->names ? names_case_note(trace->names, trace->nodes) : NULL;
     g_autofree char *shown = cases ? error_text(cases) : NULL;

@@ -59,6 +59,9 @@ bool trace_read_avt(TraceDraft *draft)
     for (char *line; (line = text_data_line(draft->text));)
         if (!read_availability(draft, line, intervals))
             return false;
+
+    draft->reading = "intervals are read as uptimes";
+    draft->opposite = "for outages, write a table with the columns node, outage_start and end";
     trace_intervals(draft, intervals, true);
     if (draft->trace->first < TRACE_UNIX_TIME)
         draft->trace->first = 0;

@@ -205,6 +205,22 @@ static void add_events(List *list, GArray *events)
                    overlaps, overlaps == 1 ? " starts" : "s start");
 }
 
+/* Codes such as 1, true and start do not say whether they describe a session or an outage. */
+static void note_code(TraceDraft *draft, const char *event)
+{
+    static const struct { const char *words[5], *reading; } codes[] = {
+        { { "1", "0", "1.0", "0.0" }, "1 is read as up and 0 as down" },
+        { { "true", "false", "wahr", "falsch" }, "true is read as up and false as down" },
+        { { "yes", "no" }, "yes is read as up and no as down" },
+        { { "on", "off" }, "on is read as up and off as down" },
+        { { "active", "inactive" }, "active is read as up and inactive as down" },
+        { { "start", "started", "end" }, "a start is read as the start of an uptime" },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(codes) && !draft->reading; i++)
+        if (is_among(event, codes[i].words)) draft->reading = codes[i].reading;
+    draft->opposite = "for the opposite, write the events as down and up";
+}
+
 /* The state of a node before its first event is the opposite one, also if the table is not sorted by time. */
 static bool read_events(List *list)
 {
@@ -224,6 +240,7 @@ static bool read_events(List *list)
             return sheet_fault(table, row, SIM_ERROR_UNKNOWN, draft->error,
                                "unknown event '%s'; use join and leave, or up and down", event);
         if (!read_time(list, row, list->at[TIME], false, &time) || !read_node(list, row, !up, &node)) return false;
+        note_code(draft, event);
         draft->trace->worded |= !g_ascii_isdigit(*event);
         if (node == earliest->len) g_array_append_val(earliest, time);
         if (time < g_array_index(earliest, SimTime, node)) {
@@ -256,7 +273,8 @@ static bool read_sessions(List *list)
     bool span = title_says(list->table.titles[list->at[END]], "duration|length");
     const char *title = list->table.titles[list->at[START]];
     g_autofree char *start = g_strndup(title, strcspn(title, "(["));
-    bool faults = title_match(start, "fault|failure|outage|downtime|down|offline");
+    bool faults = title_match(start, "fault|failure|outage|downtime|down|offline|crash|incident") ||
+                  title_match(list->table.titles[list->at[END]], "outageduration|downtimeduration") > TITLE_PART;
     g_autoptr(GArray) sessions = g_array_new(FALSE, FALSE, sizeof(TraceInterval));
     for (guint row = 0; row < list->table.rows; row++) {
         TraceInterval session;
@@ -264,7 +282,9 @@ static bool read_sessions(List *list)
         trace_line(list->draft, session.start, session.end == SIM_NEVER ? session.start : session.end);
         g_array_append_val(sessions, session);
     }
-    if (faults) sheet_note(&list->table, "the rows are read as times in which a node is down");
+    list->draft->reading = faults ? "rows are read as outages" : "rows are read as uptimes";
+    list->draft->opposite = faults ? "for uptimes, name the columns start and end"
+                                   : "for outages, name the start column outage_start";
     trace_intervals(list->draft, sessions, !faults);
     return true;
 }

@@ -13,6 +13,8 @@ typedef struct {
     const char *source;         /* the file with the choices of the user (core/table/source.h) */
     double unit;                /* the unit that the user has chosen, in ns; 0: none */
     const char *assumed;        /* the unit that was assumed for a time; NULL: none */
+    const char *reading;        /* how up and down were told apart, if the file could mean the opposite; else NULL */
+    const char *opposite;       /* how to get the opposite reading */
     GString *notes, *roles;     /* for file_note() */
 } TraceDraft;
 

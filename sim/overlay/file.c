@@ -51,8 +51,8 @@ static void sort_nodes(Config *c, const Keys *keys)
 {
     g_autofree uint64_t *numbers = topology_numbers(c->topology);
     if (!numbers) {
-        keys_warn(keys, "numbers", "has no effect, because the file does not give each node a whole number; write the "
-                  "names of the nodes, and remove this key");
+        keys_warn(keys, "numbers", "has no effect, because the file does not give each node a whole number; number all "
+                  "nodes in the file, or remove this key and write names or positions, counted from 0");
         return;
     }
     g_autoptr(Topology) read = c->topology;

@@ -69,6 +69,58 @@ static uint32_t *places_match(const Scenario *scenario, Lonely *lonely)
     return place;
 }
 
+static char *places_text(const Scenario *scenario)
+{
+    const Network *network = scenario_network(scenario);
+    g_autoptr(GString) first = g_string_new(NULL);
+    Lonely shown = { first, 0 };
+    for (uint32_t p = 0; network->place_name && p < network->places(scenario->latency.config); p++) {
+        const char *name = network->place_name(scenario->latency.config, p);
+        if (name && *name)
+            lonely_add(&shown, name);
+    }
+    return shown.count ? g_strconcat("the places are called ", first->str, NULL) : g_strdup("the places have no names");
+}
+
+/* Returns the title of a column that names each node exactly once; NULL if there is none.  Free it. */
+static char *column_of_nodes(const Scenario *scenario, const char *path)
+{
+    g_auto(Sheet) table = { 0 };
+    if (!sheet_open(&table, path, 2, NULL))
+        return NULL;
+
+    for (guint column = 0; column < table.width; column++) {
+        g_autoptr(GHashTable) named = g_hash_table_new(NULL, NULL);
+        bool repeated = false;
+        for (guint row = 1; row < table.rows && !repeated; row++) {
+            NodeId node = scenario_node_named(scenario, sheet_cell(&table, row, column));
+            repeated = node != NODE_NONE && !g_hash_table_add(named, GUINT_TO_POINTER(node));
+        }
+        if (!repeated && g_hash_table_size(named) == scenario->nodes)
+            return title_typed(sheet_cell(&table, 0, column));
+    }
+    return NULL;
+}
+
+/* Proposes another column for the names of the places, if the network lets the user choose one. */
+static char *naming_remedy(const Scenario *scenario)
+{
+    const Variant *kind = scenario->latency.variant;
+    const Param *file = params_find(kind->params, "file");
+    const char *path = NULL;
+    if (file && file->type == PARAM_FILE && params_find(kind->params, "name"))
+        path = G_STRUCT_MEMBER(char *, scenario->latency.config, file->offset);
+
+    g_autofree char *title = path ? column_of_nodes(scenario, path) : NULL;
+    if (!title)
+        return g_strdup("give each node's name to one place, or use placement = random");
+
+    g_autofree char *inner = NULL;
+    g_free(parse_call(scenario->network.latency, &inner));
+    g_auto(GStrv) arguments = parse_list(inner ? inner : path);
+    return g_strdup_printf("write %s(%s, name = %s%s)", kind->name, arguments[0], title, arguments[1] ? ", …" : "");
+}
+
 static void place_by_name(const Making *making, const Keys *keys)
 {
     Scenario *scenario = making->scenario;
@@ -88,11 +140,13 @@ static void place_by_name(const Making *making, const Keys *keys)
     g_autoptr(GString) first = g_string_new(NULL);
     Lonely lonely = { first, 0 };
     scenario->places = places_match(scenario, &lonely);
-    if (lonely.count)
-        keys_fault(keys, "placement",
-                   "%u node%s no place of the same name, or several: %s; give each node's name to "
-                   "one place, or use placement = random",
-                   lonely.count, lonely.count == 1 ? " has" : "s have", first->str);
+    if (!lonely.count)
+        return;
+
+    g_autofree char *called = places_text(scenario);
+    g_autofree char *remedy = naming_remedy(scenario);
+    keys_fault(keys, "placement", "%u node%s no place of the same name, or several: %s; %s; %s", lonely.count,
+               lonely.count == 1 ? " has" : "s have", first->str, called, remedy);
 }
 
 static void note_places(const Making *making, const OverlayFile *file)

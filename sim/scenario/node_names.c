@@ -104,12 +104,28 @@ static void name_key(const Names *names, Keys *keys, const char *key, const Para
     if (numbers || valid[content]) keys_replace(keys, key, numbers ? numbers : valid[content]);
 }
 
+/* Returns the position of the node whose name is this number, in a file that mixes names and numbers; or NODE_NONE. */
+static NodeId node_called(const OverlayFile *file, NodeId number)
+{
+    char name[sizeof "4294967295"];
+    g_snprintf(name, sizeof name, "%u", number);
+    return names_find(file->names, name);
+}
+
+static bool is_renumbered(const OverlayFile *file, NodeId node)
+{
+    if (file->numbers) return file->numbers[node] != node;
+    NodeId namesake = node_called(file, node);
+    return namesake != NODE_NONE && namesake != node;
+}
+
 /* Returns the node at the start of a text such as "3, 5" or "n3", if the file has another number for it. */
 static NodeId first_renumbered(const OverlayFile *file, const char *text)
 {
     text += *text == 'n';
     uint64_t node = g_ascii_strtoull(text, NULL, 10);
-    return g_ascii_isdigit(*text) && node < file->used->nodes && file->numbers[node] != node ? (NodeId)node : NODE_NONE;
+    bool exists = g_ascii_isdigit(*text) && node < file->used->nodes;
+    return exists && is_renumbered(file, (NodeId)node) ? (NodeId)node : NODE_NONE;
 }
 
 /* Returns a node that has another number in the file: one that the scenario names, else the first, else NODE_NONE. */
@@ -127,17 +143,33 @@ static NodeId find_renumbered(const Making *making, const OverlayFile *file)
         }
     }
     for (NodeId v = 0; node == NODE_NONE && v < file->used->nodes; v++)
-        if (file->numbers[v] != v) node = v;
+        if (is_renumbered(file, v)) node = v;
     return node;
+}
+
+static void note_mixed_names(const OverlayFile *file, NodeId node)
+{
+    g_autofree char *name = error_text(file->used->names[node]);
+    g_autofree char *note = g_strdup_printf("Banyan counts the nodes from 0, so node %u of the scenario is node %s of "
+                                            "the file, which mixes numbers and names; for the file's node %u, write "
+                                            "%u, or number all nodes and write 'numbers = file' in [overlay]",
+                                            node, name, node, node_called(file, node));
+    file_note(file->path, note, "");
 }
 
 static void note_numbers(const Making *making)
 {
     const OverlayFile *file = scenario_file(making->scenario);
-    if (!file || !file->numbers || keys_given(making_keys(making, "overlay", NULL), "numbers") ||
-        !parts_first(making->parts, file, NULL)) return;
+    if (!file || (!file->numbers && !file->names)) return;
+    const char *numbering = keys_value(making_keys(making, "overlay", NULL), "numbers");
+    bool settled = numbering && (file->numbers || strcmp(numbering, "position") == 0);
+    if (settled || !parts_first(making->parts, file, NULL)) return;
     NodeId node = find_renumbered(making, file);
     if (node == NODE_NONE) return;
+    if (!file->numbers) {
+        note_mixed_names(file, node);
+        return;
+    }
     g_autofree char *note = g_strdup_printf("Banyan counts the nodes from 0, so node %u of the scenario is node %"
                                             G_GUINT64_FORMAT " of the file; to use the numbers of the file, write "
                                             "'numbers = file' in [overlay]", node, file->numbers[node]);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/spelling.h"
+#include "core/table/sheet.h"
 #include "graph/format/draft.h"
 
 #define LINKS_MOST (((uint64_t)1 << 31) - 1)
@@ -120,24 +121,52 @@ static LinksFound find_links(const Draft *draft, const Graph *graph, Place *plac
     return found;
 }
 
-/* Stores a value for one direction of a link.  If there are several values, keeps the lowest number, the shortest
- * duration or the first text. */
-static void keep(LinkColumn *column, uint32_t place, double value, char *text)
+/* Returns a number, or a duration in ns; NaN for other texts. */
+static double amount_of(double value, const char *text)
 {
-    SimTime old, new;
-    if (column->values) {
-        if (isnan(column->values[place]) || value < column->values[place]) column->values[place] = value;
-        return;
+    SimTime time;
+    return text && parse_duration(text, &time, NULL) ? (double)time : value;
+}
+
+/* Stores a value for one direction of a link.  If there are several values, keeps the lowest number, the shortest
+ * duration or the first text.  A latency of 0 or less is a failed measurement, so any other one replaces it. */
+static void keep(LinkColumn *column, uint32_t place, double value, char *text, bool is_latency)
+{
+    bool empty = column->values ? isnan(column->values[place]) : !column->texts[place];
+    if (!empty) {
+        double old = column->values ? column->values[place] : amount_of(NAN, column->texts[place]);
+        double new = amount_of(value, text);
+        bool failed = is_latency && !(old > 0 && new > 0);
+        if (!(failed ? new > 0 : new < old)) return;
     }
-    char **slot = &column->texts[place];
-    if (!*slot || (text && parse_duration(*slot, &old, NULL) && parse_duration(text, &new, NULL) && new < old))
-        *slot = text;
+    if (column->values) column->values[place] = value;
+    else column->texts[place] = text;
+}
+
+/* Says what became of the values 0 in a column that has latencies, or may have. */
+static void note_zeros(Draft *draft, const DraftColumn *from, const LinkColumn *column, const Place *places)
+{
+    guint used = 0, ignored = 0;
+    for (guint i = 0; i < draft->links.count; i++) {
+        uint32_t place = places[i].there;
+        double value = from->values ? g_array_index(from->values, double, i) : amount_of(NAN, text_at(from, i));
+        if (place == UINT32_MAX || !(value <= 0)) continue;
+        double kept = column->values ? column->values[place] : amount_of(NAN, column->texts[place]);
+        used += kept == 0;
+        ignored += kept > 0;
+    }
+    if (ignored)
+        draft_note(draft, "column '%s': %u value%s of 0 or less ignored as failed measurements, because the same link "
+                   "has a positive one", from->name, ignored, ignored == 1 ? "" : "s");
+    if (used)
+        draft_note(draft, "column '%s': %u value%s of 0 kept; if 0 marks a failed measurement, remove these links",
+                   from->name, used, used == 1 ? "" : "s");
 }
 
 /* Creates a column with a value for each of the `count` directed links of the graph.  If the file contains only one
  * direction of a link, its value applies to both directions. */
 static LinkColumn *make_column(const Draft *draft, const DraftColumn *from, uint32_t count, const Place *places,
-                               const bool *listed)
+                               const bool *listed, bool is_latency)
 {
     LinkColumn *column = g_new0(LinkColumn, 1);
     column->name = g_strdup(from->name);
@@ -148,8 +177,8 @@ static LinkColumn *make_column(const Draft *draft, const DraftColumn *from, uint
         if (places[i].there == UINT32_MAX) continue;
         double value = from->values ? g_array_index(from->values, double, i) : NAN;
         char *text = text_at(from, i);
-        keep(column, places[i].there, value, text);
-        if (!draft->directed || !listed[places[i].back]) keep(column, places[i].back, value, text);
+        keep(column, places[i].there, value, text, is_latency);
+        if (!draft->directed || !listed[places[i].back]) keep(column, places[i].back, value, text, is_latency);
     }
     return column;
 }
@@ -250,7 +279,12 @@ Topology *draft_finish(Draft *draft)
                    most, draft->columns->len);
     for (guint i = 0; i < draft->columns->len && i < most; i++) {
         convert_column(draft->columns->pdata[i], (guint)links->count);
-        LinkColumn *column = make_column(draft, draft->columns->pdata[i], count, places, listed);
+        const DraftColumn *from = draft->columns->pdata[i];
+        bool is_latency = title_rank_latency(from->name) > 0 &&
+                          (title_says(from->name, "latency|delay|rtt|ping") || title_unit(from->name, UNIT_TIME));
+        LinkColumn *column = make_column(draft, from, count, places, listed, is_latency);
+        if (is_latency || (topology->found.parallel && title_says(from->name, "value|time|duration|avg|mean")))
+            note_zeros(draft, from, column, places);
         /* The first column with texts owns the texts of all columns. */
         if (column->texts) column->owner = g_steal_pointer(&draft->strings);
         g_ptr_array_add(topology->columns, column);

@@ -98,8 +98,9 @@ static bool find_ends(Reader *reader)
     guint *ends = reader->ends, header = pair_ends_find(table, ends, false);
     bool sure = header != SHEET_NONE;
     /* Titles such as node1 and node2 can also be the first link. */
-    if (sure && !header && occurs(table, 1, ends[0], ends[1], sheet_cell(table, 0, ends[0])) !=
-                           occurs(table, 1, ends[1], ends[1], sheet_cell(table, 0, ends[1]))) sure = false;
+    if (sure && !header && !pair_ends_are_certain(sheet_cell(table, 0, ends[0]), sheet_cell(table, 0, ends[1])) &&
+        occurs(table, 1, ends[0], ends[1], sheet_cell(table, 0, ends[0])) !=
+        occurs(table, 1, ends[1], ends[1], sheet_cell(table, 0, ends[1]))) sure = false;
     if (!sure && table->width < 2)
         return sheet_fault(table, 0, SIM_ERROR_SYNTAX, reader->draft->error,
                            "1 column; write at least 'source,target'");

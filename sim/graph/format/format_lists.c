@@ -50,6 +50,24 @@ static void sort_numbers(Draft *draft)
     draft->links.count = links; /* the other pairs only add the nodes without links */
 }
 
+/* True for a line such as "10.0.0.1,7001 10.0.0.1,7002".  NetworkX splits it only at the blanks. */
+static bool mixes_separators(const char *line)
+{
+    if (!strpbrk(line, ",;") || strchr(line, '('))
+        return false;
+
+    bool blank = false, comma = false;
+    for (const char *p = line; *p && *p != '#'; p++) {
+        if (strchr(" \t,;:>", *p))
+            continue;
+
+        size_t blanks = strspn(p + 1, " \t");
+        blank |= blanks && !strchr(",;:-#\r", p[1 + blanks]);
+        comma |= (p[1] == ',' || p[1] == ';') && p[2] && !g_ascii_isspace(p[2]);
+    }
+    return blank && comma;
+}
+
 bool format_adjlist(Draft *draft)
 {
     bool multiline = strchr(draft->text->data, '{') != NULL;
@@ -59,6 +77,12 @@ bool format_adjlist(Draft *draft)
         char *attributes = strchr(line, '{');
         if (attributes)
             *attributes++ = '\0';
+
+        if (!draft->ambiguous && mixes_separators(line)) {
+            draft->ambiguous = true;
+            draft->rival = "commas and semicolons separate names, as blanks do; within a name, replace them by '_'";
+        }
+
         char *name = next_name(&line);
         if (!name || (attributes && from == NODE_NONE))
             return draft_fault(draft, "node missing; write 'NODE NEIGHBOR …'");

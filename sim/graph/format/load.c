@@ -56,9 +56,10 @@ Topology *topology_load(const char *path, TopologyFormat format, GError **error)
         return error_append(error, guess && is_bare(format) && format != FORMAT_CSV ? assumed : NULL), NULL;
     }
     Topology *topology = draft_check_sense(draft) ? draft_finish(draft) : NULL;
-    if (!topology || !guess) return topology;
-    g_string_append(topology->notes, guess);
-    if (draft->guessed) tell_guess(draft, topology);
+    if (!topology || (!guess && !draft->ambiguous)) return topology;
+    if (guess) g_string_append(topology->notes, guess);
+    else g_string_append_printf(topology->notes, "read as %s", formats[format].name);
+    if (draft->guessed || draft->ambiguous) tell_guess(draft, topology);
     g_string_append_c(topology->notes, '\n');
     return topology;
 }

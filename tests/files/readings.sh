@@ -1,0 +1,76 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A known header decides how a file is read, and a note reports each reading that could be the wrong one.
+program=$(realpath "${BANYAN:-./banyan}")
+here=$(realpath "$(dirname "$0")")
+# shellcheck source=tests/cli/functions
+. "$here/../cli/functions"
+# shellcheck source=tests/files/functions
+. "$here/functions"
+
+write() { printf '%s\n' "${@:2}" > "$1"; }
+flood=('[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish')
+write graph.ini "${flood[@]}" '[overlay]' 'kind = file' 'path = links.csv'
+write three.ini "${flood[@]}" '[overlay]' 'kind = chain' 'nodes = 3'
+
+# The row 2,4,5,fiber could label the rows that begin with 4 and 5.
+for ends in source,target u,v; do
+    write links.csv "$ends,delay,type" 1,2,8,fiber 1,3,7,fiber 2,4,5,fiber 4,5,9,fiber 5,6,3,fiber
+    topology links.csv; has '^nodes +6$' '^links +5$'
+done
+write links.csv source,target,delay,type 1,2,9,fiber 2,3,8,fiber 2,4,8,fiber 3,4,7,fiber
+topology links.csv; has '^nodes +4$' '^links +4$'
+write pairs.csv from,to,latency,type 1,2,8,fiber 2,3,9,fiber 3,4,9,fiber 4,5,10,fiber
+matrix=(three.ini --set 'network.latency=matrix(pairs.csv, ms, rtt)' --set network.placement=in-order)
+run "${matrix[@]}"; has '^latency_max_ms=8.5$'
+
+write pairs.csv a,b,rtt,src_port,dst_port 1,2,8,80,81 2,3,9,80,81
+run "${matrix[@]}"; has '^latency_max_ms=8.5$' "the columns 'a' and 'b' are read as the places"
+
+# These tables are matrices, although they have such words.
+write pairs.csv ,source,relay,target source,0,8,30 relay,8,0,9 target,30,9,0
+run "${matrix[@]}"; has '^latency_max_ms=8.5$'
+write pairs.csv From,To,, ,Oslo,Rome,Riga Oslo,0,8,30 Rome,8,0,9 Riga,30,9,0
+run "${matrix[@]}"; has '^latency_max_ms=8.5$'
+
+for unit in '' ' ms'; do
+    write links.csv from,to,latency a,b,{300,0,310}"$unit"
+    run graph.ini --set 'network.latency=link(latency, ms)'; has '^latency_max_ms=300$' '1 value of 0 or less ignored'
+done
+write links.csv from,to,latency a,b,0 b,c,5
+run graph.ini --set 'network.latency=link(latency, ms)'; has '^latency_max_ms=5$' '1 value of 0 kept'
+
+write peers.txt 'h,7001 h,7002 h,7003' 'h,7002 h,7001 h,7003' 'h,7003 h,7001 h,7002'
+topology peers.txt format=adjlist; has '4 nodes, 3 links; the first is h-7001; commas'
+write peers.txt 'a: b,c' 'b -> a,c' 'c a, b'
+topology peers.txt format=adjlist; has '^links +3$' '!commas'
+
+write links.csv source,target 1,2 2,3 3,4 4,gateway
+run graph.ini --set workload.w.source=1 --strict; has "node 1 of the scenario is node 2 of the file.*node 1, write 0"
+run graph.ini --set overlay.numbers=file; has 'number all nodes in the file'
+
+write links.csv source,target Oslo,Rome
+write places.csv lat,lon,loc 59.9,10.7,Oslo 41.9,12.5,Rome
+by_name() { run graph.ini --set network.placement=by-name --set "network.latency=cities($1)"; }
+by_name places.csv; has 'status 2' 'the places have no names; write cities\(places.csv, name = loc\)'
+by_name 'places.csv, name = loc'; has '^delivery_ratio=1$'
+write sites.csv site_id,lat,lon,name 7,59.9,10.7,Oslo 9,41.9,12.5,Roma
+by_name sites.csv; has 'status 2' "the places are called 'Oslo', 'Roma'"
+topology sites.csv; has 'cities\(FILE, name = site_id\)' '!table\('
+
+# The rows cover 5 s.  That is 5 % of the trace (2 nodes, 53 s), and 1/60 of the run (3 nodes, 100 s).
+replay() {
+    write trace.csv "$@"
+    run three.ini --strict --set 'scenario.duration=100 s' --set failure.f.kind=churn --set failure.f.trace=trace.csv \
+        --set failure.f.mapping=in-order --set workload.w.source=2 --set workload.w.publications=90
+    what="a trace with the header $1"
+}
+for start in crash_start incident_start outage_start; do
+    replay "host,$start,end" a,10,12 b,50,53; has '^available_mean=0.983333$' 'read as outages; nodes are up 95 % of'
+done
+replay host,start,outage_duration a,10,2 b,50,3; has '^available_mean=0.983333$'
+replay host,start_time,end_time a,10,12 b,50,53
+has '^available_mean=0.35$' 'rows are read as uptimes; nodes are up 5 % of the time; for outages, .*outage_start'
+replay timestamp,machine_id,event_type 0,5,0 0,6,0 10,5,1 12,5,0 50,6,1 53,6,0; has '1 is read as up .* up 5 % of the time'
+replay time,node,event 10,a,down 12,a,up; has '!of the time'
+echo "1..$n"
