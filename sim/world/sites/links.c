@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/sites/links.h"
 
+#include "core/engine_front.h"
 #include "world/load/use.h"
 #include "world/modules.h"
 #include "world/transport/access.h"
@@ -23,6 +24,7 @@ typedef struct {
     uint64_t key;
     uint64_t backlog; /* bytes */
     uint32_t head, tail;
+    bool listed; /* true if it is in SiteLinks.flows; a flow that has never waited need not be */
 } SiteFlow;
 
 typedef struct {
@@ -38,7 +40,7 @@ typedef struct {
 typedef struct SiteLinks {
     SiteLink *links; /* see link_index() */
     uint32_t link_count;
-    SimTime step; /* see step_choose() */
+    uint32_t fetched; /* the events of the engine's bucket before this index are prefetched */
 
     Transit *transits; /* item 0 is not used */
     uint32_t size, used, free;
@@ -106,10 +108,11 @@ static Transit transit_take(World *world, uint32_t index)
     return transit;
 }
 
-/* The delay between a node and the links of its site. */
+/* The delay between a node and the links of its site.  The extra nanosecond only shifts the clocks of all site links.
+ * Without any delay, the engine would put a message behind all others that arrive at the same time. */
 static SimTime local_delay(const World *world, NodeId node)
 {
-    return (world->access_latency ? world->access_latency[node] : 0) + world->site_links->step;
+    return (world->access_latency ? world->access_latency[node] : 0) + 1;
 }
 
 /* Plans the arrival at the next limited link or at the receiver, for a Transit that leaves its link at `time`. */
@@ -219,15 +222,26 @@ static void turn_begin(World *world, uint32_t at, SiteFlow *flow)
     transit_leave(world, index, world_after(world, piece_lead(world, piece, duration)));
 }
 
+static void flow_wait(SiteLinks *all, uint32_t at, SiteFlow *flow)
+{
+    SiteLink *link = &all->links[at];
+    if (!flow->listed && (link->serving || !line_is_empty(&link->line))) {
+        map_set(&all->flows[at % SITE_DIRECTIONS], flow->key, flow);
+        flow->listed = true;
+    }
+    line_join(&link->line, &flow->turn);
+}
+
 static void turn_finish(SiteLinks *all, uint32_t at)
 {
     SiteFlow *flow = g_steal_pointer(&all->links[at].serving);
     if (flow->head) {
-        line_join(&all->links[at].line, &flow->turn);
+        flow_wait(all, at, flow);
         return;
     }
 
-    map_remove(&all->flows[at % SITE_DIRECTIONS], flow->key);
+    if (flow->listed)
+        map_remove(&all->flows[at % SITE_DIRECTIONS], flow->key);
     item_free(&all->flow_pool, flow, sizeof *flow);
 }
 
@@ -253,12 +267,13 @@ static void piece_enter(World *world, uint32_t index)
         turn_finish(all, at);
 
     uint64_t key = incoming_key(piece->to, piece->from);
-    SiteFlow *flow = map_find(&all->flows[piece->direction], key);
+    SiteFlow *flow = link->serving;
+    if (flow && flow->key != key)
+        flow = map_find(&all->flows[piece->direction], key);
     if (!flow) {
         flow = item_new(&all->flow_pool, sizeof *flow);
         *flow = (SiteFlow){ .key = key };
-        map_set(&all->flows[piece->direction], key, flow);
-        line_join(&link->line, &flow->turn);
+        flow_wait(all, at, flow);
     }
 
     piece->next = 0;
@@ -273,10 +288,29 @@ static void piece_enter(World *world, uint32_t index)
         link_serve(world, at);
 }
 
+/* In a large run, a Transit leaves the cache between two of its events. */
+static void transits_prefetch(const World *world)
+{
+    enum { AHEAD = 16 };
+    SiteLinks *all = world->site_links;
+    const EngineFront *front = (const EngineFront *)world->engine;
+    uint32_t end = MIN(front->next + AHEAD, front->count);
+    if (all->fetched < front->next || all->fetched > end)
+        all->fetched = front->next;
+
+    for (; all->fetched < end; all->fetched++) {
+        uint32_t index = front->batch[all->fetched].word - SITE_EVENT_FIRST - all->link_count;
+        const Transit *transit = &all->transits[index < all->used ? index : 0];
+        line_fetch(transit);
+        line_fetch(&transit->is_piece);
+    }
+}
+
 void site_links_event(World *world, uint32_t word)
 {
     SiteLinks *all = world->site_links;
     uint32_t number = word - SITE_EVENT_FIRST;
+    transits_prefetch(world);
 
     if (number < all->link_count) {
         turn_finish(all, number);
@@ -317,14 +351,6 @@ double site_links_use(const World *world, SiteDirection direction)
 
 /* ---- the module ---- */
 
-/* Moves all site links this far into the network.  That only shifts their clocks, as long as it is at most a third of
- * every latency between sites.  The engine handles events with a longer delay faster, and orders those without any
- * delay differently. */
-static SimTime step_choose(const World *world)
-{
-    return 1;
-}
-
 static void site_links_prepare(World *world)
 {
     enum { TRANSITS_FIRST = 256 };
@@ -335,7 +361,6 @@ static void site_links_prepare(World *world)
     world->site_links = g_new(SiteLinks, 1);
     *world->site_links = (SiteLinks){ .links = g_new0(SiteLink, count),
                                       .link_count = count,
-                                      .step = step_choose(world),
                                       .transits = g_new(Transit, TRANSITS_FIRST),
                                       .size = TRANSITS_FIRST,
                                       .used = 1 };

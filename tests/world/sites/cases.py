@@ -93,7 +93,8 @@ def image():
 def stress():
     rows = runs(ROUTERS.replace("sites = 4\n", "") + "[overlay]\nkind = star\nnodes = 64\n[protocol]\nkind = tree\n"
                 "[workload w]\nkind = publish\npublications = 1\n[sweep]\nworkload.w.packets = 1, 2, 10\n"
-                "[variant tree]\n[variant recover]\nprotocol.recover = yes\n[variant pull]\nprotocol.kind = mesh-pull\n")
+                "[variant tree]\n[variant recover]\nprotocol.recover = yes\n"
+                "[variant pull]\nprotocol.kind = mesh-pull\n")
     equal(column(rows, "stress_max"), [63] * 9, "link stress counts packets that nodes still hold at the end")
 
 
