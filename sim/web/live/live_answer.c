@@ -85,6 +85,9 @@ char *live_answer_spread(const LiveWorld *world, const RunResult *result, const 
     for (uint32_t i = 0; i < world->nodes; i++) json_add(json, "%f", at[i]);
     json_add(json, "]");
     add_senders(json, world, result);
+    double median = result_metric(result, "latency_p50_ms");
+    if (!isnan(median))
+        json_add(json, "latency: { p50: %f, p99: %f }", median, result_metric(result, "latency_p99_ms"));
     if (why) why_for_page(json, why, NULL, why->nodes);
     json_add(json, "failures: [");
     for (guint i = 0; i < world->failures->len; i++) {

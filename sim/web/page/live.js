@@ -22,6 +22,7 @@ const said = {
         const panel = live.panels[message.variant], none = message.at.map((_, n) => n === live.world.source ? 0 : -1);
         live.failures = message.failures;
         panel.messages = message.messages, panel.copies = message.copies;
+        panel.latency = message.latency;
         panel.spread = { at: live.published ? message.at : none, by: live.published ? message.by : none.map(() => -1),
             why: message.why,
             down: openFailures().filter((f) => f[1] < 0).map((f) => f[0]), cuts: openFailures().filter((f) => f[1] >= 0).flatMap((f) => [f[0], f[1]]) };
@@ -118,7 +119,8 @@ function makePanel(variant, i) {
     const kinds = el(box, "div", { class: "kinds" });
     for (const section of ["overlay", "protocol"])
         select(kinds, "", choices[section], variant[section], (value) => choose({ variant: variant.name, section, key: "kind", value }));
-    const counts = el(box, "ul", { class: "counts" }), cost = el(box, "p", { class: "cost" });
+    const counts = el(box, "ul", { class: "counts" }), results = el(box, "div", { class: "results" });
+    const delay = el(results, "p", { class: "latency" }), cost = el(results, "p", { class: "cost" });
     const canvas = el(box, "div", { class: "canvas" });
     const overlay = new Overlay(canvas, { nodes, source, links: variant.links, names: live.world.numbers }, variant.by, `v${i % 12}`);
     overlay.canvas.addEventListener("pointermove", (event) => hover(overlay.pick(event), overlay));
@@ -131,7 +133,7 @@ function makePanel(variant, i) {
     });
     const { latency, loss } = live.world.network;
     const setting = { overlay: variant.overlay, protocol: variant.protocol, latency, loss: `loss ${loss}` };
-    return { name: variant.label, overlay, counts, cost, messages: 0, copies: 0, setting, ...curvesAfter(live.panels[i], setting) };
+    return { name: variant.label, overlay, counts, delay, cost, messages: 0, copies: 0, setting, ...curvesAfter(live.panels[i], setting) };
 }
 
 /* Dots of different settings must not form one curve: the old ones become an earlier curve. */
@@ -201,9 +203,12 @@ function moment(time, end) {
     for (const { overlay, counts } of live.panels) overlay.time = end && live.published ? Infinity : time, overlay.draw(), overlay.tally(counts);
     $("#clock").textContent = !live.published ? "ready" : end ? "at the end" : `after ${duration(time)}`;
     if (end && live.running) live.running = false, record();
-    for (const panel of live.panels) panel.cost.textContent = live.published && end ? costOf(panel) : "";
+    for (const panel of live.panels) {
+        panel.delay.textContent = live.published && end ? latencyOf(panel) : "";
+        panel.cost.textContent = live.published && end ? costOf(panel) : "";
+    }
     if (!live.running) say();
-    else $("#answer").textContent = "The message spreads. Click a node to crash it on the way.";
+    else $("#answer").textContent = "The publication spreads. Click a node to crash it on the way.";
 }
 /* Counts as the legends do: the nodes that are up at the end.  `late` of the `down` nodes crashed on the way. */
 function outcome({ spread }) {
@@ -214,10 +219,12 @@ function outcome({ spread }) {
 
 const counted = (count, one, many) => `${group(count)} ${count === 1 ? one : many}`;
 
-/* For example "601 copies: 5.0 per node reached", or "120 copies: 1.0 per node, and 481 small messages". */
+const latencyOf = ({ latency }) => latency ? `latency p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}` : "latency: no deliveries";
+
+/* For example "120 copies (1.0 per delivery), 481 control". */
 function costOf({ spread, messages, copies }) {
-    const reached = spread.at.filter((t) => t >= 0).length - 1, each = reached ? ` (${(copies / reached).toFixed(1)} per node)` : "";
-    return `${counted(copies, "copy", "copies")}${each}${messages > copies ? `, ${group(messages - copies)} small` : ""}`;
+    const reached = spread.at.filter((t) => t >= 0).length - 1, each = reached ? ` (${(copies / reached).toFixed(1)} per delivery)` : "";
+    return `${counted(copies, "copy", "copies")}${each}${messages > copies ? `, ${group(messages - copies)} control` : ""}`;
 }
 
 function record() {
@@ -230,14 +237,14 @@ function record() {
 function say() {
     const box = $("#answer");
     if (!live.panels.length) return;
-    if (!live.published) { box.textContent = "Crash some nodes, then publish: which nodes does the message still reach?"; return; }
+    if (!live.published) { box.textContent = "Crash some nodes, then publish: how do delivery ratio, latency and cost change?"; return; }
     const { down, late, others } = outcome(live.panels[0]), before = down - late;
     const crashed = `${counted(late, "node", "nodes")} crashed on the way`;
     box.replaceChildren(!late ? `${before ? `${group(before)} of ${group(live.world.nodes)} nodes ${before > 1 ? "are" : "is"}` : "No node is"} down: `
         : before ? `${counted(before, "node was", "nodes were")} down, and ${crashed}: ` : `${crashed}: `);
     live.panels.forEach((panel, i) => {
         const { reached } = outcome(panel), { copies, messages } = panel, small = messages - copies;
-        const cost = small ? `${counted(copies, "copy", "copies")} and ${counted(small, "small message", "small messages")}`
+        const cost = small ? `${counted(copies, "copy", "copies")} and ${counted(small, "control message", "control messages")}`
             : counted(messages, "message", "messages");
         el(box, "span", { class: `t v${i % 12}` }, panel.name);
         box.append(` reaches ${reached === others ? "all" : `${group(reached)} of the`} ${group(others)} others with ${cost}`,
@@ -251,20 +258,21 @@ function draw() {
     const box = $("#chart"), w = box.clientWidth, h = box.clientHeight;
     if (!w || !live.panels.length) return;
     box.replaceChildren();
-    const svg = el(box, "svg", { width: w, height: h, role: "img", "aria-label": "share of the nodes reached by the share of the nodes crashed" });
+    const svg = el(box, "svg", { width: w, height: h, role: "img", "aria-label": "delivery ratio versus nodes crashed" });
     const earlier = live.panels.flatMap((p, i) => p.earlier.map(({ setting, dots }) =>
         ({ i, dots, name: `${p.name}, ${differences(setting, p.setting).join(", ")}`, old: true })));
     const curves = [...earlier, ...live.panels.map(({ name, dots }, i) => ({ i, name, dots }))];
     const style = (curve) => curve.old ? "font-size:12px" : "font-size:15px;font-weight:640;fill:var(--t)";
     const names = Math.min(.4 * w, Math.max(...curves.map((curve) => widest(svg, [curve.name], style(curve))))) + 14;
-    const x = linear(0, MOST, 56, w - names), y = linear(0, 1, h - 14, 18);
+    const x = linear(0, MOST, 56, w - names), y = linear(0, 1, h - 14, 36);
+    el(svg, "text", { class: "y-label", x: 0, y: 16, style: "fill:var(--ink)" }, "delivery ratio");
     for (const v of [0, .2, .4, .6, .8, 1]) {
         el(svg, "line", { x1: 46, x2: w - names, y1: y(v), y2: y(v), stroke: "var(--rule)" });
         el(svg, "text", { x: 38, y: y(v) + 4.5, "text-anchor": "end" }, `${Math.round(v * 100)}\u00a0%`);
     }
     slider.style.left = `${x(0) - 12}px`, slider.style.width = `${x(MOST) - x(0) + 24}px`;
     for (const [v, label] of labels) label.style.left = `${x(v)}px`;
-    el(svg, "line", { x1: x(+slider.value), x2: x(+slider.value), y1: 10, y2: h, stroke: "var(--ink)", "stroke-width": 1.5 });
+    el(svg, "line", { x1: x(+slider.value), x2: x(+slider.value), y1: 28, y2: h, stroke: "var(--ink)", "stroke-width": 1.5 });
     const ends = curves.map((curve) => drawDots(svg, curve, x, y)).filter(Boolean);
     apart(ends, 18, y(0));
     for (const end of ends)

@@ -49,7 +49,7 @@ async function settings() {
     await until((now) => now.playing, "plumtree is replayed");
     await browser.run("timeline.pause(), timeline.go(Infinity)");
     await until((now) => now.panels[1].dots === 1, "and leaves a dot on the new curve");
-    await fits("it also fits with small messages and earlier curves");
+    await fits("it also fits with control messages and earlier curves");
     const headline = await text("#answer");
     await browser.run(`send({ do: "nonsense" })`);
     for (let i = 0; i < 200 && !(await text("#problem")); i++) await wait(50);
@@ -78,6 +78,15 @@ async function main() {
     result(said.startsWith("30 nodes were down, and 1 node crashed on the way") && mesh.others === 89
         && [tree, mesh].every((p) => legends.includes(`${p.reached} reached`) && said.includes(`others with ${p.messages} messages`)),
         "sentence and legends count a crash on the way alike, and name the cost", `${said}\n${legends}`);
+    const latencies = await browser.run(`return live.panels.map((p) => ({ shown: p.delay.textContent,
+        times: p.spread.at.filter((t) => t > 0).sort((a, b) => a - b) }))`);
+    const isQuantile = ({ shown, times }, percent) => {
+        const value = Number(new RegExp(`p${percent} ([\\d.]+)\\sms`).exec(shown)[1]);
+        return Math.abs(value / times[Math.ceil(percent / 100 * times.length) - 1] - 1) < .02;
+    };
+    result(latencies.every((panel) => isQuantile(panel, 50) && isQuantile(panel, 99)),
+        "each variant shows the percentiles of its delivery times", JSON.stringify(latencies));
+    result(await text("#chart .y-label") === "delivery ratio", "the y axis has a label");
     await fits("the page fits into 1280 x 720");
     await click("#save");
     for (let i = 0; i < 50 && !(await text("#ini")); i++) await wait(50);
