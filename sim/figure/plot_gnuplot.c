@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "figure/glyphs.h"
 
 const char *plot_script_text(const char *name)
 {
@@ -81,6 +82,25 @@ static bool save_input(const PlotSheet *sheet, const char *style, const char *di
            save(directory, labels, sheet->labels->str, (gssize)sheet->labels->len, error);
 }
 
+/* Like save_input(), without the characters that gnuplot cannot draw into `image`.  The fonts of SVG and TeX are those
+ * of the reader. */
+static bool save_drawable(const PlotSheet *sheet, const char *style, const char *work, const char *image,
+                          GError **error)
+{
+    if (!g_str_has_suffix(image, ".png") && !g_str_has_suffix(image, ".pdf"))
+        return save_input(sheet, style, work, "drawing", error);
+
+    g_autofree char *program = find_gnuplot(false);
+    g_auto(GStrv) environment = environment_for(program);
+    GlyphProbe probe = { program, work, environment };
+    g_autoptr(GString) layout = glyphs_replace_missing(&probe, sheet->layout);
+    g_autoptr(GString) labels = glyphs_replace_missing(&probe, sheet->labels);
+    g_autoptr(GString) data = glyphs_replace_missing(&probe, sheet->data);
+
+    PlotSheet drawable = { .script = sheet->script, .data = data, .labels = labels, .layout = layout };
+    return save_input(&drawable, style, work, "drawing", error);
+}
+
 /* Runs gnuplot.  The option -d makes it ignore the start-up files of the system and the user. */
 static bool run(const PlotSheet *sheet, const char *directory, const char *image, GError **error)
 {
@@ -145,7 +165,7 @@ static bool draw(const PlotSheet *sheet, const char *style, const char *image, c
     g_autofree char *work = plot_gnuplot_ready(error) ? g_dir_make_tmp("banyan-XXXXXX", &why) : NULL;
     if (why) error_set(error, SIM_ERROR_MACHINE, "%s", why->message);
     if (!work) return false;
-    bool done = save_input(sheet, style, work, "drawing", error) && run(sheet, work, image, error) &&
+    bool done = save_drawable(sheet, style, work, image, error) && run(sheet, work, image, error) &&
                 publish(work, image, directory, name, error) && publish_frames(work, image, directory, error);
     if (done && g_str_has_suffix(image, ".tex")) {
         g_autofree char *included = g_strdup_printf("%.*s.pdf", (int)strlen(image) - 4, image);
