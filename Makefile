@@ -119,13 +119,12 @@ deps:                           ## install the compiler, libraries and programs 
 missing:
 	@CC="$(CC)" .ci/deps --missing $(PKGS)
 
-demo: deps                      ## build, compare a tree with a mesh, show answer and figures
+demo: deps                      ## build, compare a tree with a mesh, show table and figures
 	@$(MAKE) $(ALL_CORES) $(PROGRAM)
 	./$(PROGRAM) run scenarios/tree-vs-mesh.ini -o results/tree-vs-mesh --format none
-	@./$(PROGRAM) plot results/tree-vs-mesh > results/tree-vs-mesh/figures.txt
 	@./$(PROGRAM) report results/tree-vs-mesh > /dev/null
 	@echo; ./$(PROGRAM) run scenarios/tree-vs-mesh.ini -o results/tree-vs-mesh
-	@echo; echo "Figures, drawn now:"; sed 's/^/  /' results/tree-vs-mesh/figures.txt
+	@echo; echo "Figures:"; ./$(PROGRAM) plot results/tree-vs-mesh
 	@echo "Report page, to open in a browser:"; echo "  $(CURDIR)/results/tree-vs-mesh/report.html"
 
 test test-all test-times asan tsan validate verify: TOOLS = sqlite3 prove:perl

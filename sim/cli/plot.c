@@ -18,7 +18,7 @@ static const GOptionEntry options[] = {
       "svg (default), pdf, png or tex; separate several with commas", "FORMAT" },
     { "style", 0, 0, G_OPTION_ARG_FILENAME, &style, "gnuplot commands that replace the built-in style.gp", "FILE" },
     { "animate", 0, 0, G_OPTION_ARG_NONE, &animate,
-      "draw only the spread of one publication, as film.gif; with --format svg or png, its frames", NULL },
+      "draw only an animation of one publication, as film.gif; with --format svg or png, its frames", NULL },
     { "columns", 0, 0, G_OPTION_ARG_INT, &columns,
       "width of the figures: 1 or 2 columns of a paper (default: chosen for each figure)", "N" },
     { "results", 0, 0, G_OPTION_ARG_FILENAME, &results,
@@ -35,11 +35,15 @@ static bool run(char **arguments, GError **error)
     if (!plugins_load(error) || !source_find(&source, arguments[0], results, error)) return false;
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) advice = g_ptr_array_new_with_free_func(g_free);
+    guint unlisted = 0;
     PlotOrder order = { .results = source.results, .scenario = source.scenario, .directory = directory,
                         .format = format, .style = style, .animate = animate, .columns = (unsigned)columns,
-                        .advice = advice, .add_figures = plot_choice_sensitivity };
+                        .advice = advice, .unlisted = &unlisted, .add_figures = plot_choice_sensitivity };
     bool done = plot_results(&order, drawn, error);
     for (guint i = 0; i < drawn->len; i++) puts(drawn->pdata[i]);
+    fflush(stdout);             /* it has only paths, for scripts */
+    if (unlisted && drawn->len)
+        g_printerr("%u more %s in the same directory.\n", unlisted, unlisted == 1 ? "figure is" : "figures are");
     for (guint i = 0; i < advice->len; i++) {
         g_autofree char *clean = table_clean(advice->pdata[i]);
         g_printerr("note: %s\n", clean);
@@ -65,14 +69,15 @@ const Command command_plot = {
         "  section             a row per section with this metric, such as a queue or a consumer\n"
         "  difference          a row per sweep point: the difference to the first variant\n"
         "  time                a metric over time, with the failures marked\n"
-        "  METRIC              y against another metric, such as benefit against cost\n"
+        "  METRIC              y versus another metric, such as benefit versus cost\n"
         "  cdf(latency)        a distribution; also ccdf, histogram, box or rank, and other quantities\n"
         "  overlay             nodes and links, and which nodes one publication reached\n"
         "  sequence            the messages between processes around the first failure\n"
         "y is the metric that is drawn, a list of metrics, or bars(METRIC). `marks` adds lines, as in "
         "'marks = auto, goal 400 ms'. `curves` and `panels` take 'variant', 'sets' or a key of the sweep, and `at` "
         "fixes the other keys, as in 'at = 20 %'. 'banyan explain plot' lists the keys for labels, ranges and size. "
-        "Without [plot] sections, the figures follow the answer and the subject of the scenario.\n"
+        "The figure 'summary' shows delivery ratio, latency and cost. Without [plot] sections, the latency CDF and "
+        "the figures that the scenario calls for are drawn too.\n"
         "\n"
         "The caption of a figure is in NAME.caption.md and NAME.caption.tex. It includes the comments above "
         "[variant NAME] or [plot NAME].\n"

@@ -73,6 +73,8 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     ask->brief = order->captions && order->captions->len;
     g_autoptr(PlotSheet) sheet = sheet_of(samples, ask, error);
     if (!sheet) return false;
+    ask->unlisted |= ask->listed_if_map && !sheet->is_map;
+    if (ask->unlisted && order->captions) return true;
     g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet->key->str, sheet->statistics->str);
     g_autofree char *caption = g_strjoinv(" ", paragraphs);
     for (guint i = 0; formats[i]; i++) {
@@ -102,6 +104,21 @@ static void add_failure(GError **all, const GError *one)
     (*all)->message = g_strconcat(before, "\n", one->message, NULL);
 }
 
+static void choose_figures(GPtrArray *requests, const PlotOrder *order, Samples *samples)
+{
+    plot_choice_asked(requests, samples);
+    guint asked = requests->len;
+
+    /* The runs of a search are no complete sweep, so they get only the figure of their command. */
+    plot_choice_tune(requests, samples);
+    if (order->add_figures) order->add_figures(requests, samples);
+    if (requests->len > asked || samples->error) return;
+
+    if (!asked) plot_choice_default(requests, samples);
+    plot_choice_summary(requests, samples);
+    if (!asked) plot_choice_list(requests, samples);
+}
+
 bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GError **error)
 {
     if (!samples->variants->len)
@@ -109,10 +126,7 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
                          sqlite3_db_filename(samples->db, "main"));
     g_autoptr(GPtrArray) requests = g_ptr_array_new_with_free_func(g_free);
     if (order->animate) plot_choice_add(requests, "film", plot_film, "", "");
-    else plot_choice_asked(requests, samples);
-    if (!order->animate) plot_choice_tune(requests, samples);
-    if (!order->animate && order->add_figures) order->add_figures(requests, samples);
-    if (!requests->len && !samples->error) plot_choice_default(requests, samples);
+    else choose_figures(requests, order, samples);
     if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
     GError *failures = NULL;
     for (guint i = 0; i < requests->len; i++) {
@@ -121,6 +135,7 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
         if (order->for_page && (ask->make == plot_overlay || ask->make == plot_sequence)) continue;
         if (order->captions && ask->unlisted) continue;
         if (!draw(order, samples, ask, drawn, &why)) add_failure(&failures, why);
+        else if (ask->unlisted && order->unlisted) ++*order->unlisted;
     }
     if (failures) g_propagate_error(error, failures);
     return !failures;

@@ -21,6 +21,7 @@ typedef struct {
     const char *scenario;       /* text of the scenario as it is now (report/source.h); NULL: the stored text */
     GPtrArray *advice;          /* if not NULL: gets a line (char *) for each thing that a figure cannot show */
     GPtrArray *captions;        /* if not NULL: gets the caption (char *) of each image */
+    guint *unlisted;            /* if not NULL: counts the figures that are written, but not listed */
     bool for_page;              /* leave out overlays and sequence charts, which the page draws itself */
     /* If not NULL: requests the figures of a higher layer, with plot_choice_add(). */
     void (*add_figures)(GPtrArray *requests, Samples *samples);

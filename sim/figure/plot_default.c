@@ -9,7 +9,6 @@
 #include "scenario/own/own.h"
 
 enum {
-    MOST_LISTED = 6,
     MOST_FACTS = 3,             /* figures of the answer, unless the scenario names more metrics */
     MOST_CURVES = 5, MOST_PANELS = 4, MOST_SETS = 8, MOST_MEASURES = 2,
     FOR_BARS = 3, FOR_FRONT = 6,        /* least numbers of variants for these figures */
@@ -54,8 +53,7 @@ static void take(const Choice *choice, PlotMaker *make, const char *name)
     }
 }
 
-/* The least and the greatest mean of a metric; NaN if no run has it. */
-static Extent extent_of(const Samples *samples, const char *metric)
+Extent plot_metric_extent(const Samples *samples, const char *metric)
 {
     Extent extent = EXTENT_EMPTY;
     int index = samples_find(samples->metrics, metric);
@@ -63,9 +61,9 @@ static Extent extent_of(const Samples *samples, const char *metric)
     return extent;
 }
 
-static bool varies(const Samples *samples, const char *metric)
+bool plot_metric_varies(const Samples *samples, const char *metric)
 {
-    Extent extent = extent_of(samples, metric);
+    Extent extent = plot_metric_extent(samples, metric);
     return extent.most - extent.least > 1e-9 * fabs(extent.most);
 }
 
@@ -118,9 +116,9 @@ static void add_phases(const Choice *choice)
     PlotAsk *ask = add_metric(choice, "delivery_ratio", "");
     ask->y = g_intern_string(list->str);
     ask->curves = choice->samples->variants->len > 1 ? "variant" : NULL;
-    if (!strstr(list->str, PHASE_DURING)) ask->x_axis.label = "messages sent before and after the failure began";
-    else if (!strstr(list->str, PHASE_AFTER)) ask->x_axis.label = "messages sent before and during the failure";
-    else ask->x_axis.label = "messages sent before, during and after the failure";
+    if (!strstr(list->str, PHASE_DURING)) ask->x_axis.label = "publications before and after the failure began";
+    else if (!strstr(list->str, PHASE_AFTER)) ask->x_axis.label = "publications before and during the failure";
+    else ask->x_axis.label = "publications before, during and after the failure";
 }
 
 /* With one variant and no sweep, there is nothing to compare but sections, or several metrics with one unit.  The
@@ -157,7 +155,7 @@ static void add_fact(const Choice *choice, const GArray *facts, guint i)
     const char *metric = samples_metric(samples, g_array_index(facts, guint, i));
     g_autofree char *base = measure_base(metric), *whole = plot_file_name(samples, base, "");
     g_autofree char *of_sets = plot_file_name(samples, base, "-sets");
-    Extent extent = extent_of(samples, metric);
+    Extent extent = plot_metric_extent(samples, metric);
     PlotAsk *shown = find(choice->requests, whole);
     if (isnan(extent.most)) return;
     if (strcmp(metric, PHASE_DURING) == 0 || strcmp(metric, PHASE_AFTER) == 0) {
@@ -170,7 +168,8 @@ static void add_fact(const Choice *choice, const GArray *facts, guint i)
     } else {
         bool all_reached = metric_is_reach(measure_find(metric)) && extent.least == 1;
         bool begins = !i && !all_reached;               /* the first sentence has its number */
-        if ((begins || varies(samples, metric)) && !is_repetition(choice, metric)) add_metric(choice, metric, "");
+        if ((begins || plot_metric_varies(samples, metric)) && !is_repetition(choice, metric))
+            add_metric(choice, metric, "");
     }
 }
 
@@ -263,15 +262,18 @@ static void add_comparisons(const Choice *choice)
     Samples *samples = choice->samples;
     guint variants = samples->variants->len, shorter;
     g_autofree char *grid = grid_of(samples, &shorter);
-    if (samples->points->len == 1 && variants >= FOR_FRONT && varies(samples, "all_messages_per_delivery") &&
-        varies(samples, "latency_p99_ms"))
+    if (samples->points->len == 1 && variants >= FOR_FRONT &&
+        plot_metric_varies(samples, "all_messages_per_delivery") && plot_metric_varies(samples, "latency_p99_ms"))
         add(choice, "front", plot_tradeoff, "latency_p99_ms", "all_messages_per_delivery");
-    if (samples->points->len == 1 && variants >= FOR_BARS && extent_of(samples, "deliveries").most > 0 &&
-        varies(samples, "useful_ratio")) add(choice, "bytes", plot_variants, "bytes", "variant")->bars = true;
+    if (samples->points->len == 1 && variants >= FOR_BARS && plot_metric_extent(samples, "deliveries").most > 0 &&
+        plot_metric_varies(samples, "useful_ratio")) {
+        PlotAsk *bytes = add(choice, "bytes", plot_variants, "bytes", "variant");
+        bytes->bars = bytes->alternative = true;
+    }
     const PlotAsk *first = choice->requests->len ? ask_at(choice->requests, 0) : NULL;
     if (!grid || variants > MOST_PANELS || !first || first->make != plot_sweep || first->curves) return;
     g_autofree char *name = g_strconcat(first->name, "-map", NULL);
-    add(choice, name, plot_heat, first->y, grid);
+    add(choice, name, plot_heat, first->y, grid)->alternative = true;
 }
 
 static void add_subject(const Choice *choice)
@@ -283,7 +285,8 @@ static void add_subject(const Choice *choice)
         has_rows(samples, "histogram", plot_cell_name(&(PlotCell){ .set = sets->pdata[0] }, "latency")))
         add(choice, "sets", plot_distribution, "", "latency")->curves = "sets";
     add_courses(choice);
-    if (extent_of(samples, "upload_use_max").most >= LEAST_USE && has_rows(samples, "distribution", "upload_use"))
+    if (plot_metric_extent(samples, "upload_use_max").most >= LEAST_USE &&
+        has_rows(samples, "distribution", "upload_use"))
         add(choice, "uplinks", plot_rank, "", "upload_use")->form = LOOK_RANK;
     add_comparisons(choice);
 }
@@ -299,7 +302,7 @@ static void add_spread(const Choice *choice)
         extent_add(&medians, samples_named(samples, v, choice->point, "latency_p50_ms").value);
     if (medians.most > BOX_FACTOR * medians.least)
         add(choice, "latency-boxes", plot_box, "", "latency")->form = LOOK_BOX;
-    else take(choice, plot_distribution, "spread");
+    take(choice, plot_distribution, "spread");
 }
 
 void plot_choice_default(GPtrArray *requests, Samples *samples)
@@ -313,9 +316,7 @@ void plot_choice_default(GPtrArray *requests, Samples *samples)
     take(&choice, plot_sequence, NULL);
     add_spread(&choice);
     take(&choice, plot_overlay, NULL);
-    guint listed = requests->len ? MIN(requests->len, MOST_LISTED) : MOST_LISTED;
     for (guint i = 0; i < earlier->len; i++)
         if (!find(requests, ask_at(earlier, i)->name))
             g_ptr_array_add(requests, g_memdup2(ask_at(earlier, i), sizeof(PlotAsk)));
-    for (guint i = listed; i < requests->len; i++) ask_at(requests, i)->unlisted = true;
 }

@@ -182,7 +182,7 @@ void plot_choice_earlier(GPtrArray *requests, Samples *samples)
         plot_choice_add(requests, "spread", plot_distribution, "", "latency");
     g_autoptr(sqlite3_stmt) timed = query_new(samples, "SELECT 1 FROM node_result WHERE latency_mean_ms >= 0", "");
     if (query_next(samples, timed))
-        plot_choice_add(requests, "nodes", plot_distribution, "", "latency_mean_ms");
+        plot_choice_add(requests, "nodes", plot_distribution, "", "latency_mean_ms")->alternative = true;
     if (has_overlay(samples))
         plot_choice_add(requests, "overlay", plot_overlay, "state", "overlay");
 }

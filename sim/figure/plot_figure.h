@@ -35,6 +35,8 @@ struct PlotAsk {
     PlotSheet *above;           /* the figure continues this one; NULL: it is a new one */
     bool stacked;               /* it is one of several such parts */
     bool unlisted;              /* it is written, but neither listed nor shown in reports */
+    bool listed_if_map;         /* it becomes unlisted if the overlay is too large for a map */
+    bool alternative;           /* another default figure shows the same results, so it is never listed */
     const char *of;             /* variant to show in a sequence chart; NULL or "": the first */
     double width, height;       /* size on paper, mm; 0: automatic */
     SimTime from, until;        /* time span of a sequence chart; both -1: the time around the first failure */
@@ -47,6 +49,7 @@ struct PlotAsk {
 };
 
 /* In the comments below, x and y are ask->x and ask->y. */
+PlotMaker plot_summary;         /* draws delivery ratio, latency and cost in three panels */
 PlotMaker plot_sweep;           /* draws y against one key of [sweep] */
 PlotMaker plot_heat;            /* draws y over two keys of [sweep]; x = "KEY1, KEY2" */
 PlotMaker plot_variants;        /* draws y of each variant in its own row */

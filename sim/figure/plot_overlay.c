@@ -79,7 +79,7 @@ static void add_subject(GString *key, Samples *samples, const Picture *picture, 
     g_autoptr(sqlite3_stmt) other = query_new(samples, "SELECT 1 FROM publication WHERE workload <> ? LIMIT 1", "s",
                                               picture->workload);
     g_autofree char *sent = measure_duration(picture->published);
-    g_string_append(key, "Path of one message");
+    g_string_append(key, "Path of one publication");
     if (query_next(samples, other)) g_string_append_printf(key, " of the workload %s", picture->workload);
     if (picture->during) g_string_append_printf(key, ", sent at %s, after the failure has begun", sent);
 }
@@ -90,8 +90,8 @@ static void add_choice(GString *key, Samples *samples, const PlotRoles *roles, c
     gint64 run = plot_recorded_run(samples, plot_cell(roles, 0)->variant, plot_cell(roles, 0)->point, "node");
     g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT replication FROM run WHERE id = ?", "i", run);
     if (!query_next(samples, row)) return;
-    g_string_append_printf(key, " Of the recorded messages, this is the one whose reach is nearest to the means "
-                           "(replication %d, message %" G_GINT64_FORMAT ").", sqlite3_column_int(row, 0), picture->number);
+    g_string_append_printf(key, " Of the recorded publications, its delivery ratio is closest to the means "
+                           "(replication %d, publication %" G_GINT64_FORMAT ").", sqlite3_column_int(row, 0), picture->number);
 }
 
 /* The name of a panel.  A swept value alone, such as "3", gets the name of its key.  Free it. */
@@ -127,12 +127,14 @@ PlotSheet *plot_overlay(Samples *samples, const PlotAsk *ask)
     g_autoptr(Canvas) canvas = canvas_new(width);
     canvas_paper(canvas, order.width, 0);
     order.top = add_title(canvas, ask, roles->where, width);
+    bool is_map = spread_fits_map(&order);
     double bottom = spread_draw(canvas, &order, key);
     g_autofree char *below = g_strconcat(roles->omitted->str, remarks, NULL);
     bottom = spread_remark(canvas, below, order.width, bottom);
     g_string_append(key, remarks);
     if (shown && order.shade != SPREAD_DEGREE) add_choice(key, samples, roles, shown);
     PlotSheet *sheet = plot_caption_sheet(canvas, samples, ask, key->str, width, bottom * CANVAS_MM);
+    sheet->is_map = is_map;
     plot_roles_tell(roles, sheet);
     return sheet;
 }

@@ -19,9 +19,19 @@ PlotAsk *plot_choice_add(GPtrArray *requests, const char *name, PlotMaker *make,
  * that the results do not have, its figure gets a `fault` and no `make`. */
 void plot_choice_asked(GPtrArray *requests, Samples *samples);
 
-/* Adds the default figures: those of the answer, of the subject of the scenario, and of the spread.  At most six are
- * listed.  Adds the phases of a failure to `samples`. */
+/* Adds the default figures other than the summary.  Adds the phases of a failure to `samples`. */
 void plot_choice_default(GPtrArray *requests, Samples *samples);
+
+/* Adds the figure `summary` if the scenario has publications.  An earlier request keeps this name. */
+void plot_choice_summary(GPtrArray *requests, const Samples *samples);
+bool plot_summary_shows(const Samples *samples, const char *metric);
+
+/* Sorts the default figures, and marks those that are not listed. */
+void plot_choice_list(GPtrArray *requests, Samples *samples);
+
+/* The range of the means of a metric over all variants and sweep points; NaN if no run has a value. */
+Extent plot_metric_extent(const Samples *samples, const char *metric);
+bool plot_metric_varies(const Samples *samples, const char *metric);
 
 /* Adds the default figures of release 0.4.0. */
 void plot_choice_earlier(GPtrArray *requests, Samples *samples);

@@ -139,13 +139,36 @@ static bool is_determined(const Casting *casting)
     return true;
 }
 
-/* Fixes the keys without a role at the point of the answer, or else where the variants differ most. */
+static bool has_value_at(const Casting *casting, guint point)
+{
+    const char *metric = casting->rules->metric ? casting->rules->metric : casting->roles->metrics[0];
+    for (guint v = 0; metric && v < casting->variants->len; v++)
+        if (samples_named(casting->samples, index_at(casting->variants, v), point, metric).count)
+            return true;
+    return false;
+}
+
+/* Returns the points (guint) at which the figure has something to show; all points if there is none. */
+static GArray *points_with_values(const Casting *casting)
+{
+    GArray *points = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint i = 0; i < casting->points->len; i++) {
+        guint point = index_at(casting->points, i);
+        if (has_value_at(casting, point))
+            g_array_append_val(points, point);
+    }
+    return points->len ? points : g_array_append_vals(points, casting->points->data, casting->points->len);
+}
+
+/* Fixes the keys without a role at the requested point, or else where the variants differ most. */
 static void fix_free_keys(Casting *casting)
 {
-    guint point = plot_telling_point(casting->samples, casting->points, casting->variants);
-    for (guint i = 0; i < casting->points->len; i++)
-        if (index_at(casting->points, i) + 1 == casting->ask->point)
-            point = index_at(casting->points, i);
+    g_autoptr(GArray) candidates = points_with_values(casting);
+    guint point = plot_telling_point(casting->samples, candidates, casting->variants);
+    for (guint i = 0; i < candidates->len; i++)
+        if (index_at(candidates, i) + 1 == casting->ask->point)
+            point = index_at(candidates, i);
+
     for (guint k = 0; k < casting->samples->keys->len; k++)
         if (casting->of_keys[k] == ROLE_FREE)
             fix(casting, k, sweep_key(casting->samples, k)->places[point]);
@@ -175,7 +198,7 @@ static void take_defaults(Casting *casting)
         casting->of_metrics = rules->no_curves || has_curves(casting) ? ROLE_PANELS : ROLE_CURVES;
     if (casting->of_variants == ROLE_FREE && casting->variants->len > 1)
         casting->of_variants = rules->no_curves || has_curves(casting) ? ROLE_PANELS : ROLE_CURVES;
-    bool open = !rules->no_curves && !has_curves(casting);
+    bool open = !rules->no_curves && !rules->fix_others && !has_curves(casting);
     if (!rules->all)
         plot_keep_recorded(casting->samples, casting->points, rules->table);
     for (guint k = 0; k < casting->samples->keys->len; k++) {

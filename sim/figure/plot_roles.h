@@ -10,12 +10,14 @@ typedef struct {
     guint x[2], x_count;     /* indices of the swept keys on the axes */
     bool x_names_rows;       /* x[0] is not on an axis: its values are rows or groups of rows */
     bool all;                /* keys without a role become panels; false: they are fixed at one telling point */
+    bool fix_others;         /* without `all`: they are fixed also if the figure has room for them as curves */
     bool of_metrics;         /* the figure shows the metrics or series of ask->y */
     bool all_nodes;          /* sets of nodes are compared with all nodes, too */
     bool no_curves;          /* each panel shows one variant at one setting */
     bool without_first;      /* leave out the first of the chosen variants */
     const char *worst_first; /* a metric by which the values of x[0] are sorted, the worst first; NULL: no sorting */
     const char *table;       /* prefer sweep points that have rows in this database table; NULL: all are equal */
+    const char *metric;      /* prefer sweep points at which this metric has a value; NULL: the first of ask->y */
     guint most_curves, most_panels;
     guint most_parts;    /* limit of the curves of all panels together */
     guint most_settings; /* limit of the curves if they are settings and not variants; 0: `most_curves` */

@@ -133,9 +133,9 @@ static void add_overlay(Setup *setup)
     else if (kind && shared(setup, "overlay", "path"))
         add(setup, "%s overlay", kind);
     if (kind && degree)
-        g_string_append_printf(setup->text, " with %s neighbors", degree);
+        g_string_append_printf(setup->text, " of degree %s", degree);
     else if (kind && arity)
-        g_string_append_printf(setup->text, " with %s children", arity);
+        g_string_append_printf(setup->text, " of arity %s", arity);
 }
 
 static void add_network(Setup *setup)
@@ -149,13 +149,28 @@ static void add_network(Setup *setup)
     if (model)
         add(setup, "latency model %s", function);
     else if (latency)
-        add(setup, "latency %s", in_words(latency));
+        add(setup, "link latency %s", in_words(latency));
     if (loss && !is_zero(loss))
         add(setup, "loss %s", loss);
     if (upload)
-        add(setup, "upload %s", in_words(upload));
+        add(setup, "upload bandwidth %s", in_words(upload));
     if (download)
-        add(setup, "download %s", in_words(download));
+        add(setup, "download bandwidth %s", in_words(download));
+}
+
+static void add_sites(Setup *setup)
+{
+    const char *sites = given(setup, "network", "sites");
+    if (!sites || strcmp(sites, "off") == 0)
+        return;
+
+    double count;
+    if (parse_number(sites, &count, NULL))
+        add(setup, "%s sites", sites);
+    else
+        add(setup, "sites by %s", sites);
+    extend(setup, ", site uplink ", in_words(given(setup, "network", "site-upload")));
+    extend(setup, ", site downlink ", in_words(given(setup, "network", "site-download")));
 }
 
 static void add_set(Setup *setup, const char *section)
@@ -191,9 +206,14 @@ static void add_workload(Setup *setup, const char *section)
     if (!kind || !params_find(kind->params, "publications"))
         return;
     const char *count = or_default(setup, section, kind, "publications"), *rate = shared(setup, section, "rate");
+    const char *duration = shared(setup, section, "duration");
+    if (!duration || *duration)
+        count = NULL;
+
     bool one = g_strcmp0(count, "1") == 0;
-    add(setup, "%s%s%s", count ? count : "", count ? " " : "", one ? "message" : "messages");
+    add(setup, "%s%s%s", count ? count : "", count ? " " : "", one ? "publication" : "publications");
     extend(setup, " of ", in_words(or_default(setup, section, kind, "size")));
+    extend(setup, " for ", given(setup, section, "duration"));
 
     const char *burst = shared(setup, section, "burst");
     if (!burst)
@@ -231,16 +251,21 @@ static void add_failure(Setup *setup, const char *section)
         const char *value = given(setup, section, param->name);
         if (value && key_is(param, KEY_AMOUNT) && is_zero(value))
             return;
-        if (value && key_fact_value(param, KEY_HEADING))
-            heading = key_fact_value(param, KEY_HEADING), amount = value;
-        else if (value && key_is(param, KEY_AMOUNT))
+
+        if (key_is(param, KEY_HEADING) && settings_entry(setup->settings, section, param->name)) {
+            heading = key_fact_value(param, KEY_HEADING);
+            amount = value;
+        } else if (value && key_is(param, KEY_AMOUNT))
             g_string_append_printf(details, "%s%s affected", details->len ? ", " : "", value);
         else if (value && key_is(param, KEY_PERIOD))
             g_string_append_printf(details, "%s%s %s", details->len ? ", " : "", param->name, in_words(value));
     }
     if (!kind)
         return;
-    if (heading && strchr(amount, '%'))
+
+    if (heading && !amount)
+        add(setup, "%s", heading);
+    else if (heading && strchr(amount, '%'))
         add(setup, "%s of the %s", amount, heading);
     else if (heading)
         add(setup, "%s: %s", heading, amount);
@@ -249,7 +274,8 @@ static void add_failure(Setup *setup, const char *section)
     if (details->len)
         g_string_append_printf(setup->text, " (%s)", details->str);
     const char *until = given(setup, section, "until");
-    extend(setup, until || !heading ? " from " : " at ", in_words(given(setup, section, "at")));
+    const char *at = heading ? or_default(setup, section, kind, "at") : given(setup, section, "at");
+    extend(setup, until || !heading ? " from " : " at ", in_words(at));
     extend(setup, " until ", in_words(until));
 }
 
@@ -272,7 +298,8 @@ char *plot_setup(Samples *samples, const PlotAsk *ask)
     g_auto(Setup) setup = setup_of(samples, ask);
     add_overlay(&setup);
     add_network(&setup);
-    add_sections(&setup, "nodes ", "sets of nodes", add_set);
+    add_sites(&setup);
+    add_sections(&setup, "nodes ", "node sets", add_set);
     add_sections(&setup, "workload ", "workloads", add_workload);
     add_sections(&setup, "failure ", "kinds of failures", add_failure);
     return setup.text->len ? g_strdup_printf("Set-up: %s.", setup.text->str) : g_strdup("");

@@ -25,6 +25,7 @@ typedef struct {
     GString *omitted;           /* what the figure leaves out, in sentences that the figure itself shows */
     GPtrArray *advice;          /* lines for the user who draws the figure (char *) */
     char *svg;                  /* the complete figure, if it was drawn without gnuplot; else NULL */
+    bool is_map;                /* it shows the nodes and links of an overlay */
     int looks;                  /* number of calls of frame_look() */
     guint blocks;               /* number of calls of plot_sheet_block() */
     /* A figure can have several parts below each other, each with its own axes. */

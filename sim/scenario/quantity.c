@@ -11,34 +11,32 @@
 #define USE(stage, words, thing) \
     { \
         stage "_use", words, PER_NODE, IN_DISTRIBUTION, stage "_use_mean", 1, \
-            .yields = true, .most = stage "_use_max", .limit = 1, .share_of = "the " thing, \
-            .needs = "a limit of the " thing " in [network]", \
-            .about = "100\u00a0% is what the " thing " of the node can do; above this, its queue grows." \
+            .yields = true, .most = stage "_use_max", .limit = 1, .needs = "a limit of the " thing " in [network]", \
+            .about = "Above 100\u00a0%, the offered load exceeds the capacity of the " thing ", and its queue grows." \
     }
 
 static const Quantity quantities[] = {
     { "latency", "latency", PER_DELIVERY, IN_HISTOGRAM, "latency_mean_ms", 1e-6, .of_expected = true,
-      .along = "time since a message was sent", .median = "latency_p50_ms", .p99 = "latency_p99_ms",
-      .most = "latency_max_ms" },
+      .along = "latency", .median = "latency_p50_ms", .p99 = "latency_p99_ms", .most = "latency_max_ms" },
     { "hops", "hops", PER_DELIVERY, IN_HISTOGRAM, "hops_mean", 1, .whole = true, .of_expected = true },
     { "stretch", "stretch", PER_DELIVERY, IN_HISTOGRAM, "stretch_mean", 1e-9, .yields = true, .most = "stretch_max",
       .about = "The stretch of a delivery is its latency divided by the direct latency from the source.",
       .needs = "latencies above 0, and stretch = yes in [record] for more than 10,000 nodes" },
-    { "stress", "copies on a physical link", PER_LINK, IN_HISTOGRAM, "stress_mean", 1, .whole = true, .yields = true,
-      .most = "stress_max", .about = "A link counts once for each message of which it carries a copy.",
+    { "stress", "link stress", PER_LINK, IN_HISTOGRAM, "stress_mean", 1, .whole = true, .yields = true,
+      .most = "stress_max", .about = "A link counts once for each publication of which it carries a copy.",
       .needs = "a network of routers, such as latency = waxman(…), and stress = yes in [record] for transit-stub or "
                "more than 10,000 nodes" },
     { "degree", "neighbors per node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .only_unit = true,
-      .about = "In a live overlay, only the nodes that are up at the end of a run count." },
+      .about = "In a dynamic overlay, only the nodes that are up at the end of a run count." },
     { "in_degree", "in-degree of a node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .only_unit = true,
       .yields = true,
       .about = "The in-degree of a node is the number of nodes that have it as a neighbor; only those that are up at "
                "the end of a run count.",
       .needs = "shape = yes in [record]" },
     { "load", "messages sent per node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .most = "load_max" },
-    USE("upload", "upload needed", "uplink"),
-    USE("download", "download needed", "downlink"),
-    USE("processor", "processor time needed", "processor"),
+    USE("upload", "uplink utilization", "uplink"),
+    USE("download", "downlink utilization", "downlink"),
+    USE("processor", "CPU utilization", "processor"),
     { "expected", "publications for a node", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true,
       .only_unit = true },
     { "delivered", "publications that a node received", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true,
@@ -239,7 +237,7 @@ const char *metric_per(const MetricName *metric)
 
 const char *metric_rest(const MetricName *metric)
 {
-    return metric_is_reach(metric) ? "nodes missed" : NULL;
+    return metric_is_reach(metric) ? "deliveries missed" : NULL;
 }
 
 bool metric_is_time_to_deliver(const MetricName *metric)

@@ -26,7 +26,6 @@ typedef struct {
     const char *along; /* the label on the axis of a cdf; NULL: `label` */
     const char *median, *p99, *most; /* the metrics that give these values of a run; NULL: there is none */
     double limit;                    /* nothing can keep up with a greater value; 0: there is no such limit */
-    const char *share_of;            /* what 100 % are, such as "the uplink"; NULL: the values are no shares */
     const char *about;               /* a sentence for the caption, or NULL */
     const char *needs;               /* what a scenario needs to have values, or NULL */
 } Quantity;
@@ -88,7 +87,7 @@ typedef struct {
 
 const MetricParts *metric_parts(const char *metric); /* NULL: the metric has no parts */
 
-/* The label for 100 % minus a share, such as "nodes missed"; NULL if there is none. */
+/* The label for 100 % minus a share, such as "deliveries missed"; NULL if there is none. */
 const char *metric_rest(const MetricName *metric);
 
 /* The denominator of a mean, such as "delivery"; NULL for a total, and if `metric` is NULL. */

@@ -16,10 +16,10 @@ for name in GossipSub Plumtree Scribe SplitStream HyParView Cyclon Narada NICE C
     outcome $? "$name exists"
 done
 # Other versions of gnuplot write other bytes.
-picture=$tree/plots/tree-vs-mesh.svg drawn=results/tree-vs-mesh/plots/nodes-reached.svg
-"$BANYAN" run scenarios/tree-vs-mesh.ini --format none && "$BANYAN" plot results/tree-vs-mesh --columns 2 > /dev/null
+picture=$tree/plots/tree-vs-mesh.svg drawn=results/tree-vs-mesh/plots/summary.svg
+"$BANYAN" run scenarios/tree-vs-mesh.ini --format none && "$BANYAN" plot results/tree-vs-mesh > /dev/null
 [ "$(grep GNUPLOT "$drawn")" != "$(grep GNUPLOT "$picture")" ] && [ -s "$drawn" ] || cmp "$drawn" "$picture"
-outcome $? "the picture is that of: run scenarios/tree-vs-mesh.ini, plot results/tree-vs-mesh --columns 2"
+outcome $? "the picture is that of: run scenarios/tree-vs-mesh.ini, plot results/tree-vs-mesh"
 picture=$tree/plots/assignment.svg drawn=results/assignment/plots/nodes-reached.svg
 "$BANYAN" run scenarios/assignment.ini --format none && "$BANYAN" plot scenarios/assignment.ini > /dev/null
 [ "$(grep GNUPLOT "$drawn")" != "$(grep GNUPLOT "$picture")" ] && [ -s "$drawn" ] || cmp "$drawn" "$picture"

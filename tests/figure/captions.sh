@@ -30,7 +30,7 @@ lacks "$plots/o.caption.md" partitioned "a partition after the message is not to
 draw still 'kind = complete' "${overlay[@]}" '[failure f]' 'kind = pause' 'nodes = 3..4' 'at = 2 s' 'until = 15 s' \
     '[failure g]' 'kind = crash' 'nodes = 7..7' 'at = 3 s' '[plot t]' 'x = time'
 has "$plots/o.caption.md" 'nodes are paused' "paused nodes are told"
-lacks "$plots/o.caption.md" 'link' "without links, the caption explains none"
+lacks "$plots/o.caption.md" 'link.*Set-up' "without links, the caption explains none"
 has "$plots/t.caption.md" 'begins at 2 s ends at 15 s' "a failure does not end with the last publication"
 ends=$(awk -F '\t' '$1 == "ends" { print $4 }' "$plots/data/t.labels.tsv" | xargs)
 [ "$ends" = "0 1" ]; outcome $? "and has no line for its end: $ends"

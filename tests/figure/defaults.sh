@@ -14,8 +14,7 @@ flood=('[protocol]' 'kind = flood')
 # While two halves of 10 nodes are apart, a message reaches 4 of the 9 others.
 draw split "${base[@]}" "${news[@]}" "${flood[@]}" '[overlay]' 'kind = complete' 'nodes = 10' '[failure f]' \
     'kind = partition' 'at = 3.5 s' 'until = 6.5 s' '[variant a]' '[variant b]' 'network.latency = 20 ms'
-equals "$(listed | cut -d ' ' -f 1) $(cells nodes-reached '$1 == "a"' 'int($3)')" "nodes-reached 100 44 100" \
-    "the first figure has the phases of the answer"
+equals "$(cells nodes-reached '$1 == "a"' 'int($3)')" "100 44 100" "the delivery ratio has the phases of the failure"
 has nodes-reached "and their names" before during after
 readable
 
@@ -68,7 +67,7 @@ outcome $? "and is not the threshold, which says why"
 draw sizes "${base[@]}" "${news[@]}" 'publications = 1' '[overlay]' 'kind = ring' '[variant a]' 'protocol.kind = flood' \
     '[variant b]' 'protocol.kind = tree' '[variant c]' 'protocol.kind = flood' 'protocol.hop-limit = 20' '[sweep]' \
     'overlay.nodes = 10, 30, 100, 300, 1000'
-"$BANYAN" plot sizes.ini --columns 1 > list
+"$BANYAN" plot sizes.ini --columns 1 > list 2> said
 equals "$(grep -c '^panel' "$data/nodes-reached.layout.tsv") $(cells nodes-reached '$1 == "a" && $4 < 100' '$4')" "1 " \
     "one column has one panel, and equal runs have no band"
 has nodes-reached "with several ticks" 10 1000

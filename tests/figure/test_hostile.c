@@ -111,7 +111,7 @@ static void texts_stay_text_in_every_format(Made *made, gconstpointer unused)
     g_autoptr(GError) error = NULL;
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_assert_true(plot_results(&(PlotOrder){ .results = made->directory, .columns = 2 }, drawn, &error));
-    g_assert_cmpuint(drawn->len, ==, 4);
+    g_assert_cmpuint(drawn->len, ==, 5);
     g_autofree char *svg = made_text(made, "_-----evil--x-.svg"), *tex = made_text(made, "_-----evil--x--tex.tex");
     for (size_t i = 0; i < G_N_ELEMENTS(shown); i++) {
         g_autofree char *text = g_strdup_printf("<text>%s</text>", shown[i]);

@@ -36,7 +36,7 @@ static char *draw(const Made *made, const char *format)
 static char *drawn_file(const Made *made, const char *file)
 {
     g_autofree char *names = draw(made, NULL);
-    g_assert_cmpstr(names, ==, "p.svg");
+    g_assert_cmpstr(names, ==, "p.svg summary.svg");
     return made_text(made, file);
 }
 
@@ -95,8 +95,8 @@ static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unus
     g_autofree char *tex = made_text(made, "p.caption.tex");
     g_assert_null(strstr(svg, "Set-up"));
     g_assert_null(strstr(md, "Who survives?"));
-    g_assert_true(g_str_has_prefix(md, "Delivery ratio by nodes crashed: "));
-    g_assert_nonnull(strstr(md, "Set-up: 1,000 nodes, crash. Means of 4 runs; bands: 95 % confidence intervals."));
+    g_assert_true(g_str_has_prefix(md, "Delivery ratio versus nodes crashed: "));
+    g_assert_nonnull(strstr(md, "Set-up: 1,000 nodes, nodes crashed at 0 s. Means of 4 runs; bands show 95 % confidence intervals."));
     g_assert_true(g_str_has_prefix(tex, "\\caption{Delivery ratio"));
     g_assert_nonnull(strstr(tex, "tree: One path \\& 1 \\%. Set-up: "));
     g_assert_true(g_str_has_suffix(tex, "intervals.}\\label{fig:p}\n"));
@@ -173,7 +173,7 @@ static void other_forms_of_a_distribution(Made *made, gconstpointer unused)
     g_autofree char *names = draw(made, NULL), *tail = made_text(made, "data/t.tsv");
     g_autofree char *bins = made_text(made, "data/h.tsv");
     g_autofree char *boxes = made_text(made, "data/b.tsv");
-    g_assert_cmpstr(names, ==, "t.svg h.svg b.svg");
+    g_assert_cmpstr(names, ==, "t.svg h.svg b.svg summary.svg");
     assert_row(tail, "tree\t50\t", (double[]){ 25 }, 1, 1e-9);
     assert_row(bins, "tree\t2.5\t", (double[]){ 100 }, 1, 1e-9);
     assert_row(boxes, "\ntree\t2\t", (double[]){ 50, 50, 101.5, 50, 50 }, 5, 1e-9);  /* median, p1, p99, quartiles */
@@ -201,16 +201,16 @@ static void what_was_varied_chooses_the_figures(Made *made, gconstpointer unused
     made_runs(made, two, swept);
     made_overlay(made, 8);                                          /* tree, last point, replication 0 */
     g_autofree char *many = draw(made, NULL);
-    g_assert_cmpstr(many, ==, "nodes-reached.svg spread.svg overlay.svg");
+    g_assert_cmpstr(many, ==, "summary.svg spread.svg overlay.svg");
     g_autofree char *unlisted = made_text(made, "latency-p99-difference.svg");
     made_clear(made);
     made_runs(made, one, plain);
     g_autofree char *few = draw(made, NULL);
-    g_assert_cmpstr(few, ==, "spread.svg");
+    g_assert_cmpstr(few, ==, "summary.svg spread.svg");
     made_clear(made);
     made_runs(made, two, (char *[]){ "{\"a.b\":1,\"c.d\":1}", "{\"a.b\":1,\"c.d\":2}", "{\"a.b\":2,\"c.d\":1}", NULL });
     g_autofree char *grid = draw(made, NULL), *cells = made_text(made, "data/nodes-reached.tsv");
-    g_assert_true(g_str_has_prefix(grid, "nodes-reached.svg "));
+    g_assert_true(g_str_has_prefix(grid, "summary.svg spread.svg nodes-reached.svg"));
     g_assert_nonnull(strstr(cells, "\td: 2\t"));                     /* the second key gives the panels */
 }
 
@@ -338,7 +338,7 @@ static void fifty_thousand_rows_take_seconds(Made *made, gconstpointer unused)
     g_autofree char *names = draw(made, NULL);
     double seconds = g_test_timer_elapsed();
     g_test_message("50,000 rows each of histogram, link and series: %.1f s", seconds);
-    g_assert_cmpstr(names, ==, "a.svg b.svg c.svg");
+    g_assert_cmpstr(names, ==, "a.svg b.svg c.svg summary.svg");
     g_assert_cmpfloat(seconds, <, 10);
 }
 

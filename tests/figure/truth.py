@@ -84,7 +84,7 @@ class Figure:
         self.open = [text for text in self.texts if re.search(r"\d", re.sub("p99|p50", "", text))]
         self.points = [row[0] for row in db.execute("SELECT point FROM run GROUP BY 1 ORDER BY min(id)")]
         self.variants = [row[0] for row in db.execute("SELECT variant FROM run GROUP BY 1 ORDER BY min(id)")]
-        self.point = self.points[0]
+        self.point, self.axes = self.points[0], {}
         for text in list(self.open):
             if found := re.fullmatch(r"messages lost: (\d+) %", text):
                 self.point = self.point_at(found[1])
@@ -116,14 +116,31 @@ class Figure:
         self.header, *self.rows = (row for row in table(self.data.with_suffix(".tsv")) if len(row) > 1)
 
     def place(self, axis, value):
-        low, high = self.labels[axis + "min"], self.labels[axis + "max"]
-        if axis + "log" in self.labels:
+        low, high, logarithmic = self.axes[axis]
+        if logarithmic:
             return math.log(max(value, low) / low) / math.log(high / low)
         return (value - low) / (high - low)
 
+    def panels(self):
+        """Yields the box of each panel, while place() has the axes of this panel."""
+        for kind, *numbers in self.layout:
+            if kind.endswith("axis"):
+                self.axes[kind[0]] = numbers[:3]
+            elif kind == "panel":
+                yield numbers[:4]
+
+    def check_summary(self):
+        for _, place, mean, _, _, _, rounded, unit, metric, variant, swept in self.rows:
+            values = self.runs(variant, self.point_at(place) if swept else self.point, metric)
+            true = UNITS[unit or None] * sum(values) / len(values)
+            assert math.isclose(float(mean), true), f"{metric} of {variant} is {true}, not {mean}"
+            if not swept:
+                self.explain(rounded, agrees(rounded, true), "summary")
+        self.open = [text for text in self.open if not text.startswith("Latency covers")]
+
     def check_ticks(self):
         """A number beside a panel stands where the axis has this value."""
-        for _, left, top, width, height, *_ in (row for row in self.layout if row[0] == "panel"):
+        for left, top, width, height in self.panels():
             for kind, x, y, *_, text in self.layout:
                 if kind != "text" or not re.fullmatch(r"−?[\d.]+(e[-+]\d+)?", text):
                     continue
@@ -304,7 +321,8 @@ class Figure:
             self.read_frame()
             self.check_ticks()
             checks = {"time": self.check_time, "spread": self.check_spread, "bytes": self.check_bytes,
-                      "latency-over-time": self.check_latency_over_time, "latency-boxes": self.check_boxes}
+                      "latency-over-time": self.check_latency_over_time, "latency-boxes": self.check_boxes,
+                      "summary": self.check_summary}
             (self.check_phases if "before" in self.texts else checks.get(self.name, self.check_means))()
         left = [text for text in self.open if not text.startswith("? excludes 0, but may be chance")]
         assert not left, f"nothing explains {left}"

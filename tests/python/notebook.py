@@ -112,7 +112,7 @@ def works(cells):
 
 figures = [output.get("data", {}).get("image/svg+xml", "") for output in shipped[-1].outputs]
 results = {"the notebook runs": works(notebook.cells[:len(shipped) + 1]),
-           "its last cell shows the figure": len(figures) == 1 and "delivery ratio" in figures[0].lower()}
+           "its last cell shows its figure and the summary": len(figures) == 2 and "delivery ratio" in figures[0].lower()}
 results.update({name: works([cell]) for name, cell in zip(CASES, notebook.cells[len(shipped) + 1:])})
 for number, (name, passed) in enumerate(results.items(), 1):
     print("ok" if passed else "not ok", number, "-", name)

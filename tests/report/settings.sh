@@ -46,7 +46,7 @@ study file
 study variant
 study sweep
 study set "${values[@]/#/--set=}"
-shows 0 'kary-tree.* 3 children.*2.5 %.*2 kB.*20 % of the nodes crashed at 1 s' "the file's values are described" setup file
+shows 0 'kary-tree.* arity 3.*2.5 %.*2 kB.*20 % of the nodes crashed at 1 s' "the file's values are described" setup file
 for layer in variant sweep set; do
     diff <(setup file) <(setup $layer) >&2
     outcome $? "the caption is the same with values from the layer '$layer'"

@@ -160,6 +160,22 @@ void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet 
     axis_span(axis, low, high, log, values, sheet, samples);
 }
 
+void axis_fit_key(PlotAxis *axis, const Extent *values, PlotSheet *sheet, Samples *samples)
+{
+    const double margin = 0.02; /* keeps the first marks away from the numbers of the y axis */
+    bool log = axis->wish.scale == AXIS_LOG || (axis->wish.scale == AXIS_AUTO && axis->key->logarithmic);
+    double first = log ? values->least_positive : values->least;
+    double last = values->most;
+
+    if (last > first) {
+        first = log ? first / pow(last / first, margin) : first - margin * (last - first);
+    } else {
+        first = log ? first / 2 : first - 1;
+        last = log ? last * 2 : last + 1;
+    }
+    axis_span(axis, first, last, log, values, sheet, samples);
+}
+
 double axis_share(const PlotAxis *axis, double value)
 {
     if (!axis->log)
@@ -186,6 +202,12 @@ static void add_tick(GArray *ticks, const PlotAxis *axis, double at)
     g_array_append_val(ticks, tick);
 }
 
+static bool are_apart(const AxisTick *a, const AxisTick *b, const PlotAxis *axis, double length, bool horizontal)
+{
+    double needed = horizontal ? (frame_width(a->text) + frame_width(b->text)) / 2 + GAP : FRAME_LINE + GAP / 2;
+    return (axis_share(axis, b->at) - axis_share(axis, a->at)) * length >= needed;
+}
+
 /* Adds the unit if it is needed.  Returns true if no texts touch; otherwise removes all ticks. */
 static bool accept(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
@@ -195,11 +217,8 @@ static bool accept(GArray *ticks, const PlotAxis *axis, double length, bool hori
         g_strlcat(last->text, axis->scale.unit, sizeof last->text);
     }
     bool fits = ticks->len > 0;
-    for (guint i = 1; i < ticks->len && fits; i++) {
-        const AxisTick *a = tick_at(ticks, i - 1), *b = tick_at(ticks, i);
-        double needed = horizontal ? (frame_width(a->text) + frame_width(b->text)) / 2 + GAP : FRAME_LINE + GAP / 2;
-        fits = (axis_share(axis, b->at) - axis_share(axis, a->at)) * length >= needed;
-    }
+    for (guint i = 1; i < ticks->len && fits; i++)
+        fits = are_apart(tick_at(ticks, i - 1), tick_at(ticks, i), axis, length, horizontal);
     if (!fits)
         g_array_set_size(ticks, 0);
     return fits;
@@ -220,6 +239,22 @@ static bool key_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
     return false;
 }
 
+/* Labels the high end of a logarithmic axis that extends far beyond its last tick.  Without room for both, the new tick
+ * replaces that one. */
+static void add_top_tick(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
+{
+    const double far = 3; /* half a decade */
+    double decade = pow(10, floor(log10(axis->high) + 1e-9));
+    double top = decade * fmin(floor(axis->high / decade + 1e-9), 5);
+    if (!ticks->len || top < far * tick_at(ticks, ticks->len - 1)->at * (1 - 1e-9))
+        return;
+
+    add_tick(ticks, axis, top);
+    guint last = ticks->len - 1;
+    if (last > 1 && !are_apart(tick_at(ticks, last - 1), tick_at(ticks, last), axis, length, horizontal))
+        g_array_remove_index(ticks, last - 1);
+}
+
 static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
     if (!axis->log || axis->high < 5 * axis->low)
@@ -230,9 +265,12 @@ static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
             g_array_append_vals(ticks, &(AxisTick){ axis->low, "0" }, 1);
         for (int power = first + axis->zero; power <= last; power += MAX(stride, 1)) {
             add_tick(ticks, axis, pow(10, power));
-            if (!stride)
-                add_tick(ticks, axis, 2 * pow(10, power)), add_tick(ticks, axis, 5 * pow(10, power));
+            if (!stride) {
+                add_tick(ticks, axis, 2 * pow(10, power));
+                add_tick(ticks, axis, 5 * pow(10, power));
+            }
         }
+        add_top_tick(ticks, axis, length, horizontal);
         if (accept(ticks, axis, length, horizontal))
             return true;
     }

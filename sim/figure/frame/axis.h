@@ -56,6 +56,9 @@ void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet 
 void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *values, PlotSheet *sheet,
                Samples *samples);
 
+/* Like axis_fit(), for the axis of a swept key: it covers only the values. */
+void axis_fit_key(PlotAxis *axis, const Extent *values, PlotSheet *sheet, Samples *samples);
+
 /* The distance between ticks: 1, 2 or 5 times a power of ten, so that about five of them cover `range`. */
 double axis_step(double range);
 

@@ -120,4 +120,4 @@ double frame_ends_width(const PlotSheet *sheet, const GArray *names);
 double frame_ends_height(const PlotSheet *sheet, const GArray *names);
 
 /* Writes each name to the right of the panel, as near as possible to the end of its curve.  Sorts `names`. */
-void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box, bool marks);
+void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box);

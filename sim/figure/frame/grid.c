@@ -43,10 +43,10 @@ guint grid_across(guint count, double most)
     return down ? MAX((count + down - 1) / down, 1) : 1;
 }
 
-/* True if two curves without marks end at the same height.  Only a legend with their dashes then tells them apart. */
+/* True if two curves end at the same height.  Only a legend with their dashes and marks then tells them apart. */
 static bool ends_meet(const Grid *grid)
 {
-    for (guint a = 0; a < grid->names->len && !grid->marks; a++)
+    for (guint a = 0; a < grid->names->len; a++)
         for (guint b = 0; b < a; b++)
             if (fabs(axis_share(grid->y, g_array_index(grid->names, FrameName, a).end) -
                      axis_share(grid->y, g_array_index(grid->names, FrameName, b).end)) < 0.015)
@@ -213,7 +213,7 @@ static void write_ends(const Placing *placing, guint panel, const FrameBox *box)
         name->end = box->top + box->height * (1 - CLAMP(axis_share(placing->grid->y, name->end), 0, 1));
     }
     if (names->len)
-        frame_ends(placing->sheet, names, box, placing->grid->marks);
+        frame_ends(placing->sheet, names, box);
 }
 
 /* The height from the bottom of a panel to what stands above the next one.  A column has numbers only at its foot. */

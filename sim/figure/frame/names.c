@@ -84,7 +84,7 @@ static int by_end(gconstpointer a, gconstpointer b)
     return (x > y) - (x < y);
 }
 
-void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box, bool marks)
+void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box)
 {
     double room = ends_room(sheet, names), right = box->left + box->width, limit = -INFINITY;
     g_autofree double *tops = g_new(double, names->len + 1);
@@ -103,10 +103,7 @@ void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box, bool marks
         const FrameName *name = name_at(names, i);
         double middle = tops[i] + FRAME_LINE / 2;
         frame_text(sheet, right + (moved ? LEADER : 2.2), tops[i], room, FRAME_LEFT, name->look, name->text);
-        if (!moved)
-            continue;
-        frame_line(sheet, right + 1.2, name->end, right + LEADER - (marks ? 2.6 : 0.6), middle, FRAME_FAINT);
-        if (marks && name->look > 0)
-            frame_mark(sheet, right + LEADER - 1.5, middle, name->look);
+        if (moved) /* without a mark, which would look like one more point of the curve */
+            frame_line(sheet, right + 1.2, name->end, right + LEADER - 0.6, middle, FRAME_FAINT);
     }
 }

@@ -63,10 +63,10 @@ static void fit_missed(PlotAxis *axis, const Extent *means, const Extent *bands,
         axis->low /= ZERO_ROOM;
     if (!sheet)
         return;
-    plot_sheet_explain(sheet, "The axis shows what is missing to 100\u00a0%%; it is logarithmic%s.",
+    plot_sheet_explain(sheet, "The axis shows the shortfall from 100\u00a0%% on a logarithmic scale%s.",
                        axis->zero ? ", with 0 at its end" : "");
     if (!axis->zero && bands->least < axis->low)
-        plot_sheet_explain(sheet, "An interval that reaches the end of the axis goes further.");
+        plot_sheet_explain(sheet, "An interval that reaches the end of the axis extends beyond it.");
 }
 
 /* Sets round ends around shares near 100 %, and returns the step between ticks.  The upper end is 100 unless the shares
@@ -101,7 +101,7 @@ void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bo
         axis->step = ends_near_all(bands, means->most - means->least <= EQUAL, &low, &high);
         axis_span(axis, low, high, false, bands, sheet, samples);
         if (sheet && low > 0)
-            plot_sheet_explain(sheet, "The axis of the shares does not begin at 0.");
+            plot_sheet_explain(sheet, "The percentage axis does not start at 0.");
     } else if (shares && means->most > 0 && means->most <= NEAR) {
         double step = axis_step(bands->most);
         axis_span(axis, 0, fmin(ceil(bands->most / step - 1e-9) * step, 100), false, bands, sheet, samples);

@@ -129,7 +129,7 @@ static char *repeated_words(const ChartRow *row, guint period, bool lost, guint 
     if (period > 1)
         return g_strdup_printf("%s repeated %u times%s", period > 2 ? "all" : "both", times, lost ? ", all lost" : "");
     bool again = lost && strcmp(row->text, row->plain) == 0;
-    return again ? g_strdup_printf("sent again %u times, all lost", times)
+    return again ? g_strdup_printf("retransmitted %u times, all lost", times)
                  : g_strdup_printf("%s, %u more%s", row->plain, times, lost ? ", all lost" : "");
 }
 

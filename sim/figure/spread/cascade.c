@@ -318,7 +318,7 @@ static void axis_draw(const Cascade *cascade, double top)
     }
     pen_text(cascade->pen, &(PenFont){ TEXT_BIG, PEN_INK, CANVAS_CENTER, false },
              (Place){ (LEFT + cascade->right) / 2, top + 5.6 },
-             factor == 1 ? "time since sending (s)" : "time since sending (ms)");
+             factor == 1 ? "time since publication (s)" : "time since publication (ms)");
 }
 
 /* ---- the panels ---- */
@@ -387,7 +387,7 @@ static void key_write(const Drawing *spread, const Used *used)
     for (guint p = 0; p < spread->order->count; p++)
         unknown |= spread->skeletons[p]->sender_unknown;
     g_string_append(spread->key,
-                    " A bar is the first copy to a node: it begins when the sender had the message, and is "
+                    " A bar is the first copy to a node: it begins when the sender had the publication, and is "
                     "as high as the branch that it feeds.");
     if (unknown)
         g_string_append(spread->key, " Where that time is not known, the bar begins at 0.");

@@ -379,7 +379,7 @@ double map_draw(const Drawing *spread)
     if (order->shade != SPREAD_TOPOLOGY)
         bottom = legend_draw(&maps, bottom);
     if (maps.nameless)
-        g_string_append(spread->key, " Names that have no room are left out.");
+        g_string_append(spread->key, " Names that would overlap are omitted.");
     if (order->panels[0].picture->live && maps.has_links)
         g_string_append(spread->key, " The overlay changes; the links are those of one moment.");
     for (guint p = 0; p < order->count; p++) {

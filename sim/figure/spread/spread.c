@@ -117,6 +117,17 @@ double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key)
     return bottom;
 }
 
+bool spread_fits_map(const SpreadOrder *order)
+{
+    Drawing spread = { .order = order };
+    skeletons_make(&spread);
+    bool readable = map_is_readable(&spread);
+
+    for (guint i = 0; i < order->count; i++)
+        skeleton_free(spread.skeletons[i]);
+    return readable;
+}
+
 double spread_remark(Canvas *canvas, const char *text, double width, double top)
 {
     g_autofree char *clean = font_printable(text);

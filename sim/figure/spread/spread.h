@@ -33,5 +33,8 @@ typedef struct {
  * caption to `key`, each after a space. */
 double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key);
 
+/* True if the panels can be read as maps. */
+bool spread_fits_map(const SpreadOrder *order);
+
 /* Writes a text in small letters below `top`, in lines that fit into `width`.  Returns where it ends; all in mm. */
 double spread_remark(Canvas *canvas, const char *text, double width, double top);

@@ -62,7 +62,7 @@ static void tell_reach(const Rows *rows)
     if (!worst || rows->roles->cells->len < 2)
         return;
     g_autofree char *name = plot_picture_name(rows->roles, worst), *share = measure_value("delivery_ratio", least);
-    plot_sheet_explain(rows->sheet, "The fewest nodes are reached with %s: %s.", name, share);
+    plot_sheet_explain(rows->sheet, "The delivery ratio is lowest for %s: %s.", name, share);
 }
 
 PlotSheet *rows_of_parts(Rows *rows)

@@ -29,7 +29,7 @@ static void fit_axis(Rows *rows, const Quantity *quantity)
     if (cut)
         shown.most = 1.1 * rest;
     if (cut)
-        plot_sheet_explain(rows->sheet, "An arrow goes on beyond the axis.");
+        plot_sheet_explain(rows->sheet, "An arrow marks a whisker that extends beyond the axis.");
     marks_add(rows->frame.guides, rows->samples, rows->ask, quantity_metric(quantity), axis, true);
     if (!axis->wish.range_key)
         marks_extend(rows->frame.guides, axis, true, &shown);
@@ -45,8 +45,9 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
 {
     g_auto(Rows) rows = { 0 };
     Quantity quantity = spread_quantity(samples, ask->x);
-    g_autoptr(GPtrArray) spreads =
-        rows_begin(&rows, samples, ask, (RoleRules){ 0 }) ? spreads_read(samples, rows.roles, &quantity) : NULL;
+    g_autoptr(GPtrArray) spreads = rows_begin(&rows, samples, ask, (RoleRules){ .metric = quantity.like })
+                                       ? spreads_read(samples, rows.roles, &quantity)
+                                       : NULL;
     if (!spreads)
         return NULL;
     /* A single node or link can be the bottleneck, so none is left out. */
@@ -80,8 +81,8 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     rows.frame.heads[0] = "median";
     rows.frame.heads[1] = all ? "largest" : "p99";
     view_describe(rows.sheet, quantity.label, NULL, rows.roles, NULL);
-    plot_sheet_explain(rows.sheet, "Box: the middle half of the %s; black line: the median; whiskers: %s.",
-                       quantity_things(&quantity), all ? "smallest to largest value" : "1st to 99th percentile");
+    plot_sheet_explain(rows.sheet, "Box: the interquartile range of the %s; black line: the median; whiskers: %s.",
+                       quantity_things(&quantity), all ? "minimum to maximum" : "1st to 99th percentile");
     spread_explain(rows.sheet, samples, &quantity);
     if (quantity.per == PER_DELIVERY)
         view_caveat(rows.sheet, samples, quantity_metric(&quantity), true);

@@ -208,6 +208,6 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
     marks_finish(chart->guides, chart->ask, &chart->x, &chart->y, sheet);
     bool complete = grid_place(sheet, &writing.grid);
     if (!complete && !chart->table)
-        plot_sheet_explain(sheet, "Only some points have room for their name.");
+        plot_sheet_explain(sheet, "Labels that would overlap are omitted.");
     return complete;
 }

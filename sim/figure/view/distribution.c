@@ -131,7 +131,7 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity,
     if (!cut)
         return;
     g_autofree char *greatest = measure_value(quantity->like, most);
-    plot_sheet_explain(sheet, "At most 0.2\u00a0%% of the values lie beyond the axis; the greatest is %s.", greatest);
+    plot_sheet_explain(sheet, "At most 0.2\u00a0%% of the values lie beyond the axis; the maximum is %s.", greatest);
 }
 
 /* Returns the median, the p99 and the delivery ratio as the answer has them, as far as metrics give them. */
@@ -169,7 +169,7 @@ static void add_numbers(PlotCurves *chart, const Quantity *quantity, const GPtrA
     if (roles->titles->len > 1 || chart->split || chart->curves->len > (roles->has_sets ? MOST_IN_TABLE : 1))
         return;
     chart->table = g_array_new(FALSE, FALSE, sizeof(GridRow));
-    g_array_append_vals(chart->table, &(GridRow){ .cells = { "", "median", "p99", all_reached ? NULL : "reached" } },
+    g_array_append_vals(chart->table, &(GridRow){ .cells = { "", "median", "p99", all_reached ? NULL : "delivered" } },
                         1);
     for (guint i = 0; i < chart->curves->len; i++) {
         const PlotCurve *curve = chart->curves->pdata[i];
@@ -190,7 +190,8 @@ static void tell_table(const PlotCurves *chart, PlotSheet *sheet)
     for (guint i = 1; i < chart->table->len; i++) {
         const char *const *cells = g_array_index(chart->table, GridRow, i).cells;
         plot_sheet_explain(sheet, "Median%s%s: %s%s%s; p99: %s%s%s%s%s.", *cells[0] ? " of " : "", cells[0], cells[1],
-                           space, unit, cells[2], space, unit, cells[3] ? "; reached: " : "", cells[3] ? cells[3] : "");
+                           space, unit, cells[2], space, unit, cells[3] ? "; delivery ratio: " : "",
+                           cells[3] ? cells[3] : "");
     }
 }
 
@@ -199,8 +200,10 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Quantity *
     guint runs = chart->samples->replications;
     bool reach = chart->ask->form == LOOK_CDF && quantity->of_expected;
     g_autofree char *what =
-        reach ? g_strdup("delivery ratio") : g_strdup_printf("distribution of the %s", quantity->label);
-    view_describe(sheet, what, reach ? chart->x.noun : NULL, chart->roles, reach ? "delivery_ratio" : NULL);
+        reach ? g_strconcat(quantity->label, " CDF", NULL) : g_strconcat("distribution of the ", quantity->label, NULL);
+    view_describe(sheet, what, NULL, chart->roles, NULL);
+    if (reach)
+        plot_sheet_explain(sheet, "Shares refer to all expected deliveries, so each curve ends at its delivery ratio.");
     spread_explain(sheet, chart->samples, quantity);
     if (!reach && quantity->per == PER_DELIVERY)
         view_caveat(sheet, chart->samples, quantity_metric(quantity), false);
@@ -209,9 +212,9 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Quantity *
     if (runs < 2)
         g_string_assign(sheet->statistics, "One run.");
     else
-        g_string_printf(sheet->statistics, "%s all %u runs together%s%s.", chart->table ? "Curves:" : "The values of",
-                        runs, chart->table ? "; numbers: means of the runs" : "",
-                        chart->bands ? "; bands: 95\u00a0% confidence intervals" : "");
+        g_string_printf(sheet->statistics, "Curves pool all %u runs%s%s.", runs,
+                        chart->table ? "; numbers are means of the runs" : "",
+                        chart->bands ? "; bands show 95\u00a0% confidence intervals" : "");
 }
 
 static void fit_shares(PlotCurves *chart, PlotSheet *sheet)
@@ -236,7 +239,9 @@ PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
     g_auto(PlotCurves) chart = { .kind = bins ? CURVES_HISTOGRAM : CURVES_SPREAD,
                                  .y = share_axis(ask, &quantity),
                                  .numbers = cumulative ? "\tmedian\tp99\treached\tin words" : NULL };
-    RoleRules rules = { .most_parts = bins ? 2 * PLOT_MOST_PANELS : 0, .most_settings = MOST_SETTINGS };
+    RoleRules rules = { .most_parts = bins ? 2 * PLOT_MOST_PANELS : 0,
+                        .most_settings = MOST_SETTINGS,
+                        .metric = quantity.like };
     g_autoptr(GPtrArray) spreads =
         curves_begin(&chart, samples, ask, rules) ? spreads_read(samples, chart.roles, &quantity) : NULL;
     if (!spreads)

@@ -203,7 +203,7 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     fit_axis(front, true, ceiling);
     fit_axis(front, false, INFINITY);
     g_autofree char *first =
-        g_strdup_printf("%c%s against %s%s%s. Blue: no other is better in both.%s", g_ascii_toupper(*front->y.noun),
+        g_strdup_printf("%c%s versus %s%s%s. Blue: the Pareto front.%s", g_ascii_toupper(*front->y.noun),
                         front->y.noun + 1, front->x.noun, *where ? "; " : "", where, sheet->key->len ? " " : "");
     g_string_prepend(sheet->key, first);
     int look = frame_look(sheet, &paint, 0);
@@ -235,7 +235,7 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
                   .height = HEIGHT };
     *named = grid_place(sheet, &grid);
     if (!*named)
-        plot_sheet_note(sheet, "Only some points have room for their name.");
+        plot_sheet_note(sheet, "Labels that would overlap are omitted.");
     return sheet;
 }
 
@@ -305,7 +305,7 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
     }
     g_autofree char *heading = plot_roles_heading(roles);
     PlotSheet *sheet =
-        front_of(samples, ask, points, roles->cells->len, heading, "reaches less than 99\u00a0% of the nodes", named);
+        front_of(samples, ask, points, roles->cells->len, heading, "delivery ratio below 99\u00a0%", named);
     if (sheet)
         plot_roles_tell(roles, sheet);
     return sheet;

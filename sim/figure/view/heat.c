@@ -134,7 +134,7 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
     box.height = frame_share_height(sheet, rest, down, fmin(usual, HIGHEST), 8);
     heat->y_stride = (guint)fmax(ceil(FRAME_LINE * heat->y->count / box.height - 1e-6), 1);
     if (heat->x_stride * heat->y_stride > 1)
-        plot_sheet_explain(sheet, "Only some cells have room for their number.");
+        plot_sheet_explain(sheet, "Numbers that do not fit their cells are omitted.");
     for (guint i = 0; i < panels; i++) {
         guint row = i / across;
         box.left = left + i % across * (box.width + GAP);

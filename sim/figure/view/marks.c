@@ -72,7 +72,7 @@ static void add_deadline(const Marking *marking)
         add(marking, (FrameGuide){ .at = axis_value(marking->axis, (double)time, UNIT_TIME),
                                    .word = "deadline",
                                    .text = text_of("deadline", deadline),
-                                   .about = "Later copies do not count.",
+                                   .about = "Later deliveries do not count.",
                                    .cuts = cuts });
 }
 

@@ -76,9 +76,10 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
 {
     Quantity quantity = spread_quantity(samples, ask->x);
     g_auto(PlotCurves) chart = { .kind = CURVES_RANK };
-    g_autoptr(GPtrArray) spreads = curves_begin(&chart, samples, ask, (RoleRules){ .most_settings = MOST_SETTINGS })
-                                       ? spreads_read(samples, chart.roles, &quantity)
-                                       : NULL;
+    g_autoptr(GPtrArray) spreads =
+        curves_begin(&chart, samples, ask, (RoleRules){ .most_settings = MOST_SETTINGS, .metric = quantity.like })
+            ? spreads_read(samples, chart.roles, &quantity)
+            : NULL;
     if (!spreads)
         return NULL;
     for (guint i = 0; i < spreads->len; i++)
@@ -101,7 +102,7 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     if (!chart.y.log && !chart.y.wish.range_key && values.least == 0)
         chart.y.low = -0.02 * chart.y.high;
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
-    g_autofree char *what = g_strdup_printf("%s, with the %s in falling order%s", quantity.label,
+    g_autofree char *what = g_strdup_printf("%s, with the %s in descending order%s", quantity.label,
                                             quantity_things(&quantity), *chart.roles->by ? "," : "");
     view_describe(sheet, what, NULL, chart.roles, NULL);
     spread_explain(sheet, samples, &quantity);

@@ -132,6 +132,13 @@ GPtrArray *spreads_read(Samples *samples, const PlotRoles *roles, const Quantity
     }
     if (found)
         return g_steal_pointer(&spreads);
+
+    if (samples->points->len > 1 && *roles->where && !quantity->needs && !roles->has_sets) {
+        query_fail(samples, SIM_ERROR_RESULT, "no run with %s has values of '%s'; select another sweep point with 'at'",
+                   roles->where, quantity->name);
+        return NULL;
+    }
+
     const char *needs = quantity->needs && !roles->has_sets ? quantity->needs : "";
     const char *whose = roles->has_sets ? " for sets of nodes" : *needs ? "; they need " : "";
     query_fail(samples, SIM_ERROR_RESULT, "no run recorded the values of '%s'%s%s", quantity->name, whose, needs);
@@ -171,8 +178,6 @@ PlotAxis spread_axis(const Quantity *quantity, const char *noun, double most, co
 {
     PlotAxis axis = axis_new(noun, measure_scale(quantity->like, most), wish);
     axis.scale.whole = quantity->whole && axis.scale.factor == 1;
-    if (quantity->share_of)
-        view_name_whole(&axis, quantity->share_of);
     return axis;
 }
 

@@ -16,22 +16,12 @@ static RoleRules rules_along(int key)
     };
 }
 
-/* Sets the x axis, with a little room so that the first marks do not touch the numbers of the y axis. */
 static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
 {
     chart->x = axis_of_key(key, &chart->ask->x_axis);
     Extent x = curves_extent(chart, EXTENT_X, chart->x.scale.factor);
     marks_add(chart->guides, chart->samples, chart->ask, key->key, &chart->x, true);
-    AxisWish *wish = &chart->x.wish;
-    bool log = wish->scale == AXIS_LOG || (wish->scale == AXIS_AUTO && key->logarithmic);
-    double first = log ? x.least_positive : x.least, last = x.most;
-    if (last > first)
-        first = log ? first / pow(last / first, 0.02) : first - 0.02 * (last - first);
-    else if (log)
-        first /= 2, last *= 2;
-    else
-        first -= 1, last += 1;
-    axis_span(&chart->x, first, last, log, &x, sheet, chart->samples);
+    axis_fit_key(&chart->x, &x, sheet, chart->samples);
 }
 
 /* Names the points that look good only because the run is short. */
@@ -54,7 +44,7 @@ static void tell_overloads(const PlotCurves *chart, PlotSheet *sheet)
         return;
     g_ptr_array_add(names, NULL);
     g_autofree char *list = g_strjoinv(", and", (char **)names->pdata);
-    plot_sheet_remark(sheet, "Nodes are overloaded%s%s, so a longer run can reach fewer.", list,
+    plot_sheet_remark(sheet, "Nodes are overloaded%s%s, so a longer run may have a lower delivery ratio.", list,
                       count > MOST_NAMES ? ", and in more settings" : "");
 }
 
@@ -178,7 +168,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     if (!chart.x.wish.range_key)
         marks_extend(chart.guides, &chart.x, true, &marked);
     axis_fit_marks(&chart.x, &extent, &marked, extent.most > 20 * extent.least, sheet, samples);
-    g_autofree char *what = g_strdup_printf("%s against %s", chart.y.noun, chart.x.noun);
+    g_autofree char *what = g_strdup_printf("%s versus %s", chart.y.noun, chart.x.noun);
     const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
     g_autofree char *heading = key && !with_keys ? g_strconcat("at the points: ", key, NULL) : NULL;
     view_describe(sheet, what, key, chart.roles, NULL);

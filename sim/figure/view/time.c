@@ -208,8 +208,8 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Timing *ti
     const Course *course = &timing->course;
     const char *metric = course->label || course->kind == COURSE_COUNTED ? NULL : view_only_metric(chart->roles);
     g_autofree char *what = g_strconcat(chart->y.noun, course->kind == COURSE_BY_SENDING ? NULL : " over time", NULL);
-    view_describe(sheet, what, course->kind == COURSE_BY_SENDING ? "the time at which a message was sent" : NULL,
-                  chart->roles, course->kind == COURSE_BY_SENDING ? metric : NULL);
+    view_describe(sheet, what, course->kind == COURSE_BY_SENDING ? "publication time" : NULL, chart->roles,
+                  course->kind == COURSE_BY_SENDING ? metric : NULL);
     if (course->about)
         plot_sheet_explain(sheet, "%s", course->about);
     g_autofree char *shortest = measure_duration(timing->lengths.least),
@@ -244,8 +244,7 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
                NULL;
     set_y(&chart, &timing.course);
     PlotSheet *sheet = curves_of_metrics(&chart);
-    chart.x = axis_new(by_sending ? "time at which a message was sent" : "time", (Scale){ .factor = 1, .unit = "s" },
-                       &ask->x_axis);
+    chart.x = axis_new(by_sending ? "publication time" : "time", (Scale){ .factor = 1, .unit = "s" }, &ask->x_axis);
     Extent times = curves_extent(&chart, EXTENT_X, chart.x.scale.factor);
     double first, end;
     plot_time_ends(&times, &first, &end);

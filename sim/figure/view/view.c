@@ -108,7 +108,7 @@ static const char *limited_as(const Samples *samples, const char *metric)
     const MetricName *known = measure_find(metric);
     if (metric_is_reach(known))
         return "";
-    return metric_is_time_to_deliver(known) && view_misses_nodes(samples) ? " of copies" : NULL;
+    return metric_is_time_to_deliver(known) && view_misses_nodes(samples) ? " of deliveries" : NULL;
 }
 
 /* Adds the deadline to the label, as in "delivery ratio within 2 s".  `words` are those of limited_as(). */
@@ -178,11 +178,11 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
     if (roles->listed)
         g_string_append_printf(text, " (%s)", roles->listed);
     if (by)
-        g_string_append_printf(text, " by %s", by);
+        g_string_append_printf(text, " versus %s", by);
     if (*roles->by)
-        g_string_append_printf(text, by ? " and %s" : " by %s", roles->by);
+        g_string_append_printf(text, ", by %s", roles->by);
     if (roles->has_sets)
-        g_string_append(text, ", for each set of nodes");
+        g_string_append(text, ", for each node set");
     if (definition)
         g_string_append_printf(text, ": %s", definition);
     if (*roles->where)
@@ -224,7 +224,7 @@ void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metri
     else
         g_string_printf(sheet->statistics, "Means of %u runs", most);
     if (most > 1 && intervals)
-        g_string_append_printf(sheet->statistics, "; %s: 95\u00a0%% confidence intervals", intervals);
+        g_string_append_printf(sheet->statistics, "; %s show 95\u00a0%% confidence intervals", intervals);
     if (most > 1)
         g_string_append_c(sheet->statistics, '.');
 }

@@ -29,7 +29,7 @@ void view_name_whole(PlotAxis *axis, const char *whole);
 /* Like axis_show_missed(), for the metrics of the roles. */
 bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shares);
 
-/* Begins the caption, as in "Delivery ratio by nodes crashed, with nodes: 100".  `by` may be NULL.  `metric` is defined
+/* Begins the caption, as in "Delivery ratio versus nodes crashed, with nodes: 100".  `by` may be NULL.  `metric` is defined
  * after these words, unless it is NULL. */
 void view_describe(PlotSheet *sheet, const char *what, const char *by, const PlotRoles *roles, const char *metric);
 
@@ -39,7 +39,7 @@ const char *view_only_metric(const PlotRoles *roles);
 /* Says whom a metric leaves out, such as the nodes that were not reached.  `drawn`: also below the figure. */
 void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric, bool drawn);
 
-/* Sets the last part of the caption, such as "Means of 10 runs; bands: 95 % confidence intervals."  `intervals` is
+/* Sets the last part of the caption, such as "Means of 10 runs; bands show 95 % confidence intervals."  `intervals` is
  * "bands" here, and NULL if the figure shows none.  The runs are those that have a value of `metric`, which may be
  * NULL. */
 void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metric, const char *intervals);

@@ -73,7 +73,9 @@ def _draw(results: str, directory: str, ending: str) -> tuple[str, str]:
     done = call(["plot", f"--output={directory}", f"--format={ending}", "--", results])
     if done.returncode:
         raise Error(done.stderr.strip() or f"banyan ended with status {done.returncode}")
-    return done.stdout, done.stderr
+    # The count of unlisted figures refers to the temporary directory.
+    notes = [line for line in done.stderr.splitlines(keepends=True) if line.startswith(("note:", "gnuplot"))]
+    return done.stdout, "".join(notes)
 
 
 def figures(directory: str | os.PathLike[str]) -> Figures:

@@ -62,10 +62,10 @@ static void other_formats_have_the_same_parts(Made *made, gconstpointer unused)
     (void)unused;
     g_autofree char *markdown = page_of(made, TABLE_MARKDOWN), *tex = page_of(made, TABLE_LATEX);
     g_assert_true(g_str_has_prefix(markdown, "# Storms\n\nWho is reached?\n\n## Answer\n\n"));
-    g_assert_nonnull(strstr(markdown, "![nodes-reached.svg](plots/nodes-reached.svg)"));
+    g_assert_nonnull(strstr(markdown, "![summary.svg](plots/summary.svg)"));
     g_assert_nonnull(strstr(markdown, "    banyan run storms.ini --seed 7 --replications "));
     g_assert_nonnull(strstr(tex, "\\section{Storms}\n\nWho is reached?\n\n\\subsection{Answer}\n\n"));
-    g_assert_nonnull(strstr(tex, "\\includegraphics{plots/nodes-reached.pdf}}\n\\caption{Delivery ratio"));
+    g_assert_nonnull(strstr(tex, "\\includegraphics{plots/summary.pdf}}\n\\caption{Delivery ratio"));
 }
 
 static void texts_are_escaped(void)

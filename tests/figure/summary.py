@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Draws the default figures of seeded random scenarios in one column.  Each number of the first sentence of the answer
-must be in the data of a listed figure, no texts may touch, and no figure may be higher than a page.
+"""Draws the default figures of seeded random scenarios.  The figure `summary` must have the numbers of summary.csv, no
+texts may touch, and no figure may be higher than a page.
 
 SCENARIOS=N sets the number of scenarios.  With EARLIER=PROGRAM, each file that this program writes must be written."""
+import csv
+import json
+import math
 import os
 import pathlib
 import random
@@ -13,7 +16,8 @@ import tempfile
 
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 TEXTS = pathlib.Path(__file__).resolve().parent / "texts"
-NUMBER = r"(?<![\w.])\d[\d,]*(?:\.\d+)?(?![\w])"
+METRICS = ["delivery_ratio", "latency_p99_ms", "bytes_per_byte"]
+FACTORS = {"%": 100, "ms": 1, "s": 1e-3, "": 1}
 PROTOCOLS = ["flood", "tree", "gossip", "plumtree", "gossipsub", "mesh-pull", "rumour"]
 FAILURES = [
     [], ["kind = crash", "fraction = 20 %", "spare = source"],
@@ -22,7 +26,8 @@ FAILURES = [
     ["kind = churn", "session = exponential(8 s)", "downtime = exponential(2 s)", "at = 3 s", "spare = source"],
 ]
 SWEEPS = [[], [], [], ["network.loss = 0 %, 5 %, 25 %"], ["overlay.nodes = 16, 24, 48"],
-          ["network.loss = 2 %, 20 %", "overlay.degree = 4, 6, 8"]]
+          ["network.loss = 2 %, 20 %", "overlay.degree = 4, 6, 8"], ["overlay.degree = 4, 6", "network.loss = 2 %, 9 %, 20 %"],
+          ["protocol.over = datagram, connection"]]
 
 
 def queue(rng):
@@ -50,64 +55,91 @@ def multicast(rng):
     return lines
 
 
-def scenario(number):
+def scenario(number, make_body):
     rng = random.Random(number)
-    body = queue(rng) if number % 10 == 4 else multicast(rng)
+    body = make_body(rng)
     return "\n".join(["[scenario]", f"seed = {number}", f"replications = {rng.choice([1, 3, 3])}", *body]) + "\n"
 
 
-def numbers_of(text):
-    return [found.replace(",", "") for found in re.findall(NUMBER, text)]
+def expected_rows(text, results):
+    """The rows of summary.csv that the figure shows, by metric and variant: all values of the first swept key, at the
+    last value of the second."""
+    swept = re.search(r"\[sweep\]\n.*\n([\w.]+) =", text)
+    with open(results / "summary.csv", newline="") as file:
+        rows = [row for row in csv.DictReader(file) if row["metric"] in METRICS and row["mean"]]
+    if swept:
+        last = json.loads(rows[-1]["point"])[swept[1]]
+        rows = [row for row in rows if json.loads(row["point"])[swept[1]] == last]
+    return rows
 
 
-def is_among(number, values, sentence):
-    """True if a value has these digits, in this unit or in one that is 1,000 times as large or small.  The upper end of
-    an interval is rounded up."""
-    step = 10.0 ** -len(number.partition(".")[2])
-    below = step if f" to {number})" in sentence.replace(",", "") else 0.5001 * step
-    return any(-below <= value * factor - float(number) < step for value in values for factor in (1, 1e3, 1e-3))
+def check_summary(text, results):
+    with open(results / "plots/data/summary.tsv", newline="") as file:
+        drawn = list(csv.DictReader(file, delimiter="\t"))
+    expected = expected_rows(text, results)
+    ratios = {(row["variant"], row["point"]): float(row["mean"]) for row in expected if row["metric"] == METRICS[0]}
+    assert len(drawn) == len(expected) > 0, f"{len(drawn)} values are drawn, not {len(expected)}"
+
+    def curve(row):
+        return row["metric"], row["variant"]
+
+    for mark, row in zip(sorted(drawn, key=curve), sorted(expected, key=curve)):
+        factor, fault = FACTORS[mark["unit"]], f"{mark} differs from {row}"
+        mean = factor * float(row["mean"])
+        assert curve(mark) == curve(row) and math.isclose(float(mark["mean"]), mean, rel_tol=1e-6), fault
+
+        rounded = mark["rounded"].replace(",", "")
+        assert abs(float(rounded) - mean) <= 10 ** -len(rounded.partition(".")[2]), fault
+        if mark["low"] != mark["high"]:
+            assert math.isclose(float(mark["low"]), max(factor * float(row["ci_low"]), 0), rel_tol=1e-6), fault
+            assert math.isclose(float(mark["high"]), factor * float(row["ci_high"]), rel_tol=1e-6), fault
+
+        partial = row["metric"] == METRICS[1] and ratios[row["variant"], row["point"]] < 0.99
+        assert int(mark["hollow"]) == partial, fault
 
 
-def faults_of(text, work):
+def check(text, columns, work):
     def call(*command):
         done = subprocess.run(command, cwd=work, capture_output=True, text=True, check=False)
-        assert not done.returncode, done.stdout + done.stderr
+        assert not done.returncode and "gnuplot" not in done.stderr, done.stdout + done.stderr
         return done.stdout
 
     (work / "s.ini").write_text(text)
-    answer = " ".join(call(BANYAN, "run", "s.ini", "-j", "1").split("\n\n")[1].split())
-    sentence = re.split(r"(?<=\.) (?=[A-Za-z])", answer)[0]
-    figures = [work / path for path in call(BANYAN, "plot", "s.ini", "--columns", "1").split()]
-    assert 0 < len(figures) <= 6, f"{len(figures)} figures are listed"
+    call(BANYAN, "run", "s.ini", "-j", "1")
+    figures = [work / path for path in call(BANYAN, "plot", "s.ini", "--columns", str(columns)).split()]
     call(TEXTS, *figures)
-    values = []
     for figure in figures:
         labels = (figure.parent / "data" / f"{figure.stem}.labels.tsv").read_text()
         height = float(re.search(r"^height\t\t\t(\S+)", labels, re.M)[1])
         assert height <= 210, f"{figure.name} is {height} mm high"
-        if figure.stem != "overlay" and not figure.stem.startswith("sequence"):
-            values += map(float, numbers_of((figure.parent / "data" / f"{figure.stem}.tsv").read_text()))
-    results = re.sub(r"the deadline of \S+ \w+", "", sentence)       # this number is no result
-    lacking = [number for number in numbers_of(results) if not is_among(number, values, results)]
-    assert not lacking, f"{lacking} of '{sentence}' are in none of {[figure.stem for figure in figures]}"
+
+    names = [figure.stem for figure in figures]
+    if "[workload" in text:
+        assert names[:2] == ["summary", "spread"], names
+        check_summary(text, work / "results/s")
+    else:
+        assert names and "summary" not in names, names
+
     if earlier := os.environ.get("EARLIER"):
         call(earlier, "run", "s.ini", "-j", "1", "-o", "then")
-        names = {os.path.basename(path) for path in call(earlier, "plot", "then").split()}
-        lost = names - {path.name for path in figures[0].parent.iterdir()}
+        call(earlier, "plot", "then")
+        call(BANYAN, "plot", "then", "-o", "now")
+        lost = set(os.listdir(work / "then/plots")) - set(os.listdir(work / "now"))
         assert not lost, f"{lost} are no longer written"
 
 
 def main():
-    count = int(os.environ.get("SCENARIOS", "100" if "slow" in sys.argv else "5"))
-    for number in range(count):
+    count = int(os.environ.get("SCENARIOS", "200" if "slow" in sys.argv else "5"))
+    bodies = [multicast] * count + [queue] * (1 + count // 40)
+    for number, make_body in enumerate(bodies):
         with tempfile.TemporaryDirectory() as work:
             try:
-                faults_of(scenario(number), pathlib.Path(work))
+                check(scenario(number, make_body), 1 + number % 2, pathlib.Path(work))
                 print("ok", number + 1, "- scenario", number, flush=True)
             except AssertionError as fault:
                 print("# " + str(fault).replace("\n", "\n# "))
                 print("not ok", number + 1, "- scenario", number, flush=True)
-    print(f"1..{count}")
+    print(f"1..{len(bodies)}")
 
 
 if __name__ == "__main__":

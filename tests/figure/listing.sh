@@ -1,0 +1,48 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Which figures `plot` lists, and special cases of the figure `summary`.
+# shellcheck disable=SC2016
+set -u
+here=$(realpath "$(dirname "$0")")
+# shellcheck source=tests/figure/functions
+. "$here/functions"
+cp "$here"/cases/*.ini .
+
+chain=('[network]' 'latency = 10 ms' '[workload w]' 'kind = publish' '[protocol]' 'kind = flood'
+    '[overlay]' 'kind = chain' 'nodes = 5' '[scenario]' 'replications = 2')
+panels() { awk -F '\t' -v field="$1" '$1 == "panel" { print $field }' "$data/summary.layout.tsv" | sort -u | wc -l; }
+
+draw crash-sweep
+equals "$(listed)" "summary spread" "a sweep over a large overlay"
+has summary "shows delivery ratio, latency and cost" 'delivery ratio (%)' 'latency p99 (ms)' 'bytes sent per byte delivered'
+equals "$(cut -d ' ' -f 1 said)" $(($(find "$plots" -name '*.svg' | wc -l) - 2)) "one line counts the other figures"
+equals "$(panels 2) $(panels 3)" "3 1" "the panels are side by side"
+"$BANYAN" plot crash-sweep.ini --columns 1 > list 2> said
+equals "$(panels 2) $(panels 3)" "1 3" "and stacked in one column"
+
+# With a hop limit of 2, two of four nodes receive a publication, the last one after 20 ms.
+draw limited "${chain[@]}" 'answer = delivery_ratio, hops_mean, publications' '[variant all]' '[variant near]' \
+    'protocol.hop-limit = 2'
+equals "$(listed)" "summary spread hops overlay" "the metrics of answer that differ, and the map of a small overlay"
+equals "$(cells summary 1 'int($3 + 0.5) ($6 ? "*" : "")')" "100 50 40 20* 1 1" "only the latency of a partial delivery is hollow"
+says summary 'hollow marks indicate a delivery ratio below 99 %.*10 publications of 1 kB' "and the caption explains it"
+
+draw grid "${chain[@]}" '[sweep]' 'overlay.nodes = 3, 4' 'network.latency = 20 ms, 50 ms, 30 ms'
+equals "$(cells summary '$9 ~ /latency/' '$2, int($3 + 0.5)')" "3 60 4 90" "the first swept key, at the last value of the second"
+says summary 'Latency: 30 ms\.' "which the caption names"
+grep -q latency-p99.svg list; outcome $? "another figure has all sweep points"
+
+draw own "${chain[@]}" '[plot summary]' 'y = hops_mean'
+equals "$(listed)" "summary summary-2" "a figure of the user keeps its name"
+has summary "and its content" hops
+
+draw empty-point
+equals "$? $(listed)" "0 delay summary" "the figures of [plot] come first"
+has delay "a CDF shows a sweep point with deliveries" 'messages lost: 0 %'
+echo 'at = 100 %' >> empty-point.ini
+shows 2 "100.*%.*another sweep point with 'at'" "a chosen point without any is named" "$BANYAN" plot empty-point.ini
+
+draw constant
+[ -s "$plots/sent.svg" ] && ! grep -q 'sent\|summary' list
+outcome $? "without publications there is no summary, and a constant figure is only written"
+echo "1..$n"
