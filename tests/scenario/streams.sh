@@ -38,6 +38,14 @@ stream 'rate = 2 Mbit/s' "${minute[@]}"; has '^publications=10$' '^note: .*cover
 stream 'publications = 10' "${minute[@]}"; has '!default of 10'
 stream 'interval = 5 s' "${minute[@]}"; has '!default of 10'
 
+# `why` removes a competing workload, however its length is written.
+for length in 'publications = 4' 'duration = 4 s'; do
+    stream 'publications = 40' 'interval = 100 ms' '[workload bulk]' 'kind = publish' 'size = 100 kB' "$length"
+    "$program" why s.ini --set 'network.upload=1 Mbit/s' --set 'scenario.deadline=500 ms' > "${length%% *}.txt" 2>&1
+done
+grep -q bulk duration.txt && cmp publications.txt duration.txt
+outcome $? "why gives the same answer for both keys"
+
 delayer=('interval = 140 ms' '[scenario]' 'drain = 100 s' '[failure wait]' 'kind = delayer' 'nodes = 1')
 stream "${delayer[@]}" 'delay = 5 s'; has '!reorder = yes'
 stream "${delayer[@]}" 'delay = exponential(5 s)'; has '^note: .*waits for slower.*reorder = yes'

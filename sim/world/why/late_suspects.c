@@ -4,6 +4,7 @@
 
 #include "core/condition.h"
 #include "core/declared.h"
+#include "registry/plugins.h"
 #include "scenario/edit.h"
 #include "scenario/effect/effects.h"
 #include "scenario/node_names.h"
@@ -95,6 +96,8 @@ static void workloads_add(const World *world, const uint64_t *slow, GArray *susp
         LateSuspect *suspect = suspect_add(suspects, LATE_WORKLOAD, name, NODE_NONE);
         suspect->ignored = UINT64_C(1) << w;
         edit_add(suspect, (Edit){ "workload", part->name, "publications", "0", false });
+        if (!registry_is_added(part->variant)) /* in a plug-in, `duration` need not replace `publications` */
+            edit_add(suspect, (Edit){ "workload", part->name, "duration", NULL, false });
         edit_add(suspect, (Edit){ "scenario", NULL, "duration", end, false });
         added++;
     }
