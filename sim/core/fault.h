@@ -14,4 +14,7 @@ typedef struct {
 /* Returns fault number `i`, in the order of the lines; `i` must be below faults_count(). */
 const Fault *faults_at(const Faults *faults, unsigned i);
 
+/* Returns the title of the section in errors, such as "failure storm"; may be NULL. */
+const char *keys_section(const Keys *keys);
+
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Faults, faults_free)

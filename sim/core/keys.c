@@ -142,6 +142,11 @@ const char *keys_directory(const Keys *keys)
     return keys->directory;
 }
 
+const char *keys_section(const Keys *keys)
+{
+    return keys->section;
+}
+
 static Given *find(const Keys *keys, const char *key)
 {
     for (guint i = 0; i < keys->given->len; i++) {

@@ -216,7 +216,7 @@ static void fill(const Param *params, const Param *param, const char *text, cons
         keys_fault(keys, key, "value missing");
     } else if (text) {
         if (param_read(param, text, keys_directory(keys), config, &error)) return;
-        g_autofree char *hint = value_hint(params, param, text);
+        g_autofree char *hint = value_hint(keys, params, param, text);
         keys_fault(keys, key, "%s", hint ? hint : error->message);
     } else if (!param->fallback) {
         g_autofree char *type = param_type_text(param);

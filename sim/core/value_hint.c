@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/fault.h"
 #include "core/synonym.h"
 
 /* Returns the period of a frequency such as "10/s" or "10 msg/s"; NULL for other texts. */
@@ -41,11 +42,25 @@ static bool has_unit_of(const Param *param, const char *text)
     }
 }
 
-char *value_hint(const Param *params, const Param *param, const char *text)
+/* True for several numbers, such as "10 %, 20 %", where one is expected. */
+static bool is_sweep(const Param *param, const char *text)
+{
+    if (param->type == PARAM_NODES || param->type == PARAM_MEMBERS || param->type == PARAM_FILE)
+        return false;
+    return g_regex_match_simple("^[0-9][^,(]*(, +[0-9]|\\.\\..* (step|factor) )", text, 0, 0);
+}
+
+char *value_hint(const Keys *keys, const Param *params, const Param *param, const char *text)
 {
     /* With the right unit, the value is only out of range. */
     if (has_unit_of(param, text))
         return NULL;
+
+    if (is_sweep(param, text) && keys_section(keys)) {
+        g_autofree char *section = g_strdelimit(g_strdup(keys_section(keys)), " ", '.');
+        return g_strdup_printf("'%s' is a list; to compare several values, write '%s.%s = %s' in a section [sweep]",
+                               text, section, param->name, text);
+    }
 
     g_autofree char *period = param->type == PARAM_RATE ? NULL : period_of(text);
     const char *value = period ? period : text;

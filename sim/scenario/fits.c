@@ -91,6 +91,11 @@ static void check_group_name(const Making *making, const Keys *keys, const char 
         const Group *group = making->scenario->groups->pdata[i];
         g_ptr_array_add(names, (gpointer)group->name);
     }
+    if (!names->len && g_ascii_isdigit(*name)) {
+        keys_fault(keys, key, "unknown group '%s'; add a section [group NAME] with members = %s, and write its name "
+                   "here", name, name);
+        return;
+    }
     g_autofree char *hint = names->len ? suggest_from(name, names)
                                        : g_strdup_printf("; add a section [group %s]", name);
     keys_fault(keys, key, "unknown group '%s'%s", name, hint);

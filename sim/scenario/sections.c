@@ -353,5 +353,9 @@ KEY_SYNONYMS(expect_params,
     { "of", "variant" })
 
 KEY_ADVICE(expect_params,
+    { "write metric = delivery_ratio, op = ge and a value, in one section for each condition",
+      "delivery delivery-ratio reliability coverage" },
+    { "write metric = latency_p99_ms, op = le and a value, in one section for each condition",
+      "latency delay deadline p99" },
     { "write a bound with 'op' and 'value', such as op = ge and value = 99 %",
       "min max minimum maximum at-least at-most above below" })

@@ -61,6 +61,7 @@ says '[topology];type = mesh;n = 1k;k = 4' "mean 'overlay'" "mean 'kind'" "mean 
 says "$publish;count = 100" "mean 'publications'"
 says "$publish;chunk = 4" "mean 'packets'"
 says "$publish;subscribers = g;[group g];members = 3" "mean 'group'"
+says "$publish;group = 20 %" '[group NAME] with members = 20 %'
 says "$publish;deadline = 1 s" "mean '[scenario] deadline'"
 says "$publish;rate = 10/s;duration = 10 s" "mean 'interval = 100 ms'"
 says "$publish;frequency = 4 msg/s" "mean 'interval'" "mean 'interval = 250 ms'"
@@ -79,6 +80,7 @@ says '[failure c];kind = churn;uptime = 10 min;downtime = 1 min' "mean 'session'
 says '[churn];session = 10 min;downtime = 1 min' '[failure NAME] with kind = churn'
 says '[failure s];kind = slow;count = 1;factor = 2;upload = 1 Mbit/s' "[nodes NAME] with 'members' and network.upload"
 says '[failure c];kind = crash;count = 20 %' "mean 'fraction = 20 %'"
+says "$crash, 20 %;count = 1x" "'failure.c.fraction = 10 %, 20 %' in a section [sweep]" 'not a whole number'
 says '[nodes weak];members = 2;bandwidth = 1 Mbit/s' "mean 'network.upload'"
 says "$crash;[sweep];fraction = 10 %, 20 %" "mean 'failure.c.fraction'?"
 says "$crash;[sweep];c.fraction = 10 %, 20 %" "mean 'failure.c.fraction'?"
