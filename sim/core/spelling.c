@@ -230,7 +230,23 @@ char *name_folded(const char *name)
                                                                     : g_utf8_casefold(name, -1);
 }
 
-char *names_case_note(char *const *names, size_t count)
+/* A few words among numeric ids are often damaged cells, such as NaN or #REF!. */
+static char *stray_word_note(char *const *names, size_t count)
+{
+    enum { MIN_NUMBERS_PER_WORD = 3 };
+    const char *first = NULL;
+    size_t words = 0;
+    for (size_t i = 0; i < count; i++)
+        if (names[i][strspn(names[i], "0123456789")] && !words++)
+            first = names[i];
+
+    if (!words || count - words < MIN_NUMBERS_PER_WORD * words)
+        return NULL;
+    return g_strdup_printf("'%s' is read as a name, although %zu of the %zu ids are numbers", first, count - words,
+                           count);
+}
+
+char *names_doubt_note(char *const *names, size_t count)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (size_t i = 0; i < count; i++) {
@@ -242,7 +258,7 @@ char *names_case_note(char *const *names, size_t count)
                                    "them alike",
                                    other, names[i]);
     }
-    return NULL;
+    return stray_word_note(names, count);
 }
 
 char *quotes_removed(const char *text)

@@ -38,8 +38,8 @@ char *name_tidy(const char *name);
 /* Like name_tidy(), but also in lower case, and never NULL. */
 char *name_folded(const char *name);
 
-/* Returns "Oslo and oslo differ only in upper and lower case; …" for the first such pair, or NULL.  Free it. */
-char *names_case_note(char *const *names, size_t count);
+/* Returns a note about names that may be mistakes: Oslo beside oslo, or NaN among numbers.  NULL: none.  Free it. */
+char *names_doubt_note(char *const *names, size_t count);
 
 /* Returns the text without the quotes around it, if it has any.  Free it. */
 char *quotes_removed(const char *text);

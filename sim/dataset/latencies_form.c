@@ -234,7 +234,7 @@ static bool has_header_of_pairs(const Sheet *table, LatencyLabels labels)
     if (header < labels.header) {
         if (!*sheet_cell(table, header, 0) && !*sheet_cell(table, labels.header, 0)) return false;   /* two headers */
         for (guint c = 2; c < table->width; c++)
-            if (*sheet_cell(table, header, c)) return *sheet_cell(table, header + 1, ends[0]) != '\0';
+            if (*sheet_cell(table, header, c)) return true;
         return false;
     }
 

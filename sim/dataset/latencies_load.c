@@ -108,7 +108,7 @@ Latencies *latencies_read(Text *text, const LatencyFile *file, GError **error)
     Latencies *l = read_form(&table, king, file, check_lists(&table, &lists) ? error : NULL);
     if (!l && lists) g_propagate_error(error, g_steal_pointer(&lists));
     if (!l) return NULL;
-    g_autofree char *cases = l->names ? names_case_note(l->names, l->rows) : NULL;
+    g_autofree char *cases = l->names ? names_doubt_note(l->names, l->rows) : NULL;
     if (cases) sheet_note(&table, "%s", cases);
     if (table.notes->len) g_string_append_printf(l->notes, "; %s", table.notes->str);
     file_note(text->file, "", table.roles->str);

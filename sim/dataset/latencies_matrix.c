@@ -81,6 +81,17 @@ static bool is_sum(const char *label)
     return g_strv_contains(sums, key);
 }
 
+/* The order of the places matters for placement = in-order. */
+static void note_order(const Matrix *m)
+{
+    for (guint row = 1; row < m->table->rows; row++)
+        if (m->places[row - 1] < m->columns && m->places[row] < m->places[row - 1]) {
+            sheet_note(m->table, "rows and columns differ in order; the places follow the columns, so place 0 is %s",
+                       (char *)m->names->pdata[0]);
+            return;
+        }
+}
+
 /* A row without a column is the place of the column at its position, if that has no row and the values agree.  Else it
  * is one more place. */
 static bool place_rows(Matrix *m, guint column)
@@ -119,6 +130,8 @@ static bool place_rows(Matrix *m, guint column)
             sheet_note(table, "the column %s has no row", (char *)m->names->pdata[c]);
     if (added > 1 || lacking > 1)
         sheet_note(table, "in all, %u rows have no column and %u columns no row", added, lacking);
+
+    note_order(m);
     return true;
 }
 

@@ -31,7 +31,7 @@ static uint32_t row_of(Reader *reader, const char *name)
     if (known)
         return GPOINTER_TO_UINT(known) - 1;
     uint64_t number;
-    g_autofree char *tidy = strchr(name, '.') && cell_whole(name, &number)
+    g_autofree char *tidy = strpbrk(name, ".+") && cell_whole(name, &number)
                                 ? g_strdup_printf("%" G_GUINT64_FORMAT, number)
                                 : name_tidy(name);
     if (tidy)

@@ -189,7 +189,7 @@ static Trace *load(const char *path, TraceFormat format, double unit, bool told,
     sort_changes(trace);
     if (draft.reading) note_reading(&draft);
     trace->names = names_of(numbers, trace->nodes);
-    g_autofree char *cases = trace->names ? names_case_note(trace->names, trace->nodes) : NULL;
+    g_autofree char *cases = trace->names ? names_doubt_note(trace->names, trace->nodes) : NULL;
     g_autofree char *shown = cases ? error_text(cases) : NULL;
     if (shown) g_string_append_printf(notes, "%s%s", notes->len ? "; " : "", shown);
     if (told) tell(&draft, assumed);

@@ -41,9 +41,14 @@ static void check_components(const Topology *topology, const Keys *keys)
     if (rule && strcmp(rule, "refuse") != 0) return;
     g_autofree uint32_t *labels = g_new(uint32_t, topology->nodes);
     uint32_t components = graph_components(topology->graph, labels);
-    if (components > 1)
-        keys_fault(keys, rule ? "disconnected" : "path", "the graph has %u components; use 'disconnected = keep' for "
-                   "all of them or 'disconnected = largest' for the largest one", components);
+    if (components < 2) return;
+    NodeId apart = 1;
+    while (labels[apart] == labels[0]) apart++;
+    g_autofree char *pair = topology->names ? g_strdup_printf("'%s' to '%s'", topology->names[0], topology->names[apart])
+                                            : g_strdup_printf("0 to %u", apart);
+    keys_fault(keys, rule ? "disconnected" : "path", "the graph has %u components; use 'disconnected = keep' for "
+               "all of them or 'disconnected = largest' for the largest one (there is no path from %s)", components,
+               pair);
 }
 
 /* Sorts the nodes by the numbers of the file.  Then node 0, the default of many keys, is the file's lowest. */

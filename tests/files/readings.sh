@@ -27,6 +27,13 @@ run "${matrix[@]}"; has '^latency_max_ms=8.5$'
 write pairs.csv a,b,rtt,src_port,dst_port 1,2,8,80,81 2,3,9,80,81
 run "${matrix[@]}"; has '^latency_max_ms=8.5$' "the columns 'a' and 'b' are read as the places"
 
+write pairs.csv from,to,latency,type ,2,8,fiber 2,3,9,fiber 8,4,9,fiber
+run "${matrix[@]}"; has 'status 2' 'pairs.csv:2: a place of the pair has no name'
+write pairs.csv from,to,latency 1E+00,2,8 2E+00,3,9 3E+00,NaN,5
+run "${matrix[@]}"; has '^latency_max_ms=8.5$' "'NaN' is read as a name, although 3 of the 4"
+write pairs.csv ,Riga,Rome,Oslo Oslo,30,8,0 Rome,9,0,8 Riga,0,9,30
+run "${matrix[@]}"; has 'place 0 is Riga'
+
 # These tables are matrices, although they have such words.
 write pairs.csv ,source,relay,target source,0,8,30 relay,8,0,9 target,30,9,0
 run "${matrix[@]}"; has '^latency_max_ms=8.5$'

@@ -41,7 +41,8 @@ bool cell_whole(const char *cell, uint64_t *out)
         return false;
     if (*p && strcmp(p, ".0") != 0) {
         double value; /* numpy.savetxt() writes 1.000000000000000000e+00; but 1e5 can be a name */
-        if (*p != '.' || !strstr(p, "e+") || !text_is_number(cell, &value) || value != floor(value) || value > 0x1p53)
+        bool signed_exponent = strstr(p, "e+") || strstr(p, "E+");
+        if (!signed_exponent || !text_is_number(cell, &value) || value != floor(value) || value > 0x1p53)
             return false;
         whole = (uint64_t)value;
     }

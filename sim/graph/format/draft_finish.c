@@ -211,7 +211,7 @@ static char **make_names(Draft *draft)
         if (!name && i < draft->names->len) name = draft->names->pdata[i];
         names[i] = name ? g_strdup(name) : g_strdup_printf("%" G_GUINT64_FORMAT, ids[i]);
     }
-    g_autofree char *cases = draft->typed ? names_case_note(names, nodes) : NULL;
+    g_autofree char *cases = draft->typed ? names_doubt_note(names, nodes) : NULL;
     if (cases) draft_note(draft, "%s", cases);
     else if (named && !draft->typed) note_repeated_names(draft, names);
     return names;
