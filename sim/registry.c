@@ -56,7 +56,7 @@ const Category categories[] = {
     CATEGORY(overlay, "which nodes are neighbors"),
     CATEGORY(protocol, "how publications are forwarded to all members"),
     CATEGORY(workload, "which nodes publish, and when"),
-    CATEGORY(failure, "faults to inject, and when"),
+    CATEGORY(failure, "failures to inject, and when"),
     CATEGORY(metric, "what is measured"),
     { 0 },
 };

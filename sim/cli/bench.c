@@ -28,7 +28,7 @@ static const GOptionEntry options[] = {
     { "repeats", 'r', 0, G_OPTION_ARG_INT, &repeats,
       "number of runs; prints the run with the median time (default: 3; 1 for 10000000 nodes and more)", "N" },
     { "threads", 0, 0, G_OPTION_ARG_INT, &threads,
-      "threads per run (default: 1); with more than 1, wall-clock time is measured instead of processor time", "N" },
+      "threads per run (default: 1); with more than 1, wall-clock time is measured instead of CPU time", "N" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &output, "write the results as JSON", "FILE" },
     { "format", 0, 0, G_OPTION_ARG_STRING, &format,
       "output format: table (default), lines (name=value) or none", "NAME" },

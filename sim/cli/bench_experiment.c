@@ -143,7 +143,7 @@ bool bench_experiment(uint32_t nodes, uint32_t replications, const char *format,
     } rows[] = {
         { "nodes", "nodes", 0, nodes },
         { "runs", "runs", 0, one.runs },
-        { "processor_s", "processor time of the command, s", 2, all },
+        { "processor_s", "CPU time of the command, s", 2, all },
         { "loop_cpu_s", "  of its event loops, s", 2, one.loops },
         { "storing_s", "  of the process that stores, s", 2, one.storing },
         { "summary_s", "  of the summary files, s", 2, one.summary },

@@ -21,8 +21,8 @@ static const GOptionEntry options[] = {
 static void print_overview(void)
 {
     g_print("usage: banyan COMMAND [arguments]\n\n");
-    words_print(0, "Simulate multicast over overlay networks: which nodes receive each message, how late and at what "
-                   "cost, when nodes fail.");
+    words_print(0, "Simulate multicast over overlay networks: delivery ratio, latency and "
+                   "cost when nodes fail.");
     g_print("\n");
     for (guint i = 0; commands[i]; i++) words_row(11, commands[i]->name, commands[i]->summary);
     g_print("\nbanyan help COMMAND   options of a command\n");

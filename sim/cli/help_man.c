@@ -130,8 +130,8 @@ char *help_man(void)
     heading(out, "SYNOPSIS");
     g_string_append(out, "\\fBbanyan\\fR \\fICOMMAND\\fR [\\fIarguments\\fR]\n");
     heading(out, "DESCRIPTION");
-    g_string_append(out, "Banyan simulates multicast over overlay networks: which nodes receive each message,\n"
-                         "how late and at what cost, when nodes fail.  From one scenario file it makes a table with\n"
+    g_string_append(out, "Banyan simulates multicast over overlay networks: it reports the delivery ratio,\n"
+                         "latency and cost when nodes fail.  From one scenario file it makes a table with\n"
                          "confidence intervals, a results database and figures.\n");
     put_commands(out);
     put_sections(out);

@@ -200,7 +200,7 @@ const Command command_run = {
                "\n"
                "Each worker process (-j) does one run at a time.  --threads N divides each run among N threads, with "
                "exactly the same results.  Threads help only in large runs.  Only one thread is used with --trace, "
-               "communication models, runs on sockets, coded publications, failure detectors on live overlays, a "
+               "communication models, runs on sockets, erasure codes, failure detectors on dynamic overlays, a "
                "network without a minimum latency, a failure that loses messages in bursts, and protocols that create "
                "publications, are written in Python or set one_thread.  A note gives the reason.\n"
                "\n"

@@ -153,7 +153,7 @@ const Command command_verify = {
                "--set scenario.transport=tcp.  Only the clock and the transport differ from the simulator; all other "
                "code is the same.  If the machine delays messages too much, the table marks the measurement as "
                "unreliable.\n\n"
-               "Not supported on sockets: bandwidth and processing times, communication models, coded publications, "
+               "Not supported on sockets: bandwidth and processing times, communication models, erasure codes, "
                "warm-up, synchronous rounds.\n\n"
                "With --listen, the nodes run in agent processes on other machines.  `scenario.agents` sets the number "
                "of agents.  Start each with the command that is printed, or choose a key (hexadecimal digits) and use "

@@ -42,7 +42,7 @@ static const Param params[] = {
 };
 
 KEY_CONDITIONS(params,
-    { "graceful", "the overlay is live or overlay.detector != connection or protocol.over = connection" })
+    { "graceful", "the overlay is dynamic or overlay.detector != connection or protocol.over = connection" })
 
 KEY_FACTS(params, { "pattern begin", KEY_ASSUMPTION, NULL })
 

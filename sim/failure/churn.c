@@ -65,7 +65,7 @@ static const Param params[] = {
 };
 
 KEY_CONDITIONS(params,
-    { "graceful", "the overlay is live or overlay.detector != connection or protocol.over = connection" })
+    { "graceful", "the overlay is dynamic or overlay.detector != connection or protocol.over = connection" })
 
 KEY_FACTS(params, { "format origin unit", KEY_NEVER_VARIED, NULL }, { "begin mapping", KEY_ASSUMPTION, NULL })
 

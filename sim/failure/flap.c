@@ -10,7 +10,7 @@ static const Param params[] = {
     { "up", PARAM_DURATION_LAW, FIELD(up), NULL, 0, 0, "time until a working link fails", NULL },
     { "down", PARAM_DURATION_LAW, FIELD(down), NULL, 0, 0, "time until a failed link recovers", NULL },
     { "fraction", PARAM_SHARE, FIELD(fraction), "100 %", 0, 0,
-      "share of the overlay links that fail; the number of links is rounded.  On a complete or live overlay: the "
+      "share of the overlay links that fail; the number of links is rounded.  On a complete or dynamic overlay: the "
       "probability that a pair of nodes is affected", NULL },
     FAILURE_SPAN(Config),
     PARAM_END

@@ -29,7 +29,7 @@ static const Param params[] = {
       "radius of the region around `x` and `y`, in the same unit as these coordinates", NULL },
     { "below", PARAM_COUNT, FIELD(below), "", 0, 4e9,
       "node that fails together with all its descendants; if the overlay is not a tree, a breadth-first search from "
-      "the first source determines the descendants, on a live overlay at the time `at`", NULL },
+      "the first source determines the descendants, on a dynamic overlay at the time `at`", NULL },
     { "place", PARAM_TEXT, FIELD(place), "", 0, 0,
       "site that fails (its number or node set), or name of a location, as in the overlay file or the network; `*` at "
       "the end matches any text", NULL },

@@ -305,7 +305,7 @@ static const MetricName metrics[] = {
     { "mq_fast", "messages", "messages sent outside batches", BETTER_NEITHER, 0,
       "non-persistent messages that the channel sent outside batches" },
     { "mq_resent", "messages", "messages resent", BETTER_LOWER, 6,
-      "messages that the sender backed out and sent again" },
+      "messages that the sender backed out and retransmitted" },
     { "mq_indoubt", "times", "batches in doubt", BETTER_LOWER, 6,
       "channel failures after which the sender did not know whether the last batch was committed" },
     { "mq_attempts", "times", "connection attempts", BETTER_NEITHER, 0,

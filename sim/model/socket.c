@@ -15,7 +15,7 @@ static const Param server_params[] = {
     { "backlog", PARAM_COUNT, offsetof(SocketServerConfig, backlog), "5", 0, 1e9,
       "argument of listen(); as in Linux, backlog + 1 connections can wait for accept()", NULL },
     { "on-overflow", PARAM_CHOICE, offsetof(SocketServerConfig, overflow), "drop", 0, 0,
-      "if the backlog is full: drop the request (the client sends it again), or refuse it with a reset", "drop|reset" },
+      "if the backlog is full: drop the request (the client retransmits it), or refuse it with a reset", "drop|reset" },
     { "accept-after", PARAM_DURATION, offsetof(SocketServerConfig, accept_after), "0 s", 0, 0x1p62,
       "delay between listen() and the first accept()", NULL },
     { "accept-delay", PARAM_DURATION_LAW, offsetof(SocketServerConfig, accept_delay), "0 s", 0, 0,

@@ -26,7 +26,7 @@ const Param network_params[] = {
       "share of the messages that are lost on each overlay hop; gilbert-elliott(P, R, GOOD, BAD): loss in bursts.  "
       "In this model, each direction of a link loses the share GOOD in its good state, and BAD in its bad state.  "
       "After each message, the good state ends with probability P, and the bad state with probability R.  "
-      "A connection loses segments of 1,448 bytes instead, and sends them again; see `connection-timeout`", NULL },
+      "A connection loses segments of 1,448 bytes instead, and retransmits them; see `connection-timeout`", NULL },
     { "connection-timeout", PARAM_DURATION, KEY(connection_timeout), "30 s", 1, 0x1p61,
       "a connection breaks when nothing has come through for this time; until then, loss, cut links and partitions "
       "only delay its messages.  Connections carry the messages between neighbors in hyparview, chord and pastry, "
@@ -51,7 +51,7 @@ const Param network_params[] = {
       "processing time per message that a node sends; sent and received messages share the processor, in the order "
       "of their arrival", NULL },
     { "processing-queue", PARAM_COUNT, KEY(processing_queue), "unlimited", 0, 4e9,
-      "most received messages that wait for the processor; further ones are dropped, also over connections", NULL },
+      "maximum number of received messages that wait for the processor; further ones are dropped, also over connections", NULL },
     { "rate", PARAM_BANDWIDTH_LAW, KEY(rate), "unlimited", 0, 0,
       "rate of a token bucket that limits the messages a node sends; needs `burst`", NULL },
     { "burst", PARAM_SIZE, KEY(burst), "", 0, 0, "capacity of the token bucket in bytes; full at the start", NULL },
@@ -85,7 +85,7 @@ KEY_CONDITIONS(network_params,
     { "asymmetric", "the latency is a random distribution" },
     { "reorder", "jitter is random or a failure delays messages or sharing = equal" },
     { "sharing", "the network limits bandwidth and protocol.over != connection" },
-    { "connection-timeout", "the overlay is live or protocol.over = connection" },
+    { "connection-timeout", "the overlay is dynamic or protocol.over = connection" },
     { "queue", "the network limits bandwidth or rate is set or protocol.over = connection" },
     { "processing-queue", "processing is set or send-processing is set" },
     { "routing heal convergence",

@@ -13,7 +13,7 @@ static Topology *build(const void *config, const OverlayScope *scope, GError **e
 const Overlay overlay_minimum_spanning_tree = {
     .variant = {
         .name = "minimum-spanning-tree",
-        .summary = "the links of a mesh that connect all nodes with the least total latency; node 0 is the root",
+        .summary = "the links of a mesh that connect all nodes with minimum total latency; node 0 is the root",
         .source = "R. C. Prim, \"Shortest connection networks and some generalizations\", "
                   "Bell System Technical Journal 36, 1957",
     },

@@ -24,13 +24,13 @@ const Param overlay_params[] = {
     { "mesh", PARAM_TEXT, offsetof(OverlaySettings, mesh), "random-regular", 0, 0,
       "kind of the graph from which a tree overlay is computed; set the keys of this graph in the same section", NULL },
     { "seed", PARAM_WHOLE, offsetof(OverlaySettings, seed), "", 0, 0,
-      "seed that gives every replication the same overlay; if not set, each replication has a new overlay.  A live "
+      "seed that gives every replication the same overlay; if not set, each replication has a new overlay.  A dynamic "
       "overlay also depends on latencies, loss and failures", NULL },
     { "weights", PARAM_TEXT, offsetof(OverlaySettings, weights), "", 0, 0,
       "weight of each node, such as its stake: a table with one row per node, or a distribution such as "
       "pareto(1, 1.2); table(FILE, weight = COLUMN) chooses a column; adds the metrics weight_…", NULL },
     { "detector", PARAM_CHOICE, DETECTOR(kind), "connection", 0, 0,
-      "how a live overlay detects failed neighbors: broken connections, heartbeats, or SWIM probes; with a static "
+      "how a dynamic overlay detects failed neighbors: broken connections, heartbeats, or SWIM probes; with a static "
       "overlay, detections are only measured", "connection|heartbeat|swim" },
     { "detector-period", PARAM_DURATION, DETECTOR(period), "1 s", 1, 1e18,
       "heartbeat: time between two heartbeats to a neighbor; swim: time between two probes", NULL },

@@ -109,7 +109,7 @@ const Overlay overlay_upload_tree = {
                    "top, below node 0",
         .source = "a greedy construction, level by level in the order of falling upload; no paper",
         .omits = "the latencies between the nodes",
-        .note = "nodes for which there is no room go where the use of the upload stays lowest; without a limit on the "
+        .note = "if no parent has spare bandwidth, a node joins where uplink utilization stays lowest; without a limit on the "
                 "upload, the tree is a star; for repairs, set max-degree = upload in [protocol]",
         .params = params, .config_size = sizeof(Config), .check = check,
     },

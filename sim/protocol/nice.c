@@ -275,9 +275,9 @@ const Protocol protocol_nice = {
         .summary = "forward from cluster to cluster of a NICE overlay, and optionally to random nodes (PRM)",
         .source = "S. Banerjee et al., SIGCOMM 2002; SIGMETRICS 2003",
         .omits = "the temporary mode in which a random node sends everything to a node that is cut off",
-        .note = "a leader sends to its clusters on all layers, whatever its upload, and with churn this role moves; a "
-                "mean use of the uplinks then hides that one leader after the other is overloaded, so long runs of a "
-                "stream reach fewer nodes than short ones",
+        .note = "a leader sends to its clusters on all layers, whatever its bandwidth, and with churn this role moves; a "
+                "mean uplink utilization then hides that one leader after the other is overloaded, so long runs of a "
+                "stream have a lower delivery ratio than short ones",
         .params = params, .config_size = sizeof(Config),
     },
     .state_size = sizeof(State), .clustered = true, .work = work, .copies = copies, .idle = idle, .counters = counters,

@@ -88,7 +88,7 @@ static bool answers_judge(Watch *watch)
     uint64_t copies = watch->created.copies = node_copies_in_transit(turn.node, PUBLICATION_NONE);
     if (copies < MANY / 4 || copies < before + before / 2 || answers < (uint64_t)PER_NODE * node_count(turn.node))
         return true;
-    return stop("publications keep multiplying: %" G_GUINT64_FORMAT " copies are under way, because each answer is "
+    return stop("publications keep multiplying: %" G_GUINT64_FORMAT " copies are in flight, because each answer is "
                 "answered by several nodes; answer only some, as in: if publication.source == 0: …",
                 copies);
 }
@@ -124,7 +124,7 @@ static bool suspect_judge(Watch *watch)
     suspect_drop(watch);
     if (copies < before || !repeats || node_copies_in_transit(turn.node, PUBLICATION_NONE) < MANY)
         return true;
-    return stop("the copies of publication %u keep multiplying: %" G_GUINT64_FORMAT " are under way, because nodes "
+    return stop("the copies of publication %u keep multiplying: %" G_GUINT64_FORMAT " are in flight, because nodes "
                 "forward it again and again; forward only the first copy, as in: if self.deliver(publication): …",
                 watch->suspect.publication, copies);
 }

@@ -92,7 +92,7 @@ grep -q '"warnings": \[$' results/all-sources-spared/summary.json && grep -q 'co
 outcome $? "and summary.json"
 
 # ---- the set-up ----
-shows 0 'Warning: the run ended too early: at 19 s, 10 publications were still under way' "a long chain" said run-ends-too-early
+shows 0 'Warning: the run ended too early: at 19 s, 10 publications were still in flight' "a long chain" said run-ends-too-early
 shows 2 'ended too early.*--strict: the results have 1 warning' "--strict also fails for a warning about results" \
     said run-ends-too-early --strict
 shows 0 '^[^W]*warning: the run ended too early' "other formats have it on standard error" said run-ends-too-early --format none

@@ -152,7 +152,7 @@ static void a_strong_node_takes_the_place_of_a_weak_one(void)
     static const char sets[] = ROOM("root", "0..0", "1.25") ROOM("fast", "1..1", "5");
     g_autoptr(RunResult) gone = run_unequal(sets, "kind = upload-tree\nnodes = 6", CRASH("1"));
     g_assert_cmpfloat(metric_value(gone, "delivery_ratio"), ==, 1 / 4.0);
-    g_assert_true(has_note(gone, "no room for another child"));
+    g_assert_true(has_note(gone, "upload bandwidth for another child"));
     g_autoptr(RunResult) back = run_unequal(sets, "kind = upload-tree\nnodes = 6", CRASH("1") "recover-after = 8 s\n");
     g_assert_cmpfloat(metric_value(back, "delivery_ratio"), ==, 1);
     g_assert_cmpfloat(metric_value(back, "hops_mean"), ==, (1 + 4 * 2) / 5.0);

@@ -119,7 +119,7 @@ lacks 'no effect' "and it may delay messages" check "${dent[@]}" --set network.r
 
 # ---- wrong declarations ----
 refused() { build pulse "$1"; shows 2 "--plugin ./it.so: .*$2" "refused: $1" said list protocols --plugin ./it.so; }
-refused 's/"beats = yes"/"the overlay is dynamic"/' "cannot read 'the overlay is dynamic'.*'the overlay is live'"
+refused 's/"beats = yes"/"the overlay is alive"/' "cannot read 'the overlay is alive'.*'the overlay is live'"
 refused 's/"beats = yes"/"beats = yes and "/' "cannot read ''"
 refused 's/"beats = yes"/"beats > 1"/' "cannot read 'beats > 1'"
 refused 's/"beats = yes"/"it uses an AMQP broker"/' "cannot read 'it uses an AMQP broker'"

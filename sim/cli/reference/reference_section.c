@@ -68,7 +68,7 @@ static void add_traits(GString *page, const char *section, const Variant *kind)
 {
     g_autoptr(GString) all = g_string_new(NULL);
     if (strcmp(section, "overlay") == 0)
-        g_string_append(all, ((const Overlay *)kind)->live ? "is live" : "is static");
+        g_string_append(all, ((const Overlay *)kind)->live ? "is dynamic" : "is static");
     const KindTrait *row;
     for (unsigned i = 0; (row = kind_trait(kind, i)); i++) {
         g_autofree char *when = row->when ? key_condition_text(row->when) : NULL;

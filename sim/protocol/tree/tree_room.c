@@ -151,8 +151,8 @@ void tree_note_full(Node *self, uint32_t tree)
         return;
     state->noted_full = true;
     node_note(self, "full",
-              "some nodes found no parent, because the uploads of the nodes in the tree had no room for "
-              "another child.  Use more upload, or a stream with a lower rate.");
+              "some nodes found no parent, because no node in the tree had the upload bandwidth for "
+              "another child.  Use more bandwidth, or a stream with a lower rate.");
 }
 
 void tree_note_many(Node *self, uint32_t tree)

@@ -23,7 +23,8 @@ typedef struct {
 enum { TO_ROOT, FROM_ROOT }; /* kinds of message of the forms with two hops */
 
 static const Param params[] = {
-    { "fanout", PARAM_COUNT, FIELD(fanout), "200", 1, 1e6, "most children of a node in the tree of a packet", NULL },
+    { "fanout", PARAM_COUNT, FIELD(fanout), "200", 1, 1e6,
+      "maximum number of children of a node in the tree of a packet", NULL },
     { "resend", PARAM_CHOICE, FIELD(resend), "yes", 0, 0,
       "a node that has restored a group of packets passes on those that it missed; yes: only the data, which are the "
       "first `needed` packets, as in SIMD-0057; all: the code packets too if data was missing, as Agave does",

@@ -202,7 +202,8 @@ static const struct {
     bool (*holds)(const Subject *subject);
     const char *needs[2]; /* the section must have one of these keys, a text; NULL: it needs none */
 } facts[] = {
-    { "the overlay is live", "the overlay is static", is_live, { NULL } },
+    { "the overlay is dynamic", "the overlay is static", is_live, { NULL } },
+    { "the overlay is live", NULL, is_live, { NULL } }, /* the spelling in released plug-ins */
     { "the overlay is random", NULL, overlay_is_random, { NULL } },
     { "the overlay can have several components", NULL, may_be_disconnected, { NULL } },
     { "the overlay has several trees", NULL, has_several_trees, { NULL } },

@@ -269,7 +269,7 @@ void detector_down(Node *self, NodeId other)
 /* With a detector, connection_reset() reads the neighbor lists of other nodes, which must be up to date. */
 static Needs detection_needs(const World *world)
 {
-    return (Needs){ .time_order = world->live && world->detector ? "a live overlay has a failure detector" : NULL };
+    return (Needs){ .time_order = world->live && world->detector ? "a dynamic overlay has a failure detector" : NULL };
 }
 
 const Module module_detection = { .prepare = detection_prepare, .needs = detection_needs, .divide = detection_divide,
