@@ -188,7 +188,7 @@ static GPtrArray *paths_find(const Ini *file, const char *prefix, const char *ke
         if (type->affects_runs && !type->named)
             path_offer(&search, type, ini_section(file, type, NULL));
 
-    for (guint i = 0; i < file->sections->len; i++) {
+    for (guint i = 0; i < MIN(file->sections->len, HINT_MAX_SECTIONS); i++) {
         const Section *section = file->sections->pdata[i];
         if (section->type && section->type->affects_runs && section->type->named && section->name)
             path_offer(&search, section->type, section);

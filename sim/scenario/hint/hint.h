@@ -5,6 +5,9 @@
 #pragma once
 #include "scenario/ini.h"
 
+/* Hints search only this many sections, so that a generated file with an error in each is checked in linear time. */
+enum { HINT_MAX_SECTIONS = 100 };
+
 /* ---- unknown_key.c ---- */
 
 /* Returns the error message for an unknown key; free it.  The other sections of `file` may have the key. */

@@ -34,18 +34,29 @@ static GPtrArray *key_names(const Vocabulary *words)
     return names;
 }
 
+static bool is_synonym_of_any_key(const char *word)
+{
+    const SynonymEntry *entry;
+    for (unsigned i = 0; (entry = synonyms_entry(SYNONYMS_OF_KEY, i)); i++)
+        if (synonyms_contain(entry->row->words, word))
+            return true;
+    return false;
+}
+
 const Param *vocabulary_match(const Vocabulary *words, const char *word)
 {
     const Param *named = vocabulary_find(words, word);
-    if (named)
+    if (named || !is_synonym_of_any_key(word))
         return named;
 
-    g_autoptr(GPtrArray) names = key_names(words);
-    for (guint i = 0; i < names->len; i++) {
-        const Param *key = vocabulary_find(words, names->pdata[i]);
-        if (key && key_has_synonym(key, word))
-            return key;
-    }
+    for (const Param *p = words->variant ? words->variant->params : NULL; p && p->type; p++)
+        if (key_has_synonym(p, word))
+            return p;
+
+    g_autoptr(GPtrArray) keys = vocabulary_keys(words);
+    for (guint i = 0; i < keys->len; i++)
+        if (key_has_synonym(keys->pdata[i], word))
+            return keys->pdata[i];
     return NULL;
 }
 
@@ -72,7 +83,10 @@ static const Param *match_part(const Vocabulary *words, const char *word)
 
 static const Section *first_section(const Ini *file, const SectionKind *type)
 {
-    for (guint i = 0; i < file->sections->len; i++) {
+    if (!type->named)
+        return ini_section(file, type, NULL);
+
+    for (guint i = 0; i < MIN(file->sections->len, HINT_MAX_SECTIONS); i++) {
         const Section *section = file->sections->pdata[i];
         if (section->type == type)
             return section;
@@ -113,7 +127,7 @@ static Hint hint_find(const Ini *file, const Vocabulary *words, const char *word
         hint = search_other_sections(file, words, word, vocabulary_find);
     if (!hint.key)
         hint = (Hint){ .key = match_spelling(words, word), .misspelled = true };
-    if (!hint.key)
+    if (!hint.key && is_synonym_of_any_key(word))
         hint = search_other_sections(file, words, word, vocabulary_match);
     if (!hint.key)
         hint.key = match_part(words, word);
