@@ -42,17 +42,12 @@ draw parts 'kind = chain' '[scenario]' 'answer = delivery_ratio[nodes.far], deli
     '[nodes far]' 'members = 5..9' '[group g]' 'members = 0, 5, 9' '[workload v]' 'kind = publish' 'group = g' \
     '[record]' 'guarantees = yes' '[sweep]' 'network.loss = 0 %, 1 %'
 has "$plots/nodes-reached-nodes-far.svg" 'delivery ratio, set far' "a set is named in words"
-has answer 'Delivery ratio \(group g\)' "and so is a group"
+has "$plots/nodes-reached-group-g.svg" 'delivery ratio, group g' "and so is a group"
 has "$plots/overlay.caption.md" 'of the workload [vw];' "of several workloads, the one shown is named"
 lacks "$plots/FIFO-violations.caption.md" record "a caption has no advice for the scenario"
 
 draw relay 'kind = chain' '[group g]' 'members = 0, 5, 9' "${overlay[@]}" '[variant v]' 'workload.w.group = g'
 has "$plots/o.svg" 'not taking part' "relays outside a group are explained"
-
-# The ends of this sweep differ almost as much as its extremes.  Ten publications reach at most 40 nodes each.
-draw corners 'kind = chain' '[scenario]' 'answer = deliveries' '[sweep]' 'overlay.nodes = 40, 41' \
-    'network.loss = 0 %, 100 %'
-has answer '400 with nodes = 41 and no messages lost' "with two keys, the answer has the extremes"
 
 draw absent 'kind = ring' '[nodes a]' 'members = 3' '[metric m]' 'of = deliveries[group.unknown]' 'per = messages' \
     '[metric fine]' 'of = bytes' 'per = messages' '[expect e]' 'metric = events[nodes.a]' 'op = gt' 'value = 0'

@@ -3,12 +3,11 @@
 #include "figure/summary/chart.h"
 
 #include "core/declared.h"
-#include "report/caveat.h"
 #include "report/doubt.h"
 
 enum {
     MAX_ROWS = 48,  /* more would not fit on a page */
-    MAX_NAMED = 3,  /* a footnote names so many cells, and counts the others */
+    MAX_NAMED = 8,  /* a footnote names so many cells, and counts the others */
     LOG_RATIO = 20, /* on a linear axis, means that differ by more would hide the smaller ones */
 };
 
@@ -168,10 +167,10 @@ static void describe(const SummaryChart *chart)
     g_autoptr(GString) what = g_string_new(NULL);
     g_string_printf(what, "%s, 99th-percentile latency and %s", panels[PANEL_DELIVERY].axis.noun,
                     panels[PANEL_COST].axis.noun);
-    if (!key && chart->samples->variants->len > 1)
-        g_string_append(what, " for each variant");
+    if (!chart->has_curves && chart->samples->variants->len > 1)
+        g_string_append(what, key ? " for each variant and sweep point" : " for each variant");
 
-    view_describe(chart->sheet, what->str, *chart->roles->by ? NULL : key, chart->roles, NULL);
+    view_describe(chart->sheet, what->str, chart->has_curves ? key : NULL, chart->roles, NULL);
 }
 
 /* Adds a sentence both below the figure and to its caption. */
@@ -188,26 +187,43 @@ static bool is_cut_off(const Samples *samples, guint variant, guint point)
     return samples_named(samples, variant, point, "latency_p99_ms").cut;
 }
 
-/* Adds the footnote "FINDING for CELLS, so CONSEQUENCE." if the test applies to any cell. */
-static void name_cells(const SummaryChart *chart, CellTest *applies, const char *finding, const char *consequence)
+/* Appends a cell to a list such as ": tree at 1 MB; mesh at 100 kB, 1 MB".  `previous` is NULL for the first cell. */
+static void append_cell(GString *list, const SummaryChart *chart, const PlotCell *cell, const PlotCell *previous)
 {
-    g_autoptr(GString) sentence = g_string_new(finding);
+    const Samples *samples = chart->samples;
+    if (previous && previous->variant == cell->variant)
+        g_string_append(list, ", ");
+    else if (samples->variants->len > 1)
+        g_string_append_printf(list, "%s %s%s", previous ? ";" : ":", samples_label(samples, cell->variant),
+                               chart->key >= 0 ? " at " : "");
+    else
+        g_string_append(list, ": at ");
+
+    if (chart->key >= 0)
+        g_string_append(list, sweep_value(samples, cell->point, (guint)chart->key)->mark);
+}
+
+/* Adds a footnote if the test applies to any cell.  It names these cells, unless they are all. */
+static void add_caveat(const SummaryChart *chart, CellTest *applies, const char *caveat)
+{
+    g_autoptr(GString) list = g_string_new("");
+    const PlotCell *previous = NULL;
     guint count = 0;
     for (guint i = 0; i < chart->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart->roles, i);
         if (!applies(chart->samples, cell->variant, cell->point) || ++count > MAX_NAMED)
             continue;
 
-        g_autofree char *name = caveat_setting(chart->samples, cell->variant, cell->point, "for");
-        g_string_append_printf(sentence, "%s%s", count > 1 ? "," : "", name);
+        append_cell(list, chart, cell, previous);
+        previous = cell;
     }
     if (!count)
         return;
 
     if (count > MAX_NAMED)
-        g_string_append_printf(sentence, " and %u more", count - MAX_NAMED);
-    g_string_append_printf(sentence, ", so %s.", consequence);
-    add_footnote(chart, sentence->str);
+        g_string_append_printf(list, "; and %u more", count - MAX_NAMED);
+    g_autofree char *sentence = g_strconcat(caveat, count < chart->roles->cells->len ? list->str : "", ".", NULL);
+    add_footnote(chart, sentence);
 }
 
 static void explain_marks(const SummaryChart *chart)
@@ -228,8 +244,8 @@ static void explain_marks(const SummaryChart *chart)
                             "99\u00a0%.");
     if (missing)
         add_footnote(chart, "A mark is missing where no run has a value.");
-    name_cells(chart, doubt_overloaded, "Nodes are overloaded", "these results depend on the length of the run");
-    name_cells(chart, is_cut_off, "Runs ended with publications in flight", "these latencies are lower bounds");
+    add_caveat(chart, doubt_overloaded, "Overloaded, so the results depend on the run length");
+    add_caveat(chart, is_cut_off, "Runs ended early, so the latency is a lower bound");
 
     const char *shape = chart->has_curves ? "bands" : "bars";
     view_statistics(chart->sheet, chart->samples, chart->panels[PANEL_DELIVERY].metric, intervals ? shape : NULL);
