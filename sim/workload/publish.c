@@ -195,7 +195,7 @@ KEY_SYNONYMS(params,
     { "duration", "length time for lasting until stop end" },
     { "interval", "rate period every frequency gap inter-arrival message-rate publish-rate fps" },
     { "rate", "bitrate bandwidth throughput data-rate stream-rate" },
-    { "source", "sources sender senders publisher publishers origin from root node producer" },
+    { "source", "sender publisher origin from root node producer" },
     { "start", "at begin start-time offset delay" },
     { "size", "payload bytes message-size msg-size packet-size file-size block-size" },
     { "group",
@@ -204,3 +204,7 @@ KEY_SYNONYMS(params,
     { "packets", "chunk chunks chunk-size pieces fragments segments shards shreds parts split" },
     { "needed", "fec erasure erasure-code coding redundancy parity" },
     { "burst", "batch burst-size batch-size" })
+
+KEY_ADVICE(params,
+    { "select the publishers with 'source', such as source = random(5) or source = 0..4", "sources senders publishers" },
+    { "to count only timely deliveries, set 'deadline' in [scenario]", "timeout expiry lifetime" })

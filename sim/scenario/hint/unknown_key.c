@@ -130,7 +130,7 @@ static Hint hint_find(const Ini *file, const Vocabulary *words, const char *word
     if (!hint.key && is_synonym_of_any_key(word))
         hint = search_other_sections(file, words, word, vocabulary_match);
     if (!hint.key)
-        hint.key = match_part(words, word);
+        hint = (Hint){ .key = match_part(words, word) };
     return hint;
 }
 
