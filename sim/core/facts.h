@@ -33,6 +33,8 @@ typedef enum {
     KEY_NO_CURE_FOR_OVERLOAD, /* a note with this key as its topic (protocol/note.h) is left out if a link or
                                  * processor is full */
     KEY_NODE,                 /* a whole number that is a node, or an address such as n3:80 */
+    KEY_HEALS_SPLIT,          /* of a dynamic overlay: if it stays split after the failures, a note suggests `value` */
+    KEY_EVICTS_DEAD,          /* the same, if its nodes keep dead neighbors */
 } KeyFactKind;
 
 typedef struct {

@@ -164,6 +164,7 @@ typedef struct {
         uint64_t bytes;                 /* the part of Counters.bytes that was sent to other sites */
         double upload_use, download_use;        /* utilization of the busiest site links; NaN: not measured */
     } sites;
+    struct { bool measured; SimTime longest; } delivery_gap;    /* see delivery_gap_max_ms; ns */
 } Observation;
 
 typedef struct Report Report;           /* collects the metrics of a run */

@@ -2,32 +2,44 @@
 /* Measures the effect of failures: the time until new publications reach 99 % of their members again, and the share of
  * the nodes in the largest connected part of the overlay. */
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
-    { "recovery_ms", "ms", "time to recover", BETTER_LOWER, 3,
+    { "recovery_ms", "ms", "time until losses end", BETTER_LOWER, 3,
       "mean time from the start of a failure until all later publications reach 99 % of their members; counts only "
-      "the failures after which they do (recovered_share), and none that keeps striking to the end, like churn" },
-    { "recovered_share", "%", "failures recovered from", BETTER_HIGHER, 0,
+      "the failures after which they do (recovered_share), and none that keeps striking to the end, like churn; "
+      "for publications that are only delayed, see delivery_gap_max_ms" },
+    { "recovered_share", "%", "failures whose losses end", BETTER_HIGHER, 0,
       "share of the [failure] sections after which new publications again reached 99 % of their members" },
-    { "outage_ms", "ms", "length of the outage", BETTER_LOWER, 0,
+    { "outage_ms", "ms", "period of lost publications", BETTER_LOWER, 0,
       "mean time from the first publication that reaches less than 99 % of its members until the recovery; without "
-      "a recovery, until the end of the run" },
+      "a recovery, until the end of the run; publications that may still be in flight at the end are ignored" },
     { "connected_mean", "%", "nodes in the largest connected part", BETTER_HIGHER, 0,
       "nodes in the largest connected part of the overlay, divided by the nodes that are up; mean over time" },
     { "connected_least", "%", "fewest nodes in the largest connected part", BETTER_HIGHER, 0,
       "nodes in the largest connected part of the overlay, divided by the nodes that are up; minimum over time" },
+    { "delivery_gap_max_ms", "ms", "longest delivery gap", BETTER_LOWER, 0,
+      "longest time from a publication for a member that never went down until this member received anything new, "
+      "also after the deadline; an open wait ends at the last publication for the member; only with a failure that "
+      "can strike after the first publication, and on sockets only without a deadline" },
     METRIC_END
 };
 
 METRIC_CASES(names,
-    { "recovery_ms", "recovered_share", 1, "Time to recover counts only the failures with a recovery." })
+    { "recovery_ms", "recovered_share", 1, "The time until losses end counts only the failures with a recovery." })
+
+METRIC_TEXTS(names,
+    { "recovery_ms", METRIC_FILE_NAME, "time-to-recover" },
+    { "recovered_share", METRIC_FILE_NAME, "failures-recovered-from" },
+    { "outage_ms", METRIC_FILE_NAME, "length-of-the-outage" })
 
 static void report(const Observation *seen, Report *out)
 {
     if (seen->recovered) report_value(out, "recovery_ms", seen->recovery_time / (double)seen->recovered / 1e6);
     report_ratio(out, "recovered_share", (double)seen->recovered, (double)seen->failures);
     if (seen->failures) report_value(out, "outage_ms", seen->outage_time / (double)seen->failures / 1e6);
+    if (seen->delivery_gap.measured) report_value(out, "delivery_gap_max_ms", (double)seen->delivery_gap.longest / 1e6);
     if (!seen->connected_samples) return;
     report_value(out, "connected_mean", seen->connected_sum / (double)seen->connected_samples);
     report_value(out, "connected_least", seen->connected_least);

@@ -10,6 +10,7 @@
 #include "world/coding.h"
 #include "world/guarantee/guarantees.h"
 #include "world/measure/courses.h"
+#include "world/measure/gaps.h"
 #include "world/modules.h"
 #include "world/real/real.h"
 #include "world/recorder.h"
@@ -82,6 +83,7 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
 {
     SimTime published = publication->public.published, deadline = world->scenario->settings.deadline;
     if (G_UNLIKELY(world->witness != NULL)) witness_delivered(world, publication, node);
+    if (G_UNLIKELY(world->gaps != NULL)) gaps_delivered(world, publication, node);
     Delivery delivery = { .node = node, .latency = world->now - published, .hops = message->hops, .expected = true,
                           .stayed = true };
     if (G_UNLIKELY(deadline >= 0 && delivery.latency > deadline)) {

@@ -46,6 +46,7 @@ typedef struct {
     X(recording) \
     X(access) \
     X(deliveries) \
+    X(gaps) \
     X(tallies) \
     X(risk) \
     X(topics) \

@@ -9,6 +9,7 @@
 #include "world/availability.h"
 #include "world/changes.h"
 #include "world/live/live_overlay.h"
+#include "world/measure/gaps.h"
 #include "world/transport/cut.h"
 
 #define COMPLETE 0.99                       /* a publication is complete if it reaches this share of expected members */
@@ -29,18 +30,32 @@ static GHashTable *first_failures(const World *world)
     return first;
 }
 
+/* Returns how long a publication may take before it counts as lost: the deadline, or else the longest latency of the
+ * publications that had arrived before the failure at `at`. */
+static SimTime grace_period(const World *world, SimTime at)
+{
+    if (world->scenario->settings.deadline >= 0) return world->scenario->settings.deadline;
+    SimTime longest = 0;
+    for (guint i = 0; i < world->publishing->due->len; i++) {
+        const PublicationState *publication = publication_due(world, i);
+        if (publication->public.published + publication->slowest <= at) longest = MAX(longest, publication->slowest);
+    }
+    return longest;
+}
+
 /* Measures the effect of a failure on later publications.  `at` is the time of the failure.  Returns the time to
  * recover; -1 if there is no recovery. */
 static SimTime measure(World *world, SimTime at)
 {
     Observation *seen = &world->seen;
-    SimTime first_bad = -1, recovered = -1;
+    SimTime first_bad = -1, recovered = -1, grace = grace_period(world, at);
     bool any = false, bad = false;
     for (guint i = 0; i < world->publishing->due->len; i++) {
         const PublicationState *publication = publication_due(world, i);
         SimTime published = publication->public.published;
         if (!publication->counted || published < at || !publication->expected) continue;
         bool incomplete = (double)publication->delivered < COMPLETE * (double)publication->expected;
+        if (incomplete && world->end - published < grace) continue;     /* it may still be in flight */
         if (incomplete && first_bad < 0) first_bad = published;
         if (bad && !incomplete) recovered = published;
         bad = incomplete;
@@ -87,6 +102,7 @@ void recovery_measure(World *world)
     g_autoptr(GHashTable) first = first_failures(world);
     double sum = 0;
     uint64_t timed = 0;
+    gaps_end(world);
     for (guint i = 0; i < parts->len; i++) {
         const Change *change = g_hash_table_lookup(first, ((const Part *)parts->pdata[i])->name);
         SimTime time = change && change->time >= world->warmup ? measure(world, change->time) : -1;

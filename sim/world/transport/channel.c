@@ -168,7 +168,9 @@ SimTime least_latency(const World *world)
 
 static Needs channel_needs(const World *world)
 {
-    return (Needs){ .chance = world->channel->is_random,
+    /* A spammer draws from the stream of its loss and jitter, so these cannot be drawn in advance (uplink.h). */
+    return (Needs){ .channel = world->channel->is_random && world->disturbances->spams->len,
+                    .chance = world->channel->is_random,
                     .time_order = least_latency(world) <= 0 ? "the network has no minimum latency" : NULL };
 }
 
