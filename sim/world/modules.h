@@ -51,6 +51,7 @@ typedef struct {
     X(risk) \
     X(topics) \
     X(weights) \
+    X(path_links) \
     X(link_rules) \
     X(channel) \
     X(site_links) \

@@ -4,8 +4,6 @@
 #include "core/memory.h"
 #include "world/publications.h"
 
-#define SHORTEST (2 * SIM_S)
-
 static SimTime quarter_end(SimTime first, SimTime last, int quarters)
 {
     return quarters == QUARTERS ? last : first + (last - first) / QUARTERS * quarters;
@@ -23,22 +21,39 @@ static void marks_of_publications(const World *world, SimTime *marks)
                 marks[k] = one->public.published;
 }
 
-static bool marks_are_apart(const SimTime *marks)
+static void period_classify(LoadPeriod *period)
 {
+    const SimTime *marks = period->marks;
+    period->is_counted = true;
     for (int k = 0; k < QUARTERS; k++)
-        if (marks[k] >= marks[k + 1])
-            return false;
-    return marks[QUARTERS] - marks[0] >= SHORTEST;
+        period->is_counted &= marks[k] < marks[k + 1];
+    period->is_long = period->is_counted && marks[QUARTERS] - marks[0] >= LOAD_PERIOD_MIN;
+}
+
+LoadPeriod load_period_plan(const World *world)
+{
+    LoadPeriod period = { 0 };
+    marks_of_publications(world, period.marks);
+    period_classify(&period);
+    if (period.is_long || !world->protocol->publishes)
+        return period;
+
+    for (int k = 0; k <= QUARTERS; k++)
+        period.marks[k] = quarter_end(world->warmup, world->end, k);
+    period_classify(&period);
+    return period;
+}
+
+double load_period_rate(const LoadPeriod *period, int64_t amount, Quarters quarters)
+{
+    g_assert(period->is_counted);
+    return (double)amount * SIM_S / (double)(period->marks[quarters.after] - period->marks[quarters.first]);
 }
 
 void account_open(LoadAccount *account, const World *world)
 {
-    *account = (LoadAccount){ .nodes = world->nodes };
-    marks_of_publications(world, account->marks);
-    if (world->protocol->publishes && !marks_are_apart(account->marks))
-        for (int k = 0; k <= QUARTERS; k++)
-            account->marks[k] = quarter_end(world->warmup, world->end, k);
-    if (marks_are_apart(account->marks))
+    *account = (LoadAccount){ .nodes = world->nodes, .period = load_period_plan(world) };
+    if (account->period.is_counted)
         account->counts = big_new(account->nodes * ENTRIES * QUARTERS, sizeof *account->counts);
 }
 
@@ -55,12 +70,12 @@ static int64_t *counts_of(const LoadAccount *account, int quarter)
 void account_turn(LoadAccount *account, SimTime now)
 {
     int passed = 0;
-    while (passed <= QUARTERS && account->marks[passed] <= now)
+    while (passed <= QUARTERS && account->period.marks[passed] <= now)
         passed++;
     bool inside = account->counts && passed > 0 && passed <= QUARTERS;
     account->current = inside ? counts_of(account, passed - 1) : NULL;
-    account->from = passed ? account->marks[passed - 1] : 0;
-    account->length = (uint64_t)((passed <= QUARTERS ? account->marks[passed] : SIM_NEVER) - account->from);
+    account->from = passed ? account->period.marks[passed - 1] : 0;
+    account->length = (uint64_t)((passed <= QUARTERS ? account->period.marks[passed] : SIM_NEVER) - account->from);
 }
 
 double account_rate(const LoadAccount *account, AccountEntry entry, NodeId node, Quarters quarters)
@@ -68,5 +83,5 @@ double account_rate(const LoadAccount *account, AccountEntry entry, NodeId node,
     int64_t sum = 0;
     for (int q = quarters.first; q < quarters.after; q++)
         sum += counts_of(account, q)[entry * account->nodes + node];
-    return (double)sum * SIM_S / (double)(account->marks[quarters.after] - account->marks[quarters.first]);
+    return load_period_rate(&account->period, sum, quarters);
 }

@@ -3,7 +3,7 @@
  * publishing.  transport/ counts a message when it enters a queue, also if it is then dropped.
  *
  * Five marks bound the quarters: the first and the last publication after the warm-up, and the last ones up to 1/4,
- * 1/2 and 3/4 of the time between them.  A run with fewer publications, or with less than 2 s of them, has no account.
+ * 1/2 and 3/4 of the time between them.  A run with fewer publications has no account.
  * If only the protocol publishes, the quarters divide the time after the warm-up. */
 #pragma once
 #include "world/world_private.h"
@@ -25,9 +25,19 @@ typedef enum {
     ASKED_SENDING,
     ASKED_FORWARDING,
     LEFT_PROCESSING,
-    LEFT_CONNECTIONS, /* bytes that the connections of the node have sent */
+    ASKED_CONNECTIONS, /* bytes that the connections of the node were given; they are not in ASKED_UPLOAD */
+    LEFT_CONNECTIONS,  /* bytes that the connections of the node have sent */
     ENTRIES
 } AccountEntry;
+
+/* In a shorter stream, the start dominates, and an overload looks like a burst. */
+#define LOAD_PERIOD_MIN (2 * SIM_S)
+
+typedef struct {
+    SimTime marks[QUARTERS + 1];
+    bool is_counted; /* no quarter is empty */
+    bool is_long;    /* in addition, it lasts at least LOAD_PERIOD_MIN */
+} LoadPeriod;
 
 /* Each thread has its own copy of this struct.  They share `counts`, in which a node touches only its own items. */
 typedef struct {
@@ -36,7 +46,7 @@ typedef struct {
     uint64_t length; /* of the time for which `current` is valid, ns */
     size_t nodes;
     int64_t *counts; /* one item for each quarter, entry and node; NULL: the run has no account */
-    SimTime marks[QUARTERS + 1];
+    LoadPeriod period;
 } LoadAccount;
 
 /* The quarters `first` to `after` - 1. */
@@ -44,7 +54,13 @@ typedef struct {
     int first, after;
 } Quarters;
 
-void account_open(LoadAccount *account, const World *world); /* call it when the publications are scheduled */
+/* Call these two when the publications are scheduled. */
+LoadPeriod load_period_plan(const World *world);
+void account_open(LoadAccount *account, const World *world);
+
+/* Divides an amount by the length of these quarters in seconds. */
+double load_period_rate(const LoadPeriod *period, int64_t amount, Quarters quarters);
+
 void account_clear(LoadAccount *account);
 void account_turn(LoadAccount *account, SimTime now); /* sets `current` for this time */
 

@@ -13,168 +13,274 @@
 #include "world/publications.h"
 #include "world/remark/note.h"
 #include "world/remarks.h"
+#include "world/sites/sites.h"
+#include "world/transport/connection_state.h"
 
-#define FULL 0.98
-#define FULL_BEHIND_WINDOWS 0.9 /* the windows of connections keep a downlink from being asked for more */
-#define WINDOWS_FULL 1.05       /* connections are full if they are given so much more than they send */
-#define ABOVE 1.005             /* is printed as more than 100 % */
+#define SATURATED_BEHIND_WINDOWS 0.9 /* the windows of connections limit the load that a downlink is offered */
+#define WINDOWS_FULL 1.05            /* connections are saturated if they are given so much more than they send */
+#define ABOVE 1.005                  /* is printed as more than 100 % */
 #define DROPS_MANY 0.01
 #define LAG_GROWS 1.1
-#define REACH_FALLS 0.01
+#define RATIO_FALLS 0.01
+#define RATIO_COLLAPSED 0.5 /* with so few deliveries, their latencies show no trend */
+#define AMPLE 2             /* a bandwidth of so many times the stream leaves room for a protocol's overhead */
 
-/* A link or processor, or the connections of a node. */
+/* The busiest of some resources.  Connections come last, because a saturated link also fills them. */
 typedef struct {
-    NodeId node; /* NODE_NONE: there is none */
-    Stage stage;
-    bool connections;
-    double use;
-} Limit;
+    LoadResource resource;
+    double use; /* 0: there is none */
+} Busiest;
 
-/* What the nodes come to: of each sort, the limit with the largest use.  Connections come last. */
 typedef struct {
-    Limit growing, dropping; /* they are full */
-    Limit at_end;            /* by its use in the last quarter */
-    Limit on_average;        /* by its use in all quarters */
+    Busiest growing, dropping; /* they are saturated */
+    Busiest at_end;            /* by its utilization in the last quarter */
+    Busiest on_average;        /* by its utilization in all quarters */
     uint32_t growing_nodes, dropping_nodes;
 } Findings;
 
-static void limit_keep(Limit *kept, Limit limit)
+static void busiest_update(Busiest *busiest, const LoadResource *resource, double use)
 {
-    bool wins = limit.connections == kept->connections ? limit.use > kept->use : kept->connections;
-    if (kept->node == NODE_NONE || wins)
-        *kept = limit;
-}
-
-static double dropped_share(const World *world, const Limit *limit)
-{
-    const LoadAccount *account = &world->access->account;
-    double asked = account_rate(account, asked_of(limit->stage), limit->node, LAST_QUARTER);
-    return asked > 0 ? account_rate(account, dropped_at(limit->stage), limit->node, LAST_QUARTER) / asked : 0;
+    bool had_connections = busiest->resource.connections;
+    bool wins = resource->connections == had_connections ? use > busiest->use : had_connections;
+    if (busiest->use == 0 || wins)
+        *busiest = (Busiest){ *resource, use };
 }
 
 static bool windows_are_full(const LoadAccount *account, NodeId node, Quarters quarters)
 {
-    double given =
-        account_rate(account, ASKED_UPLOAD, node, quarters) - account_rate(account, DROPPED_UPLOAD, node, quarters);
-    double left = account_rate(account, LEFT_CONNECTIONS, node, quarters);
-    return left > 0 && given > WINDOWS_FULL * left;
+    double given = account_rate(account, ASKED_CONNECTIONS, node, quarters);
+    double accepted = given - account_rate(account, DROPPED_UPLOAD, node, quarters);
+    double sent = account_rate(account, LEFT_CONNECTIONS, node, quarters);
+
+    /* A few small messages can wait for a retransmission at any load. */
+    double negligible = load_period_rate(&account->period, SEGMENT, quarters);
+    return sent > 0 && accepted > WINDOWS_FULL * sent && accepted - sent > negligible;
 }
 
 /* A cut also stops a connection, but that is no question of load. */
 static bool connections_are_full(const World *world, NodeId node)
 {
-    const LoadAccount *account = &world->access->account;
     if (!world->connections || world->counters.dropped[DROP_PARTITION] || world->counters.dropped[DROP_LINK_CUT])
         return false;
+
+    const LoadAccount *account = &world->access->account;
     return windows_are_full(account, node, THIRD_QUARTER) && windows_are_full(account, node, LAST_QUARTER);
 }
 
-static void full_add(const World *world, Findings *found, NodeUse *node, Limit limit)
+static void saturated_add(const World *world, const LoadResource *resource, Findings *found, NodeUse *owner)
 {
-    bool drops = dropped_share(world, &limit) >= DROPS_MANY;
-    limit_keep(drops ? &found->dropping : &found->growing, limit);
-    node->overflowing |= drops;
-    node->overloaded |= !drops;
+    bool drops = resource_drop_ratio(world, resource) >= DROPS_MANY;
+    busiest_update(drops ? &found->dropping : &found->growing, resource, resource_use(world, resource, SECOND_HALF));
+    owner->overflowing |= drops;
+    owner->overloaded |= !drops;
+}
+
+static void resource_judge(const World *world, const LoadResource *resource, Findings *found, NodeUse *owner)
+{
+    double all = resource_use(world, resource, ALL_QUARTERS);
+    if (isnan(all))
+        return;
+
+    double last = resource_use(world, resource, LAST_QUARTER);
+    if (all >= ABOVE)
+        busiest_update(&found->on_average, resource, all);
+    if (last >= ABOVE)
+        busiest_update(&found->at_end, resource, last);
+
+    bool behind_windows = resource->stage == STAGE_DOWNLOAD && world->connections;
+    double saturated = behind_windows ? SATURATED_BEHIND_WINDOWS : USE_SATURATED;
+    if (last >= saturated && resource_use(world, resource, SECOND_HALF) >= saturated)
+        saturated_add(world, resource, found, owner);
+}
+
+static bool is_up_at_end(const World *world, NodeId node)
+{
+    return up_at(world, node, load_period(world)->marks[QUARTERS]);
+}
+
+/* A [link] counts for its sender, and the link of a site for all nodes of the site. */
+static void path_links_judge(const World *world, Findings *found, NodeUse *uses)
+{
+    g_autofree NodeUse *sites = world->sites ? g_new0(NodeUse, world->sites->count) : NULL;
+    for (guint i = 0; i < path_link_count(world); i++) {
+        const PathLink *link = path_link_at(world, i);
+        if (link->kind != PATH_PAIR)
+            resource_judge(world, &(LoadResource){ .link = link }, found, &sites[link->owner]);
+        else if (is_up_at_end(world, link->owner))
+            resource_judge(world, &(LoadResource){ .link = link }, found, &uses[link->owner]);
+    }
+
+    for (NodeId v = 0; sites && v < world->nodes; v++) {
+        if (!is_up_at_end(world, v))
+            continue;
+        uses[v].overloaded |= sites[site_of(world, v)].overloaded;
+        uses[v].overflowing |= sites[site_of(world, v)].overflowing;
+    }
 }
 
 static void node_judge(const World *world, NodeId v, Findings *found, NodeUse *node)
 {
-    const LoadAccount *account = &world->access->account;
-    *node = (NodeUse){ .upload = use_of(world, STAGE_UPLOAD, v, ALL_QUARTERS),
-                       .download = use_of(world, STAGE_DOWNLOAD, v, ALL_QUARTERS),
-                       .processor = use_of(world, STAGE_PROCESSING, v, ALL_QUARTERS) };
-    if (!up_at(world, v, account->marks[QUARTERS]))
+    node->upload = use_of(world, STAGE_UPLOAD, v, ALL_QUARTERS);
+    node->download = use_of(world, STAGE_DOWNLOAD, v, ALL_QUARTERS);
+    node->processor = use_of(world, STAGE_PROCESSING, v, ALL_QUARTERS);
+    if (!is_up_at_end(world, v))
         return;
-    for (Stage stage = 0; stage < STAGES; stage++) {
-        double last = use_of(world, stage, v, LAST_QUARTER);
-        double full = stage == STAGE_DOWNLOAD && world->connections ? FULL_BEHIND_WINDOWS : FULL;
-        double all = use_of(world, stage, v, ALL_QUARTERS);
-        if (all >= ABOVE)
-            limit_keep(&found->on_average, (Limit){ v, stage, false, all });
-        if (!(last >= full))
-            continue;
-        if (last >= ABOVE)
-            limit_keep(&found->at_end, (Limit){ v, stage, false, last });
-        double half = use_of(world, stage, v, SECOND_HALF);
-        if (half >= full)
-            full_add(world, found, node, (Limit){ v, stage, false, half });
-    }
-    if (connections_are_full(world, v)) {
-        double use = account_rate(account, ASKED_UPLOAD, v, SECOND_HALF) /
-                     account_rate(account, LEFT_CONNECTIONS, v, SECOND_HALF);
-        full_add(world, found, node, (Limit){ v, STAGE_UPLOAD, true, use });
-    }
+
+    for (Stage stage = 0; stage < STAGES; stage++)
+        resource_judge(world, &(LoadResource){ .node = v, .stage = stage }, found, node);
+    if (connections_are_full(world, v))
+        saturated_add(world, &(LoadResource){ .node = v, .stage = STAGE_UPLOAD, .connections = true }, found, node);
+
     found->growing_nodes += node->overloaded;
     found->dropping_nodes += node->overflowing;
 }
 
 /* ---- do the deliveries fall behind? ---- */
 
-/* The publications of one quarter.  Deliveries after the deadline count. */
+/* The publications of one quarter. */
 typedef struct {
-    double lag; /* the median of their largest latencies, ns */
-    double reach;
+    double lag;     /* the median of their largest latencies, ns */
+    double ratio;   /* their delivery ratio, including deliveries after the deadline; NaN if none is expected */
+    double in_time; /* the same without those */
+    double rate;    /* bit/s of one copy of each */
 } Pace;
 
 static Pace pace_of(const World *world, int quarter)
 {
-    const SimTime *marks = world->access->account.marks;
+    const LoadPeriod *period = load_period(world);
     g_autofree double *lags = g_new(double, world->publishing->due->len + 1);
     size_t count = 0;
-    uint64_t expected = 0, reached = 0;
+    uint64_t expected = 0, in_time = 0, late = 0, bytes = 0;
+
     for (guint i = 0; i < world->publishing->due->len; i++) {
         const PublicationState *publication = publication_due(world, i);
         SimTime published = publication->public.published;
-        if (published <= marks[quarter] || published > marks[quarter + 1] || publication->skipped)
+        if (published <= period->marks[quarter] || published > period->marks[quarter + 1] || publication->skipped)
             continue;
+
         lags[count++] = (double)publication_slowest(publication);
         expected += publication->expected;
-        reached += publication->delivered + publication->late_stayed;
+        in_time += publication->delivered;
+        late += publication->late_stayed;
+        bytes += MAX(publication->large, publication->public.size);
     }
-    return (Pace){ count ? gsl_stats_median(lags, 1, count) : 0, expected ? (double)reached / (double)expected : 0 };
+
+    double all = expected ? (double)expected : NAN;
+    return (Pace){ .lag = count ? gsl_stats_median(lags, 1, count) : 0,
+                   .ratio = (double)(in_time + late) / all,
+                   .in_time = (double)in_time / all,
+                   .rate = 8 * load_period_rate(period, (int64_t)bytes, (Quarters){ quarter, quarter + 1 }) };
 }
 
-static bool falls_behind(const World *world)
+static bool falls_behind(const World *world, const Findings *found)
 {
     Pace first = pace_of(world, 0), second = pace_of(world, 1), last = pace_of(world, QUARTERS - 1);
-    return last.lag > LAG_GROWS * fmax(first.lag, second.lag) ||
-           last.reach < fmax(first.reach, second.reach) - REACH_FALLS;
+    bool slower = last.lag > LAG_GROWS * fmax(first.lag, second.lag);
+    bool fewer = last.ratio < fmax(first.ratio, second.ratio) - RATIO_FALLS;
+
+    /* Failures can also explain a low delivery ratio, so the demand must then exceed the capacity. */
+    bool is_due_to_load = !world->scenario->failures->len || found->growing.use >= USE_EXCEEDED;
+    bool collapsed = last.ratio < RATIO_COLLAPSED && is_due_to_load;
+    return slower || fewer || collapsed;
 }
 
 /* ---- the notes ---- */
 
-static char *limit_text(const World *world, const Limit *limit, uint32_t nodes)
+static char *busiest_text(const World *world, const Busiest *busiest, uint32_t nodes)
 {
-    g_autofree char *text =
-        limit->connections ? use_text_of_connections(world, limit->node) : use_text(world, limit->stage, limit->node);
+    g_autofree char *text = resource_load_text(world, &busiest->resource, SECOND_HALF);
     return nodes > 1 ? g_strdup_printf("%s (%u nodes are at their limit)", text, nodes) : g_steal_pointer(&text);
+}
+
+static void growing_note(World *world, const Findings *found, bool behind)
+{
+    g_autofree char *text = busiest_text(world, &found->growing, found->growing_nodes);
+    if (behind) {
+        run_remark(world, REMARK_NOTE "overload",
+                   REMARK_OVERLOAD "%s.  Deliveries fall behind, so the result depends on the length of the run.",
+                   text);
+        return;
+    }
+    if (found->dropping_nodes)
+        return;
+
+    if (pace_of(world, QUARTERS - 1).in_time >= 1 - RATIO_FALLS)
+        run_remark(world, REMARK_NOTE "full", "%s; deliveries do not fall behind in this run.", text);
+    else
+        run_remark(world, REMARK_NOTE "full with misses", "%s; this may lower the delivery ratio.", text);
 }
 
 static void notes_add(World *world, const Findings *found, bool behind)
 {
-    if (found->growing_nodes) {
-        g_autofree char *text = limit_text(world, &found->growing, found->growing_nodes);
-        if (behind)
-            run_remark(world, REMARK_NOTE "overload",
-                       REMARK_OVERLOAD "%s.  Deliveries fall behind until the last "
-                                       "publication, so the result depends on the length of the run.",
-                       text);
-        else if (!found->dropping_nodes)
-            run_remark(world, REMARK_NOTE "full", "%s, but deliveries do not fall behind in this run.", text);
-    }
+    if (found->growing_nodes)
+        growing_note(world, found, behind);
     if (found->dropping_nodes) {
-        g_autofree char *text = limit_text(world, &found->dropping, found->dropping_nodes);
+        g_autofree char *text = busiest_text(world, &found->dropping, found->dropping_nodes);
         run_remark(world, REMARK_NOTE "overflow", REMARK_OVERLOAD "%s.  Its queue is full and drops %.0f %%.", text,
-                   100 * dropped_share(world, &found->dropping));
+                   100 * resource_drop_ratio(world, &found->dropping.resource));
     }
-    const Limit *doubtful = found->at_end.node != NODE_NONE ? &found->at_end : &found->on_average;
-    if (found->growing_nodes || found->dropping_nodes || doubtful->node == NODE_NONE)
+
+    const Busiest *doubtful = found->at_end.use > 0 ? &found->at_end : &found->on_average;
+    if (found->growing_nodes || found->dropping_nodes || doubtful->use == 0)
         return;
+
+    g_autofree char *name = resource_name(world, &doubtful->resource);
     run_remark(world, REMARK_NOTE "perhaps full",
-               "%s, the %s of node %lu is asked for %.0f %% of what it can do.  "
-               "A longer run shows whether this passes.",
-               doubtful == &found->at_end ? "at the end" : "on average", use_name(doubtful->stage),
-               scenario_node_number(world->scenario, doubtful->node), 100 * doubtful->use);
+               "%s, the utilization of %s is %.0f %%.  A longer run shows whether this is temporary.",
+               doubtful == &found->at_end ? "at the end" : "on average", name, 100 * doubtful->use);
+}
+
+static bool has_limits(const World *world)
+{
+    for (Stage stage = 0; world->access && stage < STAGES; stage++)
+        if (world->access->stages[stage].stations)
+            return true;
+    return path_link_count(world) > 0;
+}
+
+/* Fewer publications, or simultaneous ones, are single transfers.  They have no load that could be checked. */
+static bool is_stream(const World *world)
+{
+    guint count = 0;
+    for (guint i = 0; i < world->publishing->due->len; i++)
+        count += publication_due(world, i)->counted;
+
+    const SimTime *marks = load_period(world)->marks;
+    return count > QUARTERS && marks[QUARTERS] > marks[0];
+}
+
+static void unchecked_note(World *world, const Busiest *busiest)
+{
+    if (!has_limits(world) || !is_stream(world))
+        return;
+
+    const SimTime *marks = load_period(world)->marks;
+    g_autofree char *minimum = format_duration(LOAD_PERIOD_MIN);
+    g_autoptr(GString) text = g_string_new("load was not checked: the stream is too short");
+    if (marks[QUARTERS] - marks[0] < LOAD_PERIOD_MIN)
+        g_string_append_printf(text, " (under %s)", minimum);
+    else
+        g_string_append(text, " for its pauses");
+
+    if (busiest->use > 0) {
+        g_autofree char *load = resource_load_text(world, &busiest->resource, ALL_QUARTERS);
+        g_string_append_printf(text, ".  While it lasts, %s", load);
+    }
+    run_remark(world, busiest->use > 0 ? REMARK_NOTE "unchecked excess" : REMARK_NOTE "unchecked",
+               "%s.  Use more publications.", text->str);
+}
+
+/* True if the saturated link, and the mean uplink, could carry the stream.  The protocol may then cause the overload
+ * itself, for example by repeating requests. */
+static bool bandwidth_is_ample(const World *world, const Findings *found)
+{
+    double uploads = 0;
+    for (NodeId v = 0; v < world->nodes; v++)
+        uploads += world->access ? access_rate(world, STAGE_UPLOAD, v) : INFINITY;
+
+    const Busiest *busiest = found->growing_nodes ? &found->growing : &found->dropping;
+    double needed = AMPLE * pace_of(world, QUARTERS - 1).rate;
+    return resource_bandwidth(world, &busiest->resource, SECOND_HALF) >= needed && uploads >= needed * world->nodes;
 }
 
 /* Removes the notes of the protocol that advise a larger value of a key which cannot cure an overload. */
@@ -185,6 +291,7 @@ static void symptoms_remove(World *world)
         const char *topic = g_array_index(remarks, RemarkRow, i).topic;
         if (!g_str_has_prefix(topic, REMARK_NOTE))
             continue;
+
         const Param *key = params_find(world->protocol->variant.params, topic + strlen(REMARK_NOTE));
         if (key && key_is(key, KEY_NO_CURE_FOR_OVERLOAD))
             g_array_remove_index(remarks, i);
@@ -193,19 +300,29 @@ static void symptoms_remove(World *world)
 
 void overload_judge(World *world)
 {
-    if (!has_account(world))
+    const LoadPeriod *period = load_period(world);
+    if (!period)
         return;
-    NodeUse *uses = g_new(NodeUse, world->nodes);
-    Findings found = {
-        .growing.node = NODE_NONE, .dropping.node = NODE_NONE, .at_end.node = NODE_NONE, .on_average.node = NODE_NONE
-    };
-    for (NodeId v = 0; v < world->nodes; v++)
-        node_judge(world, v, &found, &uses[v]);
-    bool behind = found.growing_nodes && falls_behind(world);
+
+    Findings found = { 0 };
+    g_autofree NodeUse *uses = NULL;
+    if (period->is_counted) {
+        uses = g_new0(NodeUse, world->nodes);
+        path_links_judge(world, &found, uses);
+        for (NodeId v = 0; v < world->nodes; v++)
+            node_judge(world, v, &found, &uses[v]);
+    }
+    if (!uses || !period->is_long) {
+        unchecked_note(world, &found.on_average);
+        return;
+    }
+
+    bool behind = found.growing_nodes && falls_behind(world, &found);
     for (NodeId v = 0; !behind && v < world->nodes; v++)
         uses[v].overloaded = false;
-    world->seen.uses = uses;
-    if (found.growing_nodes || found.dropping_nodes)
+    world->seen.uses = g_steal_pointer(&uses);
+
+    if ((found.growing_nodes || found.dropping_nodes) && !bandwidth_is_ample(world, &found))
         symptoms_remove(world);
     notes_add(world, &found, behind);
 }

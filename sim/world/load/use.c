@@ -4,9 +4,14 @@
 #include <math.h>
 
 #include "scenario/node_names.h"
+#include "world/sites/sites.h"
 
-/* Below this use, a protocol that pulls has only filled what there is. */
-#define CLEARLY_ABOVE 1.02
+const LoadPeriod *load_period(const World *world)
+{
+    if (world->access)
+        return &world->access->account.period;
+    return world->path_links ? &world->path_links->period : NULL;
+}
 
 static double rate_of(const World *world, AccountEntry entry, NodeId node, Quarters quarters)
 {
@@ -36,15 +41,60 @@ static double processor_use(const World *world, NodeId node, Quarters quarters)
            SIM_S;
 }
 
+/* Bytes or messages per second. */
+static double offered_rate(const World *world, Stage stage, NodeId node, Quarters quarters)
+{
+    double rate = rate_of(world, asked_of(stage), node, quarters);
+    if (stage == STAGE_UPLOAD && world->connections)
+        rate += rate_of(world, ASKED_CONNECTIONS, node, quarters);
+    return rate;
+}
+
 double use_of(const World *world, Stage stage, NodeId node, Quarters quarters)
 {
-    if (!has_account(world))
+    if (!world->access || !world->access->account.counts)
         return NAN;
     if (stage == STAGE_PROCESSING)
         return processor_use(world, node, quarters);
+
     double rate = access_rate(world, stage, node);
-    return isinf(rate) ? NAN : 8 * rate_of(world, asked_of(stage), node, quarters) / rate;
+    return isinf(rate) ? NAN : 8 * offered_rate(world, stage, node, quarters) / rate;
 }
+
+double resource_bandwidth(const World *world, const LoadResource *resource, Quarters quarters)
+{
+    if (resource->link)
+        return resource->link->rate;
+    if (resource->connections)
+        return 8 * rate_of(world, LEFT_CONNECTIONS, resource->node, quarters);
+    return resource->stage == STAGE_PROCESSING ? NAN : access_rate(world, resource->stage, resource->node);
+}
+
+double resource_use(const World *world, const LoadResource *resource, Quarters quarters)
+{
+    if (resource->link)
+        return load_period(world)->is_counted ? path_link_use(world, resource->link, quarters) : NAN;
+    if (!resource->connections)
+        return use_of(world, resource->stage, resource->node, quarters);
+
+    double offered = 8 * rate_of(world, ASKED_CONNECTIONS, resource->node, quarters);
+    return offered / resource_bandwidth(world, resource, quarters);
+}
+
+double resource_drop_ratio(const World *world, const LoadResource *resource)
+{
+    double offered, dropped;
+    if (resource->link) {
+        offered = (double)resource->link->offered[QUARTERS - 1];
+        dropped = (double)resource->link->dropped[QUARTERS - 1];
+    } else {
+        offered = offered_rate(world, resource->stage, resource->node, LAST_QUARTER);
+        dropped = rate_of(world, dropped_at(resource->stage), resource->node, LAST_QUARTER);
+    }
+    return offered > 0 ? dropped / offered : 0;
+}
+
+/* ---- texts ---- */
 
 const char *use_name(Stage stage)
 {
@@ -59,46 +109,67 @@ static char *rounded(double value)
     return format_number(g_ascii_strtod(g_ascii_formatd(digits, sizeof digits, "%.3g", value), NULL));
 }
 
-/* Returns, for example, "6 Mbit/s over 4".  Both rates are in bit/s. */
-static char *rates_text(double asked, const char *between, double given)
+static char *bandwidth_text(double rate)
 {
     static const char *const units[] = { "bit/s", "kbit/s", "Mbit/s", "Gbit/s" };
     size_t unit = 0;
-    for (; asked >= 1000 && unit + 1 < G_N_ELEMENTS(units); unit++) {
-        asked /= 1000;
-        given /= 1000;
-    }
-    g_autofree char *first = rounded(asked), *second = rounded(given);
-    return g_strdup_printf("%s %s%s %s", first, units[unit], between, second);
+    for (; rate >= 1000 && unit + 1 < G_N_ELEMENTS(units); unit++)
+        rate /= 1000;
+
+    g_autofree char *number = rounded(rate);
+    return g_strdup_printf("%s %s", number, units[unit]);
 }
 
-static char *processor_text(const World *world, NodeId node, double use)
+static char *owner_name(const World *world, const LoadResource *resource)
+{
+    const PathLink *link = resource->link;
+    if (link && link->kind != PATH_PAIR)
+        return g_strconcat("site ", site_name(world, link->owner), NULL);
+    return g_strdup_printf("node %lu", scenario_node_number(world->scenario, link ? link->owner : resource->node));
+}
+
+static const char *kind_name(const LoadResource *resource)
+{
+    if (!resource->link)
+        return use_name(resource->stage);
+    return use_name(resource->link->kind == PATH_SITE_DOWNLINK ? STAGE_DOWNLOAD : STAGE_UPLOAD);
+}
+
+char *resource_name(const World *world, const LoadResource *resource)
+{
+    if (resource->link && resource->link->rule)
+        return g_strdup_printf("[link %s]", resource->link->rule->name);
+
+    g_autofree char *owner = owner_name(world, resource);
+    return g_strdup_printf("the %s of %s", kind_name(resource), owner);
+}
+
+static char *processor_text(const World *world, NodeId node, double use, Quarters quarters)
 {
     const Processor *processor = processor_of(world, node);
-    double received = processor->receive_mean > 0 ? rate_of(world, ASKED_PROCESSING, node, SECOND_HALF) : 0;
-    double messages = received + sends_of(world, node, SECOND_HALF);
-    g_autofree char *asked = rounded(messages), *possible = rounded(messages / use);
-    return g_strdup_printf("node %lu must process %s messages/s, and can do %s",
-                           scenario_node_number(world->scenario, node), asked, possible);
+    double received = processor->receive_mean > 0 ? rate_of(world, ASKED_PROCESSING, node, quarters) : 0;
+    double messages = received + sends_of(world, node, quarters);
+
+    g_autofree char *offered = rounded(messages), *capacity = rounded(messages / use);
+    return g_strdup_printf("node %lu must process %s messages/s, but its capacity is %s messages/s",
+                           scenario_node_number(world->scenario, node), offered, capacity);
 }
 
-char *use_text(const World *world, Stage stage, NodeId node)
+char *resource_load_text(const World *world, const LoadResource *resource, Quarters quarters)
 {
-    double use = use_of(world, stage, node, SECOND_HALF);
-    unsigned long number = scenario_node_number(world->scenario, node);
-    if (!(use >= CLEARLY_ABOVE))
-        return g_strdup_printf("the %s of node %lu is always busy", use_name(stage), number);
-    if (stage == STAGE_PROCESSING)
-        return processor_text(world, node, use);
-    double rate = access_rate(world, stage, node);
-    g_autofree char *rates = rates_text(use * rate, stage == STAGE_SHAPER ? " over a token bucket of" : " over", rate);
-    return g_strdup_printf("node %lu must %s %s", number, stage == STAGE_DOWNLOAD ? "receive" : "send", rates);
-}
+    double use = resource_use(world, resource, quarters);
+    double bandwidth = resource_bandwidth(world, resource, quarters);
+    g_autofree char *name = resource_name(world, resource);
+    if (!(use >= USE_EXCEEDED))
+        return g_strconcat(name, " is saturated", NULL);
+    if (isnan(bandwidth))
+        return processor_text(world, resource->node, use, quarters);
 
-char *use_text_of_connections(const World *world, NodeId node)
-{
-    g_autofree char *rates =
-        rates_text(8 * rate_of(world, ASKED_UPLOAD, node, SECOND_HALF), ", but its connections carry",
-                   8 * rate_of(world, LEFT_CONNECTIONS, node, SECOND_HALF));
-    return g_strdup_printf("node %lu must send %s", scenario_node_number(world->scenario, node), rates);
+    g_autofree char *owner = owner_name(world, resource);
+    g_autofree char *offered = bandwidth_text(use * bandwidth), *capacity = bandwidth_text(bandwidth);
+    if (resource->connections)
+        return g_strdup_printf("%s needs %s, but its connections carry %s", owner, offered, capacity);
+    if (resource->link && resource->link->rule)
+        return g_strdup_printf("%s needs %s, but %s has %s", owner, offered, name, capacity);
+    return g_strdup_printf("%s needs %s, but its %s has %s", owner, offered, kind_name(resource), capacity);
 }

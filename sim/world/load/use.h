@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The use of a node's token bucket, uplink, downlink or processor: what is asked of it, divided by what it can do.
- * It can exceed 1. */
+/* The utilization of a limited resource: its offered load, divided by its capacity.  It can exceed 1. */
 #pragma once
+#include "world/load/path_links.h"
 #include "world/transport/access.h"
 
 #define ALL_QUARTERS ((Quarters){ 0, 4 })
@@ -9,19 +9,41 @@
 #define THIRD_QUARTER ((Quarters){ 2, 3 })
 #define LAST_QUARTER ((Quarters){ 3, 4 })
 
-static inline bool has_account(const World *world)
+/* A protocol that pulls adapts to the capacity, so that a saturated resource can have any utilization between these. */
+#define USE_SATURATED 0.98
+#define USE_EXCEEDED 1.02
+
+/* A link between nodes, or else a stage or the connections of one node. */
+typedef struct {
+    const PathLink *link;
+    NodeId node;
+    Stage stage;
+    bool connections; /* with STAGE_UPLOAD; their capacity is the rate at which they have sent */
+} LoadResource;
+
+/* Returns NULL if the run has no queues. */
+const LoadPeriod *load_period(const World *world);
+
+static inline bool load_is_checked(const World *world)
 {
-    return world->access && world->access->account.counts;
+    return load_period(world) && load_period(world)->is_long;
 }
 
-/* Returns NaN if the node has no such limit, or the run no account. */
+/* These return NaN if there is no such limit, or if the load was not counted. */
+double resource_use(const World *world, const LoadResource *resource, Quarters quarters);
 double use_of(const World *world, Stage stage, NodeId node, Quarters quarters);
+
+/* The capacity in bit/s; NaN for a processor. */
+double resource_bandwidth(const World *world, const LoadResource *resource, Quarters quarters);
+
+/* The share of the offered load that the queue has dropped in the last quarter. */
+double resource_drop_ratio(const World *world, const LoadResource *resource);
 
 /* Returns "token bucket", "uplink", "downlink" or "processor". */
 const char *use_name(Stage stage);
 
-/* Says what is asked in the second half, such as "node 2 must send 6 Mbit/s over 4".  Free the text. */
-char *use_text(const World *world, Stage stage, NodeId node);
+/* Returns, for example, "the uplink of site 2" or "[link 0-1]".  Free the text. */
+char *resource_name(const World *world, const LoadResource *resource);
 
-/* The same for a node whose connections carry less than it must send. */
-char *use_text_of_connections(const World *world, NodeId node);
+/* Describes a saturated resource: "node 2 needs 6 Mbit/s, but its uplink has 4 Mbit/s".  Free the text. */
+char *resource_load_text(const World *world, const LoadResource *resource, Quarters quarters);

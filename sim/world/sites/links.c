@@ -2,7 +2,7 @@
 #include "world/sites/links.h"
 
 #include "core/engine_front.h"
-#include "world/load/use.h"
+#include "world/load/path_links.h"
 #include "world/modules.h"
 #include "world/transport/access.h"
 #include "world/transport/connection_state.h"
@@ -47,8 +47,6 @@ typedef struct SiteLinks {
 
     Map flows[SITE_DIRECTIONS]; /* maps a pair of nodes to its SiteFlow */
     ItemPool flow_pool;
-
-    LoadAccount account; /* its "nodes" are the links */
 } SiteLinks;
 
 static uint32_t link_index(uint32_t site, SiteDirection direction)
@@ -177,12 +175,12 @@ static void message_enter(World *world, uint32_t index)
     double ns_per_byte = 8e9 / link_rate(world, at);
     SimTime begins = MAX(link->messages_end, world->now);
     bool is_full = (double)(begins - world->now) > (double)network->site_queue * ns_per_byte;
-    account_add(&world->site_links->account, world->now, ASKED_UPLOAD, at, (int64_t)bytes);
 
     /* The connections of a dynamic overlay carry whole messages, too, and lose none. */
-    if (is_full && !(message->flags & MESSAGE_CONNECTED)) {
+    bool drops = is_full && !(message->flags & MESSAGE_CONNECTED);
+    path_link_offer(world, &world->path_links->of_sites[at], (int64_t)bytes, drops);
+    if (drops) {
         Transit dropped = transit_take(world, index);
-        account_add(&world->site_links->account, world->now, DROPPED_UPLOAD, at, (int64_t)bytes);
         copy_drop(world, dropped.from, dropped.to, dropped.signal.content, DROP_QUEUE_FULL);
         return;
     }
@@ -219,6 +217,8 @@ static void turn_begin(World *world, uint32_t at, SiteFlow *flow)
     SimTime duration = link_time(piece->signal.bytes, link_rate(world, at));
     link->serving = flow;
     link->turn_end = world_after(world, duration);
+    if (G_UNLIKELY(world->witness != NULL))
+        path_link_occupy(&world->path_links->of_sites[at], duration, link->turn_end);
     transit_leave(world, index, world_after(world, piece_lead(world, piece, duration)));
 }
 
@@ -322,33 +322,6 @@ void site_links_event(World *world, uint32_t word)
     }
 }
 
-/* ---- load ---- */
-
-void site_links_ask(World *world, const Hop *hop, int64_t bytes)
-{
-    if (!crosses_sites(world, hop->from, hop->to))
-        return;
-
-    LoadAccount *account = &world->site_links->account;
-    account_add(account, world->now, ASKED_UPLOAD, link_index(site_of(world, hop->from), SITE_UPLINK), bytes);
-    account_add(account, world->now, ASKED_UPLOAD, link_index(site_of(world, hop->to), SITE_DOWNLINK), bytes);
-}
-
-double site_links_use(const World *world, SiteDirection direction)
-{
-    double highest = NAN;
-    if (!world->site_links || !has_account(world))
-        return highest;
-
-    for (uint32_t site = 0; site < world->sites->count; site++) {
-        uint32_t link = link_index(site, direction);
-        double asked = 8 * account_rate(&world->site_links->account, ASKED_UPLOAD, link, ALL_QUARTERS);
-        if (link_rate(world, link) != INFINITY)
-            highest = fmax(highest, asked / link_rate(world, link));
-    }
-    return highest;
-}
-
 /* ---- the module ---- */
 
 static void site_links_prepare(World *world)
@@ -364,12 +337,6 @@ static void site_links_prepare(World *world)
                                       .transits = g_new(Transit, TRANSITS_FIRST),
                                       .size = TRANSITS_FIRST,
                                       .used = 1 };
-
-    LoadAccount *account = &world->site_links->account;
-    account->nodes = count;
-    memcpy(account->marks, world->access->account.marks, sizeof account->marks);
-    if (has_account(world))
-        account->counts = big_new(account->nodes * ENTRIES * QUARTERS, sizeof *account->counts);
 }
 
 static Needs site_links_needs(const World *world)
@@ -386,7 +353,6 @@ static void site_links_free(World *world)
     for (int direction = 0; direction < SITE_DIRECTIONS; direction++)
         map_clear(&all->flows[direction]);
     item_pool_clear(&all->flow_pool);
-    account_clear(&all->account);
     g_free(all->transits);
     g_free(all->links);
     g_free(all);

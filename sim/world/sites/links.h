@@ -47,10 +47,3 @@ static inline void message_travel(World *world, const Hop *hop, uint32_t body, S
 }
 
 void site_links_event(World *world, uint32_t word);
-
-/* Counts the bytes that a connection is asked to carry; at the link itself, the window would hide this demand.  Needs
- * World.site_links. */
-void site_links_ask(World *world, const Hop *hop, int64_t bytes);
-
-/* The utilization of the busiest link of this direction; NaN without a limit or a load account. */
-double site_links_use(const World *world, SiteDirection direction);

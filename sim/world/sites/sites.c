@@ -4,11 +4,11 @@
 #include <math.h>
 
 #include "core/error.h"
+#include "world/load/path_links.h"
 #include "world/modules.h"
 #include "world/remark/note.h"
 #include "world/remarks.h"
 #include "world/sets/sets.h"
-#include "world/sites/links.h"
 
 static void sites_free(World *world)
 {
@@ -140,8 +140,8 @@ void sites_observe(const World *world, const uint64_t *is_member, Observation *s
 
     seen->sites.count = world->sites->count;
     seen->sites.bytes = (uint64_t)MAX(bytes, 0);
-    seen->sites.upload_use = is_member ? NAN : site_links_use(world, SITE_UPLINK);
-    seen->sites.download_use = is_member ? NAN : site_links_use(world, SITE_DOWNLINK);
+    seen->sites.upload_use = is_member ? NAN : path_links_use_max(world, PATH_SITE_UPLINK);
+    seen->sites.download_use = is_member ? NAN : path_links_use_max(world, PATH_SITE_DOWNLINK);
 }
 
 static Needs sites_needs(const World *world)

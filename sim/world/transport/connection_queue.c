@@ -3,8 +3,8 @@
  *
  * Taking back walks through short queues.  At the first one from long queues, the connection gets an index, which it
  * keeps until its queues are empty.  The index maps a priority and a publication to the newest of its waiting copies. */
+#include "world/load/path_links.h"
 #include "world/publications.h"
-#include "world/sites/links.h"
 #include "world/transport/access.h"
 #include "world/transport/connection_state.h"
 #include "world/why/witness.h"
@@ -110,9 +110,9 @@ static void copy_take_back(World *world, Flow *flow, int priority, uint32_t body
     flow->counts[priority]--;
     if (world->witness)
         witness_dropped(world, flow->hop.from, flow->hop.to, message, CAUSE_NEVER_SENT);
-    load_count(world, ASKED_UPLOAD, flow->hop.from, -wire_bytes(link_bytes(world, body)));
-    if (world->site_links)
-        site_links_ask(world, &flow->hop, -wire_bytes(link_bytes(world, body)));
+    load_count(world, ASKED_CONNECTIONS, flow->hop.from, -wire_bytes(link_bytes(world, body)));
+    if (world->path_links)
+        path_links_offer(world, &flow->hop, -(int64_t)link_bytes(world, body), false);
     flow_waiting_remove(world, flow, link_bytes(world, body));
     copy_end(world, body);
 }

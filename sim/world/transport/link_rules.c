@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "world/load/path_links.h"
 #include "world/modules.h"
 #include "world/recorder.h"
 #include "world/transport/pair_table.h"
@@ -14,6 +15,7 @@ typedef struct {
     double rate;                /* bit/s; INFINITY: unlimited */
     SimTime free_at;            /* time at which the link finishes sending its last message */
     uint64_t messages;          /* number of messages since the end of the warm-up */
+    PathLink *load;             /* NULL if the rate is unlimited */
 } Direction;
 
 static void direction_add(World *world, const LinkRule *rule, NodeId from, NodeId to)
@@ -23,6 +25,8 @@ static void direction_add(World *world, const LinkRule *rule, NodeId from, NodeI
     bool limited = rule->bandwidth.kind != LAW_ABSENT;
     *direction = (Direction){ .rule = rule, .loss = LOSS_GOOD,
                               .rate = limited ? fmax(distribution_draw(&rule->bandwidth, &random), 1) : INFINITY };
+    if (direction->rate != INFINITY)
+        direction->load = path_link_add(world, rule, from, to, direction->rate);
 }
 
 static void link_rules_prepare(World *world)
@@ -59,22 +63,34 @@ void link_rules_report(World *world)
 
 static void link_rules_free(World *world) { g_clear_pointer(&world->link_rules, g_hash_table_unref); }
 
+uint64_t link_rule_bytes(const World *world, const LinkRule *rule, uint64_t bytes, uint64_t *packets)
+{
+    uint64_t header = world->scenario->network.header, count = 1;
+    if (rule->mtu != UINT64_MAX && bytes > rule->mtu) {
+        uint64_t payload = MAX(rule->mtu, header + 1) - header, size = bytes - MIN(bytes, header);
+        count = (size + payload - 1) / payload;
+        bytes = size + count * header;
+    }
+
+    if (packets)
+        *packets = count;
+    return bytes;
+}
+
 bool link_rules_pass(World *world, const Hop *hop, const Message *message, Attempt *attempt, bool *own_loss)
 {
     Direction *direction = pair_table_find(world->link_rules, hop->from, hop->to);
     if (!direction) return true;
     const LinkRule *rule = direction->rule;
     if (attempt->first && world->now >= world->warmup) direction->messages++;
-    uint64_t header = world->scenario->network.header, bytes = attempt->bytes, packets = 1;
-    if (rule->mtu != UINT64_MAX && bytes > rule->mtu) {
-        uint64_t payload = MAX(rule->mtu, header + 1) - header, size = bytes - MIN(bytes, header);
-        packets = (size + payload - 1) / payload;
-        bytes = size + packets * header;
-    }
+    uint64_t packets, bytes = link_rule_bytes(world, rule, attempt->bytes, &packets);
     if (direction->rate != INFINITY) {
         SimTime begins = MAX(world->now, direction->free_at);
         direction->free_at = begins + (SimTime)((double)bytes * 8e9 / direction->rate + 0.5);
         attempt->latency += direction->free_at - world->now;
+        path_link_occupy(direction->load, direction->free_at - begins, direction->free_at);
+        if (!world->connections || !(message->flags & MESSAGE_CONNECTED))
+            path_link_offer(world, direction->load, (int64_t)bytes, false);
     }
     *own_loss = rule->loses;
     if (!*own_loss) return true;

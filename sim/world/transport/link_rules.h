@@ -6,6 +6,9 @@
 void link_rules_report(World *world);       /* adds the metric link_messages for each section [link] */
 uint64_t link_rule_messages(const World *world, const LinkRule *rule);      /* in both directions */
 
+/* Returns `bytes` with the headers of all packets into which the link splits them.  `packets` may be NULL. */
+uint64_t link_rule_bytes(const World *world, const LinkRule *rule, uint64_t bytes, uint64_t *packets);
+
 /* If the link has a section [link], applies its settings to an attempt.  Returns false if no segment comes through.
  * Sets *own_loss to true if the section sets a loss, which replaces that of [network]. */
 bool link_rules_pass(World *world, const Hop *hop, const Message *message, Attempt *attempt, bool *own_loss);

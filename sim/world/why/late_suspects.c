@@ -138,7 +138,7 @@ static void limit_add(const World *world, GArray *suspects, Stage limit, NodeId 
     LateSuspect *suspect = suspect_add(suspects, LATE_LIMIT, name, node);
     suspect->cause.limit = use_name(limit);
     if (node != NODE_NONE && use_of(world, limit, node, SECOND_HALF) >= 0.98)
-        suspect->cause.load = use_text(world, limit, node);
+        suspect->cause.load = resource_load_text(world, &(LoadResource){ .node = node, .stage = limit }, SECOND_HALF);
     for (size_t i = 0; limit == STAGE_SHAPER && i < G_N_ELEMENTS(bucket); i++)
         edit_add(suspect, (Edit){ "network", NULL, bucket[i], NULL, false });
     if (limit != STAGE_SHAPER)
@@ -204,7 +204,7 @@ static void limits_add(const World *world, const Slowest *slowest, const Waited 
 void late_suspects_add_common(const Lab *lab, GArray *suspects)
 {
     const World *world = &lab->real->world;
-    for (Stage limit = STAGE_UPLOAD; has_account(world) && limit < STAGES; limit++) {
+    for (Stage limit = STAGE_UPLOAD; load_is_checked(world) && limit < STAGES; limit++) {
         uint32_t full = 0;
         for (NodeId v = 0; v < world->nodes; v++)
             full += use_of(world, limit, v, SECOND_HALF) >= 0.98;

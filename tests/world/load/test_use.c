@@ -54,20 +54,22 @@ static void the_overloaded_node_is_named(void)
         double overloaded, overflowing;
     } cases[] = {
         { TREE("", "") NODE_2("network.upload = 4 Mbit/s"),
-          "overload: node 2 must send 6 Mbit/s over 4.  Deliveries "
-          "fall behind until the last publication, so the result depends on the length of the run.",
+          "overload: node 2 needs 6 Mbit/s, but its uplink has 4 Mbit/s.  Deliveries "
+          "fall behind, so the result depends on the length of the run.",
           1, 0 },
-        { TREE("", "") NODE_2("network.upload = 4 Mbit/s") "[scenario]\ndeadline = 200 ms\n", "node 2 must send", 1,
-          0 },
-        { TREE("", "") NODE_2("network.download = 1 Mbit/s"), "overload: node 2 must receive 2 Mbit/s over 1.", 1, 0 },
-        { TREE("", OVER) NODE_2("network.upload = 4 Mbit/s"), "overload: node 2 must send 6.35 Mbit/s over 4.", 1, 0 },
-        { TREE("", "") NODE_2("network.processing = 100 ms"), "node 2 must process 20 messages/s, and can do 10.", 1,
-          0 },
-        { TREE("", "") NODE_2("network.send-processing = 25 ms"), "must process 60 messages/s, and can do 40.", 1, 0 },
+        { TREE("", "") NODE_2("network.upload = 4 Mbit/s") "[scenario]\ndeadline = 200 ms\n", "node 2 needs", 1, 0 },
+        { TREE("", "") NODE_2("network.download = 1 Mbit/s"),
+          "overload: node 2 needs 2 Mbit/s, but its downlink has 1 Mbit/s.", 1, 0 },
+        { TREE("", OVER) NODE_2("network.upload = 4 Mbit/s"),
+          "overload: node 2 needs 6.35 Mbit/s, but its uplink has 4 Mbit/s.", 1, 0 },
+        { TREE("", "") NODE_2("network.processing = 100 ms"),
+          "node 2 must process 20 messages/s, but its capacity is 10 messages/s.", 1, 0 },
+        { TREE("", "") NODE_2("network.send-processing = 25 ms"),
+          "must process 60 messages/s, but its capacity is 40 messages/s.", 1, 0 },
         { TREE("rate = 3 Mbit/s\nburst = 20 kB\nshaped = sources", ""),
-          "overload: node 0 must send 6 Mbit/s over a token bucket of 3.", 1, 0 },
+          "overload: node 0 needs 6 Mbit/s, but its token bucket has 3 Mbit/s.", 1, 0 },
         { TREE("queue = 100 kB", "") NODE_2("network.upload = 4 Mbit/s"),
-          "overload: node 2 must send 6 Mbit/s over 4.  Its queue is full and drops 33 %.", 0, 1 },
+          "overload: node 2 needs 6 Mbit/s, but its uplink has 4 Mbit/s.  Its queue is full and drops 33 %.", 0, 1 },
         { TREE("", "") NODE_2("network.processing = 100 ms\nnetwork.processing-queue = 4"), "drops 50 %.", 0, 1 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -108,7 +110,7 @@ static void a_use_above_all_is_noted(void)
                                            "kind = publish\nsize = 12.5 kB\ninterval = 1 ms\npublications = 60\n",
         0);
     g_autofree char *remarks = remarks_of(result);
-    g_assert_nonnull(strstr(remarks, "on average, the uplink of node 2 is asked for 120 %"));
+    g_assert_nonnull(strstr(remarks, "on average, the utilization of the uplink of node 2 is 120 %"));
 }
 
 static void no_advice_of_a_larger_store(void)
@@ -120,7 +122,7 @@ static void no_advice_of_a_larger_store(void)
         "publications = 600\nstart = 1 s\n",
         0);
     g_autofree char *remarks = remarks_of(result);
-    g_assert_nonnull(strstr(remarks, "overload: node 0 must send"));
+    g_assert_nonnull(strstr(remarks, "overload: node 0 needs"));
     g_assert_null(strstr(remarks, "Set a l"));
 }
 
@@ -135,7 +137,39 @@ static void short_runs_and_long_queues(void)
     g_assert_null(metric_row(one, "overloaded_nodes"));
     g_autofree char *remarks = remarks_of(all);
     assert_near(metric_value(all, "upload_use_max"), 10, 1e-9);
-    g_assert_nonnull(strstr(remarks, "overload: node 0 must send 80 Mbit/s over 8."));
+    g_assert_nonnull(strstr(remarks, "overload: node 0 needs 80 Mbit/s, but its uplink has 8 Mbit/s."));
+}
+
+/* Nodes 0 to 19 are site 0.  They are the parents of all 20 nodes of site 1. */
+static void links_and_sites_are_named(void)
+{
+#define LINK(rate) "[link 0-1]\nbandwidth = " rate "\n"
+    static const struct {
+        const char *text, *note;
+        double overloaded, overflowing;
+    } cases[] = {
+        { TREE("", "") LINK("1 Mbit/s"), "overload: node 0 needs 2 Mbit/s, but [link 0-1] has 1 Mbit/s.", 1, 0 },
+        { TREE("upload = 10 Mbit/s", "") LINK("1.5 Mbit/s"), "but [link 0-1] has 1.5 Mbit/s.", 1, 0 },
+        { TREE("", OVER) LINK("1 Mbit/s"), "but [link 0-1] has 1 Mbit/s.", 1, 0 },
+        { TREE("", "") LINK("2.1 Mbit/s"), NULL, 0, 0 },
+        { TREE("sites = 2\nsite-upload = 30 Mbit/s", ""), "site 0 needs 40 Mbit/s, but its uplink has 30", 20, 0 },
+        { TREE("sites = 2\nsite-upload = 30 Mbit/s", OVER), "site 0 needs 42.3 Mbit/s, but its uplink", 20, 0 },
+        { TREE("sites = 2\nsite-download = 30 Mbit/s", ""), "site 1 needs 40 Mbit/s, but its downlink", 20, 0 },
+        { TREE("sites = 2\nsite-upload = 30 Mbit/s\nsite-queue = 300 kB", ""), "drops 25 %.", 0, 20 },
+        { TREE("sites = 2\nsite-upload = 42 Mbit/s", ""), NULL, 0, 0 },
+    };
+
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        g_autoptr(RunResult) result = run_text(cases[i].text, 0);
+        g_autofree char *remarks = remarks_of(result);
+        if (cases[i].note)
+            g_assert_nonnull(strstr(remarks, cases[i].note));
+        else
+            g_assert_null(strstr(remarks, "Mbit/s"));
+
+        g_assert_cmpfloat(metric_value(result, "overloaded_nodes"), ==, cases[i].overloaded);
+        g_assert_cmpfloat(metric_value(result, "overflowing_nodes"), ==, cases[i].overflowing);
+    }
 }
 
 static void copies_in_packets_and_segments(void)
@@ -159,5 +193,6 @@ int main(int argc, char **argv)
     g_test_add_func("/use/no_advice_of_a_larger_store", no_advice_of_a_larger_store);
     g_test_add_func("/use/short_runs_and_long_queues", short_runs_and_long_queues);
     g_test_add_func("/use/copies_in_packets_and_segments", copies_in_packets_and_segments);
+    g_test_add_func("/use/links_and_sites_are_named", links_and_sites_are_named);
     return g_test_run();
 }
