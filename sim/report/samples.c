@@ -388,7 +388,10 @@ Paired samples_paired(const Samples *samples, guint metric, const guint cell[2],
         pairs += !isnan(y[pairs]);
     }
     Paired found = statistics_paired(x, y, pairs, SAMPLES_CONFIDENCE);
-    if (measure_is_share(samples_metric(samples, metric)))
+    bool bounded = measure_is_share(samples_metric(samples, metric));
+    for (guint i = 0; i < pairs; i++)
+        bounded &= x[i] <= 1 && y[i] <= 1;      /* a utilization can exceed 100 % */
+    if (bounded)
         found.difference = estimate_of_share_difference(found.difference);
     return found;
 }
