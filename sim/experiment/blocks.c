@@ -95,6 +95,30 @@ void blocks_schema(GString *sql)
     }
 }
 
+char *blocks_names_query(sqlite3 *db, const char *table)
+{
+    const ResultTable *packed = schema_packed_table(table);
+    bool is_plain = sqlite3_table_column_metadata(db, "main", table, NULL, NULL, NULL, NULL, NULL, NULL) == SQLITE_OK;
+    if (!packed || is_plain)
+        return g_strdup_printf("SELECT DISTINCT name FROM %s ORDER BY name", table);
+
+    /* The + keeps SQLite from sorting before it removes the duplicates. */
+    g_autofree char *places = g_strdup_printf("(SELECT DISTINCT layout AS id, deleted FROM %s_block) "
+                                              "CROSS JOIN layout USING (id) WHERE NOT deleted >> place & 1",
+                                              table);
+    if (pack_is_named(packed))
+        return g_strdup_printf("SELECT DISTINCT name FROM %s ORDER BY +name", places);
+
+    /* The name is in a cell, which the rows of a block usually share. */
+    GString *sql = g_string_new("SELECT DISTINCT CAST(");
+    add_choice(sql, 0);
+    g_string_append_printf(sql,
+                           " AS TEXT) AS name FROM %s_block CROSS JOIN (SELECT DISTINCT id AS layout, deleted, at0 "
+                           "FROM %s) USING (layout, deleted) ORDER BY +name",
+                           table, places);
+    return g_string_free(sql, FALSE);
+}
+
 /* ---- inserting ---- */
 
 enum { LAYOUTS_MOST = 20000 }; /* more layouts than this are not remembered; each has about 1 kB */

@@ -10,6 +10,10 @@
 /* Appends the SQL that creates the table `layout` and all packed tables. */
 void blocks_schema(GString *sql);
 
+/* Returns a query for the distinct values of the column `name` of a table, in ascending order.  If the table is
+ * stored in blocks, the query does not unpack them. */
+char *blocks_names_query(sqlite3 *db, const char *table);
+
 /* Inserts blocks into a database.  It remembers their layouts, so it must not be used after a rollback. */
 typedef struct Blocks Blocks;
 

@@ -123,10 +123,10 @@ static bool changes_in_time(Samples *samples, const char *series)
 {
     g_autoptr(sqlite3_stmt) rows =
         query_new(samples,
-                  "SELECT 1 FROM event JOIN "
-                  "(SELECT run AS r, min(time_s) AS first, max(time_s) AS last FROM series WHERE name = ? "
-                  "GROUP BY run HAVING max(value) - min(value) > 0.02) ON r = run "
-                  "WHERE kind <> 'absent' AND time_s > first AND time_s < last LIMIT 1",
+                  "SELECT 1 FROM run r WHERE EXISTS (SELECT 1 FROM event WHERE run = r.id AND time_s > 0) AND EXISTS ("
+                  "SELECT 1 FROM (SELECT min(time_s) AS first, max(time_s) AS last, max(value) - min(value) AS span "
+                  "FROM series WHERE run = r.id AND name = ?) CROSS JOIN event "
+                  "WHERE span > 0.02 AND run = r.id AND kind <> 'absent' AND time_s > first AND time_s < last) LIMIT 1",
                   "s", series);
     return query_next(samples, rows);
 }

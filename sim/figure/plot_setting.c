@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "experiment/blocks.h"
 #include "report/settings.h"
 #include "scenario/metrics.h"
 
@@ -17,7 +18,7 @@ int plot_metric(Samples *samples, const char *name)
 
 char **plot_names(Samples *samples, const char *table)
 {
-    g_autofree char *sql = g_strdup_printf("SELECT DISTINCT name FROM %s ORDER BY name", table);
+    g_autofree char *sql = blocks_names_query(samples->db, table);
     g_autoptr(sqlite3_stmt) rows = query_new(samples, sql, "");
     g_autoptr(GStrvBuilder) names = g_strv_builder_new();
     while (query_next(samples, rows)) {

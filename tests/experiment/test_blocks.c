@@ -51,6 +51,14 @@ static char *rows_of(sqlite3 *db, const char *prefix, const char *table, const c
     return g_string_free(out, FALSE);
 }
 
+static void compare_names(sqlite3 *db, sqlite3 *plain, const char *table)
+{
+    g_autofree char *query = blocks_names_query(db, table);
+    g_autofree char *got = rows_of(db, "(", query, ")");
+    g_autofree char *expected = rows_of(plain, "(SELECT DISTINCT name FROM plain_", table, "ORDER BY name)");
+    g_assert_cmpstr(got, ==, expected);
+}
+
 static void compare_tables(sqlite3 *db, sqlite3 *plain, const char *order)
 {
     for (const ResultTable *table = result_tables; table->name; table++) {
@@ -60,6 +68,8 @@ static void compare_tables(sqlite3 *db, sqlite3 *plain, const char *order)
         g_autofree char *expected = rows_of(plain, "plain_", table->name, order);
         g_assert_cmpuint(strlen(expected), >, 100);
         g_assert_true(strcmp(got, expected) == 0);
+        if (strcmp(table->columns[0].name, "name") == 0)
+            compare_names(db, plain, table->name);
     }
 }
 
@@ -164,6 +174,7 @@ static void views_can_be_changed_like_tables(void)
         "DELETE FROM @metric WHERE value < 0",
         "UPDATE @series SET value = 2.5, name = 'x' WHERE name = 'down'",
         "INSERT INTO @histogram VALUES(3, 'own', 1, 2, 3), (3, 'own', 1, 2, 3)",
+        "DELETE FROM @histogram WHERE name = '12'",
         "DELETE FROM @event WHERE run = 2",
     };
     sqlite3 *db = random_database(4);
