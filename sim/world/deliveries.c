@@ -101,8 +101,7 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
     publication->delivered += delivery.expected;
     if (G_UNLIKELY(publication->arrivals != NULL)) publication->arrivals[node] = delivery.latency + 1;
     if (G_UNLIKELY(publication->round) && delivery.expected) topics_delivered(world, publication, node);
-    if (delivery.stayed) histogram_add(&publication->latency[0], (uint64_t)delivery.latency);
-    else if (delivery.expected) histogram_add(&publication->latency[1], (uint64_t)delivery.latency);
+    if (delivery.expected) sparse_histogram_add(&publication->latency[!delivery.stayed], (uint64_t)delivery.latency);
     delivery_add(world, publication->part, publication, &delivery);
     if (G_UNLIKELY(world->scenario->record.courses != NULL)) courses_delivered(world, publication, &delivery);
     if (G_UNLIKELY(world->tallies != NULL)) tally_delivered(world, publication, delivery);
@@ -157,24 +156,35 @@ static void stayed_count(const World *world, const PublicationState *publication
     outcome->reached -= publication->late_stayed;
 }
 
+/* Finds the latencies with these ranks in both histograms of a publication together. */
+static void latency_ranks(const SparseHistogram latency[2], const uint64_t ranks[REACHES], double times[REACHES])
+{
+    if (!latency[1].count) {
+        sparse_histogram_ranks(&latency[0], ranks, REACHES, times);
+        return;
+    }
+
+    SparseHistogram both = { 0 };
+    sparse_histogram_merge(&both, &latency[0]);
+    sparse_histogram_merge(&both, &latency[1]);
+    sparse_histogram_ranks(&both, ranks, REACHES, times);
+    sparse_histogram_clear(&both);
+}
+
 static void reach_count(Deliveries *part, const PublicationOutcome *outcome)
 {
     static const double shares[REACHES] = { 0.5, 0.9, 0.99 };
-    Histogram all = { 0 };
-    const Histogram *latency = outcome->latency;
-    if (latency[1].count) {
-        histogram_merge(&all, &latency[0]);
-        histogram_merge(&all, &latency[1]);
-        latency = &all;
-    }
+    uint64_t ranks[REACHES];
+    double times[REACHES];
+    for (int r = 0; r < REACHES; r++)
+        ranks[r] = (uint64_t)ceil(shares[r] * (double)outcome->expected * (1 - 1e-12));
+    latency_ranks(outcome->latency, ranks, times);
+
     part->with_expected++;
-    for (int r = 0; r < REACHES; r++) {
-        uint64_t rank = (uint64_t)ceil(shares[r] * (double)outcome->expected * (1 - 1e-12));
-        if (outcome->delivered < rank) continue;
+    for (int r = 0; r < REACHES && ranks[r] <= outcome->delivered; r++) {
         part->reached[r]++;
-        part->reach_time[r] += (uint64_t)llround(histogram_rank(latency, rank));
+        part->reach_time[r] += (uint64_t)llround(times[r]);
     }
-    histogram_clear(&all);
 }
 
 void outcome_add(Deliveries *part, Histogram *completion, const PublicationOutcome *outcome)
@@ -189,7 +199,7 @@ void outcome_add(Deliveries *part, Histogram *completion, const PublicationOutco
     if (outcome->expected) reach_count(part, outcome);
     if (outcome->expected && outcome->delivered == outcome->expected)
         histogram_add(completion, MAX(outcome->latency[0].most, outcome->latency[1].most));
-    histogram_merge(&part->latency, outcome->latency);
+    histogram_merge_sparse(&part->latency, outcome->latency);
 }
 
 void deliveries_evaluate(World *world, const PublicationState *publication)

@@ -33,7 +33,7 @@ void deliveries_clear(Deliveries *part);                    /* frees the histogr
 /* How far one publication has come among some of its members.  The counts mean the same as in Deliveries. */
 typedef struct {
     uint64_t members, expected, delivered, stayed, reached;
-    const Histogram *latency;   /* two histograms, as in PublicationState */
+    const SparseHistogram *latency;   /* two histograms, as in PublicationState */
 } PublicationOutcome;
 
 /* Adds the publication to `part`.  If it has reached all expected members, adds this time to `completion`. */
@@ -53,7 +53,7 @@ static ALWAYS_INLINE void delivery_add(World *world, Deliveries *part, const Pub
     part->delivered += delivery->expected;
     part->out_of_order += delivery->overtaken;
     part->useful += publication_bytes(publication);
-    histogram_add(&part->hops, delivery->hops);
+    histogram_add_inline(&part->hops, delivery->hops);
     stretch_count(world, part, publication->public.source, delivery->node, delivery->latency);
     if (delivery->stayed) return;
     part->caught_up++;

@@ -126,7 +126,7 @@ void shards_begin(World *world, uint32_t index)
         own->had = whole->had;
         own->arrivals = whole->arrivals;
         own->order = whole->order;
-        own->latency = own_lines_new(2 * sizeof(Histogram));
+        own->latency = own_lines_new(2 * sizeof(SparseHistogram));
         own->restarts = shard->publishing->restarts->len;
     }
 }
@@ -145,8 +145,8 @@ static void publication_collect(World *world, uint32_t index)
         own->traffic = (Traffic){ 0 };
         stress_add(world, whole, own);
         for (int i = 0; own->latency && i < 2; i++) {
-            histogram_merge(&whole->latency[i], &own->latency[i]);
-            histogram_clear(&own->latency[i]);
+            sparse_histogram_merge(&whole->latency[i], &own->latency[i]);
+            sparse_histogram_clear(&own->latency[i]);
         }
     }
 }

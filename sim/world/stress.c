@@ -38,8 +38,7 @@ static void stress_free(World *world)
     g_clear_pointer(&world->stress, g_free);
 }
 
-/* The latency from a source to a node.  It is stored, because some networks take long to compute it. */
-static SimTime direct_latency(const World *world, NodeId source, NodeId node)
+G_GNUC_NO_INLINE SimTime stretch_direct_latency(const World *world, NodeId source, NodeId node)
 {
     Stress *stress = world->stress;
     SimTime **direct = &stress->direct[source];
@@ -47,15 +46,6 @@ static SimTime direct_latency(const World *world, NodeId source, NodeId node)
     if (!*direct) *direct = big_new(world->nodes, sizeof(SimTime)), stress->free--;
     if (!(*direct)[node]) (*direct)[node] = world_latency(world, source, node);
     return (*direct)[node];
-}
-
-void stretch_count(World *world, Deliveries *part, NodeId source, NodeId node, SimTime latency)
-{
-    if (!world->stress->direct) return;
-    SimTime direct = direct_latency(world, source, node);
-    if (direct <= 0) return;                    /* avoids a division by 0 */
-    double stretch = (double)latency * 1e9 / (double)direct + 0.5;
-    histogram_add(&part->stretch, (uint64_t)MIN(stretch, 0x1p62));
 }
 
 static void count_link(void *copies, uint32_t link) { ((uint32_t *)copies)[link]++; }

@@ -6,6 +6,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "core/container/sparse_histogram.h"
 #include "core/random.h"
 
 static int ascending(const void *a, const void *b)
@@ -139,6 +140,67 @@ static void iteration_returns_every_value_once_in_ascending_buckets(void)
     histogram_clear(&h);
 }
 
+/* Compares `count` random values in a histogram with the same values in two merged sparse histograms. */
+static void compare_with_sparse(Random *random, SparseHistogram halves[2], uint32_t count, uint32_t spread_bits)
+{
+    Histogram plain = { 0 };
+    for (uint32_t i = 0; i < count; i++) {
+        uint64_t value = random_bits(random) >> (63 - random_below(random, spread_bits));
+        histogram_add(&plain, value);
+        sparse_histogram_add(&halves[random_below(random, 2)], value);
+    }
+
+    Histogram merged = { 0 };
+    sparse_histogram_merge(&halves[0], &halves[1]);
+    histogram_merge_sparse(&merged, &halves[0]);
+    g_assert_cmpuint(merged.count, ==, count);
+    g_assert_cmpuint(merged.least, ==, plain.least);
+    g_assert_cmpuint(merged.most, ==, plain.most);
+    g_assert_true(merged.sum == plain.sum);
+
+    for (uint64_t rank = 1; rank <= count; rank++) {
+        const uint64_t ranks[] = { rank, rank, rank + 1 };
+        double values[G_N_ELEMENTS(ranks)];
+        sparse_histogram_ranks(&halves[0], ranks, G_N_ELEMENTS(ranks), values);
+        for (size_t i = 0; i < G_N_ELEMENTS(ranks); i++)
+            g_assert_cmpfloat(values[i], ==, histogram_rank(&plain, ranks[i]));
+        g_assert_cmpfloat(histogram_rank(&merged, rank), ==, values[0]);
+    }
+
+    histogram_clear(&plain);
+    histogram_clear(&merged);
+}
+
+static void a_sparse_histogram_gives_the_same_results(void)
+{
+    Random random = random_stream(1, "test/sparse", 0);
+    SparseHistogram halves[2] = { 0 };
+    for (uint32_t count = 0; count < 1000; count = 2 * count + 1) {
+        for (uint32_t spread_bits = 4; spread_bits <= 64; spread_bits += 12) {
+            compare_with_sparse(&random, halves, count, spread_bits);
+            sparse_histogram_clear(&halves[0]);
+            sparse_histogram_clear(&halves[1]);
+        }
+    }
+}
+
+/* The header is installed, so a plug-in may allocate and fill an octave without histogram_add(). */
+static void buckets_may_be_filled_by_hand(void)
+{
+    Histogram own = { .count = 2, .least = 260, .most = 261, .sum = 521 };
+    own.octaves[2] = g_new0(HistogramBucket, HISTOGRAM_STEPS);
+    own.octaves[2][2] = (HistogramBucket){ .count = 2, .above = 1 };
+    histogram_add(&own, 511);
+
+    Histogram sum = { 0 };
+    histogram_merge(&sum, &own);
+    g_assert_cmpfloat(histogram_rank(&sum, 2), ==, 260.5);
+    g_assert_cmpfloat(histogram_rank(&sum, 3), ==, 511);
+
+    histogram_clear(&own);
+    histogram_clear(&sum);
+}
+
 #define CASE(name) g_test_add_func("/histogram/" #name, name)
 
 int main(int argc, char **argv)
@@ -152,5 +214,7 @@ int main(int argc, char **argv)
     CASE(the_mean_is_exact_however_large_the_sum);
     CASE(merging_in_any_order_equals_adding_all);
     CASE(iteration_returns_every_value_once_in_ascending_buckets);
+    CASE(a_sparse_histogram_gives_the_same_results);
+    CASE(buckets_may_be_filled_by_hand);
     return g_test_run();
 }

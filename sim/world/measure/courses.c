@@ -44,7 +44,7 @@ void courses_evaluate(World *world, const PublicationState *publication, uint32_
     }
     step->expected += outcome->expected;
     step->delivered += outcome->delivered;
-    histogram_merge(&step->latency, outcome->latency);
+    histogram_merge_sparse(&step->latency, outcome->latency);
 }
 
 void courses_delivered(World *world, const PublicationState *publication, const Delivery *delivery)

@@ -14,7 +14,7 @@
 
 /* The deliveries of one publication in one cell or set; the members mean the same as in PublicationState. */
 typedef struct {
-    Histogram latency[2];
+    SparseHistogram latency[2];
     uint64_t late_stayed;
 } Arrivals;
 
@@ -81,14 +81,14 @@ static void tallies_prepare(World *world)
 static void arrivals_add(Arrivals *sum, const Arrivals *more)
 {
     for (int i = 0; i < 2; i++)
-        histogram_merge(&sum->latency[i], &more->latency[i]);
+        sparse_histogram_merge(&sum->latency[i], &more->latency[i]);
     sum->late_stayed += more->late_stayed;
 }
 
 static void arrivals_clear(Arrivals *arrivals)
 {
     for (int i = 0; i < 2; i++)
-        histogram_clear(&arrivals->latency[i]);
+        sparse_histogram_clear(&arrivals->latency[i]);
 }
 
 static void arrivals_free(const World *world, Arrivals *arrivals)
@@ -146,7 +146,7 @@ void tally_delivered(World *world, const PublicationState *publication, Delivery
         uint32_t cell = (uint32_t)__builtin_ctzll(in);
         delivery_add(world, &tallies->parts[first_cell(world) + cell], publication, &delivery);
         if (delivery.expected)
-            histogram_add(&arrivals[cell].latency[!delivery.stayed], latency);
+            sparse_histogram_add(&arrivals[cell].latency[!delivery.stayed], latency);
     }
     if (access_classes(world)) {
         Deliveries *class = class_part(world, delivery.node);
@@ -243,7 +243,7 @@ void tallies_evaluate(World *world, const PublicationState *publication)
         for (uint32_t c = 0; c < cell_count(world); c++)
             if (world->sets->cell_sets[c] >> s & 1)
                 arrivals_add(&sum, &arrivals[c]);
-        const Histogram *latency = sum.latency;
+        const SparseHistogram *latency = sum.latency;
         PublicationOutcome outcome = { .members = of_sets[s].all,
                                        .expected = of_sets[s].expected,
                                        .stayed = of_sets[s].stayed,

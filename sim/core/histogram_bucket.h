@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The buckets of histogram.h, as inline functions for the event loop.  Buckets are numbered across all octaves. */
+#pragma once
+#include <glib.h>
+
+#include "core/histogram.h"
+#include "core/memory.h"
+
+enum { HISTOGRAM_STEP_BITS = 7, HISTOGRAM_BUCKETS = HISTOGRAM_OCTAVES * HISTOGRAM_STEPS };
+G_STATIC_ASSERT(1 << HISTOGRAM_STEP_BITS == HISTOGRAM_STEPS);
+
+typedef struct {
+    uint32_t bucket;
+    uint64_t above; /* distance from the lower limit of the bucket */
+} HistogramPosition;
+
+static inline HistogramPosition histogram_position(uint64_t value)
+{
+    uint32_t width_bits = (63 ^ (uint32_t)__builtin_clzll(value | HISTOGRAM_STEPS)) - HISTOGRAM_STEP_BITS;
+    uint64_t leading = value >> width_bits;
+    return (HistogramPosition){ width_bits * HISTOGRAM_STEPS + (uint32_t)leading, value - (leading << width_bits) };
+}
+
+/* The smallest value that belongs to a bucket. */
+static inline uint64_t histogram_lower_limit(uint32_t bucket)
+{
+    uint32_t octave = bucket / HISTOGRAM_STEPS;
+    uint64_t step = bucket % HISTOGRAM_STEPS;
+    return octave ? (HISTOGRAM_STEPS + step) << (octave - 1) : step;
+}
+
+/* The mean of the values in a bucket that is not empty. */
+static inline double histogram_bucket_mean(uint32_t bucket, const HistogramBucket *content)
+{
+    return (double)histogram_lower_limit(bucket) + (double)content->above / (double)content->count;
+}
+
+/* Returns a bucket, and allocates its octave at the first use. */
+static inline HistogramBucket *histogram_bucket(Histogram *histogram, uint32_t bucket)
+{
+    HistogramBucket **octave = &histogram->octaves[bucket / HISTOGRAM_STEPS];
+    if (G_UNLIKELY(!*octave))
+        *octave = g_new0(HistogramBucket, HISTOGRAM_STEPS);
+    return &(*octave)[bucket % HISTOGRAM_STEPS];
+}
+
+/* The same as histogram_add(). */
+static ALWAYS_INLINE void histogram_add_inline(Histogram *histogram, uint64_t value)
+{
+    if (G_UNLIKELY(!histogram->count++))
+        histogram->least = histogram->most = value;
+    if (G_UNLIKELY(value < histogram->least))
+        histogram->least = value;
+    if (G_UNLIKELY(value > histogram->most))
+        histogram->most = value;
+    histogram->sum += value;
+
+    HistogramPosition position = histogram_position(value);
+    HistogramBucket *bucket = histogram_bucket(histogram, position.bucket);
+    bucket->count++;
+    bucket->above += position.above;
+}
