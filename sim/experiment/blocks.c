@@ -21,6 +21,18 @@ static void add_choice(GString *sql, guint column)
     g_string_append(sql, " END");
 }
 
+/* Appends an expression for the column BIN_LOW or BIN_HIGH, whether the block is scaled or not. */
+static void add_bin_limit(GString *sql, guint column)
+{
+    g_string_append_printf(sql, "CASE WHEN at%d IS NULL THEN c%d * (%s", BIN_HIGH, BIN_WIDTH_CELL,
+                           column == BIN_HIGH ? "1 + " : "");
+    add_choice(sql, BIN_LOW);
+
+    g_string_append(sql, ") ELSE ");
+    add_choice(sql, column);
+    g_string_append(sql, " END");
+}
+
 /* Returns the SQL that creates the view NAME_row if `rows` is true, else the view NAME. */
 static char *view_text(const ResultTable *table, bool rows)
 {
@@ -36,7 +48,10 @@ static char *view_text(const ResultTable *table, bool rows)
             continue;
         }
         g_string_append(sql, ",\n  CAST(");
-        add_choice(sql, c);
+        if (pack_has_bins(table) && (c == BIN_LOW || c == BIN_HIGH))
+            add_bin_limit(sql, c);
+        else
+            add_choice(sql, c);
         g_string_append_printf(sql, " AS %s) AS %s", schema_type(table->columns[c].type), names[c + 1]);
     }
     g_string_append_printf(sql,

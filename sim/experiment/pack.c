@@ -11,6 +11,7 @@ typedef enum {
     SPARSE,   /* like OWN, but NULL needs no cell */
     REPEATED, /* a row uses the cell of the row before it if their values are equal */
     NAMED,    /* no cell: the layout has the value */
+    LIMIT,    /* a limit of a bin: like OWN, except in a scaled block */
     CONSTANT, /* SHARED in a block that has only one value */
 } Packing;
 
@@ -20,7 +21,7 @@ static const struct {
 } packings[] = {
     { "metric", { NAMED, OWN, SPARSE, SPARSE } },
     { "series", { NAMED, REPEATED, OWN } },
-    { "histogram", { SHARED, OWN, OWN, OWN } },
+    { "histogram", { SHARED, LIMIT, LIMIT, OWN } },
     { "event", { SHARED, SHARED, SHARED, OWN, SHARED } },
 };
 
@@ -40,6 +41,11 @@ bool pack_is_packed(const ResultTable *table)
 bool pack_is_named(const ResultTable *table)
 {
     return packing_of(table)[0] == NAMED;
+}
+
+bool pack_has_bins(const ResultTable *table)
+{
+    return packing_of(table)[BIN_LOW] == LIMIT;
 }
 
 guint pack_columns(const ResultTable *table)
@@ -137,6 +143,7 @@ typedef struct {
     Packing packing[BLOCK_COLUMNS];
     guint8 places[BLOCK_CELLS][BLOCK_COLUMNS]; /* for each row and column, the number of its cell */
     const Cell *cells[BLOCK_CELLS + BLOCK_COLUMNS];
+    Cell computed[BLOCK_CELLS]; /* cells that no row has */
 } Block;
 
 /* Finds the SHARED columns that have one value in as many rows as a block can always hold. */
@@ -194,6 +201,59 @@ static void fill(Block *block, const Cell *first, guint count)
         block->rows = whole_rows, block->used = whole_used;
 }
 
+/* Returns the width of a bin whose limits are multiples of this width; else 0. */
+static int64_t aligned_width(const Cell *bin)
+{
+    if (bin[BIN_LOW].type != SQLITE_INTEGER || bin[BIN_HIGH].type != SQLITE_INTEGER)
+        return 0;
+
+    int64_t low = bin[BIN_LOW].whole;
+    int64_t high = bin[BIN_HIGH].whole;
+    return low >= 0 && high > low && low % (high - low) == 0 ? high - low : 0;
+}
+
+static guint8 add_cell(Block *block, const Cell *cell)
+{
+    block->cells[block->used] = cell;
+    return (guint8)block->used++;
+}
+
+static guint8 add_number(Block *block, int64_t number)
+{
+    block->computed[block->used] = whole(number);
+    return add_cell(block, &block->computed[block->used]);
+}
+
+/* Fills a scaled block (pack.h) with the first of `count` bins.  Returns false if too few of them are alike. */
+static bool fill_scaled(Block *block, const Cell *first, guint count)
+{
+    enum { BINS_LEAST = 8 }; /* a block costs about 90 bytes, and scaling saves about 10 per bin */
+    enum { BINS_MOST = (BLOCK_CELLS - 2) / 2 };
+
+    int64_t width = aligned_width(first);
+    guint bins = 0;
+    for (const Cell *bin = first; width && bins < MIN(count, BINS_MOST); bin += block->columns) {
+        if (aligned_width(bin) != width || !are_equal(&bin[BIN_NAME], &first[BIN_NAME]))
+            break;
+        bins++;
+    }
+    if (bins < BINS_LEAST)
+        return false;
+
+    g_assert(block->used == BIN_WIDTH_CELL);
+    add_number(block, width);
+    guint8 name = add_cell(block, &first[BIN_NAME]);
+
+    for (const Cell *bin = first; block->rows < bins; bin += block->columns) {
+        guint8 *places = block->places[block->rows++];
+        places[BIN_NAME] = name;
+        places[BIN_LOW] = add_number(block, bin[BIN_LOW].whole / width);
+        places[BIN_HIGH] = NO_CELL;
+        places[BIN_COUNT] = add_cell(block, &bin[BIN_COUNT]);
+    }
+    return true;
+}
+
 static uint32_t hash_of(const guint8 *bytes, size_t size)
 {
     uint64_t hash = size;
@@ -240,7 +300,8 @@ void pack_rows(GByteArray *out, const ResultTable *table, const Cell *cells, gui
         const Cell *first = cells + (size_t)done * block.columns;
         block.rows = block.used = 0;
         choose_packing(&block, packing, first, count - done);
-        fill(&block, first, count - done);
+        if (!pack_has_bins(table) || !fill_scaled(&block, first, count - done))
+            fill(&block, first, count - done);
         put_block(out, table, &block, first);
     }
 }

@@ -37,6 +37,12 @@ bool pack_is_packed(const ResultTable *table);
 /* True if the first column of a packed table is a name that its layouts have. */
 bool pack_is_named(const ResultTable *table);
 
+/* True if the rows of a packed table are bins, with the columns below.  Consecutive bins of equal width form a scaled
+ * block: it stores the width once, `low` divided by the width, and no cell for `high`. */
+bool pack_has_bins(const ResultTable *table);
+enum { BIN_NAME, BIN_LOW, BIN_HIGH, BIN_COUNT };
+enum { BIN_WIDTH_CELL = 0 };
+
 guint pack_columns(const ResultTable *table);
 
 /* Converts one value of a row in a RunResult. */

@@ -218,6 +218,31 @@ static void metrics_are_unpacked_without_the_view(void)
     sqlite3_close(db);
 }
 
+/* The bins have gaps, changes of name and width, and some limits that are no multiples of their width. */
+static void bins_of_equal_width_need_fewer_blocks(void)
+{
+    enum { BINS = 3000, UNSCALED_PER_BLOCK = (BLOCK_CELLS - 1) / 3 };
+    sqlite3 *plain = database_new();
+    g_assert_true(database_exec(plain, "",
+                                "DROP VIEW histogram; CREATE TABLE histogram AS "
+                                "WITH n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n LIMIT 3000), "
+                                "bin AS (SELECT i, 1 << (i / 120 * 2) AS width, i % 701 = 700 AS shift FROM n) "
+                                "SELECT 1 AS run, 'h' || (i / 500) AS name, 3 * i * width + shift AS low, "
+                                "(3 * i + 1) * width + shift AS high, i % 7 AS count FROM bin",
+                                NULL));
+
+    sqlite3 *packed = database_new();
+    g_assert_true(upgrade_copy(plain, "", packed, "", "histogram", NULL));
+    g_autofree char *got = rows_of(packed, "", "histogram", "");
+    g_autofree char *expected = rows_of(plain, "", "histogram", "");
+    g_assert_true(strcmp(got, expected) == 0);
+    g_assert_cmpint(number(packed, "SELECT count(*) FROM histogram"), ==, BINS);
+    g_assert_cmpint(number(packed, "SELECT count(*) FROM histogram_block"), <, BINS / UNSCALED_PER_BLOCK);
+
+    sqlite3_close(packed);
+    sqlite3_close(plain);
+}
+
 static void names_are_stored_once(void)
 {
     sqlite3 *db = database_new();
@@ -310,6 +335,7 @@ int main(int argc, char **argv)
     CASE(copies_and_conversions_keep_all_rows);
     CASE(views_can_be_changed_like_tables);
     CASE(metrics_are_unpacked_without_the_view);
+    CASE(bins_of_equal_width_need_fewer_blocks);
     CASE(names_are_stored_once);
     CASE(means_do_not_depend_on_the_order_of_storing);
     CASE(damaged_bytes_are_not_read_beyond_their_end);
