@@ -21,6 +21,7 @@ enum { OWN_FEW = 3, OWN_MOST = 20 };
 #define WORTH_TELLING_S 2.0
 #define REACHED "delivery_ratio"
 #define LATENCY "latency_p50_ms"
+#define TAIL_LATENCY "latency_p99_ms"
 
 static char *metric, *point, *directory;
 static gboolean fresh;
@@ -95,6 +96,9 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
             sensitivity->next = g_strdup(samples_metric(samples, g_array_index(chosen, guint, i)));
     sensitivity->metrics = g_strdupv((char *[]){ (char *)samples_metric(samples, first),
                                                  reached < 0 || (guint)reached == first ? NULL : REACHED, NULL });
+
+    if (sensitivity_is_time(sensitivity->metrics[0]) || samples_find(samples->metrics, TAIL_LATENCY) < 0)
+        sensitivity->latency_metric = NULL;
     return true;
 }
 
@@ -188,7 +192,7 @@ static bool run(char **arguments, GError **error)
     if (!question_begin(&experiment, &overrides, error))
         return false;
     g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], error);
-    g_auto(Sensitivity) sensitivity = { .plan = plan };
+    g_auto(Sensitivity) sensitivity = { .plan = plan, .latency_metric = metric ? NULL : TAIL_LATENCY };
     if (!plan || !can_ask(plan, error) ||
         !option_count("--point", point, 0, plan->point_count - 1, &sensitivity.point, error))
         return false;
@@ -212,8 +216,9 @@ const Command command_sensitivity = {
     .summary = "find the assumptions that decide the answer",
     .details = "Changes each key that applies, one at a time, also those that the scenario does not write: halved, "
                "doubled, flipped, or to its other choices.  Names the few keys that reverse the order of the variants, "
-               "erase a difference, or move the answer or the share of nodes reached by at least 10 % (a share: by 2 "
-               "points).  A written quantity that acts at most in proportion is only counted.\n\n"
+               "erase a difference, or move the answer or the delivery ratio by at least 10 % (a share: by 2 "
+               "points).  A written quantity that acts at most in proportion is only counted.  Without --metric, "
+               "an answer that is not a time is followed by one about latency_p99_ms.\n\n"
                "One run screens each change; the best eight are tested with new seeds, and only these are reported.  "
                "The cost is printed first.  The runs are stored, so the same command continues after Ctrl-C.  Draws "
                "sensitivity.svg; `banyan plot` draws it in other formats.",

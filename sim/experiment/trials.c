@@ -52,11 +52,6 @@ void trials_expect(Trials *trials, uint64_t count)
     progress_draw(&trials->progress);
 }
 
-uint64_t trials_count(const Trials *trials)
-{
-    return trials->asked;
-}
-
 /* ---- one trial ---- */
 
 static void keep_remembered_rows(RunResult *result)

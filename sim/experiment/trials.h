@@ -24,6 +24,3 @@ bool trials_run(Trials *trials, Trial *list, size_t count, GError **error);
 
 /* For the progress: about this many trials will follow.  Otherwise it counts only those of the present list. */
 void trials_expect(Trials *trials, uint64_t count);
-
-/* The number of trials that were asked for, remembered or not. */
-uint64_t trials_count(const Trials *trials);

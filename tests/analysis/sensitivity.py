@@ -118,6 +118,29 @@ check(len(leads) == 20 and 2.09 < student < 3.88, "a noisy variant is ahead, but
 check({"lower": "noisy", "higher": "at70", "order": "reversed"} in effect(answer, "protocol.mode").get("pairs", []),
       "waiting for a round of pulls reverses this order, too", answer)
 
+# ---- latency next to the delivery ratio ----
+
+both = HERE + "/cases/latency-order-from-default.ini", "--set", "overlay.nodes=200", "-o", "both"
+answer = ask("sensitivity", *both)
+equal((answer["metric"], answer["latency"]["metric"], effect(answer["latency"], "protocol.spanning").get("order")),
+      ("delivery_ratio", "latency_p99_ms", "reversed"), "a shortest-path tree reverses the order by latency")
+equal(len(query("both")(RUNS)), answer["runs"], "the two answers share their runs")
+alone = ask("sensitivity", *both, "--metric", "delivery_ratio")
+equal((alone["keys"], alone["latency"]), (answer["keys"], None), "the first answer is that of --metric")
+says(0, "now faster than mesh", "both fit on one screen", "sensitivity", *both)
+
+# ---- links and sites ----
+
+# Node 1 gets a stream of 2 Mbit/s over 3.  Half of that bandwidth misses the deadline.
+for key, limit in (("network.site-upload", "sites = 2\nsite-upload"),
+                   ("network.site-download", "sites = 2\nsite-download"), ("link.0-1.bandwidth", "[link 0-1]\nbandwidth")):
+    narrow = write("narrow.ini", f"[scenario]\ndeadline = 200 ms\n{NETWORK}{limit} = 3 Mbit/s\n[overlay]\nkind = chain\n"
+                   "nodes = 2\n[protocol]\nkind = flood\n[workload video]\nkind = publish\nrate = 2 Mbit/s\n"
+                   "size = 10 kB\npublications = 100\n")
+    found = effect(ask("sensitivity", narrow, "--fresh", "--metric", "delivery_ratio"), key)
+    # Publication k arrives after 50 ms + 53.3 ms + k × 13.3 ms.
+    equal((found.get("change"), round(found.get("after", 0), 6)), ("halved", 0.08), key)
+
 # ---- latencies from a file ----
 
 write("two.matrix", "0 40\n40 0\n")

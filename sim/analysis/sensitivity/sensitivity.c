@@ -69,7 +69,9 @@ SensitivityCost sensitivity_cost(const Sensitivity *sensitivity)
             add_key(keys, variation->key);
         }
     }
-    double least = 1 + NEW_SEEDS_FEW, most = 1 + NEW_SEEDS_MOST * (1.0 + MIN(keys->len, SENSITIVITY_TESTED));
+
+    guint tested = SENSITIVITY_TESTED + (sensitivity->latency_metric ? SENSITIVITY_LATENCY_TESTED : 0);
+    double least = 1 + NEW_SEEDS_FEW, most = 1 + NEW_SEEDS_MOST * (1.0 + MIN(keys->len, tested));
     return (SensitivityCost){ keys->len,
                               { runs + least * count, runs + most * count },
                               { seconds + least * each, seconds + most * each } };
@@ -162,7 +164,8 @@ static void add_promising(GArray *promising, const Effect *effect)
 static void choose(Search *search, GArray *promising)
 {
     static const GCompareFunc orders[] = { by_importance, by_rank, by_size };
-    for (guint turn = 0; promising->len && turn < SENSITIVITY_TESTED; turn++) {
+    guint tested = search->sensitivity->is_second ? SENSITIVITY_LATENCY_TESTED : SENSITIVITY_TESTED;
+    for (guint turn = 0; promising->len && turn < tested; turn++) {
         g_array_sort(promising, orders[turn % G_N_ELEMENTS(orders)]);
         g_array_append_val(search->candidates, g_array_index(promising, Effect, 0));
         g_array_remove_index(promising, 0);
@@ -280,14 +283,13 @@ static void begin(Sensitivity *sensitivity)
             give_up(sensitivity, list->pdata[i], "too expensive without --force");
 }
 
-bool sensitivity_search(const Experiment *experiment, Sensitivity *sensitivity, GError **error)
+static bool search_run(Sensitivity *sensitivity, Runs *runs, GError **error)
 {
     begin(sensitivity);
-    g_autoptr(Runs) runs = runs_open(experiment, sensitivity->point, (const char *const *)sensitivity->metrics, error);
     g_autoptr(GArray) candidates = g_array_new(FALSE, FALSE, sizeof(Effect));
     g_array_set_clear_func(candidates, (GDestroyNotify)effect_clear);
     Search search = { .sensitivity = sensitivity, .runs = runs, .candidates = candidates };
-    bool done = runs && settle(&search, ask_first_runs, error);
+    bool done = settle(&search, ask_first_runs, error);
     g_autoptr(GArray) gaps = search.gaps;
     if (!done)
         return false;
@@ -298,11 +300,35 @@ bool sensitivity_search(const Experiment *experiment, Sensitivity *sensitivity, 
     if (!settle(&search, measure, error))
         return false;
     sensitivity->ranked = gaps->len > 0;
+    return true;
+}
+
+static bool latency_search(Sensitivity *sensitivity, Runs *runs, GError **error)
+{
+    Sensitivity *second = sensitivity->latency = g_new(Sensitivity, 1);
+    *second = (Sensitivity){ .plan = sensitivity->plan,
+                             .point = sensitivity->point,
+                             .metrics = g_strdupv((char *[]){ (char *)sensitivity->latency_metric, NULL }),
+                             .variations = sensitivity->variations,
+                             .is_second = true };
+
+    runs_watch(runs, (const char *const *)second->metrics);
+    return search_run(second, runs, error);
+}
+
+bool sensitivity_search(const Experiment *experiment, Sensitivity *sensitivity, GError **error)
+{
+    g_autoptr(Runs) runs = runs_open(experiment, sensitivity->point, (const char *const *)sensitivity->metrics, error);
+    if (!runs || !search_run(sensitivity, runs, error))
+        return false;
+    if (sensitivity->latency_metric && !latency_search(sensitivity, runs, error))
+        return false;
+
     sensitivity->runs = runs_count(runs);
     return true;
 }
 
-void sensitivity_clear(Sensitivity *sensitivity)
+static void answer_clear(Sensitivity *sensitivity)
 {
     g_clear_pointer(&sensitivity->found, g_array_unref);
     g_clear_pointer(&sensitivity->tried, g_ptr_array_unref);
@@ -310,8 +336,17 @@ void sensitivity_clear(Sensitivity *sensitivity)
     g_clear_pointer(&sensitivity->untested, g_ptr_array_unref);
     g_clear_pointer(&sensitivity->left_out, g_ptr_array_unref);
     g_clear_pointer(&sensitivity->failed, g_ptr_array_unref);
-    g_clear_pointer(&sensitivity->variations, variations_free);
     g_strfreev(sensitivity->metrics);
     g_free(sensitivity->next);
     g_free(sensitivity->present);
+}
+
+void sensitivity_clear(Sensitivity *sensitivity)
+{
+    if (sensitivity->latency)
+        answer_clear(sensitivity->latency);
+    g_free(sensitivity->latency);
+
+    answer_clear(sensitivity);
+    g_clear_pointer(&sensitivity->variations, variations_free);
 }

@@ -7,7 +7,8 @@
 #pragma once
 #include "analysis/sensitivity/sensitivity_runs.h"
 
-enum { SENSITIVITY_TESTED = 8 }; /* the most keys that are tested with new seeds */
+/* The maximum number of keys that are tested with new seeds: for the answer, and in addition for the latency. */
+enum { SENSITIVITY_TESTED = 8, SENSITIVITY_LATENCY_TESTED = 4 };
 
 typedef enum { ORDER_REVERSED, ORDER_ERASED, ORDER_KEPT } OrderChange;
 
@@ -38,12 +39,14 @@ typedef struct {
     GArray *shifts;    /* array of Shift: first `variant`, then others that move or are in `gaps` */
 } Effect;
 
-typedef struct {
+typedef struct Sensitivity {
     const Plan *plan;
     uint32_t point;
     char **metrics; /* the metric of the answer; then delivery_ratio, if that is another one */
     char *next;     /* the next metric of the answer, which is not watched; or NULL */
     Variations *variations;
+    const char *latency_metric; /* gets a second answer from the same screening runs; NULL: none */
+    bool is_second;             /* this is such an answer, and does not own `variations` */
 
     /* sensitivity_search() sets these members. */
     double *present;         /* the first metric of each variant as written */
@@ -56,6 +59,7 @@ typedef struct {
                                  * key that could not be changed */
     GPtrArray *failed;       /* array of const Variation *: a run failed, or would have been too expensive */
     uint64_t runs;
+    struct Sensitivity *latency; /* the second answer, or NULL */
 } Sensitivity;
 
 /* The least and the most runs that a search needs, and their estimated time on one core. */
@@ -100,6 +104,8 @@ bool effect_measure(Sensitivity *sensitivity, Runs *runs);
 /* The answer for a terminal of this width, with the marks of report/layout.h.  Free it. */
 char *sensitivity_text(const Sensitivity *sensitivity, guint width);
 char *sensitivity_json(const Sensitivity *sensitivity);
+
+bool sensitivity_is_time(const char *metric);
 
 /* Formats a value of a metric; "never" or "no value" for NaN.  Free the text. */
 char *sensitivity_value(const char *metric, double value);

@@ -160,6 +160,8 @@ static double spread_of(bool share, const double *values)
 /* True if the change leaves no node that should receive anything, as when the source is down. */
 static bool expects_nothing(const Sensitivity *sensitivity, const ChangedRuns *old, const ChangedRuns *new)
 {
+    if (sensitivity->is_second)
+        return isnan(new->screened[0]); /* the first answer reports that nothing is delivered */
     return sensitivity->metrics[1] && isnan(new->screened[1]) && !isnan(old->screened[1]);
 }
 

@@ -11,6 +11,7 @@ typedef struct {
     uint32_t variant;
     const Scenario *scenario;
     uint32_t asked, missing; /* numbers of runs */
+    uint32_t counted;        /* the maximum of `asked`, also for earlier metrics */
 } Series;
 
 /* Run number 0 of a series screens; the others confirm. */
@@ -27,6 +28,7 @@ struct Runs {
     GHashTable *series;        /* maps a Scenario to its Series */
     GArray *written, *changed; /* arrays of Order: the missing runs without and with a variation */
     RunBudget *budgets;        /* for each variant: that of its changed runs */
+    uint64_t count;
 };
 
 static void series_free(gpointer series)
@@ -62,6 +64,17 @@ void runs_close(Runs *runs)
     g_free(runs);
 }
 
+void runs_watch(Runs *runs, const char *const *watched)
+{
+    g_assert(!runs->written->len && !runs->changed->len);
+    runs->metrics = watched;
+
+    GHashTableIter iter;
+    g_hash_table_iter_init(&iter, runs->series);
+    for (gpointer series; g_hash_table_iter_next(&iter, NULL, &series);)
+        ((Series *)series)->asked = 0;
+}
+
 const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t variant, uint32_t seeds)
 {
     if (variation && !variation->of[variant].scenario)
@@ -79,12 +92,17 @@ const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t var
         g_array_append_val(variation ? runs->changed : runs->written, order);
         series->missing++;
     }
+
+    if (series->asked > series->counted) {
+        runs->count += series->asked - series->counted;
+        series->counted = series->asked;
+    }
     return series->missing ? NULL : &series->values;
 }
 
 uint64_t runs_count(const Runs *runs)
 {
-    return trials_count(runs->trials);
+    return runs->count;
 }
 
 static RunResult *varied_run(const Trial *trial, GError **error)

@@ -26,6 +26,9 @@ Runs *runs_open(const Experiment *experiment, uint32_t point, const char *const 
 void runs_close(Runs *runs);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Runs, runs_close)
 
+/* Switches to other metrics.  Runs that are asked for again are read from the results. */
+void runs_watch(Runs *runs, const char *const *watched);
+
 /* Returns the runs of a variant: the first replication, and `seeds` new ones.  If `variation` is NULL or does not apply
  * to the variant, these are the runs as written.  If some are missing, orders them and returns NULL. */
 const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t variant, uint32_t seeds);
@@ -33,4 +36,4 @@ const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t var
 /* Does the ordered runs on all workers, and stores them, also after Ctrl-C. */
 bool runs_work(Runs *runs, GError **error);
 
-uint64_t runs_count(const Runs *runs); /* the number of runs that were asked for, stored or not */
+uint64_t runs_count(const Runs *runs); /* the number of different runs that were asked for, stored or not */

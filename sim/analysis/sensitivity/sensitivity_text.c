@@ -15,7 +15,7 @@ static const Effect *effect_at(const Sensitivity *sensitivity, guint i)
     return &g_array_index(sensitivity->found, Effect, i);
 }
 
-static bool is_time(const char *metric)
+bool sensitivity_is_time(const char *metric)
 {
     const char *unit = measure_scale(metric, 1).unit;
     return strcmp(unit, "ms") == 0 || strcmp(unit, "s") == 0;
@@ -23,7 +23,8 @@ static bool is_time(const char *metric)
 
 char *sensitivity_value(const char *metric, double value)
 {
-    return isnan(value) ? g_strdup(is_time(metric) ? "never" : "no" NO_BREAK "value") : measure_value(metric, value);
+    return isnan(value) ? g_strdup(sensitivity_is_time(metric) ? "never" : "no" NO_BREAK "value")
+                        : measure_value(metric, value);
 }
 
 static void append_taken(GString *text, char *part)
@@ -45,7 +46,7 @@ static gint by_value(gconstpointer a, gconstpointer b, gpointer values)
     return isnan(x) || isnan(y) ? !!isnan(x) - !!isnan(y) : (x > y) - (x < y);
 }
 
-/* Such as "Nodes reached, with fraction = 20 %: tree 38 %, mesh 100 %." */
+/* Such as "Delivery ratio, with fraction = 20 %: tree 38 %, mesh 100 %." */
 static char *headline(const Sensitivity *sensitivity)
 {
     const Plan *plan = sensitivity->plan;
@@ -70,11 +71,11 @@ static char *headline(const Sensitivity *sensitivity)
         g_string_append_printf(text, ", and %u more", order->len - VARIANTS_NAMED);
     g_string_append_c(text, '.');
     if (!sensitivity->found->len)
-        g_string_append(text, "  Keys that decide this answer: none found.");
+        g_string_append(text, "  Parameters that decide this answer: none found.");
     else if (order->len > 1 && !sensitivity->ranked)
         g_string_append(text, "  The variants do not differ clearly.");
     else if (order->len > 1 && effect_at(sensitivity, 0)->order == ORDER_KEPT)
-        g_string_append(text, "  Keys that change this order: none found.");
+        g_string_append(text, "  Parameters that change this order: none found.");
     return g_string_free(text, FALSE);
 }
 
@@ -106,10 +107,10 @@ static void add_order(GString *text, const Sensitivity *sensitivity, const Effec
         rose = true;
     }
     bool lacking = isnan(g_array_index(effect->shifts, Shift, 0).after);
-    g_string_append(text, effect->order == ORDER_ERASED      ? (lacking ? "like " : "close to ")
-                          : is_time(sensitivity->metrics[0]) ? (rose ? "slower than " : "faster than ")
-                          : rose                             ? "above "
-                                                             : "below ");
+    g_string_append(text, effect->order == ORDER_ERASED                  ? (lacking ? "like " : "close to ")
+                          : sensitivity_is_time(sensitivity->metrics[0]) ? (rose ? "slower than " : "faster than ")
+                          : rose                                         ? "above "
+                                                                         : "below ");
     append_taken(text, others->len > RIVALS_NAMED ? g_strdup_printf("%u variants", others->len) : layout_list(others));
 }
 
@@ -147,7 +148,7 @@ static void add_cells(GPtrArray *cells, const Effect *effect)
 static void add_table(GString *out, const Sensitivity *sensitivity, guint rows, guint width)
 {
     g_autoptr(GPtrArray) cells = g_ptr_array_new_with_free_func(g_free);
-    g_ptr_array_add(cells, g_strdup("  key"));
+    g_ptr_array_add(cells, g_strdup("  parameter"));
     g_ptr_array_add(cells, g_strdup("from"));
     g_ptr_array_add(cells, g_strdup("changed to"));
     for (guint i = 0; i < rows; i++)
@@ -186,22 +187,29 @@ static void add_failed(GString *text, const GPtrArray *failed)
     g_string_append_c(text, '.');
 }
 
-static char *footer(const Sensitivity *sensitivity, guint rows)
+static char *footer(const Sensitivity *sensitivity, guint rows, guint latency_rows)
 {
     GString *text = g_string_new(NULL);
     guint tried = sensitivity->tried->len, plain = sensitivity->proportional->len, more = sensitivity->untested->len;
     bool unwritten = false;
     for (guint i = 0; i < rows; i++)
         unwritten |= !effect_varied(effect_at(sensitivity, i))->written;
+    for (guint i = 0; i < latency_rows; i++)
+        unwritten |= !effect_varied(effect_at(sensitivity->latency, i))->written;
+
     if (unwritten)
-        g_string_append(text, "* not written in the scenario.  ");
+        g_string_append(text, "* not set in the scenario.  ");
     if (rows < sensitivity->found->len)
         g_string_append_printf(text, "The figure has %u more.  ", sensitivity->found->len - rows);
-    g_string_append_printf(text, "%u key%s tried, one at a time", tried, tried == 1 ? " was" : "s were");
+    if (sensitivity->latency && latency_rows < sensitivity->latency->found->len)
+        g_string_append_printf(text, "--format json has %u more for latency.  ",
+                               sensitivity->latency->found->len - latency_rows);
+
+    g_string_append_printf(text, "%u parameter%s tried, one at a time", tried, tried == 1 ? " was" : "s were");
     g_string_append(text, ", with other seeds than those of `run`, so the values can differ from its answer.");
     if (plain)
         g_string_append_printf(text, "  %u %s not listed, because %s effect is no more than proportional.", plain,
-                               plain == 1 ? "key is" : "keys are", plain == 1 ? "its" : "their");
+                               plain == 1 ? "is" : "are", plain == 1 ? "its" : "their");
     if (more)
         g_string_append_printf(text,
                                "  %u more may matter, but only %d are tested with new seeds; --format json names "
@@ -215,19 +223,37 @@ static char *footer(const Sensitivity *sensitivity, guint rows)
     return g_string_free(text, FALSE);
 }
 
-char *sensitivity_text(const Sensitivity *sensitivity, guint width)
+static void add_answer(GString *out, const Sensitivity *sensitivity, guint rows, guint width)
 {
     g_autofree char *head = headline(sensitivity);
-    for (guint rows = sensitivity->found->len;; rows--) {
+    layout_paragraph(out, head, width);
+    g_string_append_c(out, '\n');
+    if (!rows)
+        return;
+
+    add_table(out, sensitivity, rows, width);
+    g_string_append_c(out, '\n');
+}
+
+char *sensitivity_text(const Sensitivity *sensitivity, guint width)
+{
+    guint rows = sensitivity->found->len;
+    guint latency_rows = sensitivity->latency ? sensitivity->latency->found->len : 0;
+
+    for (;;) {
         g_autoptr(GString) out = g_string_new("");
-        g_autofree char *foot = footer(sensitivity, rows);
-        layout_paragraph(out, head, width);
-        g_string_append_c(out, '\n');
-        if (rows)
-            add_table(out, sensitivity, rows, width), g_string_append_c(out, '\n');
+        g_autofree char *foot = footer(sensitivity, rows, latency_rows);
+        add_answer(out, sensitivity, rows, width);
+        if (sensitivity->latency)
+            add_answer(out, sensitivity->latency, latency_rows, width);
         layout_paragraph(out, foot, width);
-        if (rows <= 1 || layout_lines(out->str) <= LINES_MOST)
+
+        if (MAX(rows, latency_rows) <= 1 || layout_lines(out->str) <= LINES_MOST)
             return g_strdup(out->str);
+        if (latency_rows >= rows)
+            latency_rows--;
+        else
+            rows--;
     }
 }
 
@@ -283,27 +309,49 @@ static void add_obstacles(JsonBuilder *json, const GPtrArray *variations)
     }
 }
 
-char *sensitivity_json(const Sensitivity *sensitivity)
+static void add_findings(JsonBuilder *json, const Sensitivity *sensitivity)
 {
     const Plan *plan = sensitivity->plan;
-    const Point *point = &plan->points[sensitivity->point];
-    JsonBuilder *json = json_builder_new();
-    json_add(json, "{ metric: %s, point:", sensitivity->metrics[0]);
-    json_builder_add_value(json, json_from_string(point->json, NULL));
-    json_add(json, "point_label: %s, variants: [", point->label);
-    for (uint32_t v = 0; v < plan->variant_count; v++)
-        json_add(json, "{ variant: %s, value:", plan->variants[v]), json_add_number(json, sensitivity->present[v]),
-            json_add(json, "}");
+    json_add(json, "variants: [");
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        json_add(json, "{ variant: %s, value:", plan->variants[v]);
+        json_add_number(json, sensitivity->present[v]);
+        json_add(json, "}");
+    }
+
     json_add(json, "] keys: [");
     for (guint i = 0; i < sensitivity->found->len; i++)
         add_effect(json, sensitivity, effect_at(sensitivity, i));
     json_add(json, "]");
+
     add_keys(json, "tried", sensitivity->tried);
     add_keys(json, "proportional", sensitivity->proportional);
     add_keys(json, "untested", sensitivity->untested);
+
     json_add(json, "not_tried: [");
     add_obstacles(json, sensitivity->failed);
     add_obstacles(json, sensitivity->left_out);
-    json_add(json, "] runs: %t }", (gint64)sensitivity->runs);
+    json_add(json, "]");
+}
+
+char *sensitivity_json(const Sensitivity *sensitivity)
+{
+    const Point *point = &sensitivity->plan->points[sensitivity->point];
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{ metric: %s, point:", sensitivity->metrics[0]);
+    json_builder_add_value(json, json_from_string(point->json, NULL));
+    json_add(json, "point_label: %s", point->label);
+    add_findings(json, sensitivity);
+
+    json_add(json, "runs: %t, latency:", (gint64)sensitivity->runs);
+    if (sensitivity->latency) {
+        json_add(json, "{ metric: %s", sensitivity->latency_metric);
+        add_findings(json, sensitivity->latency);
+        json_add(json, "}");
+    } else {
+        json_builder_add_null_value(json);
+    }
+
+    json_add(json, "}");
     return json_end(json);
 }
