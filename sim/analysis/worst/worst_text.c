@@ -45,7 +45,7 @@ static void add_confirmation(GString *text, const Worst *worst)
     g_autofree char *same = measure_value("delivery_ratio", worst->confirmed);
     g_autofree char *random = measure_value("delivery_ratio", worst->confirmed_random);
     g_string_append_printf(text, "  With new seeds of the protocol, the two give %s and %s: %s.", same, random,
-                           worst->weak_spot ? "this is a weak spot" : "this may be only bad luck");
+                           worst->weak_spot ? "this is a weak spot" : "this may be due to chance");
 }
 
 static void add_sentence(GString *text, const WorstAnswer *answer, uint32_t variant)
@@ -58,12 +58,17 @@ static void add_sentence(GString *text, const WorstAnswer *answer, uint32_t vari
     g_string_append_printf(text, "%sWith the worst ", text->len ? "  " : "");
     if (!one)
         g_string_append_printf(text, "%u ", answer->size);
-    g_string_append(text, answer->links ? (one ? "cut link" : "cut links") : one ? "crash" : "crashes");
+    if (answer->links)
+        g_string_append(text, one ? "cut link" : "cut links");
+    else
+        g_string_append(text, one ? "crash" : "crashes");
     if (!worst->complete)
         g_string_append(text, one ? " that was found" : " that were found");
-    g_string_append_printf(text, ", %s reaches %s of the receivers that are up; with %s, %s.",
-                           answer->plan->variant_count > 1 ? name : "a publication", ratio,
-                           one ? "a random one" : "random ones", random);
+
+    g_string_append(text, ", the delivery ratio");
+    if (answer->plan->variant_count > 1)
+        g_string_append_printf(text, " of %s", name);
+    g_string_append_printf(text, " is %s; with %s, %s.", ratio, one ? "a random one" : "random ones", random);
     if (answer->plan->variant_count < SENTENCES_MOST)
         add_confirmation(text, worst);
 }
@@ -72,7 +77,7 @@ static Table *table_of(const WorstAnswer *answer)
 {
     Table *table = table_new("lrrrrrl");
     Scale scale = measure_scale("delivery_ratio", 1);
-    table_row(table, "reached (%)", "without", "random", "worst", "new seeds", "runs",
+    table_row(table, "delivered (%)", "without", "random", "worst", "new seeds", "runs",
               answer->links ? "cut" : "crashed", NULL);
     for (uint32_t v = 0; v < answer->plan->variant_count; v++) {
         const Worst *worst = &answer->found[v];
@@ -101,7 +106,7 @@ static char *luck_text(const WorstAnswer *answer)
         return g_strdup("");
     g_autofree char *list =
         names->len > SENTENCES_MOST ? g_strdup_printf("%u variants", names->len) : layout_list(names);
-    return g_strdup_printf("For %s, new seeds show that the worst may be only bad luck.  ", list);
+    return g_strdup_printf("For %s, new seeds show that the worst case may be due to chance.  ", list);
 }
 
 static char *method_text(const WorstAnswer *answer)
@@ -149,7 +154,7 @@ char *worst_text(const WorstAnswer *answer, guint width)
             g_string_append(out, "# --format json has the results and sections of all variants.\n");
             break;
         }
-        g_string_append_printf(out, "%s# This section repeats it%s%s:\n%s", v ? "" : "\n",
+        g_string_append_printf(out, "%s# This section reproduces it%s%s:\n%s", v ? "" : "\n",
                                plan->variant_count > 1 ? " for " : "", plan->variant_count > 1 ? name : "",
                                answer->found[v].section);
         if (!g_array_index(answer->found[v].result->nodes, NodeRow, 0).name)
