@@ -181,18 +181,21 @@ const Command command_why = {
     .name = "why",
     .usage = "SCENARIO|RESULTS [--only VARIANT:POINT:REPLICATION] [--node N] [--publication P]",
     .summary = "say why nodes missed publications, or got them late",
-    .details = "Repeats one run, finds out what its misses are due to, names the nodes and links that cost most, and "
-               "tells the story of one node.  Without --only, it explains the variant and sweep point that reach the "
-               "fewest nodes.  With --node, it lists each copy that was, or would have been, on its way to this node; "
-               "if the node was reached, it shows where the time of each hop went.\n\n"
-               "It also divides the time of the late deliveries, or of the slowest 1 %, and draws it as why.svg.  It "
-               "names the link, processor, failure, timer or other workload without which they are a third faster.\n\n"
-               "Each miss has one cause.  too_late (after the deadline) and run_ended (it arrives if the run goes on) "
-               "come first.  For the others, the run is repeated without each disturbance, with each alone, and with "
-               "none.  Disturbances are the [failure] sections, the network's loss, and queues or stores that were "
-               "full.  Only those that add misses are blamed, at the place where they dropped a copy or had a node "
-               "down.  A repeated run that becomes many times as large as the real one is stopped, unless --force is "
-               "given; the answer then says what was not tried.",
+    .details =
+        "Repeats one run, finds out what its misses are due to, names the nodes and links that cost most, and "
+        "tells the story of one node.  Without --only, it explains the variant and sweep point with the "
+        "lowest delivery ratio.  With --node, it lists each copy that was, or would have been, on its way to this node; "
+        "if the node was reached, it shows where the time of each hop went.\n\n"
+        "It also divides the time of the late deliveries, or of the slowest 1 %, and draws it as why.svg.  It "
+        "names the link, processor, failure, parameter or other workload that a repeated run shows to delay "
+        "them, or else lists the suspects that it tried.\n\n"
+        "Each miss has one cause.  too_late (after the deadline) and run_ended (it arrives if the run goes on) "
+        "come first.  For the others, the run is repeated without each disturbance, with each alone, and with "
+        "none.  Disturbances are the [failure] sections, the loss of the network or of a [link], and "
+        "limits that were "
+        "reached.  Only those that add misses are blamed, at the place where they dropped a copy or had a node "
+        "down.  A repeated run that becomes many times as large as the real one is stopped, unless --force is "
+        "given; the answer then says what was not tried.",
     .options = options,
     .least = 1,
     .most = 1,

@@ -74,7 +74,7 @@ KEY_FACTS(params, { "interval", KEY_WAIT, NULL })
 KEY_FACTS(params,
     { "clock distinct", KEY_ASSUMPTION, NULL },
     { "interval", KEY_PERIOD, NULL },
-    { "round-bytes", KEY_CAPACITY, "unlimited" },
+    { "round-bytes hop-limit", KEY_CAPACITY, "unlimited" },
     { "keep", KEY_CAPACITY, "1000000000" },
     { "fanout distinct mode infect interval clock rounds round-bytes forget-after hop-limit", KEY_MAY_DIFFER, NULL })
 

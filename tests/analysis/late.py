@@ -3,7 +3,7 @@
 import os
 import re
 
-from lab import ask, check, end, equal, run, says, text, write
+from lab import HERE, ask, check, end, equal, run, says, text, write
 
 TREE = "kary-tree\narity = 3\nnodes = 40"
 STREAM = "size = 12.5 kB\nrate = 2 Mbit/s\npublications = 100\nstart = 1 s"
@@ -65,10 +65,71 @@ BULK = "[workload bulk]\nkind = publish\nsize = 1 MB\npublications = 1\nstart = 
 equal(causes(ask("why", scenario(BULK, "upload = 20 Mbit/s"), "--workload", "stream"))[0],
       ("workload.bulk", None, "upload"), "another workload")
 
+# ---- links and sites ----
+
+# Nodes 0 to 19 are site 0.  They send 20 copies of the stream, 40 Mbit/s, to site 1.
+for over in "", "\nover = connection\nover-start = warm":
+    for network, more, wanted, site in (
+            ("", "[link 0-2]\nbandwidth = 1.5 Mbit/s\n", ("link.0-2.bandwidth", None, "link"), None),
+            ("", "[link 0-2]\nlatency = 400 ms\n", ("link.0-2.latency", None, "travelling"), None),
+            ("sites = 2\nsite-upload = 30 Mbit/s\nsite-download = 90 Mbit/s", "",
+             ("network.site-upload", None, "site"), "0"),
+            ("sites = 2\nsite-upload = 90 Mbit/s\nsite-download = 30 Mbit/s", "",
+             ("network.site-download", None, "site"), "1")):
+        got = ask("why", scenario(more + "[link 0-1]\nbandwidth = 50 Mbit/s\n" + LEAF, network, "tree" + over))
+        equal((causes(got), [cause.get("site") for cause in got["late"]["causes"]]), ([wanted], [site]),
+              f"{wanted[0]} over {'connections' if over else 'datagrams'}")
+got = ask("why", scenario(network="sites = 20\nsite-download = 3 Mbit/s"))
+equal((causes(got)[:1], got["late"]["causes"][0].get("site")), ([("network.site-download", None, "site")], None),
+      "the downlinks of all sites")
+got = ask("why", scenario(network="sites = 2\nsite-upload = 30 Mbit/s\nsite-queue = 300 kB"))
+equal(([(d["name"], d["without"]) for d in got["disturbances"]], list(got["causes"])),
+      ([("network.site-queue", 0)], ["queue_full"]), "the queue of a site")
+got = ask("why", scenario("[scenario]\ndeadline = 65 ms\n[link 0-2]\nlatency = 30 ms\n"))
+equal(causes(got), [("link.0-2.latency", None, "travelling")], "10 ms that decide the deadline")
+got = ask("why", scenario(DEADLINE + "[link 0-1]\nlatency = 1 s\n[link 0-2]\nlatency = 5 s\n"))
+equal([name for name, _, _ in causes(got)], ["link.0-2.latency", "link.0-1.latency"], "two links, each with its own victims")
+
+
+def case(name):
+    return "why", f"{HERE}/cases/{name}.ini"
+
+
+# The last two publications leave after 7.92 and 8 s, and were published after 3.92 and 3.96 s.
+parts = ask(*case("full-link"))["late"]["parts"]
+equal((parts.get("link"), parts["travelling"]), (4020, 1), "the queue of a link is not propagation")
+got = ask(*case("why-lossy-link"))
+equal(([d["name"] for d in got["disturbances"]], causes(got)), (["link.0-2.loss"], [("link.0-2.loss", None, "window")]),
+      "a lossy link is named")
+
+# ---- parameters ----
+
+HOLD = "--plugin", f"{HERE}/cases/hold.py"
+equal(causes(ask(*case("why-idle-restart"))), [("protocol.over-idle", None, "window")], "slow start after each pause")
+equal(causes(ask(*case("why-python-timer"), *HOLD)), [("protocol.period", None, "protocol")], "the timer of a plug-in")
+equal(causes(ask("why", scenario(network="jitter = exponential(100 ms)"))), [("network.jitter", None, "travelling")],
+      "jitter")
+equal(causes(ask("why", scenario(node(2, "access = 300 ms")))), [("nodes.n2.network.access", None, "travelling")],
+      "a parameter of a node set")
+got = ask(*case("why-hop-limit"))
+equal([(d["name"], d["missed"], d["without"]) for d in got["disturbances"]], [("protocol.hop-limit", 10, 0)],
+      "the hop limit")
+says(0, "stopped at node 0", "and its place", *case("why-hop-limit"))
+
 # ---- no cause ----
 
+late = ask(*case("why-one-node"), *HOLD)["late"]
+equal((late["causes"], late.get("rejected"), late.get("most_at")), ([], [{"name": "protocol.period", "node": None}], 2),
+      "a node that holds each copy")
+says(0, "none of the causes tried: [protocol] period.", "the suspects are listed", *case("why-one-node"), *HOLD)
+got = ask(*case("why-short-deadline"))
+equal((got["causes"], [(d["missed"], d["matters"]) for d in got["disturbances"]]), ({"too_late": 8}, [(0, False)]),
+      "a crash whose removal saves no delivery is not blamed")
+says(0, "The deadline of 5 ms is shorter than the fastest delivery", "but the deadline", *case("why-short-deadline"))
+
 file = scenario(overlay="chain\nnodes = 8", workload="publications = 1")
-says(0, "The slowest of 7 deliveries takes 140 ms. No single node or failure is the cause: 7 hops of 20 ms.",
+says(0, "The slowest of 7 deliveries takes 140 ms. No failure, limit or timer could be tried as a cause. "
+     "The path has 7 hops of 20 ms.",
      "a chain has no cause", "why", file)
 equal(ask("why", scenario(DEADLINE))["late"], None, "nothing is late")
 
@@ -92,7 +153,7 @@ first, place = got["disturbances"][0], got["culprits"][0]
 equal((first["name"], first["missed"], first["late"], first["without"], first["alone"], first["matters"]),
       ("failure.gc", 30 * 13 + 12, 30 * 13 + 12, 1, 30 * 13 + 12, True), "late deliveries are charged to a pause")
 equal((place["node"], place["part"], place["missed"], place["nodes_hit"]), (1, "pause", 402, 13), "and to its node")
-says(0, "0 → 1: 1.98 s in the pause of node 1, 20 ms travelling 1 → 4: 20 ms travelling", "each hop is told",
+says(0, "0 → 1: 1.98 s in the pause of node 1, 20 ms propagation 1 → 4: 20 ms propagation", "each hop is told",
      "why", "s.ini", "--node", 13, "--publication", 20)
 says(0, "copies waited in the upload queue of node 2: this hit 12 nodes", "a slow relay is named like a crashed one",
      "why", scenario(DEADLINE + UPLINK))

@@ -141,8 +141,9 @@ SEVENTH = "[failure c]\nkind = crash\nnodes = 7\n"
 equal(ask("why", chain("duration = 350 ms"))["causes"], {"run_ended": 6}, "the run ends after three hops")
 equal(ask("why", chain("duration = 350 ms", SEVENTH))["causes"], {"run_ended": 3, "node_down": 2},
       "the end of the run is not blamed for what a crash would stop anyway")
-equal(ask("why", chain("deadline = 350 ms", SEVENTH))["causes"], {"too_late": 3, "node_down": 2}, "a deadline")
-equal(ask("why", chain(protocol="flood\nhop-limit = 4"))["causes"], {"never_sent": 5}, "a limit of hops")
+equal(ask("why", chain("deadline = 350 ms", SEVENTH))["causes"], {"too_late": 5}, "a crash beyond the deadline")
+equal(ask("why", chain("deadline = 850 ms", SEVENTH))["causes"], {"node_down": 2}, "and one within it")
+equal(ask("why", chain(protocol="flood\nhop-limit = 4"))["causes"], {"limit": 5}, "a limit of hops")
 story = ask("why", chain(network="upload = 80 kbit/s\nprocessing = 7 ms\nheader = 0 B"), "--node", 3)["story"]
 equal([story[key] for key in ("path", "latency_ms", "waiting_ms", "queueing_ms", "sending_ms", "travelling_ms")],
       [[0, 1, 2, 3], 621, 0, 21, 300, 300], "the time of a path is divided: 3 * (7 + 100 + 100) ms")

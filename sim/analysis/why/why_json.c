@@ -78,7 +78,7 @@ static void add_suspects(JsonBuilder *json, const Why *why)
         const Suspect *suspect = why_suspect(why, order[i]);
         json_add(json, "{ name: %s, cause: %s, missed: %t, indirect: %t, matters:", suspect->name,
                  name_of_cause(suspect->cause, suspect), (gint64)suspect->missed, (gint64)suspect->indirect);
-        json_builder_add_boolean_value(json, suspect->matters || suspect->delays);
+        json_builder_add_boolean_value(json, (suspect->matters && !suspect->masked) || suspect->delays);
         json_add(json, "late: %t", (gint64)suspect->late);
         add_count(json, "without", suspect->without, suspect_is_measured(suspect));
         add_count(json, "alone", suspect->alone, suspect_is_measured(suspect));

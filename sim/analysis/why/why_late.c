@@ -8,18 +8,22 @@
 #include "report/layout.h"
 #include "report/table.h"
 
+#define MAJORITY 0.505 /* is printed as more than 50 % */
+
 /* The name of a node follows `wait`. */
 static const struct {
     const char *words, *wait;
 } parts_told[TIME_PARTS] = {
-    [TIME_TRAVELLING] = { "travelling", "on the way from node " },
-    [TIME_SENDING] = { "sending", "on the link of node " },
+    [TIME_TRAVELLING] = { "propagation", "on the way from node " },
+    [TIME_SENDING] = { "transmission", "on the link of node " },
     [TIME_UPLOAD] = { "upload queue", "in the upload queue of node " },
     [TIME_DOWNLOAD] = { "download queue", "in the download queue of node " },
-    [TIME_WINDOW] = { "window, repeated segments", "in a connection of node " },
+    [TIME_WINDOW] = { "window, retransmissions", "in a connection of node " },
     [TIME_PROCESSOR] = { "processor", "for the processor of node " },
     [TIME_PROTOCOL] = { "waiting for the protocol", "for the protocol at node " },
     [TIME_PAUSE] = { "pause", "in the pause of node " },
+    [TIME_LINK] = { "link queue", "on a [link] from node " },
+    [TIME_SITE] = { "site queue", "on a site link after node " },
 };
 
 const char *why_part_words(TimePart part)
@@ -42,47 +46,91 @@ static char *mean_time_text(double time)
 
 static char *cause_title(const Why *why, const LateCause *cause)
 {
-    g_autofree char *name = table_clean(cause->name);
     g_autofree char *node = cause->node == NODE_NONE ? NULL : why_node_name(why, cause->node);
-    int section = (int)strcspn(name, ".");
-    if (cause->sort == LATE_LIMIT)
+    if (!cause->title)
         return node ? g_strdup_printf("the %s of node %s", cause->limit, node)
                     : g_strdup_printf("the %ss of all nodes", cause->limit);
-    if (cause->sort == LATE_KEY || cause->sort == LATE_TIMER)
-        return g_strdup_printf("[%.*s] %s", section, name, name + section + 1);
-    return g_strdup_printf("[%.*s %s]%s%s", section, name, name + section + 1, node ? " at node " : "",
-                           node ? node : "");
+
+    g_autofree char *title = table_clean(cause->title);
+    return g_strjoin(" at node ", title, node, NULL);
+}
+
+/* Returns NULL for an empty list. */
+static char *titles_text(const Why *why, const GArray *causes)
+{
+    enum { NAMED_MAX = 8 };
+    g_autoptr(GPtrArray) titles = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < MIN(causes->len, NAMED_MAX); i++)
+        g_ptr_array_add(titles, cause_title(why, &g_array_index(causes, LateCause, i)));
+
+    if (causes->len > NAMED_MAX)
+        g_ptr_array_add(titles, g_strdup_printf("%u more (see --format json)", causes->len - NAMED_MAX));
+    return titles->len ? layout_list(titles) : NULL;
 }
 
 char *why_causes_text(const Why *why)
 {
-    g_autoptr(GPtrArray) titles = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; why->late && i < why->late->causes->len; i++)
-        g_ptr_array_add(titles, cause_title(why, &g_array_index(why->late->causes, LateCause, i)));
-    return titles->len ? layout_list(titles) : NULL;
+    return why->late ? titles_text(why, why->late->causes) : NULL;
+}
+
+static char *trial_text(const LateCause *cause)
+{
+    if (cause->joint)
+        return g_strdup("Without all suspects");
+    if (cause->sort == LATE_SETTING)
+        return cause->value ? g_strconcat("With the value ", cause->value, NULL) : g_strdup("With its default");
+    return g_strdup(cause->sort == LATE_LIMIT ? "Without this limit" : "Without it");
 }
 
 static void cause_add(GString *out, const Why *why, const LateCause *cause, guint width)
 {
     g_autofree char *title = cause_title(why, cause), *after = mean_time_text(cause->without.latency);
-    const char *how = cause->sort == LATE_TIMER   ? "With a quarter of it"
-                      : cause->sort == LATE_LIMIT ? "Without this limit"
-                                                  : "Without it";
+    g_autofree char *load = cause->load ? table_clean(cause->load) : NULL;
+    g_autofree char *trial = trial_text(cause);
+
     g_autoptr(GString) text = g_string_new("Cause: ");
     g_string_append(text, title);
-    if (cause->load)
-        g_string_append_printf(text, " (%s)", cause->load);
-    g_string_append_printf(text, ".  %s, the slowest take %s.", cause->joint ? "Without all suspects" : how, after);
+    if (load)
+        g_string_append_printf(text, " (%s)", load);
+    g_string_append_printf(text, ".  %s, the slowest take %s.", trial, after);
     layout_paragraph(out, text->str, width);
 }
 
-static void no_cause_add(GString *out, const Slowest *slowest, guint width)
+static void no_cause_add(GString *out, const Why *why, guint width)
 {
+    const Slowest *slowest = &why->late->slowest;
+    g_autofree char *tried = titles_text(why, why->late->rejected);
+    g_autoptr(GString) text = g_string_new("");
+    if (tried)
+        g_string_printf(text, "The delay is explained by none of the causes tried: %s.", tried);
+    else
+        g_string_assign(text, "No failure, limit or timer could be tried as a cause.");
+
     double hops = fmax(slowest->hops, 1);
     g_autofree char *count = format_number(hops < 10 ? round(10 * hops) / 10 : round(hops));
     g_autofree char *each = mean_time_text(slowest->latency / hops);
-    g_autofree char *text = g_strdup_printf("No single node or failure is the cause: %s hop%s of %s.", count,
-                                            strcmp(count, "1") ? "s" : "", each);
+    g_string_append_printf(text, "  The path has %s hop%s of %s.", count, strcmp(count, "1") ? "s" : "", each);
+    if (why->deadline >= 0 && slowest->parts[TIME_TRAVELLING] > (double)why->deadline)
+        g_string_append(text, "  Propagation alone exceeds the deadline.");
+    layout_paragraph(out, text->str, width);
+}
+
+static NodeId holder_of(const Slowest *slowest)
+{
+    return slowest->holder_share > MAJORITY ? slowest->holder : NODE_NONE;
+}
+
+/* Names the node that accounts for most of the time, unless a cause has a more precise place. */
+static void holder_add(GString *out, const Why *why, guint width)
+{
+    const Late *late = why->late;
+    bool has_place = late->causes->len && g_array_index(late->causes, LateCause, 0).sort != LATE_SETTING;
+    if (has_place || holder_of(&late->slowest) == NODE_NONE)
+        return;
+
+    g_autofree char *node = why_node_name(why, late->slowest.holder);
+    g_autofree char *text = g_strdup_printf("Most of the latency (%.0f" NO_BREAK "%%) arises at node" NO_BREAK "%s.",
+                                            100 * late->slowest.holder_share, node);
     layout_paragraph(out, text, width);
 }
 
@@ -92,7 +140,7 @@ static void part_line_add(GString *out, const char *time, const char *part, cons
 {
     layout_pad(out, time, strlen("missing"), false);
     g_string_append(out, "   ");
-    layout_pad(out, part, layout_width(why_part_words(TIME_WINDOW)) + 3, true);
+    layout_pad(out, part, layout_width(why_part_words(TIME_PROTOCOL)) + 4, true);
     g_string_append(out, place);
     layout_end_line(out);
 }
@@ -119,7 +167,7 @@ static void parts_add(GString *out, const Why *why, guint most)
         g_autofree char *node = why_node_name(why, slowest->most_at[part]);
         g_autofree char *place = g_strdup_printf("node %s (%.0f" NO_BREAK "%%)", node, 100 * slowest->most_share[part]);
         part_line_add(out, time, why_part_words(part),
-                      slowest->most_share[part] > 0.505 && part != TIME_TRAVELLING ? place : "");
+                      slowest->most_share[part] > MAJORITY && time_is_at_node(part) ? place : "");
     }
 }
 
@@ -142,7 +190,8 @@ void why_late_add(GString *out, const Why *why, guint parts, guint width)
     if (shown < late->causes->len)
         g_string_append_printf(out, "(%u of %u causes; --format json lists all)\n", shown, late->causes->len);
     if (!shown)
-        no_cause_add(out, &late->slowest, width);
+        no_cause_add(out, why, width);
+    holder_add(out, why, width);
     if (late->too_large)
         g_string_append_printf(out, "Not tried, because it is too large without --force: %u repeated run%s.\n",
                                late->too_large, late->too_large > 1 ? "s" : "");
@@ -237,6 +286,17 @@ static void parts_json(JsonBuilder *json, const double *parts)
     json_add(json, "}");
 }
 
+static void suspect_json_begin(JsonBuilder *json, const Why *why, const LateCause *cause)
+{
+    json_add(json, "{ name: %s", cause->name);
+    node_json(json, why, "node", cause->node);
+    if (!cause->site)
+        return;
+
+    g_autofree char *site = g_utf8_make_valid(cause->site, -1);
+    json_add(json, "site: %s", site);
+}
+
 void why_late_json(JsonBuilder *json, const Why *why)
 {
     const Late *late = why->late;
@@ -251,14 +311,23 @@ void why_late_json(JsonBuilder *json, const Why *why)
     json_add(json, "causes: [");
     for (guint i = 0; i < late->causes->len; i++) {
         const LateCause *cause = &g_array_index(late->causes, LateCause, i);
-        json_add(json, "{ name: %s", cause->name);
-        node_json(json, why, "node", cause->node);
+        suspect_json_begin(json, why, cause);
+        if (cause->sort == LATE_SETTING)
+            json_add(json, "changed_to: %s", cause->value);
         json_add(json, "part: %s, without_ms: %f, joint:", time_part_name(cause->part),
                  cause->without.latency / SIM_MS);
         json_builder_add_boolean_value(json, cause->joint);
         json_add(json, "}");
     }
-    json_add(json, "], not_tried: %d }", late->too_large);
+
+    json_add(json, "], not_tried: %d, rejected: [", late->too_large);
+    for (guint i = 0; i < late->rejected->len; i++) {
+        suspect_json_begin(json, why, &g_array_index(late->rejected, LateCause, i));
+        json_add(json, "}");
+    }
+    json_add(json, "]");
+    node_json(json, why, "most_at", holder_of(&late->slowest));
+    json_add(json, "}");
 }
 
 static void hop_json(JsonBuilder *json, const Why *why, const StoryHop *hop)

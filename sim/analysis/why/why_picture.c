@@ -23,6 +23,7 @@ static const struct {
     [TIME_UPLOAD] = { "#c3d3ec", false },    [TIME_DOWNLOAD] = { "#6b4f9e", true },
     [TIME_WINDOW] = { "#8fcfc6", false },    [TIME_PROCESSOR] = { "#f0c987", false },
     [TIME_PROTOCOL] = { "#7f8c1d", true },   [TIME_PAUSE] = { "#b5482a", true },
+    [TIME_LINK] = { "#e3a6c4", false },      [TIME_SITE] = { "#2a7f76", true },
 };
 
 typedef struct {

@@ -49,16 +49,16 @@ static const struct {
     [DROP_LINK_CUT] = { "link ", " was cut", "%s links were cut" },
     [DROP_NO_ROUTE] = { "a copy had no route after link ", "", "copies had no route after %s links" },
     [DROP_PARTITION] = { "a partition divided link ", "", "a partition divided %s links" },
-    [DROP_WITHHELD] = { "node ", " did not pass a copy on", "%s nodes did not pass a copy on" },
+    [DROP_WITHHELD] = { "node ", " did not forward a copy", "%s nodes did not forward a copy" },
     [DROP_QUEUE_FULL] = { "a full queue dropped a copy on link ", "", "full queues dropped copies on %s links" },
     [DROP_CARRIER] = { "the carrier lost a copy on link ", "", "the carrier lost copies on %s links" },
     [SEND_QUEUE] = { "the send queue of node ", " was full", "the send queues of %s nodes were full" },
     [HELD] = { .several = "copies waited at %s places" },
     [CAUSE_LIMIT] = { "node ", " dropped a copy at a limit", "%s nodes dropped copies at a limit" },
     [CAUSE_PAUSE] = { "node ", " was paused", "%s nodes were paused" },
-    [CAUSE_NEVER_SENT] = { .several = "nobody sent it" },
-    [CAUSE_TOO_LATE] = { .several = "it arrived after the deadline" },
-    [CAUSE_RUN_ENDED] = { .several = "the run ended while it was under way" },
+    [CAUSE_NEVER_SENT] = { .several = "no node sent it" },
+    [CAUSE_TOO_LATE] = { .several = "the latency exceeds the deadline" },
+    [CAUSE_RUN_ENDED] = { .several = "the run ended while it was in flight" },
     [CAUSE_NOT_DELIVERED] = { .several = "it arrived, but was not delivered" },
 };
 
@@ -90,18 +90,16 @@ static char *event_of_culprit(const Why *why, const Culprit *culprit)
     return g_strconcat(culprit->cause == CAUSE_TOO_LATE ? "copies waited " : "copies still waited ", place, NULL);
 }
 
-/* Returns "[failure split]" or "[network] loss". */
 static char *title_of(const Suspect *suspect)
 {
-    g_autofree char *name = table_clean(suspect->name);
-    int section = (int)strcspn(name, ".");
-    if (suspect->kind)
-        return g_strdup_printf("[%.*s %s]", section, name, name + section + 1);
-    return g_strdup_printf("[%.*s] %s", section, name, name + section + 1);
+    return table_clean(suspect->title);
 }
 
 static char *event_of_delay(const Why *why, const Blame *blame)
 {
+    if (blame->time < 0)
+        return g_strdup("it would have missed the deadline anyway");
+
     g_autofree char *time = why_time_text(MAX(blame->time, 0)), *deadline = why_time_text(MAX(why->deadline, 0));
     g_autofree char *what = blame->cause == CAUSE_RUN_ENDED
                                 ? g_strdup(words[CAUSE_RUN_ENDED].several)
@@ -119,7 +117,7 @@ static char *event_of_blame(const Why *why, const Blame *blame)
     if (blame->suspect != SUSPECT_NONE && blame->node == NODE_NONE && blame->from == NODE_NONE) {
         const Suspect *suspect = why_suspect(why, blame->suspect);
         g_autofree char *title = title_of(suspect);
-        return g_strconcat(title, suspect->capacity ? " was too small" : " prevented it in an indirect way", NULL);
+        return g_strconcat(title, suspect->capacity ? " was too small" : " prevented it indirectly", NULL);
     }
     g_autofree char *time = why_time_text(MAX(blame->time, 0));
     if (blame->node == NODE_NONE)
@@ -258,7 +256,7 @@ static char *trials_text(const Why *why)
     else
         g_string_printf(text, "Without %s, %s %s missing.", all, count, why->undisturbed == 1 ? "is" : "are");
     if (why->causes[CAUSE_RUN_ENDED])
-        g_string_append(text, "  The repeated runs wait for what is still under way.");
+        g_string_append(text, "  The repeated runs wait for what is still in flight.");
     if (together)
         g_string_append_printf(text, "  To save time, %u were not tried alone, only together.", together);
     return g_string_free(text, FALSE);
@@ -269,7 +267,7 @@ static char *untried_item(const Untried *untried)
     guint count = g_strv_length(untried->without);
     g_autofree char *time = why_time_text(MAX(untried->stopped, 0));
     if (!count)
-        return g_strconcat("waiting more than ", time, " after the end for copies that were still queued or under way",
+        return g_strconcat("waiting more than ", time, " after the end for copies that were still queued or in flight",
                            NULL);
     g_autofree char *names =
         count > 2 ? g_strdup_printf("%u disturbances", count) : g_strjoinv(" and ", untried->without);
@@ -384,12 +382,17 @@ static void add_miss(GString *text, const Why *why, const Story *story)
     add_path(text, why, story->path);
     bool refused = story->blame.cause == CAUSE_NOT_DELIVERED;
     g_string_append_printf(text, ", but %s.", refused ? "the protocol did not deliver it" : reason);
+
+    if (story->blame.cause == CAUSE_LIMIT && story->blame.node == NODE_NONE && story->last != NODE_NONE) {
+        g_autofree char *last = why_node_name(why, story->last);
+        g_string_append_printf(text, "  The publication stopped at node %s.", last);
+    }
 }
 
 static char *story_text(const Why *why)
 {
     static const char *const verbs[] = { "missed", "got", "is the source of", "was down at the time of",
-                                         "is no member of the group of" };
+                                         "is not a member of the group of" };
     const Story *story = why->story;
     g_autofree char *name = why_node_name(why, story->node), *workload = table_clean(story->workload);
     GString *text = g_string_new("");
@@ -418,7 +421,7 @@ static char *fate_of(const Why *why, const Copy *copy)
     if (copy->end == COPY_ARRIVED)
         return g_strdup_printf("arrived after %s", ended);
     if (copy->end == COPY_UNDER_WAY)
-        return g_strdup("still under way when the run ended");
+        return g_strdup("still in flight when the run ended");
     if (copy->end == COPY_LACKED)
         return g_strdup("not sent: the sender never got it");
     if (copy->end == CAUSE_NEVER_SENT)
@@ -456,6 +459,12 @@ static char *headline(const Why *why, const WhyRun *run)
         g_string_append_printf(text, "%s, ", point);
     g_string_append_printf(text, "%cun %u: %s of %s deliveries %s missing.", text->len ? 'r' : 'R', run->replication,
                            why->missed ? missed : "none", expected, why->missed > 1 ? "are" : "is");
+
+    if (why->late && why->deadline >= 0 && why->late->mean.fastest > why->deadline) {
+        g_autofree char *deadline = why_time_text(why->deadline), *fastest = why_time_text(why->late->mean.fastest);
+        g_string_append_printf(text, "  The deadline of %s is shorter than the fastest delivery, which takes %s.",
+                               deadline, fastest);
+    }
     return g_string_free(text, FALSE);
 }
 

@@ -186,6 +186,8 @@ static void message_enter(World *world, uint32_t index)
     }
 
     link->messages_end = later(begins, service_time((double)bytes * ns_per_byte));
+    if (G_UNLIKELY(world->witness != NULL) && !world->connections)
+        path_link_occupy(&world->path_links->of_sites[at], link->messages_end - begins, link->messages_end);
     transit_leave(world, index, link->messages_end);
 }
 

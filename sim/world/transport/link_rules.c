@@ -47,6 +47,12 @@ uint64_t link_rule_messages(const World *world, const LinkRule *rule)
     return there->messages + back->messages;
 }
 
+const LinkRule *link_rule_find(const World *world, NodeId from, NodeId to)
+{
+    const Direction *direction = world->link_rules ? pair_table_find(world->link_rules, from, to) : NULL;
+    return direction ? direction->rule : NULL;
+}
+
 void link_rules_report(World *world)
 {
     double all = 0;

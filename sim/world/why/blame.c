@@ -312,7 +312,7 @@ void judge_find_own(Judge *judge)
             }
 }
 
-Blame judge_blame(Judge *judge, uint32_t publication, NodeId node, uint32_t *about)
+static Blame blame_find(Judge *judge, uint32_t publication, NodeId node, uint32_t *about)
 {
     const Lab *lab = judge->lab;
     Blame blame;
@@ -338,4 +338,22 @@ Blame judge_blame(Judge *judge, uint32_t publication, NodeId node, uint32_t *abo
     if (!unknown && clue.blame.suspect != SUSPECT_NONE)
         clue.blame.cause = lab_suspect(lab, clue.blame.suspect)->cause;
     return clue.blame;
+}
+
+Blame judge_blame(Judge *judge, uint32_t publication, NodeId node, uint32_t *about)
+{
+    const Lab *lab = judge->lab;
+    Blame blame = blame_find(judge, publication, node, about);
+    if (blame.cause == CAUSE_TOO_LATE || blame.suspect == SUSPECT_NONE || !lab_suspect(lab, blame.suspect)->masked)
+        return blame;
+
+    /* Without this suspect, the delivery would be late instead of missing.  A full queue remains the place. */
+    blame.suspect = SUSPECT_NONE;
+    if (blame.cause == DROP_QUEUE_FULL)
+        return blame;
+
+    blame = no_blame;
+    blame.cause = CAUSE_TOO_LATE;
+    blame.time = -1;
+    return blame;
 }

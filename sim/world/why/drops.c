@@ -3,8 +3,10 @@
 #include "core/memory.h"
 #include "protocol/dropped.h"
 #include "protocol/fail.h"
+#include "world/sites/links.h"
 #include "world/transport/cut.h"
 #include "world/transport/flap.h"
+#include "world/transport/link_rules.h"
 #include "world/transport/pair_table.h"
 #include "world/why/timing.h"
 #include "world/why/witness.h"
@@ -97,6 +99,13 @@ static void charge_partition(const Falling *falling)
             charge(falling, g_array_index(owners, int, i), NODE_NONE, 0);
 }
 
+static void charge_loss(const Falling *falling, NodeId node)
+{
+    Edit removal = suspect_lossless(link_rule_find(falling->world, falling->hop.from, falling->hop.to));
+    g_autofree char *name = suspect_name(&removal);
+    charge_key(falling, name, node);
+}
+
 static void charge_attempt(const Falling *falling)
 {
     const Witness *witness = falling->world->witness;
@@ -105,7 +114,7 @@ static void charge_attempt(const Falling *falling)
                                  : &witness->disturbance;
     NodeId node = falling->cause == DROP_WITHHELD ? falling->hop.from : NODE_NONE;
     if (!number || !*number)
-        charge_key(falling, SUSPECT_LOSS, node);
+        charge_loss(falling, node);
     else
         charge(falling, g_array_index(witness->suspects->of_disturbances, int, *number - 1), node, 0);
 }
@@ -133,6 +142,8 @@ static void charge_queue(const Falling *falling)
         charge_key(falling, "network.processing-queue", NODE_NONE);
     if (scenario->network.queue != UINT64_MAX)
         charge_key(falling, "network.queue", NODE_NONE);
+    if (scenario->network.site_queue != UINT64_MAX && passes_site_link(world, falling->hop.from, to))
+        charge_key(falling, "network.site-queue", NODE_NONE);
     if (falling->world->connections && scenario->protocol_settings.queue != PARAM_NO_COUNT)
         charge_key(falling, "protocol.over-queue", NODE_NONE);
 }

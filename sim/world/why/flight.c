@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "world/host/packets.h"
+#include "world/sites/links.h"
 #include "world/transport/connection_state.h"
 #include "world/transport/pause.h"
 
@@ -13,6 +14,8 @@ const SpellKind spell_kinds[SPELLS] = {
     [SPELL_SENDER_PROCESSOR] = { TIME_PROCESSOR, true, STAGE_PROCESSING },
     [SPELL_UPLOAD] = { TIME_UPLOAD, true, STAGE_UPLOAD },
     [SPELL_SENDING_UP] = { TIME_SENDING, true, STAGE_UPLOAD },
+    [SPELL_LINK] = { TIME_LINK, true, STAGES },
+    [SPELL_SITE] = { TIME_SITE, true, STAGES },
     [SPELL_TRAVELLING] = { TIME_TRAVELLING, true, STAGES },
     [SPELL_WINDOW] = { TIME_WINDOW, true, STAGES },
     [SPELL_SENDING_DOWN] = { TIME_SENDING, false, STAGE_DOWNLOAD },
@@ -88,6 +91,34 @@ static void way_divide(const World *world, const Flight *flight, const Message *
     spells[SPELL_DOWNLOAD] = down - spells[SPELL_SENDING_DOWN];
 }
 
+SimTime flight_path_busy(const World *world, PathLinkKind kind, NodeId from, NodeId to)
+{
+    const PathLink *link = path_link_find(world, kind, from, to);
+    return link ? link->busy - MAX(link->busy_until - world->now, 0) : 0;
+}
+
+static void spell_move(TimedHop *hop, Spell from, Spell to, SimTime wanted)
+{
+    SimTime moved = CLAMP(wanted, 0, hop->spells[from]);
+    hop->spells[from] -= moved;
+    hop->spells[to] += moved;
+}
+
+/* Separates the time on limited links between the nodes from propagation and from the wait for a window. */
+static void path_divide(const World *world, const Flight *flight, TimedHop *hop)
+{
+    if (passes_site_link(world, hop->from, hop->to))
+        spell_move(hop, SPELL_TRAVELLING, SPELL_SITE, hop->spells[SPELL_TRAVELLING] - flight->travelled);
+    spell_move(hop, SPELL_TRAVELLING, SPELL_LINK, flight->on_link);
+
+    /* A connection waits for such a link as long as the link transmits. */
+    SimTime busy[PATH_KINDS];
+    for (PathLinkKind kind = 0; kind < PATH_KINDS; kind++)
+        busy[kind] = flight_path_busy(world, kind, hop->from, hop->to) - flight->path_busy[kind];
+    spell_move(hop, SPELL_WINDOW, SPELL_LINK, busy[PATH_PAIR] - hop->spells[SPELL_LINK]);
+    spell_move(hop, SPELL_WINDOW, SPELL_SITE, MAX(busy[PATH_SITE_UPLINK], busy[PATH_SITE_DOWNLINK]));
+}
+
 void flight_divide(const World *world, Flight flight, const Message *message, SimTime had, TimedHop *hop)
 {
     const SimTime *at = flight.at;
@@ -95,6 +126,8 @@ void flight_divide(const World *world, Flight flight, const Message *message, Si
     wait_divide(world, had, at[STAMP_SENT], hop);
     hop->spells[SPELL_SENDER_PROCESSOR] = at[STAMP_PROCESSED] - at[STAMP_SENT];
     way_divide(world, &flight, message, hop);
+    if (world->path_links)
+        path_divide(world, &flight, hop);
     SimTime paused = pause_overlap(world, hop->to, at[STAMP_DOWNLOADED], world->now);
     hop->spells[SPELL_PAUSED] += paused;
     hop->spells[SPELL_PROCESSOR] = world->now - at[STAMP_DOWNLOADED] - paused;

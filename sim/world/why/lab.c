@@ -42,12 +42,12 @@ static void watched_widen(Lab *lab, const World *world)
     lab->watched.workload = NULL;
 }
 
-LabRun *lab_run(Lab *lab, const Scenario *scenario, RunBudget budget, Witness *witness, GError **error)
+LabRun *lab_run(Lab *lab, const Scenario *scenario, const Recording *recording, Witness *witness, GError **error)
 {
     const WhyQuestion *question = lab->question;
     g_autoptr(LabRun) run = g_new0(LabRun, 1);
     World *world = &run->world;
-    *world = world_prepared(scenario, seed_of_run(&lab->run), &(Recording){ .budget = budget });
+    *world = world_prepared(scenario, seed_of_run(&lab->run), recording);
     world->result = run->result = result_new();
     world->warmup = lab->warmup;
     world->witness = witness;
@@ -197,7 +197,7 @@ Lab *lab_new(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GE
     Witness *witness = witness_new(&lab->watched, NULL, lab->memory);
     if (!question->each || lab->scenario->settings.deadline >= 0)
         witness->timing = timing_new(lab->memory / 2);
-    lab->real = lab_run(lab, lab->scenario, (RunBudget){ 0 }, witness, error);
+    lab->real = lab_run(lab, lab->scenario, &(Recording){ 0 }, witness, error);
     if (!lab->real)
         return witness_free(witness), NULL;
     real_read(lab);

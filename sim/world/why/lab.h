@@ -58,7 +58,7 @@ typedef struct {
 } Lab;
 
 /* Runs a scenario with a witness.  Free the result, and then the witness. */
-LabRun *lab_run(Lab *lab, const Scenario *scenario, RunBudget budget, Witness *witness, GError **error);
+LabRun *lab_run(Lab *lab, const Scenario *scenario, const Recording *recording, Witness *witness, GError **error);
 void lab_run_free(LabRun *run);
 
 /* Does the real run. */

@@ -6,13 +6,19 @@
 #include "scenario/edit.h"
 
 #define CURED (2.0 / 3)       /* without a cause, the slowest take at most this share of their time */
+#define NOTICEABLE 0.95       /* this share suffices if CURED holds for the number of late deliveries */
 #define GAIN_LEAST 0.75       /* of the best gain */
 #define DELIVERIES_LEAST 0.95 /* a run with fewer of the deliveries is not compared */
+#define GAIN_MORE 1.1    /* a general cause must gain so much more than a specific one, or it only repeats that one */
+#define CONFIRMED 0.5    /* the share of its gain that a setting must keep with new seeds */
+#define ROUND_SECONDS 60 /* estimated CPU time that the runs of a later round may take without --force */
+
+enum { NEW_SEEDS = 2, ROUND_RUNS_MIN = 4 };
 
 const char *time_part_name(TimePart part)
 {
-    static const char *const names[TIME_PARTS] = { "travelling", "sending",   "upload",   "download",
-                                                   "window",     "processor", "protocol", "pause" };
+    static const char *const names[TIME_PARTS] = { "travelling", "sending",  "upload", "download", "window",
+                                                   "processor",  "protocol", "pause",  "link",     "site" };
     return names[part];
 }
 
@@ -64,11 +70,29 @@ static bool trials_do(const Search *search, LateTrial *trials, size_t count, GEr
     return true;
 }
 
+/* True if a third of the late deliveries are in time in `absent`, and these are too many to be chance. */
+static bool saves_deliveries(const Slowest *present, const Slowest *absent)
+{
+    double late = (double)present->late;
+    double saved = (double)(absent->all - absent->late) - (double)(present->all - present->late);
+    bool fewer = (double)absent->late <= CURED * late && saved >= (1 - CURED) * late;
+    return late > 0 && fewer && saved > 2 * sqrt(late) && absent->latency <= NOTICEABLE * present->latency;
+}
+
 /* Sets the gain of a suspect from a run that has it and one that does not. */
 static void suspect_weigh(LateSuspect *suspect, const Slowest *present, const Slowest *absent)
 {
-    if (!present->all || !absent->all || absent->latency > CURED * present->latency)
+    if (!present->all || !absent->all)
         return;
+
+    suspect->saves = saves_deliveries(present, absent);
+    if (absent->latency > CURED * present->latency && !suspect->saves)
+        return;
+
+    /* A run that omits the slowest deliveries has not made them faster. */
+    if (absent->all + present->count / 2 < present->all && suspect->cause.sort == LATE_SETTING)
+        return;
+
     LateCause *cause = &suspect->cause;
     suspect->gain = present->latency - absent->latency;
     cause->without = *absent;
@@ -100,54 +124,104 @@ static bool each_try(const Search *search, guint first, GError **error)
         return false;
     for (guint i = 0; i < count; i++) {
         Slowest present = real_slowest(search, trials[i].selection);
+        suspect_of(search, first + i)->tried = trials[i].slowest.all > 0;
         suspect_weigh(suspect_of(search, first + i), &present, &trials[i].slowest);
     }
     return true;
 }
 
-/* Returns the trial without the first `count` suspects, except the one with the index `kept`.  `all` owns its edits. */
-static LateTrial joint_trial(const Search *search, guint count, guint kept, GPtrArray *all)
+/* Returns the trial without the suspects `first` to `after` - 1, except `kept`.  `all` owns its edits. */
+static LateTrial joint_trial(const Search *search, guint first, guint after, guint kept, GPtrArray *all)
 {
     LateTrial trial = { .selection.count = search->lab->slow_count };
     GArray *edits = g_array_new(FALSE, FALSE, sizeof(Edit));
     g_ptr_array_add(all, edits);
-    for (guint i = 0; i < count; i++)
+
+    for (guint i = first; i < after; i++)
         if (i != kept)
             trial_remove(&trial, edits, suspect_of(search, i));
-    if (kept < count)
+    if (kept < after)
         trial.selection.ignored |= suspect_of(search, kept)->ignored;
     return trial;
 }
 
 /* Two causes can hide each other.  Then the run without all suspects is fast, and one with a cause alone is slow. */
-static bool together_try(const Search *search, GError **error)
+static bool together_try(const Search *search, guint first, GError **error)
 {
-    guint count = 0;
-    while (count < search->suspects->len && suspect_of(search, count)->cause.sort != LATE_TIMER)
-        count++;
+    guint after = first;
+    while (after < search->suspects->len && suspect_of(search, after)->cause.sort != LATE_SETTING)
+        after++;
+    guint count = after - first;
     if (count < 2)
         return true;
+
     g_autoptr(GPtrArray) edits = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
-    LateTrial none = joint_trial(search, count, count, edits);
+    LateTrial none = joint_trial(search, first, after, after, edits);
     if (!trials_do(search, &none, 1, error))
         return false;
     if (!none.slowest.all || none.slowest.latency > CURED * real_slowest(search, none.selection).latency)
         return true;
+
     g_autofree LateTrial *alone = g_new(LateTrial, count);
     for (guint i = 0; i < count; i++)
-        alone[i] = joint_trial(search, count, i, edits);
+        alone[i] = joint_trial(search, first, after, first + i, edits);
     if (!trials_do(search, alone, count, error))
         return false;
+
     for (guint i = 0; i < count; i++) {
-        suspect_weigh(suspect_of(search, i), &alone[i].slowest, &none.slowest);
-        suspect_of(search, i)->cause.joint = true;
+        suspect_weigh(suspect_of(search, first + i), &alone[i].slowest, &none.slowest);
+        suspect_of(search, first + i)->cause.joint = true;
+    }
+    return true;
+}
+
+/* Sets *latency to the mean of the slowest deliveries with new seeds for the protocol and for loss; NaN if a run has
+ * no result. */
+static bool new_seeds_try(const Search *search, const GArray *edits, double *latency, GError **error)
+{
+    LateTrial trials[NEW_SEEDS];
+    for (guint i = 0; i < NEW_SEEDS; i++)
+        trials[i] = (LateTrial){ .edits = edits,
+                                 .selection.count = search->lab->slow_count,
+                                 .luck = random_hash(search->lab->real->world.seed + i) | 1 };
+    if (!lab_time(search->lab, trials, NEW_SEEDS, error))
+        return false;
+
+    *latency = 0;
+    for (guint i = 0; i < NEW_SEEDS; i++) {
+        search->late->too_large += trials[i].too_large;
+        *latency += trials[i].slowest.all ? trials[i].slowest.latency / NEW_SEEDS : NAN;
+    }
+    return true;
+}
+
+/* Another setting changes the random choices of a protocol, so one of many settings can win by chance. */
+static bool settings_confirm(const Search *search, guint first, GError **error)
+{
+    g_autoptr(GArray) no_edits = g_array_new(FALSE, FALSE, sizeof(Edit));
+    double unchanged = -1;
+
+    for (guint i = first; i < search->suspects->len; i++) {
+        LateSuspect *suspect = suspect_of(search, i);
+        if (suspect->gain == 0 || suspect->cause.sort != LATE_SETTING)
+            continue;
+
+        double changed;
+        if (unchanged < 0 && !new_seeds_try(search, no_edits, &unchanged, error))
+            return false;
+        if (!new_seeds_try(search, suspect->edits, &changed, error))
+            return false;
+
+        double relative_gain = suspect->gain / search->late->slowest.latency;
+        if (!(changed <= (1 - CONFIRMED * relative_gain) * unchanged))
+            suspect->gain = 0;
     }
     return true;
 }
 
 static int rank_of(LateSort sort)
 {
-    return sort == LATE_TIMER ? 2 : sort == LATE_LIMIT;
+    return sort == LATE_SETTING ? 2 : sort == LATE_LIMIT;
 }
 
 static gint by_rank(gconstpointer a, gconstpointer b)
@@ -158,32 +232,106 @@ static gint by_rank(gconstpointer a, gconstpointer b)
     return (x->gain < y->gain) - (x->gain > y->gain);
 }
 
+static bool is_listed(const GArray *causes, const LateCause *cause)
+{
+    for (guint i = 0; i < causes->len; i++) {
+        const LateCause *other = &g_array_index(causes, LateCause, i);
+        if (g_str_equal(other->name, cause->name) && other->node == cause->node && !g_strcmp0(other->site, cause->site))
+            return true;
+    }
+    return false;
+}
+
+/* A setting can be tried with several values, and is listed with its best. */
 static void causes_take(const Search *search)
 {
-    double best = best_gain(search);
+    Late *late = search->late;
     g_array_sort(search->suspects, by_rank);
+
     for (guint i = 0; i < search->suspects->len; i++) {
         LateSuspect *suspect = suspect_of(search, i);
-        if (suspect->gain == 0 || (!suspect->cause.joint && suspect->gain < GAIN_LEAST * best))
+        bool is_cause = suspect->gain > 0;
+        if (is_listed(late->causes, &suspect->cause) || is_listed(late->rejected, &suspect->cause))
             continue;
-        g_array_append_val(search->late->causes, suspect->cause);
+        if (!is_cause && !suspect->tried)
+            continue;
+
+        g_array_append_val(is_cause ? late->causes : late->rejected, suspect->cause);
         suspect->cause = (LateCause){ 0 };
     }
 }
 
-static bool causes_find(const Search *search, GError **error)
+/* Removes the suspects of a round for which there is no time, and counts them. */
+static void round_limit(const Search *search, guint first)
 {
-    if (!each_try(search, 0, error))
-        return false;
-    if (best_gain(search) == 0 && !together_try(search, error))
-        return false;
-    guint tried = search->suspects->len;
-    if (best_gain(search) == 0)
-        late_suspects_add_common(search->lab, search->suspects);
-    if (!each_try(search, tried, error))
-        return false;
+    const WhyQuestion *question = search->lab->question;
+    double affordable = question->patient ? ROUND_SECONDS / world_seconds(search->lab->scenario) : 0;
+    double limit = first + fmax(affordable, ROUND_RUNS_MIN);
+    if (question->unlimited || search->suspects->len <= limit)
+        return;
+
+    search->late->too_large += search->suspects->len - (guint)limit;
+    g_array_set_size(search->suspects, (guint)limit);
+}
+
+/* True if the slowest deliveries meet the deadline without a cause; without a deadline, any cause suffices. */
+static bool is_explained(const Search *search)
+{
+    SimTime deadline = search->lab->scenario->settings.deadline;
+    for (guint i = 0; i < search->suspects->len; i++) {
+        const LateSuspect *suspect = suspect_of(search, i);
+        if (suspect->gain > 0 && (deadline < 0 || suspect->cause.without.latency <= (double)deadline))
+            return true;
+    }
+    return false;
+}
+
+/* Clears the gain of the suspects of a round that are no causes.  `specific` is the best gain of a specific cause. */
+static void round_judge(const Search *search, guint first, double specific)
+{
+    double needed = fmax(GAIN_LEAST * best_gain(search), GAIN_MORE * specific);
+    bool needs_more = first == 0 && !is_explained(search);
+
+    for (guint i = first; i < search->suspects->len; i++) {
+        LateSuspect *suspect = suspect_of(search, i);
+        bool contributes = suspect->cause.joint || (needs_more && suspect->saves);
+        if (!contributes && suspect->gain < needed)
+            suspect->gain = 0;
+    }
+}
+
+/* Unlimited bandwidth also cures an overload that a setting has caused, so ROUND_LIMITS does not end the search. */
+static bool causes_find(const Search *search, const SlowestDetails *details, GError **error)
+{
+    double specific = 0;
+    for (LateRound round = 0; round < ROUNDS; round++) {
+        guint first = search->suspects->len;
+        late_suspects_add(search->lab, round, &search->late->slowest, details, search->suspects);
+        if (round != ROUND_SPECIFIC)
+            round_limit(search, first);
+
+        if (!each_try(search, first, error) || !settings_confirm(search, first, error))
+            return false;
+        if (best_gain(search) == 0 && !together_try(search, first, error))
+            return false;
+
+        round_judge(search, first, specific);
+        if (round == ROUND_LIMITS)
+            continue;
+        if (is_explained(search))
+            break;
+        specific = best_gain(search);
+    }
+
     causes_take(search);
     return true;
+}
+
+static GArray *cause_array_new(void)
+{
+    GArray *causes = g_array_new(FALSE, FALSE, sizeof(LateCause));
+    g_array_set_clear_func(causes, late_cause_clear);
+    return causes;
 }
 
 bool late_explain(Lab *lab, Late **out, GError **error)
@@ -191,23 +339,24 @@ bool late_explain(Lab *lab, Late **out, GError **error)
     const World *world = &lab->real->world;
     if (!lab->slow_count)
         return true;
-    g_autofree Waited *held = g_new0(Waited, (size_t)STAGES * world->nodes);
-    g_autofree uint64_t *by_workload = g_new0(uint64_t, world->scenario->workloads->len + 1);
-    SlowestDetails details = { held, by_workload };
+
+    g_auto(SlowestDetails) details = slowest_details_new(world);
     Late *late = *out = g_new(Late, 1);
     *late = (Late){ .slowest = slowest_of(lab, world, (Selection){ lab->slow_count, 0 }, &details),
                     .mean = lab->mean,
-                    .causes = g_array_new(FALSE, FALSE, sizeof(LateCause)) };
-    g_array_set_clear_func(late->causes, late_cause_clear);
+                    .causes = cause_array_new(),
+                    .rejected = cause_array_new() };
     if (late->slowest.latency == 0)
         return true;
-    g_autoptr(GArray) suspects = late_suspects(lab, &late->slowest, &details);
-    return causes_find(&(Search){ lab, late, suspects }, error);
+
+    g_autoptr(GArray) suspects = late_suspects_new();
+    return causes_find(&(Search){ lab, late, suspects }, &details, error);
 }
 
 void late_free(Late *late)
 {
     g_array_unref(late->causes);
+    g_array_unref(late->rejected);
     g_free(late);
 }
 

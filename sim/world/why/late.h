@@ -11,6 +11,8 @@ typedef struct {
     GArray *edits;    /* for the others: array of Edit, whose texts are interned */
     uint64_t ignored; /* for a workload: its bit in Selection.ignored */
     double gain;      /* ns that it adds; 0: it is no cause */
+    bool saves;       /* without it, a third of the late deliveries are in time */
+    bool tried;       /* a run without it could be compared */
 } LateSuspect;
 
 /* A run without some suspects. */
@@ -18,6 +20,7 @@ typedef struct {
     SuspectSet removed;
     const GArray *edits; /* array of Edit: further changes */
     Selection selection;
+    uint64_t luck;   /* as in Recording */
     Slowest slowest; /* the result; `all` is 0 if the run was not possible */
     bool too_large;
 } LateTrial;
@@ -34,10 +37,43 @@ bool lab_time(Lab *lab, LateTrial *list, size_t count, GError **error);
 
 /* ---- late_suspects.c ---- */
 
-/* Returns an array of LateSuspect, in the order of their ranks. */
-GArray *late_suspects(const Lab *lab, const Slowest *slowest, const SlowestDetails *details);
+#define LATE_USE_HIGH 0.9 /* from this utilization on, queues are long enough to make a resource a suspect */
 
-/* Appends a suspect for each sort of limit that is full at many nodes, so that lifting a few cannot help. */
-void late_suspects_add_common(const Lab *lab, GArray *suspects);
+/* The suspects come in rounds, from the specific to the general.   */
+typedef enum {
+    ROUND_SPECIFIC, /* disturbances, workloads, single links and processors, declared timers, connection settings */
+    ROUND_SETS,     /* the parameters of node sets */
+    ROUND_LIMITS,   /* one limit of all nodes or sites */
+    ROUND_SETTINGS, /* the durations of protocol and overlay; what the user has set in [network] and [protocol] */
+    ROUNDS
+} LateRound;
+
+GArray *late_suspects_new(void); /* an empty array of LateSuspect */
+void late_suspects_add(const Lab *lab, LateRound round, const Slowest *slowest, const SlowestDetails *details,
+                       GArray *suspects);
 
 void late_cause_clear(gpointer data); /* `data` is a LateCause */
+
+/* Takes `name`.  The result is valid until the next suspect is added. */
+LateSuspect *late_suspect_add(GArray *suspects, LateSort sort, char *name, NodeId node);
+void late_edit_add(LateSuspect *suspect, Edit edit);
+
+/* Adds the suspect that this edit of one key removes, or returns the equal one that is there. */
+LateSuspect *late_key_add(GArray *suspects, LateSort sort, Edit edit);
+
+/* Returns the index of the largest score and sets it to 0; SIZE_MAX if none is positive. */
+size_t late_largest_take(double *scores, size_t count);
+
+/* ---- late_links.c ---- */
+
+void late_links_add(const World *world, const Slowest *slowest, const SlowestDetails *details, GArray *suspects);
+void late_all_sites_add(const World *world, GArray *suspects);
+
+/* ---- late_settings.c ---- */
+
+/* The timers with KEY_WAIT, or else all durations of the protocol; shorter, or longer. */
+void late_waits_add(const Scenario *scenario, bool longer, GArray *suspects);
+void late_durations_add(const Scenario *scenario, GArray *suspects);
+void late_transport_add(const Scenario *scenario, GArray *suspects);
+void late_sets_add(const Lab *lab, GArray *suspects);
+void late_written_add(const Lab *lab, const char *kind, GArray *suspects); /* `kind` names a section */

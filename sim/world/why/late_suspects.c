@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What may have made the slowest deliveries slow: disturbances and other workloads, limits of nodes, and timers. */
+/* What may have made the slowest deliveries slow: disturbances and other workloads, and the limits of nodes. */
 #include <math.h>
 
-#include "core/condition.h"
-#include "core/declared.h"
 #include "registry/plugins.h"
 #include "scenario/edit.h"
-#include "scenario/effect/effects.h"
 #include "scenario/node_names.h"
+#include "world/load/overload.h"
 #include "world/load/use.h"
 #include "world/why/late.h"
 
-enum { DISTURBANCES_MOST = 6, WORKLOADS_MOST = 3, LIMITS_EACH = 2, TIMERS_MOST = 2 };
+enum { DISTURBANCES_MOST = 6, WORKLOADS_MOST = 3, LIMITS_EACH = 2 };
 
 void late_cause_clear(gpointer data)
 {
     LateCause *cause = data;
     g_free(cause->name);
+    g_free(cause->title);
+    g_free(cause->site);
     g_free(cause->load);
 }
 
@@ -27,8 +27,7 @@ static void suspect_clear(gpointer data)
     g_array_unref(suspect->edits);
 }
 
-/* Takes `name`. */
-static LateSuspect *suspect_add(GArray *suspects, LateSort sort, char *name, NodeId node)
+LateSuspect *late_suspect_add(GArray *suspects, LateSort sort, char *name, NodeId node)
 {
     LateSuspect suspect = { .cause = { .name = name, .sort = sort, .node = node },
                             .edits = g_array_new(FALSE, FALSE, sizeof(Edit)) };
@@ -36,12 +35,31 @@ static LateSuspect *suspect_add(GArray *suspects, LateSort sort, char *name, Nod
     return &g_array_index(suspects, LateSuspect, suspects->len - 1);
 }
 
-static void edit_add(LateSuspect *suspect, Edit edit)
+void late_edit_add(LateSuspect *suspect, Edit edit)
 {
+    edit.section = g_intern_string(edit.section);
     edit.name = g_intern_string(edit.name);
     edit.key = g_intern_string(edit.key);
     edit.value = g_intern_string(edit.value);
     g_array_append_val(suspect->edits, edit);
+}
+
+LateSuspect *late_key_add(GArray *suspects, LateSort sort, Edit edit)
+{
+    g_autofree char *name = suspect_name(&edit);
+    const char *value = sort == LATE_SETTING ? g_intern_string(edit.value) : NULL;
+    for (guint i = 0; i < suspects->len; i++) {
+        LateSuspect *known = &g_array_index(suspects, LateSuspect, i);
+        bool is_local = known->cause.node != NODE_NONE || known->cause.site;
+        if (!is_local && known->cause.value == value && g_str_equal(known->cause.name, name))
+            return known;
+    }
+
+    LateSuspect *suspect = late_suspect_add(suspects, sort, g_steal_pointer(&name), NODE_NONE);
+    suspect->cause.title = suspect_title(&edit);
+    suspect->cause.value = value;
+    late_edit_add(suspect, edit);
+    return suspect;
 }
 
 /* ---- disturbances and workloads ---- */
@@ -76,7 +94,10 @@ static void disturbances_add(const Lab *lab, GArray *suspects)
         if (known->capacity || !known->tried || (suspects->len >= DISTURBANCES_MOST && !lab_known(lab, known->bit)))
             continue;
         NodeId node = known->kind ? only_node(&lab->real->world, i) : NODE_NONE;
-        suspect_add(suspects, known->kind ? LATE_FAILURE : LATE_KEY, g_strdup(known->name), node)->bit = known->bit;
+        LateSort sort = known->kind ? LATE_FAILURE : LATE_KEY;
+        LateSuspect *suspect = late_suspect_add(suspects, sort, g_strdup(known->name), node);
+        suspect->cause.title = g_strdup(known->title);
+        suspect->bit = known->bit;
     }
 }
 
@@ -93,12 +114,13 @@ static void workloads_add(const World *world, const uint64_t *slow, GArray *susp
         if (w == own || !params_find(part->variant->params, "publications"))
             continue;
         char *name = g_strconcat("workload.", part->name, NULL);
-        LateSuspect *suspect = suspect_add(suspects, LATE_WORKLOAD, name, NODE_NONE);
+        LateSuspect *suspect = late_suspect_add(suspects, LATE_WORKLOAD, name, NODE_NONE);
+        suspect->cause.title = suspect_title(&(Edit){ .section = "workload", .name = part->name });
         suspect->ignored = UINT64_C(1) << w;
-        edit_add(suspect, (Edit){ "workload", part->name, "publications", "0", false });
+        late_edit_add(suspect, (Edit){ "workload", part->name, "publications", "0", false });
         if (!registry_is_added(part->variant)) /* in a plug-in, `duration` need not replace `publications` */
-            edit_add(suspect, (Edit){ "workload", part->name, "duration", NULL, false });
-        edit_add(suspect, (Edit){ "scenario", NULL, "duration", end, false });
+            late_edit_add(suspect, (Edit){ "workload", part->name, "duration", NULL, false });
+        late_edit_add(suspect, (Edit){ "scenario", NULL, "duration", end, false });
         added++;
     }
 }
@@ -118,14 +140,14 @@ static const struct {
 static void key_lift(const World *world, LateSuspect *suspect, const char *key, const char *value, NodeId node)
 {
     if (node == NODE_NONE && !world->scenario->network.class_count) {
-        edit_add(suspect, (Edit){ "network", NULL, key, value, true });
+        late_edit_add(suspect, (Edit){ "network", NULL, key, value, true });
         return;
     }
     unsigned long number = node == NODE_NONE ? 0 : scenario_node_number(world->scenario, node);
     g_autofree char *members = node == NODE_NONE ? g_strdup("100 %") : g_strdup_printf("%lu..%lu", number, number);
     g_autofree char *set = g_strdup_printf("lifted-%s-%u", key, node), *full = g_strconcat("network.", key, NULL);
-    edit_add(suspect, (Edit){ "nodes", set, "members", members, false });
-    edit_add(suspect, (Edit){ "nodes", set, full, value, false });
+    late_edit_add(suspect, (Edit){ "nodes", set, "members", members, false });
+    late_edit_add(suspect, (Edit){ "nodes", set, full, value, false });
 }
 
 /* A token bucket is the same for all nodes, so it is removed for all. */
@@ -135,20 +157,19 @@ static void limit_add(const World *world, GArray *suspects, Stage limit, NodeId 
     const Processor *processor = processor_of(world, node == NODE_NONE ? 0 : node);
     bool sends = limit == STAGE_PROCESSING && processor->send_mean > processor->receive_mean;
     char *name = g_strconcat("network.", sends ? "send-processing" : lifts[limit].key, NULL);
-    LateSuspect *suspect = suspect_add(suspects, LATE_LIMIT, name, node);
+    LateSuspect *suspect = late_suspect_add(suspects, LATE_LIMIT, name, node);
     suspect->cause.limit = use_name(limit);
-    if (node != NODE_NONE && use_of(world, limit, node, SECOND_HALF) >= 0.98)
+    if (node != NODE_NONE && use_of(world, limit, node, SECOND_HALF) >= USE_SATURATED)
         suspect->cause.load = resource_load_text(world, &(LoadResource){ .node = node, .stage = limit }, SECOND_HALF);
     for (size_t i = 0; limit == STAGE_SHAPER && i < G_N_ELEMENTS(bucket); i++)
-        edit_add(suspect, (Edit){ "network", NULL, bucket[i], NULL, false });
+        late_edit_add(suspect, (Edit){ "network", NULL, bucket[i], NULL, false });
     if (limit != STAGE_SHAPER)
         key_lift(world, suspect, lifts[limit].key, lifts[limit].none, node);
     if (limit == STAGE_PROCESSING && world->access->sends_take_time)
         key_lift(world, suspect, "send-processing", "0 s", node);
 }
 
-/* Returns the index of the largest score and sets it to 0; SIZE_MAX if none is positive. */
-static size_t largest_take(double *scores, size_t count)
+size_t late_largest_take(double *scores, size_t count)
 {
     size_t largest = 0;
     for (size_t i = 1; i < count; i++)
@@ -181,12 +202,12 @@ static void limits_add(const World *world, const Slowest *slowest, const Waited 
         times_score(held + first, world->nodes, slowest->latency * (double)slowest->count, by_time + first);
         for (NodeId v = 0; v < world->nodes; v++) {
             double use = use_of(world, limit, v, ALL_QUARTERS);
-            by_use[first + v] = use >= 0.9 ? use : 0;
+            by_use[first + v] = use >= LATE_USE_HIGH ? use : 0;
         }
     }
     bool bucket = false;
     for (int i = 0; i < 2 * LIMITS_EACH; i++) {
-        size_t at = largest_take(i < LIMITS_EACH ? by_time : by_use, count);
+        size_t at = late_largest_take(i < LIMITS_EACH ? by_time : by_use, count);
         if (at == SIZE_MAX)
             continue;
         Stage limit = (Stage)(at / world->nodes);
@@ -201,73 +222,70 @@ static void limits_add(const World *world, const Slowest *slowest, const Waited 
     }
 }
 
-void late_suspects_add_common(const Lab *lab, GArray *suspects)
+static void common_limits_add(const World *world, GArray *suspects)
 {
-    const World *world = &lab->real->world;
-    for (Stage limit = STAGE_UPLOAD; load_is_checked(world) && limit < STAGES; limit++) {
-        uint32_t full = 0;
+    for (Stage limit = STAGE_UPLOAD; world->access && limit < STAGES; limit++) {
+        if (!world->access->stages[limit].stations)
+            continue;
+
+        uint32_t saturated = 0;
         for (NodeId v = 0; v < world->nodes; v++)
-            full += use_of(world, limit, v, SECOND_HALF) >= 0.98;
-        if (full <= LIMITS_EACH)
-            continue;
+            saturated += use_of(world, limit, v, SECOND_HALF) >= USE_SATURATED;
+
         limit_add(world, suspects, limit, NODE_NONE);
-        g_array_index(suspects, LateSuspect, suspects->len - 1).cause.load =
-            g_strdup_printf("%u of them are always busy", full);
+        LateCause *cause = &g_array_index(suspects, LateSuspect, suspects->len - 1).cause;
+        if (saturated > 1)
+            cause->load = g_strdup_printf("%u of them are saturated", saturated);
     }
 }
 
-/* ---- timers ---- */
+/* ---- the rounds ---- */
 
-/* Returns a quarter of a timer as a scenario writes it; NULL if it does not apply.  Free the text. */
-static char *quarter_of(const Subject *subject, const Param *param)
+GArray *late_suspects_new(void)
 {
-    Setting setting = subject_setting(subject, param->name);
-    if (setting.param != param)
-        return NULL;
-    for (unsigned i = 0; key_condition(param, i); i++)
-        if (!condition_holds(subject, key_condition(param, i)))
-            return NULL;
-    const Distribution *law = param->type == PARAM_DURATION_LAW ? setting.field : NULL;
-    if (param->type != PARAM_DURATION && !(law && (law->kind == LAW_CONSTANT || law->kind == LAW_EXPONENTIAL)))
-        return NULL;
-    SimTime quarter = (law ? (SimTime)law->a : *(const SimTime *)setting.field) / 4;
-    if (quarter <= 0)
-        return NULL;
-    bool drawn = law && law->kind == LAW_EXPONENTIAL;
-    return g_strdup_printf("%s%" G_GINT64_FORMAT " ns%s", drawn ? "exponential(" : "", quarter, drawn ? ")" : "");
-}
-
-/* A protocol that declares no KEY_WAIT is taken to wait for its periods. */
-static void timers_add(const Scenario *scenario, GArray *suspects)
-{
-    const Param *params = scenario->protocol.variant->params;
-    KeyFactKind fact = KEY_PERIOD;
-    for (const Param *param = params; param && param->type; param++)
-        if (key_is(param, KEY_WAIT))
-            fact = KEY_WAIT;
-    Subject subject;
-    (void)subject_unnamed(scenario, "protocol", &subject);
-    guint most = suspects->len + TIMERS_MOST;
-    for (const Param *param = params; param && param->type && suspects->len < most; param++) {
-        g_autofree char *value = key_is(param, fact) ? quarter_of(&subject, param) : NULL;
-        if (!value)
-            continue;
-        char *name = g_strconcat("protocol.", param->name, NULL);
-        LateSuspect *suspect = suspect_add(suspects, LATE_TIMER, name, NODE_NONE);
-        edit_add(suspect, (Edit){ "protocol", NULL, param->name, value, true });
-    }
-}
-
-GArray *late_suspects(const Lab *lab, const Slowest *slowest, const SlowestDetails *details)
-{
-    const World *world = &lab->real->world;
     GArray *suspects = g_array_new(FALSE, FALSE, sizeof(LateSuspect));
     g_array_set_clear_func(suspects, suspect_clear);
+    return suspects;
+}
+
+static void specific_add(const Lab *lab, const Slowest *slowest, const SlowestDetails *details, GArray *suspects)
+{
+    const World *world = &lab->real->world;
     disturbances_add(lab, suspects);
     workloads_add(world, details->by_workload, suspects);
+    late_links_add(world, slowest, details, suspects);
     if (world->access)
         limits_add(world, slowest, details->held, suspects);
+
     if (slowest->parts[TIME_PROTOCOL] >= slowest->latency / 3)
-        timers_add(lab->scenario, suspects);
-    return suspects;
+        late_waits_add(lab->scenario, false, suspects);
+    if (overload_found(world))
+        late_waits_add(lab->scenario, true, suspects);
+    if (slowest->parts[TIME_WINDOW] >= slowest->latency / 3)
+        late_transport_add(lab->scenario, suspects);
+}
+
+void late_suspects_add(const Lab *lab, LateRound round, const Slowest *slowest, const SlowestDetails *details,
+                       GArray *suspects)
+{
+    switch (round) {
+    case ROUND_SPECIFIC:
+        specific_add(lab, slowest, details, suspects);
+        break;
+    case ROUND_SETS:
+        late_sets_add(lab, suspects);
+        break;
+    case ROUND_LIMITS:
+        common_limits_add(&lab->real->world, suspects);
+        late_all_sites_add(&lab->real->world, suspects);
+        break;
+    case ROUND_SETTINGS:
+        late_transport_add(lab->scenario, suspects);
+        late_written_add(lab, "network", suspects);
+        late_durations_add(lab->scenario, suspects);
+        late_written_add(lab, "protocol", suspects);
+        break;
+    case ROUNDS:
+        g_assert_not_reached();
+    }
 }

@@ -13,12 +13,15 @@ enum { TRIED_MOST = 48 }; /* leaves bits of a SuspectSet for capacities */
 
 /* ---- failures, loss and joins ---- */
 
-static Suspect *suspect_add(Lab *lab, const char *name, int cause, Edit removal)
+static Suspect *suspect_add(Lab *lab, int cause, Edit removal)
 {
+    char *name = suspect_name(&removal);
     const Suspects *witnessed = lab->real->world.witness->suspects;
     int found = suspect_find(witnessed, name);
     Suspect suspect = found == SUSPECT_NONE ? (Suspect){ .cause = cause } : *suspect_at(witnessed, found);
-    suspect.name = g_strdup(name);
+
+    suspect.name = name;
+    suspect.title = suspect_title(&removal);
     suspect.removal = g_array_new(FALSE, FALSE, sizeof(Edit));
     suspect.tried = true;
     suspect.place = PLACE_HARMLESS;
@@ -27,25 +30,15 @@ static Suspect *suspect_add(Lab *lab, const char *name, int cause, Edit removal)
     return lab_suspect(lab, (int)lab->suspects->len - 1);
 }
 
-static void loss_add(Lab *lab)
+static void losses_add(Lab *lab)
 {
-    Suspect *loss = suspect_add(lab, SUSPECT_LOSS, DROP_LOSS, (Edit){ "network", NULL, "loss", "0", false });
-    g_autoptr(Edited) written = plan_edit(lab->run.plan, lab->run.variant, lab->run.point, NULL, 0);
-    for (guint i = 0; i < written->setting->sections->len; i++) {
-        const Section *link = written->setting->sections->pdata[i];
-        if (!g_str_equal(link->kind, "link") || !section_entry(link, "loss"))
-            continue;
-        Edit lossless = { "link", g_intern_string(link->name), "loss", "0", false };
-        g_array_append_val(loss->removal, lossless);
-    }
-}
+    const NetworkSettings *network = &lab->scenario->network;
+    if (loss_any(&network->loss))
+        (void)suspect_add(lab, DROP_LOSS, suspect_lossless(NULL));
 
-static bool has_loss(const NetworkSettings *network)
-{
     for (uint32_t i = 0; i < network->link_count; i++)
         if (loss_any(&network->links[i].loss))
-            return true;
-    return loss_any(&network->loss);
+            (void)suspect_add(lab, DROP_LOSS, suspect_lossless(&network->links[i]));
 }
 
 /* True if a node joins after the first publication that is looked at. */
@@ -95,16 +88,14 @@ void lab_list_suspects(Lab *lab)
     const Scenario *scenario = lab->scenario;
     for (guint i = 0; i < scenario->failures->len; i++) {
         const Part *failure = scenario->failures->pdata[i];
-        const char *name = suspect_at(lab->real->world.witness->suspects, (int)i)->name;
-        Suspect *suspect = suspect_add(lab, name, CAUSE_OTHER, (Edit){ .section = "failure", .name = failure->name });
+        Suspect *suspect = suspect_add(lab, CAUSE_OTHER, (Edit){ .section = "failure", .name = failure->name });
         suspect->kind = failure->variant->name;
         if (suspect->cause == CAUSE_OTHER && part_has_trait(scenario, failure, TRAIT_HITS_LINKS))
             suspect->cause = DROP_LINK_CUT;
     }
-    if (has_loss(&scenario->network))
-        loss_add(lab);
+    losses_add(lab);
     if (joins_late(lab))
-        (void)suspect_add(lab, SUSPECT_JOIN, DROP_NODE_DOWN, (Edit){ "overlay", NULL, "join", "0 s", false });
+        (void)suspect_add(lab, DROP_NODE_DOWN, (Edit){ "overlay", NULL, "join", "0 s", false });
     bits_give(lab);
 }
 
@@ -140,6 +131,15 @@ static bool is_more(const Lab *lab, const WhyTrial *these, const WhyTrial *those
         removed += (uint64_t)__builtin_popcountll(those->missed[i] & ~these->missed[i]);
     }
     return is_significant(added, removed);
+}
+
+/* True if a delivery that is missing in `before` arrives in time in `after`. */
+static bool saves_any(const Lab *lab, const WhyTrial *before, const WhyTrial *after)
+{
+    for (size_t i = 0; i < lab_words(lab); i++)
+        if (before->missed[i] & ~after->missed[i] & ~after->late[i])
+            return true;
+    return false;
 }
 
 /* ---- capacities ---- */
@@ -218,8 +218,7 @@ static bool lift_halves(Lab *lab, SuspectSet removed, SuspectSet bit, bool *halv
  * without the other suspects, then with them.  One that was not reached keeps its bit, because trials have it. */
 static bool capacity_try(Lab *lab, Edit lift, SuspectSet *bit, GError **error)
 {
-    g_autofree char *name = g_strconcat(lift.section, ".", lift.key, NULL);
-    Suspect *suspect = suspect_add(lab, name, CAUSE_LIMIT, lift);
+    Suspect *suspect = suspect_add(lab, CAUSE_LIMIT, lift);
     suspect->capacity = true;
     suspect->bit = *bit;
     *bit <<= 1;
@@ -285,6 +284,8 @@ static void suspect_judge(const Lab *lab, Suspect *suspect, const WhyTrial *none
     suspect->alone = lab_asked_misses(lab, alone);
     suspect->matters =
         is_more(lab, alone, none) || is_more(lab, real, without) || (suspect->too_large && suspect->drops);
+    suspect->masked =
+        suspect->matters && !suspect->too_large && !saves_any(lab, real, without) && !saves_any(lab, alone, none);
     suspect->delays = MAX(more_late(lab, real, without), more_late(lab, alone, none));
     suspect->strength = (int64_t)(alone->count - none->count + real->count - without->count);
 }

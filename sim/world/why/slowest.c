@@ -2,6 +2,9 @@
 #include "world/why/slowest.h"
 
 #include "world/availability.h"
+#include "world/load/path_links.h"
+#include "world/sites/sites.h"
+#include "world/transport/link_rules.h"
 #include "world/transport/pause.h"
 
 typedef struct {
@@ -65,9 +68,9 @@ static GArray *arrivals_of(const Lab *lab, const World *world, Selection selecti
 
 typedef struct {
     const World *world;
-    Slowest *slowest; /* has sums instead of means */
-    double *at_nodes; /* for each part and node */
-    Waited *held;     /* may be NULL */
+    Slowest *slowest;              /* has sums instead of means */
+    double *at_nodes;              /* for each part and node */
+    const SlowestDetails *details; /* may be NULL */
 } Sums;
 
 static void time_add(const Sums *sums, TimePart part, NodeId node, double time)
@@ -76,17 +79,50 @@ static void time_add(const Sums *sums, TimePart part, NodeId node, double time)
     sums->at_nodes[(size_t)part * sums->world->nodes + node] += time;
 }
 
+SlowestDetails slowest_details_new(const World *world)
+{
+    size_t site_links = world->sites ? (size_t)world->sites->count * SITE_DIRECTIONS : 0;
+    return (SlowestDetails){ .held = g_new0(Waited, (size_t)STAGES * world->nodes),
+                             .by_workload = g_new0(uint64_t, world->scenario->workloads->len + 1),
+                             .by_rule = g_new0(double, world->scenario->network.link_count),
+                             .by_site_link = g_new0(double, site_links) };
+}
+
+void slowest_details_clear(SlowestDetails *details)
+{
+    g_free(details->held);
+    g_free(details->by_workload);
+    g_free(details->by_rule);
+    g_free(details->by_site_link);
+}
+
+static void links_add(const World *world, const SlowestDetails *details, const TimedHop *hop, double passes)
+{
+    const LinkRule *rule = link_rule_find(world, hop->from, hop->to);
+    for (Spell spell = 0; rule && spell < SPELLS; spell++)
+        details->by_rule[rule - world->scenario->network.links] += (double)hop->spells[spell] * passes;
+
+    for (PathLinkKind kind = PATH_SITE_UPLINK; kind < PATH_KINDS; kind++) {
+        const PathLink *link = path_link_find(world, kind, hop->from, hop->to);
+        if (link)
+            details->by_site_link[link - world->path_links->of_sites] += (double)hop->spells[SPELL_SITE] * passes;
+    }
+}
+
 static void hop_add(const Sums *sums, const TimedHop *hop, double passes)
 {
+    if (sums->details)
+        links_add(sums->world, sums->details, hop, passes);
+
     sums->slowest->hops += passes;
     for (Spell spell = 0; spell < SPELLS; spell++) {
         const SpellKind *kind = &spell_kinds[spell];
         double time = (double)hop->spells[spell] * passes;
         if (time > 0)
             time_add(sums, kind->part, spell_node(hop, spell), time);
-        if (!sums->held || kind->limit == STAGES)
+        if (!sums->details || kind->limit == STAGES)
             continue;
-        Waited *held = &sums->held[held_index(sums->world, kind->limit, spell_node(hop, spell))];
+        Waited *held = &sums->details->held[held_index(sums->world, kind->limit, spell_node(hop, spell))];
         held->time += time;
         held->visits += passes;
     }
@@ -100,6 +136,7 @@ static void paths_add(const Sums *sums, const Arrival *arrivals, uint64_t count)
     for (const Arrival *one = arrivals; one < arrivals + count; one++) {
         LastWait wait = last_wait(sums->world, one->publication, one->node);
         sums->slowest->latency += (double)one->latency;
+        sums->slowest->fastest = MIN(sums->slowest->fastest, one->latency);
         time_add(sums, TIME_PROTOCOL, one->node, (double)wait.protocol);
         time_add(sums, TIME_PAUSE, one->node, (double)wait.pause);
         passes[timing_spots(timing, one->publication)[one->node].hop]++;
@@ -109,6 +146,22 @@ static void paths_add(const Sums *sums, const Arrival *arrivals, uint64_t count)
             continue;
         hop_add(sums, timing_hop(timing, number), passes[number]);
         passes[timing_hop(timing, number)->before] += passes[number];
+    }
+}
+
+static void holder_find(const Sums *sums)
+{
+    Slowest *slowest = sums->slowest;
+    for (NodeId v = 0; v < sums->world->nodes; v++) {
+        double time = 0;
+        for (TimePart part = 0; part < TIME_PARTS; part++)
+            if (time_is_at_node(part))
+                time += sums->at_nodes[(size_t)part * sums->world->nodes + v];
+
+        if (time > slowest->holder_share * slowest->latency) {
+            slowest->holder = v;
+            slowest->holder_share = time / slowest->latency;
+        }
     }
 }
 
@@ -134,14 +187,20 @@ Slowest slowest_of(const Lab *lab, const World *world, Selection selection, cons
         return (Slowest){ 0 };
     g_autoptr(GArray) arrivals = arrivals_of(lab, world, selection);
     const Arrival *list = (const Arrival *)(void *)arrivals->data;
-    Slowest slowest = { .all = arrivals->len, .count = MIN(selection.count, arrivals->len) };
+    Slowest slowest = { .all = arrivals->len, .count = MIN(selection.count, arrivals->len), .fastest = SIM_NEVER };
     if (!slowest.count)
         return slowest;
+
+    SimTime deadline = world->scenario->settings.deadline;
+    for (guint i = 0; deadline >= 0 && i < arrivals->len; i++)
+        slowest.late += list[i].latency > deadline;
+
     g_autofree double *at_nodes = g_new0(double, (size_t)TIME_PARTS * world->nodes);
-    Sums sums = { world, &slowest, at_nodes, details ? details->held : NULL };
+    Sums sums = { world, &slowest, at_nodes, details };
     paths_add(&sums, list, slowest.count);
+    holder_find(&sums);
     means_take(&sums);
-    for (uint64_t i = 0; details && details->by_workload && i < slowest.count; i++)
+    for (uint64_t i = 0; details && i < slowest.count; i++)
         details->by_workload[world->publications[list[i].publication].workload]++;
     return slowest;
 }

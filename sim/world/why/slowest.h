@@ -20,10 +20,17 @@ static inline size_t held_index(const World *world, Stage limit, NodeId node)
     return (size_t)limit * world->nodes + node;
 }
 
+/* Sums over the slowest deliveries. */
 typedef struct {
-    Waited *held;          /* (optional) STAGES items for each node, all zero; receives the sums */
-    uint64_t *by_workload; /* (optional) for each workload: receives the number of its slowest deliveries */
+    Waited *held;          /* see held_index() */
+    uint64_t *by_workload; /* for each workload: their number */
+    double *by_rule;       /* for each [link]: the time of the hops over it */
+    double *by_site_link;  /* for each of PathLinks.of_sites: the SPELL_SITE of the hops over it */
 } SlowestDetails;
+
+SlowestDetails slowest_details_new(const World *world);
+void slowest_details_clear(SlowestDetails *details);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(SlowestDetails, slowest_details_clear)
 
 /* `world` is the real run of the lab or a trial, after its last event.  Only the publications count that the question
  * is about.  The result has `all` = 0 if the run was not timed.  `details` may be NULL. */

@@ -5,6 +5,26 @@
 #include "world/transport/disturbance.h"
 #include "world/transport/pause.h"
 
+char *suspect_name(const Edit *removal)
+{
+    if (removal->name)
+        return g_strjoin(".", removal->section, removal->name, removal->key, NULL);
+    return g_strjoin(".", removal->section, removal->key, NULL);
+}
+
+char *suspect_title(const Edit *removal)
+{
+    g_autofree char *section = g_strjoin(" ", removal->section, removal->name, NULL);
+    return removal->key ? g_strdup_printf("[%s] %s", section, removal->key) : g_strdup_printf("[%s]", section);
+}
+
+Edit suspect_lossless(const LinkRule *rule)
+{
+    if (rule && rule->loses)
+        return (Edit){ "link", rule->name, "loss", "0", false };
+    return (Edit){ "network", NULL, "loss", "0", false };
+}
+
 int suspect_find(const Suspects *all, const char *name)
 {
     return GPOINTER_TO_INT(g_hash_table_lookup(all->by_name, name)) - 1;
@@ -150,6 +170,7 @@ static void suspect_clear(gpointer data)
 {
     Suspect *suspect = data;
     g_free(suspect->name);
+    g_free(suspect->title);
     g_clear_pointer(&suspect->removal, g_array_unref);
 }
 

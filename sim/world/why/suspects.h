@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The sections and keys of a scenario that can drop a copy, and when each stopped a node or cut a link. */
 #pragma once
+#include "scenario/edit.h"
 #include "world/why/why.h"
 #include "world/world_private.h"
 
-#define SUSPECT_LOSS "network.loss"
 #define SUSPECT_JOIN "overlay.join"
 
 /* A period in which a failure has the node `a` down or paused, or the link between a < b cut. */
@@ -20,6 +20,13 @@ typedef struct {
     GArray *downtimes;                       /* array of Downtime, sorted by node or link, and then by their begin */
     GArray *of_partitions, *of_disturbances; /* for each of these in the World: index in `list` */
 } Suspects;
+
+/* Name the section or key of an edit: as "link.0-2.loss", and as "[link 0-2] loss".  Free the texts. */
+char *suspect_name(const Edit *removal);
+char *suspect_title(const Edit *removal);
+
+/* The edit that removes the loss of a link; that of [network] if `rule` is NULL or has no loss of its own. */
+Edit suspect_lossless(const LinkRule *rule);
 
 /* Reads the plan of the failures of a world that is set up. */
 Suspects *suspects_new(const World *world);

@@ -209,6 +209,8 @@ void timing_sent(World *world, const Hop *hop, uint32_t publication)
         .from = hop->from,
         .before = hop_before(world, publication, hop->from),
     };
+    for (PathLinkKind kind = 0; kind < PATH_KINDS; kind++)
+        flight.path_busy[kind] = flight_path_busy(world, kind, hop->from, hop->to);
     flight_add(timing, spot, &flight);
 }
 
@@ -237,8 +239,12 @@ void timing_attempt(World *world, const Hop *hop, const Message *message, const 
     for (uint32_t next = 0; (flight = flight_next(world, hop, message, leaves ? STAMP_LEFT : STAMP_ARRIVED, &next));) {
         if (leaves)
             flight->at[STAMP_LEFT] = world->now;
-        if (attempt->lost < attempt->segments)
-            flight->travelled = attempt->latency;
+        if (attempt->lost >= attempt->segments)
+            continue;
+
+        const PathLink *link = path_link_find(world, PATH_PAIR, hop->from, hop->to);
+        flight->travelled = attempt->latency;
+        flight->on_link = link ? link->busy_until - world->now : 0;
     }
 }
 

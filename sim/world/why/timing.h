@@ -16,6 +16,8 @@ typedef enum {
     SPELL_SENDER_PROCESSOR,
     SPELL_UPLOAD,
     SPELL_SENDING_UP,
+    SPELL_LINK,
+    SPELL_SITE,
     SPELL_TRAVELLING,
     SPELL_WINDOW,
     SPELL_SENDING_DOWN,
@@ -47,7 +49,7 @@ static inline NodeId spell_node(const TimedHop *hop, Spell spell)
     return spell_kinds[spell].at_sender ? hop->from : hop->to;
 }
 
-/* Returns the longest spell of a hop that is spent at a node, and not in the network. */
+/* Returns the longest spell of a hop other than propagation. */
 Spell spell_longest(const TimedHop *hop);
 
 /* One node and one publication or packet. */

@@ -79,7 +79,7 @@ static RunResult *work(const Trial *trial, GError **error)
     g_autoptr(Witness) witness = witness_new(&lab->watched, &lab->real->world, memory);
     if (lab->slow_count)
         witness->timing = timing_new(lab->memory / 2);
-    LabRun *run = lab_run(lab, trial->scenario, trial->recording.budget, witness, error);
+    LabRun *run = lab_run(lab, trial->scenario, &trial->recording, witness, error);
     if (!run)
         return NULL;
     RunResult *result = result_new();
@@ -171,7 +171,8 @@ static Trial trial_of(const Order *order)
     return (Trial){ .scenario = order->edited->scenario,
                     .work = work,
                     .data = order,
-                    .recording = { .budget = order->lab->real->world.witness->budget } };
+                    .recording = { .budget = order->lab->real->world.witness->budget,
+                                   .luck = order->late ? order->late->luck : 0 } };
 }
 
 /* Does the runs of these orders.  Fails if one of them does, but not if it is too large. */
@@ -262,7 +263,8 @@ bool lab_time(Lab *lab, LateTrial *list, size_t count, GError **error)
     g_autofree Trial *trials = g_new(Trial, count + 1);
     size_t ordered = 0;
     for (LateTrial *late = list; late < list + count; late++) {
-        const WhyTrial *known = late->edits->len || late->selection.ignored ? NULL : lab_known(lab, late->removed);
+        bool is_special = late->edits->len || late->selection.ignored || late->luck;
+        const WhyTrial *known = is_special ? NULL : lab_known(lab, late->removed);
         if (known)
             late->slowest = known->slowest;
         g_autoptr(Edited) edited = known ? NULL : scenario_without(lab, late->removed, late->edits);

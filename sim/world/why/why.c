@@ -101,6 +101,13 @@ static const WhyTrial *path_find(const Lab *lab, uint32_t index, uint32_t about,
     if (!story->arrived)
         sights = trial_sights(trial, about);
     story->path = sights_path(sights, world->nodes, world->publications[index].public.source, story->node);
+    story->last = NODE_NONE;
+    for (guint i = 0; i < story->path->len; i++) {
+        NodeId node = g_array_index(story->path, NodeId, i);
+        if (i == 0 || witness_watched(world, about)->sights[node].time >= 0)
+            story->last = node;
+    }
+
     story->removed = trial ? lab_only_suspect(lab, trial->removed) : SUSPECT_NONE;
     story->anyway = lab->anyway && lab_misses(lab, lab->anyway, index, story->node);
     return trial;

@@ -47,8 +47,15 @@ typedef enum {
     TIME_PROCESSOR,
     TIME_PROTOCOL, /* a node has the copy, and does not send or deliver it yet */
     TIME_PAUSE,
+    TIME_LINK, /* queueing and transmission on a [link] with a bandwidth */
+    TIME_SITE, /* the same on the links of sites */
     TIME_PARTS
 } TimePart;
+
+static inline bool time_is_at_node(TimePart part)
+{
+    return part != TIME_TRAVELLING && part != TIME_LINK && part != TIME_SITE;
+}
 
 /* Returns the name of a part: "travelling", "upload", … */
 const char *time_part_name(TimePart part);
@@ -56,20 +63,28 @@ const char *time_part_name(TimePart part);
 /* Means over the slowest deliveries of a run; times are in ns. */
 typedef struct {
     uint64_t all, count; /* the number of all deliveries, and of those in the means */
+    uint64_t late;       /* the number of all deliveries after the deadline */
     double latency, hops;
     double parts[TIME_PARTS];   /* they add up to `latency` */
     NodeId most_at[TIME_PARTS]; /* the node with the largest share of a part */
     double most_share[TIME_PARTS];
+    NodeId holder;       /* the node at which the most time is spent */
+    double holder_share; /* of `latency` */
+    SimTime fastest;     /* the lowest latency among them */
 } Slowest;
 
-typedef enum { LATE_FAILURE, LATE_KEY, LATE_WORKLOAD, LATE_LIMIT, LATE_TIMER } LateSort;
+/* A trial gives a LATE_SETTING another value, and removes the other sorts. */
+typedef enum { LATE_FAILURE, LATE_KEY, LATE_WORKLOAD, LATE_LIMIT, LATE_SETTING } LateSort;
 
-/* Something without which the slowest deliveries are at least a third faster. */
+/* Something without which the slowest deliveries are a third faster, or a third fewer deliveries are late. */
 typedef struct {
-    char *name; /* as for --set: "failure.gc", "network.upload", "protocol.period" */
+    char *name;        /* as for --set: "failure.gc", "network.upload", "protocol.period" */
+    char *title;       /* for people: "[protocol] period"; NULL for the limit of a node */
+    char *site;        /* for the link of one site: its name; else NULL */
+    const char *value; /* for LATE_SETTING: the value in the trial; NULL: the default */
     LateSort sort;
     NodeId node;       /* NODE_NONE unless it is one node */
-    const char *limit; /* for LATE_LIMIT: "uplink", "processor", … */
+    const char *limit; /* for the limit of a node: "uplink", "processor", … */
     char *load;        /* what is asked of this limit, if it is full; else NULL */
     TimePart part;     /* the one that shrinks most */
     bool joint;        /* another cause hides it, and `without` is the run without all suspects */
@@ -80,6 +95,7 @@ typedef struct {
     Slowest slowest;    /* the late deliveries, but at least 1 % of all */
     Slowest mean;       /* all deliveries */
     GArray *causes;     /* array of LateCause, the most direct first */
+    GArray *rejected;   /* array of LateCause: the other suspects that were tried */
     uint32_t too_large; /* number of repeated runs that were too large */
 } Late;
 
@@ -117,6 +133,7 @@ typedef struct {
     uint64_t drops; /* number of the messages that it dropped in the real run */
 
     /* The other members are set only if it is judged by trials. */
+    char *title;     /* for people: "[failure split]", "[link 0-2] loss" */
     GArray *removal; /* array of Edit: how to remove it from the scenario */
     SuspectSet bit;
     bool tried;     /* false: it was only tried together with others, and `without` and `alone` are theirs */
@@ -125,6 +142,7 @@ typedef struct {
     uint64_t without, alone;
     uint64_t delays; /* about how many deliveries it makes late; 0: it was not shown to make any late */
     bool matters;    /* it keeps deliveries from arriving at all */
+    bool masked;     /* but it adds no miss, because these deliveries would be late */
     int64_t strength;
     uint32_t place;    /* 0 for the strongest that matters, 1 for the next, …; or PLACE_HARMLESS */
     uint64_t missed;   /* the misses that are charged to it */
@@ -150,7 +168,7 @@ typedef struct {
     int suspect;     /* index in Why.suspects, or SUSPECT_NONE */
     NodeId from, to; /* the hop that was not completed; NODE_NONE if no hop is to blame */
     NodeId node;     /* the node that was down or paused, or dropped or held the copy; else NODE_NONE */
-    SimTime time;    /* since when `node` was down (-1: it had not joined); for too_late: the latency */
+    SimTime time;    /* since when `node` was down (-1: it had not joined); for too_late: the latency, or -1 */
     TimePart part;   /* for too_late: how `node` held the copy */
 } Blame;
 
@@ -185,6 +203,7 @@ typedef struct {
     /* Array of NodeId, from the source to the node: the real path if a copy arrived; otherwise the path in a trial.
      * Empty if there is none. */
     GArray *path;
+    NodeId last;     /* the last node of `path` that really got the publication; NODE_NONE: unknown */
     bool arrived;    /* `path` is the real one */
     int removed;     /* else: the suspect that this trial is without; SUSPECT_NONE: several */
     bool anyway;     /* the node also misses it in the trial without all suspects that matter */

@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Suspects among the parameters of a scenario: durations, connection settings, and whatever else the user has set. */
+#include "core/condition.h"
+#include "core/declared.h"
+#include "scenario/effect/effects.h"
+#include "world/why/late.h"
+
+/* A timer that is so much shorter removes most of its delay, and the run stays within its budget. */
+enum { TIMER_FACTOR = 4 };
+
+static bool applies(const Subject *subject, const Param *param)
+{
+    if (subject_setting(subject, param->name).param != param)
+        return false;
+
+    for (unsigned i = 0; key_condition(param, i); i++)
+        if (!condition_holds(subject, key_condition(param, i)))
+            return false;
+    return true;
+}
+
+/* ---- durations ---- */
+
+/* Returns a multiple of a duration as a scenario writes it; NULL if the key has no such value.  Free the text. */
+static char *duration_scaled(const Param *param, const void *field, double factor)
+{
+    Distribution law = { .kind = LAW_ABSENT };
+    if (param->type == PARAM_DURATION)
+        law = (Distribution){ .kind = LAW_CONSTANT, .a = (double)*(const SimTime *)field };
+    else if (param->type == PARAM_DURATION_LAW)
+        law = *(const Distribution *)field;
+
+    double mean = law.kind == LAW_ABSENT ? 0 : factor * distribution_mean(&law);
+    if (!(mean >= 1 && mean < (double)SIM_NEVER / TIMER_FACTOR))
+        return NULL;
+
+    g_autofree char *text = format_duration((SimTime)mean);
+    return law.kind == LAW_EXPONENTIAL ? g_strdup_printf("exponential(%s)", text) : g_steal_pointer(&text);
+}
+
+/* With `fact` other than 0, only the keys that have it. */
+static void durations_add(const Scenario *scenario, const char *section, KeyFactKind fact, double factor,
+                          GArray *suspects)
+{
+    Subject subject;
+    (void)subject_unnamed(scenario, section, &subject);
+    const Param *const tables[] = { subject.part->variant->params, subject.params };
+
+    for (size_t t = 0; t < G_N_ELEMENTS(tables); t++)
+        for (const Param *param = tables[t]; param && param->type; param++) {
+            if ((fact && !key_is(param, fact)) || key_is(param, KEY_CAPACITY) || !applies(&subject, param))
+                continue;
+
+            g_autofree char *value = duration_scaled(param, subject_setting(&subject, param->name).field, factor);
+            if (value)
+                (void)late_key_add(suspects, LATE_SETTING, (Edit){ section, NULL, param->name, value, false });
+        }
+}
+
+void late_waits_add(const Scenario *scenario, bool longer, GArray *suspects)
+{
+    double factor = longer ? TIMER_FACTOR : 1.0 / TIMER_FACTOR;
+    guint before = suspects->len;
+    durations_add(scenario, "protocol", KEY_WAIT, factor, suspects);
+    if (suspects->len == before)
+        durations_add(scenario, "protocol", 0, factor, suspects);
+}
+
+/* A timer can also be too short: it then repeats requests, or declares nodes dead. */
+void late_durations_add(const Scenario *scenario, GArray *suspects)
+{
+    static const char *const sections[] = { "protocol", "overlay" };
+    for (size_t i = 0; i < G_N_ELEMENTS(sections); i++) {
+        durations_add(scenario, sections[i], 0, 1.0 / TIMER_FACTOR, suspects);
+        durations_add(scenario, sections[i], 0, TIMER_FACTOR, suspects);
+    }
+}
+
+/* ---- connection settings ---- */
+
+/* These are the assumptions in [protocol] that apply only to some transports. */
+void late_transport_add(const Scenario *scenario, GArray *suspects)
+{
+    Subject subject;
+    (void)subject_unnamed(scenario, "protocol", &subject);
+
+    for (const Param *param = subject.params; param->type; param++) {
+        bool is_setting = param->type == PARAM_CHOICE && key_is(param, KEY_ASSUMPTION) && key_condition(param, 0);
+        if (!is_setting || !applies(&subject, param))
+            continue;
+
+        int present = *(const int *)subject_setting(&subject, param->name).field;
+        g_auto(GStrv) choices = g_strsplit(param->choices, "|", -1);
+        for (int i = 0; choices[i]; i++)
+            if (i != present)
+                (void)late_key_add(suspects, LATE_SETTING, (Edit){ "protocol", NULL, param->name, choices[i], false });
+    }
+}
+
+/* ---- what the user has set ---- */
+
+static bool has_default(const Subject *subject, const char *key)
+{
+    const Param *param = params_find(subject->params, key);
+    if (!param && subject->part)
+        param = params_find(subject->part->variant->params, key);
+    return param && param->fallback && !key_is(param, KEY_NEVER_VARIED);
+}
+
+static Edited *written_new(const Lab *lab)
+{
+    return plan_edit(lab->run.plan, lab->run.variant, lab->run.point, NULL, 0);
+}
+
+void late_written_add(const Lab *lab, const char *kind, GArray *suspects)
+{
+    g_autoptr(Edited) written = written_new(lab);
+    Subject subject;
+    (void)subject_unnamed(lab->scenario, kind, &subject);
+
+    for (guint i = 0; i < written->setting->sections->len; i++) {
+        const Section *section = written->setting->sections->pdata[i];
+        for (guint k = 0; g_str_equal(section->kind, kind) && k < section->entries->len; k++) {
+            const char *key = g_array_index(section->entries, Entry, k).key;
+            if (has_default(&subject, key))
+                (void)late_key_add(suspects, LATE_SETTING, (Edit){ kind, NULL, key, NULL, false });
+        }
+    }
+}
+
+void late_sets_add(const Lab *lab, GArray *suspects)
+{
+    g_autoptr(Edited) written = written_new(lab);
+    for (guint i = 0; i < written->setting->sections->len; i++) {
+        const Section *set = written->setting->sections->pdata[i];
+        for (guint k = 0; section_borrows(set->type) && k < set->entries->len; k++) {
+            const char *key = g_array_index(set->entries, Entry, k).key;
+            if (!params_find(set->type->params, key))
+                (void)late_key_add(suspects, LATE_KEY, (Edit){ set->kind, set->name, key, NULL, false });
+        }
+    }
+}
