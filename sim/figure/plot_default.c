@@ -106,6 +106,17 @@ static PlotAsk *add_metric(const Choice *choice, const char *metric, const char 
     return add(choice, name, plot_sweep, metric, sweep_key(samples, (guint)x)->key);
 }
 
+/* False if only some runs have a time before the failure, as can happen by chance under churn. */
+static bool all_runs_have_phases(const Choice *choice)
+{
+    for (guint v = 0; v < choice->samples->variants->len; v++) {
+        Estimate before = samples_named(choice->samples, v, choice->point, PHASE_BEFORE);
+        if (before.count && before.count < samples_named(choice->samples, v, choice->point, "delivery_ratio").count)
+            return false;
+    }
+    return true;
+}
+
 static void add_phases(const Choice *choice)
 {
     static const char *const phases[] = { PHASE_BEFORE, PHASE_DURING, PHASE_AFTER };
@@ -114,6 +125,7 @@ static void add_phases(const Choice *choice)
         if (samples_find(choice->samples->metrics, phases[i]) >= 0)
             g_string_append_printf(list, "%s%s", list->len ? ", " : "", phases[i]);
     PlotAsk *ask = add_metric(choice, "delivery_ratio", "");
+    if (!all_runs_have_phases(choice)) return;
     ask->y = g_intern_string(list->str);
     ask->curves = choice->samples->variants->len > 1 ? "variant" : NULL;
     if (!strstr(list->str, PHASE_DURING)) ask->x_axis.label = "publications before and after the failure began";

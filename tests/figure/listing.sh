@@ -42,6 +42,10 @@ has delay "a CDF shows a sweep point with deliveries" 'messages lost: 0 %'
 echo 'at = 100 %' >> empty-point.ini
 shows 2 "100.*%.*another sweep point with 'at'" "a chosen point without any is named" "$BANYAN" plot empty-point.ini
 
+draw steady-churn
+equals "$(cells nodes-reached 1 'int($3)')" "$(awk -F , '$3 == "delivery_ratio" { print int(100 * $4) }' "$plots/../summary.csv")" \
+    "phases that only some runs have are not drawn"
+
 draw constant
 [ -s "$plots/sent.svg" ] && ! grep -q 'sent\|summary' list
 outcome $? "without publications there is no summary, and a constant figure is only written"

@@ -17,6 +17,7 @@ import tempfile
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 TEXTS = pathlib.Path(__file__).resolve().parent / "texts"
 METRICS = ["delivery_ratio", "latency_p99_ms", "bytes_per_byte"]
+TARGETS = [50, 90, 95, 99, 100]         # a percentage is never rounded up to these
 FACTORS = {"%": 100, "ms": 1, "s": 1e-3, "": 1}
 PROTOCOLS = ["flood", "tree", "gossip", "plumtree", "gossipsub", "mesh-pull", "rumour"]
 FAILURES = [
@@ -26,7 +27,8 @@ FAILURES = [
     ["kind = churn", "session = exponential(8 s)", "downtime = exponential(2 s)", "at = 3 s", "spare = source"],
 ]
 SWEEPS = [[], [], [], ["network.loss = 0 %, 5 %, 25 %"], ["overlay.nodes = 16, 24, 48"],
-          ["network.loss = 2 %, 20 %", "overlay.degree = 4, 6, 8"], ["overlay.degree = 4, 6", "network.loss = 2 %, 9 %, 20 %"],
+          ["network.loss = 2 %, 20 %", "overlay.degree = 4, 6, 8"],
+          ["overlay.degree = 4, 6", "network.loss = 2 %, 9 %, 20 %"],
           ["protocol.over = datagram, connection"]]
 
 
@@ -89,7 +91,14 @@ def check_summary(text, results):
         assert curve(mark) == curve(row) and math.isclose(float(mark["mean"]), mean, rel_tol=1e-6), fault
 
         rounded = mark["rounded"].replace(",", "")
-        assert abs(float(rounded) - mean) <= 10 ** -len(rounded.partition(".")[2]), fault
+        step = 10 ** -len(rounded.partition(".")[2])
+        if mark["unit"] == "%":
+            below_target = round(float(rounded) + step, 2) in TARGETS
+            assert step <= 0.1 and not any(mean + 1e-6 < target <= float(rounded) for target in TARGETS), fault
+        else:
+            below_target = False
+            assert len(rounded.replace(".", "").lstrip("0")) >= 3, fault
+        assert abs(float(rounded) - mean) <= step * (1 if below_target else 0.5001), fault
         if mark["low"] != mark["high"]:
             assert math.isclose(float(mark["low"]), max(factor * float(row["ci_low"]), 0), rel_tol=1e-6), fault
             assert math.isclose(float(mark["high"]), factor * float(row["ci_high"]), rel_tol=1e-6), fault

@@ -4,6 +4,7 @@
 
 #include "core/declared.h"
 #include "report/doubt.h"
+#include "report/rounding.h"
 
 enum {
     MAX_ROWS = 48,  /* more would not fit on a page */
@@ -89,7 +90,7 @@ static PanelValue read_value(const SummaryChart *chart, const SummaryPanel *pane
         return (PanelValue){ NAN, NAN, NAN, "–", false };
 
     double factor = panel->axis.scale.factor;
-    g_autofree char *text = measure_number(mean.value, panel->axis.scale);
+    g_autofree char *text = panel->axis.is_share ? rounded_percentage(mean.value) : rounded_number(mean.value * factor);
     PanelValue value = { .mean = mean.value * factor, .text = g_intern_string(text) };
 
     /* An interval around equal runs would suggest that they differ. */
@@ -145,6 +146,7 @@ static void read_panel(const SummaryChart *chart, SummaryPanel *panel, const cha
     panel->values = g_new(PanelValue, cells);
     for (guint i = 0; i < cells; i++)
         panel->values[i] = read_value(chart, panel, i);
+    fit_axis(chart, panel);
 }
 
 static void set_x_axis(SummaryChart *chart)
@@ -181,6 +183,18 @@ static void add_footnote(const SummaryChart *chart, const char *sentence)
 }
 
 typedef bool CellTest(const Samples *samples, guint variant, guint point);
+
+/* True if queues grow, or if a link or processor is offered more than its capacity. */
+static bool is_overloaded(const Samples *samples, guint variant, guint point)
+{
+    g_auto(GStrv) names = quantity_names();
+    for (char **name = names; *name; name++) {
+        const Quantity *quantity = quantity_find(*name);
+        if (quantity && quantity->limit > 0 && samples_value(samples, variant, point, quantity->most) > quantity->limit)
+            return true;
+    }
+    return doubt_overloaded(samples, variant, point);
+}
 
 static bool is_cut_off(const Samples *samples, guint variant, guint point)
 {
@@ -244,7 +258,7 @@ static void explain_marks(const SummaryChart *chart)
                             "99\u00a0%.");
     if (missing)
         add_footnote(chart, "A mark is missing where no run has a value.");
-    add_caveat(chart, doubt_overloaded, "Overloaded, so the results depend on the run length");
+    add_caveat(chart, is_overloaded, "Overloaded, so the results depend on the run length");
     add_caveat(chart, is_cut_off, "Runs ended early, so the latency is a lower bound");
 
     const char *shape = chart->has_curves ? "bands" : "bars";
@@ -258,10 +272,8 @@ PlotSheet *plot_summary(Samples *samples, const PlotAsk *ask)
         return NULL;
 
     chart.sheet = plot_sheet_new("summary.gp", view_width(ask, true), 0, SUMMARY_DATA_HEADER);
-    for (int p = 0; p < SUMMARY_PANELS; p++) {
+    for (int p = 0; p < SUMMARY_PANELS; p++)
         read_panel(&chart, &chart.panels[p], metric_of_panel(samples, p));
-        fit_axis(&chart, &chart.panels[p]);
-    }
     if (chart.has_curves)
         set_x_axis(&chart);
 
