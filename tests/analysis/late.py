@@ -88,7 +88,7 @@ equal(([(d["name"], d["without"]) for d in got["disturbances"]], list(got["cause
 got = ask("why", scenario("[scenario]\ndeadline = 65 ms\n[link 0-2]\nlatency = 30 ms\n"))
 equal(causes(got), [("link.0-2.latency", None, "travelling")], "10 ms that decide the deadline")
 got = ask("why", scenario(DEADLINE + "[link 0-1]\nlatency = 1 s\n[link 0-2]\nlatency = 5 s\n"))
-equal([name for name, _, _ in causes(got)], ["link.0-2.latency", "link.0-1.latency"], "two links, each with its own victims")
+equal([name for name, _, _ in causes(got)], ["link.0-2.latency", "link.0-1.latency"], "two independent slow links")
 
 
 def case(name):

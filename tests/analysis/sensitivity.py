@@ -133,10 +133,11 @@ says(0, "now faster than mesh", "both fit on one screen", "sensitivity", *both)
 
 # Node 1 gets a stream of 2 Mbit/s over 3.  Half of that bandwidth misses the deadline.
 for key, limit in (("network.site-upload", "sites = 2\nsite-upload"),
-                   ("network.site-download", "sites = 2\nsite-download"), ("link.0-1.bandwidth", "[link 0-1]\nbandwidth")):
-    narrow = write("narrow.ini", f"[scenario]\ndeadline = 200 ms\n{NETWORK}{limit} = 3 Mbit/s\n[overlay]\nkind = chain\n"
-                   "nodes = 2\n[protocol]\nkind = flood\n[workload video]\nkind = publish\nrate = 2 Mbit/s\n"
-                   "size = 10 kB\npublications = 100\n")
+                   ("network.site-download", "sites = 2\nsite-download"),
+                   ("link.0-1.bandwidth", "[link 0-1]\nbandwidth")):
+    narrow = write("narrow.ini", f"[scenario]\ndeadline = 200 ms\n{NETWORK}{limit} = 3 Mbit/s\n[overlay]\n"
+                   "kind = chain\nnodes = 2\n[protocol]\nkind = flood\n[workload video]\nkind = publish\n"
+                   "rate = 2 Mbit/s\nsize = 10 kB\npublications = 100\n")
     found = effect(ask("sensitivity", narrow, "--fresh", "--metric", "delivery_ratio"), key)
     # Publication k arrives after 50 ms + 53.3 ms + k × 13.3 ms.
     equal((found.get("change"), round(found.get("after", 0), 6)), ("halved", 0.08), key)

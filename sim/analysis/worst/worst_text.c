@@ -77,7 +77,7 @@ static Table *table_of(const WorstAnswer *answer)
 {
     Table *table = table_new("lrrrrrl");
     Scale scale = measure_scale("delivery_ratio", 1);
-    table_row(table, "delivered (%)", "without", "random", "worst", "new seeds", "runs",
+    table_row(table, "delivery ratio (%)", "without", "random", "worst", "new seeds", "runs",
               answer->links ? "cut" : "crashed", NULL);
     for (uint32_t v = 0; v < answer->plan->variant_count; v++) {
         const Worst *worst = &answer->found[v];

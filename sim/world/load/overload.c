@@ -101,7 +101,7 @@ static bool is_up_at_end(const World *world, NodeId node)
 /* A [link] counts for its sender, and the link of a site for all nodes of the site. */
 static void path_links_judge(const World *world, Findings *found, NodeUse *uses)
 {
-    g_autofree NodeUse *sites = world->sites ? g_new0(NodeUse, world->sites->count) : NULL;
+    g_autofree NodeUse *sites = g_new0(NodeUse, world->sites ? world->sites->count : 1);
     for (guint i = 0; i < path_link_count(world); i++) {
         const PathLink *link = path_link_at(world, i);
         if (link->kind != PATH_PAIR)
@@ -110,7 +110,7 @@ static void path_links_judge(const World *world, Findings *found, NodeUse *uses)
             resource_judge(world, &(LoadResource){ .link = link }, found, &uses[link->owner]);
     }
 
-    for (NodeId v = 0; sites && v < world->nodes; v++) {
+    for (NodeId v = 0; world->sites && v < world->nodes; v++) {
         if (!is_up_at_end(world, v))
             continue;
         uses[v].overloaded |= sites[site_of(world, v)].overloaded;
