@@ -217,7 +217,7 @@ static const SectionKind own_kinds[] = {
       "topic subscribers receivers" },
     { "workload", "which nodes publish, and when", true, true, NULL, &workload_kind, NULL,
       "traffic stream source publisher application load messages" },
-    { "failure", "faults to inject, and when", true, true, NULL, &failure_kind, NULL,
+    { "failure", "failures to inject, and when", true, true, NULL, &failure_kind, NULL,
       "fault faults event" },
     { "record", "data to store in addition to the metrics", false, true, record_params, NULL, NULL,
       "output logging log" },

@@ -124,7 +124,8 @@ def check(text, columns, work):
 
     names = [figure.stem for figure in figures]
     if "[workload" in text:
-        assert names[:2] == ["summary", "spread"], names
+        delivers = re.search(r",latency_p99_ms,\d", (work / "results/s/summary.csv").read_text())
+        assert names[0] == "summary" and (names[1:2] == ["spread"]) == bool(delivers), names
         check_summary(text, work / "results/s")
     else:
         assert names and "summary" not in names, names
