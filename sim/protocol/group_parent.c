@@ -72,6 +72,17 @@ void group_leave_parent(Node *self, GroupTree *tree)
     tree->fresh = node_now(self);
 }
 
+/* SplitStream has no `improve`, so each change of the root would add a level to the tree.  Instead, all nodes below the
+ * former root join again. */
+void group_dissolve(Node *self, GroupTree *tree)
+{
+    if (((const GroupConfig *)node_config(self))->out_degree == PARAM_NO_COUNT) return;
+    while (tree->count) {
+        group_tell(self, tree->children[0].node, REJOIN, tree->topic);
+        group_child_drop(node_state(self), tree, 0);
+    }
+}
+
 /* Routes a JOIN or IMPROVE message to the node that is responsible for the tree's key.  If this node is
  * responsible itself, it becomes the root. */
 void group_ask(Node *self, GroupTree *tree, uint8_t kind)
@@ -82,7 +93,9 @@ void group_ask(Node *self, GroupTree *tree, uint8_t kind)
     if (group_is_limited(self)) message.data = &request, message.data_size = sizeof request;
     tree->asked = node_now(self);
     tree->on_route = false;
+    bool was_root = tree->root;
     tree->root = !node_route(self, group_key(self, tree->topic), &message);
+    if (was_root && !tree->root) group_dissolve(self, tree);
     if (tree->root) group_leave_parent(self, tree);
     else if (kind != IMPROVE) node_counter_add(self, JOINS, 1);
     if (group_is_limited(self)) group_limit_keep(self, tree);
@@ -128,6 +141,11 @@ static void reject(Node *self, const GroupTree *tree, NodeId child)
         const GroupChild *other = &tree->children[(first + i) % tree->count];
         if (other->node != child && is_inner(self, other->prefix, tree->topic)) list[count++] = other->node;
     }
+    /* In place of the spare capacity group: any sibling, because it receives the stripe and is not below the child. */
+    for (uint32_t i = 0; !count && i < tree->count; i++) {
+        NodeId other = tree->children[(first + i) % tree->count].node;
+        if (other != child) list[count++] = other;
+    }
     Message message = group_control(REJECT, tree);
     message.size = CONTROL_BYTES + ENTRY_BYTES * count;
     message.data = list, message.data_size = count * (uint32_t)sizeof *list;
@@ -149,7 +167,7 @@ static GroupTree *least_fitting(Node *self, uint32_t *child)
     uint64_t worst = 0;
     for (uint32_t t = 0; t < trees->count; t++) {
         GroupTree *tree = &trees->trees[t];
-        if (!tree->count) continue;
+        if (tree->count <= tree->root) continue;        /* without its last child, a root would serve nobody */
         bool inner = is_meant_inner(self, tree);
         uint32_t prefix = (uint32_t)(group_key(self, tree->topic) >> 32);
         for (uint32_t i = 0; i < tree->count; i++) {

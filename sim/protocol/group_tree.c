@@ -52,6 +52,7 @@ static void receive_accept(Node *self, GroupTree *tree, NodeId from, const Messa
 {
     if (tree) {
         if (tree->parent != NODE_NONE && tree->parent != from) leave_later(self, tree);
+        tree->unchecked |= tree->count && tree->parent != from;
         tree->parent = from;
         tree->root = false;
         tree->on_route = message->kind == ACCEPT_ON_ROUTE;
@@ -134,6 +135,39 @@ static void root_become(Node *self, NodeId from, const Message *message)
     if (tree && !tree->root) group_ask(self, tree, JOIN);
 }
 
+/* SplitStream's orphans do not follow the routes, so they can attach below their own descendants.  A CHECK travels from
+ * parent to parent; if it returns to its origin, it has found such a loop. */
+static void check_send(Node *self, const GroupTree *tree, NodeId origin, uint16_t hops)
+{
+    Message message = group_control(CHECK, tree);
+    message.word = tree->topic | (uint64_t)origin << 32;
+    message.hops = hops;
+    node_send(self, tree->parent, &message);
+}
+
+static void receive_check(Node *self, GroupTree *tree, const Message *message)
+{
+    enum { LOOP_MOST = 32 };            /* ends a CHECK from below a loop; the root's clock reveals longer loops */
+    NodeId origin = (NodeId)(message->word >> 32);
+    if (!tree || tree->parent == NODE_NONE) return;
+    if (origin == node_id(self)) {
+        group_leave_parent(self, tree);
+        group_ask(self, tree, JOIN_ROOT);
+    } else if (message->hops < LOOP_MOST) {
+        check_send(self, tree, origin, message->hops);
+    }
+}
+
+/* A node that has had news from the root since its last heartbeat needs no check. */
+static void loop_check(Node *self, GroupTree *tree)
+{
+    const GroupConfig *config = node_config(self);
+    if (config->out_degree == PARAM_NO_COUNT || tree->parent == NODE_NONE) return;
+    if (tree->fresh + config->heartbeat >= node_now(self)) return;
+    tree->unchecked = false;
+    if (tree->count) check_send(self, tree, node_id(self), 0);
+}
+
 void group_receive(Node *self, NodeId from, const Message *message)
 {
     GroupTrees *trees = node_state(self);
@@ -142,9 +176,12 @@ void group_receive(Node *self, NodeId from, const Message *message)
     if (group_is_limited(self) && group_limit_receive(self, tree, from, message)) return;
     switch (message->kind) {
     case JOIN: case JOIN_ROOT: case IMPROVE:
-        if (((const GroupConfig *)node_config(self))->follows_root) root_become(self, from, message);
-        group_forward(self, from, message);
+        root_become(self, from, message);
+        if (message->kind == JOIN_ROOT && !group_is_limited(self))
+            group_forward(self, from, &(Message){ .kind = JOIN, .word = message->word });
+        else group_forward(self, from, message);
         break;
+    case CHECK: receive_check(self, tree, message); break;
     case ATTACH: group_receive_attach(self, tree, from, topic); break;
     case ACCEPT: case ACCEPT_ON_ROUTE: receive_accept(self, tree, from, message); break;
     case REJECT: group_receive_reject(self, tree, from, message); break;
@@ -155,8 +192,9 @@ void group_receive(Node *self, NodeId from, const Message *message)
         pass_down(self, trees, tree, from, message);
         break;
     case REFRESH: case LEAVE: receive_from_child(self, tree, from, message); break;
-    case GONE:
+    case GONE: case REJOIN:
         if (!tree || tree->parent != from) break;
+        if (message->kind == REJOIN) group_dissolve(self, tree);
         tree->parent = NODE_NONE;
         group_ask(self, tree, JOIN);
     }
@@ -172,6 +210,7 @@ static void tree_check(Node *self, GroupTrees *trees, GroupTree *tree)
     bool silent = tree->parent != NODE_NONE && tree->heard + config->timeout < now;
     bool stale = tree->fresh + STALE_TIMEOUTS * config->timeout < now;
     if (silent || stale) group_leave_parent(self, tree);
+    if (tree->unchecked) loop_check(self, tree);
     tree->tries = 0;
     bool improve = config->improve && tree->asked + config->improve <= now;
     if (tree->parent == NODE_NONE) group_ask(self, tree, JOIN);

@@ -13,7 +13,9 @@
  * the root follows the routes; otherwise a loop could result.
  *
  * In Scribe, a root that gets a new neighbor checks whether it is still responsible for the key.  If not, it joins the
- * new root at once, as in FreePastry.  A node at which a join ends is the root, and leaves its parent.
+ * new root at once, as in FreePastry.
+ *
+ * A node at which a join ends is the root, and leaves its parent.
  *
  * Heartbeats carry the root's clock.  If this clock stops, a node knows that it has lost the
  * connection to the root.
@@ -28,7 +30,6 @@ typedef struct {
     uint32_t stripes;           /* trees per group, a power of two */
     uint32_t out_degree;        /* maximum number of children of a node, sum over all trees; PARAM_NO_COUNT: no limit */
     uint32_t max_degree;        /* limit for each tree, as in child_limit.h; only Scribe has it */
-    bool follows_root;          /* true in Scribe, which also has group_neighbor_up() */
 } GroupConfig;
 
 typedef struct {
@@ -45,6 +46,7 @@ typedef struct {
     bool root : 1;
     /* true if the path from this node to the root in the tree is also the route in the overlay, as far as known */
     bool on_route : 1;
+    bool unchecked : 1;         /* true if the node has moved with its children, and may now be below one of them */
     uint8_t tries;              /* number of attempts to find a parent in the current heartbeat interval */
     uint16_t serial;            /* with `max-degree`: changes when the earlier requests for a parent become invalid */
     SimTime asked;              /* time of the last JOIN or IMPROVE */
@@ -68,10 +70,10 @@ typedef struct {
 } GroupTrees;
 
 /* Kinds of message.  JOIN, JOIN_ROOT, IMPROVE and PUBLISH are routed by key.  ACCEPT_ON_ROUTE is an ACCEPT from the
- * root, or from a node whose flag `on_route` is set.  The last four exist only with `max-degree`. */
+ * root, or from a node whose flag `on_route` is set.  The last two exist only with `max-degree`. */
 enum {
     JOIN, ATTACH, ACCEPT, REJECT, GONE, LEAVE, HEARTBEAT, REFRESH, PUBLISH, DATA, IMPROVE, ACCEPT_ON_ROUTE,
-    JOIN_ROOT, CHECK, CHECKED, NOT_YET
+    JOIN_ROOT, CHECK, REJOIN, CHECKED, NOT_YET
 };
 
 /* With `max-degree`, the data of a request for a parent, and of the messages that follow from it. */
@@ -97,6 +99,7 @@ GroupTree *group_likely(const GroupTrees *trees, uint32_t topic);   /* the tree 
 GroupTree *group_find(const GroupTrees *trees, uint32_t topic);     /* NULL if there is none */
 Message group_control(uint8_t kind, const GroupTree *tree);
 void group_tell(Node *self, NodeId to, uint8_t kind, uint32_t topic);       /* sends a message without further data */
+void group_dissolve(Node *self, GroupTree *tree);      /* sends REJOIN, a GONE that each child passes on */
 void group_leave_parent(Node *self, GroupTree *tree);
 void group_ask(Node *self, GroupTree *tree, uint8_t kind);
 GroupTree *group_join(Node *self, uint32_t topic);

@@ -34,7 +34,6 @@ static void check(void *data, const Keys *keys)
 {
     GroupConfig *config = data;
     config->stripes = 1;
-    config->follows_root = true;
     config->out_degree = PARAM_NO_COUNT;
     group_check(config, keys);
 }

@@ -12,14 +12,9 @@
  * has the least in common with the stripe's key.  That child asks its former siblings, then their
  * children, and finally overlay neighbors for a new parent.
  *
- * With 18 children and 16 stripes there is little spare capacity, and nodes that join late
- * need time to find a parent in every stripe.  Example: 200 nodes join within 50 s.
- * At first, publications reach 61 % of the nodes.  They reach 81 % after one minute, and 98 to
- * 100 % after four minutes.
- *
- * Differences from the paper: a node without a parent asks its overlay neighbors, not the spare
- * capacity group.  Every node receives all stripes.  Nodes notice by the root's clock that they
- * have lost the connection to the root, not by comparing paths.
+ * Differences from the paper: a node without a parent asks any sibling or its overlay neighbors, not the spare
+ * capacity group.  Every node receives all stripes.  Nodes find loops with a probe and by the
+ * root's clock, not by comparing paths.  When the root changes, its whole tree joins again.
  *
  * Source: M. Castro, P. Druschel, A.-M. Kermarrec, A. Nandi, A. Rowstron, A. Singh,
  * "SplitStream: high-bandwidth multicast in cooperative environments", SOSP 2003.
@@ -56,6 +51,9 @@ const Protocol protocol_splitstream = {
         .source = "M. Castro et al., SOSP 2003",
         .omits = "the group of nodes that can accept more children (spare capacity group); nodes that use only some of "
                  "the trees; following a new root at once: the old root joins it at its next heartbeat",
+        .note = "in place of the spare capacity group, an orphan without a sibling that fits the stripe asks any other "
+                "sibling, and then its overlay neighbors; in place of paths to the root, a probe finds loops; a root "
+                "keeps its last child; when the root changes, its whole tree joins again",
         .params = params, .config_size = sizeof(GroupConfig), .check = check,
     },
     GROUP_PROTOCOL,
