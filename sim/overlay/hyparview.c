@@ -67,6 +67,8 @@ KEY_FACTS(params, { "contact", KEY_NEVER_VARIED, NULL })
 
 KEY_FACTS(params, { "shuffle-period keep-alive rejoin", KEY_PERIOD, NULL })
 
+KEY_FACTS(params, { "contact", KEY_HEALS_SPLIT, "0" }, { "rejoin", KEY_HEALS_SPLIT, "30 s" })
+
 typedef struct {
     NodeId *passive;            /* passive view; this list and the next two are directly after this struct in memory */
     NodeId *sent;               /* passive nodes that this node sent in its last shuffle */

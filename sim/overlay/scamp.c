@@ -40,7 +40,7 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_FACTS(params, { "heartbeat lease", KEY_PERIOD, NULL })
+KEY_FACTS(params, { "heartbeat lease", KEY_PERIOD, NULL }, { "lease", KEY_EVICTS_DEAD, "60 s" })
 
 /* In the view `out`, the entry expires at the time `until`.  In the view `in`, `until` is the latest time for the next
  * heartbeat of the node. */

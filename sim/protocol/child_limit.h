@@ -12,9 +12,6 @@
         "max-degree", PARAM_COUNT, offset, "0", 0, 1e9, help, "|upload" \
     }
 
-/* Returns the upload of this node in bit/s, or INFINITY.  The call is slow. */
-double node_upload(const Node *self);
-
 /* Returns how many children the upload of a node can serve, or CHILDREN_UNLIMITED.  If the overlay is built by upload
  * and had to give the node more, returns that number.  The protocol needs TRAIT_DEGREE_BY_UPLOAD.  The call is slow. */
 uint32_t node_upload_children(const Node *self, NodeId node);

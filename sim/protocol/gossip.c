@@ -16,6 +16,7 @@
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/synonym.h"
+#include "protocol/answers.h"
 #include "protocol/backlog.h"
 #include "protocol/batch.h"
 #include "protocol/family.h"
@@ -334,10 +335,18 @@ static void timer(Node *self, uint32_t tag)
     node_after(self, until_next(self), 0);
 }
 
+/* True if an answer would leave only after the requester's next round, in which it asks again (answers.h). */
+static bool is_busy(Node *self, NodeId requester)
+{
+    SimTime backlog = node_send_backlog(self, requester);
+    return backlog && (double)backlog > distribution_mean(&((const Config *)node_config(self))->interval);
+}
+
 /* Answers a request with the publications that it does not list.  Both nodes order their lists from old to new.  If the
  * request lists `keep` publications, its sender has removed older ones, so it does not get them again. */
 static void answer(Node *self, NodeId from, const Message *request)
 {
+    if (is_busy(self, from)) return;
     const Config *config = node_config(self);
     const Window *window = &((const State *)node_state(self))->window;
     const uint32_t *list = request->data, listed = request->data_size / (uint32_t)sizeof *list;
@@ -481,6 +490,7 @@ const Protocol protocol_gossip = {
         .name = "gossip",
         .summary = "push to or pull from a few random neighbors, once or in rounds",
         .source = "Demers et al., PODC 1987; Karp et al., FOCS 2000",
+        .note = "Banyan adds flow control: a node ignores pull requests while its send backlog exceeds `interval`",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
     LIMITED, .work = work, .repeats = true,

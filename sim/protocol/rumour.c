@@ -15,7 +15,7 @@
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/synonym.h"
-#include "protocol/protocol.h"
+#include "protocol/answers.h"
 
 typedef enum { MODE_PUSH, MODE_PULL } Mode;
 typedef enum { INTEREST_FEEDBACK, INTEREST_BLIND } Interest;
@@ -210,6 +210,7 @@ static void answer_question(Node *self, NodeId from)
 {
     State *state = node_state(self);
     const Config *config = node_config(self);
+    if (state->count && node_send_backlog(self, from) > config->interval) return;       /* see answers.h */
     for (uint32_t i = 0; i < state->count; i++) {
         Hot *hot = &state->hot[i];
         if (is_too_new(self, state, hot)) continue;
@@ -261,6 +262,7 @@ const Protocol protocol_rumour = {
         .summary = "rumour mongering: forward a publication until contacted nodes already have it",
         .source = "A. Demers et al., PODC 1987",
         .omits = "limits on connections, and retries after a refused one (hunting); anti-entropy as a backup",
+        .note = "Banyan adds flow control: a node ignores pull requests while its send backlog exceeds `interval`",
         .params = params, .config_size = sizeof(Config),
     },
     .copies = copies, .idle = idle, .state_size = sizeof(State),

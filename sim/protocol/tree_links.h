@@ -4,6 +4,7 @@
  * Another protocol begins its configuration with a TreeConfig, its shared data with a TreeShared and its state with a
  * TreeState.  It passes its calls on to `tree_with_repair`, and reads the present links from tree_view(). */
 #pragma once
+#include "protocol/answers.h"
 #include "protocol/child_limit.h"
 #include "protocol/held.h"
 
@@ -60,7 +61,8 @@ typedef struct {
           NULL }, \
         MAX_DEGREE_PARAM( \
             offsetof(TreeConfig, max_degree), \
-            "maximum number of children that a node accepts; a full node redirects new nodes to its children; 0: no limit; " \
+            "maximum number of children that a node accepts, in all trees of a multi-tree together, but at least one in " \
+            "each; a full node redirects new nodes to its children; 0: no limit; " \
             "upload: as many as the node would have in the overlay upload-tree"), \
         { "new-root", \
           PARAM_BOOL, \
@@ -160,6 +162,7 @@ typedef struct {
     bool is_root;
     bool rooted;         /* true if the path ends at the root */
     bool parent_answers; /* true if the former parent is still up, so this node asks it first */
+    uint8_t backoff;     /* how often this search for a parent has doubled `retry` */
     NodeId backup;       /* sibling of the parent, which is asked first if the parent fails */
     NodeId sibling;      /* sibling of this node, which its children ask first if this node fails */
     NodeId lost;         /* failed parent that is not replaced yet, or NODE_NONE */
@@ -197,6 +200,7 @@ typedef struct {
 /* State of a node: `first` for tree 0, and the array `more` for the other trees. */
 typedef struct {
     TreeView first, *more;
+    AnswerQueue *answers;
     uint32_t since; /* start time of the node, ms */
     uint32_t limit; /* most children that it accepts, or CHILDREN_UNLIMITED */
     bool noted_root, noted_full, noted_many;

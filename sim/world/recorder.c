@@ -268,6 +268,7 @@ void recorder_end(World *world)
     deliveries_end(world);
     risk_report(world);
     remarks_of_failures(world);
+    remarks_of_healing(world);
     remark_idle_connections(world);
     seen->nodes = world->nodes;
     seen->start = world->warmup;

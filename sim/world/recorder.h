@@ -34,6 +34,9 @@ void recorder_end(World *world);                            /* writes all result
 /* Computes the time until new publications reach all members of their groups again.  Call it after all publications are
  * evaluated. */
 void recovery_measure(World *world);
+
+/* Returns the share of the nodes that are up in the largest component of the overlay now.  Some node must be up. */
+double connected_share(const World *world);
 /* Sets *share to the share of running nodes that are in the largest connected component of the overlay.  Returns false
  * if the share is not measured in this sample. */
 bool connected_measure(World *world, uint32_t sample, double *share);

@@ -146,7 +146,7 @@ static uint32_t largest_component(const World *world, uint32_t *parent)
     return largest;
 }
 
-static double connected_share(const World *world)
+double connected_share(const World *world)
 {
     enum { AHEAD = 16 };                /* the links of node v + AHEAD are prefetched */
     /* `count` is the number of connected components.  At first, each node that is up is a component. */

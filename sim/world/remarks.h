@@ -12,6 +12,9 @@ void run_remark(World *world, const char *topic, const char *format, ...) G_GNUC
 void remarks_of_plan(const FailureScope *scope, const Part *failure); /* call it when the section is planned */
 void remarks_of_failures(World *world);                               /* call it when world->seen is complete */
 
+/* remark/healing.c: call it after publications_evaluate(). */
+void remarks_of_healing(World *world);
+
 /* remark/publications.c: call it after the last event, before publications_evaluate(). */
 void remarks_of_publications(World *world);
 

@@ -47,7 +47,7 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_FACTS(params, { "refresh", KEY_PERIOD, NULL })
+KEY_FACTS(params, { "refresh", KEY_PERIOD, NULL }, { "refresh", KEY_EVICTS_DEAD, "10 s" })
 
 typedef enum { NEW, ASKED, ANSWERED, SILENT } Status;
 

@@ -42,6 +42,7 @@ typedef struct {
     NodeId *next;               /* next hop of the route to each node */
     NodeId *told;               /* next hop to each node, as announced in the last update */
     bool *offered;              /* offered[v]: true if the neighbor told[v] still has a route to node v */
+    bool noted;                 /* true if the user has been told that an unannounced route has lost data */
     bool as_told;               /* true: forward data to the announced next hops; false: to the best known ones */
 } NaradaTable;
 

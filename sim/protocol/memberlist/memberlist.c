@@ -14,6 +14,7 @@
 #include "core/facts.h"
 #include "core/preset.h"
 #include "core/synonym.h"
+#include "protocol/membership.h"
 #include "protocol/note.h"
 
 typedef MemberlistConfig Config;
@@ -79,7 +80,8 @@ KEY_FACTS(params,
     { "gossip-interval probe-interval push-pull-interval rejoin-interval", KEY_PERIOD, NULL },
     { "udp-buffer-size", KEY_CAPACITY, "65000 B" },
     { "preset", KEY_NEVER_VARIED, NULL },
-    { "rejoin-interval", KEY_TRY, "30 s" })
+    { "rejoin-interval", KEY_TRY, "30 s" },
+    { "rejoin-interval", KEY_HEALS_SPLIT, "30 s" })
 /* clang-format on */
 
 static const MetricName counters[] = {
@@ -252,6 +254,11 @@ static void start(Node *self)
     stream_start(self);
 }
 
+static void at_end(Node *self)
+{
+    node_check_membership(self, members_alive(self));
+}
+
 static void stop(Node *self)
 {
     MemberlistState *state = node_state(self);
@@ -308,7 +315,7 @@ const Protocol protocol_memberlist = {
     },
     .state_size = sizeof(MemberlistState), .detects = true, .counters = counters, .values = values,
     .idle = idle, .copies = copies, .heap = heap, .start = start, .publish = publish, .receive = receive,
-    .timer = timer, .stop = stop, .value = value,
+    .timer = timer, .stop = stop, .value = value, .at_end = at_end,
 };
 
 KIND_TRAITS(protocol_memberlist, { TRAIT_NEEDS_ALL_LINKED, NULL }, { TRAIT_OWN_VERDICTS, NULL })

@@ -236,7 +236,9 @@ const Protocol protocol_tree = {
         .summary = "forward down a tree, with optional repair; on a mesh, down a spanning tree per source",
         .source = "baseline; repair as in S. Banerjee et al., SIGCOMM 2002 and M. Yang and Z. Fei, INFOCOM 2004",
         .omits = "congestion control; a node that takes over the publishing of a failed source",
-        .note = "with repair, a failed root is replaced only with new-root = yes",
+        .note = "with repair, a failed root is replaced only with new-root = yes.  Banyan's own rules: an orphan "
+                "takes a late acceptance, and doubles `retry` after a late refusal, up to three times; requested "
+                "publications wait while the send backlog exceeds a quarter of `retry`",
         .params = params, .config_size = sizeof(TreeConfig), .check = tree_check,
     },
     .shared_size = sizeof(TreeShared), .fixed_overlay = true, .work = work, .copies = tree_copies,

@@ -36,7 +36,7 @@ void tree_push(Node *self, NodeId except, Message message);
 /* Timers.  Each tree has its own: the tag of a timer is tree * TREE_TAGS + one of these values. */
 enum {
     TREE_TICK, TREE_WATCH, TREE_WATCH_CHILDREN, TREE_RETRY, TREE_ASKING, TREE_SEEKING, TREE_IMPROVE, TREE_CLAIMING,
-    TREE_TAGS
+    TREE_ANSWERING, TREE_TAGS
 };
 
 enum { TREE_VALUE_SHIFT = 32 };         /* a control message can carry a node or a number in this part of its word */
@@ -56,6 +56,10 @@ void tree_orphan(Node *self, uint32_t tree, bool parent_answers);
 
 /* Like tree_orphan(), but asks `first` before the usual candidates. */
 void tree_move(Node *self, uint32_t tree, NodeId first, bool parent_answers);
+
+/* Exponential backoff: each answer that an orphan gets after its timeout doubles the time for the next one. */
+void tree_back_off(TreeView *view);
+SimTime tree_retry(Node *self, uint32_t tree);
 
 /* Asks a node to become the parent. */
 void tree_ask(Node *self, uint32_t tree, NodeId node);
@@ -82,6 +86,7 @@ void tree_tell_room(Node *self, NodeId to, uint8_t kind, uint32_t tree);
 void tree_room_changed(Node *self, uint32_t tree);             /* tells the parent at once if this has changed */
 void tree_note_full(Node *self, uint32_t tree);                /* call it for each TREE_FULL */
 void tree_note_many(Node *self, uint32_t tree);                /* call it when the initial children are added */
+void tree_note_crowded(Node *self);                            /* call it at the end of the run */
 
 /* Functions in tree_root.c. */
 

@@ -147,6 +147,7 @@ static void stop(Node *self)
         g_free(view->path);
         g_free(view->children);
     }
+    answers_free(self, state->answers);
     g_free(state->more);
 }
 
@@ -242,5 +243,5 @@ const Protocol tree_with_repair = {
     .state_size = sizeof(TreeState), .shared_size = sizeof(TreeShared), .heap = heap,
     .fixed_overlay = true, .detects = true, .idle = idle, .copies = tree_copies, .counters = tree_counters,
     .prepare = prepare, .release = tree_release, .start = start, .publish = publish, .receive = receive,
-    .timer = tree_timer, .stop = stop, .fetch = fetch,
+    .timer = tree_timer, .stop = stop, .fetch = fetch, .at_end = tree_note_crowded,
 };

@@ -36,9 +36,8 @@ struct TreeSearch {
 
 static void timer_set(Node *self, uint32_t tree, TreeSearch *search)
 {
-    const TreeConfig *config = node_config(self);
     if (search->timer) (void)node_cancel(self, search->timer);
-    search->timer = node_after(self, config->retry, tree * TREE_TAGS + TREE_SEEKING);
+    search->timer = node_after(self, tree_retry(self, tree), tree * TREE_TAGS + TREE_SEEKING);
 }
 
 void tree_seek_end(Node *self, TreeView *view)
@@ -174,7 +173,10 @@ static void receive_shown(Node *self, NodeId from, const Message *message)
 {
     uint32_t tree = tree_of(message);
     TreeSearch *search = tree_view(self, tree)->search;
-    if (!search || search->phase != LOOKING || search->at != from) return;
+    if (!search || search->phase != LOOKING || search->at != from) {
+        tree_back_off(tree_view(self, tree));
+        return;
+    }
     if (!(message->word >> TIED_BIT & 1)) {
         seek_fail(self, tree, false);
         return;

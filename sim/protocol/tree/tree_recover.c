@@ -263,6 +263,24 @@ static void ask_back(Node *self, NodeId from, const Message *message)
     }
 }
 
+/* A node that has left for another parent in the meantime asks that one. */
+static void answer_send(Node *self, NodeId to, const Message *message)
+{
+    const TreeView *view = tree_view(self, tree_of(message));
+    if (to == view->parent || tree_child(view, to)) node_send(self, to, message);
+}
+
+static void answer_add(Node *self, NodeId to, const HeldOne *kept)
+{
+    const TreeConfig *config = node_config(self);
+    AnswerRules rules = { .send = answer_send, .timeout = config->retry, .tag = TREE_ANSWERING };
+    /* Heartbeats wait behind the answers, and must arrive in time too. */
+    if (config->repair != REPAIR_NONE) rules.timeout = MIN(rules.timeout, config->timeout - config->heartbeat);
+    Message message = node_message(self, kept->publication, kept->hops, TREE_RECOVERED);
+    message.word = (uint64_t)kept->mark;
+    answers_add(self, &((TreeState *)node_state(self))->answers, &rules, to, &message);
+}
+
 void tree_answer(Node *self, NodeId from, const Message *message)
 {
     const TreeView *view = tree_view(self, tree_of(message));
@@ -274,7 +292,7 @@ void tree_answer(Node *self, NodeId from, const Message *message)
         bool pushed = !child || oldest + i >= child->kept;
         NodeId source = node_publication(self, kept->publication)->source;
         bool wanted = is_wanted(asked_about(message, source), (uint64_t)kept->mark, rest && !pushed);
-        if (wanted) kept_send(self, from, kept, TREE_RECOVERED);
+        if (wanted) answer_add(self, from, kept);
     }
     if (rest) ask_back(self, from, message);
 }

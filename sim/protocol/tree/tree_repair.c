@@ -129,13 +129,25 @@ static bool candidate_at(Node *self, uint32_t tree, uint32_t i, NodeId *node)
     return true;
 }
 
-void tree_ask(Node *self, uint32_t tree, NodeId node)
+void tree_back_off(TreeView *view)
+{
+    enum { DOUBLINGS_MOST = 3 };        /* a candidate that is down costs the whole wait */
+    if (view->parent == NODE_NONE && view->backoff < DOUBLINGS_MOST) view->backoff++;
+}
+
+SimTime tree_retry(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
+    int backoff = tree_view(self, tree)->backoff;
+    return MIN(config->retry, SIM_NEVER >> backoff) << backoff;
+}
+
+void tree_ask(Node *self, uint32_t tree, NodeId node)
+{
     TreeView *view = tree_view(self, tree);
     view->asked = node;
     if (view->retry) (void)node_cancel(self, view->retry);
-    view->retry = node_after(self, config->retry, tree * TREE_TAGS + TREE_RETRY);
+    view->retry = node_after(self, tree_retry(self, tree), tree * TREE_TAGS + TREE_RETRY);
     if (node != NODE_NONE) tree_tell_room(self, node, TREE_ATTACH, tree);
 }
 
@@ -167,7 +179,7 @@ void tree_move(Node *self, uint32_t tree, NodeId first, bool parent_answers)
     tree_seek_end(self, view);
     view->parent = NODE_NONE;
     view->parent_answers = parent_answers;
-    view->candidate = view->redirects = view->silent_rounds = 0;
+    view->candidate = view->redirects = view->silent_rounds = view->backoff = 0;
     view->asked = NODE_NONE;
     view->answered = false;
     view->refused_since = -1;
@@ -279,7 +291,7 @@ static void receive_accept(Node *self, NodeId from, const Message *message)
     TreeView *view = tree_view(self, tree);
     if (view->parent == from) return;
     bool moves = view->parent != NODE_NONE;
-    if ((moves ? view->moving : view->asked) != from) {
+    if (moves ? view->moving != from : view->is_root) {         /* an orphan also takes a late acceptance */
         tree_tell(self, from, TREE_LEAVE, tree);
         return;
     }
@@ -309,10 +321,10 @@ static void receive_refusal(Node *self, NodeId from, const Message *message)
     uint32_t tree = tree_of(message);
     TreeView *view = tree_view(self, tree);
     view->answered |= message->kind != TREE_REJECT;
+    if (view->asked != from) tree_back_off(view);
     if (tree_seek_refused(self, tree, from) || view->parent != NODE_NONE || view->asked != from) return;
     if (message->kind == TREE_FULL) tree_note_full(self, tree);
-    bool by_upload = ((const TreeConfig *)node_config(self))->max_degree == MAX_DEGREE_UPLOAD;
-    uint32_t most = REDIRECTS_MOST + (by_upload ? node_count(self) : 0);        /* the only room can be deep down */
+    uint32_t most = REDIRECTS_MOST + node_count(self);        /* the only room can be deep down */
     NodeId named = (NodeId)(message->word >> TREE_VALUE_SHIFT);
     bool follow = message->kind == TREE_REDIRECT && named != node_id(self) && view->redirects++ < most;
     if (follow) tree_ask(self, tree, named);
@@ -379,6 +391,7 @@ void tree_timer(Node *self, uint32_t tag)
     case TREE_IMPROVE: tree_improve(self, tree); break;
     case TREE_WATCH_CHILDREN: watch_children_ends(self, tree); break;
     case TREE_CLAIMING: tree_claim(self, tree); break;
+    case TREE_ANSWERING: answers_resume(self, ((TreeState *)node_state(self))->answers); break;
     case TREE_ASKING: tree_ask_again(self, tree); break;
     default:
         view->retry = 0;

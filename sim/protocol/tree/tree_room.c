@@ -37,13 +37,14 @@ TreeChild *tree_child_take(Node *self, TreeView *view, NodeId node)
     return child;
 }
 
-/* If each publication uses all trees, the children of all trees share the upload.  A root takes at least one. */
+/* A number as the limit counts the children in all trees of one stream, but allows one in each, so that every leaf has
+ * room.  A limit by upload counts them together if each publication uses all trees.  A root takes at least one. */
 static bool has_room(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
     const TreeShared *shared = node_shared(self);
     const TreeView *view = tree_view(self, tree);
-    bool together = is_by_upload(self) && config->use == USE_ALL && !shared->by_source;
+    bool together = (is_by_upload(self) ? config->use == USE_ALL : view->count > 0) && !shared->by_source;
     uint64_t children = together ? 0 : view->count;
     for (uint32_t t = 0; together && t < shared->trees; t++)
         children += tree_view(self, t)->count;
@@ -153,6 +154,26 @@ void tree_note_full(Node *self, uint32_t tree)
     node_note(self, "full",
               "some nodes found no parent, because no node in the tree had the upload bandwidth for "
               "another child.  Use more bandwidth, or a stream with a lower rate.");
+}
+
+void tree_note_crowded(Node *self)
+{
+    const TreeConfig *config = node_config(self);
+    const TreeShared *shared = node_shared(self);
+    if (config->max_degree || node_send_backlog(self, NODE_NONE) <= config->heartbeat)
+        return;
+
+    bool has_adopted = false;
+    for (uint32_t t = 0; t < shared->trees; t++) {
+        const TreeView *view = tree_view(self, t);
+        for (uint32_t i = 0; i < view->count; i++)
+            has_adopted |= shared->parents[t][view->children[i].node] != node_id(self);
+    }
+
+    if (has_adopted)
+        node_note(self, "crowded",
+                  "a node has adopted children although its uplink cannot serve them.  Limit the children with "
+                  "max-degree in [protocol], for example max-degree = upload.");
 }
 
 void tree_note_many(Node *self, uint32_t tree)

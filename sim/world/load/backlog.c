@@ -1,30 +1,42 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/load/backlog.h"
 
+#include "protocol/answers.h"
 #include "world/shard.h"
 #include "world/transport/access.h"
 #include "world/transport/connection_state.h"
 
-/* The time until the queue of access.h is empty, ns. */
-static double station_backlog(World *world, NodeId node, double rate)
+#define BACKLOG_MAX ((SimTime)1 << 60) /* longer than any run; a few such times can be added without overflow */
+
+/* Adds up the messages in an uplink with events.  Rounds like an uplink without events, so that both agree. */
+static SimTime station_sum(World *world, NodeId node, const Station *station)
 {
-    const StageSetting *upload = &world->access->stages[STAGE_UPLOAD];
-    const Station *station = &upload->stations[node];
-    if (world->access->foresees)
-        return (double)MAX(station->event_time - world->now, 0);
-    if (!station->head)
-        return 0;
-    const World *shard = shard_of(world, node);
+    const World *shard = world->shard ? world : shard_of(world, node);
     const Waiting *list = shard->access->waiting.list;
-    if (!upload->shared) {
-        const Message *message = &shard->bodies.list[list[station->head - 1].body].message;
-        uint64_t first = message->size + world->scenario->network.header;
-        return (double)(station->event_time - world->now) + (double)(station->bytes - first) * 8e9 / rate;
+    if (world->access->stages[STAGE_UPLOAD].shared) {
+        double left = (double)(station->updated - world->now);
+        for (uint32_t i = station->head; i; i = list[i - 1].next)
+            left += list[i - 1].due - station->served;
+        return service_time(fmax(left, 0));
     }
-    double left = (double)(station->updated - world->now);
-    for (uint32_t i = station->head; i; i = list[i - 1].next)
-        left += list[i - 1].due - station->served;
-    return fmax(left, 0);
+
+    SimTime left = station->event_time - world->now;
+    for (uint32_t i = list[station->head - 1].next; i && left < BACKLOG_MAX; i = list[i - 1].next) {
+        uint64_t bytes = shard->bodies.list[list[i - 1].body].message.size + world->scenario->network.header;
+        left += service_time((double)bytes * 8e9 / access_rate(world, STAGE_UPLOAD, node));
+    }
+    return left;
+}
+
+/* The time until the uplink has sent its datagrams, ns. */
+static inline SimTime station_backlog(World *world, NodeId node)
+{
+    const Station *station = &world->access->stages[STAGE_UPLOAD].stations[node];
+    if (world->access->foresees)
+        return CLAMP(station->event_time - world->now, 0, BACKLOG_MAX);
+    if (station->drained)
+        return CLAMP(station->drained - world->now, 0, BACKLOG_MAX);
+    return station->head ? station_sum(world, node, station) : 0;
 }
 
 static int64_t flow_bytes(const World *shard, const Flow *flow)
@@ -50,6 +62,62 @@ static double connections_backlog(World *world, NodeId node, double rate)
     return (double)MAX(host->up_free - world->now, 0) + (double)bytes * 8e9 / rate;
 }
 
+/* The wait of a new message on the connection to `to`.  Other connections count only if their windows are open; one
+ * to a crashed node does not use the uplink.  If the window holds this one back, its oldest message shows the wait. */
+static SimTime connection_wait(const World *world, NodeId node, NodeId to)
+{
+    const Host *host = &world->connections->hosts[node];
+    SimTime sending = MAX(host->up_free - world->now, 0);
+    if (!host->waiting)
+        return sending;
+
+    uint64_t bytes = 0;
+    SimTime waited = 0;
+    for (const LinkPeer *peer = host->peers; peer < host->peers + host->count; peer++) {
+        if (!peer->sends || (peer->node != to && !peer->out->in_line))
+            continue;
+        bytes += peer->out->waiting;
+
+        const LinkQueued *oldest = peer->out->queues[PRIORITY_NORMAL].head;
+        if (peer->node == to && oldest)
+            waited = world->now - oldest->since;
+    }
+    return MAX(waited, sending + service_time((double)bytes * 8e9 / access_rate(world, STAGE_UPLOAD, node)));
+}
+
+/* Processor, shaper and uplink work at the same time, so the slowest decides. */
+static G_GNUC_NO_INLINE SimTime longest_wait(World *world, NodeId node, NodeId to)
+{
+    const StageSetting *stages = world->access->stages;
+    SimTime wait = world->connections ? connection_wait(world, node, to) : 0;
+
+    if (stages[STAGE_UPLOAD].stations) {
+        SimTime uplink = station_backlog(world, node);
+        if (uplink)
+            stages[STAGE_UPLOAD].stations[node].drained = world_after(world, uplink);
+        wait = MAX(wait, uplink);
+    }
+
+    if (stages[STAGE_SHAPER].stations) {
+        double bytes = (double)stages[STAGE_SHAPER].stations[node].bytes;
+        wait = MAX(wait, service_time(bytes * 8e9 / access_rate(world, STAGE_SHAPER, node)));
+    }
+
+    if (world->access->sends_take_time) {
+        const Station *processor = &stages[STAGE_PROCESSING].stations[node];
+        wait = MAX(wait, service_time((processor->count - processor->received) * processor_of(world, node)->send_mean));
+    }
+    return wait;
+}
+
+SimTime node_send_backlog(Node *self, NodeId to)
+{
+    World *world = self->world;
+    if (!world->access)
+        return 0;
+    return world->shortcuts.uplink_only ? station_backlog(world, self->id) : longest_wait(world, self->id, to);
+}
+
 void backlog_sample(World *world)
 {
     if (!world->access || !world->scenario->record.courses)
@@ -65,7 +133,7 @@ void backlog_sample(World *world)
         double rate = access_rate(world, STAGE_UPLOAD, v);
         if (rate == INFINITY || !bit_get(world->up, v))
             continue;
-        double ms = (station_backlog(world, v, rate) + connections_backlog(world, v, rate)) / 1e6;
+        double ms = ((double)station_backlog(world, v) + connections_backlog(world, v, rate)) / 1e6;
         rows[0].value = fmax(rows[0].value, ms);
         rows[1].value += ms;
         count++;

@@ -25,11 +25,6 @@ double *uploads_new(World *world, const Members *members_only, uint32_t count)
     return uploads;
 }
 
-double node_upload(const Node *self)
-{
-    return access_upload(self->world, self->id);
-}
-
 uint32_t node_upload_children(const Node *self, NodeId node)
 {
     const World *world = self->world;
