@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Does every self-repairing design heal after a fault?
 
-Node 0 streams to 39 nodes.  Faults begin at 60 s and end by 120 s.  The publications from 360 to 390 s are compared with
+Node 0 streams to 39 nodes.  Faults begin at 60 s and end by 120 s.  Publications from 360 to 390 s are compared with
 those of the same run without the fault; damage() has the limits.  Uplinks are free (unlimited), half (twice the need of
 the busiest node) or thin (THIN, with a fast source).
 
@@ -47,7 +47,8 @@ DESIGNS = {  # name: (overlay, protocol)
 FAULTS = {  # all begin at 60 s
     "restart": "crash; fraction = 30 %; spare = source; recover-after = 20 s",
     "crash": "crash; fraction = 20 %; spare = source",
-    "churn": "churn; session = exponential(40 s); downtime = uniform(1 s, 15 s); begin = up; spare = source; until = 105 s",
+    "churn": "churn; session = exponential(40 s); downtime = uniform(1 s, 15 s); begin = up; "
+             "spare = source; until = 105 s",
     "part6": "partition; until = 66 s",
     "part60": "partition; until = 120 s",
     "loss": "loss; loss = 50 %; until = 90 s",

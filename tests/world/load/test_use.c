@@ -122,7 +122,7 @@ static void no_advice_of_a_larger_store(void)
         "publications = 600\nstart = 1 s\n",
         0);
     g_autofree char *remarks = remarks_of(result);
-    g_assert_nonnull(strstr(remarks, "overload: node 0 needs"));
+    g_assert_nonnull(strstr(remarks, "overload: the uplink of node 0"));
     g_assert_null(strstr(remarks, "Set a l"));
 }
 
