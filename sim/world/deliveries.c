@@ -91,6 +91,8 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
         if (world->recording.deliveries) recording_delivery(world, publication, node, message->hops, ARRIVAL_LATE);
         return;
     }
+    /* The division takes long, so it starts well before its result is needed. */
+    delivery.stretch = stretch_of(world, publication->public.source, node, delivery.latency);
     delivery.overtaken = is_overtaken(world, publication, node);
     world->recorder->deliveries++;
     if (G_UNLIKELY(!publication->counted)) return;
@@ -102,8 +104,8 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
     if (G_UNLIKELY(publication->arrivals != NULL)) publication->arrivals[node] = delivery.latency + 1;
     if (G_UNLIKELY(publication->round) && delivery.expected) topics_delivered(world, publication, node);
     if (delivery.expected) sparse_histogram_add(&publication->latency[!delivery.stayed], (uint64_t)delivery.latency);
-    delivery_add(world, publication->part, publication, &delivery);
-    if (G_UNLIKELY(world->scenario->record.courses != NULL)) courses_delivered(world, publication, &delivery);
+    delivery_add(publication->part, publication, &delivery);
+    if (G_UNLIKELY(world->scenario->record.courses != NULL)) courses_delivered(world, publication, delivery);
     if (G_UNLIKELY(world->tallies != NULL)) tally_delivered(world, publication, delivery);
     if (G_UNLIKELY(world->real != NULL)) real_delivered(world, publication, node, message->hops);
     if (world->recording.deliveries) recording_delivery(world, publication, node, message->hops, NULL);

@@ -46,15 +46,14 @@ static inline SimTime publication_until(const World *world, const PublicationSta
     return deadline >= 0 ? MIN(publication->public.published + deadline, world->end) : world->end;
 }
 
-static ALWAYS_INLINE void delivery_add(World *world, Deliveries *part, const PublicationState *publication,
-                                       const Delivery *delivery)
+static ALWAYS_INLINE void delivery_add(Deliveries *part, const PublicationState *publication, const Delivery *delivery)
 {
     part->deliveries++;
     part->delivered += delivery->expected;
     part->out_of_order += delivery->overtaken;
     part->useful += publication_bytes(publication);
     histogram_add_inline(&part->hops, delivery->hops);
-    stretch_count(world, part, publication->public.source, delivery->node, delivery->latency);
+    if (delivery->stretch >= 0) histogram_add_inline(&part->stretch, (uint64_t)delivery->stretch);
     if (delivery->stayed) return;
     part->caught_up++;
     part->catch_up_time += (uint64_t)delivery->latency;

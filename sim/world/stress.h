@@ -27,19 +27,20 @@ bool stress_is_counted(const Scenario *scenario);
 /* The latency from a source to a node.  It is stored, because some networks take long to compute it. */
 SimTime stretch_direct_latency(const World *world, NodeId source, NodeId node);
 
-/* Records the stretch of a delivery: `latency` divided by the direct latency from `source` to `node`. */
-static ALWAYS_INLINE void stretch_count(World *world, Deliveries *part, NodeId source, NodeId node, SimTime latency)
+/* Returns the stretch of a delivery in units of 1e-9: `latency` divided by the direct latency from `source` to `node`.
+ * Returns -1 if stretch is not measured, or if the direct latency is 0. */
+static ALWAYS_INLINE int64_t stretch_of(const World *world, NodeId source, NodeId node, SimTime latency)
 {
     if (!world->stress->direct)
-        return;
+        return -1;
 
     const SimTime *known = world->stress->direct[source];
     SimTime direct = G_LIKELY(known && known[node]) ? known[node] : stretch_direct_latency(world, source, node);
     if (direct <= 0)
-        return;
+        return -1;
 
     double stretch = (double)latency * 1e9 / (double)direct + 0.5;
-    histogram_add_inline(&part->stretch, (uint64_t)(int64_t)MIN(stretch, 0x1p62));
+    return (int64_t)MIN(stretch, 0x1p62);
 }
 
 /* Counts one copy of a publication on each physical link between the sender and the receiver of `message`. */

@@ -93,7 +93,7 @@ void topics_draw(World *world)
     }
 }
 
-void topics_delivered(World *world, const PublicationState *publication, NodeId node)
+G_GNUC_NO_INLINE void topics_delivered(World *world, const PublicationState *publication, NodeId node)
 {
     if (!world->open_rounds)
         return;

@@ -47,13 +47,13 @@ void courses_evaluate(World *world, const PublicationState *publication, uint32_
     histogram_merge_sparse(&step->latency, outcome->latency);
 }
 
-void courses_delivered(World *world, const PublicationState *publication, const Delivery *delivery)
+G_GNUC_NO_INLINE void courses_delivered(World *world, const PublicationState *publication, Delivery delivery)
 {
     if (!world->courses || !world->courses->complete)
         return;
-    delivery_add(world, step_of(world, publication, 0), publication, delivery);
-    for (uint64_t in = sets_count(world) ? sets_of(world, delivery->node) : 0; in; in &= in - 1)
-        delivery_add(world, step_of(world, publication, 1 + (uint32_t)__builtin_ctzll(in)), publication, delivery);
+    delivery_add(step_of(world, publication, 0), publication, &delivery);
+    for (uint64_t in = sets_count(world) ? sets_of(world, delivery.node) : 0; in; in &= in - 1)
+        delivery_add(step_of(world, publication, 1 + (uint32_t)__builtin_ctzll(in)), publication, &delivery);
 }
 
 /* ---- the results ---- */

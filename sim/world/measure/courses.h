@@ -11,7 +11,7 @@ void courses_evaluate(World *world, const PublicationState *publication, uint32_
                       const PublicationOutcome *outcome);
 
 /* Adds a delivery.  Call it only if Record.courses is set. */
-void courses_delivered(World *world, const PublicationState *publication, const Delivery *delivery);
+void courses_delivered(World *world, const PublicationState *publication, Delivery delivery);
 
 /* Adds the series to the result, except those whose names it has already. */
 void courses_report(World *world);

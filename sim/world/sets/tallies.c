@@ -137,20 +137,20 @@ static inline Arrivals *arrivals_of(const World *world, const PublicationState *
     return all->pdata[index];
 }
 
-void tally_delivered(World *world, const PublicationState *publication, Delivery delivery)
+G_GNUC_NO_INLINE void tally_delivered(World *world, const PublicationState *publication, Delivery delivery)
 {
     const Tallies *tallies = world->tallies;
     uint64_t latency = (uint64_t)delivery.latency;
     Arrivals *arrivals = world->sets ? arrivals_of(world, publication) : NULL;
     for (uint64_t in = arrivals ? cohort_of(world, delivery.node)->cells : 0; in; in &= in - 1) {
         uint32_t cell = (uint32_t)__builtin_ctzll(in);
-        delivery_add(world, &tallies->parts[first_cell(world) + cell], publication, &delivery);
+        delivery_add(&tallies->parts[first_cell(world) + cell], publication, &delivery);
         if (delivery.expected)
             sparse_histogram_add(&arrivals[cell].latency[!delivery.stayed], latency);
     }
     if (access_classes(world)) {
         Deliveries *class = class_part(world, delivery.node);
-        delivery_add(world, class, publication, &delivery);
+        delivery_add(class, publication, &delivery);
         if (delivery.stayed)
             histogram_add(&class->latency, latency);
     }

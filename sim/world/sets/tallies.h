@@ -52,9 +52,10 @@ typedef struct {
     NodeId node;
     SimTime latency;
     uint32_t hops;
-    bool expected;  /* the node was up when the publication was made */
-    bool stayed;    /* the node has been up since the publication was made */
-    bool overtaken; /* the node has already received a later publication of the same source */
+    int64_t stretch; /* see stretch_of() */
+    bool expected;   /* the node was up when the publication was made */
+    bool stayed;     /* the node has been up since the publication was made */
+    bool overtaken;  /* the node has already received a later publication of the same source */
 } Delivery;
 
 static inline void tally_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes)
