@@ -177,10 +177,11 @@ verify: deps                    ## compare all protocols in the simulator with r
 test-real: deps                 ## compare the communication models and GossipSub with the real systems that are installed
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) run-real
 
-bench: $(BENCHES) $(PROGRAM)    ## measure the speed of the engine and of the standard workloads
+bench: $(BENCHES) $(PROGRAM)    ## measure the speed of the engine, the standard workloads and whole commands
 	@for bench in $(BENCHES); do ./$$bench || exit 1; done
 	@"$(abspath $(PROGRAM))" bench -o $(BUILD)/bench.json
 	@echo "The figures are in $(BUILD)/bench.json too."
+	@tests/bench/commands/run "$(abspath $(PROGRAM))" $(BASELINE)
 
 bench-ratios: $(PROGRAM)        ## check that ten times the input costs at most 15 times as much
 	@BANYAN="$(abspath $(PROGRAM))" tests/bench/ratios
