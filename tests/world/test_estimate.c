@@ -11,6 +11,10 @@
     "[overlay]\nkind = " kind "\nnodes = " nodes "\n" more "[protocol]\nkind = " protocol "\n" \
     "[workload news]\nkind = publish\npublications = 10\ninterval = 5 s\nstart = 10 s\n"
 
+#define REPAIRED(overlay) \
+    "[overlay]\nkind = " overlay "\nnodes = 100\n[protocol]\nkind = tree\nrepair = grandparent\n" \
+    "[workload news]\nkind = publish\npublications = 10\n"
+
 #define CRASHES(share) "[failure crashes]\nkind = crash\nfraction = " share "\nat = 0 s\nspare = source\n"
 #define CHURN \
     "[failure churn]\nkind = churn\nsession = exponential(2 min)\ndowntime = exponential(20 s)\nspare = source\n"
@@ -27,6 +31,16 @@ static const struct { const char *name, *text; } scenarios[] = {
                             "fraction = 40 %\nat = 0 s\n" },
     { "tree with repair", "[overlay]\nkind = kary-tree\narity = 4\nnodes = 50000\n[protocol]\nkind = tree\n"
                                "repair = grandparent\nheartbeat = 2 s\n[workload news]\nkind = publish\npublications = 5\n" },
+    { "a repaired tree for each source", REPAIRED("random-regular\ndegree = 6") "source = random\n" },
+    { "a repaired tree for each node", REPAIRED("random-regular\ndegree = 6") "source = random-up\n" },
+    { "one repaired tree for all sources", REPAIRED("kary-tree\narity = 4") "source = random\n" },
+    { "several repaired trees", REPAIRED("multi-tree\ntrees = 4\narity = 4") },
+    { "workloads with the same source",
+      REPAIRED("random-regular\ndegree = 6") "[workload b]\nkind = publish\n[workload c]\nkind = publish\n" },
+    { "gossipsub between two nodes", LIVE("complete", "gossipsub", "2", "") },
+    { "updates that share packets",
+      "[overlay]\nkind = complete\nnodes = 30\n[protocol]\nkind = memberlist\n"
+      "[workload news]\nkind = publish\npublications = 200\ninterval = 50 ms\nsize = 50 B\n" },
     { "gossip", "[overlay]\nkind = random-regular\ndegree = 12\nnodes = 2000\n[protocol]\nkind = gossip\nfanout = 5\n"
                 "[workload news]\nkind = publish\npublications = 10\n" },
     { "large mesh", "[overlay]\nkind = random-regular\ndegree = 8\nnodes = 200000\n[protocol]\nkind = flood\n"

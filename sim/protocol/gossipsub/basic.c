@@ -404,7 +404,8 @@ double gossipsub_copies(const void *data, const RunSize *run)
     double mesh = fmin(config->d, run->degree), others = run->degree - mesh;
     double told = fmin(others, fmax(config->d_lazy, config->gossip_factor * others));
     double beats = run->interval * run->publications * SIM_S / (double)config->heartbeat + config->mcache_gossip;
-    return fmax(0, mesh - 1) + told * fmin(config->mcache_gossip, beats / run->publications);
+    double forwarded = fmax(0, mesh - 1) + 1 / run->nodes;      /* the source leaves out no sender */
+    return forwarded + told * fmin(config->mcache_gossip, beats / run->publications);
 }
 
 /* Estimates the memory for stored publications.  The allocated array is on average 1.5 times as long as its content. */

@@ -298,9 +298,14 @@ static double heap(const void *config, const RunSize *run)
     return run->up * (pages_used * run->nodes * BYTES_MEMBER + failed * BYTES_FAILED);
 }
 
-static double copies(const void *config, const RunSize *run)
+static double copies(const void *data, const RunSize *run)
 {
-    return transmit_limit(config, (uint32_t)run->nodes);
+    const Config *config = data;
+    double transmissions = transmit_limit(config, (uint32_t)run->nodes);
+
+    /* Publications in quick succession share the packets of a round. */
+    double packets_per_interval = config->gossip_nodes * per_second(config->gossip_interval) * run->interval;
+    return fmin(transmissions, packets_per_interval + transmissions / fmax(run->publications, 1));
 }
 
 const Protocol protocol_memberlist = {

@@ -232,11 +232,15 @@ static bool prepare(const void *data, const ProtocolScope *scope, void *data_sha
 static double idle(const void *data, const RunSize *run)
 {
     const TreeConfig *config = data;
-    return config->repair == REPAIR_NONE ? 0 : 2 * (double)SIM_S / (double)config->heartbeat;
+    return config->repair == REPAIR_NONE ? 0 : 2 * run->trees * (double)SIM_S / (double)config->heartbeat;
 }
 
-/* Estimates the bytes that a node allocates for its children and its path to the root.  The value was measured. */
-static double heap(const void *config, const RunSize *run) { return 400; }
+/* Estimates the bytes that a node allocates for its children and its path to the root, and for further trees. */
+static double heap(const void *config, const RunSize *run)
+{
+    enum { BYTES_FIRST_TREE = 400, BYTES_LISTS = 150 };     /* measured */
+    return BYTES_FIRST_TREE + MAX(run->trees - 1, 0) * (sizeof(TreeView) + BYTES_LISTS);
+}
 
 const Protocol tree_with_repair = {
     .variant = { .name = "tree", .summary = "a tree with repair", .config_size = sizeof(TreeConfig) },
