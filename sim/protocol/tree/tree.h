@@ -12,7 +12,10 @@
  * Without `repair` and `recover`, only tree.c is used.
  */
 #pragma once
+#include "protocol/send_each.h"
 #include "protocol/tree_links.h"
+
+enum { TREE_FEW_NODES = 64 };           /* lists of up to this many nodes are built on the stack */
 
 static inline uint32_t tree_of(const Message *message) { return message->word & (TREES_MOST - 1); }
 

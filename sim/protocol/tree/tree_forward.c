@@ -12,16 +12,27 @@ void tree_push(Node *self, NodeId except, Message message)
     TreeView *view = tree_view(self, tree_of(&message));
     NodeId parent = view->parent;
     tree_keep(self, &view->kept, &message);
-    message.kind = tree_kind_of(self, &message);
+    if (!view->count && parent == except)
+        return;
+
+    NodeId few[TREE_FEW_NODES];
+    NodeId *receivers = view->count < TREE_FEW_NODES ? few : g_new(NodeId, view->count + 1);
+    uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++) {
         NodeId child = view->children[i].node;
         if (parent < child) {                       /* send in ascending order of node ids, as in tree.c */
-            if (parent != except) node_send(self, parent, &message);
+            if (parent != except) receivers[count++] = parent;
             parent = NODE_NONE;
         }
-        if (child != except) node_send(self, child, &message);
+        if (child != except) receivers[count++] = child;
     }
-    if (parent != NODE_NONE && parent != except) node_send(self, parent, &message);
+    if (parent != NODE_NONE && parent != except) receivers[count++] = parent;
+
+    message.kind = tree_kind_of(self, &message);
+    if (count)
+        node_send_each(self, receivers, count, &message);
+    if (receivers != few)
+        g_free(receivers);
 }
 
 /* Forwards a publication towards the root. */
@@ -50,6 +61,16 @@ static void begin(Node *self, Message message)
 
 static void publish(Node *self, const Message *publication) { tree_each(self, publication, begin); }
 
+/* Loads the lists that forwarding needs, while the delivery is counted. */
+static ALWAYS_INLINE void lists_fetch(const TreeView *view)
+{
+    if (!view->kept.capacity)
+        return;
+
+    line_fetch(view->streams);
+    held_fetch(&view->kept);
+}
+
 static void receive(Node *self, NodeId from, const Message *message)
 {
     if (message->kind >= TREE_HEARTBEAT) {
@@ -57,6 +78,7 @@ static void receive(Node *self, NodeId from, const Message *message)
     } else if (message->kind == TREE_CLIMBING && !tree_is_root(self, tree_of(message))) {
         climb(self, message);
     } else {
+        lists_fetch(tree_view(self, tree_of(message)));
         bool delivered = node_deliver(self, message), fresh = tree_take(self, from, message);
         if (delivered || fresh) tree_push(self, message->kind == TREE_CLIMBING ? NODE_NONE : from, *message);
     }

@@ -56,16 +56,16 @@ void tree_tell(Node *self, NodeId to, uint8_t kind, uint32_t tree)
     node_send(self, to, &message);
 }
 
-/* Sends the list of the ancestors of this node to children[number].  With `repair = backup`, the message also names one
- * sibling of this node and one sibling of the child.  With `new-root`, it ends with the heir of the root. */
-static void tell_path(Node *self, uint32_t tree, uint32_t number, uint8_t kind)
+/* Sends the list of the ancestors of this node to `children` children, from children[number] on.  With `new-root`, the
+ * message ends with the heir of the root.  With `repair = backup`, it also names one sibling of this node and one
+ * sibling of the child, so each child needs its own. */
+static void tell_path(Node *self, uint32_t tree, uint32_t number, uint32_t children, uint8_t kind)
 {
-    enum { FEW = 64 };
     const TreeConfig *config = node_config(self);
     const TreeView *view = tree_view(self, tree);
     bool backup = config->repair == REPAIR_BACKUP, attached = view->parent != NODE_NONE;
     uint32_t count = attached ? view->path_count : 0;
-    NodeId few[FEW], *ids = count + 2 <= FEW ? few : g_new(NodeId, count + 2);
+    NodeId few[TREE_FEW_NODES], *ids = count + 2 <= TREE_FEW_NODES ? few : g_new(NodeId, count + 2);
     ids[0] = backup ? view->sibling : NODE_NONE;
     if (count) memcpy(&ids[1], view->path, count * sizeof *ids);
     if (config->new_root) ids[++count] = view->heir;
@@ -74,7 +74,12 @@ static void tell_path(Node *self, uint32_t tree, uint32_t number, uint8_t kind)
     Message message = message_list(kind, tree | (uint64_t)rooted << ROOTED_BIT | sibling << TREE_VALUE_SHIFT,
                                    TREE_CONTROL_BYTES + TREE_ID_BYTES * (count + (backup ? 2 : 0)), ids,
                                    (count + 1) * sizeof *ids);
-    node_send(self, view->children[number].node, &message);
+
+    NodeId receivers[TREE_FEW_NODES];
+    g_assert(children > 0 && children <= TREE_FEW_NODES);
+    for (uint32_t i = 0; i < children; i++)
+        receivers[i] = view->children[number + i].node;
+    node_send_each(self, receivers, children, &message);
     if (ids != few) g_free(ids);
 }
 
@@ -82,7 +87,11 @@ void tree_beat(Node *self, uint32_t tree)
 {
     TreeView *view = tree_view(self, tree);
     if (view->is_root) view->heir = tree_heir(view);
-    for (uint32_t i = 0; i < view->count; i++) tell_path(self, tree, i, TREE_HEARTBEAT);
+
+    const TreeConfig *config = node_config(self);
+    uint32_t at_once = config->repair == REPAIR_BACKUP ? 1 : TREE_FEW_NODES;
+    for (uint32_t i = 0; i < view->count; i += at_once)
+        tell_path(self, tree, i, MIN(at_once, view->count - i), TREE_HEARTBEAT);
 }
 
 /* Stores the path to the root that the parent `from` sent.  Returns true if the path has changed. */
@@ -282,7 +291,7 @@ static void receive_attach(Node *self, NodeId from, const Message *message)
     child->heard = node_now(self);
     child->kept = view->kept.total;
     tree_watch_children(self, tree);
-    tell_path(self, tree, (uint32_t)(child - view->children), TREE_ACCEPT);
+    tell_path(self, tree, (uint32_t)(child - view->children), 1, TREE_ACCEPT);
 }
 
 static void receive_accept(Node *self, NodeId from, const Message *message)
