@@ -32,7 +32,7 @@ static const struct { const char *name, *text; } scenarios[] = {
     { "tree with repair", "[overlay]\nkind = kary-tree\narity = 4\nnodes = 50000\n[protocol]\nkind = tree\n"
                                "repair = grandparent\nheartbeat = 2 s\n[workload news]\nkind = publish\npublications = 5\n" },
     { "a repaired tree for each source", REPAIRED("random-regular\ndegree = 6") "source = random\n" },
-    { "a repaired tree for each node", REPAIRED("random-regular\ndegree = 6") "source = random-up\n" },
+    { "a repaired tree for each source that is up", REPAIRED("random-regular\ndegree = 6") "source = random-up\n" },
     { "one repaired tree for all sources", REPAIRED("kary-tree\narity = 4") "source = random\n" },
     { "several repaired trees", REPAIRED("multi-tree\ntrees = 4\narity = 4") },
     { "workloads with the same source",

@@ -260,7 +260,8 @@ static double idle(const void *data, const RunSize *run)
 /* Estimates the bytes that a node allocates for its children and its path to the root, and for further trees. */
 static double heap(const void *config, const RunSize *run)
 {
-    enum { BYTES_FIRST_TREE = 400, BYTES_LISTS = 150 };     /* measured */
+    enum { BYTES_FIRST_TREE = 400 };    /* measured */
+    enum { BYTES_LISTS = 150 };         /* a short path and a few children */
     return BYTES_FIRST_TREE + MAX(run->trees - 1, 0) * (sizeof(TreeView) + BYTES_LISTS);
 }
 
