@@ -34,7 +34,7 @@ Blame judge_blame(Judge *judge, uint32_t publication, NodeId node, uint32_t *abo
 
 /* Returns the nodes from the source to `node` along the first copies, as an array of NodeId; empty if there is no
  * path. */
-GArray *sights_path(const Sight *sights, uint32_t nodes, NodeId source, NodeId node);
+GArray *receptions_path(const Reception *receptions, uint32_t nodes, NodeId source, NodeId node);
 
 /* tally.c: fills the numbers of `why`.  Sets *publication and *node to a miss of the largest culprit or cause, if
  * there is one. */

@@ -13,25 +13,33 @@
 
 const Dropped *witness_drop(const Witness *witness, const Watched *watched, NodeId node, const Dropped *after)
 {
-    uint32_t number = after ? after->next : watched->drops ? watched->drops[node] : 0;
+    uint32_t number = 0;
+    if (after)
+        number = after->next;
+    else if (watched->drops)
+        number = watched->drops[node];
     return number ? &g_array_index(witness->drops, Dropped, number - 1) : NULL;
 }
 
-static void remember(Witness *witness, Watched *watched, NodeId to, const Dropped *drop)
+/* Appends a drop to the list of a node, unless the list has one with the same suspect and cause. */
+static void drop_record(Witness *witness, Watched *watched, NodeId to, const Dropped *drop)
 {
-    if (watched->sights[to].handed)
+    if (watched->receptions[to].handed)
         return;
     if (!watched->drops)
         watched->drops = big_new(witness->nodes, sizeof *watched->drops);
+
     uint32_t *end = &watched->drops[to];
     for (Dropped *other; *end; end = &other->next) {
         other = &g_array_index(witness->drops, Dropped, *end - 1);
         if (other->by == drop->by && other->cause == drop->cause)
             return;
     }
+
     witness->exhausted |= witness->memory < sizeof *drop || witness->drops->len == UINT32_MAX - 1;
     if (witness->exhausted)
         return;
+
     witness->memory -= sizeof *drop;
     *end = witness->drops->len + 1;
     g_array_append_vals(witness->drops, drop, 1);
@@ -43,151 +51,164 @@ typedef struct {
     Hop hop;
     const Message *message;
     int cause;
-} Falling;
+} DropEvent;
 
-static void charge(const Falling *falling, int by, NodeId node, SimTime since)
+static void charge(const DropEvent *event, int by, NodeId node, SimTime since)
 {
-    Witness *witness = falling->world->witness;
-    Dropped drop = { since, falling->hop.from, node, falling->cause, by, 0 };
+    Witness *witness = event->world->witness;
+    Dropped drop = { since, event->hop.from, node, event->cause, by, 0 };
     Suspect *suspect = by == SUSPECT_NONE ? NULL : suspect_at(witness->suspects, by);
     if (suspect)
         suspect->drops++;
     if (suspect && suspect->cause == CAUSE_OTHER)
-        suspect->cause = falling->cause;
+        suspect->cause = event->cause;
+
     Watched *watched;
-    for (uint32_t next = 0, index; (watched = witness_carried(falling->world, falling->message, &next, &index));)
-        remember(witness, watched, falling->hop.to, &drop);
+    for (uint32_t next = 0, index; (watched = witness_carried(event->world, event->message, &next, &index));)
+        drop_record(witness, watched, event->hop.to, &drop);
 }
 
-static void charge_key(const Falling *falling, const char *name, NodeId node)
+static void charge_key(const DropEvent *event, const char *name, NodeId node)
 {
-    charge(falling, suspect_get(falling->world->witness->suspects, name, falling->cause), node, 0);
+    charge(event, suspect_get(event->world->witness->suspects, name, event->cause), node, 0);
 }
 
 /* A connection can give up a copy after its receiver is back.  Then earlier downtimes count, too. */
-static void charge_down(const Falling *falling)
+static void charge_down(const DropEvent *event)
 {
-    const World *world = falling->world;
-    const NodeId ends[] = { falling->hop.to, falling->hop.from };
+    const World *world = event->world;
+    const NodeId ends[] = { event->hop.to, event->hop.from };
     bool now = !bit_get(world->up, ends[0]) || !bit_get(world->up, ends[1]);
     SimTime until = MIN(world->now, world->end);
     SimTime from = now ? until : until - world->scenario->network.connection_timeout;
+
     for (size_t i = 0; i < G_N_ELEMENTS(ends); i++)
         for (const Downtime *down = NULL;
              (down = downtime_next(world->witness->suspects, down, ends[i], NODE_NONE, from - 1, until));)
-            charge(falling, down->by, ends[i], down->begin);
+            charge(event, down->by, ends[i], down->begin);
 }
 
-static void charge_cut(const Falling *falling)
+static void charge_cut(const DropEvent *event)
 {
-    const World *world = falling->world;
+    const World *world = event->world;
     Suspects *all = world->witness->suspects;
-    NodeId a = MIN(falling->hop.from, falling->hop.to), b = MAX(falling->hop.from, falling->hop.to);
+    NodeId a = MIN(event->hop.from, event->hop.to), b = MAX(event->hop.from, event->hop.to);
     for (const Downtime *cut = NULL; (cut = downtime_next(all, cut, a, b, world->now - 1, world->now));)
-        charge(falling, cut->by, NODE_NONE, 0);
+        charge(event, cut->by, NODE_NONE, 0);
+
     const char *flapping = world->cuts.flaps ? flap_failure(world, a, b) : NULL;
     if (flapping)
-        charge(falling, suspect_of_failure(all, flapping), NODE_NONE, 0);
+        charge(event, suspect_of_failure(all, flapping), NODE_NONE, 0);
 }
 
-static void charge_partition(const Falling *falling)
+static void charge_partition(const DropEvent *event)
 {
-    const World *world = falling->world;
+    const World *world = event->world;
     const GArray *owners = world->witness->suspects->of_partitions;
     for (guint i = 0; i < owners->len; i++)
-        if (partition_holds(&g_array_index(world->cuts.partitions, Partition, i), falling->hop.from, falling->hop.to))
-            charge(falling, g_array_index(owners, int, i), NODE_NONE, 0);
+        if (partition_holds(&g_array_index(world->cuts.partitions, Partition, i), event->hop.from, event->hop.to))
+            charge(event, g_array_index(owners, int, i), NODE_NONE, 0);
 }
 
-static void charge_loss(const Falling *falling, NodeId node)
+static void charge_loss(const DropEvent *event, NodeId node)
 {
-    Edit removal = suspect_lossless(link_rule_find(falling->world, falling->hop.from, falling->hop.to));
+    Edit removal = suspect_lossless(link_rule_find(event->world, event->hop.from, event->hop.to));
     g_autofree char *name = suspect_name(&removal);
-    charge_key(falling, name, node);
+    charge_key(event, name, node);
 }
 
-static void charge_attempt(const Falling *falling)
+static void charge_attempt(const DropEvent *event)
 {
-    const Witness *witness = falling->world->witness;
-    const uint32_t *number = falling->message->flags & MESSAGE_CONNECTED
-                                 ? pair_table_find(witness->disturbed, falling->hop.from, falling->hop.to)
+    const Witness *witness = event->world->witness;
+    const uint32_t *number = event->message->flags & MESSAGE_CONNECTED
+                                 ? pair_table_find(witness->disturbed, event->hop.from, event->hop.to)
                                  : &witness->disturbance;
-    NodeId node = falling->cause == DROP_WITHHELD ? falling->hop.from : NODE_NONE;
+    NodeId node = event->cause == DROP_WITHHELD ? event->hop.from : NODE_NONE;
     if (!number || !*number)
-        charge_loss(falling, node);
+        charge_loss(event, node);
     else
-        charge(falling, g_array_index(witness->suspects->of_disturbances, int, *number - 1), node, 0);
+        charge(event, g_array_index(witness->suspects->of_disturbances, int, *number - 1), node, 0);
 }
 
 /* A connection gives a copy up after many attempts.  A random loss of the last one can hide what stopped them all. */
-static void charge_hidden(const Falling *last)
+static void charge_hidden(const DropEvent *last)
 {
-    Falling falling = *last;
+    DropEvent event = *last;
     if (last->cause != DROP_LOSS || !(last->message->flags & MESSAGE_CONNECTED))
         return;
-    falling.cause = DROP_PARTITION, charge_partition(&falling);
-    falling.cause = DROP_LINK_CUT, charge_cut(&falling);
-    falling.cause = DROP_NODE_DOWN;
+
+    event.cause = DROP_PARTITION;
+    charge_partition(&event);
+    event.cause = DROP_LINK_CUT;
+    charge_cut(&event);
+    event.cause = DROP_NODE_DOWN;
     if (!bit_get(last->world->up, last->hop.to))
-        charge_down(&falling);
+        charge_down(&event);
 }
 
 /* If a copy meets several limits, all are charged, and the trials decide. */
-static void charge_queue(const Falling *falling)
+static void charge_queue(const DropEvent *event)
 {
-    const Scenario *scenario = falling->world->scenario;
-    const World *world = falling->world;
-    NodeId to = falling->hop.to;
+    const Scenario *scenario = event->world->scenario;
+    const World *world = event->world;
+    NodeId to = event->hop.to;
     if (world->access && processor_of(world, to)->queue != PARAM_NO_COUNT)
-        charge_key(falling, "network.processing-queue", NODE_NONE);
+        charge_key(event, "network.processing-queue", NODE_NONE);
     if (scenario->network.queue != UINT64_MAX)
-        charge_key(falling, "network.queue", NODE_NONE);
-    if (scenario->network.site_queue != UINT64_MAX && passes_site_link(world, falling->hop.from, to))
-        charge_key(falling, "network.site-queue", NODE_NONE);
-    if (falling->world->connections && scenario->protocol_settings.queue != PARAM_NO_COUNT)
-        charge_key(falling, "protocol.over-queue", NODE_NONE);
+        charge_key(event, "network.queue", NODE_NONE);
+    if (scenario->network.site_queue != UINT64_MAX && passes_site_link(world, event->hop.from, to))
+        charge_key(event, "network.site-queue", NODE_NONE);
+    if (event->world->connections && scenario->protocol_settings.queue != PARAM_NO_COUNT)
+        charge_key(event, "protocol.over-queue", NODE_NONE);
 }
 
-static void copies_end(const Falling *falling, NodeId node)
+static void copies_end(const DropEvent *event, NodeId node)
 {
-    World *world = falling->world;
+    World *world = event->world;
     Watched *watched;
-    for (uint32_t next = 0, index; (watched = witness_carried(world, falling->message, &next, &index));) {
-        watched->sights[falling->hop.to].flying -= watched->sights[falling->hop.to].flying > 0;
-        if (falling->cause != CAUSE_PAUSE)
-            timing_dropped(world, &falling->hop, index);
-        witness_copy_end(world, &falling->hop, index, falling->cause, node);
+    for (uint32_t next = 0, index; (watched = witness_carried(world, event->message, &next, &index));) {
+        watched->receptions[event->hop.to].flying -= watched->receptions[event->hop.to].flying > 0;
+        if (event->cause != CAUSE_PAUSE)
+            timing_dropped(world, &event->hop, index);
+        witness_copy_end(world, &event->hop, index, event->cause, node);
     }
 }
 
 void witness_dropped(World *world, NodeId from, NodeId to, const Message *message, int reason)
 {
-    Falling falling = { world, { .from = from, .to = to }, message, reason };
-    bool at_node = reason == DROP_NODE_DOWN || reason == DROP_WITHHELD;
-    copies_end(&falling, !at_node ? NODE_NONE : reason == DROP_NODE_DOWN && !bit_get(world->up, to) ? to : from);
+    DropEvent event = { world, { .from = from, .to = to }, message, reason };
+    NodeId dropper = NODE_NONE;
+    if (reason == DROP_NODE_DOWN)
+        dropper = bit_get(world->up, to) ? from : to;
+    else if (reason == DROP_WITHHELD)
+        dropper = from;
+
+    copies_end(&event, dropper);
     if (world->witness->real)
         return;
+
     switch (reason) {
     case DROP_NODE_DOWN:
-        charge_down(&falling);
+        charge_down(&event);
         break;
     case DROP_LINK_CUT:
-        charge_cut(&falling);
+        charge_cut(&event);
         break;
     case DROP_PARTITION:
-        charge_partition(&falling);
+        charge_partition(&event);
         break;
     case DROP_LOSS:
     case DROP_WITHHELD:
-        charge_attempt(&falling), charge_hidden(&falling);
+        charge_attempt(&event);
+        charge_hidden(&event);
         break;
     case DROP_QUEUE_FULL:
-        charge_queue(&falling);
+        charge_queue(&event);
         break;
     case CAUSE_NEVER_SENT:
         break;
     default:
-        charge(&falling, SUSPECT_NONE, NODE_NONE, 0);
+        charge(&event, SUSPECT_NONE, NODE_NONE, 0);
     }
 }
 
@@ -196,9 +217,11 @@ void witness_paused(World *world, NodeId from, NodeId to, const Message *message
 {
     const Witness *real = world->witness->real ? NULL : world->witness;
     const Downtime *pause = real ? downtime_last_pause(world, real->suspects, to, world->now) : NULL;
-    Falling falling = { world, { .from = from, .to = to }, message, CAUSE_PAUSE };
-    if (pause)
-        copies_end(&falling, to), charge(&falling, pause->by, to, pause->begin);
+    DropEvent event = { world, { .from = from, .to = to }, message, CAUSE_PAUSE };
+    if (pause) {
+        copies_end(&event, to);
+        charge(&event, pause->by, to, pause->begin);
+    }
 }
 
 /* A copy that the receiver discards does not count as arrived, unless the node has the publication. */
@@ -208,7 +231,8 @@ static void arrival_forget(World *world, NodeId node, const Message *message)
     for (uint32_t next = 0, index; (watched = witness_carried(world, message, &next, &index));) {
         if (publication_is_known(world, index, node) || (watched->delivered && watched->delivered[node] >= 0))
             continue;
-        watched->sights[node] = (Sight){ .time = -1, .sender = NODE_NONE, .flying = watched->sights[node].flying };
+        watched->receptions[node] =
+            (Reception){ .time = -1, .sender = NODE_NONE, .flying = watched->receptions[node].flying };
         timing_discarded(world, node, index);
     }
 }
@@ -222,15 +246,19 @@ void node_report_drop(Node *self, NodeId to, const Message *message, DroppedBy b
     }
     if (!world->witness)
         return;
+
     NodeId from = to == self->id && world->sender != NODE_NONE ? world->sender : self->id;
-    Falling falling = {
+    DropEvent event = {
         world, { .from = from, .to = to }, message, by == DROPPED_BY_SEND_QUEUE ? DROP_QUEUE_FULL : CAUSE_LIMIT
     };
     if (to == self->id)
         arrival_forget(world, to, message);
-    else
-        witness_sent(world, from, to, message), copies_end(&falling, self->id);
+    else {
+        witness_sent(world, from, to, message);
+        copies_end(&event, self->id);
+    }
+
     g_autofree char *name = g_strconcat("protocol.", key, NULL);
     if (!world->witness->real)
-        charge_key(&falling, name, self->id);
+        charge_key(&event, name, self->id);
 }

@@ -8,28 +8,28 @@
 #include "world/transport/connection_state.h"
 #include "world/transport/pause.h"
 
-const SpellKind spell_kinds[SPELLS] = {
-    [SPELL_PROTOCOL] = { TIME_PROTOCOL, true, STAGES },
-    [SPELL_SENDER_PAUSED] = { TIME_PAUSE, true, STAGES },
-    [SPELL_SENDER_PROCESSOR] = { TIME_PROCESSOR, true, STAGE_PROCESSING },
-    [SPELL_UPLOAD] = { TIME_UPLOAD, true, STAGE_UPLOAD },
-    [SPELL_SENDING_UP] = { TIME_SENDING, true, STAGE_UPLOAD },
-    [SPELL_LINK] = { TIME_LINK, true, STAGES },
-    [SPELL_SITE] = { TIME_SITE, true, STAGES },
-    [SPELL_TRAVELLING] = { TIME_TRAVELLING, true, STAGES },
-    [SPELL_WINDOW] = { TIME_WINDOW, true, STAGES },
-    [SPELL_SENDING_DOWN] = { TIME_SENDING, false, STAGE_DOWNLOAD },
-    [SPELL_DOWNLOAD] = { TIME_DOWNLOAD, false, STAGE_DOWNLOAD },
-    [SPELL_PROCESSOR] = { TIME_PROCESSOR, false, STAGE_PROCESSING },
-    [SPELL_PAUSED] = { TIME_PAUSE, false, STAGES },
+const DelayKind delay_kinds[HOP_DELAYS] = {
+    [DELAY_PROTOCOL] = { TIME_PROTOCOL, true, STAGES },
+    [DELAY_SENDER_PAUSED] = { TIME_PAUSE, true, STAGES },
+    [DELAY_SENDER_PROCESSOR] = { TIME_PROCESSOR, true, STAGE_PROCESSING },
+    [DELAY_UPLOAD] = { TIME_UPLOAD, true, STAGE_UPLOAD },
+    [DELAY_SENDING_UP] = { TIME_SENDING, true, STAGE_UPLOAD },
+    [DELAY_LINK] = { TIME_LINK, true, STAGES },
+    [DELAY_SITE] = { TIME_SITE, true, STAGES },
+    [DELAY_TRAVELLING] = { TIME_TRAVELLING, true, STAGES },
+    [DELAY_WINDOW] = { TIME_WINDOW, true, STAGES },
+    [DELAY_SENDING_DOWN] = { TIME_SENDING, false, STAGE_DOWNLOAD },
+    [DELAY_DOWNLOAD] = { TIME_DOWNLOAD, false, STAGE_DOWNLOAD },
+    [DELAY_PROCESSOR] = { TIME_PROCESSOR, false, STAGE_PROCESSING },
+    [DELAY_PAUSED] = { TIME_PAUSE, false, STAGES },
 };
 
-Spell spell_longest(const TimedHop *hop)
+HopDelay delay_longest(const TimedHop *hop)
 {
-    Spell longest = SPELL_PROTOCOL;
-    for (Spell spell = 0; spell < SPELLS; spell++)
-        if (spell != SPELL_TRAVELLING && hop->spells[spell] > hop->spells[longest])
-            longest = spell;
+    HopDelay longest = DELAY_PROTOCOL;
+    for (HopDelay delay = 0; delay < HOP_DELAYS; delay++)
+        if (delay != DELAY_TRAVELLING && hop->delays[delay] > hop->delays[longest])
+            longest = delay;
     return longest;
 }
 
@@ -54,6 +54,7 @@ static void stamps_complete(SimTime *at, SimTime now)
     for (int s = STAMP_PROCESSED; s <= STAMP_LEFT; s++)
         if (at[s] < 0)
             at[s] = at[s - 1];
+
     for (int s = STAMP_DOWNLOADED; s > STAMP_SENT; s--) {
         SimTime next = s == STAMP_DOWNLOADED ? now : at[s + 1];
         if (at[s] < 0 || at[s] > next)
@@ -64,31 +65,33 @@ static void stamps_complete(SimTime *at, SimTime now)
 /* A protocol may wait for its receiver, for example for a request.  So a pause of either end counts. */
 static void wait_divide(const World *world, SimTime had, SimTime sent, TimedHop *hop)
 {
-    SimTime *spells = hop->spells;
-    spells[SPELL_SENDER_PAUSED] = pause_overlap(world, hop->from, had, sent);
-    spells[SPELL_PAUSED] = MIN(sent - had - spells[SPELL_SENDER_PAUSED], pause_overlap(world, hop->to, had, sent));
-    spells[SPELL_PROTOCOL] = sent - had - spells[SPELL_SENDER_PAUSED] - spells[SPELL_PAUSED];
+    SimTime *delays = hop->delays;
+    delays[DELAY_SENDER_PAUSED] = pause_overlap(world, hop->from, had, sent);
+    delays[DELAY_PAUSED] = MIN(sent - had - delays[DELAY_SENDER_PAUSED], pause_overlap(world, hop->to, had, sent));
+    delays[DELAY_PROTOCOL] = sent - had - delays[DELAY_SENDER_PAUSED] - delays[DELAY_PAUSED];
 }
 
 /* A connection waits for its uplink, for the receiver's downlink, or else for its window. */
 static void way_divide(const World *world, const Flight *flight, const Message *message, TimedHop *hop)
 {
     const SimTime *at = flight->at;
-    SimTime *spells = hop->spells;
+    SimTime *delays = hop->delays;
     SimTime leaving = at[STAMP_LEFT] - at[STAMP_PROCESSED], away = at[STAMP_ARRIVED] - at[STAMP_LEFT];
     SimTime up = leaving, down = 0;
     if (uses_pieces(world, message)) {
         up = CLAMP(flight->up_busy, 0, leaving);
         down = CLAMP(flight->down_busy, 0, leaving - up);
     }
+
     bool repairs = message->flags & MESSAGE_CONNECTED || protocol_has_carrier(world->scenario);
-    spells[SPELL_TRAVELLING] = repairs ? MIN(away, flight->travelled) : away;
-    spells[SPELL_WINDOW] = leaving - up - down + away - spells[SPELL_TRAVELLING];
+    delays[DELAY_TRAVELLING] = repairs ? MIN(away, flight->travelled) : away;
+    delays[DELAY_WINDOW] = leaving - up - down + away - delays[DELAY_TRAVELLING];
+
     down += at[STAMP_DOWNLOADED] - at[STAMP_ARRIVED];
-    spells[SPELL_SENDING_UP] = MIN(up, sending_time(world, STAGE_UPLOAD, hop->from, message));
-    spells[SPELL_UPLOAD] = up - spells[SPELL_SENDING_UP];
-    spells[SPELL_SENDING_DOWN] = MIN(down, sending_time(world, STAGE_DOWNLOAD, hop->to, message));
-    spells[SPELL_DOWNLOAD] = down - spells[SPELL_SENDING_DOWN];
+    delays[DELAY_SENDING_UP] = MIN(up, sending_time(world, STAGE_UPLOAD, hop->from, message));
+    delays[DELAY_UPLOAD] = up - delays[DELAY_SENDING_UP];
+    delays[DELAY_SENDING_DOWN] = MIN(down, sending_time(world, STAGE_DOWNLOAD, hop->to, message));
+    delays[DELAY_DOWNLOAD] = down - delays[DELAY_SENDING_DOWN];
 }
 
 SimTime flight_path_busy(const World *world, PathLinkKind kind, NodeId from, NodeId to)
@@ -97,26 +100,26 @@ SimTime flight_path_busy(const World *world, PathLinkKind kind, NodeId from, Nod
     return link ? link->busy - MAX(link->busy_until - world->now, 0) : 0;
 }
 
-static void spell_move(TimedHop *hop, Spell from, Spell to, SimTime wanted)
+static void delay_move(TimedHop *hop, HopDelay from, HopDelay to, SimTime wanted)
 {
-    SimTime moved = CLAMP(wanted, 0, hop->spells[from]);
-    hop->spells[from] -= moved;
-    hop->spells[to] += moved;
+    SimTime moved = CLAMP(wanted, 0, hop->delays[from]);
+    hop->delays[from] -= moved;
+    hop->delays[to] += moved;
 }
 
 /* Separates the time on limited links between the nodes from propagation and from the wait for a window. */
 static void path_divide(const World *world, const Flight *flight, TimedHop *hop)
 {
     if (passes_site_link(world, hop->from, hop->to))
-        spell_move(hop, SPELL_TRAVELLING, SPELL_SITE, hop->spells[SPELL_TRAVELLING] - flight->travelled);
-    spell_move(hop, SPELL_TRAVELLING, SPELL_LINK, flight->on_link);
+        delay_move(hop, DELAY_TRAVELLING, DELAY_SITE, hop->delays[DELAY_TRAVELLING] - flight->travelled);
+    delay_move(hop, DELAY_TRAVELLING, DELAY_LINK, flight->on_link);
 
     /* A connection waits for such a link as long as the link transmits. */
     SimTime busy[PATH_KINDS];
     for (PathLinkKind kind = 0; kind < PATH_KINDS; kind++)
         busy[kind] = flight_path_busy(world, kind, hop->from, hop->to) - flight->path_busy[kind];
-    spell_move(hop, SPELL_WINDOW, SPELL_LINK, busy[PATH_PAIR] - hop->spells[SPELL_LINK]);
-    spell_move(hop, SPELL_WINDOW, SPELL_SITE, MAX(busy[PATH_SITE_UPLINK], busy[PATH_SITE_DOWNLINK]));
+    delay_move(hop, DELAY_WINDOW, DELAY_LINK, busy[PATH_PAIR] - hop->delays[DELAY_LINK]);
+    delay_move(hop, DELAY_WINDOW, DELAY_SITE, MAX(busy[PATH_SITE_UPLINK], busy[PATH_SITE_DOWNLINK]));
 }
 
 void flight_divide(const World *world, Flight flight, const Message *message, SimTime had, TimedHop *hop)
@@ -124,11 +127,13 @@ void flight_divide(const World *world, Flight flight, const Message *message, Si
     const SimTime *at = flight.at;
     stamps_complete(flight.at, world->now);
     wait_divide(world, had, at[STAMP_SENT], hop);
-    hop->spells[SPELL_SENDER_PROCESSOR] = at[STAMP_PROCESSED] - at[STAMP_SENT];
+    hop->delays[DELAY_SENDER_PROCESSOR] = at[STAMP_PROCESSED] - at[STAMP_SENT];
     way_divide(world, &flight, message, hop);
+
     if (world->path_links)
         path_divide(world, &flight, hop);
+
     SimTime paused = pause_overlap(world, hop->to, at[STAMP_DOWNLOADED], world->now);
-    hop->spells[SPELL_PAUSED] += paused;
-    hop->spells[SPELL_PROCESSOR] = world->now - at[STAMP_DOWNLOADED] - paused;
+    hop->delays[DELAY_PAUSED] += paused;
+    hop->delays[DELAY_PROCESSOR] = world->now - at[STAMP_DOWNLOADED] - paused;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The times of one copy on its way, and how they become the spells of its hop. */
+/* The times of one copy on its way, and how they become the delays of its hop. */
 #pragma once
 #include "world/load/path_links.h"
 #include "world/why/timing.h"
@@ -19,5 +19,5 @@ typedef struct {
 /* For how long a link between two nodes has transmitted up to now; 0 if there is no such link. */
 SimTime flight_path_busy(const World *world, PathLinkKind kind, NodeId from, NodeId to);
 
-/* Fills the spells of a hop whose copy reaches the protocol now.  The sender has had the publication since `had`. */
+/* Fills the delays of a hop whose copy reaches the protocol now.  The sender has had the publication since `had`. */
 void flight_divide(const World *world, Flight flight, const Message *message, SimTime had, TimedHop *hop);

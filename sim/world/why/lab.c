@@ -20,7 +20,7 @@ void lab_run_free(LabRun *run)
 }
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(LabRun, lab_run_free)
 
-static bool has_room(const Witness *witness, GError **error)
+static bool memory_check(const Witness *witness, GError **error)
 {
     return !witness->exhausted || error_set(error, SIM_ERROR_MACHINE,
                                             "there is not enough memory to follow every publication to every node; "
@@ -35,8 +35,8 @@ static uint64_t seed_of_run(const WhyRun *run)
 /* The few misses of one publication seldom show what matters.  So the trials watch all, if these are not too many. */
 static void watched_widen(Lab *lab, const World *world)
 {
-    enum { SIGHTS_MOST = 2000000 };
-    if (world->protocol->publishes || (uint64_t)world->publication_count * world->nodes > SIGHTS_MOST)
+    enum { SIGHTS_MAX = 2000000 };
+    if (world->protocol->publishes || (uint64_t)world->publication_count * world->nodes > SIGHTS_MAX)
         return;
     lab->watched.publication = PUBLICATION_NONE;
     lab->watched.workload = NULL;
@@ -51,20 +51,24 @@ LabRun *lab_run(Lab *lab, const Scenario *scenario, const Recording *recording, 
     world->result = run->result = result_new();
     world->warmup = lab->warmup;
     world->witness = witness;
+
     if (!world_set_up(world, error))
         return NULL;
-    if (question->node != NODE_NONE && question->node >= world->nodes)
-        return error_set(error, SIM_ERROR_RANGE, "--node %u: there is no such node; use 0 to %u", question->node,
-                         world->nodes - 1),
-               NULL;
+    if (question->node != NODE_NONE && question->node >= world->nodes) {
+        error_set(error, SIM_ERROR_RANGE, "--node %u: there is no such node; use 0 to %u", question->node,
+                  world->nodes - 1);
+        return NULL;
+    }
+
     if (!witness->real)
         watched_widen(lab, world);
     if (world->publication_count)
         (void)witness_watched(world, world->publication_count - 1);
-    if (!has_room(witness, error))
+    if (!memory_check(witness, error))
         return NULL;
+
     run->ran = true;
-    if (!witness_run(world, error) || !halt_check(world, error) || !has_room(witness, error))
+    if (!witness_run(world, error) || !halt_check(world, error) || !memory_check(witness, error))
         return NULL;
     return g_steal_pointer(&run);
 }
@@ -77,7 +81,7 @@ WhyTrial *lab_add(Lab *lab, SuspectSet removed)
     *trial = (WhyTrial){ .removed = removed,
                          .missed = g_new0(uint64_t, lab_words(lab)),
                          .late = g_new0(uint64_t, lab_words(lab)),
-                         .copies = g_array_new(FALSE, FALSE, sizeof(Listed)) };
+                         .copies = g_array_new(FALSE, FALSE, sizeof(ListedCopy)) };
     g_ptr_array_add(lab->trials, trial);
     return trial;
 }
@@ -96,6 +100,7 @@ void lab_note_untried(Lab *lab, SuspectSet removed, SimTime stopped)
     for (int i = 0; i < (int)lab->suspects->len; i++)
         if (lab_suspect(lab, i)->bit & removed)
             g_strv_builder_add(names, lab_suspect(lab, i)->name);
+
     Untried untried = { g_strv_builder_end(names), stopped };
     g_array_append_val(lab->untried, untried);
 }
@@ -128,6 +133,7 @@ static bool warmup_find(Lab *lab, GError **error)
     lab->warmup = lab->scenario->settings.warmup;
     if (lab->warmup != WARMUP_AUTO)
         return true;
+
     g_auto(Quiet) quiet = quiet_begin(true);
     g_autoptr(RunResult) result = world_run(lab->scenario, seed_of_run(&lab->run), &(Recording){ 0 }, error);
     if (result)
@@ -135,13 +141,17 @@ static bool warmup_find(Lab *lab, GError **error)
     return result != NULL;
 }
 
+/* Finds the expected deliveries, and adds the real run as the first trial. */
 static void real_read(Lab *lab)
 {
+    g_assert(lab->trials->len == 0);
+
     const World *world = &lab->real->world;
     lab->rows = g_new0(uint32_t, world->publication_count + 1);
     for (uint32_t i = 0; i < world->publication_count; i++)
         if (witness_watched(world, i)->delivered && !world->publications[i].skipped)
             lab->rows[i] = ++lab->row_count;
+
     lab->expected = g_new0(uint64_t, lab_words(lab));
     WhyTrial *real = lab_add(lab, 0);
     SimTime deadline = world->scenario->settings.deadline;
@@ -152,10 +162,12 @@ static void real_read(Lab *lab)
         for (NodeId v = 0; lab->rows[i] && v < world->nodes; v++) {
             if (v == public->source || (members && !bit_get(members, v)) || !up_at(world, v, public->published))
                 continue;
+
             bit_set(lab->expected + lab_row(lab, i), v);
-            if (delivered[v] < 0)
-                bit_set(real->missed + lab_row(lab, i), v), real->count++;
-            else if (deadline >= 0 && delivered[v] - public->published > deadline)
+            if (delivered[v] < 0) {
+                bit_set(real->missed + lab_row(lab, i), v);
+                real->count++;
+            } else if (deadline >= 0 && delivered[v] - public->published > deadline)
                 bit_set(real->late + lab_row(lab, i), v);
         }
     }
@@ -179,27 +191,32 @@ static void untried_clear(gpointer untried)
 
 Lab *lab_new(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GError **error)
 {
-    enum { ROOM_MOST = 128 << 20 };
+    enum { PATH_MEMORY_MAX = 128 << 20 };
     g_autoptr(Lab) lab = g_new(Lab, 1);
     *lab = (Lab){ .run = *run,
                   .question = question,
                   .watched = *question,
                   .memory = memory / 3,
-                  .room = MIN(memory / 16, ROOM_MOST),
+                  .path_memory = MIN(memory / 16, PATH_MEMORY_MAX),
                   .scenario = run->plan->scenarios[run->variant * run->plan->point_count + run->point],
                   .trials = g_ptr_array_new_with_free_func(trial_free),
                   .untried = g_array_new(FALSE, FALSE, sizeof(Untried)),
                   .suspects = suspect_array_new(),
                   .order = g_array_new(FALSE, FALSE, sizeof(int)) };
     g_array_set_clear_func(lab->untried, untried_clear);
+
     if (!warmup_find(lab, error))
         return NULL;
+
     Witness *witness = witness_new(&lab->watched, NULL, lab->memory);
     if (!question->each || lab->scenario->settings.deadline >= 0)
         witness->timing = timing_new(lab->memory / 2);
     lab->real = lab_run(lab, lab->scenario, &(Recording){ 0 }, witness, error);
-    if (!lab->real)
-        return witness_free(witness), NULL;
+    if (!lab->real) {
+        witness_free(witness);
+        return NULL;
+    }
+
     real_read(lab);
     overload_judge(&lab->real->world);
     if (witness->stopped >= 0)

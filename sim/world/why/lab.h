@@ -16,10 +16,10 @@ typedef struct {
     uint64_t count;   /* number of these bits that are set */
     uint64_t *late;   /* like `missed`, for the deliveries after the deadline */
     Slowest slowest;  /* its Lab.slow_count slowest deliveries; `all` is 0 if it was not timed */
-    GArray *copies;   /* array of Listed */
-    /* For each publication: its sights, or NULL if the trial has none.  NULL if they were given up to save memory. */
-    const Sight **paths;
-    GByteArray *findings; /* owns the sights */
+    GArray *copies;   /* array of ListedCopy */
+    /* For each publication: its receptions, or NULL if the trial has none.  NULL if they were given up to save memory. */
+    const Reception **paths;
+    GByteArray *findings; /* owns the receptions */
 } WhyTrial;
 
 typedef struct {
@@ -34,8 +34,8 @@ typedef struct {
     WhyQuestion watched; /* for the witnesses; it may have more publications than `question` */
     const Scenario *scenario;
     SimTime warmup;
-    uint64_t memory; /* bytes for each witness */
-    uint64_t room;   /* bytes that are left for paths which may never be needed */
+    uint64_t memory;      /* bytes for each witness */
+    uint64_t path_memory; /* bytes that are left for paths which may never be needed */
     LabRun *real;
     uint32_t *rows; /* for each publication of the real run: its row + 1; 0: it is not watched */
     uint32_t row_count;
@@ -119,7 +119,7 @@ static inline bool lab_misses(const Lab *lab, const WhyTrial *trial, uint32_t pu
 }
 
 /* Returns what a trial has seen of a publication at each node; NULL if this is unknown. */
-static inline const Sight *trial_sights(const WhyTrial *trial, uint32_t publication)
+static inline const Reception *trial_receptions(const WhyTrial *trial, uint32_t publication)
 {
     return trial && trial->paths ? trial->paths[publication] : NULL;
 }
@@ -145,8 +145,8 @@ int lab_only_suspect(const Lab *lab, SuspectSet set);
 const WhyTrial *lab_reference(const Lab *lab, uint32_t about, NodeId node);
 
 /* Returns the strongest suspect that has made a delivery late; SUSPECT_NONE if none was shown to. */
-int lab_delayer(const Lab *lab, uint32_t publication, NodeId node);
+int lab_delay_cause(const Lab *lab, uint32_t publication, NodeId node);
 
 /* Returns the strongest suspect without which the node gets the publication, else the strongest; SUSPECT_NONE if none
  * matters. */
-int lab_saviour(const Lab *lab, uint32_t publication, NodeId node);
+int lab_miss_cause(const Lab *lab, uint32_t publication, NodeId node);

@@ -5,10 +5,10 @@
 
 #include "scenario/edit.h"
 
-#define CURED (2.0 / 3)       /* without a cause, the slowest take at most this share of their time */
-#define NOTICEABLE 0.95       /* this share suffices if CURED holds for the number of late deliveries */
-#define GAIN_LEAST 0.75       /* of the best gain */
-#define DELIVERIES_LEAST 0.95 /* a run with fewer of the deliveries is not compared */
+#define CURED (2.0 / 3)     /* without a cause, the slowest take at most this share of their time */
+#define NOTICEABLE 0.95     /* this share suffices if CURED holds for the number of late deliveries */
+#define GAIN_MIN 0.75       /* of the best gain */
+#define DELIVERIES_MIN 0.95 /* a run with fewer of the deliveries is not compared */
 #define GAIN_MORE 1.1    /* a general cause must gain so much more than a specific one, or it only repeats that one */
 #define CONFIRMED 0.5    /* the share of its gain that a setting must keep with new seeds */
 #define ROUND_SECONDS 60 /* estimated CPU time that the runs of a later round may take without --force */
@@ -36,14 +36,14 @@ typedef struct {
     Lab *lab;
     Late *late;
     GArray *suspects; /* array of LateSuspect */
-} Search;
+} CauseSearch;
 
-static LateSuspect *suspect_of(const Search *search, guint i)
+static LateSuspect *suspect_of(const CauseSearch *search, guint i)
 {
     return &g_array_index(search->suspects, LateSuspect, i);
 }
 
-static Slowest real_slowest(const Search *search, Selection selection)
+static Slowest real_slowest(const CauseSearch *search, Selection selection)
 {
     return selection.ignored ? slowest_of(search->lab, &search->lab->real->world, selection, NULL)
                              : search->late->slowest;
@@ -58,13 +58,13 @@ static void trial_remove(LateTrial *trial, GArray *edits, const LateSuspect *sus
     trial->edits = edits;
 }
 
-static bool trials_do(const Search *search, LateTrial *trials, size_t count, GError **error)
+static bool trials_do(const CauseSearch *search, LateTrial *trials, size_t count, GError **error)
 {
     if (!lab_time(search->lab, trials, count, error))
         return false;
     for (LateTrial *trial = trials; trial < trials + count; trial++) {
         search->late->too_large += trial->too_large;
-        if ((double)trial->slowest.all < DELIVERIES_LEAST * (double)real_slowest(search, trial->selection).all)
+        if ((double)trial->slowest.all < DELIVERIES_MIN * (double)real_slowest(search, trial->selection).all)
             trial->slowest.all = 0;
     }
     return true;
@@ -101,7 +101,7 @@ static void suspect_weigh(LateSuspect *suspect, const Slowest *present, const Sl
             cause->part = part;
 }
 
-static double best_gain(const Search *search)
+static double best_gain(const CauseSearch *search)
 {
     double best = 0;
     for (guint i = 0; i < search->suspects->len; i++)
@@ -110,7 +110,7 @@ static double best_gain(const Search *search)
 }
 
 /* Repeats the run without each of the suspects from number `first` on. */
-static bool each_try(const Search *search, guint first, GError **error)
+static bool each_try(const CauseSearch *search, guint first, GError **error)
 {
     guint count = search->suspects->len - first;
     g_autofree LateTrial *trials = g_new0(LateTrial, count + 1);
@@ -120,8 +120,10 @@ static bool each_try(const Search *search, guint first, GError **error)
                                  .edits = suspect->edits,
                                  .selection = { search->lab->slow_count, suspect->ignored } };
     }
+
     if (!trials_do(search, trials, count, error))
         return false;
+
     for (guint i = 0; i < count; i++) {
         Slowest present = real_slowest(search, trials[i].selection);
         suspect_of(search, first + i)->tried = trials[i].slowest.all > 0;
@@ -131,7 +133,7 @@ static bool each_try(const Search *search, guint first, GError **error)
 }
 
 /* Returns the trial without the suspects `first` to `after` - 1, except `kept`.  `all` owns its edits. */
-static LateTrial joint_trial(const Search *search, guint first, guint after, guint kept, GPtrArray *all)
+static LateTrial joint_trial(const CauseSearch *search, guint first, guint after, guint kept, GPtrArray *all)
 {
     LateTrial trial = { .selection.count = search->lab->slow_count };
     GArray *edits = g_array_new(FALSE, FALSE, sizeof(Edit));
@@ -146,7 +148,7 @@ static LateTrial joint_trial(const Search *search, guint first, guint after, gui
 }
 
 /* Two causes can hide each other.  Then the run without all suspects is fast, and one with a cause alone is slow. */
-static bool together_try(const Search *search, guint first, GError **error)
+static bool together_try(const CauseSearch *search, guint first, GError **error)
 {
     guint after = first;
     while (after < search->suspects->len && suspect_of(search, after)->cause.sort != LATE_SETTING)
@@ -177,7 +179,7 @@ static bool together_try(const Search *search, guint first, GError **error)
 
 /* Sets *latency to the mean of the slowest deliveries with new seeds for the protocol and for loss; NaN if a run has
  * no result. */
-static bool new_seeds_try(const Search *search, const GArray *edits, double *latency, GError **error)
+static bool new_seeds_try(const CauseSearch *search, const GArray *edits, double *latency, GError **error)
 {
     LateTrial trials[NEW_SEEDS];
     for (guint i = 0; i < NEW_SEEDS; i++)
@@ -196,7 +198,7 @@ static bool new_seeds_try(const Search *search, const GArray *edits, double *lat
 }
 
 /* Another setting changes the random choices of a protocol, so one of many settings can win by chance. */
-static bool settings_confirm(const Search *search, guint first, GError **error)
+static bool settings_confirm(const CauseSearch *search, guint first, GError **error)
 {
     g_autoptr(GArray) no_edits = g_array_new(FALSE, FALSE, sizeof(Edit));
     double unchanged = -1;
@@ -243,7 +245,7 @@ static bool is_listed(const GArray *causes, const LateCause *cause)
 }
 
 /* A setting can be tried with several values, and is listed with its best. */
-static void causes_take(const Search *search)
+static void causes_take(const CauseSearch *search)
 {
     Late *late = search->late;
     g_array_sort(search->suspects, by_rank);
@@ -262,7 +264,7 @@ static void causes_take(const Search *search)
 }
 
 /* Removes the suspects of a round for which there is no time, and counts them. */
-static void round_limit(const Search *search, guint first)
+static void round_limit(const CauseSearch *search, guint first)
 {
     const WhyQuestion *question = search->lab->question;
     double affordable = question->patient ? ROUND_SECONDS / world_seconds(search->lab->scenario) : 0;
@@ -275,7 +277,7 @@ static void round_limit(const Search *search, guint first)
 }
 
 /* True if the slowest deliveries meet the deadline without a cause; without a deadline, any cause suffices. */
-static bool is_explained(const Search *search)
+static bool is_explained(const CauseSearch *search)
 {
     SimTime deadline = search->lab->scenario->settings.deadline;
     for (guint i = 0; i < search->suspects->len; i++) {
@@ -287,9 +289,9 @@ static bool is_explained(const Search *search)
 }
 
 /* Clears the gain of the suspects of a round that are no causes.  `specific` is the best gain of a specific cause. */
-static void round_judge(const Search *search, guint first, double specific)
+static void round_judge(const CauseSearch *search, guint first, double specific)
 {
-    double needed = fmax(GAIN_LEAST * best_gain(search), GAIN_MORE * specific);
+    double needed = fmax(GAIN_MIN * best_gain(search), GAIN_MORE * specific);
     bool needs_more = first == 0 && !is_explained(search);
 
     for (guint i = first; i < search->suspects->len; i++) {
@@ -301,7 +303,7 @@ static void round_judge(const Search *search, guint first, double specific)
 }
 
 /* Unlimited bandwidth also cures an overload that a setting has caused, so ROUND_LIMITS does not end the search. */
-static bool causes_find(const Search *search, const SlowestDetails *details, GError **error)
+static bool causes_find(const CauseSearch *search, const SlowestDetails *details, GError **error)
 {
     double specific = 0;
     for (LateRound round = 0; round < ROUNDS; round++) {
@@ -350,7 +352,7 @@ bool late_explain(Lab *lab, Late **out, GError **error)
         return true;
 
     g_autoptr(GArray) suspects = late_suspects_new();
-    return causes_find(&(Search){ lab, late, suspects }, &details, error);
+    return causes_find(&(CauseSearch){ lab, late, suspects }, &details, error);
 }
 
 void late_free(Late *late)

@@ -9,7 +9,8 @@
 #include "world/load/use.h"
 #include "world/why/late.h"
 
-enum { DISTURBANCES_MOST = 6, WORKLOADS_MOST = 3, LIMITS_EACH = 2 };
+/* Each suspect costs a run, so their number is limited.  LIMITS_EACH are chosen by time, and as many by utilization. */
+enum { DISTURBANCES_MAX = 6, WORKLOADS_MAX = 3, LIMITS_EACH = 2 };
 
 void late_cause_clear(gpointer data)
 {
@@ -74,6 +75,7 @@ static NodeId only_node(const World *world, int failure)
         nodes = (const void *)((const char *)part->config + key->offset);
     if (nodes && nodes->kind == NODES_LISTED && nodes->count == 1 && nodes->ranges->first == nodes->ranges->last)
         return nodes->ranges->first;
+
     const GArray *downtimes = world->witness->suspects->downtimes;
     NodeId found = NODE_NONE;
     for (guint i = 0; i < downtimes->len; i++) {
@@ -91,8 +93,9 @@ static void disturbances_add(const Lab *lab, GArray *suspects)
 {
     for (int i = 0; i < (int)lab->suspects->len; i++) {
         const Suspect *known = lab_suspect(lab, i);
-        if (known->capacity || !known->tried || (suspects->len >= DISTURBANCES_MOST && !lab_known(lab, known->bit)))
+        if (known->capacity || !known->tried || (suspects->len >= DISTURBANCES_MAX && !lab_known(lab, known->bit)))
             continue;
+
         NodeId node = known->kind ? only_node(&lab->real->world, i) : NODE_NONE;
         LateSort sort = known->kind ? LATE_FAILURE : LATE_KEY;
         LateSuspect *suspect = late_suspect_add(suspects, sort, g_strdup(known->name), node);
@@ -108,15 +111,18 @@ static void workloads_add(const World *world, const uint64_t *slow, GArray *susp
     guint own = 0, added = 0;
     for (guint w = 1; w < sections->len + world->protocol->publishes; w++)
         own = slow[w] > slow[own] ? w : own;
+
     g_autofree char *end = g_strdup_printf("%" G_GINT64_FORMAT " ns", world->end);
-    for (guint w = 0; w < MIN(sections->len, 64) && added < WORKLOADS_MOST; w++) {
+    for (guint w = 0; w < MIN(sections->len, SELECTION_WORKLOADS) && added < WORKLOADS_MAX; w++) {
         const Part *part = sections->pdata[w];
         if (w == own || !params_find(part->variant->params, "publications"))
             continue;
+
         char *name = g_strconcat("workload.", part->name, NULL);
         LateSuspect *suspect = late_suspect_add(suspects, LATE_WORKLOAD, name, NODE_NONE);
         suspect->cause.title = suspect_title(&(Edit){ .section = "workload", .name = part->name });
         suspect->ignored = UINT64_C(1) << w;
+
         late_edit_add(suspect, (Edit){ "workload", part->name, "publications", "0", false });
         if (!registry_is_added(part->variant)) /* in a plug-in, `duration` need not replace `publications` */
             late_edit_add(suspect, (Edit){ "workload", part->name, "duration", NULL, false });
@@ -143,6 +149,7 @@ static void key_lift(const World *world, LateSuspect *suspect, const char *key, 
         late_edit_add(suspect, (Edit){ "network", NULL, key, value, true });
         return;
     }
+
     unsigned long number = node == NODE_NONE ? 0 : scenario_node_number(world->scenario, node);
     g_autofree char *members = node == NODE_NONE ? g_strdup("100 %") : g_strdup_printf("%lu..%lu", number, number);
     g_autofree char *set = g_strdup_printf("lifted-%s-%u", key, node), *full = g_strconcat("network.", key, NULL);
@@ -161,6 +168,7 @@ static void limit_add(const World *world, GArray *suspects, Stage limit, NodeId 
     suspect->cause.limit = use_name(limit);
     if (node != NODE_NONE && use_of(world, limit, node, SECOND_HALF) >= USE_SATURATED)
         suspect->cause.load = resource_load_text(world, &(LoadResource){ .node = node, .stage = limit }, SECOND_HALF);
+
     for (size_t i = 0; limit == STAGE_SHAPER && i < G_N_ELEMENTS(bucket); i++)
         late_edit_add(suspect, (Edit){ "network", NULL, bucket[i], NULL, false });
     if (limit != STAGE_SHAPER)
@@ -171,21 +179,25 @@ static void limit_add(const World *world, GArray *suspects, Stage limit, NodeId 
 
 size_t late_largest_take(double *scores, size_t count)
 {
+    g_assert(count > 0);
+
     size_t largest = 0;
     for (size_t i = 1; i < count; i++)
         largest = scores[i] > scores[largest] ? i : largest;
     if (!(scores[largest] > 0))
         return SIZE_MAX;
+
     scores[largest] = 0;
     return largest;
 }
 
 /* Scores the limits of one sort that have a tenth of the time, and hold a copy twice as long as those of the others. */
-static void times_score(const Waited *held, uint32_t nodes, double total, double *scores)
+static void times_score(const ResidenceTime *held, uint32_t nodes, double total, double *scores)
 {
-    Waited all = { 0 };
+    ResidenceTime all = { 0 };
     for (NodeId v = 0; v < nodes; v++)
-        all = (Waited){ all.time + held[v].time, all.visits + held[v].visits };
+        all = (ResidenceTime){ all.time + held[v].time, all.visits + held[v].visits };
+
     for (NodeId v = 0; v < nodes; v++) {
         double others = (all.time - held[v].time) / fmax(all.visits - held[v].visits, 1);
         if (held[v].time >= total / 10 && held[v].time >= 2 * others * held[v].visits)
@@ -193,7 +205,7 @@ static void times_score(const Waited *held, uint32_t nodes, double total, double
     }
 }
 
-static void limits_add(const World *world, const Slowest *slowest, const Waited *held, GArray *suspects)
+static void limits_add(const World *world, const Slowest *slowest, const ResidenceTime *held, GArray *suspects)
 {
     size_t count = (size_t)STAGES * world->nodes;
     g_autofree double *by_time = g_new0(double, count), *by_use = g_new0(double, count);
@@ -205,14 +217,17 @@ static void limits_add(const World *world, const Slowest *slowest, const Waited 
             by_use[first + v] = use >= LATE_USE_HIGH ? use : 0;
         }
     }
+
     bool bucket = false;
     for (int i = 0; i < 2 * LIMITS_EACH; i++) {
         size_t at = late_largest_take(i < LIMITS_EACH ? by_time : by_use, count);
         if (at == SIZE_MAX)
             continue;
+
         Stage limit = (Stage)(at / world->nodes);
         NodeId node = (NodeId)(at % world->nodes);
         by_use[at] = 0;
+
         bool shaped = limit <= STAGE_UPLOAD && isfinite(access_rate(world, STAGE_SHAPER, node));
         if (shaped && !bucket)
             limit_add(world, suspects, STAGE_SHAPER, node);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Lists the suspects of a run, and judges by trials which of them matter. */
+/* Lists the suspects of a run, and judges by ablation which of them matter: the run is repeated without each suspect,
+ * with each alone, and with none.  McNemar's test compares the misses of two runs. */
 #include <math.h>
 
 #include "core/condition.h"
@@ -9,7 +10,15 @@
 #include "scenario/sets/sets.h"
 #include "world/why/lab.h"
 
-enum { TRIED_MOST = 48 }; /* leaves bits of a SuspectSet for capacities */
+enum { TRIED_MAX = 48 }; /* leaves bits of a SuspectSet for capacities */
+
+/* Each suspect needs a run without it and a run with it alone.  A few more runs are needed in any case. */
+enum { RUNS_PER_SUSPECT = 2, RUNS_FIXED = 4 };
+
+/* The estimated CPU time for all trials, and the number of suspects that are tried however long that takes. */
+enum { COMMAND_SECONDS = 60, COMMAND_SUSPECTS_MIN = 6, PAGE_SECONDS = 2, PAGE_SUSPECTS_MIN = 3 };
+
+#define CRITICAL_Z 2 /* standard deviations; chance exceeds them in about 2 % of the comparisons */
 
 /* ---- failures, loss and joins ---- */
 
@@ -47,10 +56,12 @@ static bool joins_late(const Lab *lab)
     const World *world = &lab->real->world;
     const Suspects *suspects = world->witness->suspects;
     int join = suspect_find(suspects, SUSPECT_JOIN);
+
     SimTime first = SIM_NEVER;
     for (uint32_t i = 0; i < world->publication_count; i++)
         if (lab->rows[i])
             first = MIN(first, world->publications[i].public.published);
+
     for (guint i = 0; i < suspects->downtimes->len; i++) {
         const Downtime *down = &g_array_index(suspects->downtimes, Downtime, i);
         if (down->by == join && down->end > first)
@@ -66,19 +77,22 @@ static gint by_drops(gconstpointer a, gconstpointer b)
 }
 
 /* If there are too many to try each, those that dropped the fewest messages share the last bit. */
-static void bits_give(Lab *lab)
+static void suspect_bits_assign(Lab *lab)
 {
-    const double seconds = lab->question->patient ? 60 : 2, least = lab->question->patient ? 6 : 3;
-    double affordable = (seconds / world_seconds(lab->scenario) - 4) / 2;
-    guint most = (guint)fmin(fmax(affordable, least), TRIED_MOST);
+    double seconds = lab->question->patient ? COMMAND_SECONDS : PAGE_SECONDS;
+    double minimum = lab->question->patient ? COMMAND_SUSPECTS_MIN : PAGE_SUSPECTS_MIN;
+    double affordable = (seconds / world_seconds(lab->scenario) - RUNS_FIXED) / RUNS_PER_SUSPECT;
+    guint maximum = (guint)fmin(fmax(affordable, minimum), TRIED_MAX);
+
     g_autoptr(GPtrArray) sorted = g_ptr_array_new();
     for (guint i = 0; i < lab->suspects->len; i++)
         g_ptr_array_add(sorted, lab_suspect(lab, (int)i));
     g_ptr_array_sort(sorted, by_drops);
+
     for (guint i = 0; i < sorted->len; i++) {
         Suspect *suspect = sorted->pdata[i];
-        suspect->tried = sorted->len <= most || i + 1 < most;
-        suspect->bit = (SuspectSet)1 << MIN(i, most - 1);
+        suspect->tried = sorted->len <= maximum || i + 1 < maximum;
+        suspect->bit = (SuspectSet)1 << MIN(i, maximum - 1);
         lab->all |= suspect->bit;
     }
 }
@@ -93,17 +107,19 @@ void lab_list_suspects(Lab *lab)
         if (suspect->cause == CAUSE_OTHER && part_has_trait(scenario, failure, TRAIT_HITS_LINKS))
             suspect->cause = DROP_LINK_CUT;
     }
+
     losses_add(lab);
     if (joins_late(lab))
         (void)suspect_add(lab, DROP_NODE_DOWN, (Edit){ "overlay", NULL, "join", "0 s", false });
-    bits_give(lab);
+    suspect_bits_assign(lab);
 }
 
 /* ---- comparing trials ---- */
 
+/* One-sided McNemar test.  Other random choices change deliveries in both directions, so a change in only one counts. */
 static bool is_significant(uint64_t added, uint64_t removed)
 {
-    return (added && !removed) || (double)added - (double)removed > 2 * sqrt((double)(added + removed));
+    return (added && !removed) || (double)added - (double)removed > CRITICAL_Z * sqrt((double)(added + removed));
 }
 
 /* Returns how many more deliveries are late in `these` than in `those`; 0 if this may be chance.  What one of the two
@@ -112,6 +128,7 @@ static uint64_t more_late(const Lab *lab, const WhyTrial *these, const WhyTrial 
 {
     if (these->too_large || those->too_large)
         return 0;
+
     uint64_t added = 0, removed = 0;
     for (size_t i = 0; i < lab_words(lab); i++) {
         added += (uint64_t)__builtin_popcountll(these->late[i] & ~those->late[i] & ~those->missed[i]);
@@ -121,10 +138,11 @@ static uint64_t more_late(const Lab *lab, const WhyTrial *these, const WhyTrial 
 }
 
 /* True if `these` misses are more than `those`, and not only the result of other random choices. */
-static bool is_more(const Lab *lab, const WhyTrial *these, const WhyTrial *those)
+static bool has_more_misses(const Lab *lab, const WhyTrial *these, const WhyTrial *those)
 {
     if (these->too_large || those->too_large)
         return false;
+
     uint64_t added = 0, removed = 0;
     for (size_t i = 0; i < lab_words(lab); i++) {
         added += (uint64_t)__builtin_popcountll(these->missed[i] & ~those->missed[i]);
@@ -169,9 +187,11 @@ static bool can_lift(const Subject *subject, const Param *param, const char *lif
     for (unsigned i = 0; key_condition(param, i); i++)
         if (!condition_holds(subject, key_condition(param, i)))
             return false;
+
     double now = amount_of(param, setting.field);
     if (isnan(now))
         return true;
+
     uint64_t field = 0;
     Param alone = *param;
     alone.offset = 0;
@@ -205,12 +225,16 @@ static bool lift_halves(Lab *lab, SuspectSet removed, SuspectSet bit, bool *halv
     const WhyTrial *with = lab_trial(lab, removed, error);
     if (!with || !with->count)
         return with != NULL;
+
     g_autoptr(GError) problem = NULL;
     const WhyTrial *lifted = lab_trial(lab, removed | bit, &problem);
     if (g_error_matches(problem, SIM_ERROR, SIM_ERROR_INTERRUPTED) ||
-        g_error_matches(problem, SIM_ERROR, SIM_ERROR_MACHINE))
-        return g_propagate_error(error, g_steal_pointer(&problem)), false;
-    *halves = lifted && 2 * lifted->count < with->count && is_more(lab, with, lifted);
+        g_error_matches(problem, SIM_ERROR, SIM_ERROR_MACHINE)) {
+        g_propagate_error(error, g_steal_pointer(&problem));
+        return false;
+    }
+
+    *halves = lifted && 2 * lifted->count < with->count && has_more_misses(lab, with, lifted);
     return true;
 }
 
@@ -218,15 +242,19 @@ static bool lift_halves(Lab *lab, SuspectSet removed, SuspectSet bit, bool *halv
  * without the other suspects, then with them.  One that was not reached keeps its bit, because trials have it. */
 static bool capacity_try(Lab *lab, Edit lift, SuspectSet *bit, GError **error)
 {
+    g_assert(*bit != 0);
+
     Suspect *suspect = suspect_add(lab, CAUSE_LIMIT, lift);
     suspect->capacity = true;
     suspect->bit = *bit;
     *bit <<= 1;
+
     bool reached = suspect->drops > 0;
     if (!reached && !lift_halves(lab, lab->all, suspect->bit, &reached, error))
         return false;
     if (!reached && !lift_halves(lab, 0, suspect->bit, &reached, error))
         return false;
+
     if (reached)
         lab->all |= suspect->bit;
     else
@@ -243,13 +271,16 @@ static bool key_try(Lab *lab, Subject subject, const Param *param, const char *s
     guint before = lab->suspects->len;
     if (!lift.value || !can_lift_somewhere(&subject, param, lift.value))
         return true;
+
     if (!capacity_try(lab, lift, bit, error))
         return false;
+
     if (lab->suspects->len > before || !*bit || !world->access || param->type != PARAM_COUNT)
         return true;
     double now = amount_of(param, subject_setting(&subject, param->name).field), all = world->publication_count;
     if (all <= now || all >= g_ascii_strtod(lift.value, NULL))
         return true;
+
     g_autofree char *room = g_strdup_printf("%u", world->publication_count);
     lift.value = g_intern_string(room);
     return capacity_try(lab, lift, bit, error);
@@ -258,11 +289,12 @@ static bool key_try(Lab *lab, Subject subject, const Param *param, const char *s
 static bool capacities_add(Lab *lab, GError **error)
 {
     static const char *const sections[] = { "network", "overlay", "protocol" };
-    SuspectSet bit = (SuspectSet)1 << TRIED_MOST;
+    SuspectSet bit = (SuspectSet)1 << TRIED_MAX;
     for (size_t s = 0; s < G_N_ELEMENTS(sections); s++) {
         Subject subject;
         if (!subject_unnamed(lab->scenario, sections[s], &subject))
             continue;
+
         const Param *const tables[] = { subject.params, subject.part ? subject.part->variant->params : NULL };
         for (size_t t = 0; t < G_N_ELEMENTS(tables); t++)
             for (const Param *param = tables[t]; param && param->type && bit; param++)
@@ -279,11 +311,14 @@ static void suspect_judge(const Lab *lab, Suspect *suspect, const WhyTrial *none
 {
     const WhyTrial *real = lab_real_trial(lab), *without = lab_known(lab, suspect->bit);
     const WhyTrial *alone = lab_known(lab, lab->all & ~suspect->bit);
+    g_assert(without && alone && none); /* trials_prepare() has run them */
+
     suspect->too_large = without->too_large || alone->too_large || none->too_large;
     suspect->without = lab_asked_misses(lab, without);
     suspect->alone = lab_asked_misses(lab, alone);
-    suspect->matters =
-        is_more(lab, alone, none) || is_more(lab, real, without) || (suspect->too_large && suspect->drops);
+
+    suspect->matters = has_more_misses(lab, alone, none) || has_more_misses(lab, real, without) ||
+                       (suspect->too_large && suspect->drops);
     suspect->masked =
         suspect->matters && !suspect->too_large && !saves_any(lab, real, without) && !saves_any(lab, alone, none);
     suspect->delays = MAX(more_late(lab, real, without), more_late(lab, alone, none));
@@ -292,18 +327,21 @@ static void suspect_judge(const Lab *lab, Suspect *suspect, const WhyTrial *none
 
 /* Some suspects do harm only together, and stand in for each other, as two cuts on each side of a ring.  Then none
  * matters alone or added to the others.  While most misses are left unexplained, this finds a smallest harmful set. */
-static bool accomplices_find(Lab *lab, const WhyTrial *none, GError **error)
+static bool joint_causes_find(Lab *lab, const WhyTrial *none, GError **error)
 {
     for (;;) {
         SuspectSet removed = 0;
         for (int i = 0; i < (int)lab->suspects->len; i++)
             if (lab_suspect(lab, i)->matters)
                 removed |= lab_suspect(lab, i)->bit;
+
         const WhyTrial *left = lab_trial(lab, removed, error);
         if (!left)
             return false;
-        if (2 * left->count < 2 * none->count + lab_real_trial(lab)->count || !is_more(lab, left, none))
+        if (2 * left->count < 2 * none->count + lab_real_trial(lab)->count || !has_more_misses(lab, left, none))
             return true;
+
+        /* Backward elimination: remove each suspect without which more than half of the harm remains. */
         int64_t harm = (int64_t)(left->count - none->count);
         for (int i = (int)lab->suspects->len; i-- > 0;) {
             const WhyTrial *fewer = lab_trial(lab, removed | lab_suspect(lab, i)->bit, error);
@@ -312,12 +350,13 @@ static bool accomplices_find(Lab *lab, const WhyTrial *none, GError **error)
             if (!fewer->too_large && 2 * (int64_t)(fewer->count - none->count) > harm)
                 removed = fewer->removed;
         }
+
         for (int i = 0; i < (int)lab->suspects->len; i++) {
-            Suspect *accomplice = lab_suspect(lab, i);
-            if (accomplice->bit & removed)
+            Suspect *suspect = lab_suspect(lab, i);
+            if (suspect->bit & removed)
                 continue;
-            accomplice->matters = true;
-            accomplice->strength = harm;
+            suspect->matters = true;
+            suspect->strength = harm;
         }
     }
 }
@@ -330,6 +369,7 @@ static gint by_strength(gconstpointer a, gconstpointer b, gpointer lab)
     return x->bit == y->bit ? by_drops(&x, &y) : 0;
 }
 
+/* Ranks the suspects that matter, and sets Lab.references.  A major suspect is at least half as strong as the first. */
 static bool references_find(Lab *lab, GError **error)
 {
     SuspectSet major = 0, matter = 0;
@@ -342,9 +382,11 @@ static bool references_find(Lab *lab, GError **error)
         if (!i || 2 * suspect->strength >= strongest->strength)
             major |= suspect->bit;
     }
+
     lab->anyway = lab_real_trial(lab);
     if (!matter)
         return true;
+
     lab->references[0] = lab_paths(lab, major, error);
     if (!lab->references[0])
         return false;
@@ -371,8 +413,10 @@ bool lab_try(Lab *lab, GError **error)
     const Suspects *witnessed = lab->real->world.witness->suspects;
     if (!capacities_add(lab, error) || !trials_prepare(lab, error))
         return false;
+
     const WhyTrial *none = lab_known(lab, lab->all);
     lab->undisturbed = none->too_large ? UINT64_MAX : lab_asked_misses(lab, none);
+
     lab->judged = g_new(int, witnessed->list->len + 1);
     for (guint i = 0; i < witnessed->list->len; i++)
         lab->judged[i] = SUSPECT_NONE;
@@ -382,7 +426,8 @@ bool lab_try(Lab *lab, GError **error)
             lab->judged[found] = i;
         suspect_judge(lab, lab_suspect(lab, i), none);
     }
-    if (!accomplices_find(lab, none, error))
+
+    if (!joint_causes_find(lab, none, error))
         return false;
     for (int i = 0; i < (int)lab->suspects->len; i++)
         if (lab_suspect(lab, i)->matters)
@@ -413,8 +458,8 @@ int lab_only_suspect(const Lab *lab, SuspectSet set)
 const WhyTrial *lab_reference(const Lab *lab, uint32_t about, NodeId node)
 {
     for (int r = 0; r < LAB_REFERENCES && lab->references[r]; r++) {
-        const Sight *sights = trial_sights(lab->references[r], about);
-        if (sights && sights[node].time >= 0)
+        const Reception *receptions = trial_receptions(lab->references[r], about);
+        if (receptions && receptions[node].time >= 0)
             return lab->references[r];
     }
     return NULL;
@@ -430,13 +475,14 @@ static bool is_in_time(const Lab *lab, SuspectSet removed, uint32_t publication,
     return !is_late_in(lab, removed, publication, node) && !lab_misses(lab, lab_known(lab, removed), publication, node);
 }
 
-int lab_delayer(const Lab *lab, uint32_t publication, NodeId node)
+int lab_delay_cause(const Lab *lab, uint32_t publication, NodeId node)
 {
     int found = SUSPECT_NONE;
     for (int i = 0; lab->judged && i < (int)lab->suspects->len; i++) {
         const Suspect *suspect = lab_suspect(lab, i);
         if (suspect->delays <= (found == SUSPECT_NONE ? 0 : lab_suspect(lab, found)->delays))
             continue;
+
         bool suffices = is_in_time(lab, lab->all, publication, node) &&
                         is_late_in(lab, lab->all & ~suspect->bit, publication, node);
         if (suffices || is_in_time(lab, suspect->bit, publication, node))
@@ -445,7 +491,7 @@ int lab_delayer(const Lab *lab, uint32_t publication, NodeId node)
     return found;
 }
 
-int lab_saviour(const Lab *lab, uint32_t publication, NodeId node)
+int lab_miss_cause(const Lab *lab, uint32_t publication, NodeId node)
 {
     for (guint i = 0; i < lab->order->len; i++) {
         int suspect = g_array_index(lab->order, int, i);

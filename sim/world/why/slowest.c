@@ -21,11 +21,11 @@ typedef struct {
 static LastWait last_wait(const World *world, uint32_t publication, NodeId node)
 {
     const Timing *timing = world->witness->timing;
-    const WaitSpot *spot = &timing_spots(timing, publication)[node];
+    const NodeTiming *entry = &timing_nodes(timing, publication)[node];
     SimTime since =
-        spot->hop ? timing_hop(timing, spot->hop)->arrived : world->publications[publication].public.published;
-    SimTime pause = pause_overlap(world, node, since, spot->delivered - 1);
-    return (LastWait){ spot->delivered - 1 - since - pause, pause };
+        entry->hop ? timing_hop(timing, entry->hop)->arrived : world->publications[publication].public.published;
+    SimTime pause = pause_overlap(world, node, since, entry->delivered - 1);
+    return (LastWait){ entry->delivered - 1 - since - pause, pause };
 }
 
 /* ---- the slowest deliveries ---- */
@@ -33,14 +33,15 @@ static LastWait last_wait(const World *world, uint32_t publication, NodeId node)
 /* Like the latency metrics, this leaves out a node that was down in between, unless it has missed the deadline. */
 static void arrivals_add(GArray *arrivals, const World *world, uint32_t index)
 {
-    const WaitSpot *spots = timing_spots(world->witness->timing, index);
+    const NodeTiming *entries = timing_nodes(world->witness->timing, index);
     SimTime published = world->publications[index].public.published, deadline = world->scenario->settings.deadline;
-    for (NodeId v = 0; spots && v < world->nodes; v++) {
-        if (!spots[v].delivered || !up_at(world, v, published))
+    for (NodeId v = 0; entries && v < world->nodes; v++) {
+        if (!entries[v].delivered || !up_at(world, v, published))
             continue;
-        Arrival arrival = { spots[v].delivered - 1 - published, index, v };
+
+        Arrival arrival = { entries[v].delivered - 1 - published, index, v };
         bool late = deadline >= 0 && arrival.latency > deadline;
-        if (late || up_during(world, v, published, MIN(spots[v].delivered - 1, world->end)))
+        if (late || up_during(world, v, published, MIN(entries[v].delivered - 1, world->end)))
             g_array_append_val(arrivals, arrival);
     }
 }
@@ -57,10 +58,11 @@ static GArray *arrivals_of(const Lab *lab, const World *world, Selection selecti
     GArray *arrivals = g_array_new(FALSE, FALSE, sizeof(Arrival));
     for (uint32_t i = 0; i < real->publication_count; i++) {
         uint32_t workload = real->publications[i].workload, twin = world == real ? i + 1 : world->witness->twins[i];
-        bool ignored = workload < 64 && selection.ignored >> workload & 1;
+        bool ignored = workload < SELECTION_WORKLOADS && selection.ignored >> workload & 1;
         if (twin && !ignored && lab_is_asked(lab, i))
             arrivals_add(arrivals, world, twin - 1);
     }
+
     if (selection.count < arrivals->len)
         g_array_sort(arrivals, slowest_first);
     return arrivals;
@@ -82,7 +84,7 @@ static void time_add(const Sums *sums, TimePart part, NodeId node, double time)
 SlowestDetails slowest_details_new(const World *world)
 {
     size_t site_links = world->sites ? (size_t)world->sites->count * SITE_DIRECTIONS : 0;
-    return (SlowestDetails){ .held = g_new0(Waited, (size_t)STAGES * world->nodes),
+    return (SlowestDetails){ .held = g_new0(ResidenceTime, (size_t)STAGES * world->nodes),
                              .by_workload = g_new0(uint64_t, world->scenario->workloads->len + 1),
                              .by_rule = g_new0(double, world->scenario->network.link_count),
                              .by_site_link = g_new0(double, site_links) };
@@ -99,13 +101,13 @@ void slowest_details_clear(SlowestDetails *details)
 static void links_add(const World *world, const SlowestDetails *details, const TimedHop *hop, double passes)
 {
     const LinkRule *rule = link_rule_find(world, hop->from, hop->to);
-    for (Spell spell = 0; rule && spell < SPELLS; spell++)
-        details->by_rule[rule - world->scenario->network.links] += (double)hop->spells[spell] * passes;
+    for (HopDelay delay = 0; rule && delay < HOP_DELAYS; delay++)
+        details->by_rule[rule - world->scenario->network.links] += (double)hop->delays[delay] * passes;
 
     for (PathLinkKind kind = PATH_SITE_UPLINK; kind < PATH_KINDS; kind++) {
         const PathLink *link = path_link_find(world, kind, hop->from, hop->to);
         if (link)
-            details->by_site_link[link - world->path_links->of_sites] += (double)hop->spells[SPELL_SITE] * passes;
+            details->by_site_link[link - world->path_links->of_sites] += (double)hop->delays[DELAY_SITE] * passes;
     }
 }
 
@@ -115,14 +117,15 @@ static void hop_add(const Sums *sums, const TimedHop *hop, double passes)
         links_add(sums->world, sums->details, hop, passes);
 
     sums->slowest->hops += passes;
-    for (Spell spell = 0; spell < SPELLS; spell++) {
-        const SpellKind *kind = &spell_kinds[spell];
-        double time = (double)hop->spells[spell] * passes;
+    for (HopDelay delay = 0; delay < HOP_DELAYS; delay++) {
+        const DelayKind *kind = &delay_kinds[delay];
+        double time = (double)hop->delays[delay] * passes;
         if (time > 0)
-            time_add(sums, kind->part, spell_node(hop, spell), time);
+            time_add(sums, kind->part, delay_node(hop, delay), time);
         if (!sums->details || kind->limit == STAGES)
             continue;
-        Waited *held = &sums->details->held[held_index(sums->world, kind->limit, spell_node(hop, spell))];
+
+        ResidenceTime *held = &sums->details->held[held_index(sums->world, kind->limit, delay_node(hop, delay))];
         held->time += time;
         held->visits += passes;
     }
@@ -139,8 +142,9 @@ static void paths_add(const Sums *sums, const Arrival *arrivals, uint64_t count)
         sums->slowest->fastest = MIN(sums->slowest->fastest, one->latency);
         time_add(sums, TIME_PROTOCOL, one->node, (double)wait.protocol);
         time_add(sums, TIME_PAUSE, one->node, (double)wait.pause);
-        passes[timing_spots(timing, one->publication)[one->node].hop]++;
+        passes[timing_nodes(timing, one->publication)[one->node].hop]++;
     }
+
     for (uint32_t number = timing_hops(timing); number > 0; number--) {
         if (!passes[number])
             continue;
@@ -173,10 +177,12 @@ static void means_take(const Sums *sums)
         NodeId most = 0;
         for (NodeId v = 1; v < sums->world->nodes; v++)
             most = at[v] > at[most] ? v : most;
+
         slowest->most_at[part] = most;
         slowest->most_share[part] = at[most] > 0 ? at[most] / slowest->parts[part] : 0;
         slowest->parts[part] /= (double)slowest->count;
     }
+
     slowest->latency /= (double)slowest->count;
     slowest->hops /= (double)slowest->count;
 }
@@ -185,6 +191,7 @@ Slowest slowest_of(const Lab *lab, const World *world, Selection selection, cons
 {
     if (!timing_is_complete(world->witness->timing))
         return (Slowest){ 0 };
+
     g_autoptr(GArray) arrivals = arrivals_of(lab, world, selection);
     const Arrival *list = (const Arrival *)(void *)arrivals->data;
     Slowest slowest = { .all = arrivals->len, .count = MIN(selection.count, arrivals->len), .fastest = SIM_NEVER };
@@ -207,27 +214,29 @@ Slowest slowest_of(const Lab *lab, const World *world, Selection selection, cons
 
 /* ---- one delivery ---- */
 
-static const WaitSpot *delivery_of(const World *world, uint32_t publication, NodeId node)
+static const NodeTiming *delivery_of(const World *world, uint32_t publication, NodeId node)
 {
     const Timing *timing = world->witness->timing;
-    const WaitSpot *spots = timing_is_complete(timing) ? timing_spots(timing, publication) : NULL;
-    return spots && spots[node].delivered && spots[node].hop ? &spots[node] : NULL;
+    const NodeTiming *entries = timing_is_complete(timing) ? timing_nodes(timing, publication) : NULL;
+    return entries && entries[node].delivered && entries[node].hop ? &entries[node] : NULL;
 }
 
 void slowest_place(const World *world, uint32_t publication, NodeId node, Blame *blame)
 {
     const Timing *timing = world->witness->timing;
-    const WaitSpot *spot = delivery_of(world, publication, node);
-    if (!spot)
+    const NodeTiming *entry = delivery_of(world, publication, node);
+    if (!entry)
         return;
-    const TimedHop *hop = timing_hop(timing, timing_hop(timing, spot->hop)->longest);
-    Spell spell = spell_longest(hop);
+
+    const TimedHop *hop = timing_hop(timing, timing_hop(timing, entry->hop)->longest);
+    HopDelay delay = delay_longest(hop);
     SimTime last = last_wait(world, publication, node).protocol;
-    SimTime latency = spot->delivered - 1 - world->publications[publication].public.published;
-    if (MAX(hop->spells[spell], last) < latency / 3)
+    SimTime latency = entry->delivered - 1 - world->publications[publication].public.published;
+    if (MAX(hop->delays[delay], last) < latency / 3)
         return;
-    blame->node = last > hop->spells[spell] ? node : spell_node(hop, spell);
-    blame->part = last > hop->spells[spell] ? TIME_PROTOCOL : spell_kinds[spell].part;
+
+    blame->node = last > hop->delays[delay] ? node : delay_node(hop, delay);
+    blame->part = last > hop->delays[delay] ? TIME_PROTOCOL : delay_kinds[delay].part;
 }
 
 static void story_time_add(StoryHop *hop, TimePart part, NodeId node, SimTime time)
@@ -240,20 +249,23 @@ static void story_time_add(StoryHop *hop, TimePart part, NodeId node, SimTime ti
 GArray *slowest_hops(const World *world, uint32_t publication, NodeId node)
 {
     const Timing *timing = world->witness->timing;
-    const WaitSpot *spot = delivery_of(world, publication, node);
-    if (!spot)
+    const NodeTiming *entry = delivery_of(world, publication, node);
+    if (!entry)
         return NULL;
+
     guint count = 0;
-    for (uint32_t number = spot->hop; number; number = timing_hop(timing, number)->before)
+    for (uint32_t number = entry->hop; number; number = timing_hop(timing, number)->before)
         count++;
+
     GArray *hops = g_array_set_size(g_array_new(FALSE, TRUE, sizeof(StoryHop)), count);
-    for (uint32_t number = spot->hop; number; number = timing_hop(timing, number)->before) {
+    for (uint32_t number = entry->hop; number; number = timing_hop(timing, number)->before) {
         const TimedHop *timed = timing_hop(timing, number);
         StoryHop *hop = &g_array_index(hops, StoryHop, --count);
         *hop = (StoryHop){ .from = timed->from, .to = timed->to, .request = timed->request };
-        for (Spell spell = 0; spell < SPELLS; spell++)
-            story_time_add(hop, spell_kinds[spell].part, spell_node(timed, spell), timed->spells[spell]);
+        for (HopDelay delay = 0; delay < HOP_DELAYS; delay++)
+            story_time_add(hop, delay_kinds[delay].part, delay_node(timed, delay), timed->delays[delay]);
     }
+
     LastWait wait = last_wait(world, publication, node);
     StoryHop *last = &g_array_index(hops, StoryHop, hops->len - 1);
     story_time_add(last, TIME_PROTOCOL, node, wait.protocol);

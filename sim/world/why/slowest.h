@@ -4,6 +4,8 @@
 #include "world/why/lab.h"
 #include "world/why/timing.h"
 
+enum { SELECTION_WORKLOADS = 64 }; /* the bits of Selection.ignored */
+
 /* Which deliveries are compared. */
 typedef struct {
     uint64_t count;   /* the slowest so many; UINT64_MAX: all */
@@ -13,7 +15,7 @@ typedef struct {
 /* For each link or processor and node: the time that the slowest deliveries spent in it, and how many passed it. */
 typedef struct {
     double time, visits;
-} Waited;
+} ResidenceTime;
 
 static inline size_t held_index(const World *world, Stage limit, NodeId node)
 {
@@ -22,10 +24,10 @@ static inline size_t held_index(const World *world, Stage limit, NodeId node)
 
 /* Sums over the slowest deliveries. */
 typedef struct {
-    Waited *held;          /* see held_index() */
+    ResidenceTime *held;   /* see held_index() */
     uint64_t *by_workload; /* for each workload: their number */
     double *by_rule;       /* for each [link]: the time of the hops over it */
-    double *by_site_link;  /* for each of PathLinks.of_sites: the SPELL_SITE of the hops over it */
+    double *by_site_link;  /* for each of PathLinks.of_sites: the DELAY_SITE of the hops over it */
 } SlowestDetails;
 
 SlowestDetails slowest_details_new(const World *world);

@@ -35,6 +35,7 @@ int suspect_get(Suspects *all, const char *name, int cause)
     int found = suspect_find(all, name);
     if (found != SUSPECT_NONE)
         return found;
+
     Suspect added = { .name = g_strdup(name), .cause = cause };
     g_array_append_val(all->list, added);
     g_hash_table_insert(all->by_name, added.name, GUINT_TO_POINTER(all->list->len));
@@ -54,7 +55,7 @@ int suspect_of_failure(Suspects *all, const char *failure)
 typedef struct {
     Downtime at;
     bool up, ends_other;
-} Edge;
+} Transition;
 
 static gint by_place(gconstpointer x, gconstpointer y)
 {
@@ -65,22 +66,24 @@ static gint by_place(gconstpointer x, gconstpointer y)
 }
 
 /* `edges` is sorted by time.  A repair ends the oldest open downtime of its section, or of any section. */
-static void downtimes_fill(GArray *downtimes, GArray *edges)
+static void downtimes_fill(GArray *downtimes, GArray *transitions)
 {
-    g_array_sort(edges, by_place); /* keeps the order of equal items */
-    for (guint i = 0, open = 0; i < edges->len; i++) {
-        const Edge *edge = &g_array_index(edges, Edge, i);
-        if (i && by_place(edge, edge - 1))
+    g_array_sort(transitions, by_place); /* keeps the order of equal items */
+    for (guint i = 0, open = 0; i < transitions->len; i++) {
+        const Transition *transition = &g_array_index(transitions, Transition, i);
+        if (i && by_place(transition, transition - 1))
             open = downtimes->len;
-        if (!edge->up)
-            g_array_append_val(downtimes, edge->at);
+
+        if (!transition->up)
+            g_array_append_val(downtimes, transition->at);
         while (open < downtimes->len && g_array_index(downtimes, Downtime, open).end != SIM_NEVER)
             open++;
-        for (guint k = open; edge->up && k < downtimes->len; k++) {
+
+        for (guint k = open; transition->up && k < downtimes->len; k++) {
             Downtime *downtime = &g_array_index(downtimes, Downtime, k);
-            if (downtime->end != SIM_NEVER || (downtime->by != edge->at.by && !edge->ends_other))
+            if (downtime->end != SIM_NEVER || (downtime->by != transition->at.by && !transition->ends_other))
                 continue;
-            downtime->end = edge->at.begin;
+            downtime->end = transition->at.begin;
             break;
         }
     }
@@ -98,6 +101,7 @@ const Downtime *downtime_next(const Suspects *all, const Downtime *after, NodeId
         else
             high = middle;
     }
+
     for (; low < all->downtimes->len && !by_place(&list[low], &wanted) && list[low].begin <= until; low++)
         if (list[low].end > from)
             return &list[low];
@@ -125,10 +129,13 @@ static int cause_of(const World *world, const Change *change)
         return DROP_PARTITION;
     if (change->type != CHANGE_DISTURBANCE)
         return CAUSE_OTHER;
+
     const Disturbance *what = &g_array_index(world->disturbances->list, ActiveDisturbance, change->index).what;
     if (g_strcmp0(what->kind, PAUSE_KIND) == 0)
         return CAUSE_PAUSE;
-    return what->withheld > 0 ? DROP_WITHHELD : what->loss ? DROP_LOSS : CAUSE_OTHER;
+    if (what->withheld > 0)
+        return DROP_WITHHELD;
+    return what->loss ? DROP_LOSS : CAUSE_OTHER;
 }
 
 static void owner_set(GArray *owners, uint32_t index, int by)
@@ -137,33 +144,36 @@ static void owner_set(GArray *owners, uint32_t index, int by)
     g_array_index(owners, int, index) = by;
 }
 
-static void pauses_read(const World *world, const Change *change, int by, GArray *edges)
+static void pauses_read(const World *world, const Change *change, int by, GArray *transitions)
 {
     const uint64_t *nodes = g_array_index(world->disturbances->list, ActiveDisturbance, change->index).nodes;
     for (NodeId v = 0; nodes && v < world->nodes; v++) {
-        Edge edge = { { v, v, change->time, SIM_NEVER, by }, change->up, false };
+        Transition transition = { { v, v, change->time, SIM_NEVER, by }, change->up, false };
         if (bit_get(nodes, v))
-            g_array_append_val(edges, edge);
+            g_array_append_val(transitions, transition);
     }
 }
 
-static void change_read(Suspects *all, const World *world, const Change *change, GArray *edges)
+static void change_read(Suspects *all, const World *world, const Change *change, GArray *transitions)
 {
     int by = suspect_of_failure(all, change->failure);
     if (suspect_at(all, by)->cause == CAUSE_OTHER)
         suspect_at(all, by)->cause = cause_of(world, change);
+
     if (change->type == CHANGE_PARTITION)
         owner_set(all->of_partitions, change->index, by);
     if (change->type == CHANGE_DISTURBANCE)
         owner_set(all->of_disturbances, change->index, by);
     if (cause_of(world, change) == CAUSE_PAUSE)
-        pauses_read(world, change, by, edges);
+        pauses_read(world, change, by, transitions);
+
     if (change->type != CHANGE_NODE && change->type != CHANGE_LINK)
         return;
-    Edge edge = { { MIN(change->node, change->other), MAX(change->node, change->other), change->time, SIM_NEVER, by },
-                  change->up,
-                  change->ends_other };
-    g_array_append_val(edges, edge);
+    Transition transition = { { MIN(change->node, change->other), MAX(change->node, change->other), change->time,
+                                SIM_NEVER, by },
+                              change->up,
+                              change->ends_other };
+    g_array_append_val(transitions, transition);
 }
 
 static void suspect_clear(gpointer data)
@@ -187,22 +197,25 @@ Suspects *suspects_new(const World *world)
     *all = (Suspects){ suspect_array_new(), g_hash_table_new(g_str_hash, g_str_equal),
                        g_array_new(FALSE, FALSE, sizeof(Downtime)), g_array_new(FALSE, TRUE, sizeof(int)),
                        g_array_new(FALSE, TRUE, sizeof(int)) };
+
     for (guint i = 0; i < world->scenario->failures->len; i++) {
         g_autofree char *name = g_strconcat("failure.", ((Part *)world->scenario->failures->pdata[i])->name, NULL);
         (void)suspect_get(all, name, CAUSE_OTHER);
     }
-    g_autoptr(GArray) edges = g_array_new(FALSE, FALSE, sizeof(Edge));
+
+    g_autoptr(GArray) transitions = g_array_new(FALSE, FALSE, sizeof(Transition));
     for (guint i = 0; i < world->result->events->len; i++) {
         const EventRow *row = &g_array_index(world->result->events, EventRow, i);
         Change absence = {
             .time = -1, .node = row->node, .other = NODE_NONE, .type = CHANGE_NODE, .failure = row->failure
         };
         if (g_str_equal(row->kind, "absent"))
-            change_read(all, world, &absence, edges);
+            change_read(all, world, &absence, transitions);
     }
+
     for (guint i = 0; i < world->changes->list->len; i++)
-        change_read(all, world, &g_array_index(world->changes->list, Change, i), edges);
-    downtimes_fill(all->downtimes, edges);
+        change_read(all, world, &g_array_index(world->changes->list, Change, i), transitions);
+    downtimes_fill(all->downtimes, transitions);
     return all;
 }
 

@@ -48,8 +48,9 @@ static Culprit culprit_of(const Blame *blame)
 {
     if (blame->node != NODE_NONE || blame->from == NODE_NONE)
         return (Culprit){ .cause = blame->cause, .node = blame->node, .other = NODE_NONE, .part = blame->part };
-    return (
-        Culprit){ .cause = blame->cause, .node = MIN(blame->from, blame->to), .other = MAX(blame->from, blame->to) };
+
+    NodeId lower = MIN(blame->from, blame->to), higher = MAX(blame->from, blame->to);
+    return (Culprit){ .cause = blame->cause, .node = lower, .other = higher };
 }
 
 /* Returns true if the pair is new. */
@@ -66,15 +67,21 @@ static void tally_add(Tally *tally, const Blame *blame, uint32_t publication, No
         charged = g_hash_table_lookup(tally->charged, &wanted);
         if (!charged)
             g_hash_table_add(tally->charged, charged = g_memdup2(&wanted, sizeof wanted));
+
         /* Most nodes have only one culprit, and need no pair. */
         if (tally->last[node])
             (void)pair_add(tally, tally->last[node], node);
         charged->culprit.nodes += !tally->last[node] || pair_add(tally, charged, node);
         tally->last[node] = charged;
     }
+
     charged->culprit.missed++;
-    if (charged->node == charged->culprit.node)
-        charged->publication = publication, charged->node = node;
+
+    /* As an example, prefer a miss at a node other than the culprit. */
+    if (charged->node == charged->culprit.node) {
+        charged->publication = publication;
+        charged->node = node;
+    }
 }
 
 static gint by_misses(gconstpointer a, gconstpointer b)
@@ -97,6 +104,7 @@ static void blame_count(Why *why, const Blame *blame)
         why->own[blame->cause]++;
         return;
     }
+
     Suspect *suspect = why_suspect(why, blame->suspect);
     suspect->missed++;
     if (blame->cause == CAUSE_TOO_LATE)
@@ -109,16 +117,18 @@ static void count_one(Judge *judge, Why *why, Tally *tally, uint32_t index)
 {
     bool each = why->blames && !why->publications;
     why->publications++;
+
     for (NodeId v = 0; v < why->nodes; v++) {
         StoryKind kind = judge_kind(judge->world, index, v);
         why->expected += kind == STORY_MISSED || kind == STORY_REACHED;
         if (each) {
             const WhyTrial *trial = lab_reference(judge->lab, index, v);
             why->blames[v].cause = CAUSES;
-            why->parents[v] = trial ? trial_sights(trial, index)[v].sender : NODE_NONE;
+            why->parents[v] = trial ? trial_receptions(trial, index)[v].sender : NODE_NONE;
         }
         if (kind != STORY_MISSED)
             continue;
+
         uint32_t about;
         Blame blame = judge_blame(judge, index, v, &about);
         if (each)
@@ -135,15 +145,19 @@ void judge_count(Judge *judge, Why *why, uint32_t *publication, NodeId *node)
     g_autoptr(GHashTable) pairs = g_hash_table_new_full(pair_hash, pair_equal, g_free, NULL);
     g_autofree const Charged **last = g_new0(const Charged *, world->nodes);
     Tally tally = { charged, pairs, last };
+
     judge_find_own(judge);
     for (uint32_t i = 0; i < world->publication_count; i++)
         if (lab_is_asked(judge->lab, i))
             count_one(judge, why, &tally, i);
+
     g_autoptr(GList) sorted = g_list_sort(g_hash_table_get_keys(charged), by_misses);
     for (const GList *item = sorted; item; item = item->next) {
         const Charged *one = item->data;
-        if (item == sorted)
-            *publication = one->publication, *node = one->node;
+        if (item == sorted) {
+            *publication = one->publication;
+            *node = one->node;
+        }
         if (one->culprit.node != NODE_NONE)
             g_array_append_val(why->culprits, one->culprit);
     }

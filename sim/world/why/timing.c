@@ -11,9 +11,9 @@ typedef struct {
 } Busy;
 
 struct Timing {
-    GPtrArray *spots; /* for each publication: an array of WaitSpot, or NULL */
-    GArray *hops;     /* array of TimedHop, in the order of their arrival */
-    GArray *flights;  /* array of Flight; the unused ones form a list that begins with `unused` */
+    GPtrArray *entries; /* for each publication: an array of NodeTiming, or NULL */
+    GArray *hops;       /* array of TimedHop, in the order of their arrival */
+    GArray *flights;    /* array of Flight; the unused ones form a list that begins with `unused` */
     uint32_t unused;
     Busy *busy;          /* for each node: its uplink and its downlink; NULL until a connection is used */
     const char *request; /* the name of the request that the node handles now; may be NULL */
@@ -24,7 +24,7 @@ struct Timing {
 Timing *timing_new(uint64_t memory)
 {
     Timing *timing = g_new(Timing, 1);
-    *timing = (Timing){ .spots = g_ptr_array_new_with_free_func(g_free),
+    *timing = (Timing){ .entries = g_ptr_array_new_with_free_func(g_free),
                         .memory = MIN(memory, G_MAXINT32),
                         .hops = g_array_new(FALSE, FALSE, sizeof(TimedHop)),
                         .flights = g_array_new(FALSE, FALSE, sizeof(Flight)) };
@@ -33,7 +33,7 @@ Timing *timing_new(uint64_t memory)
 
 void timing_free(Timing *timing)
 {
-    g_ptr_array_unref(timing->spots);
+    g_ptr_array_unref(timing->entries);
     g_array_unref(timing->hops);
     g_array_unref(timing->flights);
     g_free(timing->busy);
@@ -44,6 +44,7 @@ bool timing_is_complete(const Timing *timing)
 {
     return timing && !timing->exhausted;
 }
+
 uint32_t timing_hops(const Timing *timing)
 {
     return timing->hops->len;
@@ -54,9 +55,9 @@ const TimedHop *timing_hop(const Timing *timing, uint32_t number)
     return &g_array_index(timing->hops, TimedHop, number - 1);
 }
 
-const WaitSpot *timing_spots(const Timing *timing, uint32_t publication)
+const NodeTiming *timing_nodes(const Timing *timing, uint32_t publication)
 {
-    return publication < timing->spots->len ? timing->spots->pdata[publication] : NULL;
+    return publication < timing->entries->len ? timing->entries->pdata[publication] : NULL;
 }
 
 /* Returns NULL if the run takes no times, or no more. */
@@ -71,17 +72,17 @@ static void memory_take(Timing *timing, uint64_t bytes)
     timing->memory -= MIN(bytes, timing->memory);
 }
 
-static WaitSpot *spot_of(const World *world, uint32_t publication, NodeId node)
+static NodeTiming *node_timing(const World *world, uint32_t publication, NodeId node)
 {
     Timing *timing = world->witness->timing;
-    if (publication >= timing->spots->len)
-        g_ptr_array_set_size(timing->spots, (gint)publication + 1);
-    if (!timing->spots->pdata[publication]) {
-        WaitSpot *spots = timing->spots->pdata[publication] = g_new0(WaitSpot, world->nodes);
-        spots[world->publications[publication].public.source].settled = true;
-        memory_take(timing, (uint64_t)world->nodes * sizeof(WaitSpot));
+    if (publication >= timing->entries->len)
+        g_ptr_array_set_size(timing->entries, (gint)publication + 1);
+    if (!timing->entries->pdata[publication]) {
+        NodeTiming *entries = timing->entries->pdata[publication] = g_new0(NodeTiming, world->nodes);
+        entries[world->publications[publication].public.source].settled = true;
+        memory_take(timing, (uint64_t)world->nodes * sizeof(NodeTiming));
     }
-    return (WaitSpot *)timing->spots->pdata[publication] + node;
+    return (NodeTiming *)timing->entries->pdata[publication] + node;
 }
 
 /* ---- the copies on their way ---- */
@@ -91,43 +92,46 @@ static Flight *flight_at(const Timing *timing, uint32_t number)
     return &g_array_index(timing->flights, Flight, number - 1);
 }
 
-static void flight_add(Timing *timing, WaitSpot *spot, const Flight *flight)
+static void flight_add(Timing *timing, NodeTiming *entry, const Flight *flight)
 {
     if (!timing->unused) {
         g_array_append_vals(timing->flights, &(Flight){ 0 }, 1);
         timing->unused = timing->flights->len;
         memory_take(timing, sizeof(Flight));
     }
-    uint32_t number = timing->unused, last = spot->flights;
+
+    uint32_t number = timing->unused, last = entry->flights;
     timing->unused = flight_at(timing, number)->next;
     *flight_at(timing, number) = *flight;
+
     while (last && flight_at(timing, last)->next)
         last = flight_at(timing, last)->next;
     if (last)
         flight_at(timing, last)->next = number;
     else
-        spot->flights = number;
+        entry->flights = number;
 }
 
-static void flight_remove(Timing *timing, WaitSpot *spot, uint32_t number)
+static void flight_remove(Timing *timing, NodeTiming *entry, uint32_t number)
 {
     Flight *flight = flight_at(timing, number);
-    uint32_t before = spot->flights;
+    uint32_t before = entry->flights;
     while (before != number && flight_at(timing, before)->next != number)
         before = flight_at(timing, before)->next;
     if (before == number)
-        spot->flights = flight->next;
+        entry->flights = flight->next;
     else
         flight_at(timing, before)->next = flight->next;
+
     flight->next = timing->unused;
     timing->unused = number;
 }
 
 /* Copies of one hop are alike.  Returns index + 1 of the oldest that lacks a stamp, or of any if `stamp` is STAMPS;
  * 0 if there is none. */
-static uint32_t flight_lacking(const Timing *timing, const WaitSpot *spot, NodeId from, Stamp stamp)
+static uint32_t flight_lacking(const Timing *timing, const NodeTiming *entry, NodeId from, Stamp stamp)
 {
-    uint32_t number = spot->flights;
+    uint32_t number = entry->flights;
     for (const Flight *flight; number; number = flight->next) {
         flight = flight_at(timing, number);
         if (flight->from == from && (stamp == STAMPS || flight->at[stamp] < 0))
@@ -141,7 +145,7 @@ static Flight *flight_next(const World *world, const Hop *hop, const Message *me
 {
     const Timing *timing = timing_of(world);
     for (uint32_t publication; timing && witness_carried(world, message, next, &publication);) {
-        uint32_t number = flight_lacking(timing, spot_of(world, publication, hop->to), hop->from, stamp);
+        uint32_t number = flight_lacking(timing, node_timing(world, publication, hop->to), hop->from, stamp);
         if (number)
             return flight_at(timing, number);
     }
@@ -167,6 +171,7 @@ void timing_busy(World *world, Stage link, NodeId node, SimTime takes)
     Timing *timing = timing_of(world);
     if (!timing)
         return;
+
     if (!timing->busy)
         timing->busy = g_new0(Busy, 2 * (size_t)world->nodes);
     Busy *busy = busy_of(timing, link, node);
@@ -188,30 +193,31 @@ bool node_is_watched(const Node *self)
 /* A node that has restored a packet has it since the last of the others arrived. */
 static uint32_t hop_before(const World *world, uint32_t publication, NodeId node)
 {
-    uint32_t own = spot_of(world, publication, node)->hop, block = world->publications[publication].block;
-    return own || !block ? own : spot_of(world, block - 1, node)->hop;
+    uint32_t own = node_timing(world, publication, node)->hop, block = world->publications[publication].block;
+    return own || !block ? own : node_timing(world, block - 1, node)->hop;
 }
 
 void timing_sent(World *world, const Hop *hop, uint32_t publication)
 {
     Timing *timing = timing_of(world);
-    WaitSpot *spot = timing ? spot_of(world, publication, hop->to) : NULL;
-    if (!spot || spot->settled)
+    NodeTiming *entry = timing ? node_timing(world, publication, hop->to) : NULL;
+    if (!entry || entry->settled)
         return;
+
+    const char *request = timing->request ? timing->request : "";
     Flight flight = {
         .at = { world->now, -1, -1, -1, -1 },
         .travelled = world_latency(world, hop->from, hop->to),
         .up_busy = busy_time(world, STAGE_UPLOAD, hop->from),
         .down_busy = busy_time(world, STAGE_DOWNLOAD, hop->to),
-        .request = world->sender != hop->to ? NULL
-                   : timing->request        ? timing->request
-                                            : "",
+        .request = world->sender == hop->to ? request : NULL,
         .from = hop->from,
         .before = hop_before(world, publication, hop->from),
     };
+
     for (PathLinkKind kind = 0; kind < PATH_KINDS; kind++)
         flight.path_busy[kind] = flight_path_busy(world, kind, hop->from, hop->to);
-    flight_add(timing, spot, &flight);
+    flight_add(timing, entry, &flight);
 }
 
 void timing_stamp(World *world, Stamp stamp, NodeId from, NodeId to, uint32_t body)
@@ -262,22 +268,24 @@ void timing_dropped(World *world, const Hop *hop, uint32_t publication)
     Timing *timing = timing_of(world);
     if (!timing)
         return;
-    WaitSpot *spot = spot_of(world, publication, hop->to);
-    uint32_t dropped = flight_lacking(timing, spot, hop->from, STAMPS);
+
+    NodeTiming *entry = node_timing(world, publication, hop->to);
+    uint32_t dropped = flight_lacking(timing, entry, hop->from, STAMPS);
     for (uint32_t number = dropped; number; number = flight_at(timing, number)->next) {
         const Flight *flight = flight_at(timing, number);
         if (flight->from == hop->from && has_moved_now(flight, world->now))
             dropped = number;
     }
+
     if (dropped)
-        flight_remove(timing, spot, dropped);
+        flight_remove(timing, entry, dropped);
 }
 
 /* ---- the hops ---- */
 
 static SimTime longest_wait(const TimedHop *hop)
 {
-    return hop->spells[spell_longest(hop)];
+    return hop->delays[delay_longest(hop)];
 }
 
 static uint32_t hop_add(World *world, const Flight *flight, NodeId to, const Message *message, uint32_t publication)
@@ -292,50 +300,55 @@ static uint32_t hop_add(World *world, const Flight *flight, NodeId to, const Mes
                      .longest = timing->hops->len + 1 };
     flight_divide(world, *flight, message, before ? before->arrived : world->publications[publication].public.published,
                   &hop);
+
     if (before && longest_wait(timing_hop(timing, before->longest)) >= longest_wait(&hop))
         hop.longest = before->longest;
+
     g_array_append_val(timing->hops, hop);
     memory_take(timing, sizeof hop);
     return timing->hops->len;
 }
 
-static void settle(Timing *timing, WaitSpot *spot)
+static void settle(Timing *timing, NodeTiming *entry)
 {
-    spot->settled = true;
-    while (spot->flights)
-        flight_remove(timing, spot, spot->flights);
+    entry->settled = true;
+    while (entry->flights)
+        flight_remove(timing, entry, entry->flights);
 }
 
 /* A copy that is routed by key may only pass the node, so a later one can replace it. */
 void timing_arrived(World *world, const Hop *hop, const Message *message, uint32_t publication)
 {
     Timing *timing = timing_of(world);
-    WaitSpot *spot = timing ? spot_of(world, publication, hop->to) : NULL;
-    uint32_t number = spot ? flight_lacking(timing, spot, hop->from, STAMPS) : 0;
+    NodeTiming *entry = timing ? node_timing(world, publication, hop->to) : NULL;
+    uint32_t number = entry ? flight_lacking(timing, entry, hop->from, STAMPS) : 0;
     if (!number)
         return;
-    spot->hop = hop_add(world, flight_at(timing, number), hop->to, message, publication);
-    flight_remove(timing, spot, number);
+
+    entry->hop = hop_add(world, flight_at(timing, number), hop->to, message, publication);
+    flight_remove(timing, entry, number);
     if (!(message->flags & MESSAGE_ROUTED))
-        settle(timing, spot);
+        settle(timing, entry);
+
     uint32_t block = world->publications[publication].block;
-    WaitSpot *whole = block ? spot_of(world, block - 1, hop->to) : NULL;
+    NodeTiming *whole = block ? node_timing(world, block - 1, hop->to) : NULL;
     if (whole && !whole->settled)
-        whole->hop = spot->hop;
+        whole->hop = entry->hop;
 }
 
 void timing_discarded(World *world, NodeId node, uint32_t publication)
 {
     if (timing_of(world))
-        spot_of(world, publication, node)->settled = false;
+        node_timing(world, publication, node)->settled = false;
 }
 
 void timing_delivered(World *world, NodeId node, uint32_t publication)
 {
     Timing *timing = timing_of(world);
-    WaitSpot *spot = timing ? spot_of(world, publication, node) : NULL;
-    if (!spot || spot->delivered)
+    NodeTiming *entry = timing ? node_timing(world, publication, node) : NULL;
+    if (!entry || entry->delivered)
         return;
-    spot->delivered = world->now + 1;
-    settle(timing, spot);
+
+    entry->delivered = world->now + 1;
+    settle(timing, entry);
 }

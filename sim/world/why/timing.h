@@ -11,32 +11,32 @@ typedef enum { STAMP_SENT, STAMP_PROCESSED, STAMP_LEFT, STAMP_ARRIVED, STAMP_DOW
 
 /* The times of one hop, in their order. */
 typedef enum {
-    SPELL_PROTOCOL,
-    SPELL_SENDER_PAUSED,
-    SPELL_SENDER_PROCESSOR,
-    SPELL_UPLOAD,
-    SPELL_SENDING_UP,
-    SPELL_LINK,
-    SPELL_SITE,
-    SPELL_TRAVELLING,
-    SPELL_WINDOW,
-    SPELL_SENDING_DOWN,
-    SPELL_DOWNLOAD,
-    SPELL_PROCESSOR,
-    SPELL_PAUSED,
-    SPELLS
-} Spell;
+    DELAY_PROTOCOL,
+    DELAY_SENDER_PAUSED,
+    DELAY_SENDER_PROCESSOR,
+    DELAY_UPLOAD,
+    DELAY_SENDING_UP,
+    DELAY_LINK,
+    DELAY_SITE,
+    DELAY_TRAVELLING,
+    DELAY_WINDOW,
+    DELAY_SENDING_DOWN,
+    DELAY_DOWNLOAD,
+    DELAY_PROCESSOR,
+    DELAY_PAUSED,
+    HOP_DELAYS
+} HopDelay;
 
 typedef struct {
     TimePart part;
     bool at_sender;
     Stage limit; /* the link or processor that takes this time; STAGES: none */
-} SpellKind;
+} DelayKind;
 
-extern const SpellKind spell_kinds[SPELLS];
+extern const DelayKind delay_kinds[HOP_DELAYS];
 
 typedef struct {
-    SimTime spells[SPELLS]; /* from the sender's own copy until `arrived` */
+    SimTime delays[HOP_DELAYS]; /* from the sender's own copy until `arrived` */
     SimTime arrived;
     const char *request; /* as in StoryHop */
     NodeId from, to;
@@ -44,13 +44,13 @@ typedef struct {
     uint32_t longest; /* index + 1 of the hop with the longest wait on the path up to here */
 } TimedHop;
 
-static inline NodeId spell_node(const TimedHop *hop, Spell spell)
+static inline NodeId delay_node(const TimedHop *hop, HopDelay delay)
 {
-    return spell_kinds[spell].at_sender ? hop->from : hop->to;
+    return delay_kinds[delay].at_sender ? hop->from : hop->to;
 }
 
-/* Returns the longest spell of a hop other than propagation. */
-Spell spell_longest(const TimedHop *hop);
+/* Returns the longest delay of a hop other than propagation. */
+HopDelay delay_longest(const TimedHop *hop);
 
 /* One node and one publication or packet. */
 typedef struct {
@@ -58,7 +58,7 @@ typedef struct {
     uint32_t hop;          /* index + 1 of the hop that brought it, or its latest packet; 0: none */
     uint32_t flights : 31; /* index + 1 of the oldest copy that is on its way */
     uint32_t settled : 1;  /* the protocol has got it, so later copies do not matter */
-} WaitSpot;
+} NodeTiming;
 
 typedef struct Timing Timing;
 
@@ -70,8 +70,8 @@ void timing_free(Timing *timing);
 bool timing_is_complete(const Timing *timing);
 
 uint32_t timing_hops(const Timing *timing);
-const TimedHop *timing_hop(const Timing *timing, uint32_t number);        /* `number` is an index + 1 */
-const WaitSpot *timing_spots(const Timing *timing, uint32_t publication); /* per node; NULL: nothing happened */
+const TimedHop *timing_hop(const Timing *timing, uint32_t number);          /* `number` is an index + 1 */
+const NodeTiming *timing_nodes(const Timing *timing, uint32_t publication); /* per node; NULL: nothing happened */
 
 /* The world calls these functions if World.witness is not NULL.  They do nothing if the witness takes no times. */
 void timing_stamp(World *world, Stamp stamp, NodeId from, NodeId to, uint32_t body);

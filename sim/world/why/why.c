@@ -17,6 +17,7 @@ static uint32_t publication_for(const Lab *lab, NodeId node)
     uint32_t found = PUBLICATION_NONE;
     StoryKind best = STORY_NO_MEMBER;
     SimTime slowest = 0;
+
     for (uint32_t i = 0; i < world->publication_count; i++) {
         if (!lab_is_asked(lab, i))
             continue;
@@ -25,6 +26,7 @@ static uint32_t publication_for(const Lab *lab, NodeId node)
         bool slower = kind == STORY_REACHED && best == STORY_REACHED && latency > slowest;
         if (found != PUBLICATION_NONE && kind >= best && !slower)
             continue;
+
         found = i;
         best = kind;
         slowest = latency;
@@ -33,12 +35,12 @@ static uint32_t publication_for(const Lab *lab, NodeId node)
 }
 
 /* Returns the publication, or the packet that completed it at the node. */
-static uint32_t completing(const World *world, uint32_t index, NodeId node)
+static uint32_t completing_packet(const World *world, uint32_t index, NodeId node)
 {
     const PublicationState *publication = &world->publications[index];
     SimTime delivered = witness_watched(world, index)->delivered[node];
     for (uint32_t i = publication->first; i < publication->first + publication->packets; i++)
-        if (witness_watched(world, i)->sights[node].time == delivered)
+        if (witness_watched(world, i)->receptions[node].time == delivered)
             return i;
     return index;
 }
@@ -50,30 +52,36 @@ static void copies_list(const World *world, const WhyTrial *trial, uint32_t abou
     const GArray *real = world->witness->copies;
     g_autoptr(GHashTable) senders = g_hash_table_new(NULL, NULL);
     story->copies = g_array_new(FALSE, FALSE, sizeof(Copy));
+
     for (guint i = 0; i < real->len; i++) {
-        Listed listed = g_array_index(real, Listed, i);
+        ListedCopy listed = g_array_index(real, ListedCopy, i);
         if (listed.publication != about || listed.copy.sent > world->end)
             continue;
-        if (listed.copy.ended > world->end)
-            listed.copy.end = COPY_UNDER_WAY, listed.copy.ended = -1;
+        if (listed.copy.ended > world->end) {
+            listed.copy.end = COPY_UNDER_WAY;
+            listed.copy.ended = -1;
+        }
         g_array_append_val(story->copies, listed.copy);
         g_hash_table_add(senders, GUINT_TO_POINTER(listed.copy.from));
     }
+
     for (guint i = 0; trial && i < trial->copies->len; i++) {
-        const Listed *listed = &g_array_index(trial->copies, Listed, i);
+        const ListedCopy *listed = &g_array_index(trial->copies, ListedCopy, i);
         NodeId from = listed->copy.from;
         if (listed->publication != about || !g_hash_table_add(senders, GUINT_TO_POINTER(from)))
             continue;
-        SimTime had = watched->sights[from].time;
+
+        SimTime had = watched->receptions[from].time;
         bool down = !up_at(world, from, MAX(had, listed->copy.sent));
-        Copy copy = { .from = from,
-                      .to = story->node,
-                      .node = down ? from : NODE_NONE,
-                      .sent = -1,
-                      .ended = -1,
-                      .end = down                          ? DROP_NODE_DOWN
-                             : had < 0 || had > world->end ? COPY_LACKED
-                                                           : CAUSE_NEVER_SENT };
+        Copy copy = {
+            .from = from, .to = story->node, .end = CAUSE_NEVER_SENT, .node = NODE_NONE, .sent = -1, .ended = -1
+        };
+        if (down) {
+            copy.end = DROP_NODE_DOWN;
+            copy.node = from;
+        } else if (had < 0 || had > world->end) {
+            copy.end = COPY_LACKED;
+        }
         g_array_append_val(story->copies, copy);
     }
 }
@@ -85,6 +93,7 @@ static void hops_tell(const World *world, uint32_t index, Story *story)
     const StoryHop *first = story->hops ? &g_array_index(story->hops, StoryHop, 0) : NULL;
     if (!first || first->from != world->publications[index].public.source)
         return;
+
     g_array_append_val(g_array_set_size(story->path, 0), first->from);
     for (guint i = 0; i < story->hops->len; i++)
         g_array_append_val(story->path, first[i].to);
@@ -94,17 +103,18 @@ static void hops_tell(const World *world, uint32_t index, Story *story)
 static const WhyTrial *path_find(const Lab *lab, uint32_t index, uint32_t about, Story *story)
 {
     const World *world = &lab->real->world;
-    const Sight *sights = witness_watched(world, about)->sights;
-    story->arrived = witness_watched(world, index)->delivered[story->node] >= 0 || sights[story->node].handed ||
-                     sights[story->node].routed;
+    const Reception *receptions = witness_watched(world, about)->receptions;
+    story->arrived = witness_watched(world, index)->delivered[story->node] >= 0 || receptions[story->node].handed ||
+                     receptions[story->node].routed;
     const WhyTrial *trial = story->arrived ? NULL : lab_reference(lab, about, story->node);
     if (!story->arrived)
-        sights = trial_sights(trial, about);
-    story->path = sights_path(sights, world->nodes, world->publications[index].public.source, story->node);
+        receptions = trial_receptions(trial, about);
+    story->path = receptions_path(receptions, world->nodes, world->publications[index].public.source, story->node);
+
     story->last = NODE_NONE;
     for (guint i = 0; i < story->path->len; i++) {
         NodeId node = g_array_index(story->path, NodeId, i);
-        if (i == 0 || witness_watched(world, about)->sights[node].time >= 0)
+        if (i == 0 || witness_watched(world, about)->receptions[node].time >= 0)
             story->last = node;
     }
 
@@ -120,19 +130,23 @@ static bool story_tell(Judge *judge, uint32_t index, Story *story, GError **erro
     const PublicationState *publication = &world->publications[index];
     SimTime delivered = witness_watched(world, index)->delivered[story->node];
     uint32_t about = index;
+
     story->kind = judge_kind(world, index, story->node);
     story->publication = publication->public.number;
     story->workload = g_strdup(publication_origin(world, publication));
     story->published = publication->public.published;
     story->latency = delivered < 0 || delivered > world->end ? -1 : delivered - story->published;
+
     if (story->kind == STORY_MISSED)
         story->blame = judge_blame(judge, index, story->node, &about);
     if (delivered >= 0)
-        about = completing(world, index, story->node);
+        about = completing_packet(world, index, story->node);
     story->packet = about == index ? UINT32_MAX : about - publication->first;
+
     const WhyTrial *trial = path_find(lab, index, about, story);
     if (world->witness->question->node == NODE_NONE)
         return true;
+
     if (!trial && lab->all && !(trial = lab_paths(lab, lab->all, error)))
         return false;
     copies_list(world, trial, about, story);
@@ -151,15 +165,20 @@ static Why *why_new(const World *world)
                   .deadline = world->scenario->settings.deadline,
                   .several_workloads = world->scenario->workloads->len + world->protocol->publishes > 1,
                   .culprits = g_array_new(FALSE, FALSE, sizeof(Culprit)) };
+
     why->numbers = g_new(unsigned long, world->nodes);
     for (NodeId v = 0; v < world->nodes; v++)
         why->numbers[v] = scenario_node_number(world->scenario, v);
+
     if (world->topology->names)
         why->names = g_new0(char *, world->nodes + 1);
     for (NodeId v = 0; why->names && v < world->nodes; v++)
         why->names[v] = g_strdup(world->topology->names[v]);
-    if (world->witness->question->each)
-        why->blames = g_new0(Blame, world->nodes), why->parents = g_new0(NodeId, world->nodes);
+
+    if (world->witness->question->each) {
+        why->blames = g_new0(Blame, world->nodes);
+        why->parents = g_new0(NodeId, world->nodes);
+    }
     return why;
 }
 
@@ -169,6 +188,7 @@ static bool has_publications(const Lab *lab, GError **error)
     for (uint32_t i = 0; i < lab->real->world.publication_count; i++)
         if (lab_is_asked(lab, i))
             return true;
+
     if (asked != PUBLICATION_NONE)
         return error_set(error, SIM_ERROR_RANGE,
                          "--publication %u: this run counts no such publication; they are "
@@ -185,31 +205,39 @@ Why *why_run(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GE
     g_autoptr(Lab) lab = lab_new(run, question, memory, error);
     if (!lab || !has_publications(lab, error))
         return NULL;
+
     const World *world = &lab->real->world;
     lab_list_suspects(lab);
     late_prepare(lab);
     g_auto(Judge) judge = judge_new(lab);
     if (judge_needs_trials(&judge) && !lab_try(lab, error))
         return NULL;
+
     g_autoptr(Why) why = why_new(world);
     why->suspects = lab->judged ? g_array_ref(lab->suspects) : suspect_array_new();
     why->untried = g_array_ref(lab->untried);
     why->undisturbed = lab->undisturbed;
     why->untimed = world->witness->timing && !timing_is_complete(world->witness->timing);
+
     if (!late_explain(lab, &why->late, error))
         return NULL;
     why->runs = lab->trials->len + lab->more_runs;
+
     uint32_t publication = PUBLICATION_NONE;
     NodeId node = NODE_NONE;
     judge_count(&judge, why, &publication, &node);
-    if (question->node != NODE_NONE)
-        publication = publication_for(lab, node = question->node);
+
+    if (question->node != NODE_NONE) {
+        node = question->node;
+        publication = publication_for(lab, node);
+    }
     if (node != NODE_NONE) {
         why->story = g_new0(Story, 1);
         why->story->node = node;
         if (!story_tell(&judge, publication, why->story, error))
             return NULL;
     }
+
     why->result = g_steal_pointer(&lab->real->result);
     return g_steal_pointer(&why);
 }
@@ -222,6 +250,7 @@ void why_free(Why *why)
         g_clear_pointer(&why->story->copies, g_array_unref);
         g_clear_pointer(&why->story->hops, g_array_unref);
     }
+
     g_clear_pointer(&why->late, late_free);
     g_free(why->story);
     g_array_unref(why->suspects);

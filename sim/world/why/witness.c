@@ -31,6 +31,8 @@ const char *cause_name(int cause)
         [CAUSE_PAUSE] = "pause",
         [CAUSE_OTHER] = "other",
     };
+
+    g_assert(cause >= 0 && cause < CAUSES);
     return names[cause];
 }
 
@@ -44,7 +46,7 @@ Witness *witness_new(const WhyQuestion *question, const World *real, uint64_t me
         .listed = question->node,
         .stopped = -1,
         .watched = g_array_new(FALSE, FALSE, sizeof(Watched)),
-        .copies = g_array_new(FALSE, FALSE, sizeof(Listed)),
+        .copies = g_array_new(FALSE, FALSE, sizeof(ListedCopy)),
         .by_origin = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
         .twins = real ? g_new0(uint32_t, real->publication_count + 1) : NULL,
         .under_way = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_queue_free),
@@ -58,12 +60,13 @@ void witness_free(Witness *witness)
 {
     for (guint i = 0; i < witness->watched->len; i++) {
         const Watched *watched = &g_array_index(witness->watched, Watched, i);
-        big_free(watched->sights, witness->nodes, sizeof(Sight));
+        big_free(watched->receptions, witness->nodes, sizeof(Reception));
         big_free(watched->delivered, witness->nodes, sizeof(SimTime));
         big_free(watched->drops, witness->nodes, sizeof(uint32_t));
         g_free(watched->got);
         g_free(watched->late);
     }
+
     g_array_unref(witness->watched);
     g_array_unref(witness->copies);
     g_array_unref(witness->drops);
@@ -94,12 +97,14 @@ void witness_sources(World *world)
     GArray *planned = world->publishing->planned;
     if (!real)
         return;
+
     g_autoptr(GHashTable) sources = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
     for (uint32_t i = 0; i < real->publishing->planned_count; i++) {
         PublicationState *publication = &real->publications[i];
         gint64 key = (gint64)publication->workload << 32 | publication->public.number;
         g_hash_table_insert(sources, g_memdup2(&key, sizeof key), &publication->public.source);
     }
+
     for (guint i = 0; i < planned->len; i++) {
         PublicationState *publication = &g_array_index(planned, PublicationState, i);
         gint64 key = (gint64)publication->workload << 32 | publication->public.number;
@@ -144,6 +149,7 @@ static bool is_wanted(const World *world, uint32_t index)
             witness->twins[twin - 1] = index + 1;
         return twin;
     }
+
     if (!is_asked(world, &world->publications[index]))
         return false;
     g_hash_table_insert(witness->by_origin, g_steal_pointer(&origin), GUINT_TO_POINTER(index + 1));
@@ -157,16 +163,19 @@ static void watch_next(const World *world)
     const PublicationState *publication = &world->publications[index];
     if (!witness->created)
         witness->created = g_new0(uint32_t, nodes);
+
     Watched watched = { 0 };
-    uint64_t bytes = (uint64_t)nodes * (sizeof(Sight) + (witness->real ? 0 : sizeof(SimTime) + sizeof(uint32_t)));
+    uint64_t bytes = (uint64_t)nodes * (sizeof(Reception) + (witness->real ? 0 : sizeof(SimTime) + sizeof(uint32_t)));
     bool wanted = is_wanted(world, index);
     witness->exhausted |= wanted && bytes > witness->memory;
+
     if (wanted && !witness->exhausted) {
         witness->memory -= bytes;
-        watched.sights = big_new(nodes, sizeof(Sight));
+        watched.receptions = big_new(nodes, sizeof(Reception));
         for (NodeId v = 0; v < nodes; v++)
-            watched.sights[v] = (Sight){ .time = -1, .sender = NODE_NONE };
-        watched.sights[publication->public.source].time = publication->public.published;
+            watched.receptions[v] = (Reception){ .time = -1, .sender = NODE_NONE };
+        watched.receptions[publication->public.source].time = publication->public.published;
+
         if (!publication->block && witness->real) {
             watched.got = g_new0(uint64_t, world->words + 1);
             watched.late = g_new0(uint64_t, world->words + 1);
@@ -174,6 +183,7 @@ static void watch_next(const World *world)
         if (!publication->block && !witness->real)
             watched.delivered = memset(big_new(nodes, sizeof(SimTime)), 0xff, nodes * sizeof(SimTime));
     }
+
     g_array_append_val(witness->watched, watched);
 }
 
@@ -203,7 +213,7 @@ static GQueue *under_way(Witness *witness, NodeId from, NodeId to, uint32_t publ
 
 static Copy *copy_at(const Witness *witness, gpointer index)
 {
-    return &g_array_index(witness->copies, Listed, GPOINTER_TO_UINT(index)).copy;
+    return &g_array_index(witness->copies, ListedCopy, GPOINTER_TO_UINT(index)).copy;
 }
 
 /* Copies of one hop are alike: the oldest arrives, and one that is dropped at once is the newest. */
@@ -211,9 +221,11 @@ void witness_copy_end(World *world, const Hop *hop, uint32_t publication, int en
 {
     if (hop->to != world->witness->listed)
         return;
+
     GQueue *queue = under_way(world->witness, hop->from, hop->to, publication);
     if (!queue->length)
         return;
+
     bool newest = end != COPY_ARRIVED && copy_at(world->witness, queue->tail->data)->sent == world->now;
     Copy *copy = copy_at(world->witness, newest ? g_queue_pop_tail(queue) : g_queue_pop_head(queue));
     copy->end = end;
@@ -227,11 +239,12 @@ Watched *witness_carried(const World *world, const Message *message, uint32_t *n
 {
     if ((message->flags & (MESSAGE_PAYLOAD | MESSAGE_RESET)) != MESSAGE_PAYLOAD)
         return NULL;
+
     bool batch = may_be_batch(message);
     for (uint32_t count = batch ? batch_length(message) : 1; *next < count;) {
         *publication = batch ? batch_publication(message, *next) : message->publication;
         ++*next;
-        if (witness_watched(world, *publication)->sights)
+        if (witness_watched(world, *publication)->receptions)
             return &g_array_index(world->witness->watched, Watched, *publication);
     }
     return NULL;
@@ -242,15 +255,17 @@ void witness_sent(World *world, NodeId from, NodeId to, const Message *message)
     Witness *witness = world->witness;
     if (witness->real && !witness->timing && to != witness->listed)
         return;
+
     const Watched *watched;
     for (uint32_t next = 0, publication; (watched = witness_carried(world, message, &next, &publication));) {
-        watched->sights[to].flying += watched->sights[to].flying < UINT16_MAX;
+        watched->receptions[to].flying += watched->receptions[to].flying < UINT16_MAX;
         if (message->flags & MESSAGE_ROUTED)
-            watched->sights[from].routed = false;
+            watched->receptions[from].routed = false;
         timing_sent(world, &(Hop){ .from = from, .to = to }, publication);
         if (to != witness->listed)
             continue;
-        Listed listed = { { from, to, COPY_UNDER_WAY, NODE_NONE, world->now, -1 }, publication };
+
+        ListedCopy listed = { { from, to, COPY_UNDER_WAY, NODE_NONE, world->now, -1 }, publication };
         g_queue_push_tail(under_way(witness, from, to, publication), GUINT_TO_POINTER(witness->copies->len));
         g_array_append_val(witness->copies, listed);
     }
@@ -262,6 +277,7 @@ void witness_attempt(World *world, const Hop *hop, const Message *message, const
     timing_attempt(world, hop, message, attempt);
     if (attempt->lost < attempt->segments)
         return;
+
     uint32_t *last = &witness->disturbance;
     if (message->flags & MESSAGE_CONNECTED)
         last = pair_table_get(witness->disturbed, hop->from, hop->to, sizeof *last);
@@ -272,18 +288,22 @@ void witness_arrived(World *world, NodeId from, NodeId to, const Message *messag
 {
     const Watched *watched;
     for (uint32_t next = 0, publication; (watched = witness_carried(world, message, &next, &publication));) {
-        Sight *sight = &watched->sights[to];
+        Reception *reception = &watched->receptions[to];
         if (!bit_get(world->up, to)) { /* witness_dropped() follows */
-            sight->refused = true;
+            reception->refused = true;
             continue;
         }
-        if (sight->time < 0)
-            sight->time = world->now, sight->sender = from;
-        sight->flying -= sight->flying > 0;
+
+        if (reception->time < 0) {
+            reception->time = world->now;
+            reception->sender = from;
+        }
+        reception->flying -= reception->flying > 0;
         if (message->flags & MESSAGE_ROUTED)
-            sight->routed = true;
+            reception->routed = true;
         else
-            sight->handed = true;
+            reception->handed = true;
+
         Hop hop = { .from = from, .to = to };
         timing_arrived(world, &hop, message, publication);
         witness_copy_end(world, &hop, publication, COPY_ARRIVED, NODE_NONE);
@@ -294,10 +314,12 @@ void witness_delivered(World *world, const PublicationState *publication, NodeId
 {
     Witness *witness = world->witness;
     const Watched *watched = witness_watched(world, (uint32_t)(publication - world->publications));
-    if (!watched->sights)
+    if (!watched->receptions)
         return;
+
     witness->last_delivery = MAX(witness->last_delivery, world->now);
     witness->slowest = MAX(witness->slowest, world->now - publication->public.published);
+
     if (watched->delivered && watched->delivered[node] < 0)
         watched->delivered[node] = world->now;
     if (watched->got)
@@ -305,15 +327,18 @@ void witness_delivered(World *world, const PublicationState *publication, NodeId
     SimTime deadline = world->scenario->settings.deadline;
     if (watched->late && deadline >= 0 && world->now - publication->public.published > deadline)
         bit_set(watched->late, node);
+
     timing_delivered(world, node, (uint32_t)(publication - world->publications));
-    Sight *sight = &watched->sights[node];
-    if (sight->time < 0 && !publication->packets)
-        sight->time = world->now, sight->sender = world->sender;
+    Reception *reception = &watched->receptions[node];
+    if (reception->time < 0 && !publication->packets) {
+        reception->time = world->now;
+        reception->sender = world->sender;
+    }
 }
 
-/* ---- going on after the end ---- */
+/* ---- draining the network after the end ---- */
 
-static bool is_under_way(const World *world)
+static bool any_copy_in_flight(const World *world)
 {
     for (uint32_t i = 0; i < world->bodies.size; i++) {
         const Message *message = &world->bodies.list[i].message;
@@ -331,7 +356,7 @@ static bool is_awaited(const World *world)
 {
     for (uint32_t i = 0; i < world->publication_count; i++) {
         const PublicationState *publication = &world->publications[i];
-        if (witness_watched(world, i)->sights && !publication->block && publication->in_use &&
+        if (witness_watched(world, i)->receptions && !publication->block && publication->in_use &&
             publication->delivered < publication->expected)
             return true;
     }
@@ -339,19 +364,20 @@ static bool is_awaited(const World *world)
 }
 
 /* True if a copy of this publication is in transit to a node that is up and lacks it.  Only the real run knows this. */
-static bool is_on_its_way(const World *world, uint32_t publication)
+static bool needed_copy_in_flight(const World *world, uint32_t publication)
 {
-    const Sight *sights = world->publications[publication].in_use ? witness_watched(world, publication)->sights : NULL;
-    for (NodeId v = 0; sights && v < world->nodes; v++)
-        if (sights[v].flying && sights[v].time < 0 && bit_get(world->up, v))
+    const Reception *receptions =
+        world->publications[publication].in_use ? witness_watched(world, publication)->receptions : NULL;
+    for (NodeId v = 0; receptions && v < world->nodes; v++)
+        if (receptions[v].flying && receptions[v].time < 0 && bit_get(world->up, v))
             return true;
     return false;
 }
 
-static bool is_coming(const World *world)
+static bool any_needed_copy_in_flight(const World *world)
 {
     for (uint32_t i = 0; !world->witness->real && i < world->publication_count; i++)
-        if (is_on_its_way(world, i))
+        if (needed_copy_in_flight(world, i))
             return true;
     return false;
 }
@@ -364,21 +390,23 @@ static bool may_deliver(World *world, SimTime now)
     const Witness *witness = world->witness;
     SimTime quiet = now - MAX(witness->last_delivery, world->end);
     SimTime slowest = MAX(witness->slowest, witness->real ? witness->real->witness->slowest : 0);
+
     if (quiet < timers || (quiet < copies && plugin_may_go_on(world)))
         return true;
-    return is_under_way(world) && (quiet < copies || quiet / 2 < slowest || is_coming(world));
+    return any_copy_in_flight(world) && (quiet < copies || quiet / 2 < slowest || any_needed_copy_in_flight(world));
 }
 
 static void cut_off_mark(World *world)
 {
     for (uint32_t i = 0; i < world->publication_count; i++) {
         uint32_t block = world->publications[i].block, whole = block ? block - 1 : i;
-        if (is_on_its_way(world, i))
+        if (needed_copy_in_flight(world, i))
             g_array_index(world->witness->watched, Watched, whole).cut_off = true;
     }
 }
 
-static void go_on(World *world)
+/* Extends the run in growing steps, until no further delivery is expected or the budget is used up. */
+static void drain(World *world)
 {
     const SimTime longest = 3600 * SIM_S;
     Witness *witness = world->witness;
@@ -386,6 +414,7 @@ static void go_on(World *world)
         witness->unfinished = more >= MIN(longest, SIM_NEVER - world->end - longest);
         if (witness->unfinished)
             break;
+
         more += MAX(more / 4, 100 * SIM_MS);
         world_advance(world, world->end + more);
         if (budget_is_exceeded(world)) {
@@ -394,6 +423,7 @@ static void go_on(World *world)
             break;
         }
     }
+
     if (witness->stopped >= 0 && !witness->real)
         cut_off_mark(world);
 }
@@ -405,6 +435,7 @@ static void budget_choose(World *world)
     Witness *witness = world->witness;
     if (witness->question->unlimited)
         return;
+
     RunBudget budget = trial_budget(budget_used(world));
     if (!witness->question->patient)
         budget = (RunBudget){ budget.events / PAGE_SHARE, budget.bytes / PAGE_SHARE };
@@ -417,14 +448,16 @@ bool witness_run(World *world, GError **error)
     Witness *witness = world->witness;
     if (!witness->real)
         witness->suspects = suspects_new(world);
+
     world_start_all(world);
     models_settle(world);
     world_advance(world, world->end);
     if (!budget_was_kept(world, error))
         return false;
+
     if (!witness->real)
         budget_choose(world);
-    go_on(world);
+    drain(world);
     if (world->publication_count)
         (void)witness_watched(world, world->publication_count - 1);
     return true;

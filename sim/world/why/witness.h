@@ -15,7 +15,7 @@ typedef struct {
     bool handed : 1;  /* the protocol of the node got a copy */
     bool routed : 1;  /* a copy that is routed by key arrived, and did not travel on */
     bool refused : 1; /* a copy arrived while the node was down */
-} Sight;
+} Reception;
 
 /* The first copy that one section or key dropped on its way to a node which lacked the publication. */
 typedef struct {
@@ -27,14 +27,14 @@ typedef struct {
     uint32_t next; /* index + 1 of the next drop of this node and publication, or 0 */
 } Dropped;
 
-/* The sights of one publication or packet. */
+/* The receptions of one publication or packet. */
 typedef struct {
-    Sight *sights;      /* one for each node; NULL: the publication is not watched */
-    SimTime *delivered; /* real run: for each node, time of the first delivery, or -1; NULL for a packet */
-    uint32_t *drops;    /* real run: for each node, index + 1 of its first drop, or 0; NULL: there is none */
-    bool cut_off;       /* real run: a node still waited for a copy when the budget was used up */
-    uint64_t *got;      /* trial: one bit per node, set if it has delivered; NULL for a packet */
-    uint64_t *late;     /* trial: the same for deliveries after the deadline */
+    Reception *receptions; /* one for each node; NULL: the publication is not watched */
+    SimTime *delivered;    /* real run: for each node, time of the first delivery, or -1; NULL for a packet */
+    uint32_t *drops;       /* real run: for each node, index + 1 of its first drop, or 0; NULL: there is none */
+    bool cut_off;          /* real run: a node still waited for a copy when the budget was used up */
+    uint64_t *got;         /* trial: one bit per node, set if it has delivered; NULL for a packet */
+    uint64_t *late;        /* trial: the same for deliveries after the deadline */
 } Watched;
 
 typedef struct Witness {
@@ -55,7 +55,7 @@ typedef struct Witness {
     struct Timing *timing; /* NULL: no times are taken (timing.h) */
 
     NodeId listed;         /* the copies to this node are listed */
-    GArray *copies;        /* array of Listed */
+    GArray *copies;        /* array of ListedCopy */
     GHashTable *under_way; /* maps a hop and a publication to a GQueue of indexes in `copies` */
 
     /* Only in the real run. */
@@ -68,7 +68,7 @@ typedef struct Witness {
 typedef struct {
     Copy copy;
     uint32_t publication;
-} Listed;
+} ListedCopy;
 
 Witness *witness_new(const WhyQuestion *question, const World *real, uint64_t memory);
 void witness_free(Witness *witness);
