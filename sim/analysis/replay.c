@@ -16,27 +16,33 @@ Plan *replay_plan(Samples *samples, GError **error)
     const char *file = sqlite3_db_filename(samples->db, "main");
     g_autofree char *text = database_meta(samples->db, "scenario"), *path = database_meta(samples->db, "path");
     g_autofree char *set = database_meta(samples->db, "overrides"), *inputs = database_meta(samples->db, "inputs");
-    if (!text || !path || !set || !inputs)
-        return error_set(error, SIM_ERROR_RESULT, "%s: the scenario is not stored; name the scenario file", file), NULL;
+    if (!text || !path || !set || !inputs) {
+        error_set(error, SIM_ERROR_RESULT, "%s: the scenario is not stored; name the scenario file", file);
+        return NULL;
+    }
     if (!plugins_are_named(samples->db, file, error))
         return NULL;
+
     g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
     g_autoptr(GError) fault = NULL;
     g_autoptr(Plan) plan = plan_parse(text, strlen(text), path, (const char *const *)overrides, &fault);
-    if (!plan)
-        return error_set(error, SIM_ERROR_RESULT,
-                         "%s: the stored scenario cannot be run here; put its input files "
-                         "back, and name its plug-ins with --plugin:\n%s",
-                         file, fault->message),
-               NULL;
+    if (!plan) {
+        error_set(error, SIM_ERROR_RESULT,
+                  "%s: the stored scenario cannot be run here; put its input files "
+                  "back, and name its plug-ins with --plugin:\n%s",
+                  file, fault->message);
+        return NULL;
+    }
+
     g_autofree char *changed = settings_changed_files(inputs, plan->inputs);
     if (!*changed)
         return g_steal_pointer(&plan);
-    return error_set(error, SIM_ERROR_RESULT,
-                     "%s: the input files or plug-ins are not those of these results:\n%s"
-                     "use the same files, or run the scenario again",
-                     file, changed),
-           NULL;
+
+    error_set(error, SIM_ERROR_RESULT,
+              "%s: the input files or plug-ins are not those of these results:\n%s"
+              "use the same files, or run the scenario again",
+              file, changed);
+    return NULL;
 }
 
 static const Sample *ratios_of(const Samples *samples, const WhyRun *run, guint *count)
@@ -58,7 +64,7 @@ double replay_stored_misses(const Samples *samples, const WhyRun *run)
     return NAN;
 }
 
-/* The setting with the lowest value is the one to explain. */
+/* Orders settings by delivery ratio, and those that deliver everything by latency.  The lowest is the one to explain. */
 static double merit_of(double ratio, double latency)
 {
     return ratio < 1 || isnan(latency) ? ratio : 1 + 1 / (1 + latency);
@@ -80,13 +86,22 @@ WhyRun replay_choose_stored(Samples *samples, const Plan *plan)
         WhyRun run = { plan, (uint32_t)(g / plan->point_count), (uint32_t)(g % plan->point_count), 0 };
         guint count, least = 0;
         const Sample *list = ratios_of(samples, &run, &count);
+
         double sum = 0;
-        for (guint i = 0; i < count; i++)
-            sum += list[i].value, least = list[i].value < list[least].value ? i : least;
+        for (guint i = 0; i < count; i++) {
+            sum += list[i].value;
+            least = list[i].value < list[least].value ? i : least;
+        }
+
         double merit = count ? merit_of(sum / count, stored_latency(samples, &run)) : NAN;
-        if (merit < lowest)
-            lowest = merit, chosen = run, chosen.replication = list[least].replication;
+        if (merit < lowest) {
+            lowest = merit;
+            chosen = run;
+            chosen.replication = list[least].replication;
+        }
     }
+
+    /* Prefer the replication that the figures show, unless it lacks the misses that are to be explained. */
     g_autofree char *text = database_meta(samples->db, "drawn");
     uint64_t number;
     if (!text || !parse_count(text, &number, NULL))
@@ -104,6 +119,7 @@ static RunResult *ratio_run(const Trial *trial, GError **error)
     g_autoptr(RunResult) whole = world_run(trial->scenario, trial->seed, &trial->recording, error);
     if (!whole)
         return NULL;
+
     RunResult *result = result_new();
     double merit = merit_of(result_metric(whole, "delivery_ratio"), result_metric(whole, "latency_p99_ms"));
     g_array_append_vals(result->metrics, &(MetricRow){ "merit", merit, NAN, NAN }, 1);
@@ -117,10 +133,12 @@ bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error
     *out = (WhyRun){ plan, 0, 0, plan->first_replication };
     if (count == 1)
         return true;
+
     g_autofree Trial *list = g_new(Trial, count);
     for (uint32_t i = 0; i < count; i++)
         list[i] = (Trial){ .scenario = plan->scenarios[i], .seed = numbering_key(plan, i).seed, .work = ratio_run };
     bool done = trials_run(trials, list, count, error);
+
     double lowest = INFINITY;
     for (uint32_t i = 0; i < count; i++) {
         if (done && list[i].problem) {
@@ -128,10 +146,13 @@ bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error
             done = false;
         }
         double merit = done ? result_metric(list[i].result, "merit") : NAN;
-        if (merit < lowest)
-            lowest = merit, chosen = i;
+        if (merit < lowest) {
+            lowest = merit;
+            chosen = i;
+        }
         trial_clear(&list[i]);
     }
+
     out->variant = chosen / plan->point_count;
     out->point = chosen % plan->point_count;
     return done;

@@ -18,7 +18,7 @@ typedef struct {
     GArray *gaps;       /* array of Gap */
     GArray *candidates; /* array of Effect: those that are tested with new seeds */
     Screening verdicts[SENSITIVITY_TESTED];
-} Search;
+} SensitivitySearch;
 
 static const Scenario *written_of(const Sensitivity *sensitivity, uint32_t variant)
 {
@@ -56,6 +56,7 @@ SensitivityCost sensitivity_cost(const Sensitivity *sensitivity)
     uint32_t count = sensitivity->plan->variant_count;
     g_autoptr(GPtrArray) keys = g_ptr_array_new();
     double each = 0, runs = 0, seconds = 0;
+
     for (uint32_t v = 0; v < count; v++)
         each += world_seconds(written_of(sensitivity, v));
     for (guint i = 0; i < list->len; i++) {
@@ -100,7 +101,7 @@ static bool applies(const Sensitivity *sensitivity, const Variation *variation)
 }
 
 /* Returns why one of the runs of a variation has failed; else NULL.  All its runs must be done. */
-static const char *problem_of(const Search *search, const Variation *variation)
+static const char *problem_of(const SensitivitySearch *search, const Variation *variation)
 {
     for (uint32_t v = 0; v < search->sensitivity->plan->variant_count; v++) {
         const char *problem = runs_ask(search->runs, variation, v, 0)->problem;
@@ -110,7 +111,7 @@ static const char *problem_of(const Search *search, const Variation *variation)
     return NULL;
 }
 
-static bool ask_first_runs(Search *search)
+static bool ask_first_runs(SensitivitySearch *search)
 {
     const Sensitivity *sensitivity = search->sensitivity;
     const GPtrArray *list = sensitivity->variations->list;
@@ -118,6 +119,7 @@ static bool ask_first_runs(Search *search)
     for (guint i = 0; i < list->len; i++)
         for (uint32_t v = applies(sensitivity, list->pdata[i]) ? sensitivity->plan->variant_count : 0; v-- > 0;)
             done &= runs_ask(search->runs, list->pdata[i], v, 0) != NULL;
+
     if (!search->gaps)
         search->gaps = effect_gaps(search->sensitivity, search->runs);
     return done && search->gaps;
@@ -126,7 +128,11 @@ static bool ask_first_runs(Search *search)
 /* Assumptions that the user never wrote come first; then other defaults, ideals such as "no loss", written keys. */
 static int rank_of(const Effect *effect)
 {
-    return effect_varied(effect)->written ? 3 : effect->variation->ideal ? 2 : !effect->variation->assumption;
+    if (effect_varied(effect)->written)
+        return 3;
+    if (effect->variation->ideal)
+        return 2;
+    return effect->variation->assumption ? 0 : 1;
 }
 
 static gint by_size(gconstpointer a, gconstpointer b)
@@ -157,11 +163,12 @@ static void add_promising(GArray *promising, const Effect *effect)
             *other = *effect;
         return;
     }
+
     g_array_append_val(promising, *effect);
 }
 
 /* Takes in turn the first that may change the order, the first that is not written, and the largest. */
-static void choose(Search *search, GArray *promising)
+static void candidates_choose(SensitivitySearch *search, GArray *promising)
 {
     static const GCompareFunc orders[] = { by_importance, by_rank, by_size };
     guint tested = search->sensitivity->is_second ? SENSITIVITY_LATENCY_TESTED : SENSITIVITY_TESTED;
@@ -170,11 +177,12 @@ static void choose(Search *search, GArray *promising)
         g_array_append_val(search->candidates, g_array_index(promising, Effect, 0));
         g_array_remove_index(promising, 0);
     }
+
     for (guint i = 0; i < promising->len; i++)
         add_key(search->sensitivity->untested, g_array_index(promising, Effect, i).variation->key);
 }
 
-static void screen(Search *search)
+static void screen(SensitivitySearch *search)
 {
     Sensitivity *sensitivity = search->sensitivity;
     const GPtrArray *list = sensitivity->variations->list;
@@ -183,6 +191,7 @@ static void screen(Search *search)
         Variation *variation = list->pdata[i];
         if (!applies(sensitivity, variation))
             continue;
+
         const char *problem = problem_of(search, variation);
         Effect effect = { .variation = variation };
         Screening found = problem ? SCREEN_NOTHING : effect_screen(sensitivity, search->runs, search->gaps, &effect);
@@ -190,18 +199,22 @@ static void screen(Search *search)
             give_up(sensitivity, variation, problem);
         else
             add_key(sensitivity->tried, variation->key);
+
         if (found == SCREEN_PROPORTIONAL)
             add_key(sensitivity->proportional, variation->key);
         if (found == SCREEN_PROMISING)
             add_promising(promising, &effect);
     }
-    choose(search, promising);
+
+    candidates_choose(search, promising);
 }
 
 /* ---- the test with new seeds ---- */
 
-static bool confirm(Search *search)
+static bool confirm(SensitivitySearch *search)
 {
+    g_assert(search->candidates->len <= G_N_ELEMENTS(search->verdicts));
+
     bool done = true;
     for (guint i = 0; i < search->candidates->len; i++)
         done &= effect_confirm(search->sensitivity, search->runs, search->gaps,
@@ -216,7 +229,7 @@ static void remove_key(GPtrArray *keys, const char *key)
         g_ptr_array_remove_index(keys, index);
 }
 
-static void conclude(Search *search)
+static void conclude(SensitivitySearch *search)
 {
     Sensitivity *sensitivity = search->sensitivity;
     for (guint i = 0; i < search->candidates->len; i++) {
@@ -233,8 +246,10 @@ static void conclude(Search *search)
         }
     }
     g_array_sort(sensitivity->found, by_importance);
+
     for (guint i = 0; i < sensitivity->untested->len; i++)
         remove_key(sensitivity->proportional, sensitivity->untested->pdata[i]);
+
     g_autoptr(GPtrArray) named = g_ptr_array_copy(sensitivity->tried, NULL, NULL);
     for (guint i = 0; i < sensitivity->variations->list->len; i++) {
         Variation *variation = sensitivity->variations->list->pdata[i];
@@ -242,22 +257,24 @@ static void conclude(Search *search)
             continue;
         if (has_key(named, variation->key) && !applies(sensitivity, variation))
             continue;
+
         g_ptr_array_add(named, variation->key);
         g_ptr_array_add(sensitivity->left_out, variation);
     }
 }
 
-static bool measure(Search *search)
+static bool measure(SensitivitySearch *search)
 {
     return effect_measure(search->sensitivity, search->runs);
 }
 
 /* Repeats a step until all runs that it needs are done. */
-static bool settle(Search *search, bool (*step)(Search *), GError **error)
+static bool step_complete(SensitivitySearch *search, bool (*step)(SensitivitySearch *), GError **error)
 {
     while (!step(search))
         if (!runs_work(search->runs, error))
             return false;
+
     const Plan *plan = search->sensitivity->plan;
     const char *problem = problem_of(search, NULL);
     g_autofree char *text = problem ? error_text(problem) : NULL;
@@ -267,7 +284,7 @@ static bool settle(Search *search, bool (*step)(Search *), GError **error)
                                  plan->path, text, plan->first_replication + NEW_SEEDS_FROM, NEW_SEEDS_MOST);
 }
 
-static void begin(Sensitivity *sensitivity)
+static void answer_init(Sensitivity *sensitivity)
 {
     sensitivity->present = g_new(double, sensitivity->plan->variant_count);
     sensitivity->found = g_array_new(FALSE, FALSE, sizeof(Effect));
@@ -277,6 +294,7 @@ static void begin(Sensitivity *sensitivity)
     sensitivity->untested = g_ptr_array_new();
     sensitivity->left_out = g_ptr_array_new();
     sensitivity->failed = g_ptr_array_new();
+
     const GPtrArray *list = sensitivity->variations->list;
     for (guint i = 0; i < list->len; i++)
         if (is_expensive(sensitivity, list->pdata[i]))
@@ -285,20 +303,24 @@ static void begin(Sensitivity *sensitivity)
 
 static bool search_run(Sensitivity *sensitivity, Runs *runs, GError **error)
 {
-    begin(sensitivity);
+    answer_init(sensitivity);
     g_autoptr(GArray) candidates = g_array_new(FALSE, FALSE, sizeof(Effect));
     g_array_set_clear_func(candidates, (GDestroyNotify)effect_clear);
-    Search search = { .sensitivity = sensitivity, .runs = runs, .candidates = candidates };
-    bool done = settle(&search, ask_first_runs, error);
+    SensitivitySearch search = { .sensitivity = sensitivity, .runs = runs, .candidates = candidates };
+
+    bool done = step_complete(&search, ask_first_runs, error);
     g_autoptr(GArray) gaps = search.gaps;
     if (!done)
         return false;
+
     screen(&search);
-    if (!settle(&search, confirm, error))
+    if (!step_complete(&search, confirm, error))
         return false;
+
     conclude(&search);
-    if (!settle(&search, measure, error))
+    if (!step_complete(&search, measure, error))
         return false;
+
     sensitivity->ranked = gaps->len > 0;
     return true;
 }

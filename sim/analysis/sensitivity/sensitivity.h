@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Finds the keys that decide the answer of a scenario.
+/* Finds the keys that decide the answer of a scenario, by one-factor-at-a-time sensitivity analysis.
  *
  * One run for each variation and variant screens them.  The most promising are tested with new seeds, in pairs with the
  * scenario as written, and only these are reported.  Decisions depend only on the values of the runs, so a resumed

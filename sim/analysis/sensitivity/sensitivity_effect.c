@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Decides what one variation does to the metrics and to the order of the variants. */
+/* Decides what one variation does to the metrics and to the order of the variants, with paired t-tests in two stages and
+ * Bonferroni's correction. */
 #include <math.h>
 #include <string.h>
 
@@ -9,26 +10,33 @@
 /* The least effect that counts is one step. */
 #define STEP_SHARE 0.02
 #define STEP_FACTOR 1.1
-#define FACTOR_MOST 100.0 /* also that of a value against none, such as a time that never comes */
-#define GAP_LEAST 0.25    /* steps between two variants that have an order */
+#define FACTOR_MAX 100.0 /* also that of a value against none, such as a time that never comes */
+#define GAP_MIN 0.25     /* steps between two variants that have an order */
 
-#define RISK 0.05    /* that any of the reported effects is chance */
-#define LOOKS 2      /* the runs are judged after NEW_SEEDS_FEW and after NEW_SEEDS_MOST */
-#define HOPELESS 0.2 /* with a larger p-value, more seeds are not tried */
+#define ALPHA 0.05     /* the probability that any of the reported effects is chance */
+#define LOOKS 2        /* the runs are judged after NEW_SEEDS_FEW and after NEW_SEEDS_MOST */
+#define FUTILITY_P 0.2 /* with a larger p-value, more seeds are not tried */
+
+/* Doubling a quantity acts in proportion up to these bounds, which include a tolerance for chance. */
+#define PROPORTIONAL_FACTOR 2.2 /* between the two values */
+#define PROPORTIONAL_SHARE 1.2  /* the change of a share, relative to its distance from 0 or 1 */
 
 /* ---- differences ---- */
 
+/* The signed change in steps: linear for a share, else logarithmic. */
 static double steps(bool share, double old, double new)
 {
     if (share)
         return isnan(old - new) ? 0 : (new - old) / STEP_SHARE;
-    double most = log(FACTOR_MOST) / log(STEP_FACTOR);
+
+    double most = log(FACTOR_MAX) / log(STEP_FACTOR);
     if (!isfinite(old) || !isfinite(new))
         return most * (!isfinite(new) - !isfinite(old));
     if (old == new)
         return 0;
+
     double rest = 1 - fabs(new - old) / fmax(fabs(old), fabs(new)); /* the smaller divided by the larger */
-    return copysign(rest > 1 / FACTOR_MOST ? -log(rest) / log(STEP_FACTOR) : most, new - old);
+    return copysign(rest > 1 / FACTOR_MAX ? -log(rest) / log(STEP_FACTOR) : most, new - old);
 }
 
 /* The steps between the runs with equal seeds. */
@@ -39,6 +47,8 @@ typedef struct {
 
 static Steps steps_between(bool share, const double *old, const double *new, uint32_t count)
 {
+    g_assert(count <= NEW_SEEDS_MOST);
+
     Steps all = { .count = count };
     for (uint32_t i = 0; i < count; i++)
         all.of[i] = steps(share, old[i], new[i]);
@@ -48,21 +58,25 @@ static Steps steps_between(bool share, const double *old, const double *new, uin
 /* The mean of a - b, and the one-sided p-value of Student's test for its sign. */
 typedef struct {
     double mean, p;
-} Test;
+} PairedTest;
 
-static Test test_of(const Steps *a, const Steps *b)
+static PairedTest test_of(const Steps *a, const Steps *b)
 {
-    Paired paired = statistics_paired(a->of, b ? b->of : (double[NEW_SEEDS_MOST]){ 0 }, a->count, 1 - RISK);
-    return (Test){ paired.difference.value, paired.p / 2 };
+    Paired paired = statistics_paired(a->of, b ? b->of : (double[NEW_SEEDS_MOST]){ 0 }, a->count, 1 - ALPHA);
+    return (PairedTest){ paired.difference.value, paired.p / 2 };
 }
 
+/* The mean of the finite values; NaN if they are the minority.  `lacking` may be NULL. */
 static double mean_of(const double *values, uint32_t count, uint32_t *lacking)
 {
     double sum = 0;
     uint32_t known = 0;
     for (uint32_t i = 0; i < count; i++)
-        if (isfinite(values[i]))
-            sum += values[i], known++;
+        if (isfinite(values[i])) {
+            sum += values[i];
+            known++;
+        }
+
     if (lacking)
         *lacking = count - known;
     return 2 * known >= count ? sum / known : NAN;
@@ -90,19 +104,21 @@ GArray *effect_gaps(const Sensitivity *sensitivity, Runs *runs)
     bool share = measure_is_share(sensitivity->metrics[0]);
     for (uint32_t seeds = NEW_SEEDS_FEW; ask_all(sensitivity, runs, NULL, seeds); seeds = NEW_SEEDS_MOST) {
         g_autoptr(GArray) gaps = g_array_new(FALSE, FALSE, sizeof(Gap));
-        bool open = false;
+        bool undecided = false;
         for (uint32_t i = 0; i < count * count; i++) {
             Gap gap = { i / count, i % count, ORDER_KEPT, false };
             Steps all = gap_steps(share, runs, NULL, gap, seeds);
-            Test test = test_of(&all, NULL);
-            if (test.mean < GAP_LEAST)
+            PairedTest test = test_of(&all, NULL);
+            if (test.mean < GAP_MIN)
                 continue;
-            gap.clear = test.p * count * (count - 1) < RISK / LOOKS;
-            open |= !gap.clear;
-            if (test.p < RISK / 2)
+
+            gap.clear = test.p * count * (count - 1) < ALPHA / LOOKS;
+            undecided |= !gap.clear;
+            if (test.p < ALPHA / 2)
                 g_array_append_val(gaps, gap);
         }
-        if (!open || seeds == NEW_SEEDS_MOST)
+
+        if (!undecided || seeds == NEW_SEEDS_MOST)
             return g_steal_pointer(&gaps);
     }
     return NULL;
@@ -116,14 +132,16 @@ static bool is_proportional(const Variation *variation, uint32_t variant, bool s
     if (!variation->factor || !variation->of[variant].written || isnan(old - new))
         return false;
     if (share)
-        return fabs(new - old) <= 1.2 * fmin(old, 1 - old);
-    return fmax(fabs(old), fabs(new)) <= 2.2 * fmin(fabs(old), fabs(new));
+        return fabs(new - old) <= PROPORTIONAL_SHARE * fmin(old, 1 - old);
+    return fmax(fabs(old), fabs(new)) <= PROPORTIONAL_FACTOR * fmin(fabs(old), fabs(new));
 }
 
 static OrderChange order_of(Gap gap, double old, double new)
 {
-    double least = fmin(1, fmax(old, GAP_LEAST) / 2);
-    return new <= -least ? ORDER_REVERSED : new < least &&gap.clear ? ORDER_ERASED : ORDER_KEPT;
+    double least = fmin(1, fmax(old, GAP_MIN) / 2);
+    if (new <= -least)
+        return ORDER_REVERSED;
+    return gap.clear && new < least ? ORDER_ERASED : ORDER_KEPT;
 }
 
 /* If one of two variants refuses a change that concerns both, their runs are not those of one scenario. */
@@ -133,28 +151,30 @@ static bool can_compare(const Variation *variation, Gap gap)
 }
 
 /* Sets for each variant what the first run suggests for its place in the order. */
-static void suspect(bool share, Runs *runs, const Variation *variation, const GArray *gaps, OrderChange *orders)
+static void orders_screen(bool share, Runs *runs, const Variation *variation, const GArray *gaps, OrderChange *orders)
 {
     for (guint i = 0; i < gaps->len; i++) {
         Gap gap = g_array_index(gaps, Gap, i);
         if (!can_compare(variation, gap))
             continue;
+
         double new = steps(share, runs_ask(runs, variation, gap.lower, 0)->screened[0],
                            runs_ask(runs, variation, gap.higher, 0)->screened[0]);
         Steps old = gap_steps(share, runs, NULL, gap, NEW_SEEDS_FEW);
         OrderChange order = order_of(gap, mean_of(old.of, old.count, NULL), new);
+
         orders[gap.lower] = MIN(orders[gap.lower], order);
         orders[gap.higher] = MIN(orders[gap.higher], order);
     }
 }
 
 /* The standard deviation between seeds, in steps. */
-static double spread_of(bool share, const double *values)
+static double deviation_of(bool share, const double *values)
 {
     double mean = mean_of(values, NEW_SEEDS_FEW, NULL), around[NEW_SEEDS_FEW];
     for (uint32_t i = 0; i < NEW_SEEDS_FEW; i++)
         around[i] = steps(share, mean, values[i]);
-    return sqrt(statistics_mean(around, NEW_SEEDS_FEW, 1 - RISK).variance);
+    return sqrt(statistics_mean(around, NEW_SEEDS_FEW, 1 - ALPHA).variance);
 }
 
 /* True if the change leaves no node that should receive anything, as when the source is down. */
@@ -172,7 +192,8 @@ Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray
     g_autofree OrderChange *orders = g_new(OrderChange, count);
     for (uint32_t v = 0; v < count; v++)
         orders[v] = ORDER_KEPT;
-    suspect(measure_is_share(sensitivity->metrics[0]), runs, variation, gaps, orders);
+    orders_screen(measure_is_share(sensitivity->metrics[0]), runs, variation, gaps, orders);
+
     Screening found = SCREEN_NOTHING;
     for (uint32_t v = 0; v < count; v++) {
         const ChangedRuns *old = runs_ask(runs, NULL, v, NEW_SEEDS_FEW);
@@ -180,22 +201,22 @@ Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray
         for (guint m = 0; sensitivity->metrics[m] && !expects_nothing(sensitivity, old, new); m++) {
             bool share = measure_is_share(sensitivity->metrics[m]);
             double moved = steps(share, old->screened[m], new->screened[m]);
-            Effect own = { variation,
-                           m,
-                           v,
-                           fabs(moved) / fmax(1, spread_of(share, old->confirmed[m])),
-                           moved > 0 ? 1 : -1,
-                           m ? ORDER_KEPT : orders[v],
-                           0,
-                           NULL,
-                           NULL };
+            Effect own = { .variation = variation,
+                           .metric = m,
+                           .variant = v,
+                           .size = fabs(moved) / fmax(1, deviation_of(share, old->confirmed[m])),
+                           .sign = moved > 0 ? 1 : -1,
+                           .order = m ? ORDER_KEPT : orders[v] };
             if (own.size < 1)
                 continue;
+
             if (own.order == ORDER_KEPT && is_proportional(variation, v, share, old->screened[m], new->screened[m]))
                 found = MAX(found, SCREEN_PROPORTIONAL);
             else if (found < SCREEN_PROMISING || own.order < effect->order ||
-                     (own.order == effect->order && own.size > effect->size))
-                *effect = own, found = SCREEN_PROMISING;
+                     (own.order == effect->order && own.size > effect->size)) {
+                *effect = own;
+                found = SCREEN_PROMISING;
+            }
         }
     }
     return found;
@@ -210,8 +231,8 @@ static Shift shift_of(uint32_t variant, const double *old, const double *new, ui
     return shift;
 }
 
-static Test effect_test(const Sensitivity *sensitivity, Runs *runs, const Effect *effect, uint32_t variant,
-                        Shift *shift)
+static PairedTest effect_test(const Sensitivity *sensitivity, Runs *runs, const Effect *effect, uint32_t variant,
+                              Shift *shift)
 {
     const double *old = runs_ask(runs, NULL, variant, effect->seeds)->confirmed[effect->metric];
     const double *new = runs_ask(runs, effect->variation, variant, effect->seeds)->confirmed[effect->metric];
@@ -223,21 +244,25 @@ static Test effect_test(const Sensitivity *sensitivity, Runs *runs, const Effect
 /* Sets effect->gaps and effect->order.  Returns false if the means suggest more than the tests show. */
 static bool judge_order(bool share, Runs *runs, const GArray *gaps, Effect *effect)
 {
-    double risk = RISK / LOOKS / MAX(gaps->len, 1);
+    double alpha = ALPHA / LOOKS / MAX(gaps->len, 1);
     bool decided = true;
     effect->order = ORDER_KEPT;
+
     for (guint i = 0; i < gaps->len; i++) {
         Gap gap = g_array_index(gaps, Gap, i);
         if (!can_compare(effect->variation, gap))
             continue;
+
         Steps old = gap_steps(share, runs, NULL, gap, effect->seeds);
         Steps new = gap_steps(share, runs, effect->variation, gap, effect->seeds);
-        Test now = test_of(&new, NULL), shrunk = test_of(&old, &new);
+        PairedTest now = test_of(&new, NULL), shrunk = test_of(&old, &new);
         OrderChange seen = order_of(gap, now.mean + shrunk.mean, now.mean);
-        if (seen == ORDER_REVERSED && now.p < risk)
+
+        if (seen == ORDER_REVERSED && now.p < alpha)
             gap.order = ORDER_REVERSED;
-        else if (seen != ORDER_KEPT && gap.clear && shrunk.mean > 0 && shrunk.p < risk)
+        else if (seen != ORDER_KEPT && gap.clear && shrunk.mean > 0 && shrunk.p < alpha)
             gap.order = ORDER_ERASED;
+
         decided &= gap.order == seen;
         if (gap.order != ORDER_KEPT)
             g_array_append_val(effect->gaps, gap);
@@ -252,10 +277,11 @@ static void add_other_shifts(const Sensitivity *sensitivity, Runs *runs, Effect 
     g_autofree bool *in_gap = g_new0(bool, count);
     for (guint i = 0; i < effect->gaps->len; i++)
         in_gap[g_array_index(effect->gaps, Gap, i).lower] = in_gap[g_array_index(effect->gaps, Gap, i).higher] = true;
+
     for (uint32_t v = 0; v < count; v++) {
         Shift shift;
-        Test test = effect_test(sensitivity, runs, effect, v, &shift);
-        if (v != effect->variant && (in_gap[v] || (fabs(test.mean) >= 1 && test.p * count < RISK)))
+        PairedTest test = effect_test(sensitivity, runs, effect, v, &shift);
+        if (v != effect->variant && (in_gap[v] || (fabs(test.mean) >= 1 && test.p * count < ALPHA)))
             g_array_append_val(effect->shifts, shift);
     }
 }
@@ -273,22 +299,26 @@ bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *ga
         const ChangedRuns *old = runs_ask(runs, NULL, effect->variant, effect->seeds);
         if (!runs_ask(runs, effect->variation, effect->variant, effect->seeds) || !old)
             return false;
+
         Shift shift;
-        Test test = effect_test(sensitivity, runs, effect, effect->variant, &shift);
-        bool shown = test.p < RISK / LOOKS / SENSITIVITY_TESTED;
+        PairedTest test = effect_test(sensitivity, runs, effect, effect->variant, &shift);
+        bool shown = test.p < ALPHA / LOOKS / SENSITIVITY_TESTED;
         *verdict = SCREEN_NOTHING;
-        if (effect->sign * test.mean < 1 || test.p > HOPELESS || (last && !shown))
+        if (effect->sign * test.mean < 1 || test.p > FUTILITY_P || (last && !shown))
             return true;
         if (!shown)
             continue;
+
         if (!ask_all(sensitivity, runs, effect->variation, effect->seeds))
             return false;
+
         effect_clear(effect);
         effect->size = fabs(test.mean);
         effect->gaps = g_array_new(FALSE, FALSE, sizeof(Gap));
         effect->shifts = g_array_append_val(g_array_new(FALSE, FALSE, sizeof(Shift)), shift);
         if (!judge_order(measure_is_share(sensitivity->metrics[0]), runs, gaps, effect) && !last)
             continue;
+
         add_other_shifts(sensitivity, runs, effect);
         bool plain = effect->order == ORDER_KEPT && !shift.lacking &&
                      is_proportional(effect->variation, effect->variant,
@@ -316,9 +346,10 @@ static uint32_t seeds_of(const Sensitivity *sensitivity, Runs *runs, uint32_t va
         if (effect->seeds == NEW_SEEDS_MOST && effect_shift(effect, variant))
             return NEW_SEEDS_MOST;
     }
+
     const ChangedRuns *old = runs_ask(runs, NULL, variant, NEW_SEEDS_FEW);
     bool share = measure_is_share(sensitivity->metrics[0]);
-    return !old || spread_of(share, old->confirmed[0]) > sqrt(NEW_SEEDS_FEW) / 2 ? NEW_SEEDS_MOST : NEW_SEEDS_FEW;
+    return !old || deviation_of(share, old->confirmed[0]) > sqrt(NEW_SEEDS_FEW) / 2 ? NEW_SEEDS_MOST : NEW_SEEDS_FEW;
 }
 
 bool effect_measure(Sensitivity *sensitivity, Runs *runs)
@@ -330,6 +361,7 @@ bool effect_measure(Sensitivity *sensitivity, Runs *runs)
         if (old)
             sensitivity->present[v] = mean_of(old->confirmed[0], seeds, NULL);
         done &= old != NULL;
+
         for (guint i = 0; i < sensitivity->found->len; i++) {
             const Effect *effect = &g_array_index(sensitivity->found, Effect, i);
             Shift *shift = effect_shift(effect, v);

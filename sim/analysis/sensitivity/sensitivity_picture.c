@@ -16,6 +16,9 @@
 #define SOFT "#59626d"
 #define RULE "#dde1e5"
 
+#define SHARE_ZOOM_FROM 60 /* percent; if all shares are higher, an axis from 0 would hide their differences */
+#define LOG_SCALE_RATIO 20 /* with a wider range, a linear axis would squeeze the small values */
+
 enum { ARROWS_MOST = 8, ROWS_MOST = 100 }; /* in one group, and in all */
 
 /* One variant in a group of rows.  The group 0 is the scenario as written. */
@@ -64,6 +67,7 @@ static void read_rows(Chart *chart)
         chart->omitted += !fits;
         if (!fits)
             continue;
+
         Row read = { sqlite3_column_int(row, 0),
                      font_printable(query_text(row, 1)),
                      font_printable(query_text(row, 2)),
@@ -92,16 +96,20 @@ static PlotAxis axis_for(const Chart *chart, const char *metric)
 {
     Extent raw = EXTENT_EMPTY, extent = EXTENT_EMPTY;
     for (guint i = 0; i < chart->rows->len; i++)
-        if (strcmp(row_at(chart, i)->metric, metric) == 0)
-            extent_add(&raw, row_at(chart, i)->before), extent_add(&raw, row_at(chart, i)->after);
+        if (strcmp(row_at(chart, i)->metric, metric) == 0) {
+            extent_add(&raw, row_at(chart, i)->before);
+            extent_add(&raw, row_at(chart, i)->after);
+        }
+
     PlotAxis axis = axis_of_metric(metric, fmax(fabs(raw.least), fabs(raw.most)), &(AxisWish){ 0 });
     extent_add(&extent, raw.least * axis.scale.factor);
     extent_add(&extent, raw.most * axis.scale.factor);
+
     g_autoptr(PlotSheet) unused = plot_sheet_new("canvas.gp", 0, 0, "");
-    if (axis.is_share && extent.least > 60 && extent.most <= 100)
+    if (axis.is_share && extent.least > SHARE_ZOOM_FROM && extent.most <= 100)
         axis_span(&axis, 10 * ceil(extent.least / 10 - 1), 100, false, &extent, unused, chart->samples);
     else
-        axis_fit(&axis, &extent, extent.most > 20 * extent.least, unused, chart->samples);
+        axis_fit(&axis, &extent, extent.most > LOG_SCALE_RATIO * extent.least, unused, chart->samples);
     return axis;
 }
 
@@ -118,6 +126,7 @@ static void draw_axis(Chart *chart, const PlotAxis *axis, const GArray *ticks)
         write_text(chart, x_of(chart, axis, tick->at), &font, chart->width, tick->text);
     }
     chart->y += LINE;
+
     font.colour = INK;
     g_autofree char *title = font_printable(axis->title);
     double middle = (chart->left + chart->right) / 2;
@@ -150,9 +159,11 @@ static void draw_arrow(const Chart *chart, const PlotAxis *axis, const Row *row,
     double to = isnan(row->after) ? chart->right + SPACE : x_of(chart, axis, row->after * factor);
     double head = copysign(fmin(7, fabs(to - from)), to - from);
     bool beyond = isnan(row->after - row->before);
+
     canvas_layer(chart->canvas, &(CanvasLook){ .stroke = colour, .width = 1.8, .dashed = beyond });
     if (to != from)
         canvas_line(chart->canvas, from, y, to - head, y);
+
     canvas_layer(chart->canvas, &(CanvasLook){ .fill = colour });
     if (!isnan(row->before))
         canvas_disc(chart->canvas, from, y, 2.6);
@@ -167,9 +178,11 @@ static void draw_row(Chart *chart, const PlotAxis *axis, const GArray *ticks, co
         double x = x_of(chart, axis, g_array_index(ticks, AxisTick, i).at);
         canvas_line(chart->canvas, x, chart->y, x, chart->y + LINE);
     }
+
     int variant = samples_find(chart->samples->variants, row->variant);
     Paint paint = variant < 0 ? paint_of(0) : paint_of_variant(chart->samples, (guint)variant);
     draw_arrow(chart, axis, row, g_intern_string(paint.line));
+
     g_autofree char *name = font_printable(label_of(chart, row)), *words = value_words(row);
     CanvasFont font = { .size = SIZE, .colour = g_intern_string(paint.name), .anchor = CANVAS_RIGHT };
     if (*name)
@@ -181,9 +194,12 @@ static void draw_row(Chart *chart, const PlotAxis *axis, const GArray *ticks, co
 
 static void draw_title(Chart *chart, const Row *row)
 {
-    const char *order = strcmp(row->order, "reversed") == 0 ? "reverses the order"
-                        : strcmp(row->order, "erased") == 0 ? "erases a difference"
-                                                            : "";
+    const char *order = "";
+    if (strcmp(row->order, "reversed") == 0)
+        order = "reverses the order";
+    else if (strcmp(row->order, "erased") == 0)
+        order = "erases a difference";
+
     chart->y += SPACE / 2;
     write_text(chart, 2, &(CanvasFont){ .size = SIZE, .colour = INK },
                chart->width - font_width(order, SIZE, true) - SPACE, row->title);
@@ -206,6 +222,7 @@ static void draw_metric(Chart *chart, const char *metric)
             draw_title(chart, row);
         draw_row(chart, &axis, ticks, row);
     }
+
     draw_axis(chart, &axis, ticks);
 }
 
@@ -229,6 +246,7 @@ static void draw_notes(Chart *chart)
     bool unwritten = false;
     for (guint i = 0; i < chart->rows->len; i++)
         unwritten |= *row_at(chart, i)->title == '*';
+
     if (*point)
         g_string_append_printf(text, "With %s.  ", point);
     if (!row_at(chart, chart->rows->len - 1)->group)
@@ -247,9 +265,13 @@ PlotSheet *plot_sensitivity(Samples *samples, const PlotAsk *ask)
     g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(Row));
     g_array_set_clear_func(rows, row_clear);
     Chart chart = { .samples = samples, .canvas = canvas, .rows = rows, .width = width };
+
     read_rows(&chart);
-    if (!rows->len)
-        return query_fail(samples, SIM_ERROR_RESULT, "the stored answer is damaged; repeat the command"), NULL;
+    if (!rows->len) {
+        query_fail(samples, SIM_ERROR_RESULT, "the stored answer is damaged; repeat the command");
+        return NULL;
+    }
+
     const char *first = row_at(&chart, 0)->metric, *second = NULL;
     for (guint i = 0; i < rows->len; i++) {
         g_autofree char *value = value_words(row_at(&chart, i));
@@ -258,13 +280,16 @@ PlotSheet *plot_sensitivity(Samples *samples, const PlotAsk *ask)
         if (strcmp(row_at(&chart, i)->metric, first) != 0)
             second = row_at(&chart, i)->metric;
     }
+
     chart.left = fmin(names, 0.25 * width) + 3 * SPACE;
     chart.right = width - fmin(words, 0.4 * width) - 3 * SPACE;
+
     canvas_paper(canvas, paper, 0);
     draw_metric(&chart, first);
     if (second)
         draw_metric(&chart, second);
     draw_notes(&chart);
+
     return plot_caption_sheet(canvas, samples, ask,
                               "The keys that decide the answer, changed one at a time. Dot: as "
                               "written; arrow: after the change. Means of 5 or 20 runs with new seeds.",

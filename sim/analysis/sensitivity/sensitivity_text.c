@@ -23,8 +23,9 @@ bool sensitivity_is_time(const char *metric)
 
 char *sensitivity_value(const char *metric, double value)
 {
-    return isnan(value) ? g_strdup(sensitivity_is_time(metric) ? "never" : "no" NO_BREAK "value")
-                        : measure_value(metric, value);
+    if (isnan(value))
+        return g_strdup(sensitivity_is_time(metric) ? "never" : "no" NO_BREAK "value");
+    return measure_value(metric, value);
 }
 
 static void append_taken(GString *text, char *part)
@@ -56,20 +57,25 @@ static char *headline(const Sensitivity *sensitivity)
     if (!strchr(clean, '_'))
         *text->str = g_ascii_toupper(*text->str);
     g_string_append_printf(text, "%s%s:", *point ? ", with " : "", point);
+
     g_autoptr(GArray) order = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint v = 0; v < plan->variant_count; v++)
         g_array_append_val(order, v);
     g_array_sort_with_data(order, by_value, sensitivity->present);
+
     for (guint i = 0; i < MIN(order->len, VARIANTS_NAMED); i++) {
         guint v = g_array_index(order, guint, i);
         g_string_append(text, i ? ", " : " ");
-        if (order->len > 1)
-            append_taken(text, name_of(sensitivity, v)), g_string_append(text, NO_BREAK);
+        if (order->len > 1) {
+            append_taken(text, name_of(sensitivity, v));
+            g_string_append(text, NO_BREAK);
+        }
         append_taken(text, sensitivity_value(sensitivity->metrics[0], sensitivity->present[v]));
     }
     if (order->len > VARIANTS_NAMED)
         g_string_append_printf(text, ", and %u more", order->len - VARIANTS_NAMED);
     g_string_append_c(text, '.');
+
     if (!sensitivity->found->len)
         g_string_append(text, "  Parameters that decide this answer: none found.");
     else if (order->len > 1 && !sensitivity->ranked)
@@ -93,12 +99,14 @@ static void add_order(GString *text, const Sensitivity *sensitivity, const Effec
             continue;
         if (!first)
             first = gap;
+
         bool is_lower = effect->variant == gap->lower, is_in = is_lower || effect->variant == gap->higher;
         if (!effect->metric && is_in && (is_lower == rose || gap->order == ORDER_ERASED))
             g_ptr_array_add(others, name_of(sensitivity, is_lower ? gap->higher : gap->lower));
     }
     if (!first)
         return;
+
     g_string_append(text, others->len ? ": now " : "; ");
     if (!others->len) {
         g_autofree char *name = name_of(sensitivity, first->lower), *label = measure_label(sensitivity->metrics[0]);
@@ -106,11 +114,14 @@ static void add_order(GString *text, const Sensitivity *sensitivity, const Effec
         g_ptr_array_add(others, name_of(sensitivity, first->higher));
         rose = true;
     }
+
     bool lacking = isnan(g_array_index(effect->shifts, Shift, 0).after);
-    g_string_append(text, effect->order == ORDER_ERASED                  ? (lacking ? "like " : "close to ")
-                          : sensitivity_is_time(sensitivity->metrics[0]) ? (rose ? "slower than " : "faster than ")
-                          : rose                                         ? "above "
-                                                                         : "below ");
+    if (effect->order == ORDER_ERASED)
+        g_string_append(text, lacking ? "like " : "close to ");
+    else if (sensitivity_is_time(sensitivity->metrics[0]))
+        g_string_append(text, rose ? "slower than " : "faster than ");
+    else
+        g_string_append(text, rose ? "above " : "below ");
     append_taken(text, others->len > RIVALS_NAMED ? g_strdup_printf("%u variants", others->len) : layout_list(others));
 }
 
@@ -119,15 +130,21 @@ static char *effect_text(const Sensitivity *sensitivity, const Effect *effect)
     const char *metric = sensitivity->metrics[effect->metric];
     const Shift *shift = &g_array_index(effect->shifts, Shift, 0);
     GString *text = g_string_new(NULL);
-    if (sensitivity->plan->variant_count > 1)
-        append_taken(text, name_of(sensitivity, effect->variant)), g_string_append(text, effect->metric ? ", " : " ");
-    if (effect->metric)
-        append_taken(text, measure_label(metric)), g_string_append_c(text, ' ');
+    if (sensitivity->plan->variant_count > 1) {
+        append_taken(text, name_of(sensitivity, effect->variant));
+        g_string_append(text, effect->metric ? ", " : " ");
+    }
+    if (effect->metric) {
+        append_taken(text, measure_label(metric));
+        g_string_append_c(text, ' ');
+    }
+
     append_taken(text, sensitivity_value(metric, shift->before));
     g_string_append(text, NO_BREAK "→" NO_BREAK);
     append_taken(text, sensitivity_value(metric, shift->after));
     if (shift->lacking && !isnan(shift->after))
         g_string_append_printf(text, " (no value in %u of %u runs)", shift->lacking, shift->runs);
+
     add_order(text, sensitivity, effect);
     return g_string_free(text, FALSE);
 }
@@ -153,19 +170,24 @@ static void add_table(GString *out, const Sensitivity *sensitivity, guint rows, 
     g_ptr_array_add(cells, g_strdup("changed to"));
     for (guint i = 0; i < rows; i++)
         add_cells(cells, effect_at(sensitivity, i));
+
     guint widths[CELLS] = { 0 };
     for (guint i = 0; i < cells->len; i++)
         widths[i % CELLS] = MAX(widths[i % CELLS], layout_width(cells->pdata[i]) + 2);
     guint left = widths[KEY] + widths[FROM] + widths[TO], indent = MIN(left, width - EFFECT_NARROWEST);
+
     for (guint row = 0; row <= rows; row++) {
         g_autofree char *effect = row ? effect_text(sensitivity, effect_at(sensitivity, row - 1)) : g_strdup("effect");
         g_autoptr(GPtrArray) lines = layout_wrap(effect, width - indent);
         guint used = widths[KEY] + widths[FROM] + layout_width(cells->pdata[row * CELLS + TO]);
         for (guint c = 0; c < CELLS; c++)
             layout_pad(out, cells->pdata[row * CELLS + c], c < TO ? widths[c] : 0, true);
+
         for (guint i = 0; i < lines->len; i++) {
-            if (i || used + 2 > indent)
-                layout_end_line(out), used = 0;
+            if (i || used + 2 > indent) {
+                layout_end_line(out);
+                used = 0;
+            }
             g_string_append_printf(out, "%*s%s", (int)(indent - used), "", (char *)lines->pdata[i]);
         }
         layout_end_line(out);
@@ -178,6 +200,7 @@ static void add_failed(GString *text, const GPtrArray *failed)
 {
     if (!failed->len)
         return;
+
     const Variation *first = failed->pdata[0];
     g_autofree char *why = g_strndup(first->obstacle, strcspn(first->obstacle, ";\n"));
     g_autofree char *whole = g_strdup_printf("%s, %s (%s)", first->key, first->how, why), *clean = table_clean(whole);
@@ -215,6 +238,7 @@ static char *footer(const Sensitivity *sensitivity, guint rows, guint latency_ro
                                "  %u more may matter, but only %d are tested with new seeds; --format json names "
                                "all.",
                                more, SENSITIVITY_TESTED);
+
     add_failed(text, sensitivity->failed);
     if (sensitivity->next && !sensitivity->ranked) {
         g_autofree char *quoted = layout_shell(sensitivity->next), *clean = table_clean(quoted);
@@ -265,8 +289,10 @@ static const char *const order_names[] = {
 
 static void add_shift(JsonBuilder *json, const Plan *plan, const Shift *shift)
 {
-    json_add(json, "variant: %s, before:", plan->variants[shift->variant]), json_add_number(json, shift->before);
-    json_add(json, "after:"), json_add_number(json, shift->after);
+    json_add(json, "variant: %s, before:", plan->variants[shift->variant]);
+    json_add_number(json, shift->before);
+    json_add(json, "after:");
+    json_add_number(json, shift->after);
 }
 
 static void add_effect(JsonBuilder *json, const Sensitivity *sensitivity, const Effect *effect)
@@ -278,10 +304,15 @@ static void add_effect(JsonBuilder *json, const Sensitivity *sensitivity, const 
     json_add(json, "from: %s, to: %s, change: %s, metric: %s", varied->from, varied->to, effect->variation->how,
              sensitivity->metrics[effect->metric]);
     add_shift(json, plan, &g_array_index(effect->shifts, Shift, 0));
+
     json_add(json, "order: %s, runs: %d, variants: [", order_names[effect->order],
              g_array_index(effect->shifts, Shift, 0).runs);
-    for (guint i = 0; i < effect->shifts->len; i++)
-        json_add(json, "{"), add_shift(json, plan, &g_array_index(effect->shifts, Shift, i)), json_add(json, "}");
+    for (guint i = 0; i < effect->shifts->len; i++) {
+        json_add(json, "{");
+        add_shift(json, plan, &g_array_index(effect->shifts, Shift, i));
+        json_add(json, "}");
+    }
+
     json_add(json, "] pairs: [");
     for (guint i = 0; i < effect->gaps->len; i++) {
         const Gap *gap = &g_array_index(effect->gaps, Gap, i);

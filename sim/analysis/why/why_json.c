@@ -31,10 +31,13 @@ static void add_place(JsonBuilder *json, const Why *why, NodeId node, NodeId oth
         json_add(json, "link: [%t, %t]", number_of(why, node), number_of(why, other));
     if (!why->names)
         return;
+
     json_add(json, other == NODE_NONE ? "name:" : "names: [");
     add_name(json, why, node);
-    if (other != NODE_NONE)
-        add_name(json, why, other), json_add(json, "]");
+    if (other != NODE_NONE) {
+        add_name(json, why, other);
+        json_add(json, "]");
+    }
 }
 
 /* A failure that drops nothing itself gives its kind as the cause. */
@@ -49,6 +52,7 @@ static void add_causes(JsonBuilder *json, const Why *why)
     for (int c = 0; c < CAUSE_OTHER; c++)
         if (why->causes[c])
             json_object_set_int_member(causes, cause_name(c), (gint64)why->causes[c]);
+
     for (int i = 0; i < (int)why->suspects->len; i++) {
         const Suspect *suspect = why_suspect(why, i);
         const char *name = name_of_cause(suspect->cause, suspect);
@@ -57,6 +61,7 @@ static void add_causes(JsonBuilder *json, const Why *why)
         gint64 before = json_object_get_int_member_with_default(causes, name, 0);
         json_object_set_int_member(causes, name, before + (gint64)suspect->indirect);
     }
+
     json_add(json, "causes:");
     json_builder_add_value(json, json_node_init_object(json_node_alloc(), causes));
 }
@@ -84,6 +89,7 @@ static void add_suspects(JsonBuilder *json, const Why *why)
         add_count(json, "alone", suspect->alone, suspect_is_measured(suspect));
         json_add(json, "}");
     }
+
     json_add(json, "], runs: %d", why->runs);
     add_count(json, "undisturbed", why->undisturbed, why->suspects->len && why->undisturbed != UINT64_MAX);
 }
@@ -104,13 +110,24 @@ static void add_untried(JsonBuilder *json, const Why *why)
     json_add(json, "]");
 }
 
+static const char *fate_name(const Copy *copy)
+{
+    switch (copy->end) {
+    case COPY_ARRIVED:
+        return "arrived";
+    case COPY_UNDER_WAY:
+        return "under_way";
+    case COPY_LACKED:
+        return "sender_missed";
+    default:
+        return cause_name(copy->end);
+    }
+}
+
 static void add_copy(JsonBuilder *json, const Why *why, const Copy *copy)
 {
-    const char *fate = copy->end == COPY_ARRIVED     ? "arrived"
-                       : copy->end == COPY_UNDER_WAY ? "under_way"
-                       : copy->end == COPY_LACKED    ? "sender_missed"
-                                                     : cause_name(copy->end);
-    json_add(json, "{ from: %t, fate: %s", number_of(why, copy->from), fate);
+    json_add(json, "{ from: %t, fate: %s", number_of(why, copy->from), fate_name(copy));
+
     if (copy->sent >= 0)
         json_add(json, "sent_ms: %f", ms(copy->sent));
     if (copy->ended >= 0)
@@ -127,6 +144,7 @@ static void add_story(JsonBuilder *json, const Why *why, const Story *story)
              ms(story->published), kinds[story->kind]);
     if (story->packet != UINT32_MAX)
         json_add(json, "packet: %d", story->packet);
+
     const Blame *blame = &story->blame;
     const Suspect *suspect =
         blame->suspect == SUSPECT_NONE || story->kind != STORY_MISSED ? NULL : why_suspect(why, blame->suspect);
@@ -138,14 +156,17 @@ static void add_story(JsonBuilder *json, const Why *why, const Story *story)
         json_add(json, "hop: [%t, %t]", number_of(why, blame->from), number_of(why, blame->to));
     if (story->kind == STORY_MISSED && blame->node != NODE_NONE)
         json_add(json, "culprit: %t", number_of(why, blame->node));
+
     json_add(json, "path: [");
     for (guint i = 0; i < story->path->len; i++)
         json_add(json, "%t", number_of(why, g_array_index(story->path, NodeId, i)));
     json_add(json, "]");
+
     if (story->latency >= 0)
         json_add(json, "latency_ms: %f", ms(story->latency));
     if (story->hops)
         why_hops_json(json, why);
+
     if (story->copies)
         json_add(json, "copies: [");
     for (guint i = 0; story->copies && i < story->copies->len; i++)
@@ -161,6 +182,7 @@ char *why_json(const Why *why, const WhyRun *run)
     json_add(json, "replication: %d, expected: %t, missed: %t", run->replication, (gint64)why->expected,
              (gint64)why->missed);
     add_causes(json, why);
+
     json_add(json, "culprits: [");
     for (guint i = 0; i < why->culprits->len; i++) {
         const Culprit *culprit = &g_array_index(why->culprits, Culprit, i);
@@ -173,6 +195,7 @@ char *why_json(const Why *why, const WhyRun *run)
         json_add(json, "}");
     }
     json_add(json, "]");
+
     if (why->story)
         add_story(json, why, why->story);
     add_suspects(json, why);
@@ -190,10 +213,21 @@ static char *page_reason(const Why *why, const Blame *blame)
     return g_strconcat(reason, causes ? "; the late deliveries are due to " : NULL, causes, NULL);
 }
 
+/* The index of a node among those that a page shows; -1 if it is not shown. */
+static int shown_index(NodeId node, const NodeId *shown, uint32_t count)
+{
+    if (!shown)
+        return node == NODE_NONE ? -1 : (int)node;
+
+    const NodeId *found = bsearch(&node, shown, count, sizeof *shown, compare_u32);
+    return found ? (int)(found - shown) : -1;
+}
+
 guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint32_t count)
 {
     g_autoptr(GHashTable) indexes = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GPtrArray) reasons = g_ptr_array_new_with_free_func(g_free);
+
     json_add(json, "why: { reason: [");
     for (uint32_t i = 0; i < count; i++) {
         const Blame *blame = &why->blames[shown ? shown[i] : i];
@@ -205,12 +239,13 @@ guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint3
         }
         json_add(json, "%d", (int)number - 1);
     }
+
     json_add(json, "], parent: [");
     for (uint32_t i = 0; i < count; i++) {
         NodeId parent = why->parents[shown ? shown[i] : i];
-        const NodeId *found = shown ? bsearch(&parent, shown, count, sizeof *shown, compare_u32) : NULL;
-        json_add(json, "%d", found ? (int)(found - shown) : shown || parent == NODE_NONE ? -1 : (int)parent);
+        json_add(json, "%d", shown_index(parent, shown, count));
     }
+
     json_add(json, "], reasons: [");
     const char *untried = why->untried->len ? " (not tried: repeated runs that are too large for a page)" : "";
     for (guint i = 0; i < reasons->len; i++) {

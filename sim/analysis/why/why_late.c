@@ -153,6 +153,7 @@ static TimePart longest_take(double *parts, double whole)
         longest = parts[part] > parts[longest] ? part : longest;
     if (parts[longest] == 0 || parts[longest] < whole / 100)
         return TIME_PARTS;
+
     parts[longest] = 0;
     return longest;
 }
@@ -177,13 +178,15 @@ void why_late_add(GString *out, const Why *why, guint parts, guint width)
     const Late *late = why->late;
     g_autofree char *count = why_count_text(late->slowest.count), *all = why_count_text(late->slowest.all);
     g_autofree char *time = mean_time_text(late->slowest.latency);
+    const char *noun = late->slowest.all == 1 ? "delivery" : "deliveries";
     g_autofree char *head =
         late->slowest.count == 1
-            ? g_strdup_printf("The slowest of %s deliver%s takes %s.", all, late->slowest.all == 1 ? "y" : "ies", time)
+            ? g_strdup_printf("The slowest of %s %s takes %s.", all, noun, time)
             : g_strdup_printf("The %s slowest of %s deliveries take %s on average.", count, all, time);
     layout_paragraph(out, head, width);
     if (late->slowest.latency == 0)
         return;
+
     guint shown = MIN(late->causes->len, parts ? CAUSES_MOST : 1);
     for (guint i = 0; i < shown; i++)
         cause_add(out, why, &g_array_index(late->causes, LateCause, i), width);
@@ -191,6 +194,7 @@ void why_late_add(GString *out, const Why *why, guint parts, guint width)
         g_string_append_printf(out, "(%u of %u causes; --format json lists all)\n", shown, late->causes->len);
     if (!shown)
         no_cause_add(out, why, width);
+
     holder_add(out, why, width);
     if (late->too_large)
         g_string_append_printf(out, "Not tried, because it is too large without --force: %u repeated run%s.\n",
@@ -214,6 +218,7 @@ static char *hop_text(const Why *why, const StoryHop *hop)
     g_autofree char *from = why_node_name(why, hop->from), *to = why_node_name(why, hop->to);
     GString *text = g_string_new("");
     g_string_printf(text, "%s" NO_BREAK "→" NO_BREAK "%s: ", from, to);
+
     double left[TIME_PARTS];
     for (TimePart part = 0; part < TIME_PARTS; part++)
         left[part] = (double)hop->parts[part];
@@ -225,6 +230,7 @@ static char *hop_text(const Why *why, const StoryHop *hop)
         g_string_append_printf(text, "%s%s %s%s", told ? ", " : "", time,
                                part == TIME_PROTOCOL || part == TIME_PROCESSOR ? "waiting " : "", where);
     }
+
     if (!told)
         g_string_append(text, "no time");
     if (hop->request)
@@ -250,16 +256,19 @@ void why_hops_add(GString *out, const Why *why, guint most, guint width)
     g_autoptr(GPtrArray) shown = g_ptr_array_new();
     for (guint i = 0; i < hops->len; i++)
         g_ptr_array_add(shown, &g_array_index(hops, StoryHop, i));
+
     g_ptr_array_sort(shown, longest_first);
     if (hops->len > most)
         g_ptr_array_set_size(shown, (gint)MAX(most, 2) - 1);
     g_ptr_array_sort(shown, by_address);
+
     for (guint i = 0; i < shown->len; i++) {
         g_autofree char *text = hop_text(why, shown->pdata[i]);
         g_autoptr(GPtrArray) lines = layout_wrap(text, MAX(width, 24) - 4);
         for (guint l = 0; l < lines->len; l++)
             g_string_append_printf(out, "%s%s\n", l ? "    " : "  ", (const char *)lines->pdata[l]);
     }
+
     if (shown->len < hops->len)
         g_string_append_printf(out, "  %u more hop%s, none longer: see --format json\n", hops->len - shown->len,
                                hops->len - shown->len > 1 ? "s" : "");
@@ -305,9 +314,11 @@ void why_late_json(JsonBuilder *json, const Why *why)
         json_builder_add_null_value(json);
         return;
     }
+
     json_add(json, "{ deliveries: %t, latency_ms: %f, hops: %f", (gint64)late->slowest.count,
              late->slowest.latency / SIM_MS, late->slowest.hops);
     parts_json(json, late->slowest.parts);
+
     json_add(json, "causes: [");
     for (guint i = 0; i < late->causes->len; i++) {
         const LateCause *cause = &g_array_index(late->causes, LateCause, i);
@@ -340,11 +351,13 @@ static void hop_json(JsonBuilder *json, const Why *why, const StoryHop *hop)
         if (waits && (longest == TIME_TRAVELLING || parts[part] > parts[longest]))
             longest = part;
     }
+
     json_add(json, "{");
     node_json(json, why, "from", hop->from);
     node_json(json, why, "to", hop->to);
     parts_json(json, parts);
     node_json(json, why, "waited_at", longest == TIME_TRAVELLING ? NODE_NONE : hop->at[longest]);
+
     json_add(json, "requested:");
     json_builder_add_boolean_value(json, hop->request != NULL);
     if (hop->request && *hop->request)
@@ -364,6 +377,7 @@ void why_hops_json(JsonBuilder *json, const Why *why)
             parts[part] += (double)hop->parts[part];
     }
     json_add(json, "]");
+
     parts_json(json, parts);
     double rest = (double)why->story->latency - parts[TIME_PROTOCOL] - parts[TIME_SENDING] - parts[TIME_TRAVELLING];
     json_add(json, "waiting_ms: %f, queueing_ms: %f, sending_ms: %f, travelling_ms: %f", parts[TIME_PROTOCOL] / SIM_MS,

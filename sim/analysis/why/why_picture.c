@@ -14,6 +14,8 @@
 #define ROW 23.0 /* distance of the bars, px */
 #define INK "#14181f"
 #define SOFT "#59616e"
+#define VISIBLE_DIVISOR 500 /* a part below 1/500 of the axis is thinner than half a pixel, and gets no legend entry */
+#define AXIS_MARGIN 1.03
 
 static const struct {
     const char *fill;
@@ -29,8 +31,8 @@ static const struct {
 typedef struct {
     char *name;
     const Slowest *times;
-    int variant;
-} Bar; /* -1: it is no variant */
+    int variant; /* -1: it is no variant */
+} Bar;
 
 typedef struct {
     Canvas *canvas;
@@ -61,6 +63,7 @@ static GArray *bars_of(const Why *why, const WhyRun *run, const Slowest *variant
             bar_add(bars, (Bar){ font_printable(run->plan->variants[v]), &variants[v], (int)v });
     if (bars->len)
         return bars;
+
     g_autofree char *slow = why_count_text(late->slowest.count);
     bar_add(bars, (Bar){ g_strdup("all"), &late->mean, -1 });
     bar_add(bars, (Bar){ g_strconcat(slow, " slowest", NULL), &late->slowest, -1 });
@@ -80,38 +83,45 @@ static double x_of(const Drawing *drawing, double time)
     return drawing->left + time / drawing->longest * (drawing->right - drawing->left);
 }
 
-/* Three digits are enough. */
+/* Rounds to an integer from 10 on, to one decimal from 1 on, and to two below. */
 static char *value_text(const Drawing *drawing, double time)
 {
-    double value = time / drawing->unit, step = value >= 10 ? 1 : value >= 1 ? 10 : 100;
+    double value = time / drawing->unit, step = 100;
+    if (value >= 10)
+        step = 1;
+    else if (value >= 1)
+        step = 10;
     return format_number(round(value * step) / step);
 }
 
 static bool is_visible(const Drawing *drawing, TimePart part)
 {
     for (guint i = 0; i < drawing->bars->len; i++)
-        if (g_array_index(drawing->bars, Bar, i).times->parts[part] >= drawing->longest / 500)
+        if (g_array_index(drawing->bars, Bar, i).times->parts[part] >= drawing->longest / VISIBLE_DIVISOR)
             return true;
     return false;
 }
 
-static void key_draw(Drawing *drawing)
+static void legend_draw(Drawing *drawing)
 {
     const double side = 8;
     double x = 2;
     for (TimePart part = 0; part < TIME_PARTS; part++) {
         if (!is_visible(drawing, part))
             continue;
+
         const char *words = part == TIME_PROTOCOL || part == TIME_WINDOW ? time_part_name(part) : why_part_words(part);
         double width = side + 3 + font_width(words, SMALL, false);
         if (x + width > drawing->right) {
             x = 2;
             drawing->y += 13;
         }
+
         box(drawing->canvas, shades[part].fill, x, drawing->y - side + 0.5, x + side, drawing->y + 0.5);
         canvas_text(drawing->canvas, x + side + 3, drawing->y, &(CanvasFont){ .size = SMALL, .colour = INK }, words);
         x += width + 6;
     }
+
     canvas_text(drawing->canvas, WIDTH - 2, drawing->y,
                 &(CanvasFont){ .size = SMALL, .colour = SOFT, .anchor = CANVAS_RIGHT }, "total");
     drawing->y += 8;
@@ -119,8 +129,14 @@ static void key_draw(Drawing *drawing)
 
 static void axis_draw(const Drawing *drawing, double bottom)
 {
+    enum { INTERVALS_MAX = 6 }; /* more labels would touch */
     double step = pow(10, floor(log10(drawing->longest / 2)));
-    step *= drawing->longest / step > 12 ? 5 : drawing->longest / step > 6 ? 2 : 1;
+    double intervals = drawing->longest / step;
+    if (intervals > 2 * INTERVALS_MAX)
+        step *= 5;
+    else if (intervals > INTERVALS_MAX)
+        step *= 2;
+
     CanvasFont font = { .size = LARGE, .colour = SOFT, .anchor = CANVAS_CENTER };
     canvas_layer(drawing->canvas, &(CanvasLook){ .stroke = "#dfe2e7", .width = 0.8 });
     for (int i = 0; i * step <= drawing->longest; i++)
@@ -129,6 +145,7 @@ static void axis_draw(const Drawing *drawing, double bottom)
         g_autofree char *label = format_number(round(i * step / drawing->unit * 1e6) / 1e6);
         canvas_text(drawing->canvas, x_of(drawing, i * step), bottom + 14, &font, label);
     }
+
     canvas_layer(drawing->canvas, &(CanvasLook){ .stroke = INK, .width = 1 });
     canvas_line(drawing->canvas, drawing->left, bottom, drawing->right, bottom);
     font.colour = INK;
@@ -147,12 +164,14 @@ static void bar_draw(const Drawing *drawing, const Bar *bar, double middle)
     canvas_text(drawing->canvas, drawing->left - 4, middle + 3.5, &font, name);
     font.colour = INK;
     canvas_text(drawing->canvas, WIDTH - 2, middle + 3.5, &font, total);
+
     double before = 0;
     for (TimePart part = 0; part < TIME_PARTS; part++) {
         double left = x_of(drawing, before), right = x_of(drawing, before + bar->times->parts[part]);
         before += bar->times->parts[part];
         if (right <= left)
             continue;
+
         box(drawing->canvas, shades[part].fill, left, middle - 0.32 * ROW, right, middle + 0.32 * ROW);
         g_autofree char *value = value_text(drawing, bar->times->parts[part]);
         CanvasFont inside = { .size = SMALL, .colour = shades[part].dark ? "#ffffff" : INK, .anchor = CANVAS_CENTER };
@@ -171,8 +190,10 @@ static void caption_draw(Drawing *drawing, const Why *why, const WhyRun *run, bo
     if (causes)
         g_string_append_printf(text, " The last has the slowest of a repeated run. %s: %s.",
                                why->late->causes->len > 1 ? "Causes" : "Cause", causes);
+
     const char *point = run->plan->points[run->point].label;
     g_string_append_printf(text, " Set-up: %s nodes%s%s; run %u.", nodes, *point ? ", " : "", point, run->replication);
+
     g_autofree char *printable = font_printable(text->str);
     g_auto(GStrv) lines = font_wrap(printable, WIDTH - 4, SMALL, false);
     for (char **line = lines; *line; line++)
@@ -187,15 +208,18 @@ bool why_draw(const Why *why, const WhyRun *run, const Slowest *variants, guint 
     for (guint i = 0; i < bars->len; i++) {
         const Bar *bar = &g_array_index(bars, Bar, i);
         drawing.left = fmax(drawing.left, fmin(font_width(bar->name, LARGE, false) + 6, WIDTH / 3));
-        drawing.longest = fmax(drawing.longest, 1.03 * bar->times->latency);
+        drawing.longest = fmax(drawing.longest, AXIS_MARGIN * bar->times->latency);
     }
     drawing.unit = drawing.longest >= 10.0 * SIM_S ? SIM_S : SIM_MS;
+
     canvas_text(canvas, 2, 13, &(CanvasFont){ .size = LARGE + 1, .colour = INK }, "where the time goes");
-    key_draw(&drawing);
+    legend_draw(&drawing);
+
     double bottom = drawing.y + ROW * bars->len;
     axis_draw(&drawing, bottom);
     for (guint i = 0; i < bars->len; i++)
         bar_draw(&drawing, &g_array_index(bars, Bar, i), drawing.y + ROW * (i + 0.5));
+
     drawing.y = bottom + 38;
     caption_draw(&drawing, why, run, g_array_index(bars, Bar, 0).variant >= 0);
     g_autoptr(PlotSheet) sheet = canvas_sheet(canvas, drawing.y + 6);

@@ -18,6 +18,7 @@ char *why_node_name(const Why *why, NodeId node)
 {
     if (!why->names)
         return g_strdup_printf("%lu", why->numbers[node]);
+
     g_autofree char *clean = table_clean(why->names[node]);
     bool cut = g_utf8_strlen(clean, -1) > NAME_MOST;
     if (cut)
@@ -73,6 +74,7 @@ static char *event_of(const Why *why, int cause, NodeId node, NodeId other)
     int row = words_for(cause, other);
     if (!words[row].before)
         return g_strdup(words[row].several);
+
     g_autofree char *first = why_node_name(why, node), *second = other == NODE_NONE ? NULL : why_node_name(why, other);
     return g_strconcat(words[row].before, first, second ? "–" : "", second ? second : "", words[row].after, NULL);
 }
@@ -106,6 +108,7 @@ static char *event_of_delay(const Why *why, const Blame *blame)
                                 : g_strdup_printf("it took %s, and the deadline is %s", time, deadline);
     if (blame->node == NODE_NONE)
         return g_steal_pointer(&what);
+
     g_autofree char *place = why_wait_text(why, blame->part, blame->node);
     return g_strconcat(what, "; it waited longest ", place, NULL);
 }
@@ -119,9 +122,11 @@ static char *event_of_blame(const Why *why, const Blame *blame)
         g_autofree char *title = title_of(suspect);
         return g_strconcat(title, suspect->capacity ? " was too small" : " prevented it indirectly", NULL);
     }
+
     g_autofree char *time = why_time_text(MAX(blame->time, 0));
     if (blame->node == NODE_NONE)
         return event_of(why, blame->cause, blame->from, blame->to);
+
     g_autofree char *event = event_of(why, blame->cause, blame->node, NODE_NONE);
     if (blame->cause != DROP_NODE_DOWN && blame->cause != CAUSE_PAUSE)
         return g_steal_pointer(&event);
@@ -179,6 +184,7 @@ static GArray *rows_of(const Why *why, guint most)
                                                 [CAUSE_NOT_DELIVERED] = "the protocol" };
     GArray *rows = g_array_new(FALSE, FALSE, sizeof(Row));
     g_array_set_clear_func(rows, row_clear);
+
     g_autofree int *order = why_suspects_order(why);
     guint count = why->suspects->len, shown = count > most ? most - 1 : count;
     Row others = { 0 };
@@ -189,6 +195,7 @@ static GArray *rows_of(const Why *why, guint most)
         else
             others.missed += suspect->missed;
     }
+
     for (int c = 0; c < CAUSES; c++) {
         if (!why->own[c])
             continue;
@@ -196,9 +203,12 @@ static GArray *rows_of(const Why *why, guint most)
                                : g_strconcat("dropped copies: ", cause_name(c), NULL);
         g_array_append_vals(rows, &(Row){ why->own[c], text, NULL }, 1);
     }
+
     g_array_sort(rows, by_row);
-    if (shown < count)
-        others.text = g_strdup_printf("%u others", count - shown), g_array_append_val(rows, others);
+    if (shown < count) {
+        others.text = g_strdup_printf("%u others", count - shown);
+        g_array_append_val(rows, others);
+    }
     return rows;
 }
 
@@ -214,10 +224,10 @@ static void add_line(GString *out, const Why *why, const char *const cells[4], g
     layout_pad(out, cells[0], digits_of(why), false);
     g_string_append(out, "   ");
     layout_pad(out, cells[1], cells[2] ? width : 0, true);
-    if (cells[2])
+    if (cells[2]) {
         layout_pad(out, cells[2], strlen("   without it"), false);
-    if (cells[2])
         layout_pad(out, cells[3], strlen("   with it alone"), false);
+    }
     g_string_append_c(out, '\n');
 }
 
@@ -228,6 +238,7 @@ static void add_suspects(GString *out, const Why *why, guint most)
     for (const Row *row = &g_array_index(rows, Row, 0); row < &g_array_index(rows, Row, rows->len); row++)
         if (row->suspect)
             width = MAX(width, layout_width(row->text));
+
     add_line(out, why,
              (const char *[]){ "missing", "because of", why->suspects->len ? "without it" : NULL, "with it alone" },
              width);
@@ -235,9 +246,9 @@ static void add_suspects(GString *out, const Why *why, guint most)
         const Suspect *suspect = row->suspect;
         bool measured = suspect && suspect_is_measured(suspect);
         g_autofree char *missed = why_count_text(row->missed);
-        g_autofree char *without = !suspect ? NULL : measured ? why_count_text(suspect->without) : g_strdup("–");
+        g_autofree char *without = measured ? why_count_text(suspect->without) : g_strdup("–");
         g_autofree char *alone = measured ? why_count_text(suspect->alone) : g_strdup("–");
-        add_line(out, why, (const char *[]){ missed, row->text, without, alone }, width);
+        add_line(out, why, (const char *[]){ missed, row->text, suspect ? without : NULL, alone }, width);
     }
 }
 
@@ -248,6 +259,7 @@ static char *trials_text(const Why *why)
     guint together = 0;
     for (int i = 0; i < (int)why->suspects->len; i++)
         together += !why_suspect(why, i)->tried;
+
     const char *all = why->suspects->len > 1 ? "any of them" : "it";
     if (why->undisturbed == UINT64_MAX)
         g_string_printf(text, "The run without %s is too large.", all);
@@ -255,6 +267,7 @@ static char *trials_text(const Why *why)
         g_string_printf(text, "Without %s, nothing is missing.", all);
     else
         g_string_printf(text, "Without %s, %s %s missing.", all, count, why->undisturbed == 1 ? "is" : "are");
+
     if (why->causes[CAUSE_RUN_ENDED])
         g_string_append(text, "  The repeated runs wait for what is still in flight.");
     if (together)
@@ -269,6 +282,7 @@ static char *untried_item(const Untried *untried)
     if (!count)
         return g_strconcat("waiting more than ", time, " after the end for copies that were still queued or in flight",
                            NULL);
+
     g_autofree char *names =
         count > 2 ? g_strdup_printf("%u disturbances", count) : g_strjoinv(" and ", untried->without);
     g_autofree char *clean = table_clean(names);
@@ -284,6 +298,7 @@ static char *untried_text(const Why *why)
         g_autofree char *item = untried_item(&g_array_index(why->untried, Untried, i));
         g_string_append_printf(text, "%s%s", i ? "; " : "", item);
     }
+
     if (why->untried->len > NAMED_MOST)
         g_string_append_printf(text, "; %u more (see --format json)", why->untried->len - NAMED_MOST);
     return g_string_free(g_string_append_c(text, '.'), FALSE);
@@ -305,6 +320,7 @@ static void add_culprits(GString *out, const Why *why, guint most)
         const Culprit *last;
         bool named;
     } rest[WORDS] = { 0 };
+
     guint shown = 0;
     for (guint i = 0; i < why->culprits->len; i++) {
         const Culprit *culprit = &g_array_index(why->culprits, Culprit, i);
@@ -314,19 +330,24 @@ static void add_culprits(GString *out, const Why *why, guint most)
         if (!shown)
             add_line(g_string_append_c(out, '\n'), why, (const char *[4]){ "missing", "where" }, 0);
         if (shown++ >= most) {
-            rest[row].missed += culprit->missed, rest[row].count++, rest[row].last = culprit;
+            rest[row].missed += culprit->missed;
+            rest[row].count++;
+            rest[row].last = culprit;
             continue;
         }
+
         g_autofree char *event = event_of_culprit(why, culprit);
         g_autofree char *nodes = why_count_text(culprit->nodes);
         g_autofree char *text = g_strdup_printf("%s: this hit %s node%s", event, nodes, culprit->nodes > 1 ? "s" : "");
         add_place(out, why, culprit->missed, text);
         rest[row].named = true;
     }
+
     for (int row = 0; row < WORDS; row++) {
         const Culprit *last = rest[row].last;
         if (!last)
             continue;
+
         g_autofree char *count = why_count_text(rest[row].count);
         g_autofree char *number = g_strconcat(count, rest[row].named ? " other" : NULL, NULL);
         g_autoptr(GString) text = g_string_new(words[row].several);
@@ -334,6 +355,7 @@ static void add_culprits(GString *out, const Why *why, guint most)
         g_autofree char *single = rest[row].count == 1 ? event_of_culprit(why, last) : NULL;
         add_place(out, why, rest[row].missed, single ? single : text->str);
     }
+
     uint64_t indirect = 0;
     for (int i = 0; i < (int)why->suspects->len; i++)
         indirect += why_suspect(why, i)->indirect;
@@ -354,6 +376,7 @@ static void add_path(GString *text, const Why *why, const GArray *path)
         if (shown || !g_str_has_suffix(text->str, "…"))
             g_string_append_printf(text, "%s%s", i ? NO_BREAK "→ " : "", shown ? name : "…");
     }
+
     if (path->len > PATH_MOST)
         g_string_append_printf(text, " (%u hops)", path->len - 1);
 }
@@ -371,6 +394,7 @@ static void add_miss(GString *text, const Why *why, const Story *story)
             g_string_append(text, "  No disturbance was shown to cause this.");
         return;
     }
+
     if (story->arrived)
         g_string_append(text, ": its first ");
     else
@@ -380,6 +404,7 @@ static void add_miss(GString *text, const Why *why, const Story *story)
     else
         g_string_append_printf(text, "copy of packet %u comes through ", story->packet);
     add_path(text, why, story->path);
+
     bool refused = story->blame.cause == CAUSE_NOT_DELIVERED;
     g_string_append_printf(text, ", but %s.", refused ? "the protocol did not deliver it" : reason);
 
@@ -399,6 +424,7 @@ static char *story_text(const Why *why)
     g_string_printf(text, "Node %s %s publication %u", name, verbs[story->kind], story->publication);
     if (why->several_workloads)
         g_string_append_printf(text, " of %s", workload);
+
     if (story->kind == STORY_MISSED) {
         add_miss(text, why, story);
     } else if (story->kind == STORY_REACHED) {
@@ -406,8 +432,10 @@ static char *story_text(const Why *why)
         g_string_append_printf(text, " after %s", latency);
         if (story->packet != UINT32_MAX)
             g_string_append_printf(text, ", with packet %u", story->packet);
-        if (story->path->len)
-            g_string_append(text, ", through "), add_path(text, why, story->path);
+        if (story->path->len) {
+            g_string_append(text, ", through ");
+            add_path(text, why, story->path);
+        }
         g_string_append_c(text, '.');
     } else {
         g_string_append(text, ", so it is not expected to get it.");
@@ -426,6 +454,7 @@ static char *fate_of(const Why *why, const Copy *copy)
         return g_strdup("not sent: the sender never got it");
     if (copy->end == CAUSE_NEVER_SENT)
         return g_strdup("not sent");
+
     g_autofree char *event = copy->node != NODE_NONE ? event_of(why, copy->end, copy->node, NODE_NONE)
                                                      : event_of(why, copy->end, copy->from, copy->to);
     return copy->sent < 0 ? g_strconcat("not sent: ", event, NULL) : g_strdup_printf("%s, after %s", event, ended);
@@ -453,6 +482,7 @@ static char *headline(const Why *why, const WhyRun *run)
     g_autofree char *point = table_clean(plan->points[run->point].label);
     g_autofree char *missed = why_count_text(why->missed), *expected = why_count_text(why->expected);
     GString *text = g_string_new("");
+
     if (plan->variant_count > 1)
         g_string_append_printf(text, "%s, ", variant);
     if (*point)
@@ -469,50 +499,58 @@ static char *headline(const Why *why, const WhyRun *run)
 }
 
 /* The slowest deliveries are the subject of the answer if no node is asked about, and delay explains enough. */
-static bool is_about_time(const Why *why)
+static bool is_about_latency(const Why *why)
 {
     uint64_t delayed = why->causes[CAUSE_TOO_LATE] + why->causes[CAUSE_RUN_ENDED];
     return why->late && !(why->story && why->story->copies) && 2 * delayed >= why->missed;
 }
 
-/* Else they get a few lines, if there is something to tell. */
-static bool tells_time(const Why *why)
+/* True if an answer about misses should also have a few lines about the slowest deliveries. */
+static bool mentions_latency(const Why *why)
 {
     return why->late && !(why->story && why->story->copies) && (why->late->causes->len || why->causes[CAUSE_TOO_LATE]);
 }
 
-static void add_story(GString *out, const Why *why, const char *story, guint less, guint width)
+static void add_story(GString *out, const Why *why, const char *story, guint shortening, guint width)
 {
     g_string_append_c(out, '\n');
     layout_paragraph(out, story, width);
     if (why->story->hops)
-        why_hops_add(out, why, HOPS_SHOWN - CLAMP((int)less - 5, 0, HOPS_SHOWN - 2), width);
+        why_hops_add(out, why, HOPS_SHOWN - CLAMP((int)shortening - 5, 0, HOPS_SHOWN - 2), width);
     if (why->story->copies)
-        add_copies(out, why, COPIES_MOST - CLAMP((int)less - 3, 0, COPIES_MOST - 1));
+        add_copies(out, why, COPIES_MOST - CLAMP((int)shortening - 3, 0, COPIES_MOST - 1));
 }
 
 char *why_text(const Why *why, const WhyRun *run, guint width)
 {
-    g_autofree char *head = headline(why, run), *story = why->story && !is_about_time(why) ? story_text(why) : NULL;
+    g_autofree char *head = headline(why, run), *story = why->story && !is_about_latency(why) ? story_text(why) : NULL;
     g_autofree char *trials = why->suspects->len ? trials_text(why) : NULL;
     g_autofree char *untried = why->untried->len ? untried_text(why) : NULL;
-    for (guint less = 0;; less++) { /* first fewer culprits, then fewer copies, then fewer disturbances */
-        guint parts = is_about_time(why) ? PARTS_MOST - CLAMP((int)less - 3, 0, PARTS_MOST - 2) : 0;
-        guint suspects = SUSPECTS_MOST - CLAMP((int)less - CULPRITS_MOST, 0, SUSPECTS_MOST - 2);
-        bool last = less >= CULPRITS_MOST + SUSPECTS_MOST;
+
+    /* Shorten the answer step by step until it fits: first fewer culprits, then fewer copies, then fewer disturbances. */
+    for (guint shortening = 0;; shortening++) {
+        guint parts = is_about_latency(why) ? PARTS_MOST - CLAMP((int)shortening - 3, 0, PARTS_MOST - 2) : 0;
+        guint suspects = SUSPECTS_MOST - CLAMP((int)shortening - CULPRITS_MOST, 0, SUSPECTS_MOST - 2);
+        bool last = shortening >= CULPRITS_MOST + SUSPECTS_MOST;
+
         g_autoptr(GString) out = g_string_new("");
         layout_paragraph(out, head, width);
-        if (why->missed)
-            g_string_append_c(out, '\n'), add_suspects(out, why, suspects);
-        if (trials)
-            g_string_append_c(out, '\n'), layout_paragraph(out, trials, width);
+        if (why->missed) {
+            g_string_append_c(out, '\n');
+            add_suspects(out, why, suspects);
+        }
+        if (trials) {
+            g_string_append_c(out, '\n');
+            layout_paragraph(out, trials, width);
+        }
         if (untried && !trials)
             g_string_append_c(out, '\n');
         if (untried)
             layout_paragraph(out, untried, width);
+
         if (!last)
-            add_culprits(out, why, CULPRITS_MOST - MIN(less, CULPRITS_MOST));
-        if (parts || (tells_time(why) && less <= CULPRITS_MOST))
+            add_culprits(out, why, CULPRITS_MOST - MIN(shortening, CULPRITS_MOST));
+        if (parts || (mentions_latency(why) && shortening <= CULPRITS_MOST))
             why_late_add(g_string_append_c(out, '\n'), why, parts, width);
         if (why->untimed)
             layout_paragraph(out,
@@ -520,7 +558,8 @@ char *why_text(const Why *why, const WhyRun *run, guint width)
                              "--publication.",
                              width);
         if (story)
-            add_story(out, why, story, less, width);
+            add_story(out, why, story, shortening, width);
+
         if (layout_lines(out->str) <= LINES_MOST || last)
             return g_strdup(out->str);
     }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Exhaustive search, or else best-first local search that starts from random choices and from graph cuts. */
 #include "analysis/worst/worst.h"
 
 #include <math.h>
@@ -8,6 +9,10 @@
 #include "core/error.h"
 #include "experiment/statistics.h"
 
+#define CONFIDENCE 0.95
+#define ROUNDING_ERROR 1e-9 /* the mean of equal ratios can differ from them by so much */
+
+enum { DRAWS_PER_STRIKE = 20 }; /* ends the drawing if most random choices are duplicates */
 enum { RANDOM_RUNS = 20, FROM_CUTS = 8, EXCHANGES = 32, NEW_SEEDS = 30 };
 enum { RECORDED_RUNS = 2 }; /* the run without added failures, and the run that shows the result */
 
@@ -15,19 +20,19 @@ typedef struct {
     Target target;
     uint32_t budget; /* number of strikes that may be done */
     uint32_t nodes;
-    GArray *sources;       /* array of NodeId */
-    bool *spared, *counts; /* for each node: it is a source; it received a publication */
-    Graph *overlay;        /* NULL: every two nodes are neighbors */
-    Graph *paths;          /* the links over which first copies came */
-    GArray *spots;         /* array of Spot: all that can fail; NULL: every pair of nodes */
+    GArray *sources;         /* array of NodeId */
+    bool *spared, *receives; /* for each node: it is a source; it received a publication */
+    Graph *overlay;          /* NULL: every two nodes are neighbors */
+    Graph *paths;            /* the links over which first copies came */
+    GArray *spots;           /* array of Spot: all that can fail; NULL: every pair of nodes */
     uint64_t spot_count;
     GArray *done; /* array of Strike; those from `ran` on wait for their run */
     uint32_t ran;
     GHashTable *known; /* the spots of all strikes, as GBytes */
     Random random;
-} Search;
+} WorstSearch;
 
-static Strike *strike_at(const Search *search, guint i)
+static Strike *strike_at(const WorstSearch *search, guint i)
 {
     return &g_array_index(search->done, Strike, i);
 }
@@ -38,8 +43,10 @@ static Graph *overlay_of(const RunResult *result, uint32_t nodes)
 {
     guint count = result->links->len;
     g_autofree NodeId *a = g_new(NodeId, count + 1), *b = g_new(NodeId, count + 1);
-    for (guint i = 0; i < count; i++)
-        a[i] = g_array_index(result->links, LinkRow, i).a, b[i] = g_array_index(result->links, LinkRow, i).b;
+    for (guint i = 0; i < count; i++) {
+        a[i] = g_array_index(result->links, LinkRow, i).a;
+        b[i] = g_array_index(result->links, LinkRow, i).b;
+    }
     return count ? graph_new(nodes, a, b, count) : NULL;
 }
 
@@ -49,7 +56,8 @@ static Graph *paths_of(const RunResult *result, uint32_t nodes)
     g_autofree NodeId *a = g_new(NodeId, count + 1), *b = g_new(NodeId, count + 1);
     for (guint i = 0; i < count; i++) {
         const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
-        a[i] = row->node, b[i] = row->sender == NODE_NONE ? row->node : row->sender;
+        a[i] = row->node;
+        b[i] = row->sender == NODE_NONE ? row->node : row->sender;
     }
     return graph_new(nodes, a, b, count);
 }
@@ -62,55 +70,61 @@ static void links_list(const Graph *graph, const Graph *except, GArray *spots)
                 g_array_append_vals(spots, &(Spot){ v, graph->links[i].to }, 1);
 }
 
-static void learn(Search *search, const RunResult *plain)
+/* Finds the sources, the receivers, the two graphs, and the nodes or links that can fail. */
+static void baseline_read(WorstSearch *search, const RunResult *plain)
 {
     uint32_t nodes = search->nodes = plain->nodes->len;
     search->spared = g_new0(bool, nodes);
-    search->counts = g_new0(bool, nodes);
+    search->receives = g_new0(bool, nodes);
     for (guint i = 0; i < plain->publications->len; i++)
         search->spared[g_array_index(plain->publications, PublicationRow, i).source] = true;
     for (guint i = 0; i < plain->deliveries->len; i++)
-        search->counts[g_array_index(plain->deliveries, DeliveryRow, i).node] = true;
+        search->receives[g_array_index(plain->deliveries, DeliveryRow, i).node] = true;
+
     for (NodeId v = 0; v < nodes; v++)
         if (search->spared[v])
             g_array_append_val(search->sources, v);
+
     search->overlay = overlay_of(plain, nodes);
     search->paths = paths_of(plain, nodes);
     search->spot_count = (uint64_t)nodes * (nodes - 1) / 2;
     if (search->target.links && !search->overlay && search->spot_count > search->budget)
         return;
+
     search->spots = g_array_new(FALSE, FALSE, sizeof(Spot));
     for (NodeId v = 0; !search->target.links && v < nodes; v++)
         if (!search->spared[v])
             g_array_append_vals(search->spots, &(Spot){ v, NODE_NONE }, 1);
-    if (search->target.links && !search->overlay)
-        search->overlay = graph_new_complete(nodes);
-    if (search->target.links)
+    if (search->target.links) {
+        if (!search->overlay)
+            search->overlay = graph_new_complete(nodes);
         links_list(search->overlay, NULL, search->spots);
-    if (search->target.links)
         links_list(search->paths, search->overlay, search->spots);
+    }
     search->spot_count = search->spots->len;
 }
 
 /* ---- strikes ---- */
 
 /* Plans a strike, unless it was planned before, names a spot twice or a source, or the budget is used up. */
-static void propose(Search *search, const Spot *spots)
+static void propose(WorstSearch *search, const Spot *spots)
 {
     size_t size = search->target.size, bytes = size * sizeof *spots;
     if (search->done->len >= search->budget)
         return;
+
     g_autofree Spot *sorted = g_memdup2(spots, bytes);
     qsort(sorted, size, sizeof *sorted, spot_compare);
     for (size_t i = 0; i < size; i++)
         if ((i && !spot_compare(&sorted[i], &sorted[i - 1])) || (!search->target.links && search->spared[sorted[i].a]))
             return;
+
     if (!g_hash_table_add(search->known, g_bytes_new(sorted, bytes)))
         return;
     g_array_append_vals(search->done, &(Strike){ .spots = g_steal_pointer(&sorted) }, 1);
 }
 
-static bool run_proposed(Search *search, GError **error)
+static bool run_proposed(WorstSearch *search, GError **error)
 {
     uint32_t first = search->ran;
     search->ran = search->done->len;
@@ -126,7 +140,7 @@ static bool is_worse(const Strike *a, const Strike *b)
 }
 
 /* Returns the index of the strike that hurts most, among those that are not `used`; G_MAXUINT if there is none. */
-static guint worst_of(const Search *search, const bool *used)
+static guint worst_of(const WorstSearch *search, const bool *used)
 {
     guint worst = G_MAXUINT;
     for (guint i = 0; i < search->ran; i++)
@@ -135,13 +149,14 @@ static guint worst_of(const Search *search, const bool *used)
     return worst;
 }
 
-static void propose_all(Search *search)
+static void propose_all(WorstSearch *search)
 {
     uint32_t size = search->target.size;
     g_autofree uint32_t *chosen = g_new(uint32_t, size);
     g_autofree Spot *spots = g_new(Spot, size);
     for (uint32_t i = 0; i < size; i++)
         chosen[i] = i;
+
     do {
         for (uint32_t i = 0; i < size; i++)
             spots[i] = g_array_index(search->spots, Spot, chosen[i]);
@@ -149,11 +164,12 @@ static void propose_all(Search *search)
     } while (choice_next(chosen, size, search->spots->len));
 }
 
-static Spot *spots_draw(Search *search)
+static Spot *spots_draw(WorstSearch *search)
 {
     uint32_t size = search->target.size;
     g_autofree uint32_t *chosen = g_new(uint32_t, MAX(size, 2));
     Spot *spots = g_new(Spot, size);
+
     if (search->spots)
         random_sample(&search->random, search->spots->len, size, chosen);
     for (uint32_t i = 0; i < size; i++) {
@@ -164,29 +180,31 @@ static Spot *spots_draw(Search *search)
     return spots;
 }
 
-static void propose_random(Search *search, uint32_t count)
+static void propose_random(WorstSearch *search, uint32_t count)
 {
-    for (uint32_t tries = 0; search->done->len < count && tries < 20 * count; tries++) {
+    for (uint32_t tries = 0; search->done->len < count && tries < DRAWS_PER_STRIKE * count; tries++) {
         g_autofree Spot *spots = spots_draw(search);
         propose(search, spots);
     }
 }
 
-static bool propose_cuts(Search *search, const Graph *graph, uint32_t most, GError **error)
+static bool propose_cuts(WorstSearch *search, const Graph *graph, uint32_t most, GError **error)
 {
     if (!graph)
         return true;
+
     g_autoptr(GArray) sets = g_array_new(FALSE, FALSE, sizeof(Spot));
     WeakSearch weak = { graph,
                         (const NodeId *)(void *)search->sources->data,
                         search->sources->len,
                         search->spared,
-                        search->counts,
+                        search->receives,
                         search->target.links,
                         search->target.size,
                         search->target.seed };
     if (!weak_spots_find(&weak, most, sets, error))
         return false;
+
     for (guint i = 0; i < sets->len; i += weak.size)
         propose(search, &g_array_index(sets, Spot, i));
     return true;
@@ -194,7 +212,7 @@ static bool propose_cuts(Search *search, const Graph *graph, uint32_t most, GErr
 
 /* Proposes the strikes that replace one failure of strike `from` by a busy carrier of its run.  Returns false if all of
  * them were tried before. */
-static bool propose_exchanges(Search *search, guint from)
+static bool propose_exchanges(WorstSearch *search, guint from)
 {
     uint32_t size = search->target.size, before = search->done->len;
     Strike strike = *strike_at(search, from);
@@ -207,7 +225,7 @@ static bool propose_exchanges(Search *search, guint from)
     return search->done->len > before;
 }
 
-static bool improve(Search *search, GError **error)
+static bool local_search(WorstSearch *search, GError **error)
 {
     g_autofree bool *used = g_new0(bool, search->budget);
     for (guint from; search->ran < search->budget && (from = worst_of(search, used)) != G_MAXUINT;) {
@@ -220,7 +238,7 @@ static bool improve(Search *search, GError **error)
     return true;
 }
 
-static bool explore(Search *search, Worst *out, GError **error)
+static bool explore(WorstSearch *search, Worst *out, GError **error)
 {
     uint32_t from_cuts = CLAMP(search->budget / 4, 1, FROM_CUTS);
     out->complete = choices_count(search->spot_count, search->target.size) < search->budget + 0.5 && search->spots;
@@ -230,17 +248,21 @@ static bool explore(Search *search, Worst *out, GError **error)
         propose_random(search, MIN(RANDOM_RUNS, search->budget / 3));
     if (!run_proposed(search, error))
         return false;
+
     double sum = 0;
     for (guint i = 0; i < search->ran; i++)
-        if (!isnan(strike_at(search, i)->ratio))
-            sum += strike_at(search, i)->ratio, out->random_runs++;
+        if (!isnan(strike_at(search, i)->ratio)) {
+            sum += strike_at(search, i)->ratio;
+            out->random_runs++;
+        }
     out->random = out->random_runs ? sum / out->random_runs : NAN;
+
     return out->complete || (propose_cuts(search, search->overlay, from_cuts, error) &&
                              propose_cuts(search, search->paths, from_cuts, error) && run_proposed(search, error) &&
-                             improve(search, error));
+                             local_search(search, error));
 }
 
-/* ---- luck or structure ---- */
+/* ---- confirmation with new seeds ---- */
 
 static void strike_clear(gpointer strike)
 {
@@ -248,7 +270,7 @@ static void strike_clear(gpointer strike)
 }
 
 /* Runs `count` new seeds, always the same, with these failures; NULL stands for random ones. */
-static bool seeds_run(Search *search, const Spot *spots, uint32_t count, double *ratios, GError **error)
+static bool seeds_run(WorstSearch *search, const Spot *spots, uint32_t count, double *ratios, GError **error)
 {
     g_autoptr(GArray) list = g_array_new(FALSE, FALSE, sizeof(Strike));
     g_array_set_clear_func(list, strike_clear);
@@ -258,6 +280,7 @@ static bool seeds_run(Search *search, const Spot *spots, uint32_t count, double 
                           .luck = random_bits(&seeds) | 1 };
         g_array_append_val(list, strike);
     }
+
     if (!strikes_run(&search->target, &g_array_index(list, Strike, 0), count, error))
         return false;
     for (uint32_t i = 0; i < count; i++)
@@ -265,7 +288,7 @@ static bool seeds_run(Search *search, const Spot *spots, uint32_t count, double 
     return true;
 }
 
-static bool confirm(Search *search, Worst *out, GError **error)
+static bool confirm(WorstSearch *search, Worst *out, GError **error)
 {
     double found[NEW_SEEDS], random[NEW_SEEDS];
     uint32_t pairs = 0;
@@ -273,22 +296,27 @@ static bool confirm(Search *search, Worst *out, GError **error)
     out->confirmed = out->confirmed_random = NAN;
     if (isnan(out->ratio))
         return true;
+
     if (!seeds_run(search, out->spots, out->seeds, found, error))
         return false;
-    Estimate again = statistics_mean(found, out->seeds, 0.95);
+    Estimate again = statistics_mean(found, out->seeds, CONFIDENCE);
     if (again.least == out->ratio && again.most == out->ratio) {
         out->confirmed = out->ratio;
-        out->weak_spot = out->ratio < out->random - 1e-9;
+        out->weak_spot = out->ratio < out->random - ROUNDING_ERROR;
         return true;
     }
+
     out->confirmed = again.value;
     if (!seeds_run(search, NULL, out->seeds, random, error))
         return false;
+
     for (uint32_t i = 0; i < out->seeds; i++)
-        if (!isnan(random[i]))
-            found[pairs] = found[i], random[pairs++] = random[i];
-    out->confirmed_random = statistics_mean(random, pairs, 0.95).value;
-    out->weak_spot = statistics_paired(found, random, pairs, 0.95).difference.high < 0;
+        if (!isnan(random[i])) {
+            found[pairs] = found[i];
+            random[pairs++] = random[i];
+        }
+    out->confirmed_random = statistics_mean(random, pairs, CONFIDENCE).value;
+    out->weak_spot = statistics_paired(found, random, pairs, CONFIDENCE).difference.high < 0;
     return true;
 }
 
@@ -303,7 +331,7 @@ static SimTime time_to_strike(const Scenario *scenario, const RunResult *plain)
     return g_array_index(plain->publications, PublicationRow, 0).published;
 }
 
-static bool has_enough(const Search *search, GError **error)
+static bool has_enough(const WorstSearch *search, GError **error)
 {
     uint32_t size = search->target.size;
     if (search->target.links && size > search->spot_count)
@@ -311,6 +339,7 @@ static bool has_enough(const Search *search, GError **error)
                          "--cut %u: the overlay has only %" G_GUINT64_FORMAT " links; "
                          "use fewer",
                          size, search->spot_count);
+
     if (search->target.links || size < search->spot_count + (search->sources->len > 1))
         return true;
     return error_set(error, SIM_ERROR_RANGE,
@@ -319,29 +348,33 @@ static bool has_enough(const Search *search, GError **error)
                      size, search->sources->len, search->nodes);
 }
 
-static bool search_all(Search *search, Worst *out, GError **error)
+static bool search_all(WorstSearch *search, Worst *out, GError **error)
 {
     g_autoptr(RunResult) plain = strike_record(&search->target, NULL, error);
     if (!plain)
         return false;
+
     search->target.budget = trial_budget(plain->used);
     out->plain = result_metric(plain, "delivery_ratio");
     if (isnan(out->plain) || !plain->publications->len)
         return error_set(error, SIM_ERROR_RESULT,
                          "no publication of this run has a receiver, so no failure can hurt; "
                          "see what 'banyan run' says about the scenario");
+
     if (search->target.at < 0)
         search->target.at = time_to_strike(search->target.scenario, plain);
-    learn(search, plain);
+    baseline_read(search, plain);
     if (!has_enough(search, error) || !explore(search, out, error))
         return false;
+
     const Strike *worst = strike_at(search, worst_of(search, NULL));
     out->spots = g_memdup2(worst->spots, search->target.size * sizeof(Spot));
     out->section = strike_section(&search->target, out->spots);
     out->ratio = worst->ratio;
-    out->members = g_steal_pointer(&search->counts);
+    out->members = g_steal_pointer(&search->receives);
     out->at = search->target.at;
     out->runs = search->ran + RECORDED_RUNS;
+
     out->result = strike_record(&search->target, out->spots, error);
     out->complete &= !search->target.too_large;
     if (!out->result || !confirm(search, out, error))
@@ -352,24 +385,29 @@ static bool search_all(Search *search, Worst *out, GError **error)
 
 bool worst_search(const Target *target, uint32_t budget, Worst *out, GError **error)
 {
+    g_assert(budget >= WORST_RUNS_LEAST);
+
     g_autoptr(GArray) sources = g_array_new(FALSE, FALSE, sizeof(NodeId));
     g_autoptr(GArray) done = g_array_new(FALSE, FALSE, sizeof(Strike));
     g_autoptr(GHashTable) known =
         g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL);
     g_array_set_clear_func(done, strike_clear);
-    Search search = { .target = *target,
-                      .budget = budget - RECORDED_RUNS,
-                      .sources = sources,
-                      .done = done,
-                      .known = known,
-                      .random = random_stream(target->seed, "search/worst", 0) };
+    WorstSearch search = { .target = *target,
+                           .budget = budget - RECORDED_RUNS,
+                           .sources = sources,
+                           .done = done,
+                           .known = known,
+                           .random = random_stream(target->seed, "search/worst", 0) };
+
     *out = (Worst){ 0 };
     bool found = search_all(&search, out, error);
+
     g_free(search.spared);
-    g_free(search.counts);
+    g_free(search.receives);
     g_clear_pointer(&search.overlay, graph_free);
     g_clear_pointer(&search.paths, graph_free);
     g_clear_pointer(&search.spots, g_array_unref);
+
     if (!found)
         worst_clear(out);
     return found;

@@ -18,6 +18,7 @@ static const PublicationRow *shown_publication(const RunResult *result)
     const DeliveryRow *only = delivered > result->deliveries->len && result->deliveries->len
                                   ? &g_array_index(result->deliveries, DeliveryRow, 0)
                                   : NULL;
+
     for (guint i = 0; i < result->publications->len; i++) {
         const PublicationRow *row = &g_array_index(result->publications, PublicationRow, i);
         if (only && (row->publication != only->publication || !g_str_equal(row->workload, only->workload)))
@@ -44,6 +45,7 @@ static void add_copy(Picture *picture, const PublicationRow *shown, const Arriva
 {
     if (row->publication != shown->publication || !g_str_equal(row->workload, shown->workload))
         return;
+
     PictureNode *node = &picture->node[row->node];
     node->arrival = (double)(row->delivered - row->published) / SIM_MS;
     node->latency = row->reason ? NAN : node->arrival;
@@ -63,6 +65,17 @@ static void add_copies(Picture *picture, const PublicationRow *shown, const RunR
         add_copy(picture, shown, &g_array_index(result->arrivals, ArrivalRow, i));
 }
 
+static PictureState state_of(const Picture *picture, const Worst *worst, NodeId v)
+{
+    if (v == picture->source)
+        return PICTURE_SOURCE;
+    if (!isnan(picture->node[v].latency))
+        return PICTURE_REACHED;
+    if (picture->node[v].failures > 0)
+        return PICTURE_DOWN;
+    return worst->members[v] ? PICTURE_CUT_OFF : PICTURE_ASIDE;
+}
+
 static Picture *picture_of(const WorstAnswer *answer, const Worst *worst)
 {
     const RunResult *result = worst->result;
@@ -73,10 +86,12 @@ static Picture *picture_of(const WorstAnswer *answer, const Worst *worst)
     picture->expected = shown->expected;
     picture->copies = (double)shown->payload_messages;
     picture->placed = true;
+
     add_own_failures(picture, result, shown->published);
     for (uint32_t i = 0; !answer->links && i < answer->size; i++)
         picture->node[worst->spots[i].a].failures++;
     add_copies(picture, shown, result);
+
     for (NodeId v = 0; v < picture->nodes; v++) {
         PictureNode *node = &picture->node[v];
         const NodeRow *row = &g_array_index(result->nodes, NodeRow, v);
@@ -85,12 +100,9 @@ static Picture *picture_of(const WorstAnswer *answer, const Worst *worst)
         node->x = row->x;
         node->y = row->y;
         picture->placed &= isfinite(row->x) && isfinite(row->y);
-        node->state = v == shown->source      ? PICTURE_SOURCE
-                      : !isnan(node->latency) ? PICTURE_REACHED
-                      : node->failures > 0    ? PICTURE_DOWN
-                      : worst->members[v]     ? PICTURE_CUT_OFF
-                                              : PICTURE_ASIDE;
+        node->state = state_of(picture, worst, v);
     }
+
     for (guint i = 0; i < result->links->len; i++) {
         const LinkRow *row = &g_array_index(result->links, LinkRow, i);
         Spot spot = { row->a, row->b };
@@ -109,6 +121,7 @@ bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *dra
     SpreadPanel panels[SPREAD_PANELS_MOST];
     SpreadOrder order = { panels, MIN(answer->plan->variant_count, SPREAD_PANELS_MOST), SPREAD_STATE, PLOT_ONE_COLUMN,
                           0 };
+
     for (guint v = 0; v < order.count; v++) {
         const char *what = answer->found[v].complete ? "the worst" : "the worst found";
         bool named = answer->plan->variant_count > 1;
@@ -116,10 +129,12 @@ bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *dra
         g_ptr_array_add(pictures, picture_of(answer, &answer->found[v]));
         panels[v] = (SpreadPanel){ pictures->pdata[v], names->pdata[v], paint_of(v) };
     }
+
     g_autoptr(Canvas) canvas = canvas_new(order.width * CANVAS_MM);
     g_autoptr(GString) key = g_string_new("");
     double bottom = spread_draw(canvas, &order, key);
     g_autoptr(PlotSheet) sheet = canvas_sheet(canvas, spread_remark(canvas, key->str, order.width, bottom) * CANVAS_MM);
+
     g_ptr_array_add(drawn, g_build_filename(directory, "worst.svg", NULL));
     return database_make_directory(directory, error) && plot_gnuplot_save(sheet, drawn->pdata[drawn->len - 1], error);
 }

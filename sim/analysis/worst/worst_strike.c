@@ -9,7 +9,7 @@
 
 #define DELIVERIES_MOST 2e6 /* a larger run records the deliveries of one publication only */
 
-enum { AT_ONCE = 1024 }; /* the most strikes whose results are in memory */
+enum { BATCH_SIZE = 1024 }; /* the most strikes whose results are in memory */
 
 /* ---- the added failure ---- */
 
@@ -18,15 +18,15 @@ enum { ADDED_KEYS = 3 };
 typedef struct {
     char *name, *at, *spots;
     Edit keys[ADDED_KEYS];
-} Added;
+} AddedFailure;
 
-static void added_clear(Added *added)
+static void added_clear(AddedFailure *added)
 {
     g_free(added->name);
     g_free(added->at);
     g_free(added->spots);
 }
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Added, added_clear)
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(AddedFailure, added_clear)
 
 /* Returns a name that no [failure] section of the scenario has. */
 static char *unused_name(const Scenario *scenario)
@@ -42,7 +42,7 @@ static char *unused_name(const Scenario *scenario)
     }
 }
 
-static Added added_of(const Target *target, const Spot *spots)
+static AddedFailure added_of(const Target *target, const Spot *spots)
 {
     GString *list = g_string_new("");
     for (uint32_t i = 0; i < target->size; i++) {
@@ -50,7 +50,8 @@ static Added added_of(const Target *target, const Spot *spots)
         if (target->links)
             g_string_append_printf(list, "-%lu", scenario_node_number(target->scenario, spots[i].b));
     }
-    Added added = { .name = unused_name(target->scenario), .spots = g_string_free(list, FALSE) };
+
+    AddedFailure added = { .name = unused_name(target->scenario), .spots = g_string_free(list, FALSE) };
     added.at = target->at % SIM_S ? g_strdup_printf("%" G_GINT64_FORMAT " ns", target->at)
                                   : g_strdup_printf("%" G_GINT64_FORMAT " s", target->at / SIM_S);
     added.keys[0] = (Edit){ "failure", added.name, "kind", target->links ? "link-cut" : "crash", false };
@@ -61,7 +62,7 @@ static Added added_of(const Target *target, const Spot *spots)
 
 char *strike_section(const Target *target, const Spot *spots)
 {
-    g_auto(Added) added = added_of(target, spots);
+    g_auto(AddedFailure) added = added_of(target, spots);
     GString *text = g_string_new("");
     g_string_printf(text, "[failure %s]\n", added.name);
     for (int i = 0; i < ADDED_KEYS; i++)
@@ -92,7 +93,9 @@ static gint by_publication(gconstpointer a, gconstpointer b)
 static gint by_load(gconstpointer a, gconstpointer b)
 {
     const Load *x = *(Load *const *)a, *y = *(Load *const *)b;
-    return x->load != y->load ? (x->load > y->load ? -1 : 1) : (x->key > y->key) - (x->key < y->key);
+    if (x->load != y->load)
+        return x->load > y->load ? -1 : 1;
+    return (x->key > y->key) - (x->key < y->key);
 }
 
 /* Returns an array of Load *: how many deliveries passed each node or link. */
@@ -100,17 +103,19 @@ static GPtrArray *loads_count(GArray *deliveries, uint32_t nodes, bool links)
 {
     GPtrArray *all = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GHashTable) found = g_hash_table_new(g_int64_hash, g_int64_equal);
-    g_autofree uint32_t *behind = g_new0(uint32_t, nodes);
+    g_autofree uint32_t *descendants = g_new0(uint32_t, nodes);
+
     g_array_sort(deliveries, by_publication);
     for (guint i = deliveries->len; i-- > 0;) { /* a node comes before the node from which it got its copy */
         const DeliveryRow *row = &g_array_index(deliveries, DeliveryRow, i);
-        uint32_t load = behind[row->node] + 1;
+        uint32_t load = descendants[row->node] + 1;
         if (row->sender != NODE_NONE)
-            behind[row->sender] += load;
+            descendants[row->sender] += load;
         if (i && (row[-1].publication != row->publication || row[-1].workload != row->workload))
-            memset(behind, 0, nodes * sizeof *behind);
+            memset(descendants, 0, nodes * sizeof *descendants);
         if (links && (row->sender == NODE_NONE || row->sender == row->node))
             continue;
+
         Spot spot = links ? spot_link(row->node, row->sender) : (Spot){ row->node, 0 };
         gint64 key = (gint64)spot.a * nodes + spot.b;
         Load *carrier = g_hash_table_lookup(found, &key);
@@ -121,6 +126,7 @@ static GPtrArray *loads_count(GArray *deliveries, uint32_t nodes, bool links)
         }
         carrier->load += load;
     }
+
     g_ptr_array_sort(all, by_load);
     return all;
 }
@@ -132,6 +138,7 @@ static void reduce(RunResult *result, uint32_t nodes, bool links)
     g_autofree bool *is_source = g_new0(bool, nodes);
     for (guint i = 0; i < result->publications->len; i++)
         is_source[g_array_index(result->publications, PublicationRow, i).source] = true;
+
     result->findings = g_byte_array_new();
     for (guint i = 0; i < loads->len && result->findings->len < STRIKE_CARRIERS * sizeof(Spot); i++) {
         gint64 key = ((const Load *)loads->pdata[i])->key;
@@ -139,6 +146,7 @@ static void reduce(RunResult *result, uint32_t nodes, bool links)
         if (links || !is_source[spot.a])
             g_byte_array_append(result->findings, (const guint8 *)&spot, sizeof spot);
     }
+
     for (const ResultTable *table = result_tables; table->name; table++)
         if (result_array(result, table) != result->metrics)
             g_array_set_size(result_array(result, table), 0);
@@ -149,33 +157,34 @@ static void reduce(RunResult *result, uint32_t nodes, bool links)
 typedef struct {
     const Target *target;
     const Spot *spots;
-} Order;
+} StrikeJob;
 
 /* The worker edits the scenario, because the plan keeps the configuration of each edit. */
 static RunResult *work(const Trial *trial, GError **error)
 {
-    const Order *order = trial->data;
-    const Target *target = order->target;
-    g_auto(Added) added = added_of(target, order->spots);
+    const StrikeJob *job = trial->data;
+    const Target *target = job->target;
+    g_auto(AddedFailure) added = added_of(target, job->spots);
     g_autoptr(Edited) edited = plan_edit(target->plan, target->variant, target->point, added.keys, ADDED_KEYS);
     if (!edited_check(edited, error))
         return NULL;
+
     RunResult *result = world_run(edited->scenario, trial->seed, &trial->recording, error);
     if (result && !trial->recording.overlay)
         reduce(result, target->scenario->nodes, target->links);
     return result;
 }
 
-static Trial trial_of(const Order *order)
+static Trial trial_of(const StrikeJob *job)
 {
-    const Target *target = order->target;
+    const Target *target = job->target;
     uint64_t bytes;
     double messages;
     world_estimate(target->scenario, &bytes, &messages);
     return (Trial){ .scenario = target->scenario,
                     .seed = target->seed,
-                    .work = order->spots ? work : NULL,
-                    .data = order,
+                    .work = job->spots ? work : NULL,
+                    .data = job,
                     .recording = { .deliveries = messages > DELIVERIES_MOST ? DELIVERIES_LAST : DELIVERIES_ALL,
                                    .budget = target->budget } };
 }
@@ -183,13 +192,18 @@ static Trial trial_of(const Order *order)
 static bool strike_read(Target *target, Strike *strike, Trial *trial, GError **error)
 {
     const RunResult *result = trial->result;
-    if (trial->end == TRIAL_FAILED)
-        return g_propagate_error(error, g_steal_pointer(&trial->problem)), false;
+    if (trial->end == TRIAL_FAILED) {
+        g_propagate_error(error, g_steal_pointer(&trial->problem));
+        return false;
+    }
+
     target->too_large += trial->end == TRIAL_TOO_LARGE;
     strike->ratio = result ? result_metric(result, "delivery_ratio") : NAN;
     strike->latency = result ? fmax(result_metric(result, "latency_mean_ms"), 0) : 0;
     if (!result || !result->findings)
         return true;
+
+    g_assert(result->findings->len <= sizeof strike->carriers);
     strike->carrier_count = result->findings->len / sizeof(Spot);
     memcpy(strike->carriers, result->findings->data, result->findings->len);
     return true;
@@ -197,13 +211,14 @@ static bool strike_read(Target *target, Strike *strike, Trial *trial, GError **e
 
 static bool batch_run(Target *target, Strike *list, uint32_t count, GError **error)
 {
-    g_autofree Order *orders = g_new(Order, count);
+    g_autofree StrikeJob *jobs = g_new(StrikeJob, count);
     g_autofree Trial *trials = g_new(Trial, count);
     for (uint32_t i = 0; i < count; i++) {
-        orders[i] = (Order){ target, list[i].spots };
-        trials[i] = trial_of(&orders[i]);
+        jobs[i] = (StrikeJob){ target, list[i].spots };
+        trials[i] = trial_of(&jobs[i]);
         trials[i].recording.luck = list[i].luck;
     }
+
     bool done = trials_run(target->trials, trials, count, error);
     for (uint32_t i = 0; i < count; i++) {
         done = done && strike_read(target, &list[i], &trials[i], error);
@@ -214,17 +229,18 @@ static bool batch_run(Target *target, Strike *list, uint32_t count, GError **err
 
 bool strikes_run(Target *target, Strike *list, uint32_t count, GError **error)
 {
-    for (uint32_t first = 0; first < count; first += AT_ONCE)
-        if (!batch_run(target, list + first, MIN(count - first, AT_ONCE), error))
+    for (uint32_t first = 0; first < count; first += BATCH_SIZE)
+        if (!batch_run(target, list + first, MIN(count - first, BATCH_SIZE), error))
             return false;
     return true;
 }
 
 RunResult *strike_record(const Target *target, const Spot *spots, GError **error)
 {
-    Order order = { target, spots };
-    Trial trial = trial_of(&order);
+    StrikeJob job = { target, spots };
+    Trial trial = trial_of(&job);
     trial.recording.overlay = true;
+
     RunResult *result = NULL;
     if (trials_run(target->trials, &trial, 1, error)) {
         result = g_steal_pointer(&trial.result);

@@ -27,8 +27,11 @@ static char *spots_text(const WorstAnswer *answer, const Worst *worst, guint wid
         if (i)
             g_string_append(text, ", ");
         add_node(text, worst, worst->spots[i].a);
-        if (answer->links)
-            g_string_append(text, "–"), add_node(text, worst, worst->spots[i].b);
+        if (answer->links) {
+            g_string_append(text, "–");
+            add_node(text, worst, worst->spots[i].b);
+        }
+
         if (i && layout_width(text->str) > width)
             return g_string_free(g_string_append(g_string_truncate(text, before), ", …"), FALSE);
     }
@@ -42,6 +45,7 @@ static void add_confirmation(GString *text, const Worst *worst)
 {
     if (isnan(worst->confirmed_random))
         return;
+
     g_autofree char *same = measure_value("delivery_ratio", worst->confirmed);
     g_autofree char *random = measure_value("delivery_ratio", worst->confirmed_random);
     g_string_append_printf(text, "  With new seeds of the protocol, the two give %s and %s: %s.", same, random,
@@ -54,6 +58,7 @@ static void add_sentence(GString *text, const WorstAnswer *answer, uint32_t vari
     g_autofree char *name = layout_variant(answer->plan->variants[variant], variant);
     g_autofree char *ratio = measure_value("delivery_ratio", worst->ratio);
     g_autofree char *random = measure_value("delivery_ratio", worst->random);
+
     bool one = answer->size == 1;
     g_string_append_printf(text, "%sWith the worst ", text->len ? "  " : "");
     if (!one)
@@ -79,6 +84,7 @@ static Table *table_of(const WorstAnswer *answer)
     Scale scale = measure_scale("delivery_ratio", 1);
     table_row(table, "delivery ratio (%)", "without", "random", "worst", "new seeds", "runs",
               answer->links ? "cut" : "crashed", NULL);
+
     for (uint32_t v = 0; v < answer->plan->variant_count; v++) {
         const Worst *worst = &answer->found[v];
         table_take(table, layout_variant(answer->plan->variants[v], v));
@@ -104,6 +110,7 @@ static char *luck_text(const WorstAnswer *answer)
     }
     if (!names->len)
         return g_strdup("");
+
     g_autofree char *list =
         names->len > SENTENCES_MOST ? g_strdup_printf("%u variants", names->len) : layout_list(names);
     return g_strdup_printf("For %s, new seeds show that the worst case may be due to chance.  ", list);
@@ -118,10 +125,12 @@ static char *method_text(const WorstAnswer *answer)
         too_large += answer->found[v].too_large;
         own += plan->scenarios[v * plan->point_count + answer->point]->failures->len;
     }
+
     g_autofree char *label = table_clean(plan->points[answer->point].label);
     g_autoptr(GString) unbroken = g_string_new(label);
     g_string_replace(unbroken, " %", NO_BREAK "%", 0);
     const char *point = unbroken->str;
+
     g_autofree char *luck = luck_text(answer);
     g_autofree char *untried = g_strdup_printf("Not tried: %u run%s too large without --force.  ", too_large,
                                                too_large == 1 ? " that is" : "s that are");
@@ -138,22 +147,28 @@ char *worst_text(const WorstAnswer *answer, guint width)
     g_autoptr(GString) out = g_string_new(""), sentences = g_string_new(""), end = g_string_new("\n");
     g_autoptr(Table) table = table_of(answer);
     g_autofree char *method = method_text(answer);
+
     for (uint32_t v = 0; v < plan->variant_count && plan->variant_count <= SENTENCES_MOST; v++)
         add_sentence(sentences, answer, v);
-    if (sentences->len)
-        layout_paragraph(out, sentences->str, width), g_string_append_c(out, '\n');
+    if (sentences->len) {
+        layout_paragraph(out, sentences->str, width);
+        g_string_append_c(out, '\n');
+    }
     layout_paragraph(end, method, width);
+
     enum { SECTION_LINES = 5, OTHER_LINES = 4 };
     guint used = layout_lines(out->str) + layout_lines(end->str) + SECTION_LINES + OTHER_LINES;
     guint rows = MIN(plan->variant_count, MAX(LINES_MOST - MIN(used, LINES_MOST), 1));
     g_autofree char *text = table_screen(table, rows, width);
     g_string_append(g_string_append(out, text), end->str);
+
     for (uint32_t v = 0; v < plan->variant_count; v++) {
         g_autofree char *name = table_clean(plan->variants[v]);
         if (v && layout_lines(out->str) + SECTION_LINES + (v + 1 < plan->variant_count) > LINES_MOST) {
             g_string_append(out, "# --format json has the results and sections of all variants.\n");
             break;
         }
+
         g_string_append_printf(out, "%s# This section reproduces it%s%s:\n%s", v ? "" : "\n",
                                plan->variant_count > 1 ? " for " : "", plan->variant_count > 1 ? name : "",
                                answer->found[v].section);
@@ -176,6 +191,7 @@ static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t v
         json_add(json, answer->links ? "[%t, %t]" : "%t", (gint64)scenario_node_number(scenario, spot->a),
                  (gint64)scenario_node_number(scenario, spot->b));
     json_add(json, "]");
+
     if (!answer->links && g_array_index(worst->result->nodes, NodeRow, 0).name) {
         json_add(json, "names: [");
         for (uint32_t i = 0; i < answer->size; i++) {
@@ -185,12 +201,18 @@ static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t v
         }
         json_add(json, "]");
     }
-    json_add(json, "delivery_ratio:"), json_add_number(json, worst->ratio);
-    json_add(json, "random:"), json_add_number(json, worst->random);
-    json_add(json, "confirmed:"), json_add_number(json, worst->confirmed);
-    json_add(json, "confirmed_random:"), json_add_number(json, worst->confirmed_random);
+
+    json_add(json, "delivery_ratio:");
+    json_add_number(json, worst->ratio);
+    json_add(json, "random:");
+    json_add_number(json, worst->random);
+    json_add(json, "confirmed:");
+    json_add_number(json, worst->confirmed);
+    json_add(json, "confirmed_random:");
+    json_add_number(json, worst->confirmed_random);
     json_add(json, "new_seeds: %d, weak_spot:", worst->seeds);
     json_builder_add_boolean_value(json, worst->weak_spot);
+
     json_add(json, "without: %f, runs: %d, random_runs: %d, section: %s, tried_all:", worst->plain, worst->runs,
              worst->random_runs, worst->section);
     json_builder_add_boolean_value(json, worst->complete);
