@@ -86,7 +86,7 @@ static bool run(char **arguments, GError **error)
     if (!chosen) return false;
     print(samples, (guint)base, chosen);
     print_unlike(samples);
-    warnings_of_results(samples, 0);
+    warnings_of_results(samples);
     return true;
 }
 

@@ -11,7 +11,6 @@
 #include "core/suggest.h"
 #include "experiment/ranks.h"
 #include "report/answer/answer.h"
-#include "report/caution.h"
 #include "report/export.h"
 #include "report/settings.h"
 #include "scenario/metrics.h"
@@ -155,13 +154,17 @@ static char *complete_text(Samples *samples, const GArray *verdicts, const Print
 
 bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
 {
-    bool overview = is_format(order, "table") && !order->all && !order->metrics;
-    if (overview) phases_add(samples);
-    OverviewScreen screen = { order->results, print_width(), print_colored() };
-    g_autofree char *text = overview ? overview_text(samples, verdicts, &screen)
-                                     : complete_text(samples, verdicts, order, error);
+    if (is_format(order, "table") && !order->all && !order->metrics) {
+        g_autoptr(Summary) summary = summary_new(samples);
+        g_autofree char *text = summary_text(summary, verdicts, order->results, print_colored());
+        fputs(text, stdout);
+        warnings_of_summary(summary);
+        return true;
+    }
+
+    g_autofree char *text = complete_text(samples, verdicts, order, error);
     if (!text) return false;
     fputs(text, stdout);
-    warnings_of_results(samples, overview && strstr(text, "Warning:") ? CAUTIONS_SHOWN : 0);
+    warnings_of_results(samples);
     return true;
 }

@@ -190,9 +190,9 @@ const Command command_run = {
     .name = "run",
     .usage = "SCENARIO [--set section.key=value]... [options]",
     .summary = "run a scenario: all variants, points and replications",
-    .details = "Writes results.db, summary.csv, summary.json, runs.csv (one line per run) and quantiles.csv.  Prints a "
-               "summary with one table; --all and --metric print complete tables.  `banyan compare` prints the "
-               "differences between variants.\n"
+    .details = "Writes results.db, summary.csv, summary.json, runs.csv (one line per run) and quantiles.csv.  Prints "
+               "the delivery ratio, latency and cost of each variant and sweep point; --all and --metric print other "
+               "metrics.  `banyan compare` prints the differences between variants.\n"
                "\n"
                "Runs that are already stored are not repeated.  So the same command continues after Ctrl-C or a crash, "
                "and you can add replications later.  If the directory has results of other settings, the command "

@@ -21,32 +21,41 @@ bool warnings_of_plan(const Plan *plan, GError **error)
     return true;
 }
 
-static void print_from(const GPtrArray *cautions, guint first)
+static void print_notices(const GPtrArray *notices)
 {
     (void)fflush(stdout);
-    for (guint i = first; i < cautions->len; i++)
-        g_printerr("warning: %s\n", (char *)cautions->pdata[i]);
-    found += cautions->len;
+    for (guint i = 0; i < notices->len; i++) {
+        const Notice *notice = notices->pdata[i];
+        g_autofree char *line = notice_line(notice);
+        g_printerr("%s\n", line);
+        found += notice->kind == NOTICE_WARNING;
+    }
 }
 
-static void print_notes(const GPtrArray *notes)
+void warnings_of_results(const Samples *samples)
 {
-    for (guint i = 0; i < notes->len; i++)
-        g_printerr("note: %s\n", (char *)notes->pdata[i]);
+    g_autoptr(GPtrArray) notices = caution_notices(samples, warnings_strict);
+    print_notices(notices);
 }
 
-void warnings_of_results(const Samples *samples, guint shown)
+void warnings_of_summary(Summary *summary)
 {
-    g_autoptr(GPtrArray) cautions = caution_list(samples), notes = caution_notes(samples);
-    print_from(cautions, shown);
-    print_notes(notes);
+    if (warnings_strict)
+        caution_add_few_crashes(summary->samples, true, summary->notices);
+    print_notices(summary->notices);
 }
 
 void warnings_of_expectations(const Plan *plan, const Samples *samples)
 {
-    g_autoptr(GPtrArray) cautions = caution_expectations(plan, samples), notes = expectation_notes(plan, samples);
-    print_from(cautions, 0);
-    print_notes(notes);
+    g_autoptr(GPtrArray) warnings = caution_expectations(plan, samples);
+    g_autoptr(GPtrArray) notes = expectation_notes(plan, samples);
+    g_autoptr(GPtrArray) notices = notices_new();
+    for (guint i = 0; i < warnings->len; i++)
+        notices_add(notices, NOTICE_WARNING, "%s", (char *)warnings->pdata[i]);
+    for (guint i = 0; i < notes->len; i++)
+        notices_add(notices, NOTICE_NOTE, "%s", (char *)notes->pdata[i]);
+
+    print_notices(notices);
 }
 
 bool warnings_conclude(GError **error)

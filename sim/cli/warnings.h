@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Prints warnings to standard error.  With the option --strict, they are errors. */
 #pragma once
-#include "report/samples.h"
+#include "report/summary/summary.h"
 #include "scenario/plan.h"
 
 extern gboolean warnings_strict;
@@ -14,9 +14,11 @@ extern gboolean warnings_strict;
 /* Prints the warnings about a scenario.  With --strict, returns false and sets *error (SIM_ERROR_SCENARIO) instead. */
 bool warnings_of_plan(const Plan *plan, GError **error);
 
-/* Prints the warnings about results (report/caution.h), except the first `shown`, which the user has seen.  Then
- * prints the notes of the runs. */
-void warnings_of_results(const Samples *samples, guint shown);
+/* Prints the warnings and notes about results. */
+void warnings_of_results(const Samples *samples);
+
+/* Prints those that the marks of a summary do not replace.  With --strict, too few crashes are still a warning. */
+void warnings_of_summary(Summary *summary);
 
 /* Prints the warnings about the [expect] sections. */
 void warnings_of_expectations(const Plan *plan, const Samples *samples);

@@ -9,10 +9,24 @@
 #include "core/facts.h"
 
 typedef enum {
-    METRIC_FILE_NAME, /* the name of its figure files, if that is not its label; released names never change */
-    METRIC_PER,       /* it is a mean per this thing, so it shares no axis with a total of the same unit */
-    METRIC_ALIAS_OF,  /* it has the same value as this metric */
+    METRIC_FILE_NAME,    /* the name of its figure files, if that is not its label; released names never change */
+    METRIC_PER,          /* it is a mean per this thing, so it shares no axis with a total of the same unit */
+    METRIC_ALIAS_OF,     /* it has the same value as this metric */
+    METRIC_HEADING,      /* its column heading in the summary, if its label is too long for that */
+    METRIC_SUMMARY,      /* the summary shows it in this group of columns, one of the SUMMARY_ names below */
+    METRIC_ENDED_SHARE,  /* it is the length of a period; this metric is the share of the periods that ended */
+    METRIC_PEAK_LOAD_OF, /* it is the maximum utilization of this resource; above 100 %, the run is overloaded */
 } MetricTextKind;
+
+/* With publications: */
+#define SUMMARY_IF_MEASURED "measured" /* it has a value only if the scenario asks for it */
+#define SUMMARY_CHURN "churn"          /* nodes fail throughout the run */
+#define SUMMARY_RECOVERY "recovery"    /* a failure starts within the stream */
+
+/* Without publications and without `answer`: */
+#define SUMMARY_APPLICATION "application" /* results of the applications */
+#define SUMMARY_UNDELIVERED "undelivered" /* the fate of their other messages */
+#define SUMMARY_FALLBACK "fallback"       /* there is no application either */
 
 typedef struct {
     const char *metrics; /* names of metrics, separated by blanks */

@@ -26,6 +26,10 @@ static const MetricName names[] = {
 };
 
 METRIC_TEXTS(names,
+    { "delivery_ratio_stayed", METRIC_SUMMARY, SUMMARY_CHURN },
+    { "delivery_ratio_stayed", METRIC_HEADING, "delivery ratio, nodes that stayed up" })
+
+METRIC_TEXTS(names,
     { "delivery_ratio", METRIC_FILE_NAME, "nodes-reached" },
     { "delivery_ratio_at_send", METRIC_FILE_NAME, "nodes-reached" },
     { "delivery_ratio_stayed", METRIC_FILE_NAME, "nodes-reached-that-stayed-up" },

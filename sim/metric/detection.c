@@ -36,6 +36,10 @@ static const MetricName names[] = {
 };
 
 METRIC_TEXTS(names,
+    { "repair_ms", METRIC_SUMMARY, SUMMARY_RECOVERY },
+    { "detection_ms false_suspicions", METRIC_SUMMARY, SUMMARY_FALLBACK })
+
+METRIC_TEXTS(names,
     { "false_suspicions", METRIC_FILE_NAME, "false-suspicions" },
     { "detection_ms", METRIC_FILE_NAME, "time-to-detect-a-crash" },
     { "detection_min_ms", METRIC_FILE_NAME, "shortest-time-to-detect-a-crash" },

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Guarantees of a broadcast: order, agreement, and no duplication.  world/guarantee/ counts and reports them. */
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 #define ON_REQUEST "; needs [record] guarantees = yes"
@@ -22,6 +23,9 @@ static const MetricName names[] = {
       ", or a protocol that forgets" },
     METRIC_END
 };
+
+METRIC_TEXTS(names, { "fifo_violations causal_violations total_order_violations", METRIC_SUMMARY, SUMMARY_IF_MEASURED },
+             { "agreement_violations uniform_agreement_violations", METRIC_SUMMARY, SUMMARY_IF_MEASURED })
 
 /* clang-format off */
 METRIC_FACTS(names, { "fifo_violations causal_violations total_order_violations agreement_violations "

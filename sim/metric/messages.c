@@ -37,6 +37,8 @@ static const MetricName names[] = {
     METRIC_END
 };
 
+METRIC_TEXTS(names, { "messages bytes", METRIC_SUMMARY, SUMMARY_FALLBACK })
+
 METRIC_TEXTS(names,
     { "all_messages_per_delivery", METRIC_FILE_NAME, "messages-per-node-reached" },
     { "messages_per_delivery", METRIC_FILE_NAME, "copies-per-node-reached" },

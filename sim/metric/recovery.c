@@ -26,6 +26,10 @@ static const MetricName names[] = {
     METRIC_END
 };
 
+METRIC_TEXTS(names,
+    { "outage_ms delivery_gap_max_ms", METRIC_SUMMARY, SUMMARY_RECOVERY },
+    { "outage_ms recovery_ms", METRIC_ENDED_SHARE, "recovered_share" })
+
 METRIC_CASES(names,
     { "recovery_ms", "recovered_share", 1, "The time until losses end counts only the failures with a recovery." })
 

@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 #define USE_HELP(link) \
@@ -16,6 +17,9 @@ static const MetricName names[] = {
     { "site_download_use_max", "%", "maximum site downlink utilization", BETTER_LOWER, 0, USE_HELP("downlink") },
     METRIC_END
 };
+
+METRIC_TEXTS(names, { "site_bytes site_upload_use_max site_download_use_max", METRIC_SUMMARY, SUMMARY_IF_MEASURED },
+             { "site_upload_use_max site_download_use_max", METRIC_PEAK_LOAD_OF, "site link" })
 
 METRIC_FACTS(names, { "site_bytes", METRIC_OF_SETS })
 

@@ -27,6 +27,9 @@ static const MetricName names[] = {
     METRIC_END
 };
 
+METRIC_TEXTS(names, { "upload_use_max download_use_max", METRIC_PEAK_LOAD_OF, "access link" },
+             { "processor_use_max", METRIC_PEAK_LOAD_OF, "processor" })
+
 METRIC_TEXTS(names, { "upload_use_max", METRIC_FILE_NAME, "use-of-the-busiest-uplink" },
              { "upload_use_mean", METRIC_FILE_NAME, "mean-use-of-the-uplinks" },
              { "download_use_max", METRIC_FILE_NAME, "use-of-the-busiest-downlink" },

@@ -3,6 +3,7 @@
  * the metrics of this section and of [socket-client NAME]. */
 #include "core/facts.h"
 #include "core/condition.h"
+#include "core/metric_text.h"
 #include "model/socket_sections.h"
 
 static const Param server_params[] = {
@@ -327,6 +328,10 @@ static const MetricName metrics[] = {
       "connections that were open at the end of the run, or when their client crashed" },
     METRIC_END
 };
+
+METRIC_TEXTS(metrics,
+    { "socket_completed socket_failures socket_received", METRIC_SUMMARY, SUMMARY_APPLICATION },
+    { "socket_round_trip_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
 
 const Model model_socket = {
     .variant = { .name = "socket", .summary = "POSIX sockets: streams and datagrams",

@@ -5,6 +5,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/message_size.h"
+#include "core/metric_text.h"
 #include "model/keys.h"
 #include "core/hash.h"
 #include "model/zeromq_sections.h"
@@ -362,6 +363,8 @@ static const MetricName names[] = {
     { "consumer_last_s", "s", "last message received", BETTER_NEITHER, 0, "time of the last message received" },
     METRIC_END
 };
+
+METRIC_TEXTS(names, { "producer_sent consumer_taken consumer_latency_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
 
 static void report_producer(void *built, ModelScope *scope)
 {

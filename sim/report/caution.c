@@ -45,28 +45,31 @@ static const char topics[] =
     "FROM found JOIN setting USING (variant, point) WHERE found.runs = setting.runs OR instr(topic, ?4) <> 1 "
     "GROUP BY topic ORDER BY sum(found.runs) DESC, min(first), topic";
 
-/* Adds the remarks that are notes, or the others. */
-static void add_remarks(const Samples *samples, bool notes, GPtrArray *cautions)
+/* Adds the stored remarks of one kind. */
+static void add_remarks(const Samples *samples, NoticeKind kind, const char *except, GPtrArray *notices)
 {
     if (!caution_has_topic(samples, NULL))
         return;
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, topics, REMARK_CHANCE);
-    while (row && cautions->len < TOPICS_MOST && sqlite3_step(row) == SQLITE_ROW) {
-        if (!g_str_has_prefix(query_text(row, 7), REMARK_NOTE) == notes)
+    guint limit = notices->len + TOPICS_MOST;
+    while (row && notices->len < limit && sqlite3_step(row) == SQLITE_ROW) {
+        const char *topic = query_text(row, 7);
+        if (kind != (g_str_has_prefix(topic, REMARK_NOTE) ? NOTICE_NOTE : NOTICE_WARNING) ||
+            g_strcmp0(topic, except) == 0)
             continue;
         g_autofree char *valid = g_utf8_make_valid(query_text(row, 0), -1), *text = error_text(valid);
         int variant = samples_find(samples->variants, query_text(row, 1));
         int point = samples_find(samples->points, query_text(row, 2));
         long long runs = sqlite3_column_int64(row, 3), all = sqlite3_column_int64(row, 5);
         if (runs == all || variant < 0 || point < 0) {
-            g_ptr_array_add(cautions, g_steal_pointer(&text));
+            notices_add(notices, kind, "%s", text);
             continue;
         }
         g_autofree char *setting = setting_text(samples, (guint)variant, (guint)point);
         g_autofree char *where = g_strdup_printf(" (%s%s)", sqlite3_column_int64(row, 4) > 1 ? "first: " : "", setting);
         const char *lead = g_str_has_prefix(text, REMARK_OVERLOAD) ? REMARK_OVERLOAD : "";
-        g_ptr_array_add(cautions, g_strdup_printf("%sin %lld of %lld runs%s, %s", lead, runs, all,
-                                                  *setting ? where : "", text + strlen(lead)));
+        notices_add(notices, kind, "%sin %lld of %lld runs%s, %s", lead, runs, all, *setting ? where : "",
+                    text + strlen(lead));
     }
 }
 
@@ -81,57 +84,48 @@ bool caution_few_crashes(const Estimate *reached, double crashes)
            crashes > 0 && crashes < CAUTION_CRASHES;
 }
 
-static void add_rare_crashes(const Samples *samples, GPtrArray *cautions)
+bool caution_add_few_crashes(const Samples *samples, bool strict, GPtrArray *notices)
 {
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         guint v = i / samples->points->len, p = i % samples->points->len;
         const Doubt *doubt = doubt_of(samples, v, p);
-        if (!doubt->crashes)
+        if (!doubt->crashes || !(strict || doubt->runs_needed > 0))
             continue;
+
         g_autofree char *setting = setting_text(samples, v, p);
-        g_ptr_array_add(
-            cautions,
-            g_strdup_printf(
-                "%zu runs are too few%s%s: they have only %.0f crash%s, and a rare one can cost far more than the interval "
-                "shows.  Use at least %.0f replications.",
-                samples_named(samples, v, p, "delivery_ratio").count, *setting ? " for " : "", setting, doubt->crashes,
-                doubt->crashes == 1 ? "" : "es", doubt->runs_needed));
-        return;
+        notices_add(notices, NOTICE_WARNING,
+                    "%zu runs are too few%s%s: they have only %.0f crash%s, and a rare one can cost far more than the "
+                    "interval shows.  Use at least %.0f replications.",
+                    samples_named(samples, v, p, "delivery_ratio").count, *setting ? " for " : "", setting,
+                    doubt->crashes, doubt->crashes == 1 ? "" : "es",
+                    fmax(doubt->runs_for_crashes, doubt_runs_needed(samples)));
+        return true;
     }
+    return false;
 }
 
-char *caution_few_runs(const Samples *samples)
+static void add_few_runs(const Samples *samples, GPtrArray *notices)
 {
+    double needed = doubt_runs_needed(samples);
+    if (needed == 0)
+        return;
+
     guint points = samples->points->len, neediest = 0, settings = 0;
-    double needed = 0, warned = 0;
-    for (guint i = 0; i < samples->variants->len * points; i++) {
-        const Doubt *doubt = doubt_of(samples, i / points, i % points);
-        settings += doubt->runs_needed > 0;
-        if (doubt->crashes && !warned)
-            warned = doubt->runs_needed;
-        if (doubt->runs_needed <= needed)
-            continue;
-        needed = doubt->runs_needed;
-        neediest = i;
+    for (guint i = samples->variants->len * points; i-- > 0;) {
+        double own = doubt_of(samples, i / points, i % points)->runs_needed;
+        settings += own > 0;
+        if (own == needed)
+            neediest = i;
     }
-    if (needed <= warned)
-        return NULL; /* the warning asks for enough */
+
     g_autofree char *marked = caveat_setting(samples, neediest / points, neediest % points, "for");
     g_autofree char *setting = table_clean(marked);
-    g_autoptr(GString) text = g_string_new("too few runs");
-    g_string_append(text, setting);
+    g_autoptr(GString) where = g_string_new(setting);
     if (settings > 1)
-        g_string_append_printf(text, " (and %u more setting%s)", settings - 1, settings > 2 ? "s" : "");
-    return g_strdup_printf("%s: a rare failure can cost more than the intervals show; use %.0f replications", text->str,
-                           needed);
-}
-
-GPtrArray *caution_list(const Samples *samples)
-{
-    GPtrArray *cautions = g_ptr_array_new_with_free_func(g_free);
-    add_remarks(samples, false, cautions);
-    add_rare_crashes(samples, cautions);
-    return cautions;
+        g_string_append_printf(where, " (and %u more setting%s)", settings - 1, settings > 2 ? "s" : "");
+    notices_add(notices, NOTICE_NOTE,
+                "too few runs%s: a rare failure can cost more than the intervals show; use %.0f replications",
+                where->str, needed);
 }
 
 /* Adds a note if two neighboring sweep points ask for different shares of failures, but get the same.  A failure reports
@@ -151,31 +145,41 @@ static void add_rounded(const Samples *samples, GPtrArray *notes)
                 continue;
             g_autofree char *one = sweep_phrase(samples, p), *other = sweep_phrase(samples, q);
             g_autofree char *share = measure_value("delivery_ratio", first.least);
-            g_ptr_array_add(notes, g_strdup_printf("with %s and with %s, the same number fails, %s of all, because a "
-                                                   "share is rounded to whole nodes or links",
-                                                   one, other, share));
+            notices_add(notes, NOTICE_NOTE,
+                        "with %s and with %s, the same number fails, %s of all, because a "
+                        "share is rounded to whole nodes or links",
+                        one, other, share);
             return;
         }
     }
 }
 
-GPtrArray *caution_notes(const Samples *samples)
+void caution_add_of_runs(const Samples *samples, const char *except, GPtrArray *notices)
 {
-    GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
-    add_remarks(samples, true, notes);
-    add_rounded(samples, notes);
-    char *few_runs = caution_few_runs(samples);
-    if (few_runs)
-        g_ptr_array_add(notes, few_runs);
-    return notes;
+    add_remarks(samples, NOTICE_WARNING, except, notices);
+    add_remarks(samples, NOTICE_NOTE, except, notices);
+    add_rounded(samples, notices);
+}
+
+GPtrArray *caution_notices(const Samples *samples, bool strict)
+{
+    GPtrArray *notices = notices_new();
+    caution_add_of_runs(samples, NULL, notices);
+    if (!caution_add_few_crashes(samples, strict, notices))
+        add_few_runs(samples, notices);
+    return notices;
 }
 
 GPtrArray *caution_remarks(const Samples *samples)
 {
-    GPtrArray *remarks = g_ptr_array_new_with_free_func(g_free);
-    add_remarks(samples, false, remarks);
-    add_remarks(samples, true, remarks);
-    return remarks;
+    g_autoptr(GPtrArray) notices = notices_new();
+    add_remarks(samples, NOTICE_WARNING, NULL, notices);
+    add_remarks(samples, NOTICE_NOTE, NULL, notices);
+
+    GPtrArray *texts = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < notices->len; i++)
+        g_ptr_array_add(texts, g_strdup(((const Notice *)notices->pdata[i])->text));
+    return texts;
 }
 
 GPtrArray *caution_remarks_of_run(const RunResult *result, const char *except)

@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Warnings about results: the remarks of the runs (world/remarks.h), and that the runs are too few. */
 #pragma once
+#include "report/notice.h"
 #include "report/samples.h"
 #include "scenario/plan.h"
 #include "world/result.h"
 
-enum { CAUTIONS_SHOWN = 2 };    /* number of warnings that the overview has room for */
 enum { CAUTION_CRASHES = 100 }; /* so many crashes in all runs of a setting are enough */
 
-/* Returns the warnings as sentences (char *).  Free the array with g_ptr_array_unref(). */
-GPtrArray *caution_list(const Samples *samples);
+/* Appends the warnings and then the notes of the runs as Notice *, without the topic `except`, which may be NULL. */
+void caution_add_of_runs(const Samples *samples, const char *except, GPtrArray *notices);
 
-/* Likewise the notes of the runs (world/remark/note.h) and that of caution_few_runs().  They are no warnings. */
-GPtrArray *caution_notes(const Samples *samples);
+/* Appends a warning if the runs have too few crashes; with `strict`, even if the possible loss is small.  Returns true
+ * if it did. */
+bool caution_add_few_crashes(const Samples *samples, bool strict, GPtrArray *notices);
 
-/* Returns the note that the runs are too few (report/doubt.h), or NULL if they are enough or a warning says so.  Free
- * it. */
-char *caution_few_runs(const Samples *samples);
+/* Returns all warnings and notes (Notice *) for output that has no marks.  Free the array. */
+GPtrArray *caution_notices(const Samples *samples, bool strict);
 
 /* The warnings and notes of the runs, but not that these are too few.  For searches, which choose their own number. */
 GPtrArray *caution_remarks(const Samples *samples);

@@ -7,15 +7,18 @@
 #include "core/declared.h"
 #include "report/caution.h"
 #include "report/query.h"
+#include "report/settings.h"
+#include "report/sweep.h"
+#include "scenario/ini.h"
+#include "scenario/look.h"
 #include "scenario/metrics.h"
 #include "world/remark/note.h"
 
 enum { FEWEST_EVENTS = 4, WANTED_EVENTS = 10 }; /* costly failures that all runs of a setting can expect */
 
-/* What the runs of a setting have stored in the table `risk`; the numbers are means. */
-typedef struct {
-    double runs, trees, second, third, cut_off, cuts;
-} Risks;
+/* A smaller loss of the delivery ratio matters only to an [expect].  This is 0.5 points after rounding, because the
+ * estimate for a tree is a lower bound. */
+#define NOTICEABLE_LOSS 0.0045
 
 /* Returns how many costly failures one run can expect; infinity if none matters.  For a tree this is the number of
  * equal failures that would give the damage its skewness. */
@@ -27,13 +30,76 @@ static double events_per_run(const Risks *risks, const Estimate *reached)
     return lost < fmax(0.001, (reached->value - reached->low) / 4) ? INFINITY : risks->cuts;
 }
 
-static double runs_needed(const Risks *risks, const Estimate *reached)
+double risks_runs_needed(const Risks *risks, const Estimate *reached)
 {
     double events = events_per_run(risks, reached);
     if (reached->count < 2 || !(events > 0) || (double)reached->count * events >= FEWEST_EVENTS)
         return 0;
     double runs = WANTED_EVENTS / events, unit = pow(10, floor(log10(runs)));
     return ceil(runs / unit - 1e-9) * unit;
+}
+
+double risks_possible_loss(const Risks *risks, const Estimate *reached)
+{
+    if (2 * risks->trees > risks->runs)
+        return risks->third > 0 ? risks->second * risks->second / risks->third : 0;
+    return risks->cut_off * reached->value;
+}
+
+/* False if a condition in the key `where` of an [expect] names another number than the sweep point has. */
+static bool may_select_point(const Samples *samples, const char *where, guint point)
+{
+    g_auto(GStrv) conditions = parse_list(where ? where : "");
+    for (char **condition = conditions; *condition; condition++) {
+        g_auto(GStrv) sides = g_strsplit(*condition, "=", 2);
+        int key = g_strv_length(sides) == 2 ? sweep_find(samples, g_strstrip(sides[0])) : -1;
+        double number;
+        Unit unit;
+        if (key < 0 || !look_value(g_strstrip(sides[1]), &number, &unit))
+            continue;
+        if (fabs(sweep_value(samples, point, (guint)key)->value - number) > 1e-9 * fabs(number))
+            return false;
+    }
+    return true;
+}
+
+/* True if an [expect] on a share of successes has a limit that a loss of this size would cross. */
+static bool could_turn(const Samples *samples, const char *expect, guint variant, guint point, double loss)
+{
+    const Ini *file = settings_file(samples);
+    const char *metric = settings_value(file, expect, "metric");
+    const char *value = settings_value(file, expect, "value");
+    const char *of = settings_value(file, expect, "of");
+    if (!metric || !value || !metric_is(measure_find(metric), METRIC_OF_TRIALS))
+        return false;
+    if (of && strcmp(of, samples_variant(samples, variant)) != 0)
+        return false;
+    if (!may_select_point(samples, settings_value(file, expect, "where"), point))
+        return false;
+
+    double mean = samples_named(samples, variant, point, metric).value;
+    g_auto(GStrv) limits = g_strsplit(value, "..", 2);
+    for (char **text = limits; *text; text++) {
+        double limit;
+        Unit unit;
+        if (look_value(g_strstrip(*text), &limit, &unit) && mean - loss < limit && limit <= mean)
+            return true;
+    }
+    return false;
+}
+
+static bool loss_matters(const Samples *samples, guint variant, guint point, double loss)
+{
+    if (loss >= NOTICEABLE_LOSS)
+        return true;
+
+    const GPtrArray *sections = settings_file(samples)->sections;
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        if (strcmp(section->kind, "expect") == 0 && could_turn(samples, section->title, variant, point, loss))
+            return true;
+    }
+    return false;
 }
 
 /* Returns the doubt of the variant and sweep point in the first two columns of a row, or NULL. */
@@ -62,22 +128,26 @@ static void find_risks(const Samples *samples)
         Risks risks = { query_number(row, 2), query_number(row, 3), query_number(row, 4),
                         query_number(row, 5), query_number(row, 6), query_number(row, 7) };
         Estimate reached = samples_named(samples, variant, point, "delivery_ratio");
-        doubt->runs_needed = runs_needed(&risks, &reached);
+        double needed = fmax(risks_runs_needed(&risks, &reached), doubt->runs_for_crashes);
+        if (needed > 0 && loss_matters(samples, variant, point, risks_possible_loss(&risks, &reached)))
+            doubt->runs_needed = needed;
     }
 }
 
-static void find_early_ends(const Samples *samples)
+static void find_remarks(const Samples *samples)
 {
-    g_autoptr(sqlite3_stmt) row =
-        query_of_runs(samples,
-                      "SELECT DISTINCT variant, point FROM remark JOIN run ON run.id = remark.run WHERE " QUERY_RUNS
-                      " AND topic IN ('" REMARK_END "', '" REMARK_END_OVERLOADED "')",
-                      NULL);
+    g_autoptr(sqlite3_stmt) row = query_of_runs(
+        samples, "SELECT DISTINCT variant, point, topic FROM remark JOIN run ON run.id = remark.run WHERE " QUERY_RUNS,
+        NULL);
     while (row && sqlite3_step(row) == SQLITE_ROW) {
         guint variant, point;
         Doubt *doubt = doubt_in_row(samples, row, &variant, &point);
-        if (doubt)
-            doubt->ended_early = true;
+        if (!doubt)
+            continue;
+
+        const char *topic = query_text(row, 2);
+        doubt->ended_early |= strcmp(topic, REMARK_END) == 0 || strcmp(topic, REMARK_END_OVERLOADED) == 0;
+        doubt->load_unchecked |= g_str_has_prefix(topic, REMARK_UNCHECKED);
     }
 }
 
@@ -109,7 +179,9 @@ static void find_few_crashes(const Samples *samples)
         Doubt *doubt = &samples->doubts[i];
         double enough = ceil(CAUTION_CRASHES * (double)reached.count / crashes / 10) * 10;
         doubt->crashes = crashes;
-        doubt->runs_needed = fmax(doubt->runs_needed, enough);
+        doubt->runs_for_crashes = enough;
+        if (loss_matters(samples, v, p, reached.most - reached.value)) /* the runs themselves show this loss */
+            doubt->runs_needed = enough;
     }
 }
 
@@ -120,11 +192,20 @@ const Doubt *doubt_of(const Samples *samples, guint variant, guint point)
         return &none;
     if (!samples->doubts) { /* set first, because the searches ask for means, and so come here again */
         ((Samples *)samples)->doubts = g_new0(Doubt, (size_t)samples->variants->len * samples->points->len);
-        find_risks(samples);
         find_few_crashes(samples);
-        find_early_ends(samples);
+        find_risks(samples);
+        find_remarks(samples);
     }
     return &samples->doubts[variant * samples->points->len + point];
+}
+
+double doubt_runs_needed(const Samples *samples)
+{
+    double needed = 0;
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            needed = fmax(needed, doubt_of(samples, v, p)->runs_needed);
+    return needed;
 }
 
 /* True for a time that counts only the nodes that were reached, if those still waiting would raise it. */

@@ -3,14 +3,30 @@
 #pragma once
 #include "report/samples.h"
 
+/* What the runs of a setting have stored in the table `risk`; the numbers are means. */
+typedef struct {
+    double runs, trees, second, third, cut_off, cuts;
+} Risks;
+
+/* The replications that would sample the rare failures; 0 if those of the delivery ratio `reached` are enough. */
+double risks_runs_needed(const Risks *risks, const Estimate *reached);
+
+/* By how much the rare failures lower the mean delivery ratio. */
+double risks_possible_loss(const Risks *risks, const Estimate *reached);
+
 typedef struct Doubt {
-    double crashes;     /* the crashes in all runs, if the results show that they are too few; else 0 */
-    double runs_needed; /* the replications to use if the runs are too few; else 0 */
-    bool ended_early;   /* a run ended while publications were under way */
+    double crashes;          /* the crashes in all runs, if the results show that they are too few; else 0 */
+    double runs_for_crashes; /* the replications that would have enough crashes; 0 if `crashes` is */
+    double runs_needed;      /* the replications to use if rare failures could change the result noticeably; else 0 */
+    bool ended_early;        /* a run ended while publications were in flight */
+    bool load_unchecked;     /* the stream was too short for a check of the load */
 } Doubt;
 
 /* The doubts about a variant at a sweep point; they belong to `samples`. */
 const Doubt *doubt_of(const Samples *samples, guint variant, guint point);
+
+/* The maximum of `runs_needed` over all variants and sweep points. */
+double doubt_runs_needed(const Samples *samples);
 
 /* Sets `few_runs` and `cut` in the mean of a metric. */
 void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean);

@@ -109,9 +109,12 @@ char *export_json_of(const Samples *samples, const GArray *chosen, const GArray 
     append_variants(out, samples, chosen);
     append_comparisons(out, samples, chosen);
     append(out, "  \"expectations\": %j,\n", judged);
-    g_autoptr(GPtrArray) warnings = caution_list(samples);
+    g_autoptr(GPtrArray) notices = caution_notices(samples, false);
     g_string_append(out, "  \"warnings\": [");
-    for (guint i = 0; i < warnings->len; i++) append(out, "%j\n    %s", i ? "," : "", (char *)warnings->pdata[i]);
+    for (guint i = 0, written = 0; i < notices->len; i++) {
+        const Notice *notice = notices->pdata[i];
+        if (notice->kind == NOTICE_WARNING) append(out, "%j\n    %s", written++ ? "," : "", notice->text);
+    }
     g_string_append(out, "\n  ]\n}\n");
     return g_string_free(out, FALSE);
 }

@@ -9,10 +9,14 @@
 
 enum { SIGNIFICANT_DIGITS = 3 };
 
-char *rounded_percentage(double share)
+static int places_of(double share)
+{
+    return share > 0.999 && share < 1 ? 2 : 1;
+}
+
+static double round_percent(double share, int places)
 {
     static const double targets[] = { 50, 90, 95, 99, 100 };
-    int places = share > 0.999 ? 2 : 1;
     double scale = pow(10, places);
     double exact = 100 * share * scale;
 
@@ -20,8 +24,31 @@ char *rounded_percentage(double share)
     for (size_t i = 0; i < G_N_ELEMENTS(targets); i++)
         if (digits == targets[i] * scale)
             digits = floor(exact + NOISE);
+    return digits / scale;
+}
 
-    return digits_fixed(digits / scale, digits == 100 * scale ? 1 : places);
+static char *percent_text(double percent, int places)
+{
+    return digits_fixed(percent, percent == 100 ? 1 : places);
+}
+
+char *rounded_percentage(double share)
+{
+    return percent_text(round_percent(share, places_of(share)), places_of(share));
+}
+
+double rounded_whole_percent(double share)
+{
+    return round_percent(share, 0);
+}
+
+char *rounded_percent_interval(double low, double high)
+{
+    double low_scale = pow(10, places_of(low));
+    double high_scale = pow(10, places_of(high));
+    g_autofree char *from = percent_text(floor(100 * low * low_scale + NOISE) / low_scale, places_of(low));
+    g_autofree char *to = percent_text(ceil(100 * high * high_scale - NOISE) / high_scale, places_of(high));
+    return g_strconcat(from, "-", to, NULL);
 }
 
 char *rounded_number(double value)

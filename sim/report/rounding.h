@@ -6,5 +6,11 @@
  * to 50, 90, 95, 99 or 100.  Free the text. */
 char *rounded_percentage(double share);
 
+/* Rounds a share likewise, but to a whole percentage. */
+double rounded_whole_percent(double share);
+
+/* Formats an interval of shares, rounded outwards, such as "54.1-84.5".  Free the text. */
+char *rounded_percent_interval(double low, double high);
+
 /* Formats a number with at least three significant digits, such as "1.20" or "4,622".  Free the text. */
 char *rounded_number(double value);

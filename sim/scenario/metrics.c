@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "core/metric_text.h"
 #include "core/suggest.h"
 #include "core/synonym.h"
 #include "registry/plugins.h"
@@ -41,6 +42,8 @@ static const MetricName message_counters[] = {
     { "dead_lettered", "messages", "dead-lettered", BETTER_LOWER, 0, "messages moved to a dead-letter queue" },
     METRIC_END
 };
+
+METRIC_TEXTS(message_counters, { "dropped queued in_flight", METRIC_SUMMARY, SUMMARY_UNDELIVERED })
 
 static const MetricName byte_counters[] = {
     { "published", "B", "bytes published", BETTER_NEITHER, 0, "bytes that applications sent" },

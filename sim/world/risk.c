@@ -112,7 +112,8 @@ void risk_report(World *world)
         return;
     const PublicationState *last = &world->publications[world->risk->publication];
     const Counters *counters = &world->seen.counters;
-    double lost = (double)counters->dropped[DROP_LOSS] / (double)MAX(counters->sent[0] + counters->sent[1], 1);
+    uint64_t unrepaired = world->seen.resends ? 0 : counters->dropped[DROP_LOSS]; /* connections retransmit */
+    double lost = (double)unrepaired / (double)MAX(counters->sent[0] + counters->sent[1], 1);
     if (lost == 0 && !has_drawn_changes(world))
         return;
     RiskRow row = { .second = NAN, .third = NAN, .cut_off = 0, .tries = 1 };

@@ -31,7 +31,7 @@ outcome $? "two threads give the same rows when publications are lost"
 said streams-and-partition > out && is streams-and-partition delivery_ratio 'mean > 0.55 && mean < 0.7'
 outcome $? "streams on a live overlay survive a partition"
 for over in stream zeromq queue; do
-    shows 0 'expectation holds' "$over sends again after a short partition" said streams-and-short-partition --set protocol.over=$over
+    shows 0 'Expectations met: 1 of 1' "$over sends again after a short partition" said streams-and-short-partition --set protocol.over=$over
 done
 said coded-source --strict > out && is coded-source deliveries 'mean == 2' && is coded-source delivery_ratio 'mean == 1'
 outcome $? "the source of a coded publication is no receiver"
@@ -54,7 +54,7 @@ shows 0 'applies +only if detector is swim' "explain gives the same condition" "
 shows 0 'expectations' "with the right detector there is no warning" \
     "$BANYAN" check detector-keys.ini --strict --set overlay.detector=swim --set 'overlay.detector-period=1 min'
 shows 0 'prefetch: has no effect.*ack: has no effect' "ZeroMQ has no prefetch and no ack" said zeromq-keys --replications 1
-shows 0 'quake\] x: has no effect.*city\] place: has no effect.*Warning: the failure .(city|quake). hit nothing' \
+shows 0 'quake\] x: has no effect.*city\] place: has no effect.*warning: the failure .(city|quake). hit nothing' \
     "a region without coordinates or names" said region-selects-nobody
 
 cat > mine.c << 'END'
@@ -80,9 +80,9 @@ shows 0 'wait: has no effect; it applies only if retry is yes' "a plug-in declar
     "$BANYAN" check run-ends-too-early.ini --plugin ./mine.so --set protocol.kind=mine --set 'protocol.wait=2 s'
 
 # ---- failures that hit nothing ----
-shows 0 'at: the failure has no effect.*Warning: the failure .c. hit nothing: it begins at 100 s, after the run ends \(19 s\)' \
+shows 0 'at: the failure has no effect.*warning: the failure .c. hit nothing: it begins at 100 s, after the run ends \(19 s\)' \
     "a failure after the end" said failure-after-the-end
-shows 0 'Warning: the failure .crashes. could hit only 0 of 100 nodes, because spare = source' "all nodes are spared" \
+shows 0 'warning: the failure .crashes. could hit only 0 of 100 nodes, because spare = source' "all nodes are spared" \
     said all-sources-spared --replications 1 --set 'workload.news.interval=1 ms'
 shows 0 'warning: the failure .crashes. could hit only' "compare repeats the warning of stored results" \
     "$BANYAN" compare results/all-sources-spared
@@ -92,20 +92,20 @@ grep -q '"warnings": \[$' results/all-sources-spared/summary.json && grep -q 'co
 outcome $? "and summary.json"
 
 # ---- the set-up ----
-shows 0 'Warning: the run ended too early: at 19 s, 10 publications were still in flight' "a long chain" said run-ends-too-early
+shows 0 'warning: the run ended too early: at 19 s, 10 publications were still in flight' "a long chain" said run-ends-too-early
 shows 2 'ended too early.*--strict: the results have 1 warning' "--strict also fails for a warning about results" \
     said run-ends-too-early --strict
 shows 0 '^[^W]*warning: the run ended too early' "other formats have it on standard error" said run-ends-too-early --format none
 said run-ends-too-early --strict --set 'scenario.drain=60 s' > out && is run-ends-too-early delivery_ratio 'mean == 1'
 outcome $? "with the advised drain all nodes are reached, without a warning"
-shows 0 'Warning: the run ended too early' "copies wait for the uplink" said run-ends-before-delivery
+shows 0 'warning: the run ended too early' "copies wait for the uplink" said run-ends-before-delivery
 shows 0 "in 10 of 15 runs \(first: defaults\), the failure 'crashes' and the first publication are both at 0 s" \
     "a crash at the first publication" said crash-at-first-publication
 shows 0 'source had not joined yet. Set a later start' "a source that has not joined" said source-not-joined
 ! grep -q spare <<< "$output"; outcome $? "gets no advice about failures"
 
 # ---- intervals ----
-shows 0 'expectation holds.*no-miss-seen.ini:15: \[expect seven-nines\] the runs are too few.* 49900 cases supports only 99.992 %' \
+shows 0 'Expectations met: 1 of 1.*no-miss-seen.ini:15: \[expect seven-nines\] the runs are too few.* 49900 cases supports only 99.992 %' \
     "seven nines hold, with a warning" said no-miss-seen
 is no-miss-seen delivery_ratio 'mean == 1 && high == 1 && (low ^ 49900 - 0.025) ^ 2 < 1e-8'
 outcome $? "without a miss, the interval ends where no miss has the probability 2.5 %"
@@ -113,7 +113,8 @@ for goal in 0.9999 1; do
     sed "s/0.9999999/$goal/" no-miss-seen.ini > goal.ini
     "$BANYAN" run goal.ini -o results/no-miss-seen --strict > out 2>&1; outcome $? "a goal of $goal gets no warning"
 done
-shows 0 'Warning: 10 runs are too few: they have only 30 crashes' "rare crashes need more runs" said rare-crashes
+shows 0 'Too few runs to sample rare failures' "rare crashes need more runs" said rare-crashes
+shows 2 'warning: 10 runs are too few: they have only 30 crashes' "which --strict rejects" said rare-crashes --strict
 
 if [ "${MODE:-}" = slow ]; then
     truth=$(awk 'BEGIN { for (d = 1; d < 8; d++) s += 2 ^ d * (254 - d) * (253 - d) * (252 - d) / (254 * 253 * 252); print s / 251 }')

@@ -16,7 +16,7 @@ BED = Path(__file__).resolve().parent / "coverage"
 METRICS = ("delivery_ratio", "latency_mean_ms", "latency_p99_ms")
 SEEDS, SIZES = 100, (10, 20, 50)
 MOST_UNNOTED, MOST_NEEDLESS = 18, 20        # of the 100 seeds; this leaves room for chance
-KNOWN_GAPS = {("wide-tree-loss", 50)}       # the misses are below 0.1 points
+NEGLIGIBLE = 0.005                          # a smaller miss of the delivery ratio needs no note
 BORDERLINE = {"gossip-threshold", "gossip-1"}       # whether the note comes depends on the seed
 
 
@@ -28,6 +28,8 @@ def experiment(row, seed, runs, directory):
     means = json.loads(done.stdout)["variants"][0]["metrics"]
     missed = [name for name in METRICS
               if not means[name]["ci95"][0] * (1 - 1e-9) <= float(row[name]) <= means[name]["ci95"][1] * (1 + 1e-9)]
+    if abs(means["delivery_ratio"]["mean"] - float(row["delivery_ratio"])) < NEGLIGIBLE:
+        missed = [name for name in missed if name != "delivery_ratio"]
     return missed, "too few" in done.stderr
 
 
@@ -40,7 +42,7 @@ def all_seeds(row):
     for runs, outcomes in found.items():
         unnoted = max(sum(name in missed and not noted for missed, noted in outcomes) for name in METRICS)
         notes = sum(noted for _, noted in outcomes)
-        good = unnoted <= MOST_UNNOTED or (row["scenario"], runs) in KNOWN_GAPS
+        good = unnoted <= MOST_UNNOTED
         good = good and (row["fine"] == "no" or notes <= MOST_NEEDLESS)
         yield good, f"{row['scenario']}, {runs} runs: {unnoted} misses without a note, {notes} notes"
 

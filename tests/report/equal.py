@@ -1,16 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Two variants that are the same experiment, with other random crashes, are rarely said to differ or to swap places.
+"""Variants that are the same experiment, with other random crashes, are rarely said to differ.
 
-With "-m slow": 1,000 comparisons and 100 sweeps.  The sample has wider limits, which chance exceeds in about 1 %."""
+With "-m slow": 1,000 comparisons and 1,002 rankings.  The sample has wider limits, which chance exceeds in about 1 %."""
 import csv
 import os
+import re
 import subprocess
 import sys
 import tempfile
 
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 SCENARIO = """[network]
-latency = 20 ms
+latency = uniform(10 ms, 30 ms)
 [overlay]
 kind = kary-tree
 arity = 3
@@ -22,8 +23,12 @@ series = no
 [workload w]
 kind = publish
 publications = 1
-""" + "".join(f"[failure {name}]\nkind = crash\ncount = 0\nspare = source\n[variant {name}]\nfailure.{name}.count = 4\n"
-              for name in "ab")
+"""
+
+
+def variants(count):
+    return "".join(f"[failure {name}]\nkind = crash\ncount = 0\nspare = source\n"
+                   f"[variant {name}]\nfailure.{name}.count = 4\n" for name in "abcdefgh"[:count])
 
 
 def banyan(command, seed, more, *options):
@@ -35,20 +40,24 @@ def banyan(command, seed, more, *options):
 
 
 def differs(seed):
-    row, = csv.DictReader(banyan("compare", seed, "", "--metric", "delivery_ratio", "--format", "csv").splitlines())
+    row, = csv.DictReader(banyan("compare", seed, variants(2), "--metric", "delivery_ratio",
+                                 "--format", "csv").splitlines())
     assert row["significant"] in ("yes", "no"), row
     return row["significant"] == "yes"
 
 
-def reverses(seed):
-    return "reversed" in banyan("run", seed, "[sweep]\noverlay.arity = 2 .. 9 step 1\n", "-j", "1")
+def winners(seed):
+    """The number of the three rankings that name a winner without reservation."""
+    text = " ".join(banyan("run", seed, variants([2, 3, 5, 8][seed % 4]), "-j", "1").split())
+    rankings = re.search(r"Highest delivery ratio:(.*)Lowest p99 latency:(.*)Lowest byte overhead:(.*)Next:", text)
+    return sum("no significant difference" not in line and "may be chance" not in line for line in rankings.groups())
 
 
 def main():
     slow = "slow" in sys.argv
     for number, (test, seeds, most, what) in enumerate([
             (differs, 1000 if slow else 30, 80 if slow else 5, "comparisons find a difference"),
-            (reverses, 100 if slow else 8, 3 if slow else 1, "sweeps have a reversal")], 1):
+            (winners, 334 if slow else 12, 80 if slow else 6, "× 3 rankings name a winner")], 1):
         found = sum(test(seed) for seed in range(1, seeds + 1))
         print(f"{'ok' if found <= most else 'not ok'} {number} - {found} of {seeds} {what}", flush=True)
     print("1..2")

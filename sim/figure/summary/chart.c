@@ -3,8 +3,8 @@
 #include "figure/summary/chart.h"
 
 #include "core/declared.h"
-#include "report/doubt.h"
 #include "report/rounding.h"
+#include "report/summary/summary.h"
 
 enum {
     MAX_ROWS = 48,  /* more would not fit on a page */
@@ -184,18 +184,6 @@ static void add_footnote(const SummaryChart *chart, const char *sentence)
 
 typedef bool CellTest(const Samples *samples, guint variant, guint point);
 
-/* True if queues grow, or if a link or processor is offered more than its capacity. */
-static bool is_overloaded(const Samples *samples, guint variant, guint point)
-{
-    g_auto(GStrv) names = quantity_names();
-    for (char **name = names; *name; name++) {
-        const Quantity *quantity = quantity_find(*name);
-        if (quantity && quantity->limit > 0 && samples_value(samples, variant, point, quantity->most) > quantity->limit)
-            return true;
-    }
-    return doubt_overloaded(samples, variant, point);
-}
-
 static bool is_cut_off(const Samples *samples, guint variant, guint point)
 {
     return samples_named(samples, variant, point, "latency_p99_ms").cut;
@@ -258,7 +246,7 @@ static void explain_marks(const SummaryChart *chart)
                             "99\u00a0%.");
     if (missing)
         add_footnote(chart, "A mark is missing where no run has a value.");
-    add_caveat(chart, is_overloaded, "Overloaded, so the results depend on the run length");
+    add_caveat(chart, summary_is_overloaded, "Overloaded, so the results depend on the run length");
     add_caveat(chart, is_cut_off, "Runs ended early, so the latency is a lower bound");
 
     const char *shape = chart->has_curves ? "bands" : "bars";

@@ -1,18 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Describes the results of an experiment in words: the most important numbers, and remarks. */
+/* Selects the metrics and the sweep point that figures, reports and `compare` show by default. */
 #pragma once
 #include "report/sweep.h"
-
-/* ---- the summary that `banyan run` prints, in 24 lines if it can (overview.c) ---- */
-
-typedef struct {
-    const char *results;        /* directory of the results; part of the suggested commands */
-    guint width;                /* width of the terminal, in columns */
-    bool colored;
-} OverviewScreen;
-
-/* Formats the results for a terminal; free the text. */
-char *overview_text(const Samples *samples, const GArray *verdicts, const OverviewScreen *screen);
 
 /* ---- what the answer is about (focus.c) ---- */
 
@@ -37,16 +26,6 @@ AnswerFocus answer_focus(const Samples *samples, const GArray *chosen);
 /* Returns the metrics that get a sentence (a GArray of guint); free it.  Phases of a failure replace the nodes
  * reached. */
 GArray *focus_facts(const Samples *samples, const GArray *chosen, guint subject, guint point);
-
-/* ---- a few sentences with one fact each (answer.c) ---- */
-
-/* Returns the sentences that sum up the results.  `chosen` holds the indices of the metrics, the most important
- * first (a GArray of guint, not empty).  The text contains colour marks (report/layout.h).  Free it. */
-char *answer_text(const Samples *samples, const GArray *chosen);
-
-/* Like answer_text(), but only describes the results at the sweep point with the index `point`.  The first
- * metric in `chosen` must be that of answer_subject(). */
-char *answer_at(const Samples *samples, const GArray *chosen, guint point);
 
 /* ---- which metrics and which sweep point are the most important (choice.c) ---- */
 
@@ -95,13 +74,3 @@ GPtrArray *exchange_tables(const Samples *samples);
  * time after its start counts as "after".  Adds nothing if there is a sweep, if nothing fails in the middle of the run,
  * or if the ratios differ by less than 1 percentage point. */
 void phases_add(Samples *samples);
-
-/* ---- remarks about results that are easily misunderstood, and advice what to do (remark.c) ---- */
-
-/* Returns remarks about the results, the most important first (an array of char *).  `subject` is the index of the
- * metric that the main sentence of the answer is about.  Free the array with g_ptr_array_unref(). */
-GPtrArray *remark_list(const Samples *samples, guint subject);
-
-/* Says whether the results meet the expectations of the scenario: "All 3 expectations hold." or "1 of 3 expectations
- * fails, first: reach."  Returns "" if there are no expectations.  Free the text. */
-char *remark_expectations(const GArray *verdicts);

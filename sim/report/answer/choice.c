@@ -229,27 +229,6 @@ GArray *choice_key_metrics(const Samples *samples)
     return chosen;
 }
 
-static bool find_chosen(const Samples *samples, const GArray *chosen, const char *name, guint *place)
-{
-    for (*place = 0; *place < chosen->len; ++*place)
-        if (answer_is(samples, g_array_index(chosen, guint, *place), name)) return true;
-    return false;
-}
-
-void choice_add_copies(const Samples *samples, GArray *chosen)
-{
-    int copies = samples_find(samples->metrics, "copies_per_delivery");
-    if (copies < 0 || answer_contains(chosen, (guint)copies)) return;
-    g_autoptr(GArray) asked = choice_answer(samples), named = named_metrics(samples);
-    guint place;
-    bool payload = find_chosen(samples, chosen, "messages_per_delivery", &place);
-    if (!payload && !find_chosen(samples, chosen, "all_messages_per_delivery", &place)) return;
-    guint *messages = &g_array_index(chosen, guint, place);
-    if (payload && !answer_contains(asked, *messages) && !answer_contains(named, *messages)) *messages = (guint)copies;
-    else if (!equal_values(samples, *messages, (guint)copies))
-        g_array_insert_val(chosen, MIN(MAX(place + 1, asked->len), chosen->len), copies);
-}
-
 /* Like choice_differs(), for the variants at one sweep point, or for the sweep points of the only variant.  Among many,
  * it compares each only with the lowest and the highest, so that the time stays linear. */
 static bool any_pair_differs(const Samples *samples, guint metric, guint point)

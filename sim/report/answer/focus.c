@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Decides what the answer is about: the metrics that get a sentence, and the sweep points that it quotes. */
+/* Selects the metrics and sweep points of the default figures.  The names of released figure files depend on this. */
 #include "report/answer/answer_private.h"
 
 #include <math.h>
 #include <string.h>
+
+#include "report/settings.h"
 
 enum { MOST_MODEL_FACTS = 6 };
 
@@ -69,11 +71,14 @@ static void add_once(GArray *facts, int metric)
 /* True if some variant misses so many deadlines that its cost per node reached says more about them than about it. */
 static bool is_often_late(const Samples *samples, guint point)
 {
-    g_autofree char *deadline = proviso_deadline(samples, point);
-    for (guint v = 0; *deadline && v < samples->variants->len; v++)
-        if (samples_value(samples, v, point, "delivery_ratio") < THRESHOLD_MOST)
-            return true;
-    return false;
+    const double most_nodes = 0.9;
+    bool has_deadline = false, misses_many = false;
+    for (guint v = 0; v < samples->variants->len; v++) {
+        const char *deadline = settings_value(settings_of(samples, v, point), "scenario", "deadline");
+        has_deadline |= deadline && strcmp(deadline, "off") != 0;
+        misses_many |= samples_value(samples, v, point, "delivery_ratio") < most_nodes;
+    }
+    return has_deadline && misses_many;
 }
 
 /* Without `answer`: the nodes reached, the subject, and the cost. */
@@ -146,21 +151,6 @@ static void choose_settings(const Samples *samples, AnswerFocus *focus)
     double gain = (values[last] - values[first]) * (declared && declared->better == BETTER_HIGHER ? 1 : -1);
     focus->point = samples->order[gain > 0 ? first : last];
     focus->other = samples->order[gain > 0 ? last : first];
-}
-
-bool focus_has_optimum(const Samples *samples, const AnswerFocus *focus)
-{
-    const MetricName *declared = measure_find(samples_metric(samples, focus->subject));
-    if (samples->variants->len > 1 || samples->keys->len != 1 || !sweep_key(samples, 0)->numeric ||
-        focus->other == ANSWER_NO_POINT || !declared || declared->better == BETTER_NEITHER)
-        return false;
-    for (guint i = 0; i < 2; i++) {
-        guint end = samples->order[i ? samples->points->len - 1 : 0];
-        Paired paired = samples_paired(samples, focus->subject, (guint[]){ 0, focus->other }, (guint[]){ 0, end });
-        if (end == focus->other || !(paired.p < 1 - SAMPLES_CONFIDENCE))
-            return false;
-    }
-    return true;
 }
 
 AnswerFocus answer_focus(const Samples *samples, const GArray *chosen)

@@ -45,7 +45,8 @@ function apart(texts, gap, bottom) {
 
 /* Draws curves with bands, their names at the ends, and a marker at the chosen setting.
  * spec.axis: { texts, values, log } of the settings.  Calls spec.pick(index of a setting) when the user points at this
- * setting, and spec.placed(xs) with the x positions of all settings. */
+ * setting, and spec.placed(xs) with the x positions of all settings.  spec.aligned: the metrics of all charts that share
+ * this x axis. */
 function sweepChart(box, spec) {
     const { axis, big, lines } = spec, last = axis.values.length - 1, size = big ? 15 : 13;
     const values = axis.log ? axis.values.map(Math.log) : axis.values;
@@ -55,7 +56,8 @@ function sweepChart(box, spec) {
         box.replaceChildren();
         const w = box.clientWidth, h = box.clientHeight, steps = stepsOf(spec.scale, big ? 5 : 3);
         svg = el(box, "svg", { width: w, height: h, role: "img", "aria-label": spec.title });
-        const left = widest(svg, steps.map((v) => tickText(v, spec.unit, big)), `font-size:${size}px`) + 10;
+        const ticks = (spec.aligned ?? [spec]).flatMap(({ scale, unit }) => stepsOf(scale, big ? 5 : 3).map((v) => tickText(v, unit, big)));
+        const left = widest(svg, ticks, `font-size:${size}px`) + 10;
         const names = lines.length > 1 ? widest(svg, lines.map((line) => line.name), `font-size:${size}px;font-weight:640`) : 0;
         const right = Math.min(names, w * (big ? .4 : .34)) + (names ? 14 : 26);
         const x = linear(values[0], values[last], left + (big ? 10 : 4), w - right);

@@ -3,17 +3,10 @@
 
 #include "experiment/history.h"
 #include "report/answer/answer.h"
-#include "report/caution.h"
 #include "report/comment.h"
 #include "figure/plot_figure.h"
 #include "figure/plot_gnuplot.h"
-#include "report/layout.h"
 #include "web/page/page_private.h"
-
-enum {
-    MOST_REMARKS = 3,
-    LONG_ANSWER = 200,          /* an answer with more characters gets a smaller font */
-};
 
 /* ---- the parts that all HTML pages share ---- */
 
@@ -63,16 +56,9 @@ char *page_live(void)
 
 /* ---- the report ---- */
 
-static void write_remarks(Page *page)
+static void write_remarks(Page *page, const Summary *summary)
 {
-    g_autoptr(GPtrArray) remarks = remark_list(page->samples, g_array_index(page->chosen, guint, 0));
-    for (guint i = 0; i < MIN(remarks->len, MOST_REMARKS); i++) {
-        g_autofree char *text = layout_print(remarks->pdata[i], false);
-        page_paragraph(page, text);
-    }
-    g_autofree char *few_runs = caution_few_runs(page->samples);
-    g_autofree char *told = few_runs ? g_strdup_printf("Note: %s.", few_runs) : NULL;
-    if (told) page_paragraph(page, told);
+    page_notices(page, summary->notices);
     page_failed(page);
     g_auto(GStrv) notes = history_notes(page->samples->db);
     for (char **note = notes; *note; note++) page_paragraph(page, *note);
@@ -91,35 +77,21 @@ static void write_details(Page *page)
 }
 
 /* Writes the report as Markdown or LaTeX. */
-static bool write_document(Page *page, const PageOrder *order, const char *question, const char *answer,
+static bool write_document(Page *page, const PageOrder *order, const char *question, const Summary *summary,
                            GError **error)
 {
-    g_autofree char *plain = layout_print(answer, false);
     if (page->format == TABLE_LATEX) g_string_append(page->out, page_latex_begin);
     page_heading(page, 1, page->samples->title);
     if (*question) page_paragraph(page, question);
-    page_section(page, "Answer", "");
-    page_paragraph(page, plain);
-    write_remarks(page);
+    page_section(page, "Summary", "");
+    page_rankings(page, summary);
+    page_summary_tables(page, summary);
+    write_remarks(page, summary);
     page_sections(page);
     if (!page_figure_files(page, order, error)) return false;
     write_details(page);
     if (page->format == TABLE_LATEX) g_string_append(page->out, page_latex_end);
     return true;
-}
-
-/* Writes the answer, and one hidden sentence per sweep point.  The script shows this sentence when the reader selects
- * the point. */
-static void write_sentences(Page *page, const char *answer)
-{
-    g_autofree char *html = layout_html(answer);
-    g_string_append_printf(page->out, "<h1 id=\"answer\"%s aria-live=\"polite\"><span>%s</span>",
-                           layout_width(answer) > LONG_ANSWER ? " class=\"long\"" : "", html);
-    for (guint p = 0; page->samples->points->len > 1 && p < page->samples->points->len; p++) {
-        g_autofree char *text = answer_at(page->samples, page->chosen, p), *own = layout_html(text);
-        g_string_append_printf(page->out, "\n<span data-point=\"%u\" hidden>%s</span>", p, own);
-    }
-    g_string_append(page->out, "</h1>\n");
 }
 
 /* Writes the sequence chart as a static image, for browsers without JavaScript. */
@@ -133,21 +105,25 @@ static void write_still(const Page *page)
         g_string_append_printf(page->out, "<noscript><figure class=\"still\">%s</figure></noscript>\n", sheet->svg);
 }
 
-static void write_html(Page *page, const char *question, const char *answer)
+static void write_html(Page *page, const char *question, const Summary *summary)
 {
     GString *out = page->out;
     const char *title = page->samples->title;
     g_autofree char *script = join(".js", "report.js"), *rules = join(".css", "report.css");
     g_autofree char *colours = page_colours(page->samples), *style = g_strconcat(rules, colours, NULL);
-    g_autofree char *safe = table_escape(*question ? question : title, TABLE_HTML);
     write_head(out, title, script, style, "");
-    g_string_append_printf(out, "<main>\n<p class=\"question\">%s</p>\n", safe);
-    write_sentences(page, answer);
-    g_string_append(out, "<div class=\"remarks\">\n");
-    write_remarks(page);
+    g_string_append(out, "<main>\n<header>\n");
+    page_heading(page, 1, title);
+    if (*question) page_paragraph(page, question);
+    page_rankings(page, summary);
+    g_string_append(out, "</header>\n<div class=\"remarks\">\n");
+    write_remarks(page, summary);
     g_string_append(out, "</div>\n<div id=\"sections\">\n");
     page_sections(page);
     g_string_append_printf(out, "</div>\n%s", plot_script_text("stage.html"));
+    g_string_append(out, "<section id=\"summary\" aria-label=\"Summary\">\n");
+    page_summary_tables(page, summary);
+    g_string_append(out, "</section>\n");
     write_still(page);
     page_figures_inline(page);
     g_string_append(out, "<section id=\"details\" aria-label=\"Details\">\n");
@@ -159,13 +135,14 @@ static void write_html(Page *page, const char *question, const char *answer)
         script);
 }
 
-/* Moves the metric that the answer describes to the front of `chosen`. */
-static void move_subject(const Samples *samples, GArray *chosen)
+/* Puts a metric at the front of `chosen`, if the results have it. */
+static void put_first(const Samples *samples, GArray *chosen, const char *name)
 {
-    guint subject = answer_subject(samples, chosen), i = 0;
-    while (g_array_index(chosen, guint, i) != subject) i++;
-    g_array_remove_index(chosen, i);
-    g_array_prepend_val(chosen, subject);
+    int metric = samples_find(samples->metrics, name);
+    if (metric < 0) return;
+    for (guint i = chosen->len; i--; )
+        if (g_array_index(chosen, guint, i) == (guint)metric) g_array_remove_index(chosen, i);
+    g_array_prepend_val(chosen, metric);
 }
 
 char *page_report(const PageOrder *order, GError **error)
@@ -177,15 +154,17 @@ char *page_report(const PageOrder *order, GError **error)
     phases_add(samples);
     g_autoptr(GArray) chosen = choice_key_metrics(samples);
     if (!chosen->len) return error_set(error, SIM_ERROR_RESULT, "%s: no run has a result", path), NULL;
-    g_autofree char *answer = answer_text(samples, chosen);
+    g_autoptr(Summary) summary = summary_new(samples);
     g_autofree char *question = comment_question(samples->text);
     guint start = answer_focus(samples, chosen).point;
-    move_subject(samples, chosen);
+    put_first(samples, chosen, samples_metric(samples, answer_subject(samples, chosen)));
+    put_first(samples, chosen, "latency_p99_ms");
+    put_first(samples, chosen, "delivery_ratio");
     g_autoptr(GString) out = g_string_new(NULL);
     Page page = { .format = format, .out = out, .samples = samples, .chosen = chosen,
                   .start = start };
-    if (format == TABLE_HTML) write_html(&page, question, answer);
-    else if (!write_document(&page, order, question, answer, error)) return NULL;
+    if (format == TABLE_HTML) write_html(&page, question, summary);
+    else if (!write_document(&page, order, question, summary, error)) return NULL;
     if (!samples->error) return g_string_free(g_steal_pointer(&out), FALSE);
     return g_propagate_error(error, g_steal_pointer(&samples->error)), NULL;
 }

@@ -224,6 +224,8 @@ char *page_data(const Page *page)
     g_autofree bool *shown = g_new(bool, page->samples->points->len + 1);
     add_settings(json, page->samples, page_plot_of(page, asked, 0), shown);
     json_add(json, "points: %d, start: %d", page->samples->points->len, page->start);
+    int latency = samples_find(page->samples->metrics, "latency_p99_ms");
+    json_add(json, "large: %d", latency >= 0 && page->chosen->len > 1 ? 2 : 1);     /* metrics with a large chart */
     page_metrics(json, page, asked, shown);
     page_spreads(json, page);
     page_charts(json, page->samples);

@@ -116,9 +116,9 @@ void page_reading(Page *page)
         { repeated, mean },
         { repeated, "Small dots are single runs.  A ring marks the run that the pictures of the overlays show." },
         { samples->variants->len > 1, "In each run all variants have the same failures and the same network." },
-        { reach, "Nodes reached: the share of the nodes that received a publication.  The source does not count, nor "
+        { reach, "Delivery ratio: the share of the nodes that received a publication.  The source does not count, nor "
                  "do nodes that were down when it was published." },
-        { reach, "Latency counts only nodes that were reached.  So a variant can look fast because it does not "
+        { reach, "Latency covers successful deliveries only.  So a variant can look fast because it does not "
                  "reach distant nodes." },
         { models, "In the sequence chart, time runs downwards.  Two short strokes mark idle time that is left out.  "
                   "A process works during a dark bar, and waits during a white bar." },

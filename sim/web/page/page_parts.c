@@ -35,8 +35,7 @@ void page_failures(Page *page)
     }
     if (!count && page->format == TABLE_HTML) return;
     page_section(page, "Failures", "when they began and ended");
-    g_autofree char *run = g_strconcat("The table and the figures show the same run", *where ? ", " : "", where, ".",
-                                       NULL);
+    g_autofree char *run = g_strconcat("The table shows one replication", *where ? ", " : "", where, ".", NULL);
     page_paragraph(page, count ? run : "No failures in these runs.");
     if (count) page_table(page, g_steal_pointer(&table));
     if (count && roles->omitted->len) page_paragraph(page, roles->omitted->str);

@@ -3,7 +3,7 @@
 #pragma once
 #include "figure/plot_figure.h"
 #include "web/page/page.h"
-#include "report/sweep.h"
+#include "report/summary/summary.h"
 
 typedef struct {
     TableStyle format;          /* HTML, Markdown or LaTeX */
@@ -50,6 +50,9 @@ void page_latex_table(Page *page, Table *table, const char *caption);       /* a
 
 /* ---- sections of the report, in the order of the page ---- */
 
+void page_rankings(Page *page, const Summary *summary);         /* the set-up and the three rankings */
+void page_summary_tables(Page *page, const Summary *summary);   /* its tables with their footnotes */
+void page_notices(Page *page, const GPtrArray *notices);        /* a paragraph for each Notice */
 void page_failed(Page *page);           /* a sentence about expectations that fail, if there are any */
 void page_sections(Page *page);         /* tables of the producers, consumers, queues and other parts of the models */
 void page_numbers(Page *page);          /* the values of all metrics that are shown */

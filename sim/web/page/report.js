@@ -1,4 +1,4 @@
-/* The report page: the chosen setting or variant determines the sentence, the figures, the overlays and the tables. */
+/* The report page: the chosen setting or variant determines the figures, the overlays and the tables. */
 "use strict";
 const data = JSON.parse($("#data").textContent), { variants, axis, combos, metrics } = data, MOST_COMBOS = 5;
 const runs = data.runs > 1 ? `Mean of ${data.runs} runs with 95\u00a0% confidence interval. Dots are single runs.` : "One run.";
@@ -35,7 +35,7 @@ function leftOut({ scale }) {
 /* ---- the large figure ---- */
 
 const kind = axis && axis.texts.length > 1 ? "sweep" : lines.length > 1 ? "rows" : "facts";
-let hero, slider, labels = [];
+let hero, latency, slider, labels = [];
 
 /* The slider is the x axis of the figure; its handle is below the marker. */
 function makeSlider() {
@@ -71,12 +71,29 @@ function thinLabels() {
         if (free) taken.push({ left, right });
     }
 }
+const rowsHeight = () => `${Math.max(300 / data.large, 40 * lines.length + 30)}px`;
+
+/* Draws the latency below the delivery ratio, in the same size and over the same slider. */
+function makeLatency(metric, aligned) {
+    const box = $("#latency");
+    const spec = { lines: curves(metric), unit: metric.unit, scale: metric.scale, big: true, aligned,
+        title: `${titleOf(metric)}: the table below has the numbers`, runs: () => ({ values: [] }) };
+    for (const part of [box, $("#latency-title"), $("#latency-note")]) part.hidden = false;
+    $(".hero").classList.add("double");
+    $("#latency-title").textContent = titleOf(metric);
+    $("#latency-note").textContent = "Successful deliveries only." + (metric.scale.log ? " The axis is logarithmic." : "");
+
+    if (kind === "rows") box.style.minHeight = rowsHeight();
+    latency = kind === "sweep" ? sweepChart(box, { ...spec, axis, pick: (place) => choose(place) })
+        : rowChart(box, { ...spec, pick: (i) => choose(0, { picked: i }) });
+}
 function makeHero() {
     const main = metrics[0];
     const spec = { lines: curves(main), unit: main.unit, scale: main.scale, big: true,
-        title: `${titleOf(main)}: the table below has the numbers`, runs: runsOf };
+        title: `${titleOf(main)}: the table below has the numbers`, runs: runsOf, aligned: metrics.slice(0, data.large) };
     $("#hero-title").textContent = titleOf(main), $("#hero-note").textContent = runs + leftOut(main);
     if (kind !== "facts") addChartSaving($(".hero"), titleOf(main));
+    if (kind !== "facts" && data.large > 1) makeLatency(metrics[1], spec.aligned);
     if (kind === "sweep") {
         makeSlider();
         hero = sweepChart($("#hero"), { ...spec, axis, pick: (place) => choose(place), placed: placeSlider });
@@ -85,7 +102,7 @@ function makeHero() {
             makeChoice($("#hero-note"), names, (i) => choose(state.place, { combo: i })).selectedIndex = state.combo;
         }
     } else if (kind === "rows") {
-        $("#hero").classList.add("rows"), $("#hero").style.minHeight = `${Math.max(300, 40 * lines.length + 30)}px`;
+        $("#hero").classList.add("rows"), $("#hero").style.minHeight = rowsHeight();
         for (const [key, value] of [["role", "radiogroup"], ["aria-label", "variant"]]) $("#hero").setAttribute(key, value);
         hero = rowChart($("#hero"), { ...spec, pick: (i) => choose(0, { picked: i }) });
     } else {
@@ -109,11 +126,11 @@ function makeChoice(box, texts, change) {
 
 /* ---- the other metrics ---- */
 
-const most = metrics.length > 8 ? 8 : Math.min(4, metrics.length - 1), multiples = [];
+const most = metrics.length > 8 ? 8 : Math.min(4, metrics.length - data.large), multiples = [];
 function makeMultiples() {
     if (kind === "facts" || !most) return;
     $("#more").hidden = false;
-    for (const metric of metrics.slice(1, most + 1)) {
+    for (const metric of metrics.slice(data.large, most + data.large)) {
         const box = el($("#multiples"), "figure");
         const spec = { lines: curves(metric), unit: metric.unit, scale: metric.scale, title: headingOf(metric) };
         el(box, "h3", {}, headingOf(metric));
@@ -293,10 +310,6 @@ function markTables(point) {
     if (data.points < 2) return;
     for (const table of tables) [...table.rows].forEach((row, i) => row.classList.toggle("on", data.order[i - 1] === point));
 }
-function say(point) {
-    const own = state.touched && data.points > 1;
-    for (const text of $("#answer").children) text.hidden = own ? text.dataset.point !== `${point}` : "point" in text.dataset;
-}
 function choose(place, change = {}, focus = false) {
     const same = state.touched && place === state.place && Object.entries(change).every(([key, value]) => state[key] === value);
     if (same) return;
@@ -304,10 +317,11 @@ function choose(place, change = {}, focus = false) {
     if ("combo" in change) {
         lines = linesOf(state.combo);
         hero.set(curves(metrics[0]));
+        latency?.set(curves(metrics[1]));
         for (const { chart, metric } of multiples) chart.set(curves(metric));
     }
     const point = lines[0].points[place];
-    say(point), markTables(point);
+    markTables(point);
     if (slider) {
         if (!slider.matches(":active")) placeThumb();
         slider.setAttribute("aria-valuetext", `${axis.texts[place]} ${axis.heading}`);
@@ -315,6 +329,7 @@ function choose(place, change = {}, focus = false) {
     }
     const marked = kind === "rows" ? state.picked : place;
     if (kind !== "facts") hero.choose(marked);
+    latency?.choose(marked);
     for (const multiple of multiples) multiple.chart.choose(marked), compare(multiple);
     showOverlays(), showTalk();
     if (focus) hero.focus();

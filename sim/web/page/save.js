@@ -41,17 +41,19 @@ function copyLook(original, copy) {
 
 /* Returns the chart of a figure as it is now, with a title and the texts of its slider, as an SVG of its own. */
 function chartPicture(figure, title) {
-    const EDGE = 12, HEAD = 36, chart = $(".chart > svg", figure), frame = chart.getBoundingClientRect();
-    const below = [...figure.querySelectorAll(".axis span, .what")].filter((e) => e.textContent && e.style.visibility !== "hidden");
+    const EDGE = 12, HEAD = 36, charts = [...figure.querySelectorAll(".chart > svg")], frame = charts[0].getBoundingClientRect();
+    const below = [...figure.querySelectorAll(".axis span, .what, #latency-title")].filter((e) => e.textContent && e.style.visibility !== "hidden");
     const width = frame.width + 2 * EDGE, page = getComputedStyle(document.body);
-    const height = Math.max(frame.bottom, ...below.map((e) => e.getBoundingClientRect().bottom)) - frame.top + HEAD + EDGE;
+    const height = Math.max(...[...charts, ...below].map((e) => e.getBoundingClientRect().bottom)) - frame.top + HEAD + EDGE;
     const svg = el(null, "svg", { width, height, viewBox: `0 0 ${width} ${height}`, "font-family": page.fontFamily });
     el(svg, "rect", { width, height, fill: page.getPropertyValue("--paper") });
     el(svg, "text", { x: EDGE, y: 2 * EDGE, "font-size": Math.min(15, 1.8 * frame.width / title.length), "font-weight": 640,
         fill: page.color }, title);
-    const copy = svg.appendChild(chart.cloneNode(true));
-    copyLook(chart, copy);
-    for (const [key, value] of Object.entries({ x: EDGE, y: HEAD, overflow: "visible" })) copy.setAttribute(key, value);
+    for (const chart of charts) {
+        const copy = svg.appendChild(chart.cloneNode(true)), y = HEAD + chart.getBoundingClientRect().top - frame.top;
+        copyLook(chart, copy);
+        for (const [key, value] of Object.entries({ x: EDGE, y, overflow: "visible" })) copy.setAttribute(key, value);
+    }
     for (const text of below) {
         const box = text.getBoundingClientRect(), { color, fontSize } = getComputedStyle(text);
         el(svg, "text", { x: box.left + box.width / 2 - frame.left + EDGE, y: box.bottom - 6 - frame.top + HEAD,

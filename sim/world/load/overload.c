@@ -266,8 +266,8 @@ static void unchecked_note(World *world, const Busiest *busiest)
         g_autofree char *load = resource_load_text(world, &busiest->resource, ALL_QUARTERS);
         g_string_append_printf(text, ".  While it lasts, %s", load);
     }
-    run_remark(world, busiest->use > 0 ? REMARK_NOTE "unchecked excess" : REMARK_NOTE "unchecked",
-               "%s.  Use more publications.", text->str);
+    run_remark(world, busiest->use > 0 ? REMARK_UNCHECKED " excess" : REMARK_UNCHECKED, "%s.  Use more publications.",
+               text->str);
 }
 
 /* True if the saturated link, and the mean uplink, could carry the stream.  The protocol may then cause the overload

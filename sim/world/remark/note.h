@@ -17,3 +17,6 @@
 
 /* The topic of the remark that the first publication comes before the overlay has formed, or before any repair. */
 #define REMARK_START "start"
+
+/* The topics of the notes that a stream was too short for a check of the load begin like this. */
+#define REMARK_UNCHECKED REMARK_NOTE "unchecked"

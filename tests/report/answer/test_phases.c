@@ -48,8 +48,6 @@ static void a_failure_in_the_middle_has_three_phases(Results *results, gconstpoi
     g_assert_cmpfloat_with_epsilon(value_of(samples, 0, PHASE_DURING), 0.4, 1e-12);
     g_assert_cmpfloat_with_epsilon(value_of(samples, 0, PHASE_AFTER), 0.9, 1e-12);
     g_assert_cmpfloat_with_epsilon(value_of(samples, 1, PHASE_DURING), 1, 1e-12);
-    g_autofree char *text = overview_text(samples, NULL, &(OverviewScreen){ "results/two", 200, false });
-    g_assert_nonnull(strstr(text, "sent during the failure reach 100 % of the nodes with mesh, and 40 % with tree. "));
 }
 
 static void without_a_repair_there_are_two(Results *results, gconstpointer unused)

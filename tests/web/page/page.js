@@ -24,11 +24,12 @@ async function quiet(name) {
     result(!ids.length, `${name}: every id is unique`, ids);
 }
 
-/* The sentence of the page is the second paragraph that `banyan run` prints. */
+/* The page has the rankings that `banyan run` prints. */
 async function sameAnswer(name) {
-    const printed = fs.readFileSync(path.join(directory, `${name}.txt`), "utf8").split("\n\n")[1], plain = (words) => words.replace(/\s+/g, " ").trim();
-    const seen = await text("#answer span");
-    result(plain(printed) === plain(seen), `${name}: the answer is the one that banyan run prints`, `${printed}\n${seen}`);
+    const paragraphs = fs.readFileSync(path.join(directory, `${name}.txt`), "utf8").split("\n\n"), plain = (words) => words.replace(/\s+/g, " ").trim();
+    const printed = paragraphs.find((paragraph) => paragraph.startsWith("Highest delivery ratio:")) ?? "";
+    const seen = await browser.run(`return document.querySelector("#rankings")?.textContent ?? ""`);
+    result(plain(printed) === plain(seen) && paragraphs[0].startsWith(await text("h1")), `${name}: title and rankings are those of banyan run`, `${printed}\n${seen}`);
 }
 
 async function fits(name) {
@@ -50,7 +51,7 @@ const seen = () => browser.run(`
         const off = (e) => { const box = e.getBoundingClientRect(); return Math.abs((box.left + box.right) / 2 - line.left); };
         return off(e) < off(best) ? e : best;
     });
-    return { sentence: document.querySelector("#answer").innerText, slider: input.getAttribute("aria-valuetext"), marker: label.textContent,
+    return { slider: input.getAttribute("aria-valuetext"), marker: label.textContent,
              note: document.querySelector("#run-note").textContent, row: document.querySelector("#details tr.on td")?.textContent || "",
              address: decodeURIComponent(location.hash), counts: [...document.querySelectorAll(".counts")].map((e) => e.innerText.replace(/\\s+/g, " ")) }`);
 
@@ -61,6 +62,8 @@ async function slider() {
     for (const [i, { setting, variants }] of expected.sweep.entries()) {
         if (i) await browser.keys("ArrowRight");
         await browser.settle();
+        const markers = await browser.run(`return ["#hero", "#latency"].map((id) => document.querySelector(id + " > svg > g:last-child line").getAttribute("x1"))`);
+        if (markers[0] !== markers[1]) faults.push(`the markers of delivery ratio and latency are at ${markers}`);
         const { counts, ...places } = await seen();
         const plain = (words) => words.replace(/\u00a0/g, " ").replace(/no nodes crashed/i, "0 %");
         for (const [place, words] of Object.entries(places)) if (!plain(words).includes(setting)) faults.push(`${place} does not name ${setting}: ${words}`);
@@ -69,12 +72,12 @@ async function slider() {
             if (counts[v] !== words) faults.push(`with ${setting}: "${counts[v]}" is shown, but results.db has "${words}"`);
         }
     }
-    result(!faults.length, "sweep: the arrow keys move sentence, slider, marker, overlays, table row and address together", faults.join("\n"));
+    result(!faults.length, "sweep: the arrow keys move slider, marker, overlays, table row and address together", faults.join("\n"));
 }
 
 async function replay() {
     const state = () => browser.run(`return [document.querySelector("#play").textContent, document.querySelector("#clock").textContent, document.querySelector(".counts").innerText]`);
-    await browser.run(`document.querySelector("#answer").focus(); document.activeElement.blur()`);
+    await browser.run(`document.activeElement.blur()`);
     await browser.keys(" ");
     await wait(1000);
     await browser.keys(" ");
@@ -144,8 +147,8 @@ async function without(page) {
         const { nodeId } = await browser.command("DOM.querySelector", { nodeId: root.nodeId, selector });
         return nodeId ? (await browser.command("DOM.getOuterHTML", { nodeId })).outerHTML : "";
     };
-    const answer = await read("#answer"), table = await read("details[open] table"), stage = await read("#stage");
-    result(/reaches/.test(answer) && /<td/.test(table) && /hidden/.test(stage.slice(0, 200)), "without JavaScript there are the sentence and the tables", `${answer}\n${table.slice(0, 200)}`);
+    const answer = await read("#rankings"), table = await read("details[open] table"), stage = await read("#stage");
+    result(/Lowest p99 latency/.test(answer) && /<td/.test(table) && /hidden/.test(stage.slice(0, 200)), "without JavaScript there are the rankings and the tables", `${answer}\n${table.slice(0, 200)}`);
     await browser.command("Emulation.setScriptExecutionDisabled", { value: false });
 }
 

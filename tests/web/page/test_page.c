@@ -33,7 +33,7 @@ static void a_database(Made *made, gconstpointer unused)
 static void it_has_all_sections(Made *made, gconstpointer unused)
 {
     static const char *const parts[] = {
-        "<title>Storms</title>", "<p class=\"question\">Who is reached?</p>", "<span class=\"t v0\">tree</span> reaches 98",
+        "<title>Storms</title>", "<h1>Storms</h1>\n<p>Who is reached?</p>", "ratio:</dt>\n<dd><span class=\"t v0\">tree</span>",
         "Second thought.", "delivery ratio (%)", "delivery ratio: 20", "overlay: ring (", "nodes = 6", "<td>seed</td><td>7</td>",
         "<td>abc</td>", "banyan run storms.ini --seed 7 --replications ", "<section class=\"first\" id=\"stage\"",
         "{\"name\":\"mesh\",\"about\":\"Forwards to two neighbors.\"}",
@@ -61,10 +61,10 @@ static void other_formats_have_the_same_parts(Made *made, gconstpointer unused)
 {
     (void)unused;
     g_autofree char *markdown = page_of(made, TABLE_MARKDOWN), *tex = page_of(made, TABLE_LATEX);
-    g_assert_true(g_str_has_prefix(markdown, "# Storms\n\nWho is reached?\n\n## Answer\n\n"));
+    g_assert_true(g_str_has_prefix(markdown, "# Storms\n\nWho is reached?\n\n## Summary\n\n"));
     g_assert_nonnull(strstr(markdown, "![summary.svg](plots/summary.svg)"));
     g_assert_nonnull(strstr(markdown, "    banyan run storms.ini --seed 7 --replications "));
-    g_assert_nonnull(strstr(tex, "\\section{Storms}\n\nWho is reached?\n\n\\subsection{Answer}\n\n"));
+    g_assert_nonnull(strstr(tex, "\\section{Storms}\n\nWho is reached?\n\n\\subsection{Summary}\n\n"));
     g_assert_nonnull(strstr(tex, "\\includegraphics{plots/summary.pdf}}\n\\caption{Delivery ratio"));
 }
 

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Sentences and tables: equal digits, all sizes, all variants, and no time to recover from what never ends.
+# The tables of the summary: equal digits, all sizes, all variants, and no time to recover from what never ends.
 set -u
 BANYAN=$(realpath "${BANYAN:-./banyan}")
 . "$(dirname "$0")/../../cli/functions"
@@ -14,32 +14,28 @@ base=('[network]' 'latency = 10 ms' '[protocol]' 'kind = flood' '[workload w]' '
 printf '%s\n' "${base[@]}" '[scenario]' 'replications = 1' 'answer = delivery_ratio' '[overlay]' 'kind = star' \
     'nodes = 1001' '[failure f]' 'kind = link-cut' '[variant a]' 'failure.f.fraction = 1.3 %' \
     '[variant b]' 'failure.f.fraction = 6 %' > star.ini
-shows 0 'a reaches 98\.7 % .* b 94\.0 %' "compared numbers have the same digits" joined run star.ini
+shows 0 ' a +98\.7 .* b +94\.0 ' "compared numbers have the same digits" joined run star.ini
 # A leaf of a star misses what its link loses, whatever the size: a and b are equal but for chance.
 printf '%s\n' "${base[@]}" '[scenario]' 'replications = 4' '[overlay]' 'kind = star' 'nodes = 41' '[variant a]' \
     'network.loss = 8 %' '[variant b]' 'network.loss = 8 %' 'overlay.nodes = 21' '[variant c]' \
     'network.loss = 50 %' > tie.ini
-shows 0 'between (a and b|b and a) is not significant' "a tie at the top is named" joined run tie.ini
+shows 0 'Highest delivery ratio: a or b' "a tie at the top is named" joined run tie.ini
 
 # A chain of n nodes needs n - 1 hops, a ring n / 2, and a star one.
 printf '%s\n' "${base[@]}" '[scenario]' 'replications = 1' 'answer = reach_all_max_ms' 'drain = 20 s' \
     '[variant full]' 'overlay.kind = star' '[variant line]' 'overlay.kind = chain' '[variant ring]' \
     'overlay.kind = ring' '[sweep]' 'overlay.nodes = 10, 100, 300, 1200' > sizes.ini
-shows 0 'nodes = 10: .* 90 ms for line.* nodes = 1,?200, it is .* 12 s for line' "the smallest and the largest size" \
-    joined run sizes.ini
-has ' 10 +10 +90 +50 .* 100 +10 +990 +500 .* 300 +10 +2,990 +1,500 .* 1,?200 +10 +11,990 +6,000 ' \
+shows 0 '10-1,200 nodes' "the set-up has the smallest and the largest size" joined run sizes.ini
+has ' 10 +full +10 +line +90 +ring +50 +100 +full +10 +line +990 +ring +500 .* 1,200 +full +10 +line +11,990 +ring +6,000 ' \
     "a row for each size, in the unit of the smallest value"
 
 variants() {
     printf '%s\n' "${base[@]}" '[scenario]' 'replications = 2' '[overlay]' 'kind = ring' 'nodes = 10'
     for i in $(seq "$1"); do printf '[variant v%d]\nnetwork.latency = %d ms\n' "$i" "$i"; done
 }
-variants 14 > some.ini
 equals() { [ "$1" = "$2" ]; outcome $? "$3: $1"; }
-equals "$("$BANYAN" run some.ini -j 1 | grep -cE '^v[0-9]+  ')" 14 "14 variants have room"
 variants 24 > many.ini
-equals "$("$BANYAN" run many.ini -j 1 | sed -n '/^v[0-9]*  /,$p' | grep -oE 'v[0-9]+' | sort -u | wc -l)" 24 \
-    "variants without a row are named"
+equals "$("$BANYAN" run many.ini -j 1 | grep -cE '^v[0-9]+  ')" 24 "each variant has a row"
 
 # recovery FAILURE-LINE...: prints the time to recover of runs.csv, or "no column".  The source publishes each second.
 recovery() {

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Warnings, notes and footnotes about results. */
+#pragma once
+#include <glib.h>
+
+typedef enum {
+    NOTICE_WARNING, /* an error with --strict */
+    NOTICE_NOTE,
+    NOTICE_FOOTNOTE, /* printed below a table */
+} NoticeKind;
+
+typedef struct {
+    NoticeKind kind;
+    const char *mark; /* the symbol that a footnote explains, or "" */
+    char *text;
+} Notice;
+
+/* Returns an empty array that owns its Notice *. */
+GPtrArray *notices_new(void);
+
+/* Appends a notice without a mark, and returns it. */
+Notice *notices_add(GPtrArray *notices, NoticeKind kind, const char *format, ...) G_GNUC_PRINTF(3, 4);
+
+/* Returns the text with its prefix: "warning: ", "note: " or the mark.  Free it. */
+char *notice_line(const Notice *notice);

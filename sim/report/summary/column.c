@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The columns of the summary: heading, unit, rounded means and confidence intervals. */
+#include <math.h>
+#include <string.h>
+
+#include "core/metric_text.h"
+#include "report/rounding.h"
+#include "report/summary/summary_private.h"
+#include "report/table.h"
+
+#define EQUAL_RUNS 1e-9 /* relative width of an interval that comes from floating-point errors alone */
+
+static void cell_clear(gpointer data)
+{
+    SummaryCell *cell = data;
+    g_free(cell->value);
+    g_free(cell->interval);
+}
+
+void column_free(gpointer data)
+{
+    SummaryColumn *column = data;
+    g_free(column->heading);
+    g_array_unref(column->cells);
+    g_free(column);
+}
+
+static SummaryColumn *column_new(const char *heading)
+{
+    SummaryColumn *column = g_new0(SummaryColumn, 1);
+    column->heading = table_clean(heading);
+    column->cells = g_array_new(FALSE, FALSE, sizeof(SummaryCell));
+    g_array_set_clear_func(column->cells, cell_clear);
+    return column;
+}
+
+/* `number` is NULL if a mark stands in its place.  `interval` may be NULL. */
+static void add_cell(SummaryColumn *column, const char *number, guint marks, const char *interval)
+{
+    const guint after_number = 1U << MARK_DELIVERED_ONLY | 1U << MARK_PARTIAL;
+    SummaryCell cell = { .value = g_strconcat(summary_symbols(marks & ~after_number), number, NULL),
+                         .mark = summary_symbols(marks & after_number),
+                         .interval = g_strdup(interval) };
+
+    g_array_append_val(column->cells, cell);
+    column->marks |= marks;
+    column->has_intervals |= interval != NULL;
+}
+
+/* Times and counts keep the unit of summary.csv.  Sizes get a prefix that suits their values. */
+static Scale scale_of(const Summary *summary, const char *metric, guint options)
+{
+    const Samples *samples = summary->samples;
+    int index = samples_find(samples->metrics, metric);
+    Scale scale = measure_scale(metric, 0);
+    if (index >= 0 && *scale.unit && !measure_is_time(metric))
+        scale = samples_scale(samples, (guint)index);
+
+    scale.whole = !(options & COLUMN_DECIMALS);
+    for (guint i = 0; scale.whole && i < summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(summary, i);
+        double mean = samples_value(samples, row->variant, row->point, metric) * scale.factor;
+        scale.whole = mean == round(mean);
+    }
+    return scale;
+}
+
+static char *heading_of(const char *metric, Scale scale, guint options)
+{
+    g_autofree char *base = measure_base(metric);
+    g_autofree char *object = measure_object(metric);
+    g_autofree char *label = measure_label(base);
+    const char *short_label = metric_text(measure_find(metric), METRIC_HEADING);
+
+    GString *heading = g_string_new("");
+    if (object) {
+        const char *space = options & COLUMN_SHORT_PART ? strchr(object, ' ') : NULL;
+        g_string_printf(heading, "%s: ", space ? space + 1 : object);
+    }
+    g_string_append(heading, short_label ? short_label : label);
+    if (*scale.unit)
+        g_string_append_printf(heading, " (%s)", scale.unit);
+    return g_string_free(heading, FALSE);
+}
+
+static char *mean_text(const char *metric, double mean, Scale scale)
+{
+    if (measure_is_share(metric))
+        return rounded_percentage(mean);
+    return scale.whole ? measure_count(mean * scale.factor) : rounded_number(mean * scale.factor);
+}
+
+/* Returns NULL if there is no interval to show. */
+static char *interval_text(const char *metric, const Estimate *mean, Scale scale)
+{
+    if (mean->count < 2 || !isfinite(mean->high - mean->low))
+        return NULL;
+    if (mean->high - mean->low <= EQUAL_RUNS * fabs(mean->value))
+        return measure_is_share(metric) ? g_strdup("runs equal") : NULL;
+    if (measure_is_share(metric))
+        return rounded_percent_interval(mean->low, mean->high);
+
+    g_autofree char *half_width = rounded_number(estimate_half_width(mean) * scale.factor);
+    return g_strconcat("±", half_width, NULL);
+}
+
+SummaryColumn *column_of_metric(const Summary *summary, const Timeline *timelines, const char *metric, guint options)
+{
+    const Samples *samples = summary->samples;
+    Scale scale = scale_of(summary, metric, options);
+    g_autofree char *heading = heading_of(metric, scale, options);
+    SummaryColumn *column = column_new(heading);
+
+    for (guint i = 0; i < summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(summary, i);
+        guint marks = marks_of_cell(samples, row, metric, timelines[row_index(samples, row->variant, row->point)].runs);
+        if (marks & (1U << MARK_NO_VALUE | 1U << MARK_NEVER)) {
+            add_cell(column, NULL, marks, NULL);
+            continue;
+        }
+
+        Estimate mean = samples_named(samples, row->variant, row->point, metric);
+        g_autofree char *number = mean_text(metric, mean.value, scale);
+        g_autofree char *interval = options & COLUMN_INTERVALS ? interval_text(metric, &mean, scale) : NULL;
+        add_cell(column, number, marks, interval);
+    }
+    return column;
+}
+
+SummaryColumn *column_of_phase(const Summary *summary, const Timeline *timelines, TimelinePhase phase)
+{
+    static const char *const names[TIMELINE_PHASES] = { "before", "during", "after", "since" };
+    g_autofree char *heading = g_strdup_printf("delivery %s failure (%%)", names[phase]);
+    SummaryColumn *column = column_new(heading);
+
+    bool has_value = false;
+    for (guint i = 0; i < summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(summary, i);
+        const Timeline *timeline = &timelines[row_index(summary->samples, row->variant, row->point)];
+        guint runs = timeline->phases[phase].runs;
+        if (!runs) {
+            add_cell(column, NULL, 1U << MARK_NO_VALUE, NULL);
+            continue;
+        }
+
+        g_autofree char *number = rounded_percentage(timeline->phases[phase].sum / runs);
+        add_cell(column, number, runs < timeline->runs ? 1U << MARK_PARTIAL : 0, NULL);
+        has_value = true;
+    }
+
+    if (!has_value)
+        g_clear_pointer(&column, column_free);
+    return column;
+}

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The marks on rows and cells, and their footnotes. */
+#include <math.h>
+#include <string.h>
+
+#include "core/declared.h"
+#include "core/metric_text.h"
+#include "report/caveat.h"
+#include "report/doubt.h"
+#include "report/summary/summary_private.h"
+
+#define FULL_COVERAGE (0.99 - 1e-12) /* with fewer cases, a p99 says nothing about all of them */
+
+static const struct {
+    const char *symbol, *footnote;
+} legend[MARK_COUNT] = {
+    [MARK_DELIVERED_ONLY] = { "*", "Latency covers successful deliveries only; the delivery ratio is below 99 %." },
+    [MARK_PARTIAL] = { "+", "Covers only the cases and runs that have a value." },
+    [MARK_CUT_OFF] = { ">", "Cut off by the end of the run; the true value may be higher." },
+    [MARK_OVERLOADED] = { "!", "Overloaded: a link or processor cannot keep up with the stream." },
+    [MARK_LOAD_UNCHECKED] = { "~", "The load was not checked: the stream is too short. Publish for at least 2 s." },
+    [MARK_FEW_RUNS] = { "?", "Too few runs to sample rare failures; use --replications" },
+    [MARK_NO_VALUE] = { "–", "No run has a value." },
+    [MARK_NEVER] = { "never", "= no recovery: publications were still being lost at the end of each run." },
+};
+
+const char *summary_symbols(guint marks)
+{
+    g_autoptr(GString) symbols = g_string_new("");
+    for (guint mark = 0; mark < MARK_COUNT; mark++)
+        if (marks & 1U << mark)
+            g_string_append(symbols, legend[mark].symbol);
+    return g_intern_string(symbols->str);
+}
+
+void marks_explain(const Samples *samples, guint marks, GPtrArray *footnotes)
+{
+    for (guint mark = 0; mark < MARK_COUNT; mark++) {
+        if (!(marks & 1U << mark))
+            continue;
+
+        g_autoptr(GString) text = g_string_new(legend[mark].footnote);
+        if (mark == MARK_FEW_RUNS)
+            g_string_append_printf(text, " %.0f.", doubt_runs_needed(samples));
+        notices_add(footnotes, NOTICE_FOOTNOTE, "%s", text->str)->mark = legend[mark].symbol;
+    }
+}
+
+bool summary_is_overloaded(const Samples *samples, guint variant, guint point)
+{
+    for (guint m = 0; m < samples->metrics->len; m++) {
+        const char *name = samples_metric(samples, m);
+        if (strchr(name, '[') || !metric_text(measure_find(name), METRIC_PEAK_LOAD_OF))
+            continue;
+        if (samples_mean(samples, variant, point, m).value > 1 + 1e-9)
+            return true;
+    }
+    return doubt_overloaded(samples, variant, point);
+}
+
+guint marks_of_row(const Samples *samples, guint variant, guint point)
+{
+    const Doubt *doubt = doubt_of(samples, variant, point);
+    guint marks = doubt->runs_needed > 0 ? 1U << MARK_FEW_RUNS : 0;
+    if (summary_is_overloaded(samples, variant, point))
+        marks |= 1U << MARK_OVERLOADED;
+    else if (doubt->load_unchecked)
+        marks |= 1U << MARK_LOAD_UNCHECKED;
+    return marks;
+}
+
+/* The share of the cases that a metric covers; NaN if it covers all by definition. */
+static double coverage(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    int share = caveat_share(samples, metric);
+    return share < 0 ? NAN : samples_mean(samples, variant, point, (guint)share).value;
+}
+
+static bool covers_deliveries(const char *metric)
+{
+    const MetricCases *cases = metric_cases(measure_find(metric));
+    return cases && strcmp(cases->share, "delivery_ratio") == 0;
+}
+
+/* For the length of a period: the share of the periods that ended within the run.  Otherwise NaN. */
+static double ended_share(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    const char *share = metric_text(measure_find(metric), METRIC_ENDED_SHARE);
+    if (!share)
+        return NAN;
+
+    g_autofree char *own = g_strconcat(share, strchr(metric, '['), NULL);
+    return samples_named(samples, variant, point, own).value;
+}
+
+bool marks_is_cut_off(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    if (!metric_cases(measure_find(metric)))
+        return ended_share(samples, variant, point, metric) < 1;
+    return doubt_of(samples, variant, point)->ended_early && covers_deliveries(metric) && measure_is_time(metric) &&
+           coverage(samples, variant, point, metric) < 1;
+}
+
+guint marks_of_cell(const Samples *samples, const SummaryRow *row, const char *metric, guint runs)
+{
+    if (ended_share(samples, row->variant, row->point, metric) == 0)
+        return 1U << MARK_NEVER;
+
+    Estimate mean = samples_named(samples, row->variant, row->point, metric);
+    if (!isfinite(mean.value))
+        return 1U << MARK_NO_VALUE;
+
+    guint marks = marks_is_cut_off(samples, row->variant, row->point, metric) ? 1U << MARK_CUT_OFF : 0;
+    if (coverage(samples, row->variant, row->point, metric) < FULL_COVERAGE)
+        marks |= 1U << (covers_deliveries(metric) ? MARK_DELIVERED_ONLY : MARK_PARTIAL);
+    else if (mean.count < runs)
+        marks |= 1U << MARK_PARTIAL;
+    return marks;
+}

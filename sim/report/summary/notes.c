@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The notes and footnotes of the summary that follow from metrics. */
+#include "report/caution.h"
+#include "report/settings.h"
+#include "report/summary/summary_private.h"
+#include "world/result.h"
+
+#define LATE_CRASH_EFFECT 0.1 /* crashes during a publication cost so much of the delivery ratio that it surprises */
+
+void notes_on_main_table(const Samples *samples, const Timeline *timelines, GPtrArray *footnotes)
+{
+    bool mostly_control = false, late_crashes = false, has_deadline = false;
+    for (guint i = 0; i < row_count(samples); i++) {
+        guint v = i % samples->variants->len, p = i / samples->variants->len;
+        double ratio = samples_value(samples, v, p, "delivery_ratio");
+        const char *deadline = settings_value(settings_of(samples, v, p), "scenario", "deadline");
+
+        mostly_control |=
+            2 * samples_value(samples, v, p, "control_messages") > samples_value(samples, v, p, "messages");
+        late_crashes |= samples_value(samples, v, p, "delivery_ratio_stayed") - ratio > LATE_CRASH_EFFECT;
+        has_deadline |= deadline && !g_str_equal(deadline, "off") && ratio < 1;
+    }
+
+    if (has_deadline)
+        notices_add(footnotes, NOTICE_FOOTNOTE,
+                    "Delivery ratio and latency count only deliveries within the deadline.");
+    if (late_crashes)
+        notices_add(footnotes, NOTICE_FOOTNOTE,
+                    "A node counts if it was up at the publication, even if it crashed later.");
+    if (mostly_control) {
+        g_autofree char *duration = setup_duration(samples, timelines);
+        bool has_warmup = settings_entry(settings_shared(samples, NULL), "scenario", "warmup") != NULL;
+        notices_add(footnotes, NOTICE_FOOTNOTE, "The costs include control messages for the whole run%s%s%s.",
+                    duration ? " of " : "", duration ? duration : "", has_warmup ? ", except the warm-up" : "");
+    }
+}
+
+/* Totals of one metric over all runs. */
+typedef struct {
+    guint runs, above_limit;
+    double sum;
+} Tally;
+
+static Tally tally_of(const Samples *samples, const char *name, double limit)
+{
+    Tally tally = { 0 };
+    int metric = samples_find(samples->metrics, name);
+    for (guint i = 0; metric >= 0 && i < row_count(samples); i++) {
+        guint count;
+        const Sample *list =
+            samples_of(samples, i % samples->variants->len, i / samples->variants->len, (guint)metric, &count);
+
+        tally.runs += count;
+        for (guint r = 0; r < count; r++) {
+            tally.above_limit += list[r].value > limit;
+            tally.sum += list[r].value;
+        }
+    }
+    return tally;
+}
+
+void notes_on_runs(const Samples *samples, GPtrArray *notices)
+{
+    Tally skipped = tally_of(samples, "publications_skipped", 0);
+    if (skipped.above_limit && !tally_of(samples, "publications", 0).above_limit)
+        notices_add(notices, NOTICE_NOTE, "no run has a publication, so nothing was measured");
+    if (skipped.above_limit && !caution_has_topic(samples, REMARK_SOURCES))
+        notices_add(notices, NOTICE_NOTE,
+                    "in %u of %u runs a source was down: %.0f %s not count.  "
+                    "Set spare = source in the [failure] section to keep the sources up.",
+                    skipped.above_limit, skipped.runs, skipped.sum,
+                    skipped.sum == 1 ? "publication was not made and does" : "publications were not made and do");
+
+    Tally split = tally_of(samples, "overlay_components", 1);
+    if (split.above_limit)
+        notices_add(notices, NOTICE_NOTE, "in %u of %u runs the overlay was not connected when the run started",
+                    split.above_limit, split.runs);
+
+    Tally unmade = tally_of(samples, "publications_unmade", 0);
+    if (unmade.above_limit)
+        notices_add(notices, NOTICE_NOTE,
+                    "%.0f publications were due after the end of a run and were not made.  Set a longer duration.",
+                    unmade.sum);
+}

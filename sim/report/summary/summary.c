@@ -1,0 +1,289 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Selects the rows, tables and columns of the summary. */
+#include <math.h>
+#include <string.h>
+
+#include "core/metric_text.h"
+#include "report/answer/answer.h"
+#include "report/caution.h"
+#include "report/settings.h"
+#include "report/summary/summary_private.h"
+#include "scenario/ini.h"
+#include "world/remark/note.h"
+
+enum {
+    MAX_ROWS = 60,  /* about one printed page */
+    MAX_PARTS = 12, /* node sets or workloads with columns of their own */
+};
+
+const char *const summary_main_metrics[SUMMARY_MAIN_METRICS] = {
+    "delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte",
+};
+
+typedef struct {
+    Summary *summary;
+    const Samples *samples;
+    const Timeline *timelines;
+    GHashTable *shown;  /* the metrics that have a column */
+    GPtrArray *columns; /* of the table under construction */
+    guint explained;    /* the marks that have a footnote */
+} Builder;
+
+/* ---- rows ---- */
+
+/* True if each parameter of the point has one of `kept` evenly spaced values, which include both ends. */
+static bool is_on_grid(const Samples *samples, guint point, guint kept)
+{
+    for (guint k = 0; k < samples->keys->len; k++) {
+        const SweepKey *key = sweep_key(samples, k);
+        if (key->count <= kept)
+            continue;
+
+        guint last = key->count - 1;
+        guint nearest = (key->places[point] * (kept - 1) + last - 1) / last;
+        if (nearest * last / (kept - 1) != key->places[point])
+            return false;
+        if (key->count == samples->points->len)
+            break; /* the other parameters are zipped with this one */
+    }
+    return true;
+}
+
+static GArray *select_rows(const Samples *samples)
+{
+    GArray *rows = g_array_new(FALSE, FALSE, sizeof(SummaryRow));
+    for (guint kept = MAX_ROWS; kept >= 2 && (!rows->len || rows->len > MAX_ROWS); kept--) {
+        g_array_set_size(rows, 0);
+        for (guint i = 0; i < row_count(samples); i++) {
+            SummaryRow row = { .variant = i % samples->variants->len, .point = i / samples->variants->len };
+            if (row.point == samples->order[0] || is_on_grid(samples, row.point, kept))
+                g_array_append_val(rows, row);
+        }
+    }
+
+    for (guint i = 0; i < rows->len; i++) {
+        SummaryRow *row = &g_array_index(rows, SummaryRow, i);
+        row->marks = marks_of_row(samples, row->variant, row->point);
+    }
+    return rows;
+}
+
+/* ---- columns ---- */
+
+static bool has_value(const Samples *samples, const char *name)
+{
+    int metric = samples_find(samples->metrics, name);
+    double min, max;
+    return metric >= 0 && samples_extremes(samples, (guint)metric, &min, &max);
+}
+
+static void add_column(Builder *builder, const char *metric, guint options)
+{
+    if (g_hash_table_add(builder->shown, g_strdup(metric)))
+        g_ptr_array_add(builder->columns, column_of_metric(builder->summary, builder->timelines, metric, options));
+}
+
+static void add_answer_columns(Builder *builder)
+{
+    const char *answer = settings_of_experiment(builder->samples, "answer");
+    g_auto(GStrv) names = parse_list(answer ? answer : "");
+    for (char **name = names; *name; name++) {
+        g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
+        if (!choice_add_named(builder->samples, *name, found))
+            add_column(builder, *name, 0);
+        for (guint i = 0; i < found->len; i++)
+            add_column(builder, samples_metric(builder->samples, g_array_index(found, guint, i)), COLUMN_INTERVALS);
+    }
+}
+
+/* Adds the metrics that declare this group (METRIC_SUMMARY).  One that has no total gets a column per section. */
+static void add_group_columns(Builder *builder, const char *group)
+{
+    const Samples *samples = builder->samples;
+    for (guint m = 0; m < samples->metrics->len; m++) {
+        const char *name = samples_metric(samples, m);
+        if (g_strcmp0(metric_text(measure_find(name), METRIC_SUMMARY), group) != 0)
+            continue;
+
+        g_autofree char *total = measure_base(name);
+        if (has_value(samples, total))
+            add_column(builder, total, 0);
+        else if (has_value(samples, name))
+            add_column(builder, name, 0);
+    }
+}
+
+/* Adds a metric for each part of a kind, such as each node set.  Returns the number of parts. */
+static guint add_part_columns(Builder *builder, const char *metric, const char *kind)
+{
+    g_autofree char *prefix = g_strdup_printf("%s[%s.", metric, kind);
+    guint count = 0;
+    for (guint m = 0; m < builder->samples->metrics->len; m++) {
+        const char *name = samples_metric(builder->samples, m);
+        if (g_str_has_prefix(name, prefix) && has_value(builder->samples, name) && count++ < MAX_PARTS)
+            add_column(builder, name, COLUMN_DECIMALS | COLUMN_SHORT_PART);
+    }
+    return count;
+}
+
+/* ---- tables ---- */
+
+static void summary_table_free(gpointer data)
+{
+    SummaryTable *table = data;
+    g_ptr_array_unref(table->columns);
+    g_ptr_array_unref(table->footnotes);
+    g_free(table);
+}
+
+/* Makes a table of the columns that were added since the last one.  Returns NULL if there are none. */
+static SummaryTable *end_table(Builder *builder, const char *caption)
+{
+    if (!builder->columns->len)
+        return NULL;
+
+    Summary *summary = builder->summary;
+    SummaryTable *table = g_new(SummaryTable, 1);
+    *table = (SummaryTable){ .caption = caption, .columns = builder->columns, .footnotes = notices_new() };
+    builder->columns = g_ptr_array_new_with_free_func(column_free);
+
+    guint marks = 0;
+    for (guint i = 0; i < summary->rows->len; i++)
+        marks |= summary_row(summary, i)->marks;
+    for (guint i = 0; i < table->columns->len; i++)
+        marks |= ((const SummaryColumn *)table->columns->pdata[i])->marks;
+    marks_explain(builder->samples, marks & ~builder->explained, table->footnotes);
+    builder->explained |= marks;
+
+    if (!summary->tables->len && summary->rows->len < row_count(builder->samples))
+        notices_add(table->footnotes, NOTICE_FOOTNOTE, "%u of %u rows shown; summary.csv has all.", summary->rows->len,
+                    row_count(builder->samples));
+    g_ptr_array_add(summary->tables, table);
+    return table;
+}
+
+static void add_main_table(Builder *builder)
+{
+    const Samples *samples = builder->samples;
+    for (guint i = 0; i < SUMMARY_MAIN_METRICS; i++)
+        add_column(builder, summary_main_metrics[i], i == 0 ? COLUMN_INTERVALS : COLUMN_DECIMALS);
+
+    SummaryTable *table = end_table(builder, "Delivery ratio, latency and cost");
+    g_assert(table);
+    table->is_main = true;
+    notes_on_main_table(samples, builder->timelines, table->footnotes);
+    if (samples->variants->len < 2)
+        return;
+
+    guint fewest_runs = G_MAXUINT;
+    for (guint i = 0; i < row_count(samples); i++)
+        fewest_runs = MIN(fewest_runs, builder->timelines[i].runs);
+    if (fewest_runs < 2)
+        notices_add(table->footnotes, NOTICE_FOOTNOTE, "No ranking: it needs at least 2 runs per row.");
+    else
+        rankings_add(samples, builder->summary->rankings);
+}
+
+static void add_failure_table(Builder *builder)
+{
+    bool fails_in_stream = false;
+    for (guint i = 0; i < row_count(builder->samples); i++)
+        fails_in_stream |= !isnan(builder->timelines[i].failure_start);
+    if (!fails_in_stream)
+        return;
+
+    for (guint phase = 0; phase < TIMELINE_PHASES; phase++) {
+        SummaryColumn *column = column_of_phase(builder->summary, builder->timelines, (TimelinePhase)phase);
+        if (column)
+            g_ptr_array_add(builder->columns, column);
+    }
+    add_group_columns(builder, SUMMARY_RECOVERY);
+    end_table(builder, "Failure and recovery");
+}
+
+/* Adds a table if the scenario has at least `minimum` sections of this kind. */
+static void add_part_table(Builder *builder, const char *kind, guint minimum, const char *caption)
+{
+    const GPtrArray *sections = settings_shared(builder->samples, NULL)->sections;
+    guint declared = 0;
+    for (guint i = 0; i < sections->len; i++)
+        declared += strcmp(((const Section *)sections->pdata[i])->kind, kind) == 0;
+    if (declared < minimum)
+        return;
+
+    guint parts = add_part_columns(builder, "delivery_ratio", kind);
+    add_part_columns(builder, "latency_p99_ms", kind);
+    SummaryTable *table = end_table(builder, caption);
+    if (table && parts > MAX_PARTS)
+        notices_add(table->footnotes, NOTICE_FOOTNOTE, "%s: %d of %u shown; summary.csv has all.", caption, MAX_PARTS,
+                    parts);
+}
+
+static void add_multicast_tables(Builder *builder)
+{
+    add_main_table(builder);
+
+    add_answer_columns(builder);
+    if (setup_has_churn(builder->samples))
+        add_group_columns(builder, SUMMARY_CHURN);
+    add_group_columns(builder, SUMMARY_IF_MEASURED);
+    end_table(builder, "Further metrics");
+
+    add_failure_table(builder);
+    add_part_table(builder, "nodes", 1, "Node sets");
+    add_part_table(builder, "workload", 2, "Workloads");
+}
+
+static void add_table_without_publications(Builder *builder)
+{
+    g_autoptr(GPtrArray) sections = exchange_applies(builder->samples) ? exchange_tables(builder->samples) : NULL;
+    bool has_section_tables = sections && sections->len;
+
+    add_answer_columns(builder);
+    if (!builder->columns->len && !has_section_tables) {
+        add_group_columns(builder, SUMMARY_APPLICATION);
+        add_group_columns(builder, SUMMARY_UNDELIVERED);
+        if (!builder->columns->len)
+            add_group_columns(builder, SUMMARY_FALLBACK);
+    }
+    end_table(builder, "Results");
+}
+
+Summary *summary_new(const Samples *samples)
+{
+    g_autofree Timeline *timelines = timelines_read(samples);
+    Summary *summary = g_new(Summary, 1);
+    *summary = (Summary){
+        .samples = samples,
+        .runs = setup_runs(samples, timelines),
+        .setup = samples->metrics->len ? setup_text(samples, timelines) : g_strdup("No run has a result."),
+        .rows = select_rows(samples),
+        .tables = g_ptr_array_new_with_free_func(summary_table_free),
+        .rankings = g_ptr_array_new_with_free_func(ranking_free),
+        .notices = notices_new(),
+    };
+
+    g_autoptr(GHashTable) shown = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    Builder builder = { summary, samples, timelines, shown, g_ptr_array_new_with_free_func(column_free), 0 };
+    if (has_value(samples, "delivery_ratio"))
+        add_multicast_tables(&builder);
+    else if (samples->metrics->len)
+        add_table_without_publications(&builder);
+    g_ptr_array_unref(builder.columns);
+
+    caution_add_of_runs(samples, builder.explained & 1U << MARK_LOAD_UNCHECKED ? REMARK_UNCHECKED : NULL,
+                        summary->notices);
+    notes_on_runs(samples, summary->notices);
+    return summary;
+}
+
+void summary_free(Summary *summary)
+{
+    g_free(summary->runs);
+    g_free(summary->setup);
+    g_array_unref(summary->rows);
+    g_ptr_array_unref(summary->tables);
+    g_ptr_array_unref(summary->rankings);
+    g_ptr_array_unref(summary->notices);
+    g_free(summary);
+}

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The summary of an experiment (docs/results.md), as data.  terminal.c renders it for `run`, and web/page/page_summary.c
+ * for HTML, Markdown and LaTeX.
+ *
+ * The main table always has the same columns.  Further tables depend on what the scenario declares, never on which
+ * results look interesting. */
+#pragma once
+#include "report/notice.h"
+#include "report/sweep.h"
+
+/* Conditions that qualify a cell or a row, in the order of their footnotes.  A set has the bit 1 << mark for each. */
+typedef enum {
+    MARK_DELIVERED_ONLY,
+    MARK_PARTIAL,
+    MARK_CUT_OFF,
+    MARK_OVERLOADED,
+    MARK_LOAD_UNCHECKED,
+    MARK_FEW_RUNS,
+    MARK_NO_VALUE,
+    MARK_NEVER,
+    MARK_COUNT
+} SummaryMark;
+
+typedef struct {
+    guint variant, point;
+    guint marks;
+} SummaryRow;
+
+typedef struct {
+    char *value;      /* the rounded mean */
+    const char *mark; /* follows the value; may be "" */
+    char *interval;   /* its confidence interval, or NULL */
+} SummaryCell;
+
+typedef struct {
+    char *heading;
+    GArray *cells; /* a SummaryCell for each row */
+    bool has_intervals;
+    guint marks; /* of all cells */
+} SummaryColumn;
+
+typedef struct {
+    const char *caption;
+    bool is_main;
+    GPtrArray *columns;   /* SummaryColumn *; not empty */
+    GPtrArray *footnotes; /* Notice *; a mark is explained below the first table that has it */
+} SummaryTable;
+
+typedef struct {
+    const char *heading; /* such as "Lowest p99 latency:" */
+    GPtrArray *lines;    /* char *, with the colour marks of report/layout.h */
+} Ranking;
+
+typedef struct {
+    const Samples *samples;
+    char *runs;          /* such as "10 runs per row" */
+    char *setup;         /* nodes, publications and failures */
+    GArray *rows;        /* the SummaryRow of all tables; of a large sweep, only some */
+    GPtrArray *tables;   /* SummaryTable * */
+    GPtrArray *rankings; /* Ranking *: three, or none */
+    GPtrArray *notices;  /* Notice *: the warnings and notes that no mark replaces */
+} Summary;
+
+enum { SUMMARY_MAIN_METRICS = 5 };
+extern const char *const summary_main_metrics[SUMMARY_MAIN_METRICS];
+
+#define SUMMARY_INTERVAL_HEADING "95\u00a0%\u00a0CI"
+
+/* `samples` must outlive the summary. */
+Summary *summary_new(const Samples *samples);
+void summary_free(Summary *summary);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Summary, summary_free)
+
+static inline const SummaryRow *summary_row(const Summary *summary, guint row)
+{
+    return &g_array_index(summary->rows, SummaryRow, row);
+}
+
+static inline const SummaryCell *summary_cell(const SummaryColumn *column, guint row)
+{
+    return &g_array_index(column->cells, SummaryCell, row);
+}
+
+/* Returns the symbols of a set of marks, such as "!?".  The text is never freed. */
+const char *summary_symbols(guint marks);
+
+/* True if queues grow, or if a link or processor is offered more than its capacity. */
+bool summary_is_overloaded(const Samples *samples, guint variant, guint point);
+
+/* Renders all but the notices for a terminal.  `verdicts` may be NULL; `results` is the directory.  Free the text. */
+char *summary_text(const Summary *summary, const GArray *verdicts, const char *results, bool colored);

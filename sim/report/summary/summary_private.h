@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The parts from which summary.c builds the summary. */
+#pragma once
+#include "report/summary/summary.h"
+
+static inline guint row_count(const Samples *samples)
+{
+    return samples->variants->len * samples->points->len;
+}
+
+/* The index of a row among all rows, including those that the tables omit. */
+static inline guint row_index(const Samples *samples, guint variant, guint point)
+{
+    return point * samples->variants->len + variant;
+}
+
+/* ---- timeline.c ---- */
+
+/* A failure without an end has TIMELINE_SINCE in place of the two phases before it. */
+typedef enum { TIMELINE_BEFORE, TIMELINE_DURING, TIMELINE_AFTER, TIMELINE_SINCE, TIMELINE_PHASES } TimelinePhase;
+
+/* The course of the runs of one row.  Times are in seconds, and come from one of its runs.  NaN: not recorded. */
+typedef struct {
+    guint runs;
+    double nodes, duration;
+    double first_publication, last_publication;
+    bool is_estimate;                  /* the last is only as precise as the series */
+    double failure_start, failure_end; /* of the failures that start within the stream; the end may be infinite */
+    struct {
+        double sum; /* of the delivery ratios of the runs */
+        guint runs;
+    } phases[TIMELINE_PHASES];
+} Timeline;
+
+/* Returns a timeline for each row_index().  Free the array. */
+Timeline *timelines_read(const Samples *samples);
+
+/* ---- setup.c; free the texts ---- */
+
+char *setup_runs(const Samples *samples, const Timeline *timelines);
+char *setup_text(const Samples *samples, const Timeline *timelines);
+
+/* Returns a text such as "19 s"; NULL if the length of the runs was not recorded. */
+char *setup_duration(const Samples *samples, const Timeline *timelines);
+
+/* True if a failure takes nodes down throughout the run. */
+bool setup_has_churn(const Samples *samples);
+
+/* ---- column.c ---- */
+
+typedef enum {
+    COLUMN_INTERVALS = 1,
+    COLUMN_DECIMALS = 2,   /* three significant digits even if all means are integers */
+    COLUMN_SHORT_PART = 4, /* the heading says "video" for "workload video" */
+} ColumnOption;
+
+SummaryColumn *column_of_metric(const Summary *summary, const Timeline *timelines, const char *metric, guint options);
+
+/* Returns NULL if no row has a value. */
+SummaryColumn *column_of_phase(const Summary *summary, const Timeline *timelines, TimelinePhase phase);
+void column_free(gpointer data);
+
+/* ---- marks.c ---- */
+
+guint marks_of_row(const Samples *samples, guint variant, guint point);
+
+/* The marks of a mean in a row with so many runs. */
+guint marks_of_cell(const Samples *samples, const SummaryRow *row, const char *metric, guint runs);
+bool marks_is_cut_off(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* Appends a footnote for each mark. */
+void marks_explain(const Samples *samples, guint marks, GPtrArray *footnotes);
+
+/* ---- ranking.c ---- */
+
+void rankings_add(const Samples *samples, GPtrArray *rankings);
+void ranking_free(gpointer data);
+
+/* ---- notes.c ---- */
+
+/* Appends the footnotes of the main table that belong to no mark. */
+void notes_on_main_table(const Samples *samples, const Timeline *timelines, GPtrArray *footnotes);
+
+/* Appends notes on publications that were not made, and on a disconnected overlay. */
+void notes_on_runs(const Samples *samples, GPtrArray *notices);

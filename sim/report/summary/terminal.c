@@ -1,0 +1,326 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Renders the summary for a terminal of 80 columns.
+ *
+ * A table is assembled from blocks.  A block is an array of lines (GString *) of equal width: HEADING_LINES for the
+ * headings, then one for each row. */
+#include <string.h>
+
+#include "report/answer/answer.h"
+#include "report/expectation.h"
+#include "report/layout.h"
+#include "report/plugins.h"
+#include "report/summary/summary.h"
+#include "report/table.h"
+
+enum {
+    WIDTH = 80,
+    VALUES_WIDTH = 64, /* a further table is split beyond this width, to leave room for the names */
+    HEADING_LINES = 3,
+    RANKING_INDENT = 24,
+};
+
+/* Appends wrapped text, indented by `indent` columns.  `lead` stands in the indentation of the first line. */
+static void write_hanging(GString *out, const char *lead, guint indent, const char *text)
+{
+    g_autoptr(GPtrArray) lines = layout_wrap(text, WIDTH - indent);
+    for (guint i = 0; i < lines->len; i++) {
+        layout_pad(out, i ? "" : lead, indent, true);
+        g_string_append_printf(out, "%s\n", (char *)lines->pdata[i]);
+    }
+}
+
+/* ---- blocks ---- */
+
+static void line_free(gpointer line)
+{
+    g_string_free(line, TRUE);
+}
+
+static GPtrArray *block_new(const Summary *summary)
+{
+    GPtrArray *block = g_ptr_array_new_with_free_func(line_free);
+    for (guint i = 0; i < HEADING_LINES + summary->rows->len; i++)
+        g_ptr_array_add(block, g_string_new(""));
+    return block;
+}
+
+static const char *block_line(const GPtrArray *block, guint line)
+{
+    return ((const GString *)block->pdata[line])->str;
+}
+
+static guint block_width(const GPtrArray *block)
+{
+    return layout_width(block_line(block, 0));
+}
+
+static void block_append(GPtrArray *block, const GPtrArray *right)
+{
+    for (guint i = 0; i < block->len; i++)
+        g_string_append(block->pdata[i], block_line(right, i));
+}
+
+static guint widest(const GPtrArray *texts)
+{
+    guint width = 0;
+    for (guint i = 0; i < texts->len; i++)
+        width = MAX(width, layout_width(texts->pdata[i]));
+    return width;
+}
+
+/* Appends the narrowest column that holds `cells` and the heading, followed by a space or the mark of each cell.
+ * Appends nothing if all cells are empty.  `marked` may be NULL. */
+static void block_add_column(GPtrArray *block, const char *heading, const GPtrArray *cells, bool left,
+                             const SummaryColumn *marked)
+{
+    g_assert(block->len == HEADING_LINES + cells->len);
+    if (!widest(cells))
+        return;
+
+    g_autoptr(GPtrArray) words = layout_wrap(heading, 1);
+    guint width = MAX(widest(cells), widest(words));
+    g_autoptr(GPtrArray) lines = layout_wrap(heading, width);
+    while (lines->len > HEADING_LINES) {
+        g_ptr_array_unref(lines);
+        lines = layout_wrap(heading, ++width);
+    }
+
+    guint gap = left ? 0 : 1, blank_lines = HEADING_LINES - lines->len;
+    for (guint i = 0; i < HEADING_LINES; i++) {
+        layout_pad(block->pdata[i], i < blank_lines ? "" : lines->pdata[i - blank_lines], width + gap, left);
+        g_string_append_c(block->pdata[i], ' ');
+    }
+    for (guint i = 0; i < cells->len; i++) {
+        layout_pad(block->pdata[HEADING_LINES + i], cells->pdata[i], width + gap, left);
+        layout_pad(block->pdata[HEADING_LINES + i], marked ? summary_cell(marked, i)->mark : "", 1, true);
+    }
+}
+
+static GPtrArray *block_of_values(const Summary *summary, const SummaryColumn *column)
+{
+    g_autoptr(GPtrArray) values = g_ptr_array_new();
+    g_autoptr(GPtrArray) intervals = g_ptr_array_new();
+    for (guint i = 0; i < summary->rows->len; i++) {
+        const SummaryCell *cell = summary_cell(column, i);
+        g_ptr_array_add(values, cell->value);
+        g_ptr_array_add(intervals, cell->interval ? cell->interval : (char *)"");
+    }
+
+    GPtrArray *block = block_new(summary);
+    block_add_column(block, column->heading, values, false, column);
+    block_add_column(block, SUMMARY_INTERVAL_HEADING, intervals, false, NULL);
+    return block;
+}
+
+static GPtrArray *block_of_marks(const Summary *summary)
+{
+    g_autoptr(GPtrArray) cells = g_ptr_array_new();
+    for (guint i = 0; i < summary->rows->len; i++)
+        g_ptr_array_add(cells, (char *)summary_symbols(summary_row(summary, i)->marks));
+
+    GPtrArray *block = block_new(summary);
+    block_add_column(block, "", cells, true, NULL);
+
+    /* Remove the last space, because the next column begins with one. */
+    guint width = widest(cells);
+    for (guint i = 0; i < block->len; i++)
+        g_string_truncate(block->pdata[i], width);
+    return block;
+}
+
+static bool starts_point(const Summary *summary, guint row)
+{
+    return row == 0 || summary_row(summary, row)->point != summary_row(summary, row - 1)->point;
+}
+
+static GPtrArray *block_of_points(const Summary *summary)
+{
+    GPtrArray *block = block_new(summary);
+    for (guint k = 0; k < summary->samples->keys->len; k++) {
+        g_autoptr(GPtrArray) cells = g_ptr_array_new_with_free_func(g_free);
+        for (guint i = 0; i < summary->rows->len; i++) {
+            const char *value = sweep_value(summary->samples, summary_row(summary, i)->point, k)->text;
+            g_autofree char *padded = g_strconcat(starts_point(summary, i) ? value : "", " ", NULL);
+            g_ptr_array_add(cells, table_clean(padded));
+        }
+
+        g_autofree char *heading = table_clean(sweep_key(summary->samples, k)->heading);
+        block_add_column(block, heading, cells, true, NULL);
+    }
+    return block;
+}
+
+/* ---- tables ---- */
+
+static char *variant_name(const Summary *summary, guint row)
+{
+    guint variant = summary_row(summary, row)->variant;
+    if (summary->samples->variants->len == 1)
+        return g_strdup("");
+    return layout_variant(samples_label(summary->samples, variant), variant);
+}
+
+static bool needs_own_line(const char *name, const GPtrArray *values)
+{
+    return *name && MAX(layout_width(name), strlen("variant")) + 1 + block_width(values) > WIDTH;
+}
+
+static void write_subheading(GString *out, const Samples *samples, guint point)
+{
+    g_autoptr(GString) text = g_string_new("");
+    for (guint k = 0; k < samples->keys->len; k++)
+        g_string_append_printf(text, "%s%s = %s", k ? ", " : "", sweep_key(samples, k)->heading,
+                               sweep_value(samples, point, k)->text);
+
+    g_autofree char *clean = table_clean(text->str);
+    write_hanging(out, "--", strlen("-- "), clean);
+}
+
+static void write_line(GString *out, const char *line)
+{
+    if (!line[strspn(line, " ")])
+        return;
+    g_string_append(out, line);
+    layout_end_line(out);
+}
+
+/* Writes the sweep points and variants beside `values`.  If they do not fit, the points become subheadings. */
+static void write_rows(GString *out, const Summary *summary, const GPtrArray *values)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) short_names = g_ptr_array_new();
+    for (guint i = 0; i < summary->rows->len; i++) {
+        char *name = variant_name(summary, i);
+        g_ptr_array_add(names, name);
+        g_ptr_array_add(short_names, needs_own_line(name, values) ? (char *)"" : name);
+    }
+
+    g_autoptr(GPtrArray) narrow = block_new(summary);
+    block_add_column(narrow, "variant", short_names, true, NULL);
+    block_append(narrow, values);
+    g_autoptr(GPtrArray) wide = block_of_points(summary);
+    block_append(wide, narrow);
+    bool stacked = widest(names) > widest(short_names) || block_width(wide) > WIDTH;
+    const GPtrArray *block = stacked ? narrow : wide;
+
+    g_string_append_c(out, '\n');
+    for (guint i = 0; i < HEADING_LINES; i++)
+        write_line(out, block_line(block, i));
+    for (guint i = 0; i < summary->rows->len; i++) {
+        if (stacked && starts_point(summary, i))
+            write_subheading(out, summary->samples, summary_row(summary, i)->point);
+        if (needs_own_line(names->pdata[i], values))
+            layout_paragraph(out, names->pdata[i], WIDTH);
+        write_line(out, block_line(block, HEADING_LINES + i));
+    }
+}
+
+static void write_table(GString *out, const Summary *summary, const SummaryTable *table)
+{
+    g_autoptr(GPtrArray) values = block_of_marks(summary);
+    for (guint i = 0; i < table->columns->len; i++) {
+        g_autoptr(GPtrArray) column = block_of_values(summary, table->columns->pdata[i]);
+        if (i > 0 && !table->is_main && block_width(values) + block_width(column) > VALUES_WIDTH + 1) {
+            write_rows(out, summary, values);
+            g_ptr_array_unref(values);
+            values = block_of_marks(summary);
+        }
+        block_append(values, column);
+    }
+    write_rows(out, summary, values);
+
+    for (guint i = 0; i < table->footnotes->len; i++) {
+        g_autofree char *line = notice_line(table->footnotes->pdata[i]);
+        layout_paragraph(out, line, WIDTH);
+    }
+}
+
+/* Writes the tables of the producers, consumers, queues and other sections of a messaging scenario. */
+static void write_section_tables(GString *out, const Samples *samples)
+{
+    enum { MAX_SECTIONS = 60 };
+    g_autoptr(GPtrArray) tables = exchange_tables(samples);
+    bool omits = false;
+    for (guint i = 0; i < tables->len; i++) {
+        const Table *table = tables->pdata[i];
+        guint rows = MIN(table_rows(table), MAX_SECTIONS);
+        g_autofree char *text = table_screen(table, rows, WIDTH);
+        g_string_append_printf(out, "\n%s", text);
+        omits |= rows < table_rows(table) ||
+                 table_columns_shown(table, rows, WIDTH) < table_columns_shown(table, rows, G_MAXUINT);
+    }
+
+    if (omits)
+        g_string_append(out, "Some rows or columns are omitted; --all prints them.\n");
+}
+
+/* ---- the lines around the tables ---- */
+
+static void write_rankings(GString *out, const GPtrArray *rankings)
+{
+    if (rankings->len)
+        g_string_append_c(out, '\n');
+    for (guint r = 0; r < rankings->len; r++) {
+        const Ranking *ranking = rankings->pdata[r];
+        for (guint i = 0; i < ranking->lines->len; i++)
+            write_hanging(out, i ? "" : ranking->heading, RANKING_INDENT, ranking->lines->pdata[i]);
+    }
+}
+
+static void write_expectations(GString *out, const GArray *verdicts)
+{
+    g_autoptr(GString) failed = g_string_new("");
+    guint met = 0;
+    for (guint i = 0; i < verdicts->len; i++) {
+        const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
+        if (verdict->holds)
+            met++;
+        else
+            g_string_append_printf(failed, "%s%s", failed->len ? ", " : ". Failed: ", verdict->expect->name);
+    }
+
+    g_autofree char *names = table_clean(failed->str);
+    g_autofree char *text = g_strdup_printf("Expectations met: %u of %u%s.", met, verdicts->len, names);
+    layout_paragraph(out, text, WIDTH);
+}
+
+/* The alternatives are a shell comment, so that the whole command can be pasted. */
+static void write_next_command(GString *out, const Samples *samples, const char *results)
+{
+    g_autofree char *path = layout_shell_path(results);
+    g_autofree char *plugins = plugin_options_here(samples->db);
+    g_autofree char *command = g_strdup_printf("Next: banyan plot %s%s", path, plugins);
+    g_autofree char *others = g_strconcat("   # or report", samples->variants->len > 1 ? ", compare" : "",
+                                          samples_find(samples->metrics, "delivery_ratio") >= 0 ? ", why" : "", NULL);
+
+    bool fits = layout_width(command) + layout_width(others) <= WIDTH;
+    g_string_append_printf(out, "%s%s%s\n", command, fits ? "" : "\n   ", others);
+}
+
+char *summary_text(const Summary *summary, const GArray *verdicts, const char *results, bool colored)
+{
+    const Samples *samples = summary->samples;
+    g_autoptr(GString) out = g_string_new("");
+    g_autofree char *title = table_clean(samples->title);
+    g_autofree char *bold = layout_bold(title);
+    g_autofree char *heading = g_strdup_printf("%s (%s)", bold, summary->runs);
+    layout_paragraph(out, heading, WIDTH);
+    layout_paragraph(out, summary->setup, WIDTH);
+    if (!samples->metrics->len)
+        return layout_print(out->str, colored);
+
+    for (guint i = 0; i < summary->tables->len; i++) {
+        const SummaryTable *table = summary->tables->pdata[i];
+        write_table(out, summary, table);
+        if (table->is_main)
+            write_rankings(out, summary->rankings);
+    }
+    if (exchange_applies(samples))
+        write_section_tables(out, samples);
+
+    g_string_append_c(out, '\n');
+    if (verdicts && verdicts->len)
+        write_expectations(out, verdicts);
+    write_next_command(out, samples, results);
+    return layout_print(out->str, colored);
+}

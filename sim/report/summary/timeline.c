@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads the times of the publications, and the delivery ratio before, during and after a failure.  The phases come from
+ * the scenario, so that all runs of a row have the same. */
+#include <math.h>
+#include <string.h>
+
+#include "report/query.h"
+#include "report/settings.h"
+#include "report/summary/summary_private.h"
+#include "scenario/ini.h"
+
+#define TIME_TOLERANCE 1e-7 /* seconds; the times of a series are rounded to nanoseconds */
+
+enum { NODES, STEPS, PUBLICATIONS, RATIOS, QUERIES };
+
+static const char *const query_texts[QUERIES] = {
+    [NODES] = "SELECT coalesce((SELECT max(node) + 1 FROM node WHERE run = ?1), "
+              "(SELECT sum(count) FROM histogram WHERE run = ?1 AND name = 'load'))",
+    [STEPS] = "SELECT max(time_s), count(*) FROM series WHERE run = ?1 AND name = 'available'",
+    [PUBLICATIONS] = "SELECT count(*), min(published_s), max(published_s) FROM publication WHERE run = ?1",
+    [RATIOS] = "SELECT time_s, value FROM series WHERE run = ?1 AND name = 'delivery_ratio' AND value NOTNULL",
+};
+
+/* Queries on the views are expensive to prepare, so all runs share them. */
+typedef struct {
+    const Samples *samples;
+    sqlite3_stmt *queries[QUERIES];
+    gint64 run;
+} Reader;
+
+static sqlite3_stmt *next_row(sqlite3_stmt *query)
+{
+    return sqlite3_step(query) == SQLITE_ROW ? query : NULL;
+}
+
+/* Runs a query for the current run.  Returns NULL if there is no row, or if the results lack the table. */
+static sqlite3_stmt *first_row(Reader *reader, guint which)
+{
+    sqlite3_stmt **query = &reader->queries[which];
+    if (!*query && sqlite3_prepare_v2(reader->samples->db, query_texts[which], -1, query, NULL) != SQLITE_OK)
+        return NULL;
+
+    sqlite3_reset(*query);
+    sqlite3_bind_int64(*query, 1, reader->run);
+    return next_row(*query);
+}
+
+static double number_in(sqlite3_stmt *row, int column)
+{
+    return row ? query_number(row, column) : NAN;
+}
+
+/* Returns NaN unless the key is set to a constant time. */
+static double seconds_of(const Ini *settings, const char *section, const char *key)
+{
+    const char *text = settings_value(settings, section, key);
+    double nanoseconds;
+    return text && parse_quantity(text, UNIT_TIME, &nanoseconds, NULL) ? nanoseconds / 1e9 : NAN;
+}
+
+/* The time that one sample of a series covers.  A sample has the time of its end. */
+static double series_step(Reader *reader)
+{
+    sqlite3_stmt *row = first_row(reader, STEPS);
+    return number_in(row, 0) / number_in(row, 1);
+}
+
+/* No workload publishes before this time. */
+static double earliest_start(const Ini *settings)
+{
+    double start = NAN;
+    for (guint i = 0; i < settings->sections->len; i++) {
+        const Section *section = settings->sections->pdata[i];
+        if (strcmp(section->kind, "workload") == 0)
+            start = fmin(start, fmax(seconds_of(settings, section->title, "start"), 0));
+    }
+    return start;
+}
+
+static void read_stream(Reader *reader, const Ini *settings, double publications, Timeline *timeline)
+{
+    sqlite3_stmt *row = first_row(reader, PUBLICATIONS);
+    timeline->first_publication = number_in(row, 1);
+    timeline->last_publication = number_in(row, 2);
+    if (number_in(row, 0) >= publications)
+        return;
+
+    /* Not all publications are stored, so estimate the rest from the series. */
+    double earliest = NAN;
+    timeline->last_publication = NAN;
+    for (row = first_row(reader, RATIOS); row; row = next_row(row)) {
+        earliest = fmin(earliest, query_number(row, 0));
+        timeline->last_publication = fmax(timeline->last_publication, query_number(row, 0));
+    }
+    if (isnan(timeline->first_publication))
+        timeline->first_publication = fmax(earliest - series_step(reader) - TIME_TOLERANCE, earliest_start(settings));
+    if (publications == 1 && earliest == timeline->last_publication)
+        timeline->last_publication = timeline->first_publication;
+    timeline->is_estimate = true;
+}
+
+static void find_failures(const Ini *settings, Timeline *timeline)
+{
+    for (guint i = 0; i < settings->sections->len; i++) {
+        const Section *section = settings->sections->pdata[i];
+        if (strcmp(section->kind, "failure") != 0)
+            continue;
+
+        double start = seconds_of(settings, section->title, "at");
+        if (!(timeline->first_publication < start && start < timeline->last_publication + TIME_TOLERANCE))
+            continue;
+
+        double end = seconds_of(settings, section->title, "until");
+        if (isnan(end))
+            end = start + seconds_of(settings, section->title, "recover-after");
+        timeline->failure_start = fmin(timeline->failure_start, start);
+        timeline->failure_end = fmax(timeline->failure_end, isnan(end) ? INFINITY : end);
+    }
+}
+
+static void read_first_run(Reader *reader, guint variant, guint point, Timeline *timeline)
+{
+    const Ini *settings = settings_of(reader->samples, variant, point);
+    const char *nodes = settings_value(settings, "overlay", "nodes");
+    if (!nodes || !parse_number(nodes, &timeline->nodes, NULL))
+        timeline->nodes = number_in(first_row(reader, NODES), 0);
+
+    timeline->duration = number_in(first_row(reader, STEPS), 0);
+    if (isnan(timeline->duration))
+        timeline->duration = seconds_of(settings, "scenario", "duration");
+
+    Estimate publications = samples_named(reader->samples, variant, point, "publications");
+    if (publications.value > 0) {
+        read_stream(reader, settings, fmax(publications.least, 1), timeline);
+        find_failures(settings, timeline);
+    }
+}
+
+/* Returns TIMELINE_PHASES for a sample that straddles the boundary of a phase. */
+static TimelinePhase phase_of(const Timeline *timeline, double from, double to)
+{
+    if (to <= timeline->failure_start)
+        return TIMELINE_BEFORE;
+    if (from >= timeline->failure_end)
+        return TIMELINE_AFTER;
+    if (from >= timeline->failure_start && to <= timeline->failure_end)
+        return isinf(timeline->failure_end) ? TIMELINE_SINCE : TIMELINE_DURING;
+    return TIMELINE_PHASES;
+}
+
+static void read_phases(Reader *reader, Timeline *timeline)
+{
+    double step = series_step(reader);
+    double sums[TIMELINE_PHASES + 1] = { 0 };
+    guint counts[TIMELINE_PHASES + 1] = { 0 };
+    for (sqlite3_stmt *row = first_row(reader, RATIOS); row; row = next_row(row)) {
+        double end = query_number(row, 0);
+        TimelinePhase phase = phase_of(timeline, end - step + TIME_TOLERANCE, end - TIME_TOLERANCE);
+        sums[phase] += query_number(row, 1);
+        counts[phase]++;
+    }
+
+    for (guint phase = 0; phase < TIMELINE_PHASES; phase++) {
+        if (!counts[phase] || !isfinite(sums[phase]))
+            continue;
+        timeline->phases[phase].sum += sums[phase] / counts[phase];
+        timeline->phases[phase].runs++;
+    }
+}
+
+Timeline *timelines_read(const Samples *samples)
+{
+    static const Timeline unknown = { .nodes = NAN,
+                                      .duration = NAN,
+                                      .first_publication = NAN,
+                                      .last_publication = NAN,
+                                      .failure_start = NAN,
+                                      .failure_end = NAN };
+    Timeline *timelines = g_new0(Timeline, row_count(samples) + 1);
+    for (guint i = 0; i < row_count(samples); i++)
+        timelines[i] = unknown;
+
+    /* Only some runs have stored their publications, so these come first. */
+    Reader reader = { .samples = samples };
+    g_autoptr(sqlite3_stmt) runs = query_of_runs(samples,
+                                                 "SELECT id, variant, point FROM run WHERE " QUERY_RUNS
+                                                 " ORDER BY id IN (SELECT run FROM publication) DESC, id",
+                                                 NULL);
+    while (runs && next_row(runs)) {
+        int variant = samples_find(samples->variants, query_text(runs, 1));
+        int point = samples_find(samples->points, query_text(runs, 2));
+        if (variant < 0 || point < 0)
+            continue;
+
+        Timeline *timeline = &timelines[row_index(samples, (guint)variant, (guint)point)];
+        reader.run = sqlite3_column_int64(runs, 0);
+        if (timeline->runs++ == 0)
+            read_first_run(&reader, (guint)variant, (guint)point, timeline);
+        if (!isnan(timeline->failure_start))
+            read_phases(&reader, timeline);
+    }
+
+    for (guint i = 0; i < QUERIES; i++)
+        sqlite3_finalize(reader.queries[i]);
+    return timelines;
+}

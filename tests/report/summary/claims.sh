@@ -1,0 +1,89 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The summary says what its numbers leave out: other sweep points, missed nodes, rare failures, and chance.
+set -u
+cases=$(realpath "$(dirname "$0")/claims")
+BANYAN=$(realpath "${BANYAN:-./banyan}")
+. "$(dirname "$0")/../../cli/functions"
+
+# Prints the output of a command as one line, with single spaces.
+joined() { "$BANYAN" "$@" 2>&1 | tr -s '\n ' ' '; return "${PIPESTATUS[0]}"; }
+# says CASE PATTERN WHAT OPTION...
+says() { shows 0 "$2" "$3" joined run "$cases/$1.ini" -j 1 "${@:4}"; }
+has() { grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
+lacks() { ! grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
+write() { printf '%s\n' '[network]' 'latency = 10 ms' "$@" '[workload w]' 'kind = publish' > s.ini; }
+
+# ---- rows and metrics ----
+says quoted-row ' 10 % tree .* 20 % tree 37\.4 .* 30 % .* 40 % .* 50 % .* 60 % tree' "seven sweep points are printed whole"
+write '[scenario]' 'replications = 2' '[overlay]' 'kind = chain' 'nodes = 11' '[protocol]' 'kind = flood' '[variant a]' \
+    '[variant b]' 'overlay.kind = complete' '[sweep]' 'network.loss = 0 % .. 40 % step 1 %'
+shows 0 ' 0 % a .* 40 % a .* 60 of 82 rows shown' "a long sweep is thinned, and keeps both ends" joined run s.ini -j 1 --fresh
+says five-metrics 'delivered .*maximum .*duplicates' "the metrics of answer follow the main table"
+says runs-without-value '[0-9]\+ .*\+ Covers only the cases and runs that have a value' "runs without a value are marked"
+
+# ---- marks ----
+says reversal 'deadline 2 s.*Highest delivery ratio: tree[^:]* mesh, at upload[a-z ]* = 10 Mbit/s' "a ranking shows a reversal"
+says deadline 'stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*only deliveries within the deadline' "a p99 says which deliveries it covers"
+has 'far: .* healthy 100\.0 .* stalled( [0-9.]+)* 0\.0 ' "a node set that the mean hides has a column"
+shows 0 'deadline 500ms' "the set-up follows --set" joined run "$cases/deadline.ini" --fresh --set scenario.deadline=500ms
+says cut-off '> Cut off by the end of the run.* >9,6[0-9]{2}\*' "a latency that the end has cut is a lower bound"
+shows 0 ' 51,2[0-9]{2} ' "which a longer run exceeds: 63 uploads and a download of 0.8 s" \
+    joined run "$cases/cut-off.ini" --fresh --set scenario.drain=60s
+says held 'note: the run may have ended too early.* longer drain' "a plug-in may still hold a publication" \
+    --plugin "$cases/held.py" --strict
+shows 0 '2 delay: the run ended' "why finds that it does" joined why "$cases/held.ini" --plugin "$cases/held.py"
+says held 'delivered 100\.0 ' "and the advice helps" --plugin "$cases/held.py" --fresh --set scenario.drain=100s
+lacks 'note:' "without a note"
+
+# The root must send 4 copies of 5 kB ten times per second: 1.6 Mbit/s.
+write 'upload = 1 Mbit/s' '[scenario]' 'replications = 1' 'drain = 60 s' '[overlay]' 'kind = kary-tree' 'nodes = 13' \
+    '[protocol]' 'kind = tree' '[variant narrow]' 'overlay.arity = 2' '[variant wide]' 'overlay.arity = 4'
+printf '%s\n' 'publications = 100' 'interval = 100 ms' 'size = 5 kB' >> s.ini
+shows 0 'narrow 100\.0 .* wide ! 100\.0 .*! Overloaded' "an overloaded row is marked" joined run s.ini --fresh
+shows 0 'wide ~ 100\.0 .*~ The load was not checked' "and so is a stream that is too short to tell" \
+    joined run s.ini --fresh --set workload.w.publications=10
+says copies-in-a-batch ',copies_per_delivery,1[,.]' "a batch has several copies" --format csv
+says memberlist-copies ',copies_per_delivery,8\.(0[5-9]|1[0-4])' "and so has a packet of memberlist" --format csv
+write '[scenario]' 'replications = 1' 'drain = 60 s' '[overlay]' 'kind = kary-tree' 'arity = 4' 'nodes = 13' '[protocol]' \
+    'kind = tree' '[sweep]' 'network.upload = 500 kbit/s, 1 Mbit/s, 2 Mbit/s'
+printf '%s\n' 'publications = 100' 'interval = 100 ms' 'size = 5 kB' >> s.ini
+shows 0 '500 kbit/s ! .* 1 Mbit/s ! .* 2 Mbit/s 100' "marks follow the sweep: the root must send 1.6 Mbit/s" joined run s.ini --fresh
+
+# ---- intervals ----
+says wide-interval ' 87\.[0-9]-96\.[0-9] ' "a wide interval near 100 % is printed"
+write '[overlay]' 'kind = ring' 'nodes = 20' '[protocol]' 'kind = flood'
+"$BANYAN" run s.ini --fresh --format csv > out
+[ "$(grep -E ',delivery_ratio(_at_send)?,' out | cut -d , -f 4- | uniq | wc -l)" = 1 ]; outcome $? "two names of a metric have one interval"
+for format in latex markdown; do
+    "$BANYAN" run "$cases/wide-interval.ini" --format $format 2> /dev/null > out
+    grep -q '(87\.[0-9] to 96\.[0-9])' out && ! grep -qE '±|\\pm' out; outcome $? "one notation in $format"
+done
+
+# ---- too few runs ----
+says rare-crash ' \? 100\.0 .*\? Too few runs .* --replications 300\.' "the mark comes before the bad run" --seed 7 --strict
+shows 0 '\? Too few runs' "also on the page" eval "'$BANYAN' report results/rare-crash -o page.html > /dev/null; cat page.html"
+says rare-crash '300 runs per row' "with so many runs" --seed 7 --replications 300
+lacks 'oo few' "it is gone"
+[ "$(awk -F , '$3 == "latency_p99_ms" { print $5 < 581 && 581 < $6 }' results/rare-crash/summary.csv)" = 1 ]
+outcome $? "and the interval holds the true mean"
+says routers 'delivered 100\.0 ' "1.6 % of the runs lose an eighth, or 0.2 points on average" --plugin "$cases/routers.py"
+lacks 'oo few' "which is too little for a mark"
+write '[overlay]' 'kind = chain' 'nodes = 40' '[protocol]' 'kind = tree' '[failure f]' 'kind = crash' 'nodes = 30'
+shows 0 'crash of 1 node' "a crash of a given node" joined run s.ini --fresh
+lacks 'oo few' "is no chance"
+
+# ---- differences ----
+says steady-winner 'Highest delivery ratio: mesh Lowest' "16 wins to 0"
+shows 0 '\+1\.9 \(0\.3 to 4\.0\) \*' "and their interval excludes 0" joined compare results/steady-winner
+says chance ' 0 % .* 40 % ' "all loss rates are shown"
+shows 0 '−41 ± 35 \? .* \? excludes 0, but may be chance' "an interval without 0 is never called not significant" \
+    joined compare results/chance
+
+# ---- errors ----
+write '[scenario]' 'precision = 90 %' '[overlay]' 'kind = ring' 'nodes = 9' '[protocol]' 'kind = flood' 'fanout = 3' '[sweep]' \
+    'network.loss = 0-30 %'
+shows 2 'use 0\.0001 % to 50 %' "a limit has no rounding error" joined check s.ini
+has "write '0 % \.\. 30 % step" "a range with a dash is corrected"
+has "fanout: unknown key of 'flood'.*it is a key of 'gossip'" "an unknown key names the kind that has it"
+echo "1..$n"

@@ -1,0 +1,37 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Runs every shipped scenario briefly and checks its summary: at most 80 columns, no identifiers, a table, and with
+# publications the delivery ratio, latency and cost.  With "-m slow" also the scenarios of papers.
+set -u
+cd "$(dirname "$0")/../../.." || exit
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+export LC_ALL=C.UTF-8
+work=$scratch
+# shellcheck source=tests/cli/shipped
+. tests/cli/shipped
+
+n=0
+outcome() { n=$((n + 1)); [ "$1" = 0 ] && echo "ok $n - $2" || echo "not ok $n - $2"; }
+
+# readable OUTPUT SUMMARY.CSV
+readable() {
+    LC_ALL=C awk -v publishes="$(grep -c ',delivery_ratio,[0-9]' "$2")" '
+         { gsub(/[\200-\277]/, "") }       # one byte of each character stays
+         length($0) > 80 { print "line " NR " has " length($0) " columns"; bad = 1 }
+         /[a-z]_[a-z]/ { print "line " NR " has an identifier"; bad = 1 }
+         /delivery +latency +latency +messages +bytes per$/ { main = 1 }
+         /  [0-9]/ { numbers = 1 }
+         END { if (!numbers || (publishes && !main)) { print "a table is missing"; bad = 1 } exit bad }' "$1"
+}
+
+scenarios=$(ls scenarios/*.ini scenarios/failures/*.ini scenarios/ipc/*.ini)
+[[ "$*" != *slow* ]] || scenarios="$scenarios $(ls scenarios/papers/*.ini)"
+for scenario in $scenarios; do
+    : > "$scratch/why"
+    shipped_briefly "$scenario" && readable "$ran/out" "$ran/r/summary.csv" > "$scratch/why"
+    status=$?
+    [ $status = 0 ] || sed 's/^/# /' "$scratch/why" "$ran/out" "$ran/err"
+    outcome $status "$scenario"
+done
+echo "1..$n"

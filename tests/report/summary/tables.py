@@ -1,0 +1,225 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The main table must have every row and number of summary.csv, in 80 columns.  This is checked for the cases below, and
+for the random scenarios of figure/summary.py: 12 of them, or 200 with "-m slow"."""
+import csv
+import functools
+import os
+import random
+import re
+import runpy
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
+HERE = Path(__file__).resolve().parent
+GENERATOR = runpy.run_path(str(HERE.parents[1] / "figure/summary.py"))
+MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
+TARGETS = [50, 90, 95, 99, 100]         # a percentage is never rounded up to these
+CELL = r" +(>?[\d,.]+[*+]?|–)"
+ROW = re.compile(CELL + r"(?: +(?:([\d.]+)-([\d.]+)|runs equal))?" + 4 * CELL + "$")
+CAN_PLOT = shutil.which("gnuplot")
+CHAIN = """[network]
+latency = 1 ms
+[overlay]
+kind = chain
+nodes = 11
+[protocol]
+kind = flood
+[workload w]
+kind = publish
+start = 0.5 s
+publications = 20
+"""
+
+
+def banyan(*words):
+    done = subprocess.run([BANYAN, *map(str, words)], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                          check=False)
+    assert done.returncode == 0, done.stdout
+    return done.stdout
+
+
+def stored_rows():
+    """The metrics of each variant and sweep point, in the order of the table."""
+    points = {}
+    with open("r/summary.csv", newline="") as file:
+        for row in csv.DictReader(file):
+            if row["mean"]:
+                points.setdefault(row["point"], {}).setdefault(row["variant"], {})[row["metric"]] = row
+    return [row for variants in points.values() for row in variants.values()]
+
+
+def check_cell(cell, name, row):
+    if name not in row:
+        assert cell == "–", cell
+        return
+
+    digits = cell.strip(">*+").replace(",", "")
+    step, mean = 10 ** -len(digits.partition(".")[2]), float(row[name]["mean"])
+    tolerance, fault = 0.5001 * step, f"{cell} differs from {row[name]}"
+    if name == "delivery_ratio":
+        mean *= 100
+        tolerance = step if round(float(digits) + step, 2) in TARGETS else tolerance
+        assert step <= 0.1 and not any(mean + 1e-6 < target <= float(digits) for target in TARGETS), fault
+    else:
+        assert len(digits.replace(".", "").lstrip("0")) >= 3, fault
+    assert abs(float(digits) - mean) <= tolerance, fault
+    assert ("*" in cell) == (name in MAIN[1:3] and float(row[MAIN[0]]["mean"]) < 0.99), fault
+
+
+def check_main_table(text):
+    printed = [found.groups() for line in text.split("\n\n")[1].splitlines() if (found := ROW.search(line))]
+    stored = stored_rows()
+    assert len(printed) == len(stored) > 0, text
+
+    for (ratio, low, high, *others), row in zip(printed, stored):
+        for name, cell in zip(MAIN, [ratio, *others]):
+            check_cell(cell, name, row)
+
+        ends = [100 * float(row[MAIN[0]][end] or 0) for end in ("ci_low", "ci_high")]
+        assert bool(low) == (ends[1] - ends[0] > 1e-6), text
+        assert not low or (-1e-6 <= ends[0] - float(low) < 0.1 and -1e-6 <= float(high) - ends[1] < 0.1), text
+
+
+def run(scenario, *options):
+    """Checks the summary, and returns the output as one line."""
+    text = banyan("run", scenario, "-o", "r", "-j", 1, "--fresh", *options)
+    assert max(map(len, text.partition("Next:")[0].partition(" per row)")[2].split("\n"))) <= 80, text
+    if MAIN[0] in stored_rows()[0]:
+        check_main_table(text)
+    return " ".join(text.split())
+
+
+def case(name, *options):
+    return run(HERE / "cases" / f"{name}.ini", *options)
+
+
+def written(text):
+    Path("s.ini").write_text(text)
+    return run("s.ini")
+
+
+def means(metric):
+    return [float(row[metric]["mean"]) for row in stored_rows()]
+
+
+def churn_has_the_mean_of_all_runs():
+    text = case("churn-headline-from-one-run", "--seed", 8)
+    assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "failure (%)" not in text and "stayed up" in text, text
+
+
+def control_traffic_has_a_footnote():
+    for drain in (10, 60):
+        text = case("cost-grows-with-drain", "--set", f"scenario.drain={drain}s", "--replications", 2)
+        assert abs(means(MAIN[3])[0] - (1 + 2 * (9 + drain) / 10)) < 0.05
+        assert f"control messages for the whole run of {9 + drain} s" in text, text
+
+
+def retransmitted_loss_needs_no_more_runs():
+    assert "oo few" not in case("few-runs-repaired-loss")
+    assert "oo few" not in banyan("run", HERE / "cases/few-runs-repaired-loss.ini", "--format", "none")
+
+
+def a_small_risk_matters_only_to_an_expectation():
+    scenario = (HERE.parent / "coverage/wide-tree-loss.ini").read_text()      # loses 0.08 points on average
+    assert "oo few" not in written(scenario)
+    limit = means(MAIN[0])[0] - 1e-6
+    assert "? Too few" in written(f"{scenario}[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = {limit}\n")
+
+
+def a_point_without_deliveries_has_dashes():
+    assert "– No run has a value." in case("figure-picks-empty-point")
+    assert not CAN_PLOT or "delay.svg" in banyan("plot", "r")
+
+
+def a_crash_sweep_shows_the_latency():
+    text = case("latency-missing-in-sweep", "--set", "overlay.nodes=200")
+    assert "10 publications from 0 s to 9 s; crash of 0-50 % of the nodes at 0 s; run length 19 s" in text, text
+    assert not CAN_PLOT or "summary.svg" in banyan("plot", "r")
+
+
+def retransmissions_cost_latency():
+    assert "Lowest p99 latency: mesh" in case("latency-price-hidden", "--replications", 3)
+    _, repaired, mesh = means(MAIN[2])[6:9]
+    assert repaired > 5 * mesh
+
+
+def documents_have_the_same_table():
+    text = case("report-names-wrong-run", "--replications", 4)
+    row = re.search(r"30 % tree \?? ?((?:\S+ ){6})", text)[1].split()
+    for ending in ["html", "md", "tex"] if CAN_PLOT else ["html"]:
+        banyan("report", "r", "--format", ending)
+        document = Path(f"r/report.{ending}").read_text()
+        words = " ".join(re.sub(r"<[^<>]*>|[|&]", " ", re.sub(r"[\\{}]", "", document)).split())
+        assert " ".join(row) in words and "Lowest byte overhead: tree" in words, ending
+        assert "figures show the same run" not in document
+
+
+def a_ranking_shows_where_the_winner_changes():
+    text = case("reversal-at-wrong-size")
+    assert re.search(r"latency: mesh, at size = 1 kB to 10 kB .*tree, at size = 1 MB Lowest", text), text
+
+
+def all_sweep_points_are_shown():
+    case("sweep-shows-one-point", "--replications", 2)
+    assert len(stored_rows()) == 9
+
+
+def a_messaging_sweep_shows_the_latency():
+    text = case("three-cases-called-both", "--replications", 2)
+    assert "latency p99" in text and len(re.findall(r" (10|100|1,000) 1,000 ", text)) == 3, text
+    assert not CAN_PLOT or "sent.svg" not in banyan("plot", "r")
+
+
+def there_is_one_number_of_replications():
+    assert case("two-replication-counts").count("replications") == 1
+    text = banyan("run", HERE / "cases/two-replication-counts.ini", "-o", "r", "--format", "none")
+    assert text.count("replications") == 1, text
+
+
+def phases_follow_the_scenario():
+    """While node 4 of the chain is down, 3 of the other 9 receivers have a path."""
+    crash = CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
+    assert re.search(r"before since .* 100\.0 33\.3 never ", text := written(crash)), text
+    assert re.search(r"before during after .* 100\.0 33\.3 100\.0 ", text := written(crash + "recover-after = 6 s")), text
+    assert "failure (%)" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
+
+
+def sites_have_their_traffic():
+    """With a site for each node, 20 publications of 1 kB cross 10 borders."""
+    text = written(CHAIN.replace("[overlay]", "sites = 11\nsite-upload = 80 kbit/s\n[overlay]"))
+    assert "inter-site" in text and re.search(r"utilization.* 200 10\.\d ", text), text
+
+
+def random_scenario(number):
+    rng = random.Random(number)
+    text = GENERATOR["scenario"](number, GENERATOR["multicast"])
+    written(re.sub(r"\[variant (.*)\]", lambda m: f"{m[0]}\nlabel = {m[1]}{' and more' * rng.choice([0, 0, 1, 4])}", text))
+
+
+def main():
+    tests = {test.__name__.replace("_", " "): test for test in (
+        churn_has_the_mean_of_all_runs, control_traffic_has_a_footnote, retransmitted_loss_needs_no_more_runs,
+        a_small_risk_matters_only_to_an_expectation, a_point_without_deliveries_has_dashes,
+        a_crash_sweep_shows_the_latency, retransmissions_cost_latency, documents_have_the_same_table,
+        a_ranking_shows_where_the_winner_changes, all_sweep_points_are_shown, a_messaging_sweep_shows_the_latency,
+        there_is_one_number_of_replications, phases_follow_the_scenario, sites_have_their_traffic)}
+    for number in range(200 if "slow" in sys.argv else 12):
+        tests[f"random scenario {number}"] = functools.partial(random_scenario, number)
+
+    for number, (name, test) in enumerate(tests.items(), 1):
+        with tempfile.TemporaryDirectory() as work:
+            os.chdir(work)
+            try:
+                test()
+                print("ok", number, "-", name, flush=True)
+            except AssertionError as fault:
+                print("# " + str(fault).replace("\n", "\n# "))
+                print("not ok", number, "-", name, flush=True)
+    print(f"1..{len(tests)}")
+
+
+main()

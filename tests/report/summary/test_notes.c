@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/summary/summary.h"
+
+#include "../results.h"
+
+/* Replication 3 of the tree is odd: its source was down for two publications, and few nodes were reached. */
+static void fill(RunResult *result, const RunKey *key)
+{
+    bool odd = strcmp(key->variant, "tree") == 0 && key->replication == 3;
+    synthetic_metric(result, "delivery_ratio", odd ? 0.3 : 0.9 + 0.001 * key->replication, 1, 2);
+    synthetic_metric(result, "publications", odd ? 8 : 10, NAN, NAN);
+    synthetic_metric(result, "publications_skipped", odd ? 2 : 0, NAN, NAN);
+    synthetic_metric(result, "overlay_components", 1, NAN, NAN);
+}
+
+static void skipped_publications_have_a_note(Results *results, gconstpointer unused)
+{
+    (void)unused;
+    results->plan->replications = 10;
+    g_autoptr(Samples) samples = results_make(results, fill);
+    g_autoptr(Summary) summary = summary_new(samples);
+
+    g_assert_cmpuint(summary->notices->len, ==, 1);
+    g_autofree char *line = notice_line(summary->notices->pdata[0]);
+    g_assert_cmpstr(line, ==,
+                    "note: in 1 of 20 runs a source was down: 2 publications were not made and do not count.  "
+                    "Set spare = source in the [failure] section to keep the sources up.");
+}
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_add("/notes/skipped_publications_have_a_note", Results, NULL, results_set_up,
+               skipped_publications_have_a_note, results_tear_down);
+    return g_test_run();
+}
