@@ -9,7 +9,7 @@ run() {
     local name=$1
     shift
     rm -rf out
-    "$BANYAN" run "$here/healing/$name.ini" -j 1 -o out "${@/#/--set=}" > /dev/null 2> notes
+    "$BANYAN" run "$here/healing/$name.ini" -j 1 --threads "${threads:-1}" -o out "${@/#/--set=}" > /dev/null 2> notes
 }
 
 # always METRIC CONDITION: true if the metric meets the condition in every run
@@ -66,5 +66,12 @@ latency() { run "$@" && sqlite3 out/results.db "SELECT quote(value) FROM metric 
 plain=$(latency pull-request-storm network.upload=321kbit/s)
 [ -n "$plain" ] && [ "$plain" = "$(latency pull-request-storm network.upload=321kbit/s network.queue=1GB)" ]
 outcome $? "uplinks with and without events have the same backlog"
+
+for over in datagram connection; do
+    settings=(pull-request-storm "protocol.over=$over" overlay.nodes=130 scenario.warmup=0s workload.stream.publications=300)
+    plain=$(latency "${settings[@]}")
+    [ -n "$plain" ] && [ "$plain" = "$(threads=2 latency "${settings[@]}")" ]
+    outcome $? "two threads see the same backlog with over = $over"
+done
 
 echo "1..$n"

@@ -40,6 +40,7 @@ DESIGNS = {  # name: (overlay, protocol)
     "nice": ("nice", "nice"),
     "narada": ("narada; ways = told", "reverse-path"),
     "kademlia": ("kademlia", "bucket-broadcast"),
+    "rumour-pull": (MESH, "rumour; mode = pull; interval = 250 ms"),
     "pull-connection": (MESH, "mesh-pull; over = connection"),
     "tree-connection": (KARY, f"tree; {REPAIR}; {FAST}; recover = yes; over = connection"),
     "memberlist": ("complete", "memberlist"),
