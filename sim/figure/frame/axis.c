@@ -7,13 +7,16 @@
 #include "figure/frame/frame.h"
 #include "report/query.h"
 
-#define GAP 2.0 /* smallest distance between the texts of two ticks, mm */
+#define GAP 2.0             /* smallest distance between the texts of two ticks, mm */
+#define EDGE_TOLERANCE 1e-6 /* of an axis; a value at its end stays inside despite rounding errors */
+#define FULL_SHARE 100.001  /* 100 % with a rounding error */
 enum { MOST_TICKS = 7, MOST_KEY_TICKS = 11 };
 
 void extent_add(Extent *extent, double value)
 {
     if (!isfinite(value))
         return;
+
     extent->least = fmin(extent->least, value);
     extent->most = fmax(extent->most, value);
     if (value > 0)
@@ -40,6 +43,7 @@ static void take_label(PlotAxis *axis, const char *label)
     g_auto(GStrv) words = g_strsplit_set(label, " ()[],", -1);
     Unit kind, other;
     double size = unit_size(axis->scale.unit, &kind);
+
     axis->title = label;
     axis->unit_at_tick = *axis->scale.unit && !(axis->is_share && strchr(label, '%'));
     for (guint i = g_strv_length(words); i-- > 0 && axis->unit_at_tick;) {
@@ -82,6 +86,7 @@ PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish)
     bool whole = true;
     for (guint i = 0; i < key->count; i++)
         whole = whole && key->values[i].at == round(key->values[i].at);
+
     Scale scale = { .factor = 1, .unit = g_intern_string(unit), .whole = whole };
     PlotAxis axis = axis_new(key->heading, scale, wish);
     axis.key = key;
@@ -93,7 +98,21 @@ PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish)
 double axis_step(double range)
 {
     double power = pow(10, floor(log10(range / 5))), factor = range / 5 / power;
-    return power * (factor < 1.5 ? 1 : factor < 3.5 ? 2 : factor < 7.5 ? 5 : 10);
+
+    /* Round to the nearest of 1, 2, 5 and 10. */
+    if (factor < 1.5)
+        return power;
+    if (factor < 3.5)
+        return power * 2;
+    return power * (factor < 7.5 ? 5 : 10);
+}
+
+/* The factor that converts numbers without a unit, up to this magnitude, to the unit of the axis. */
+static double unitless_factor(const PlotAxis *axis, double magnitude)
+{
+    if (!axis->is_share)
+        return axis->scale.factor;
+    return magnitude <= 1 ? 100 : 1;
 }
 
 double axis_value(const PlotAxis *axis, double value, Unit unit)
@@ -102,7 +121,7 @@ double axis_value(const PlotAxis *axis, double value, Unit unit)
     double size = unit_size(axis->scale.unit, &kind);
     if (unit != UNIT_NONE)
         return unit == kind ? value / size : NAN;
-    return value * (!axis->is_share ? axis->scale.factor : fabs(value) <= 1 ? 100 : 1);
+    return value * unitless_factor(axis, fabs(value));
 }
 
 /* Numbers without a unit have the unit in the name of the metric.  Shares may be written as 0.9 or as 90. */
@@ -111,13 +130,14 @@ static void take_range(PlotAxis *axis, Samples *samples)
     const LookRange *range = &axis->wish.range;
     Unit kind;
     double factor = 1 / unit_size(axis->scale.unit, &kind);
-    if (range->unit == UNIT_NONE)
-        factor = !axis->is_share ? axis->scale.factor : fmax(fabs(range->low), range->high) <= 1 ? 100 : 1;
-    else if (range->unit != kind) {
+    if (range->unit == UNIT_NONE) {
+        factor = unitless_factor(axis, fmax(fabs(range->low), range->high));
+    } else if (range->unit != kind) {
         query_fail(samples, SIM_ERROR_RANGE, "%s: the unit does not suit the axis '%s'; use its unit, or none",
                    axis->wish.range_key, axis->title);
         return;
     }
+
     axis->low = range->low * factor;
     axis->high = range->high * factor;
     axis->log = axis->log && axis->low > 0;
@@ -132,13 +152,16 @@ void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *
         low = any ? pow(10, floor(log10(values->least_positive))) : 1;
         high = any ? pow(10, ceil(log10(values->most))) : 10;
     }
+
     axis->low = isfinite(low) ? low : 0;
-    axis->high = high > axis->low && isfinite(high) ? high : axis->log ? 10 * axis->low : axis->low + 1;
+    double default_high = axis->log ? 10 * axis->low : axis->low + 1;
+    axis->high = high > axis->low && isfinite(high) ? high : default_high;
     if (axis->wish.range_key)
         take_range(axis, samples);
     if (!sheet)
         return;
-    double slack = 1e-6 * (axis->log ? axis->low : axis->high - axis->low);
+
+    double slack = EDGE_TOLERANCE * (axis->log ? axis->low : axis->high - axis->low);
     if (axis->log && values->least <= 0)
         plot_sheet_note(sheet, "Values of 0 or less are not drawn, because the axis '%s' is logarithmic.", axis->title);
     double least = axis->log ? values->least_positive : values->least;
@@ -149,13 +172,15 @@ void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *
 void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet *sheet, Samples *samples)
 {
     double low = 0, high = 100;
-    bool is_share = axis->is_share && !(values->least < 0) && !(values->most > 100.001);
+    bool is_share = axis->is_share && !(values->least < 0) && !(values->most > FULL_SHARE);
     if (!is_share) {
-        low = fmin(values->least, 0), high = fmax(values->most, 0);
+        low = fmin(values->least, 0);
+        high = fmax(values->most, 0);
         double step = fmax(axis_step(high > low ? high - low : 1), axis->scale.whole ? 1 : 0);
         low = floor(low / step) * step;
         high = fmax(ceil(high / step - 1e-9) * step, low + step);
     }
+
     bool log = !is_share && prefers_log && values->least > 0 && !axis->wish.range_key;
     axis_span(axis, low, high, log, values, sheet, samples);
 }
@@ -180,7 +205,9 @@ double axis_share(const PlotAxis *axis, double value)
 {
     if (!axis->log)
         return (value - axis->low) / (axis->high - axis->low);
-    return value > 0 ? log(value / axis->low) / log(axis->high / axis->low) : axis->zero ? 0 : -1;
+    if (value > 0)
+        return log(value / axis->low) / log(axis->high / axis->low);
+    return axis->zero ? 0 : -1;
 }
 
 /* ---- ticks ---- */
@@ -193,8 +220,9 @@ static AxisTick *tick_at(const GArray *ticks, guint i)
 static void add_tick(GArray *ticks, const PlotAxis *axis, double at)
 {
     double share = axis_share(axis, at);
-    if (!(share >= -1e-6 && share <= 1 + 1e-6))
+    if (!(share >= -EDGE_TOLERANCE && share <= 1 + EDGE_TOLERANCE))
         return;
+
     AxisTick tick = { .at = at };
     char digits[G_ASCII_DTOSTR_BUF_SIZE];
     g_ascii_formatd(digits, sizeof digits, "%.10g", fabs(at));
@@ -209,13 +237,14 @@ static bool are_apart(const AxisTick *a, const AxisTick *b, const PlotAxis *axis
 }
 
 /* Adds the unit if it is needed.  Returns true if no texts touch; otherwise removes all ticks. */
-static bool accept(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
+static bool ticks_accept(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
     if (ticks->len && axis->unit_at_tick) {
         AxisTick *last = tick_at(ticks, ticks->len - 1);
         g_strlcat(last->text, " ", sizeof last->text);
         g_strlcat(last->text, axis->scale.unit, sizeof last->text);
     }
+
     bool fits = ticks->len > 0;
     for (guint i = 1; i < ticks->len && fits; i++)
         fits = are_apart(tick_at(ticks, i - 1), tick_at(ticks, i), axis, length, horizontal);
@@ -229,11 +258,12 @@ static bool key_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
     const SweepKey *key = axis->key;
     if (!key || axis->wish.range_key)
         return false;
+
     guint stride = (key->count - 1) / MOST_KEY_TICKS + 1, longest = axis->log && key->logarithmic ? key->count / 2 : 1;
     for (; stride <= longest; stride++) {
         for (guint i = 0; i < key->count; i += stride)
             add_tick(ticks, axis, key->values[i].at * axis->scale.factor);
-        if (accept(ticks, axis, length, horizontal))
+        if (ticks_accept(ticks, axis, length, horizontal))
             return true;
     }
     return false;
@@ -255,10 +285,12 @@ static void add_top_tick(GArray *ticks, const PlotAxis *axis, double length, boo
         g_array_remove_index(ticks, last - 1);
 }
 
+/* Tries ticks at 1, 2 and 5 in each decade (stride 0, for up to two decades), then at each decade, each second, and so on. */
 static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
     if (!axis->log || axis->high < 5 * axis->low)
         return false;
+
     int first = (int)floor(log10(axis->low)), last = (int)ceil(log10(axis->high));
     for (int stride = axis->high <= 101 * axis->low && !axis->zero ? 0 : 1; stride <= last - first; stride++) {
         if (axis->zero)
@@ -270,8 +302,9 @@ static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
                 add_tick(ticks, axis, 5 * pow(10, power));
             }
         }
+
         add_top_tick(ticks, axis, length, horizontal);
-        if (accept(ticks, axis, length, horizontal))
+        if (ticks_accept(ticks, axis, length, horizontal))
             return true;
     }
     return false;
@@ -283,7 +316,7 @@ static bool step_ticks(GArray *ticks, const PlotAxis *axis, double length, bool 
     for (long stride = 1; stride <= steps; stride++) {
         for (long k = 0; k <= steps && steps % stride == 0; k += stride)
             add_tick(ticks, axis, axis->low + (double)k * axis->step);
-        if (accept(ticks, axis, length, horizontal))
+        if (ticks_accept(ticks, axis, length, horizontal))
             return true;
     }
     return false;
@@ -296,6 +329,7 @@ GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal)
     if (key_ticks(ticks, axis, length, horizontal) || log_ticks(ticks, axis, length, horizontal) ||
         step_ticks(ticks, axis, length, horizontal))
         return ticks;
+
     double range = axis->high - axis->low, power = pow(10, floor(log10(range)) - 1);
     for (size_t i = 0; i < G_N_ELEMENTS(factors); i++) {
         double step = factors[i] * power, first = ceil(axis->low / step - 1e-6);
@@ -303,16 +337,18 @@ GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal)
             continue;
         for (int k = 0; k <= MOST_TICKS + 1; k++)
             add_tick(ticks, axis, (first + k) * step);
-        if (accept(ticks, axis, length, horizontal))
+        if (ticks_accept(ticks, axis, length, horizontal))
             break;
     }
+
     if (ticks->len > 1)
         return ticks;
+
     g_autoptr(GArray) single = ticks;
     GArray *ends = g_array_new(FALSE, FALSE, sizeof(AxisTick)); /* one tick alone would show no scale */
     add_tick(ends, axis, axis->key && !axis->wish.range_key ? axis->key->values[0].at * axis->scale.factor : axis->low);
     add_tick(ends, axis, axis->high);
-    if (!accept(ends, axis, length, horizontal))
+    if (!ticks_accept(ends, axis, length, horizontal))
         g_array_append_vals(ends, single->data, single->len);
     return ends;
 }

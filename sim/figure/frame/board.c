@@ -3,8 +3,9 @@
 
 #include <string.h>
 
-#define MARK 1.2  /* distance from the middle of a mark to its name */
-#define TEXT 1.45 /* half the height of a name */
+#define MARK_GAP 1.2   /* distance from the middle of a mark to its name */
+#define HALF_TEXT 1.45 /* half the height of a name */
+#define PADDING 0.3    /* kept free around lines, and beside names */
 
 typedef struct {
     double x, y, half_width, half_height;
@@ -56,11 +57,12 @@ static bool touch(const Area *a, const Area *b)
     return fabs(a->x - b->x) < a->half_width + b->half_width && fabs(a->y - b->y) < a->half_height + b->half_height;
 }
 
+/* Separating axis test: the two coordinate axes, and the normal of the line. */
 static bool crosses(const Area *area, const Line *line)
 {
     double dx = line->x1 - line->x0, dy = line->y1 - line->y0;
-    Area around = { line->x0 + dx / 2, line->y0 + dy / 2, fabs(dx) / 2 + 0.3, fabs(dy) / 2 + 0.3 };
-    double reach = fabs(dy) * (area->half_width + 0.3) + fabs(dx) * (area->half_height + 0.3);
+    Area around = { line->x0 + dx / 2, line->y0 + dy / 2, fabs(dx) / 2 + PADDING, fabs(dy) / 2 + PADDING };
+    double reach = fabs(dy) * (area->half_width + PADDING) + fabs(dx) * (area->half_height + PADDING);
     return touch(area, &around) && fabs(dy * (area->x - line->x0) - dx * (area->y - line->y0)) < reach;
 }
 
@@ -71,11 +73,13 @@ static bool is_free(const Board *board, const Area *area, const char *name)
     for (guint i = 0; i < board->names->len; i++)
         if (touch(area, &g_array_index(board->names, Area, i)))
             return false;
+
     for (guint i = 0; i < board->marks->len; i++) {
         const Mark *mark = &g_array_index(board->marks, Mark, i);
         if (touch(name && strcmp(mark->name, name) != 0 ? &wider : area, &mark->area))
             return false;
     }
+
     for (guint i = 0; i < board->lines->len; i++)
         if (crosses(area, &g_array_index(board->lines, Line, i)))
             return false;
@@ -92,19 +96,20 @@ static bool is_inside(const Board *board, const Area *area)
 {
     const FrameBox *box = &board->box;
     return area->x - area->half_width >= box->left - 1 && area->x + area->half_width <= box->left + box->width + 2 &&
-           area->y - TEXT >= box->top - 1.3 && area->y + TEXT <= box->top + box->height - 0.2;
+           area->y - HALF_TEXT >= box->top - 1.3 && area->y + HALF_TEXT <= box->top + box->height - 0.2;
 }
 
 /* Writes the name at the side of the area that is nearest to `x`, because most fonts are narrower than the area. */
 static void write_name(Board *board, const Area *area, double x, const char *text, int colour)
 {
-    double reach = area->half_width - 0.3;
+    double reach = area->half_width - PADDING;
     if (area->x - reach >= x)
         frame_word(board->sheet, area->x - reach, area->y, FRAME_LEFT, colour, text);
     else if (area->x + reach <= x)
         frame_word(board->sheet, area->x + reach, area->y, FRAME_RIGHT, colour, text);
     else
         frame_word(board->sheet, area->x, area->y, FRAME_CENTER, colour, text);
+
     g_array_append_vals(board->names, area, 1);
 }
 
@@ -119,21 +124,22 @@ static bool crosses_names(const Board *board, const Line *line)
 /* Tries the eight sides of a mark, at the distance `gap`. */
 static bool name_around(Board *board, double x, double y, const char *text, int colour, double gap, bool leader)
 {
-    static const int ways[][2] = {
-        { 1, 0 }, { -1, 0 }, { 0, -1 }, { 0, 1 }, { 1, -1 }, { -1, -1 }, { 1, 1 }, { -1, 1 }
-    };
-    double half = frame_width(text) / 2 + 0.3;
-    for (size_t i = 0; i < G_N_ELEMENTS(ways); i++) {
-        double dx = ways[i][0], dy = ways[i][1], rise = dx != 0 && !leader ? gap - 0.8 : gap;
-        Area area = { x + dx * (half + gap), y + dy * (TEXT + rise), half, TEXT };
+    static const int directions[][2] = { { 1, 0 },  { -1, 0 },  { 0, -1 }, { 0, 1 },
+                                         { 1, -1 }, { -1, -1 }, { 1, 1 },  { -1, 1 } };
+
+    double half = frame_width(text) / 2 + PADDING;
+    for (size_t i = 0; i < G_N_ELEMENTS(directions); i++) {
+        double dx = directions[i][0], dy = directions[i][1], rise = dx != 0 && !leader ? gap - 0.8 : gap;
+        Area area = { x + dx * (half + gap), y + dy * (HALF_TEXT + rise), half, HALF_TEXT };
         Line line = { x + dx * 0.8, y + dy * 0.8, x + dx * (gap - 0.4), y + dy * (gap - 0.4) };
         if (!is_inside(board, &area) || !is_free(board, &area, text) || (leader && crosses_names(board, &line)))
             continue;
+
         write_name(board, &area, x, text, colour);
-        if (leader)
+        if (leader) {
             frame_line(board->sheet, line.x0, line.y0, line.x1, line.y1, FRAME_FAINT);
-        if (leader)
             g_array_append_val(board->lines, line);
+        }
         return true;
     }
     return false;
@@ -142,9 +148,10 @@ static bool name_around(Board *board, double x, double y, const char *text, int 
 bool board_name(Board *board, double x, double y, const char *text, int colour, bool leader)
 {
     enum { FARTHEST = 14 };
-    if (name_around(board, x, y, text, colour, MARK + 0.1, false) ||
-        name_around(board, x, y, text, colour, MARK + 1.1, false))
+    if (name_around(board, x, y, text, colour, MARK_GAP + 0.1, false) ||
+        name_around(board, x, y, text, colour, MARK_GAP + 1.1, false))
         return true;
+
     for (int gap = 3; leader && gap <= FARTHEST; gap++)
         if (name_around(board, x, y, text, colour, gap, true))
             return true;
@@ -153,10 +160,10 @@ bool board_name(Board *board, double x, double y, const char *text, int colour, 
 
 bool board_name_line(Board *board, double y, const char *text, int colour, bool below)
 {
-    double half = frame_width(text) / 2 + 0.3;
+    double half = frame_width(text) / 2 + PADDING;
     for (int step = 0; step + 2 * half < board->box.width; step++)
         for (int side = -1; side <= (below ? 1 : -1); side += 2) {
-            Area area = { board->box.left + 0.4 + step + half, y + side * (TEXT + 0.5), half, TEXT };
+            Area area = { board->box.left + 0.4 + step + half, y + side * (HALF_TEXT + 0.5), half, HALF_TEXT };
             if (!is_inside(board, &area) || !is_free(board, &area, text))
                 continue;
             write_name(board, &area, board->box.left, text, colour);

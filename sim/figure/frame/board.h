@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Finds free places for names inside a panel.  Lengths are in mm, as in frame.h. */
+/* Greedy label placement: each name takes the first free place near its mark.  Lengths are in mm, as in frame.h. */
 #pragma once
 #include "figure/frame/frame.h"
 

@@ -17,6 +17,7 @@ static void put(PlotSheet *sheet, const char *kind, const double numbers[6], con
         const char *format = strstr(kind, "tick") || strstr(kind, "axis") ? "%.10g" : "%.6g";
         g_string_append_printf(sheet->layout, "\t%s", g_ascii_formatd(digits, sizeof digits, format, numbers[i]));
     }
+
     g_autofree char *tex = table_escape(text, TABLE_LATEX);
     g_string_append_c(sheet->layout, '\t');
     plot_sheet_append(sheet->layout, *text ? text : "-");
@@ -99,6 +100,7 @@ void frame_foot(PlotSheet *sheet, const char *title, double center, double top)
     top += frame_text(sheet, center, top, room, FRAME_CENTER, FRAME_INK, title);
     if (sheet->omitted->len)
         top += 1 + frame_text(sheet, FRAME_EDGE, top + 1, room, FRAME_LEFT, FRAME_SOFT, sheet->omitted->str);
+
     sheet->top = top + 2 * FRAME_EDGE;
     sheet->size_start = sheet->labels->len;
     plot_sheet_number(sheet, "width", sheet->width);
@@ -112,6 +114,7 @@ double frame_share_height(PlotSheet *sheet, double rest, guint count, double usu
     double each = sheet->height > 0 ? (sheet->height - rest) / count : fmax(usual, least);
     if (each >= least)
         return each;
+
     plot_sheet_advise(sheet, "size: the texts need a height of %.0f mm, so the figure is higher than %.0f mm",
                       ceil(rest + least * count), sheet->height);
     return least;
@@ -154,6 +157,7 @@ void frame_guide(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, co
     double x = box->left + share * box->width, y = bottom - share * box->height;
     FrameBox below = guide->vertical ? (FrameBox){ box->left, box->top, x - box->left, box->height }
                                      : (FrameBox){ box->left, y, box->width, bottom - y };
+
     int colour = guide->floor ? FRAME_SOFT : FRAME_DASHED;
     if (guide->floor)
         frame_fill(sheet, &below, 0xe9ebef);
@@ -183,6 +187,7 @@ void frame_axis(PlotSheet *sheet, char name, const PlotAxis *axis, const GArray 
         plot_sheet_number(sheet, name == 'x' ? "xlog" : "ylog", 1);
     if (axis->zero)
         plot_sheet_number(sheet, "zero", axis->low);
+
     put(sheet, name == 'x' ? "xaxis" : "yaxis", (double[6]){ axis->low, axis->high, axis->log, axis->zero }, "");
     for (guint i = 0; ticks && i < ticks->len; i++)
         put(sheet, name == 'x' ? "xtick" : "ytick", (double[6]){ g_array_index(ticks, AxisTick, i).at }, "");

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/frame/grid.h"
 
-#define NARROWEST 19.0 /* least width of a panel, mm */
-#define ALIGNED 11.5   /* least room for the numbers left of aligned panels, mm */
-#define LOWEST 11.0    /* least height of a panel, mm */
+#define WIDTH_MIN 19.0          /* least width of a panel, mm */
+#define ALIGNED 11.5            /* least room for the numbers left of aligned panels, mm */
+#define HEIGHT_MIN 11.0         /* least height of a panel, mm */
+#define LABELLED_WIDTH_MIN 32.0 /* least width of a panel with several curves or a long title, mm */
+#define PANEL_GAP 4.5           /* least distance between panels, mm */
+#define SAME_HEIGHT 0.015       /* of the y axis; lines that are closer than this look like one */
 
 typedef struct {
     PlotSheet *sheet;
@@ -15,23 +18,25 @@ typedef struct {
     double left, gap, width, height; /* of the panels */
     double over;                     /* height of what stands above each panel */
     GArray *x_ticks, *y_ticks;
-} Placing;
+} GridLayout;
 
 /* The name of a failure or a vertical guide, above the first panel. */
 typedef struct {
     double at;
     const char *text;
     int colour;
-} Notice;
+} Annotation;
 
 static guint guide_count(const Grid *grid)
 {
     return grid->guides ? grid->guides->len : 0;
 }
+
 static const FrameGuide *guide_at(const Grid *grid, guint i)
 {
     return &g_array_index(grid->guides, FrameGuide, i);
 }
+
 static const GridPanel *panel_at(const Grid *grid, guint i)
 {
     return &g_array_index(grid->panels, GridPanel, i);
@@ -49,46 +54,48 @@ static bool ends_meet(const Grid *grid)
     for (guint a = 0; a < grid->names->len; a++)
         for (guint b = 0; b < a; b++)
             if (fabs(axis_share(grid->y, g_array_index(grid->names, FrameName, a).end) -
-                     axis_share(grid->y, g_array_index(grid->names, FrameName, b).end)) < 0.015)
+                     axis_share(grid->y, g_array_index(grid->names, FrameName, b).end)) < SAME_HEIGHT)
                 return true;
     return false;
 }
 
 /* True if all curves end in the last panel, and the panels and the names fit next to each other. */
-static bool ends_fit(const Placing *placing)
+static bool ends_fit(const GridLayout *layout)
 {
-    const Grid *grid = placing->grid;
+    const Grid *grid = layout->grid;
     for (guint i = 0; i < grid->names->len; i++)
         if (isnan(g_array_index(grid->names, FrameName, i).end))
             return false;
-    const PlotSheet *sheet = placing->sheet;
-    double room = sheet->width - placing->left - frame_ends_width(sheet, grid->names);
+
+    const PlotSheet *sheet = layout->sheet;
+    double room = sheet->width - layout->left - frame_ends_width(sheet, grid->names);
     double highest = sheet->height > 0 ? sheet->height - 24 : 52;
     return grid->names->len && room / grid->panels->len >= 30 && frame_ends_height(sheet, grid->names) <= highest;
 }
 
 /* Chooses what stands to the right of the panels. */
-static void choose_ends(Placing *placing)
+static void choose_ends(GridLayout *layout)
 {
-    const Grid *grid = placing->grid;
+    const Grid *grid = layout->grid;
     guint last = grid->panels->len - 1;
-    placing->at_ends = grid->column || (!grid->aligned && ends_fit(placing) && !ends_meet(grid));
-    placing->guides_at_ends = !grid->named_points && !grid->aligned && (placing->at_ends || last == 0);
-    if (placing->at_ends)
-        g_array_append_vals(placing->ends, grid->names->data, grid->names->len);
-    for (guint i = 0; placing->guides_at_ends && i < guide_count(grid); i++)
+    layout->at_ends = grid->column || (!grid->aligned && ends_fit(layout) && !ends_meet(grid));
+    layout->guides_at_ends = !grid->named_points && !grid->aligned && (layout->at_ends || last == 0);
+
+    if (layout->at_ends)
+        g_array_append_vals(layout->ends, grid->names->data, grid->names->len);
+    for (guint i = 0; layout->guides_at_ends && i < guide_count(grid); i++)
         for (guint panel = grid->column ? 0 : last; panel <= last && !guide_at(grid, i)->vertical; panel++) {
             FrameName name = { guide_at(grid, i)->word, FRAME_INK, guide_at(grid, i)->at, panel };
-            g_array_append_val(placing->ends, name);
+            g_array_append_val(layout->ends, name);
         }
 }
 
 /* Returns the names to the right of a panel (an array of FrameName). */
-static GArray *ends_of(const Placing *placing, guint panel)
+static GArray *ends_of(const GridLayout *layout, guint panel)
 {
     GArray *names = g_array_new(FALSE, FALSE, sizeof(FrameName));
-    for (guint i = 0; i < placing->ends->len; i++) {
-        const FrameName *name = &g_array_index(placing->ends, FrameName, i);
+    for (guint i = 0; i < layout->ends->len; i++) {
+        const FrameName *name = &g_array_index(layout->ends, FrameName, i);
         if (name->panel == panel && !isnan(name->end))
             g_array_append_vals(names, name, 1);
     }
@@ -96,197 +103,218 @@ static GArray *ends_of(const Placing *placing, guint panel)
 }
 
 /* Chooses the number of panels in a row, their width, and the ticks of the x axis. */
-static void divide_width(Placing *placing)
+static void divide_width(GridLayout *layout)
 {
-    const Grid *grid = placing->grid;
-    double paper = placing->sheet->width, least = NARROWEST;
+    const Grid *grid = layout->grid;
+    double paper = layout->sheet->width, least = WIDTH_MIN;
     for (guint i = 0; i < grid->panels->len; i++)
-        least = fmax(least, fmin(frame_width(panel_at(grid, i)->title), 32));
+        least = fmax(least, fmin(frame_width(panel_at(grid, i)->title), LABELLED_WIDTH_MIN));
     if (grid->names->len)
-        least = fmax(least, 32);
+        least = fmax(least, LABELLED_WIDTH_MIN);
+
     if (grid->column)
-        placing->across = 1;
-    else if (placing->at_ends)
-        placing->across = MAX(grid->panels->len, 1);
+        layout->across = 1;
+    else if (layout->at_ends)
+        layout->across = MAX(grid->panels->len, 1);
     else
-        placing->across = grid_across(grid->panels->len, (paper - placing->left + 1.5) / (least + 4.5));
-    placing->down = (grid->panels->len + placing->across - 1) / placing->across;
-    placing->gap = 4.5;
+        layout->across = grid_across(grid->panels->len, (paper - layout->left + 1.5) / (least + PANEL_GAP));
+    layout->down = (grid->panels->len + layout->across - 1) / layout->across;
+
+    layout->gap = PANEL_GAP;
     for (int pass = 0; pass < 4; pass++) { /* the texts at the ends of an axis need room beside it */
-        double right = placing->ends->len ? frame_ends_width(placing->sheet, placing->ends) : placing->gap / 2 + 0.3;
+        double right = layout->ends->len ? frame_ends_width(layout->sheet, layout->ends) : layout->gap / 2 + 0.3;
         if (grid->aligned)
             right = fmax(right, 4);
-        placing->left = fmax(placing->left, placing->gap / 2);
-        placing->width = (paper - placing->left - right + placing->gap) / placing->across - placing->gap;
-        g_clear_pointer(&placing->x_ticks, g_array_unref);
-        placing->x_ticks = axis_ticks(grid->x, placing->width, true);
-        double needed = axis_widest(placing->x_ticks) + 1;
-        if (needed <= placing->gap)
+        layout->left = fmax(layout->left, layout->gap / 2);
+        layout->width = (paper - layout->left - right + layout->gap) / layout->across - layout->gap;
+
+        g_clear_pointer(&layout->x_ticks, g_array_unref);
+        layout->x_ticks = axis_ticks(grid->x, layout->width, true);
+        double needed = axis_widest(layout->x_ticks) + 1;
+        if (needed <= layout->gap)
             break;
-        placing->gap = needed;
+        layout->gap = needed;
     }
 }
 
 static int by_place(gconstpointer a, gconstpointer b)
 {
-    double x = ((const Notice *)a)->at, y = ((const Notice *)b)->at;
+    double x = ((const Annotation *)a)->at, y = ((const Annotation *)b)->at;
     return (x > y) - (x < y);
 }
 
-/* Returns the names of the failures and of the vertical guides, from left to right (an array of Notice). */
-static GArray *notices_of(const Grid *grid)
+/* Returns the names of the failures and of the vertical guides, from left to right (an array of Annotation). */
+static GArray *annotations_of(const Grid *grid)
 {
-    GArray *notices = g_array_new(FALSE, FALSE, sizeof(Notice));
+    GArray *annotations = g_array_new(FALSE, FALSE, sizeof(Annotation));
     for (guint i = 0; grid->failures && i < grid->failures->len; i++) {
         const GridFailure *failure = &g_array_index(grid->failures, GridFailure, i);
-        g_array_append_vals(notices, &(Notice){ (failure->from + failure->until) / 2, failure->text, FRAME_DOWN }, 1);
+        g_array_append_vals(annotations,
+                            &(Annotation){ (failure->from + failure->until) / 2, failure->text, FRAME_DOWN }, 1);
     }
+
     for (guint i = 0; i < guide_count(grid); i++)
         if (guide_at(grid, i)->vertical)
-            g_array_append_vals(notices, &(Notice){ guide_at(grid, i)->at, guide_at(grid, i)->word, FRAME_INK }, 1);
-    g_array_sort(notices, by_place);
-    return notices;
+            g_array_append_vals(annotations, &(Annotation){ guide_at(grid, i)->at, guide_at(grid, i)->word, FRAME_INK },
+                                1);
+
+    g_array_sort(annotations, by_place);
+    return annotations;
 }
 
-/* Writes the notices above the first panel, right of its title.  Returns false if they do not fit. */
-static bool write_notices(const Placing *placing, const GArray *notices, double y, bool write)
+/* Writes the annotations above the first panel, right of its title.  Returns false if they do not fit. */
+static bool write_annotations(const GridLayout *layout, const GArray *annotations, double y, bool write)
 {
-    const Grid *grid = placing->grid;
+    const Grid *grid = layout->grid;
     const char *title = panel_at(grid, 0)->title;
-    double taken = placing->left + (*title ? frame_width(title) : -2);
-    for (guint i = 0; i < notices->len; i++) {
-        const Notice *notice = &g_array_index(notices, Notice, i);
-        double half = frame_width(notice->text) / 2, share = axis_share(grid->x, notice->at);
-        double last = placing->left + placing->width + (placing->ends->len ? 1.5 : 2) - half;
-        double middle = fmin(fmax(placing->left + share * placing->width, placing->left + half), last);
+    double taken = layout->left + (*title ? frame_width(title) : -2);
+    for (guint i = 0; i < annotations->len; i++) {
+        const Annotation *annotation = &g_array_index(annotations, Annotation, i);
+        double half = frame_width(annotation->text) / 2, share = axis_share(grid->x, annotation->at);
+        double last = layout->left + layout->width + (layout->ends->len ? 1.5 : 2) - half;
+        double middle = fmin(fmax(layout->left + share * layout->width, layout->left + half), last);
         if (middle - half < taken + 2 - 1e-6 || share < 0 || share > 1)
             return false;
+
         taken = middle + half;
         if (write)
-            frame_word(placing->sheet, middle, y, FRAME_CENTER, notice->colour, notice->text);
+            frame_word(layout->sheet, middle, y, FRAME_CENTER, annotation->colour, annotation->text);
     }
     return true;
 }
 
 /* Writes the legend of the curves and guides that have no name next to them, and returns its height. */
-static double write_legend(const Placing *placing, double top, bool noticed)
+static double write_legend(const GridLayout *layout, double top, bool annotated)
 {
-    const Grid *grid = placing->grid;
+    const Grid *grid = layout->grid;
     g_autoptr(GArray) names = g_array_new(FALSE, FALSE, sizeof(FrameName));
-    if (!placing->at_ends)
+    if (!layout->at_ends)
         g_array_append_vals(names, grid->names->data, grid->names->len);
     for (guint i = 0; i < guide_count(grid); i++) {
         const FrameGuide *guide = guide_at(grid, i);
         FrameName name = { .text = guide->text, .look = guide->floor ? FRAME_SOFT : FRAME_DASHED };
-        if (guide->vertical ? !noticed : !placing->guides_at_ends && !grid->named_points)
+        if (guide->vertical ? !annotated : !layout->guides_at_ends && !grid->named_points)
             g_array_append_val(names, name);
     }
-    return names->len ? 1 + frame_legend(placing->sheet, names, top + 1, grid->lines, grid->marks) : 0;
+
+    return names->len ? 1 + frame_legend(layout->sheet, names, top + 1, grid->lines, grid->marks) : 0;
 }
 
 /* Writes all that stands above the panels, and returns its height. */
-static double write_head(const Placing *placing)
+static double write_head(const GridLayout *layout)
 {
-    const Grid *grid = placing->grid;
-    PlotSheet *sheet = placing->sheet;
-    g_autoptr(GArray) notices = notices_of(grid);
-    bool noticed = notices->len && placing->across == 1 && write_notices(placing, notices, 0, false);
+    const Grid *grid = layout->grid;
+    PlotSheet *sheet = layout->sheet;
+    g_autoptr(GArray) annotations = annotations_of(grid);
+    bool annotated = annotations->len && layout->across == 1 && write_annotations(layout, annotations, 0, false);
+
     double top = frame_head(sheet, grid->y->title, grid->where);
-    top += write_legend(placing, top, noticed);
-    if (noticed) {
-        top += placing->over < FRAME_LINE + 1 ? 2.2 : 0;
-        write_notices(placing, notices, top + placing->over - 3.1, true);
+    top += write_legend(layout, top, annotated);
+    if (annotated) {
+        top += layout->over < FRAME_LINE + 1 ? 2.2 : 0;
+        write_annotations(layout, annotations, top + layout->over - 3.1, true);
     }
-    if (noticed || !grid->failures || !grid->failures->len)
+    if (annotated || !grid->failures || !grid->failures->len)
         return top;
+
     g_autoptr(GString) list = g_string_new("red: ");
     for (guint i = 0; i < grid->failures->len; i++)
         g_string_append_printf(list, "%s%s", i ? ", then " : "", g_array_index(grid->failures, GridFailure, i).text);
     return top + frame_text(sheet, FRAME_EDGE, top, sheet->width - 2 * FRAME_EDGE, FRAME_LEFT, FRAME_DOWN, list->str);
 }
 
-static void write_ends(const Placing *placing, guint panel, const FrameBox *box)
+static void write_ends(const GridLayout *layout, guint panel, const FrameBox *box)
 {
-    g_autoptr(GArray) names = ends_of(placing, panel);
+    g_autoptr(GArray) names = ends_of(layout, panel);
     for (guint i = 0; i < names->len; i++) {
         FrameName *name = &g_array_index(names, FrameName, i);
-        name->end = box->top + box->height * (1 - CLAMP(axis_share(placing->grid->y, name->end), 0, 1));
+        name->end = box->top + box->height * (1 - CLAMP(axis_share(layout->grid->y, name->end), 0, 1));
     }
     if (names->len)
-        frame_ends(placing->sheet, names, box);
+        frame_ends(layout->sheet, names, box);
 }
 
 /* The height from the bottom of a panel to what stands above the next one.  A column has numbers only at its foot. */
-static double under(const Grid *grid)
+static double space_below(const Grid *grid)
 {
     return grid->column ? 0.8 : FRAME_TICKS - 1;
 }
 
-static bool write_panels(const Placing *placing, double top)
+static bool write_panels(const GridLayout *layout, double top)
 {
-    const Grid *grid = placing->grid;
-    PlotSheet *sheet = placing->sheet;
-    FrameBox box = { .width = placing->width, .height = placing->height };
+    const Grid *grid = layout->grid;
+    PlotSheet *sheet = layout->sheet;
+    FrameBox box = { .width = layout->width, .height = layout->height };
     bool complete = true;
     for (guint i = 0; i < grid->panels->len; i++) {
         const GridPanel *panel = panel_at(grid, i);
-        guint row = i / placing->across, column = i % placing->across;
-        box.left = placing->left + column * (placing->width + placing->gap);
-        box.top = top + placing->over + row * (placing->over + placing->height + under(grid));
+        guint row = i / layout->across, column = i % layout->across;
+        box.left = layout->left + column * (layout->width + layout->gap);
+        box.top = top + layout->over + row * (layout->over + layout->height + space_below(grid));
+
         frame_panel(sheet, &box, panel->first, panel->last);
         frame_text(sheet, box.left, box.top - 1.4 - frame_height(panel->title, box.width), box.width, FRAME_LEFT,
                    panel->colour, panel->title);
+
         for (guint g = 0; g < guide_count(grid); g++)
             frame_guide(sheet, &box, guide_at(grid, g)->vertical ? grid->x : grid->y, guide_at(grid, g));
         if (grid->points && !grid_fill_panel(sheet, grid, panel, &box))
             complete = false;
+
         if (!grid->column || i + 1 == grid->panels->len)
-            frame_x_ticks(sheet, &box, grid->x, placing->x_ticks);
+            frame_x_ticks(sheet, &box, grid->x, layout->x_ticks);
         if (!column)
-            frame_y_ticks(sheet, &box, grid->y, placing->y_ticks);
-        write_ends(placing, i, &box);
+            frame_y_ticks(sheet, &box, grid->y, layout->y_ticks);
+        write_ends(layout, i, &box);
     }
     return complete;
 }
 
 /* Chooses the height of the panels, when the rest of the figure is `rest` high. */
-static double panel_height(const Placing *placing, double rest)
+static double panel_height(const GridLayout *layout, double rest)
 {
-    const Grid *grid = placing->grid;
-    double usual = CLAMP(0.85 * placing->width, 16, placing->down > 1 ? 24 : 40), least = LOWEST;
+    const Grid *grid = layout->grid;
+    double usual = CLAMP(0.85 * layout->width, 16, layout->down > 1 ? 24 : 40), least = HEIGHT_MIN;
     if (grid->panels->len == 1)
-        usual = grid->height > 0 ? grid->height : CLAMP(0.3 * placing->sheet->width, 39, 51);
+        usual = grid->height > 0 ? grid->height : CLAMP(0.3 * layout->sheet->width, 39, 51);
+
     for (guint i = 0; i < grid->panels->len; i++) {
-        g_autoptr(GArray) names = ends_of(placing, i);
-        least = fmax(least, frame_ends_height(placing->sheet, names) - 1);
+        g_autoptr(GArray) names = ends_of(layout, i);
+        least = fmax(least, frame_ends_height(layout->sheet, names) - 1);
     }
-    return frame_share_height(placing->sheet, rest, placing->down, usual, least);
+    return frame_share_height(layout->sheet, rest, layout->down, usual, least);
 }
 
 bool grid_place(PlotSheet *sheet, const Grid *grid)
 {
     g_autoptr(GArray) ends = g_array_new(FALSE, FALSE, sizeof(FrameName));
-    Placing placing = { .sheet = sheet, .grid = grid, .over = 3, .ends = ends };
-    g_autoptr(GArray) dense = axis_ticks(grid->y, 1000, false), sparse = axis_ticks(grid->y, LOWEST, false);
-    placing.left = FRAME_EDGE + fmax(axis_widest(dense), axis_widest(sparse)) + 1.5;
+    GridLayout layout = { .sheet = sheet, .grid = grid, .over = 3, .ends = ends };
+
+    g_autoptr(GArray) dense = axis_ticks(grid->y, 1000, false), sparse = axis_ticks(grid->y, HEIGHT_MIN, false);
+    layout.left = FRAME_EDGE + fmax(axis_widest(dense), axis_widest(sparse)) + 1.5;
     if (grid->aligned)
-        placing.left = fmax(placing.left, ALIGNED);
-    choose_ends(&placing);
-    divide_width(&placing);
+        layout.left = fmax(layout.left, ALIGNED);
+
+    choose_ends(&layout);
+    divide_width(&layout);
     for (guint i = 0; i < grid->panels->len; i++)
-        placing.over = fmax(placing.over, frame_height(panel_at(grid, i)->title, placing.width) + 2.8);
-    double top = write_head(&placing);
-    double around = top + placing.down * (placing.over + under(grid)) + FRAME_TICKS - under(grid);
-    placing.height = panel_height(&placing, around + frame_foot_height(sheet, grid->x->title));
-    placing.y_ticks = axis_ticks(grid->y, placing.height, false);
+        layout.over = fmax(layout.over, frame_height(panel_at(grid, i)->title, layout.width) + 2.8);
+
+    double top = write_head(&layout);
+    double around = top + layout.down * (layout.over + space_below(grid)) + FRAME_TICKS - space_below(grid);
+    layout.height = panel_height(&layout, around + frame_foot_height(sheet, grid->x->title));
+    layout.y_ticks = axis_ticks(grid->y, layout.height, false);
+
     PlotAxis x = *grid->x;
     x.zero = false; /* the data of curves has the place of 0 on this axis */
-    frame_axis(sheet, 'x', &x, placing.x_ticks);
-    frame_axis(sheet, 'y', grid->y, placing.y_ticks);
-    bool complete = write_panels(&placing, top);
-    double center = placing.left + (placing.across * (placing.width + placing.gap) - placing.gap) / 2;
-    frame_foot(sheet, grid->x->title, center, around + placing.down * placing.height);
-    g_array_unref(placing.x_ticks);
-    g_array_unref(placing.y_ticks);
+    frame_axis(sheet, 'x', &x, layout.x_ticks);
+    frame_axis(sheet, 'y', grid->y, layout.y_ticks);
+    bool complete = write_panels(&layout, top);
+
+    double center = layout.left + (layout.across * (layout.width + layout.gap) - layout.gap) / 2;
+    frame_foot(sheet, grid->x->title, center, around + layout.down * layout.height);
+
+    g_array_unref(layout.x_ticks);
+    g_array_unref(layout.y_ticks);
     return complete;
 }

@@ -2,8 +2,9 @@
 /* Writes the names of curves: at their ends, or as a legend. */
 #include "figure/frame/frame.h"
 
-#define SAMPLE 7.5 /* length of the line in a legend */
-#define LEADER 6.0 /* distance from a panel to the names at the ends of its curves */
+#define SAMPLE 7.5          /* length of the line in a legend */
+#define LEADER 6.0          /* distance from a panel to the names at the ends of its curves */
+#define ENDS_SHARE_MAX 0.32 /* of the paper's width; longer names are wrapped, so that the panel stays wide */
 
 static FrameName *name_at(const GArray *names, guint i)
 {
@@ -23,16 +24,22 @@ double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool line
     double room = sheet->width - 2 * FRAME_EDGE, sample = lines ? SAMPLE : 2.5, around = sample + 1.2, all = -3;
     for (guint i = 0; i < names->len; i++)
         all += around + frame_width(name_at(names, i)->text) + 3;
+
     /* Names that need several lines stand in columns. */
     double text = fmin(widest_of(names), room - around), x = 0, y = 0, high = 0;
     for (guint i = 0; i < names->len; i++) {
         const FrameName *name = name_at(names, i);
         double width = around + (all <= room ? frame_width(name->text) : text);
-        if (x > 0 && x + width > room + 1e-6)
-            x = 0, y += high, high = 0;
+        if (x > 0 && x + width > room + 1e-6) {
+            x = 0;
+            y += high;
+            high = 0;
+        }
+
         double left = FRAME_EDGE + x, middle = top + y + FRAME_LINE / 2;
         high = fmax(high, frame_height(name->text, text) + 0.4);
         x += width + 3;
+
         if (lines || name->look <= 0)
             frame_line(sheet, left, middle, left + sample, middle, name->look);
         if (marks && name->look > 0)
@@ -48,11 +55,14 @@ double frame_swatches(PlotSheet *sheet, const FrameSwatch *swatches, guint count
     double all = -gap, y = top + FRAME_LINE / 2;
     for (guint i = 0; i < count; i++)
         all += side + 0.7 + FRAME_SMALL * frame_width(swatches[i].text) + gap;
+
     double x = fmax(fmin(left, right - all), FRAME_EDGE);
     for (guint i = 0; i < count; i++) {
         double width = side + 0.7 + FRAME_SMALL * frame_width(swatches[i].text);
-        if (i && x + width > right + 1e-6)
-            x = FRAME_EDGE, y += FRAME_LINE;
+        if (i && x + width > right + 1e-6) {
+            x = FRAME_EDGE;
+            y += FRAME_LINE;
+        }
         frame_fill(sheet, &(FrameBox){ x, y - side / 2, side, side }, swatches[i].rgb);
         frame_small(sheet, x + side + 0.7, y, FRAME_LEFT, FRAME_INK, swatches[i].text);
         x += width + gap;
@@ -62,7 +72,7 @@ double frame_swatches(PlotSheet *sheet, const FrameSwatch *swatches, guint count
 
 static double ends_room(const PlotSheet *sheet, const GArray *names)
 {
-    return fmin(widest_of(names), 0.32 * sheet->width);
+    return fmin(widest_of(names), ENDS_SHARE_MAX * sheet->width);
 }
 
 double frame_ends_width(const PlotSheet *sheet, const GArray *names)
@@ -88,17 +98,21 @@ void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box)
 {
     double room = ends_room(sheet, names), right = box->left + box->width, limit = -INFINITY;
     g_autofree double *tops = g_new(double, names->len + 1);
+
     g_array_sort(names, by_end);
     for (guint i = 0; i < names->len; i++) { /* move names down until they do not touch */
         tops[i] = fmax(name_at(names, i)->end - FRAME_LINE / 2, limit);
         limit = tops[i] + frame_height(name_at(names, i)->text, room);
     }
+
     limit = box->top + box->height + 1;
     for (guint i = names->len; i-- > 0;) /* and up if they are below the panel */
         limit = tops[i] = fmin(tops[i], limit - frame_height(name_at(names, i)->text, room));
+
     bool moved = false;
     for (guint i = 0; i < names->len; i++)
         moved = moved || fabs(tops[i] + FRAME_LINE / 2 - name_at(names, i)->end) > FRAME_LINE / 2;
+
     for (guint i = 0; i < names->len; i++) {
         const FrameName *name = name_at(names, i);
         double middle = tops[i] + FRAME_LINE / 2;

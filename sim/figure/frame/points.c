@@ -51,6 +51,7 @@ static void join_names(GArray *spots)
             if (spot_at(spots, end)->point->ring || start->point->ring ||
                 hypot(spot_at(spots, end)->x - start->x, spot_at(spots, end)->y - start->y) >= SHARED)
                 break;
+
         g_autofree char *text = g_strconcat(start->text, " to ", spot_at(spots, end - 1)->text, NULL);
         for (guint i = first; i < end && end > first + 1; i++)
             spot_at(spots, i)->text = g_intern_string(text);
@@ -66,6 +67,7 @@ static GArray *spots_of(Board *board, PlotSheet *sheet, const Grid *grid, const 
         const GridPoint *point = &g_array_index(grid->points, GridPoint, i);
         if (point->block < panel->first || point->block > panel->last)
             continue;
+
         Spot spot = { x_of(grid, box, point->x), y_of(grid, box, point->y), point, point->text, false };
         if (point->joined)
             board_line(board, last.x, last.y, spot.x, spot.y);
@@ -90,6 +92,7 @@ static void name_guides(Board *board, const Grid *grid, const FrameBox *box)
         else
             board_line(board, box->left, y, box->left + box->width, y);
     }
+
     for (guint i = 0; grid->named_points && grid->guides && i < grid->guides->len; i++) {
         const FrameGuide *guide = &g_array_index(grid->guides, FrameGuide, i);
         double y = y_of(grid, box, guide->at);
@@ -101,14 +104,18 @@ static void name_guides(Board *board, const Grid *grid, const FrameBox *box)
 
 static bool name_spots(Board *board, const Grid *grid, GArray *spots)
 {
-    for (int round = 0; round < 3; round++) /* rings first; lines to names only where nothing else helps */
+    /* Points with a ring choose first.  Leader lines are the last resort. */
+    enum { RINGS, ALL, WITH_LEADERS };
+    for (int round = RINGS; round <= WITH_LEADERS; round++)
         for (guint i = 0; i < spots->len; i++) {
             Spot *spot = spot_at(spots, i);
-            if ((round == 0 && !spot->point->ring) || (round == 2 && grid->lines && !spot->point->ring))
+            if ((round == RINGS && !spot->point->ring) || (round == WITH_LEADERS && grid->lines && !spot->point->ring))
                 continue;
             if (!named_nearby(spot, spots))
-                spot->named = board_name(board, spot->x, spot->y, spot->text, spot->point->colour, round == 2);
+                spot->named =
+                    board_name(board, spot->x, spot->y, spot->text, spot->point->colour, round == WITH_LEADERS);
         }
+
     for (guint i = 0; i < spots->len; i++)
         if (!named_nearby(spot_at(spots, i), spots))
             return false;
@@ -127,20 +134,20 @@ static bool write_table(PlotSheet *sheet, const Board *board, const GArray *tabl
         }
         all += widths[c];
     }
+
     double height = TABLE_LINE * table->len;
     FrameBox corner = { box->left + box->width - all, box->top + box->height - height - 0.5, all, height };
     if (all > box->width || height > box->height / 2 || !board_is_free(board, &corner))
         return false;
+
     frame_fill(sheet, &corner, 0xffffff);
     for (guint r = 0; r < table->len; r++) {
         const GridRow *row = &g_array_index(table, GridRow, r);
         double x = corner.left;
         for (int c = 0; c < GRID_COLUMNS; c++) {
             x += widths[c];
-            frame_small(sheet, x, corner.top + TABLE_LINE * (r + 0.5), FRAME_RIGHT,
-                        !r  ? FRAME_SOFT
-                        : c ? FRAME_INK
-                            : row->look,
+            int colour = c ? FRAME_INK : row->look;
+            frame_small(sheet, x, corner.top + TABLE_LINE * (r + 0.5), FRAME_RIGHT, r ? colour : FRAME_SOFT,
                         row->cells[c] ? row->cells[c] : "");
         }
     }
@@ -154,12 +161,14 @@ bool grid_fill_panel(PlotSheet *sheet, const Grid *grid, const GridPanel *panel,
     g_autoptr(GArray) spots = spots_of(board, sheet, grid, panel, box);
     if (spots->len > MOST)
         return false;
+
     if (grid->lines)
         join_names(spots);
     for (guint i = 0; i < spots->len; i++) {
         const Spot *spot = spot_at(spots, i);
         board_mark(board, spot->x, spot->y, spot->point->ring ? RING : MARK, spot->text);
     }
+
     name_guides(board, grid, box);
     return grid->table ? write_table(sheet, board, grid->table, box) : name_spots(board, grid, spots);
 }

@@ -3,6 +3,12 @@
 
 enum { SPACIOUS = 6 }; /* up to this number, rows are further apart */
 
+/* Shares of the paper's width.  Longer texts are wrapped, so that the panel keeps about a third. */
+#define NAMES_SHARE_MAX 0.42
+#define WORDS_SHARE_MAX 0.27
+#define TEXTS_SHARE_MAX 0.62
+#define SHORT_TITLE_SHARE 0.3 /* a title up to this width also stays left of the panel */
+
 /* The parts of bars have these colours in all rows; plots/rows.gp gets them as labels. */
 static const struct {
     uint32_t rgb;
@@ -20,10 +26,12 @@ static const FrameRow *row_at(const FrameRows *rows, guint i)
 {
     return &g_array_index(rows->rows, FrameRow, i);
 }
+
 static guint part_count(const FrameRows *rows)
 {
     return g_strv_length((char **)rows->parts);
 }
+
 static double head_width(const char *head)
 {
     return head ? FRAME_SMALL * frame_width(head) : 0;
@@ -46,17 +54,21 @@ static Columns divide_width(const PlotSheet *sheet, const FrameRows *rows, Frame
     Columns room = { 0, head_width(rows->heads[0]), head_width(rows->heads[1]) };
     for (guint i = 0; i < rows->rows->len; i++) {
         const FrameRow *row = row_at(rows, i);
-        if (!row->words && frame_width(row->name) < 0.3 * sheet->width)
+        if (!row->words && frame_width(row->name) < SHORT_TITLE_SHARE * sheet->width)
             room.names = fmax(room.names, frame_width(row->name));
         if (!row->words)
             continue;
+
         room.names = fmax(room.names, frame_width(row->name));
         room.more = fmax(room.more, row->more ? frame_width(row->more) : 0);
         room.words = fmax(room.words, frame_width(row->words));
     }
-    room.words = fmin(room.words, 0.27 * sheet->width);
+
+    room.words = fmin(room.words, WORDS_SHARE_MAX * sheet->width);
     double numbers = room.words + (room.more > 0 ? room.more + 2 : 0);
-    room.names = fmin(room.names, fmin(fmax(0.62 * sheet->width - numbers, 10), 0.42 * sheet->width));
+    room.names =
+        fmin(room.names, fmin(fmax(TEXTS_SHARE_MAX * sheet->width - numbers, 10), NAMES_SHARE_MAX * sheet->width));
+
     g_autoptr(GArray) ticks = axis_ticks(&rows->axis, 1000, true);
     double overhang = axis_widest(ticks) / 2 + FRAME_EDGE;
     box->left = fmax(FRAME_EDGE + room.names + 3, overhang);
@@ -69,6 +81,7 @@ static void write_data(PlotSheet *sheet, const FrameRows *rows, guint i)
     const FrameRow *row = row_at(rows, i);
     double low = rows->axis.log && !rows->axis.zero && row->low < rows->axis.low ? rows->axis.low : row->low;
     const double *parts = row->parts;
+
     char kinds[] = "snnnnnnsnnnnn";
     kinds[8 + (rows->axis.missed ? 1 : part_count(rows))] = '\0';
     plot_sheet_row(sheet, kinds, *row->name ? row->name : "-", (double)(rows->rows->len - i), row->value, low,
@@ -79,9 +92,15 @@ static void write_data(PlotSheet *sheet, const FrameRows *rows, guint i)
 /* Writes its length into each part of a bar that has room for it. */
 static void name_parts(PlotSheet *sheet, const FrameRows *rows, const FrameRow *row, const FrameBox *line)
 {
+    int places = 2;
+    if (rows->axis.high > 50)
+        places = 0;
+    else if (rows->axis.high > 1)
+        places = 1;
+
     double start = 0;
     for (guint k = 0; k < part_count(rows); k++) {
-        g_autofree char *text = digits_fixed(row->parts[k], rows->axis.high > 50 ? 0 : rows->axis.high > 1 ? 1 : 2);
+        g_autofree char *text = digits_fixed(row->parts[k], places);
         double left = fmax(x_of(rows, line, start), line->left);
         double right = fmin(x_of(rows, line, start + row->parts[k]), line->left + line->width);
         if (right - left >= FRAME_SMALL * frame_width(text) + 0.4 && line->height > 4.2)
@@ -101,16 +120,19 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
                    row->name);
         return;
     }
+
     int look = frame_look(sheet, &row->paint, 0);
     double right = sheet->width - FRAME_EDGE, zero = axis_share(&rows->axis, 0);
     frame_block(sheet, look, row->hollow);
     write_data(sheet, rows, i);
+
     frame_text(sheet, box->left - 3, top + (step - frame_height(row->name, room->names)) / 2, room->names, FRAME_RIGHT,
                look, row->name);
     frame_text(sheet, right, top + (step - frame_height(row->words, room->words)) / 2, room->words, FRAME_RIGHT,
                FRAME_INK, row->words);
     if (row->more)
         frame_word(sheet, right - room->words - 2, top + step / 2, FRAME_RIGHT, FRAME_INK, row->more);
+
     if (!rows->guides || !rows->guides->len)
         name_parts(sheet, rows, row, &line);
     if (rows->sides[0] && zero >= 0 && zero <= 1)
@@ -122,12 +144,15 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
 /* Writes the legend of the parts and the names of the guides and columns, and moves the panel below them. */
 static void write_heads(PlotSheet *sheet, const FrameRows *rows, FrameBox *box, const Columns *room)
 {
+    g_assert(part_count(rows) <= ROWS_PARTS);
+
     FrameSwatch swatches[ROWS_PARTS];
     double right = sheet->width - FRAME_EDGE;
     for (guint k = 0; k < part_count(rows); k++) {
         swatches[k] = (FrameSwatch){ rows->parts[k], shades[k].rgb };
         plot_sheet_number(sheet, "shade", shades[k].rgb);
     }
+
     bool guided = rows->guides && rows->guides->len;
     if (part_count(rows))
         box->top += frame_swatches(sheet, swatches, part_count(rows), box->left, right - room->words - 2, box->top);
@@ -140,6 +165,7 @@ static void write_heads(PlotSheet *sheet, const FrameRows *rows, FrameBox *box, 
     }
     if (!rows->heads[1])
         return;
+
     if (guided || !part_count(rows))
         box->top += FRAME_LINE;
     frame_small(sheet, right, box->top - FRAME_LINE / 2, FRAME_RIGHT, FRAME_SOFT, rows->heads[1]);
@@ -180,19 +206,23 @@ void rows_place(PlotSheet *sheet, const FrameRows *rows)
     FrameBox box = { .top = frame_head(sheet, rows->heading, rows->where) + 1 };
     Columns room = divide_width(sheet, rows, &box);
     write_heads(sheet, rows, &box, &room);
+
     double middle = box.left + box.width / 2, half = fmax(box.width / 2 - 1.5, fmin(middle, sheet->width - middle) - 3);
     double sides = rows->sides[0] ? fmax(frame_height(rows->sides[0], half), frame_height(rows->sides[1], half)) : 0;
     double rest = box.top + FRAME_TICKS + sides + frame_foot_height(sheet, rows->axis.title);
     box.height =
         count * frame_share_height(sheet, rest, count, count > SPACIOUS ? 4.6 : 7, least_height(sheet, rows, &room));
+
     g_autoptr(GArray) ticks = axis_ticks(&rows->axis, box.width, true);
     plot_sheet_number(sheet, "form", rows->form);
     plot_sheet_number(sheet, "stack", part_count(rows));
     frame_axis(sheet, 'x', &rows->axis, ticks);
     frame_axis(sheet, 'y', &(PlotAxis){ .low = 0.5, .high = count + 0.5 }, NULL);
+
     for (guint i = 0; i < count; i++)
         write_row(sheet, rows, i, &box, &room);
     frame_panel(sheet, &box, first, sheet->blocks);
+
     frame_x_ticks(sheet, &box, &rows->axis, ticks);
     if (rows->sides[0])
         write_sides(sheet, rows, &box, half);

@@ -12,38 +12,48 @@
 #define EQUAL 1e-7    /* shares that differ less are equal, % */
 #define ZERO_ROOM 4.0 /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
 
+/* The shortfall from 100 % is drawn if it is small (%), and varies by a factor that a linear axis would hide. */
+enum { TINY_SHORTFALL = 2, TINY_RATIO = 20, SMALL_SHORTFALL = 11, SMALL_RATIO = 300 };
+
 bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares)
 {
     const MetricName *known = measure_find(metric);
     const AxisWish *wish = &axis->wish;
     if (!axis->is_share || !known || known->better != BETTER_HIGHER || wish->label || wish->range_key || wish->scale)
         return false;
+
     Extent missed = EXTENT_EMPTY;
     guint none = 0, some = 0;
     for (guint i = 0; i < shares->len; i++) {
         double value = 100 * (1 - g_array_index(shares, double, i));
         if (value < -EQUAL)
             return false;
-        if (value > EQUAL)
-            extent_add(&missed, value), some++;
-        else
+        if (value > EQUAL) {
+            extent_add(&missed, value);
+            some++;
+        } else
             none += !isnan(value);
     }
+
     double ratio = missed.most / missed.least;
-    if (none > some || !((missed.most <= 2 && ratio >= 20) || (missed.most <= 11 && ratio >= 300)))
+    bool needs_log = (missed.most <= TINY_SHORTFALL && ratio >= TINY_RATIO) ||
+                     (missed.most <= SMALL_SHORTFALL && ratio >= SMALL_RATIO);
+    if (none > some || !needs_log)
         return false;
+
     const char *rest = metric_rest(known);
     g_autofree char *object = measure_object(metric);
-    g_autofree char *noun =
-        rest ? g_strconcat(rest, object ? ", " : NULL, object, NULL) : g_strconcat("100 minus ", axis->noun, NULL);
+    g_autofree char *noun = rest ? g_strjoin(", ", rest, object, NULL) : g_strconcat("100 minus ", axis->noun, NULL);
     axis_rename(axis, noun);
-    return axis->missed = true;
+    axis->missed = true;
+    return true;
 }
 
 Estimate axis_estimate(const PlotAxis *axis, Estimate share)
 {
     if (!axis->missed)
         return share;
+
     double low = share.low, missed = 1 - share.value;
     share.value = 100 * missed <= EQUAL ? 0 : missed;
     share.low = share.high > 1 ? 0 : 1 - share.high;
@@ -57,12 +67,17 @@ static void fit_missed(PlotAxis *axis, const Extent *means, const Extent *bands,
     axis->log = true;
     axis->low = pow(10, floor(log10(least) + 1e-9));
     double power = pow(10, floor(log10(bands->most))), factor = bands->most / power;
-    axis->high = power * (factor <= 2 ? 2 : factor <= 5 ? 5 : 10);
+    if (factor <= 2)
+        axis->high = power * 2;
+    else
+        axis->high = power * (factor <= 5 ? 5 : 10);
+
     axis->zero = means->least <= 0;
     if (axis->zero)
         axis->low /= ZERO_ROOM;
     if (!sheet)
         return;
+
     plot_sheet_explain(sheet, "The axis shows the shortfall from 100\u00a0%% on a logarithmic scale%s.",
                        axis->zero ? ", with 0 at its end" : "");
     if (!axis->zero && bands->least < axis->low)
@@ -77,6 +92,7 @@ static double ends_near_all(const Extent *bands, bool equal, double *low, double
     double most = fmin(bands->most, 100), used = most - bands->least;
     bool to_all = equal || used >= (USED + 0.2) * (100 - bands->least);
     double range = fmax(to_all ? 100 - bands->least : used, equal ? 10 : 0), step = 0;
+
     for (size_t i = 0; i < G_N_ELEMENTS(factors) && (!i || *high - *low > (MOST_STEPS + 0.5) * step); i++) {
         step = factors[i] * pow(10, floor(log10(range)) - 1);
         *low = fmax(floor((bands->least - 0.02 * range) / step) * step, 0);
@@ -84,8 +100,12 @@ static double ends_near_all(const Extent *bands, bool equal, double *low, double
         if (used >= USED * (100 - *low))
             *high = 100;
     }
-    if (*low < NEAR)
-        *low = 0, *high = 100; /* wide intervals: too little is gained */
+
+    /* With such wide intervals, a shortened axis gains too little. */
+    if (*low < NEAR) {
+        *low = 0;
+        *high = 100;
+    }
     return *low > 0 ? step : 0;
 }
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Draws the spread of a publication over time.  A node is a bar from its sender's time to its own, as high as all the
- * nodes that it leads to.  The paths to late nodes lie above those to the others, so a relay can have a bar in both.
+/* Draws the spread of a publication over time, as an icicle plot.  A node is a bar from its sender's time to its own, as
+ * high as its subtree.  The paths to late nodes lie above those to the others, so a relay can have a bar in both.
  * Nodes that were not reached are blocks on top. */
 #include <math.h>
 #include <stdlib.h>
@@ -22,10 +22,15 @@ enum {
 #define AXIS_HEIGHT 8.0
 #define TEXT_HEIGHT 2.6 /* of a block with room for a text */
 
+#define BULK_SHARE 0.95      /* of the nodes; the few slower ones must not determine the axis */
+#define TAIL_STRETCH 1.6     /* they lengthen it by at most this factor */
+#define DEADLINE_STRETCH 1.5 /* and the deadline by at most this one */
+#define AXIS_MARGIN 1.04
+
 /* What the caption must explain. */
 typedef struct {
     bool arrows, late, deadline, failure_end;
-} Used;
+} CaptionItems;
 
 typedef struct {
     Pen *pen;
@@ -33,7 +38,7 @@ typedef struct {
     const char *colour;
     double right, top, height;
     double span; /* s from the left to the right end */
-    Used *used;
+    CaptionItems *used;
 } Cascade;
 
 static double x_of(const Cascade *cascade, double time)
@@ -76,6 +81,8 @@ static Branch *branches_of(const Skeleton *skeleton, bool late)
     Branch *branches = g_new0(Branch, skeleton->picture->nodes);
     bool last = true;
     branches[skeleton->order[0]].first = late ? skeleton->in_time : 0;
+
+    /* Sum the sizes from the leaves upwards, then assign the rows from the root downwards. */
     for (guint i = skeleton->with_copy; i-- > 1;) {
         NodeId v = skeleton->order[i];
         PictureState state = skeleton->picture->node[v].state;
@@ -87,6 +94,7 @@ static Branch *branches_of(const Skeleton *skeleton, bool late)
         parent->size += branch->size;
         parent->slowest |= branch->slowest;
     }
+
     for (guint i = 1; i < skeleton->with_copy; i++) {
         Branch *branch = &branches[skeleton->order[i]], *parent = &branches[skeleton->above[skeleton->order[i]]];
         branch->first = parent->first + parent->filled;
@@ -108,25 +116,30 @@ static void bar_draw(const Cascade *cascade, NodeId v, const Branch *branch, gui
 {
     const Skeleton *skeleton = cascade->skeleton;
     const PictureNode *node = &skeleton->picture->node[v];
+
     double grain = fmax(1, (double)skeleton->picture->expected / ROWS);
     double low = round(branch->first / grain) * grain, high = round((branch->first + branch->size) / grain) * grain;
     if (low == high && branch->slowest)
         high += grain; /* the path to the last node is never left out */
     if (low == high || !branch->size)
         return;
+
     const char *colour = late ? PEN_ORANGE : cascade->colour;
     Place begin = { x_of(cascade, skeleton_time(skeleton, skeleton->above[v])), y_of(cascade, low) };
     Place end = { x_of(cascade, skeleton_time(skeleton, v)), y_of(cascade, high) };
     if (begin.x >= cascade->right)
         return;
+
     if (skeleton_time(skeleton, v) > cascade->span)
         arrow_draw(cascade, colour, (Place){ begin.x, (begin.y + end.y) / 2 });
+
     guint shade = (MAX(node->hops, 1) - 1) * (guint64)(SHADES - 1) / MAX(hops - 1, 3);
     pen_box(cascade->pen, SHADES - (int)shade, pen_pale(colour, 0.6 * shade / (SHADES - 1)), begin,
             (Place){ end.x, end.y - 0.08 });
     cascade->used->late |= late;
     if (begin.y - end.y <= 0.6)
         return;
+
     pen_line(cascade->pen, STROKE_GAP, PEN_WHITE, (Place){ begin.x, end.y }, end);
     pen_line(cascade->pen, STROKE_GAP, PEN_WHITE, (Place){ end.x, begin.y }, end);
 }
@@ -169,11 +182,13 @@ static void blocks_draw(const Cascade *cascade, const LossBlock *blocks, guint c
         if (blocks[i].cause != LOSS_OTHER)
             pen_box(pen, 22, PEN_RED, (Place){ x, from }, (Place){ x + 0.6, to });
     }
+
     double top = y_of(cascade, *row);
     if (bottom - cascade->top < 0.8)
         pen_box(pen, 21, PEN_ORANGE, (Place){ x, cascade->top + 0.25 }, (Place){ cascade->right, cascade->top - 0.2 });
     else
         pen_line(pen, STROKE_GAP, PEN_WHITE, (Place){ LEFT, bottom }, (Place){ cascade->right, bottom });
+
     g_autofree char *text = losses_text(blocks, count);
     double width = pen_width(text, TEXT_SMALL), end = free_end(cascade, width);
     if (!*text || bottom - top < TEXT_HEIGHT || end - width < LEFT + 1)
@@ -194,12 +209,14 @@ static void losses_draw(const Cascade *cascade)
     g_autoptr(GArray) losses = losses_of(skeleton);
     LossBlock *blocks = (LossBlock *)(void *)losses->data;
     guint thin = 0, row = skeleton->in_time + skeleton->late;
+
     while (thin < losses->len && y_of(cascade, 0) - y_of(cascade, blocks[thin].nodes) < TEXT_HEIGHT)
         thin++;
     if (thin) {
         qsort(blocks, thin, sizeof *blocks, latest_first);
         blocks_draw(cascade, blocks, thin, &row);
     }
+
     for (guint i = thin; i < losses->len; i++)
         blocks_draw(cascade, &blocks[i], 1, &row);
 }
@@ -222,6 +239,7 @@ static void facts_of(const Skeleton *skeleton, char *facts[FACTS])
     facts[2] = facts[3] = facts[4] = NULL;
     if (skeleton->with_copy < 2)
         return;
+
     guint hops = most_hops(skeleton);
     g_autofree char *last = measure_duration(time_of_share(skeleton, 1));
     facts[2] = g_strconcat("last after ", last, NULL);
@@ -250,6 +268,7 @@ static void facts_draw(const Cascade *cascade)
 {
     char *facts[FACTS];
     facts_of(cascade->skeleton, facts);
+
     guint lines = (guint)(cascade->height / 3 + 0.2), lost = 0, others = 0;
     for (int i = 0; i < FACTS; i++) {
         if (facts[i] && i < LOST_FACTS)
@@ -259,6 +278,7 @@ static void facts_draw(const Cascade *cascade)
         else
             g_clear_pointer(&facts[i], g_free);
     }
+
     for (guint i = 0, line = 0; i < FACTS; i++) {
         if (!facts[i])
             continue;
@@ -298,11 +318,13 @@ static void frame_draw(const Cascade *cascade)
     double bottom = cascade->top + cascade->height, step = step_of(cascade);
     for (int tick = 0; rule_draw(cascade, STROKE_GRID, PEN_RULE, tick * step);)
         tick++;
+
     for (int share = 0; share <= 100; share += 50) {
         g_autofree char *text = g_strdup_printf("%d", share);
         pen_text(cascade->pen, &(PenFont){ TEXT_BIG, PEN_SOFT, CANVAS_RIGHT, false },
                  (Place){ LEFT - 1.3, bottom - cascade->height * share / 100 }, text);
     }
+
     cascade->used->deadline |= rule_draw(cascade, STROKE_DASHED, PEN_INK, picture->deadline);
     cascade->used->failure_end |= rule_draw(cascade, STROKE_DASHED, PEN_RED, picture->failure_left);
     pen_line(cascade->pen, STROKE_AXIS, PEN_INK, (Place){ LEFT, bottom }, (Place){ cascade->right, bottom });
@@ -316,6 +338,7 @@ static void axis_draw(const Cascade *cascade, double top)
         pen_text(cascade->pen, &(PenFont){ TEXT_BIG, PEN_SOFT, CANVAS_CENTER, false },
                  (Place){ x_of(cascade, tick * step), top + 2 }, text);
     }
+
     pen_text(cascade->pen, &(PenFont){ TEXT_BIG, PEN_INK, CANVAS_CENTER, false },
              (Place){ (LEFT + cascade->right) / 2, top + 5.6 },
              factor == 1 ? "time since publication (s)" : "time since publication (ms)");
@@ -329,20 +352,20 @@ static guint axes_assign(const Drawing *spread, bool *slow)
     double fastest = INFINITY;
     guint axes = 1;
     for (guint p = 0; p < spread->order->count; p++) {
-        double bulk = time_of_share(spread->skeletons[p], 0.95);
+        double bulk = time_of_share(spread->skeletons[p], BULK_SHARE);
         if (bulk > 0)
             fastest = fmin(fastest, bulk);
     }
+
     for (guint p = 0; p < spread->order->count; p++) {
-        slow[p] = time_of_share(spread->skeletons[p], 0.95) > SLOWER * fastest;
+        slow[p] = time_of_share(spread->skeletons[p], BULK_SHARE) > SLOWER * fastest;
         if (slow[p])
             axes = 2;
     }
     return axes;
 }
 
-/* The axis ends after the last copy, but the last 5 % of the nodes do not stretch it much.  It grows by up to half to
- * show the deadline. */
+/* The length of the axis of the slow panels, or of the others, s. */
 static double span_of(const Drawing *spread, const bool *slow, bool of_slow)
 {
     double last = 0, bulk = 0, deadline = NAN;
@@ -350,11 +373,14 @@ static double span_of(const Drawing *spread, const bool *slow, bool of_slow)
         if (slow[p] != of_slow)
             continue;
         last = fmax(last, time_of_share(spread->skeletons[p], 1));
-        bulk = fmax(bulk, time_of_share(spread->skeletons[p], 0.95));
+        bulk = fmax(bulk, time_of_share(spread->skeletons[p], BULK_SHARE));
         deadline = fmax(deadline, spread->skeletons[p]->picture->deadline);
     }
-    double span = bulk > 0 ? fmin(last, 1.6 * bulk) : last > 0 ? last : 1;
-    return 1.04 * (deadline < 1.5 * span ? fmax(span, deadline) : span);
+
+    double span = last > 0 ? last : 1;
+    if (bulk > 0)
+        span = fmin(last, TAIL_STRETCH * bulk);
+    return AXIS_MARGIN * (deadline < DEADLINE_STRETCH * span ? fmax(span, deadline) : span);
 }
 
 static double height_of(const Drawing *spread, guint axes)
@@ -363,7 +389,13 @@ static double height_of(const Drawing *spread, guint axes)
     double room = SPREAD_PAGE - 4 - axes * AXIS_HEIGHT;
     for (guint p = 0; p < order->count; p++)
         room -= spread_heading(spread, NULL, p, (Place){ 0, 0 }, order->width - SPREAD_MARGIN - LEFT) + 1.5;
-    return CLAMP(room / order->count, 9, order->count < 3 ? 32 : order->count < 5 ? 24 : 19);
+
+    double highest = 19;
+    if (order->count < 3)
+        highest = 32;
+    else if (order->count < 5)
+        highest = 24;
+    return CLAMP(room / order->count, 9, highest);
 }
 
 static void title_draw(const Drawing *spread)
@@ -375,17 +407,19 @@ static void title_draw(const Drawing *spread)
         for (guint i = 0; i < picture->nodes; i++)
             any_down |= picture->node[i].state == PICTURE_DOWN;
     }
+
     g_autofree char *title =
         g_strconcat(grouped ? "members" : "nodes", any_down ? " that are up" : "", " (%), branch by branch", NULL);
     pen_text(spread->pen, &(PenFont){ .size = TEXT_BIG, .colour = PEN_INK },
              (Place){ SPREAD_MARGIN, spread->order->top + 2.5 }, title);
 }
 
-static void key_write(const Drawing *spread, const Used *used)
+static void caption_write(const Drawing *spread, const CaptionItems *used)
 {
     bool unknown = false;
     for (guint p = 0; p < spread->order->count; p++)
         unknown |= spread->skeletons[p]->sender_unknown;
+
     g_string_append(spread->key,
                     " A bar is the first copy to a node: it begins when the sender had the publication, and is "
                     "as high as the branch that it feeds.");
@@ -406,32 +440,37 @@ double cascade_draw(const Drawing *spread)
     const SpreadOrder *order = spread->order;
     bool slow[SPREAD_PANELS_MOST] = { false };
     guint axes = axes_assign(spread, slow);
-    Used used = { 0 };
+    CaptionItems used = { 0 };
     Cascade cascade = { .pen = spread->pen,
                         .right = order->width - facts_width(spread) - 3,
                         .used = &used,
                         .top = order->top + 4,
                         .height = height_of(spread, axes) };
+
     title_draw(spread);
     for (guint axis = 0; axis < axes; axis++) {
         cascade.span = span_of(spread, slow, axis == 1);
         for (guint p = 0; p < order->count; p++) {
             if (slow[p] != (axis == 1))
                 continue;
+
             cascade.skeleton = spread->skeletons[p];
             cascade.colour = order->panels[p].paint.line;
             cascade.top += spread_heading(spread, spread->pen, p, (Place){ LEFT, cascade.top + 0.5 },
                                           order->width - SPREAD_MARGIN - LEFT) +
                            0.5;
+
             frame_draw(&cascade);
             bars_draw(&cascade);
             losses_draw(&cascade);
             facts_draw(&cascade);
             cascade.top += cascade.height + 1;
         }
+
         axis_draw(&cascade, cascade.top);
         cascade.top += AXIS_HEIGHT;
     }
-    key_write(spread, &used);
+
+    caption_write(spread, &used);
     return cascade.top;
 }

@@ -25,10 +25,12 @@ static LossCause cause_at(const Skeleton *skeleton, NodeId top)
 {
     const PictureNode *node = &skeleton->picture->node[top];
     const PictureLink *link = skeleton_link(skeleton, top, skeleton->above[top]);
-    return node->state == PICTURE_DOWN                                          ? LOSS_NODE
-           : link && link->cut                                                  ? LOSS_LINK
-           : node->apart != skeleton->picture->node[skeleton->above[top]].apart ? LOSS_PARTITION
-                                                                                : LOSS_OTHER;
+
+    if (node->state == PICTURE_DOWN)
+        return LOSS_NODE;
+    if (link && link->cut)
+        return LOSS_LINK;
+    return node->apart != skeleton->picture->node[skeleton->above[top]].apart ? LOSS_PARTITION : LOSS_OTHER;
 }
 
 static void subtrees_add(GArray *blocks, const Skeleton *skeleton)
@@ -40,6 +42,7 @@ static void subtrees_add(GArray *blocks, const Skeleton *skeleton)
         behind[parent] += behind[v];
         if (!behind[v] || !skeleton_has_copy(skeleton, parent))
             continue;
+
         LossBlock block = { behind[v], skeleton_time(skeleton, parent), cause_at(skeleton, v) };
         g_array_append_val(blocks, block);
     }
@@ -67,18 +70,22 @@ GArray *losses_of(const Skeleton *skeleton)
         subtrees_add(blocks, skeleton);
     else
         partition_add(blocks, skeleton);
+
     guint known = skeleton->in_time + skeleton->late;
     for (guint i = 0; i < blocks->len; i++)
         known += g_array_index(blocks, LossBlock, i).nodes;
     LossBlock rest = { .nodes = skeleton->picture->expected - MIN(known, skeleton->picture->expected) };
     if (rest.nodes)
         g_array_append_val(blocks, rest);
+
     g_array_sort(blocks, smallest_first);
     return blocks;
 }
 
 char *losses_text(const LossBlock *blocks, guint count)
 {
+    g_assert(count > 0);
+
     guint nodes = 0;
     LossCause cause = blocks[0].cause;
     for (guint i = 0; i < count; i++) {
@@ -88,6 +95,7 @@ char *losses_text(const LossBlock *blocks, guint count)
     }
     if (cause == LOSS_OTHER)
         return g_strdup("");
+
     g_autofree char *behind = measure_count(nodes), *causes = measure_count(count);
     if (cause == LOSS_PARTITION)
         return g_strdup_printf("%s behind the partition", behind);

@@ -11,6 +11,7 @@ enum { FEW_NODES = 16, NAMED_NODES_MOST = 100, LINKS_MOST = 8000, SHADES = 4, BO
 
 #define PANEL_GAP 4.0
 #define TIME_RADIUS 2.3 /* of a node that shows its time */
+#define TIME_MAX 999.5  /* a larger time has four digits, which do not fit into a node */
 
 static const char *const shades[SHADES] = { "#1d4480", "#4a76b8", "#8fb0dc", "#c9d8ee" };
 
@@ -69,9 +70,14 @@ static void sign_draw(Pen *pen, Sign sign, const char *colour, Place at, double 
 
 static double radius_of(const Maps *maps, guint panel)
 {
+    if (maps->timed)
+        return 1.2;
+    if (maps->few)
+        return 0.95;
+
     const MapPanel *own = &maps->panels[panel];
     double spacing = (own->opposite.x - own->corner.x) / sqrt(maps->spread->skeletons[panel]->picture->nodes);
-    return maps->timed ? 1.2 : maps->few ? 0.95 : CLAMP(0.17 * spacing, 0.25, 0.72);
+    return CLAMP(0.17 * spacing, 0.25, 0.72);
 }
 
 static const char *colour_of(const Maps *maps, guint panel, NodeId node)
@@ -90,12 +96,14 @@ static void nodes_draw(Maps *maps, guint panel)
         Sign sign = sign_of(&skeleton->picture->node[v]);
         if (maps->spread->order->shade == SPREAD_DEGREE && sign != SIGN_DOWN)
             sign = SIGN_REACHED;
+
         Place at = maps->panels[panel].layout.at[v];
         bool timed = maps->timed && sign == SIGN_REACHED;
         maps->signs[sign] = true;
         sign_draw(maps->spread->pen, sign, colour_of(maps, panel, v), at, timed ? TIME_RADIUS : radius_of(maps, panel));
         if (!timed)
             continue;
+
         double time = maps->unit * skeleton_time(skeleton, v);
         g_autofree char *text = digits_format(time < 9.95 ? "%.1f" : "%.0f", time);
         pen_text(maps->spread->pen, &(PenFont){ time < 99.5 ? TEXT_SMALL : TEXT_TINY, PEN_WHITE, CANVAS_CENTER, false },
@@ -106,7 +114,7 @@ static void nodes_draw(Maps *maps, guint panel)
 /* ---- links ---- */
 
 /* A link within a row is a bow, so that it does not pass through the nodes between its ends. */
-static void trace(Pen *pen, Stroke stroke, const char *colour, Place a, Place b, bool in_rows)
+static void link_draw(Pen *pen, Stroke stroke, const char *colour, Place a, Place b, bool in_rows)
 {
     double bow = in_rows && a.y == b.y ? fmin(fabs(b.x - a.x) / 5, 2.5) : 0;
     int pieces = bow > 0 ? BOW_PIECES : 1;
@@ -131,6 +139,7 @@ static void links_draw(Maps *maps, guint panel)
     const MapLayout *layout = &maps->panels[panel].layout;
     bool shows_paths = maps->spread->order->shade != SPREAD_DEGREE;
     Pen *pen = maps->spread->pen;
+
     for (guint i = 0; i < picture->links->len; i++) {
         const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
         Place a = layout->at[link->a], b = layout->at[link->b];
@@ -139,12 +148,14 @@ static void links_draw(Maps *maps, guint panel)
         bool cut = link->cut || picture->node[link->a].apart != picture->node[link->b].apart;
         bool clear =
             maps->few || !skeleton->count || !shows_paths || (layout->rows && joins(layout->rows, link->a, link->b));
+
         if (used)
-            trace(pen, STROKE_PATH, maps->spread->order->panels[panel].paint.line, a, b, layout->rows);
+            link_draw(pen, STROKE_PATH, maps->spread->order->panels[panel].paint.line, a, b, layout->rows);
         else if (cut)
-            trace(pen, STROKE_DASHED, PEN_RED, a, b, layout->rows);
+            link_draw(pen, STROKE_DASHED, PEN_RED, a, b, layout->rows);
         else if (picture->links->len <= LINKS_MOST)
-            trace(pen, clear ? STROKE_THIN : STROKE_GRID, clear ? PEN_FAINT : PEN_RULE, a, b, layout->rows);
+            link_draw(pen, clear ? STROKE_THIN : STROKE_GRID, clear ? PEN_FAINT : PEN_RULE, a, b, layout->rows);
+
         maps->has_paths |= used;
         maps->has_cuts |= cut && !used;
         maps->has_links |= !cut && !used && picture->links->len <= LINKS_MOST;
@@ -177,6 +188,7 @@ static void shades_choose(Maps *maps)
             if (!isnan(values[i]) && picture->node[i].state != PICTURE_DOWN)
                 g_array_append_val(sorted, values[i]);
     }
+
     g_array_sort(sorted, compare_doubles);
     for (guint i = 0; i < SHADES && sorted->len; i++)
         maps->bounds[i] = g_array_index(sorted, double, ((i + 1) * sorted->len + SHADES - 1) / SHADES - 1);
@@ -195,6 +207,7 @@ static Place entry_add(Legend *legend, double wide, const char *text)
     double width = wide + 1 + pen_width(text, TEXT_SMALL);
     if (legend->at.x + width > legend->maps->spread->order->width)
         legend->at = (Place){ SPREAD_MARGIN, legend->at.y + 3.4 };
+
     Place mark = legend->at;
     pen_text(legend->maps->spread->pen, &(PenFont){ .size = TEXT_SMALL, .colour = PEN_SOFT },
              (Place){ mark.x + wide + 1, mark.y }, text);
@@ -220,6 +233,7 @@ static void entry_shades(Legend *legend)
     for (int i = 0; i < SHADES; i++) {
         if (i && maps->bounds[i] == maps->bounds[i - 1])
             continue;
+
         g_autofree char *bound = digits_format(maps->bounds[i] < 100 ? "%.3g" : "%.0f", maps->bounds[i]);
         const char *unit = maps->spread->order->shade == SPREAD_DEGREE ? "neighbors" : "ms";
         g_autofree char *text = g_strdup_printf("up to %s %s", bound, unit);
@@ -229,10 +243,12 @@ static void entry_shades(Legend *legend)
 
 static double legend_draw(const Maps *maps, double top)
 {
-    const char *reached = !maps->signs[SIGN_SOURCE] ? "up"
-                          : !maps->timed            ? "reached"
-                          : maps->unit == 1         ? "reached (s)"
-                                                    : "reached (ms)";
+    const char *reached = "reached";
+    if (!maps->signs[SIGN_SOURCE])
+        reached = "up";
+    else if (maps->timed)
+        reached = maps->unit == 1 ? "reached (s)" : "reached (ms)";
+
     const char *const texts[SIGNS] = { "source", reached, "too late", "not reached", "down", "not taking part" };
     Legend legend = { maps, { SPREAD_MARGIN, top + 2 } };
     for (Sign sign = 0; sign < SIGNS; sign++) {
@@ -241,6 +257,7 @@ static double legend_draw(const Maps *maps, double top)
         else if (maps->signs[sign])
             entry_sign(&legend, sign, PEN_SOFT, texts[sign]);
     }
+
     if (maps->has_paths)
         entry_line(&legend, STROKE_PATH, PEN_SOFT, "first copy");
     if (maps->has_links)
@@ -268,18 +285,28 @@ static double panel_place(Maps *maps, guint index, Place corner, double room, do
     MapPanel *panel = &maps->panels[index];
     const MapLayout *layout = &panel->layout;
     guint rows = (maps->spread->order->count + maps->across - 1) / maps->across;
-    double border = maps->named ? 5.5 : maps->few ? 2.8 : 1.8, labels = layout->rows ? 5 : 0;
-    double width = room - labels - (layout->rows ? 0 : maps->named ? 9 : 2 * border);
-    double wanted = layout->rows ? layout->rows->deepest * (maps->few ? 8 : 6) : width * layout->aspect;
+
+    double border = maps->few ? 2.8 : 1.8, sides = 2 * border;
+    if (maps->named) {
+        border = 5.5;
+        sides = 9;
+    }
+
+    double labels = layout->rows ? 5 : 0, row_height = maps->few ? 8 : 6;
+    double width = room - labels - (layout->rows ? 0 : sides);
+    double wanted = layout->rows ? layout->rows->deepest * row_height : width * layout->aspect;
+
     double on_page = fmax((SPREAD_PAGE - 8) / rows - heading - 1 - 2 * border, 8);
     double height = fmin(fmin(wanted, maps->spread->order->count > 1 ? 60 : 80), on_page);
     if (!layout->rows)
         width = fmin(width, height / layout->aspect);
+
     Place origin = { corner.x + labels + (room - labels - width) / 2, corner.y + border };
     for (NodeId v = 0; v < maps->spread->skeletons[index]->picture->nodes; v++)
         layout->at[v] = (Place){ origin.x + layout->at[v].x * width, origin.y + layout->at[v].y * height };
     panel->corner = corner;
     panel->opposite = (Place){ corner.x + room, origin.y + height + border };
+
     if (layout->rows)
         rows_label(maps, panel, origin.y, height);
     const Picture *picture = maps->spread->skeletons[index]->picture;
@@ -296,10 +323,12 @@ static double panels_place(Maps *maps)
     for (guint first = 0; first < order->count; first += maps->across) {
         guint end = MIN(first + maps->across, order->count);
         double heading = 0, bottom = top;
+
         for (guint i = first; i < end; i++) {
             Place at = { SPREAD_MARGIN + (i - first) * (room + PANEL_GAP), top };
             heading = fmax(heading, spread_heading(maps->spread, maps->spread->pen, i, at, room));
         }
+
         for (guint i = first; i < end; i++) {
             Place corner = { SPREAD_MARGIN + (i - first) * (room + PANEL_GAP), top + heading };
             bottom = fmax(bottom, panel_place(maps, i, corner, room, heading));
@@ -337,10 +366,12 @@ static void form_choose(Maps *maps)
             slowest = fmax(slowest, picture->node[i].latency);
         }
     }
+
     maps->few = most <= FEW_NODES;
     maps->named = has_names && (maps->few || (placed && order->count == 1 && most <= NAMED_NODES_MOST));
-    maps->unit = slowest >= 999.5 ? 1 : 1000;
-    maps->timed = maps->few && order->shade == SPREAD_STATE && slowest > 0 && slowest < 999500;
+    maps->unit = slowest >= TIME_MAX ? 1 : 1000;
+    maps->timed = maps->few && order->shade == SPREAD_STATE && slowest > 0 && slowest < 1000 * TIME_MAX;
+
     guint fitting = (guint)(order->width / (maps->few || placed ? 40 : 80));
     maps->across = order->count == 4 && fitting == 3 ? 2 : CLAMP(fitting, 1, order->count);
 }
@@ -354,6 +385,7 @@ static void names_draw(Maps *maps, guint index)
                      panel->corner,
                      panel->opposite,
                      maps->few ? TEXT_SMALL : TEXT_TINY };
+
     if (panel->layout.rows)
         map.corner.x += pen_width("hops", TEXT_SMALL);
     maps->nameless += map_names_draw(maps->spread->pen, &map);
@@ -366,22 +398,26 @@ double map_draw(const Drawing *spread)
     form_choose(&maps);
     if (order->shade == SPREAD_LATENCY || order->shade == SPREAD_DEGREE)
         shades_choose(&maps);
+
     for (guint p = 0; p < order->count; p++)
         maps.panels[p].layout = map_layout(spread, p);
     double bottom = panels_place(&maps);
     maps.timed = maps.timed && times_have_room(&maps);
+
     for (guint p = 0; p < order->count; p++) {
         links_draw(&maps, p);
         nodes_draw(&maps, p);
         if (maps.named)
             names_draw(&maps, p);
     }
+
     if (order->shade != SPREAD_TOPOLOGY)
         bottom = legend_draw(&maps, bottom);
     if (maps.nameless)
         g_string_append(spread->key, " Names that would overlap are omitted.");
     if (order->panels[0].picture->live && maps.has_links)
         g_string_append(spread->key, " The overlay changes; the links are those of one moment.");
+
     for (guint p = 0; p < order->count; p++) {
         g_free(maps.panels[p].layout.at);
         g_free(maps.panels[p].values);

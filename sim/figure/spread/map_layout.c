@@ -44,6 +44,7 @@ bool map_fits_rows(const Drawing *spread, guint panel)
     guint stray = 0; /* first copies that the tree of the model does not have */
     for (guint i = 1; i < own->with_copy; i++)
         stray += own->above[own->order[i]] != model->above[own->order[i]];
+
     return picture->nodes <= ROW_NODES_MOST && picture->links->len <= ROW_LINKS_PER_NODE_MOST * picture->nodes &&
            model->count == picture->nodes && model->deepest <= ROWS_MOST && stray <= STRAY_COPIES_MOST;
 }
@@ -55,6 +56,7 @@ static bool links_are_short(const Picture *picture)
         extent_add(&across, picture->node[i].x);
         extent_add(&up, picture->node[i].y);
     }
+
     double length = 0, diagonal = hypot(across.most - across.least, up.most - up.least);
     for (guint i = 0; i < picture->links->len; i++) {
         const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
@@ -95,17 +97,18 @@ bool map_is_readable(const Drawing *spread)
 
 /* Puts the leaves below `node` side by side, from place *leaves on, and each other node above the middle of its
  * children.  The depth is at most ROWS_MOST. */
-static void tidy(const Skeleton *tree, NodeId node, Place *at, guint *leaves)
+static void tree_layout(const Skeleton *tree, NodeId node, Place *at, guint *leaves)
 {
     double first = NAN, last = NAN;
     for (NodeId child = 0; child < tree->picture->nodes; child++) {
         if (tree->above[child] != node)
             continue;
-        tidy(tree, child, at, leaves);
+        tree_layout(tree, child, at, leaves);
         last = at[child].x;
         if (isnan(first))
             first = last;
     }
+
     at[node].x = isnan(first) ? (*leaves)++ : (first + last) / 2;
     at[node].y = (double)tree->depth[node] / MAX(tree->deepest, 1);
 }
@@ -118,6 +121,7 @@ MapLayout map_layout(const Drawing *spread, guint panel)
         layout.aspect = map_sites_layout(picture, layout.at);
         return layout;
     }
+
     if (picture->placed) {
         g_autofree double *x = g_new0(double, picture->nodes), *y = g_new0(double, picture->nodes);
         layout.aspect = plot_picture_frame(picture, x, y);
@@ -125,9 +129,10 @@ MapLayout map_layout(const Drawing *spread, guint panel)
             layout.at[v] = (Place){ x[v], y[v] };
         return layout;
     }
+
     guint leaves = 0;
     layout.rows = model_of(spread, panel);
-    tidy(layout.rows, picture->source, layout.at, &leaves);
+    tree_layout(layout.rows, picture->source, layout.at, &leaves);
     for (NodeId v = 0; v < picture->nodes; v++)
         layout.at[v].x = (layout.at[v].x + 0.5) / leaves;
     return layout;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Places the names of the nodes on a map. */
+/* Greedy label placement for the names of the nodes on a map, the most crowded node first. */
 #include <math.h>
 #include <stdlib.h>
 
@@ -53,6 +53,7 @@ static bool best_box(const NamedMap *map, const GArray *taken, NodeId node, doub
     static const double distances[] = { 0.4, 1.3, 2.4 };
     double height = map->size * PEN_MM_PER_PT, least = INFINITY;
     Place at = map->at[node], middle = { (map->corner.x + map->opposite.x) / 2, (map->corner.y + map->opposite.y) / 2 };
+
     for (size_t d = 0; d < G_N_ELEMENTS(distances); d++)
         for (int k = 0; k < DIRECTIONS; k++) {
             double dx = cos(k * 2 * G_PI / DIRECTIONS), dy = sin(k * 2 * G_PI / DIRECTIONS);
@@ -61,6 +62,7 @@ static bool best_box(const NamedMap *map, const GArray *taken, NodeId node, doub
             Box box = { x - width / 2, y - height / 2, x + width / 2, y + height / 2 };
             if (clash_of(map, taken, &box) > 0)
                 continue;
+
             bool inwards = dx * (at.x - middle.x) + dy * (at.y - middle.y) < 0;
             double cost = 1.2 * covered(map, &box) + 9 * distances[d] + (inwards ? 3 : 0) + 3 * fabs(dy);
             if (cost < least) {
@@ -93,6 +95,7 @@ static Crowd *order_of(const NamedMap *map)
         for (guint k = 0; k < nodes; k++)
             order[i].neighbors += hypot(map->at[i].x - map->at[k].x, map->at[i].y - map->at[k].y) < NEAR;
     }
+
     qsort(order, nodes, sizeof *order, most_crowded_first);
     return order;
 }
@@ -103,6 +106,7 @@ guint map_names_draw(Pen *pen, const NamedMap *map)
         [PICTURE_REACHED] = PEN_INK, [PICTURE_DOWN] = "#bf230a", [PICTURE_CUT_OFF] = PEN_ORANGE_INK,
         [PICTURE_SOURCE] = PEN_INK,  [PICTURE_ASIDE] = PEN_SOFT,
     };
+
     const Picture *picture = map->picture;
     g_autoptr(GArray) taken = g_array_new(FALSE, FALSE, sizeof(Box));
     for (guint i = 0; i < picture->nodes; i++) {
@@ -110,18 +114,21 @@ guint map_names_draw(Pen *pen, const NamedMap *map)
         Box mark = { map->at[i].x - r, map->at[i].y - r, map->at[i].x + r, map->at[i].y + r };
         g_array_append_val(taken, mark);
     }
+
     g_autofree Crowd *order = order_of(map);
     guint left_out = 0;
     for (guint i = 0; i < picture->nodes; i++) {
         const PictureNode *node = &picture->node[order[i].node];
         if (!node->name)
             continue;
+
         g_autofree char *name = pen_fit(node->name, map->size, (map->opposite.x - map->corner.x) / 2);
         Box box = { 0 };
         if (!best_box(map, taken, order[i].node, pen_width(name, map->size), &box)) {
             left_out++;
             continue;
         }
+
         g_array_append_val(taken, box);
         pen_text(pen, &(PenFont){ map->size, colours[node->state], CANVAS_CENTER, .halo = true },
                  (Place){ (box.left + box.right) / 2, (box.top + box.bottom) / 2 }, name);

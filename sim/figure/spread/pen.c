@@ -44,6 +44,8 @@ Pen *pen_new(void)
 
 static void add(Pen *pen, int layer, int level, Mark mark)
 {
+    g_assert(level >= 0 && level < LEVELS);
+
     mark.height = layer * LEVELS + level;
     mark.colour = g_intern_string(mark.colour);
     g_array_append_val(pen->marks, mark);
@@ -155,6 +157,7 @@ void pen_finish(Pen *pen, Canvas *canvas)
             layer_begin(canvas, mark);
         mark_draw(canvas, mark);
     }
+
     g_array_unref(pen->marks);
     g_string_chunk_free(pen->texts);
     g_free(pen);

@@ -37,6 +37,8 @@ static bool is_attached(const Skeleton *skeleton, NodeId node)
 
 static void attach(Skeleton *skeleton, NodeId node, NodeId parent)
 {
+    g_assert(skeleton->count < skeleton->picture->nodes);
+
     skeleton->order[skeleton->count++] = node;
     skeleton->above[node] = parent;
     skeleton->depth[node] = parent == NODE_NONE ? 0 : skeleton->depth[parent] + 1;
@@ -51,6 +53,7 @@ static void attach_copies(Skeleton *skeleton)
         if (v != picture->source && skeleton_has_copy(skeleton, v))
             g_array_append_val(reached, v);
     g_array_sort_with_data(reached, by_arrival, picture->node);
+
     for (guint i = 0; i < reached->len; i++) {
         NodeId v = g_array_index(reached, NodeId, i);
         const PictureNode *node = &picture->node[v];
@@ -62,6 +65,7 @@ static void attach_copies(Skeleton *skeleton)
     }
 }
 
+/* Breadth-first search from the nodes with a copy; Skeleton.order is its queue. */
 static void attach_others(Skeleton *skeleton)
 {
     g_autoptr(Graph) graph = plot_picture_graph(skeleton->picture);
@@ -84,6 +88,7 @@ Skeleton *skeleton_new(const Picture *picture)
         skeleton->above[v] = NODE_NONE;
     if (picture->source == NODE_NONE)
         return skeleton;
+
     attach(skeleton, picture->source, NODE_NONE);
     attach_copies(skeleton);
     skeleton->with_copy = skeleton->count;

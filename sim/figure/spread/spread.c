@@ -35,6 +35,7 @@ static char *reach_of(const Skeleton *skeleton)
         return counts_of(picture);
     if (!picture->expected)
         return g_strdup("no member is up");
+
     double share = (double)skeleton->in_time / picture->expected;
     const char *verb = skeleton->late ? "in time" : "reached";
     g_autofree char *own = percent_of(share);
@@ -48,6 +49,7 @@ double spread_heading(const Drawing *spread, Pen *pen, guint panel, Place at, do
 {
     const SpreadPanel *own = &spread->order->panels[panel];
     bool counts = spread->order->shade != SPREAD_TOPOLOGY && spread->order->shade != SPREAD_DEGREE;
+
     g_autofree char *clean = font_printable(own->name);
     g_auto(GStrv) name = font_wrap(clean, room, TEXT_BIG * PEN_MM_PER_PT, false);
     guint lines = MIN(g_strv_length(name), NAME_LINES_MOST);
@@ -57,11 +59,13 @@ double spread_heading(const Drawing *spread, Pen *pen, guint panel, Place at, do
         pen_text(pen, &(PenFont){ .size = TEXT_BIG, .colour = own->paint.name },
                  (Place){ at.x, at.y + 2.2 + i * PEN_LINE }, line);
     }
+
     g_autofree char *whole = counts ? reach_of(spread->skeletons[panel]) : g_strdup("");
     g_autofree char *reach = pen_fit(whole, TEXT_SMALL, room + 3);
     double last = lines ? pen_width(name[lines - 1], TEXT_BIG) : 0, y = at.y + 2.2 + (MAX(lines, 1) - 1) * PEN_LINE;
     bool beside = !*reach || (room > 45 && !name[lines] && last + pen_width(reach, TEXT_SMALL) + 2 < room);
     Place of_reach = beside ? (Place){ at.x + room, y } : (Place){ at.x, y + PEN_LINE };
+
     if (pen && *reach)
         pen_text(pen,
                  &(PenFont){ .size = TEXT_SMALL, .colour = PEN_SOFT, .anchor = beside ? CANVAS_RIGHT : CANVAS_LEFT },
@@ -93,11 +97,13 @@ static void place_all(Drawing *spread)
     bool in_rows = true, sampled = false;
     for (guint i = 0; i < order->count; i++)
         in_rows &= map_fits_rows(spread, i);
+
     for (guint i = 0; i < order->count && !in_rows && order->shade != SPREAD_TOPOLOGY; i++) {
         sampled |= order->panels[i].picture->nodes > MAP_NODES_MOST;
         plot_picture_sample(order->panels[i].picture, MAP_NODES_MOST);
         plot_picture_place(order->panels[i].picture);
     }
+
     if (sampled)
         g_string_append_printf(spread->key, " Only %d nodes are shown and counted.", MAP_NODES_MOST);
     skeletons_make(spread);
@@ -106,12 +112,15 @@ static void place_all(Drawing *spread)
 double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key)
 {
     g_assert(order->count >= 1 && order->count <= SPREAD_PANELS_MOST);
+
     Drawing spread = { .order = order, .pen = pen_new(), .key = key };
     skeletons_make(&spread);
     if (needs_map(order))
         place_all(&spread);
+
     double bottom = needs_map(order) || map_is_readable(&spread) ? map_draw(&spread) : cascade_draw(&spread);
     pen_finish(spread.pen, canvas);
+
     for (guint i = 0; i < order->count; i++)
         skeleton_free(spread.skeletons[i]);
     return bottom;
@@ -132,6 +141,7 @@ double spread_remark(Canvas *canvas, const char *text, double width, double top)
 {
     g_autofree char *clean = font_printable(text);
     g_auto(GStrv) lines = font_wrap(g_strchug(clean), width - 2 * SPREAD_MARGIN, TEXT_SMALL * PEN_MM_PER_PT, false);
+
     Pen *pen = pen_new();
     guint count = g_strv_length(lines);
     for (guint i = 0; i < count; i++)

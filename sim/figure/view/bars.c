@@ -6,6 +6,8 @@
 #include "core/compare.h"
 #include "figure/view/rows.h"
 
+#define NEARLY_COMPLETE 0.99 /* a higher delivery ratio does not shorten a bar visibly */
+
 /* The numerator of a metric in one run, or its value if it is no ratio; NaN if the run does not have it. */
 static double amount_of(const Samples *samples, const PlotCell *cell, const char *name, uint32_t replication)
 {
@@ -13,7 +15,9 @@ static double amount_of(const Samples *samples, const PlotCell *cell, const char
     guint count = 0;
     const Sample *list = metric < 0 ? NULL : samples_of(samples, cell->variant, cell->point, (guint)metric, &count);
     const Sample *found = count ? bsearch(&replication, list, count, sizeof *list, compare_u32) : NULL;
-    return !found ? NAN : isnan(found->numerator) ? found->value : found->numerator;
+    if (!found)
+        return NAN;
+    return isnan(found->numerator) ? found->value : found->numerator;
 }
 
 /* Returns the mean of the total, and sets the means of its parts. */
@@ -28,6 +32,7 @@ static Estimate total_of(const Samples *samples, const PlotCell *cell, const Met
         double all = amount_of(samples, cell, total->parts[METRIC_PARTS - 1].upto, run->replication), end = all;
         if (!isfinite(value))
             continue;
+
         values[known++] = value;
         for (int k = METRIC_PARTS - 1; k >= 0 && all > 0; k--) {
             double start = k ? fmin(amount_of(samples, cell, total->parts[k - 1].upto, run->replication), end) : 0;
@@ -35,6 +40,7 @@ static Estimate total_of(const Samples *samples, const PlotCell *cell, const Met
             end = start;
         }
     }
+
     for (int k = 0; k < METRIC_PARTS && known; k++)
         parts[k] /= known;
     return statistics_mean(values, known, SAMPLES_CONFIDENCE);
@@ -48,19 +54,22 @@ static bool has_parts(const Samples *samples, const MetricParts *total)
     return true;
 }
 
-/* Names the row that reaches the fewest nodes, because its bar is short for a bad reason. */
-static void tell_reach(const Rows *rows)
+/* Names the row with the lowest delivery ratio, because missing deliveries make its bar look cheap. */
+static void explain_lowest_ratio(const Rows *rows)
 {
     const PlotCell *worst = NULL;
-    double least = 0.99;
+    double least = NEARLY_COMPLETE;
     for (guint i = 0; i < rows->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(rows->roles, i);
         double reached = samples_named(rows->samples, cell->variant, cell->point, "delivery_ratio").value;
-        if (reached < least)
-            least = reached, worst = cell;
+        if (reached < least) {
+            least = reached;
+            worst = cell;
+        }
     }
     if (!worst || rows->roles->cells->len < 2)
         return;
+
     g_autofree char *name = plot_picture_name(rows->roles, worst), *share = measure_value("delivery_ratio", least);
     plot_sheet_explain(rows->sheet, "The delivery ratio is lowest for %s: %s.", name, share);
 }
@@ -71,6 +80,7 @@ PlotSheet *rows_of_parts(Rows *rows)
     const MetricParts *total = rows->roles->subject || rows->roles->has_sets ? NULL : metric_parts(rows->ask->y);
     if (!total || !has_parts(samples, total))
         return NULL;
+
     guint count = rows->roles->cells->len;
     g_autoptr(GArray) means = g_array_new(FALSE, FALSE, sizeof(Estimate));
     g_autofree double *parts = g_new0(double, (size_t)count *METRIC_PARTS);
@@ -78,10 +88,12 @@ PlotSheet *rows_of_parts(Rows *rows)
         Estimate mean = total_of(samples, plot_cell(rows->roles, i), total, &parts[(size_t)i * METRIC_PARTS]);
         g_array_append_val(means, mean);
     }
+
     rows_set_axis(rows, means);
     PlotAxis *axis = &rows->frame.axis;
     if (total->label)
         axis_rename(axis, total->label);
+
     int places = measure_places((const Estimate *)(void *)means->data, count, axis->scale);
     double widest = 0;
     for (guint i = 0; i < count; i++) {
@@ -91,21 +103,25 @@ PlotSheet *rows_of_parts(Rows *rows)
         row.low = row.high = NAN;
         for (int k = 0; k < METRIC_PARTS; k++)
             row.parts[k] = parts[i * METRIC_PARTS + k] * axis->scale.factor;
+
         widest = fmax(widest, estimate_half_width(&mean) / mean.value);
         mean.low = mean.high = NAN;
         row.words = rows_keep(rows, rows_text(axis, &mean, places));
         rows_add(rows, row);
     }
+
     for (int k = 0; k < METRIC_PARTS; k++)
         rows->frame.parts[k] = total->parts[k].name;
     rows->frame.heads[1] = "total";
+
     marks_add(rows->frame.guides, samples, rows->ask, total->per ? "" : total->metric, axis, true);
     if (!axis->wish.range_key)
         marks_extend(rows->frame.guides, axis, true, &rows->extent);
     axis_fit(axis, &rows->extent, false, rows->sheet, samples);
+
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, NULL);
     plot_sheet_explain(rows->sheet, "%s", total->about);
-    tell_reach(rows);
+    explain_lowest_ratio(rows);
     view_statistics(rows->sheet, samples, total->metric, NULL);
     if (widest > 0)
         g_string_append_printf(rows->sheet->statistics,

@@ -5,36 +5,43 @@
 #include "figure/view/rows.h"
 #include "figure/view/spread.h"
 
-#define LONG 3.0 /* a whisker becomes an arrow if it is so many times as long as all that remains */
-#define WIDE 5.0 /* the axis is logarithmic if the medians differ by more than this factor */
+#define OUTLIER_RATIO 3.0   /* a whisker becomes an arrow if it is so many times as long as all that remains */
+#define LOG_SCALE_RATIO 5.0 /* the axis is logarithmic if the medians differ by more than this factor */
+#define AXIS_MARGIN 1.1
+#define LOG_AXIS_MARGIN 1.2
 
-enum { LOW, QUARTER, MEDIAN, THREE_QUARTERS, HIGH, PLACES };
+enum { LOW, LOWER_QUARTILE, MEDIAN, UPPER_QUARTILE, HIGH, QUANTILES };
 
 /* Sets the ends of the axis.  One whisker that would squeeze all boxes ends at the axis; its number is beside it. */
 static void fit_axis(Rows *rows, const Quantity *quantity)
 {
     PlotAxis *axis = &rows->frame.axis;
     Extent medians = EXTENT_EMPTY, shown = rows->extent;
-    double rest = NAN; /* the greatest value without the longest whisker */
+    double second_longest = NAN; /* the greatest value without the longest whisker */
     for (guint i = 0; i < rows->frame.rows->len; i++) {
         const FrameRow *row = &g_array_index(rows->frame.rows, FrameRow, i);
         if (!row->words)
             continue;
         extent_add(&medians, row->value);
-        rest = fmax(rest, row->high < shown.most ? row->high : row->inner_high);
+        second_longest = fmax(second_longest, row->high < shown.most ? row->high : row->inner_high);
     }
-    bool wide = medians.most > WIDE * medians.least && shown.least > 0 && !axis->is_share;
+
+    bool wide = medians.most > LOG_SCALE_RATIO * medians.least && shown.least > 0 && !axis->is_share;
     bool log = axis->wish.scale == AXIS_AUTO ? wide && !axis->wish.range_key : axis->wish.scale == AXIS_LOG;
-    bool cut = !log && rest > 0 && shown.most > LONG * rest && rows->roles->cells->len > 1 && !axis->wish.range_key;
-    if (cut)
-        shown.most = 1.1 * rest;
-    if (cut)
+
+    bool has_outlier = second_longest > 0 && shown.most > OUTLIER_RATIO * second_longest && rows->roles->cells->len > 1;
+    if (has_outlier && !log && !axis->wish.range_key) {
+        shown.most = AXIS_MARGIN * second_longest;
         plot_sheet_explain(rows->sheet, "An arrow marks a whisker that extends beyond the axis.");
+    }
+
     marks_add(rows->frame.guides, rows->samples, rows->ask, quantity_metric(quantity), axis, true);
     if (!axis->wish.range_key)
         marks_extend(rows->frame.guides, axis, true, &shown);
+
     if (log && shown.least > 0)
-        axis_span(axis, shown.least / 1.2, shown.most * 1.2, true, &shown, rows->sheet, rows->samples);
+        axis_span(axis, shown.least / LOG_AXIS_MARGIN, shown.most * LOG_AXIS_MARGIN, true, &shown, rows->sheet,
+                  rows->samples);
     else
         axis_fit(axis, &shown, false, rows->sheet, rows->samples);
     if (axis->log)
@@ -50,42 +57,49 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
                                        : NULL;
     if (!spreads)
         return NULL;
+
     /* A single node or link can be the bottleneck, so none is left out. */
     bool all = quantity.per == PER_NODE || quantity.per == PER_LINK;
-    const double shares[PLACES] = { all ? 0 : 0.01, 0.25, 0.5, 0.75, all ? 1 : 0.99 };
-    g_autofree double *values = g_new0(double, (size_t)spreads->len *PLACES);
+    const double shares[QUANTILES] = { all ? 0 : 0.01, 0.25, 0.5, 0.75, all ? 1 : 0.99 };
+    g_autofree double *values = g_new0(double, (size_t)spreads->len *QUANTILES);
     Extent medians = EXTENT_EMPTY;
-    for (guint i = 0; i < spreads->len * PLACES; i++) {
-        values[i] = spread_mean_quantile(samples, plot_cell(rows.roles, i / PLACES), &quantity,
-                                         spreads->pdata[i / PLACES], shares[i % PLACES]);
-        if (i % PLACES == MEDIAN)
+    for (guint i = 0; i < spreads->len * QUANTILES; i++) {
+        values[i] = spread_mean_quantile(samples, plot_cell(rows.roles, i / QUANTILES), &quantity,
+                                         spreads->pdata[i / QUANTILES], shares[i % QUANTILES]);
+        if (i % QUANTILES == MEDIAN)
             extent_add(&medians, fabs(values[i]));
     }
+
     AxisWish wish = rows_wish(&rows, true);
     double typical = measure_typical(quantity.like, medians.least_positive, medians.most);
     rows.frame.axis = spread_axis(&quantity, quantity.label, typical, &wish);
     Scale scale = rows.frame.axis.scale;
+
     for (guint i = 0; i < spreads->len; i++) {
-        const double *value = &values[(size_t)i * PLACES];
+        const double *value = &values[(size_t)i * QUANTILES];
         FrameRow row = rows_start(&rows, i);
         row.more = rows_keep(&rows, measure_number(value[MEDIAN], scale));
         row.words = rows_keep(&rows, measure_number(value[HIGH], scale));
+
         row.value = scale.factor * value[MEDIAN];
         row.low = scale.factor * fmin(value[LOW], value[MEDIAN]); /* bins are rounded up, and metrics are not */
-        row.inner_low = scale.factor * fmin(value[QUARTER], value[MEDIAN]);
-        row.inner_high = scale.factor * fmin(value[THREE_QUARTERS], value[HIGH]);
+        row.inner_low = scale.factor * fmin(value[LOWER_QUARTILE], value[MEDIAN]);
+        row.inner_high = scale.factor * fmin(value[UPPER_QUARTILE], value[HIGH]);
         row.high = scale.factor * value[HIGH];
         rows_add(&rows, row);
     }
+
     rows.frame.form = ROWS_BOXES;
     rows.frame.heads[0] = "median";
     rows.frame.heads[1] = all ? "largest" : "p99";
+
     view_describe(rows.sheet, quantity.label, NULL, rows.roles, NULL);
     plot_sheet_explain(rows.sheet, "Box: the interquartile range of the %s; black line: the median; whiskers: %s.",
                        quantity_things(&quantity), all ? "minimum to maximum" : "1st to 99th percentile");
     spread_explain(rows.sheet, samples, &quantity);
     if (quantity.per == PER_DELIVERY)
         view_caveat(rows.sheet, samples, quantity_metric(&quantity), true);
+
     fit_axis(&rows, &quantity);
     if (samples->replications < 2)
         g_string_assign(rows.sheet->statistics, "One run.");

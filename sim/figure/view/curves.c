@@ -8,8 +8,10 @@ enum {
     MOST_TOGETHER = 8,  /* greatest number of curves with bands in one picture */
     MOST_BANDS = 4,     /* a time series shows confidence bands only up to this number of curves */
     MOST_IN_COLUMN = 4, /* so many panels with several metrics stand below each other */
-    WIDE_RANGE = 20,    /* an axis is logarithmic if its values differ by more than this factor */
 };
+
+#define SAME_HEIGHT 0.01 /* of the y axis; lines that are closer than this hide each other */
+#define LOG_AXIS_MARGIN 1.5
 
 static void curve_free(gpointer data)
 {
@@ -24,6 +26,7 @@ bool curves_begin(PlotCurves *chart, Samples *samples, const PlotAsk *ask, RoleR
     rules.most_panels = PLOT_MOST_PANELS;
     if (!rules.most_parts)
         rules.most_parts = PLOT_MOST_PARTS;
+
     chart->samples = samples;
     chart->ask = ask;
     chart->curves = g_ptr_array_new_with_free_func(curve_free);
@@ -47,6 +50,7 @@ PlotCurve *curves_of(PlotCurves *chart, const PlotCell *cell)
     PlotCurve *curve = curves->len ? curves->pdata[curves->len - 1] : NULL;
     if (curve && curve->cell->panel == cell->panel && curve->cell->curve == cell->curve)
         return curve;
+
     curve = g_new(PlotCurve, 1);
     *curve = (PlotCurve){ .cell = cell, .points = g_array_new(FALSE, FALSE, sizeof(PlotCurvePoint)) };
     g_ptr_array_add(curves, curve);
@@ -62,6 +66,7 @@ PlotCurvePoint *curve_point(PlotCurve *curve, double x, const Estimate *mean)
                              .high = isfinite(mean->high) && !equal ? mean->high : mean->value };
     if (point.value >= 0 && !(mean->least < 0))
         point.low = fmax(point.low, 0); /* no run is below 0 */
+
     g_array_append_val(curve->points, point);
     return &g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1);
 }
@@ -75,8 +80,10 @@ Extent curves_extent(const PlotCurves *chart, ExtentOf what, double factor)
         for (guint i = 0; i < curve->points->len; i++) {
             const PlotCurvePoint *point = curve_at(curve, i);
             extent_add(&extent, factor * (what == EXTENT_X ? point->x : point->value));
-            if (what == EXTENT_BANDS)
-                extent_add(&extent, factor * point->low), extent_add(&extent, factor * point->high);
+            if (what == EXTENT_BANDS) {
+                extent_add(&extent, factor * point->low);
+                extent_add(&extent, factor * point->high);
+            }
         }
     }
     return extent;
@@ -95,10 +102,11 @@ static bool covers(const PlotCurve *a, const PlotCurve *b, const PlotAxis *y)
 {
     if (!a->points->len || a->points->len != b->points->len)
         return false;
+
     for (guint i = 0; i < a->points->len; i++) {
         double apart = axis_share(y, curve_at(a, i)->value * y->scale.factor) -
                        axis_share(y, curve_at(b, i)->value * y->scale.factor);
-        if (curve_at(a, i)->x != curve_at(b, i)->x || !(fabs(apart) <= 0.01))
+        if (curve_at(a, i)->x != curve_at(b, i)->x || !(fabs(apart) <= SAME_HEIGHT))
             return false;
     }
     return true;
@@ -120,6 +128,7 @@ static bool needs_split(const PlotCurves *chart)
         return true;
     if (chart->ask->width > 0 && chart->ask->width <= PLOT_ONE_COLUMN)
         return false; /* they would be too narrow */
+
     for (guint a = 0; a < curves->len && curves->len > 2 && !chart->ask->at; a++)
         for (guint b = a + 1; b < curves->len; b++)
             if (covers(curves->pdata[a], curves->pdata[b], &chart->y))
@@ -143,6 +152,7 @@ PlotSheet *curves_sheet(PlotCurves *chart)
     static const char *const scripts[] = {
         "sweep.gp", "time.gp", "spread.gp", "panels.gp", "tradeoff.gp", "spread.gp"
     };
+
     chart->split = needs_split(chart);
     bool wide = chart->split ? chart->curves->len > 2 : chart->roles->titles->len > 1 && !curves_in_column(chart);
     g_autofree char *header = g_strconcat("curve\tx\tmean\tlow\thigh\tpanel",
@@ -162,13 +172,16 @@ static void show_missed(PlotCurves *chart)
     }
     if (!view_show_missed(&chart->y, chart->roles, shares))
         return;
+
     for (guint c = 0; c < chart->curves->len; c++) {
         const PlotCurve *curve = chart->curves->pdata[c];
         for (guint i = 0; i < curve->points->len; i++) {
             PlotCurvePoint *at = &g_array_index(curve->points, PlotCurvePoint, i);
             Estimate mean =
                 axis_estimate(&chart->y, (Estimate){ .value = at->value, .low = at->low, .high = at->high });
-            at->value = mean.value, at->low = mean.low, at->high = mean.high;
+            at->value = mean.value;
+            at->low = mean.low;
+            at->high = mean.high;
         }
     }
 }
@@ -183,16 +196,18 @@ static void fit_y(PlotCurves *chart, PlotSheet *sheet)
         all.most = fmin(all.most, 100);
     if (!chart->y.wish.range_key)
         marks_extend(chart->guides, &chart->y, false, &all);
-    bool wide = means.least > 0 && means.most > WIDE_RANGE * means.least;
+
+    bool wide = means.least > 0 && means.most > VIEW_LOG_SCALE_RATIO * means.least;
     if (means.least > 0 && all.least <= 0 && chart->ask->y_axis.scale == AXIS_LOG) {
         if (sheet)
             plot_sheet_explain(sheet, "A band that reaches the lower edge goes down to 0.");
         all.least = all.least_positive;
     }
+
     axis_fit_marks(&chart->y, &means, &all, wide, sheet, chart->samples);
     if (chart->kind == CURVES_TIME && chart->y.log && !chart->y.wish.range_key) { /* its panels are low */
-        chart->y.low = fmax(chart->y.low, all.least_positive / 1.5);
-        chart->y.high = fmin(chart->y.high, all.most * 1.5);
+        chart->y.low = fmax(chart->y.low, all.least_positive / LOG_AXIS_MARGIN);
+        chart->y.high = fmin(chart->y.high, all.most * LOG_AXIS_MARGIN);
     }
 }
 
@@ -202,7 +217,9 @@ PlotSheet *curves_of_metrics(PlotCurves *chart)
     if (chart->kind != CURVES_TIME && !chart->ask->lines)
         show_missed(chart);
     marks_add(chart->guides, chart->samples, chart->ask, chart->ask->y, &chart->y, false);
-    fit_y(chart, NULL); /* the axis decides whether the curves stay together, and this whether they have bands */
+    /* A first fit decides whether the curves are split into panels, which in turn decides whether they have bands. */
+    fit_y(chart, NULL);
+
     PlotSheet *sheet = curves_sheet(chart);
     for (char **metric = roles->metrics; *metric; metric++)
         view_caveat(sheet, chart->samples, *metric, true);

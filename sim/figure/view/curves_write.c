@@ -10,6 +10,7 @@
 #define NEAR_END 0.85    /* a curve that ends before this share of the x axis is too far from a name beside it */
 
 enum { MOST_MARKED = 15 }; /* a curve shows symbols at its points only up to this number of points */
+enum { STEPS_NONE, STEPS_HISTOGRAM, STEPS_STAIRS }; /* the values of `steps` for the gnuplot scripts */
 
 typedef struct {
     const PlotCurves *chart;
@@ -18,7 +19,7 @@ typedef struct {
     GPtrArray *texts; /* owns the titles of the panels */
     bool stairs;      /* the line goes right and then up from point to point */
     bool gaps;        /* values are missing */
-} Writing;
+} CurveWriter;
 
 static bool is_drawn(const PlotCurves *chart, const PlotCurvePoint *point)
 {
@@ -35,7 +36,7 @@ static bool has_points(const PlotCurves *chart, const PlotCurve *curve)
 }
 
 /* True if a curve has a step that a reader could see.  Smaller steps are drawn as a slope, which keeps its dashes. */
-static bool jumps(const PlotCurves *chart)
+static bool has_visible_steps(const PlotCurves *chart)
 {
     for (guint c = 0; c < chart->curves->len; c++) {
         const PlotCurve *curve = chart->curves->pdata[c];
@@ -50,76 +51,82 @@ static bool jumps(const PlotCurves *chart)
     return false;
 }
 
-static void write_row(const Writing *writing, const PlotCurve *curve, const PlotCurvePoint *point)
+static void write_row(const CurveWriter *writer, const PlotCurve *curve, const PlotCurvePoint *point)
 {
-    const PlotCurves *chart = writing->chart;
+    const PlotCurves *chart = writer->chart;
     const char *name = chart->roles->names->pdata[curve->cell->curve];
     double f = chart->y.scale.factor, y = point->value * f;
     double lowest = chart->y.log && !chart->y.zero ? chart->y.low : -INFINITY;
     double high = chart->y.is_share && chart->y.high <= 100 && y <= 100 ? fmin(point->high * f, 100) : point->high * f;
     double x = point->x * chart->x.scale.factor, low = fmax(point->low * f, fmin(lowest, y));
+
     const char *title = chart->roles->titles->pdata[curve->cell->panel];
     const double *numbers = curve->numbers;
     if (!*name)
         name = "-";
     if (point->printed)
-        plot_sheet_row(writing->sheet, "snnnnss", name, x, y, low, high, title, point->printed);
+        plot_sheet_row(writer->sheet, "snnnnss", name, x, y, low, high, title, point->printed);
     else
-        plot_sheet_row(writing->sheet, chart->numbers ? "snnnnsnnns" : "snnnns", name, x, y, low, high, title,
+        plot_sheet_row(writer->sheet, chart->numbers ? "snnnnsnnns" : "snnnns", name, x, y, low, high, title,
                        numbers[0], numbers[1], numbers[2], curve->printed);
 }
 
 /* Writes the points of a curve, and returns the last value; NaN if the curve does not come near the end of the axis. */
-static double write_points(Writing *writing, const PlotCurve *curve, int look)
+static double write_points(CurveWriter *writer, const PlotCurve *curve, int look)
 {
-    const PlotCurves *chart = writing->chart;
-    PlotSheet *sheet = writing->sheet;
+    const PlotCurves *chart = writer->chart;
+    PlotSheet *sheet = writer->sheet;
     GridPoint drawn = { .block = sheet->blocks, .colour = FRAME_SOFT };
     double last = NAN;
     for (guint i = 0; i < curve->points->len; i++) {
         const PlotCurvePoint *point = curve_at(curve, i);
-        writing->gaps |= !isfinite(point->value);
+        writer->gaps |= !isfinite(point->value);
         if (!is_drawn(chart, point)) {
             drawn.joined = false;
             continue;
         }
+
         if (!drawn.joined && !sheet->block_empty)
             g_string_append_c(sheet->data, '\n'); /* interrupts the line */
-        write_row(writing, curve, point);
+        write_row(writer, curve, point);
+
         drawn.x = point->x * chart->x.scale.factor;
         drawn.mark = 0;
-        if (writing->stairs && drawn.joined)
-            g_array_append_val(writing->grid.points, drawn);
+        if (writer->stairs && drawn.joined)
+            g_array_append_val(writer->grid.points, drawn);
+
         drawn.y = point->value * chart->y.scale.factor;
         drawn.text = point->name;
         drawn.ring = point->ring;
         drawn.colour = point->ring ? FRAME_INK : FRAME_SOFT;
         drawn.mark = point->mark ? look : 0;
-        g_array_append_val(writing->grid.points, drawn);
-        writing->grid.lines |= drawn.joined;
+        g_array_append_val(writer->grid.points, drawn);
+        writer->grid.lines |= drawn.joined;
         drawn.joined = true;
+
         double share = axis_share(&chart->x, drawn.x);
-        if (share <= 1 + 1e-9 && (share >= NEAR_END || writing->grid.column))
+        if (share <= 1 + 1e-9 && (share >= NEAR_END || writer->grid.column))
             last = drawn.y;
     }
     return last;
 }
 
-static void add_panel(Writing *writing, guint c, int look)
+static void add_panel(CurveWriter *writer, guint c, int look)
 {
-    const PlotCurves *chart = writing->chart;
+    const PlotCurves *chart = writer->chart;
     const PlotCell *cell = ((const PlotCurve *)chart->curves->pdata[c])->cell;
     const PlotRoles *roles = chart->roles;
-    GArray *panels = writing->grid.panels;
-    guint block = writing->sheet->blocks;
+    GArray *panels = writer->grid.panels;
+    guint block = writer->sheet->blocks;
     if (!chart->split && c && ((const PlotCurve *)chart->curves->pdata[c - 1])->cell->panel == cell->panel) {
         g_array_index(panels, GridPanel, panels->len - 1).last = block;
         return;
     }
+
     char *title = chart->split ? plot_picture_name(roles, cell) : g_strdup(roles->titles->pdata[cell->panel]);
     bool coloured = chart->split || (roles->panels_are_variants && !roles->curves_are_keys);
     GridPanel panel = { title, coloured ? look : FRAME_INK, block, block };
-    g_ptr_array_add(writing->texts, title);
+    g_ptr_array_add(writer->texts, title);
     g_array_append_val(panels, panel);
 }
 
@@ -129,35 +136,38 @@ static double width_of(const PlotRoles *roles, const PlotCell *cell)
     return roles->curves_are_metrics ? 0.7 + 0.7 * cell->curve : 0;
 }
 
-static void write_curve(Writing *writing, guint c)
+static void write_curve(CurveWriter *writer, guint c)
 {
-    const PlotCurves *chart = writing->chart;
+    const PlotCurves *chart = writer->chart;
     const PlotRoles *roles = chart->roles;
     const PlotCurve *curve = chart->curves->pdata[c];
     const PlotCell *cell = curve->cell;
+
     Paint paint = plot_cell_paint(chart->samples, roles, cell);
-    int look = frame_look(writing->sheet, &paint, width_of(roles, cell));
-    frame_block(writing->sheet, look, !has_points(chart, curve));
-    double last = write_points(writing, curve, look);
-    add_panel(writing, c, look);
+    int look = frame_look(writer->sheet, &paint, width_of(roles, cell));
+    frame_block(writer->sheet, look, !has_points(chart, curve));
+    double last = write_points(writer, curve, look);
+    add_panel(writer, c, look);
+
     if (chart->table)
         g_array_index(chart->table, GridRow, c + 1).look = look;
-    bool ends = writing->grid.column || (cell->panel + 1 == roles->titles->len && chart->kind != CURVES_TRADEOFF);
+
+    bool ends = writer->grid.column || (cell->panel + 1 == roles->titles->len && chart->kind != CURVES_TRADEOFF);
     FrameName name = { roles->names->pdata[cell->curve], look, ends ? last : NAN, cell->panel };
-    if (roles->curves_are_metrics && roles->panels_are_variants && !writing->grid.column) {
+    if (roles->curves_are_metrics && roles->panels_are_variants && !writer->grid.column) {
         Paint grey = { .own = true, .line = "#59626d", .name = "#59626d" };
-        name.look = frame_look(writing->sheet, &grey, width_of(roles, cell));
+        name.look = frame_look(writer->sheet, &grey, width_of(roles, cell));
     }
-    g_array_index(writing->grid.names, FrameName, writing->grid.column ? c : cell->curve) = name;
+    g_array_index(writer->grid.names, FrameName, writer->grid.column ? c : cell->curve) = name;
 }
 
-static bool has_marks(const Writing *writing)
+static bool has_marks(const CurveWriter *writer)
 {
-    const PlotCurves *chart = writing->chart;
+    const PlotCurves *chart = writer->chart;
     bool few = true;
     for (guint c = 0; c < chart->curves->len; c++)
         few &= ((PlotCurve *)chart->curves->pdata[c])->points->len <= MOST_MARKED;
-    return chart->kind == CURVES_TRADEOFF || (chart->kind == CURVES_SWEEP && (few || writing->gaps));
+    return chart->kind == CURVES_TRADEOFF || (chart->kind == CURVES_SWEEP && (few || writer->gaps));
 }
 
 bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
@@ -166,47 +176,56 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
     g_autoptr(GArray) names = g_array_new(FALSE, TRUE, sizeof(FrameName));
     g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(GridPoint));
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
+
     g_autofree char *of_roles = plot_roles_heading(chart->roles);
+    const char *separator = *of_roles ? "; " : "";
     g_autofree char *heading =
-        chart->heading ? g_strconcat(chart->heading, *of_roles ? "; " : "", of_roles, NULL) : g_strdup(of_roles);
-    Writing writing = { chart, sheet, .texts = texts, .stairs = chart->kind == CURVES_SPREAD && jumps(chart),
-                        .grid = { .x = &chart->x,
-                                  .y = &chart->y,
-                                  .where = heading,
-                                  .panels = panels,
-                                  .names = names,
-                                  .failures = chart->failures,
-                                  .guides = chart->guides,
-                                  .points = points,
-                                  .table = chart->table,
-                                  .column = curves_in_column(chart),
-                                  .named_points = chart->kind == CURVES_TRADEOFF,
-                                  .aligned = chart->ask->stacked,
-                                  .height = chart->ask->stacked ? PART_HEIGHT : 0 } };
-    g_array_set_size(names, writing.grid.column ? chart->curves->len : chart->roles->names->len);
+        chart->heading ? g_strconcat(chart->heading, separator, of_roles, NULL) : g_strdup(of_roles);
+    CurveWriter writer = { chart, sheet, .texts = texts,
+                           .stairs = chart->kind == CURVES_SPREAD && has_visible_steps(chart),
+                           .grid = { .x = &chart->x,
+                                     .y = &chart->y,
+                                     .where = heading,
+                                     .panels = panels,
+                                     .names = names,
+                                     .failures = chart->failures,
+                                     .guides = chart->guides,
+                                     .points = points,
+                                     .table = chart->table,
+                                     .column = curves_in_column(chart),
+                                     .named_points = chart->kind == CURVES_TRADEOFF,
+                                     .aligned = chart->ask->stacked,
+                                     .height = chart->ask->stacked ? PART_HEIGHT : 0 } };
+
+    g_array_set_size(names, writer.grid.column ? chart->curves->len : chart->roles->names->len);
     for (guint c = 0; c < chart->curves->len; c++)
-        write_curve(&writing, c);
+        write_curve(&writer, c);
     if (sheet->block_empty)
         g_string_append(sheet->data, "NaN\n");
     sheet->block_empty = false;
+
     for (guint i = names->len; i-- > 0;) {
         const char *text = g_array_index(names, FrameName, i).text;
         if (chart->split || !text || !*text)
             g_array_remove_index(names, i);
     }
-    writing.grid.marks = has_marks(&writing);
-    plot_sheet_number(sheet, "marked", writing.grid.marks);
+
+    writer.grid.marks = has_marks(&writer);
+    plot_sheet_number(sheet, "marked", writer.grid.marks);
     plot_sheet_number(sheet, "bands", curves_have_bands(chart));
-    plot_sheet_number(sheet, "steps", chart->kind == CURVES_HISTOGRAM ? 1 : writing.stairs ? 2 : 0);
-    if (writing.gaps)
+    int steps = writer.stairs ? STEPS_STAIRS : STEPS_NONE;
+    plot_sheet_number(sheet, "steps", chart->kind == CURVES_HISTOGRAM ? STEPS_HISTOGRAM : steps);
+
+    if (writer.gaps)
         plot_sheet_explain(sheet, "A curve is missing where no run has a value.");
     if (chart->split && chart->kind != CURVES_HISTOGRAM) {
         plot_sheet_explain(sheet, "Grey: the curves of the other panels.");
         if (!*heading)
-            writing.grid.where = "grey: other curves";
+            writer.grid.where = "grey: other curves";
     }
+
     marks_finish(chart->guides, chart->ask, &chart->x, &chart->y, sheet);
-    bool complete = grid_place(sheet, &writing.grid);
+    bool complete = grid_place(sheet, &writer.grid);
     if (!complete && !chart->table)
         plot_sheet_explain(sheet, "Labels that would overlap are omitted.");
     return complete;

@@ -5,7 +5,9 @@
 #include "report/comparison.h"
 #include "figure/view/rows.h"
 
-enum { FEW_ROWS = 12 };
+enum { FEW_ROWS = 12 }; /* up to this number of comparisons, all sweep points are shown */
+
+#define AXIS_MARGIN 0.08 /* of the range, at each end */
 
 /* Names the axis, and the sides left and right of zero, such as "mesh better" and "mesh worse". */
 static void name_difference(Rows *rows)
@@ -21,10 +23,12 @@ static void name_difference(Rows *rows)
     bool two = true;
     for (guint i = 0; i < roles->cells->len; i++)
         two = two && plot_cell(roles, i)->variant == variant;
+
     const char *base = samples_label(rows->samples, roles->first), *other = samples_label(rows->samples, variant);
     for (int i = 0; i < 2; i++)
         rows->frame.sides[i] = rows_keep(rows, g_strconcat(two ? other : "", two ? " " : "",
                                                            words[metric ? metric->better : BETTER_NEITHER][i], NULL));
+
     PlotAxis *axis = &rows->frame.axis;
     if (!axis->wish.label)
         axis->title = rows_keep(rows, two ? g_strdup_printf("%s minus %s, %s", other, base, axis->title)
@@ -53,9 +57,11 @@ static Finding *findings_of_cells(const Rows *rows)
         int metric = samples_find(samples->metrics, plot_cell_metric(rows->roles, cell));
         if (metric < 0)
             continue;
+
         if (metric != tested) {
             g_free(findings);
-            findings = comparison_findings(samples, rows->roles->first, (guint)(tested = metric));
+            findings = comparison_findings(samples, rows->roles->first, (guint)metric);
+            tested = metric;
         }
         of_cells[i] = findings[cell->variant * samples->points->len + cell->point];
     }
@@ -74,12 +80,16 @@ static bool add_rows(Rows *rows)
         range |= !printed.around;
         doubtful |= finding_may_be_chance(&findings[i]);
     }
+
     for (guint i = 0; i < rows->roles->cells->len; i++) {
         if (!findings[i].metric)
             continue;
+
         Estimate mean = digits_scaled(findings[i].paired.difference, factor);
         FrameRow row = rows_start(rows, i);
-        row.value = mean.value, row.low = mean.low, row.high = mean.high;
+        row.value = mean.value;
+        row.low = mean.low;
+        row.high = mean.high;
         row.hollow = finding_kind(&findings[i]) != FINDING_DIFFERENT;
         row.words = rows_keep(rows, difference_text(&findings[i], factor, range));
         rows_add(rows, row);
@@ -94,25 +104,30 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     g_auto(Rows) rows = { 0 };
     if (!view_has_metrics(samples, ask) || !rows_begin(&rows, samples, ask, rules))
         return NULL;
+
     g_autoptr(GArray) means = rows_means(&rows);
     rows_set_axis(&rows, means);
     bool doubtful = add_rows(&rows);
     name_difference(&rows);
+
     g_autofree char *what =
         g_strdup_printf("difference to %s in %s", samples_label(samples, rows.roles->first), rows.frame.axis.noun);
     view_describe(rows.sheet, what, NULL, rows.roles, ask->y);
     view_caveat(rows.sheet, samples, ask->y, true);
     view_statistics(rows.sheet, samples, ask->y, "lines");
+
     marks_add(rows.frame.guides, samples, ask, "", &rows.frame.axis, true);
     marks_extend(rows.frame.guides, &rows.frame.axis, true, &rows.extent);
+
     plot_sheet_explain(rows.sheet, "A filled mark and *: the difference is significant at the 5\u00a0%% level.");
     if (tests > 1)
         g_string_append_printf(rows.sheet->statistics,
                                " The test has Holm's correction for %u comparisons; the intervals do not.", tests);
     if (doubtful)
         plot_sheet_remark(rows.sheet, FINDING_CHANCE_LEGEND);
+
     double least = fmin(rows.extent.least, 0), most = fmax(rows.extent.most, 0);
-    double room = most > least ? 0.08 * (most - least) : 1;
+    double room = most > least ? AXIS_MARGIN * (most - least) : 1;
     axis_span(&rows.frame.axis, least - room, most + room, false, &rows.extent, rows.sheet, samples);
     return rows_end(&rows);
 }

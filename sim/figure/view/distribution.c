@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Draws distributions as curves: for each x, the share of the values that are at most x, above x, or equal to x. */
+/* Draws empirical distributions as a CDF, a complementary CDF or a histogram. */
 #include <math.h>
 #include <string.h>
 
@@ -8,10 +8,12 @@
 
 enum { MOST_SETTINGS = 8, MOST_BINS = 40, MOST_IN_TABLE = 4 };
 
-#define VISIBLE 0.25  /* smallest change of a curve that a reader can see, % */
-#define MUCH 30       /* the axis is logarithmic if its end is more than MUCH times the smallest median */
-#define TAIL 0.998    /* the x axis ends at this quantile if outliers would make it twice as long */
-#define ZERO_ROOM 3.0 /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
+#define VISIBLE 0.25       /* smallest change of a curve that a reader can see, % */
+#define LOG_SCALE_RATIO 30 /* the axis is logarithmic if its end exceeds the smallest median by this factor */
+#define TAIL 0.998         /* the x axis ends at this quantile if outliers would make it twice as long */
+#define ZERO_ROOM 3.0      /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
+#define TAIL_STEP 0.99     /* a complementary CDF gets its next point when it has fallen by this factor */
+#define AXIS_MARGIN 1.05
 
 static PlotCurvePoint *add_point(PlotCurve *curve, double x, double share)
 {
@@ -19,7 +21,7 @@ static PlotCurvePoint *add_point(PlotCurve *curve, double x, double share)
 }
 
 /* Adds a cumulative curve, which rises in steps, from `start` to `end`.  `marked`: its median gets a mark. */
-static void add_cumulative(PlotCurve *curve, const SpreadValues *values, double start, double end, bool marked)
+static void add_cdf(PlotCurve *curve, const SpreadValues *values, double start, double end, bool marked)
 {
     double below = 0, shown = 0, median = marked ? spread_quantile(values, 0.5) : NAN;
     add_point(curve, start, 0);
@@ -28,8 +30,10 @@ static void add_cumulative(PlotCurve *curve, const SpreadValues *values, double 
         if (step->value > end)
             break;
         below += 100 * step->count / values->expected;
-        if (below - shown >= VISIBLE || step->value == median)
-            add_point(curve, fmax(step->value, start), shown = below)->mark = step->value == median;
+        if (below - shown >= VISIBLE || step->value == median) {
+            shown = below;
+            add_point(curve, fmax(step->value, start), shown)->mark = step->value == median;
+        }
     }
     add_point(curve, end, fmin(below, 100));
 }
@@ -47,13 +51,14 @@ static void add_band(PlotCurve *curve, const GArray *runs)
             for (; next[r] < run->steps->len && steps[next[r]].value <= point->x; next[r]++)
                 shares[r] += 100 * steps[next[r]].count / run->expected;
         }
+
         Estimate mean = statistics_mean(shares, runs->len, SAMPLES_CONFIDENCE);
         point->low = fmax(point->value - estimate_half_width(&mean), 0);
         point->high = fmin(point->value + estimate_half_width(&mean), 100);
     }
 }
 
-static void add_tail(PlotCurve *curve, const SpreadValues *values, double start)
+static void add_ccdf(PlotCurve *curve, const SpreadValues *values, double start)
 {
     double above = values->total, shown = 100;
     add_point(curve, start, 100);
@@ -61,10 +66,12 @@ static void add_tail(PlotCurve *curve, const SpreadValues *values, double start)
         const SpreadStep *step = &g_array_index(values->steps, SpreadStep, i);
         above -= step->count;
         double share = 100 * above / values->total;
-        if (share < 1e-9)
+        if (share < 1e-9) {
+            add_point(curve, fmax(step->value, start), shown); /* a logarithmic axis has no 0 */
+        } else if (share <= TAIL_STEP * shown) {
+            shown = share;
             add_point(curve, fmax(step->value, start), shown);
-        else if (share <= 0.99 * shown)
-            add_point(curve, fmax(step->value, start), shown = share);
+        }
     }
 }
 
@@ -78,6 +85,7 @@ static void add_bins(PlotCurve *curve, const SpreadValues *values, double start,
         if (step->value >= start && step->value <= end)
             bins[(guint)fmin((step->value - start) / width, MOST_BINS)] += 100 * step->count / values->total;
     }
+
     for (guint i = 0; i <= MOST_BINS + 1 && i * width <= range + width; i++)
         add_point(curve, start + i * width - (whole ? 0.5 : 0), bins[i]);
 }
@@ -86,10 +94,12 @@ static void add_bins(PlotCurve *curve, const SpreadValues *values, double start,
 static PlotAxis share_axis(const PlotAsk *ask, const Quantity *quantity)
 {
     const char *things = quantity_things(quantity);
-    const char *rest = ask->form == LOOK_HISTOGRAM ? ""
-                       : ask->form == LOOK_CDF     ? " up to this value"
-                       : quantity->along           ? " that took longer"
-                                                   : " above this value";
+    const char *rest = "";
+    if (ask->form == LOOK_CDF)
+        rest = " up to this value";
+    else if (ask->form != LOOK_HISTOGRAM)
+        rest = quantity->along ? " that took longer" : " above this value";
+
     g_autofree char *noun = g_strconcat(things, rest, NULL);
     return axis_new(ask->form == LOOK_CDF && quantity->of_expected ? "delivery ratio" : noun,
                     (Scale){ .factor = 1, .unit = "%" }, &ask->y_axis);
@@ -103,6 +113,7 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity,
     double median = INFINITY, tail = -INFINITY;
     Extent all = EXTENT_EMPTY;
     bool whole = quantity->whole || quantity->per == PER_VALUE, bins = ask->form == LOOK_HISTOGRAM;
+
     for (guint i = 0; i < spreads->len; i++) {
         const SpreadValues *values = &((Spread *)spreads->pdata[i])->all;
         median = fmin(median, spread_quantile(values, 0.5));
@@ -112,24 +123,35 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity,
             whole = whole && fmod(g_array_index(values->steps, SpreadStep, k).value, 1) == 0;
         }
     }
+
     bool cut = ask->form != LOOK_CCDF && all.most > 2 * tail && tail > 0 && !ask->x_axis.range_key;
     double last = cut ? tail : all.most, most = all.most;
     PlotAxis *x = &chart->x;
     *x = spread_axis(quantity, quantity->along ? quantity->along : quantity->label, last, &ask->x_axis);
     x->scale.whole = whole;
+
     double f = x->scale.factor, typical = fmax(median, all.least_positive);
-    bool log = ask->x_axis.scale == AXIS_AUTO ? !bins && all.least >= 0 && last > MUCH * typical && !x->is_share
-                                              : ask->x_axis.scale == AXIS_LOG;
+    bool log = ask->x_axis.scale == AXIS_AUTO
+                   ? !bins && all.least >= 0 && last > LOG_SCALE_RATIO * typical && !x->is_share
+                   : ask->x_axis.scale == AXIS_LOG;
     x->zero = log && !bins && all.least == 0 && all.most > 0 && !ask->x_axis.range_key;
+
     all = (Extent){ (x->zero ? all.least_positive : all.least) * f, all.most * f, all.least_positive * f };
     Extent shown = { all.least, last * f, all.least_positive };
     marks_add(chart->guides, chart->samples, ask, quantity_metric(quantity), x, true);
     marks_extend(chart->guides, x, true, &shown);
-    double start = log ? pow(10, floor(log10(all.least_positive))) / (x->zero ? ZERO_ROOM : 1) : fmin(all.least, 0);
-    double end = shown.most > 0 ? shown.most * 1.05 : all.least < 0 ? 0 : 1, half = bins && whole ? 0.5 : 0;
+
+    double start = log ? pow(10, floor(log10(all.least_positive))) : fmin(all.least, 0);
+    if (x->zero)
+        start /= ZERO_ROOM;
+    double end = all.least < 0 ? 0 : 1;
+    if (shown.most > 0)
+        end = shown.most * AXIS_MARGIN;
+    double half = bins && whole ? 0.5 : 0;
     axis_span(x, log ? start : start - half, end + half, log, &all, sheet, chart->samples);
     if (!cut)
         return;
+
     g_autofree char *greatest = measure_value(quantity->like, most);
     plot_sheet_explain(sheet, "At most 0.2\u00a0%% of the values lie beyond the axis; the maximum is %s.", greatest);
 }
@@ -142,6 +164,7 @@ static const char *printed_of(const Samples *samples, const PlotCell *cell, cons
     for (size_t i = 0; i < G_N_ELEMENTS(metrics); i++) {
         if (!metrics[i])
             continue;
+
         Estimate mean = samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, metrics[i]));
         g_autofree char *text = mean.count ? measure_text(metrics[i], &mean) : g_strdup("–");
         g_string_append_printf(all, "%s%s", all->len ? "; " : "", text);
@@ -160,6 +183,7 @@ static void add_numbers(PlotCurves *chart, const Quantity *quantity, const GPtrA
         for (int k = 0; k < 2; k++)
             curve->numbers[k] = chart->x.scale.factor *
                                 spread_mean_quantile(chart->samples, cell, quantity, spreads->pdata[i], k ? 0.99 : 0.5);
+
         const char *reach = plot_cell_name(cell, "delivery_ratio");
         curve->numbers[2] =
             quantity->of_expected ? 100 * samples_named(chart->samples, cell->variant, cell->point, reach).value : NAN;
@@ -168,9 +192,11 @@ static void add_numbers(PlotCurves *chart, const Quantity *quantity, const GPtrA
     }
     if (roles->titles->len > 1 || chart->split || chart->curves->len > (roles->has_sets ? MOST_IN_TABLE : 1))
         return;
+
     chart->table = g_array_new(FALSE, FALSE, sizeof(GridRow));
     g_array_append_vals(chart->table, &(GridRow){ .cells = { "", "median", "p99", all_reached ? NULL : "delivered" } },
                         1);
+
     for (guint i = 0; i < chart->curves->len; i++) {
         const PlotCurve *curve = chart->curves->pdata[i];
         GridRow row = { .cells = { roles->names->pdata[curve->cell->curve] } };
@@ -184,7 +210,7 @@ static void add_numbers(PlotCurves *chart, const Quantity *quantity, const GPtrA
 }
 
 /* Puts the numbers of the table into the caption. */
-static void tell_table(const PlotCurves *chart, PlotSheet *sheet)
+static void explain_table(const PlotCurves *chart, PlotSheet *sheet)
 {
     const char *unit = chart->x.scale.unit, *space = *unit ? "\u00a0" : "";
     for (guint i = 1; i < chart->table->len; i++) {
@@ -209,6 +235,7 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Quantity *
         view_caveat(sheet, chart->samples, quantity_metric(quantity), false);
     if (chart->bands)
         plot_sheet_explain(sheet, "Marks: the medians.");
+
     if (runs < 2)
         g_string_assign(sheet->statistics, "One run.");
     else
@@ -224,6 +251,7 @@ static void fit_shares(PlotCurves *chart, PlotSheet *sheet)
     if (y->wish.scale == AXIS_LOG)
         shares.least = shares.least_positive;
     y->is_share = chart->kind != CURVES_HISTOGRAM;
+
     if (chart->ask->form != LOOK_CCDF || y->wish.scale == AXIS_LINEAR)
         axis_fit(y, &shares, false, sheet, chart->samples);
     else
@@ -242,17 +270,21 @@ PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
     RoleRules rules = { .most_parts = bins ? 2 * PLOT_MOST_PANELS : 0,
                         .most_settings = MOST_SETTINGS,
                         .metric = quantity.like };
+
     g_autoptr(GPtrArray) spreads =
         curves_begin(&chart, samples, ask, rules) ? spreads_read(samples, chart.roles, &quantity) : NULL;
     if (!spreads)
         return NULL;
+
     for (guint i = 0; i < spreads->len; i++)
         curves_of(&chart, plot_cell(chart.roles, i));
     if (chart.roles->has_sets)
         view_name_whole(&chart.y, "the set");
     chart.bands = cumulative && chart.roles->has_sets && chart.roles->names->len <= MOST_IN_TABLE;
+
     PlotSheet *sheet = curves_sheet(&chart);
     set_x(&chart, sheet, &quantity, spreads);
+
     double start = chart.x.low / chart.x.scale.factor, end = chart.x.high / chart.x.scale.factor;
     double first_bin = fmin(chart.x.scale.whole ? ceil(start) : start, 0);
     for (guint i = 0; i < chart.curves->len && end > start; i++) {
@@ -263,17 +295,19 @@ PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
         else if (bins)
             add_bins(curve, &spread->all, first_bin, end, chart.x.scale.whole);
         else if (!cumulative)
-            add_tail(curve, &spread->all, start);
+            add_ccdf(curve, &spread->all, start);
         else
-            add_cumulative(curve, &spread->all, start, end, chart.bands);
+            add_cdf(curve, &spread->all, start, end, chart.bands);
         if (chart.bands)
             add_band(curve, spread->runs);
     }
+
     if (cumulative)
         add_numbers(&chart, &quantity, spreads);
     fit_shares(&chart, sheet);
+
     describe(&chart, sheet, &quantity);
     if (!curves_finish(&chart, sheet) && chart.table)
-        tell_table(&chart, sheet);
+        explain_table(&chart, sheet);
     return sheet;
 }

@@ -7,6 +7,8 @@
 
 enum { MOST_BEGINNINGS = 12 }; /* failures that begin at more times, such as churn, are one span */
 
+#define NEAR_START 0.03 /* of the axis; failures from here to its end would colour the whole panel */
+
 /* Labels for failures, such as "200 nodes crash".  Other failures are labelled with the name of their kind. */
 static const struct {
     const char *kind, *one, *many;
@@ -80,18 +82,22 @@ static GArray *spans_of(const PlotCurves *chart, const PlotCell *cell, double la
         g_autofree char *section = g_strconcat("failure ", query_text(row, 6), NULL);
         Span span = { from, ended ? fmax(sqlite3_column_double(row, 1), from) : from,
                       g_intern_string(query_text(row, 3)), g_intern_string(section), sqlite3_column_int(row, 4) };
+
         if (sqlite3_column_int(row, 5) > MOST_BEGINNINGS)
             span = (Span){ time_of(chart, &span, "at", from), time_of(chart, &span, "until", INFINITY), "",
                            span.section, 0 };
         if (span.from >= 0 && span.from <= last)
             g_array_append_val(found, span);
     }
+
     const char *kind = NULL;
     bool varies = false;
     for (guint i = 0; i < found->len; i++) {
         Span *span = &g_array_index(found, Span, i);
-        if (*span->kind && span->kind != kind)
-            varies = count_varies(samples, cell, kind = span->kind);
+        if (*span->kind && span->kind != kind) {
+            kind = span->kind;
+            varies = count_varies(samples, cell, kind);
+        }
         if (varies)
             span->count = 0;
     }
@@ -116,7 +122,9 @@ static char *name_of(const PlotCurves *chart, const Span *span)
     char *name = words_of(span->kind, span->count);
     if (!name)
         name = plot_failure_name(chart->samples, chart->ask, span->section);
-    return name ? name : g_strdelimit(g_strdup(*span->kind ? span->kind : "failures"), "-_", ' ');
+    if (!name)
+        name = g_strdelimit(g_strdup(*span->kind ? span->kind : "failures"), "-_", ' ');
+    return name;
 }
 
 static void add_span(PlotCurves *chart, PlotSheet *sheet, const Span *span)
@@ -125,23 +133,28 @@ static void add_span(PlotCurves *chart, PlotSheet *sheet, const Span *span)
     double f = chart->x.scale.factor;
     GridFailure failure = { span->from * f, span->until * f, g_intern_string(text) };
     bool goes_on = failure.until > chart->x.high;
+
     if (failure.until < chart->x.low)
         plot_sheet_explain(sheet, "Before the time shown, at %s: %s.", when, text);
     if (failure.from > chart->x.high || failure.until < chart->x.low)
         return;
-    if (!*span->kind && goes_on && axis_share(&chart->x, failure.from) < 0.03) {
+
+    if (!*span->kind && goes_on && axis_share(&chart->x, failure.from) < NEAR_START) {
         plot_sheet_explain(sheet, "During the whole time: %s.", text);
         return;
     }
+
     if (goes_on && isfinite(span->until)) {
         g_autofree char *end = measure_duration(span->until);
         plot_sheet_explain(sheet, "The failure that begins at %s ends at %s, after the time shown.", when, end);
     }
+
     failure.from = fmax(failure.from, chart->x.low);
     failure.until = fmin(failure.until, chart->x.high);
     g_array_append_val(chart->failures, failure);
     if (chart->ask->above)
         return; /* those of the first part are drawn in all parts */
+
     plot_sheet_number(sheet, "ends", !goes_on);
     plot_sheet_number(sheet, "from", failure.from);
     plot_sheet_number(sheet, "until", failure.until);
@@ -161,11 +174,13 @@ void curves_add_failures(PlotCurves *chart, PlotSheet *sheet, double last)
             if (a->count != b->count)
                 a->count = 0;
         }
+
         if (shown && shown->len)
             continue;
         g_clear_pointer(&shown, g_array_unref);
         shown = g_steal_pointer(&own);
     }
+
     for (guint i = 0; shown && i < shown->len; i++)
         add_span(chart, sheet, &g_array_index(shown, Span, i));
     if (chart->failures->len)

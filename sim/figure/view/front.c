@@ -6,11 +6,17 @@
 
 #include "figure/view/view.h"
 
-#define ENOUGH 0.99 /* a variant that reaches a smaller share of the nodes is hollow */
-#define OUTLIER 5.0 /* the greatest value lies beyond the axis if it is so many times the next one */
-#define WIDE 8.0    /* an axis is logarithmic if its values differ by more than this factor */
-#define EQUAL 1e-9  /* relative difference of values that count as equal */
-#define HEIGHT 52.0 /* of the panel, mm */
+#define DELIVERY_RATIO_MIN 0.99 /* a variant that reaches a smaller share of the nodes is hollow */
+#define OUTLIER_RATIO 5.0       /* the greatest value lies beyond the axis if it is so many times the next one */
+#define LOG_SCALE_RATIO 8.0     /* an axis is logarithmic if its values differ by more than this factor */
+#define EQUAL 1e-9              /* relative difference of values that count as equal */
+#define HEIGHT 52.0             /* of the panel, mm */
+
+/* The axes extend beyond the values by these factors, to leave room for names. */
+#define LINEAR_MARGIN 1.08
+#define LOG_MARGIN_LOW 1.3
+#define LOG_MARGIN_HIGH 1.25
+#define OUTLIER_MARGIN 1.45
 
 typedef struct {
     const char *name;
@@ -45,7 +51,9 @@ static double sign_of(const char *metric)
 /* -1 if `a` is better than `b`, 1 if it is worse, and 0 if they are equal. */
 static int compare(double a, double b, double sign)
 {
-    return fabs(a - b) <= EQUAL * fabs(b) ? 0 : sign * a < sign * b ? -1 : 1;
+    if (fabs(a - b) <= EQUAL * fabs(b))
+        return 0;
+    return sign * a < sign * b ? -1 : 1;
 }
 
 static int by_x(gconstpointer a, gconstpointer b, gpointer sign)
@@ -79,10 +87,14 @@ static double ceiling_of(const Front *front)
     for (guint i = 0; i < front->points->len; i++) {
         double value = point_at(front, i)->y.value;
         next = fmax(next, fmin(value, most));
-        if (value > most)
-            most = value, greatest = point_at(front, i);
+        if (value > most) {
+            most = value;
+            greatest = point_at(front, i);
+        }
     }
-    bool cut = front->points->len >= LEAST_POINTS && next > 0 && most > OUTLIER * next && !is_on_front(front, greatest);
+
+    bool cut =
+        front->points->len >= LEAST_POINTS && next > 0 && most > OUTLIER_RATIO * next && !is_on_front(front, greatest);
     return cut && !front->ask->y_axis.range_key ? next : INFINITY;
 }
 
@@ -99,6 +111,7 @@ static void fit_axis(Front *front, bool vertical, double ceiling)
             const Estimate *mean = vertical ? &point_at(front, i)->y : &point_at(front, i)->x;
             if (mean->value > ceiling)
                 continue;
+
             extent_add(&means, f * mean->value);
             extent_add(&all, f * mean->value);
             if (!(mean->value > 0) || isnan(mean->low))
@@ -106,22 +119,29 @@ static void fit_axis(Front *front, bool vertical, double ceiling)
             extent_add(&all, f * fmax(mean->low, mean->value / 2));
             extent_add(&all, f * fmin(mean->high, mean->value * 2));
         }
+
         if (!pass)
             *axis = view_metric_axis(front->samples, ask, metric, means.most, vertical ? &ask->y_axis : &ask->x_axis);
     }
+
     marks_add(front->guides, front->samples, ask, metric, axis, !vertical);
     if (!axis->wish.range_key)
         marks_extend(front->guides, axis, !vertical, &all);
-    bool wide = all.least > 0 && all.most > (vertical ? WIDE : 3 * WIDE) * all.least && !axis->is_share;
+
+    bool wide =
+        all.least > 0 && all.most > (vertical ? LOG_SCALE_RATIO : 3 * LOG_SCALE_RATIO) * all.least && !axis->is_share;
     bool log = axis->wish.scale == AXIS_AUTO ? wide : axis->wish.scale == AXIS_LOG;
-    double room = isfinite(ceiling) ? 1.45 : log ? 1.25 : 1.08;
+    double room = log ? LOG_MARGIN_HIGH : LINEAR_MARGIN;
+    if (isfinite(ceiling))
+        room = OUTLIER_MARGIN;
     if (axis->is_share && !log)
         axis_fit_marks(axis, &means, &all, false, front->sheet, front->samples);
     else
-        axis_span(axis, log ? all.least_positive / 1.3 : fmin(1.08 * all.least, 0), room * all.most, log, &all,
-                  front->sheet, front->samples);
+        axis_span(axis, log ? all.least_positive / LOG_MARGIN_LOW : fmin(LINEAR_MARGIN * all.least, 0), room * all.most,
+                  log, &all, front->sheet, front->samples);
     if (!axis->log || axis->wish.label)
         return;
+
     g_autofree char *title =
         g_strdup_printf("%s (%s%slogarithmic)", axis->noun, axis->scale.unit, *axis->scale.unit ? ", " : "");
     axis->title = g_intern_string(title);
@@ -149,12 +169,15 @@ static void write_point(Front *front, const FrontPoint *point, int look, double 
     ends_of(&front->y, &point->y, up);
     if (beyond)
         up[0] = up[1] = y;
+
     double shown = beyond ? front->y.high : y, x_share = axis_share(&front->x, x),
            y_share = axis_share(&front->y, shown);
     if (!(x_share >= 0 && x_share <= 1 + EQUAL && y_share >= 0 && y_share <= 1 + EQUAL))
         return;
+
     plot_sheet_row(front->sheet, "snnnnnnnn", point->name, x, y, up[0], up[1], across[0], across[1], (double)best,
                    (double)point->hollow);
+
     g_autofree char *value = measure_value(front->ask->y, point->y.value);
     g_autofree char *name = beyond ? g_strconcat(point->name, ": ", value, " ↑", NULL) : g_strdup(point->name);
     if (beyond)
@@ -162,6 +185,7 @@ static void write_point(Front *front, const FrontPoint *point, int look, double 
     else
         add_line(front, x, up[0], x, up[1]);
     add_line(front, across[0], shown, across[1], shown);
+
     if (point->winner)
         plot_front_tell_winner(front->sheet, point->name);
     GridPoint mark = {
@@ -202,10 +226,12 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     Paint paint = paint_of(0);
     fit_axis(front, true, ceiling);
     fit_axis(front, false, INFINITY);
+
     g_autofree char *first =
         g_strdup_printf("%c%s versus %s%s%s. Blue: the Pareto front.%s", g_ascii_toupper(*front->y.noun),
                         front->y.noun + 1, front->x.noun, *where ? "; " : "", where, sheet->key->len ? " " : "");
     g_string_prepend(sheet->key, first);
+
     int look = frame_look(sheet, &paint, 0);
     bool hollow = false;
     frame_block(sheet, look, false);
@@ -213,14 +239,18 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
         write_point(front, point_at(front, i), look, ceiling);
         hollow |= point_at(front, i)->hollow;
     }
+
     frame_block(sheet, look, false);
     write_stairs(front);
-    if (hollow)
+
+    if (hollow) {
         plot_sheet_explain(sheet, "Hollow: %s.", hollow_means);
-    if (hollow)
         plot_sheet_remark(sheet, "Hollow: %s.", hollow_means);
+    }
+
     marks_finish(front->guides, front->ask, &front->x, &front->y, sheet);
     view_statistics(sheet, front->samples, front->ask->y, "lines");
+
     g_autoptr(GArray) panels = g_array_new(FALSE, FALSE, sizeof(GridPanel));
     g_autoptr(GArray) names = g_array_new(FALSE, FALSE, sizeof(FrameName));
     g_array_append_vals(panels, &(GridPanel){ "", FRAME_INK, 1, 2 }, 1);
@@ -233,6 +263,7 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
                   .points = front->drawn,
                   .named_points = true,
                   .height = HEIGHT };
+
     *named = grid_place(sheet, &grid);
     if (!*named)
         plot_sheet_note(sheet, "Labels that would overlap are omitted.");
@@ -252,15 +283,20 @@ static PlotSheet *front_of(Samples *samples, const PlotAsk *ask, const FrontPoin
                     .all_hollow = true,
                     .guides = guides,
                     .drawn = drawn };
+
     for (const FrontPoint *point = points; point < points + count; point++) {
         bool has_values = isfinite(point->x.value) && isfinite(point->y.value);
-        if (has_values)
-            g_array_append_vals(known, point, 1), front.all_hollow &= point->hollow;
-        else
+        if (has_values) {
+            g_array_append_vals(known, point, 1);
+            front.all_hollow &= point->hollow;
+        } else
             g_string_append_printf(missing, "%s%s", missing->len ? ", " : "", point->name);
     }
-    if (!known->len)
-        return query_fail(samples, SIM_ERROR_RESULT, "no run has values of both '%s' and '%s'", ask->x, ask->y), NULL;
+    if (!known->len) {
+        query_fail(samples, SIM_ERROR_RESULT, "no run has values of both '%s' and '%s'", ask->x, ask->y);
+        return NULL;
+    }
+
     g_array_sort_with_data(known, by_x, front.sign);
     front.sheet = plot_sheet_new("front.gp", view_width(ask, false), ask->height,
                                  "name\tx\ty\tlow\thigh\tlow x\thigh x\ton the front\thollow");
@@ -296,13 +332,16 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
     g_autofree FrontPoint *points = g_new(FrontPoint, roles->cells->len);
     bool shows_reach = metric_is_reach(measure_find(ask->x)) || metric_is_reach(measure_find(ask->y));
     const PlotCell *winner = plot_front_winner(samples, roles);
+
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
         double reached = samples_named(samples, cell->variant, cell->point, "delivery_ratio").value;
         points[i] =
             (FrontPoint){ roles->names->pdata[cell->curve], samples_named(samples, cell->variant, cell->point, ask->x),
-                          plot_cell_mean(samples, roles, cell), !shows_reach && reached < ENOUGH, cell == winner };
+                          plot_cell_mean(samples, roles, cell), !shows_reach && reached < DELIVERY_RATIO_MIN,
+                          cell == winner };
     }
+
     g_autofree char *heading = plot_roles_heading(roles);
     PlotSheet *sheet =
         front_of(samples, ask, points, roles->cells->len, heading, "delivery ratio below 99\u00a0%", named);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* One metric against another with a mark per variant, and the front: the variants that no other beats in both. */
+/* One metric against another with a mark per variant, and their Pareto front. */
 #pragma once
 #include "figure/plot_roles.h"
 

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Draws a metric over two swept keys as coloured cells with their values, in a panel per variant. */
+/* Draws a metric over two swept keys as a heat map with its values, in a panel per variant. */
 #include <math.h>
 
 #include "figure/font.h"
 #include "figure/view/view.h"
 
-#define GAP 4.0       /* distance between panels, mm */
-#define WIDE 0.05     /* a confidence interval that reaches further from a share gets a star */
-#define HIGHEST 150.0 /* greatest height of a panel, mm */
+#define GAP 4.0            /* distance between panels, mm */
+#define WIDE_INTERVAL 0.05 /* a confidence interval that reaches further from a share gets a star */
+#define HIGHEST 150.0      /* greatest height of a panel, mm */
+#define DARK_FROM 0.55     /* of the colour scale; darker cells need white text */
 
 /* Shares get classes, so that 90, 99 and 99.9 % differ. */
 static const double class_starts[] = { 0, 50, 90, 99, 99.9 };
@@ -36,16 +37,17 @@ static double mean_of(const Heat *heat, const PlotCell *cell)
 
 static guint class_of(double share)
 {
-    guint class = 0;
-    while (class + 1 < G_N_ELEMENTS(classes) && share >= class_starts[class + 1] - 1e-9)
-        class ++;
-    return class;
+    guint index = 0;
+    while (index + 1 < G_N_ELEMENTS(classes) && share >= class_starts[index + 1] - 1e-9)
+        index++;
+    return index;
 }
 
 static bool has_star(const Heat *heat, const PlotCell *cell)
 {
     Estimate mean = plot_cell_mean(heat->samples, heat->roles, cell);
-    return heat->value.is_share && mean.least < mean.most && fmax(mean.value - mean.low, mean.high - mean.value) > WIDE;
+    return heat->value.is_share && mean.least < mean.most &&
+           fmax(mean.value - mean.low, mean.high - mean.value) > WIDE_INTERVAL;
 }
 
 /* Free the text. */
@@ -74,6 +76,7 @@ static void write_ticks(PlotSheet *sheet, const Heat *heat, const FrameBox *box,
         if (x - half >= 0 && x + half <= fmin(sheet->width, box->left + box->width + GAP / 2 + 0.5))
             frame_word(sheet, x, box->top + box->height + 2.6, FRAME_CENTER, FRAME_SOFT, text);
     }
+
     for (guint i = 0; left && i < heat->y->count; i += heat->y_stride) {
         g_autofree char *text = sweep_tick(heat->y, &heat->y->values[i]);
         frame_word(sheet, box->left - 1.5, box->top + box->height * (1 - (i + 0.5) / heat->y->count), FRAME_RIGHT,
@@ -88,9 +91,13 @@ static void write_cells(PlotSheet *sheet, const Heat *heat, const FrameBox *box,
         const PlotCell *cell = plot_cell(heat->roles, i);
         if (cell->panel != panel)
             continue;
+
         Paint paint = paint_of_variant(heat->samples, cell->variant);
-        if (!look)
-            frame_block(sheet, look = frame_look(sheet, &paint, 0), false);
+        if (!look) {
+            look = frame_look(sheet, &paint, 0);
+            frame_block(sheet, look, false);
+        }
+
         guint x = heat->x->places[cell->point], y = heat->y->places[cell->point];
         double mean = mean_of(heat, cell), shown = mean * heat->value.scale.factor;
         g_autofree char *text = text_of(heat, cell);
@@ -99,11 +106,13 @@ static void write_cells(PlotSheet *sheet, const Heat *heat, const FrameBox *box,
                            heat->y->values[y].mark);
         if (x % heat->x_stride || y % heat->y_stride)
             continue;
-        bool dark = heat->classes ? class_of(shown) > 2 : axis_share(&heat->value, shown) > 0.55;
+
+        bool dark = heat->classes ? class_of(shown) > 2 : axis_share(&heat->value, shown) > DARK_FROM;
         frame_word(sheet, box->left + box->width * (x + 0.5) / heat->x->count,
                    box->top + box->height * (1 - (y + 0.5) / heat->y->count), FRAME_CENTER,
                    dark ? FRAME_WHITE : FRAME_INK, text);
     }
+
     const char *title = heat->roles->titles->pdata[panel];
     frame_text(sheet, box->left, box->top - 0.8 - frame_height(title, box->width), box->width, FRAME_LEFT,
                heat->roles->panels_are_variants ? look : FRAME_INK, title);
@@ -115,26 +124,31 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
     const PlotRoles *roles = heat->roles;
     guint panels = roles->titles->len;
     const char *y_label = ask->y_axis.label ? ask->y_axis.label : heat->y->label;
+
     double left = FRAME_EDGE + FRAME_LINE + 1 + widest_tick(heat->y) + 1.5,
            needed = fmax((heat->text + 0.8) * heat->x->count, 24);
     if (!(ask->width > 0) && panels * (needed + GAP) - GAP + left > PLOT_ONE_COLUMN - 1)
         sheet->width = PLOT_TWO_COLUMNS;
+
     double room = sheet->width - left - FRAME_EDGE + GAP, over = 1.5;
     guint across = grid_across(panels, room / (needed + GAP)), down = (panels + across - 1) / across;
     FrameBox box = { .width = room / across - GAP };
     heat->x_stride = (guint)fmax(ceil((heat->text + 0.8) * heat->x->count / box.width - 1e-6), 1);
+
     for (guint i = 0; i < panels; i++)
         over = fmax(over, frame_height(roles->titles->pdata[i], box.width) + 1.8);
     const char *x_label = ask->x_axis.label ? ask->x_axis.label : heat->x->label;
     double top = frame_head(sheet, heat->value.title, roles->where);
     if (heat->classes)
         top += 1 + frame_swatches(sheet, classes, G_N_ELEMENTS(classes), left, sheet->width - FRAME_EDGE, top + 1);
+
     double rest = top + down * (over + FRAME_TICKS) + frame_foot_height(sheet, x_label);
     double usual = fmax(7.0 * heat->y->count, frame_width(y_label) / down - 2 * FRAME_TICKS);
     box.height = frame_share_height(sheet, rest, down, fmin(usual, HIGHEST), 8);
     heat->y_stride = (guint)fmax(ceil(FRAME_LINE * heat->y->count / box.height - 1e-6), 1);
     if (heat->x_stride * heat->y_stride > 1)
         plot_sheet_explain(sheet, "Numbers that do not fit their cells are omitted.");
+
     for (guint i = 0; i < panels; i++) {
         guint row = i / across;
         box.left = left + i % across * (box.width + GAP);
@@ -142,9 +156,11 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
         write_cells(sheet, heat, &box, i);
         write_ticks(sheet, heat, &box, i % across == 0);
     }
+
     if (sheet->block_empty)
         g_string_append(sheet->data, "NaN\n");
     sheet->block_empty = false;
+
     double height = down * (over + box.height + FRAME_TICKS) - over - FRAME_TICKS;
     g_autofree char *upright = font_shorten(y_label, height + 2 * FRAME_TICKS + 2, PLOT_FONT, false);
     frame_upright(sheet, FRAME_EDGE + FRAME_LINE / 2, top + over + height / 2, upright);
@@ -161,6 +177,7 @@ static void fit_values(Heat *heat, const PlotAsk *ask, PlotSheet *sheet)
         means[i] = plot_cell_mean(heat->samples, roles, plot_cell(roles, i));
         extent_add(&raw, means[i].value);
     }
+
     AxisWish wish = { .range_key = ask->y_axis.range_key, .range = ask->y_axis.range };
     PlotAxis *value = &heat->value;
     *value = view_axis(heat->samples, ask, roles, raw.most, &wish);
@@ -170,11 +187,13 @@ static void fit_values(Heat *heat, const PlotAsk *ask, PlotSheet *sheet)
         axis_fit_marks(value, &shown, &shown, false, NULL, heat->samples);
     else
         axis_span(value, shown.least, shown.most, false, &shown, NULL, heat->samples);
+
     const MetricName *known = measure_find(ask->y);
     heat->classes = value->is_share && known && known->better == BETTER_HIGHER && !wish.range_key && !ask->stacked &&
                     class_of(shown.most) > MAX(class_of(shown.least), 1);
     heat->places =
         value->is_share ? MAX(axis_places(value), 1) : measure_places(means, roles->cells->len, value->scale);
+
     for (guint i = 0; heat->classes && i < G_N_ELEMENTS(classes); i++) {
         plot_sheet_number(sheet, "class", class_starts[i]);
         plot_sheet_number(sheet, "shade", classes[i].rgb);
@@ -189,6 +208,7 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
 {
     g_auto(GStrv) keys = parse_list(ask->x);
     guint a = (guint)sweep_find(samples, keys[0]), b = (guint)sweep_find(samples, keys[1]);
+
     /* Show the key with more values on the x axis, because this axis is longer; labels keep the order of `x`. */
     bool swap = sweep_key(samples, a)->count < sweep_key(samples, b)->count && !ask->x_axis.label && !ask->y_axis.label;
     RoleRules rules = { .x = { swap ? b : a, swap ? a : b },
@@ -202,11 +222,13 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     g_autoptr(PlotRoles) roles = view_has_metrics(samples, ask) ? plot_roles(samples, ask, &rules) : NULL;
     if (!roles)
         return NULL;
+
     Heat heat = {
         .samples = samples, .roles = roles, .x = sweep_key(samples, rules.x[0]), .y = sweep_key(samples, rules.x[1])
     };
     PlotSheet *sheet = view_sheet(
         ask, plot_sheet_new("heat.gp", view_width(ask, false), ask->height, "x\ty\tvalue\twords\tkey of x\tkey of y"));
+
     fit_values(&heat, ask, sheet);
     heat.text = widest_tick(heat.x);
     for (guint i = 0; i < roles->cells->len; i++) {
@@ -214,14 +236,17 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
         heat.text = fmax(heat.text, frame_width(text));
         heat.stars |= has_star(&heat, plot_cell(roles, i));
     }
+
     frame_axis(sheet, 'x', &(PlotAxis){ .low = 0.5, .high = heat.x->count + 0.5 }, NULL);
     frame_axis(sheet, 'y', &(PlotAxis){ .low = 0.5, .high = heat.y->count + 0.5 }, NULL);
+
     g_autofree char *both = g_strdup_printf("%s and %s", heat.x->heading, heat.y->heading);
     view_describe(sheet, heat.value.noun, both, roles, ask->y);
     view_caveat(sheet, samples, ask->y, true);
     view_statistics(sheet, samples, ask->y, NULL);
     if (heat.stars)
         g_string_append(sheet->statistics, " A star marks a 95\u00a0% confidence interval wider than ±\u00a05 points.");
+
     place(sheet, &heat, ask);
     return sheet;
 }

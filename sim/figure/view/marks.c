@@ -53,12 +53,14 @@ static void add(const Marking *marking, FrameGuide guide)
     guide.vertical = marking->vertical;
     if (marking->axis->missed)
         guide.at = 100 - guide.at;
+
     for (guint i = 0; i < marking->guides->len; i++) {
         const FrameGuide *other = guide_at(marking->guides, i);
         bool same_place = other->vertical == guide.vertical && fabs(other->at - guide.at) <= 1e-9 * fabs(guide.at);
         if (other->text == guide.text || same_place)
             return;
     }
+
     if (isfinite(guide.at))
         g_array_append_val(marking->guides, guide);
 }
@@ -86,17 +88,20 @@ static bool read_goal(const Marking *marking, const char *section, const char *m
     const char *of = settings_value(file, section, "metric");
     const char *op = settings_value(file, section, "op");
     const char *text = settings_value(file, section, "value");
+
     double value;
     Unit unit;
     if (g_strcmp0(of, metric) != 0 || !text || !look_value(text, &value, &unit) ||
         settings_value(file, section, "of") || settings_value(file, section, "where") ||
         settings_value(file, section, "against"))
         return false;
+
     const PlotAxis *axis = marking->axis;
     bool plain = unit == UNIT_NONE || unit == UNIT_SHARE;
     for (size_t i = 0; i < G_N_ELEMENTS(bounds); i++) {
         if (g_strcmp0(op, bounds[i][0]) != 0)
             continue;
+
         g_autofree char *number = unit == UNIT_NONE ? measure_value(metric, value) : g_strdup(text);
         g_autofree char *bound = g_strconcat(bounds[i][1], number, NULL);
         *guide = (FrameGuide){ .at = plain ? value * axis->scale.factor : axis_value(axis, value, unit),
@@ -116,6 +121,7 @@ static void add_goals(const Marking *marking, const char *metric)
         if (g_str_has_prefix(*section, "expect ") && read_goal(marking, *section, metric, &guide))
             g_array_append_val(goals, guide);
     }
+
     for (guint i = 0; i < goals->len && goals->len <= MOST_GOALS; i++)
         add(marking, *guide_at(goals, i));
 }
@@ -139,6 +145,7 @@ static void add_automatic(const Marking *marking, const char *metric)
         add_deadline(marking);
     if (quantity && quantity->limit > 0)
         add_value(marking, &(PlotLine){ metric, quantity->limit, "limit", false }, false);
+
     /* A distribution has the unit of a metric, but its values are not those that a goal is about. */
     if (marking->ask->make != plot_distribution && marking->ask->make != plot_box && marking->ask->make != plot_rank)
         add_goals(marking, metric);
@@ -151,6 +158,7 @@ void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char 
     bool automatic;
     g_autoptr(GArray) marks = written_marks(ask, &automatic);
     g_auto(GStrv) names = parse_list(metrics);
+
     for (guint i = 0; i < marks->len; i++) {
         const LookMark *mark = &g_array_index(marks, LookMark, i);
         if (vertical || !mark->on_x)
@@ -160,6 +168,7 @@ void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char 
                                         .word = *mark->name ? mark->name : mark->written,
                                         .text = text_of(mark->name, mark->written) });
     }
+
     for (char **metric = names; *metric; metric++) {
         if (automatic)
             add_automatic(&marking, *metric);
@@ -182,7 +191,7 @@ void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Ext
     }
 }
 
-static void tell_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *sheet)
+static void warn_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *sheet)
 {
     bool automatic;
     g_autoptr(GArray) marks = written_marks(ask, &automatic);
@@ -191,6 +200,7 @@ static void tell_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *she
         bool used = false;
         for (guint i = 0; i < guides->len; i++)
             used |= guide_at(guides, i)->text == text_of(mark->name, mark->written);
+
         if (!used)
             plot_sheet_advise(sheet,
                               "marks: '%s' is not drawn, because its unit suits no axis or another line has its "
@@ -201,17 +211,17 @@ static void tell_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *she
 
 void marks_finish(GArray *guides, const PlotAsk *ask, const PlotAxis *x, const PlotAxis *y, PlotSheet *sheet)
 {
-    tell_unused(guides, ask, sheet);
+    warn_unused(guides, ask, sheet);
     for (guint i = 0; i < guides->len;) {
         const FrameGuide *guide = guide_at(guides, i);
         double share = axis_share(guide->vertical ? x : y, guide->at);
         bool inside = share >= -1e-9 && share <= 1 + 1e-9;
+        const char *style = guide->floor ? " (grey line)" : " (dashed line)";
         plot_sheet_explain(sheet, "%c%s%s.", g_ascii_toupper(*guide->text), guide->text + 1,
-                           !inside        ? " (outside the axis)"
-                           : guide->floor ? " (grey line)"
-                                          : " (dashed line)");
+                           inside ? style : " (outside the axis)");
         if (guide->about)
             plot_sheet_explain(sheet, "%s", guide->about);
+
         if (inside)
             i++;
         else

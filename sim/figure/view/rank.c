@@ -7,6 +7,11 @@
 
 enum { MOST_SETTINGS = 8, EVEN_RANKS = 300, MOST_TOLD = 3 };
 
+#define RANK_MAX 1e15       /* a double still counts exactly */
+#define SMALL_SHARES 40     /* percent; an axis up to 100 % would leave most of the panel empty */
+#define LOG_SCALE_RATIO 100 /* with a wider range, a linear axis would squeeze the small values */
+#define ZERO_MARGIN 0.02    /* of the y axis; keeps values of 0 off the x axis */
+
 /* Adds the mean over the runs of the greatest value, of the second greatest, and so on.  Of many ranks, the first ones
  * all get a point, because a few values may be far above the others. */
 static void add_ranks(PlotCurve *curve, const GArray *runs)
@@ -15,7 +20,8 @@ static void add_ranks(PlotCurve *curve, const GArray *runs)
     g_autofree double *counted = g_new0(double, runs->len + 1); /* the values in these steps */
     double last = 0;
     for (guint r = 0; r < runs->len; r++)
-        last = fmax(last, fmin(g_array_index(runs, SpreadValues, r).total, 1e15));
+        last = fmax(last, fmin(g_array_index(runs, SpreadValues, r).total, RANK_MAX));
+
     for (uint64_t rank = 1; (double)rank <= last;) {
         double sum = 0, count = 0;
         for (guint r = 0; r < runs->len; r++) {
@@ -27,6 +33,7 @@ static void add_ranks(PlotCurve *curve, const GArray *runs)
             sum += g_array_index(steps, SpreadStep, steps->len - used[r]).value;
             count++;
         }
+
         curve_point(curve, (double)rank, &(Estimate){ .value = sum / count, .low = NAN, .high = NAN, .least = -1 });
         uint64_t stride = MAX(MIN(rank / 10, (uint64_t)last / EVEN_RANKS), 1);
         rank = rank < (uint64_t)last ? MIN(rank + stride, (uint64_t)last) : rank + 1;
@@ -47,7 +54,8 @@ static double count_above(const Spread *spread, double limit)
 
 /* Says how many values are above the limit: in the caption, and for few curves in the figure.  Returns a text for the
  * heading if there is only one curve and nothing else stands there; else NULL.  Free it. */
-static char *tell_above(const PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity, const GPtrArray *spreads)
+static char *explain_above_limit(const PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity,
+                                 const GPtrArray *spreads)
 {
     g_autoptr(GString) text = g_string_new("");
     g_autofree char *heading = plot_roles_heading(chart->roles);
@@ -56,6 +64,7 @@ static char *tell_above(const PlotCurves *chart, PlotSheet *sheet, const Quantit
         double above = count_above(spreads->pdata[i], quantity->limit);
         if (above == 0)
             continue;
+
         g_autofree char *name = plot_picture_name(chart->roles, plot_cell(chart->roles, i)),
                         *count = measure_count(above);
         g_string_append_printf(text, "%s%s", told++ ? ", " : "", count);
@@ -64,6 +73,7 @@ static char *tell_above(const PlotCurves *chart, PlotSheet *sheet, const Quantit
     }
     if (!told)
         return NULL;
+
     plot_sheet_explain(sheet, "Nodes above the limit: %s.", text->str);
     if (spreads->len == 1 && !*heading)
         return g_strconcat("nodes above the limit: ", text->str, NULL);
@@ -82,36 +92,42 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
             : NULL;
     if (!spreads)
         return NULL;
+
     for (guint i = 0; i < spreads->len; i++)
         add_ranks(curves_of(&chart, plot_cell(chart.roles, i)), ((Spread *)spreads->pdata[i])->runs);
     PlotSheet *sheet = curves_sheet(&chart);
+
     chart.y = spread_axis(&quantity, quantity.label, curves_most(&chart), &ask->y_axis);
     g_autofree char *noun =
         g_strdup_printf("%s, the %s first", quantity_things(&quantity), quantity.limit > 0 ? "busiest" : "highest");
     chart.x = axis_new(noun, (Scale){ .factor = 1, .unit = "", .whole = true }, &ask->x_axis);
+
     Extent values = curves_extent(&chart, EXTENT_MEANS, chart.y.scale.factor),
            ranks = curves_extent(&chart, EXTENT_X, 1);
     marks_add(chart.guides, samples, ask, quantity_metric(&quantity), &chart.y, false);
     marks_add(chart.guides, samples, ask, "", &chart.x, true);
     if (!chart.y.wish.range_key)
         marks_extend(chart.guides, &chart.y, false, &values);
-    if (chart.y.is_share && values.most <= 40)
+
+    if (chart.y.is_share && values.most <= SMALL_SHARES)
         axis_fit_marks(&chart.y, &values, &values, false, sheet, samples);
     else
-        axis_fit(&chart.y, &values, values.most > 100 * values.least, sheet, samples);
+        axis_fit(&chart.y, &values, values.most > LOG_SCALE_RATIO * values.least, sheet, samples);
     if (!chart.y.log && !chart.y.wish.range_key && values.least == 0)
-        chart.y.low = -0.02 * chart.y.high;
+        chart.y.low = -ZERO_MARGIN * chart.y.high;
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
+
     g_autofree char *what = g_strdup_printf("%s, with the %s in descending order%s", quantity.label,
                                             quantity_things(&quantity), *chart.roles->by ? "," : "");
     view_describe(sheet, what, NULL, chart.roles, NULL);
     spread_explain(sheet, samples, &quantity);
-    g_autofree char *above = tell_above(&chart, sheet, &quantity, spreads);
+    g_autofree char *above = explain_above_limit(&chart, sheet, &quantity, spreads);
     chart.heading = above;
     if (samples->replications < 2)
         g_string_assign(sheet->statistics, "One run.");
     else
         g_string_printf(sheet->statistics, "Means of %u runs, rank by rank.", samples->replications);
+
     curves_finish(&chart, sheet);
     return sheet;
 }

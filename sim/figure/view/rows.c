@@ -33,7 +33,8 @@ bool rows_begin(Rows *rows, Samples *samples, const PlotAsk *ask, RoleRules rule
 
 const char *rows_keep(Rows *rows, char *text)
 {
-    return g_ptr_array_add(rows->texts, text), text;
+    g_ptr_array_add(rows->texts, text);
+    return text;
 }
 
 AxisWish rows_wish(Rows *rows, bool by_x)
@@ -41,10 +42,13 @@ AxisWish rows_wish(Rows *rows, bool by_x)
     const AxisWish *own = by_x ? &rows->ask->x_axis : &rows->ask->y_axis;
     const AxisWish *other = by_x ? &rows->ask->y_axis : &rows->ask->x_axis;
     AxisWish wish = *own;
-    if (!wish.range_key)
-        wish.range_key = other->range_key, wish.range = other->range;
+    if (!wish.range_key) {
+        wish.range_key = other->range_key;
+        wish.range = other->range;
+    }
     if (!wish.scale)
         wish.scale = other->scale;
+
     rows->frame.heading = other->label ? other->label : rows->roles->by;
     rows->frame.where = rows->roles->where;
     return wish;
@@ -66,6 +70,7 @@ void rows_set_axis(Rows *rows, const GArray *means)
     AxisWish wish = rows_wish(rows, false);
     for (guint i = 0; i < means->len; i++)
         extent_add(&sizes, fabs(g_array_index(means, Estimate, i).value));
+
     double typical = measure_typical(rows->roles->metrics[0], sizes.least_positive, sizes.most);
     rows->frame.axis = view_axis(rows->samples, rows->ask, rows->roles, typical, &wish);
 }
@@ -130,6 +135,7 @@ static void add_mean(Rows *rows, FrameRow row, const Estimate *mean)
     row.high = rows->frame.axis.is_share && mean->value <= 1 && mean->high > 1 ? 100 : mean->high * f;
     if (row.low == row.high)
         row.low = row.high = NAN;
+
     row.words = "";
     rows_add(rows, row);
 }
@@ -155,9 +161,11 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
     Extent values = EXTENT_EMPTY;
     for (guint i = 0; i < means->len; i++)
         extent_add(&values, mean[i].value * axis->scale.factor);
+
     for (char **metric = rows->roles->metrics; *metric; metric++)
         view_caveat(rows->sheet, rows->samples, *metric, true);
     view_statistics(rows->sheet, rows->samples, rows->roles->metrics[0], rows->interval ? "lines" : NULL);
+
     marks_add(rows->frame.guides, rows->samples, rows->ask, rows->ask->y, axis, true);
     if (!axis->wish.range_key)
         marks_extend(rows->frame.guides, axis, true, &rows->extent);
@@ -166,6 +174,7 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
     else
         axis_fit_marks(axis, &values, &rows->extent, prefers_log, rows->sheet, rows->samples);
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, axis->missed ? NULL : view_only_metric(rows->roles));
+
     int places = measure_places(mean, means->len, axis->scale);
     if (looks_equal(means, axis, places))
         places = MAX(places, axis_places(axis));
@@ -173,6 +182,7 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
         FrameRow *row = &g_array_index(rows->frame.rows, FrameRow, i);
         if (!row->words)
             continue;
+
         Estimate alone = { .value = mean++->value, .low = NAN, .high = NAN }; /* the line shows the interval */
         row->words = rows_keep(rows, rows_text(axis, &alone, places));
     }
@@ -210,6 +220,7 @@ static void add_sent(Rows *rows)
     }
     if (!(first > 0))
         return;
+
     g_autofree char *number = measure_number(first, rows->frame.axis.scale);
     FrameGuide sent = { .at = first * rows->frame.axis.scale.factor,
                         .vertical = true,
@@ -224,12 +235,14 @@ static PlotSheet *draw_means(Rows *rows)
     PlotSheet *stacked = rows->ask->bars ? rows_of_parts(rows) : NULL;
     if (stacked)
         return stacked;
+
     g_autoptr(GArray) means = rows_means(rows), shares = g_array_new(FALSE, FALSE, sizeof(double));
     rows_set_axis(rows, means);
     for (guint i = 0; i < means->len; i++)
         g_array_append_val(shares, g_array_index(means, Estimate, i).value);
     if (!rows->ask->bars)
         view_show_missed(&rows->frame.axis, rows->roles, shares);
+
     g_autoptr(GPtrArray) printed = printed_of(rows, means);
     for (guint i = 0; i < means->len; i++) {
         Estimate *mean = &g_array_index(means, Estimate, i);
@@ -238,9 +251,11 @@ static PlotSheet *draw_means(Rows *rows)
         *mean = axis_estimate(&rows->frame.axis, *mean);
         add_mean(rows, row, mean);
     }
+
     if (strcmp(rows->ask->y, "consumer_taken") == 0 && marks_are_automatic(rows->ask))
         add_sent(rows);
-    finish_means(rows, means, rows->extent.most > 20 * rows->extent.least);
+
+    finish_means(rows, means, rows->extent.most > VIEW_LOG_SCALE_RATIO * rows->extent.least);
     return rows_end(rows);
 }
 
@@ -274,6 +289,7 @@ static GPtrArray *sections_of(Samples *samples, const char *y)
     GPtrArray *found = g_ptr_array_new_with_free_func(g_free);
     g_autofree char *start = g_strconcat(y, "[", NULL);
     g_auto(GStrv) sections = settings_titles(settings_shared(samples, NULL)), names = plot_names(samples, "metric");
+
     for (char **section = sections; *section; section++) {
         const char *name = strchr(*section, ' ');
         g_autofree char *metric = g_strdup_printf("%s%s]", start, name ? name + 1 : "");
@@ -281,6 +297,7 @@ static GPtrArray *sections_of(Samples *samples, const char *y)
         if (new)
             g_ptr_array_add(found, g_steal_pointer(&metric));
     }
+
     for (char **name = names; *name; name++)
         if (g_str_has_prefix(*name, start) && samples_find(found, *name) < 0)
             g_ptr_array_add(found, g_strdup(*name));
@@ -291,12 +308,17 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
 {
     if (g_strcmp0(ask->curves, "sets") == 0 || g_strcmp0(ask->panels, "sets") == 0)
         return plot_variants(samples, ask);
+
     g_autoptr(GPtrArray) found = sections_of(samples, ask->y);
-    if (!found->len)
-        return query_fail(samples, SIM_ERROR_RESULT, "no run has a value of the metric '%s'", ask->y), NULL;
+    if (!found->len) {
+        query_fail(samples, SIM_ERROR_RESULT, "no run has a value of the metric '%s'", ask->y);
+        return NULL;
+    }
+
     g_auto(Rows) rows = { 0 };
     if (!rows_begin(&rows, samples, ask, (RoleRules){ .of_metrics = true }))
         return NULL;
+
     guint all = rows.roles->cells->len * found->len, shown = MIN(all, MOST_ROWS);
     g_autoptr(GArray) means = g_array_new(FALSE, FALSE, sizeof(Estimate));
     for (guint i = 0; i < shown; i++) {
@@ -305,6 +327,7 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
         g_array_append_val(means, mean);
     }
     rows_set_axis(&rows, means);
+
     for (guint i = 0; i < shown; i++) {
         const PlotCell *cell = plot_cell(rows.roles, i / found->len);
         if (i % found->len == 0)
@@ -316,6 +339,7 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
                              .paint = paint_of_variant(samples, cell->variant) },
                  &g_array_index(means, Estimate, i));
     }
+
     if (shown < all)
         g_string_printf(rows.roles->omitted, "Only the first %u of %u rows are shown.", shown, all);
     finish_means(&rows, means, false);

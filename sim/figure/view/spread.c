@@ -27,6 +27,7 @@ static sqlite3_stmt *counts_query(Samples *samples, const PlotCell *cell, const 
     if (quantity->table != IN_NODE_RESULT)
         return plot_cell_query(samples, cell->variant, cell->point, queries[quantity->table],
                                plot_cell_name(cell, quantity->name));
+
     g_autofree char *sql = g_strdup_printf(
         "SELECT n.run, n.%s AS value, count(*) FROM node_result n JOIN run r ON r.id = n.run WHERE r.variant = ?1 AND "
         "r.point = ?2 AND value IS NOT NULL AND %s GROUP BY 1, 2 ORDER BY 1, 2",
@@ -78,6 +79,7 @@ static void count_expected(Samples *samples, const PlotCell *cell, Spread *sprea
                         "SELECT m.run, m.denominator FROM metric m JOIN run r ON r.id = m.run "
                         "WHERE r.variant = ? AND r.point = ? AND m.name = ? ORDER BY 1",
                         plot_cell_name(cell, "delivery_ratio"));
+
     double all = 0;
     for (guint i = 0; query_next(samples, rows);) {
         all += sqlite3_column_double(rows, 1);
@@ -85,9 +87,11 @@ static void count_expected(Samples *samples, const PlotCell *cell, Spread *sprea
             i++;
         if (i == ids->len || g_array_index(ids, gint64, i) != sqlite3_column_int64(rows, 0))
             continue;
+
         SpreadValues *run = &g_array_index(spread->runs, SpreadValues, i);
         run->expected = fmax(run->total, sqlite3_column_double(rows, 1));
     }
+
     spread->all.expected = fmax(spread->all.total, all);
 }
 
@@ -99,22 +103,26 @@ static Spread *spread_read(Samples *samples, const PlotCell *cell, const Quantit
     *spread = (Spread){ { .steps = g_array_new(FALSE, FALSE, sizeof(SpreadStep)) },
                         g_array_new(FALSE, FALSE, sizeof(SpreadValues)) };
     g_array_set_clear_func(spread->runs, values_clear);
+
     while (query_next(samples, rows)) {
         gint64 id = sqlite3_column_int64(rows, 0);
         SpreadStep step = { quantity->factor * sqlite3_column_double(rows, 1), sqlite3_column_double(rows, 2) };
         bool possible = fabs(step.value) < 1e300 && (step.value >= 0 || quantity->per == PER_VALUE);
         if (!possible || !(step.count > 0 && isfinite(step.count)))
             continue;
+
         if (!ids->len || g_array_index(ids, gint64, ids->len - 1) != id) {
             g_array_append_val(ids, id);
             g_array_append_vals(spread->runs, &(SpreadValues){ .steps = g_array_new(FALSE, FALSE, sizeof step) }, 1);
         }
+
         SpreadValues *both[] = { &g_array_index(spread->runs, SpreadValues, ids->len - 1), &spread->all };
         for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
             g_array_append_val(both[i]->steps, step);
             both[i]->expected = both[i]->total += step.count;
         }
     }
+
     join_steps(spread->all.steps);
     if (quantity->of_expected)
         count_expected(samples, cell, spread, ids);
@@ -139,8 +147,13 @@ GPtrArray *spreads_read(Samples *samples, const PlotRoles *roles, const Quantity
         return NULL;
     }
 
-    const char *needs = quantity->needs && !roles->has_sets ? quantity->needs : "";
-    const char *whose = roles->has_sets ? " for sets of nodes" : *needs ? "; they need " : "";
+    const char *whose = "", *needs = "";
+    if (roles->has_sets) {
+        whose = " for sets of nodes";
+    } else if (quantity->needs && *quantity->needs) {
+        whose = "; they need ";
+        needs = quantity->needs;
+    }
     query_fail(samples, SIM_ERROR_RESULT, "no run recorded the values of '%s'%s%s", quantity->name, whose, needs);
     return NULL;
 }
@@ -160,14 +173,19 @@ double spread_quantile(const SpreadValues *values, double share)
 double spread_mean_quantile(const Samples *samples, const PlotCell *cell, const Quantity *quantity,
                             const Spread *spread, double share)
 {
-    const char *metric = share == 0.5    ? quantity->median
-                         : share == 0.99 ? quantity->p99
-                         : share == 1    ? quantity->most
-                                         : NULL;
+    const char *metric = NULL;
+    if (share == 0.5)
+        metric = quantity->median;
+    else if (share == 0.99)
+        metric = quantity->p99;
+    else if (share == 1)
+        metric = quantity->most;
+
     double printed =
         metric ? samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, metric)).value : NAN;
     if (!isnan(printed) || !spread->runs->len)
         return printed;
+
     double sum = 0;
     for (guint i = 0; i < spread->runs->len; i++)
         sum += spread_quantile(&g_array_index(spread->runs, SpreadValues, i), share);

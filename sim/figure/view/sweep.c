@@ -9,6 +9,8 @@
 #include "figure/view/front.h"
 #include "figure/view/rows.h"
 
+#define LOOKS_HEALTHY 0.9 /* a lower delivery ratio shows an overload by itself */
+
 static RoleRules rules_along(int key)
 {
     return (RoleRules){
@@ -25,23 +27,25 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
 }
 
 /* Names the points that look good only because the run is short. */
-static void tell_overloads(const PlotCurves *chart, PlotSheet *sheet)
+static void remark_overloads(const PlotCurves *chart, PlotSheet *sheet)
 {
     enum { MOST_NAMES = 2 };
     const Samples *samples = chart->samples;
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     guint count = 0;
+
     for (guint i = 0; i < chart->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart->roles, i);
         const MetricName *metric = measure_find(chart->roles->metrics[cell->y]);
         if (*cell->set || !metric || !metric_is_reach(metric) ||
             !doubt_overloaded(samples, cell->variant, cell->point) ||
-            !(plot_cell_mean(samples, chart->roles, cell).value >= 0.9) || count++ >= MOST_NAMES)
+            !(plot_cell_mean(samples, chart->roles, cell).value >= LOOKS_HEALTHY) || count++ >= MOST_NAMES)
             continue;
         g_ptr_array_add(names, caveat_setting(samples, cell->variant, cell->point, "for"));
     }
     if (!count)
         return;
+
     g_ptr_array_add(names, NULL);
     g_autofree char *list = g_strjoinv(", and", (char **)names->pdata);
     plot_sheet_remark(sheet, "Nodes are overloaded%s%s, so a longer run may have a lower delivery ratio.", list,
@@ -54,6 +58,7 @@ static const char *words_of(const char *metric, const Estimate *mean, const Plot
     g_autofree char *text = measure_text(metric, mean);
     if (!measure_is_share(metric) || point->low < point->high || !(mean->low < mean->high) || !isfinite(mean->low))
         return g_intern_string(text);
+
     g_autofree char *low = digits_format("%.4f", 100 * mean->low), *high = digits_format("%.4f", 100 * mean->high);
     g_autofree char *whole = g_strdup_printf("%s; interval: %s to %s", text, low, high);
     return g_intern_string(whole);
@@ -64,19 +69,23 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
     int key = sweep_find(samples, ask->x);
     if (!view_has_metrics(samples, ask))
         return NULL;
+
     const SweepKey *axis = sweep_key(samples, (guint)key);
     if (plot_key_is_names(axis) || ask->bars)
         return plot_names_of_key(samples, ask, (guint)key);
+
     g_auto(PlotCurves) chart = { .kind = CURVES_SWEEP };
     PlotAsk of_sets = *ask;
     of_sets.curves = "sets";
     if (!curves_begin(&chart, samples, ask, rules_along(key)))
         return NULL;
+
     if (!ask->curves && !chart.roles->has_sets && chart.roles->names->len == 1 && plot_has_sets(samples, ask->y)) {
         curves_clear(&chart);
         if (!curves_begin(&chart, samples, &of_sets, rules_along(key)))
             return NULL;
     }
+
     for (guint i = 0; i < chart.roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart.roles, i);
         Estimate mean = plot_cell_mean(samples, chart.roles, cell);
@@ -84,10 +93,12 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
         PlotCurvePoint *point = curve_point(curves_of(&chart, cell), x, &mean);
         point->printed = words_of(chart.roles->metrics[cell->y], &mean, point);
     }
+
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
-    tell_overloads(&chart, sheet);
+    remark_overloads(&chart, sheet);
     set_x(&chart, sheet, axis);
+
     view_describe(sheet, chart.y.noun, chart.x.noun, chart.roles,
                   chart.y.missed ? NULL : view_only_metric(chart.roles));
     curves_finish(&chart, sheet);
@@ -120,6 +131,7 @@ static void name_curves(const Samples *samples, PlotRoles *roles)
             key = short_name(sweep_key(samples, k));
     if (!key)
         return;
+
     for (guint i = 0; i < roles->names->len; i++) {
         g_autofree char *value = roles->names->pdata[i];
         roles->names->pdata[i] = g_strconcat(key, " ", value, NULL);
@@ -136,6 +148,7 @@ static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool 
         Estimate mean = plot_cell_mean(samples, chart->roles, cell);
         double x = samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, chart->ask->x)).value;
         PlotCurvePoint *point = curve_point(curves_of(chart, cell), x, &mean);
+
         const char *value = key ? plot_value_name(key, sweep_value(samples, cell->point, (guint)along)) : NULL;
         g_autofree char *name = key && with_keys ? g_strconcat(short_name(key), " ", value, NULL) : g_strdup(value);
         point->name = g_intern_string(name);
@@ -150,6 +163,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     if (plot_metric(samples, ask->x) < 0 || !view_has_metrics(samples, ask) ||
         !curves_begin(&chart, samples, ask, rules_along(along)))
         return NULL;
+
     bool plain = along < 0 && chart.roles->titles->len == 1 && !with_keys && !ask->stacked;
     if (plain && plot_front_suits(ask, chart.roles)) {
         bool named = true;
@@ -158,16 +172,19 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
             return front;
         plot_sheet_free(front); /* a legend can name marks that crowd each other */
     }
+
     const PlotCell *winner = plain ? plot_front_winner(samples, chart.roles) : NULL;
     add_points(&chart, along, winner ? winner : best, with_keys);
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
+
     chart.x = view_metric_axis(samples, ask, ask->x, curves_extent(&chart, EXTENT_X, 1).most, &ask->x_axis);
     Extent extent = curves_extent(&chart, EXTENT_X, chart.x.scale.factor), marked = extent;
     marks_add(chart.guides, samples, ask, ask->x, &chart.x, true);
     if (!chart.x.wish.range_key)
         marks_extend(chart.guides, &chart.x, true, &marked);
-    axis_fit_marks(&chart.x, &extent, &marked, extent.most > 20 * extent.least, sheet, samples);
+    axis_fit_marks(&chart.x, &extent, &marked, extent.most > VIEW_LOG_SCALE_RATIO * extent.least, sheet, samples);
+
     g_autofree char *what = g_strdup_printf("%s versus %s", chart.y.noun, chart.x.noun);
     const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
     g_autofree char *heading = key && !with_keys ? g_strconcat("at the points: ", key, NULL) : NULL;
@@ -176,6 +193,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
         plot_front_tell_winner(sheet, chart.roles->names->pdata[winner->curve]);
     if (with_keys)
         name_curves(samples, chart.roles);
+
     chart.heading = heading;
     curves_finish(&chart, sheet);
     return sheet;

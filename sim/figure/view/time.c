@@ -9,7 +9,7 @@
 
 #define NOISY 5.0 /* a curve is averaged if it goes up and down by so many heights of the figure */
 
-enum { STEPS = 100, CALM_STEPS = 24 }; /* of a series; of an averaged curve */
+enum { STEPS = 100, SMOOTHED_STEPS = 24 }; /* of a series; of an averaged curve */
 
 /* Selects the values of a series and the length of their run, sorted by their step on the time axis. */
 static const char in_steps[] =
@@ -26,7 +26,7 @@ typedef struct {
     GArray *cuts;   /* times at which averaged steps end, s (double); NULL: none */
     double last;    /* the end of the last step with a value, s */
     Extent lengths; /* of the steps, s */
-} Timing;
+} Binning;
 
 /* One value of a series, for the step that ends at `end`. */
 typedef struct {
@@ -55,6 +55,7 @@ static Estimate mean_of(GArray *readings, bool share)
             sum += reading[end++].value;
         values[runs++] = sum / (end - first);
     }
+
     Estimate mean = statistics_mean(values, runs, SAMPLES_CONFIDENCE);
     if (share)
         mean = estimate_of_share(mean, SAMPLES_CONFIDENCE);
@@ -64,18 +65,23 @@ static Estimate mean_of(GArray *readings, bool share)
 }
 
 /* Adds the point of some successive steps, and empties `readings`. */
-static void add_steps(PlotCurve *curve, Timing *timing, GArray *readings)
+static void add_steps(PlotCurve *curve, Binning *binning, GArray *readings)
 {
+    g_assert(readings->len > 0);
+
     const Reading *reading = (const Reading *)(void *)readings->data;
     double length = 0;
     for (guint i = 0; i < readings->len; i++)
         length += reading[i].length / readings->len;
     double start = fmax(reading[0].step - 1, 0) * length, end = reading[readings->len - 1].step * length;
-    Estimate mean = mean_of(readings, measure_is_share(timing->course.like));
+
+    Estimate mean = mean_of(readings, measure_is_share(binning->course.like));
     g_array_set_size(readings, 0);
-    timing->last = fmax(timing->last, end);
-    extent_add(&timing->lengths, length);
-    if (timing->stairs) {
+
+    binning->last = fmax(binning->last, end);
+    extent_add(&binning->lengths, length);
+
+    if (binning->stairs) {
         if (curve->points->len)
             g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1).x = start;
         curve_point(curve, start, &mean);
@@ -84,12 +90,12 @@ static void add_steps(PlotCurve *curve, Timing *timing, GArray *readings)
 }
 
 /* True if `next` is not averaged with the readings from `first` on. */
-static bool is_apart(const Timing *timing, const Reading *first, const Reading *next)
+static bool is_apart(const Binning *binning, const Reading *first, const Reading *next)
 {
-    if (next->step - first->step >= timing->joined)
+    if (next->step - first->step >= binning->joined)
         return true;
-    for (guint i = 0; timing->cuts && i < timing->cuts->len && next->step != first->step; i++) {
-        double cut = g_array_index(timing->cuts, double, i);
+    for (guint i = 0; binning->cuts && i < binning->cuts->len && next->step != first->step; i++) {
+        double cut = g_array_index(binning->cuts, double, i);
         if (first->end <= cut && cut < next->end)
             return true;
     }
@@ -107,7 +113,7 @@ static void find_sending(Samples *samples, const PlotCell *cell, const char *met
 
 /* Interrupts the curve if messages were sent after the readings and before the step `next`.  They have no value, for
  * example because all copies were late, and the stairs must not go on as if nothing had happened. */
-static void add_gap(PlotCurve *curve, Timing *timing, GArray *readings, const double *sending, int next)
+static void add_gap(PlotCurve *curve, Binning *binning, GArray *readings, const double *sending, int next)
 {
     int first = readings->len ? g_array_index(readings, Reading, readings->len - 1).step + 1 : next, last = next - 1;
     while (first <= last && sending[first] == 0)
@@ -116,71 +122,80 @@ static void add_gap(PlotCurve *curve, Timing *timing, GArray *readings, const do
         last--;
     if (first > last)
         return;
-    add_steps(curve, timing, readings);
+
+    add_steps(curve, binning, readings);
     g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1).x = (first - 1) * sending[first];
     curve_point(curve, last * sending[last], &(Estimate){ .value = NAN, .low = NAN, .high = NAN });
-    timing->last = fmax(timing->last, last * sending[last]);
+    binning->last = fmax(binning->last, last * sending[last]);
 }
 
-static void add_curve(PlotCurves *chart, Timing *timing, const PlotCell *cell)
+static void add_curve(PlotCurves *chart, Binning *binning, const PlotCell *cell)
 {
     Samples *samples = chart->samples;
     const char *name = plot_cell_metric(chart->roles, cell);
     double sending[STEPS + 1] = { 0 };
-    if (timing->stairs && timing->course.kind == COURSE_BY_SENDING)
+    if (binning->stairs && binning->course.kind == COURSE_BY_SENDING)
         find_sending(samples, cell, name, sending);
+
     g_autoptr(sqlite3_stmt) rows = plot_cell_query(samples, cell->variant, cell->point, in_steps, name);
     g_autoptr(GArray) readings = g_array_new(FALSE, FALSE, sizeof(Reading));
     PlotCurve *curve = curves_of(chart, cell);
+
     while (query_next(samples, rows)) {
         Reading next = { sqlite3_column_int64(rows, 4), sqlite3_column_int(rows, 0), sqlite3_column_double(rows, 1),
                          sqlite3_column_double(rows, 3) / STEPS, query_number(rows, 2) };
-        if (timing->course.kind == COURSE_COUNTED)
+        if (binning->course.kind == COURSE_COUNTED)
             next.value /= next.length;
         if (!isfinite(next.value))
             continue;
-        add_gap(curve, timing, readings, sending, next.step);
-        if (readings->len && is_apart(timing, &g_array_index(readings, Reading, 0), &next))
-            add_steps(curve, timing, readings);
+
+        add_gap(curve, binning, readings, sending, next.step);
+        if (readings->len && is_apart(binning, &g_array_index(readings, Reading, 0), &next))
+            add_steps(curve, binning, readings);
         g_array_append_val(readings, next);
     }
-    add_gap(curve, timing, readings, sending, STEPS + 1);
+
+    add_gap(curve, binning, readings, sending, STEPS + 1);
     if (readings->len)
-        add_steps(curve, timing, readings);
+        add_steps(curve, binning, readings);
 }
 
 /* Returns how many steps to average so that the curves can be read. */
-static int steps_to_join(const PlotCurves *chart, const Timing *timing)
+static int steps_to_join(const PlotCurves *chart, const Binning *binning)
 {
     Extent means = curves_extent(chart, EXTENT_MEANS, 1), times = curves_extent(chart, EXTENT_X, 1);
-    double height = means.most - (measure_is_share(timing->course.like) ? means.least : fmin(means.least, 0)), way = 0;
+    double height = means.most - (measure_is_share(binning->course.like) ? means.least : fmin(means.least, 0)),
+           total_variation = 0;
     guint points = 0;
     for (guint c = 0; c < chart->curves->len; c++) {
         const PlotCurve *curve = chart->curves->pdata[c];
         double own = 0;
         for (guint i = 1; i < curve->points->len; i++)
             own += fmax(fabs(curve_at(curve, i)->value - curve_at(curve, i - 1)->value), 0); /* a gap is NaN */
-        way = fmax(way, own);
-        points = MAX(points, curve->points->len / (timing->stairs ? 2 : 1));
+        total_variation = fmax(total_variation, own);
+        points = MAX(points, curve->points->len / (binning->stairs ? 2 : 1));
     }
-    bool noisy = way > NOISY * height && points > CALM_STEPS && timing->course.kind != COURSE_SAMPLED;
-    return noisy ? (int)fmin(ceil((times.most - times.least) / timing->lengths.most / CALM_STEPS), STEPS) : 1;
+
+    bool noisy = total_variation > NOISY * height && points > SMOOTHED_STEPS && binning->course.kind != COURSE_SAMPLED;
+    return noisy ? (int)fmin(ceil((times.most - times.least) / binning->lengths.most / SMOOTHED_STEPS), STEPS) : 1;
 }
 
-static void add_curves(PlotCurves *chart, Timing *timing)
+static void add_curves(PlotCurves *chart, Binning *binning)
 {
     for (guint i = 0; i < chart->roles->cells->len; i++)
-        add_curve(chart, timing, plot_cell(chart->roles, i));
-    timing->joined = steps_to_join(chart, timing);
-    if (timing->joined < 2)
+        add_curve(chart, binning, plot_cell(chart->roles, i));
+
+    binning->joined = steps_to_join(chart, binning);
+    if (binning->joined < 2)
         return;
+
     g_autoptr(GArray) cuts = curves_failure_times(chart);
-    timing->cuts = cuts;
-    timing->stairs = true;
+    binning->cuts = cuts;
+    binning->stairs = true;
     g_ptr_array_set_size(chart->curves, 0);
     for (guint i = 0; i < chart->roles->cells->len; i++)
-        add_curve(chart, timing, plot_cell(chart->roles, i));
-    timing->cuts = NULL;
+        add_curve(chart, binning, plot_cell(chart->roles, i));
+    binning->cuts = NULL;
 }
 
 void plot_time_ends(const Extent *times, double *first, double *last)
@@ -195,31 +210,33 @@ static void set_y(PlotCurves *chart, const Course *course)
 {
     const PlotAsk *ask = chart->ask;
     chart->y = view_axis(chart->samples, ask, chart->roles, curves_most(chart), &ask->y_axis);
+
     g_autofree char *object = measure_object(chart->roles->metrics[0]);
-    g_autofree char *noun = course->label && !chart->roles->subject
-                                ? g_strconcat(course->label, object ? ", " : NULL, object, NULL)
-                                : g_strdup(chart->y.noun);
+    g_autofree char *noun = course->label && !chart->roles->subject ? g_strjoin(", ", course->label, object, NULL)
+                                                                    : g_strdup(chart->y.noun);
     g_autofree char *rate = g_strconcat(noun, course->kind == COURSE_COUNTED ? " per second" : NULL, NULL);
     chart->y = axis_new(rate, measure_scale(course->like, curves_most(chart)), &ask->y_axis);
 }
 
-static void describe(const PlotCurves *chart, PlotSheet *sheet, const Timing *timing)
+static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *binning)
 {
-    const Course *course = &timing->course;
+    const Course *course = &binning->course;
     const char *metric = course->label || course->kind == COURSE_COUNTED ? NULL : view_only_metric(chart->roles);
     g_autofree char *what = g_strconcat(chart->y.noun, course->kind == COURSE_BY_SENDING ? NULL : " over time", NULL);
     view_describe(sheet, what, course->kind == COURSE_BY_SENDING ? "publication time" : NULL, chart->roles,
                   course->kind == COURSE_BY_SENDING ? metric : NULL);
     if (course->about)
         plot_sheet_explain(sheet, "%s", course->about);
-    g_autofree char *shortest = measure_duration(timing->lengths.least),
-                    *longest = measure_duration(timing->lengths.most);
+
+    g_autofree char *shortest = measure_duration(binning->lengths.least),
+                    *longest = measure_duration(binning->lengths.most);
     bool same = strcmp(shortest, longest) == 0;
     g_autoptr(GString) steps = g_string_new("");
     g_string_printf(steps, " Time steps of %s%s%s", shortest, same ? "" : " to ", same ? "" : longest);
-    if (timing->joined > 1)
-        g_string_append_printf(steps, ", averaged in groups of up to %d", timing->joined);
+    if (binning->joined > 1)
+        g_string_append_printf(steps, ", averaged in groups of up to %d", binning->joined);
     g_string_append_c(steps, '.');
+
     if (curves_have_bands(chart) && chart->samples->replications > 1)
         g_string_append(sheet->statistics, " A band ends at the lowest and the highest run.");
     if (!strstr(sheet->statistics->str, steps->str))
@@ -232,29 +249,36 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     RoleRules rules = { .of_metrics = true, .most_settings = PLOT_MOST_SETTINGS };
     if (!curves_begin(&chart, samples, ask, rules))
         return NULL;
+
     g_autofree char *base = measure_base(*chart.roles->metrics ? chart.roles->metrics[0] : "");
-    Timing timing = { .course = quantity_course(base), .joined = 1, .lengths = EXTENT_EMPTY };
-    bool by_sending = timing.course.kind == COURSE_BY_SENDING;
-    timing.stairs = by_sending && !measure_is_share(base);
+    Binning binning = { .course = quantity_course(base), .joined = 1, .lengths = EXTENT_EMPTY };
+    bool by_sending = binning.course.kind == COURSE_BY_SENDING;
+    binning.stairs = by_sending && !measure_is_share(base);
     if (*base)
-        add_curves(&chart, &timing);
-    if (timing.last <= 0)
-        return query_fail(samples, SIM_ERROR_RESULT, "no run recorded the series '%s'%s", ask->y,
-                          chart.roles->has_sets ? " for sets of nodes" : ""),
-               NULL;
-    set_y(&chart, &timing.course);
+        add_curves(&chart, &binning);
+    if (binning.last <= 0) {
+        query_fail(samples, SIM_ERROR_RESULT, "no run recorded the series '%s'%s", ask->y,
+                   chart.roles->has_sets ? " for sets of nodes" : "");
+        return NULL;
+    }
+
+    set_y(&chart, &binning.course);
     PlotSheet *sheet = curves_of_metrics(&chart);
+
     chart.x = axis_new(by_sending ? "publication time" : "time", (Scale){ .factor = 1, .unit = "s" }, &ask->x_axis);
     Extent times = curves_extent(&chart, EXTENT_X, chart.x.scale.factor);
     double first, end;
     plot_time_ends(&times, &first, &end);
-    if (ask->stacked)
-        first = 0, end = STEPS * timing.lengths.most * chart.x.scale.factor; /* the same in all parts */
+    if (ask->stacked) {
+        first = 0;
+        end = STEPS * binning.lengths.most * chart.x.scale.factor; /* the same in all parts */
+    }
     axis_span(&chart.x, first, end, false, &times, sheet, samples);
     marks_add(chart.guides, samples, ask, "", &chart.x, true);
-    describe(&chart, sheet, &timing);
+
+    describe(&chart, sheet, &binning);
     if (marks_are_automatic(ask))
-        curves_add_failures(&chart, sheet, timing.last);
+        curves_add_failures(&chart, sheet, binning.last);
     curves_finish(&chart, sheet);
     return sheet;
 }

@@ -29,8 +29,10 @@ static PlotCell best_cell(const Samples *samples, const char *metric, double cos
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++) {
             double apart = fabs(samples_named(samples, v, p, metric).value - cost);
-            if (apart < nearest)
-                nearest = apart, best = (PlotCell){ .variant = v, .point = p };
+            if (apart < nearest) {
+                nearest = apart;
+                best = (PlotCell){ .variant = v, .point = p };
+            }
         }
     return best;
 }
@@ -44,14 +46,19 @@ static PlotSheet *plot_tune(Samples *samples, const PlotAsk *ask)
                          { ask->y, number_of(lines[GOAL_HIGH]), "goal", false },
                          { of_key ? ask->x : NULL, cost, "cheapest", false },
                          { 0 } };
+
     PlotAsk guided = *ask;
     guided.lines = goals;
     guided.x_axis.scale = AXIS_LINEAR;
+
     /* On an axis from 0 to 100 %, a goal of 99 % would touch the top. */
     if (measure_is_share(ask->y) && goal >= 0.9 && goal < 1)
         guided.y_axis = (AxisWish){ .range_key = "y-range", .range = { .low = 100 - 800 * (1 - goal), .high = 100 } };
+
     PlotCell best = best_cell(samples, ask->x, cost);
-    PlotSheet *sheet = of_key ? plot_sweep(samples, &guided) : plot_tuned(samples, &guided, isnan(cost) ? NULL : &best);
+    const PlotCell *ringed = isnan(cost) ? NULL : &best;
+    PlotSheet *sheet = of_key ? plot_sweep(samples, &guided) : plot_tuned(samples, &guided, ringed);
+
     if (sheet && isnan(cost))
         plot_sheet_explain(sheet, "No setting meets the goal.");
     else if (sheet)

@@ -16,7 +16,9 @@ PlotSheet *view_sheet(const PlotAsk *ask, PlotSheet *fresh)
 
 double view_width(const PlotAsk *ask, bool wide)
 {
-    return ask->width > 0 ? ask->width : wide ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN;
+    if (ask->width > 0)
+        return ask->width;
+    return wide ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN;
 }
 
 bool view_has_metrics(Samples *samples, const PlotAsk *ask)
@@ -42,6 +44,7 @@ static const char *unit_of(const PlotAsk *ask, const char *metric)
                  ask->make == plot_differences || (ask->bars && metric_parts(metric));
     if (alone)
         return g_intern_string(metric);
+
     /* A count and a count per node have the same unit, but not the same size. */
     const char *per = metric_per(known);
     g_autofree char *unit =
@@ -62,6 +65,7 @@ static GPtrArray *lists_of(const PlotAsk *ask)
             lists->pdata[i] = g_strconcat(before, ", ", *metric, NULL);
             continue;
         }
+
         g_ptr_array_add(units, (gpointer)unit_of(ask, *metric));
         g_ptr_array_add(lists, g_strdup(*metric));
     }
@@ -74,16 +78,21 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
     g_autoptr(GPtrArray) lists = lists_of(ask);
     if (lists->len < 2)
         return ask->make(samples, ask);
+
     g_autoptr(PlotSheet) sheet = NULL;
-    double height = ask->height > 0 ? ask->height : lists->len > USUAL ? FRAME_HIGHEST : 0;
+    double default_height = lists->len > USUAL ? FRAME_HIGHEST : 0;
+    double height = ask->height > 0 ? ask->height : default_height;
     for (guint i = 0; i < lists->len; i++) {
         PlotAsk part = *ask;
         part.y = g_intern_string(lists->pdata[i]);
         part.above = sheet;
         part.stacked = true;
         part.height = height * (i + 1) / lists->len;
-        if (i)
-            part.y_axis = (AxisWish){ 0 }, part.width = sheet->width;
+        if (i) {
+            part.y_axis = (AxisWish){ 0 };
+            part.width = sheet->width;
+        }
+
         PlotSheet *longer = ask->make(samples, &part);
         g_clear_pointer(&sheet, plot_sheet_free);
         sheet = longer;
@@ -118,6 +127,7 @@ static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, 
     SimTime time;
     if (deadline && !parse_duration(deadline, &time, NULL))
         return;
+
     g_autofree char *noun = g_strconcat(axis->noun, words, deadline ? " within " : " in time", deadline, NULL);
     axis_rename(axis, noun);
 }
@@ -133,6 +143,7 @@ PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles,
 {
     if (!roles->subject)
         return view_metric_axis(samples, ask, roles->metrics[0], most, wish);
+
     PlotAxis axis = axis_new(roles->subject, measure_scale(roles->metrics[0], most), wish);
     const char *words = limited_as(samples, roles->metrics[0]);
     for (char **metric = roles->metrics; *metric; metric++)
@@ -187,6 +198,7 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
         g_string_append_printf(text, ": %s", definition);
     if (*roles->where)
         g_string_append_printf(text, ". %c%s", g_ascii_toupper(*roles->where), roles->where + 1);
+
     *text->str = g_ascii_toupper(*text->str);
     g_string_append(text, !sheet->key_start && sheet->key->len ? ". " : ".");
     if (sheet->key_start)
@@ -201,6 +213,7 @@ void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric, b
     const char *caveat = index < 0 ? NULL : caveat_of(samples, metric);
     if (!caveat)
         return;
+
     plot_sheet_explain(sheet, "%s", caveat);
     if (drawn && !strstr(sheet->omitted->str, caveat))
         plot_sheet_remark(sheet, "%s", caveat);
@@ -211,12 +224,16 @@ void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metri
     guint least = G_MAXUINT, most = 0, points = samples->points->len;
     int index = metric ? samples_find(samples->metrics, metric) : -1;
     for (guint i = 0, count; index >= 0 && i < samples->variants->len * points; i++)
-        if (samples_of(samples, i / points, i % points, (guint)index, &count))
-            least = MIN(least, count), most = MAX(most, count);
+        if (samples_of(samples, i / points, i % points, (guint)index, &count)) {
+            least = MIN(least, count);
+            most = MAX(most, count);
+        }
     if (!most)
         least = most = samples->replications;
+
     if (!intervals && sheet->key_start)
         return; /* the part above has said it */
+
     if (most < 2)
         g_string_assign(sheet->statistics, "One run.");
     else if (least < most)

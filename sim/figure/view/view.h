@@ -5,6 +5,9 @@
 #include "figure/plot_setup.h"
 #include "scenario/quantity.h"
 
+/* An axis of means is logarithmic if they differ by more than this factor; a linear one would squeeze the small ones. */
+enum { VIEW_LOG_SCALE_RATIO = 20 };
+
 /* ---- view.c ---- */
 
 /* Returns `fresh`, or frees it and continues the part above.  Free the result. */
