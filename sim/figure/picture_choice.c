@@ -7,8 +7,9 @@
 
 #include "core/compare.h"
 
-#define TIE 0.005 /* publications whose reach is this near to the best one are equally typical */
-#define FIRST 1.0 /* the handicap of the first publication, from which a protocol may still be learning */
+#define TIE 0.005         /* publications whose reach is this near to the best one are equally typical */
+#define FIRST_PENALTY 1.0 /* the handicap of the first publication, from which a protocol may still be learning */
+#define DURATION_MIN 1e-6 /* s; keeps the logarithm of a ratio of durations finite */
 
 typedef struct {
     double begin, end;
@@ -21,6 +22,7 @@ static GArray *failed_spans(Samples *samples, gint64 run)
                   "SELECT time_s, kind IN ('down', 'leave', 'cut', 'part') FROM event WHERE run = ? AND kind IN "
                   "('down', 'leave', 'cut', 'part', 'up', 'restart', 'mend', 'heal') ORDER BY time_s, rowid",
                   "i", run);
+
     GArray *spans = g_array_new(FALSE, FALSE, sizeof(FailedSpan));
     for (int failed = 0; query_next(samples, rows);) {
         FailedSpan span = { sqlite3_column_double(rows, 0), INFINITY };
@@ -51,6 +53,7 @@ static double mean_reach(Samples *samples, gint64 run, const char *workload, con
                                  "time_s <= ?4";
     if (span)
         return mean_of_runs(samples, run, series, "delivery_ratio", span);
+
     g_autofree char *own = g_strdup_printf("delivery_ratio[workload.%s]", workload ? workload : "");
     const char *name = samples_find(samples->metrics, own) >= 0 ? own : "delivery_ratio";
     return mean_of_runs(samples, run, metric, name, &(FailedSpan){ 0 });
@@ -76,12 +79,14 @@ GArray *candidates_read(Samples *samples, gint64 run)
 {
     GArray *candidates = g_array_new(FALSE, FALSE, sizeof(Recorded));
     g_array_set_clear_func(candidates, candidate_clear);
+
     g_autoptr(GArray) spans = failed_spans(samples, run);
     g_autoptr(GHashTable) means = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_autoptr(sqlite3_stmt) rows = query_new(samples, recorded, "i", run);
     for (guint next = 0; query_next(samples, rows);) {
         Recorded one = { query_copy(rows, 0), sqlite3_column_int64(rows, 1), sqlite3_column_double(rows, 2),
                          .reach = sqlite3_column_double(rows, 4), .duration = sqlite3_column_double(rows, 3) };
+
         while (next < spans->len && g_array_index(spans, FailedSpan, next).end <= one.published)
             next++;
         const FailedSpan *span = next < spans->len ? &g_array_index(spans, FailedSpan, next) : NULL;
@@ -90,6 +95,7 @@ GArray *candidates_read(Samples *samples, gint64 run)
         one.failure_end = span ? span->end : NAN;
         /* With several periods of failures, as under churn, those of the other runs lie elsewhere. */
         one.after_others = span && spans->len == 1 && span->begin > sqlite3_column_double(rows, 5);
+
         g_autofree char *phase = g_strdup_printf("%d %s", one.after_others, query_text(rows, 0));
         if (!g_hash_table_contains(means, phase)) {
             double mean = mean_reach(samples, run, one.workload, one.after_others ? span : NULL);
@@ -116,10 +122,10 @@ typedef struct {
     const Recorded *first;
     guint runs;              /* number of the runs that have recorded it */
     bool has_copies, during; /* in any of them */
-    double reach_off, duration_off;
+    double reach_error, duration_error;
 } Score;
 
-static double usual_duration(const GArray *candidates)
+static double median_duration(const GArray *candidates)
 {
     g_autofree double *sorted = g_new0(double, candidates->len + 1);
     for (guint i = 0; i < candidates->len; i++)
@@ -131,7 +137,7 @@ static double usual_duration(const GArray *candidates)
 /* `places` maps the name of a publication to its index in `scores`, plus 1. */
 static void scores_add(GArray *scores, GHashTable *places, const GArray *candidates)
 {
-    double usual = fmax(usual_duration(candidates), 1e-6);
+    double median = fmax(median_duration(candidates), DURATION_MIN);
     for (guint i = 0; i < candidates->len; i++) {
         const Recorded *one = &g_array_index(candidates, Recorded, i);
         char *name = g_strdup_printf("%" G_GINT64_FORMAT " %s", one->number, one->workload ? one->workload : "");
@@ -139,13 +145,14 @@ static void scores_add(GArray *scores, GHashTable *places, const GArray *candida
         if (!place)
             place = g_array_append_vals(scores, &(Score){ .first = one }, 1)->len;
         g_hash_table_insert(places, name, GUINT_TO_POINTER(place));
+
         Score *score = &g_array_index(scores, Score, place - 1);
         score->runs++;
         score->has_copies |= one->duration > 0 || one->reach > 0;
         score->during |= !isnan(one->failure_end);
-        score->reach_off += isnan(one->mean) ? 0 : fabs(one->reach - one->mean);
-        score->duration_off += i ? 0 : FIRST;
-        score->duration_off += fabs(log(fmax(one->duration, 1e-6) / usual));
+        score->reach_error += isnan(one->mean) ? 0 : fabs(one->reach - one->mean);
+        score->duration_error += i ? 0 : FIRST_PENALTY;
+        score->duration_error += fabs(log(fmax(one->duration, DURATION_MIN) / median));
     }
 }
 
@@ -166,20 +173,25 @@ Picture *plot_picture_typical(Samples *samples, const gint64 *runs, guint count)
         g_ptr_array_add(lists, candidates_read(samples, runs[i]));
         scores_add(scores, places, lists->pdata[i]);
     }
+
     Picture *picture = plot_picture_new(0);
     if (!scores->len)
         return picture;
+
     const Score *all = (const Score *)(void *)scores->data, *nearest = all;
     for (const Score *score = all; score < all + scores->len; score++) {
         int order = suits_better(score, nearest);
-        if (order > 0 || (order == 0 && score->reach_off < nearest->reach_off))
+        if (order > 0 || (order == 0 && score->reach_error < nearest->reach_error))
             nearest = score;
     }
+
+    /* Among those with about the same reach, take the most typical duration. */
     const Score *best = nearest;
     for (const Score *score = all; score < all + scores->len; score++)
-        if (suits_better(score, nearest) == 0 && score->reach_off <= nearest->reach_off + TIE &&
-            score->duration_off < best->duration_off)
+        if (suits_better(score, nearest) == 0 && score->reach_error <= nearest->reach_error + TIE &&
+            score->duration_error < best->duration_error)
             best = score;
+
     picture->workload = g_strdup(best->first->workload);
     picture->number = best->first->number;
     return picture;

@@ -53,6 +53,8 @@ static bool read_one(Samples *samples, const char *item, const bool *busy, int *
     bool named = equals && (!open || equals < open);
     g_autofree char *name = named ? g_strstrip(g_strndup(item, (gsize)(equals - item))) : NULL;
     g_autofree char *text = g_strstrip(g_strdup(named ? equals + 1 : item));
+
+    /* The first round tries only the keys that have no other role. */
     for (int round = 0; round < 2; round++)
         for (guint k = 0; k < samples->keys->len; k++) {
             if (place[k] >= 0 || (busy[k] && !round) || (name && !is_called(sweep_key(samples, k), name)))
@@ -61,6 +63,7 @@ static bool read_one(Samples *samples, const char *item, const bool *busy, int *
             if (place[k] >= 0)
                 return true;
         }
+
     g_autofree char *last = sweep_label(samples, samples->points->len - 1, G_MAXUINT, G_MAXUINT);
     return query_fail(samples, SIM_ERROR_UNKNOWN, "at: the sweep has no point '%s'%s%s", item,
                       *last ? "; the last one is " : "", last);
@@ -87,6 +90,8 @@ int plot_default_x(Samples *samples, const PlotAsk *ask)
                   g_strcmp0(sweep_key(samples, k)->key, ask->panels) == 0;
     if (!plot_at_read(samples, ask->at, busy, place))
         return -1;
+
+    /* The bits of a score, from the highest: the key still varies; it is numeric; it is a failure or loss; its size. */
     int best = -1;
     guint highest = 0;
     for (guint k = 0; k < keys; k++) {
@@ -94,8 +99,10 @@ int plot_default_x(Samples *samples, const PlotAsk *ask)
         guint failure = g_str_has_prefix(key->key, "failure.") ? 2 : g_str_has_suffix(key->key, ".loss");
         guint score = (place[k] < 0 && key->count > 1) << 24 | !plot_key_is_names(key) << 23 | failure << 20 |
                       MIN(key->count, 0xfffff);
-        if (!busy[k] && score > highest)
-            highest = score, best = (int)k;
+        if (!busy[k] && score > highest) {
+            highest = score;
+            best = (int)k;
+        }
     }
     return best;
 }
@@ -107,16 +114,21 @@ GArray *plot_variants_of(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; names[i]; i++) {
         int found = samples_find(samples->variants, names[i]);
         g_autofree char *hint = found < 0 ? suggest_from(names[i], samples->variants) : NULL;
-        if (found < 0)
-            return query_fail(samples, SIM_ERROR_UNKNOWN, "variants: the results have no '%s'%s", names[i], hint), NULL;
+        if (found < 0) {
+            query_fail(samples, SIM_ERROR_UNKNOWN, "variants: the results have no '%s'%s", names[i], hint);
+            return NULL;
+        }
+
         g_array_append_val(chosen, found);
     }
     if (chosen->len)
         return g_steal_pointer(&chosen);
+
     /* The order of the scenario as it is now, which may differ from that of the runs. */
     g_autoptr(GHashTable) left = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint v = 0; v < samples->variants->len; v++)
         g_hash_table_insert(left, samples->variants->pdata[v], &samples->variants->pdata[v]);
+
     g_auto(GStrv) sections = settings_titles(settings_file(samples));
     for (char **section = sections; *section; section++) {
         const char *name = g_str_has_prefix(*section, "variant ") ? *section + strlen("variant ") : "";
@@ -125,6 +137,7 @@ GArray *plot_variants_of(Samples *samples, const PlotAsk *ask)
         if (g_hash_table_remove(left, name))
             g_array_append_val(chosen, v);
     }
+
     for (guint v = 0; v < samples->variants->len; v++)
         if (g_hash_table_contains(left, samples_variant(samples, v)))
             g_array_append_val(chosen, v);

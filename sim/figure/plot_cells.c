@@ -55,6 +55,7 @@ char **plot_metric_names(char **metrics, char **subject)
         Course course = quantity_course(metrics[i]);
         labels[i] = quantity_is_only_course(metrics[i]) ? g_strdup(course.label) : measure_noun(metrics[i]);
     }
+
     *subject = words_shared(labels, labels[0], true);
     bool brief = **subject;
     for (guint i = 0; i < count; i++) {
@@ -63,6 +64,7 @@ char **plot_metric_names(char **metrics, char **subject)
     }
     if (brief)
         return g_steal_pointer(&rests);
+
     g_free(*subject);
     *subject = g_strjoinv(count > 2 ? ", " : " and ", labels);
     return g_steal_pointer(&labels);
@@ -108,6 +110,7 @@ void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet)
         plot_sheet_advise(sheet, "at: %s has no effect, because its key is on an axis", roles->ignored);
     if (!roles->omitted->len)
         return;
+
     plot_sheet_explain(sheet, "%s", roles->omitted->str);
     plot_sheet_advise(sheet, "%s Choose others with 'variants' or 'at' in [plot].", roles->omitted->str);
     g_string_append_printf(sheet->omitted, "%s%s", sheet->omitted->len ? " " : "", roles->omitted->str);

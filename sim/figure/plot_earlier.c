@@ -30,6 +30,7 @@ static bool is_redundant(const GPtrArray *chosen, const char *name)
      * a communication model, because all of them begin with the name of the model. */
     if (metric_of_model(name))
         return false;
+
     size_t length = strcspn(name, "_");
     for (guint i = 0; i < chosen->len; i++)
         if (strncmp(chosen->pdata[i], name, length + 1) == 0)
@@ -44,6 +45,7 @@ static GPtrArray *main_metrics(char **names, Samples *samples)
     g_auto(GStrv) answer = plot_answer(samples);
     for (guint i = 0; answer[i]; i++)
         g_ptr_array_add(chosen, (gpointer)g_intern_string(answer[i]));
+
     guint most = MAX(chosen->len, MOST_METRICS);
     for (int rank = 1; rank < MOST_RANK && chosen->len < MOST_METRICS; rank++)
         for (guint i = 0; names[i]; i++) {
@@ -54,6 +56,7 @@ static GPtrArray *main_metrics(char **names, Samples *samples)
             if (shown && !is_redundant(chosen, names[i]) && varies(samples, names[i]))
                 g_ptr_array_add(chosen, names[i]);
         }
+
     if (choice_of_models(samples) && plot_has(names, "packets") && !plot_has(answer, "packets") &&
         varies(samples, "packets"))
         g_ptr_array_add(chosen, "packets");
@@ -91,10 +94,12 @@ static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *
     int x = plot_default_x(samples, &(PlotAsk){ 0 });
     const SweepKey *first = x < 0 ? NULL : sweep_key(samples, (guint)x);
     const SweepKey *second = first && samples->keys->len == 2 ? sweep_key(samples, (guint)(1 - x)) : NULL;
+
     /* One variant at many values of two keys would be too many curves. */
     bool crowded = second && samples->variants->len == 1 && second->count > MOST_CURVES &&
                    samples->points->len == first->count * second->count;
     g_autofree char *both = crowded ? g_strdup_printf("%s, %s", first->key, second->key) : NULL;
+
     for (guint i = 0; i < chosen->len; i++) {
         if (both)
             add(requests, samples, chosen->pdata[i], "", plot_heat, both);
@@ -105,6 +110,7 @@ static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *
         else if (plot_has_sets(samples, chosen->pdata[i]))
             add(requests, samples, chosen->pdata[i], "", plot_sections, "variant");
     }
+
     bool pair = samples->variants->len == 2 && samples->points->len > 1 && samples->points->len <= MOST_ROWS;
     if (pair && chosen->len > 1)
         add(requests, samples, chosen->pdata[1], "-difference", plot_differences, "difference");
@@ -139,6 +145,7 @@ static void add_sequences(GPtrArray *requests, Samples *samples)
         g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT 1 FROM packet WHERE run = ? LIMIT 1", "i", run);
         if (!query_next(samples, row))
             continue;
+
         const char *variant = samples_variant(samples, i);
         g_autofree char *name =
             samples->variants->len == 1 ? g_strdup("sequence") : g_strconcat("sequence-", variant, NULL);
@@ -169,6 +176,7 @@ void plot_choice_earlier(GPtrArray *requests, Samples *samples)
     g_auto(GStrv) names = plot_names(samples, "metric"), histograms = plot_names(samples, "histogram");
     g_auto(GStrv) series = plot_names(samples, "series");
     g_autoptr(GPtrArray) chosen = main_metrics(names, samples);
+
     add_sequences(requests, samples);
     add_metrics(requests, samples, chosen);
     if (choice_of_models(samples)) {
@@ -176,10 +184,12 @@ void plot_choice_earlier(GPtrArray *requests, Samples *samples)
             add_sections(requests, samples, names);
         return;
     }
+
     if (plot_has(series, "delivery_ratio") && changes_in_time(samples, "delivery_ratio"))
         plot_choice_add(requests, "time", plot_time, "delivery_ratio", "time");
     if (plot_has(histograms, "latency"))
         plot_choice_add(requests, "spread", plot_distribution, "", "latency");
+
     g_autoptr(sqlite3_stmt) timed = query_new(samples, "SELECT 1 FROM node_result WHERE latency_mean_ms >= 0", "");
     if (query_next(samples, timed))
         plot_choice_add(requests, "nodes", plot_distribution, "", "latency_mean_ms")->alternative = true;

@@ -18,207 +18,218 @@ typedef struct {
     Role of_sets, of_metrics;
     GPtrArray *sets;     /* suffixes of the sets that are shown; only "" if sets have no role */
     char **metric_names; /* NULL unless there are several metrics */
-} Casting;
+} RoleAssignment;
 
 static guint index_at(const GArray *indices, guint i)
 {
     return g_array_index(indices, guint, i);
 }
-static guint place_of(const Casting *casting, guint key, guint i)
+
+static guint place_of(const RoleAssignment *assignment, guint key, guint i)
 {
-    return sweep_key(casting->samples, key)->places[index_at(casting->points, i)];
+    return sweep_key(assignment->samples, key)->places[index_at(assignment->points, i)];
 }
 
-static bool has_key_with(const Casting *casting, Role role)
+static bool has_key_with(const RoleAssignment *assignment, Role role)
 {
-    for (guint k = 0; k < casting->samples->keys->len; k++)
-        if (casting->of_keys[k] == role)
+    for (guint k = 0; k < assignment->samples->keys->len; k++)
+        if (assignment->of_keys[k] == role)
             return true;
     return false;
 }
 
-static bool has_curves(const Casting *casting)
+static bool has_curves(const RoleAssignment *assignment)
 {
-    return casting->of_variants == ROLE_CURVES || casting->of_sets == ROLE_CURVES ||
-           casting->of_metrics == ROLE_CURVES || has_key_with(casting, ROLE_CURVES);
+    return assignment->of_variants == ROLE_CURVES || assignment->of_sets == ROLE_CURVES ||
+           assignment->of_metrics == ROLE_CURVES || has_key_with(assignment, ROLE_CURVES);
 }
 
 /* ---- the roles ---- */
 
 /* Keeps only the points at which the key has its value number `place`. */
-static void fix(Casting *casting, guint key, guint place)
+static void fix_key(RoleAssignment *assignment, guint key, guint place)
 {
     guint kept = 0;
-    for (guint i = 0; i < casting->points->len; i++)
-        if (place_of(casting, key, i) == place)
-            g_array_index(casting->points, guint, kept++) = index_at(casting->points, i);
-    g_array_set_size(casting->points, kept);
-    casting->of_keys[key] = ROLE_FIXED;
+    for (guint i = 0; i < assignment->points->len; i++)
+        if (place_of(assignment, key, i) == place)
+            g_array_index(assignment->points, guint, kept++) = index_at(assignment->points, i);
+    g_array_set_size(assignment->points, kept);
+    assignment->of_keys[key] = ROLE_FIXED;
 }
 
-static bool take_sets(Casting *casting, Role role)
+static bool assign_sets(RoleAssignment *assignment, Role role)
 {
-    g_autoptr(GPtrArray) sets = plot_sets_of(casting->samples);
+    g_autoptr(GPtrArray) sets = plot_sets_of(assignment->samples);
     if (!sets->len)
-        return query_fail(casting->samples, SIM_ERROR_UNKNOWN, "the results have no sets of nodes");
-    for (char **metric = casting->roles->metrics; *metric; metric++)
-        if (!plot_has_sets(casting->samples, *metric))
-            return query_fail(casting->samples, SIM_ERROR_RESULT,
+        return query_fail(assignment->samples, SIM_ERROR_UNKNOWN, "the results have no sets of nodes");
+    for (char **metric = assignment->roles->metrics; *metric; metric++)
+        if (!plot_has_sets(assignment->samples, *metric))
+            return query_fail(assignment->samples, SIM_ERROR_RESULT,
                               "the results do not have '%s' for each set of nodes; "
                               "use another metric, or remove 'sets'",
                               *metric);
-    g_ptr_array_set_size(casting->sets, casting->rules->all_nodes);
-    g_ptr_array_extend(casting->sets, sets, NULL, NULL);
-    casting->of_sets = role;
+
+    g_ptr_array_set_size(assignment->sets, assignment->rules->all_nodes);
+    g_ptr_array_extend(assignment->sets, sets, NULL, NULL);
+    assignment->of_sets = role;
     return true;
 }
 
-static bool take_named(Casting *casting, const char *name, Role role)
+static bool assign_named(RoleAssignment *assignment, const char *name, Role role)
 {
     if (g_strcmp0(name, "sets") == 0)
-        return take_sets(casting, casting->rules->no_curves ? ROLE_PANELS : role);
-    if (!name || (role == ROLE_CURVES && casting->rules->no_curves))
+        return assign_sets(assignment, assignment->rules->no_curves ? ROLE_PANELS : role);
+    if (!name || (role == ROLE_CURVES && assignment->rules->no_curves))
         return true;
-    int key = sweep_find(casting->samples, name);
+
+    int key = sweep_find(assignment->samples, name);
     if (strcmp(name, "variant") == 0)
-        casting->of_variants = role;
+        assignment->of_variants = role;
     else if (key < 0)
-        return query_fail(casting->samples, SIM_ERROR_UNKNOWN, "%s: the results have no swept key '%s'",
+        return query_fail(assignment->samples, SIM_ERROR_UNKNOWN, "%s: the results have no swept key '%s'",
                           role == ROLE_CURVES ? "curves" : "panels", name);
-    else if (casting->of_keys[key] == ROLE_FREE)
-        casting->of_keys[key] = role;
+    else if (assignment->of_keys[key] == ROLE_FREE)
+        assignment->of_keys[key] = role;
     return true;
 }
 
 /* Gives the roles that the scenario names. */
-static bool take_asked(Casting *casting)
+static bool assign_requested(RoleAssignment *assignment)
 {
-    Samples *samples = casting->samples;
-    const PlotAsk *ask = casting->ask;
-    for (guint i = 0; i < casting->rules->x_count; i++)
-        casting->of_keys[casting->rules->x[i]] = ROLE_X;
-    if (!take_named(casting, ask->curves, ROLE_CURVES) || !take_named(casting, ask->panels, ROLE_PANELS))
+    Samples *samples = assignment->samples;
+    const PlotAsk *ask = assignment->ask;
+    for (guint i = 0; i < assignment->rules->x_count; i++)
+        assignment->of_keys[assignment->rules->x[i]] = ROLE_X;
+    if (!assign_named(assignment, ask->curves, ROLE_CURVES) || !assign_named(assignment, ask->panels, ROLE_PANELS))
         return false;
+
     g_autofree bool *busy = g_new(bool, samples->keys->len + 1);
     g_autofree int *place = g_new0(int, samples->keys->len + 1);
     for (guint k = 0; k < samples->keys->len; k++)
-        busy[k] = casting->of_keys[k] != ROLE_FREE;
+        busy[k] = assignment->of_keys[k] != ROLE_FREE;
     if (!plot_at_read(samples, ask->at, busy, place))
         return false;
+
     for (guint k = 0; k < samples->keys->len; k++) {
         if (place[k] < 0)
             continue;
-        if (casting->of_keys[k] != ROLE_X)
-            fix(casting, k, (guint)place[k]);
-        else if (!casting->roles->ignored)
-            casting->roles->ignored = g_strdup(sweep_key(samples, k)->values[place[k]].mark);
+        if (assignment->of_keys[k] != ROLE_X)
+            fix_key(assignment, k, (guint)place[k]);
+        else if (!assignment->roles->ignored)
+            assignment->roles->ignored = g_strdup(sweep_key(samples, k)->values[place[k]].mark);
     }
-    return casting->points->len || query_fail(samples, SIM_ERROR_UNKNOWN, "at: the sweep has no point '%s'", ask->at);
+    return assignment->points->len ||
+           query_fail(samples, SIM_ERROR_UNKNOWN, "at: the sweep has no point '%s'", ask->at);
 }
 
-static bool is_constant(const Casting *casting, guint key)
+static bool is_constant(const RoleAssignment *assignment, guint key)
 {
-    for (guint i = 1; i < casting->points->len; i++)
-        if (place_of(casting, key, i) != place_of(casting, key, 0))
+    for (guint i = 1; i < assignment->points->len; i++)
+        if (place_of(assignment, key, i) != place_of(assignment, key, 0))
             return false;
     return true;
 }
 
 /* True if the values of the keys that have a role determine the sweep point. */
-static bool is_determined(const Casting *casting)
+static bool is_determined(const RoleAssignment *assignment)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    for (guint i = 0; i < casting->points->len; i++) {
+    for (guint i = 0; i < assignment->points->len; i++) {
         GString *others = g_string_new("");
-        for (guint k = 0; k < casting->samples->keys->len; k++)
-            if (casting->of_keys[k] != ROLE_FREE)
-                g_string_append_printf(others, "%u ", place_of(casting, k, i));
+        for (guint k = 0; k < assignment->samples->keys->len; k++)
+            if (assignment->of_keys[k] != ROLE_FREE)
+                g_string_append_printf(others, "%u ", place_of(assignment, k, i));
         if (!g_hash_table_add(seen, g_string_free(others, FALSE)))
             return false;
     }
     return true;
 }
 
-static bool has_value_at(const Casting *casting, guint point)
+static bool has_value_at(const RoleAssignment *assignment, guint point)
 {
-    const char *metric = casting->rules->metric ? casting->rules->metric : casting->roles->metrics[0];
-    for (guint v = 0; metric && v < casting->variants->len; v++)
-        if (samples_named(casting->samples, index_at(casting->variants, v), point, metric).count)
+    const char *metric = assignment->rules->metric ? assignment->rules->metric : assignment->roles->metrics[0];
+    for (guint v = 0; metric && v < assignment->variants->len; v++)
+        if (samples_named(assignment->samples, index_at(assignment->variants, v), point, metric).count)
             return true;
     return false;
 }
 
 /* Returns the points (guint) at which the figure has something to show; all points if there is none. */
-static GArray *points_with_values(const Casting *casting)
+static GArray *points_with_values(const RoleAssignment *assignment)
 {
     GArray *points = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (guint i = 0; i < casting->points->len; i++) {
-        guint point = index_at(casting->points, i);
-        if (has_value_at(casting, point))
+    for (guint i = 0; i < assignment->points->len; i++) {
+        guint point = index_at(assignment->points, i);
+        if (has_value_at(assignment, point))
             g_array_append_val(points, point);
     }
-    return points->len ? points : g_array_append_vals(points, casting->points->data, casting->points->len);
+    return points->len ? points : g_array_append_vals(points, assignment->points->data, assignment->points->len);
 }
 
 /* Fixes the keys without a role at the requested point, or else where the variants differ most. */
-static void fix_free_keys(Casting *casting)
+static void fix_free_keys(RoleAssignment *assignment)
 {
-    g_autoptr(GArray) candidates = points_with_values(casting);
-    guint point = plot_telling_point(casting->samples, candidates, casting->variants);
+    g_autoptr(GArray) candidates = points_with_values(assignment);
+    guint point = plot_telling_point(assignment->samples, candidates, assignment->variants);
     for (guint i = 0; i < candidates->len; i++)
-        if (index_at(candidates, i) + 1 == casting->ask->point)
+        if (index_at(candidates, i) + 1 == assignment->ask->point)
             point = index_at(candidates, i);
 
-    for (guint k = 0; k < casting->samples->keys->len; k++)
-        if (casting->of_keys[k] == ROLE_FREE)
-            fix(casting, k, sweep_key(casting->samples, k)->places[point]);
+    for (guint k = 0; k < assignment->samples->keys->len; k++)
+        if (assignment->of_keys[k] == ROLE_FREE)
+            fix_key(assignment, k, sweep_key(assignment->samples, k)->places[point]);
 }
 
 /* If several keys give too many curves, only the first varies; the others keep their values of the worst point. */
-static void vary_one_key(Casting *casting)
+static void vary_one_key(RoleAssignment *assignment)
 {
-    if (!casting->rules->most_settings || casting->points->len <= casting->rules->most_settings)
+    if (!assignment->rules->most_settings || assignment->points->len <= assignment->rules->most_settings)
         return;
-    guint worst = plot_worst_point(casting->samples, casting->points, index_at(casting->variants, 0)), varied = 0;
-    for (guint k = 0; k < casting->samples->keys->len; k++) {
-        if (casting->of_keys[k] != ROLE_CURVES || !varied++)
+
+    guint worst = plot_worst_point(assignment->samples, assignment->points, index_at(assignment->variants, 0)),
+          varied = 0;
+    for (guint k = 0; k < assignment->samples->keys->len; k++) {
+        if (assignment->of_keys[k] != ROLE_CURVES || !varied++)
             continue;
-        guint place = sweep_key(casting->samples, k)->places[worst], same = 0;
-        for (guint i = 0; i < casting->points->len; i++)
-            same += place_of(casting, k, i) == place;
+
+        guint place = sweep_key(assignment->samples, k)->places[worst], same = 0;
+        for (guint i = 0; i < assignment->points->len; i++)
+            same += place_of(assignment, k, i) == place;
         if (same > 1)
-            fix(casting, k, place); /* not a key that changes together with the first */
+            fix_key(assignment, k, place); /* not a key that changes together with the first */
     }
 }
 
-static void take_defaults(Casting *casting)
+static void assign_defaults(RoleAssignment *assignment)
 {
-    const RoleRules *rules = casting->rules;
-    if (casting->metric_names)
-        casting->of_metrics = rules->no_curves || has_curves(casting) ? ROLE_PANELS : ROLE_CURVES;
-    if (casting->of_variants == ROLE_FREE && casting->variants->len > 1)
-        casting->of_variants = rules->no_curves || has_curves(casting) ? ROLE_PANELS : ROLE_CURVES;
-    bool open = !rules->no_curves && !rules->fix_others && !has_curves(casting);
+    const RoleRules *rules = assignment->rules;
+    if (assignment->metric_names)
+        assignment->of_metrics = rules->no_curves || has_curves(assignment) ? ROLE_PANELS : ROLE_CURVES;
+    if (assignment->of_variants == ROLE_FREE && assignment->variants->len > 1)
+        assignment->of_variants = rules->no_curves || has_curves(assignment) ? ROLE_PANELS : ROLE_CURVES;
+
+    bool curves_free = !rules->no_curves && !rules->fix_others && !has_curves(assignment);
     if (!rules->all)
-        plot_keep_recorded(casting->samples, casting->points, rules->table);
-    for (guint k = 0; k < casting->samples->keys->len; k++) {
-        if (casting->of_keys[k] != ROLE_FREE)
+        plot_keep_recorded(assignment->samples, assignment->points, rules->table);
+    for (guint k = 0; k < assignment->samples->keys->len; k++) {
+        if (assignment->of_keys[k] != ROLE_FREE)
             continue;
-        if (is_constant(casting, k))
-            casting->of_keys[k] = ROLE_FIXED;
-        else if (!rules->all && open)
-            casting->of_keys[k] = ROLE_CURVES;
-        else if (is_determined(casting))
-            casting->of_keys[k] = ROLE_FOLLOWS;
+        if (is_constant(assignment, k))
+            assignment->of_keys[k] = ROLE_FIXED;
+        else if (!rules->all && curves_free)
+            assignment->of_keys[k] = ROLE_CURVES;
+        else if (is_determined(assignment))
+            assignment->of_keys[k] = ROLE_FOLLOWS;
         else if (rules->all)
-            casting->of_keys[k] = open && !has_curves(casting) ? ROLE_CURVES : ROLE_PANELS;
+            assignment->of_keys[k] = curves_free && !has_curves(assignment) ? ROLE_CURVES : ROLE_PANELS;
     }
-    if (!rules->all && open)
-        vary_one_key(casting);
-    if (has_key_with(casting, ROLE_FREE))
-        fix_free_keys(casting);
+
+    if (!rules->all && curves_free)
+        vary_one_key(assignment);
+    if (has_key_with(assignment, ROLE_FREE))
+        fix_free_keys(assignment);
     if (rules->x_names_rows)
-        casting->of_keys[rules->x[0]] = has_curves(casting) ? ROLE_PANELS : ROLE_CURVES;
+        assignment->of_keys[rules->x[0]] = has_curves(assignment) ? ROLE_PANELS : ROLE_CURVES;
 }
 
 typedef struct {
@@ -233,18 +244,19 @@ static int by_harm(gconstpointer a, gconstpointer b, gpointer data)
     return (x < y) - (x > y);
 }
 
-static void sort_worst_first(const Casting *casting, const char *metric)
+static void sort_worst_first(const RoleAssignment *assignment, const char *metric)
 {
-    const SweepKey *key = sweep_key(casting->samples, casting->rules->x[0]);
+    const SweepKey *key = sweep_key(assignment->samples, assignment->rules->x[0]);
     const MetricName *known = measure_find(metric);
     g_autofree double *harm = g_new0(double, key->count);
-    for (guint v = 0; v < casting->variants->len; v++)
-        for (guint p = 0; p < casting->points->len; p++) {
-            guint point = index_at(casting->points, p);
-            double value = samples_value(casting->samples, index_at(casting->variants, v), point, metric);
+    for (guint v = 0; v < assignment->variants->len; v++)
+        for (guint p = 0; p < assignment->points->len; p++) {
+            guint point = index_at(assignment->points, p);
+            double value = samples_value(assignment->samples, index_at(assignment->variants, v), point, metric);
             harm[key->places[point]] += known && known->better == BETTER_HIGHER ? -value : value;
         }
-    g_array_sort_with_data(casting->points, by_harm, &(Harm){ key, harm });
+
+    g_array_sort_with_data(assignment->points, by_harm, &(Harm){ key, harm });
 }
 
 /* ---- names ---- */
@@ -257,109 +269,125 @@ static void add_part(GString *text, const char *between, const char *first, cons
 
 static const char *heading_of(const SweepKey *key)
 {
-    return !plot_key_is_nodes(key) ? key->heading : g_str_has_suffix(key->key, "nodes") ? "failed node" : "failed link";
+    if (!plot_key_is_nodes(key))
+        return key->heading;
+    return g_str_has_suffix(key->key, "nodes") ? "failed node" : "failed link";
 }
 
 /* Describes all that has this role in a cell, such as "tree, nodes: 100".  Free the text. */
-static char *words_of(const Casting *casting, Role role, const PlotCell *cell)
+static char *words_of(const RoleAssignment *assignment, Role role, const PlotCell *cell)
 {
-    const Samples *samples = casting->samples;
+    const Samples *samples = assignment->samples;
     GString *text = g_string_new("");
-    if (casting->of_variants == role)
+    if (assignment->of_variants == role)
         g_string_append(text, samples_label(samples, cell->variant));
+
     for (guint k = 0; k < samples->keys->len; k++) {
-        if (casting->of_keys[k] != role)
+        if (assignment->of_keys[k] != role)
             continue;
         const char *value = plot_value_name(sweep_key(samples, k), sweep_value(samples, cell->point, k));
         if (role != ROLE_CURVES)
             add_part(text, ", ", heading_of(sweep_key(samples, k)), ": ");
         g_string_append_printf(text, "%s%s", role == ROLE_CURVES && text->len ? ", " : "", value);
     }
-    if (casting->of_sets == role) {
+
+    if (assignment->of_sets == role) {
         g_autofree char *name = *cell->set ? g_strdup(strchr(cell->set, '.') + 1) : g_strdup("all nodes]");
         name[strlen(name) - 1] = '\0';
         add_part(text, ", ", name, "");
     }
-    if (casting->of_metrics == role)
-        add_part(text, ", ", casting->metric_names[cell->y], "");
+    if (assignment->of_metrics == role)
+        add_part(text, ", ", assignment->metric_names[cell->y], "");
     return g_string_free(text, FALSE);
 }
 
 /* Adds the values of a key that changes together with others, such as "neighbors: 4, 6, 8". */
-static void add_follower(const Casting *casting, guint key, GString *text)
+static void add_follower(const RoleAssignment *assignment, guint key, GString *text)
 {
     enum { MOST = 6 };
-    guint count = casting->points->len;
-    g_string_append_printf(text, "%s%s ", text->len ? "; " : "", heading_of(sweep_key(casting->samples, key)));
+    guint count = assignment->points->len;
+    const char *separator = count <= MOST ? ", " : " to ";
+
+    g_string_append_printf(text, "%s%s ", text->len ? "; " : "", heading_of(sweep_key(assignment->samples, key)));
     for (guint i = 0; i < count; i++) {
-        const char *value = sweep_value(casting->samples, index_at(casting->points, i), key)->mark;
+        const char *value = sweep_value(assignment->samples, index_at(assignment->points, i), key)->mark;
         if (count <= MOST || !i || i + 1 == count)
-            g_string_append_printf(text, "%s%s", !i ? "" : count <= MOST ? ", " : " to ", value);
+            g_string_append_printf(text, "%s%s", i ? separator : "", value);
     }
 }
 
-static void describe(Casting *casting)
+static void describe(RoleAssignment *assignment)
 {
-    const Samples *samples = casting->samples;
-    PlotRoles *roles = casting->roles;
-    roles->curves_are_keys = has_key_with(casting, ROLE_CURVES);
-    roles->has_sets = casting->of_sets != ROLE_FREE;
-    roles->panels_are_variants = casting->of_variants == ROLE_PANELS;
-    if (casting->of_variants == ROLE_FREE) { /* a single variant: name it where there is room */
-        bool named = strcmp(samples_label(samples, index_at(casting->variants, 0)), "default") != 0;
-        if (named && !has_curves(casting) && !casting->rules->no_curves)
-            casting->of_variants = ROLE_CURVES;
-        else if (named && !casting->rules->without_first)
-            casting->of_variants = ROLE_FIXED;
+    const Samples *samples = assignment->samples;
+    PlotRoles *roles = assignment->roles;
+    roles->curves_are_keys = has_key_with(assignment, ROLE_CURVES);
+    roles->has_sets = assignment->of_sets != ROLE_FREE;
+    roles->panels_are_variants = assignment->of_variants == ROLE_PANELS;
+
+    if (assignment->of_variants == ROLE_FREE) { /* a single variant: name it where there is room */
+        bool named = strcmp(samples_label(samples, index_at(assignment->variants, 0)), "default") != 0;
+        if (named && !has_curves(assignment) && !assignment->rules->no_curves)
+            assignment->of_variants = ROLE_CURVES;
+        else if (named && !assignment->rules->without_first)
+            assignment->of_variants = ROLE_FIXED;
     }
-    PlotCell first = { .variant = index_at(casting->variants, 0), .point = index_at(casting->points, 0), .set = "" };
-    g_autofree char *fixed = words_of(casting, ROLE_FIXED, &first);
+
+    PlotCell first = { .variant = index_at(assignment->variants, 0),
+                       .point = index_at(assignment->points, 0),
+                       .set = "" };
+    g_autofree char *fixed = words_of(assignment, ROLE_FIXED, &first);
     g_autoptr(GString) followers = g_string_new("");
     GString *where = g_string_new(fixed), *by = g_string_new("");
     for (guint k = 0; k < samples->keys->len; k++) {
         const char *heading = heading_of(sweep_key(samples, k));
-        if (casting->of_keys[k] == ROLE_CURVES)
+        if (assignment->of_keys[k] == ROLE_CURVES)
             add_part(by, ", ", heading, "");
-        if (casting->of_keys[k] == ROLE_FOLLOWS)
-            add_follower(casting, k, followers);
+        if (assignment->of_keys[k] == ROLE_FOLLOWS)
+            add_follower(assignment, k, followers);
     }
     if (followers->len)
         add_part(where, "; ", "also varied: ", followers->str);
+
     roles->where = g_string_free(where, FALSE);
     roles->by = g_string_free(by, FALSE);
 }
 
 /* Returns the number of the curve or panel that shows the cell; adds its name if it is new. */
-static guint number_of(const Casting *casting, Role role, GHashTable *known, const PlotCell *cell)
+static guint number_of(const RoleAssignment *assignment, Role role, GHashTable *known, const PlotCell *cell)
 {
-    GPtrArray *names = role == ROLE_CURVES ? casting->roles->names : casting->roles->titles;
-    char *words = words_of(casting, role, cell);
+    GPtrArray *names = role == ROLE_CURVES ? assignment->roles->names : assignment->roles->titles;
+    char *words = words_of(assignment, role, cell);
     /* Two variants or metrics may have the same label. */
-    char *identity = g_strdup_printf("%u %u %s", casting->of_variants == role ? cell->variant : 0,
-                                     casting->of_metrics == role ? cell->y : 0, words);
+    char *identity = g_strdup_printf("%u %u %s", assignment->of_variants == role ? cell->variant : 0,
+                                     assignment->of_metrics == role ? cell->y : 0, words);
     const guint *found = g_hash_table_lookup(known, identity);
-    if (found)
-        return g_free(words), g_free(identity), *found;
+    if (found) {
+        g_free(words);
+        g_free(identity);
+        return *found;
+    }
+
     g_hash_table_insert(known, identity, g_memdup2(&names->len, sizeof names->len));
     g_ptr_array_add(names, words);
     return names->len - 1;
 }
 
-static void make_cells(const Casting *casting)
+static void make_cells(const RoleAssignment *assignment)
 {
     g_autoptr(GHashTable) curves = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_autoptr(GHashTable) panels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    guint metrics = MAX(g_strv_length(casting->roles->metrics), 1);
-    for (guint v = 0; v < casting->variants->len; v++)
-        for (guint p = 0; p < casting->points->len; p++)
-            for (guint i = 0; i < casting->sets->len * metrics; i++) {
-                PlotCell cell = { .variant = index_at(casting->variants, v),
-                                  .point = index_at(casting->points, p),
+    guint metrics = MAX(g_strv_length(assignment->roles->metrics), 1);
+
+    for (guint v = 0; v < assignment->variants->len; v++)
+        for (guint p = 0; p < assignment->points->len; p++)
+            for (guint i = 0; i < assignment->sets->len * metrics; i++) {
+                PlotCell cell = { .variant = index_at(assignment->variants, v),
+                                  .point = index_at(assignment->points, p),
                                   .y = i % metrics,
-                                  .set = casting->sets->pdata[i / metrics] };
-                cell.curve = number_of(casting, ROLE_CURVES, curves, &cell);
-                cell.panel = number_of(casting, ROLE_PANELS, panels, &cell);
-                g_array_append_val(casting->roles->cells, cell);
+                                  .set = assignment->sets->pdata[i / metrics] };
+                cell.curve = number_of(assignment, ROLE_CURVES, curves, &cell);
+                cell.panel = number_of(assignment, ROLE_PANELS, panels, &cell);
+                g_array_append_val(assignment->roles->cells, cell);
             }
 }
 
@@ -372,8 +400,11 @@ static void keep(PlotRoles *roles, Role role, const guint *kept, guint count)
     g_autoptr(GPtrArray) old = *names;
     g_autofree guint *now = g_new0(guint, old->len); /* the new number + 1; 0: left out */
     *names = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < count; i++)
-        g_ptr_array_add(*names, g_strdup(old->pdata[kept[i]])), now[kept[i]] = i + 1;
+    for (guint i = 0; i < count; i++) {
+        g_ptr_array_add(*names, g_strdup(old->pdata[kept[i]]));
+        now[kept[i]] = i + 1;
+    }
+
     guint cells = 0;
     for (guint i = 0; i < roles->cells->len; i++) {
         PlotCell cell = *plot_cell(roles, i);
@@ -387,31 +418,33 @@ static void keep(PlotRoles *roles, Role role, const guint *kept, guint count)
 }
 
 /* The number of the curve with the worst result. */
-static guint worst_curve(const Casting *casting)
+static guint worst_curve(const RoleAssignment *assignment)
 {
-    guint worst = plot_worst_point(casting->samples, casting->points, index_at(casting->variants, 0)), i = 0;
-    while (plot_cell(casting->roles, i)->point != worst)
+    guint worst = plot_worst_point(assignment->samples, assignment->points, index_at(assignment->variants, 0)), i = 0;
+    while (plot_cell(assignment->roles, i)->point != worst)
         i++;
-    return plot_cell(casting->roles, i)->curve;
+    return plot_cell(assignment->roles, i)->curve;
 }
 
 /* Of too many variants keeps the first ones.  Of too many settings keeps some from the whole sweep, with the worst. */
-static void limit(const Casting *casting, Role role, guint most)
+static void limit(const RoleAssignment *assignment, Role role, guint most)
 {
-    PlotRoles *roles = casting->roles;
+    PlotRoles *roles = assignment->roles;
     guint count = role == ROLE_CURVES ? roles->names->len : roles->titles->len;
-    bool settings = role == ROLE_CURVES && roles->curves_are_keys && !casting->rules->worst_first;
+    bool settings = role == ROLE_CURVES && roles->curves_are_keys && !assignment->rules->worst_first;
     if (count <= most)
         return;
+
     g_autofree guint *kept = g_new(guint, most);
-    guint worst = settings ? worst_curve(casting) : 0;
+    guint worst = settings ? worst_curve(assignment) : 0;
     for (guint i = 0; i < most; i++) {
         kept[i] = settings && most > 1 ? i * (count - 1) / (most - 1) : i;
         if (i && kept[i - 1] < worst && worst < kept[i])
             kept[i] = worst;
     }
     keep(roles, role, kept, most);
-    bool variants = casting->of_variants == role && !has_key_with(casting, role);
+
+    bool variants = assignment->of_variants == role && !has_key_with(assignment, role);
     if (settings)
         roles->thinned = g_strdup_printf("The figure shows %u of the %u settings.", most, count);
     else
@@ -435,6 +468,7 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
     g_autoptr(GArray) variants = plot_variants_of(samples, ask), points = g_array_new(FALSE, FALSE, sizeof(guint));
     if (!variants)
         return NULL;
+
     g_autoptr(PlotRoles) roles = g_new(PlotRoles, 1);
     *roles = (PlotRoles){ .cells = g_array_new(FALSE, FALSE, sizeof(PlotCell)),
                           .first = index_at(variants, 0),
@@ -442,33 +476,50 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
                           .omitted = g_string_new(""),
                           .titles = g_ptr_array_new_with_free_func(g_free),
                           .metrics = parse_list(rules->of_metrics ? ask->y : "") };
-    if (rules->without_first && variants->len < 2)
-        return query_fail(samples, SIM_ERROR_RESULT, "a difference needs two variants; this figure has one"), NULL;
+
+    if (rules->without_first && variants->len < 2) {
+        query_fail(samples, SIM_ERROR_RESULT, "a difference needs two variants; this figure has one");
+        return NULL;
+    }
     if (rules->without_first)
         g_array_remove_index(variants, 0);
     g_array_append_vals(points, samples->order, samples->points->len);
+
     g_autofree Role *of_keys = g_new0(Role, samples->keys->len + 1);
     g_autoptr(GPtrArray) sets = g_ptr_array_new();
     g_ptr_array_add(sets, "");
     g_auto(GStrv) names = g_strv_length(roles->metrics) > 1 ? plot_metric_names(roles->metrics, &roles->subject) : NULL;
     if (names && !g_str_has_prefix(roles->subject, names[0]))
         roles->listed = g_strjoinv(", ", names);
-    Casting casting = { samples, ask,   rules,     variants,  points, ROLE_FREE,
-                        of_keys, roles, ROLE_FREE, ROLE_FREE, sets,   names };
-    if (!take_asked(&casting))
+
+    RoleAssignment assignment = { .samples = samples,
+                                  .ask = ask,
+                                  .rules = rules,
+                                  .variants = variants,
+                                  .points = points,
+                                  .of_variants = ROLE_FREE,
+                                  .of_keys = of_keys,
+                                  .roles = roles,
+                                  .of_sets = ROLE_FREE,
+                                  .of_metrics = ROLE_FREE,
+                                  .sets = sets,
+                                  .metric_names = names };
+    if (!assign_requested(&assignment))
         return NULL;
-    take_defaults(&casting);
+    assign_defaults(&assignment);
     if (rules->worst_first)
-        sort_worst_first(&casting, rules->worst_first);
-    describe(&casting);
-    make_cells(&casting);
-    limit(&casting, ROLE_CURVES,
+        sort_worst_first(&assignment, rules->worst_first);
+
+    describe(&assignment);
+    make_cells(&assignment);
+    limit(&assignment, ROLE_CURVES,
           roles->curves_are_keys && rules->most_settings ? rules->most_settings : rules->most_curves);
-    limit(&casting, ROLE_PANELS, MAX(MIN(rules->most_panels, rules->most_parts / roles->names->len), 1));
+    limit(&assignment, ROLE_PANELS, MAX(MIN(rules->most_panels, rules->most_parts / roles->names->len), 1));
     g_array_sort_with_data(roles->cells, by_place, rules->x_count ? samples->keys->pdata[rules->x[0]] : NULL);
-    roles->curves_are_metrics = casting.of_metrics == ROLE_CURVES && roles->names->len <= MOST_WIDTHS;
+
+    roles->curves_are_metrics = assignment.of_metrics == ROLE_CURVES && roles->names->len <= MOST_WIDTHS;
     roles->curves_are_keys |=
-        casting.of_sets == ROLE_CURVES || (casting.of_metrics == ROLE_CURVES && !roles->curves_are_metrics);
+        assignment.of_sets == ROLE_CURVES || (assignment.of_metrics == ROLE_CURVES && !roles->curves_are_metrics);
     return g_steal_pointer(&roles);
 }
 

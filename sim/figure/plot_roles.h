@@ -9,7 +9,7 @@
 typedef struct {
     guint x[2], x_count;     /* indices of the swept keys on the axes */
     bool x_names_rows;       /* x[0] is not on an axis: its values are rows or groups of rows */
-    bool all;                /* keys without a role become panels; false: they are fixed at one telling point */
+    bool all;                /* keys without a role become panels; false: they are fixed at one sweep point */
     bool fix_others;         /* without `all`: they are fixed also if the figure has room for them as curves */
     bool of_metrics;         /* the figure shows the metrics or series of ask->y */
     bool all_nodes;          /* sets of nodes are compared with all nodes, too */

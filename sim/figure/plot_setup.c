@@ -79,6 +79,7 @@ static const char *in_words(const char *value)
     g_autofree char *inner = NULL, *function = value ? parse_call(value, &inner) : NULL;
     if (!function)
         return value;
+
     g_auto(GStrv) numbers = parse_list(inner);
     guint count = g_strv_length(numbers);
     g_autofree char *text = NULL;
@@ -119,6 +120,7 @@ static void add_overlay(Setup *setup)
     double number = 0;
     if (nodes && !parse_number(nodes, &number, NULL))
         number = (double)counted_nodes(setup->samples);
+
     g_autofree char *count = measure_count(number);
     if (protocol)
         add(setup, "%s", protocol);
@@ -126,6 +128,7 @@ static void add_overlay(Setup *setup)
         g_string_append_printf(setup->text, " on %s nodes", count);
     else if (number > 0)
         add(setup, "%s nodes", count);
+
     const char *degree = given(setup, "overlay", "degree"), *arity = given(setup, "overlay", "arity");
     g_autofree char *file = path ? g_path_get_basename(path) : NULL;
     if (file)
@@ -150,6 +153,7 @@ static void add_network(Setup *setup)
         add(setup, "latency model %s", function);
     else if (latency)
         add(setup, "link latency %s", in_words(latency));
+
     if (loss && !is_zero(loss))
         add(setup, "loss %s", loss);
     if (upload)
@@ -186,6 +190,7 @@ static void add_set(Setup *setup, const char *section)
         if (dot && entry->value)
             g_string_append_printf(own, "%s%s %s", own->len ? ", " : "", dot + 1, in_words(entry->value));
     }
+
     if (own->len)
         add(setup, "set %s (%s)", strchr(section, ' ') + 1, own->str);
 }
@@ -273,6 +278,7 @@ static void add_failure(Setup *setup, const char *section)
         add(setup, "%s", name);
     if (details->len)
         g_string_append_printf(setup->text, " (%s)", details->str);
+
     const char *until = given(setup, section, "until");
     const char *at = heading ? or_default(setup, section, kind, "at") : given(setup, section, "at");
     extend(setup, until || !heading ? " from " : " at ", in_words(at));
@@ -286,6 +292,7 @@ static void add_sections(Setup *setup, const char *start, const char *many, void
     guint count = 0;
     for (char **section = sections; *section; section++)
         count += g_str_has_prefix(*section, start);
+
     if (count > MOST_SECTIONS)
         add(setup, "%u %s", count, many);
     for (char **section = sections; *section && count <= MOST_SECTIONS; section++)
