@@ -25,7 +25,7 @@ static void print_notices(const GPtrArray *notices)
 {
     (void)fflush(stdout);
     for (guint i = 0; i < notices->len; i++) {
-        const Notice *notice = notices->pdata[i];
+        const ResultNotice *notice = notices->pdata[i];
         g_autofree char *line = notice_line(notice);
         g_printerr("%s\n", line);
         found += notice->kind == NOTICE_WARNING;

@@ -178,7 +178,7 @@ GPtrArray *caution_remarks(const Samples *samples)
 
     GPtrArray *texts = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < notices->len; i++)
-        g_ptr_array_add(texts, g_strdup(((const Notice *)notices->pdata[i])->text));
+        g_ptr_array_add(texts, g_strdup(((const ResultNotice *)notices->pdata[i])->text));
     return texts;
 }
 

@@ -8,14 +8,14 @@
 
 enum { CAUTION_CRASHES = 100 }; /* so many crashes in all runs of a setting are enough */
 
-/* Appends the warnings and then the notes of the runs as Notice *, without the topic `except`, which may be NULL. */
+/* Appends the warnings and then the notes of the runs as ResultNotice *, without the topic `except`, which may be NULL. */
 void caution_add_of_runs(const Samples *samples, const char *except, GPtrArray *notices);
 
 /* Appends a warning if the runs have too few crashes; with `strict`, even if the possible loss is small.  Returns true
  * if it did. */
 bool caution_add_few_crashes(const Samples *samples, bool strict, GPtrArray *notices);
 
-/* Returns all warnings and notes (Notice *) for output that has no marks.  Free the array. */
+/* Returns all warnings and notes (ResultNotice *) for output that has no marks.  Free the array. */
 GPtrArray *caution_notices(const Samples *samples, bool strict);
 
 /* The warnings and notes of the runs, but not that these are too few.  For searches, which choose their own number. */

@@ -112,7 +112,7 @@ char *export_json_of(const Samples *samples, const GArray *chosen, const GArray 
     g_autoptr(GPtrArray) notices = caution_notices(samples, false);
     g_string_append(out, "  \"warnings\": [");
     for (guint i = 0, written = 0; i < notices->len; i++) {
-        const Notice *notice = notices->pdata[i];
+        const ResultNotice *notice = notices->pdata[i];
         if (notice->kind == NOTICE_WARNING) append(out, "%j\n    %s", written++ ? "," : "", notice->text);
     }
     g_string_append(out, "\n  ]\n}\n");

@@ -3,7 +3,7 @@
 
 static void notice_free(gpointer data)
 {
-    Notice *notice = data;
+    ResultNotice *notice = data;
     g_free(notice->text);
     g_free(notice);
 }
@@ -13,19 +13,19 @@ GPtrArray *notices_new(void)
     return g_ptr_array_new_with_free_func(notice_free);
 }
 
-Notice *notices_add(GPtrArray *notices, NoticeKind kind, const char *format, ...)
+ResultNotice *notices_add(GPtrArray *notices, NoticeKind kind, const char *format, ...)
 {
-    Notice *notice = g_new(Notice, 1);
+    ResultNotice *notice = g_new(ResultNotice, 1);
     va_list values;
     va_start(values, format);
-    *notice = (Notice){ kind, "", g_strdup_vprintf(format, values) };
+    *notice = (ResultNotice){ kind, "", g_strdup_vprintf(format, values) };
     va_end(values);
 
     g_ptr_array_add(notices, notice);
     return notice;
 }
 
-char *notice_line(const Notice *notice)
+char *notice_line(const ResultNotice *notice)
 {
     if (notice->kind == NOTICE_FOOTNOTE)
         return g_strconcat(notice->mark, *notice->mark ? " " : "", notice->text, NULL);

@@ -13,13 +13,13 @@ typedef struct {
     NoticeKind kind;
     const char *mark; /* the symbol that a footnote explains, or "" */
     char *text;
-} Notice;
+} ResultNotice;
 
-/* Returns an empty array that owns its Notice *. */
+/* Returns an empty array that owns its ResultNotice *. */
 GPtrArray *notices_new(void);
 
 /* Appends a notice without a mark, and returns it. */
-Notice *notices_add(GPtrArray *notices, NoticeKind kind, const char *format, ...) G_GNUC_PRINTF(3, 4);
+ResultNotice *notices_add(GPtrArray *notices, NoticeKind kind, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
 /* Returns the text with its prefix: "warning: ", "note: " or the mark.  Free it. */
-char *notice_line(const Notice *notice);
+char *notice_line(const ResultNotice *notice);

@@ -55,5 +55,5 @@ char *rounded_number(double value)
 {
     const double carry = 0.9995; /* from here on, three digits round up to the next power of ten */
     int places = value == 0 ? 0 : SIGNIFICANT_DIGITS - 1 - (int)floor(log10(fabs(value) / carry));
-    return places > 0 ? digits_fixed(value, places) : measure_count(round(value));
+    return places > 0 ? digits_fixed(value, places) : measure_count(rint(value));
 }

@@ -91,29 +91,6 @@ char *sweep_phrase_of(const Samples *samples, guint point, guint key)
     return g_strdup_printf("%s" NO_BREAK "=" NO_BREAK "%s", name, text);
 }
 
-bool sweep_range_find(const bool *holds, guint count, SweepRange *range)
-{
-    guint changes = 0;
-    *range = (SweepRange){ 0, 0 };
-    for (guint i = 0; i < count; i++) {
-        changes += i && holds[i] != holds[i - 1];
-        if (holds[i] && !range->count++) range->first = i;
-    }
-    return changes <= 1;
-}
-
-char *sweep_range_phrase(const Samples *samples, guint key, SweepRange range)
-{
-    const SweepKey *swept = sweep_key(samples, key);
-    bool low = range.first == 0;
-    const SweepValue *border = &swept->values[low ? range.count - 1 : range.first];
-    g_autofree char *phrase = sweep_phrase_of(samples, border->first, key);
-    if (range.count == 1) return g_steal_pointer(&phrase);
-    if (words_of(samples, swept->key).of && border->unit == UNIT_SHARE)
-        return g_strconcat(low ? "up to " : "at least ", phrase, NULL);
-    return g_strconcat(phrase, low ? " or less" : " or more", NULL);
-}
-
 char *sweep_phrase(const Samples *samples, guint point)
 {
     GString *out = g_string_new("");

@@ -54,17 +54,6 @@ char *sweep_phrase(const Samples *samples, guint point);
 /* Like sweep_phrase(), but only describes the value of one key. */
 char *sweep_phrase_of(const Samples *samples, guint point, guint key);
 
-/* Neighboring values of a key: `count` of them, from the place `first` on. */
-typedef struct { guint first, count; } SweepRange;
-
-/* Finds the values for which `holds` is true.  Returns false unless they are the lowest ones, the highest ones, all or
- * none. */
-bool sweep_range_find(const bool *holds, guint count, SweepRange *range);
-
-/* Describes such a range, which is neither empty nor the whole, in words that can follow "with": "fanout = 5 or more",
- * "up to 20 % of the nodes crashed", or only the value if it has one.  Free the text. */
-char *sweep_range_phrase(const Samples *samples, guint key, SweepRange range);
-
 /* Describes a sweep point for a figure: "nodes crashed: 20 %, neighbors: 4".  `a` and `b` are the indices of keys to
  * leave out, or G_MAXUINT. Free the text. */
 char *sweep_label(const Samples *samples, guint point, guint a, guint b);

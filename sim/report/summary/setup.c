@@ -172,7 +172,13 @@ static void append_amount(GString *out, const Samples *samples, const Section *s
     }
 
     g_autofree char *metric = g_strconcat("failure_", section->name, "_nodes", NULL);
-    Range nodes = range_of_metric(samples, g_strdelimit(metric, "-", '_'));
+    g_strdelimit(metric, "-", '_');
+    Range nodes = RANGE_EMPTY;
+    for (guint i = 0; i < row_count(samples); i++) {
+        guint variant = i % samples->variants->len, point = i / samples->variants->len;
+        if (settings_section(settings_of(samples, variant, point), section->title))
+            range_add(&nodes, samples_value(samples, variant, point, metric));
+    }
     if (nodes.max > 0)
         append_taken(out, " of ", count_text(nodes, "node"));
 }
@@ -180,8 +186,14 @@ static void append_amount(GString *out, const Samples *samples, const Section *s
 static void append_failure(GString *out, const Samples *samples, const Section *section)
 {
     KeyValues name = values_of(samples, section->title, "kind");
-    const Variant *kind = name.varies ? NULL : failure_kind(name.text);
-    append_value(out, "; ", name.text && !name.varies ? name.text : section->title);
+    if (name.varies || !name.text) {
+        append_value(out, "; [", section->title);
+        g_string_append(out, "] varies");
+        return;
+    }
+
+    const Variant *kind = failure_kind(name.text);
+    append_value(out, "; ", name.text);
     append_amount(out, samples, section, kind);
 
     KeyValues at = values_of(samples, section->title, "at");
@@ -189,7 +201,7 @@ static void append_failure(GString *out, const Samples *samples, const Section *
     if (at.varies || until.varies) {
         g_string_append(out, " at varying times");
     } else if (at.text || (kind && params_find(kind->params, "at"))) {
-        bool lasts = !kind || params_find(kind->params, "until");
+        bool lasts = until.text || always_has(kind, TRAIT_KEEPS_STRIKING) || always_has(kind, TRAIT_DELAYS);
         append_value(out, lasts ? " from " : " at ", at.text ? at.text : "0 s");
         append_key(out, " to ", until);
     }

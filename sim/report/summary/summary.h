@@ -43,7 +43,7 @@ typedef struct {
     const char *caption;
     bool is_main;
     GPtrArray *columns;   /* SummaryColumn *; not empty */
-    GPtrArray *footnotes; /* Notice *; a mark is explained below the first table that has it */
+    GPtrArray *footnotes; /* ResultNotice *; a mark is explained below the first table that has it */
 } SummaryTable;
 
 typedef struct {
@@ -58,7 +58,7 @@ typedef struct {
     GArray *rows;        /* the SummaryRow of all tables; of a large sweep, only some */
     GPtrArray *tables;   /* SummaryTable * */
     GPtrArray *rankings; /* Ranking *: three, or none */
-    GPtrArray *notices;  /* Notice *: the warnings and notes that no mark replaces */
+    GPtrArray *notices;  /* ResultNotice *: the warnings and notes that no mark replaces */
 } Summary;
 
 enum { SUMMARY_MAIN_METRICS = 5 };

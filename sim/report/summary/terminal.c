@@ -14,7 +14,8 @@
 
 enum {
     WIDTH = 80,
-    VALUES_WIDTH = 64, /* a further table is split beyond this width, to leave room for the names */
+    MIN_NAME_WIDTH = 15, /* a further table leaves this room for sweep points and variants */
+    MAX_NAME_WIDTH = 32,
     HEADING_LINES = 3,
     RANKING_INDENT = 24,
 };
@@ -215,12 +216,23 @@ static void write_rows(GString *out, const Summary *summary, const GPtrArray *va
     }
 }
 
+/* The width at which a further table is split, so that the names of the variants fit beside it. */
+static guint values_width(const Samples *samples)
+{
+    guint longest = 0;
+    for (guint v = 0; v < samples->variants->len; v++) {
+        g_autofree char *name = table_clean(samples_label(samples, v));
+        longest = MAX(longest, layout_width(name));
+    }
+    return WIDTH - CLAMP(longest + 1, MIN_NAME_WIDTH, MAX_NAME_WIDTH);
+}
+
 static void write_table(GString *out, const Summary *summary, const SummaryTable *table)
 {
     g_autoptr(GPtrArray) values = block_of_marks(summary);
     for (guint i = 0; i < table->columns->len; i++) {
         g_autoptr(GPtrArray) column = block_of_values(summary, table->columns->pdata[i]);
-        if (i > 0 && !table->is_main && block_width(values) + block_width(column) > VALUES_WIDTH + 1) {
+        if (i > 0 && !table->is_main && block_width(values) + block_width(column) > values_width(summary->samples)) {
             write_rows(out, summary, values);
             g_ptr_array_unref(values);
             values = block_of_marks(summary);

@@ -52,7 +52,7 @@ void page_latex_table(Page *page, Table *table, const char *caption);       /* a
 
 void page_rankings(Page *page, const Summary *summary);         /* the set-up and the three rankings */
 void page_summary_tables(Page *page, const Summary *summary);   /* its tables with their footnotes */
-void page_notices(Page *page, const GPtrArray *notices);        /* a paragraph for each Notice */
+void page_notices(Page *page, const GPtrArray *notices);        /* a paragraph for each ResultNotice */
 void page_failed(Page *page);           /* a sentence about expectations that fail, if there are any */
 void page_sections(Page *page);         /* tables of the producers, consumers, queues and other parts of the models */
 void page_numbers(Page *page);          /* the values of all metrics that are shown */

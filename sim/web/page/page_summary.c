@@ -8,7 +8,7 @@ enum { PAPER_COLUMNS = 6 }; /* so many metrics fit beside the names on a printed
 void page_notices(Page *page, const GPtrArray *notices)
 {
     for (guint i = 0; i < notices->len; i++) {
-        const Notice *notice = notices->pdata[i];
+        const ResultNotice *notice = notices->pdata[i];
         g_autofree char *line = notice_line(notice);
         if (notice->kind != NOTICE_FOOTNOTE)
             *line = g_ascii_toupper(*line);
