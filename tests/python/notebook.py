@@ -88,7 +88,8 @@ assert "your own subclass" in refused(text, [banyan.Protocol])
 waits = Wrapped(None)
 assert "uses the variable waits" in refused(text, [Slow, Line])''',
     "a figure saves itself and its data": '''
-figure = banyan.figures("results/gossip")[0]
+figure, = drawn = banyan.figures("results/gossip")
+assert drawn["summary"].svg
 for ending, start in {"svg": b"<?xml", "pdf": b"%PDF", "png": b"\\x89PNG", "tsv": b"curve"}.items():
     figure.save(f"saved.{ending}")
     assert pathlib.Path(f"saved.{ending}").read_bytes().startswith(start), ending''',
@@ -112,7 +113,7 @@ def works(cells):
 
 figures = [output.get("data", {}).get("image/svg+xml", "") for output in shipped[-1].outputs]
 results = {"the notebook runs": works(notebook.cells[:len(shipped) + 1]),
-           "its last cell shows its figure and the summary": len(figures) == 2 and "delivery ratio" in figures[0].lower()}
+           "its last cell shows the figure": len(figures) == 1 and "delivery ratio" in figures[0].lower()}
 results.update({name: works([cell]) for name, cell in zip(CASES, notebook.cells[len(shipped) + 1:])})
 for number, (name, passed) in enumerate(results.items(), 1):
     print("ok" if passed else "not ok", number, "-", name)

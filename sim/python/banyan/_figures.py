@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 from typing import Any, List
 
-from .results import Error, call
+from .results import Error, _connect, call
 
 
 class Figure:
@@ -78,6 +78,21 @@ def _draw(results: str, directory: str, ending: str) -> tuple[str, str]:
     return done.stdout, "".join(notes)
 
 
+def _asks_for_summary(results: str) -> bool:
+    """Return whether the stored scenario has a section [plot summary]."""
+    import contextlib
+    import pathlib
+    import re
+    import sqlite3
+    path = pathlib.Path(results)
+    try:
+        with contextlib.closing(_connect(path if path.is_file() else path / "results.db")) as database:
+            text = "".join(row[0] for row in database.execute("SELECT value FROM meta WHERE key = 'scenario'"))
+    except sqlite3.DatabaseError:       # `plot` also accepts the scenario file
+        text = path.read_text("utf-8", "replace") if path.is_file() else ""
+    return re.search(r"^\s*\[\s*plot\s+summary\s*\]", text, re.M | re.I) is not None
+
+
 def figures(directory: str | os.PathLike[str]) -> Figures:
     """Draw the figures of stored results, such as those of run(…, output=directory).
 
@@ -101,4 +116,8 @@ def figures(directory: str | os.PathLike[str]) -> Figures:
                 found.append(figure)
             else:
                 found._unlisted += (figure,)
-        return found
+
+    # With [plot] sections the list has exactly their figures, so that `a, b = figures(…)` works.
+    if len(found) > 1 and found[-1].name == "summary" and not _asks_for_summary(os.path.abspath(directory)):
+        found._unlisted += (found.pop(),)
+    return found
