@@ -51,10 +51,14 @@ static inline void apply_hints(Draft *draft)
     for (size_t i = 0; i < G_N_ELEMENTS(hints); i++)
         if (g_str_has_suffix(g_test_get_path(), hints[i][0]))
             draw_step(draft, 1, hints[i][1]);
-    /* `rate` stands in place of `interval`. */
-    for (guint i = draft->sets->len; g_str_has_suffix(g_test_get_path(), "publish/rate") && i-- > 0;)
-        if (g_str_has_prefix(draft->sets->pdata[i], "workload.w.interval="))
-            g_ptr_array_remove_index(draft->sets, i);
+
+    /* Keys that stand in place of another one. */
+    static const char *const replaced[][2] = { { "publish/rate", "workload.w.interval=" },
+                                               { "publish/duration", "workload.w.publications=" } };
+    for (size_t k = 0; k < G_N_ELEMENTS(replaced); k++)
+        for (guint i = draft->sets->len; g_str_has_suffix(g_test_get_path(), replaced[k][0]) && i-- > 0;)
+            if (g_str_has_prefix(draft->sets->pdata[i], replaced[k][1]))
+                g_ptr_array_remove_index(draft->sets, i);
 }
 
 /* Draws a scenario of a communication model.  Returns one of its sections of the subject's type, or NULL.  Free it. */
