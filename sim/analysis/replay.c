@@ -64,7 +64,8 @@ double replay_stored_misses(const Samples *samples, const WhyRun *run)
     return NAN;
 }
 
-/* Orders settings by delivery ratio, and those that deliver everything by latency.  The lowest is the one to explain. */
+/* Orders settings by delivery ratio, and those that deliver everything by latency.  The lowest is the one to
+ * explain. */
 static double merit_of(double ratio, double latency)
 {
     return ratio < 1 || isnan(latency) ? ratio : 1 + 1 / (1 + latency);

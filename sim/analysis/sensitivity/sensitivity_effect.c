@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Decides what one variation does to the metrics and to the order of the variants, with paired t-tests in two stages and
- * Bonferroni's correction. */
+/* Decides what one variation does to the metrics and to the order of the variants, with paired t-tests in two stages
+ * and Bonferroni's correction. */
 #include <math.h>
 #include <string.h>
 

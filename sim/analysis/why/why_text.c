@@ -527,7 +527,8 @@ char *why_text(const Why *why, const WhyRun *run, guint width)
     g_autofree char *trials = why->suspects->len ? trials_text(why) : NULL;
     g_autofree char *untried = why->untried->len ? untried_text(why) : NULL;
 
-    /* Shorten the answer step by step until it fits: first fewer culprits, then fewer copies, then fewer disturbances. */
+    /* Shorten the answer step by step until it fits: first fewer culprits, then fewer copies, then fewer
+     * disturbances. */
     for (guint shortening = 0;; shortening++) {
         guint parts = is_about_latency(why) ? PARTS_MOST - CLAMP((int)shortening - 3, 0, PARTS_MOST - 2) : 0;
         guint suspects = SUSPECTS_MOST - CLAMP((int)shortening - CULPRITS_MOST, 0, SUSPECTS_MOST - 2);

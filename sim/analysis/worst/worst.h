@@ -21,8 +21,8 @@ typedef struct {
     uint32_t random_runs; /* number of runs in `random` */
     uint32_t runs;        /* number of all runs but the confirming ones */
     uint32_t too_large;   /* number of the runs that exceeded their budget, and have no result */
-    /* Mean delivery ratios with new seeds of the protocol: with these failures, and with random ones.  The second is NaN
-     * if the seeds make no difference. */
+    /* Mean delivery ratios with new seeds of the protocol: with these failures, and with random ones.  The second is
+     * NaN if the seeds make no difference. */
     double confirmed, confirmed_random;
     uint32_t seeds;    /* number of these seeds */
     bool weak_spot;    /* with these seeds, too, the failures were shown to hurt more than random ones */

@@ -285,7 +285,8 @@ static void add_top_tick(GArray *ticks, const PlotAxis *axis, double length, boo
         g_array_remove_index(ticks, last - 1);
 }
 
-/* Tries ticks at 1, 2 and 5 in each decade (stride 0, for up to two decades), then at each decade, each second, and so on. */
+/* Tries ticks at 1, 2 and 5 in each decade (stride 0, for up to two decades), then at each decade, each second, and so
+ * on. */
 static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
     if (!axis->log || axis->high < 5 * axis->low)

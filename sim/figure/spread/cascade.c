@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Draws the spread of a publication over time, as an icicle plot.  A node is a bar from its sender's time to its own, as
- * high as its subtree.  The paths to late nodes lie above those to the others, so a relay can have a bar in both.
+/* Draws the spread of a publication over time, as an icicle plot.  A node is a bar from its sender's time to its own,
+ * as high as its subtree.  The paths to late nodes lie above those to the others, so a relay can have a bar in both.
  * Nodes that were not reached are blocks on top. */
 #include <math.h>
 #include <stdlib.h>

@@ -52,7 +52,8 @@ static void remark_overloads(const PlotCurves *chart, PlotSheet *sheet)
                       count > MOST_NAMES ? ", and in more settings" : "");
 }
 
-/* The mean for the data file.  Equal runs get no band, but a share still has an interval, which the answer may print. */
+/* The mean for the data file.  Equal runs get no band, but a share still has an interval, which the answer may
+ * print. */
 static const char *words_of(const char *metric, const Estimate *mean, const PlotCurvePoint *point)
 {
     g_autofree char *text = measure_text(metric, mean);

@@ -5,7 +5,8 @@
 #include "figure/plot_setup.h"
 #include "scenario/quantity.h"
 
-/* An axis of means is logarithmic if they differ by more than this factor; a linear one would squeeze the small ones. */
+/* An axis of means is logarithmic if they differ by more than this factor; a linear one would squeeze the small
+ * ones. */
 enum { VIEW_LOG_SCALE_RATIO = 20 };
 
 /* ---- view.c ---- */
@@ -32,8 +33,8 @@ void view_name_whole(PlotAxis *axis, const char *whole);
 /* Like axis_show_missed(), for the metrics of the roles. */
 bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shares);
 
-/* Begins the caption, as in "Delivery ratio versus nodes crashed, with nodes: 100".  `by` may be NULL.  `metric` is defined
- * after these words, unless it is NULL. */
+/* Begins the caption, as in "Delivery ratio versus nodes crashed, with nodes: 100".  `by` may be NULL.  `metric` is
+ * defined after these words, unless it is NULL. */
 void view_describe(PlotSheet *sheet, const char *what, const char *by, const PlotRoles *roles, const char *metric);
 
 /* The metric of the roles if there is only one; else NULL. */

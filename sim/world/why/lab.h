@@ -17,7 +17,8 @@ typedef struct {
     uint64_t *late;   /* like `missed`, for the deliveries after the deadline */
     Slowest slowest;  /* its Lab.slow_count slowest deliveries; `all` is 0 if it was not timed */
     GArray *copies;   /* array of ListedCopy */
-    /* For each publication: its receptions, or NULL if the trial has none.  NULL if they were given up to save memory. */
+    /* For each publication: its receptions, or NULL if the trial has none.  NULL if they were given up to save
+     * memory. */
     const Reception **paths;
     GByteArray *findings; /* owns the receptions */
 } WhyTrial;

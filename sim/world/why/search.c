@@ -116,7 +116,8 @@ void lab_list_suspects(Lab *lab)
 
 /* ---- comparing trials ---- */
 
-/* One-sided McNemar test.  Other random choices change deliveries in both directions, so a change in only one counts. */
+/* One-sided McNemar test.  Other random choices change deliveries in both directions, so a change in only one
+ * counts. */
 static bool is_significant(uint64_t added, uint64_t removed)
 {
     return (added && !removed) || (double)added - (double)removed > CRITICAL_Z * sqrt((double)(added + removed));

@@ -3,8 +3,8 @@
  * every protocol.
  *
  * Trials show which suspects matter (lab.h): the run is repeated without each of them, with each alone, and with none.
- * The copies that the real run dropped show where they did harm (blame.h).  sim/docs/methods.md has the whole rule.  Code
- * outside world/ includes only this header.
+ * The copies that the real run dropped show where they did harm (blame.h).  sim/docs/methods.md has the whole rule.
+ * Code outside world/ includes only this header.
  */
 #pragma once
 #include "scenario/plan.h"
@@ -158,7 +158,8 @@ static inline bool suspect_is_measured(const Suspect *suspect)
 /* A run that has reached its budget. */
 typedef struct {
     char **without; /* names of the suspects that it is without, ended by NULL; none for the real run */
-    /* The time after its end at which it stopped to wait for copies; -1: it did not reach its end, and has no result. */
+    /* The time after its end at which it stopped to wait for copies; -1: it did not reach its end, and has no
+     * result. */
     SimTime stopped;
 } Untried;
 
