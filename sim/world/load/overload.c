@@ -178,8 +178,9 @@ static bool falls_behind(const World *world, const Findings *found)
     bool slower = last.lag > LAG_GROWS * fmax(first.lag, second.lag);
     bool fewer = last.ratio < fmax(first.ratio, second.ratio) - RATIO_FALLS;
 
-    /* Failures can also explain a low delivery ratio, so the demand must then exceed the capacity. */
-    bool is_due_to_load = !world->scenario->failures->len || found->growing.use >= USE_EXCEEDED;
+    /* Failures and drops can also explain a low delivery ratio, so the demand must then exceed the capacity. */
+    bool has_other_cause = world->scenario->failures->len || found->dropping_nodes;
+    bool is_due_to_load = !has_other_cause || found->growing.use >= USE_EXCEEDED;
     bool collapsed = last.ratio < RATIO_COLLAPSED && is_due_to_load;
     return slower || fewer || collapsed;
 }

@@ -86,6 +86,18 @@ static void utilization_is_the_offered_load(void)
     g_assert_cmpfloat_with_epsilon(metric_value(connections, "site_download_use_max"), 0.5 * wire, 1e-6);
 }
 
+/* The downlink is saturated too, but it gets no more than it can carry, so no queue grows. */
+static void an_overflowing_uplink_is_no_growing_backlog(void)
+{
+    g_autoptr(RunResult) result = run_text(
+        STAR(
+            "",
+            "size = 1250 B\nrate = 8 Mbit/s\nduration = 4 s\n") "site-upload = 1 Mbit/s\nsite-download = 1 Mbit/s\nsite-queue = 5 kB\n",
+        0);
+    g_assert_cmpfloat(metric_value(result, "overflowing_nodes"), ==, 2);
+    g_assert_cmpfloat(metric_value(result, "overloaded_nodes"), ==, 0);
+}
+
 /* Two transfers of 1,000 segments need 2,445 ms together.  With equal shares, both end then. */
 static void connections_share_equally(void)
 {
@@ -169,6 +181,7 @@ int main(int argc, char **argv)
     g_test_add_func("/site-links/in-flight", waiting_messages_are_in_flight);
     g_test_add_func("/site-links/first-nodes", links_outlive_the_first_nodes);
     g_test_add_func("/site-links/utilization", utilization_is_the_offered_load);
+    g_test_add_func("/site-links/overflow", an_overflowing_uplink_is_no_growing_backlog);
     g_test_add_func("/site-links/equal-shares", connections_share_equally);
     g_test_add_func("/site-links/window", a_full_link_shrinks_the_window);
     g_test_add_func("/site-links/very-fast", very_fast_links_change_nothing);
