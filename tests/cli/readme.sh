@@ -20,6 +20,10 @@ picture=$tree/plots/tree-vs-mesh.svg drawn=results/tree-vs-mesh/plots/summary.sv
 "$BANYAN" run scenarios/tree-vs-mesh.ini --format none && "$BANYAN" plot results/tree-vs-mesh > /dev/null
 [ "$(grep GNUPLOT "$drawn")" != "$(grep GNUPLOT "$picture")" ] && [ -s "$drawn" ] || cmp "$drawn" "$picture"
 outcome $? "the picture is that of: run scenarios/tree-vs-mesh.ini, plot results/tree-vs-mesh"
+cmp "$drawn" results/first/plots/summary.svg
+outcome $? "the example draws the same picture"
+"$BANYAN" run first.ini > printed 2>&1 && ! grep -iE '^(note|warning):' printed
+outcome $? "the example prints no note or warning"
 picture=$tree/plots/assignment.svg drawn=results/assignment/plots/nodes-reached.svg
 "$BANYAN" run scenarios/assignment.ini --format none && "$BANYAN" plot scenarios/assignment.ini > /dev/null
 [ "$(grep GNUPLOT "$drawn")" != "$(grep GNUPLOT "$picture")" ] && [ -s "$drawn" ] || cmp "$drawn" "$picture"
