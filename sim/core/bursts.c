@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-#define LATEST ((SimTime)1 << 62)
+#define MAX_TIME ((SimTime)1 << 62) /* times saturate here, well below the overflow of SimTime */
 
 void bursts_check(const Bursts *bursts, const Distribution *gap, const char *gap_key, const Keys *keys)
 {
@@ -37,7 +37,8 @@ double bursts_count_within(const Bursts *bursts, double gap, SimTime span)
 SimTime bursts_next(const Bursts *bursts, uint64_t index, SimTime before, SimTime gap)
 {
     if (bursts->length == PARAM_NO_COUNT || index % bursts->length)
-        return gap < LATEST - before ? before + gap : LATEST;
+        return gap < MAX_TIME - before ? before + gap : MAX_TIME;
+
     SimTime burst = (SimTime)(index / bursts->length);
-    return burst < LATEST / bursts->every ? MAX(burst * bursts->every, before) : LATEST;
+    return burst < MAX_TIME / bursts->every ? MAX(burst * bursts->every, before) : MAX_TIME;
 }

@@ -27,6 +27,7 @@ char *key_condition_text(const char *when)
         else
             g_string_append(text, c[1 + strcspn(c + 1, "| ")] == '|' ? ", " : " or ");
     }
+
     g_string_replace(text, " != ", " is not ", 0);
     g_string_replace(text, " = ", " is ", 0);
     return g_string_free(text, FALSE);

@@ -7,9 +7,9 @@
 #include "core/metric_text.h"
 
 static GHashTable *rows_of[DECLARED_SORTS]; /* each maps an owner to a GPtrArray of rows */
-static GError *first_fault;
+static GError *first_error;
 
-static void add(DeclaredSort sort, const void *owner, const void *row)
+static void add_row(DeclaredSort sort, const void *owner, const void *row)
 {
     if (!rows_of[sort])
         rows_of[sort] = g_hash_table_new(NULL, NULL);
@@ -29,22 +29,22 @@ void declared_copy(const void *copy, const void *original)
     const void *row;
     for (DeclaredSort sort = 0; sort < DECLARED_SORTS && copy != original; sort++)
         for (unsigned i = 0; (row = declared_row(sort, original, i)); i++)
-            add(sort, copy, row);
+            add_row(sort, copy, row);
 }
 
-static void unknown(const char *macro, const char *noun, const char *name)
+static void record_unknown_name(const char *macro, const char *noun, const char *name)
 {
-    if (first_fault)
+    if (first_error)
         return;
-    error_set(&first_fault, SIM_ERROR_UNKNOWN, "%s names the %s '%s', which is not in its table; correct the name",
+    error_set(&first_error, SIM_ERROR_UNKNOWN, "%s names the %s '%s', which is not in its table; correct the name",
               macro, noun, name);
 }
 
 bool declared_names_check(GError **error)
 {
-    if (!first_fault)
+    if (!first_error)
         return true;
-    g_propagate_error(error, g_steal_pointer(&first_fault));
+    g_propagate_error(error, g_steal_pointer(&first_error));
     return false;
 }
 
@@ -54,9 +54,9 @@ void declared_for_keys(DeclaredSort sort, const Param *params, const char *keys,
     for (char **name = names; *name; name++) {
         const Param *param = params_find(params, *name);
         if (param)
-            add(sort, param, row);
+            add_row(sort, param, row);
         else
-            unknown(sort == DECLARED_FACT ? "KEY_FACTS" : "KEY_CONDITIONS", "key", *name);
+            record_unknown_name(sort == DECLARED_FACT ? "KEY_FACTS" : "KEY_CONDITIONS", "key", *name);
     }
 }
 
@@ -74,9 +74,9 @@ static void add_for_metrics(DeclaredSort sort, const MetricName *table, const ch
         while (metric->name && strcmp(metric->name, *name) != 0)
             metric++;
         if (metric->name)
-            add(sort, metric, row);
+            add_row(sort, metric, row);
         else
-            unknown(sort == DECLARED_CASES ? "METRIC_CASES" : "METRIC_FACTS", "metric", *name);
+            record_unknown_name(sort == DECLARED_CASES ? "METRIC_CASES" : "METRIC_FACTS", "metric", *name);
     }
 }
 
@@ -101,17 +101,19 @@ void metric_texts_add(const MetricName *names, const MetricText *rows, size_t co
 void kind_traits_add(const Variant *kind, const KindTrait *rows, size_t count)
 {
     for (size_t i = 0; i < count; i++)
-        add(DECLARED_TRAIT, kind, &rows[i]);
+        add_row(DECLARED_TRAIT, kind, &rows[i]);
 }
 
 const KeyFact *key_fact(const Param *param, unsigned i)
 {
     return declared_row(DECLARED_FACT, param, i);
 }
+
 const MetricCases *metric_cases(const MetricName *metric)
 {
     return declared_row(DECLARED_CASES, metric, 0);
 }
+
 const KindTrait *kind_trait(const Variant *kind, unsigned i)
 {
     return declared_row(DECLARED_TRAIT, kind, i);

@@ -3,13 +3,14 @@
 
 #include <unistd.h>
 
-static pid_t (*chosen)(void) = fork;
+static pid_t (*fork_function)(void) = fork;
 
 pid_t process_fork(void)
 {
-    return chosen();
+    return fork_function();
 }
+
 void process_fork_use(pid_t (*function)(void))
 {
-    chosen = function;
+    fork_function = function;
 }

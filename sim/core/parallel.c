@@ -4,7 +4,7 @@
 #include <glib.h>
 
 uint64_t parallel_least_steps = 1 << 16;
-static _Thread_local uint32_t allowed = 1;
+static _Thread_local uint32_t max_threads = 1;
 
 typedef struct {
     void (*part)(void *data, uint32_t begin, uint32_t end);
@@ -15,18 +15,18 @@ typedef struct {
 
 uint32_t parallel_allow(uint32_t threads)
 {
-    uint32_t before = allowed;
-    allowed = MAX(threads, 1);
+    uint32_t before = max_threads;
+    max_threads = MAX(threads, 1);
     return before;
 }
 
 uint32_t parallel_threads(uint64_t steps)
 {
     uint64_t useful = steps / parallel_least_steps;
-    return useful < 1 ? 1 : (uint32_t)MIN(useful, allowed);
+    return useful < 1 ? 1 : (uint32_t)MIN(useful, max_threads);
 }
 
-static gpointer range_do(gpointer data)
+static gpointer run_range(gpointer data)
 {
     const Range *range = data;
     range->part(range->data, range->begin, range->end);
@@ -35,17 +35,20 @@ static gpointer range_do(gpointer data)
 
 void parallel_run(uint32_t threads, uint32_t count, void (*part)(void *data, uint32_t begin, uint32_t end), void *data)
 {
+    g_assert(threads > 0);
+
     g_autofree Range *ranges = g_new(Range, threads);
     for (uint32_t i = 0; i < threads; i++) {
         ranges[i] = (Range){ part, data, (uint32_t)((uint64_t)count * i / threads),
                              (uint32_t)((uint64_t)count * (i + 1) / threads), NULL };
         if (i)
-            ranges[i].thread = g_thread_try_new("part", range_do, &ranges[i], NULL);
+            ranges[i].thread = g_thread_try_new("part", run_range, &ranges[i], NULL);
     }
+
     for (uint32_t i = 0; i < threads; i++) {
         if (ranges[i].thread)
             g_thread_join(ranges[i].thread);
         else
-            range_do(&ranges[i]);
+            run_range(&ranges[i]);
     }
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+/* The entry after the last table stays empty, and ends each search. */
 static struct {
     const Param *params;
     const Preset *rows;
@@ -14,6 +15,7 @@ void presets_add(const Param *params, const Preset *rows)
     while (tables[i].params)
         i++;
     g_assert(i + 1 < G_N_ELEMENTS(tables));
+
     tables[i].params = params;
     tables[i].rows = rows;
 }
@@ -31,6 +33,7 @@ void preset_apply(const Param *params, const Keys *keys, void *config)
     for (const Preset *row = presets_of(params); row->name; row++) {
         if (g_strcmp0(row->name, keys_value(keys, "preset")) != 0)
             continue;
+
         g_auto(GStrv) values = g_strsplit(row->values, ", ", -1);
         for (char **value = values; *value; value++) {
             g_auto(GStrv) sides = g_strsplit(*value, " = ", 2);

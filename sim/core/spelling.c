@@ -3,13 +3,20 @@
 
 #include <string.h>
 
+enum {
+    GROUP_DIGITS = 3,           /* digits in a group of thousands */
+    UTF8_PUNCTUATION_BYTES = 3, /* length of ’, − and – */
+};
+
 size_t blank_length(const char *text)
 {
     const guchar *p = (const guchar *)text;
     if (*p < 0x80)
         return g_ascii_isspace(*p) ? 1 : 0;
     if (p[0] == 0xc2)
-        return p[1] == 0xa0 ? 2 : 0;
+        return p[1] == 0xa0 ? 2 : 0; /* U+00A0, the no-break space */
+
+    /* U+2000 to U+200B, U+200E, U+202F, U+3000 and U+FEFF in UTF-8. */
     bool wide = (p[0] == 0xe2 && p[1] == 0x80 && ((p[2] >= 0x80 && p[2] <= 0x8b) || p[2] == 0x8e || p[2] == 0xaf)) ||
                 (p[0] == 0xe3 && p[1] == 0x80 && p[2] == 0x80) || (p[0] == 0xef && p[1] == 0xbb && p[2] == 0xbf);
     return wide ? 3 : 0;
@@ -26,6 +33,7 @@ static size_t blanks_length(const char *text)
 char *blanks_trim(char *text)
 {
     text += blanks_length(text);
+
     char *end = text;
     for (char *p = text; *p;) {
         size_t blank = blank_length(p);
@@ -46,20 +54,28 @@ static size_t digits_length(const char *text)
     return length;
 }
 
+/* Returns the length of the thousands separator at `text`, or 0. */
+static size_t separator_length(const char *text)
+{
+    if (*text && strchr(".,'_ ", *text))
+        return 1;
+    if ((guchar)*text < 0x80)
+        return 0;
+    return g_str_has_prefix(text, "’") ? UTF8_PUNCTUATION_BYTES : blank_length(text);
+}
+
 /* Returns the length of the mark at `text` if exactly three digits follow it, else 0. */
 static size_t group_length(const char *text)
 {
-    size_t length = *text && strchr(".,'_ ", *text) ? 1
-                    : (guchar)*text < 0x80          ? 0
-                    : g_str_has_prefix(text, "’")   ? 3
-                                                    : blank_length(text);
-    return length && digits_length(text + length) == 3 ? length : 0;
+    size_t length = separator_length(text);
+    return length && digits_length(text + length) == GROUP_DIGITS ? length : 0;
 }
 
 static bool append(Numeral *numeral, size_t *used, const char *text, size_t length)
 {
     if (*used + length >= sizeof numeral->plain)
         return false;
+
     memcpy(numeral->plain + *used, text, length);
     *used += length;
     numeral->plain[*used] = '\0';
@@ -74,18 +90,22 @@ static bool read_groups(const char **at, Numeral *out, size_t *used)
     char mark = *p;
     if (!group_length(p))
         return true;
+
     if (mark == '.' || mark == ',') {
         bool more = (p[4] == '.' || p[4] == ',') && g_ascii_isdigit(p[5]);
         out->doubtful = !more;
         if (!more)
             return true;
     }
-    for (size_t length; *p == mark && (length = group_length(p)); p += length + 3)
-        if (!append(out, used, p + length, 3))
+
+    for (size_t length; *p == mark && (length = group_length(p)); p += length + GROUP_DIGITS)
+        if (!append(out, used, p + length, GROUP_DIGITS))
             return false;
+
     /* 192.168.100.200 is an address. */
     if (mark == '.' && p - *at == 12 && *p != ',' && (*at)[1] != '0' && (*at)[5] != '0' && (*at)[9] != '0')
         return false;
+
     *at = p;
     return *p != mark || !g_ascii_isdigit(p[1]);
 }
@@ -94,19 +114,22 @@ bool numeral_read(const char *text, Numeral *out)
 {
     size_t used = 0, sign = *text == '-' || *text == '+';
     if ((guchar)*text >= 0x80 && (g_str_has_prefix(text, "−") || g_str_has_prefix(text, "–")))
-        sign = 3;
+        sign = UTF8_PUNCTUATION_BYTES;
+
     const char *p = text + sign;
     size_t whole = digits_length(p);
     out->mark = '\0';
     out->doubtful = false;
     if (!whole && !(*p == '.' && g_ascii_isdigit(p[1])))
         return false;
+
     if (!append(out, &used, "-", sign && *text != '+') || !append(out, &used, p, whole))
         return false;
-    bool groups = whole && whole <= 3 && *p != '0';
+    bool groups = whole && whole <= GROUP_DIGITS && *p != '0';
     p += whole;
     if (groups && !read_groups(&p, out, &used))
         return false;
+
     if ((*p == '.' || *p == ',') && g_ascii_isdigit(p[1])) {
         size_t places = digits_length(p + 1);
         if (!append(out, &used, ".", 1) || !append(out, &used, p + 1, places))
@@ -116,6 +139,7 @@ bool numeral_read(const char *text, Numeral *out)
     } else if (*p == '.' && p[1] != '.') {
         p++;
     }
+
     size_t start = *p == 'e' || *p == 'E' ? 1u + (p[1] == '-' || p[1] == '+') : 0;
     size_t exponent = start ? digits_length(p + start) : 0;
     if (exponent) {
@@ -124,6 +148,7 @@ bool numeral_read(const char *text, Numeral *out)
         out->doubtful = false;
         p += start + exponent;
     }
+
     out->rest = p + blanks_length(p);
     return true;
 }
@@ -175,13 +200,16 @@ const char *unit_spelled(const char *word, Unit unit)
     char framed[24];
     if (!*word || strlen(word) + 3 > sizeof framed || strchr(word, '|'))
         return NULL;
+
     for (size_t i = 0; i < G_N_ELEMENTS(units); i++)
         if (units[i].unit == unit && strcmp(word, units[i].name) == 0)
             return units[i].name;
+
     g_snprintf(framed, sizeof framed, "|%s|", word);
     for (size_t i = 0; i < G_N_ELEMENTS(units); i++)
         if (units[i].unit == unit && strstr(units[i].exact, framed))
             return units[i].name;
+
     for (char *p = framed; *p; p++)
         *p = g_ascii_tolower(*p);
     for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
@@ -207,6 +235,7 @@ char *name_tidy(const char *name)
         p++;
     if (!*p)
         return NULL;
+
     g_autoptr(GString) words = g_string_new(NULL);
     for (p = name + blanks_length(name); *p;) {
         size_t blanks = blanks_length(p);
@@ -215,6 +244,7 @@ char *name_tidy(const char *name)
         else if (*(p += blanks))
             g_string_append_c(words, ' ');
     }
+
     char *tidy = g_utf8_validate(words->str, -1, NULL) ? g_utf8_normalize(words->str, -1, G_NORMALIZE_NFC) : NULL;
     if (tidy && strcmp(tidy, name) == 0)
         g_clear_pointer(&tidy, g_free);
@@ -281,9 +311,11 @@ char *path_typed(const char *text, const char *directory)
     g_autofree char *exact = g_canonicalize_filename(text, directory), *copy = g_strdup(text);
     if (g_file_test(exact, G_FILE_TEST_EXISTS))
         return g_steal_pointer(&exact);
+
     char *comment = strstr(copy, " ;");
     if (comment)
         *comment = '\0';
+
     g_autofree char *name = g_strdelimit(quotes_removed(blanks_trim(copy)), "\\", '/');
     g_autofree char *full = g_str_has_prefix(name, "~/") ? g_build_filename(g_get_home_dir(), name + 2, NULL) : NULL;
     return g_canonicalize_filename(full ? full : name, directory);

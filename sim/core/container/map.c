@@ -11,6 +11,7 @@ static void map_grow(Map *map)
     for (uint32_t i = 0; i < map->size; i++)
         if (map->slots[i].value)
             *map_slot(&larger, map->slots[i].key) = map->slots[i];
+
     map_clear(map);
     *map = larger;
 }
@@ -19,6 +20,7 @@ void map_set(Map *map, uint64_t key, void *value)
 {
     if (map->count >= map->size / 4 * 3)
         map_grow(map);
+
     MapSlot *slot = map_slot(map, key);
     map->count += !slot->value;
     *slot = (MapSlot){ key, value };
@@ -27,6 +29,7 @@ void map_set(Map *map, uint64_t key, void *value)
 void map_remove(Map *map, uint64_t key)
 {
     uint32_t mask = map->size - 1, hole = (uint32_t)(map_slot(map, key) - map->slots);
+
     /* Moves back each later entry whose search would now stop at the hole. */
     for (uint32_t at = (hole + 1) & mask; map->slots[at].value; at = (at + 1) & mask) {
         if (((at - map_home(map, map->slots[at].key)) & mask) < ((at - hole) & mask))
@@ -34,6 +37,7 @@ void map_remove(Map *map, uint64_t key)
         map->slots[hole] = map->slots[at];
         hole = at;
     }
+
     map->slots[hole].value = NULL;
     map->count--;
 }

@@ -13,6 +13,8 @@ void item_pool_extend(ItemPool *pool, size_t size)
 {
     if (!pool->slabs)
         pool->slabs = g_ptr_array_new();
+
+    g_assert(size > 0 && size <= SLAB_FIRST);
     size_t lines = slab_lines(pool->slabs->len);
     pool->next = big_new(lines, CACHE_LINE);
     pool->end = pool->next + lines * CACHE_LINE / size * size;

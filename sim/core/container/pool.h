@@ -32,8 +32,10 @@ static inline void *item_new(ItemPool *pool, size_t size)
         pool->next += size;
         return pool->next - size;
     }
+
     ASAN_UNPOISON_MEMORY_REGION(item, size);
     memcpy((void *)&pool->free, item, sizeof pool->free);
+
     const char *next = pool->free ? pool->free : item;
     for (size_t at = 0; at < size; at += CACHE_LINE)
         line_fetch(next + at);

@@ -19,10 +19,12 @@ static inline JsonArray *json_list(JsonNode *n)
 {
     return n && JSON_NODE_HOLDS_ARRAY(n) ? json_node_get_array(n) : NULL;
 }
+
 static inline JsonObject *json_map(JsonNode *n)
 {
     return n && JSON_NODE_HOLDS_OBJECT(n) ? json_node_get_object(n) : NULL;
 }
+
 static inline JsonNode *json_member(JsonObject *from, const char *name)
 {
     return from ? json_object_get_member(from, name) : NULL;
