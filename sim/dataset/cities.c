@@ -23,12 +23,15 @@ static bool read_degrees(Sheet *table, guint row, guint column, const char *side
         return false;
     if (isnan(*out) || !*rest)
         return sheet_number(table, row, column, what, out, error);
+
+    /* Minutes and seconds of arc. */
     for (int part = 60;; part *= 60) {
         rest += strspn(rest, "°º′″’”'\" ");
         if (!g_ascii_isdigit(*rest) || part > 3600)
             break;
         *out += copysign(g_ascii_strtod(rest, (char **)&rest) / part, *out);
     }
+
     if (*rest == sides[1])
         *out = -fabs(*out);
     return !*rest || (strchr(sides, *rest) && !rest[1]) ||
@@ -43,24 +46,28 @@ static bool read_town(Sheet *table, guint row, const guint *at, Town *town, GErr
         !read_degrees(table, row, at[LATITUDE], "NS", &town->latitude, error) ||
         !read_degrees(table, row, at[LONGITUDE], "EW", &town->longitude, error))
         return false;
+
     if (fabs(town->latitude) > 90 || fabs(town->longitude) > 180)
         return sheet_fault(table, row, SIM_ERROR_RANGE, error,
                            "'%s, %g, %g' is out of range; use latitude -90 to 90 "
                            "and longitude -180 to 180",
                            sheet_cell(table, row, at[NAME]), town->latitude, town->longitude);
+
     return at[WEIGHT] >= table->width || weight_read(table, row, at[WEIGHT], &town->weight, error);
 }
 
-/* Without the name of a place, another name will do, such as that of a validator. */
+/* Fallback if no column has place names: takes the best column of other names, such as those of validators. */
 static void find_other_names(Sheet *table, guint *at)
 {
-    int most = 0;
+    int best_rank = 0;
     for (guint c = 0; c < table->width; c++) {
         int rank = title_match(table->titles[c], NAME_TITLES);
-        if (rank > most && c != at[LATITUDE] && c != at[LONGITUDE] && c != at[WEIGHT])
-            most = rank, at[NAME] = c;
+        if (rank > best_rank && c != at[LATITUDE] && c != at[LONGITUDE] && c != at[WEIGHT]) {
+            best_rank = rank;
+            at[NAME] = c;
+        }
     }
-    if (most)
+    if (best_rank)
         sheet_role(table, "name", at[NAME]);
 }
 
@@ -75,19 +82,25 @@ GArray *cities_load(const char *path, GError **error)
     guint at[COLUMNS];
     if (!sheet_open(&table, path, 2, error) || !sheet_columns(&table, wanted, COLUMNS, at, error))
         return NULL;
-    if (!table.rows)
-        return text_fault(table.text, SIM_ERROR_SYNTAX, error,
-                          "no cities found; write lines 'NAME, LATITUDE, LONGITUDE, WEIGHT'"),
-               NULL;
+
+    if (!table.rows) {
+        text_fault(table.text, SIM_ERROR_SYNTAX, error,
+                   "no cities found; write lines 'NAME, LATITUDE, LONGITUDE, WEIGHT'");
+        return NULL;
+    }
+
     if (table.titles && at[NAME] == SHEET_NONE)
         find_other_names(&table, at);
+
     bool unnamed = table.width < COLUMNS && cell_is_quantity(sheet_cell(&table, 0, 0));
-    if (!table.titles && !table.source.keys->len && (table.width > COLUMNS || unnamed))
-        return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error,
-                           "%u columns without titles; write 'NAME, LATITUDE, "
-                           "LONGITUDE, WEIGHT', or add a header with these words",
-                           table.width),
-               NULL;
+    if (!table.titles && !table.source.keys->len && (table.width > COLUMNS || unnamed)) {
+        sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error,
+                    "%u columns without titles; write 'NAME, LATITUDE, "
+                    "LONGITUDE, WEIGHT', or add a header with these words",
+                    table.width);
+        return NULL;
+    }
+
     g_autoptr(GArray) towns = g_array_new(FALSE, FALSE, sizeof(Town));
     g_array_set_clear_func(towns, town_clear);
     double total = 0;
@@ -101,11 +114,12 @@ GArray *cities_load(const char *path, GError **error)
         total += town.weight;
         g_array_append_val(towns, town);
     }
-    if (total == 0)
-        return sheet_fault(&table, 0, SIM_ERROR_RANGE, error,
-                           "no city has a weight above 0; add them, or remove the "
-                           "column"),
-               NULL;
+
+    if (total == 0) {
+        sheet_fault(&table, 0, SIM_ERROR_RANGE, error, "no city has a weight above 0; add them, or remove the column");
+        return NULL;
+    }
+
     if (towns->len < table.rows)
         sheet_note(&table, "%u without a weight left out", table.rows - towns->len);
     if (at[WEIGHT] >= table.width && !table_source_value(&table.source, "weight"))

@@ -6,6 +6,10 @@
 #include "core/spelling.h"
 #include "dataset/latencies_form.h"
 
+/* A labelled table with many more places than its shorter side is probably a list of pairs.  The slack admits small
+ * tables of any shape. */
+enum { MAX_ASPECT_RATIO = 4, ASPECT_SLACK = 100 };
+
 typedef struct {
     Sheet *table;
     const LatencyFile *file;
@@ -13,15 +17,16 @@ typedef struct {
     guint from, columns; /* the first column with values, and the number of such columns */
     GPtrArray *names;    /* the name of each place; the first `columns` places are the columns */
     guint *places;       /* the place of each row */
-} Matrix;
+} MatrixReader;
 
+/* Returns the column with this name, counted from 1; 0 if there is none. */
 static guint find_name(GHashTable *index, const char *name)
 {
     return GPOINTER_TO_UINT(g_hash_table_lookup(index, name));
 }
 
 /* Gives each row the column with its label; if there is none, the column whose label differs only in case. */
-static bool match_labels(Matrix *m, guint column, guint *row_of)
+static bool match_labels(MatrixReader *m, guint column, guint *row_of)
 {
     Sheet *table = m->table;
     g_autoptr(GHashTable) exact = g_hash_table_new(g_str_hash, g_str_equal);
@@ -30,19 +35,23 @@ static bool match_labels(Matrix *m, guint column, guint *row_of)
         g_hash_table_insert(exact, m->names->pdata[c], GUINT_TO_POINTER(c + 1));
         g_hash_table_insert(folded, name_folded(m->names->pdata[c]), GUINT_TO_POINTER(c + 1));
     }
+
     for (guint row = 0; row < table->rows; row++) {
         g_autofree char *name = sheet_name(table, row, column), *lower = name_folded(name);
         bool in_place = row < m->columns && strcmp(name, m->names->pdata[row]) == 0 && row_of[row] == SHEET_NONE;
         guint found = in_place ? row + 1 : find_name(exact, name);
+
         /* The label of a row can end with that of its column, as in "US East (Ohio) us-east-2". */
         guint code = !found && strchr(name, ' ') ? find_name(exact, strrchr(name, ' ') + 1) : 0;
         if (code && row_of[code - 1] == SHEET_NONE && strpbrk(m->names->pdata[code - 1], "-0123456789"))
             found = code;
         if (!found && (found = find_name(folded, lower)))
             sheet_note(table, "the row %s is read as that of the column %s", name, (char *)m->names->pdata[found - 1]);
+
         m->places[row] = found - 1;
         if (!found)
             continue;
+
         if (row_of[found - 1] != SHEET_NONE)
             return sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error,
                                "the row %s is repeated; it is also in line %u; "
@@ -54,7 +63,7 @@ static bool match_labels(Matrix *m, guint column, guint *row_of)
 }
 
 /* True if no latency of the row is lower than the one on the diagonal. */
-static bool fits_diagonal(const Matrix *m, guint row)
+static bool fits_diagonal(const MatrixReader *m, guint row)
 {
     double own, other;
     if (!latency_value(m->table, row, m->from + row, m->file, &own, NULL))
@@ -65,7 +74,7 @@ static bool fits_diagonal(const Matrix *m, guint row)
     return true;
 }
 
-static bool has_latencies(const Matrix *m, guint row)
+static bool has_latencies(const MatrixReader *m, guint row)
 {
     for (guint c = 0; c < m->columns; c++)
         if (!latency_is_missing(sheet_cell(m->table, row, m->from + c)))
@@ -74,7 +83,7 @@ static bool has_latencies(const Matrix *m, guint row)
 }
 
 /* True for the label of the last row or column of a pivot table. */
-static bool is_sum(const char *label)
+static bool is_aggregate_label(const char *label)
 {
     static const char *const sums[] = { "average", "avg", "mean", "median", "total", "grandtotal", "sum", NULL };
     g_autofree char *key = title_key(label, false);
@@ -82,7 +91,7 @@ static bool is_sum(const char *label)
 }
 
 /* The order of the places matters for placement = in-order. */
-static void note_order(const Matrix *m)
+static void note_order(const MatrixReader *m)
 {
     for (guint row = 1; row < m->table->rows; row++)
         if (m->places[row - 1] < m->columns && m->places[row] < m->places[row - 1]) {
@@ -92,17 +101,18 @@ static void note_order(const Matrix *m)
         }
 }
 
-/* A row without a column is the place of the column at its position, if that has no row and the values agree.  Else it
- * is one more place. */
-static bool place_rows(Matrix *m, guint column)
+/* Assigns a place to each row.  A row whose label matches no column takes the column at the same position, if that
+ * column is unmatched and the row's minimum is on the diagonal.  Otherwise the row becomes a new place. */
+static bool place_rows(MatrixReader *m, guint column)
 {
     Sheet *table = m->table;
     g_autofree guint *row_of = g_new(guint, m->columns);
-    guint renamed = 0, added = 0, lacking = 0;
+    guint renamed = 0, added = 0, missing = 0;
     for (guint c = 0; c < m->columns; c++)
         row_of[c] = SHEET_NONE;
     if (!match_labels(m, column, row_of))
         return false;
+
     for (guint row = 0; row < table->rows; row++) {
         if (m->places[row] != SHEET_NONE)
             continue;
@@ -116,27 +126,30 @@ static bool place_rows(Matrix *m, guint column)
             m->places[row] = row_of[row] = row;
             continue;
         }
-        if (is_sum(name) || !has_latencies(m, row))
+
+        if (is_aggregate_label(name) || !has_latencies(m, row))
             continue; /* pandas puts the name of its index in such a row */
         if (!*name)
             return sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error, "the row has no label; add one");
+
         if (!added++)
             sheet_note(table, "the row %s has no column", name);
         m->places[row] = m->names->len;
         g_ptr_array_add(m->names, g_steal_pointer(&name));
     }
+
     for (guint c = 0; c < m->columns; c++)
-        if (row_of[c] == SHEET_NONE && !lacking++)
+        if (row_of[c] == SHEET_NONE && !missing++)
             sheet_note(table, "the column %s has no row", (char *)m->names->pdata[c]);
-    if (added > 1 || lacking > 1)
-        sheet_note(table, "in all, %u rows have no column and %u columns no row", added, lacking);
+    if (added > 1 || missing > 1)
+        sheet_note(table, "in all, %u rows have no column and %u columns no row", added, missing);
 
     note_order(m);
     return true;
 }
 
 /* A triangle can leave out the cells to the right of its diagonal. */
-static guint least_cells(const Matrix *m, guint row, bool labelled)
+static guint min_cells(const MatrixReader *m, guint row, bool labelled)
 {
     const Sheet *table = m->table;
     guint all = m->from + m->columns, count = sheet_count(table, row);
@@ -144,30 +157,32 @@ static guint least_cells(const Matrix *m, guint row, bool labelled)
     return labelled && steps && count >= m->from + row && count <= m->from + row + 1 ? MIN(count, all) : all;
 }
 
-static Latencies *read_cells(Matrix *m, bool labelled)
+static Latencies *read_cells(MatrixReader *m, bool labelled)
 {
     Sheet *table = m->table;
     size_t places = MAX(m->columns, m->names->len);
     for (guint row = 0; row < table->rows; row++) {
-        if (!sheet_check_row(table, row, least_cells(m, row, labelled), m->error))
+        if (!sheet_check_row(table, row, min_cells(m, row, labelled), m->error))
             return NULL;
-        if (!labelled && row == m->columns)
-            return sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error,
-                               "more lines than the %u columns; use a square "
-                               "matrix",
-                               m->columns),
-                   NULL;
+        if (!labelled && row == m->columns) {
+            sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error, "more lines than the %u columns; use a square matrix",
+                        m->columns);
+            return NULL;
+        }
     }
-    if (labelled ? places > 4 * (size_t)MIN(table->rows, m->columns) + 100 || places > LATENCIES_MOST_ROWS
-                 : table->rows < m->columns)
-        return text_fault(table->text, SIM_ERROR_SYNTAX, m->error,
-                          "%u lines, but %u columns; use a square matrix, or "
-                          "add form = pairs",
-                          table->rows, m->columns),
-               NULL;
+
+    size_t max_places = MAX_ASPECT_RATIO * (size_t)MIN(table->rows, m->columns) + ASPECT_SLACK;
+    bool wrong_shape = labelled ? places > max_places || places > LATENCIES_MOST_ROWS : table->rows < m->columns;
+    if (wrong_shape) {
+        text_fault(table->text, SIM_ERROR_SYNTAX, m->error,
+                   "%u lines, but %u columns; use a square matrix, or add form = pairs", table->rows, m->columns);
+        return NULL;
+    }
+
     g_autoptr(Latencies) l = latencies_new((uint32_t)places, g_new(double, places *places));
     for (size_t i = 0; i < places * places; i++)
         l->cells[i] = NAN;
+
     for (guint row = 0; row < table->rows; row++)
         for (guint c = 0; c < m->columns && m->places[row] != SHEET_NONE; c++) {
             double *cell = &l->cells[m->places[row] * places + c];
@@ -193,7 +208,7 @@ static bool has_texts(const Sheet *table, guint column)
 }
 
 /* Finds the columns with values, which stand after or before those with labels. */
-static void find_values(Matrix *m, guint labels)
+static void find_values(MatrixReader *m, guint labels)
 {
     Sheet *table = m->table;
     bool last = labels > 1 && labels + 1 == table->width;
@@ -201,7 +216,7 @@ static void find_values(Matrix *m, guint labels)
     m->from = last ? 0 : labels + 1;
     while (m->from + 2 < to && has_texts(table, m->from))
         m->from++;
-    while (m->from + 2 < to && (is_sum(table->titles[to - 1]) || has_texts(table, to - 1)))
+    while (m->from + 2 < to && (is_aggregate_label(table->titles[to - 1]) || has_texts(table, to - 1)))
         sheet_note(table, "the column %s is ignored", table->titles[--to]);
     m->columns = to - MIN(to, m->from);
 }
@@ -215,25 +230,31 @@ Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels lab
         [FORM_LABELLED] = " with labels",
         [FORM_ROW_LABELS] = " with row labels",
     };
+
     bool labelled = form == FORM_LABELLED;
-    if ((labelled || form == FORM_TITLED) && sheet_take_header(table, labelled ? labels.header : 0) && !labelled)
-        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error,
-                           "%u values, but only %u column labels; add a label for "
-                           "each column",
-                           table->width, table->width - 1),
-               NULL;
+    if ((labelled || form == FORM_TITLED) && sheet_take_header(table, labelled ? labels.header : 0) && !labelled) {
+        sheet_fault(table, 0, SIM_ERROR_SYNTAX, error,
+                    "%u values, but only %u column labels; add a label for "
+                    "each column",
+                    table->width, table->width - 1);
+        return NULL;
+    }
+
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     g_autofree guint *places = g_new(guint, table->rows + 1);
-    Matrix m = { table, file, error, form == FORM_ROW_LABELS, 0, names, places };
+    MatrixReader m = { table, file, error, form == FORM_ROW_LABELS, 0, names, places };
     m.columns = table->width - MIN(table->width, m.from);
     if (labelled)
         find_values(&m, labels.column);
-    if (m.columns < 2 || m.columns > LATENCIES_MOST_ROWS)
-        return sheet_fault(table, SHEET_NONE, SIM_ERROR_RANGE, error,
-                           "%u values in the first line; use a matrix with 2 "
-                           "to %u columns",
-                           m.columns, LATENCIES_MOST_ROWS),
-               NULL;
+
+    if (m.columns < 2 || m.columns > LATENCIES_MOST_ROWS) {
+        sheet_fault(table, SHEET_NONE, SIM_ERROR_RANGE, error,
+                    "%u values in the first line; use a matrix with 2 "
+                    "to %u columns",
+                    m.columns, LATENCIES_MOST_ROWS);
+        return NULL;
+    }
+
     for (guint c = 0; table->titles && c < m.columns; c++) {
         char *tidy = name_tidy(table->titles[m.from + c]);
         g_ptr_array_add(names, tidy ? tidy : g_strdup(table->titles[m.from + c]));
@@ -243,9 +264,13 @@ Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels lab
         if (form == FORM_ROW_LABELS)
             g_ptr_array_add(names, sheet_name(table, row, 0));
     }
-    Latencies *l = labelled && !place_rows(&m, labels.column) ? NULL : read_cells(&m, labelled);
+
+    if (labelled && !place_rows(&m, labels.column))
+        return NULL;
+    Latencies *l = read_cells(&m, labelled);
     if (!l)
         return NULL;
+
     g_string_append_printf(l->notes, "%u rows%s", l->rows, notes[form]);
     g_string_assign(table->roles, "a row has the latencies from one place, a column those to one place");
     g_ptr_array_add(names, NULL);

@@ -10,7 +10,12 @@
 #include "dataset/latencies_form.h"
 #include "dataset/pair_ends.h"
 
-enum { HEADER_LATEST = 10, SPARSE_PLACES = 500, SPARSE_ONE_IN = 20 };
+enum {
+    HEADER_SEARCH_ROWS = 10,   /* captions and remarks above a header are short */
+    SPARSE_PLACES = 500,       /* up to here, a full matrix needs at most 2 MB */
+    SPARSE_ONE_IN = 20,        /* more places stay a list if fewer than one pair in this many has a value */
+    LEADING_LATENCY_RANK = 30, /* above this title_rank_latency(), the first column is a latency and not a place */
+};
 
 typedef struct {
     const LatencyFile *file;
@@ -20,37 +25,42 @@ typedef struct {
     GPtrArray *names; /* names of the places, in the order of the file */
     GArray *samples;  /* array of Sample, one per line with a value */
     uint64_t zeros;   /* see Latencies.zeros */
-} Reader;
+} PairReader;
 
 typedef LatencyPair Sample;
 
 /* Returns the number of the place with this name.  A new name gets a new number. */
-static uint32_t row_of(Reader *reader, const char *name)
+static uint32_t intern_place(PairReader *reader, const char *name)
 {
     gpointer known = g_hash_table_lookup(reader->ids, name);
     if (known)
         return GPOINTER_TO_UINT(known) - 1;
+
     uint64_t number;
     g_autofree char *tidy = strpbrk(name, ".+") && cell_whole(name, &number)
                                 ? g_strdup_printf("%" G_GUINT64_FORMAT, number)
                                 : name_tidy(name);
     if (tidy)
-        return row_of(reader, tidy);
+        return intern_place(reader, tidy);
+
     char *copy = g_strdup(name);
     g_ptr_array_add(reader->names, copy);
     g_hash_table_insert(reader->ids, copy, GUINT_TO_POINTER(reader->names->len));
     return reader->names->len - 1;
 }
 
-static double reduce(Sample *samples, guint count, Repeats repeats)
+static double aggregate_samples(Sample *samples, guint count, Repeats repeats)
 {
+    g_assert(count > 0);
     if (count == 1)
         return samples->value;
+
     double sum = 0;
     for (guint i = 0; i < count; i++)
         sum += samples[i].value;
     if (repeats == REPEATS_MEAN)
         return sum / count;
+
     qsort(samples, count, sizeof *samples, compare_doubles);
     if (repeats == REPEATS_MIN)
         return samples->value;
@@ -67,17 +77,18 @@ static int by_number(const void *a, const void *b)
 }
 
 /* If the names of all places are whole numbers, sorts the places by these numbers. */
-static void sort_rows(Reader *reader)
+static void sort_rows(PairReader *reader)
 {
     GPtrArray *names = reader->names;
     uint64_t number;
     for (guint i = 0; i < names->len; i++)
         if (!parse_count(names->pdata[i], &number, NULL))
             return;
+
     g_ptr_array_sort(names, by_number);
     g_autofree uint32_t *new_of = g_new(uint32_t, names->len);
     for (guint i = 0; i < names->len; i++)
-        new_of[row_of(reader, names->pdata[i])] = i;
+        new_of[intern_place(reader, names->pdata[i])] = i;
     for (guint i = 0; i < reader->samples->len; i++) {
         Sample *sample = &g_array_index(reader->samples, Sample, i);
         sample->from = new_of[sample->from];
@@ -104,6 +115,7 @@ static void make_cells(Latencies *l)
     l->cells = g_new(double, rows *rows);
     for (size_t i = 0; i < rows * rows; i++)
         l->cells[i] = NAN;
+
     for (guint i = 0; i < pairs->len; i++) {
         const Sample *pair = &g_array_index(pairs, Sample, i);
         l->cells[pair->from * rows + pair->to] = pair->value;
@@ -111,36 +123,43 @@ static void make_cells(Latencies *l)
 }
 
 /* Makes a matrix of all pairs that were read.  The matrix takes the names of the places from the reader. */
-static Latencies *join_pairs(Reader *reader)
+static Latencies *join_pairs(PairReader *reader)
 {
     uint32_t rows = reader->names->len, pairs = 0;
     GArray *samples = reader->samples;
-    if (rows < 2)
-        return error_set(reader->error, SIM_ERROR_SYNTAX, "%s: only %u place%s; add at least 2 places",
-                         reader->table->text->file, rows, rows == 1 ? "" : "s"),
-               NULL;
+    if (rows < 2) {
+        error_set(reader->error, SIM_ERROR_SYNTAX, "%s: only %u place%s; add at least 2 places",
+                  reader->table->text->file, rows, rows == 1 ? "" : "s");
+        return NULL;
+    }
+
     sort_rows(reader);
     g_autoptr(Latencies) l = latencies_new(rows, NULL);
     l->zeros = reader->zeros;
     l->pairs = g_array_new(FALSE, FALSE, sizeof(Sample));
     g_ptr_array_add(reader->names, NULL);
     l->names = (char **)g_ptr_array_steal(reader->names, NULL);
+
     g_array_sort(samples, latency_pair_compare); /* stable: the values of a pair stay in the order of the file */
     for (guint i = 0, count; i < samples->len; i += count, pairs++) {
         Sample *first = &g_array_index(samples, Sample, i);
         for (count = 1; i + count < samples->len && !latency_pair_compare(first, first + count);)
             count++;
-        if (count > 1 && reader->file->repeats == REPEATS_REFUSE)
-            return error_set(reader->error, SIM_ERROR_SYNTAX,
-                             "%s: the pair from %s to %s has %u values; add repeats = min, mean or median",
-                             reader->table->text->file, l->names[first->from], l->names[first->to], count),
-                   NULL;
-        Sample joined = { reduce(first, count, reader->file->repeats), first->from, first->to };
+        if (count > 1 && reader->file->repeats == REPEATS_REFUSE) {
+            error_set(reader->error, SIM_ERROR_SYNTAX,
+                      "%s: the pair from %s to %s has %u values; add repeats = min, mean or median",
+                      reader->table->text->file, l->names[first->from], l->names[first->to], count);
+            return NULL;
+        }
+
+        Sample joined = { aggregate_samples(first, count, reader->file->repeats), first->from, first->to };
         g_array_append_val(l->pairs, joined);
     }
+
     bool both = has_both_directions(l->pairs);
     if (!reader->file->sparse || rows <= SPARSE_PLACES || pairs >= (size_t)rows * rows / SPARSE_ONE_IN)
         make_cells(l);
+
     g_string_append_printf(l->notes, "%u rows, %u pairs from %u lines", rows, pairs, reader->table->rows);
     if (pairs < samples->len)
         g_string_append(l->notes, ", repeated pairs combined");
@@ -151,7 +170,7 @@ static Latencies *join_pairs(Reader *reader)
     return g_steal_pointer(&l);
 }
 
-static bool add_pair(Reader *reader, guint row, const guint *columns)
+static bool add_pair(PairReader *reader, guint row, const guint *columns)
 {
     Sheet *table = reader->table;
     const char *from = sheet_cell(table, row, columns[0]), *to = sheet_cell(table, row, columns[1]);
@@ -161,12 +180,14 @@ static bool add_pair(Reader *reader, guint row, const guint *columns)
                            "a place of the pair has no name; write both names");
     if (!latency_value(table, row, columns[2], reader->file, &sample.value, reader->error))
         return false;
-    sample.from = row_of(reader, from);
-    sample.to = row_of(reader, to);
+
+    sample.from = intern_place(reader, from);
+    sample.to = intern_place(reader, to);
     if (!isnan(sample.value))
         g_array_append_val(reader->samples, sample);
     else if (sample.from != sample.to)
         reader->zeros += latency_is_lost_zero(sheet_cell(table, row, columns[2]), reader->file);
+
     return reader->names->len <= LATENCIES_MOST_ROWS ||
            sheet_fault(table, row, SIM_ERROR_RANGE, reader->error, "more than %u places", LATENCIES_MOST_ROWS);
 }
@@ -180,7 +201,7 @@ static void note_ends(Sheet *table, const char *from, const char *to)
 }
 
 /* Like pair_ends_find().  If a header has both a, b and titles such as src_port, dst_port, the left pair is taken. */
-static guint find_ends(const Reader *reader, guint ends[2])
+static guint find_ends(const PairReader *reader, guint ends[2])
 {
     Sheet *table = reader->table;
     guint header = pair_ends_find(table, ends, true);
@@ -196,21 +217,26 @@ static guint find_ends(const Reader *reader, guint ends[2])
 }
 
 /* Takes the header, and finds the columns that the user has named and those whose titles mean the ends of a pair. */
-static bool find_titled_columns(const Reader *reader, guint *columns)
+static bool find_titled_columns(const PairReader *reader, guint *columns)
 {
     Sheet *table = reader->table;
     const char *const titles[] = { reader->file->from, reader->file->to, reader->file->value };
-    const char *some = titles[0] ? titles[0] : titles[1] ? titles[1] : titles[2];
-    guint ends[2], titled = find_ends(reader, ends), header = 0, latest = MIN(table->rows, HEADER_LATEST);
-    while (some && header < latest && sheet_find_title(table, header, some) == SHEET_NONE)
+    const char *given_title = NULL;
+    for (size_t i = 0; i < G_N_ELEMENTS(titles) && !given_title; i++)
+        given_title = titles[i];
+
+    guint ends[2], titled = find_ends(reader, ends), header = 0, search_end = MIN(table->rows, HEADER_SEARCH_ROWS);
+    while (given_title && header < search_end && sheet_find_title(table, header, given_title) == SHEET_NONE)
         header++;
-    if (!some || header == latest)
+    if (!given_title || header == search_end)
         header = titled == SHEET_NONE ? 0 : titled;
+
     for (int i = 0; i < 3; i++)
         columns[i] = titles[i] ? sheet_find_title(table, header, titles[i]) : SHEET_NONE;
     for (int i = 0; i < 2 && titled == header; i++)
         if (!titles[i])
             columns[i] = ends[i] == columns[1 - i] ? ends[1 - i] : ends[i];
+
     guint moved = sheet_take_header(table, header);
     for (int i = 0; i < 3; i++) {
         if (columns[i] != SHEET_NONE)
@@ -227,20 +253,26 @@ static bool find_titled_columns(const Reader *reader, guint *columns)
 /* Sets columns[2] to the column whose title most likely means the latency.  False if the titles do not decide. */
 static bool find_value(Sheet *table, guint first, bool titled, guint *columns)
 {
-    guint others = 0, equals = 0;
+    guint others = 0, ties = 0;
     int best = -1;
     for (guint c = first; c < table->width; c++) {
         if (c == columns[0] || c == columns[1])
             continue;
+
         int rank = 2 * title_rank_latency(table->titles[c]);
         if (!rank)
             rank = sheet_has_numbers(table, 0, c); /* enough if no other column has numbers */
         others++;
-        equals = rank == best ? equals + 1 : rank > best ? 1 : equals;
-        if (rank > best)
-            best = rank, columns[2] = c;
+        if (rank > best) {
+            best = rank;
+            columns[2] = c;
+            ties = 1;
+        } else if (rank == best) {
+            ties++;
+        }
     }
-    if (others < 2 || !titled || !best || equals > 1)
+
+    if (others < 2 || !titled || !best || ties > 1)
         return others == 1;
     sheet_note(table, "the column '%s' is read as the latency; to choose another, add value = COLUMN",
                table->titles[columns[2]]);
@@ -248,7 +280,7 @@ static bool find_value(Sheet *table, guint first, bool titled, guint *columns)
 }
 
 /* Finds the three columns.  Ends without a known title are the first columns that are left. */
-static bool find_columns(const Reader *reader, guint *columns)
+static bool find_columns(const PairReader *reader, guint *columns)
 {
     Sheet *table = reader->table;
     if (!find_titled_columns(reader, columns))
@@ -257,23 +289,28 @@ static bool find_columns(const Reader *reader, guint *columns)
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error,
                            "the first line has fewer than three "
                            "column names; use a matrix, or a table with the columns from, to and value");
+
     guint first = table->width > 3 && sheet_is_index(table, 0), next = first;
     bool titled = columns[0] != SHEET_NONE && columns[1] != SHEET_NONE, chosen = latency_has_choice(reader->file);
-    next += !chosen && title_rank_latency(table->titles[first]) > 30 && !title_rank_latency(table->titles[first + 2]);
+    if (!chosen && title_rank_latency(table->titles[first]) > LEADING_LATENCY_RANK &&
+        !title_rank_latency(table->titles[first + 2]))
+        next++;
     for (guint i = 0; i < 2; i++) {
         while (next == columns[0] || next == columns[1] || next == columns[2])
             next++;
         if (columns[i] == SHEET_NONE)
             columns[i] = next;
     }
+
     if (!titled && chosen && table->width > first + 3)
         note_ends(table, table->titles[columns[0]], table->titles[columns[1]]);
+
     if (columns[2] != SHEET_NONE || find_value(table, first, titled || chosen, columns))
         return true;
+
     g_autofree char *all = g_strjoinv(", ", table->titles);
     return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error,
-                       titled ? "the columns are %s; add value = "
-                                "COLUMN"
+                       titled ? "the columns are %s; add value = COLUMN"
                               : "the columns are %s; set 'from', 'to' and 'value' to three of them",
                        all);
 }
@@ -294,19 +331,26 @@ Latencies *latencies_of_pairs(Sheet *table, bool titles, const LatencyFile *file
     g_autoptr(GHashTable) ids = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GArray) samples = g_array_new(FALSE, FALSE, sizeof(Sample));
-    Reader reader = { .file = file, .table = table, .error = error, .ids = ids, .names = names, .samples = samples };
+    PairReader reader = {
+        .file = file, .table = table, .error = error, .ids = ids, .names = names, .samples = samples
+    };
+
     guint columns[] = { 0, 1, 2 };
     if (titles && !find_columns(&reader, columns))
         return NULL;
+
     guint width = table->rows ? MAX(table->width, sheet_count(table, 0)) : 3;
-    if (width < 3 && !titles)
-        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error, "%u column%s; write 'from to value'", width,
-                           width == 1 ? "" : "s"),
-               NULL;
+    if (width < 3 && !titles) {
+        sheet_fault(table, 0, SIM_ERROR_SYNTAX, error, "%u column%s; write 'from to value'", width,
+                    width == 1 ? "" : "s");
+        return NULL;
+    }
+
     for (int i = 0; i < 3; i++)
         sheet_role(table, roles[i], columns[i]);
     if (titles && columns[2] < table->width)
         check_unit(table, table->titles[columns[2]], file);
+
     guint least = MAX(columns[0], MAX(columns[1], columns[2])) + 1;
     for (guint row = 0; row < table->rows; row++)
         if (!sheet_check_row(table, row, least, error) || !add_pair(&reader, row, columns))

@@ -3,9 +3,13 @@
 
 #include <string.h>
 
-enum { HEADER_LATEST = 10, COLUMNS_MOST = 200, CERTAIN = 5 };
+enum {
+    HEADER_SEARCH_ROWS = 10, /* captions and remarks above a header are short */
+    MAX_COLUMNS = 200,       /* bounds the search in a wide matrix */
+    UNAMBIGUOUS_PAIRS = 5,
+};
 
-/* The earlier pair wins, and the first CERTAIN leave no doubt.  The titles have the form of title_key(). */
+/* In order of preference; the first UNAMBIGUOUS_PAIRS have no other meaning.  The titles are as from title_key(). */
 static const struct {
     const char *from, *to;
     bool weak;
@@ -70,6 +74,7 @@ static bool find_compounds(const GPtrArray *keys, guint ends[2])
             bool after = g_str_has_prefix(key, from);
             if (!after && !g_str_has_suffix(key, from))
                 continue;
+
             g_autofree char *rest = after ? g_strdup(key + strlen(from)) : g_strndup(key, strlen(key) - strlen(from));
             for (ends[1] = 0; strlen(rest) > 1 && ends[1] < keys->len; ends[1]++)
                 if (is_compound(keys->pdata[ends[1]], titles[i].to, rest, after))
@@ -78,7 +83,7 @@ static bool find_compounds(const GPtrArray *keys, guint ends[2])
     return false;
 }
 
-/* Finds two titles such as country1 and country2.  Beside other ends, they only say where those are. */
+/* Finds two titles such as country1 and country2.  If other columns name the ends, these are only their locations. */
 static bool find_areas(GPtrArray *keys, guint ends[2])
 {
     static const char *const areas[][2] = { { "cty1", "cty2" }, { "country1", "country2" }, { "region1", "region2" } };
@@ -91,21 +96,23 @@ static bool find_areas(GPtrArray *keys, guint ends[2])
 
 guint pair_ends_find(const Sheet *table, guint ends[2], bool weak)
 {
-    for (guint row = 0; row < MIN(table->rows, HEADER_LATEST); row++) {
+    for (guint row = 0; row < MIN(table->rows, HEADER_SEARCH_ROWS); row++) {
         g_autoptr(GPtrArray) keys = g_ptr_array_new_with_free_func(g_free);
         bool numbers = false;
-        for (guint c = 0; c < MIN(sheet_count(table, row), COLUMNS_MOST); c++) {
+        for (guint c = 0; c < MIN(sheet_count(table, row), MAX_COLUMNS); c++) {
             numbers = numbers || cell_is_quantity(sheet_cell(table, row, c));
             g_ptr_array_add(keys, title_key(sheet_cell(table, row, c), false));
         }
+
         for (size_t i = 0; i < G_N_ELEMENTS(titles); i++) {
             /* "node1" and "parent" can also be the names of nodes, so they count only in the first row. */
-            bool sure = i < CERTAIN, allowed = titles[i].weak ? weak && !row : sure || !row;
+            bool sure = i < UNAMBIGUOUS_PAIRS, allowed = titles[i].weak ? weak && !row : sure || !row;
             if (allowed && (!numbers || (sure && !row)) &&
                 g_ptr_array_find_with_equal_func(keys, titles[i].from, g_str_equal, &ends[0]) &&
                 g_ptr_array_find_with_equal_func(keys, titles[i].to, g_str_equal, &ends[1]))
                 return row;
         }
+
         bool areas = weak || keys->len < 4; /* with fewer columns, there are no other ends */
         if (!row && !numbers && (find_compounds(keys, ends) || (areas && find_areas(keys, ends))))
             return row;
@@ -116,7 +123,7 @@ guint pair_ends_find(const Sheet *table, guint ends[2], bool weak)
 bool pair_ends_are_certain(const char *from, const char *to)
 {
     g_autofree char *first = title_key(from, false), *second = title_key(to, false);
-    for (size_t i = 0; i < CERTAIN; i++)
+    for (size_t i = 0; i < UNAMBIGUOUS_PAIRS; i++)
         if (strcmp(first, titles[i].from) == 0 && strcmp(second, titles[i].to) == 0)
             return true;
     return false;

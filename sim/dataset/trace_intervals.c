@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Intervals in which a node is up, or down.  They can overlap. */
+/* Intervals in which a node is up, or down.  A sweep in order of start time merges those that overlap. */
 #include <string.h>
 
 #include "core/compare.h"
@@ -9,16 +9,19 @@ void trace_intervals(TraceDraft *draft, GArray *intervals, bool up)
 {
     uint32_t nodes = draft->trace->nodes;
     g_array_sort(intervals, compare_u64);
+
     g_autofree SimTime *until = g_new(SimTime, nodes + 1);
     for (uint32_t v = 0; v < nodes; v++)
         until[v] = -1;
+
     for (guint i = 0; i < intervals->len; i++) {
-        const TraceInterval *one = &g_array_index(intervals, TraceInterval, i);
-        if (one->start > until[one->node] && until[one->node] >= 0)
-            trace_change(draft, until[one->node], one->node, !up);
-        trace_change(draft, one->start, one->node, up);
-        until[one->node] = MAX(until[one->node], one->end);
+        const TraceInterval *interval = &g_array_index(intervals, TraceInterval, i);
+        if (interval->start > until[interval->node] && until[interval->node] >= 0)
+            trace_change(draft, until[interval->node], interval->node, !up);
+        trace_change(draft, interval->start, interval->node, up);
+        until[interval->node] = MAX(until[interval->node], interval->end);
     }
+
     for (uint32_t v = 0; v < nodes; v++)
         if (until[v] >= 0 && until[v] != SIM_NEVER)
             trace_change(draft, until[v], v, !up);
@@ -35,18 +38,21 @@ static bool read_availability(TraceDraft *draft, char *line, GArray *intervals)
         return trace_fault(draft, SIM_ERROR_SYNTAX, "wrong line; write 'NODE COUNT START END …'");
     if (!text_count(draft->text, number, "number of sessions", G_MAXUINT32, &count, draft->error))
         return false;
-    TraceInterval one = { .node = trace_node(draft, name, false) };
+
+    TraceInterval interval = { .node = trace_node(draft, name, false) };
     for (const char *start; (start = trace_field(&line)); found++) {
         const char *end = trace_field(&line);
         if (!end)
             return trace_fault(draft, SIM_ERROR_SYNTAX, "the session from %s has no end; add it", start);
-        if (!trace_time(draft, start, 1e9, &one.start) || !trace_time(draft, end, 1e9, &one.end))
+        if (!trace_time(draft, start, SIM_S, &interval.start) || !trace_time(draft, end, SIM_S, &interval.end))
             return false;
-        if (one.end < one.start)
+        if (interval.end < interval.start)
             return trace_fault(draft, SIM_ERROR_RANGE, "the end %s is before the start %s; exchange them", end, start);
-        trace_line(draft, one.start, one.end);
-        g_array_append_val(intervals, one);
+
+        trace_line(draft, interval.start, interval.end);
+        g_array_append_val(intervals, interval);
     }
+
     return found == count ||
            trace_fault(draft, SIM_ERROR_SYNTAX,
                        "the number of sessions is %s, but the line has %" G_GUINT64_FORMAT "; correct the number",
@@ -70,22 +76,25 @@ bool trace_read_avt(TraceDraft *draft)
 
 bool trace_avt_is(const Text *text)
 {
-    enum { SAMPLE = 20 };
+    enum { SAMPLE_LINES = 20 };
     if (g_str_has_suffix(text->file, ".avt") || g_str_has_suffix(text->file, ".avt.gz"))
         return true;
-    bool some = false;
+
+    bool has_sessions = false;
     const char *next = text->data;
-    for (unsigned lines = 0; *next && lines < SAMPLE; next += *next == '\n') {
+    for (unsigned lines = 0; *next && lines < SAMPLE_LINES; next += *next == '\n') {
         g_autofree char *copy = g_strndup(next, strcspn(next, "\n"));
         next += strlen(copy);
         char *line = g_strstrip(copy);
         if (!*line || *line == '#')
             continue;
+
         uint64_t count, times = 0;
         double time, before = 0;
         const char *field = trace_field(&line) ? trace_field(&line) : NULL;
         if (!field || !parse_count(field, &count, NULL))
             return false;
+
         for (; (field = trace_field(&line)); times++) {
             if (!text_is_number(field, &time) || (times % 2 && time < before))
                 return false;
@@ -93,8 +102,9 @@ bool trace_avt_is(const Text *text)
         }
         if (times % 2 || times / 2 != count)
             return false;
-        some = some || count;
+
+        has_sessions = has_sessions || count;
         lines++;
     }
-    return some;
+    return has_sessions;
 }

@@ -6,7 +6,12 @@
 
 #define INDEX_TITLES "index|idx|nodeid|number|no|nr"
 
-enum { NAME, WEIGHT, COLUMNS, GUESSED_MOST = 50 };
+/* Within these limits, sums and ratios of weights neither overflow nor underflow. */
+#define MIN_WEIGHT 1e-100
+#define MAX_WEIGHT 1e100
+
+enum { NAME, WEIGHT, COLUMNS };
+enum { MAX_GUESSED_COLUMNS = 50 }; /* each guess reads a whole column */
 
 static const SheetColumn wanted[COLUMNS] = {
     { "name", NODE_NAME_TITLES, true, NULL },
@@ -24,14 +29,16 @@ bool weight_read(Sheet *table, guint row, guint column, double *out, GError **er
     if (!sheet_numeral(table, row, column, out, &rest, error))
         return false;
     bool number = !isnan(*out) && (!*rest || strcmp(rest, "%") == 0);
-    if (number && (*out == 0 || (*out >= 1e-100 && *out <= 1e100)))
+    if (number && (*out == 0 || (*out >= MIN_WEIGHT && *out <= MAX_WEIGHT)))
         return true;
+
     g_autofree char *hint = sheet_choice_hint(table, "weight", "COLUMN");
     g_autofree char *where =
         !table->titles || table->width < 2 || column >= table->width
             ? g_strdup("")
             : g_strdup_printf("; the weights are read from the column '%s'; to choose another, write %s",
                               table->titles[column], hint);
+
     if (number)
         return sheet_fault(table, row, SIM_ERROR_RANGE, error,
                            "the weight %g is out of range; use 0, or 1e-100 to "
@@ -47,18 +54,20 @@ static bool table_open(Sheet *table, const char *path, GError **error)
 {
     if (!sheet_open(table, path, 1, error))
         return false;
+
     bool pairs = table->width == 1 && !table->titles;
     for (guint row = 0; pairs && row < table->rows; row++)
         pairs = strchr(sheet_cell(table, row, 0), ',') != NULL;
     if (!pairs)
         return true;
+
     sheet_clear(table);
     *table = (Sheet){ 0 };
     return sheet_open(table, path, COLUMNS, error);
 }
 
 /* True if the column has each number from 0, or from 1, once.  Then sets *first to this number. */
-static bool counts_rows(const Sheet *table, guint column, guint *first)
+static bool is_permutation(const Sheet *table, guint column, guint *first)
 {
     g_autofree bool *seen = g_new0(bool, table->rows + 1);
     for (guint row = 0; row < table->rows; row++) {
@@ -67,11 +76,12 @@ static bool counts_rows(const Sheet *table, guint column, guint *first)
             return false;
         seen[number] = true;
     }
+
     *first = !seen[0];
     return !seen[0] || !seen[table->rows];
 }
 
-static bool has_own_names(const Sheet *table, guint column)
+static bool has_unique_names(const Sheet *table, guint column)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint row = 0; row < table->rows; row++) {
@@ -86,13 +96,15 @@ static bool has_own_names(const Sheet *table, guint column)
 static guint guess_names(const Sheet *table, guint weights)
 {
     guint best = SHEET_NONE;
-    int most = -1;
-    for (guint c = 0; table->titles && c < MIN(table->width, GUESSED_MOST); c++) {
+    int best_rank = -1;
+    for (guint c = 0; table->titles && c < MIN(table->width, MAX_GUESSED_COLUMNS); c++) {
         int rank = title_match(table->titles[c], NAME_TITLES);
         bool possible = rank > TITLE_PART || table->width == COLUMNS || !sheet_has_numbers(table, 0, c);
-        if (c != weights && rank > most && possible && !title_match(table->titles[c], INDEX_TITLES "|rank|position") &&
-            has_own_names(table, c))
-            most = rank, best = c;
+        if (c != weights && rank > best_rank && possible &&
+            !title_match(table->titles[c], INDEX_TITLES "|rank|position") && has_unique_names(table, c)) {
+            best_rank = rank;
+            best = c;
+        }
     }
     return best;
 }
@@ -108,16 +120,17 @@ static bool means_index(const char *title)
 static void read_indices(Sheet *table, const guint *at, GArray *rows)
 {
     Weighted *all = (Weighted *)(void *)rows->data;
-    for (guint c = 0; table->titles && c < MIN(table->width, GUESSED_MOST); c++) {
+    for (guint c = 0; table->titles && c < MIN(table->width, MAX_GUESSED_COLUMNS); c++) {
         guint first;
         if (c == at[WEIGHT] || (!sheet_is_index(table, c) && !means_index(table->titles[c])) ||
             !sheet_has_numbers(table, 0, c))
             continue;
-        if (!counts_rows(table, c, &first)) {
+        if (!is_permutation(table, c, &first)) {
             sheet_note(table, "column %u is not used as an index, because it does not have each number from 0 to %u",
                        c + 1, table->rows - 1);
             continue;
         }
+
         for (guint row = 0; row < table->rows; row++) {
             uint64_t number = 0;
             cell_whole(sheet_cell(table, row, c), &number);
@@ -134,46 +147,55 @@ GArray *weights_load(const char *path, GError **error)
     guint at[COLUMNS] = { SHEET_NONE, SHEET_NONE };
     if (!table_open(&table, path, error))
         return NULL;
+
     guint skip = table.width == 1; /* a single column has the weights */
     if (!sheet_columns(&table, wanted + skip, COLUMNS - skip, at + skip, error))
         return NULL;
     if (table.titles && !sheet_check_filled(&table, error))
         return NULL;
-    if (skip && table.titles && title_match(table.titles[0], NODE_NAME_TITLES) > TITLE_PART)
-        return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error,
-                           "the only column is '%s'; add a column "
-                           "'weight'",
-                           table.titles[0]),
-               NULL;
-    if (!table.titles && table.width > COLUMNS && !table_source_value(&table.source, "weight"))
-        return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error,
-                           "%u columns without titles; write 'NAME, WEIGHT', or "
-                           "add a header with these words",
-                           table.width),
-               NULL;
+
+    if (skip && table.titles && title_match(table.titles[0], NODE_NAME_TITLES) > TITLE_PART) {
+        sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "the only column is '%s'; add a column 'weight'",
+                    table.titles[0]);
+        return NULL;
+    }
+    if (!table.titles && table.width > COLUMNS && !table_source_value(&table.source, "weight")) {
+        sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error,
+                    "%u columns without titles; write 'NAME, WEIGHT', or "
+                    "add a header with these words",
+                    table.width);
+        return NULL;
+    }
+
     g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(Weighted));
     g_array_set_clear_func(rows, row_clear);
     double total = 0;
-    guint names = at[NAME] != SHEET_NONE ? at[NAME] : guess_names(&table, at[WEIGHT]), lacking = 0;
+    guint names = at[NAME] != SHEET_NONE ? at[NAME] : guess_names(&table, at[WEIGHT]), missing = 0;
     bool named = table_source_value(&table.source, "name");
+
     for (guint row = 0; row < table.rows; row++) {
-        Weighted one = { .guessed = names != at[NAME],
-                         .index = WEIGHTED_NO_INDEX,
-                         .line = sheet_row(&table, row)->line };
+        Weighted entry = { .guessed = names != at[NAME],
+                           .index = WEIGHTED_NO_INDEX,
+                           .line = sheet_row(&table, row)->line };
         if (table.json && !*sheet_cell(&table, row, at[WEIGHT]))
-            lacking++; /* relays often have no stake */
+            missing++; /* relays often have no stake */
         else if (!sheet_check_row(&table, row, table.needed, error) ||
-                 !weight_read(&table, row, at[WEIGHT], &one.weight, error))
+                 !weight_read(&table, row, at[WEIGHT], &entry.weight, error))
             return NULL;
+
         if (names != SHEET_NONE)
-            one.name = sheet_name(&table, row, names);
-        total += one.weight;
-        g_array_append_val(rows, one);
+            entry.name = sheet_name(&table, row, names);
+        total += entry.weight;
+        g_array_append_val(rows, entry);
     }
-    if (total == 0)
-        return text_fault(table.text, SIM_ERROR_RANGE, error, "no weight is above 0; write lines 'NAME, WEIGHT'"), NULL;
-    if (lacking)
-        sheet_note(&table, "%u without a weight get%s the weight 0", lacking, lacking == 1 ? "s" : "");
+
+    if (total == 0) {
+        text_fault(table.text, SIM_ERROR_RANGE, error, "no weight is above 0; write lines 'NAME, WEIGHT'");
+        return NULL;
+    }
+
+    if (missing)
+        sheet_note(&table, "%u without a weight get%s the weight 0", missing, missing == 1 ? "s" : "");
     if (!named)
         read_indices(&table, at, rows);
     sheet_tell(&table);
