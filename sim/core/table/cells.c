@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Numbers, quantities and missing values in the cells of a table. */
+#include <float.h>
 #include <math.h>
 #include <string.h>
 
@@ -7,6 +8,8 @@
 #include "core/table/sheet.h"
 
 enum { DECIMAL = 1, THOUSANDS }; /* values of Sheet.doubts */
+
+#define MAX_EXACT_INTEGER 0x1p53 /* above it, a double cannot represent every integer */
 
 bool cell_is_missing(const char *cell)
 {
@@ -39,10 +42,11 @@ bool cell_whole(const char *cell, uint64_t *out)
     }
     if (p == cell)
         return false;
+
     if (*p && strcmp(p, ".0") != 0) {
         double value; /* numpy.savetxt() writes 1.000000000000000000e+00; but 1e5 can be a name */
         bool signed_exponent = strstr(p, "e+") || strstr(p, "E+");
-        if (!signed_exponent || !text_is_number(cell, &value) || value != floor(value) || value > 0x1p53)
+        if (!signed_exponent || !text_is_number(cell, &value) || value != floor(value) || value > MAX_EXACT_INTEGER)
             return false;
         whole = (uint64_t)value;
     }
@@ -54,11 +58,11 @@ bool cell_whole(const char *cell, uint64_t *out)
 typedef struct {
     bool same, other; /* some number certainly has this decimal mark, or the other one */
     bool hundreds;    /* a column has such a number and a whole one such as 950 or 1,200,000 */
-} Evidence;
+} MarkEvidence;
 
-static Evidence evidence_for(const Sheet *table, char mark)
+static MarkEvidence evidence_for(const Sheet *table, char mark)
 {
-    Evidence evidence = { false };
+    MarkEvidence evidence = { false };
     for (guint column = 0; column < table->width && !evidence.same; column++) {
         bool doubtful = false, hundreds = false, thousands = false;
         for (guint row = 0; row < table->rows && !evidence.same; row++) {
@@ -66,6 +70,7 @@ static Evidence evidence_for(const Sheet *table, char mark)
             const char *cell = sheet_cell(table, row, column);
             if (!numeral_read(cell, &n) || (*n.rest && !unit_is_known(n.rest)))
                 continue;
+
             if (n.doubtful)
                 doubtful |= n.mark == mark;
             else if (n.mark)
@@ -80,13 +85,16 @@ static Evidence evidence_for(const Sheet *table, char mark)
     return evidence;
 }
 
-static char decide(Sheet *table, const char *cell, const Numeral *numeral)
+/* Returns DECIMAL or THOUSANDS for the mark in a number such as 1,200, and adds a note if that is a guess. */
+static char resolve_ambiguous_mark(Sheet *table, const char *cell, const Numeral *numeral)
 {
-    Evidence evidence = evidence_for(table, numeral->mark);
+    MarkEvidence evidence = evidence_for(table, numeral->mark);
     if (evidence.same)
         return DECIMAL;
+
     bool comma = numeral->mark == ',';
     bool thousands = evidence.other || (comma && (evidence.hundreds || table->separator == ','));
+
     Numeral whole = *numeral;
     numeral_as_thousands(&whole);
     g_autofree char *small = format_number(g_ascii_strtod(numeral->plain, NULL));
@@ -117,10 +125,11 @@ static bool read_numeral(Sheet *table, guint row, const char *cell, Numeral *num
     *found = numeral_read(cell, numeral);
     if (!*found)
         return true;
+
     if (numeral->doubtful) {
         char *doubt = &table->doubts[numeral->mark == ','];
         if (!*doubt)
-            *doubt = decide(table, cell, numeral);
+            *doubt = resolve_ambiguous_mark(table, cell, numeral);
         if (*doubt == THOUSANDS)
             numeral_as_thousands(numeral);
     }
@@ -129,17 +138,19 @@ static bool read_numeral(Sheet *table, guint row, const char *cell, Numeral *num
 
 /* Like g_ascii_strtod(), but faster.  Up to 15 digits and their power of ten are exact in a double, so their quotient
  * is rounded correctly. */
-static double value_of(const char *plain)
+static double fast_strtod(const char *plain)
 {
     double digits = 0, scale = 0;
     const char *start = plain + (*plain == '-');
     for (const char *p = start; *p; p++) {
-        if (p - start == 15 || *p > '9')
+        if (p - start == DBL_DIG || *p > '9')
             return g_ascii_strtod(plain, NULL);
         if (*p == '.')
             scale = 1;
-        else
-            digits = digits * 10 + (*p - '0'), scale *= 10;
+        else {
+            digits = digits * 10 + (*p - '0');
+            scale *= 10;
+        }
     }
     return (start > plain ? -digits : digits) / (scale ? scale : 1);
 }
@@ -151,11 +162,14 @@ bool sheet_numeral(Sheet *table, guint row, guint column, double *out, const cha
     bool found;
     *rest = "";
     *out = NAN;
+
     if (!read_numeral(table, row, cell, &numeral, &found, error))
         return false;
-    if (found)
-        *out = value_of(numeral.plain), *rest = numeral.rest;
-    else if (!text_is_number(cell, out))
+
+    if (found) {
+        *out = fast_strtod(numeral.plain);
+        *rest = numeral.rest;
+    } else if (!text_is_number(cell, out))
         *rest = cell; /* else a number with very many digits */
     if (isinf(*out))
         *out = NAN;
@@ -169,6 +183,7 @@ bool sheet_number(Sheet *table, guint row, guint column, const char *what, doubl
         return false;
     if (!isnan(*out) && !*rest)
         return true;
+
     const char *cell = sheet_cell(table, row, column);
     if (!*cell)
         return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "%s missing; write a number", what);
@@ -180,6 +195,7 @@ static double unit_size(Sheet *table, const char *word, Unit unit)
 {
     if (table->last.unit == unit && strcmp(table->last.word, word) == 0)
         return table->last.size;
+
     g_autofree char *one = g_strconcat("1 ", word, NULL);
     table->last.unit = unit;
     if (g_strlcpy(table->last.word, word, sizeof table->last.word) >= sizeof table->last.word ||
@@ -196,25 +212,30 @@ bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *ou
     bool found;
     if (!read_numeral(table, row, cell, &numeral, &found, error))
         return false;
+
     bool bare = found && !*numeral.rest && table->titles && column < table->width;
-    const char *titled =
+    const char *default_unit =
         found && !*numeral.rest && unit != UNIT_SHARE ? table_source_value(&table->source, "unit") : NULL;
-    if (bare && !titled)
-        titled = title_unit(table->titles[column], unit);
+    if (bare && !default_unit)
+        default_unit = title_unit(table->titles[column], unit);
+
     if (found && unit != UNIT_SHARE && *numeral.plain != '-') {
-        *out = value_of(numeral.plain) * unit_size(table, titled ? titled : numeral.rest, unit);
+        *out = fast_strtod(numeral.plain) * unit_size(table, default_unit ? default_unit : numeral.rest, unit);
         if (*out > 0 && isfinite(*out))
             return true;
     }
-    bool usual = !found || (!titled && g_str_has_prefix(cell, numeral.plain));
-    g_autofree char *text = usual ? NULL : g_strjoin(" ", numeral.plain, titled ? titled : numeral.rest, NULL);
-    if (parse_quantity(usual ? cell : g_strchomp(text), unit, out, &reason))
+
+    bool parse_as_written = !found || (!default_unit && g_str_has_prefix(cell, numeral.plain));
+    g_autofree char *text =
+        parse_as_written ? NULL : g_strjoin(" ", numeral.plain, default_unit ? default_unit : numeral.rest, NULL);
+    if (parse_quantity(parse_as_written ? cell : g_strchomp(text), unit, out, &reason))
         return true;
+
     if (!found && *cell && reason->code == SIM_ERROR_SYNTAX)
         return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "'%s' is not a number; write one, with its unit", cell);
-    bool lacks = found && !*numeral.rest && !titled && table->takes_unit && unit != UNIT_SHARE;
+    bool lacks_unit = found && !*numeral.rest && !default_unit && table->takes_unit && unit != UNIT_SHARE;
     g_autofree char *hint = sheet_choice_hint(table, "unit", "UNIT");
     return sheet_fault(table, row, reason->code, error, "%s%s%s%s", reason->message,
-                       bare && !titled ? "; the unit can also stand in the title of the column, in brackets" : "",
-                       lacks ? "; for the whole file, write " : "", lacks ? hint : "");
+                       bare && !default_unit ? "; the unit can also stand in the title of the column, in brackets" : "",
+                       lacks_unit ? "; for the whole file, write " : "", lacks_unit ? hint : "");
 }

@@ -6,7 +6,12 @@
 #include "core/table/sheet.h"
 #include "core/table/split.h"
 
-enum { HEADER_LATEST = 20, SAMPLE = 20, RIVALS_SHOWN = 4, COLUMNS_MOST = 1000 };
+enum {
+    HEADER_SEARCH_ROWS = 20, /* captions and remarks above a header are short */
+    SAMPLE_ROWS = 20,        /* enough to find a number among missing values */
+    ALTERNATIVES_SHOWN = 4,  /* keeps the note short */
+    MAX_COLUMNS = 1000,      /* bounds the search in a wide matrix */
+};
 
 char *sheet_key(const SheetColumn *wanted)
 {
@@ -27,10 +32,12 @@ bool sheet_declines(const Sheet *table, const SheetColumn *wanted)
 
 guint sheet_find_title(const Sheet *table, guint row, const char *title)
 {
+    enum { EXACT, NORMALIZED, WITHOUT_UNIT };
     g_autofree char *key = title_key(title, false);
-    for (int loosely = 0; loosely < 3; loosely++)
+    for (int match = EXACT; match <= WITHOUT_UNIT; match++)
         for (guint c = 0; c < sheet_count(table, row); c++) {
-            g_autofree char *other = loosely ? title_key(sheet_cell(table, row, c), loosely == 2) : NULL;
+            g_autofree char *other =
+                match == EXACT ? NULL : title_key(sheet_cell(table, row, c), match == WITHOUT_UNIT);
             if (other ? *key && strcmp(other, key) == 0 : strcmp(sheet_cell(table, row, c), title) == 0)
                 return c;
         }
@@ -45,7 +52,7 @@ guint sheet_numbered_column(const Sheet *table, const char *chosen)
 
 bool sheet_has_numbers(const Sheet *table, guint first, guint column)
 {
-    for (guint row = first; row < MIN(table->rows, first + SAMPLE); row++)
+    for (guint row = first; row < MIN(table->rows, first + SAMPLE_ROWS); row++)
         if (cell_is_quantity(sheet_cell(table, row, column)))
             return true;
     return false;
@@ -56,12 +63,14 @@ static bool check_title(const Sheet *table, const char *title, GError **error)
     g_autoptr(GPtrArray) titles = g_ptr_array_new();
     if (!table->rows || sheet_numbered_column(table, title) != SHEET_NONE)
         return true;
-    for (guint row = 0; row < MIN(table->rows, HEADER_LATEST) && !sheet_has_value(table, row); row++) {
+
+    for (guint row = 0; row < MIN(table->rows, HEADER_SEARCH_ROWS) && !sheet_has_value(table, row); row++) {
         if (sheet_find_title(table, row, title) != SHEET_NONE)
             return true;
         for (guint c = 0; c < sheet_count(table, row); c++)
             g_ptr_array_add(titles, (char *)sheet_cell(table, row, c));
     }
+
     g_autofree char *hint =
         titles->len ? suggest_from(title, titles)
                     : g_strdup_printf("; the table has no header, so write a number from 1 to %u", table->width);
@@ -76,10 +85,12 @@ bool sheet_check_choices(const Sheet *table, const SheetColumn *wanted, guint co
         g_ptr_array_add(keys, sheet_key(&wanted[i]));
     if (table->takes_unit)
         g_ptr_array_add(keys, g_strdup("unit"));
+
     for (guint i = 0; source->keys && i < source->keys->len; i++) {
         const char *key = source->keys->pdata[i], *value = source->values->pdata[i];
         g_autofree char *hint = suggest_from(key, keys);
         guint role;
+
         if (!g_ptr_array_find_with_equal_func(keys, key, g_str_equal, &role))
             return error_set(error, SIM_ERROR_UNKNOWN, "unknown argument '%s'%s", key, hint);
         if (table_source_value(source, key) != value)
@@ -100,9 +111,9 @@ char *title_typed(const char *title)
     return strpbrk(title, ",;=#()\"'$") ? title_key(title, false) : g_strdup(title);
 }
 
-/* Any column of numbers can be meant as a weight or a value, unless the title of the column `taken` leaves no doubt.
- * Then, and for other roles, the title must fit. */
-static bool is_rival(const Sheet *table, const SheetColumn *wanted, guint column, guint taken)
+/* True if the user could have meant `column` instead of `taken`.  For a weight or value, any numeric column qualifies,
+ * unless the title of `taken` is unambiguous.  In all other cases, the title must match the role. */
+static bool is_alternative(const Sheet *table, const SheetColumn *wanted, guint column, guint taken)
 {
     const char *title = table->titles[column];
     if (!wanted->rank)
@@ -116,24 +127,25 @@ static void note_choice(Sheet *table, const SheetColumn *wanted, guint taken, co
 {
     g_autoptr(GString) others = g_string_new(NULL);
     g_autofree char *key = sheet_key(wanted), *example = NULL;
-    guint rivals = 0;
-    for (guint c = 0; c < MIN(table->width, COLUMNS_MOST); c++) {
-        if (used[c] || !is_rival(table, wanted, c, taken))
+    guint alternatives = 0;
+    for (guint c = 0; c < MIN(table->width, MAX_COLUMNS); c++) {
+        if (used[c] || !is_alternative(table, wanted, c, taken))
             continue;
         if (!example)
             example = title_typed(table->titles[c]);
-        if (rivals++ < RIVALS_SHOWN)
-            g_string_append_printf(others, "%s'%s'", rivals > 1 ? ", " : "", table->titles[c]);
+        if (alternatives++ < ALTERNATIVES_SHOWN)
+            g_string_append_printf(others, "%s'%s'", alternatives > 1 ? ", " : "", table->titles[c]);
     }
-    if (rivals > RIVALS_SHOWN)
-        g_string_append_printf(others, " and %u more", rivals - RIVALS_SHOWN);
+    if (alternatives > ALTERNATIVES_SHOWN)
+        g_string_append_printf(others, " and %u more", alternatives - ALTERNATIVES_SHOWN);
+
     g_autofree char *hint = sheet_choice_hint(table, key, example ? example : "COLUMN");
     g_autofree char *none = sheet_choice_hint(table, key, "none");
     bool optional = wanted->rank && wanted->optional;
-    if (rivals && taken == SHEET_NONE)
-        sheet_note(table, "%s %s not used; to choose the %s, write %s", others->str, rivals > 1 ? "are" : "is",
+    if (alternatives && taken == SHEET_NONE)
+        sheet_note(table, "%s %s not used; to choose the %s, write %s", others->str, alternatives > 1 ? "are" : "is",
                    wanted->what, hint);
-    else if (rivals)
+    else if (alternatives)
         sheet_note(table, "the column '%s' is used as the %s, not %s; to choose another, write %s%s%s",
                    table->titles[taken], wanted->what, others->str, hint, optional ? ", or " : "",
                    optional ? none : "");

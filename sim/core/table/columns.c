@@ -5,18 +5,24 @@
 #include "core/spelling.h"
 #include "core/table/split.h"
 
-enum { HEADER_LATEST = 20, TITLES_MOST = 1000 };
+enum {
+    HEADER_SEARCH_ROWS = 20,      /* captions and remarks above a header are short */
+    HEADER_SEARCH_VALUE_ROWS = 4, /* after this many rows with values, the data has begun */
+    SAMPLE_ROWS = 20,             /* rows from which the layout of the others is inferred */
+    MAX_TITLES = 1000,            /* bounds the search in a wide matrix */
+};
 
 /* Returns the last word of a title, or what stands in brackets at its end; free it.  Sets *before to the length of the
  * text before it. */
 static char *last_part(const char *title, size_t *before)
 {
     size_t end = strlen(title), start = end;
-    bool framed = end && strchr(")]", title[end - 1]);
-    while (start && !strchr(framed ? "([" : " _-.,", title[start - 1]))
+    bool bracketed = end && strchr(")]", title[end - 1]);
+    while (start && !strchr(bracketed ? "([" : " _-.,", title[start - 1]))
         start--;
     *before = start;
-    char *part = g_strstrip(g_strndup(title + start, end - start - (framed && end > start)));
+
+    char *part = g_strstrip(g_strndup(title + start, end - start - (bracketed && end > start)));
     if (g_str_has_prefix(part, "in "))
         memmove(part, part + 3, strlen(part + 3) + 1);
     return part;
@@ -27,14 +33,16 @@ const char *title_unit(const char *title, Unit unit)
     size_t before;
     g_autofree char *part = last_part(title, &before);
     const char *name = unit_spelled(part, unit);
-    bool framed = before && strchr("([", title[before - 1]);
-    if (unit == UNIT_TIME && name && !framed) {
+    bool bracketed = before && strchr("([", title[before - 1]);
+
+    if (unit == UNIT_TIME && name && !bracketed) {
         /* rtt_min is a minimum, and "US" a country. */
         if (g_ascii_strcasecmp(part, "min") == 0 || strcmp(part, "US") == 0 || (!before && !part[1]))
             return NULL;
         if (strcmp(name, "d") == 0 && !g_str_has_suffix(part, "s"))
             return NULL;
     }
+
     if (!name && unit == UNIT_TIME && strlen(title) > 2 && g_str_has_suffix(title, "Ms"))
         return "ms";
     if (!name && unit == UNIT_BANDWIDTH) {
@@ -51,6 +59,7 @@ static char *words_of(const char *title, size_t length)
     GString *words = g_string_new("|");
     g_autofree char *part = g_strndup(title, length), *tidy = name_tidy(part);
     const char *start = tidy ? tidy : part;
+
     for (const char *p = start; *p; p++) {
         bool letter = g_ascii_isalnum(*p) || (guchar)*p >= 0x80;
         bool begins = p > start && g_ascii_isupper(*p) && g_ascii_islower(p[-1]);
@@ -59,6 +68,7 @@ static char *words_of(const char *title, size_t length)
         if (letter)
             g_string_append_c(words, g_ascii_tolower(*p));
     }
+
     if (words->str[words->len - 1] != '|')
         g_string_append_c(words, '|');
     return g_string_free(words, FALSE);
@@ -72,6 +82,7 @@ char *title_key(const char *title, bool bare)
     char *key = words_of(title, cut ? before : strlen(title));
     if (cut && g_str_has_suffix(key, "|in|"))
         key[strlen(key) - 3] = '\0';
+
     for (const char *p = key; *p; p++)
         if (*p != '|')
             key[kept++] = *p;
@@ -101,21 +112,24 @@ static int rank_by_cells(const Sheet *table, guint first, guint column, guint co
     return count == 2 && table->width == 2 && sheet_has_numbers(table, first, !column) ? 0 : 1;
 }
 
-/* Returns the free column whose title in `row` fits best, and better than `least`; or SHEET_NONE. */
-static guint best_title(const Sheet *table, guint row, const SheetColumn *wanted, int least, const guint *found,
+/* Returns the free column whose title in `row` fits best, and better than `min_rank`; or SHEET_NONE. */
+static guint best_title(const Sheet *table, guint row, const SheetColumn *wanted, int min_rank, const guint *found,
                         guint count)
 {
     guint best = SHEET_NONE;
-    for (guint c = 0; c < MIN(sheet_count(table, row), TITLES_MOST); c++) {
+    for (guint c = 0; c < MIN(sheet_count(table, row), MAX_TITLES); c++) {
         const char *title = sheet_cell(table, row, c);
         if (!*title || g_ascii_isdigit(*title) || is_taken(found, count, c))
             continue;
+
         int rank = wanted->rank ? wanted->rank(title) : title_match(title, wanted->names);
         guint moved = row + 1 < table->rows && sheet_count(table, row + 1) == sheet_count(table, row) + 1;
-        if (rank > least && wanted->rank)
+        if (rank > min_rank && wanted->rank)
             rank = rank_by_cells(table, row + 1, c + moved, count, rank);
-        if (rank > least)
-            least = rank, best = c;
+        if (rank > min_rank) {
+            min_rank = rank;
+            best = c;
+        }
     }
     return best;
 }
@@ -131,11 +145,13 @@ static bool match_titles(const Sheet *table, guint row, const SheetColumn *wante
             found[i] = sheet_numbered_column(table, chosen);
         all = all && (!chosen || found[i] != SHEET_NONE || sheet_declines(table, &wanted[i]));
     }
-    for (int least = TITLE_PART; least >= 0; least -= TITLE_PART)
+
+    /* The first pass accepts only whole titles; the second also accepts a single word of a title. */
+    for (int min_rank = TITLE_PART; min_rank >= 0; min_rank -= TITLE_PART)
         for (guint i = 0; i < count; i++) {
             if (found[i] == SHEET_NONE && !sheet_declines(table, &wanted[i]))
-                found[i] = best_title(table, row, &wanted[i], least, found, count);
-            if (!least)
+                found[i] = best_title(table, row, &wanted[i], min_rank, found, count);
+            if (!min_rank)
                 all = all && (wanted[i].optional || found[i] != SHEET_NONE);
         }
     return all;
@@ -162,7 +178,8 @@ static bool has_all_titles(const Sheet *table, guint row, const SheetColumn *wan
 
 guint sheet_find_header(const Sheet *table, const SheetColumn *wanted, guint count, guint *found)
 {
-    for (guint row = 0, values = 0; row < MIN(table->rows, HEADER_LATEST) && values < 4; row++) {
+    for (guint row = 0, values = 0; row < MIN(table->rows, HEADER_SEARCH_ROWS) && values < HEADER_SEARCH_VALUE_ROWS;
+         row++) {
         if (sheet_has_value(table, row))
             values++;
         else if (match_titles(table, row, wanted, count, found) &&
@@ -186,6 +203,8 @@ static bool take_units(Sheet *table)
     guint empty = 0;
     if (table->rows < 2)
         return false;
+
+    /* The first pass checks the row; the second changes the titles. */
     for (int pass = 0; pass < 2; pass++) {
         for (guint c = 0; c < table->width; c++) {
             g_autofree char *copy = g_strdelimit(g_strdup(sheet_cell(table, 0, c)), "()[]", ' ');
@@ -199,6 +218,7 @@ static bool take_units(Sheet *table)
                 table->titles[c] = g_strdup_printf("%s (%s)", title, unit);
             }
         }
+
         /* The first row of a matrix can be empty, too; and "us" can be a place. */
         bool square = empty == table->width && table->rows == table->width;
         if (!pass && (square || strcmp(sheet_cell(table, 0, 0), "us") == 0))
@@ -211,21 +231,28 @@ guint sheet_take_header(Sheet *table, guint row)
 {
     if (row)
         sheet_note(table, "the text above line %u is ignored", sheet_row(table, row)->line);
+
     guint count = sheet_count(table, row), below = row + 1 < table->rows ? sheet_count(table, row + 1) : 0;
     guint moved = below == count + 1 && *sheet_cell(table, row, count - 1) && *sheet_cell(table, row + 1, count);
-    for (guint r = row + 2; moved && r < MIN(table->rows, row + HEADER_LATEST); r++)
+    for (guint r = row + 2; moved && r < MIN(table->rows, row + SAMPLE_ROWS); r++)
         moved = sheet_count(table, r) == below;
     if (row || moved)
         table->width = count + moved;
+
     table->titles = g_new0(char *, table->width + 1);
     for (guint c = 0; c < table->width; c++)
         table->titles[c] = c < moved ? g_strdup("") : g_strdup(sheet_cell(table, row, c - moved));
     table->top += row + 1;
     table->rows -= row + 1;
-    if (take_units(table))
-        table->top++, table->rows--;
+
+    if (take_units(table)) {
+        table->top++;
+        table->rows--;
+    }
+
     if (!table->width || strlen(table->titles[table->width > 1]) < 2)
         return moved;
+
     guint kept = 0;
     for (guint r = 0; r < table->rows; r++)
         if (!repeats_header(table, r))
@@ -241,7 +268,7 @@ bool sheet_is_index(const Sheet *table, guint column)
     uint64_t number;
     if (!g_strv_contains(names, key))
         return false;
-    for (guint row = 0; row < MIN(table->rows, HEADER_LATEST); row++)
+    for (guint row = 0; row < MIN(table->rows, SAMPLE_ROWS); row++)
         if (!cell_whole(sheet_cell(table, row, column), &number))
             return false;
     return true;
@@ -270,18 +297,19 @@ static bool has_numbered_header(const Sheet *table)
 /* Gives the columns that have no known title to the roles that have no column, if only one way is possible. */
 static bool assign_others(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
 {
-    guint unused = 0, open = 0, required = 0, next = 0;
+    guint unused = 0, unassigned = 0, required = 0, next = 0;
     for (guint c = 0; c < table->width; c++)
         unused += !is_taken(found, count, c) && !sheet_is_index(table, c);
     for (guint i = 0; i < count; i++) {
-        open += found[i] == SHEET_NONE;
+        unassigned += found[i] == SHEET_NONE;
         required += found[i] == SHEET_NONE && !wanted[i].optional;
     }
+
     guint spare = unused - MIN(unused, required);
     for (guint i = 0; i < count; i++) {
         if (found[i] != SHEET_NONE || (wanted[i].optional && !spare) || sheet_declines(table, &wanted[i]))
             continue;
-        if (unused < required || unused > open) {
+        if (unused < required || unused > unassigned) {
             if (wanted[i].optional)
                 continue;
             g_autofree char *all = g_strjoinv(", ", table->titles);
@@ -292,6 +320,7 @@ static bool assign_others(Sheet *table, const SheetColumn *wanted, guint count, 
                                "the %s the title '%s', or write %s",
                                all, wanted[i].what, key, hint);
         }
+
         spare -= wanted[i].optional;
         while (is_taken(found, count, next) || sheet_is_index(table, next))
             next++;
@@ -302,16 +331,42 @@ static bool assign_others(Sheet *table, const SheetColumn *wanted, guint count, 
     return true;
 }
 
+/* Assigns the columns of a table without a header, in the order of `wanted`.  Optional columns at the end can be in
+ * some rows only.  Other optional columns are present if the table is wide enough. */
+static void assign_by_position(const Sheet *table, const SheetColumn *wanted, guint count, guint *found)
+{
+    guint required = 0;
+    for (guint i = 0; i < count; i++) {
+        const char *chosen = sheet_chosen(table, &wanted[i]);
+        found[i] = chosen ? sheet_numbered_column(table, chosen) : SHEET_NONE;
+        required += !wanted[i].optional;
+    }
+
+    guint spare = table->width - MIN(table->width, required), next = 0, left = required;
+    for (guint i = 0; i < count; i++) {
+        bool present = !wanted[i].optional || !left || spare;
+        spare -= wanted[i].optional && spare;
+        left -= !wanted[i].optional;
+
+        while (is_taken(found, count, next))
+            next++;
+        if (found[i] == SHEET_NONE && present && !sheet_declines(table, &wanted[i]))
+            found[i] = next++;
+    }
+}
+
 bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
 {
     if (!sheet_check_choices(table, wanted, count, error))
         return false;
-    guint header = sheet_find_header(table, wanted, count, found), required = 0;
+
+    guint header = sheet_find_header(table, wanted, count, found);
     bool named = header != SHEET_NONE;
-    if (!named && table->rows && (!sheet_has_value(table, 0) || has_numbered_header(table)))
-        match_titles(table, header = 0, wanted, count, found);
-    for (guint i = 0; i < count; i++)
-        required += !wanted[i].optional;
+    if (!named && table->rows && (!sheet_has_value(table, 0) || has_numbered_header(table))) {
+        header = 0;
+        match_titles(table, header, wanted, count, found);
+    }
+
     if (header != SHEET_NONE) {
         guint moved = sheet_take_header(table, header);
         for (guint i = 0; i < count; i++)
@@ -320,22 +375,9 @@ bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *
             return false;
         sheet_note_choices(table, wanted, count, found);
     } else {
-        /* Optional columns at the end can be in some rows only.  Others are present if the table is wide enough. */
-        guint spare = table->width - MIN(table->width, required), next = 0, left = required;
-        for (guint i = 0; i < count; i++) {
-            const char *chosen = sheet_chosen(table, &wanted[i]);
-            found[i] = chosen ? sheet_numbered_column(table, chosen) : SHEET_NONE;
-        }
-        for (guint i = 0; i < count; i++) {
-            bool present = !wanted[i].optional || !left || spare;
-            spare -= wanted[i].optional && spare;
-            left -= !wanted[i].optional;
-            while (is_taken(found, count, next))
-                next++;
-            if (found[i] == SHEET_NONE && present && !sheet_declines(table, &wanted[i]))
-                found[i] = next++;
-        }
+        assign_by_position(table, wanted, count, found);
     }
+
     for (guint i = 0; i < count; i++) {
         if (found[i] < table->width)
             sheet_role(table, wanted[i].what, found[i]);

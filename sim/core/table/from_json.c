@@ -21,6 +21,7 @@ static void add_cell(GString *out, const char *text, JsonNode *value)
     g_autofree char *own = text ? NULL : json_value_text(mean ? mean : value);
     if (!text)
         text = own ? own : "";
+
     g_string_append_c(out, '"');
     for (const char *p = text; *p; p++) {
         if (*p == '"')
@@ -44,7 +45,7 @@ static void add_list(GString *out, JsonArray *list)
 }
 
 /* Appends rows that are objects.  `labels` is NULL, or has a label for each row. */
-static void add_objects(GString *out, const GList *rows, const GList *labels, gsize most)
+static void add_objects(GString *out, const GList *rows, const GList *labels, gsize max_bytes)
 {
     g_autoptr(GPtrArray) titles = g_ptr_array_new();
     g_autoptr(GHashTable) all = g_hash_table_new(g_str_hash, g_str_equal);
@@ -54,6 +55,7 @@ static void add_objects(GString *out, const GList *rows, const GList *labels, gs
             if (g_hash_table_add(all, name->data))
                 g_ptr_array_add(titles, name->data);
     }
+
     /* The columns of a matrix have the order of its rows, also if each row leaves out its own place. */
     g_autoptr(GPtrArray) order = g_ptr_array_new();
     for (const GList *label = labels; label; label = label->next)
@@ -62,14 +64,18 @@ static void add_objects(GString *out, const GList *rows, const GList *labels, gs
     for (guint i = 0; i < titles->len; i++)
         if (g_hash_table_contains(all, titles->pdata[i]))
             g_ptr_array_add(order, titles->pdata[i]);
+
     if (labels)
         add_cell(out, "name", NULL);
     for (guint i = 0; i < order->len; i++)
         add_cell(out, order->pdata[i], NULL);
     end_row(out);
-    for (const GList *row = rows; row && out->len <= most; row = row->next) {
-        if (labels)
-            add_cell(out, labels->data, NULL), labels = labels->next;
+
+    for (const GList *row = rows; row && out->len <= max_bytes; row = row->next) {
+        if (labels) {
+            add_cell(out, labels->data, NULL);
+            labels = labels->next;
+        }
         for (guint i = 0; i < order->len; i++)
             add_cell(out, NULL, json_member(json_map(row->data), order->pdata[i]));
         end_row(out);
@@ -77,21 +83,24 @@ static void add_objects(GString *out, const GList *rows, const GList *labels, gs
 }
 
 /* Appends columns that are lists, or objects whose keys are the numbers of the rows. */
-static void add_columns(GString *out, const GList *columns, const GList *titles, gsize most)
+static void add_columns(GString *out, const GList *columns, const GList *titles, gsize max_bytes)
 {
     for (; titles; titles = titles->next)
         add_cell(out, titles->data, NULL);
     end_row(out);
+
     JsonArray *first = json_list(columns->data);
     g_autoptr(GList) keys = first ? NULL : json_object_get_members(json_map(columns->data));
     const GList *key = keys;
-    for (guint row = 0; (first ? row < json_array_get_length(first) : key != NULL) && out->len <= most; row++) {
+    for (guint row = 0; (first ? row < json_array_get_length(first) : key != NULL) && out->len <= max_bytes; row++) {
         for (const GList *column = columns; column; column = column->next) {
             JsonArray *list = json_list(column->data);
-            add_cell(out, NULL,
-                     key                                         ? json_member(json_map(column->data), key->data)
-                     : list && row < json_array_get_length(list) ? json_array_get_element(list, row)
-                                                                 : NULL);
+            JsonNode *value = NULL;
+            if (key)
+                value = json_member(json_map(column->data), key->data);
+            else if (list && row < json_array_get_length(list))
+                value = json_array_get_element(list, row);
+            add_cell(out, NULL, value);
         }
         end_row(out);
         if (key)
@@ -114,13 +123,14 @@ static void add_rows(GString *out, JsonArray *rows, JsonArray *labels)
 }
 
 /* Returns the member that has the table, if the object only wraps it; else NULL. */
-static JsonNode *wrapped(JsonObject *object)
+static JsonNode *wrapped_table(JsonObject *object)
 {
     JsonNode *found = json_member_among(object, "data|pingData|latencies|matrix|results|rows|events|items|records");
     if (!found && json_map(json_member(object, "nodes")))
         found = json_member(object, "nodes");
     if (json_map(found) || json_list(found))
         return found;
+
     g_autoptr(GList) values = json_object_get_values(object);
     guint tables = 0;
     for (const GList *value = values; value; value = value->next) {
@@ -131,25 +141,27 @@ static JsonNode *wrapped(JsonObject *object)
     }
     if (tables != 1)
         return NULL;
+
     g_autoptr(GList) inner =
         json_map(found) ? json_object_get_values(json_map(found)) : json_array_get_elements(json_list(found));
     return inner && (json_map(inner->data) || json_list(inner->data)) ? found : NULL;
 }
 
-static bool add_table(GString *out, JsonNode *root, gsize most)
+static bool add_table(GString *out, JsonNode *root, gsize max_bytes)
 {
     JsonArray *list = json_list(root);
     JsonObject *object = json_map(root);
     if (list) {
         g_autoptr(GList) rows = json_array_get_elements(list);
         if (rows && json_map(rows->data))
-            add_objects(out, rows, NULL, most);
+            add_objects(out, rows, NULL, max_bytes);
         else
             add_rows(out, list, NULL);
         return true;
     }
     if (!object)
         return false;
+
     JsonArray *titles = json_list(json_member_among(object, "columns|labels|names|regions|cities|locations|nodes"));
     JsonArray *rows = json_list(json_member_among(object, "data|matrix|values|latencies|latency|rtt|rows"));
     if (titles && rows && json_array_get_length(rows) && json_list(json_array_get_element(rows, 0))) {
@@ -161,16 +173,19 @@ static bool add_table(GString *out, JsonNode *root, gsize most)
         add_rows(out, rows, labels);
         return true;
     }
-    if (wrapped(object))
-        return add_table(out, wrapped(object), most);
+
+    if (wrapped_table(object))
+        return add_table(out, wrapped_table(object), max_bytes);
+
     g_autoptr(GList) names = json_object_get_members(object), values = json_object_get_values(object);
     if (!values)
         return false;
+
     JsonObject *first = json_map(values->data);
     if (json_list(values->data) || (json_member(first, "0") && !json_member(object, "0")))
-        add_columns(out, values, names, most);
+        add_columns(out, values, names, max_bytes);
     else if (first)
-        add_objects(out, values, names, most);
+        add_objects(out, values, names, max_bytes);
     else
         for (const GList *name = names; name; name = name->next) {
             add_cell(out, name->data, NULL);
@@ -185,14 +200,16 @@ bool sheet_from_json(Text *text, GError **error)
     g_autoptr(JsonNode) root = json_load(text, error);
     if (!root)
         return false;
+
     g_autoptr(GString) out = g_string_new("sep=;\n");
-    gsize most = MIN(SIZE_BASE + SIZE_RATIO * text->size, (gsize)G_MAXINT32);
-    if (!add_table(out, root, most))
+    gsize max_bytes = MIN(SIZE_BASE + SIZE_RATIO * text->size, (gsize)G_MAXINT32);
+    if (!add_table(out, root, max_bytes))
         return text_fault(text, SIM_ERROR_SYNTAX, error, "no table found in the JSON; write a list of objects");
-    if (out->len > most)
+    if (out->len > max_bytes)
         return text_fault(text, SIM_ERROR_RANGE, error,
                           "the objects in the JSON have too many different keys; write "
                           "a list of objects with the same keys");
+
     g_free(text->data);
     text->size = out->len;
     text->next = text->data = g_string_free(g_steal_pointer(&out), FALSE);

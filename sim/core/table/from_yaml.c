@@ -4,7 +4,13 @@
 #include <string.h>
 #include <yaml.h>
 
-enum { SIZE_MOST = 128 << 20, DEPTH_MOST = 100, COPIES_BASE = 1 << 20, COPIES_RATIO = 10, DIGITS_MOST = 18 };
+enum {
+    MAX_FILE_BYTES = 128 << 20, /* the whole document is held in memory several times */
+    MAX_DEPTH = 100,            /* the conversion is recursive */
+    COPIES_BASE = 1 << 20,      /* nested aliases grow exponentially, so they may copy only this many bytes, */
+    COPIES_RATIO = 10,          /* plus this multiple of the file size */
+    MAX_INT64_DIGITS = 18,
+};
 
 typedef struct {
     yaml_parser_t parser;
@@ -13,8 +19,8 @@ typedef struct {
     GError **error;
     GString *out;
     GHashTable *anchors; /* maps the name of an anchor to its value in JSON */
-    gsize room;          /* bytes that anchors and aliases may still copy */
-} Reader;
+    gsize copy_budget;   /* bytes that anchors and aliases may still copy */
+} YamlReader;
 
 #define fault(reader, code, ...) text_fault((reader)->text, code, (reader)->error, __VA_ARGS__)
 
@@ -43,6 +49,7 @@ bool text_is_yaml(const Text *text)
 {
     if (g_regex_match_simple("\\.ya?ml(\\.gz)?$", text->file, G_REGEX_CASELESS | G_REGEX_RAW, 0))
         return true;
+
     const char *line = filled_line(text->data);
     if (g_str_has_prefix(line, "%YAML"))
         return true;
@@ -50,16 +57,18 @@ bool text_is_yaml(const Text *text)
         line = filled_line(line + 3);
     else if (g_regex_match_simple("\\.[ct]sv(\\.gz)?$", text->file, G_REGEX_CASELESS | G_REGEX_RAW, 0))
         return false;
+
     const char *rest = after_key(line);
     if (!rest || rest[strspn(rest, " \r")] != '\n')
         return false;
+
     line = filled_line(rest);
     size_t indent = strspn(line, " ");
     return g_str_has_prefix(line + indent, "- ") ? after_key(line + indent + 2) != NULL
                                                  : indent && after_key(line + indent);
 }
 
-static bool next_event(Reader *reader)
+static bool next_event(YamlReader *reader)
 {
     yaml_event_delete(&reader->event);
     bool ok = yaml_parser_parse(&reader->parser, &reader->event);
@@ -67,6 +76,7 @@ static bool next_event(Reader *reader)
     reader->text->line = (unsigned)(ok ? reader->event.start_mark.line : parser->problem_mark.line) + 1;
     if (ok)
         return true;
+
     /* For a wrong character, the library knows only the byte. */
     for (size_t i = 0; parser->error == YAML_READER_ERROR && i < MIN(parser->problem_offset, reader->text->size); i++)
         reader->text->line += reader->text->data[i] == '\n';
@@ -76,10 +86,12 @@ static bool next_event(Reader *reader)
                  parser->problem ? parser->problem : "out of memory");
 }
 
-static bool spend(Reader *reader, gsize bytes)
+static bool charge_copy(YamlReader *reader, gsize bytes)
 {
-    if (bytes <= reader->room)
-        return reader->room -= bytes, true;
+    if (bytes <= reader->copy_budget) {
+        reader->copy_budget -= bytes;
+        return true;
+    }
     return fault(reader, SIM_ERROR_RANGE,
                  "anchors and aliases stand for more than 1 MiB plus %d times the size of the "
                  "file; write their values in full",
@@ -101,7 +113,7 @@ static void add_string(GString *out, const char *value)
 }
 
 /* Only whole numbers become numbers of JSON.  Others stay texts, so that 1.10 is the same name as key and as value. */
-static bool add_scalar(Reader *reader, bool key)
+static bool add_scalar(YamlReader *reader, bool key)
 {
     static const char *const nulls[] = { "", "~", "null", "Null", "NULL", ".nan", ".NaN", NULL };
     const char *value = (const char *)reader->event.data.scalar.value;
@@ -109,9 +121,10 @@ static bool add_scalar(Reader *reader, bool key)
     bool plain = !key && reader->event.data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
     if (length != reader->event.data.scalar.length)
         return fault(reader, SIM_ERROR_SYNTAX, "a text has the character \\0; remove it");
+
     if (plain && g_strv_contains(nulls, value)) {
         g_string_append(reader->out, "null");
-    } else if (plain && length <= DIGITS_MOST && strspn(value, "0123456789_") == length && *value != '_' &&
+    } else if (plain && length <= MAX_INT64_DIGITS && strspn(value, "0123456789_") == length && *value != '_' &&
                (*value != '0' || length == 1)) {
         for (const char *p = value; *p; p++)
             if (*p != '_')
@@ -122,7 +135,7 @@ static bool add_scalar(Reader *reader, bool key)
     return true;
 }
 
-static bool add_alias(Reader *reader)
+static bool add_alias(YamlReader *reader)
 {
     const char *name = (const char *)reader->event.data.alias.anchor;
     const char *value = g_hash_table_lookup(reader->anchors, name);
@@ -131,13 +144,14 @@ static bool add_alias(Reader *reader)
                      "unknown alias '*%s'; write '&%s' at an earlier value that does "
                      "not contain the alias",
                      name, name);
-    if (!spend(reader, strlen(value)))
+
+    if (!charge_copy(reader, strlen(value)))
         return false;
     g_string_append(reader->out, value);
     return true;
 }
 
-static bool add_value(Reader *reader, unsigned depth, bool key);
+static bool add_value(YamlReader *reader, unsigned depth, bool key);
 
 static void close_with(GString *out, char bracket)
 {
@@ -146,12 +160,14 @@ static void close_with(GString *out, char bracket)
     g_string_append_c(out, bracket);
 }
 
-static bool add_list(Reader *reader, unsigned depth)
+static bool add_list(YamlReader *reader, unsigned depth)
 {
     g_string_append_c(reader->out, '[');
     while (next_event(reader)) {
-        if (reader->event.type == YAML_SEQUENCE_END_EVENT)
-            return close_with(reader->out, ']'), true;
+        if (reader->event.type == YAML_SEQUENCE_END_EVENT) {
+            close_with(reader->out, ']');
+            return true;
+        }
         if (!add_value(reader, depth + 1, false))
             return false;
         g_string_append_c(reader->out, ',');
@@ -161,14 +177,15 @@ static bool add_list(Reader *reader, unsigned depth)
 
 /* Moves the members of a mapping after "<<" to position `first`.  In JSON the last member with a name wins, so the own
  * members replace them. */
-static bool merge_one(Reader *reader, unsigned depth, gsize first)
+static bool merge_one(YamlReader *reader, unsigned depth, gsize first)
 {
     GString *out = reader->out;
     gsize start = out->len;
-    if (!add_value(reader, depth + 1, false) || !spend(reader, start - first))
+    if (!add_value(reader, depth + 1, false) || !charge_copy(reader, start - first))
         return false;
     if (out->str[start] != '{')
         return fault(reader, SIM_ERROR_SYNTAX, "no mapping after '<<'; write '<<: *NAME'");
+
     g_autofree char *members = g_strdup(out->str + start + 1);
     members[strlen(members) - 1] = ',';
     g_string_truncate(out, start);
@@ -177,12 +194,13 @@ static bool merge_one(Reader *reader, unsigned depth, gsize first)
     return true;
 }
 
-static bool merge(Reader *reader, unsigned depth, gsize first)
+static bool merge(YamlReader *reader, unsigned depth, gsize first)
 {
     if (!next_event(reader))
         return false;
     if (reader->event.type != YAML_SEQUENCE_START_EVENT)
         return merge_one(reader, depth, first);
+
     while (next_event(reader)) {
         if (reader->event.type == YAML_SEQUENCE_END_EVENT)
             return true;
@@ -192,18 +210,20 @@ static bool merge(Reader *reader, unsigned depth, gsize first)
     return false;
 }
 
-static bool add_member(Reader *reader, unsigned depth, GHashTable *keys)
+static bool add_member(YamlReader *reader, unsigned depth, GHashTable *keys)
 {
     GString *out = reader->out;
     gsize start = out->len;
     if (!add_value(reader, depth + 1, true))
         return false;
+
     if (g_ascii_isdigit(out->str[start]))
         g_string_append_c(g_string_insert_c(out, (gssize)start, '"'), '"');
     if (out->str[start] != '"')
         return fault(reader, SIM_ERROR_SYNTAX, "a key is not a name; write 'NAME: VALUE'");
     if (!g_hash_table_add(keys, g_strdup(out->str + start)))
         return fault(reader, SIM_ERROR_SYNTAX, "the key %s is repeated; remove one", out->str + start);
+
     g_string_append_c(out, ':');
     if (!next_event(reader) || !add_value(reader, depth + 1, false))
         return false;
@@ -211,14 +231,17 @@ static bool add_member(Reader *reader, unsigned depth, GHashTable *keys)
     return true;
 }
 
-static bool add_mapping(Reader *reader, unsigned depth)
+static bool add_mapping(YamlReader *reader, unsigned depth)
 {
     g_autoptr(GHashTable) keys = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     gsize first = g_string_append_c(reader->out, '{')->len;
     while (next_event(reader)) {
         const yaml_event_t *event = &reader->event;
-        if (event->type == YAML_MAPPING_END_EVENT)
-            return close_with(reader->out, '}'), true;
+        if (event->type == YAML_MAPPING_END_EVENT) {
+            close_with(reader->out, '}');
+            return true;
+        }
+
         bool merges = event->type == YAML_SCALAR_EVENT && event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE &&
                       strcmp((const char *)event->data.scalar.value, "<<") == 0;
         if (!(merges ? merge(reader, depth, first) : add_member(reader, depth, keys)))
@@ -227,31 +250,47 @@ static bool add_mapping(Reader *reader, unsigned depth)
     return false;
 }
 
+/* Returns the anchor of a scalar, sequence or mapping; NULL if it has none. */
+static const yaml_char_t *anchor_of(const yaml_event_t *event)
+{
+    if (event->type == YAML_SCALAR_EVENT)
+        return event->data.scalar.anchor;
+    if (event->type == YAML_SEQUENCE_START_EVENT)
+        return event->data.sequence_start.anchor;
+    return event->data.mapping_start.anchor;
+}
+
 /* Appends the value that starts with the current event. */
-static bool add_value(Reader *reader, unsigned depth, bool key)
+static bool add_value(YamlReader *reader, unsigned depth, bool key)
 {
     const yaml_event_t *event = &reader->event;
     bool scalar = event->type == YAML_SCALAR_EVENT, list = event->type == YAML_SEQUENCE_START_EVENT;
     if (event->type == YAML_ALIAS_EVENT)
         return add_alias(reader);
-    if (!scalar && depth == DEPTH_MOST)
-        return fault(reader, SIM_ERROR_RANGE, "more than %d nested levels; write a flatter file", DEPTH_MOST);
-    const yaml_char_t *name = scalar ? event->data.scalar.anchor
-                              : list ? event->data.sequence_start.anchor
-                                     : event->data.mapping_start.anchor;
-    g_autofree char *anchor = g_strdup((const char *)name);
+    if (!scalar && depth == MAX_DEPTH)
+        return fault(reader, SIM_ERROR_RANGE, "more than %d nested levels; write a flatter file", MAX_DEPTH);
+
+    g_autofree char *anchor = g_strdup((const char *)anchor_of(event));
     gsize start = reader->out->len;
-    if (!(scalar ? add_scalar(reader, key) : list ? add_list(reader, depth) : add_mapping(reader, depth)))
+    bool ok;
+    if (scalar)
+        ok = add_scalar(reader, key);
+    else if (list)
+        ok = add_list(reader, depth);
+    else
+        ok = add_mapping(reader, depth);
+    if (!ok)
         return false;
+
     if (!anchor)
         return true;
-    if (!spend(reader, reader->out->len - start))
+    if (!charge_copy(reader, reader->out->len - start))
         return false;
     g_hash_table_replace(reader->anchors, g_steal_pointer(&anchor), g_strdup(reader->out->str + start));
     return true;
 }
 
-static bool add_document(Reader *reader)
+static bool add_document(YamlReader *reader)
 {
     for (unsigned documents = 0; next_event(reader);) {
         if (reader->event.type == YAML_STREAM_END_EVENT)
@@ -259,6 +298,7 @@ static bool add_document(Reader *reader)
                    fault(reader, SIM_ERROR_SYNTAX, "no mapping or list found in the YAML; write lines 'NAME: VALUE'");
         if (reader->event.type != YAML_DOCUMENT_START_EVENT)
             continue;
+
         if (documents++)
             return fault(reader, SIM_ERROR_SYNTAX, "a second document; keep only one in the file");
         if (!next_event(reader) || !add_value(reader, 0, false))
@@ -271,20 +311,26 @@ bool text_yaml_to_json(Text *text, GError **error)
 {
     g_autoptr(GString) out = g_string_new(NULL);
     g_autoptr(GHashTable) anchors = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    Reader reader = {
-        .text = text, .error = error, .out = out, .anchors = anchors, .room = COPIES_BASE + COPIES_RATIO * text->size
-    };
+    YamlReader reader = { .text = text,
+                          .error = error,
+                          .out = out,
+                          .anchors = anchors,
+                          .copy_budget = COPIES_BASE + COPIES_RATIO * text->size };
+
     text->line = 1;
-    if (text->size > SIZE_MOST)
-        return fault(&reader, SIM_ERROR_RANGE, "YAML of more than %d MiB; export the data as CSV", SIZE_MOST >> 20);
+    if (text->size > MAX_FILE_BYTES)
+        return fault(&reader, SIM_ERROR_RANGE, "YAML of more than %d MiB; export the data as CSV",
+                     MAX_FILE_BYTES >> 20);
     if (!yaml_parser_initialize(&reader.parser))
         return fault(&reader, SIM_ERROR_MACHINE, "out of memory");
+
     yaml_parser_set_input_string(&reader.parser, (const unsigned char *)text->data, strlen(text->data));
     bool ok = add_document(&reader);
     yaml_event_delete(&reader.event);
     yaml_parser_delete(&reader.parser);
     if (!ok)
         return false;
+
     g_free(text->data);
     text->size = out->len;
     text->next = text->data = g_string_free(g_steal_pointer(&out), FALSE);

@@ -3,7 +3,10 @@
 
 #include <string.h>
 
-enum { DEPTH_MOST = 100, DIGITS_MOST = 18 };
+enum {
+    MAX_DEPTH = 100,       /* the parser is recursive */
+    MAX_INT64_DIGITS = 18, /* longer integers become strings, so that they keep their digits */
+};
 
 bool json_begins(const char *text)
 {
@@ -23,6 +26,16 @@ static const char *string_end(const char *p)
     return p + (*p != '\0');
 }
 
+/* Returns the end of the comment that starts at `p`. */
+static const char *comment_end(const char *p)
+{
+    if (p[1] != '*')
+        return p + strcspn(p, "\n");
+
+    const char *close = *p == '/' ? strstr(p + 2, "*/") : NULL;
+    return close ? close + 2 : p + strlen(p);
+}
+
 /* Appends a number or a word in the form that the parser needs. */
 static void append_word(GString *out, const char *word, size_t length)
 {
@@ -35,7 +48,8 @@ static void append_word(GString *out, const char *word, size_t length)
             g_string_append(out, words[i][1]);
             return;
         }
-    bool large = length > DIGITS_MOST && strspn(word, "-0123456789") == length;
+
+    bool large = length > MAX_INT64_DIGITS && strspn(word, "-0123456789") == length;
     if (large)
         g_string_append_c(out, '"');
     g_string_append_len(out, word, (gssize)length);
@@ -50,21 +64,24 @@ static GString *strict_json(Text *text)
     g_autoptr(GString) out = g_string_new("[");
     unsigned depth = 0, values = 0;
     text->line = 1;
+
     for (const char *p = text->data, *end; *p; p = end) {
         size_t word = strspn(p, "+-.0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz");
         bool comment = *p == '#' || (*p == '/' && (p[1] == '/' || p[1] == '*'));
-        const char *close = comment && *p == '/' && p[1] == '*' ? strstr(p + 2, "*/") : NULL;
-        end = close                     ? close + 2
-              : comment && p[1] == '*'  ? p + strlen(p)
-              : comment                 ? p + strcspn(p, "\n")
-              : *p == '"' || *p == '\'' ? string_end(p)
-                                        : p + MAX(word, 1);
+        if (comment)
+            end = comment_end(p);
+        else if (*p == '"' || *p == '\'')
+            end = string_end(p);
+        else
+            end = p + MAX(word, 1);
+
         if ((*p == '{' || *p == '[') && !depth++ && values++)
             g_string_append_c(out, ',');
         if ((*p == '}' || *p == ']') && depth)
             depth--;
-        if (depth > DEPTH_MOST)
+        if (depth > MAX_DEPTH)
             return NULL;
+
         if (word)
             append_word(out, p, word);
         else if (!comment)
@@ -75,6 +92,7 @@ static GString *strict_json(Text *text)
                 g_string_append_c(out, '\n');
         }
     }
+
     g_string_append_c(out, ']');
     return g_steal_pointer(&out);
 }
@@ -82,22 +100,28 @@ static GString *strict_json(Text *text)
 JsonNode *json_load(Text *text, GError **error)
 {
     g_autoptr(GString) strict = strict_json(text);
-    if (!strict)
-        return text_fault(text, SIM_ERROR_SYNTAX, error, "more than %d nested brackets", DEPTH_MOST), NULL;
+    if (!strict) {
+        text_fault(text, SIM_ERROR_SYNTAX, error, "more than %d nested brackets", MAX_DEPTH);
+        return NULL;
+    }
+
     g_autoptr(JsonParser) parser = json_parser_new();
     g_autoptr(GError) reason = NULL;
     if (!json_parser_load_from_data(parser, strict->str, (gssize)strict->len, &reason)) {
         const char *what = strstr(reason->message, "Parse error: ");
         if (g_str_has_prefix(reason->message, "<data>:"))
             text->line = (unsigned)g_ascii_strtoull(reason->message + strlen("<data>:"), NULL, 10);
-        return text_fault(text, SIM_ERROR_SYNTAX, error, "invalid JSON: %s",
-                          what ? what + strlen("Parse error: ") : reason->message),
-               NULL;
+        text_fault(text, SIM_ERROR_SYNTAX, error, "invalid JSON: %s",
+                   what ? what + strlen("Parse error: ") : reason->message);
+        return NULL;
     }
+
     JsonArray *values = json_list(json_parser_get_root(parser));
     text->line = 1;
-    if (!values)
-        return text_fault(text, SIM_ERROR_SYNTAX, error, "invalid JSON: a bracket too many"), NULL;
+    if (!values) {
+        text_fault(text, SIM_ERROR_SYNTAX, error, "invalid JSON: a bracket too many");
+        return NULL;
+    }
     return json_node_copy(json_array_get_length(values) == 1 ? json_array_get_element(values, 0)
                                                              : json_parser_get_root(parser));
 }
@@ -108,6 +132,7 @@ char *json_value_text(JsonNode *node)
         return NULL;
     if (!JSON_NODE_HOLDS_VALUE(node))
         return json_to_string(node, FALSE);
+
     GType type = json_node_get_value_type(node);
     if (type == G_TYPE_STRING)
         return g_utf8_make_valid(json_node_get_string(node), -1);

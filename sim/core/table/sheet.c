@@ -8,16 +8,17 @@
 #include "core/table/json.h"
 #include "core/table/split.h"
 
-enum { TITLES_MOST = 20 };
+enum { MAX_CAPTION_ROWS = 20 }; /* above the table, and again below it; more text is probably data */
 
-/* What a row contains. */
 typedef struct {
-    guint filled, numbers, first;
-} Content;
+    guint filled;  /* cells that are not empty */
+    guint numbers; /* those with a quantity or a word for a missing value */
+    guint first;   /* column of the first filled cell */
+} RowSummary;
 
-static Content content_of(const Sheet *table, guint row)
+static RowSummary summarize_row(const Sheet *table, guint row)
 {
-    Content content = { 0 };
+    RowSummary content = { 0 };
     for (guint column = 0; column < sheet_count(table, row); column++) {
         const char *cell = sheet_cell(table, row, column);
         if (!*cell)
@@ -59,7 +60,7 @@ static bool is_wrong_value(const char *above, const char *cell)
 
 /* True if `row` of a single column is the header, and wrong values begin below it.  Another text below them would be
  * the header. */
-static bool heads_wrong_values(const Sheet *table, const Content *rows, guint row)
+static bool heads_wrong_values(const Sheet *table, const RowSummary *rows, guint row)
 {
     const char *above = sheet_cell(table, row, rows[row].first);
     const char *next = sheet_cell(table, row + 2, rows[row + 2].first);
@@ -69,36 +70,40 @@ static bool heads_wrong_values(const Sheet *table, const Content *rows, guint ro
 
 /* Returns the number of rows above the table.  They have one text; or they have fewer cells than a row of texts below
  * them, which is followed by numbers. */
-static guint count_titles(const Sheet *table)
+static guint count_caption_rows(const Sheet *table)
 {
-    Content rows[TITLES_MOST];
-    guint count = MIN(table->rows, TITLES_MOST), most = 0, titles = 0;
+    RowSummary rows[MAX_CAPTION_ROWS];
+    guint count = MIN(table->rows, MAX_CAPTION_ROWS), max_filled = 0, titles = 0;
     for (guint row = 0; row < count; row++) {
-        rows[row] = content_of(table, row);
+        rows[row] = summarize_row(table, row);
         if (row && (rows[row].numbers || table->separator != ' '))
-            most = MAX(most, rows[row].filled);
+            max_filled = MAX(max_filled, rows[row].filled);
     }
-    if (!most && count > 1)
-        most = rows[count - 1].filled;
-    while (most > 1 && titles + 1 < count && rows[titles].filled == 1 && !rows[titles].numbers &&
-           !(most == 2 && rows[titles].first > rows[titles + 1].first))
+    if (!max_filled && count > 1)
+        max_filled = rows[count - 1].filled;
+
+    while (max_filled > 1 && titles + 1 < count && rows[titles].filled == 1 && !rows[titles].numbers &&
+           !(max_filled == 2 && rows[titles].first > rows[titles + 1].first))
         titles++;
-    while (most == 1 && titles + 2 < count && !rows[titles].numbers && !rows[titles + 1].numbers &&
+    while (max_filled == 1 && titles + 2 < count && !rows[titles].numbers && !rows[titles + 1].numbers &&
            !heads_wrong_values(table, rows, titles))
         titles++;
+
     for (guint row = titles; row + 1 < count; row++) {
         guint cells = sheet_count(table, row), below = sheet_count(table, row + 1);
         bool fits = table->separator != ' ' || cells == below || cells + 1 == below;
-        if (!rows[row].numbers && rows[row].filled > 1 && rows[row].filled + 1 >= most && fits && rows[row + 1].numbers)
+        if (!rows[row].numbers && rows[row].filled > 1 && rows[row].filled + 1 >= max_filled && fits &&
+            rows[row + 1].numbers)
             return row;
         bool narrow = table->separator == ' ' ? cells != sheet_count(table, count - 1)
-                                              : rows[row].filled + 1 < most || cells < below;
+                                              : rows[row].filled + 1 < max_filled || cells < below;
         if (!narrow || cell_is_quantity(sheet_cell(table, row, rows[row].first)))
             break;
     }
+
     /* Between blanks, a title has as many cells as words. */
     bool words = table->separator == ' ' && titles + 2 < count && !rows[titles].numbers && rows[titles + 1].numbers &&
-                 rows[titles].filled > most;
+                 rows[titles].filled > max_filled;
     return titles + words;
 }
 
@@ -108,22 +113,25 @@ static bool ends_with_remark(const Sheet *table)
     static const char *const sums[] = { "total", "totals", "sum", "summe", "gesamt", "average", "grandtotal", NULL };
     if (table->rows < 3)
         return false;
+
     guint last = table->rows - 1;
-    Content content = content_of(table, last), top = content_of(table, 0);
+    RowSummary content = summarize_row(table, last), top = summarize_row(table, 0);
     const char *cell = sheet_cell(table, last, content.first);
     for (guint column = 0; column < sheet_count(table, 0); column++)
         if (strcmp(cell, sheet_cell(table, 0, column)) == 0)
             return false; /* the label of a row of a matrix */
+
     g_autofree char *key = title_key(cell, false);
     if (g_strv_contains(sums, key))
         return content.numbers && content.numbers + 1 == content.filled;
+
     bool apart = sheet_row(table, last)->line > sheet_row(table, last - 1)->line + 1;
-    bool values = top.filled > 1 || (strchr(cell, ':') && content_of(table, last - 1).numbers);
+    bool values = top.filled > 1 || (strchr(cell, ':') && summarize_row(table, last - 1).numbers);
     return values && content.filled == 1 && !content.numbers && !g_ascii_isdigit(*cell) &&
            (apart || (strchr(cell, ' ') && !strpbrk(cell, ",;\t")) || g_str_has_suffix(cell, "."));
 }
 
-static void find_columns(Sheet *table)
+static void trim_empty_columns(Sheet *table)
 {
     guint left = G_MAXUINT, right = 0;
     for (guint row = 0; row < table->rows; row++) {
@@ -134,6 +142,7 @@ static void find_columns(Sheet *table)
         if (sheet_count(table, row) > right)
             right = MAX(right, extent(table, row));
     }
+
     if (!table->rows)
         return;
     table->left = left;
@@ -156,24 +165,29 @@ bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
     table->cells = g_array_new(FALSE, FALSE, sizeof(guint32));
     table->written = g_array_new(FALSE, FALSE, sizeof(SheetRow));
     table->kept = g_array_new(FALSE, FALSE, sizeof(SheetRow));
+
     bool yaml = !json_begins(text->data) && text_is_yaml(text);
     if (yaml && !text_yaml_to_json(text, error))
         return false;
     table->json = yaml || json_begins(text->data);
     if ((table->json && !sheet_from_json(text, error)) || !sheet_split(table, least, error))
         return false;
+
     keep_all(table);
     drop_empty_rows(table);
-    guint titles = table->json ? 0 : count_titles(table), remarks = 0;
+
+    guint titles = table->json ? 0 : count_caption_rows(table), remarks = 0;
     if (titles)
         sheet_note(table, "the text above line %u is ignored", sheet_row(table, titles)->line);
     table->top = titles;
     table->rows -= titles;
-    for (; !table->json && remarks < TITLES_MOST && ends_with_remark(table); remarks++)
+
+    for (; !table->json && remarks < MAX_CAPTION_ROWS && ends_with_remark(table); remarks++)
         table->rows--;
     if (remarks)
         sheet_note(table, "the text below line %u is ignored", sheet_row(table, table->rows - 1)->line);
-    find_columns(table);
+
+    trim_empty_columns(table);
     return true;
 }
 
@@ -192,6 +206,7 @@ bool sheet_restore_square(Sheet *table, int extra)
     for (guint row = 0; row < all->len; row++)
         if (g_array_index(all, SheetRow, row).count != width)
             return false;
+
     keep_all(table);
     table->width = width;
     g_string_assign(table->notes, table->text->converted ? TEXT_CONVERTED : "");
@@ -224,7 +239,8 @@ bool sheet_begins_section(const Sheet *table, guint row)
 {
     if (!row || row + 1 >= table->rows || table->json)
         return false;
-    Content content = content_of(table, row);
+
+    RowSummary content = summarize_row(table, row);
     bool apart = sheet_row(table, row)->line > sheet_row(table, row - 1)->line + 1;
     return content.filled == 1 && !content.numbers && extent(table, row + 1) > 1 &&
            (apart || extent(table, row + 1) != extent(table, row - 1));
@@ -240,11 +256,12 @@ bool sheet_check_row(const Sheet *table, guint row, guint least, GError **error)
     guint count = sheet_count(table, row);
     if (count >= least && (count <= table->width || extent(table, row) <= table->width))
         return true;
+
     if (sheet_begins_section(table, row))
         return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
                            "the file has several sections, and '%s' begins the "
                            "next; save the section that you need, such as the links alone, as a file of its own",
-                           sheet_cell(table, row, content_of(table, row).first));
+                           sheet_cell(table, row, summarize_row(table, row).first));
     return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
                        "this line has %u field%s, but the first line has %u; use the same number in all lines", count,
                        count == 1 ? "" : "s", table->width);
@@ -256,11 +273,13 @@ bool sheet_fault(const Sheet *table, guint row, SimError code, GError **error, c
     va_start(args, format);
     g_autofree char *what = g_strdup_vprintf(format, args);
     va_end(args);
+
     Text at = { .file = table->text->file, .line = table->text->line };
     if (row == SHEET_NONE && table->titles)
         at.line = g_array_index(table->kept, SheetRow, table->top - 1).line;
     else if (table->rows)
         at.line = sheet_row(table, row < table->rows ? row : 0)->line;
+
     if (!table->json)
         return text_fault(&at, code, error, "%s", what);
     at.line = 1;

@@ -11,10 +11,12 @@ static bool take_choice(TableSource *source, char *inner)
     char *equals = strrchr(inner, '='), *comma = equals ? g_strrstr_len(inner, equals - inner, ",") : NULL;
     if (!comma)
         return false;
+
     const char *key = comma + 1 + strspn(comma + 1, " \t");
     size_t length = strspn(key, "abcdefghijklmnopqrstuvwxyz-");
     if (!length || key + length + strspn(key + length, " \t") != equals)
         return false;
+
     g_ptr_array_insert(source->keys, 0, g_strndup(key, length));
     g_ptr_array_insert(source->values, 0, quotes_removed(g_strstrip(equals + 1)));
     *comma = '\0';
@@ -50,6 +52,7 @@ char *table_source_typed(const char *text, const char *directory)
     g_autofree char *whole = path_typed(text, directory), *inner = NULL, *call = parse_call(text, &inner);
     if (!call || g_file_test(whole, G_FILE_TEST_EXISTS))
         return g_steal_pointer(&whole);
+
     g_auto(TableSource) source = { 0 };
     table_source_parse(&source, text);
     g_autofree char *path = path_typed(source.path, directory);

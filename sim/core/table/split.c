@@ -6,15 +6,16 @@
 
 #include "core/spelling.h"
 
-enum { SAMPLE = 40, WIDE = 2 }; /* WIDE is a separator: two or more blanks */
+enum { SAMPLE_LINES = 40 }; /* enough for the data to outnumber the captions above it */
+enum { BLANK_RUN = 2 };     /* a pseudo-character for the separator "two or more blanks" */
 
 typedef struct {
     const char *p;
     char separator;
     unsigned line;
-    bool started;  /* a line with cells has been found */
-    bool plain;    /* a bracket in this line is not closed, so brackets have no effect */
-    bool unclosed; /* a quote is not closed */
+    bool started;         /* a line with cells has been found */
+    bool ignore_brackets; /* a bracket in this line is not closed, so brackets have no effect */
+    bool unclosed;        /* a quote is not closed */
 } Cursor;
 
 typedef struct {
@@ -39,6 +40,7 @@ static bool is_comment(const Cursor *c, const char *start)
         return g_str_has_prefix(start, "```");
     if (*start != '#')
         return false;
+
     bool index_title = !c->started && (start[1] == ',' || start[1] == ';') && g_ascii_isalpha(start[2]);
     static const char *const errors[] = { "#N/A", "#DIV/0!", "#VALUE!", "#REF!", "#NUM!", "#NAME?" }; /* of a formula */
     for (size_t i = 0; i < G_N_ELEMENTS(errors); i++)
@@ -54,10 +56,14 @@ static bool next_line(Cursor *c)
         const char *start = c->p;
         while (*start == ' ' || *start == '\t' || *start == '\r')
             start++;
+
         c->line++;
-        c->plain = false;
-        if (*start && *start != '\n' && !is_comment(c, start) && !(strchr("-=+|:", *start) && is_ruler(start)))
-            return c->started = true;
+        c->ignore_brackets = false;
+        if (*start && *start != '\n' && !is_comment(c, start) && !(strchr("-=+|:", *start) && is_ruler(start))) {
+            c->started = true;
+            return true;
+        }
+
         c->p = start + strcspn(start, "\n");
         c->p += *c->p == '\n';
     }
@@ -68,19 +74,19 @@ static bool next_line(Cursor *c)
 static const char *closing_bracket(Cursor *c, const char *p)
 {
     unsigned depth = 0;
-    for (const char *q = p; !c->plain && *q && *q != '\n'; q++) {
+    for (const char *q = p; !c->ignore_brackets && *q && *q != '\n'; q++) {
         depth += *q == '(' || *q == '{';
         if ((*q == ')' || *q == '}') && !--depth)
             return q;
     }
-    c->plain = true;
+    c->ignore_brackets = true;
     return p;
 }
 
 static const char *field_end(Cursor *c, const char *p)
 {
-    char separator = c->separator == WIDE ? '\t' : c->separator;
-    bool blanks = separator == ' ' || c->separator == WIDE, brackets = separator == ',' || separator == ' ';
+    char separator = c->separator == BLANK_RUN ? '\t' : c->separator;
+    bool blanks = separator == ' ' || c->separator == BLANK_RUN, brackets = separator == ',' || separator == ' ';
     for (; *p && *p != '\n' && *p != separator; p++) {
         if (blanks && (*p == '\t' || *p == '\r' || (*p == ' ' && p[1] == ' ')))
             break;
@@ -92,20 +98,23 @@ static const char *field_end(Cursor *c, const char *p)
 
 /* Between blanks, "5 ms", "delay (ms)" and "2024-03-25 12:00" are one cell each.  True if `next` is such a second
  * part. */
-static bool belongs_to(const Field *field, const char *next)
+static bool continues_field(const Field *field, const char *next)
 {
+    enum { DATE_LENGTH = sizeof "2024-03-25" - 1 };
     char word[12];
-    if (g_ascii_isdigit(*next) && field->end - field->start != 10)
+    if (g_ascii_isdigit(*next) && field->end - field->start != DATE_LENGTH)
         return false;
+
     size_t length = strcspn(next, " \t\r\n");
-    bool number = g_ascii_isdigit(field->end[-1]), framed = length > 2 && strchr("([", *next);
+    bool number = g_ascii_isdigit(field->end[-1]), bracketed = length > 2 && strchr("([", *next);
     if (g_ascii_isdigit(*next))
         return number && length > 4 && next[2] == ':' &&
                (field->start[4] == '-' || field->start[2] == '.' || field->start[2] == '/');
-    if (length >= sizeof word || (!number && !framed))
+    if (length >= sizeof word || (!number && !bracketed))
         return false;
-    g_snprintf(word, sizeof word, "%.*s", (int)length - 2 * framed, next + framed);
-    if (framed)
+
+    g_snprintf(word, sizeof word, "%.*s", (int)length - 2 * bracketed, next + bracketed);
+    if (bracketed)
         return unit_is_known(word);
     return g_ascii_isdigit(*field->start) &&
            (strcmp(word, "ms") == 0 || strcmp(word, "µs") == 0 || strcmp(word, "%") == 0 || strcmp(word, "UTC") == 0 ||
@@ -118,6 +127,7 @@ static bool next_field(Cursor *c, Field *field)
     const char *p = c->p;
     while (*p == ' ' || *p == '\r' || (*p == '\t' && c->separator != '\t'))
         p++;
+
     *field = (Field){ .start = p + (*p == '"'), .quoted = *p == '"' };
     if (field->quoted) {
         for (p++; *p && (*p != '"' || p[1] == '"'); p += 1 + (*p == '"'))
@@ -128,9 +138,10 @@ static bool next_field(Cursor *c, Field *field)
     } else {
         field->end = p = field_end(c, p);
     }
+
     bool more = *p && *p != '\n';
-    if (c->separator == ' ' || c->separator == WIDE) {
-        if (!field->quoted && p > field->start && *p == ' ' && (guchar)p[1] > ' ' && belongs_to(field, p + 1))
+    if (c->separator == ' ' || c->separator == BLANK_RUN) {
+        if (!field->quoted && p > field->start && *p == ' ' && (guchar)p[1] > ' ' && continues_field(field, p + 1))
             field->end = p = field_end(c, p + 1);
         while (*p == ' ' || *p == '\t' || *p == '\r')
             p++;
@@ -149,15 +160,19 @@ static bool has_decimal_commas(const char *line)
 {
     unsigned blanks = 0, commas = 0, early = 0, in_word = 0;
     for (const char *p = line; *p && *p != '\n'; p++) {
-        if (g_ascii_isspace(*p) && p[1] && !g_ascii_isspace(p[1]))
-            blanks++, in_word = 0;
+        if (g_ascii_isspace(*p) && p[1] && !g_ascii_isspace(p[1])) {
+            blanks++;
+            in_word = 0;
+        }
         if (*p != ',')
             continue;
+
         if (p == line || !g_ascii_isdigit(p[-1]) || !g_ascii_isdigit(p[1]) || in_word++)
             return false;
         commas++;
         early += blanks < 2;
     }
+
     return !early || (commas > 1 && strspn(line, "0123456789,+- \t\r") == strcspn(line, "\n"));
 }
 
@@ -168,13 +183,13 @@ typedef struct {
     unsigned marked;             /* lines that have the separator, if only at their end */
     unsigned first, least, most; /* cells in the first line, and in the others */
     bool last;                   /* the last line has several filled cells */
-} Trial;
+} SeparatorTrial;
 
-static Trial try_separator(const char *text, char separator)
+static SeparatorTrial try_separator(const char *text, char separator)
 {
-    Trial trial = { .least = G_MAXUINT };
+    SeparatorTrial trial = { .least = G_MAXUINT };
     Cursor c = { .p = text, .separator = separator };
-    while (trial.lines < SAMPLE && next_line(&c)) {
+    while (trial.lines < SAMPLE_LINES && next_line(&c)) {
         const char *line = c.p;
         gssize length = (gssize)strcspn(line, "\n");
         unsigned count = 0, filled = 0;
@@ -183,6 +198,7 @@ static Trial try_separator(const char *text, char separator)
             more = next_field(&c, &field);
             filled += field.end > field.start && *field.start != '\r';
         }
+
         if (*line == '%' || strspn(line, ",;|\t\r \"") == (size_t)length)
             continue;
         if (separator == ',' && has_decimal_commas(line))
@@ -191,12 +207,16 @@ static Trial try_separator(const char *text, char separator)
             filled = 1;
         if (separator == ' ' && g_strstr_len(line, length, ", "))
             count = 0;
+
         if (!trial.lines++)
             trial.first = count;
-        else
-            trial.least = MIN(trial.least, count), trial.most = MAX(trial.most, count);
+        else {
+            trial.least = MIN(trial.least, count);
+            trial.most = MAX(trial.most, count);
+        }
         trial.marked += count > 1;
-        trial.split += trial.last = filled > 1;
+        trial.last = filled > 1;
+        trial.split += trial.last;
     }
     return trial;
 }
@@ -207,11 +227,12 @@ static bool has_one_column(const char *text)
     Cursor c = { .p = text, .separator = '\n' };
     bool header_split = false;
     unsigned numbers = 0;
-    for (unsigned i = 0; i < SAMPLE && next_line(&c); i++) {
+    for (unsigned i = 0; i < SAMPLE_LINES && next_line(&c); i++) {
         Field field;
         next_field(&c, &field);
         g_autofree char *copy = g_strndup(field.start, (gsize)(field.end - field.start));
         const char *line = blanks_trim(copy);
+
         if (field.quoted && !c.unclosed && !strchr("\n", field.end[1 + strspn(field.end + 1, " \r")]))
             return false;
         if (cell_is_quantity(line))
@@ -228,21 +249,26 @@ static char find_separator(const char *text, guint least)
 {
     if (least == 1 && has_one_column(text))
         return '\n';
-    Trial blanks = try_separator(text, ' '), best = { 0 };
+
+    SeparatorTrial blanks = try_separator(text, ' '), best = { 0 };
     char found = ' ';
     for (const char *separator = "\t;|,"; *separator; separator++) {
-        Trial trial = try_separator(text, *separator);
+        SeparatorTrial trial = try_separator(text, *separator);
         if (least == 1 && !trial.split && 2 * trial.marked > trial.lines)
             return *separator;
-        if (trial.split > best.split)
-            best = trial, found = *separator;
+        if (trial.split > best.split) {
+            best = trial;
+            found = *separator;
+        }
     }
+
     bool even = blanks.least == blanks.most, whole = even && blanks.first == blanks.most && blanks.first > 1;
     if (found != ' ' && !(whole && best.first == 1 && found != '\t') &&
         (2 * best.split >= best.lines || (best.last && best.split > 1) || least == 1 || best.first > 1))
         return found;
-    Trial wide = try_separator(text, WIDE);
-    return !whole && wide.most > 1 && wide.least == wide.most && (!even || wide.first == wide.most) ? WIDE : ' ';
+
+    SeparatorTrial wide = try_separator(text, BLANK_RUN);
+    return !whole && wide.most > 1 && wide.least == wide.most && (!even || wide.first == wide.most) ? BLANK_RUN : ' ';
 }
 
 /* A file for Excel can begin with a line such as "sep=;".  Returns this separator and skips the line; or returns 0. */
@@ -251,9 +277,11 @@ static char declared_separator(Cursor *c)
     Cursor ahead = *c;
     if (!next_line(&ahead))
         return '\0';
+
     const char *line = ahead.p + (*ahead.p == '"');
     if (g_ascii_strncasecmp(line, "sep=", 4) != 0 || !line[4] || line[4] == '\n' || (guchar)line[4] >= 0x80)
         return '\0';
+
     c->line = ahead.line;
     c->p = line + strcspn(line, "\n");
     c->p += *c->p == '\n';
@@ -266,7 +294,7 @@ char sheet_separator(const Text *text, guint least)
     char separator = declared_separator(&c);
     if (!separator)
         separator = find_separator(c.p, least);
-    return separator == WIDE ? ' ' : separator;
+    return separator == BLANK_RUN ? ' ' : separator;
 }
 
 /* Ends the field with a NUL, removes its double quotes and blanks, and returns its start. */
@@ -279,10 +307,12 @@ static char *cut_field(const Field *field, char separator)
             *end++ = *p;
     }
     *end = '\0';
+
     if (end > start && (*start <= ' ' || (guchar)*start >= 0x80 || end[-1] <= ' ' || (guchar)end[-1] >= 0x80))
         start = blanks_trim(start);
     if (separator != '|')
         return start;
+
     size_t marks = strspn(start, "*`"), length = strlen(start); /* bold text and code in Markdown */
     if (!marks || length <= 2 * marks || strspn(start + length - marks, "*`") != marks)
         return start;
@@ -304,6 +334,7 @@ static void unwrap_lines(char *text)
     }
     if (lines < 2)
         return;
+
     char *out = text;
     bool inside = false;
     for (const char *p = text; *p; p++)
@@ -321,11 +352,13 @@ bool sheet_split(Sheet *table, guint least, GError **error)
     Text *text = table->text;
     if (text->next && least > 1)
         unwrap_lines(text->next);
+
     Cursor c = { .p = text->next ? text->next : "", .line = text->line };
     c.separator = declared_separator(&c);
     if (!c.separator)
         c.separator = find_separator(c.p, least);
-    table->separator = c.separator == WIDE ? ' ' : c.separator;
+    table->separator = c.separator == BLANK_RUN ? ' ' : c.separator;
+
     for (guint32 used = 0; next_line(&c);) {
         SheetRow row = { used, 0, c.line };
         for (bool more = true; more; row.count++) {
@@ -334,12 +367,14 @@ bool sheet_split(Sheet *table, guint least, GError **error)
             more = next_field(&c, &field);
             if (c.unclosed)
                 return text_fault(text, SIM_ERROR_SYNTAX, error, "closing quote missing");
+
             if (used == table->cells->len)
                 g_array_set_size(table->cells, used + used / 2 + 64);
             g_array_index(table->cells, guint32, used++) = (guint32)(cut_field(&field, c.separator) - text->data);
         }
         g_array_append_val(table->written, row);
     }
+
     text->line = MAX(c.line, 1);
     text->next = NULL;
     return true;

@@ -5,19 +5,27 @@
 
 #include "core/table/sheet.h"
 
+enum {
+    MAX_TITLE_LENGTH = 200, /* a longer cell is prose or data */
+    RANK_STEP = 10,         /* between consecutive names of a list */
+    TOTAL_BONUS = 5,        /* less than a step: it only breaks ties */
+    TIME_UNIT_POINTS = 10,  /* a unit of time alone is weak evidence of a latency */
+};
+
 int title_match(const char *title, const char *names)
 {
-    if (strlen(title) > 200)
+    if (strlen(title) > MAX_TITLE_LENGTH)
         return 0;
+
     g_autofree char *whole = title_key(title, false), *bare = title_key(title, true), *words = title_words(title);
     g_auto(GStrv) all = g_strsplit(names, "|", -1);
     int part = 0;
     for (int i = 0; all[i]; i++) {
         if (strcmp(whole, all[i]) == 0 || strcmp(bare, all[i]) == 0)
-            return TITLE_WHOLE - 10 * i;
+            return TITLE_WHOLE - RANK_STEP * i;
         g_autofree char *word = g_strdup_printf("|%s|", all[i]);
         if (!part && strlen(all[i]) > 2 && strstr(words, word))
-            part = TITLE_PART - 10 * i;
+            part = TITLE_PART - RANK_STEP * i;
     }
     return part;
 }
@@ -27,12 +35,13 @@ static int rank_weight(const char *title, const char *names)
     int rank = title_match(title, names);
     if (!rank || rank > TITLE_PART)
         return rank;
+
     /* self_stake is only a part of the weight, and stake_pools counts something else. */
     if (title_match(title, "self|own|pledge|pools|list|rank|min|max|change|delta|index|address|account|accounts"))
         return rank / 2;
     if (title_match(title, "total|active|activated|effective"))
-        rank += 5;
-    return title_match(title, "weight|stake|staked") ? TITLE_WHOLE - TITLE_PART - 50 + rank : rank;
+        rank += TOTAL_BONUS;
+    return title_match(title, "weight|stake|staked") ? TITLE_SURE - TITLE_PART + rank : rank;
 }
 
 int title_rank_weight(const char *title)
@@ -48,7 +57,7 @@ int title_rank_place_weight(const char *title)
                               "count|share|users|peers|einwohner|gewicht|votingpower|tokens");
 }
 
-/* The terms in the titles of measurements.  The points say how much a term speaks for the usual latency. */
+/* Terms in the titles of measurements.  More points mean that the column more likely holds the typical latency. */
 static const struct {
     const char *word;
     int points;
@@ -69,33 +78,35 @@ static const struct {
 typedef uint64_t Terms; /* bit i stands for terms[i] */
 G_STATIC_ASSERT(G_N_ELEMENTS(terms) <= 64);
 
-/* Returns the terms of a word that consists only of terms and digits; else none. */
+/* Word segmentation by dynamic programming.  Returns the terms of a word made only of terms and digits; else none. */
 static Terms terms_of_word(const char *word)
 {
-    enum { LONGEST = 40 };
+    enum { MAX_WORD_LENGTH = 40 };
     struct {
         bool reached;
         Terms terms;
-    } before[LONGEST + 1] = { { true, 0 } }; /* the first i letters */
+    } prefix[MAX_WORD_LENGTH + 1] = { { true, 0 } }; /* the first i letters */
     size_t length = strlen(word);
-    if (length > LONGEST)
+    if (length > MAX_WORD_LENGTH)
         return 0;
+
     for (size_t at = 0; at < length; at++) {
-        if (!before[at].reached)
+        if (!prefix[at].reached)
             continue;
         if (g_ascii_isdigit(word[at])) {
-            before[at + 1].reached = true;
-            before[at + 1].terms |= before[at].terms;
+            prefix[at + 1].reached = true;
+            prefix[at + 1].terms |= prefix[at].terms;
         }
+
         for (size_t i = 0; i < G_N_ELEMENTS(terms); i++) {
             if (!g_str_has_prefix(word + at, terms[i].word))
                 continue;
             size_t end = at + strlen(terms[i].word);
-            before[end].reached = true;
-            before[end].terms |= before[at].terms | (Terms)1 << i;
+            prefix[end].reached = true;
+            prefix[end].terms |= prefix[at].terms | (Terms)1 << i;
         }
     }
-    return before[length].terms;
+    return prefix[length].terms;
 }
 
 static Terms terms_of(const char *title)
@@ -108,6 +119,7 @@ static Terms terms_of(const char *title)
             g_string_append_c(both, ' ');
         g_string_append_c(both, *p);
     }
+
     g_autofree char *joined = title_words(both->str);
     g_auto(GStrv) words = g_strsplit(joined, "|", -1);
     Terms found = 0;
@@ -129,7 +141,7 @@ bool title_says(const char *title, const char *names)
 int title_rank_latency(const char *title)
 {
     Terms found = terms_of(title);
-    int rank = title_unit(title, UNIT_TIME) ? 10 : 0;
+    int rank = title_unit(title, UNIT_TIME) ? TIME_UNIT_POINTS : 0;
     bool counts = !rank && title_match(title, "num|sent|lost|received|samples");
     for (size_t i = 0; i < G_N_ELEMENTS(terms); i++)
         rank += found >> i & 1 ? terms[i].points : 0;
