@@ -20,7 +20,7 @@ static const LatencyPair *pair_at(const Detours *detours, guint i)
     return &g_array_index(detours->pairs, LatencyPair, i);
 }
 
-static double *unknown_row(uint32_t places)
+static double *infinite_row(uint32_t places)
 {
     double *row = g_new0(double, places);
     for (uint32_t p = 0; p < places; p++)
@@ -31,10 +31,11 @@ static double *unknown_row(uint32_t places)
 /* Dijkstra's algorithm.  The bits of positive doubles have the same order as the numbers, so they serve as keys. */
 static double *shortest_from(const Detours *detours, uint32_t from)
 {
-    double *best = unknown_row(detours->places);
+    double *best = infinite_row(detours->places);
     Heap heap = { 0 };
     best[from] = 0;
     heap_push(&heap, (HeapItem){ .node = from });
+
     for (HeapItem item; heap_pop(&heap, &item);) {
         union {
             SimTime key;
@@ -42,6 +43,7 @@ static double *shortest_from(const Detours *detours, uint32_t from)
         } at = { item.key }, next;
         if (at.length > best[item.node])
             continue;
+
         for (guint i = detours->first[item.node]; i < detours->first[item.node + 1]; i++) {
             const LatencyPair *pair = pair_at(detours, i);
             next.length = at.length + pair->value;
@@ -51,23 +53,27 @@ static double *shortest_from(const Detours *detours, uint32_t from)
             heap_push(&heap, (HeapItem){ .key = next.key, .node = pair->to });
         }
     }
+
     heap_clear(&heap);
     return best;
 }
 
+/* Returns the latencies from one place: the measured value, else the best path of two hops, else the shortest path. */
 static double *row_from(const Detours *detours, uint32_t from)
 {
-    double *row = unknown_row(detours->places);
+    double *row = infinite_row(detours->places);
     for (guint i = detours->first[from]; i < detours->first[from + 1]; i++) {
-        const LatencyPair *one = pair_at(detours, i);
-        for (guint k = detours->first[one->to]; k < detours->first[one->to + 1]; k++) {
-            const LatencyPair *two = pair_at(detours, k);
-            row[two->to] = fmin(row[two->to], one->value + two->value);
+        const LatencyPair *first_hop = pair_at(detours, i);
+        for (guint k = detours->first[first_hop->to]; k < detours->first[first_hop->to + 1]; k++) {
+            const LatencyPair *second_hop = pair_at(detours, k);
+            row[second_hop->to] = fmin(row[second_hop->to], first_hop->value + second_hop->value);
         }
     }
+
     row[from] = NAN;
     for (guint i = detours->first[from]; i < detours->first[from + 1]; i++)
         row[pair_at(detours, i)->to] = pair_at(detours, i)->value;
+
     g_autofree double *shortest = NULL;
     for (uint32_t p = 0; p < detours->places; p++) {
         if (!isinf(row[p]))
@@ -84,6 +90,7 @@ double detours_latency(Detours *detours, uint32_t from, uint32_t to)
     double *row = atomic_load(&detours->rows[from]);
     if (row)
         return row[to];
+
     double *made = row_from(detours, from);
     if (atomic_compare_exchange_strong(&detours->rows[from], &row, made))
         return made[to];
@@ -92,10 +99,11 @@ double detours_latency(Detours *detours, uint32_t from, uint32_t to)
 }
 
 /* Takes ownership of `pairs`. */
-static Detours *of_pairs(uint32_t places, GArray *pairs)
+static Detours *detours_from_pairs(uint32_t places, GArray *pairs)
 {
     Detours *detours = g_new(Detours, 1);
     *detours = (Detours){ places, pairs, g_new0(guint, places + 1), g_malloc0_n(places, sizeof *detours->rows) };
+
     g_array_sort(pairs, latency_pair_compare);
     for (guint i = 0; i < pairs->len; i++)
         detours->first[pair_at(detours, i)->from + 1]++;
@@ -105,16 +113,18 @@ static Detours *of_pairs(uint32_t places, GArray *pairs)
 }
 
 /* Returns a place that has no path from place 0, or with `back` to it; 0 if there is none. */
-static uint32_t unreachable(const Latencies *latencies, bool back)
+static uint32_t find_unreachable(const Latencies *latencies, bool back)
 {
     GArray *pairs = g_array_copy(latencies->pairs);
     for (guint i = 0; back && i < pairs->len; i++) {
         LatencyPair *pair = &g_array_index(pairs, LatencyPair, i);
         *pair = (LatencyPair){ pair->value, pair->to, pair->from };
     }
-    Detours *detours = of_pairs(latencies->rows, pairs);
+
+    Detours *detours = detours_from_pairs(latencies->rows, pairs);
     g_autofree double *shortest = shortest_from(detours, 0);
     detours_free(detours);
+
     for (uint32_t p = 1; p < latencies->rows; p++)
         if (isinf(shortest[p]))
             return p;
@@ -123,16 +133,20 @@ static uint32_t unreachable(const Latencies *latencies, bool back)
 
 Detours *detours_new(Latencies *latencies, bool reverse, GError **error)
 {
+    g_assert(latencies->pairs);
+
     uint64_t holes = latencies_holes(latencies), reversed = reverse ? latencies_fill_reverse(latencies) : 0;
     for (int back = 0; back < 2; back++) {
-        uint32_t lost = unreachable(latencies, back);
-        if (lost)
-            return error_set(error, SIM_ERROR_TOPOLOGY,
-                             "there is no latency from %s to %s, and no path over other "
-                             "places exists; add missing = drop",
-                             latencies->names[back ? lost : 0], latencies->names[back ? 0 : lost]),
-                   NULL;
+        uint32_t lost = find_unreachable(latencies, back);
+        if (lost) {
+            error_set(error, SIM_ERROR_TOPOLOGY,
+                      "there is no latency from %s to %s, and no path over other "
+                      "places exists; add missing = drop",
+                      latencies->names[back ? lost : 0], latencies->names[back ? 0 : lost]);
+            return NULL;
+        }
     }
+
     g_string_append_printf(latencies->notes,
                            "; %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " ordered pairs had no "
                            "latency",
@@ -141,13 +155,14 @@ Detours *detours_new(Latencies *latencies, bool reverse, GError **error)
         g_string_append_printf(latencies->notes, "; %" G_GUINT64_FORMAT " copied from the reverse direction", reversed);
     g_string_append_printf(latencies->notes, "; %" G_GUINT64_FORMAT " estimated from paths over other places",
                            holes - reversed);
-    return of_pairs(latencies->rows, g_array_copy(latencies->pairs));
+    return detours_from_pairs(latencies->rows, g_array_copy(latencies->pairs));
 }
 
 void detours_free(Detours *detours)
 {
     if (!detours)
         return;
+
     for (uint32_t p = 0; p < detours->places; p++)
         g_free(atomic_load(&detours->rows[p]));
     g_free(detours->rows);

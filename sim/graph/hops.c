@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Breadth-first searches from one node. */
+/* Breadth-first search from one node.  graph_distances() is direction-optimizing: it expands a small frontier top-down
+ * (push) and a large one bottom-up (pull). */
 #include <string.h>
 
 #include "core/memory.h"
@@ -44,6 +45,7 @@ static void level_push(HopSearch *search)
     const Graph *graph = search->graph;
     uint32_t *hops = search->hops, reached = search->reached, end = reached;
     NodeId *queue = search->queue;
+
     for (uint32_t head = search->head; head < end; head++) {
         NodeId v = queue[head];
         fetch_ahead(graph, hops, queue + head, reached - head);
@@ -55,6 +57,7 @@ static void level_push(HopSearch *search)
             queue[reached++] = u;
         }
     }
+
     search->head = end;
     search->reached = reached;
 }
@@ -96,7 +99,9 @@ static void level_pull(HopSearch *search, uint32_t words)
         NodeId v = search->queue[search->head];
         search->last[v / 64] |= UINT64_C(1) << v % 64;
     }
+
     parallel_run(parallel_threads(search->graph->nodes - search->reached), words, words_pull, search);
+
     for (uint32_t word = 0; word < words; word++)
         for (uint64_t bits = search->next[word]; bits; bits &= bits - 1) {
             NodeId v = word * 64 + (NodeId)__builtin_ctzll(bits);
@@ -114,6 +119,7 @@ uint32_t graph_distances(const Graph *graph, NodeId source, uint32_t *hops)
     HopSearch search = search_begin(graph, source, hops, queue);
     search.last = bits;
     search.next = bits + words;
+
     while (search.head < search.reached && search.reached < graph->nodes) {
         if (search.reached - search.head > graph->nodes / WIDE)
             level_pull(&search, words);

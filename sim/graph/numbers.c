@@ -28,6 +28,7 @@ static bool read_numbers(char *const *texts, uint32_t nodes, uint64_t *numbers)
             return false;
         rising = rising && (!v || numbers[v] > numbers[v - 1]);
     }
+
     g_autofree Numbered *order = rising ? NULL : ascending(numbers, nodes);
     for (NodeId v = 1; order && v < nodes; v++)
         if (order[v].number == order[v - 1].number)

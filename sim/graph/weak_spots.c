@@ -7,33 +7,40 @@
 #include "core/random.h"
 #include "graph/door.h"
 
-#define COMPLETE_WORK 2e8 /* steps for which all sets are tried */
-#define CUT_WORK 2e6      /* nodes and links of the graph, times the number of minimum cuts */
-enum { SOURCES_MOST = 8, CUTS_LEAST = 6, CUTS_MOST = 96, STARTS = 6 };
+#define EXHAUSTIVE_WORK 2e8 /* steps for which all sets are tried */
+#define CUT_WORK 2e6        /* nodes and links of the graph, times the number of minimum cuts */
+enum {
+    MAX_SOURCES = 8, /* each one costs a graph search per candidate set */
+    MIN_CUTS = 6,    /* bounds of the number of minimum cuts that CUT_WORK allows */
+    MAX_CUTS = 96,
+    GREEDY_STARTS = 6, /* the greedy search starts from the empty set, and from this many of the best cuts */
+};
 
 /* A set of spots, and the share of the nodes that the sources still reach without it. */
 typedef struct {
     double reach;
     GArray *spots;
-} Rated;
+} Candidate;
 
 typedef struct {
     const WeakSearch *search;
     const Graph *graph;
     uint32_t sources;        /* number of the sources that are used */
     uint32_t counted;        /* number of nodes that count */
-    bool *gone;              /* for each node, or each directed link: true if it has failed */
+    bool *failed;            /* for each node, or each directed link: true if it has failed */
     uint32_t *visit, visits; /* a node is reached in the present search if visit[node] == visits */
     NodeId *queue;           /* the nodes that the last search reached, nearest first */
     uint32_t queued;
-    GArray *best; /* array of Rated, lowest reach first */
+    GArray *best; /* array of Candidate, lowest reach first */
     uint32_t most;
 } Finder;
 
 int spot_compare(const void *a, const void *b)
 {
     const Spot *x = a, *y = b;
-    return x->a != y->a ? (x->a < y->a ? -1 : 1) : (x->b > y->b) - (x->b < y->b);
+    if (x->a != y->a)
+        return x->a < y->a ? -1 : 1;
+    return (x->b > y->b) - (x->b < y->b);
 }
 
 double choices_count(uint64_t count, uint32_t size)
@@ -51,42 +58,44 @@ bool choice_next(uint32_t *chosen, uint32_t size, uint32_t count)
         i--;
     if (!i)
         return false;
+
     for (chosen[i - 1]++; i < size; i++)
         chosen[i] = chosen[i - 1] + 1;
     return true;
 }
 
-/* ---- what a set costs ---- */
+/* ---- evaluation of a set ---- */
 
 static NodeId source_at(const Finder *finder, uint32_t i)
 {
     return finder->search->sources[(uint64_t)(i % finder->sources) * finder->search->source_count / finder->sources];
 }
 
-static void mark(Finder *finder, const GArray *spots, bool gone)
+static void set_failed(Finder *finder, const GArray *spots, bool failed)
 {
     for (guint i = 0; i < spots->len; i++) {
         Spot spot = g_array_index(spots, Spot, i);
         if (spot.b == NODE_NONE)
-            finder->gone[spot.a] = gone;
+            finder->failed[spot.a] = failed;
         else
-            finder->gone[graph_find(finder->graph, spot.a, spot.b)] =
-                finder->gone[graph_find(finder->graph, spot.b, spot.a)] = gone;
+            finder->failed[graph_find(finder->graph, spot.a, spot.b)] =
+                finder->failed[graph_find(finder->graph, spot.b, spot.a)] = failed;
     }
 }
 
-/* Returns how many nodes that count are reached from the source, without the source itself. */
-static uint32_t spread(Finder *finder, NodeId source)
+/* Breadth-first search.  Returns the number of counted nodes that the source reaches, without the source itself. */
+static uint32_t count_reachable(Finder *finder, NodeId source)
 {
     const Graph *graph = finder->graph;
     uint32_t reached = 0;
     finder->visit[source] = ++finder->visits;
     finder->queue[0] = source;
     finder->queued = 1;
+
     for (uint32_t at = 0; at < finder->queued; at++)
         for (uint32_t i = graph->first[finder->queue[at]]; i < graph->first[finder->queue[at] + 1]; i++) {
             NodeId to = graph->links[i].to;
-            if (finder->visit[to] == finder->visits || finder->gone[finder->search->links ? i : to])
+            if (finder->visit[to] == finder->visits || finder->failed[finder->search->links ? i : to])
                 continue;
             finder->visit[to] = finder->visits;
             finder->queue[finder->queued++] = to;
@@ -101,46 +110,49 @@ static double reach_without(Finder *finder, const GArray *spots)
     uint32_t up = finder->counted;
     for (guint i = 0; !finder->search->links && i < spots->len; i++)
         up -= finder->search->counts[g_array_index(spots, Spot, i).a];
-    mark(finder, spots, true);
+
+    set_failed(finder, spots, true);
     for (uint32_t s = finder->sources; s-- > 0;) {
-        reached += spread(finder, source_at(finder, s));
+        reached += count_reachable(finder, source_at(finder, s));
         expected += up - finder->search->counts[source_at(finder, s)];
     }
-    mark(finder, spots, false);
+    set_failed(finder, spots, false);
     return expected > 0 ? reached / expected : 1;
 }
 
 /* Adds a copy of the set to a list of at most `most` different sets, in which the lowest reach comes first. */
-static void rank(GArray *list, uint32_t most, GArray *spots, double reach)
+static void ranking_insert(GArray *list, uint32_t most, GArray *spots, double reach)
 {
     guint at = list->len;
-    while (at > 0 && g_array_index(list, Rated, at - 1).reach > reach)
+    while (at > 0 && g_array_index(list, Candidate, at - 1).reach > reach)
         at--;
     if (at >= most)
         return;
-    for (guint i = at; i > 0 && g_array_index(list, Rated, i - 1).reach == reach; i--) {
-        const GArray *other = g_array_index(list, Rated, i - 1).spots;
+
+    for (guint i = at; i > 0 && g_array_index(list, Candidate, i - 1).reach == reach; i--) {
+        const GArray *other = g_array_index(list, Candidate, i - 1).spots;
         if (other->len == spots->len && memcmp(other->data, spots->data, spots->len * sizeof(Spot)) == 0)
             return;
     }
-    g_array_insert_vals(list, at, &(Rated){ reach, g_array_copy(spots) }, 1);
+
+    g_array_insert_vals(list, at, &(Candidate){ reach, g_array_copy(spots) }, 1);
     if (list->len > most)
         g_array_set_size(list, most);
 }
 
-static void rated_clear(gpointer rated)
+static void candidate_clear(gpointer candidate)
 {
-    g_array_unref(((Rated *)rated)->spots);
+    g_array_unref(((Candidate *)candidate)->spots);
 }
 
 static GArray *ranking_new(void)
 {
-    GArray *list = g_array_new(FALSE, FALSE, sizeof(Rated));
-    g_array_set_clear_func(list, rated_clear);
+    GArray *list = g_array_new(FALSE, FALSE, sizeof(Candidate));
+    g_array_set_clear_func(list, candidate_clear);
     return list;
 }
 
-/* ---- all sets ---- */
+/* ---- exhaustive search ---- */
 
 static GArray *all_spots(const WeakSearch *search)
 {
@@ -163,31 +175,41 @@ static void try_all(Finder *finder, const GArray *all)
     g_autoptr(GArray) spots = g_array_new(FALSE, FALSE, sizeof(Spot));
     for (uint32_t i = 0; i < size; i++)
         chosen[i] = i;
+
     do {
         g_array_set_size(spots, 0);
         for (uint32_t i = 0; i < size; i++)
             g_array_append_val(spots, g_array_index(all, Spot, chosen[i]));
-        rank(finder->best, finder->most, spots, reach_without(finder, spots));
+        ranking_insert(finder->best, finder->most, spots, reach_without(finder, spots));
     } while (choice_next(chosen, size, all->len));
 }
 
 /* ---- minimum cuts ---- */
 
-/* A network of flows.  Node v becomes an arc from vertex v to vertex nodes + v, which is arc number v.  Arc number
- * nodes + v leads to this node from the last vertex, where the flow begins.  The links follow. */
+/* Builds a flow network by node splitting.  Node v becomes arc number v, from vertex v to vertex nodes + v.  Arc number
+ * nodes + v leads to vertex v from the super-source, which is the last vertex.  The arcs of the links follow. */
 static bool network_make(const Graph *graph, igraph_t *out)
 {
     igraph_integer_t n = graph->nodes, at = 0;
     igraph_vector_int_t ends;
     if (igraph_vector_int_init(&ends, 2 * (2 * n + graph->first[n])) != IGRAPH_SUCCESS)
         return false;
+
+    for (igraph_integer_t v = 0; v < n; v++) {
+        VECTOR(ends)[at++] = v;
+        VECTOR(ends)[at++] = n + v;
+    }
+    for (igraph_integer_t v = 0; v < n; v++) {
+        VECTOR(ends)[at++] = 2 * n;
+        VECTOR(ends)[at++] = v;
+    }
     for (igraph_integer_t v = 0; v < n; v++)
-        VECTOR(ends)[at++] = v, VECTOR(ends)[at++] = n + v;
-    for (igraph_integer_t v = 0; v < n; v++)
-        VECTOR(ends)[at++] = 2 * n, VECTOR(ends)[at++] = v;
-    for (igraph_integer_t v = 0; v < n; v++)
-        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
-            VECTOR(ends)[at++] = n + v, VECTOR(ends)[at++] = graph->links[i].to;
+        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
+            VECTOR(ends)[at++] = n + v;
+            VECTOR(ends)[at++] = graph->links[i].to;
+        }
+
+    g_assert(at == igraph_vector_int_size(&ends));
     bool made = igraph_create(out, &ends, 2 * n + 1, IGRAPH_DIRECTED) == IGRAPH_SUCCESS;
     igraph_vector_int_destroy(&ends);
     return made;
@@ -206,9 +228,10 @@ static void cut_add(Finder *finder, const igraph_t *network, const igraph_vector
                             : spot_link((NodeId)(IGRAPH_FROM(network, arc) - n), (NodeId)IGRAPH_TO(network, arc));
         g_array_append_val(spots, spot);
     }
+
     g_array_sort(spots, spot_compare);
     if (spots->len)
-        rank(cuts, CUTS_MOST, spots, reach_without(finder, spots));
+        ranking_insert(cuts, MAX_CUTS, spots, reach_without(finder, spots));
 }
 
 /* Finds cuts between a source and 1, 2 or 4 random nodes.  The flow runs towards the source, because igraph returns
@@ -217,30 +240,34 @@ static bool cuts_find(Finder *finder, const igraph_t *network, igraph_real_t *ca
 {
     const WeakSearch *search = finder->search;
     uint32_t n = finder->graph->nodes, links = finder->graph->first[n];
-    double never = search->size + 1.0;
+    double uncuttable = search->size + 1.0;
     for (NodeId v = 0; v < n; v++)
-        capacities[v] = search->links || search->spared[v] ? never : 1;
+        capacities[v] = search->links || search->spared[v] ? uncuttable : 1;
     for (uint32_t i = 0; i < links; i++)
-        capacities[2 * (size_t)n + i] = search->links ? 1 : never;
+        capacities[2 * (size_t)n + i] = search->links ? 1 : uncuttable;
+
     igraph_vector_t view = door_view(capacities, igraph_ecount(network));
     igraph_vector_int_t arcs;
     if (igraph_vector_int_init(&arcs, 0) != IGRAPH_SUCCESS)
         return false;
+
     Random random = random_stream(search->seed, "graph/weak-spots", 0);
-    uint32_t draws = (uint32_t)CLAMP(CUT_WORK / ((double)n + links), CUTS_LEAST, CUTS_MOST);
-    bool done = true;
-    for (uint32_t d = 0; done && d < draws; d++) {
+    uint32_t draws = (uint32_t)CLAMP(CUT_WORK / ((double)n + links), MIN_CUTS, MAX_CUTS);
+    bool ok = true;
+    for (uint32_t d = 0; ok && d < draws; d++) {
         igraph_real_t value;
         memset(capacities + n, 0, n * sizeof *capacities);
         for (uint32_t t = 0; t < 1u << d % 3; t++)
-            capacities[n + random_below(&random, n)] = never;
-        done = igraph_maxflow(network, &value, NULL, &arcs, NULL, NULL, 2 * (igraph_integer_t)n,
-                              source_at(finder, d / 3), &view, NULL) == IGRAPH_SUCCESS;
-        if (done && value <= search->size)
+            capacities[n + random_below(&random, n)] = uncuttable;
+
+        ok = igraph_maxflow(network, &value, NULL, &arcs, NULL, NULL, 2 * (igraph_integer_t)n, source_at(finder, d / 3),
+                            &view, NULL) == IGRAPH_SUCCESS;
+        if (ok && value <= search->size)
             cut_add(finder, network, &arcs, cuts);
     }
+
     igraph_vector_int_destroy(&arcs);
-    return done;
+    return ok;
 }
 
 /* ---- from cuts to sets of the right size ---- */
@@ -253,7 +280,7 @@ static void spot_add(GArray *spots, Spot spot)
     g_array_append_val(spots, spot);
 }
 
-static GArray *joined(GArray *spots, const GArray *more)
+static GArray *set_union(GArray *spots, const GArray *more)
 {
     GArray *both = g_array_copy(spots);
     for (guint i = 0; i < more->len; i++)
@@ -261,18 +288,20 @@ static GArray *joined(GArray *spots, const GArray *more)
     return both;
 }
 
-/* Returns the set with the cut added that harms most per added spot; NULL if no cut fits or harms. */
+/* Greedy step: returns the union with the cut that lowers the reach most per added spot; NULL if none fits or does. */
 static GArray *with_best_cut(Finder *finder, GArray *spots, const GArray *cuts)
 {
     GArray *best = NULL;
     double before = reach_without(finder, spots), most = 0;
     for (guint i = 0; i < cuts->len; i++) {
-        g_autoptr(GArray) both = joined(spots, g_array_index(cuts, Rated, i).spots);
+        g_autoptr(GArray) both = set_union(spots, g_array_index(cuts, Candidate, i).spots);
         if (both->len == spots->len || both->len > finder->search->size)
             continue;
+
         double harm = (before - reach_without(finder, both)) / (both->len - spots->len);
         if (harm <= most)
             continue;
+
         most = harm;
         if (best)
             g_array_unref(best);
@@ -281,12 +310,12 @@ static GArray *with_best_cut(Finder *finder, GArray *spots, const GArray *cuts)
     return best;
 }
 
-/* Fills the set with what is still reached, nearest to the first source first; then with anything. */
-static void fill(Finder *finder, GArray *spots, const GArray *all)
+/* Pads the set with reachable spots, in order of distance from the first source, and then with any others. */
+static void pad_to_size(Finder *finder, GArray *spots, const GArray *all)
 {
     const WeakSearch *search = finder->search;
     const Graph *graph = finder->graph;
-    (void)reach_without(finder, spots);
+    (void)reach_without(finder, spots); /* leaves the search order of the first source in finder->queue */
     for (uint32_t at = 0; at < finder->queued && spots->len < search->size; at++) {
         NodeId v = finder->queue[at];
         if (!search->links && !search->spared[v])
@@ -294,6 +323,7 @@ static void fill(Finder *finder, GArray *spots, const GArray *all)
         for (uint32_t i = graph->first[v]; search->links && i < graph->first[v + 1] && spots->len < search->size; i++)
             spot_add(spots, spot_link(v, graph->links[i].to));
     }
+
     for (guint i = 0; spots->len < search->size; i++)
         spot_add(spots, g_array_index(all, Spot, i));
     g_array_sort(spots, spot_compare);
@@ -305,19 +335,22 @@ static bool try_cuts(Finder *finder, const GArray *all, GError **error)
     door_enter(finder->search->seed);
     if (!network_make(finder->graph, &network))
         return door_fail(error, "the graph cannot be converted");
+
     g_autofree igraph_real_t *capacities = g_new(igraph_real_t, igraph_ecount(&network));
     g_autoptr(GArray) cuts = ranking_new();
     bool found = cuts_find(finder, &network, capacities, cuts);
     igraph_destroy(&network);
     if (!found)
         return door_fail(error, "no cut was found");
-    for (guint start = 0; start <= MIN(cuts->len, STARTS); start++) {
-        GArray *spots =
-            start ? g_array_copy(g_array_index(cuts, Rated, start - 1).spots) : g_array_new(FALSE, FALSE, sizeof(Spot));
+
+    for (guint start = 0; start <= MIN(cuts->len, GREEDY_STARTS); start++) {
+        GArray *spots = start ? g_array_copy(g_array_index(cuts, Candidate, start - 1).spots)
+                              : g_array_new(FALSE, FALSE, sizeof(Spot));
         for (GArray *more; (more = with_best_cut(finder, spots, cuts)); spots = more)
             g_array_unref(spots);
-        fill(finder, spots, all);
-        rank(finder->best, finder->most, spots, reach_without(finder, spots));
+
+        pad_to_size(finder, spots, all);
+        ranking_insert(finder->best, finder->most, spots, reach_without(finder, spots));
         g_array_unref(spots);
     }
     return true;
@@ -329,25 +362,28 @@ bool weak_spots_find(const WeakSearch *search, uint32_t most, GArray *sets, GErr
     g_autoptr(GArray) all = all_spots(search);
     if (all->len < search->size)
         return true;
+
     g_autoptr(GArray) best = ranking_new();
-    g_autofree bool *gone = g_new0(bool, MAX(graph->nodes, graph->first[graph->nodes]));
+    g_autofree bool *failed = g_new0(bool, MAX(graph->nodes, graph->first[graph->nodes]));
     g_autofree uint32_t *visit = g_new0(uint32_t, graph->nodes), *queue = g_new(NodeId, graph->nodes);
     Finder finder = { .search = search,
                       .graph = graph,
-                      .sources = MIN(search->source_count, SOURCES_MOST),
-                      .gone = gone,
+                      .sources = MIN(search->source_count, MAX_SOURCES),
+                      .failed = failed,
                       .visit = visit,
                       .queue = queue,
                       .best = best,
                       .most = most };
     for (NodeId v = 0; v < graph->nodes; v++)
         finder.counted += search->counts[v];
+
     double steps = ((double)graph->nodes + graph->first[graph->nodes] + search->size) * finder.sources;
-    if (choices_count(all->len, search->size) * steps <= COMPLETE_WORK)
+    if (choices_count(all->len, search->size) * steps <= EXHAUSTIVE_WORK)
         try_all(&finder, all);
     else if (!try_cuts(&finder, all, error))
         return false;
+
     for (guint i = 0; i < best->len; i++)
-        g_array_append_vals(sets, g_array_index(best, Rated, i).spots->data, search->size);
+        g_array_append_vals(sets, g_array_index(best, Candidate, i).spots->data, search->size);
     return true;
 }

@@ -9,12 +9,21 @@
 #include "registry.h"
 #include "registry/undeclared.h"
 
-typedef enum { OF_NETWORK, OF_OVERLAY, OF_PROTOCOL, OF_WORKLOAD, OF_FAILURE, OF_METRIC, OF_LIVE, SHAPES } Shape;
+typedef enum {
+    OF_NETWORK,
+    OF_OVERLAY,
+    OF_PROTOCOL,
+    OF_WORKLOAD,
+    OF_FAILURE,
+    OF_METRIC,
+    OF_LIVE,
+    DESCRIPTOR_TYPES
+} DescriptorType;
 
 #define UP_TO(type, last) (offsetof(type, last) + sizeof(void *)) /* `last` is a pointer */
 
 /* The bytes of each descriptor, in each contract.  A new contract needs a row for the one before it. */
-static const size_t sizes[][SHAPES] = {
+static const size_t sizes[][DESCRIPTOR_TYPES] = {
     { UP_TO(Network, place_name), UP_TO(Overlay, notes), UP_TO(Protocol, value), UP_TO(Workload, plan),
       UP_TO(Failure, up), UP_TO(Metric, deliveries), UP_TO(LiveOverlay, release) },
     { UP_TO(Network, weighted), UP_TO(Overlay, notes), offsetof(Protocol, restores) + sizeof(bool),
@@ -48,8 +57,9 @@ typedef struct Adopted {
 static Adopted *adopted;
 G_LOCK_DEFINE_STATIC(adopted);
 
-static void copy_shape(void *into, const void *given, Shape shape, unsigned contract)
+static void copy_descriptor(void *into, const void *given, DescriptorType shape, unsigned contract)
 {
+    g_assert(contract >= CONTRACT_OLDEST && contract <= BANYAN_CONTRACT);
     memcpy(into, given, sizes[contract - CONTRACT_OLDEST][shape]);
 }
 
@@ -62,6 +72,7 @@ static const MetricName *names_completed(const MetricName *names)
         complete = complete && names[count].unit && names[count].label && names[count].help;
     if (complete)
         return names;
+
     MetricName *copy = g_new0(MetricName, count + 1);
     for (size_t i = 0; i < count; i++) {
         copy[i] = names[i];
@@ -84,6 +95,7 @@ static const Param *params_completed(const Param *params)
         complete = complete && params[count].help;
     if (complete)
         return params;
+
     Param *copy = g_memdup2(params, (count + 1) * sizeof *params);
     for (size_t i = 0; i < count; i++)
         if (!copy[i].help)
@@ -101,13 +113,15 @@ static void no_timer(Node *self, uint32_t tag)
     node_fail(self, "a timer has expired, but the plug-in has no function timer(); add it");
 }
 
-static Adopted *keep(const Adopted *draft, Shape shape)
+/* Stores a copy of the draft, with defaults for its missing members.  The caller holds the lock. */
+static Adopted *store_with_defaults(const Adopted *draft, DescriptorType shape)
 {
     Adopted *kept = g_memdup2(draft, sizeof *draft);
     Variant *variant = &kept->copy.variant;
     if (!variant->summary || !*variant->summary)
         variant->summary = "from a plug-in";
     variant->params = params_completed(variant->params);
+
     if (shape == OF_OVERLAY && kept->copy.overlay.live)
         kept->copy.overlay.live = &kept->live;
     if (!kept->live.control)
@@ -115,6 +129,7 @@ static Adopted *keep(const Adopted *draft, Shape shape)
     if (!kept->live.timer)
         kept->live.timer = no_timer;
     kept->live.counters = names_completed(kept->live.counters);
+
     if (shape == OF_METRIC)
         kept->copy.metric.names = names_completed(kept->copy.metric.names);
     if (shape == OF_PROTOCOL) {
@@ -123,6 +138,7 @@ static Adopted *keep(const Adopted *draft, Shape shape)
         kept->copy.protocol.counters = names_completed(kept->copy.protocol.counters);
         kept->copy.protocol.values = names_completed(kept->copy.protocol.values);
     }
+
     kept->next = adopted;
     adopted = kept;
     return kept;
@@ -170,6 +186,7 @@ static bool default_check(const Variant *variant, const Param *param, GError **e
         return true;
     if (g_strv_contains((const char *const[]){ "", "off", "unlimited", NULL }, param->fallback))
         return true;
+
     g_autofree void *config = g_malloc0(variant->config_size);
     bool valid = param_read(param, param->fallback, ".", config, error);
     params_clear((const Param[]){ *param, PARAM_END }, config);
@@ -232,7 +249,7 @@ static const char *overlay_lacks(const Overlay *overlay, const LiveOverlay *live
     return NULL;
 }
 
-static const char *lacks(const Adopted *draft, Shape shape)
+static const char *missing_member(const Adopted *draft, DescriptorType shape)
 {
     switch (shape) {
     case OF_NETWORK:
@@ -251,47 +268,52 @@ static const char *lacks(const Adopted *draft, Shape shape)
     }
 }
 
-static void cases_keep(const MetricName *copy, const MetricName *given)
+static void copy_metric_declarations(const MetricName *copy, const MetricName *given)
 {
     for (size_t i = 0; given && given[i].name; i++)
         declared_copy(&copy[i], &given[i]);
 }
 
-/* Declarations belong to addresses, and keep() may have copied the kind and its tables. */
-static void declarations_keep(const Adopted *kept, const Adopted *draft, const Variant *given, Shape shape)
+/* Declarations belong to addresses, and store_with_defaults() may have copied the kind and its tables. */
+static void copy_declarations(const Adopted *kept, const Adopted *draft, const Variant *given, DescriptorType shape)
 {
     declared_copy(&kept->copy.variant, given);
     for (size_t i = 0; given->params && given->params[i].type; i++)
         declared_copy(&kept->copy.variant.params[i], &given->params[i]);
+
     if (shape == OF_METRIC)
-        cases_keep(kept->copy.metric.names, draft->copy.metric.names);
+        copy_metric_declarations(kept->copy.metric.names, draft->copy.metric.names);
     if (shape != OF_PROTOCOL)
         return;
-    cases_keep(kept->copy.protocol.counters, draft->copy.protocol.counters);
-    cases_keep(kept->copy.protocol.values, draft->copy.protocol.values);
+    copy_metric_declarations(kept->copy.protocol.counters, draft->copy.protocol.counters);
+    copy_metric_declarations(kept->copy.protocol.values, draft->copy.protocol.values);
 }
 
 const Variant *descriptor_adopt(const char *section, const Variant *given, unsigned contract, GError **error)
 {
-    Shape shape = (Shape)(category_of(section) - categories); /* both have the same order */
+    DescriptorType shape = (DescriptorType)(category_of(section) - categories); /* both have the same order */
     Adopted draft;
     memset(&draft, 0, sizeof draft);
     draft.contract = contract;
-    copy_shape(&draft.copy, given, shape, contract);
+    copy_descriptor(&draft.copy, given, shape, contract);
     if (shape == OF_OVERLAY && draft.copy.overlay.live)
-        copy_shape(&draft.live, draft.copy.overlay.live, OF_LIVE, contract);
-    if (!given->name || !*given->name)
-        return error_set(error, SIM_ERROR_RANGE, "a %s has no name", section), NULL;
-    const char *missing = lacks(&draft, shape);
+        copy_descriptor(&draft.live, draft.copy.overlay.live, OF_LIVE, contract);
+
+    if (!given->name || !*given->name) {
+        error_set(error, SIM_ERROR_RANGE, "a %s has no name", section);
+        return NULL;
+    }
+    const char *missing = missing_member(&draft, shape);
     if (missing)
         error_set(error, SIM_ERROR_RANGE, "%s; see %s/%s.h", missing, section, section);
     if (missing || !params_check(given, error)) {
         g_prefix_error(error, "the %s '%s' ", section, given->name);
         return NULL;
     }
+
     G_LOCK(adopted);
-    const Adopted *kept = keep(&draft, shape);
-    declarations_keep(kept, &draft, given, shape);
+    const Adopted *kept = store_with_defaults(&draft, shape);
+    copy_declarations(kept, &draft, given, shape);
     undeclared_complete(section, &kept->copy.variant);
     G_UNLOCK(adopted);
     return &kept->copy.variant;
@@ -300,11 +322,11 @@ const Variant *descriptor_adopt(const char *section, const Variant *given, unsig
 static const Adopted *adopted_find(const Variant *variant)
 {
     G_LOCK(adopted);
-    const Adopted *one = adopted;
-    while (one && &one->copy.variant != variant)
-        one = one->next;
+    const Adopted *entry = adopted;
+    while (entry && &entry->copy.variant != variant)
+        entry = entry->next;
     G_UNLOCK(adopted);
-    return one;
+    return entry;
 }
 
 bool descriptor_is_adopted(const Variant *variant)
@@ -320,19 +342,21 @@ const Protocol *descriptor_work(const Protocol *named, const void *config)
     const Adopted *owner = adopted_find(&named->variant);
     if (!owner)
         return given;
+
     Adopted draft;
     memset(&draft, 0, sizeof draft);
     draft.contract = owner->contract;
-    copy_shape(&draft.copy, given, OF_PROTOCOL, owner->contract);
+    copy_descriptor(&draft.copy, given, OF_PROTOCOL, owner->contract);
+
     /* Compare the bytes and not the address: work() may fill one static struct for each configuration in turn. */
     G_LOCK(adopted);
-    Adopted *one = adopted;
-    while (one && !(one->chosen && memcmp((void *)one->chosen, (void *)&draft.copy, sizeof(Protocol)) == 0))
-        one = one->next;
-    if (!one) {
-        one = keep(&draft, OF_PROTOCOL);
-        one->chosen = g_memdup2(&draft.copy, sizeof(Protocol));
+    Adopted *entry = adopted;
+    while (entry && !(entry->chosen && memcmp((void *)entry->chosen, (void *)&draft.copy, sizeof(Protocol)) == 0))
+        entry = entry->next;
+    if (!entry) {
+        entry = store_with_defaults(&draft, OF_PROTOCOL);
+        entry->chosen = g_memdup2(&draft.copy, sizeof(Protocol));
     }
     G_UNLOCK(adopted);
-    return &one->copy.protocol;
+    return &entry->copy.protocol;
 }

@@ -84,7 +84,7 @@ static bool is_built_in(const char *metric)
     return false;
 }
 
-static void hidden_note(const MetricName *names)
+static void note_shadowed_metrics(const MetricName *names)
 {
     for (const MetricName *m = names; m && m->name; m++)
         if (is_built_in(m->name))
@@ -95,7 +95,8 @@ static bool metrics_add(const Metric *metric, GError **error)
 {
     if (!added_metrics)
         added_metrics = g_hash_table_new(g_str_hash, g_str_equal);
-    hidden_note(metric->names);
+
+    note_shadowed_metrics(metric->names);
     for (const MetricName *m = metric->names; m->name; m++)
         if (!g_hash_table_insert(added_metrics, (void *)m->name, (void *)m))
             return error_set(error, SIM_ERROR_RANGE, "the metric '%s' is declared twice; use another name", m->name);
@@ -106,13 +107,15 @@ static bool kind_add(const Category *category, const Variant *kind, GError **err
 {
     const Variant *present = category_find(category, kind->name, NULL);
     g_autofree char *word = g_strconcat(" ", kind->name, " ", NULL);
-    bool wins = present && !registry_is_added(present) && !strstr(reserved[category - categories], word);
+    bool overrides = present && !registry_is_added(present) && !strstr(reserved[category - categories], word);
+
     if (category == category_of("metric")) {
         /* No scenario names a Metric, so the built-in one stays: only metrics with equal names are hidden. */
-        bool added = wins ? registry_append(category, kind, error) : registry_add(category->section, kind, error);
+        bool added = overrides ? registry_append(category, kind, error) : registry_add(category->section, kind, error);
         return added && metrics_add((const Metric *)kind, error);
     }
-    if (!wins)
+
+    if (!overrides)
         return registry_add(category->section, kind, error);
     g_printerr("note: the %s '%s' of the plug-in is used in place of the built-in one\n", category->section,
                kind->name);
@@ -140,13 +143,17 @@ static bool contract_check(const unsigned *contract, GError **error)
 bool registry_add_kind(void *library, const char *section, const Variant *given, GError **error)
 {
     const unsigned *contract = dlsym(library, "banyan_contract");
+    g_assert(contract);
+
     const Variant *kind = descriptor_adopt(section, given, *contract, error);
     if (!kind || !kind_add(category_of(section), kind, error))
         return false;
+
     if (strcmp(section, "protocol") == 0) {
-        hidden_note(((const Protocol *)kind)->counters);
-        hidden_note(((const Protocol *)kind)->values);
+        note_shadowed_metrics(((const Protocol *)kind)->counters);
+        note_shadowed_metrics(((const Protocol *)kind)->values);
     }
+
     if (!g_slist_find(libraries, library))
         libraries = g_slist_append(libraries, library);
     return true;
@@ -157,6 +164,7 @@ bool registry_add_plugin(void *library, GError **error)
     const unsigned *contract = dlsym(library, "banyan_contract");
     if (!contract_check(contract, error) || !declared_names_check(error))
         return false;
+
     unsigned count = 0;
     for (const Category *category = categories; category->name; category++) {
         g_autofree char *symbol = g_strconcat("banyan_", category->name, NULL);

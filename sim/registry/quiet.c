@@ -12,16 +12,17 @@ static const int streams[] = { STDOUT_FILENO, STDERR_FILENO };
 Quiet quiet_begin(bool wanted)
 {
     Quiet quiet = { { -1, -1 } };
-    int nowhere = wanted && registry_table("banyan_contract", 0) ? open("/dev/null", O_WRONLY | O_CLOEXEC) : -1;
-    if (nowhere < 0)
+    int dev_null = wanted && registry_table("banyan_contract", 0) ? open("/dev/null", O_WRONLY | O_CLOEXEC) : -1;
+    if (dev_null < 0)
         return quiet;
+
     (void)fflush(stdout);
     for (size_t i = 0; i < G_N_ELEMENTS(streams); i++) {
         quiet.saved[i] = fcntl(streams[i], F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
         if (quiet.saved[i] >= 0)
-            (void)dup2(nowhere, streams[i]);
+            (void)dup2(dev_null, streams[i]);
     }
-    close(nowhere);
+    close(dev_null);
     return quiet;
 }
 

@@ -58,8 +58,10 @@ static void failure_complete(const Variant *kind)
     bool has_traits = kind_trait(kind, 0) != NULL;
     if (!has_traits)
         kind_traits_add(kind, traits, has_all(kind, "session") ? 2 : 1);
+
     for (size_t i = 0; i < G_N_ELEMENTS(amounts); i++)
         declare(kind, &amounts[i], true);
+
     for (size_t i = 0; i < G_N_ELEMENTS(cycles); i++) {
         if (!has_all(kind, cycles[i].periods.keys) || !has_all(kind, cycles[i].also))
             continue;
@@ -75,6 +77,7 @@ void undeclared_complete(const char *section, const Variant *kind)
     for (const Param *param = kind->params; param && param->type; param++)
         if (key_fact(param, 0))
             return;
+
     const Protocol *protocol = strcmp(section, "protocol") == 0 ? (const Protocol *)kind : NULL;
     if (strcmp(section, "failure") == 0)
         failure_complete(kind);

@@ -9,6 +9,8 @@
 
 enum { RANK_WEIGHT = 2, RANK_PLACES, RANK_LENGTH, RANK_DISTANCE }; /* all below TITLE_LATENCY */
 
+enum { MAX_PLAUSIBLE_MS = 1000 }; /* if most latencies without a unit are larger, they are in microseconds */
+
 /* The higher the result, the more likely the column gives the latencies. */
 static int rank_name(const char *name)
 {
@@ -41,18 +43,23 @@ static bool try_column(const Topology *topology, const LinkColumn *column, int r
     *advice = (LinkAdvice){ .column = column,
                             .unit = unit_in_name(column->name),
                             .round_trip = title_is_round_trip(column->name) };
+
     bool has_unit = topology_latencies(topology, column->name, advice->unit, ns, NULL);
     advice->delays = rank >= TITLE_LATENCY || (has_unit && g_strcmp0(advice->unit, "km") != 0);
     if (has_unit)
         return true;
     if (advice->unit)
         return false;
+
     for (uint32_t i = 0; column->values && i < links; i++)
-        large += column->values[i] > 1000;
+        large += column->values[i] > MAX_PLAUSIBLE_MS;
     advice->guessed = true;
-    advice->unit = rank == RANK_LENGTH || rank == RANK_DISTANCE ? "km"
-                   : rank >= TITLE_LATENCY && large > links / 2 ? "us"
-                                                                : "ms";
+    if (rank == RANK_LENGTH || rank == RANK_DISTANCE)
+        advice->unit = "km";
+    else if (rank >= TITLE_LATENCY && large > links / 2)
+        advice->unit = "us";
+    else
+        advice->unit = "ms";
     return topology_latencies(topology, column->name, advice->unit, ns, NULL);
 }
 
@@ -69,14 +76,17 @@ bool topology_advise(const Topology *topology, LinkAdvice *advice)
 {
     if (!topology->graph || !graph_links(topology->graph))
         return false;
+
     g_autofree double *ns = g_new(double, topology->graph->first[topology->nodes]);
     int best = topology->geographic && try_places(topology, ns, advice) ? RANK_PLACES : 0;
     for (guint i = 0; i < topology->columns->len; i++) {
         const LinkColumn *column = topology->columns->pdata[i];
         LinkAdvice other;
         int rank = rank_name(column->name);
-        if (rank > best && try_column(topology, column, rank, ns, &other))
-            best = rank, *advice = other;
+        if (rank > best && try_column(topology, column, rank, ns, &other)) {
+            best = rank;
+            *advice = other;
+        }
     }
     return best > 0;
 }

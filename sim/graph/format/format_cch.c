@@ -18,9 +18,11 @@ static bool read_router(Draft *draft, char *line, GArray *pairs, GArray *routers
         *arrow = '\0';
     if (!arrow || text_fields(line, fields, 2) < 2 || *fields[1] != '@')
         return draft_fault(draft, "wrong line; write 'ID @PLACE (COUNT) -> <ID> <ID> =NAME'");
+
     if (!draft_read_id(draft, fields[0], &pair.a))
         return false;
     g_array_append_vals(routers, &(IdPair){ pair.a, pair.a }, 1);
+
     arrow[2 + strcspn(arrow + 2, "=")] = '\0';
     for (char *open = arrow + 2, *close; (open = strchr(open, '<')); open = close + 1) {
         if (!(close = strchr(open, '>')))
@@ -44,11 +46,13 @@ bool format_cch(Draft *draft)
         else if (!read_router(draft, line, pairs, routers))
             return false;
     }
+
     guint links = pairs->len;
     g_array_append_vals(pairs, routers->data, routers->len);
     links_number(draft, pairs);
     draft->links.count = links; /* the other pairs only add the routers without links */
     draft->directed = true;
+
     if (outside)
         draft_note(draft, "%u router%s of other providers left out", outside, outside == 1 ? "" : "s");
     return true;

@@ -13,7 +13,7 @@
 #include "core/table/sheet.h"
 #include "graph/format/draft.h"
 
-enum { UNLISTED_MOST = 1 << 20 };
+enum { MAX_UNCHECKED_ROWS = 1 << 20 }; /* this many nodes fit in memory even if the header is wrong */
 
 /* Returns the next name of a line, which can be a tuple such as (0, 1); NULL after the last. */
 static char *next_name(char **line)
@@ -22,6 +22,7 @@ static char *next_name(char **line)
     char *end = close ? close + 1 : name + strcspn(name, " \t\r,;[]");
     if (!*name || *name == '#')
         return NULL;
+
     *line = end + (*end != '\0');
     *end = '\0';
     if (end > name + 1 && end[-1] == ':')
@@ -38,12 +39,14 @@ static void sort_numbers(Draft *draft)
     for (guint v = 0; v < draft->ids->len; v++)
         if (!parse_count(draft->names->pdata[v], &id, NULL))
             return;
+
     for (guint v = 0; v < draft->ids->len; v++)
         parse_count(draft->names->pdata[v], &ids[v], NULL);
     for (size_t i = 0; i < links; i++)
         g_array_append_vals(pairs, &(IdPair){ ids[draft->links.a[i]], ids[draft->links.b[i]] }, 1);
     for (guint v = 0; v < draft->ids->len; v++)
         g_array_append_vals(pairs, &(IdPair){ ids[v], ids[v] }, 1);
+
     g_array_set_size(draft->ids, 0);
     g_ptr_array_set_size(draft->names, 0);
     links_number(draft, pairs);
@@ -73,6 +76,7 @@ bool format_adjlist(Draft *draft)
     bool multiline = strchr(draft->text->data, '{') != NULL;
     NodeId from = NODE_NONE;
     draft->directed = true;
+
     for (char *line; (line = text_data_line(draft->text));) {
         char *attributes = strchr(line, '{');
         if (attributes)
@@ -86,6 +90,7 @@ bool format_adjlist(Draft *draft)
         char *name = next_name(&line);
         if (!name || (attributes && from == NODE_NONE))
             return draft_fault(draft, "node missing; write 'NODE NEIGHBOR …'");
+
         NodeId node = draft_mention(draft, name);
         if (attributes)
             draft_link(draft, from, node);
@@ -96,6 +101,7 @@ bool format_adjlist(Draft *draft)
         while (!multiline && (name = next_name(&line)))
             draft_link(draft, from, draft_mention(draft, name));
     }
+
     sort_numbers(draft);
     return true;
 }
@@ -103,7 +109,7 @@ bool format_adjlist(Draft *draft)
 typedef struct {
     bool dense, symmetric, pattern;
     uint64_t rows, columns, entries;
-} Market;
+} MatrixMarketHeader;
 
 static char *market_line(Draft *draft)
 {
@@ -114,13 +120,14 @@ static char *market_line(Draft *draft)
     return line;
 }
 
-static bool read_sizes(Draft *draft, Market *m)
+static bool read_sizes(Draft *draft, MatrixMarketHeader *m)
 {
     const char *start = draft->text->data + strspn(draft->text->data, " \t\r\n");
     g_autofree char *banner = g_ascii_strdown(start, *start == '%' ? (gssize)strcspn(start, "\n") : 0);
-    *m = (Market){ .dense = strstr(banner, " array"),
-                   .pattern = strstr(banner, "pattern"),
-                   .symmetric = strstr(banner, "symmetric") || strstr(banner, "hermitian") };
+    *m = (MatrixMarketHeader){ .dense = strstr(banner, " array"),
+                               .pattern = strstr(banner, "pattern"),
+                               .symmetric = strstr(banner, "symmetric") || strstr(banner, "hermitian") };
+
     char *line = market_line(draft), *fields[3];
     if (!line || text_fields(line, fields, 3) != 3u - m->dense)
         return draft_fault(draft, "sizes missing; write 'ROWS COLUMNS%s'", m->dense ? "" : " ENTRIES");
@@ -128,22 +135,25 @@ static bool read_sizes(Draft *draft, Market *m)
         !draft_read_count(draft, fields[1], "number of columns", G_MAXINT32 / 2, &m->columns) ||
         (!m->dense && !draft_read_count(draft, fields[2], "number of entries", G_MAXUINT64, &m->entries)))
         return false;
+
     if (m->dense)
         m->entries = m->symmetric ? m->rows * (m->rows + 1) / 2 : m->rows * m->columns;
     if (m->rows != m->columns)
         return draft_fault(draft, "%s rows, but %s columns; use a square matrix", fields[0], fields[1]);
+
     /* A wrong number could use all memory.  Therefore a large number must not exceed the file size in bytes. */
-    return m->rows <= UNLISTED_MOST || m->rows <= draft->text->size ||
+    return m->rows <= MAX_UNCHECKED_ROWS || m->rows <= draft->text->size ||
            draft_fault(draft, "the number of rows is too large for this file; correct it");
 }
 
-static bool read_entry(Draft *draft, const Market *m, char *line, uint64_t at[2], double *value)
+static bool read_entry(Draft *draft, const MatrixMarketHeader *m, char *line, uint64_t at[2], double *value)
 {
     char *fields[3];
     unsigned count = text_fields(line, fields, 3);
     *value = NAN;
     if (m->dense)
         return draft_read_number(draft, fields[0], "value", value);
+
     if (count < 2)
         return draft_fault(draft, "wrong entry; write 'ROW COLUMN' or 'ROW COLUMN VALUE'");
     for (int i = 0; i < 2; i++) {
@@ -157,14 +167,16 @@ static bool read_entry(Draft *draft, const Market *m, char *line, uint64_t at[2]
 
 bool format_matrix_market(Draft *draft)
 {
-    Market m;
+    MatrixMarketHeader m;
     uint64_t count = 0, at[2] = { 0, 0 };
     if (!read_sizes(draft, &m))
         return false;
+
     for (uint64_t id = 1; id <= m.rows; id++)
         g_array_append_val(draft->ids, id);
     DraftColumn *weights = draft_column(draft, "weight");
     draft->directed = !m.symmetric;
+
     for (char *line; (line = market_line(draft)); count++) {
         double value;
         if (count == m.entries)
@@ -172,11 +184,17 @@ bool format_matrix_market(Draft *draft)
                                count);
         if (!read_entry(draft, &m, line, at, &value))
             return false;
-        if (!m.dense || value != 0)
-            draft_link(draft, (NodeId)at[0], (NodeId)at[1]), draft_value(weights, value);
-        if (m.dense && ++at[0] == m.rows)
-            at[1]++, at[0] = m.symmetric ? at[1] : 0; /* column by column */
+
+        if (!m.dense || value != 0) {
+            draft_link(draft, (NodeId)at[0], (NodeId)at[1]);
+            draft_value(weights, value);
+        }
+        if (m.dense && ++at[0] == m.rows) {
+            at[1]++;
+            at[0] = m.symmetric ? at[1] : 0; /* column by column */
+        }
     }
+
     draft_default_weights(draft, weights);
     return count == m.entries || draft_fault(draft,
                                              "entries missing: the header declares %" G_GUINT64_FORMAT

@@ -42,9 +42,9 @@ static bool is_text(JsonNode *node)
 
 static GList *values_of(JsonNode *node)
 {
-    return json_list(node)  ? json_array_get_elements(json_list(node))
-           : json_map(node) ? json_object_get_values(json_map(node))
-                            : NULL;
+    if (json_list(node))
+        return json_array_get_elements(json_list(node));
+    return json_map(node) ? json_object_get_values(json_map(node)) : NULL;
 }
 
 const char *json_peers_key(JsonNode *node)
@@ -62,6 +62,7 @@ const char *json_text_for_list(JsonNode *value, unsigned depth)
         if (peers && is_text(peers) && *json_node_get_string(peers))
             return peers_keys[i];
     }
+
     g_autoptr(GList) inner = depth ? values_of(value) : NULL;
     const char *key = NULL;
     for (const GList *one = inner; one && !key; one = one->next)
@@ -78,7 +79,7 @@ bool json_has_peers(JsonNode *nodes)
     return false;
 }
 
-/* True for a word that names a column or a collection, and hardly a node. */
+/* True for a word that probably names a column or a collection, not a node. */
 static bool is_title(const char *key)
 {
     return !strpbrk(key, "0123456789") &&
@@ -89,15 +90,17 @@ static bool is_title(const char *key)
 /* True if two names are formed alike: 1 and 20, a and b, n1 and n20, Oslo and Riga, or two long keys. */
 static bool look_alike(const char *a, const char *b)
 {
+    enum { MAX_WORD_LENGTH = 20 }; /* longer names of equal length are hashes or public keys */
     size_t stem = strcspn(a, "0123456789"), length = strlen(a);
     if (a[stem] && stem == strcspn(b, "0123456789") && b[stem] && strncmp(a, b, stem) == 0)
         return true;
-    if (length == strlen(b) && (length > 20 || (length == 1 && g_ascii_isalpha(*a) && g_ascii_isalpha(*b))))
+    if (length == strlen(b) &&
+        (length > MAX_WORD_LENGTH || (length == 1 && g_ascii_isalpha(*a) && g_ascii_isalpha(*b))))
         return true;
     return g_ascii_isupper(*a) && g_ascii_isupper(*b) && !is_title(a) && !is_title(b);
 }
 
-/* True for what can stand with a neighbor: a number, or attributes that are not the nodes of a graph. */
+/* True if the value can describe a link: a number, or an object of attributes without a list of peers. */
 static bool is_link_value(JsonNode *value)
 {
     if (is_container(value))
@@ -107,21 +110,22 @@ static bool is_link_value(JsonNode *value)
            strcmp(text, "true") == 0;
 }
 
-/* `shared`: the links from one key to another.  `words`: some link has a word or a list as its value.  `titles`: such a
- * neighbor is no key, and looks like a title. */
+/* Evidence for and against reading `map` as an adjacency map. */
 typedef struct {
     JsonObject *map;
-    guint shared;
-    bool alike, words, titles;
-} Evidence;
+    guint shared; /* links from one key to another */
+    bool alike;   /* all neighbors have names of the same form as their key */
+    bool words;   /* some link has a word or a list as its value */
+    bool titles;  /* the neighbor of such a link is not a key, and looks like a column title */
+} AdjacencyEvidence;
 
-static void weigh(Evidence *evidence, const char *node, const char *neighbor)
+static void record_neighbor(AdjacencyEvidence *evidence, const char *node, const char *neighbor)
 {
     evidence->shared += json_member(evidence->map, neighbor) && strcmp(node, neighbor) != 0;
     evidence->alike = evidence->alike && look_alike(node, neighbor);
 }
 
-static bool has_neighbors(Evidence *evidence, const char *node)
+static bool has_neighbors(AdjacencyEvidence *evidence, const char *node)
 {
     JsonNode *value = json_member(evidence->map, node);
     g_autoptr(GList) names = json_map(value) ? json_object_get_members(json_map(value)) : NULL;
@@ -129,12 +133,14 @@ static bool has_neighbors(Evidence *evidence, const char *node)
         JsonNode *link = json_member(json_map(value), name->data);
         if (!is_link_value(link) && !is_text(link) && !json_list(link))
             return false;
+
         bool word = !is_link_value(link);
         evidence->words = evidence->words || word;
         evidence->titles =
             evidence->titles || (word && !json_member(evidence->map, name->data) && is_title(name->data));
-        weigh(evidence, node, name->data);
+        record_neighbor(evidence, node, name->data);
     }
+
     for (guint i = 0; json_list(value) && i < json_array_get_length(json_list(value)); i++) {
         JsonNode *one = json_array_get_element(json_list(value), i);
         if (json_list(one) || json_peers_key(one))
@@ -142,7 +148,7 @@ static bool has_neighbors(Evidence *evidence, const char *node)
         g_autofree char *id = json_node_id(one);
         if (!id)
             return false;
-        weigh(evidence, node, id);
+        record_neighbor(evidence, node, id);
     }
     return is_container(value) || json_node_is_null(value);
 }
@@ -153,15 +159,16 @@ static bool has_neighbors(Evidence *evidence, const char *node)
 bool json_is_adjacency(JsonObject *map)
 {
     g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
-    Evidence evidence = { .map = map, .alike = true };
-    bool some = false;
+    AdjacencyEvidence evidence = { .map = map, .alike = true };
+    bool has_container = false;
     for (const GList *name = names; name; name = name->next) {
         if (!has_neighbors(&evidence, name->data))
             return false;
-        some = some || is_container(json_member(map, name->data));
+        has_container = has_container || is_container(json_member(map, name->data));
     }
-    if (!some || !evidence.words)
-        return some && (evidence.shared || evidence.alike);
+
+    if (!has_container || !evidence.words)
+        return has_container && (evidence.shared || evidence.alike);
     return evidence.shared &&
            (evidence.alike || (!evidence.titles && evidence.shared + 1 >= json_object_get_size(map)));
 }
@@ -200,6 +207,7 @@ static bool has_leaves(JsonNode *value)
         g_autoptr(GList) content = values_of(leaf->data);
         inner = inner || content;
     }
+
     return !inner || !(json_is_adjacency(json_map(value)) || json_link_ends(json_map(value), ends) ||
                        json_member_among(json_map(value), JSON_PARTS));
 }
@@ -214,6 +222,7 @@ static bool are_parts_of_table(JsonObject *map, const char *key, const char *nex
         return false;
     if (json_list(one))
         return is_title(key) || (has_only_numbers(one) && !strpbrk(key, "0123456789"));
+
     g_autoptr(GList) names = json_object_get_members(json_map(one));
     for (const GList *name = names; name; name = name->next)
         if (!json_member(json_map(other), name->data) || json_map(json_member(json_map(one), name->data)))
@@ -234,20 +243,21 @@ static bool has_titles(JsonObject *object)
 bool json_may_be_adjacency(JsonObject *map)
 {
     g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
-    Evidence evidence = { .map = map, .alike = true };
-    bool some = false;
+    AdjacencyEvidence evidence = { .map = map, .alike = true };
+    bool has_container = false;
     for (const GList *name = names; name; name = name->next) {
         JsonNode *value = json_member(map, name->data);
         if (!has_neighbors(&evidence, name->data) || !has_leaves(value))
             return false;
-        some = some || is_container(value);
+        has_container = has_container || is_container(value);
         if (!names->next)
             break; /* a single key is neither a table nor a list of settings */
+
         const GList *next = name->next ? name->next : names;
         if (evidence.words || has_titles(json_map(value)) || are_parts_of_table(map, name->data, next->data))
             return false;
     }
-    return some;
+    return has_container;
 }
 
 bool json_is_full_matrix(JsonObject *map)
@@ -262,7 +272,7 @@ bool json_is_full_matrix(JsonObject *map)
     return true;
 }
 
-/* Returns NaN for what is no number. */
+/* Returns NaN if the element is missing or not a number. */
 static double number_at(JsonArray *row, guint i)
 {
     g_autofree char *text = i < json_array_get_length(row) ? json_value_text(json_array_get_element(row, i)) : NULL;
@@ -270,7 +280,7 @@ static double number_at(JsonArray *row, guint i)
     return text && text_is_number(text, &value) ? value : NAN;
 }
 
-/* True if the way from each node to itself is the shortest of its row, as in a matrix of latencies. */
+/* True if each diagonal element is the minimum of its row, as in a latency matrix. */
 static bool has_low_diagonal(JsonArray *rows)
 {
     for (guint i = 0; i < json_array_get_length(rows); i++) {
@@ -286,7 +296,7 @@ static bool has_low_diagonal(JsonArray *rows)
 }
 
 /* True if the first two values of the rows name so few nodes that the rows can join them all. */
-static bool joins_ends(JsonArray *rows)
+static bool may_be_connected(JsonArray *rows)
 {
     g_autoptr(GHashTable) ends = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (guint i = 0; i < 2 * json_array_get_length(rows); i++) {
@@ -310,12 +320,13 @@ bool json_are_links(JsonArray *rows)
                 json_node_get_double(end) != floor(json_node_get_double(end)))
                 return false;
         }
+
         if (length > LINK_VALUES_MOST)
             return false;
         numbers = numbers || (length > 3 && !json_map(json_array_get_element(row, length - 1)) &&
                               !is_text(json_array_get_element(row, 1)));
     }
-    return !numbers || (joins_ends(rows) && !has_low_diagonal(rows));
+    return !numbers || (may_be_connected(rows) && !has_low_diagonal(rows));
 }
 
 static bool is_symmetric(JsonArray *rows)
@@ -335,11 +346,13 @@ bool json_is_matrix(JsonArray *rows)
         JsonArray *row = json_list(json_array_get_element(rows, i));
         if (!row || json_array_get_length(row) != count || is_container(json_array_get_element(row, count - 1)))
             return false;
+
         g_autofree char *own = json_value_text(json_array_get_element(row, i));
         double value = 0;
         if (own && (!text_is_number(own, &value) || (count < 4 && value != 0)))
             return false;
     }
+
     return count == 3 || (count > 3 && (has_low_diagonal(rows) || is_symmetric(rows) || !json_are_links(rows)));
 }
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* One check for all formats, after a graph is read: it looks for what the file can hardly mean. */
+/* Plausibility checks after a graph is read, for all formats.  They detect a file that was probably misinterpreted. */
 #include <math.h>
 #include <string.h>
 
 #include "core/table/sheet.h"
 #include "graph/format/draft.h"
 
-enum { FEWEST_LINES = 4 }; /* with fewer lines, numbers are too often nodes by chance */
+enum { MIN_LINES = 4 }; /* in a shorter file, values too often equal node ids by chance */
 
 static bool has_letter_or_digit(const char *name)
 {
@@ -16,7 +16,7 @@ static bool has_letter_or_digit(const char *name)
     return false;
 }
 
-static size_t links_at(const Draft *draft, NodeId node)
+static size_t degree_of(const Draft *draft, NodeId node)
 {
     size_t count = 0;
     for (size_t i = 0; i < draft->links.count; i++)
@@ -25,7 +25,7 @@ static size_t links_at(const Draft *draft, NodeId node)
 }
 
 /* Returns a node such as "-" or "Nodes:", or a word in the first line among nodes that are numbers; else NODE_NONE. */
-static NodeId find_odd_node(const Draft *draft)
+static NodeId find_suspect_node(const Draft *draft)
 {
     guint words = 0;
     uint64_t number;
@@ -35,21 +35,24 @@ static NodeId find_odd_node(const Draft *draft)
             return v;
         words += v && !cell_whole(name, &number);
     }
+
     bool alone = draft->names->len > 2 && !words && !cell_whole(draft->names->pdata[0], &number);
-    return alone && links_at(draft, 0) == 1 ? 0 : NODE_NONE;
+    return alone && degree_of(draft, 0) == 1 ? 0 : NODE_NONE;
 }
 
 static bool check_names(Draft *draft)
 {
-    NodeId odd = draft->typed ? find_odd_node(draft) : NODE_NONE;
-    if (odd == NODE_NONE)
+    NodeId suspect = draft->typed ? find_suspect_node(draft) : NODE_NONE;
+    if (suspect == NODE_NONE)
         return true;
-    const char *name = draft->names->pdata[odd];
-    if (draft->guessed && link_is_arrow(name) && links_at(draft, odd) == draft->links.count) {
+
+    const char *name = draft->names->pdata[suspect];
+    if (draft->guessed && link_is_arrow(name) && degree_of(draft, suspect) == draft->links.count) {
         draft->text->line = 1;
         return draft_fault(draft, "'%s' would be a node of each link; write one link per line, as 'a b' or 'a,b'",
                            name);
     }
+
     g_autofree char *shown = error_text(name);
     draft_note(draft, "'%s' is read as a node; if its line is no link, begin the line with #", shown);
     return true;
@@ -61,6 +64,7 @@ static void check_zeros(Draft *draft)
         const DraftColumn *column = draft->columns->pdata[c];
         if (g_ascii_strcasecmp(column->name, "weight") != 0)
             continue;
+
         guint zeros = 0, count = column->values ? column->values->len : column->texts->len;
         for (guint i = 0; i < count; i++) {
             double value = column->values ? g_array_index(column->values, double, i) : NAN;
@@ -68,6 +72,7 @@ static void check_zeros(Draft *draft)
                 (void)text_is_number(column->texts->pdata[i], &value);
             zeros += value == 0 && draft->links.a[i] != draft->links.b[i];
         }
+
         if (zeros)
             draft_note(draft, "%u link%s the weight 0; if this means no link, remove %s", zeros,
                        zeros == 1 ? " has" : "s have", zeros == 1 ? "it" : "them");
@@ -100,6 +105,7 @@ static bool lists_neighbors(const Draft *draft, guint own)
         if (!node || !g_hash_table_insert(lines, node, GUINT_TO_POINTER(link + 1)))
             return false;
     }
+
     for (guint link = 0; link < draft->links.count; link++)
         for (guint cell = 0; cell < 2 + draft->columns->len; cell++) {
             g_autofree char *node = cell == own ? NULL : cell_text(draft, link, cell);
@@ -113,17 +119,20 @@ static bool lists_neighbors(const Draft *draft, guint own)
 /* A line with a node and its neighbors also looks like a link with values. */
 static bool check_columns(Draft *draft)
 {
-    if (!draft->guessed || !draft->columns->len || draft->links.count < FEWEST_LINES)
+    if (!draft->guessed || !draft->columns->len || draft->links.count < MIN_LINES)
         return true;
+
     bool unused = lists_neighbors(draft, 2);
     if (!unused && !lists_neighbors(draft, 0))
         return true;
+
     draft->rival = "the values of the links are nodes, too; if each line has a node and its neighbors, write "
                    "format = adjlist, and begin a header with #";
     const char *title = ((const DraftColumn *)draft->columns->pdata[0])->name;
     bool of_nodes = title_match(title, NAME_TITLES) > TITLE_PART && title_match(title, "id") < TITLE_WHOLE;
     if (!unused || !of_nodes)
         return true;
+
     draft->text->line = 1;
     return draft_fault(draft,
                        "the column '%s' has the nodes, but would be no end of a link; if each line has a node "
