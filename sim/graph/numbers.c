@@ -55,6 +55,7 @@ Topology *topology_sorted(const Topology *topology, const uint64_t *numbers)
     Topology *sorted = topology_part(topology, position, topology->nodes);
     if (sorted->names)
         return sorted;
+
     sorted->names = g_new(char *, sorted->nodes);
     for (NodeId v = 0; v < sorted->nodes; v++)
         sorted->names[v] = g_strdup_printf("%" G_GUINT64_FORMAT, order[v].number);

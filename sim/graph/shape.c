@@ -29,8 +29,8 @@ bool shape_clustering(const Graph *views, double *clustering, GError **error)
     return status == IGRAPH_SUCCESS || door_fail(error, "the clustering cannot be computed");
 }
 
-/* Draws one source from each of `count` ranges of numbers.  In rings, chains and trees, nodes with close numbers have
- * similar distances, so this varies much less than a free draw. */
+/* Stratified sampling: draws one source from each of `count` ranges of node numbers.  In rings, chains and trees, nodes
+ * with close numbers have similar distances, so the variance is much lower than with a simple random sample. */
 double shape_path_length(const Graph *views, uint64_t seed, uint32_t draw)
 {
     NodeId sources[SHAPE_SOURCES];

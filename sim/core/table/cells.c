@@ -226,8 +226,10 @@ bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *ou
     }
 
     bool parse_as_written = !found || (!default_unit && g_str_has_prefix(cell, numeral.plain));
-    g_autofree char *text =
-        parse_as_written ? NULL : g_strjoin(" ", numeral.plain, default_unit ? default_unit : numeral.rest, NULL);
+    const char *unit_text = default_unit;
+    if (found && !unit_text)
+        unit_text = numeral.rest;
+    g_autofree char *text = parse_as_written ? NULL : g_strjoin(" ", numeral.plain, unit_text, NULL);
     if (parse_quantity(parse_as_written ? cell : g_strchomp(text), unit, out, &reason))
         return true;
 

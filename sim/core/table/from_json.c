@@ -18,9 +18,11 @@ enum { SIZE_BASE = 1 << 24, SIZE_RATIO = 20 }; /* limit of the table, compared w
 static void add_cell(GString *out, const char *text, JsonNode *value)
 {
     JsonNode *mean = json_member_among(json_map(value), "avg|mean|average|median|p50|p_50|latency|rtt|value");
-    g_autofree char *own = text ? NULL : json_value_text(mean ? mean : value);
-    if (!text)
+    g_autofree char *own = NULL;
+    if (!text) {
+        own = json_value_text(mean ? mean : value);
         text = own ? own : "";
+    }
 
     g_string_append_c(out, '"');
     for (const char *p = text; *p; p++) {
