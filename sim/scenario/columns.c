@@ -91,9 +91,11 @@ const char *column_release(const char *name)
     const MetricName *metric = metric_find(name);
     if (!metric || own_metric_find(name) || metric_is_added(metric->name))
         return COLUMNS_FIRST;
+
     for (size_t i = 0; i < G_N_ELEMENTS(released); i++)
         if (has_name(released[i].names, metric->name))
             return released[i].release;
+
     g_autoptr(GPtrArray) declared = metrics_declared(true); /* it lacks the metrics that are named after a section */
     return g_ptr_array_find(declared, metric, NULL) ? NULL : COLUMNS_FIRST;
 }

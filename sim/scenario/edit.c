@@ -14,6 +14,7 @@ static void key_write(const Plan *plan, Ini *setting, Section *section, const ch
             g_array_remove_index(section->entries, (guint)(old - &g_array_index(section->entries, Entry, 0)));
         return;
     }
+
     Entry entry = { g_string_chunk_insert_const(setting->strings, key),
                     g_string_chunk_insert_const(setting->strings, value), parts_new_line(plan->parts), LAYER_EDIT };
     if (old)
@@ -22,7 +23,7 @@ static void key_write(const Plan *plan, Ini *setting, Section *section, const ch
         g_array_append_val(section->entries, entry);
 }
 
-static void sets_follow(const Plan *plan, Ini *setting, const Edit *edit)
+static void edit_node_sets(const Plan *plan, Ini *setting, const Edit *edit)
 {
     g_autofree char *key = g_strconcat(edit->section, ".", edit->key, NULL);
     for (guint i = 0; i < setting->sections->len; i++) {
@@ -36,12 +37,14 @@ static void edit_apply(const Plan *plan, Ini *setting, const Edit *edit)
 {
     Section wanted = ini_describe(setting, edit->section, edit->name, 1);
     g_assert(wanted.type && wanted.type->affects_runs && wanted.type->named == (edit->name != NULL));
+
     Section *section = ini_section(setting, wanted.type, edit->name);
     if (!edit->key) {
         if (section)
             g_ptr_array_remove(setting->sections, section);
         return;
     }
+
     if (!section && edit->value) {
         wanted.name = g_intern_string(edit->name); /* the scenario may live longer than the setting */
         section = ini_add(setting, &wanted);
@@ -49,7 +52,7 @@ static void edit_apply(const Plan *plan, Ini *setting, const Edit *edit)
     if (section)
         key_write(plan, setting, section, edit->key, edit->value);
     if (edit->in_sets)
-        sets_follow(plan, setting, edit);
+        edit_node_sets(plan, setting, edit);
 }
 
 Edited *plan_edit(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edits, size_t count)
@@ -60,11 +63,13 @@ Edited *plan_edit(const Plan *plan, uint32_t variant, uint32_t point, const Edit
     for (size_t i = 0; i < count; i++)
         edit_apply(plan, edited->setting, &edits[i]);
     layers_check_edits(plan->layers, edited->setting, edited->faults);
+
     g_autofree char *directory = g_path_get_dirname(plan->path);
     parts_report_to(plan->parts, edited->faults);
     edited->scenario = scenario_make(edited->setting, plan->parts, edited->faults, directory);
     if (!faults_count(edited->faults))
         return edited;
+
     g_clear_pointer(&edited->scenario, scenario_free);
     parts_forget_faults(plan->parts);
     return edited;

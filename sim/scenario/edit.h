@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The editor of scenarios: changes one scenario of a plan, and checks it again.  All questions use it. */
+/* Changes one scenario of a plan, and checks it again.  All analysis commands use this editor. */
 #pragma once
 #include "core/fault.h"
 #include "scenario/ini.h"

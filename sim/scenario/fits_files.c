@@ -12,19 +12,19 @@
 
 enum { NAMES_SHOWN = 4 };
 
-/* The names that have no partner. */
+/* Names for an error message: the first NAMES_SHOWN as text, and the count of all. */
 typedef struct {
     GString *first;
     uint32_t count;
-} Lonely;
+} NameSample;
 
-static void lonely_add(Lonely *lonely, const char *name)
+static void name_sample_add(NameSample *sample, const char *name)
 {
-    if (lonely->count < NAMES_SHOWN)
-        g_string_append_printf(lonely->first, "%s'%s'", lonely->count ? ", " : "", name);
-    else if (lonely->count == NAMES_SHOWN)
-        g_string_append(lonely->first, ", …");
-    lonely->count++;
+    if (sample->count < NAMES_SHOWN)
+        g_string_append_printf(sample->first, "%s'%s'", sample->count ? ", " : "", name);
+    else if (sample->count == NAMES_SHOWN)
+        g_string_append(sample->first, ", …");
+    sample->count++;
 }
 
 /* ---- places ---- */
@@ -42,30 +42,31 @@ static GPtrArray *place_names(const Scenario *scenario)
 }
 
 /* Returns the place that has the name or id of a node; NODE_NONE if no place or several have it. */
-static uint32_t place_of(const Scenario *scenario, const Names *places, NodeId node, Lonely *lonely)
+static uint32_t place_of(const Scenario *scenario, const Names *places, NodeId node, NameSample *unmatched)
 {
     const OverlayFile *file = scenario_file(scenario);
     const Names *names = scenario_names(scenario);
     uint32_t count;
     g_autofree char *number = g_strdup_printf("%" G_GUINT64_FORMAT, file && file->numbers ? file->numbers[node] : node);
     const char *name = names ? names_list(names, &count)[node] : number;
+
     uint32_t place = names_find(places, name);
     if (place == NODE_NONE && file && file->ids && strcmp(name, number) != 0)
         place = names_find(places, file->used->ids->pdata[node]);
     if (place == NODE_NONE)
-        lonely_add(lonely, name);
+        name_sample_add(unmatched, name);
     return place;
 }
 
 /* Returns the place of each node by its name.  Free it. */
-static uint32_t *places_match(const Scenario *scenario, Lonely *lonely)
+static uint32_t *places_match(const Scenario *scenario, NameSample *unmatched)
 {
     const OverlayFile *file = scenario_file(scenario);
     g_autoptr(GPtrArray) list = place_names(scenario);
     g_autoptr(Names) places = names_new((char *const *)list->pdata, list->len);
     uint32_t *place = g_new0(uint32_t, scenario->nodes);
     for (NodeId v = 0; v < (file ? file->used->nodes : scenario->nodes); v++)
-        place[v] = place_of(scenario, places, v, lonely);
+        place[v] = place_of(scenario, places, v, unmatched);
     return place;
 }
 
@@ -73,11 +74,11 @@ static char *places_text(const Scenario *scenario)
 {
     const Network *network = scenario_network(scenario);
     g_autoptr(GString) first = g_string_new(NULL);
-    Lonely shown = { first, 0 };
+    NameSample shown = { first, 0 };
     for (uint32_t p = 0; network->place_name && p < network->places(scenario->latency.config); p++) {
         const char *name = network->place_name(scenario->latency.config, p);
         if (name && *name)
-            lonely_add(&shown, name);
+            name_sample_add(&shown, name);
     }
     return shown.count ? g_strconcat("the places are called ", first->str, NULL) : g_strdup("the places have no names");
 }
@@ -137,16 +138,17 @@ static void place_by_name(const Making *making, const Keys *keys)
         keys_fault(keys, "placement", "'by-name' needs a connected mesh; remove the smaller components from its file");
         return;
     }
+
     g_autoptr(GString) first = g_string_new(NULL);
-    Lonely lonely = { first, 0 };
-    scenario->places = places_match(scenario, &lonely);
-    if (!lonely.count)
+    NameSample unmatched = { first, 0 };
+    scenario->places = places_match(scenario, &unmatched);
+    if (!unmatched.count)
         return;
 
     g_autofree char *called = places_text(scenario);
     g_autofree char *remedy = naming_remedy(scenario);
-    keys_fault(keys, "placement", "%u node%s no place of the same name, or several: %s; %s; %s", lonely.count,
-               lonely.count == 1 ? " has" : "s have", first->str, called, remedy);
+    keys_fault(keys, "placement", "%u node%s no place of the same name, or several: %s; %s; %s", unmatched.count,
+               unmatched.count == 1 ? " has" : "s have", first->str, called, remedy);
 }
 
 static void note_places(const Making *making, const OverlayFile *file)
@@ -158,12 +160,14 @@ static void note_places(const Making *making, const OverlayFile *file)
     const void *once = in_order ? (const void *)file->used : file;
     if (!name || !*name || !parts_first(making->parts, scenario->latency.config, once))
         return;
+
     g_autoptr(GString) first = g_string_new(NULL);
-    Lonely lonely = { first, 0 };
-    g_autofree uint32_t *place = places_match(scenario, &lonely);
+    NameSample unmatched = { first, 0 };
+    g_autofree uint32_t *place = places_match(scenario, &unmatched);
     for (NodeId v = 0; v < file->used->nodes; v++)
         in_order = in_order && place[v] == v;
-    if (!lonely.count && !in_order)
+
+    if (!unmatched.count && !in_order)
         file_note(file->path,
                   "each node has the name of a place, but is not put there; to do so, write "
                   "'placement = by-name' in [network]",
@@ -188,6 +192,7 @@ static void note_delays(const Making *making, const OverlayFile *file)
         network_reads(&scenario->latency, file->path) || !parts_first(making->parts, file, file) ||
         !topology_advise(file->used, &advice) || !advice.delays)
         return;
+
     g_autofree char *line = link_advice_text(&advice);
     g_autofree char *note = g_strdup_printf("the column '%s' is not used; to take the latencies from it, write "
                                             "'latency = %s' in [network]",
@@ -205,23 +210,25 @@ static void fit_trace(const Making *making, const Part *failure)
     ChurnTrace churn = churn_trace(failure->variant, failure->config);
     if (!churn.trace)
         return;
+
     g_autoptr(GString) first = g_string_new(NULL);
-    Lonely lonely = { first, 0 };
+    NameSample unmatched = { first, 0 };
     bool by_name = churn.mapping == MAPPING_BY_NAME, in_order = churn.mapping == MAPPING_IN_ORDER;
-    for (uint32_t m = 0; churn.trace->names && m < churn.trace->nodes && (by_name || !lonely.count); m++) {
+    for (uint32_t m = 0; churn.trace->names && m < churn.trace->nodes && (by_name || !unmatched.count); m++) {
         NodeId node = scenario_node_named(scenario, churn.trace->names[m]);
         if (node == NODE_NONE)
-            lonely_add(&lonely, churn.trace->names[m]);
+            name_sample_add(&unmatched, churn.trace->names[m]);
         in_order = in_order && node == m;
     }
+
     if (by_name && !churn.trace->names) {
         keys_fault(keys, "mapping", "the machines of this trace have no names; use mapping = sample or in-order");
-    } else if (by_name && lonely.count) {
+    } else if (by_name && unmatched.count) {
         keys_fault(keys, "mapping",
                    "%u machine%s of the trace %s no node of the same name, or several: %s; use the "
                    "names or ids of the nodes, or mapping = sample",
-                   lonely.count, lonely.count == 1 ? "" : "s", lonely.count == 1 ? "has" : "have", first->str);
-    } else if (!by_name && churn.trace->names && !lonely.count && !in_order) {
+                   unmatched.count, unmatched.count == 1 ? "" : "s", unmatched.count == 1 ? "has" : "have", first->str);
+    } else if (!by_name && churn.trace->names && !unmatched.count && !in_order) {
         g_auto(TableSource) source = { 0 };
         table_source_parse(&source, churn.path);
         g_autofree char *note = g_strdup_printf("the trace names nodes of the overlay, but other nodes may replay it; "
@@ -237,12 +244,15 @@ void fits_files(Making *making)
     const OverlayFile *file = scenario_file(scenario);
     if (!scenario->nodes)
         return;
+
     for (guint i = 0; i < scenario->failures->len; i++)
         fit_trace(making, scenario->failures->pdata[i]);
+
     if (!scenario->latency.config)
         return;
     if (file)
         note_delays(making, file);
+
     if (!scenario_network(scenario)->places)
         return;
     if (scenario->network.placement == PLACEMENT_BY_NAME)

@@ -14,6 +14,7 @@ static uint32_t topics_each(const Scenario *scenario, const Part *workload)
     Setting name = subject_setting(&subject, "group");
     if (!name.param || name.param->type != PARAM_TEXT || !condition_holds(&subject, "to-topics = all"))
         return 1;
+
     for (guint i = 0; i < scenario->groups->len; i++) {
         const Group *group = scenario->groups->pdata[i];
         if (g_strcmp0(group->name, *(char *const *)name.field) == 0 && group->topics != PARAM_NO_COUNT)
@@ -64,11 +65,13 @@ void fits_uploads(Making *making)
     const Part *overlay = overlay_by_upload(scenario);
     if (!overlay && !protocol_by_upload(scenario))
         return;
+
     double rate = workloads_rate(scenario);
     if (overlay)
         scenario->upload_per_child = ((const Overlay *)overlay->variant)->upload_per_child(overlay->config, rate);
     else
         scenario->upload_per_child = rate / CHILDREN_USE;
+
     if (scenario->upload_per_child != 0)
         return;
     if (overlay)

@@ -5,7 +5,10 @@
 
 #include "core/error.h"
 
-enum { NARROWEST = 50, LOWEST = 30, LARGEST = 1000 }; /* limits of the size of a figure, mm */
+enum { MIN_WIDTH = 50, MIN_HEIGHT = 30, MAX_SIDE = 1000 }; /* limits of the size of a figure, mm */
+enum { ONE_COLUMN_WIDTH = 85, TWO_COLUMN_WIDTH = 175 };    /* usual in a two-column paper, mm */
+
+#define MAX_AXIS_SPAN 1e30 /* beyond any result, and far from overflow */
 
 /* The colours have the same values as in CSS. */
 static const struct {
@@ -24,8 +27,11 @@ static const struct {
 bool look_color(const char *text, uint32_t *rgb, GError **error)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(colors); i++)
-        if (g_ascii_strcasecmp(text, colors[i].name) == 0)
-            return *rgb = colors[i].rgb, true;
+        if (g_ascii_strcasecmp(text, colors[i].name) == 0) {
+            *rgb = colors[i].rgb;
+            return true;
+        }
+
     const char *digits = *text == '#' ? text + 1 : text;
     size_t count = strspn(digits, "0123456789abcdefABCDEF");
     if (digits[count] || (count != 6 && (count != 3 || digits == text)))
@@ -33,26 +39,34 @@ bool look_color(const char *text, uint32_t *rgb, GError **error)
                          "'%s' is not a colour; write for example #d95f02, or a name such "
                          "as black, gray, blue, green, purple or teal",
                          text);
+
     *rgb = 0;
     for (size_t i = 0; i < 6; i++)
         *rgb = *rgb << 4 | (uint32_t)g_ascii_xdigit_value(digits[i * count / 6]);
     return true;
 }
 
-/* It may be negative, because an axis can show differences. */
+/* The value may be negative, because an axis can show differences. */
 bool look_value(const char *text, double *value, Unit *unit)
 {
     *unit = UNIT_NONE;
     if (parse_number(text, value, NULL))
         return true;
+
     if (g_str_has_suffix(text, "%")) {
         g_autofree char *number = g_strndup(text, strlen(text) - 1);
         *unit = UNIT_SHARE;
-        return parse_number(number, value, NULL) && (*value /= 100, true);
+        if (!parse_number(number, value, NULL))
+            return false;
+        *value /= 100;
+        return true;
     }
+
     for (*unit = UNIT_TIME; *unit <= UNIT_RATE; (*unit)++)
-        if (parse_quantity(text + (*text == '-'), *unit, value, NULL))
-            return *value *= *text == '-' ? -1 : 1, true;
+        if (parse_quantity(text + (*text == '-'), *unit, value, NULL)) {
+            *value *= *text == '-' ? -1 : 1;
+            return true;
+        }
     return false;
 }
 
@@ -66,12 +80,13 @@ bool look_range(const char *text, LookRange *range, GError **error)
         g_autofree char *whole = g_strconcat(ends[0], ends[1] + strspn(ends[1], "+-.0123456789"), NULL);
         valid = look_value(whole, &range->low, &first);
     }
+
     if (!valid || first != range->unit)
         return error_set(error, SIM_ERROR_SYNTAX,
                          "'%s' is not a range; write for example 0 .. 8, 90 %% .. 100 %% or "
                          "0 ms .. 2 s",
                          text);
-    if (range->low < range->high && range->high - range->low < 1e30)
+    if (range->low < range->high && range->high - range->low < MAX_AXIS_SPAN)
         return true;
     return error_set(error, SIM_ERROR_RANGE, "'%s' is empty or too wide; write the smaller number first", text);
 }
@@ -88,6 +103,7 @@ static bool read_length(const char *text, double *unit, double *length)
         { "in", 25.4 },
         { "pt", 25.4 / 72 },
     };
+
     g_autofree char *number = g_strstrip(g_strdup(text));
     for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
         if (!g_str_has_suffix(number, units[i].name))
@@ -96,16 +112,25 @@ static bool read_length(const char *text, double *unit, double *length)
         *unit = units[i].mm;
         break;
     }
-    return parse_number(number, length, NULL) && (*length *= *unit) > 0;
+
+    if (!parse_number(number, length, NULL))
+        return false;
+    *length *= *unit;
+    return *length > 0;
 }
 
 bool look_size(const char *text, double *width, double *height, GError **error)
 {
     *height = 0;
-    if (strcmp(text, "1 column") == 0)
-        return *width = 85, true;
-    if (strcmp(text, "2 columns") == 0)
-        return *width = 175, true;
+    if (strcmp(text, "1 column") == 0) {
+        *width = ONE_COLUMN_WIDTH;
+        return true;
+    }
+    if (strcmp(text, "2 columns") == 0) {
+        *width = TWO_COLUMN_WIDTH;
+        return true;
+    }
+
     g_auto(GStrv) parts = g_regex_split_simple("[x×,]", text, 0, 0);
     guint count = g_strv_length(parts);
     double unit = 0;
@@ -115,10 +140,11 @@ bool look_size(const char *text, double *width, double *height, GError **error)
                          "'%s' is not a size; write for example 120 x 60 mm, 3.3 in or "
                          "2 columns",
                          text);
-    if (*width >= NARROWEST && *width <= LARGEST && (count == 1 || *height >= LOWEST) && *height <= LARGEST)
+
+    if (*width >= MIN_WIDTH && *width <= MAX_SIDE && (count == 1 || *height >= MIN_HEIGHT) && *height <= MAX_SIDE)
         return true;
-    return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use %d x %d mm to %d x %d mm", text, NARROWEST,
-                     LOWEST, LARGEST, LARGEST);
+    return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use %d x %d mm to %d x %d mm", text, MIN_WIDTH,
+                     MIN_HEIGHT, MAX_SIDE, MAX_SIDE);
 }
 
 static bool read_mark(const char *text, LookMark *mark)
@@ -126,6 +152,7 @@ static bool read_mark(const char *text, LookMark *mark)
     const char *number = text;
     while (*number && !((number == text || number[-1] == ' ') && look_value(number, &mark->value, &mark->unit)))
         number++;
+
     g_autofree char *name = g_strstrip(g_strndup(text, (gsize)(number - text)));
     mark->on_x = strcmp(name, "at") == 0 || g_str_has_suffix(name, " at");
     if (mark->on_x)
@@ -133,6 +160,7 @@ static bool read_mark(const char *text, LookMark *mark)
     g_strchomp(name);
     if (g_str_has_suffix(name, ":"))
         name[strlen(name) - 1] = '\0';
+
     mark->floor = g_str_has_suffix(name, "physical limit");
     mark->name = g_intern_string(name);
     mark->written = g_intern_string(number);
@@ -141,26 +169,31 @@ static bool read_mark(const char *text, LookMark *mark)
 
 GArray *look_marks(const char *text, bool *automatic, GError **error)
 {
-    enum { MOST = 6 };
+    enum { MAX_MARKS = 6 };
     g_autoptr(GArray) marks = g_array_new(FALSE, FALSE, sizeof(LookMark));
     g_auto(GStrv) items = parse_list(strcmp(text, "no") == 0 ? "" : text);
     *automatic = false;
+
     for (char **item = items; *item; item++) {
         LookMark mark;
         if (strcmp(*item, "auto") == 0)
             *automatic = true;
         else if (read_mark(*item, &mark))
             g_array_append_val(marks, mark);
-        else
-            return error_set(error, SIM_ERROR_SYNTAX,
-                             "'%s' is not a mark; write auto, no, or a name and a value, "
-                             "such as goal 400 ms",
-                             *item),
-                   NULL;
+        else {
+            error_set(error, SIM_ERROR_SYNTAX,
+                      "'%s' is not a mark; write auto, no, or a name and a value, "
+                      "such as goal 400 ms",
+                      *item);
+            return NULL;
+        }
     }
-    if (marks->len <= MOST)
-        return g_steal_pointer(&marks);
-    return error_set(error, SIM_ERROR_RANGE, "%u marks are too many; use at most %d", marks->len, MOST), NULL;
+
+    if (marks->len > MAX_MARKS) {
+        error_set(error, SIM_ERROR_RANGE, "%u marks are too many; use at most %d", marks->len, MAX_MARKS);
+        return NULL;
+    }
+    return g_steal_pointer(&marks);
 }
 
 char **look_metrics(const char *text, bool *bars)

@@ -96,6 +96,7 @@ Quantity quantity_of_measure(const char *name)
         if (strcmp(measure->name, name) == 0 && measure->label)
             label = measure->label;
     }
+
     return (Quantity){ g_intern_string(name),
                        g_intern_string(label),
                        PER_VALUE,
@@ -178,6 +179,7 @@ Course quantity_course(const char *name)
     for (size_t i = 0; i < G_N_ELEMENTS(courses); i++)
         if (strcmp(courses[i].name, name) == 0)
             return courses[i].course;
+
     Course course = { COURSE_SAMPLED, .like = g_intern_string(name) };
     if (metric_of_communication(name)) {
         course.label = strcmp(metric_of_communication(name)->unit, "B") == 0 ? "bytes waiting" : "messages waiting";

@@ -25,7 +25,7 @@ typedef struct {
     bool yields;       /* a measure of the user with this name comes first */
     const char *along; /* the label on the axis of a cdf; NULL: `label` */
     const char *median, *p99, *most; /* the metrics that give these values of a run; NULL: there is none */
-    double limit;                    /* nothing can keep up with a greater value; 0: there is no such limit */
+    double limit;                    /* a greater value means overload; 0: there is no such limit */
     const char *about;               /* a sentence for the caption, or NULL */
     const char *needs;               /* what a scenario needs to have values, or NULL */
 } Quantity;

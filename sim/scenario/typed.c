@@ -15,16 +15,16 @@ char *typed_word(const char *word)
 static const Param *find_key(const Vocabulary *words, const char *key)
 {
     const Param *param = vocabulary_find(words, key);
-    g_autofree char *usual = param ? NULL : typed_word(key);
-    return param ? param : vocabulary_find(words, usual);
+    g_autofree char *canonical = param ? NULL : typed_word(key);
+    return param ? param : vocabulary_find(words, canonical);
 }
 
 /* Returns the usual spelling of `key`, which find_key() has found as `param`; free it. */
 static char *key_spelled(const SectionKind *type, const char *key, const Param *param)
 {
     const char *dot = section_borrows(type) ? strchr(key, '.') : NULL;
-    g_autofree char *section = g_strndup(key, dot ? (gsize)(dot + 1 - key) : 0), *usual = typed_word(section);
-    return g_strconcat(usual, param->name, NULL);
+    g_autofree char *section = g_strndup(key, dot ? (gsize)(dot + 1 - key) : 0), *canonical = typed_word(section);
+    return g_strconcat(canonical, param->name, NULL);
 }
 
 static Typed typed_of(const SectionKind *type, const Param *param, const Section *section, const Entry *entry,
@@ -41,7 +41,7 @@ static Typed typed_of(const SectionKind *type, const Param *param, const Section
                     .line = entry->line };
 }
 
-static const char *stored(const Ini *file, char *text)
+static const char *intern_and_free(const Ini *file, char *text)
 {
     const char *copy = g_string_chunk_insert_const(file->strings, text);
     g_free(text);
@@ -60,10 +60,13 @@ static void rename_key(const Ini *file, const Section *section, Entry *entry, co
 /* Returns the kind that a section of the scenario has in a variant, else in the file; or NULL. */
 static const Variant *kind_of(const Ini *file, const Section *variant, const SectionKind *type, const char *name)
 {
-    if (section_borrows(type))
-        type = section_kind("protocol"), name = NULL;
+    if (section_borrows(type)) {
+        type = section_kind("protocol");
+        name = NULL;
+    }
     if (!type->kind)
         return NULL;
+
     g_autofree char *path = g_strdup_printf("%s%s%s.kind", type->name, name ? "." : "", name ? name : "");
     const Section *own = ini_section(file, type, name);
     const Entry *kind = variant ? section_entry(variant, path) : NULL;
@@ -78,17 +81,19 @@ static char *find_path(const Ini *file, const Section *variant, const char *path
                        const Param **param)
 {
     const char *first = strchr(path, '.'), *last = path_key_dot(path);
-    g_autofree char *word = g_strndup(path, first ? (gsize)(first - path) : 0), *usual = typed_word(word);
+    g_autofree char *word = g_strndup(path, first ? (gsize)(first - path) : 0), *canonical = typed_word(word);
     g_autofree char *name = last > first ? g_strndup(first + 1, (gsize)(last - first - 1)) : NULL;
-    *type = section_kind(usual);
+
+    *type = section_kind(canonical);
     *param = NULL;
     if (!*type || !last)
         return g_strdup(path);
+
     *param = find_key(&(Vocabulary){ .kind = *type, .variant = kind_of(file, variant, *type, name) }, last + 1);
     if (!*param)
         *param = find_key(&(Vocabulary){ .kind = *type }, last + 1);
     g_autofree char *key = *param ? key_spelled(*type, last + 1, *param) : g_strdup(last + 1);
-    return g_strdup_printf("%s%.*s.%s", usual, (int)(last - first), first, key);
+    return g_strdup_printf("%s%.*s.%s", canonical, (int)(last - first), first, key);
 }
 
 /* True if kinds have this key with different types, and the key does not belong to one known kind.  Then a value such
@@ -98,6 +103,7 @@ static bool has_other_type(const Ini *file, const Section *section, const Sectio
     bool sweep = !section || !section->name;
     if (section_borrows(type) && !params_find(type->params, param->name))
         type = section_kind("protocol");
+
     const Category *category = type->kind ? category_of(type->name) : NULL;
     for (guint i = 0; category && sweep && i < file->sections->len; i++) {
         const Section *other = file->sections->pdata[i];
@@ -124,22 +130,25 @@ static void rewrite_path(const Ini *file, const Section *section, Entry *entry, 
     g_autofree char *key = find_path(file, sweep ? NULL : section, entry->key, &type, &param);
     if (!type)
         return;
+
     Typed typed = typed_of(type, param, section, entry, faults);
     if (kinds != (typed.kinds != NULL))
         return;
+
     rename_key(file, section, entry, key, faults);
     if (!param || has_other_type(file, section, type, param))
         return;
-    entry->value = stored(file, sweep ? typed_sweep(&typed, entry->value, section_entry(section, "zip") != NULL)
-                                      : typed_value(&typed, entry->value));
+    entry->value =
+        intern_and_free(file, sweep ? typed_sweep(&typed, entry->value, section_entry(section, "zip") != NULL)
+                                    : typed_value(&typed, entry->value));
 }
 
 static gboolean replace_path(const GMatchInfo *match, GString *out, gpointer file)
 {
     const SectionKind *type;
     const Param *param;
-    g_autofree char *path = g_match_info_fetch(match, 0), *usual = find_path(file, NULL, path, &type, &param);
-    g_string_append(out, param ? usual : path);
+    g_autofree char *path = g_match_info_fetch(match, 0), *canonical = find_path(file, NULL, path, &type, &param);
+    g_string_append(out, param ? canonical : path);
     return FALSE;
 }
 
@@ -148,10 +157,11 @@ static const char *rewrite_references(const Ini *file, const char *value)
 {
     g_autofree char *plain = typed_plain(value);
     if (!strchr(plain, '.'))
-        return stored(file, g_steal_pointer(&plain));
+        return intern_and_free(file, g_steal_pointer(&plain));
+
     g_autoptr(GRegex) paths = g_regex_new("(?<![\\w\\[.-])[A-Za-z]+(\\.[^\\s=,.\\[\\]]+){1,3}", 0, 0, NULL);
-    char *usual = g_regex_replace_eval(paths, plain, -1, 0, 0, replace_path, (gpointer)file, NULL);
-    return usual ? stored(file, usual) : value;
+    char *canonical = g_regex_replace_eval(paths, plain, -1, 0, 0, replace_path, (gpointer)file, NULL);
+    return canonical ? intern_and_free(file, canonical) : value;
 }
 
 /* Rewrites the keys that have no section in their name: zip of [sweep], and label and color of a variant. */
@@ -165,13 +175,14 @@ static void rewrite_own(const Ini *file, const Section *section, Entry *entry, F
         rename_key(file, section, entry, key, faults);
     if (zip)
         entry->value =
-            rewrite_references(file, stored(file, typed_value(&(Typed){ .param = &yes_or_no }, entry->value)));
+            rewrite_references(file, intern_and_free(file, typed_value(&(Typed){ .param = &yes_or_no }, entry->value)));
 }
 
 static void rewrite_entry(const Ini *file, const Section *section, Entry *entry, bool kinds, Faults *faults)
 {
     static const char *const references[] = { "metric", "of", "against",          "where",  "value", "x", "y", "curves",
                                               "panels", "at", "precision-metric", "answer", NULL };
+
     bool paths = strcmp(section->kind, "variant") == 0 || strcmp(section->kind, "sweep") == 0;
     if (paths && strchr(entry->key, '.'))
         rewrite_path(file, section, entry, kinds, faults);
@@ -179,25 +190,28 @@ static void rewrite_entry(const Ini *file, const Section *section, Entry *entry,
         rewrite_own(file, section, entry, faults);
     if (paths)
         return;
+
     Vocabulary words = kinds ? (Vocabulary){ .kind = section->type } : section_vocabulary(section);
-    g_autofree char *usual = typed_word(entry->key);
-    if (kinds != (strcmp(usual, "kind") == 0 || strcmp(usual, "mesh") == 0))
+    g_autofree char *canonical = typed_word(entry->key);
+    if (kinds != (strcmp(canonical, "kind") == 0 || strcmp(canonical, "mesh") == 0))
         return;
+
     const Param *param = find_key(&words, entry->key);
     if (!param)
         return;
     g_autofree char *key = key_spelled(section->type, entry->key, param);
     rename_key(file, section, entry, key, faults);
+
     Typed typed = typed_of(section->type, param, section, entry, faults);
     bool own = !section->type->affects_runs || strcmp(section->kind, "scenario") == 0;
     if (own && param->type == PARAM_TEXT && g_strv_contains(references, param->name))
         entry->value = rewrite_references(file, entry->value);
     else if (own && param->type == PARAM_TEXT)
-        entry->value = stored(file, quotes_removed(entry->value));
+        entry->value = intern_and_free(file, quotes_removed(entry->value));
     else if (!words.variant && !kinds && has_other_type(file, NULL, section->type, param))
         return;
     else
-        entry->value = stored(file, typed_value(&typed, entry->value));
+        entry->value = intern_and_free(file, typed_value(&typed, entry->value));
 }
 
 void typed_file(Ini *file, Faults *faults)

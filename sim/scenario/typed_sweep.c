@@ -43,6 +43,7 @@ static void warn_of_shares(const Typed *typed, char *const *items)
     }
     if (!bare || !percent)
         return;
+
     value = g_ascii_strtod(bare, NULL);
     if (typed->param->type == PARAM_MEMBERS && !strchr(bare, '.'))
         warn(typed,
@@ -67,18 +68,20 @@ static bool rewrite_items(const Typed *typed, char **items)
 }
 
 /* Rewrites "FROM .. TO step STEP".  Returns NULL if the text is no range. */
-static char *usual_range(const Typed *typed, const char *text)
+static char *normalize_range(const Typed *typed, const char *text)
 {
     g_autoptr(GRegex) range =
         g_regex_new("^(.*?)\\s*(\\.\\.\\.?|\\sto\\s)\\s*(.*?),?\\s*(step|factor)\\s*(.*)$", G_REGEX_CASELESS, 0, NULL);
     g_autoptr(GMatchInfo) match = NULL;
     if (!g_regex_match(range, text, 0, &match))
         return NULL;
+
     g_auto(GStrv) groups = g_match_info_fetch_all(match);
     g_autofree char *word = g_ascii_strdown(groups[4], -1);
     bool step = strcmp(word, "step") == 0, point = groups[2][2] == '.';
     if (point && g_ascii_isdigit(*groups[3]) && strstr(text, "...")[3] != ' ' && typed_unit(typed) == UNIT_SHARE)
         return g_strdup(text); /* "0...5" is a range from 0 to .5 */
+
     g_auto(GStrv) parts = g_strdupv((char *[]){ groups[1], groups[3], step ? groups[5] : NULL, NULL });
     bool refused = needs_unit(typed, parts[0]) || needs_unit(typed, parts[1]) ||
                    (step && typed_unit(typed) != UNIT_SHARE && needs_unit(typed, parts[2]));
@@ -86,6 +89,7 @@ static char *usual_range(const Typed *typed, const char *text)
         typed_share_units(parts, typed_unit(typed));
     bool changed = rewrite_items(typed, parts);
     warn_of_shares(typed, parts);
+
     if (!refused && !changed && strcmp(groups[2], "..") == 0 && strcmp(word, groups[4]) == 0 && !strchr(text, ','))
         return g_strdup(text);
     return g_strdup_printf("%s .. %s %s %s", parts[0], parts[1], word,
@@ -104,6 +108,7 @@ static const char *comma_number(const Typed *typed, char *const *loose)
             continue;
         if (!numeral_read(*item, &numeral) || (*numeral.rest && !unit_spelled(numeral.rest, typed_unit(typed))))
             return NULL;
+
         bool whole = typed->param->type == PARAM_COUNT || typed->param->type == PARAM_WHOLE;
         bool thousands = numeral.doubtful || numeral.mark != ',';
         if (whole && !thousands)
@@ -122,6 +127,7 @@ static void warn_of_comma(const Typed *typed, const char *item)
     numeral_read(item, &numeral);
     if (numeral.doubtful)
         numeral_as_thousands(&numeral);
+
     g_autoptr(GString) list = g_string_new(item);
     g_string_replace(list, ",", ", ", 0);
     const char *blank = *numeral.rest ? " " : "";
@@ -139,23 +145,25 @@ static bool is_refused(const Typed *typed, char *const *items, bool repeats)
     return false;
 }
 
-static char *usual_numbers(const Typed *typed, const char *text, bool repeats)
+static char *normalize_numbers(const Typed *typed, const char *text, bool repeats)
 {
     g_auto(GStrv) items = parse_list(text), loose = typed_split_loosely(text);
     const char *comma = comma_number(typed, loose);
     bool semicolons = strchr(text, ';') && !strchr(text, '('),
          refused = semicolons || is_refused(typed, items, repeats);
-    bool one = semicolons || (refused && comma && (loose[1] || strstr(comma, ",0")));
-    char **chosen = one ? loose : items;
-    if (comma && !one)
+    bool split_loosely = semicolons || (refused && comma && (loose[1] || strstr(comma, ",0")));
+    char **chosen = split_loosely ? loose : items;
+    if (comma && !split_loosely)
         warn_of_comma(typed, comma);
-    bool needy = false;
+
+    bool lacks_units = false;
     for (char **item = chosen; *item; item++)
-        needy = needy || needs_unit(typed, *item);
-    if (needy)
+        lacks_units = lacks_units || needs_unit(typed, *item);
+    if (lacks_units)
         typed_share_units(chosen, typed_unit(typed));
+
     bool changed = rewrite_items(typed, chosen);
-    if (!comma || one)
+    if (!comma || split_loosely)
         warn_of_shares(typed, chosen);
     return refused || changed ? g_strjoinv(", ", chosen) : g_strdup(text);
 }
@@ -166,20 +174,24 @@ char *typed_sweep(const Typed *typed, const char *text, bool repeats)
     bool texts = (type == PARAM_TEXT && !typed->kinds && !typed->latency) || type == PARAM_FILE || type == PARAM_NODES;
     if (texts)
         return g_strdup(text);
+
     /* Arguments can be paths, and members can have names; there every character counts. */
     bool exact = g_str_has_suffix(text, ")") || (type == PARAM_MEMBERS && !g_ascii_isdigit(*text));
     g_autofree char *copy = exact ? g_strdup(text) : typed_plain(text);
     char *plain = copy, *last = copy + strlen(copy) - (*copy != '\0');
-    if ((*plain == '[' && *last == ']') || (*plain == '{' && *last == '}'))
-        *last = '\0', plain++;
-    else if (*last == ',' && last > plain)
+    if ((*plain == '[' && *last == ']') || (*plain == '{' && *last == '}')) {
+        *last = '\0';
+        plain++;
+    } else if (*last == ',' && last > plain)
         *last = '\0';
     g_strstrip(plain);
-    char *range = typed_is_numeric(typed) && !strchr(plain, '(') ? usual_range(typed, plain) : NULL;
+
+    char *range = typed_is_numeric(typed) && !strchr(plain, '(') ? normalize_range(typed, plain) : NULL;
     if (range)
         return range;
     if (typed_is_numeric(typed))
-        return usual_numbers(typed, plain, repeats);
+        return normalize_numbers(typed, plain, repeats);
+
     g_auto(GStrv) items = parse_list(plain);
     return rewrite_items(typed, items) ? g_strjoinv(", ", items) : g_strdup(plain);
 }

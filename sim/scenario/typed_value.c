@@ -59,15 +59,20 @@ char *typed_plain(const char *text)
         bool apart = p > text && g_ascii_isspace(p[-1]), listed = g_ascii_isdigit(p[1 + strspn(p + 1, " ")]);
         if ((*p == ';' && !listed && !is_in_name(text, p)) || (apart && g_str_has_prefix(p, "//")))
             break;
-        if (blank)
-            g_string_append_c(out, ' '), p += blank;
-        else if (g_str_has_prefix(p, "…"))
-            g_string_append(out, ".."), p += strlen("…");
-        else if (g_str_has_prefix(p, "‑"))
-            g_string_append_c(out, '-'), p += strlen("‑");
-        else
+
+        if (blank) {
+            g_string_append_c(out, ' ');
+            p += blank;
+        } else if (g_str_has_prefix(p, "…")) {
+            g_string_append(out, "..");
+            p += strlen("…");
+        } else if (g_str_has_prefix(p, "‑")) {
+            g_string_append_c(out, '-');
+            p += strlen("‑");
+        } else
             g_string_append_c(out, *p++);
     }
+
     g_autofree char *bare = quotes_removed(g_strstrip(out->str));
     return g_strdup(*g_strstrip(bare) ? bare : text);
 }
@@ -76,12 +81,15 @@ char **typed_split_loosely(const char *text)
 {
     g_autofree char *copy = g_strdup(text);
     bool semicolons = strchr(text, ';') != NULL;
+
+    /* \1 stands for a comma within a number while the list is split. */
     for (char *p = copy; *p; p++)
         if (*p == ';')
             *p = ',';
         else if (*p == ',' && p > copy && g_ascii_isdigit(p[-1]) && g_ascii_isdigit(p[1]) &&
                  (semicolons || !strchr(text, '(')))
             *p = '\1';
+
     char **items = parse_list(copy);
     for (char **item = items; *item; item++)
         g_strdelimit(*item, "\1", ',');
@@ -96,6 +104,7 @@ void typed_share_units(char **items, Unit unit)
     for (guint i = 0; i < count; i++)
         if (numeral_read(items[i], &numeral) && unit_spelled(numeral.rest, unit))
             name = unit_spelled(numeral.rest, unit);
+
     for (guint i = count; name && i-- > 0;) {
         if (!numeral_read(items[i], &numeral))
             continue;
@@ -109,7 +118,7 @@ void typed_share_units(char **items, Unit unit)
 }
 
 /* Reports a number such as 1,500, and chooses one of its readings to avoid further errors. */
-static void refuse_doubt(const Typed *typed, const char *text, Numeral *numeral)
+static void report_ambiguous(const Typed *typed, const char *text, Numeral *numeral)
 {
     g_autofree char *small = format_number(g_ascii_strtod(numeral->plain, NULL));
     numeral_as_thousands(numeral);
@@ -117,26 +126,42 @@ static void refuse_doubt(const Typed *typed, const char *text, Numeral *numeral)
                numeral->plain, small);
 }
 
+#define MAX_WHOLE 1e15       /* a double holds 15 decimal digits exactly */
+#define WHOLE_TOLERANCE 1e-6 /* absorbs the rounding error of products such as 1.1k */
+
+/* Returns the multiplier of a suffix such as the k of 10k; 1 for any other text. */
+static double suffix_multiplier(const char *suffix)
+{
+    if (strcmp(suffix, "k") == 0 || strcmp(suffix, "K") == 0)
+        return 1e3;
+    if (strcmp(suffix, "M") == 0 || strcmp(suffix, "million") == 0)
+        return 1e6;
+    return 1;
+}
+
 /* Rewrites a number without a unit, such as 10k, 1e3, 1,000 or 0,5. */
-static char *usual_number(const Typed *typed, const char *text, bool whole)
+static char *normalize_number(const Typed *typed, const char *text, bool whole)
 {
     Numeral numeral;
     double value;
     if (!numeral_read(text, &numeral) || (whole ? !text[strspn(text, "0123456789")] : parse_number(text, &value, NULL)))
         return g_strdup(text);
-    double factor = strcmp(numeral.rest, "k") == 0 || strcmp(numeral.rest, "K") == 0         ? 1e3
-                    : strcmp(numeral.rest, "M") == 0 || strcmp(numeral.rest, "million") == 0 ? 1e6
-                                                                                             : 1;
+
+    double factor = suffix_multiplier(numeral.rest);
     if (factor == 1 && *numeral.rest)
         return g_strdup(text);
+
     if (numeral.doubtful && factor == 1 && whole && numeral.mark == ',')
         numeral_as_thousands(&numeral);
     else if (numeral.doubtful && (factor == 1 || numeral.mark == ','))
-        refuse_doubt(typed, text, &numeral);
+        report_ambiguous(typed, text, &numeral);
+
     value = g_ascii_strtod(numeral.plain, NULL) * factor;
-    if (whole && (signbit(value) || value >= 1e15 || fabs(value - round(value)) > 1e-6))
+    if (whole && (signbit(value) || value >= MAX_WHOLE || fabs(value - round(value)) > WHOLE_TOLERANCE))
         return g_strdup(text);
-    return isfinite(value) ? format_number(whole ? round(value) : value) : g_strdup(text);
+    if (!isfinite(value))
+        return g_strdup(text);
+    return format_number(whole ? round(value) : value);
 }
 
 static void warn_of_bytes(const Typed *typed, const char *text, const Numeral *numeral)
@@ -144,6 +169,7 @@ static void warn_of_bytes(const Typed *typed, const char *text, const Numeral *n
     double bytes;
     if (!numeral->doubtful || !parse_quantity(text, UNIT_SIZE, &bytes, NULL) || strcmp(numeral->rest, "B") != 0)
         return;
+
     Numeral whole = *numeral;
     numeral_as_thousands(&whole);
     faults_add(faults_warnings(typed->faults), typed->line, typed->title, typed->key,
@@ -152,14 +178,15 @@ static void warn_of_bytes(const Typed *typed, const char *text, const Numeral *n
                text, round(bytes), whole.plain);
 }
 
-static char *usual_quantity(const Typed *typed, const char *text, Unit unit)
+static char *normalize_quantity(const Typed *typed, const char *text, Unit unit)
 {
     Numeral numeral;
     double value;
     if (unit == UNIT_NONE)
-        return usual_number(typed, text, false);
+        return normalize_number(typed, text, false);
     if (!numeral_read(text, &numeral))
         return g_strdup(text);
+
     const char *name = *numeral.rest ? unit_spelled(numeral.rest, unit) : "";
     if (!name)
         return g_strdup(text);
@@ -168,12 +195,13 @@ static char *usual_quantity(const Typed *typed, const char *text, Unit unit)
             warn_of_bytes(typed, text, &numeral);
         return g_strdup(text);
     }
+
     if (numeral.doubtful && numeral.mark == ',') {
         bool bytes = unit == UNIT_SIZE && strcmp(name, "B") == 0;
         if (bytes)
             numeral_as_thousands(&numeral);
         else if (unit != UNIT_SHARE)
-            refuse_doubt(typed, text, &numeral);
+            report_ambiguous(typed, text, &numeral);
     }
     return g_strchomp(g_strjoin(" ", numeral.plain, name, NULL));
 }
@@ -183,7 +211,9 @@ static const char *yes_or_no(const char *word)
 {
     static const char *const yes[] = { "yes", "true", "on", "y", "1", "enabled", NULL };
     static const char *const no[] = { "no", "false", "off", "n", "0", "disabled", NULL };
-    return g_strv_contains(yes, word) ? "yes" : g_strv_contains(no, word) ? "no" : NULL;
+    if (g_strv_contains(yes, word))
+        return "yes";
+    return g_strv_contains(no, word) ? "no" : NULL;
 }
 
 /* Returns a call with these arguments; `text` if nothing has changed.  Free the result. */
@@ -207,18 +237,20 @@ static char *split_call(const char *text, char **inner)
     return typed_word(name);
 }
 
-static char *usual_choice(const Typed *typed, const char *text)
+static char *normalize_choice(const Typed *typed, const char *text)
 {
     g_auto(GStrv) choices = g_strsplit(typed->param->choices, "|", -1);
     g_autofree char *inner = NULL, *name = split_call(text, &inner), *word = typed_word(text);
     const char *others[] = { word, yes_or_no(word), unit_spelled(text, UNIT_TIME) };
     for (char **choice = choices; *choice; choice++)
         (*choice)[strcspn(*choice, "(")] = '\0';
+
     if (g_strv_contains((const char *const *)choices, text))
         return g_strdup(text);
     if (name && g_strv_contains((const char *const *)choices, name))
         return g_str_has_prefix(text, name) && text[strlen(name)] == '(' ? g_strdup(text)
                                                                          : g_strdup_printf("%s(%s)", name, inner);
+
     for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
         for (char **choice = choices; others[i] && *choice; choice++)
             if (g_ascii_strcasecmp(*choice, others[i]) == 0)
@@ -227,48 +259,58 @@ static char *usual_choice(const Typed *typed, const char *text)
 }
 
 /* Rewrites a distribution or a model of loss. */
-static char *usual_law(const Typed *typed, const char *text, const char *name, const char *inner)
+static char *normalize_distribution(const Typed *typed, const char *text, const char *name, const char *inner)
 {
     g_auto(GStrv) arguments = parse_list(inner);
-    bool loss = typed_unit(typed) == UNIT_SHARE, both = strcmp(name, "uniform") == 0 || strcmp(name, "normal") == 0;
+    bool loss = typed_unit(typed) == UNIT_SHARE,
+         all_have_unit = strcmp(name, "uniform") == 0 || strcmp(name, "normal") == 0;
     guint expected = strcmp(name, "constant") == 0 || strcmp(name, "exponential") == 0 ? 1 : 2;
     if (strcmp(name, "empirical") == 0)
         return g_str_has_prefix(text, name) ? g_strdup(text) : g_strdup_printf("%s(%s)", name, inner);
+
     if (strchr(inner, ';') || (!loss && g_strv_length(arguments) > expected)) {
         g_auto(GStrv) loose = typed_split_loosely(inner);
-        if (loss || g_strv_length(loose) == expected)
-            g_strfreev(arguments), arguments = g_steal_pointer(&loose);
+        if (loss || g_strv_length(loose) == expected) {
+            g_strfreev(arguments);
+            arguments = g_steal_pointer(&loose);
+        }
     }
-    if (both)
+
+    if (all_have_unit)
         typed_share_units(arguments, typed_unit(typed));
     for (guint i = 0; arguments[i]; i++) {
         g_autofree char *given = arguments[i];
-        arguments[i] = usual_quantity(typed, given, !i || both || loss ? typed_unit(typed) : UNIT_NONE);
+        arguments[i] = normalize_quantity(typed, given, !i || all_have_unit || loss ? typed_unit(typed) : UNIT_NONE);
     }
     return call_of(text, name, arguments);
 }
 
 /* Rewrites a network with its arguments, such as matrix(FILE, ms, missing = drop). */
-static char *usual_network(const Typed *typed, const char *text, const Variant *network, const char *inner)
+static char *normalize_network(const Typed *typed, const char *text, const Variant *network, const char *inner)
 {
     g_auto(GStrv) arguments = parse_list(inner);
-    const Param *next = network->params;
+    const Param *positional = network->params;
     for (guint i = 0; arguments[i]; i++) {
         const char *given = arguments[i], *equals = strchr(given, '=');
         g_autofree char *key = equals ? g_strndup(given, (gsize)(equals - given)) : NULL;
-        g_autofree char *usual = key ? typed_word(key) : NULL;
-        const Param *named = usual ? params_find(network->params, usual) : NULL;
+        g_autofree char *canonical = key ? typed_word(key) : NULL;
+        const Param *named = canonical ? params_find(network->params, canonical) : NULL;
+
         Typed argument = *typed;
         argument.latency = false;
-        argument.param = named ? named : !equals && next && next->type ? next++ : NULL;
+        argument.param = named;
+        if (!equals && positional && positional->type)
+            argument.param = positional++;
         if (!argument.param)
             continue;
+
         const char *old = named ? equals + 1 + strspn(equals + 1, " \t") : given;
         g_autofree char *value = argument.param->type == PARAM_TEXT ? quotes_removed(old) : typed_value(&argument, old);
-        if (strcmp(value, old) == 0 && (!named || strcmp(g_strstrip(key), usual) == 0))
+        if (strcmp(value, old) == 0 && (!named || strcmp(g_strstrip(key), canonical) == 0))
             continue;
+
         g_free(arguments[i]);
-        arguments[i] = named ? g_strdup_printf("%s = %s", usual, value) : g_strdup(value);
+        arguments[i] = named ? g_strdup_printf("%s = %s", canonical, value) : g_strdup(value);
     }
     return call_of(text, network->name, arguments);
 }
@@ -281,39 +323,47 @@ static const Variant *find_kind(const Category *kinds, const char *name)
     return exact ? exact : category_find(kinds, word, NULL);
 }
 
-static char *usual_latency(const Typed *typed, const char *text, const char *plain)
+static char *normalize_latency(const Typed *typed, const char *text, const char *plain)
 {
     /* The arguments can be paths, in which every character counts. */
     bool call = g_ascii_isalpha(*text) && g_str_has_suffix(text, ")") && !strstr(text, ") ;") && !strstr(text, ") //");
     const char *whole = call ? text : plain;
     g_autofree char *inner = NULL, *name = split_call(whole, &inner), *own = g_strndup(whole, strcspn(whole, "( "));
+
     const Variant *network = name ? category_find(category_of("network"), own, NULL) : NULL;
     if (!network)
         network = find_kind(category_of("network"), name ? name : whole);
     if (network)
-        return name ? usual_network(typed, whole, network, inner) : g_strdup(network->name);
-    return name ? usual_law(typed, whole, name, inner) : usual_quantity(typed, plain, UNIT_TIME);
+        return name ? normalize_network(typed, whole, network, inner) : g_strdup(network->name);
+    return name ? normalize_distribution(typed, whole, name, inner) : normalize_quantity(typed, plain, UNIT_TIME);
 }
 
 /* Nodes can have any name, so a text is rewritten only if it then selects nodes without names. */
-static char *usual_nodes(const Typed *typed, const char *text, const char *plain)
+static char *normalize_nodes(const Typed *typed, const char *text, const char *plain)
 {
     Nodes nodes;
     Numeral numeral;
     bool members = typed->param->type == PARAM_MEMBERS;
-    if (members ? nodes_parse_members(text, &nodes, NULL) : nodes_parse(text, &nodes, NULL))
-        return nodes_clear(&nodes), g_strdup(text);
-    g_autofree char *inner = NULL, *name = split_call(plain, &inner), *usual = NULL;
+    if (members ? nodes_parse_members(text, &nodes, NULL) : nodes_parse(text, &nodes, NULL)) {
+        nodes_clear(&nodes);
+        return g_strdup(text);
+    }
+
+    g_autofree char *inner = NULL, *name = split_call(plain, &inner), *canonical = NULL;
     if (name)
-        usual = g_strdup_printf("%s(%s)", name, inner);
+        canonical = g_strdup_printf("%s(%s)", name, inner);
     else if (!members || !numeral_read(plain, &numeral))
-        usual = g_strdup(plain);
+        canonical = g_strdup(plain);
     else if (unit_spelled(numeral.rest, UNIT_SHARE) || (numeral.mark && !*numeral.rest))
-        usual = usual_quantity(typed, plain, UNIT_SHARE);
+        canonical = normalize_quantity(typed, plain, UNIT_SHARE);
     else
-        usual = usual_number(typed, plain, true);
-    if (members ? nodes_parse_members(usual, &nodes, NULL) : nodes_parse(usual, &nodes, NULL))
-        return nodes_clear(&nodes), g_steal_pointer(&usual);
+        canonical = normalize_number(typed, plain, true);
+
+    if (members ? nodes_parse_members(canonical, &nodes, NULL) : nodes_parse(canonical, &nodes, NULL)) {
+        nodes_clear(&nodes);
+        return g_steal_pointer(&canonical);
+    }
+
     const char *comment = strstr(text, " ; ");
     return comment && *text != '"' ? g_strndup(text, (gsize)(comment - text)) : g_strdup(text);
 }
@@ -323,9 +373,10 @@ char *typed_value(const Typed *typed, const char *text)
     const Param *param = typed->param;
     g_autofree char *plain = typed_plain(text), *word = typed_word(plain), *inner = NULL;
     if (typed->latency)
-        return usual_latency(typed, text, plain);
+        return normalize_latency(typed, text, plain);
     if (typed->kinds)
         return g_strdup(find_kind(typed->kinds, plain) ? find_kind(typed->kinds, plain)->name : plain);
+
     if (param->type == PARAM_TEXT && param->name && strcmp(param->name, "group") == 0)
         return quotes_removed(text);
     if (param->type == PARAM_TEXT || param->type == PARAM_FILE)
@@ -333,19 +384,22 @@ char *typed_value(const Typed *typed, const char *text)
     if (param->type == PARAM_BOOL)
         return g_strdup(yes_or_no(word) ? yes_or_no(word) : plain);
     if (param->type == PARAM_CHOICE)
-        return usual_choice(typed, plain);
+        return normalize_choice(typed, plain);
     if (param->type == PARAM_NODES || param->type == PARAM_MEMBERS)
-        return usual_nodes(typed, text, plain);
+        return normalize_nodes(typed, text, plain);
+
     if (strcmp(word, "off") == 0 || strcmp(word, "unlimited") == 0 || strcmp(word, "auto") == 0)
         return g_strdup(word);
     if (g_strcmp0(param->fallback, "off") == 0 && g_ascii_isalpha(*word) &&
         (g_strcmp0(yes_or_no(word), "no") == 0 || strcmp(word, "none") == 0))
         return g_strdup("off");
+
     if (is_whole(typed))
-        return usual_number(typed, plain, true);
-    bool file = g_str_has_prefix(text, "empirical") && g_str_has_suffix(text, ")");
-    g_autofree char *name = file ? NULL : split_call(plain, &inner);
-    return file   ? g_strdup(text)
-           : name ? usual_law(typed, plain, name, inner)
-                  : usual_quantity(typed, plain, typed_unit(typed));
+        return normalize_number(typed, plain, true);
+    if (g_str_has_prefix(text, "empirical") && g_str_has_suffix(text, ")"))
+        return g_strdup(text);
+
+    g_autofree char *name = split_call(plain, &inner);
+    return name ? normalize_distribution(typed, plain, name, inner)
+                : normalize_quantity(typed, plain, typed_unit(typed));
 }

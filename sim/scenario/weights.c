@@ -52,32 +52,33 @@ static const Variant weights = {
     .name = "weights", .params = params, .config_size = sizeof(Config), .check = check, .clear = clear
 };
 
-typedef enum { BY_NUMBER, BY_NAME, BY_INDEX, BY_ORDER } Way;
+typedef enum { BY_NUMBER, BY_NAME, BY_INDEX, BY_ORDER } RowMapping;
 
 /* Returns the node of row `i`; UINT64_MAX if there is none.  For BY_NUMBER, a number is a position. */
-static uint64_t node_of(const Making *making, const Weighted *rows, guint i, Way way)
+static uint64_t node_of(const Making *making, const Weighted *rows, guint i, RowMapping mapping)
 {
     uint64_t node;
-    if (way == BY_ORDER)
+    if (mapping == BY_ORDER)
         return i;
-    if (way == BY_INDEX)
+    if (mapping == BY_INDEX)
         return rows[i].index == WEIGHTED_NO_INDEX ? UINT64_MAX : rows[i].index;
     if (!rows[i].name)
         return UINT64_MAX;
-    if (way == BY_NUMBER && cell_whole(rows[i].name, &node))
+    if (mapping == BY_NUMBER && cell_whole(rows[i].name, &node))
         return node;
     NodeId named = scenario_node_named(making->scenario, rows[i].name);
     return named == NODE_NONE ? UINT64_MAX : named;
 }
 
 /* Gives each node the weight of its row.  Returns the first row with a wrong node, else the number of rows. */
-static guint rows_try(const Making *making, const Weighted *rows, Way way)
+static guint rows_try(const Making *making, const Weighted *rows, RowMapping mapping)
 {
     Scenario *scenario = making->scenario;
     for (NodeId v = 0; v < scenario->nodes; v++)
         scenario->weights[v] = NAN;
+
     for (guint i = 0; i < scenario->nodes; i++) {
-        uint64_t node = node_of(making, rows, i, way);
+        uint64_t node = node_of(making, rows, i, mapping);
         if (node >= scenario->nodes || !isnan(scenario->weights[node]))
             return i;
         scenario->weights[node] = rows[i].weight;
@@ -101,11 +102,13 @@ static bool rows_match(const Making *making, const Weighted *rows, const char *p
     const guint all = making->scenario->nodes;
     const OverlayFile *file = scenario_file(making->scenario);
     bool own = file && strcmp(file->path, path) == 0;
+
     bool positions = !names_numbers(making->names) && rows_try(making, rows, BY_NUMBER) == all;
     if (positions && !own && g_strcmp0(keys_value(keys, "numbers"), "position") == 0)
         return true;
     if (rows_try(making, rows, BY_NAME) < all)
         return positions && rows_try(making, rows, BY_NUMBER) == all;
+
     guint same = 0;
     while (same < all && node_of(making, rows, same, BY_NAME) == node_of(making, rows, same, BY_NUMBER))
         same++;
@@ -121,6 +124,8 @@ static void refuse_row(const Making *making, const Weighted *rows, const char *p
 {
     const guint all = making->scenario->nodes;
     const Weighted *wrong = &rows[rows_try(making, rows, BY_NAME)];
+    g_assert(wrong < rows + all);
+
     const char *what = node_of(making, wrong, 0, BY_NAME) < all ? "repeated" : "unknown";
     g_autofree char *which = making->names ? g_strdup("with its name or id in the overlay's file")
                                            : g_strdup_printf("from 0 to %u", all - 1);
@@ -128,8 +133,8 @@ static void refuse_row(const Making *making, const Weighted *rows, const char *p
                wrong->name, what, which);
 }
 
-/* A row belongs to the node that it names, else to that of its index.  If its name cannot mean a node, as a public key,
- * the order decides. */
+/* Maps rows to nodes by name, else by index.  If the names cannot refer to nodes (public keys, for example), maps them
+ * in order. */
 static void rows_assign(const Making *making, const Config *config, const Keys *keys)
 {
     Scenario *scenario = making->scenario;
@@ -138,6 +143,7 @@ static void rows_assign(const Making *making, const Config *config, const Keys *
     uint64_t number;
     g_auto(TableSource) source = { 0 };
     table_source_parse(&source, config->path);
+
     scenario->weights = g_new(double, scenario->nodes);
     if (rows_match(making, rows, source.path, keys))
         return;
@@ -163,12 +169,14 @@ void making_weights(Making *making)
     const Keys *keys = making_keys(making, "overlay", NULL);
     if (!scenario->overlay_settings.weights)
         return;
+
     Part part;
     part_fill(&part, making->parts,
               &(PartSource){ .variant = &weights, .kind = section_kind("overlay"), .keys = keys });
     const Config *config = part.config;
     if (!config || !scenario->nodes)
         return;
+
     if (!config->rows)
         scenario->weight_law = &config->law;
     else if (config->rows->len != scenario->nodes)

@@ -38,6 +38,7 @@ bool subject_unnamed(const Scenario *scenario, const char *section, Subject *sub
         { "overlay", &scenario->overlay, overlay_params, &scenario->overlay_settings },
         { "protocol", &scenario->protocol, protocol_params, &scenario->protocol_settings },
     };
+
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
         if (strcmp(all[i].name, section) != 0)
             continue;
@@ -113,6 +114,7 @@ static char *word_of(Setting setting)
         return g_strdup(*(char *const *)setting.field);
     if (setting.param->type != PARAM_CHOICE)
         return isnan(number_of(setting)) ? g_strdup(count_word(setting)) : format_number(number_of(setting));
+
     g_auto(GStrv) choices = g_strsplit(setting.param->choices, "|", -1);
     const char *choice = choices[*(const int *)setting.field];
     return g_strndup(choice, strcspn(choice, "("));
@@ -126,8 +128,14 @@ static bool setting_meets(const Subject *subject, Setting setting, const char *k
         return !setting.param || !is_set(setting);
     if (strcmp(test, "is random") == 0)
         return setting.param && is_random(setting);
+
     bool equal = g_str_has_prefix(test, "= "), is_kind = subject->part && strcmp(key, "kind") == 0;
-    g_autofree char *word = is_kind ? g_strdup(subject->part->variant->name) : setting.param ? word_of(setting) : NULL;
+    g_autofree char *word = NULL;
+    if (is_kind)
+        word = g_strdup(subject->part->variant->name);
+    else if (setting.param)
+        word = word_of(setting);
+
     g_auto(GStrv) words = g_strsplit(strchr(test, ' ') + 1, "|", -1);
     return equal == (word && g_strv_contains((const char *const *)words, word));
 }
@@ -139,10 +147,18 @@ static bool key_meets(const Subject *subject, const char *key, const char *test)
     Setting setting = subject_setting(subject, key);
     if (subject->params != network_params || !setting.param || !key_is(setting.param, KEY_MAY_DIFFER))
         return setting_meets(subject, setting, key, test);
+
     for (guint i = 0; (setting.field = scenario_link_value(subject->scenario, setting.param->offset, i)); i++)
         if (setting_meets(subject, setting, key, test))
             return true;
     return false;
+}
+
+const GPtrArray *scenario_parts_of(const Scenario *scenario, const SectionKind *type)
+{
+    if (type->model)
+        return scenario->models;
+    return strcmp(type->name, "failure") == 0 ? scenario->failures : scenario->workloads;
 }
 
 static bool any_section_meets(const Scenario *scenario, const char *section, const char *key, const char *test)
@@ -150,16 +166,16 @@ static bool any_section_meets(const Scenario *scenario, const char *section, con
     Subject subject = { .scenario = scenario };
     if (subject_unnamed(scenario, section, &subject) && subject.part != &scenario->protocol)
         return key_meets(&subject, key, test);
+
     if (subject.part) {
         for (guint i = 0; (subject.part = scenario_protocol_part(scenario, i)); i++)
             if (key_meets(&subject, key, test))
                 return true;
         return false;
     }
+
     const SectionKind *kind = section_kind(section);
-    const GPtrArray *parts = kind->model                       ? scenario->models
-                             : strcmp(section, "failure") == 0 ? scenario->failures
-                                                               : scenario->workloads;
+    const GPtrArray *parts = scenario_parts_of(scenario, kind);
     for (guint i = 0; i < parts->len; i++) {
         subject.part = parts->pdata[i];
         if (kind->model && strcmp(subject.part->variant->name, section) != 0)
@@ -175,6 +191,7 @@ static bool term_holds(const Subject *subject, const char *term)
     bool holds;
     if (fact_test(subject, term, &holds))
         return holds;
+
     g_auto(GStrv) words = g_strsplit(term, " ", 2), path = g_strsplit(words[0], ".", 2);
     if (path[1])
         return any_section_meets(subject->scenario, path[0], path[1], words[1]);
@@ -203,6 +220,7 @@ bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait)
     if (part == &scenario->overlay || part == &scenario->mesh)
         subject_unnamed(scenario, "overlay", &subject);
     subject.part = part;
+
     const KindTrait *row;
     for (unsigned i = 0; (row = kind_trait(part->variant, i)); i++)
         if (row->trait == trait && (!row->when || condition_holds(&subject, row->when)))

@@ -50,8 +50,8 @@ const char *trait_text(const char *section, Trait trait)
 typedef struct {
     const char *section;
     const Param *own;
-    bool phrases; /* false for traits, because phrases ask for traits */
-} Owner;
+    bool phrases; /* false in the condition of a trait: phrases test traits, so they could recurse */
+} ConditionScope;
 
 static const Param *shared_key(const char *section, const char *key)
 {
@@ -88,6 +88,7 @@ static bool values_check(const Param *param, const char *test, GError **error)
 {
     if (!param || (param->type != PARAM_BOOL && param->type != PARAM_CHOICE) || g_str_has_prefix(test, "is "))
         return true;
+
     g_auto(GStrv) words = g_strsplit(strchr(test, ' ') + 1, "|", -1);
     for (char **word = words; *word; word++) {
         if (is_choice(param, *word))
@@ -111,21 +112,24 @@ static bool unknown_phrase(const char *term, const GPtrArray *phrases, GError **
     return REFUSE("cannot read '%s'; use %s", term, text->str);
 }
 
-static bool term_check(const Owner *owner, const char *term, GError **error)
+static bool term_check(const ConditionScope *scope, const char *term, GError **error)
 {
-    g_autoptr(GPtrArray) phrases = owner->phrases ? fact_phrases(owner->own) : NULL;
+    g_autoptr(GPtrArray) phrases = scope->phrases ? fact_phrases(scope->own) : NULL;
     if (phrases && g_ptr_array_find_with_equal_func(phrases, term, g_str_equal, NULL))
         return true;
+
     g_auto(GStrv) words = g_strsplit(term, " ", 2);
     if (!words[0] || !*words[0] || !is_test(words[1]))
         return unknown_phrase(term, phrases, error);
+
     g_auto(GStrv) path = g_strsplit(words[0], ".", 2);
-    const char *section = path[1] ? path[0] : owner->section, *key = path[1] ? path[1] : path[0];
+    const char *section = path[1] ? path[0] : scope->section, *key = path[1] ? path[1] : path[0];
     if (path[1] && !can_be_named(section))
         return REFUSE("a condition cannot name the section '%s'; see core/condition.h", section);
     if (strcmp(key, "kind") == 0)
         return true;
-    const Param *param = path[1] ? NULL : params_find(owner->own, key);
+
+    const Param *param = path[1] ? NULL : params_find(scope->own, key);
     if (!param)
         param = shared_key(section, key);
     if (!param && !(path[1] && any_kind_has(section, key)))
@@ -133,13 +137,13 @@ static bool term_check(const Owner *owner, const char *term, GError **error)
     return values_check(param, words[1], error);
 }
 
-static bool condition_check(const Owner *owner, const char *when, GError **error)
+static bool condition_check(const ConditionScope *scope, const char *when, GError **error)
 {
     g_auto(GStrv) terms = g_regex_split_simple(" or | and ", when, 0, 0);
     if (!terms[0])
-        return term_check(owner, "", error);
+        return term_check(scope, "", error);
     for (char **term = terms; *term; term++)
-        if (!term_check(owner, *term, error))
+        if (!term_check(scope, *term, error))
             return false;
     return true;
 }
@@ -157,6 +161,7 @@ static bool is_readable(const Param *param, const char *value, GError **error)
     } field;
     memset(&field, 0, sizeof field);
     alone.offset = 0;
+
     bool valid = param->type == PARAM_FILE || param_read(&alone, value, ".", &field, error);
     params_clear((const Param[]){ alone, PARAM_END }, &field);
     return valid;
@@ -181,11 +186,15 @@ static bool keys_check(const char *section, const Param *params, GError **error)
     const KeyFact *row;
     for (const Param *param = params; param && param->type; param++) {
         for (unsigned i = 0; (when = key_condition(param, i)); i++)
-            if (!condition_check(&(Owner){ section, params, true }, when, error))
-                return g_prefix_error(error, "KEY_CONDITIONS of '%s': ", param->name), false;
+            if (!condition_check(&(ConditionScope){ section, params, true }, when, error)) {
+                g_prefix_error(error, "KEY_CONDITIONS of '%s': ", param->name);
+                return false;
+            }
         for (unsigned i = 0; (row = key_fact(param, i)); i++)
-            if (!fact_check(param, row, error))
-                return g_prefix_error(error, "KEY_FACTS of '%s': ", param->name), false;
+            if (!fact_check(param, row, error)) {
+                g_prefix_error(error, "KEY_FACTS of '%s': ", param->name);
+                return false;
+            }
     }
     return true;
 }
@@ -206,8 +215,10 @@ static bool cases_check(const MetricCases *cases, GError **error)
 static bool metrics_check(const MetricName *names, GError **error)
 {
     for (const MetricName *metric = names; metric && metric->name; metric++) {
-        if (metric_cases(metric) && !cases_check(metric_cases(metric), error))
-            return g_prefix_error(error, "METRIC_CASES of '%s': ", metric->name), false;
+        if (metric_cases(metric) && !cases_check(metric_cases(metric), error)) {
+            g_prefix_error(error, "METRIC_CASES of '%s': ", metric->name);
+            return false;
+        }
         if (metric_is(metric, METRIC_OF_TRIALS) && strcmp(metric->unit, "%") != 0)
             return REFUSE("METRIC_FACTS of '%s': METRIC_OF_TRIALS needs the unit %%", metric->name);
     }
@@ -220,9 +231,12 @@ static bool kind_check(const char *section, const Variant *kind, GError **error)
     for (unsigned i = 0; (row = kind_trait(kind, i)); i++) {
         if (!trait_text(section, row->trait))
             return REFUSE("KIND_TRAITS: trait number %u is not one of %ss; see core/facts.h", i + 1, section);
-        if (row->when && !condition_check(&(Owner){ section, kind->params, false }, row->when, error))
-            return g_prefix_error(error, "KIND_TRAITS: "), false;
+        if (row->when && !condition_check(&(ConditionScope){ section, kind->params, false }, row->when, error)) {
+            g_prefix_error(error, "KIND_TRAITS: ");
+            return false;
+        }
     }
+
     if (!keys_check(section, kind->params, error))
         return false;
     if (strcmp(section, "metric") == 0)
@@ -235,8 +249,10 @@ static bool kinds_check(bool only_added, GError **error)
 {
     for (const Category *category = categories; category->name; category++)
         for (const Variant *const *kind = category->variants; *kind; kind++)
-            if ((!only_added || registry_is_added(*kind)) && !kind_check(category->section, *kind, error))
-                return g_prefix_error(error, "the %s '%s': ", category->section, (*kind)->name), false;
+            if ((!only_added || registry_is_added(*kind)) && !kind_check(category->section, *kind, error)) {
+                g_prefix_error(error, "the %s '%s': ", category->section, (*kind)->name);
+                return false;
+            }
     return true;
 }
 
@@ -251,7 +267,9 @@ bool declarations_check_all(GError **error)
         return false;
     for (const SectionKind *section = section_kinds(); section->name; section++)
         if (!keys_check(section->name, section->params, error) ||
-            (section->model && !metrics_check(section->model->metrics, error)))
-            return g_prefix_error(error, "[%s]: ", section->name), false;
+            (section->model && !metrics_check(section->model->metrics, error))) {
+            g_prefix_error(error, "[%s]: ", section->name);
+            return false;
+        }
     return kinds_check(false, error);
 }

@@ -11,50 +11,51 @@ typedef struct {
     int line;
     const char *title, *key;
     char *why; /* why it has no effect in the first scenario; NULL: it has one in some scenario */
-} Doubt;
+} Finding;
 
 typedef struct {
-    GHashTable *doubts; /* set of Doubt * */
-    GPtrArray *order;   /* the same, in the order in which they were found; owns them */
-} Doubts;
+    GHashTable *findings; /* set of Finding * */
+    GPtrArray *order;     /* the same, in the order in which they were found; owns them */
+} Findings;
 
-static guint doubt_hash(gconstpointer data)
+static guint finding_hash(gconstpointer data)
 {
-    const Doubt *doubt = data;
-    return (guint)doubt->line + g_str_hash(doubt->title) + g_str_hash(doubt->key ? doubt->key : "");
+    const Finding *finding = data;
+    return (guint)finding->line + g_str_hash(finding->title) + g_str_hash(finding->key ? finding->key : "");
 }
 
-static gboolean doubt_equal(gconstpointer a, gconstpointer b)
+static gboolean finding_equal(gconstpointer a, gconstpointer b)
 {
-    const Doubt *x = a, *y = b;
+    const Finding *x = a, *y = b;
     return x->line == y->line && strcmp(x->title, y->title) == 0 && g_strcmp0(x->key, y->key) == 0;
 }
 
-static void doubt_free(gpointer doubt)
+static void finding_free(gpointer finding)
 {
-    g_free(((Doubt *)doubt)->why);
-    g_free(doubt);
+    g_free(((Finding *)finding)->why);
+    g_free(finding);
 }
 
-static bool has_effect(const Doubts *doubts, const Doubt *line)
+static bool has_effect(const Findings *findings, const Finding *line)
 {
-    const Doubt *known = g_hash_table_lookup(doubts->doubts, line);
+    const Finding *known = g_hash_table_lookup(findings->findings, line);
     return known && !known->why;
 }
 
 /* Records the finding for one scenario, and takes line.why. */
-static void record(Doubts *doubts, Doubt line)
+static void record(Findings *findings, Finding line)
 {
-    Doubt *known = g_hash_table_lookup(doubts->doubts, &line);
+    Finding *known = g_hash_table_lookup(findings->findings, &line);
     if (known) {
         if (!line.why)
             g_clear_pointer(&known->why, g_free);
         g_free(line.why);
         return;
     }
+
     known = g_memdup2(&line, sizeof line);
-    g_hash_table_add(doubts->doubts, known);
-    g_ptr_array_add(doubts->order, known);
+    g_hash_table_add(findings->findings, known);
+    g_ptr_array_add(findings->order, known);
 }
 
 static char *unmet_condition(const Subject *subject, const Param *param)
@@ -70,13 +71,16 @@ static char *unmet_condition(const Subject *subject, const Param *param)
 }
 
 /* Says why the key `at` of a failure comes too late; NULL if it does not. */
-static char *after_the_end(const Subject *subject, Setting at)
+static char *late_start_reason(const Subject *subject, Setting at)
 {
-    double least = at.param->type == PARAM_DURATION       ? (double)*(const SimTime *)at.field
-                   : at.param->type == PARAM_DURATION_LAW ? distribution_least(at.field)
-                                                          : 0;
-    if (subject->scenario->end < 0 || least <= (double)subject->scenario->end)
+    double earliest = 0;
+    if (at.param->type == PARAM_DURATION)
+        earliest = (double)*(const SimTime *)at.field;
+    else if (at.param->type == PARAM_DURATION_LAW)
+        earliest = distribution_least(at.field);
+    if (subject->scenario->end < 0 || earliest <= (double)subject->scenario->end)
         return NULL;
+
     g_autofree char *end = format_duration(subject->scenario->end);
     return g_strdup_printf("the failure has no effect, because it begins after the run ends (%s); use an earlier time "
                            "or a longer duration",
@@ -86,7 +90,7 @@ static char *after_the_end(const Subject *subject, Setting at)
 #define REPLACED "has no effect, because all %s take this key from a %ssection [nodes]"
 
 /* Says why a key of the protocol has no effect on the nodes that take it from the set `giver` (-1: from [protocol]). */
-static char *protocol_key_doubt(const Scenario *scenario, const Param *param, int giver)
+static char *protocol_key_idle_reason(const Scenario *scenario, const Param *param, int giver)
 {
     Subject subject;
     char *why = NULL;
@@ -98,22 +102,26 @@ static char *protocol_key_doubt(const Scenario *scenario, const Param *param, in
         if (!(why = unmet_condition(&subject, param)))
             return NULL;
     }
-    return why ? why : g_strdup_printf(REPLACED, giver < 0 ? "nodes" : "nodes of the set", giver < 0 ? "" : "later ");
+    if (why)
+        return why;
+
+    return g_strdup_printf(REPLACED, giver < 0 ? "nodes" : "nodes of the set", giver < 0 ? "" : "later ");
 }
 
 /* The same for a key of the access link.  `giver` is the section that has it. */
-static char *link_key_doubt(const Scenario *scenario, const Param *param, const NetworkSettings *giver)
+static char *link_key_idle_reason(const Scenario *scenario, const Param *param, const NetworkSettings *giver)
 {
     const void *own = (const char *)giver + param->offset, *law;
     for (guint i = 0; (law = scenario_link_value(scenario, param->offset, i)); i++)
         if (law == own)
             return NULL;
+
     bool base = giver == &scenario->network;
     return g_strdup_printf(REPLACED, base ? "nodes" : "nodes of the set", base ? "" : "later ");
 }
 
 /* Checks a key that sets of nodes can have, in whichever section it stands.  Returns false for other keys. */
-static bool check_key_of_sets(Doubts *doubts, const Subject *subject, const Entry *entry)
+static bool check_key_of_sets(Findings *findings, const Subject *subject, const Entry *entry)
 {
     const Scenario *scenario = subject->scenario;
     Vocabulary words = section_vocabulary(subject->section);
@@ -123,34 +131,38 @@ static bool check_key_of_sets(Doubts *doubts, const Subject *subject, const Entr
     const Param *param = params_find(of_link ? network_params : scenario->protocol.variant->params, key);
     if (!param || !(of_protocol || (of_link && key_is(param, KEY_MAY_DIFFER))))
         return false;
+
     const NodeSet *set = giver < 0 ? NULL : &scenario->sets->list[giver];
-    Doubt line = { entry->line, subject->section->title, entry->key, NULL };
-    if (has_effect(doubts, &line))
+    Finding line = { entry->line, subject->section->title, entry->key, NULL };
+    if (has_effect(findings, &line))
         return true;
+
     if (set && !set->size)
         line.why = g_strdup("has no effect, because the set has no nodes");
     else if (of_link)
-        line.why = link_key_doubt(scenario, param, set ? &set->network : &scenario->network);
+        line.why = link_key_idle_reason(scenario, param, set ? &set->network : &scenario->network);
     else
-        line.why = protocol_key_doubt(scenario, param, giver);
-    record(doubts, line);
+        line.why = protocol_key_idle_reason(scenario, param, giver);
+    record(findings, line);
     return true;
 }
 
-static void check_keys(Doubts *doubts, const Subject *subject)
+static void check_keys(Findings *findings, const Subject *subject)
 {
     const Section *section = subject->section;
     for (guint i = 0; i < section->entries->len; i++) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
-        if (check_key_of_sets(doubts, subject, entry))
+        if (check_key_of_sets(findings, subject, entry))
             continue;
+
         Setting setting = subject_setting(subject, entry->key);
         bool begins = setting.param && strcmp(section->kind, "failure") == 0 && strcmp(entry->key, "at") == 0;
-        Doubt line = { entry->line, section->title, entry->key, NULL };
-        if ((!begins && !key_condition(setting.param, 0)) || has_effect(doubts, &line))
+        Finding line = { entry->line, section->title, entry->key, NULL };
+        if ((!begins && !key_condition(setting.param, 0)) || has_effect(findings, &line))
             continue;
-        line.why = begins ? after_the_end(subject, setting) : unmet_condition(subject, setting.param);
-        record(doubts, line);
+
+        line.why = begins ? late_start_reason(subject, setting) : unmet_condition(subject, setting.param);
+        record(findings, line);
     }
 }
 
@@ -161,26 +173,27 @@ static void groups_collect(const GPtrArray *parts, GHashTable *used)
         const Part *part = parts->pdata[i];
         for (const Param *p = part->variant->params; p && p->type; p++) {
             const void *field = (const char *)part->config + p->offset;
-            char *group = p->type == PARAM_NODES && ((const Nodes *)field)->kind == NODES_MEMBERS
-                              ? ((const Nodes *)field)->group
-                          : p->type == PARAM_TEXT && strcmp(p->name, "group") == 0 ? *(char *const *)field
-                                                                                   : NULL;
+            char *group = NULL;
+            if (p->type == PARAM_NODES && ((const Nodes *)field)->kind == NODES_MEMBERS)
+                group = ((const Nodes *)field)->group;
+            else if (p->type == PARAM_TEXT && strcmp(p->name, "group") == 0)
+                group = *(char *const *)field;
             if (group)
                 g_hash_table_add(used, group);
         }
     }
 }
 
-static void check_group(Doubts *doubts, const Subject *subject, GHashTable *used)
+static void check_group(Findings *findings, const Subject *subject, GHashTable *used)
 {
     const Group *group = subject->config;
-    Doubt line = { subject->section->line, subject->section->title, NULL, NULL };
+    Finding line = { subject->section->line, subject->section->title, NULL, NULL };
     if (!g_hash_table_contains(used, group->name) && group->overlay != GROUP_MEMBERS_ONLY &&
         !scenario_protocol(subject->scenario)->publishes)
         line.why = g_strdup_printf("has no effect, because nothing is published to this group; set group = %s in a "
                                    "[workload] section",
                                    group->name);
-    record(doubts, line);
+    record(findings, line);
 }
 
 /* Describes section number `index` of its type.  `model` is its index among those of all communication models. */
@@ -199,12 +212,13 @@ static Subject subject_of(const Scenario *scenario, const Section *section, guin
         subject.config = scenario->groups->pdata[index];
     else
         (void)subject_unnamed(scenario, section->kind, &subject);
+
     subject.params = section->type->params;
     subject.section = section;
     return subject;
 }
 
-static void check_scenario(Doubts *doubts, const Scenario *scenario, const Ini *setting)
+static void check_scenario(Findings *findings, const Scenario *scenario, const Ini *setting)
 {
     g_autoptr(GHashTable) used = g_hash_table_new(g_str_hash, g_str_equal);
     if (scenario->groups->len) {
@@ -212,6 +226,7 @@ static void check_scenario(Doubts *doubts, const Scenario *scenario, const Ini *
         groups_collect(scenario->failures, used);
         groups_collect(scenario->models, used);
     }
+
     /* The parts of a scenario are sorted by the type of their section, and then in the order of the file. */
     guint count[SECTION_KINDS] = { 0 }, first[SECTION_KINDS] = { 0 };
     const SectionKind *types = section_kinds();
@@ -222,26 +237,28 @@ static void check_scenario(Doubts *doubts, const Scenario *scenario, const Ini *
         before += types[t].model ? count[t] : 0;
         count[t] = 0;
     }
+
     for (guint i = 0; i < setting->sections->len; i++) {
         const Section *section = setting->sections->pdata[i];
         guint t = (guint)(section->type - types), index = count[t]++;
         Subject subject = subject_of(scenario, section, index, first[t] + index);
-        check_keys(doubts, &subject);
+        check_keys(findings, &subject);
         if (strcmp(section->kind, "group") == 0)
-            check_group(doubts, &subject, used);
+            check_group(findings, &subject, used);
     }
 }
 
 void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults *idle)
 {
-    g_autoptr(GHashTable) set = g_hash_table_new(doubt_hash, doubt_equal);
-    g_autoptr(GPtrArray) order = g_ptr_array_new_with_free_func(doubt_free);
-    Doubts doubts = { set, order };
+    g_autoptr(GHashTable) set = g_hash_table_new(finding_hash, finding_equal);
+    g_autoptr(GPtrArray) order = g_ptr_array_new_with_free_func(finding_free);
+    Findings findings = { set, order };
     for (guint i = 0; i < settings->len; i++)
-        check_scenario(&doubts, scenarios[i], settings->pdata[i]);
+        check_scenario(&findings, scenarios[i], settings->pdata[i]);
+
     for (guint i = 0; i < order->len; i++) {
-        const Doubt *doubt = order->pdata[i];
-        if (doubt->why)
-            faults_add(idle, doubt->line, doubt->title, doubt->key, "%s", doubt->why);
+        const Finding *finding = order->pdata[i];
+        if (finding->why)
+            faults_add(idle, finding->line, finding->title, finding->key, "%s", finding->why);
     }
 }

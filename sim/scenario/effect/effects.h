@@ -27,6 +27,9 @@ typedef struct {
 Setting subject_setting(const Subject *subject, const char *key);
 bool condition_holds(const Subject *subject, const char *when);
 
+/* Returns the parts (Part *) among which a named section of this type is: models, failures, or else workloads. */
+const GPtrArray *scenario_parts_of(const Scenario *scenario, const SectionKind *type);
+
 /* True if the kind of a section has the trait (core/facts.h) with the values of this section. */
 bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait);
 

@@ -9,10 +9,12 @@ static bool is_live(const Subject *subject)
 {
     return scenario_overlay(subject->scenario)->live != NULL;
 }
+
 static bool has_places(const Subject *subject)
 {
     return scenario_network(subject->scenario)->places != NULL;
 }
+
 static bool has_links(const Subject *subject)
 {
     return scenario_network(subject->scenario)->path != NULL;
@@ -163,6 +165,7 @@ static const char *partner_of(const Subject *subject)
         return "";
     if (strchr(name, '@'))
         return "queue";
+
     for (guint i = 0; i < parts->len; i++) {
         const Part *part = parts->pdata[i];
         const char *type = part->variant->name;
@@ -176,6 +179,7 @@ static bool uses_zeromq(const Subject *subject)
 {
     return strcmp(partner_of(subject), "zmq") == 0;
 }
+
 static bool uses_broker(const Subject *subject)
 {
     return strcmp(partner_of(subject), "broker") == 0;
@@ -249,6 +253,7 @@ GPtrArray *fact_phrases(const Param *params)
                 break;
             usable = key != NULL;
         }
+
         if (usable)
             g_ptr_array_add(phrases, (gpointer)facts[i].phrase);
         if (usable && facts[i].opposite)

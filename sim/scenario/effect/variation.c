@@ -11,8 +11,8 @@
 #include "scenario/layers.h"
 #include "scenario/node_names.h"
 
-/* What a factor applies to, if the scenario does not write the numbers. */
-typedef enum { FILED_NOT, FILED_LATENCIES, FILED_CLASSES, FILED_SAMPLES } Filed;
+/* The loaded data to scale for a key whose numbers are not in the text of the scenario. */
+typedef enum { FILE_DATA_NONE, FILE_DATA_LATENCIES, FILE_DATA_CLASSES, FILE_DATA_SAMPLES } FileData;
 
 /* One key of one variant. */
 typedef struct {
@@ -20,7 +20,7 @@ typedef struct {
     Section *section;
     const Param *param;
     const char *name; /* within the section */
-    Filed filed;
+    FileData file_data;
 } Key;
 
 /* A variation of a key whose scenario is still to be made. */
@@ -35,11 +35,11 @@ typedef struct {
     GPtrArray *settings; /* array of Ini *: the merged sections of each variant */
     GHashTable *known;   /* maps "KEY HOW" to its Variation */
     GArray *proposals;   /* array of Proposal */
-} Search;
+} VariationBuilder;
 
-static const Scenario *scenario_of(const Search *search, uint32_t variant)
+static const Scenario *scenario_of(const VariationBuilder *builder, uint32_t variant)
 {
-    return search->all->plan->scenarios[variant * search->all->plan->point_count + search->point];
+    return builder->all->plan->scenarios[variant * builder->all->plan->point_count + builder->point];
 }
 
 /* Returns the value of a key in a scenario; NULL for the keys of sections that have no kind, such as [link]. */
@@ -49,9 +49,8 @@ static const void *field_of(const Scenario *scenario, const Key *key)
     Subject subject = { .scenario = scenario };
     if (subject_unnamed(scenario, section->kind, &subject))
         return subject_setting(&subject, key->name).field;
-    const GPtrArray *parts = section->type->model                    ? scenario->models
-                             : strcmp(section->kind, "failure") == 0 ? scenario->failures
-                                                                     : scenario->workloads;
+
+    const GPtrArray *parts = scenario_parts_of(scenario, section->type);
     for (guint i = 0; i < parts->len; i++) {
         subject.part = parts->pdata[i];
         if (strcmp(subject.part->name, section->name) != 0)
@@ -79,7 +78,9 @@ static void add_keys(GArray *keys, Key key, const Param *params)
         bool own = words.variant && registry_key_wins(words.variant, p->name);
         if (own ? params != words.variant->params : vocabulary_find(&words, p->name) != p)
             continue;
-        key.param = p, key.name = p->name;
+
+        key.param = p;
+        key.name = p->name;
         if (key_is(p, KEY_NEVER_VARIED))
             continue;
         if (!key_is(p, KEY_VARIED_IF_WRITTEN) || section_entry(key.section, p->name))
@@ -109,6 +110,7 @@ static GArray *keys_of(const Ini *setting, uint32_t variant)
             add_borrowed_keys(keys, key, &words);
             continue;
         }
+
         add_keys(keys, key, words.kind->params);
         if (words.variant)
             add_keys(keys, key, words.variant->params);
@@ -120,7 +122,7 @@ static GArray *keys_of(const Ini *setting, uint32_t variant)
 
 /* Returns the set of the keys that have no effect in a variant, each as "[section] key".  These are the keys about
  * which `check` would warn if the scenario wrote them all. */
-static GHashTable *idle_keys(const Search *search, uint32_t variant, const GArray *keys)
+static GHashTable *idle_keys(const VariationBuilder *builder, uint32_t variant, const GArray *keys)
 {
     GHashTable *idle = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GPtrArray) extended = g_ptr_array_new();
@@ -131,11 +133,13 @@ static GHashTable *idle_keys(const Search *search, uint32_t variant, const GArra
         g_array_append_val(key->section->entries, ((Entry){ key->name, "", 1, LAYER_SET }));
         g_ptr_array_add(extended, key->section->entries);
     }
-    Edited written = { .scenario = (Scenario *)scenario_of(search, variant),
-                       .setting = search->settings->pdata[variant] };
+
+    Edited written = { .scenario = (Scenario *)scenario_of(builder, variant),
+                       .setting = builder->settings->pdata[variant] };
     g_autoptr(Faults) found = edited_idle_keys(&written);
     for (guint i = 0; i < extended->len; i++)
         g_array_set_size(extended->pdata[i], ((GArray *)extended->pdata[i])->len - 1);
+
     for (unsigned i = 0; i < faults_count(found); i++) {
         const Fault *fault = faults_at(found, i);
         if (fault->key)
@@ -144,140 +148,147 @@ static GHashTable *idle_keys(const Search *search, uint32_t variant, const GArra
     return idle;
 }
 
-/* ---- their other values ---- */
+/* ---- alternative values ---- */
 
-static Variation *variation_of(Search *search, const Key *key, const char *how)
+static Variation *variation_of(VariationBuilder *builder, const Key *key, const char *how)
 {
     g_autofree char *path = path_of(key), *id = g_strjoin(" ", path, how, NULL);
-    Variation *variation = g_hash_table_lookup(search->known, id);
+    Variation *variation = g_hash_table_lookup(builder->known, id);
     if (variation)
         return variation;
+
     variation = g_new0(Variation, 1);
     *variation = (Variation){ .key = g_steal_pointer(&path),
                               .how = g_strdup(how),
-                              .of = g_new0(Varied, search->all->plan->variant_count) };
-    g_hash_table_insert(search->known, g_steal_pointer(&id), variation);
-    g_ptr_array_add(search->all->list, variation);
+                              .of = g_new0(Varied, builder->all->plan->variant_count) };
+    g_hash_table_insert(builder->known, g_steal_pointer(&id), variation);
+    g_ptr_array_add(builder->all->list, variation);
     return variation;
 }
 
-static Variation *propose(Search *search, const Key *key, const char *how, const char *from, const char *to)
+static Variation *propose(VariationBuilder *builder, const Key *key, const char *how, const char *from, const char *to)
 {
-    Variation *variation = variation_of(search, key, how);
+    Variation *variation = variation_of(builder, key, how);
     if (variation->of[key->variant].to)
         return variation;
+
     variation->assumption |= key_is(key->param, KEY_ASSUMPTION);
     variation->of[key->variant] = (Varied){ .from = g_strdup(from),
                                             .to = g_strdup(to),
                                             .written = section_entry(key->section, key->name) != NULL };
-    g_array_append_val(search->proposals, ((Proposal){ *key, variation }));
+    g_array_append_val(builder->proposals, ((Proposal){ *key, variation }));
     return variation;
 }
 
-static Filed filed_of(const Scenario *scenario, const Key *key, const void *field, const char *value)
+static FileData file_data_of(const Scenario *scenario, const Key *key, const void *field, const char *value)
 {
     const NetworkSettings *network = &scenario->network;
     if (field == &network->classes)
-        return network->class_count ? FILED_CLASSES : FILED_NOT;
+        return network->class_count ? FILE_DATA_CLASSES : FILE_DATA_NONE;
     if (field == &network->latency) {
         bool written = condition_holds(&(Subject){ .scenario = scenario }, "the latency is a random distribution") ||
                        g_ascii_isdigit(*value);
         g_autofree char *scaled = variation_scaled(key->param, value, 2, false);
-        return network->override_count || !written || (!scaled && strchr(value, '(')) ? FILED_LATENCIES : FILED_NOT;
+        return network->override_count || !written || (!scaled && strchr(value, '(')) ? FILE_DATA_LATENCIES
+                                                                                      : FILE_DATA_NONE;
     }
+
     bool is_law = field && key->param->type >= PARAM_DURATION_LAW;
-    return is_law && ((const Distribution *)field)->kind == LAW_EMPIRICAL ? FILED_SAMPLES : FILED_NOT;
+    return is_law && ((const Distribution *)field)->kind == LAW_EMPIRICAL ? FILE_DATA_SAMPLES : FILE_DATA_NONE;
 }
 
-static bool propose_scaled(Search *search, const Key *key, const char *from)
+static bool propose_scaled(VariationBuilder *builder, const Key *key, const char *from)
 {
     static const struct {
         const char *how;
         double factor;
     } steps[] = { { "doubled", 2 }, { "halved", 0.5 } };
+
     bool any = false;
     for (size_t i = 0; i < (key_is(key->param, KEY_ONLY_RAISED) ? 1 : G_N_ELEMENTS(steps)); i++) {
         g_autofree char *to =
-            key->filed ? g_strdup(steps[i].how) : variation_scaled(key->param, from, steps[i].factor, false);
+            key->file_data ? g_strdup(steps[i].how) : variation_scaled(key->param, from, steps[i].factor, false);
         if (to)
-            propose(search, key, steps[i].how, from, to)->factor = steps[i].factor;
+            propose(builder, key, steps[i].how, from, to)->factor = steps[i].factor;
         any |= to != NULL;
     }
     return any;
 }
 
-static bool propose_declared(Search *search, const Key *key, const char *from)
+static bool propose_declared(VariationBuilder *builder, const Key *key, const char *from)
 {
     const KeyFact *fact;
     for (unsigned i = 0; (fact = key_fact(key->param, i)); i++)
         if (fact->fact == KEY_TRY && strcmp(fact->value, from) != 0)
-            propose(search, key, fact->value, from, fact->value)->ideal = key->param->type != PARAM_CHOICE;
+            propose(builder, key, fact->value, from, fact->value)->ideal = key->param->type != PARAM_CHOICE;
     return key_is(key->param, KEY_TRY);
 }
 
-static void propose_choices(Search *search, const Key *key, const char *from)
+static void propose_choices(VariationBuilder *builder, const Key *key, const char *from)
 {
     g_auto(GStrv) choices = g_strsplit(key->param->type == PARAM_BOOL ? "yes|no" : key->param->choices, "|", -1);
     for (char **choice = choices; *choice; choice++)
         if (strcmp(*choice, from) != 0 && !strchr(*choice, '('))
-            propose(search, key, *choice, from, *choice);
+            propose(builder, key, *choice, from, *choice);
 }
 
 /* Replaces a single node by the last one, or the last one by the first. */
-static void propose_node(Search *search, const Key *key, const char *from)
+static void propose_node(VariationBuilder *builder, const Key *key, const char *from)
 {
     uint64_t node;
-    const Scenario *scenario = scenario_of(search, key->variant);
+    const Scenario *scenario = scenario_of(builder, key->variant);
     const OverlayFile *file = scenario_file(scenario);
     NodeId last = (file ? file->used->nodes : scenario->nodes) - 1;
     if (!key_is(key->param, KEY_ASSUMPTION) || !parse_count(from, &node, NULL) || !last)
         return;
+
     unsigned long lowest = scenario_node_number(scenario, 0), highest = scenario_node_number(scenario, last);
     g_autofree char *to = g_strdup_printf("%lu", node == highest ? lowest : highest);
     g_autofree char *now = g_strdup_printf("%lu", section_entry(key->section, key->name) ? node : lowest);
-    propose(search, key, "another node", now, to);
+    propose(builder, key, "another node", now, to);
 }
 
-static void propose_values(Search *search, Key key)
+static void propose_values(VariationBuilder *builder, Key key)
 {
-    const Scenario *scenario = scenario_of(search, key.variant);
+    const Scenario *scenario = scenario_of(builder, key.variant);
     const void *field = field_of(scenario, &key);
     const Entry *entry = section_entry(key.section, key.name);
     g_autofree char *from = entry ? g_strdup(entry->value) : variation_present(key.section, key.param, field);
     ParamType type = key.param->type;
-    key.filed = filed_of(scenario, &key, field, from);
+    key.file_data = file_data_of(scenario, &key, field, from);
+
     if (type == PARAM_NODES) {
-        propose_node(search, &key, from);
+        propose_node(builder, &key, from);
     } else if (type == PARAM_BOOL || type == PARAM_CHOICE) {
-        if (!propose_declared(search, &key, from))
-            propose_choices(search, &key, from);
-        propose_scaled(search, &key, strchr(from, '(') ? from : "");
-    } else if ((type == PARAM_TEXT || type == PARAM_FILE) && !key.filed && field != &scenario->network.latency) {
-        propose_declared(search, &key, from);
-    } else if (!propose_scaled(search, &key, from) && !propose_declared(search, &key, from)) {
-        Variation *variation = variation_of(search, &key, "");
+        if (!propose_declared(builder, &key, from))
+            propose_choices(builder, &key, from);
+        propose_scaled(builder, &key, strchr(from, '(') ? from : "");
+    } else if ((type == PARAM_TEXT || type == PARAM_FILE) && !key.file_data && field != &scenario->network.latency) {
+        propose_declared(builder, &key, from);
+    } else if (!propose_scaled(builder, &key, from) && !propose_declared(builder, &key, from)) {
+        Variation *variation = variation_of(builder, &key, "");
         if (!variation->obstacle)
             variation->obstacle = g_strdup_printf("'%s' cannot be halved or doubled", from);
     }
 }
 
-static void propose_all(Search *search, uint32_t variant)
+static void propose_all(VariationBuilder *builder, uint32_t variant)
 {
-    g_autoptr(GArray) keys = keys_of(search->settings->pdata[variant], variant);
-    g_autoptr(GHashTable) idle = idle_keys(search, variant, keys);
-    for (guint i = 0; i < keys->len && search->proposals->len <= VARIATIONS_MOST; i++) {
+    g_autoptr(GArray) keys = keys_of(builder->settings->pdata[variant], variant);
+    g_autoptr(GHashTable) idle = idle_keys(builder, variant, keys);
+    for (guint i = 0; i < keys->len && builder->proposals->len <= VARIATIONS_MOST; i++) {
         const Key *key = &g_array_index(keys, Key, i);
         const Entry *entry = section_entry(key->section, key->name);
         g_autofree char *id = g_strdup_printf("[%s] %s", key->section->title, key->name);
         if (!g_hash_table_contains(idle, id) && !(entry && entry->layer == LAYER_SWEEP))
-            propose_values(search, *key);
+            propose_values(builder, *key);
     }
 }
 
-/* ---- their scenarios ---- */
+/* ---- scenarios of the variations ---- */
 
 /* True if `b` has all entries of `a`, apart from `key`. */
-static bool is_within(const Ini *a, const Ini *b, const Key *key)
+static bool is_subset(const Ini *a, const Ini *b, const Key *key)
 {
     for (guint i = 0; i < a->sections->len; i++) {
         const Section *section = a->sections->pdata[i], *other = ini_section(b, section->type, section->name);
@@ -293,60 +304,64 @@ static bool is_within(const Ini *a, const Ini *b, const Key *key)
 }
 
 /* True if the change only turns one variant into another, which the user has compared already. */
-static bool gives_other_variant(const Search *search, const Proposal *proposal)
+static bool gives_other_variant(const VariationBuilder *builder, const Proposal *proposal)
 {
     const Key *key = &proposal->key;
-    const Ini *own = search->settings->pdata[key->variant];
-    for (uint32_t v = 0; !proposal->variation->factor && v < search->settings->len; v++) {
-        const Ini *other = search->settings->pdata[v];
+    const Ini *own = builder->settings->pdata[key->variant];
+    for (uint32_t v = 0; !proposal->variation->factor && v < builder->settings->len; v++) {
+        const Ini *other = builder->settings->pdata[v];
         const Section *section = ini_section(other, key->section->type, key->section->name);
         g_autofree char *value = section ? variation_present(section, key->param, NULL) : NULL;
-        if (g_strcmp0(value, proposal->variation->of[key->variant].to) == 0 && is_within(own, other, key) &&
-            is_within(other, own, key))
+        if (g_strcmp0(value, proposal->variation->of[key->variant].to) == 0 && is_subset(own, other, key) &&
+            is_subset(other, own, key))
             return true;
     }
     return false;
 }
 
 /* Returns the scenario in which the key has this value.  If it has errors, returns NULL and sets *problem. */
-static Scenario *scenario_with(Search *search, const Key *key, const char *value, char **problem)
+static Scenario *scenario_with(VariationBuilder *builder, const Key *key, const char *value, char **problem)
 {
     Edit edit = { key->section->kind, key->section->name, key->name, value, false };
-    g_autoptr(Edited) edited = plan_edit(search->all->plan, key->variant, search->point, &edit, 1);
+    g_autoptr(Edited) edited = plan_edit(builder->all->plan, key->variant, builder->point, &edit, 1);
     if (!edited->scenario && !*problem)
         *problem = g_strdup(faults_at(edited->faults, 0)->problem);
     return g_steal_pointer(&edited->scenario);
 }
 
-static void scale_filed(Varied *varied, const Key *key, double factor)
+static void scale_file_data(Varied *varied, const Key *key, double factor)
 {
-    if (key->filed == FILED_LATENCIES)
+    if (key->file_data == FILE_DATA_LATENCIES)
         variation_stretch(varied, factor);
-    if (key->filed == FILED_CLASSES)
+    if (key->file_data == FILE_DATA_CLASSES)
         variation_scale_classes(&varied->scenario->network, factor);
-    const Distribution *law = key->filed == FILED_SAMPLES ? field_of(varied->scenario, key) : NULL;
+    const Distribution *law = key->file_data == FILE_DATA_SAMPLES ? field_of(varied->scenario, key) : NULL;
     for (uint32_t i = 0; law && i < law->count; i++)
         law->values[i] *= factor;
 }
 
-static void make(Search *search, const Proposal *proposal)
+static void build_scenario(VariationBuilder *builder, const Proposal *proposal)
 {
     const Key *key = &proposal->key;
     Variation *variation = proposal->variation;
     Varied *varied = &variation->of[key->variant];
-    if (gives_other_variant(search, proposal))
+    if (gives_other_variant(builder, proposal))
         return;
+
     g_autofree char *problem = NULL;
-    varied->scenario = scenario_with(search, key, key->filed ? varied->from : varied->to, &problem);
+    varied->scenario = scenario_with(builder, key, key->file_data ? varied->from : varied->to, &problem);
     if (!varied->scenario && key->param->type == PARAM_NUMBER && variation->factor) { /* it may have to be whole */
         g_autofree char *whole = variation_scaled(key->param, varied->from, variation->factor, true);
-        varied->scenario = whole ? scenario_with(search, key, whole, &problem) : NULL;
-        if (varied->scenario)
-            g_free(varied->to), varied->to = g_steal_pointer(&whole);
+        varied->scenario = whole ? scenario_with(builder, key, whole, &problem) : NULL;
+        if (varied->scenario) {
+            g_free(varied->to);
+            varied->to = g_steal_pointer(&whole);
+        }
     }
+
     varied->refused = !varied->scenario;
     if (varied->scenario)
-        scale_filed(varied, key, variation->factor);
+        scale_file_data(varied, key, variation->factor);
     else if (!variation->obstacle)
         variation->obstacle = g_steal_pointer(&problem);
 }
@@ -357,6 +372,7 @@ static Ini *setting_of(const Plan *plan, uint32_t variant, uint32_t point)
     Faults *faults = faults_new("");
     Ini *setting = layers_merge(plan->layers, variant, plan->points[point].values, faults);
     faults_free(faults);
+
     Section absent = ini_describe(setting, "scenario", NULL, 1);
     if (!ini_section(setting, absent.type, NULL))
         ini_add(setting, &absent);
@@ -370,19 +386,22 @@ Variations *variations_new(const Plan *plan, uint32_t point, GError **error)
     g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
     g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GArray) proposals = g_array_new(FALSE, FALSE, sizeof(Proposal));
-    Search search = { all, point, settings, known, proposals };
+    VariationBuilder builder = { all, point, settings, known, proposals };
+
     for (uint32_t v = 0; v < plan->variant_count; v++) {
         g_ptr_array_add(settings, setting_of(plan, v, point));
-        propose_all(&search, v);
-        if (proposals->len > VARIATIONS_MOST)
-            return error_set(error, SIM_ERROR_SCENARIO,
-                             "%s: the keys of all variants have more than %d other values; "
-                             "use fewer variants or sections",
-                             plan->path, VARIATIONS_MOST),
-                   NULL;
+        propose_all(&builder, v);
+        if (proposals->len > VARIATIONS_MOST) {
+            error_set(error, SIM_ERROR_SCENARIO,
+                      "%s: the keys of all variants have more than %d other values; "
+                      "use fewer variants or sections",
+                      plan->path, VARIATIONS_MOST);
+            return NULL;
+        }
     }
+
     for (guint i = 0; i < proposals->len; i++)
-        make(&search, &g_array_index(proposals, Proposal, i));
+        build_scenario(&builder, &g_array_index(proposals, Proposal, i));
     return g_steal_pointer(&all);
 }
 
@@ -396,6 +415,7 @@ void variations_free(Variations *variations)
             g_free(varied->from);
             g_free(varied->to);
         }
+
         g_free(variation->of);
         g_free(variation->key);
         g_free(variation->how);

@@ -24,7 +24,7 @@ static char *number_scaled(const char *text, double factor, bool whole)
     return g_strconcat(g_ascii_formatd(digits, sizeof digits, "%.15g", value), unit, NULL);
 }
 
-/* Of loss in bursts, scales the probability that a burst begins. */
+/* Scales the arguments that have a unit; for burst loss, the probability that a burst begins. */
 static char *call_scaled(const Param *param, const char *name, const char *inner, double factor)
 {
     g_auto(GStrv) arguments = parse_list(inner);
@@ -35,10 +35,12 @@ static char *call_scaled(const Param *param, const char *name, const char *inner
         char *scaled = scales ? number_scaled(*argument, factor, false) : NULL;
         if (!scaled)
             continue;
+
         g_free(*argument);
         *argument = scaled;
         changed = true;
     }
+
     g_autofree char *joined = g_strjoinv(", ", arguments);
     return changed ? g_strdup_printf("%s(%s)", name, joined) : NULL;
 }
@@ -58,9 +60,13 @@ static char *preset_value(const Section *section, const char *key)
     const Variant *kind = section_vocabulary(section).variant;
     const Entry *chosen = section_entry(section, "preset");
     const Param *preset = kind ? params_find(kind->params, "preset") : NULL;
-    const char *name = chosen ? chosen->value : preset ? preset->fallback : NULL;
+    if (!preset)
+        return NULL;
+
+    const char *name = chosen ? chosen->value : preset->fallback;
+
     char *found = NULL;
-    for (const Preset *row = preset ? presets_of(kind->params) : NULL; row && row->name; row++) {
+    for (const Preset *row = presets_of(kind->params); row && row->name; row++) {
         g_auto(GStrv) values = g_strsplit(g_strcmp0(row->name, name) == 0 ? row->values : "", ", ", -1);
         for (char **value = values; *value; value++) {
             g_auto(GStrv) sides = g_strsplit(*value, " = ", 2);
@@ -92,39 +98,47 @@ typedef struct {
     Network network; /* must be the first member */
     const Network *inner;
     double factor;
-} Stretched;
+} ScaledNetwork;
 
 /* The functions of a network get only the state that its build() made, so they find the factor here. */
-static const Stretched *entered;
+static const ScaledNetwork *active_network;
+
+#define MAX_LATENCY_NS 0x1p62 /* keeps the conversion to SimTime defined */
+
+static SimTime scale_latency(SimTime latency, double factor)
+{
+    return (SimTime)fmin(factor * (double)latency, MAX_LATENCY_NS);
+}
 
 static SimTime stretched_latency(const void *network, uint32_t a, uint32_t b)
 {
-    return (SimTime)fmin(entered->factor * (double)entered->inner->latency(network, a, b), 0x1p62);
+    return scale_latency(active_network->inner->latency(network, a, b), active_network->factor);
 }
 
 static SimTime stretched_least(const void *network)
 {
-    return (SimTime)fmin(entered->factor * (double)entered->inner->least(network), 0x1p62);
+    return scale_latency(active_network->inner->least(network), active_network->factor);
 }
 
 void varied_enter(const Varied *varied)
 {
-    entered = (const Stretched *)varied->stretched;
+    active_network = (const ScaledNetwork *)varied->stretched;
 }
 
 void variation_stretch(Varied *varied, double factor)
 {
     NetworkSettings *settings = &varied->scenario->network;
     const Network *inner = scenario_network(varied->scenario);
-    Stretched *stretched = g_new(Stretched, 1);
-    *stretched = (Stretched){ *inner, inner, factor };
+    ScaledNetwork *stretched = g_new(ScaledNetwork, 1);
+    *stretched = (ScaledNetwork){ *inner, inner, factor };
     stretched->network.latency = stretched_latency;
     if (inner->least)
         stretched->network.least = stretched_least;
+
     varied->stretched = &stretched->network;
     varied->scenario->latency.variant = &stretched->network.variant;
     for (uint32_t i = 0; i < settings->override_count; i++)
-        settings->override_list[i].ns = (SimTime)fmin(factor * (double)settings->override_list[i].ns, 0x1p62);
+        settings->override_list[i].ns = scale_latency(settings->override_list[i].ns, factor);
 }
 
 void variation_scale_classes(NetworkSettings *network, double factor)

@@ -42,6 +42,7 @@ const MetricName *metrics_of_measures(const MetricName *measures)
 {
     if (!measures)
         return NULL;
+
     G_LOCK(expanded);
     if (!expanded)
         expanded = g_hash_table_new(NULL, NULL);
@@ -81,6 +82,7 @@ const MetricName *measures_find(const char *name)
     size_t length = strcspn(name, "[");
     if (name[length] && !g_str_has_prefix(name + length, "[nodes."))
         return NULL;
+
     for (guint i = tables->len; i-- > 0;) /* plug-ins come last, and win */
         for (const MetricName *m = tables->pdata[i]; m->name; m++)
             if (strncmp(m->name, name, length) == 0 && !m->name[length])
@@ -100,6 +102,7 @@ static void check_names(const OwnTable *own, GHashTable *used)
 {
     if (!own->declared)
         return;
+
     const MetricName *table = own->are_measures ? metrics_of_measures(own->declared) : own->declared;
     const char *what = own->are_measures ? "measure" : "counter";
     for (size_t i = 0; table[i].name; i++) {
@@ -111,13 +114,14 @@ static void check_names(const OwnTable *own, GHashTable *used)
                        name, what);
             return;
         }
-        bool is_old = metric_is_reserved(metric);
-        if (g_hash_table_add(used, (gpointer)metric) && !is_old && !registry_added_metric(metric))
+
+        bool is_reserved = metric_is_reserved(metric);
+        if (g_hash_table_add(used, (gpointer)metric) && !is_reserved && !registry_added_metric(metric))
             continue;
         keys_fault(own->keys, "kind",
                    "the %s '%s' would give the metric '%s', which %s; rename the %s, for example "
                    "to 'my_%s'",
-                   what, name, metric, is_old ? "is built in" : "exists already", what, name);
+                   what, name, metric, is_reserved ? "is built in" : "exists already", what, name);
         return;
     }
 }
@@ -140,15 +144,18 @@ void fits_measures(const Making *making)
     bool in_overlay = live && (live->measures || live->counters || live->at_end);
     if (!protocol || (!in_protocol && !in_overlay))
         return;
+
     g_autoptr(GHashTable) used = g_hash_table_new(g_str_hash, g_str_equal);
     const Keys *keys = making_keys(making, "protocol", NULL);
     for (const MetricName *m = protocol->counters; m && m->name; m++)
         g_hash_table_add(used, (gpointer)m->name);
     for (const MetricName *m = protocol->values; m && m->name; m++)
         g_hash_table_add(used, (gpointer)m->name);
+
     check_names(&(OwnTable){ keys, protocol->measures, true }, used);
     if (in_protocol)
         refuse_sockets(making, keys);
+
     if (!in_overlay)
         return;
     keys = making_keys(making, "overlay", NULL);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Metrics on request: measures, counters of a live overlay, sections [metric NAME], and guarantees.  The user's hide
- * a built-in metric that is newer than 0.3.0; the name of an older one is refused. */
+/* Optional metrics: measures, counters of a dynamic overlay, sections [metric NAME], and guarantees.  A user's metric
+ * shadows a built-in one that is newer than 0.3.0; the name of an older one is refused. */
 #pragma once
 #include "scenario/make.h"
 

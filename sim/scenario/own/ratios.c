@@ -7,7 +7,8 @@
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
 
-enum { RATIO_RANK = 3, RATIOS_MOST = 1000 };
+enum { RATIO_RANK = 3 };    /* the summary of a run shows each ratio */
+enum { MAX_RATIOS = 1000 }; /* names are found by linear search */
 
 const Param ratio_params[] = {
     { "of", PARAM_TEXT, offsetof(Ratio, of), NULL, 0, 0, "metric that is divided", NULL },
@@ -23,17 +24,17 @@ KEY_FACTS(ratio_params, { "of per", KEY_NEVER_VARIED, NULL })
 typedef struct {
     MetricName metric;
     const char *root; /* the metric that is divided, or its root if it is a [metric] too */
-} Declared;
+} DeclaredRatio;
 
-static GHashTable *all;    /* maps name and help to a Declared.  Reports keep pointers, so none is freed. */
-static GPtrArray *current; /* the Declared of the last file, in its order */
+static GHashTable *known_ratios;  /* maps name and help to a DeclaredRatio; never freed, as reports keep pointers */
+static GPtrArray *current_ratios; /* those of the last file, in its order */
 
-static const Declared *declared_find(const char *name, size_t length)
+static const DeclaredRatio *declared_find(const char *name, size_t length)
 {
-    for (guint i = 0; current && i < current->len; i++) {
-        const Declared *one = current->pdata[i];
-        if (strncmp(one->metric.name, name, length) == 0 && !one->metric.name[length])
-            return one;
+    for (guint i = 0; current_ratios && i < current_ratios->len; i++) {
+        const DeclaredRatio *ratio = current_ratios->pdata[i];
+        if (strncmp(ratio->metric.name, name, length) == 0 && !ratio->metric.name[length])
+            return ratio;
     }
     return NULL;
 }
@@ -64,27 +65,30 @@ static void declare(const Section *section)
     const char *of = text_of(section, "of"), *per = text_of(section, "per");
     g_autofree char *label = g_strdelimit(g_strdup(section->name), "_-", ' ');
     g_autofree char *help = g_strdup_printf("%s %s %s", of, is_second(per) ? "per" : "divided by", per);
+
     char *key = g_strconcat(section->name, " ", help, NULL);
-    Declared *one = g_hash_table_lookup(all, key);
-    if (!one)
-        one = g_new(Declared, 1);
-    const Declared *earlier = declared_find(of, strlen(of));
-    *one = (Declared){ { g_intern_string(section->name), "1", g_intern_string(label), better_of(of, per), RATIO_RANK,
-                         g_intern_string(help) },
-                       earlier ? earlier->root : g_intern_string(of) };
-    g_hash_table_insert(all, key, one);
-    g_ptr_array_add(current, one);
+    DeclaredRatio *ratio = g_hash_table_lookup(known_ratios, key);
+    if (!ratio)
+        ratio = g_new(DeclaredRatio, 1);
+
+    const DeclaredRatio *earlier = declared_find(of, strlen(of));
+    *ratio = (DeclaredRatio){ { g_intern_string(section->name), "1", g_intern_string(label), better_of(of, per),
+                                RATIO_RANK, g_intern_string(help) },
+                              earlier ? earlier->root : g_intern_string(of) };
+    g_hash_table_insert(known_ratios, key, ratio);
+    g_ptr_array_add(current_ratios, ratio);
 }
 
 void ratios_declare(const Ini *file)
 {
-    if (!all) {
-        all = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-        current = g_ptr_array_new();
+    if (!known_ratios) {
+        known_ratios = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        current_ratios = g_ptr_array_new();
     }
-    if (current->len)
-        g_ptr_array_set_size(current, 0);
-    for (guint i = 0; i < file->sections->len && current->len < RATIOS_MOST; i++) {
+    if (current_ratios->len)
+        g_ptr_array_set_size(current_ratios, 0);
+
+    for (guint i = 0; i < file->sections->len && current_ratios->len < MAX_RATIOS; i++) {
         const Section *section = file->sections->pdata[i];
         if (section->name && strcmp(section->kind, "metric") == 0 && !metric_is_reserved(section->name))
             declare(section);
@@ -92,27 +96,28 @@ void ratios_declare(const Ini *file)
 }
 
 /* The ratio of the metric `name`, which may be that of a part. */
-static const Declared *declared_of(const char *name)
+static const DeclaredRatio *declared_of(const char *name)
 {
     return declared_find(name, strcspn(name, "["));
 }
 
 const MetricName *own_metric_find(const char *name)
 {
-    const Declared *one = declared_of(name);
+    const DeclaredRatio *ratio = declared_of(name);
     const char *part = strchr(name, '[');
-    if (!one || !part)
-        return one ? &one->metric : measures_find(name);
-    if (strchr(one->root, '[') || declared_of(one->root))
+    if (!ratio || !part)
+        return ratio ? &ratio->metric : measures_find(name);
+
+    if (strchr(ratio->root, '[') || declared_of(ratio->root))
         return NULL;
-    g_autofree char *of_part = g_strconcat(one->root, part, NULL);
-    return metric_find(of_part) ? &one->metric : NULL;
+    g_autofree char *of_part = g_strconcat(ratio->root, part, NULL);
+    return metric_find(of_part) ? &ratio->metric : NULL;
 }
 
 void ratios_list(GPtrArray *declared)
 {
-    for (guint i = 0; current && i < current->len; i++)
-        g_ptr_array_add(declared, &((Declared *)current->pdata[i])->metric);
+    for (guint i = 0; current_ratios && i < current_ratios->len; i++)
+        g_ptr_array_add(declared, &((DeclaredRatio *)current_ratios->pdata[i])->metric);
 }
 
 /* True if the name begins like the metrics of a section [failure NAME]. */
@@ -145,8 +150,8 @@ static void check_name(const Scenario *scenario, const Section *section)
     else if (g_strv_contains(columns, name))
         keys_fault(section->keys, NULL, "tables and figures use the word '%s'; use another name, such as 'my_%s'", name,
                    name);
-    else if (!declared_of(name) && current->len == RATIOS_MOST)
-        keys_fault(section->keys, NULL, "more than %d sections [metric]; use fewer", RATIOS_MOST);
+    else if (!declared_of(name) && current_ratios->len == MAX_RATIOS)
+        keys_fault(section->keys, NULL, "more than %d sections [metric]; use fewer", MAX_RATIOS);
     else if (!declared_of(name))
         keys_fault(section->keys, NULL, "the file has no such section; add [metric %s]", name);
 }
@@ -155,7 +160,8 @@ static void check_operand(const Scenario *scenario, const Keys *keys, const char
 {
     if (!name || !*name || !metric_check(keys, key, name))
         return;
-    const Declared *other = declared_of(name);
+
+    const DeclaredRatio *other = declared_of(name);
     bool is_earlier = false;
     for (guint i = 0; other && i < scenario->ratios->len && !is_earlier; i++)
         is_earlier = strcmp(((const Ratio *)scenario->ratios->pdata[i])->name, other->metric.name) == 0;
@@ -186,11 +192,13 @@ void ratio_fill(const Making *making, const Section *section)
     Scenario *scenario = making->scenario;
     if (!scenario->ratios)
         scenario->ratios = g_ptr_array_new_with_free_func(ratio_free);
-    if (scenario->ratios->len > RATIOS_MOST)
+    if (scenario->ratios->len > MAX_RATIOS)
         return; /* the first one too many has the error */
+
     Ratio *ratio = g_new0(Ratio, 1);
     ratio->name = section->name;
     params_fill(ratio_params, section->keys, ratio);
+
     check_name(scenario, section);
     check_operand(scenario, section->keys, "of", ratio->of);
     ratio->per_second = is_second(ratio->per);
@@ -198,6 +206,7 @@ void ratio_fill(const Making *making, const Section *section)
         keys_fault(section->keys, "per", "'%s' is not a metric; for a rate, write per = second", ratio->per);
     else if (!ratio->per_second)
         check_operand(scenario, section->keys, "per", ratio->per);
+
     g_ptr_array_add(scenario->ratios, ratio);
 }
 
@@ -215,6 +224,7 @@ static const char *courses_of(const Plan *plan)
         const Section *section = sections->pdata[i];
         if (strcmp(section->kind, "plot") != 0 || strcmp(text_of(section, "x"), "time") != 0)
             continue;
+
         g_auto(GStrv) names = parse_list(text_of(section, "y"));
         for (char **name = names; *name; name++)
             g_string_append_printf(list, "%s%.*s", list->len ? "," : "", (int)strcspn(*name, "["), *name);
@@ -232,6 +242,7 @@ void counters_follow_plots(const Plan *plan)
         scenario->record.courses = courses;
         if (!protocol || !protocol->counters || registry_is_added(scenario->protocol.variant))
             continue;
+
         g_autoptr(GHashTable) drawn = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         for (char **name = names; *name; name++)
             drawn_add(drawn, *name);
@@ -242,6 +253,7 @@ void counters_follow_plots(const Plan *plan)
             drawn_add(drawn, ratio->of);
             drawn_add(drawn, ratio->per);
         }
+
         for (const MetricName *m = protocol->counters; m->name; m++)
             scenario->record.counters |= g_hash_table_contains(drawn, m->name);
     }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Checks a scenario that asks about what only [record] turns on: guarantees and the shape of the overlay. */
+/* Checks uses of the metrics that [record] must enable: guarantees and the shape of the overlay. */
 #include <string.h>
 
 #include "core/warning.h"
@@ -30,6 +30,7 @@ void fits_guarantees(const Making *making)
     const Keys *settings = making_keys(making, "scenario", NULL);
     if (scenario->settings.run_on != RUN_ON_SOCKETS)
         return;
+
     if (scenario->record.guarantees)
         keys_conflict(settings, "run-on", making_keys(making, "record", NULL), "guarantees",
                       "run-on = sockets does "
@@ -53,6 +54,7 @@ static const char *key_missing(const Measured *measured, const char *name)
     bool is_repeats = guarantee && !guarantee[1].name; /* that metric is the last of its table */
     if (guarantee)
         return measured->guarantees || (is_repeats && measured->repeats) ? NULL : "guarantees";
+
     g_autofree char *inner = NULL, *function = parse_call(name, &inner);
     bool of_in_degree = function && strcmp(inner, "in_degree") == 0 && !measures_find("in_degree_mean");
     return !measured->shape && (of_in_degree || find_of(&metric_shape, name)) ? "shape" : NULL;
@@ -77,12 +79,14 @@ void recorded_check_named(const Plan *plan, Faults *faults)
                                              { "expect", "metric" },   { "plot", "y" },
                                              { "plot", "x" },          { "metric", "of" },
                                              { "metric", "per" } };
+
     Measured measured = { 0 };
     for (Scenario **scenario = plan->scenarios; *scenario; scenario++) {
         measured.guarantees |= (*scenario)->record.guarantees;
         measured.shape |= (*scenario)->record.shape;
         measured.repeats |= scenario_protocol(*scenario)->repeats;
     }
+
     const GPtrArray *sections = plan->layers->file->sections;
     for (guint i = 0; i < sections->len; i++)
         for (size_t p = 0; p < G_N_ELEMENTS(places); p++) {

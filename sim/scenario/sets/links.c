@@ -24,6 +24,7 @@ void set_link_fill(NodeSet *set, const Keys *keys)
             refuse(keys, key);
         if (!param || !key_is(param, KEY_MAY_DIFFER))
             continue;
+
         Param as_written[] = { *param, PARAM_END };
         as_written[0].name = key;
         params_fill(as_written, keys, &set->network);

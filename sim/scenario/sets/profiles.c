@@ -8,7 +8,10 @@
 #include "core/declared.h"
 #include "scenario/sets/sets_private.h"
 
-enum { PROFILES_MOST = 4096 };
+enum { MAX_PROFILES = 4096 }; /* each overlapping set can double their number */
+
+#define UNKNOWN_SHARE 0.5        /* assumed for a set whose size only a run can tell */
+#define MIN_PROFILE_WEIGHT 1e-12 /* keeps the sum of the weights above 0 */
 
 static const Section *section_of(const Making *making, uint32_t set)
 {
@@ -30,6 +33,7 @@ static const Param *key_accepted(const Protocol *protocol, const Keys *keys, con
     const Param *param = own ? params_find(protocol->variant.params, own) : NULL;
     if (param && may_differ(protocol, param))
         return param;
+
     if (param)
         keys_fault(keys, key,
                    "'%s' needs the same value at all nodes; write it in [protocol], and compare values with "
@@ -69,6 +73,7 @@ static uint64_t givers_find(const Making *making, const Protocol *protocol)
             const Param *param = key_accepted(protocol, keys, keys_name(keys, i));
             if (!param || !value_check(making, protocol, param, keys, keys_name(keys, i)))
                 continue;
+
             guint index = (guint)(param - protocol->variant.params);
             g_array_set_size(sets->givers, MAX(sets->givers->len, index + 1));
             g_array_index(sets->givers, uint64_t, index) |= UINT64_C(1) << s;
@@ -78,19 +83,20 @@ static uint64_t givers_find(const Making *making, const Protocol *protocol)
     return all;
 }
 
-static uint32_t last_of(uint64_t sets)
+static uint32_t highest_bit(uint64_t sets)
 {
+    g_assert(sets != 0);
     return 63 - (uint32_t)__builtin_clzll(sets);
 }
 
 /* Leaves out the sets whose keys are all replaced by later ones. */
-static uint64_t deciding(const NodeSets *sets, uint64_t in)
+static uint64_t effective_sets(const NodeSets *sets, uint64_t in)
 {
     uint64_t result = 0;
     for (guint i = 0; i < sets->givers->len; i++) {
         uint64_t givers = g_array_index(sets->givers, uint64_t, i) & in;
         if (givers)
-            result |= UINT64_C(1) << last_of(givers);
+            result |= UINT64_C(1) << highest_bit(givers);
     }
     return result;
 }
@@ -112,51 +118,63 @@ typedef struct {
     uint64_t node;
     uint32_t set;
     int step;
-} Border;
+} SweepEvent;
 
-/* Returns the combinations of the sets in `listed` that occur, as an array of uint64_t. */
+/* Sweep line over the ranges.  Returns the combinations of the sets in `listed` that occur, as an array of uint64_t. */
 static GArray *listed_combinations(const NodeSets *sets, uint64_t listed, uint32_t nodes)
 {
-    g_autoptr(GArray) borders = g_array_new(FALSE, FALSE, sizeof(Border));
+    g_autoptr(GArray) events = g_array_new(FALSE, FALSE, sizeof(SweepEvent));
     for (uint32_t s = 0; s < sets->count; s++)
         for (uint32_t r = 0; listed >> s & 1 && r < sets->list[s].members.count; r++) {
             NodeRange range = sets->list[s].members.ranges[r];
-            g_array_append_vals(borders, ((Border[]){ { range.first, s, 1 }, { range.last + 1ull, s, -1 } }), 2);
+            g_array_append_vals(events, ((SweepEvent[]){ { range.first, s, 1 }, { range.last + 1ull, s, -1 } }), 2);
         }
-    g_array_append_vals(borders, &(Border){ nodes, 0, 0 }, 1);
-    g_array_sort(borders, compare_u64);
+    g_array_append_vals(events, &(SweepEvent){ nodes, 0, 0 }, 1);
+    g_array_sort(events, compare_u64);
+
     GArray *found = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     int depth[SETS_MOST] = { 0 };
     uint64_t in = 0, from = 0;
-    for (guint i = 0; i < borders->len && from < nodes; i++) {
-        Border border = g_array_index(borders, Border, i);
-        if (border.node > from)
+    for (guint i = 0; i < events->len && from < nodes; i++) {
+        SweepEvent event = g_array_index(events, SweepEvent, i);
+        if (event.node > from)
             g_array_append_val(found, in);
-        from = border.node;
-        depth[border.set] += border.step;
-        in = (in & ~(UINT64_C(1) << border.set)) | (uint64_t)(depth[border.set] > 0) << border.set;
+        from = event.node;
+        depth[event.set] += event.step;
+        in = (in & ~(UINT64_C(1) << event.set)) | (uint64_t)(depth[event.set] > 0) << event.set;
     }
+
     make_distinct(found);
     return found;
 }
 
-/* Returns the results of deciding() that a node can have, sorted; more than PROFILES_MOST if there are too many. */
+/* Returns the possible results of effective_sets(), sorted.  Stops early once there are more than MAX_PROFILES. */
 static GArray *combinations(const NodeSets *sets, uint64_t giving, uint32_t nodes)
 {
     uint64_t listed = 0, full = 0, drawn = 0;
     for (uint32_t s = 0; s < sets->count; s++) {
         uint32_t size = giving >> s & 1 ? sets->list[s].size : 0;
-        uint64_t *sort = size == nodes ? &full : sets->list[s].members.kind == NODES_LISTED ? &listed : &drawn;
-        if (size)
-            *sort |= UINT64_C(1) << s;
+        if (!size)
+            continue;
+
+        uint64_t bit = UINT64_C(1) << s;
+        if (size == nodes)
+            full |= bit;
+        else if (sets->list[s].members.kind == NODES_LISTED)
+            listed |= bit;
+        else
+            drawn |= bit;
     }
+
     GArray *found = listed_combinations(sets, listed, nodes);
     for (guint i = 0; i < found->len; i++)
-        g_array_index(found, uint64_t, i) = deciding(sets, g_array_index(found, uint64_t, i) | full);
+        g_array_index(found, uint64_t, i) = effective_sets(sets, g_array_index(found, uint64_t, i) | full);
     make_distinct(found);
-    for (; drawn && found->len <= PROFILES_MOST; drawn &= drawn - 1) {
+
+    /* Any node can be inside or outside each randomly drawn set. */
+    for (; drawn && found->len <= MAX_PROFILES; drawn &= drawn - 1) {
         for (guint i = found->len; i-- > 0;) {
-            uint64_t with = deciding(sets, g_array_index(found, uint64_t, i) | (drawn & -drawn));
+            uint64_t with = effective_sets(sets, g_array_index(found, uint64_t, i) | (drawn & -drawn));
             g_array_append_val(found, with);
         }
         make_distinct(found);
@@ -173,16 +191,18 @@ static Keys *keys_merged(const Making *making, uint64_t in)
     for (uint32_t s = 0; s < sets->count; s++)
         if (in >> s & 1)
             g_string_append_printf(title, "%s%s", strchr(title->str, ' ') ? " and " : " ", sets->list[s].name);
-    Keys *keys = keys_new(making->faults, title->str, section_of(making, last_of(in))->line, keys_directory(base));
+
+    Keys *keys = keys_new(making->faults, title->str, section_of(making, highest_bit(in))->line, keys_directory(base));
     for (guint i = 0; i < sets->givers->len; i++) {
         uint64_t givers = g_array_index(sets->givers, uint64_t, i) & in;
         if (!givers)
             continue;
         const char *name = making->scenario->protocol.variant->params[i].name;
-        const Keys *own = section_of(making, last_of(givers))->keys;
+        const Keys *own = section_of(making, highest_bit(givers))->keys;
         g_autofree char *key = g_strconcat("protocol.", name, NULL);
         keys_add(keys, name, keys_value(own, key), keys_line(own, key));
     }
+
     const char *key;
     for (unsigned i = 0; (key = keys_name(base, i)); i++)
         if (!keys_given(keys, key))
@@ -190,17 +210,17 @@ static Keys *keys_merged(const Making *making, uint64_t in)
     return keys;
 }
 
-/* Takes the sets as independent of each other. */
+/* Estimates the share of the nodes with this profile, assuming that the sets are independent. */
 static double profile_weight(const Scenario *scenario, uint64_t in)
 {
     const NodeSets *sets = scenario->sets;
     double weight = 1;
     for (uint32_t s = 0; s < sets->count; s++) {
         uint32_t size = sets->list[s].size;
-        double share = size == SET_SIZE_UNKNOWN ? 0.5 : (double)size / scenario->nodes;
+        double share = size == SET_SIZE_UNKNOWN ? UNKNOWN_SHARE : (double)size / scenario->nodes;
         if (in >> s & 1)
             weight *= share;
-        else if (deciding(sets, in | UINT64_C(1) << s) != in)
+        else if (effective_sets(sets, in | UINT64_C(1) << s) != in)
             weight *= 1 - share;
     }
     return weight;
@@ -208,7 +228,8 @@ static double profile_weight(const Scenario *scenario, uint64_t in)
 
 static void profile_add(Making *making, uint64_t in)
 {
-    ProtocolProfile profile = { in, making->scenario->protocol, profile_weight(making->scenario, in) + 1e-12 };
+    ProtocolProfile profile = { in, making->scenario->protocol,
+                                profile_weight(making->scenario, in) + MIN_PROFILE_WEIGHT };
     if (in) {
         Keys *keys = keys_merged(making, in);
         part_fill(&profile.part, making->parts,
@@ -216,6 +237,7 @@ static void profile_add(Making *making, uint64_t in)
         fits_protocol_nodes(making, &profile.part, keys);
         keys_free(keys);
     }
+
     NodeSets *sets = making->scenario->sets;
     if (profile.part.config)
         sets->profiles[sets->profile_count++] = profile;
@@ -229,24 +251,28 @@ void profiles_make(Making *making)
     uint64_t giving = named && making_keys(making, "protocol", NULL) ? givers_find(making, named) : 0;
     if (!named || !scenario->protocol.config || !scenario->nodes)
         return;
+
     g_autoptr(GArray) found = combinations(sets, giving, scenario->nodes);
-    if (found->len > PROFILES_MOST) {
-        keys_fault(section_of(making, last_of(giving))->keys, NULL,
+    if (found->len > MAX_PROFILES) {
+        keys_fault(section_of(making, highest_bit(giving))->keys, NULL,
                    "the sets overlap, and combine their keys of the "
                    "protocol in more than %d ways; use fewer sets, or give them as ranges",
-                   PROFILES_MOST);
+                   MAX_PROFILES);
         return;
     }
+
     sets->profiles = g_new0(ProtocolProfile, found->len);
     for (guint i = 0; i < found->len; i++)
         profile_add(making, g_array_index(found, uint64_t, i));
     if (!sets->profile_count)
         return;
+
     double sum = 0;
     for (guint i = 0; i < sets->profile_count; i++)
         sum += sets->profiles[i].share;
     for (guint i = 0; i < sets->profile_count; i++)
         sets->profiles[i].share /= sum;
+
     scenario->protocol = sets->profiles[0].part;
     const Protocol *first = scenario_protocol(scenario);
     for (guint i = 1; named->work && i < sets->profile_count; i++)
@@ -255,7 +281,7 @@ void profiles_make(Making *making)
 
 guint profile_index(const NodeSets *sets, uint64_t in)
 {
-    uint64_t wanted = deciding(sets, in);
+    uint64_t wanted = effective_sets(sets, in);
     const ProtocolProfile *found = bsearch(&wanted, sets->profiles, sets->profile_count, sizeof *found, compare_u64);
     g_assert(found);
     return (guint)(found - sets->profiles);
@@ -275,7 +301,7 @@ int scenario_key_giver(const Scenario *scenario, guint i, const Param *param)
     if (!sets || params_find(params, param->name) != param || (guint)(param - params) >= sets->givers->len)
         return -1;
     uint64_t givers = g_array_index(sets->givers, uint64_t, param - params) & sets->profiles[i].sets;
-    return givers ? (int)last_of(givers) : -1;
+    return givers ? (int)highest_bit(givers) : -1;
 }
 
 double scenario_protocol_share(const Scenario *scenario, guint i)

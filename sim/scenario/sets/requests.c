@@ -33,6 +33,7 @@ static void check_distribution(const Plan *plan, const Section *section, const E
     const Quantity *quantity = function ? quantity_find(inner) : NULL;
     if (!quantity || quantity->table != IN_NODE_RESULT)
         return;
+
     for (uint32_t i = 0; plan->scenarios[i]; i++)
         if (plan->scenarios[i]->record.nodes)
             return;
@@ -46,6 +47,7 @@ static void check_role(const Plan *plan, const Section *section, const Entry *en
     bool is_role = strcmp(entry->key, "panels") == 0 || (strcmp(entry->key, "curves") == 0 && !plan->axis_count);
     if (!is_role || strcmp(entry->value, "sets") != 0)
         return;
+
     for (uint32_t i = 0; plan->scenarios[i]; i++)
         if (plan->scenarios[i]->sets)
             return;

@@ -36,6 +36,7 @@ void node_sets_free(NodeSets *sets)
         params_clear((const Param *)(void *)set->network_keys->data, &set->network);
         g_array_unref(set->network_keys);
     }
+
     g_array_unref(sets->givers);
     g_free(sets->profiles);
     g_free(sets);
@@ -53,6 +54,7 @@ char *node_set_hint(const NodeSets *sets, const char *name)
 {
     if (!sets)
         return g_strdup("; add a section [nodes NAME]");
+
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (uint32_t s = 0; s < sets->count; s++)
         g_ptr_array_add(names, (gpointer)sets->list[s].name);
@@ -108,11 +110,13 @@ static GPtrArray *places_known(const Making *making)
     const Network *network = scenario_network(scenario);
     uint32_t named;
     char *const *names = scenario_node_names(scenario, &named);
+
     GPtrArray *known = g_ptr_array_new();
     for (uint32_t v = 0; v < named; v++)
         g_ptr_array_add(known, names[v]);
     if (names || !scenario->latency.config || !network->places || !network->place_name)
         return known;
+
     for (uint32_t p = 0, count = network->places(scenario->latency.config); p < count; p++) {
         const char *name = network->place_name(scenario->latency.config, p);
         if (name)
@@ -147,9 +151,11 @@ static void places_read(const Scenario *scenario, NodeSet *set, const Keys *keys
     set->places = whole ? g_strdupv((char *[]){ (char *)text, NULL }) : parse_list(text);
     if (!*set->places)
         keys_fault(keys, "members", "place missing; write place(NAME)");
+
     for (char **place = set->places; *place; place++) {
         g_autofree char *quoted = *place;
         *place = quotes_removed(quoted);
+
         guint i = 0;
         while (i < known->len && !place_matches(*place, known->pdata[i]))
             i++;
@@ -157,6 +163,7 @@ static void places_read(const Scenario *scenario, NodeSet *set, const Keys *keys
         set->names_sites |= is_site;
         if (is_site || i < known->len)
             continue;
+
         g_autofree char *hint = known->len ? suggest_from(*place, known) : NULL;
         if (!hint && scenario->network.sites)
             hint = g_strdup("; with sites = N, use a site from 0 to N - 1");
@@ -185,6 +192,7 @@ static void members_read(const Making *making, NodeSet *set, const Keys *keys)
     bool place = g_strcmp0(call, "place") == 0;
     if ((word || place) && !making->scenario->latency.config)
         return; /* the error in [network] is reported */
+
     g_autoptr(GPtrArray) known = word || place ? places_known(making) : NULL;
     if (place || (word && known->len))
         places_read(making->scenario, set, keys, place ? inner : text, known);
@@ -203,6 +211,7 @@ void making_set(Making *making, const Section *section)
         sets = making->scenario->sets = g_new0(NodeSets, 1);
         sets->givers = g_array_new(FALSE, TRUE, sizeof(uint64_t));
     }
+
     if (sets->count == SETS_MOST) {
         if (!sets->too_many)
             keys_fault(section->keys, NULL, "more than %d sets of nodes; use fewer", SETS_MOST);
@@ -215,6 +224,7 @@ void making_set(Making *making, const Section *section)
                    "write the keys of these nodes in [protocol] and [network]");
     if (strchr(section->name, '.'))
         keys_fault(section->keys, NULL, "the name has a dot, which separates the parts of keys; use a hyphen");
+
     NodeSet *set = &sets->list[sets->count++];
     set->name = section->name;
     members_read(making, set, section->keys);
@@ -227,6 +237,7 @@ static void members_check(const NodeSet *set, const Keys *keys, uint32_t total)
     NodeId largest = nodes_largest(members);
     if (largest != NODE_NONE && largest >= total)
         keys_fault(keys, "members", "unknown node %u; use 0 to %u", largest, total - 1);
+
     bool drawn = members->kind == NODES_RANDOM || members->kind == NODES_COUNT;
     if (drawn && members->count == NODE_NONE) /* a larger number is stored as this one */
         keys_fault(keys, "members", "'%s' is out of range; use at most %u nodes", keys_value(keys, "members"), total);
@@ -243,6 +254,7 @@ void fits_sets(Making *making)
     uint32_t nodes = making->scenario->nodes;
     if (!sets)
         return;
+
     for (NodeSet *set = sets->list; nodes && set < sets->list + sets->count; set++) {
         members_check(set, making_keys(making, "nodes", set->name), nodes);
         set->size = node_set_size(set, nodes);
@@ -259,6 +271,7 @@ uint32_t making_set_size(const Making *making, const char *name)
         return SET_SIZE_UNKNOWN;
     if ((uint32_t)index < sets->count)
         return node_set_size(&sets->list[index], total);
+
     uint32_t first = node_set_size(sets->list, total);
     return sets->count == 1 && first != SET_SIZE_UNKNOWN ? total - first : SET_SIZE_UNKNOWN;
 }
