@@ -33,26 +33,29 @@ typedef struct {
     bool had_neighbors; /* a source had neighbors when it published */
     bool has_workload;
     Node *node; /* any node that has started, for notes */
-    struct {
+    struct {    /* the current instant of simulated time, sampled every WATCH_EVERY messages */
         SimTime time;
-        uint64_t received, pending, published, fresh;
+        uint64_t received, pending; /* messages received and in flight at its first sample */
+        uint64_t published, fresh;  /* publications at the latest sample, and at the last one before this instant */
     } instant;
-    struct {
-        uint64_t spent, calls;
+    struct {                   /* a leaky bucket of timers with almost no delay */
+        uint64_t spent, calls; /* its level, and the callbacks that have already drained it */
     } timers;
     struct {
-        uint64_t call, reads;
+        uint64_t call, reads; /* a callback, and how often it has read the time */
     } clock;
-    struct {
+    struct { /* publications from new_publication() */
         SimTime time;
-        uint64_t at_once, answers, copies;
+        uint64_t at_once;         /* those created at `time` */
+        uint64_t answers, copies; /* those created in receive(), and the copies in flight at the last check */
     } created;
-    bool receiving; /* receive() is running */
-    struct {
-        GHashTable *receivers;
+    bool receiving;            /* receive() is running */
+    struct {                   /* one node and publication that are sampled for a broadcast storm */
+        GHashTable *receivers; /* NULL: no sample is being taken */
         NodeId node;
         uint32_t publication;
-        uint64_t copies, sent, next;
+        uint64_t copies, sent; /* copies in flight when the sample began, and those that the node has sent since */
+        uint64_t next;         /* number of outstanding messages at which to check again */
     } suspect;
 } Watch;
 

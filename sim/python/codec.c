@@ -24,7 +24,11 @@ typedef enum {
     TAG_OTHER,
 } Tag;
 
-enum { DEPTH_MOST = 100, BYTES_MOST = 64 << 20, FEW = 16 };
+enum {
+    MAX_DEPTH = 100,          /* ends the recursion on data that contains itself */
+    MAX_BYTES = 64 << 20,     /* each message in flight holds its data in memory */
+    LINEAR_SEARCH_LIMIT = 16, /* fewer publications need no hash table */
+};
 
 static bool put(Encoded *out, Tag tag, const void *head, guint head_size)
 {
@@ -37,7 +41,7 @@ static bool put(Encoded *out, Tag tag, const void *head, guint head_size)
 
 static bool has_room(const Encoded *out, Py_ssize_t size)
 {
-    if (size + (Py_ssize_t)out->bytes->len <= BYTES_MOST)
+    if (size + (Py_ssize_t)out->bytes->len <= MAX_BYTES)
         return true;
     PyErr_SetString(PyExc_ValueError, "the data of this message is larger than 64 MiB; to simulate a large message, "
                                       "send little data with size=BYTES");
@@ -70,17 +74,18 @@ static bool put_int(Encoded *out, PyObject *value)
     long long number = PyLong_AsLongLongAndOverflow(value, &overflow);
     if (!overflow)
         return put(out, TAG_INT, &number, sizeof number);
+
     PyObject *digits = PyNumber_ToBase(value, 16);
-    bool done = put_text(out, TAG_BIG, digits);
+    bool ok = put_text(out, TAG_BIG, digits);
     Py_XDECREF(digits);
-    return done;
+    return ok;
 }
 
 /* Returns the index of a publication in out->items, to which it is added if it is new. */
-static guint place_of(Encoded *out, const Message *message)
+static guint intern_publication(Encoded *out, const Message *message)
 {
     guint count = out->items->len, place = 0;
-    if (count < FEW) {
+    if (count < LINEAR_SEARCH_LIMIT) {
         while (place < count && g_array_index(out->items, BatchItem, place).publication != message->publication)
             place++;
     } else {
@@ -93,6 +98,7 @@ static guint place_of(Encoded *out, const Message *message)
         place = GPOINTER_TO_UINT(g_hash_table_lookup(out->places, GUINT_TO_POINTER(message->publication + 1)));
         place = place ? place - 1 : count;
     }
+
     if (place == count)
         g_array_append_vals(out->items, &(BatchItem){ message->publication, message->hops }, 1);
     return place;
@@ -103,21 +109,22 @@ static bool put_value(Encoded *out, PyObject *value, int depth);
 /* Takes the reference to `sequence`.  It is a private tuple or list, because flatten() can run any code. */
 static bool put_all(Encoded *out, Tag tag, PyObject *sequence, int depth)
 {
-    bool done = sequence && put_length(out, tag, PySequence_Fast_GET_SIZE(sequence));
-    for (Py_ssize_t i = 0; done && i < PySequence_Fast_GET_SIZE(sequence); i++)
-        done = put_value(out, PySequence_Fast_GET_ITEM(sequence, i), depth + 1);
+    bool ok = sequence && put_length(out, tag, PySequence_Fast_GET_SIZE(sequence));
+    for (Py_ssize_t i = 0; ok && i < PySequence_Fast_GET_SIZE(sequence); i++)
+        ok = put_value(out, PySequence_Fast_GET_ITEM(sequence, i), depth + 1);
     Py_XDECREF(sequence);
-    return done;
+    return ok;
 }
 
 static bool put_value(Encoded *out, PyObject *value, int depth)
 {
     const PyTypeObject *type = Py_TYPE(value);
     Message message;
-    if (depth > DEPTH_MOST) {
+    if (depth > MAX_DEPTH) {
         PyErr_SetString(PyExc_ValueError, "this message contains itself, or is nested more than 100 levels deep");
         return false;
     }
+
     if (value == Py_None)
         return put(out, TAG_NONE, NULL, 0);
     if (type == &PyBool_Type)
@@ -132,7 +139,8 @@ static bool put_value(Encoded *out, PyObject *value, int depth)
         return put_bytes(out, TAG_BYTES, PyBytes_AS_STRING(value), PyBytes_GET_SIZE(value));
     if (type == &publication_type)
         return publication_message(value, &message) &&
-               put(out, TAG_PUBLICATION, &(uint32_t){ place_of(out, &message) }, sizeof(uint32_t));
+               put(out, TAG_PUBLICATION, &(uint32_t){ intern_publication(out, &message) }, sizeof(uint32_t));
+
     if (type == &PyTuple_Type)
         return put_all(out, TAG_TUPLE, PySequence_Tuple(value), depth);
     if (type == &PyList_Type)
@@ -143,10 +151,11 @@ static bool put_value(Encoded *out, PyObject *value, int depth)
         return put_all(out, TAG_FROZENSET, PySequence_Tuple(value), depth);
     if (type == &PyDict_Type)
         return put_all(out, TAG_DICT, PyDict_Items(value), depth);
+
     PyObject *parts = PyObject_CallMethod(turn.run->session, "flatten", "(O)", value);
-    bool done = parts && put_all(out, TAG_OTHER, PySequence_Tuple(parts), depth);
+    bool ok = parts && put_all(out, TAG_OTHER, PySequence_Tuple(parts), depth);
     Py_XDECREF(parts);
-    return done;
+    return ok;
 }
 
 bool codec_encode(PyObject *value, Encoded *out)
@@ -166,14 +175,14 @@ typedef struct {
     const char *at, *end;
     PyObject *const *publications;
     uint32_t count;
-} Reader;
+} Decoder;
 
 static PyObject *damaged(void)
 {
     return PyErr_Format(PyExc_ValueError, "a damaged message has arrived");
 }
 
-static bool take(Reader *in, void *into, size_t size)
+static bool take(Decoder *in, void *into, size_t size)
 {
     if ((size_t)(in->end - in->at) < size)
         return false;
@@ -182,7 +191,7 @@ static bool take(Reader *in, void *into, size_t size)
     return true;
 }
 
-static PyObject *take_string(Reader *in, Tag tag, uint32_t size)
+static PyObject *take_string(Decoder *in, Tag tag, uint32_t size)
 {
     const char *bytes = in->at;
     in->at += size;
@@ -194,9 +203,9 @@ static PyObject *take_string(Reader *in, Tag tag, uint32_t size)
     return PyLong_FromString(digits, NULL, 16);
 }
 
-static PyObject *take_value(Reader *in, int depth);
+static PyObject *take_value(Decoder *in, int depth);
 
-static PyObject *take_all(Reader *in, Tag tag, uint32_t length, int depth)
+static PyObject *take_all(Decoder *in, Tag tag, uint32_t length, int depth)
 {
     PyObject *items = PyTuple_New(length), *result;
     for (uint32_t i = 0; items && i < length; i++) {
@@ -208,6 +217,7 @@ static PyObject *take_all(Reader *in, Tag tag, uint32_t length, int depth)
     }
     if (!items || tag == TAG_TUPLE)
         return items;
+
     if (tag == TAG_LIST)
         result = PySequence_List(items);
     else if (tag == TAG_SET)
@@ -222,14 +232,15 @@ static PyObject *take_all(Reader *in, Tag tag, uint32_t length, int depth)
     return result;
 }
 
-static PyObject *take_value(Reader *in, int depth)
+static PyObject *take_value(Decoder *in, int depth)
 {
     guint8 tag;
     long long whole;
     double real;
     uint32_t length;
-    if (depth > DEPTH_MOST || !take(in, &tag, 1) || tag > TAG_OTHER)
+    if (depth > MAX_DEPTH || !take(in, &tag, 1) || tag > TAG_OTHER)
         return damaged();
+
     if (tag == TAG_NONE)
         Py_RETURN_NONE;
     if (tag == TAG_FALSE || tag == TAG_TRUE)
@@ -238,6 +249,7 @@ static PyObject *take_value(Reader *in, int depth)
         return take(in, &whole, sizeof whole) ? PyLong_FromLongLong(whole) : damaged();
     if (tag == TAG_FLOAT)
         return take(in, &real, sizeof real) ? PyFloat_FromDouble(real) : damaged();
+
     if (!take(in, &length, sizeof length))
         return damaged();
     if (tag == TAG_PUBLICATION) {
@@ -246,6 +258,7 @@ static PyObject *take_value(Reader *in, int depth)
         Py_INCREF(in->publications[length]);
         return in->publications[length];
     }
+
     if (length > (size_t)(in->end - in->at))
         return damaged();
     return tag < TAG_TUPLE ? take_string(in, tag, length) : take_all(in, tag, length, depth);
@@ -253,5 +266,5 @@ static PyObject *take_value(Reader *in, int depth)
 
 PyObject *codec_decode(const void *bytes, size_t size, PyObject *const *publications, uint32_t count)
 {
-    return take_value(&(Reader){ bytes, (const char *)bytes + size, publications, count }, 0);
+    return take_value(&(Decoder){ bytes, (const char *)bytes + size, publications, count }, 0);
 }

@@ -29,22 +29,23 @@ static const char importer[] =
     "sys.meta_path.insert(0, Importer())\n"
     "sys.modules['banyan._core'] = core\n";
 
-static bool put(PyObject *dict, const char *name, PyObject *value)
+static bool dict_set_steal(PyObject *dict, const char *name, PyObject *value)
 {
-    bool done = value && PyDict_SetItemString(dict, name, value) == 0;
+    bool ok = value && PyDict_SetItemString(dict, name, value) == 0;
     Py_XDECREF(value);
-    return done;
+    return ok;
 }
 
 static bool package_import(void)
 {
     PyObject *sources = PyDict_New(), *names = PyDict_New();
-    bool done = sources && names;
-    for (const PythonSource *source = python_sources; done && source->name; source++)
-        done = put(sources, source->name, PyUnicode_FromString(source->text));
-    done = done && put(names, "sources", sources) && put(names, "core", core_module()) &&
-           PyDict_SetItemString(names, "__builtins__", PyEval_GetBuiltins()) == 0;
-    PyObject *result = done ? PyRun_String(importer, Py_file_input, names, names) : NULL;
+    bool ok = sources && names;
+    for (const PythonSource *source = python_sources; ok && source->name; source++)
+        ok = dict_set_steal(sources, source->name, PyUnicode_FromString(source->text));
+    ok = ok && dict_set_steal(names, "sources", sources) && dict_set_steal(names, "core", core_module()) &&
+         PyDict_SetItemString(names, "__builtins__", PyEval_GetBuiltins()) == 0;
+
+    PyObject *result = ok ? PyRun_String(importer, Py_file_input, names, names) : NULL;
     if (result)
         loader = PyImport_ImportModule("banyan._loader");
     Py_XDECREF(result);
@@ -69,13 +70,14 @@ static void fix_hash_of_none(void)
 
 static PyStatus initialize(void)
 {
-    PyPreConfig before;
-    PyPreConfig_InitPythonConfig(&before);
-    before.configure_locale = 0; /* the locale belongs to the program */
-    before.utf8_mode = 1;
-    PyStatus status = Py_PreInitialize(&before);
+    PyPreConfig preconfig;
+    PyPreConfig_InitPythonConfig(&preconfig);
+    preconfig.configure_locale = 0; /* the locale belongs to the program */
+    preconfig.utf8_mode = 1;
+    PyStatus status = Py_PreInitialize(&preconfig);
     if (PyStatus_Exception(status))
         return status;
+
     fix_hash_of_none();
     PyConfig config;
     PyConfig_InitPythonConfig(&config);
@@ -84,6 +86,7 @@ static PyStatus initialize(void)
     config.install_signal_handlers = 0;
     config.configure_c_stdio = 0;
     config.write_bytecode = 0;
+
     /* Without this name, Python takes its standard library from the first python3 in PATH, which may be another one. */
     status = PyConfig_SetBytesString(&config, &config.program_name, PYTHON_PROGRAM);
     if (!PyStatus_Exception(status))
@@ -93,7 +96,7 @@ static PyStatus initialize(void)
 }
 
 /* Uses the Python that has started the simulator.  launcher.py gives it the settings of initialize(). */
-static char *join(void)
+static char *attach_to_host_interpreter(void)
 {
     PyGILState_STATE lock = PyGILState_Ensure();
     fix_hash_of_none();
@@ -117,15 +120,18 @@ char *interpreter_start(void)
     if (loader)
         return NULL;
     if (Py_IsInitialized())
-        return join();
+        return attach_to_host_interpreter();
+
     /* Compiled modules such as numpy expect the functions of libpython to be visible to all libraries. */
     Dl_info library;
     if (dladdr(&PyBaseObject_Type, &library))
         (void)dlopen(library.dli_fname, RTLD_NOW | RTLD_NOLOAD | RTLD_GLOBAL);
+
     PyStatus status = initialize();
     if (PyStatus_Exception(status))
         return g_strdup_printf("Python cannot start: %s; check PYTHONHOME and PYTHONPATH, and that %s works",
                                status.err_msg ? status.err_msg : "no reason given", PYTHON_PROGRAM);
+
     char *problem = NULL;
     if (!package_import() || !environment_use()) {
         PyErr_Print();
@@ -142,10 +148,12 @@ pid_t interpreter_fork(void)
     PyOS_BeforeFork();
     pid_t process = fork();
     int reason = errno;
+
     if (process == 0)
         PyOS_AfterFork_Child();
     else
         PyOS_AfterFork_Parent();
+
     PyGILState_Release(lock);
     errno = reason;
     return process;
@@ -158,9 +166,11 @@ char *exception_text(void)
     PyErr_NormalizeException(&type, &value, &traceback);
     if (traceback)
         PyException_SetTraceback(value, traceback);
+
     PyObject *text = PyObject_CallMethod(loader, "explain", "(O)", value);
     const char *bytes = text ? PyBytes_AsString(text) : NULL;
     char *copy = g_strdup(bytes ? bytes : ((PyTypeObject *)type)->tp_name);
+
     PyErr_Clear();
     Py_XDECREF(text);
     Py_XDECREF(type);

@@ -72,9 +72,11 @@ static bool read_param(PyObject *row, size_t i, Param *param)
     const char *name, *type, *fallback, *help, *choices;
     if (!PyArg_ParseTuple(row, "sszsz", &name, &type, &fallback, &help, &choices))
         return false;
+
     size_t t = 0;
     while (t + 1 < G_N_ELEMENTS(types) && strcmp(types[t].name, type) != 0)
         t++;
+
     *param = (Param){ .name = name,
                       .type = types[t].type,
                       .offset = offsetof(UserConfig, values) + i * sizeof(Value),
@@ -103,14 +105,15 @@ typedef struct {
     const char *role;
     Variant variant;
     int has_at_end, detects, publishes, creates, connected;
-} Row;
+} ClassDescription;
 
 enum { MEASURE_RANK = 3 }; /* the summary of a run shows the mean of each measure */
 
-static bool define_protocol(UserClass *definition, const Row *row)
+static bool define_protocol(UserClass *definition, const ClassDescription *row)
 {
-    static const KindTrait silent = { TRAIT_TAKES_NO_WORKLOAD, NULL }, judge = { TRAIT_OWN_VERDICTS, NULL };
-    static const KindTrait holder = { TRAIT_HOLDS_ALL_IT_SENDS, NULL };
+    static const KindTrait takes_no_workload = { TRAIT_TAKES_NO_WORKLOAD, NULL },
+                           own_verdicts = { TRAIT_OWN_VERDICTS, NULL };
+    static const KindTrait holds_all = { TRAIT_HOLDS_ALL_IT_SENDS, NULL };
     Protocol *protocol = &definition->protocol;
     protocols = g_slist_prepend(protocols, definition);
     *protocol = protocol_callbacks;
@@ -120,21 +123,24 @@ static bool define_protocol(UserClass *definition, const Row *row)
     protocol->publishes = row->creates;
     if (!row->has_at_end)
         protocol->at_end = NULL;
+
     if (!row->publishes)
-        kind_traits_add(&protocol->variant, &silent, 1);
+        kind_traits_add(&protocol->variant, &takes_no_workload, 1);
     if (row->detects)
-        kind_traits_add(&protocol->variant, &judge, 1);
-    kind_traits_add(&protocol->variant, &holder, 1);
+        kind_traits_add(&protocol->variant, &own_verdicts, 1);
+    kind_traits_add(&protocol->variant, &holds_all, 1);
+
     size_t count = (size_t)PyTuple_GET_SIZE(row->keys);
     KeyFact *facts = g_new0(KeyFact, count + 1); /* prepare() keeps no node from having its own keys */
     for (size_t i = 0; i < count; i++)
         facts[i] = (KeyFact){ row->variant.params[i].name, KEY_MAY_DIFFER, NULL };
     key_facts_add(row->variant.params, facts, count);
+
     return (!PyTuple_GET_SIZE(row->measures) || read_metrics(row->measures, MEASURE_RANK, &protocol->measures)) &&
            read_metrics(row->counters, 0, &protocol->counters);
 }
 
-static bool define_overlay(UserClass *definition, const Row *row)
+static bool define_overlay(UserClass *definition, const ClassDescription *row)
 {
     Overlay *overlay = &definition->overlay;
     LiveOverlay *live = &definition->live;
@@ -142,11 +148,15 @@ static bool define_overlay(UserClass *definition, const Row *row)
     *overlay = overlay_callbacks;
     overlay->variant = row->variant;
     overlay->variant.check = check_overlay;
+
     for (const Param *param = row->variant.params; param->type; param++)
-        if (params_find(overlay_params, param->name))
-            return Py_XDECREF(PyObject_CallMethod(row->description, "refuse_key", "s", param->name)), false;
+        if (params_find(overlay_params, param->name)) {
+            Py_XDECREF(PyObject_CallMethod(row->description, "refuse_key", "s", param->name));
+            return false;
+        }
     if (strcmp(row->role, "graph") == 0)
         return true;
+
     overlay->build = NULL;
     overlay->live = live;
     *live = live_callbacks;
@@ -161,24 +171,29 @@ static bool define_overlay(UserClass *definition, const Row *row)
 /* The texts stay in `tuple`, so it is never freed. */
 static const Variant *define(PyObject *tuple, const char **section)
 {
-    Row row = { 0 };
+    ClassDescription row = { 0 };
     if (!PyArg_ParseTuple(tuple, "OssssO!O!O!ppppp", &row.description, &row.role, &row.variant.name,
                           &row.variant.summary, &row.variant.source, &PyTuple_Type, &row.keys, &PyTuple_Type,
                           &row.counters, &PyTuple_Type, &row.measures, &row.has_at_end, &row.detects, &row.publishes,
                           &row.creates, &row.connected))
         return NULL;
+
     size_t count = (size_t)PyTuple_GET_SIZE(row.keys);
     Param *params = g_new0(Param, count + 1);
     for (size_t i = 0; i < count; i++)
-        if (!read_param(PyTuple_GET_ITEM(row.keys, i), i, &params[i]))
-            return g_free(params), NULL;
+        if (!read_param(PyTuple_GET_ITEM(row.keys, i), i, &params[i])) {
+            g_free(params);
+            return NULL;
+        }
     row.variant.params = params;
     row.variant.config_size = sizeof(UserConfig) + count * sizeof(Value);
+
     UserClass *definition = g_new0(UserClass, 1);
     definition->description = row.description;
     bool is_protocol = strcmp(row.role, "protocol") == 0;
     *section = is_protocol ? "protocol" : "overlay";
-    return (is_protocol ? define_protocol : define_overlay)(definition, &row) ? &definition->variant : NULL;
+    bool ok = is_protocol ? define_protocol(definition, &row) : define_overlay(definition, &row);
+    return ok ? &definition->variant : NULL;
 }
 
 static const Variant **load(const char *path, const char ***sections, char ***files)
@@ -186,11 +201,15 @@ static const Variant **load(const char *path, const char ***sections, char ***fi
     PyObject *loaded = PyObject_CallMethod(loader, "load", "y", path), *rows, *imported;
     if (!loaded || !PyArg_ParseTuple(loaded, "O!O!", &PyTuple_Type, &rows, &PyTuple_Type, &imported))
         return NULL;
+
     const Variant **list = g_new0(const Variant *, (size_t)PyTuple_GET_SIZE(rows) + 1);
     *sections = g_new0(const char *, (size_t)PyTuple_GET_SIZE(rows) + 1);
     for (Py_ssize_t i = 0; i < PyTuple_GET_SIZE(rows); i++)
-        if (!(list[i] = define(PyTuple_GET_ITEM(rows, i), &(*sections)[i])))
-            return g_free(list), NULL;
+        if (!(list[i] = define(PyTuple_GET_ITEM(rows, i), &(*sections)[i]))) {
+            g_free(list);
+            return NULL;
+        }
+
     *files = g_new0(char *, (size_t)PyTuple_GET_SIZE(imported) + 1);
     for (Py_ssize_t i = 0; i < PyTuple_GET_SIZE(imported); i++)
         (*files)[i] = g_strdup(PyBytes_AsString(PyTuple_GET_ITEM(imported, i)));
@@ -240,6 +259,7 @@ char *banyan_key_advice(const Variant *kind, const char *key)
     const UserClass *definition = class_with(protocols, kind->params);
     if (!definition && !(definition = class_with(overlays, kind->params)))
         return NULL;
+
     PyGILState_STATE lock = PyGILState_Ensure();
     PyObject *text = PyObject_CallMethod(definition->description, "advice", "s", key);
     char *advice = text && text != Py_None ? g_strdup(PyUnicode_AsUTF8(text)) : NULL;

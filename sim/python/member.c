@@ -6,7 +6,9 @@
 
 #include "python/watch.h"
 
-enum { LISTED_MOST = 1000 }; /* the neighbors in a larger complete overlay are not copied into a tuple */
+enum { MAX_LISTED = 1000 }; /* the neighbors in a larger complete overlay are not copied into a tuple */
+
+#define MAX_DELAY_S 9e9 /* SimTime overflows just above this */
 
 static PyObject *py_after(PyObject *self, PyObject *const *arguments, Py_ssize_t count)
 {
@@ -15,12 +17,14 @@ static PyObject *py_after(PyObject *self, PyObject *const *arguments, Py_ssize_t
     if (count < 2 || !PyCallable_Check(arguments[1]))
         return PyErr_Format(PyExc_TypeError, "after() needs a delay and a function, as in self.after(0.5, self.retry, "
                                              "x); do not call the function yourself");
+
     double seconds = PyFloat_AsDouble(arguments[0]);
     if (seconds == -1 && PyErr_Occurred())
         return NULL;
     if (isnan(seconds) || seconds < 0)
         return PyErr_Format(PyExc_ValueError, "the delay must not be negative, but it is %R", arguments[0]);
-    SimTime delay = seconds < 9e9 ? time_rounded(seconds * SIM_S) : SIM_NEVER;
+
+    SimTime delay = seconds < MAX_DELAY_S ? time_rounded(seconds * SIM_S) : SIM_NEVER;
     if (!watch_timer(delay, arguments[1]))
         return NULL;
     return timer_new(delay, arguments[1], arguments + 2, count - 2);
@@ -39,11 +43,13 @@ static PyObject *py_count(FAST_ARGUMENTS)
                             found[0], found[0]);
     if (found[1] && !read_whole(found[1], "amount", LLONG_MAX, &amount))
         return NULL;
+
     PyObject *index = PyDict_GetItemWithError(turn.run->counters, found[0]);
     if (!index && !PyErr_Occurred())
         PyErr_Format(PyExc_ValueError, "unknown counter %R; add to the class: counters = [%R]", found[0], found[0]);
     if (!index)
         return NULL;
+
     turn.run->watch.measured = true;
     turn.run->role->count(turn.node, (uint32_t)PyLong_AsLong(index), (uint64_t)amount);
     Py_RETURN_NONE;
@@ -54,6 +60,7 @@ static PyObject *py_measure(FAST_ARGUMENTS)
     PyObject *found[2];
     if (!READ_ARGUMENTS("measure", 2, found, "name", "value") || !is_turn_of(self))
         return NULL;
+
     PyObject *index = PyDict_GetItemWithError(turn.run->measures, found[0]);
     if (!index && !PyErr_Occurred())
         PyErr_Format(PyExc_ValueError,
@@ -62,12 +69,14 @@ static PyObject *py_measure(FAST_ARGUMENTS)
                      found[0], found[0]);
     if (!index)
         return NULL;
+
     double value = PyFloat_AsDouble(found[1]);
     if (value == -1 && PyErr_Occurred())
         return NULL;
     if (!isfinite(value))
         return PyErr_Format(PyExc_ValueError, "the value of the measure %R is %R; measure only finite numbers",
                             found[0], found[1]);
+
     turn.run->watch.measured = true;
     turn.run->role->measure(turn.node, (uint32_t)PyLong_AsLong(index), value);
     Py_RETURN_NONE;
@@ -98,15 +107,21 @@ PyObject *tuple_of(const uint32_t *list, uint32_t count)
 static PyObject *neighbors(void)
 {
     uint32_t degree = node_degree(turn.node);
-    if (degree <= LISTED_MOST || degree + 1 < node_count(turn.node))
+    if (degree <= MAX_LISTED || degree + 1 < node_count(turn.node))
         return tuple_of(NULL, degree);
     return PyObject_CallMethod(loader, "Others", "II", node_id(turn.node), degree);
+}
+
+static PyObject *random_object(void)
+{
+    Py_INCREF(turn.run->random);
+    return turn.run->random;
 }
 
 ATTRIBUTE(nodes, PyLong_FromLong(node_count(turn.node)))
 ATTRIBUTE(now, watch_clock() ? PyFloat_FromDouble((double)node_now(turn.node) / SIM_S) : NULL)
 ATTRIBUTE(neighbors, neighbors())
-ATTRIBUTE(random, (Py_INCREF(turn.run->random), turn.run->random))
+ATTRIBUTE(random, random_object())
 
 static PyObject *get_id(PyObject *self, void *unused)
 {

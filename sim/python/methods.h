@@ -20,19 +20,20 @@ static inline bool is_turn_of(PyObject *self)
     return false;
 }
 
-/* Reads a whole number from 0 to `most`. */
-static inline bool read_whole(PyObject *object, const char *what, long long most, long long *number)
+/* Reads a whole number from 0 to `max`. */
+static inline bool read_whole(PyObject *object, const char *what, long long max, long long *number)
 {
     int overflow;
     if (!PyLong_CheckExact(object) && (!PyIndex_Check(object) || PyBool_Check(object))) {
         PyErr_Format(PyExc_TypeError, "%s must be an int, not %.80s", what, Py_TYPE(object)->tp_name);
         return false;
     }
+
     *number = PyLong_AsLongLongAndOverflow(object, &overflow);
-    if (G_LIKELY(*number >= 0 && *number <= most))
+    if (G_LIKELY(*number >= 0 && *number <= max))
         return true;
     if (!PyErr_Occurred())
-        PyErr_Format(PyExc_ValueError, "%s must be from 0 to %lld, not %R", what, most, object);
+        PyErr_Format(PyExc_ValueError, "%s must be from 0 to %lld, not %R", what, max, object);
     return false;
 }
 
@@ -60,25 +61,33 @@ static inline bool read_other(PyObject *self, PyObject *object, NodeId *node)
 static inline bool read_arguments(const char *function, const char *const *names, Py_ssize_t required,
                                   PyObject *const *arguments, Py_ssize_t count, PyObject *keywords, PyObject **found)
 {
-    Py_ssize_t most = 0;
-    for (; names[most]; most++)
-        found[most] = most < count ? arguments[most] : NULL;
-    if (count > most)
-        return PyErr_Format(PyExc_TypeError, "%s() takes at most %zd arguments", function, most), false;
+    Py_ssize_t max = 0;
+    for (; names[max]; max++)
+        found[max] = max < count ? arguments[max] : NULL;
+    if (count > max) {
+        PyErr_Format(PyExc_TypeError, "%s() takes at most %zd arguments", function, max);
+        return false;
+    }
+
     for (Py_ssize_t k = 0; keywords && k < PyTuple_GET_SIZE(keywords); k++) {
         PyObject *keyword = PyTuple_GET_ITEM(keywords, k);
         Py_ssize_t i = 0;
-        while (i < most && PyUnicode_CompareWithASCIIString(keyword, names[i]) != 0)
+        while (i < max && PyUnicode_CompareWithASCIIString(keyword, names[i]) != 0)
             i++;
-        if (i == most || found[i])
-            return PyErr_Format(PyExc_TypeError, "%s() got an unexpected argument %R", function, keyword), false;
+        if (i == max || found[i]) {
+            PyErr_Format(PyExc_TypeError, "%s() got an unexpected argument %R", function, keyword);
+            return false;
+        }
         found[i] = arguments[count + k];
     }
-    for (Py_ssize_t i = 0; i < most; i++) {
+
+    for (Py_ssize_t i = 0; i < max; i++) {
         if (i >= required && found[i] == Py_None)
             found[i] = NULL;
-        if (i < required && !found[i])
-            return PyErr_Format(PyExc_TypeError, "%s() needs the argument '%s'", function, names[i]), false;
+        if (i < required && !found[i]) {
+            PyErr_Format(PyExc_TypeError, "%s() needs the argument '%s'", function, names[i]);
+            return false;
+        }
     }
     return true;
 }

@@ -12,6 +12,7 @@ static bool send_encoded(NodeId to, const Encoded *data, long long size, Priorit
     const BatchItem *items = (const BatchItem *)(void *)data->items->data;
     uint32_t count = data->items->len;
     Message message = message_list(0, 0, 0, data->bytes->data, data->bytes->len);
+
     uint64_t bytes = count ? 0 : CONTROL_BYTES;
     for (uint32_t i = 0; i < count; i++)
         bytes += node_publication(turn.node, items[i].publication)->size;
@@ -20,6 +21,7 @@ static bool send_encoded(NodeId to, const Encoded *data, long long size, Priorit
     if (size < 0 && bytes > UINT32_MAX)
         node_fail(turn.node, "the publications in one message exceed 4 GiB; send them separately");
     message.size = (uint32_t)(size >= 0 ? (uint64_t)size : MIN(bytes, UINT32_MAX));
+
     if (count == 1) {
         message.publication = items->publication;
         message.hops = (uint16_t)items->hops;
@@ -27,6 +29,7 @@ static bool send_encoded(NodeId to, const Encoded *data, long long size, Priorit
     }
     if (count > 1)
         message = batch_message(&message, items, count);
+
     bool queued = node_send_priority(turn.node, to, &message, priority);
     if (count > 1)
         g_free((void *)message.data);
@@ -39,13 +42,16 @@ static PyObject *py_send(FAST_ARGUMENTS)
     NodeId to;
     Message message;
     long long size = -1, priority = PRIORITY_NORMAL;
-    if (G_LIKELY(count == 2 && !keywords))
-        found[0] = arguments[0], found[1] = arguments[1];
-    else if (!READ_ARGUMENTS("send", 2, found, "to", "message", "size", "priority"))
+
+    if (G_LIKELY(count == 2 && !keywords)) {
+        found[0] = arguments[0];
+        found[1] = arguments[1];
+    } else if (!READ_ARGUMENTS("send", 2, found, "to", "message", "size", "priority"))
         return NULL;
     if (!read_other(self, found[0], &to) || (found[2] && !read_whole(found[2], "size", UINT32_MAX, &size)) ||
         (found[3] && !read_whole(found[3], "priority", PRIORITY_URGENT, &priority)))
         return NULL;
+
     if (Py_TYPE(found[1]) == &publication_type) {
         if (!publication_message(found[1], &message) || !watch_copy(to, message.publication) || !watch_send())
             return NULL;
@@ -55,6 +61,7 @@ static PyObject *py_send(FAST_ARGUMENTS)
             publication_note_sent(message.publication);
         return PyBool_FromLong(node_send_priority(turn.node, to, &message, (Priority)priority));
     }
+
     Encoded data;
     PyObject *result = NULL;
     bool allowed = codec_encode(found[1], &data) && watch_send();
@@ -79,12 +86,14 @@ static PyObject *py_deliver(PyObject *self, PyObject *publication)
 
 static PyObject *py_new_publication(FAST_ARGUMENTS)
 {
+    enum { DEFAULT_BYTES = 1000 };
     PyObject *found[2];
-    long long size = 1000, group = 0;
+    long long size = DEFAULT_BYTES, group = 0;
     if (!READ_ARGUMENTS("new_publication", 0, found, "size", "group") || !is_turn_of(self) ||
         (found[0] && !read_whole(found[0], "size", UINT32_MAX, &size)) ||
         (found[1] && !read_whole(found[1], "a group", UINT32_MAX, &group)) || !watch_publication())
         return NULL;
+
     uint32_t id = node_publish(turn.node, (uint32_t)group, (uint32_t)size);
     if (id != PUBLICATION_NONE)
         return publication_created(id);
@@ -110,6 +119,7 @@ static PyObject *py_has(PyObject *self, PyObject *publication)
     uint32_t id;
     if (!is_turn_of(self) || !read_id(publication, &id))
         return NULL;
+
     const PyPublication *object = Py_TYPE(publication) == &publication_type ? (PyPublication *)publication : NULL;
     if (object && object->is_new)
         return PyBool_FromLong(object->owner == node_id(turn.node));
@@ -124,6 +134,7 @@ static PyObject *py_in_group(FAST_ARGUMENTS)
     if (!READ_ARGUMENTS("in_group", 1, found, "group", "node") || !is_turn_of(self) ||
         !read_whole(found[0], "a group", UINT32_MAX, &group) || (found[1] && !read_node(found[1], &node)))
         return NULL;
+
     uint32_t known;
     const uint32_t *groups = node_groups(turn.node, &known);
     if (group && node_find(groups, known, (uint32_t)group) == known)
@@ -137,6 +148,7 @@ static PyObject *py_members(PyObject *self, PyObject *publication)
     uint32_t count;
     if (!is_turn_of(self) || !publication_message(publication, &message))
         return NULL;
+
     const NodeId *members = node_members(turn.node, message.publication, &count);
     if (members || node_publication(turn.node, message.publication)->group)
         return tuple_of(members, count);

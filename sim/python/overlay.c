@@ -72,6 +72,7 @@ static Topology *build(const void *data, const OverlayScope *scope, GError **err
     Topology *topology = NULL;
     const char *a, *b; /* the two ends of each link, as arrays of NodeId */
     Py_ssize_t a_size, b_size;
+
     run_open(&run);
     PyObject *ends = PyObject_CallMethod(loader, "links", "ONKI", config->definition->description, values_of(config),
                                          (unsigned long long)scope->seed, scope->nodes);
@@ -82,6 +83,7 @@ static Topology *build(const void *data, const OverlayScope *scope, GError **err
         g_autofree char *text = exception_text();
         overlay_error(error, "[overlay] kind = %s: %s", config->definition->variant.name, text);
     }
+
     Py_XDECREF(ends);
     run_end(&run);
     return topology;
@@ -90,7 +92,8 @@ static Topology *build(const void *data, const OverlayScope *scope, GError **err
 /* A guess for the estimate of the cost; only a run shows the degree. */
 static double degree(const void *config, double nodes)
 {
-    return MIN(8, nodes - 1);
+    enum { TYPICAL_DEGREE = 8 };
+    return MIN(TYPICAL_DEGREE, nodes - 1);
 }
 
 const Overlay overlay_callbacks = { .build = build, .degree = degree };

@@ -13,6 +13,7 @@ static PyObject *py_send(FAST_ARGUMENTS)
     if (!READ_ARGUMENTS("send", 2, found, "to", "message", "size") || !read_other(self, found[0], &to) ||
         (found[2] && !read_whole(found[2], "size", UINT32_MAX, &size)))
         return NULL;
+
     bool allowed = codec_encode(found[1], &data) && watch_send();
     if (allowed && data.items->len) {
         PyErr_SetString(PyExc_TypeError, "an overlay cannot send a publication; let the protocol send it");
@@ -22,6 +23,7 @@ static PyObject *py_send(FAST_ARGUMENTS)
         Message message = message_list(0, 0, (uint32_t)size, data.bytes->data, data.bytes->len);
         (turn.run->connected ? overlay_send_connected : overlay_send)(turn.node, to, &message);
     }
+
     codec_clear(&data);
     if (!allowed)
         return NULL;

@@ -55,6 +55,7 @@ static void receive_data(NodeId from, PyObject *sender, const Message *message)
         Message item = batched ? batch_item(turn.node, message, i) : *message;
         complete = (publications[i] = copy_lend(from, &item)) != NULL;
     }
+
     PyObject *data = complete ? codec_decode(message->data, batch_data_size(message), publications, count) : NULL;
     turn_call(hooks.receive, sender, data, 2);
     Py_XDECREF(data);
@@ -68,6 +69,7 @@ static void receive(Node *self, NodeId from, const Message *message)
     PyObject *sender = PyLong_FromLong(from);
     turn.run->watch.received++;
     turn.run->watch.receiving = true;
+
     if (message->data) {
         receive_data(from, sender, message);
     } else {
@@ -75,6 +77,7 @@ static void receive(Node *self, NodeId from, const Message *message)
         turn_call(hooks.receive, sender, publication, 2);
         publication_return(publication);
     }
+
     turn.run->watch.receiving = false;
     Py_XDECREF(sender);
     turn = before;

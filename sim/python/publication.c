@@ -5,13 +5,14 @@
 
 #include <structmember.h>
 
-static PyPublication *spare; /* an object that nobody has kept, to be used again */
+static PyPublication *spare; /* a free list of one object, which saves an allocation per message */
 
 PyObject *publication_lend(NodeId sender, const Message *message)
 {
     PyPublication *object = spare ? g_steal_pointer(&spare) : PyObject_New(PyPublication, &publication_type);
     if (!object)
         return NULL;
+
     object->facts = *node_publication(turn.node, message->publication);
     object->run = turn.run->serial;
     object->id = message->publication;
@@ -34,6 +35,7 @@ PyObject *publication_created(uint32_t id)
     PyObject *object = publication_lend(NODE_NONE, &(Message){ .publication = id });
     if (!object)
         return NULL;
+
     if (!turn.run->created)
         turn.run->created = g_hash_table_new_full(NULL, NULL, NULL, object_drop);
     ((PyPublication *)object)->is_new = true;
@@ -103,6 +105,7 @@ bool publication_message(PyObject *object, Message *message)
                      publication->owner, node_id(turn.node));
         return false;
     }
+
     if (G_UNLIKELY(publication->is_new))
         hold(publication);
     *message = (Message){ .publication = publication->id,
@@ -153,7 +156,8 @@ static PyObject *get_published(PyObject *self, void *unused)
 /* A publication cannot be changed, so it is its own copy. */
 static PyObject *itself(PyObject *self, PyObject *unused)
 {
-    return Py_INCREF(self), self;
+    Py_INCREF(self);
+    return self;
 }
 
 static PyMemberDef members[] = {

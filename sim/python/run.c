@@ -61,13 +61,14 @@ static bool session_begin(Run *run, const UserConfig *config, uint64_t seed)
         !(run->measures = PyObject_GetAttrString(run->session, "measures")) ||
         !(run->random = PyObject_GetAttrString(run->session, "random")))
         return false;
+
     if (PyType_Check(run->class) && PyType_IsSubtype((PyTypeObject *)run->class, run->role->type))
         return true;
     PyErr_SetString(PyExc_TypeError, "the file does not define the same classes each time");
     return false;
 }
 
-static void hooks_name(void)
+static void intern_hook_names(void)
 {
     hooks = (HookNames){
         .init = PyUnicode_InternFromString("__init__"),
@@ -87,12 +88,15 @@ void run_open(Run *run)
 {
     static uint64_t runs;
     run->lock = PyGILState_Ensure();
-    runs += !open_runs++;
+    if (open_runs == 0)
+        runs++;
+    open_runs++;
     run->serial = runs;
     run->timers = g_ptr_array_new();
     run->free_tags = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     if (!hooks.init)
-        hooks_name();
+        intern_hook_names();
+
     /* A handler of the program cannot end an endless loop in Python, so Ctrl-C ends the process during a run.  A
      * worker ignores Ctrl-C, because its parent ends it. */
     sigaction(SIGINT, NULL, &run->interrupt);
@@ -114,6 +118,8 @@ void run_end(void *shared)
     Run *run = shared;
     if (!run->serial)
         return;
+
+    g_assert(open_runs > 0);
     watch_end(run);
     g_clear_pointer(&run->created, g_hash_table_unref);
     Py_XDECREF(run->class);
@@ -121,9 +127,11 @@ void run_end(void *shared)
     Py_XDECREF(run->measures);
     Py_XDECREF(run->random);
     Py_XDECREF(run->session);
+
     if (!--open_runs)
         Py_XDECREF(PyObject_CallMethod(loader, "forget", NULL));
     PyErr_Clear();
+
     g_free(run->problem);
     g_ptr_array_unref(run->timers);
     g_array_unref(run->free_tags);
@@ -150,6 +158,7 @@ void turn_conclude(PyObject *result)
         Py_DECREF(result);
         return;
     }
+
     g_autofree char *text = exception_text();
     turn_fail(text);
 }
@@ -163,6 +172,7 @@ void turn_start(const UserConfig *config)
         turn_conclude(NULL);
     else if (config != turn.run->config)
         turn_conclude(PyObject_CallMethod(turn.run->session, "equip", "ON", turn.state->object, values_of(config)));
+
     if (turn.state->object && Py_TYPE(turn.state->object)->tp_init != PyBaseObject_Type.tp_init)
         turn_call(hooks.init, NULL, NULL, 0);
     turn_call(hooks.start, NULL, NULL, 0);

@@ -85,6 +85,7 @@ static inline void turn_call(PyObject *name, PyObject *first, PyObject *second, 
         PyErr_Clear();
         return;
     }
+
     PyObject *result = complete ? PyObject_VectorcallMethod(name, arguments, 1 + count, NULL) : NULL;
     if (G_LIKELY(result == Py_None))
         Py_DECREF(result);

@@ -18,6 +18,7 @@ PyObject *timer_new(SimTime delay, PyObject *function, PyObject *const *argument
         Py_XDECREF(tuple);
         return NULL;
     }
+
     for (Py_ssize_t i = 0; i < count; i++) {
         Py_INCREF(arguments[i]);
         PyTuple_SET_ITEM(tuple, i, arguments[i]);
@@ -25,6 +26,7 @@ PyObject *timer_new(SimTime delay, PyObject *function, PyObject *const *argument
     Py_INCREF(function);
     timer->function = function;
     timer->arguments = tuple;
+
     timer->owner = turn.state;
     timer->link = &turn.state->timers;
     timer->next = turn.state->timers;
@@ -45,7 +47,7 @@ PyObject *timer_new(SimTime delay, PyObject *function, PyObject *const *argument
 }
 
 /* Ends a pending timer, and calls its function if `calls` is true. */
-static PyObject *end(PyTimer *timer, bool calls)
+static PyObject *finish_timer(PyTimer *timer, bool calls)
 {
     PyObject *function = g_steal_pointer(&timer->function), *arguments = g_steal_pointer(&timer->arguments);
     *timer->link = timer->next;
@@ -53,6 +55,7 @@ static PyObject *end(PyTimer *timer, bool calls)
         timer->next->link = timer->link;
     g_array_append_val(turn.run->free_tags, timer->tag);
     Py_DECREF(timer);
+
     PyObject *result = calls ? PyObject_Call(function, arguments, NULL) : NULL;
     Py_DECREF(function);
     Py_DECREF(arguments);
@@ -61,13 +64,13 @@ static PyObject *end(PyTimer *timer, bool calls)
 
 PyObject *timer_fire(uint32_t tag)
 {
-    return end(turn.run->timers->pdata[tag], true);
+    return finish_timer(turn.run->timers->pdata[tag], true);
 }
 
 void timers_drop(void)
 {
     while (turn.state->timers)
-        end(turn.state->timers, false);
+        finish_timer(turn.state->timers, false);
 }
 
 static PyObject *cancel(PyObject *self, PyObject *unused)
@@ -77,8 +80,9 @@ static PyObject *cancel(PyObject *self, PyObject *unused)
         Py_RETURN_FALSE;
     if (timer->owner != turn.state)
         return PyErr_Format(PyExc_RuntimeError, "this timer belongs to another node");
+
     (void)turn.run->role->cancel(turn.node, timer->id);
-    end(timer, false);
+    finish_timer(timer, false);
     Py_RETURN_TRUE;
 }
 

@@ -7,7 +7,14 @@
 
 const gboolean *watch_forced;
 
-enum { MANY = 1000000 };
+/* These limits are far above the counts of a correct protocol, yet an endless loop soon reaches them. */
+enum {
+    RUNAWAY_EVENTS = 1000000,
+    MAX_CLOCK_READS = 10 * RUNAWAY_EVENTS,          /* in one callback */
+    MAX_INSTANT_PUBLICATIONS = RUNAWAY_EVENTS / 10, /* at one instant, plus the next number per node */
+    MAX_INSTANT_PUBLICATIONS_PER_NODE = 10,
+    FLOOD_MESSAGES_PER_LINK = 4, /* leaves room for announcements, requests and acknowledgements */
+};
 
 /* Ends the run.  The message also has the line of the user's code that is running. */
 static G_GNUC_PRINTF(1, 2) bool stop(const char *format, ...)
@@ -16,27 +23,31 @@ static G_GNUC_PRINTF(1, 2) bool stop(const char *format, ...)
     va_start(arguments, format);
     g_autofree char *what = g_strdup_vprintf(format, arguments);
     va_end(arguments);
+
     PyObject *place = PyObject_CallMethod(loader, "place", NULL);
     g_autofree char *text = g_strdup_printf("%s\n    %s\n    If this is intended, add --force.", what,
                                             place ? PyBytes_AS_STRING(place) : "");
     Py_XDECREF(place);
+
     turn_fail(text);
     PyErr_SetString(PyExc_SystemExit, "the run has ended"); /* ends a loop, also one with `except Exception` */
     return false;
 }
 
-/* A timer below 1 us costs 1, and every other callback earns EARNED.  So each event may start a short chain. */
+/* Leaky bucket: a timer below 1 us adds 1, and any other callback drains EARNED.  So short chains are allowed. */
 bool watch_timer(SimTime delay, PyObject *function)
 {
     enum { EARNED = 100, SHORT_NS = 1000 };
     Watch *watch = &turn.run->watch;
     if (delay >= SHORT_NS || *watch_forced)
         return true;
+
     uint64_t earned = watch->calls > watch->timers.calls ? EARNED * (watch->calls - watch->timers.calls) : 0;
     watch->timers.calls = MAX(watch->calls, watch->timers.calls) + 1; /* the call of this timer earns nothing */
     watch->timers.spent += 1 - MIN(earned, watch->timers.spent);
-    if (watch->timers.spent < MANY + (uint64_t)EARNED * node_count(turn.node))
+    if (watch->timers.spent < RUNAWAY_EVENTS + (uint64_t)EARNED * node_count(turn.node))
         return true;
+
     PyObject *name = PyObject_GetAttrString(function, "__name__");
     g_autofree char *called = g_strdup(name && PyUnicode_Check(name) ? PyUnicode_AsUTF8(name) : NULL);
     Py_XDECREF(name);
@@ -49,9 +60,11 @@ bool watch_timer(SimTime delay, PyObject *function)
 bool watch_clock(void)
 {
     Watch *watch = &turn.run->watch;
-    if (watch->clock.call != watch->calls)
-        watch->clock.call = watch->calls, watch->clock.reads = 0;
-    if (++watch->clock.reads < UINT64_C(10) * MANY || *watch_forced)
+    if (watch->clock.call != watch->calls) {
+        watch->clock.call = watch->calls;
+        watch->clock.reads = 0;
+    }
+    if (++watch->clock.reads < MAX_CLOCK_READS || *watch_forced)
         return true;
     return stop("simulated time stands still: self.now does not change while a method runs; to wait, use "
                 "self.after(seconds, function) and return");
@@ -69,24 +82,29 @@ bool watch_instant(void)
         watch->instant.fresh = watch->instant.published;
     }
     watch->instant.published = watch->published;
+
     double floods = (double)(watch->published - watch->instant.fresh + 1);
-    double allowed = MANY + (double)watch->instant.pending +
-                     node_count(turn.node) * (4 * floods * node_degree(turn.node) + (double)watch->published);
+    double allowed =
+        RUNAWAY_EVENTS + (double)watch->instant.pending +
+        node_count(turn.node) * (FLOOD_MESSAGES_PER_LINK * floods * node_degree(turn.node) + (double)watch->published);
     if ((double)(watch->received - watch->instant.received) < allowed || *watch_forced)
         return true;
+
     return stop("simulated time stands still: the nodes answer each other's messages without end, and messages take no "
                 "time; stop answering, or set a latency in [network]");
 }
 
-/* Answers multiply if the copies under way have grown by half while the number of answers has doubled. */
-static bool answers_judge(Watch *watch)
+/* Answers multiply if the copies in flight have grown by half while the number of answers has doubled. */
+static bool check_answer_growth(Watch *watch)
 {
     enum { PER_NODE = 4 };
     uint64_t answers = ++watch->created.answers, before = watch->created.copies;
     if (answers & (answers - 1))
-        return true;
+        return true; /* checks only at powers of two */
+
     uint64_t copies = watch->created.copies = node_copies_in_transit(turn.node, PUBLICATION_NONE);
-    if (copies < MANY / 4 || copies < before + before / 2 || answers < (uint64_t)PER_NODE * node_count(turn.node))
+    if (copies < RUNAWAY_EVENTS / 4 || copies < before + before / 2 ||
+        answers < (uint64_t)PER_NODE * node_count(turn.node))
         return true;
     return stop("publications keep multiplying: %" G_GUINT64_FORMAT " copies are in flight, because each answer is "
                 "answered by several nodes; answer only some, as in: if publication.source == 0: …",
@@ -98,13 +116,15 @@ bool watch_publication(void)
     Watch *watch = &turn.run->watch;
     if (*watch_forced)
         return true;
+
     if (watch->created.time != node_now(turn.node))
         watch->created.at_once = 0;
     watch->created.time = node_now(turn.node);
-    if (++watch->created.at_once >= MANY / 10 + UINT64_C(10) * node_count(turn.node))
+    if (++watch->created.at_once >=
+        MAX_INSTANT_PUBLICATIONS + (uint64_t)MAX_INSTANT_PUBLICATIONS_PER_NODE * node_count(turn.node))
         return stop("simulated time stands still: new publications are made without end; publish() is called for "
                     "each, so do not create the next one there, but when this one is delivered or in a timer");
-    return !watch->receiving || answers_judge(watch);
+    return !watch->receiving || check_answer_growth(watch);
 }
 
 static void suspect_drop(Watch *watch)
@@ -114,15 +134,16 @@ static void suspect_drop(Watch *watch)
 
 /* Copies multiply if their number has doubled, and one node has sent many to the same receivers.  A large flood does
  * only the first, and a publication that circles only the second. */
-static bool suspect_judge(Watch *watch)
+static bool check_copy_growth(Watch *watch)
 {
     enum { REPEATS = 8 };
     uint64_t copies = node_copies_in_transit(turn.node, watch->suspect.publication), before = watch->suspect.copies;
     bool repeats = watch->suspect.sent >= (uint64_t)REPEATS * g_hash_table_size(watch->suspect.receivers);
     if (copies > before / 2 && copies < (repeats ? 2 : 4) * before)
         return true;
+
     suspect_drop(watch);
-    if (copies < before || !repeats || node_copies_in_transit(turn.node, PUBLICATION_NONE) < MANY)
+    if (copies < before || !repeats || node_copies_in_transit(turn.node, PUBLICATION_NONE) < RUNAWAY_EVENTS)
         return true;
     return stop("the copies of publication %u keep multiplying: %" G_GUINT64_FORMAT " are in flight, because nodes "
                 "forward it again and again; forward only the first copy, as in: if self.deliver(publication): …",
@@ -132,10 +153,11 @@ static bool suspect_judge(Watch *watch)
 /* Begins to watch how often this node sends this publication to each receiver. */
 static void suspect_choose(Watch *watch, uint32_t publication)
 {
-    enum { COPIES_LEAST = 500 };
+    enum { MIN_COPIES = 500 };
     watch->suspect.copies = node_copies_in_transit(turn.node, publication);
-    if (watch->suspect.copies < COPIES_LEAST)
+    if (watch->suspect.copies < MIN_COPIES)
         return;
+
     watch->suspect.receivers = g_hash_table_new(NULL, NULL);
     watch->suspect.node = node_id(turn.node);
     watch->suspect.publication = publication;
@@ -146,10 +168,10 @@ static void suspect_choose(Watch *watch, uint32_t publication)
 static bool is_time_to_count(Watch *watch)
 {
     uint64_t missing = watch->sent - MIN(watch->received, watch->sent), next = missing + missing / 4;
-    bool is_time = missing >= MAX(watch->suspect.next, MANY / 2) && !*watch_forced;
+    bool is_time = missing >= MAX(watch->suspect.next, RUNAWAY_EVENTS / 2) && !*watch_forced;
     if (is_time || next < watch->suspect.next)
         watch->suspect.next = next;
-    if (missing < MANY / 4)
+    if (missing < RUNAWAY_EVENTS / 4)
         suspect_drop(watch);
     return is_time;
 }
@@ -158,11 +180,12 @@ bool watch_suspect(NodeId to, uint32_t publication)
 {
     Watch *watch = &turn.run->watch;
     if (watch->copies_sent % WATCH_EVERY == 0 && is_time_to_count(watch)) {
-        if (watch->suspect.receivers && !suspect_judge(watch))
+        if (watch->suspect.receivers && !check_copy_growth(watch))
             return false;
         if (!watch->suspect.receivers)
             suspect_choose(watch, publication);
     }
+
     if (!watch->suspect.receivers || watch->suspect.publication != publication ||
         watch->suspect.node != node_id(turn.node))
         return true;
@@ -172,7 +195,7 @@ bool watch_suspect(NodeId to, uint32_t publication)
 }
 
 /* Returns the name of the note in _mistakes.py; NULL if all is well. */
-static const char *silence(const Run *run)
+static const char *inactivity_note(const Run *run)
 {
     const Watch *watch = &run->watch;
     if (run->role->type == &peer_type)
@@ -192,7 +215,7 @@ void watch_end(Run *run)
 {
     Node *node = run->watch.node;
     suspect_drop(&run->watch);
-    const char *topic = node && !run->failed && node_count(node) > 1 ? silence(run) : NULL;
+    const char *topic = node && !run->failed && node_count(node) > 1 ? inactivity_note(run) : NULL;
     PyObject *text = topic ? PyObject_CallMethod(run->definition->description, "silence", "s", topic) : NULL;
     if (text)
         node_note(node, topic, "%s", PyBytes_AS_STRING(text));

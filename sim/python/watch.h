@@ -8,7 +8,7 @@
 
 extern const gboolean *watch_forced; /* the option --force: no run is ended */
 
-enum { WATCH_EVERY = 4096 }; /* messages between two closer looks */
+enum { WATCH_EVERY = 4096 }; /* messages between two checks */
 
 bool watch_instant(void);
 bool watch_suspect(NodeId to, uint32_t publication);
