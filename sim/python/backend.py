@@ -56,11 +56,13 @@ def _write(directory: str, files: dict[str, bytes], tag: str = ANYWHERE) -> str:
     files["INFO/licenses/LICENSE"] = _licence()
     order = sorted(files, key=lambda path: (path.startswith("INFO/"), path))
     files = {re.sub("^INFO/", f"{stem}.dist-info/", path): files[path] for path in order}
+
     record = ""
     for path, data in files.items():
         digest = base64.urlsafe_b64encode(hashlib.sha256(data).digest()).rstrip(b"=").decode()
         record += f"{path},sha256={digest},{len(data)}\n"
     files[f"{stem}.dist-info/RECORD"] = f"{record}{stem}.dist-info/RECORD,,\n".encode()
+
     name = f"{stem}-{tag}.whl"
     with zipfile.ZipFile(Path(directory, name), "w") as wheel:
         for path, data in files.items():
@@ -71,7 +73,7 @@ def _write(directory: str, files: dict[str, bytes], tag: str = ANYWHERE) -> str:
 
 
 def _files(directory: Path, name: str) -> dict[str, bytes]:
-    """Return the files below a directory, with `name` in its place; not those that their use has left."""
+    """Return the files below a directory under the prefix `name`, without hidden files, caches and results."""
     paths = {path.relative_to(directory): path for path in directory.rglob("*") if path.is_file()}
     return {f"{name}/{short}": path.read_bytes() for short, path in paths.items()
             if not any(part.startswith(".") or part in ("__pycache__", "results") for part in short.parts)}
@@ -112,6 +114,7 @@ def _obstacle() -> str:
         return "it runs only on Linux"
     if not shutil.which("make"):
         return "make is missing"
+
     missing = subprocess.run(_make("missing"), check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines()
     return f"these are missing: {', '.join(missing)}; install them (see sim/docs/install.md)" if missing else ""
 
@@ -126,11 +129,13 @@ def _build_program(directory: str) -> str:
         if not (headers / "Python.h").exists():
             hosts = ""
             _say("the headers of this Python are missing (Debian: python3-dev), so protocols in Python cannot run")
+
         _say("compiling the program banyan, which takes some minutes")
         subprocess.run(_make("library", f"BUILD={build}", f"HOSTS={hosts}", "MPI="), check=True)
         Path(built, "bin").mkdir()
         for library in Path(build).glob("*.so"):
             shutil.copy(library, Path(built, "bin"))
+
         python = "cp{}{}".format(*sys.version_info)
         system = sysconfig.get_platform().replace("-", "_")
         return write_with_program(directory, Path(built), f"{python}-{python}{sys.abiflags}-{system}")

@@ -16,11 +16,13 @@ def main() -> None:
 def _simulate() -> None:
     import ctypes
     import signal
+
     here = os.path.dirname(os.path.realpath(__file__))
     sys.path[:] = [path for path in sys.path if os.path.realpath(path) != here]
     if os.path.dirname(here) not in [os.path.realpath(path) for path in sys.path]:      # after pip install --target
         sys.path.append(os.path.dirname(here))
     os.environ.pop("VIRTUAL_ENV", None)         # the packages are those of this Python, whatever else is activated
+
     # Undo what Python has changed, so that the simulator behaves as the program does.
     if signal.getsignal(signal.SIGINT) is signal.default_int_handler:
         signal.signal(signal.SIGINT, signal.SIG_DFL)
@@ -33,6 +35,7 @@ def _simulate() -> None:
         simulator = ctypes.CDLL(path)
     except OSError as error:
         sys.exit(f"banyan: {error}; install it again: pip install --force-reinstall --no-cache-dir …")
+
     simulator.banyan_hosted(os.fsencode(path), f"{sys.implementation.cache_tag}{sys.abiflags}".encode())
     words = [b"banyan", *map(os.fsencode, sys.argv[1:])]
     libc.exit(simulator.main(len(words), (ctypes.c_char_p * (len(words) + 1))(*words, None)))

@@ -59,6 +59,7 @@ def _definition(value: Any, name: str) -> str:
             if min(part.lineno for part in [node, *getattr(node, "decorator_list", [])]) <= line <= \
                     (node.end_lineno or 0):
                 return _lines(text, node)
+
     for text in _texts():
         for node in _statements(text, name):
             return _lines(text, node)
@@ -100,6 +101,7 @@ class _Writer:
             if self.written[name] is not value and is_local(value):
                 raise Error(f"two different things are called {name}; run the cells that use it again")
             return
+
         self.written[name] = value
         if isinstance(value, types.ModuleType):
             self.modules.add(value.__name__)
@@ -119,6 +121,7 @@ class _Writer:
         if data is None or b"__main__" in data:
             raise Error(f"the class uses the variable {name}, but a {type(value).__name__} like this cannot be copied "
                         "to the simulator; create it in a method, such as start()")
+
         self.modules.add(str(getattr(value, "__module__", "")))
         self.parts.append(f"{name} = __import__('pickle').loads({data!r})")
 
@@ -128,6 +131,7 @@ class _Writer:
             self.add(own, value)
             self.parts.append(f"{name} = {own}")
             return
+
         text = _definition(value, name)
         known = dict(getattr(sys.modules.get(value.__module__), "__dict__", {}))
         known.update({base.__name__: base for base in getattr(value, "__bases__", ()) if is_local(base)})
@@ -135,6 +139,7 @@ class _Writer:
             for variable, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
                 if variable != "__class__":
                     known[variable] = cell.cell_contents
+
         for used in dict.fromkeys(_global_names(symtable.symtable(text, name, "exec"))):
             if used in known and used[:2] != "__" and known[used] is not getattr(builtins, used, self):
                 self.add(used, known[used])

@@ -25,9 +25,11 @@ class Figure:
         ending = file.suffix.lower()
         if ending not in (".svg", ".pdf", ".png", ".tsv"):
             raise Error(f"cannot save a figure as '{file.name}'; use a name that ends with .svg, .pdf, .png or .tsv")
+
         if ending == ".svg":
             file.write_text(self.svg, "utf-8")
             return
+
         with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
             _draw(self._results, scratch, "svg" if ending == ".tsv" else f"svg,{ending[1:]}")
             again = pathlib.Path(scratch, f"{self.name}.svg")
@@ -104,6 +106,7 @@ def figures(directory: str | os.PathLike[str]) -> Figures:
     if not isinstance(directory, (str, os.PathLike)):
         raise Error('figures() needs the directory of the results; use run(…, output="results"), and then '
                     'figures("results")')
+
     with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
         listed, notes = _draw(os.fspath(directory), scratch, "svg")
         sys.stderr.write(notes)

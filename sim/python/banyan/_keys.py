@@ -42,6 +42,7 @@ def _kind(hint: Any) -> tuple[str | None, tuple[Any, ...]]:
             return _kind(hint.__value__)
         except (NameError, RecursionError):
             return None, ()
+
     origin, parts = typing.get_origin(hint), typing.get_args(hint)
     if origin is typing.Annotated:
         return (parts[1], ()) if parts[1] in _UNITS else _kind(parts[0])
@@ -63,6 +64,7 @@ def _as_text(kind: str, value: Any) -> str:
         return str(value)
     if isinstance(value, str) != (kind == "text") or isinstance(value, bool) != (kind == "bool"):
         raise TypeError
+
     if kind == "bool":
         return "yes" if value else "no"
     if kind == "duration":
@@ -100,6 +102,7 @@ def _key(protocol: type, owner: type, attribute: str, hint: Any, source: str) ->
         hint = object
     if hint is typing.ClassVar or typing.get_origin(hint) is typing.ClassVar:
         return None
+
     kind, choices = _kind(hint)
     default: Any = getattr(protocol, attribute) if has_default else None
     if attribute.isupper() or not (kind or isinstance(default, (list, set, dict))):
@@ -107,11 +110,13 @@ def _key(protocol: type, owner: type, attribute: str, hint: Any, source: str) ->
     if not kind:
         raise Mistake(f"{where}: a key must be int, float, bool, str, Literal[…], or banyan.Duration, Share, Rate or "
                       "Size.  Create the state of a node in start(); mark a constant with typing.ClassVar")
+
     is_method = hasattr(BASES[role_of(protocol)], attribute) and attribute not in (*LATER, "connected")
     if attribute in _TAKEN or is_method or role_of(protocol) == "protocol" and re.match("over(_|$)", attribute):
         raise Mistake(f"{where}: Banyan uses this name; give the key another one")
     if not re.fullmatch("[a-z][a-z0-9_]*", attribute):
         raise Mistake(f"{where}: the name of a key has only small letters, digits and _")
+
     try:
         fallback = _as_text(kind, default) if has_default else None
         if kind == "whole" and default is not None and default < 0:
@@ -152,12 +157,14 @@ def _measures(protocol: type, code: Source) -> dict[str, str]:
         return {}
     if not all(re.fullmatch("[a-z][a-z0-9_]*", name) for name in given):
         return {}
+
     has_other_use = owner_of(protocol, "measure") or code.sets("measure") or code.reads("measures")
     if has_other_use and not code.calls_ours("measure"):
         return {}
     waits_for_end = owner_of(protocol, "at_end") and not code.mentions("at_end")
     if not code.mentions("measure") and not waits_for_end:
         return {}
+
     return {name: str(given[name]) if isinstance(given, dict) else f'the values of self.measure("{name}", …)'
             for name in given}
 
@@ -187,6 +194,7 @@ class Description:
                           f'name = "my-{a_role.split()[1]}", with letters, digits and hyphens')
         first_lines = (kind.__doc__ or "").strip().split("\n\n")[0]
         self.summary = " ".join(first_lines.split()).rstrip(".") or f"{a_role} in Python"
+
         code = Source(kind, files)
         self.keys = _keys(kind, source)
         keys = {key.attribute for key in self.keys}
@@ -197,13 +205,21 @@ class Description:
         self.publishes = owner_of(kind, "publish") is not None
         self.creates = self.role == "protocol" and "new_publication" not in keys and code.calls_ours("new_publication")
         self.connected = self.role == "overlay" and "connected" not in keys and bool(getattr(kind, "connected"))
+
         # The methods of LATER that the class must not see, because it may test for an attribute of its own.
-        self.hidden = ["found_down"] * (not self.detects) + ["measure"] * (not self.measures and code.sets("measure"))
-        self.hidden += ["new_publication"] * (self.role == "protocol" and not self.creates)
+        self.hidden: list[str] = []
+        if not self.detects:
+            self.hidden.append("found_down")
+        if not self.measures and code.sets("measure"):
+            self.hidden.append("measure")
+        if self.role == "protocol" and not self.creates:
+            self.hidden.append("new_publication")
+
         self._silences = _mistakes.silences(code)
         self._advice = _mistakes.unannotated(code, {name for base in kind.__mro__ if base not in OURS
                                                     for name in _hints(base)})
         self.links_place = f"{kind.__name__}.links(){code.place('links')}"
+
         if self.role != "graph":
             _mistakes.check_state(kind)
         elif self.counters or self.measures:

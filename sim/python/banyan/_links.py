@@ -17,6 +17,7 @@ def _pairs_of_graph(graph: Any, nodes: int, where: str) -> Iterable[Any]:
     if len(graph) != nodes:
         raise Mistake(f"{where} returns a graph of {len(graph)} nodes, but the scenario has {nodes}; use self.nodes, "
                       f"or set nodes = {len(graph)} in [overlay]")
+
     number = {node: i for i, node in enumerate(graph.nodes)}
     return ((number[a], number[b]) for a, b in graph.edges())
 
@@ -27,8 +28,9 @@ def ends(links: Any, nodes: int, where: str) -> tuple[bytes, bytes]:
         links = _pairs_of_graph(links, nodes, where)
     if not isinstance(links, Iterable):
         raise Mistake(f"{where} returns {links!r:.80}; yield pairs of nodes, or return a NetworkX graph")
+
     first, second = array.array("I"), array.array("I")
-    most = min(10**6 + 4 * nodes**2, 2**31 - 1)
+    limit = min(10**6 + 4 * nodes**2, 2**31 - 1)        # far above a complete graph; it only ends an endless generator
     for link in links:
         try:
             a, b = map(operator.index, link)
@@ -36,8 +38,9 @@ def ends(links: Any, nodes: int, where: str) -> tuple[bytes, bytes]:
             raise Mistake(f"{where} gives {link!r:.80}; a link is a pair of node numbers, as in: yield 0, 1") from None
         if not (0 <= a < nodes and 0 <= b < nodes):
             raise Mistake(f"{where} gives the link {a}, {b}; a node must be from 0 to {nodes - 1}")
-        if len(first) == most:
-            raise Mistake(f"{where} gives more than {most} links for {nodes} nodes; let its loop end")
+        if len(first) == limit:
+            raise Mistake(f"{where} gives more than {limit} links for {nodes} nodes; let its loop end")
+
         first.append(a)
         second.append(b)
     return first.tobytes(), second.tobytes()

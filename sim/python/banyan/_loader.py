@@ -75,10 +75,12 @@ def _add_packages(root: str, is_conda: bool) -> None:
     if own not in versions:
         _mistakes.note(f"the environment {root} has {versions[-1]}, but Banyan has {own}; its compiled packages, such "
                        "as numpy, will not load")
+
     before = list(sys.path)
     site.addsitedir(f"{root}/lib/{own if own in versions else versions[-1]}/site-packages")
     if is_conda and own not in versions:        # many shells activate one unasked; it must not hide working packages
         return
+
     added = [path for path in sys.path if path not in before]
     first = next((i for i, path in enumerate(before) if path.endswith("-packages")), len(before))
     sys.path[:] = before[:first] + added + before[first:]
@@ -115,6 +117,7 @@ def forget() -> None:
     packages = {name.partition(".")[0] for name in own}
     for name in [*own, *packages, *(name for name, _ in _codes.values())]:
         sys.modules.pop(name, None)
+
     _seeds.forget()
     gc.collect()
     for stream in sys.stdout, sys.stderr:
@@ -128,6 +131,7 @@ def _execute(path: str, seed: int) -> types.ModuleType:
     _seeds.seed_all(seed)
     if name in sys.modules:
         return sys.modules[name]
+
     module = sys.modules[name] = types.ModuleType(name)
     module.__file__ = path
     search(os.path.dirname(path))
@@ -148,18 +152,21 @@ def _describe(module: types.ModuleType, path: str, source: str) -> list[Descript
                and issubclass(value, tuple(BASES.values())) and value.__module__ == module.__name__}
     chosen = vars(module).get("__banyan_kinds__")       # _cells.py writes this list
     files = Files([path, *_own_modules().values()])
+
     found = []
     for kind, variable in classes.items():
         role = role_of(kind)
-        heirs = [other for other in classes if other is not kind and issubclass(other, kind)]
+        subclasses = [other for other in classes if other is not kind and issubclass(other, kind)]
         hook, arguments = ("links", "self") if role == "graph" else ("receive", "self, sender, message")
-        lacks_publish = not _has(kind, "publish") and any(_has(heir, "publish") for heir in heirs)
-        is_abstract = heirs and (lacks_publish or not _has(kind, hook))
+        lacks_publish = not _has(kind, "publish") and any(_has(other, "publish") for other in subclasses)
+        is_abstract = subclasses and (lacks_publish or not _has(kind, hook))
         if (variable.startswith("_") or is_abstract) if chosen is None else variable not in chosen:
             continue
+
         if role != "overlay" and not _has(kind, hook):
             raise _mistakes.missing_hook(role, Source(kind, files), hook, arguments)
         found.append(Description(kind, variable, path, source, files))
+
     if not found:
         raise Mistake("contains no protocol or overlay; add a class such as: class Mine(banyan.Protocol)")
     return found
@@ -173,6 +180,7 @@ def load(name: bytes) -> tuple[tuple[Any, ...], tuple[bytes, ...]]:
             source = file.read()
     except OSError as error:
         raise Mistake(f"cannot read the file: {error.strerror}") from None
+
     # The name of the file may be that of a module of Python, such as queue.py.
     _codes[path] = f"banyan_plugin_{len(_codes)}", compile(source, path, "exec", dont_inherit=True)
     try:
@@ -218,6 +226,7 @@ class Session(Plain):
                 setattr(self.kind, name, vars(owner)[name])
             elif name in description.hidden:
                 setattr(self.kind, name, _Hidden(name))
+
         for key, value in zip(description.keys, values):
             setattr(self.kind, key.attribute, key.value(value))
         self.counters = {name: index for index, name in enumerate(description.counters)}

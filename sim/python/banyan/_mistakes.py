@@ -21,6 +21,7 @@ _SYNONYMS = {
     "neighbor_down": "neighborremoved neighborlost peerdown linkdown", "links": "edges build",
     "unreachable": "neighbordown",
 }
+_MIN_SIMILARITY = 0.8       # about one wrong letter in five
 
 _SILENCES = {
     "unsent": "no message was sent; {publish} must call self.send().  self.deliver() is false at the source, which "
@@ -40,7 +41,7 @@ def note(text: str) -> None:
     print(f"note: {text}", file=sys.stderr)
 
 
-def _plain(name: str) -> str:
+def _normalized(name: str) -> str:
     return re.sub(r"^(on|handle|do)|message$|msg$", "", name.lower().replace("_", "").replace("bour", "bor")) or "msg"
 
 
@@ -48,7 +49,8 @@ def misspelt(role: str, source: Source) -> dict[str, str]:
     """Return each method that nothing calls and that looks like a missing hook, with this hook."""
     kind = source.kind
     missing = [hook for hook in HOOKS[role] if not owner_of(kind, hook)]
-    spellings = {word: hook for hook in missing for word in (_plain(hook), *_SYNONYMS[hook].split())}
+    spellings = {word: hook for hook in missing for word in (_normalized(hook), *_SYNONYMS[hook].split())}
+
     found = {}
     for base in kind.__mro__:
         for name, value in vars(base).items():
@@ -56,7 +58,7 @@ def misspelt(role: str, source: Source) -> dict[str, str]:
             if base in OURS or not isinstance(value, types.FunctionType) or is_known or source.mentions(name):
                 continue
             import difflib
-            for word in difflib.get_close_matches(_plain(name), spellings, 1, 0.8):
+            for word in difflib.get_close_matches(_normalized(name), spellings, 1, _MIN_SIMILARITY):
                 found[name] = spellings[word]
     return found
 
@@ -82,7 +84,7 @@ def check_state(kind: type) -> None:
 
 
 def silences(source: Source) -> dict[str, str]:
-    """Return the note for each result of silence() in watch.c."""
+    """Return the note for each result of inactivity_note() in watch.c."""
     places = {hook: f"{source.kind.__name__}.{hook}(){source.place(hook)}" for hook in ("start", "publish", "receive")}
     return {topic: text.format(**places) for topic, text in _SILENCES.items()}
 
@@ -95,6 +97,7 @@ def unannotated(source: Source, annotated: set[str]) -> dict[str, str]:
         value: Any = vars(owner)[name] if owner else ()
         if name in (*annotated, "name") or name[0] == "_" or not isinstance(value, (int, float, str, type(None))):
             continue
+
         hint = "float | None" if value is None else type(value).__name__
         advice[name.lower().replace("_", "-")] = (
             f"{kind.__name__}.{name}{source.place(name)} has no annotation; write {name.lower()}: {hint} = {value!r}"

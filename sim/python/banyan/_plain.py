@@ -60,11 +60,13 @@ class Plain:
                         return name, content(value)
                 raise TypeError(f"a message cannot contain an object of type {kind.__name__}; use publications, "
                                 "numbers, strings, bytes, tuples, lists, dicts, sets and dataclasses")
+
             name = f"{kind.__module__}:{kind.__qualname__}"
             if self._find(name) is not kind:
                 raise TypeError(f"a message cannot contain a {kind.__name__}, because the receiver cannot find this "
                                 "class; define it at the top of the file, under this name")
             self._names[kind] = name
+
         if kind in self._fields:
             return (self._names[kind], *[getattr(value, field) for field in self._fields[kind]])
         return (self._names[kind], value.value) if isinstance(value, enum.Enum) else (self._names[kind], *value)
@@ -73,11 +75,13 @@ class Plain:
         """The opposite of flatten()."""
         if name in _MAKERS:
             return _MAKERS[name](*parts)
+
         kind = self._find(name)
         if kind is None:
             raise TypeError(f"a message contains the unknown class {name}")
         if kind not in self._fields:
             return kind(*parts) if issubclass(kind, enum.Enum) else tuple.__new__(kind, parts)
+
         value = object.__new__(kind)
         for field, part in zip(self._fields[kind], parts):
             object.__setattr__(value, field, part)

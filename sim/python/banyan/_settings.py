@@ -16,7 +16,9 @@ def _text(value: object, unit: str) -> str:
         return "yes" if value else "no"
     if isinstance(value, type):
         return str(vars(value).get("name", value.__name__.lower()))
-    return "off" if value is None else f"{value}{unit * isinstance(value, numbers.Real)}"
+    if value is None:
+        return "off"
+    return f"{value}{unit}" if isinstance(value, numbers.Real) else f"{value}"
 
 
 class _Setting:
@@ -33,9 +35,11 @@ class _Setting:
         """Choose another form if the errors are about this key.  Return False if there is none."""
         def plain(text: str) -> str:
             return text.lower().replace("_", "-")
+
         section, _, last = plain(self.key).rpartition(".")
         names = f"[{section.replace('.', ' ')}] {last}: ", f" {plain(self.key)}: "
         own = "\n".join(line for line in errors.split("\n") if any(name in plain(line) for name in names))
+
         if own and self.is_list and not self.is_swept and len(self.values) > 1:
             self.is_swept = True
         elif re.search(r"unit missing.*\bms\b", own) and not self.unit:
@@ -47,8 +51,12 @@ class _Setting:
 
 class Settings:
     def __init__(self, given: Mapping[str, object] | Iterable[str]) -> None:
-        self._settings = [_Setting(*item) for item in given.items()] if isinstance(given, Mapping) else []
-        self._lines = [] if isinstance(given, Mapping) else [given] if isinstance(given, str) else list(given)
+        self._settings: list[_Setting] = []
+        self._lines: list[str] = []
+        if isinstance(given, Mapping):
+            self._settings = [_Setting(*item) for item in given.items()]
+        else:
+            self._lines = [given] if isinstance(given, str) else list(given)
 
     def options(self) -> list[str]:
         lines = [f"{one.key}={one.text()}" for one in self._settings if not one.is_swept]
@@ -63,6 +71,7 @@ class Settings:
         found = re.search(r"^[ \t]*\[\s*sweep\s*\].*?(?=^[ \t]*\[|\Z)", scenario, re.M | re.S | re.I)
         if not lines or not found:
             return "\n".join([scenario, "[sweep]", *lines, ""]) if lines else scenario
+
         keys = {one.key for one in self._settings if one.is_swept}
         kept = [line for line in found[0].rstrip().split("\n") if line.partition("=")[0].strip() not in keys]
         return scenario[:found.start()] + "\n".join([*kept, *lines, ""]) + scenario[found.end():]

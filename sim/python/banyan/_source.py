@@ -73,6 +73,7 @@ class Source:
             for node in ast.walk(files.tree(path)):
                 if isinstance(node, ast.ClassDef) and node.name == base.__name__:
                     self.classes[base] = path, node
+
         others = set().union(*map(_subclass_names, BASES.values())) - {base.__name__ for base in kind.__mro__}
         self.nodes = [node for path in dict.fromkeys(paths) for node in _walk(files.tree(path), others)]
 
@@ -81,6 +82,7 @@ class Source:
         owner = owner_of(self.kind, attribute)
         if owner is None or owner not in self.classes:
             return ""
+
         path, body = self.classes[owner]
         for node in body.body:
             targets = [node, *(part for target in getattr(node, "targets", []) for part in ast.walk(target))]
@@ -113,6 +115,7 @@ class Source:
         if owners:
             return any(text.startswith("super(") or text.endswith(("Protocol", "Overlay"))
                        for text in self._reads_in(owners[-1], name))
+
         if self.sets(name):
             return False
         if "self" in self.reads(name):

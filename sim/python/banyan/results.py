@@ -15,6 +15,10 @@ if TYPE_CHECKING:
 
 # The simulator imports this file for each protocol, so the functions import what only they need.
 
+# Exit statuses of the program.
+_INVALID_INPUT = 2
+_EXPECTATION_FAILED = 3
+
 
 class Error(Exception):
     """Banyan has refused a scenario, a run has failed, or results cannot be read."""
@@ -34,6 +38,7 @@ def _checkout() -> str:
     import importlib.metadata
     import json
     import urllib.parse
+
     source = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
     if not os.path.exists(f"{source}/pyproject.toml"):
         try:
@@ -51,10 +56,12 @@ def _program() -> list[str]:
     import importlib.util
     import shutil
     import sysconfig
+
     found = os.environ.get("BANYAN")
     launcher = None if found else importlib.util.find_spec("banyan_sim")
     if launcher and launcher.origin:
         return [sys.executable, launcher.origin]
+
     found = found or shutil.which("banyan", path=sysconfig.get_path("scripts")) or shutil.which("banyan")
     checkout = "" if found else _checkout()
     found = found or (checkout and shutil.which(f"{checkout}/banyan"))
@@ -86,6 +93,7 @@ def _plugin_files(plugins: Any, scratch: str) -> list[str]:
     """Return the paths of the plug-ins.  Classes that have no file of their own are written to one in `scratch`."""
     from ._cells import is_local, plugin_text
     from ._source import BASES, OURS
+
     files, classes = [], []
     for one in plugins if isinstance(plugins, Iterable) and not isinstance(plugins, str) else [plugins]:
         if isinstance(one, (str, os.PathLike)):
@@ -97,6 +105,7 @@ def _plugin_files(plugins: Any, scratch: str) -> list[str]:
             classes.append(one)
         else:
             files.append(str(sys.modules[one.__module__].__file__))
+
     if classes:
         files.append(f"{scratch}/notebook.py")
         with open(files[-1], "w", encoding="utf-8") as file:
@@ -151,6 +160,7 @@ def choose(scenario: str | os.PathLike[str],
         words = ["choose", "--format=json", *_options(directory, jobs, fresh, force)]
         words += [f"--minimize={minimize}"] * (minimize is not None)
         answer = json.loads(_ask(words, scenario, plugins, set, scratch))
+
     rows = sorted(answer.pop("families"), key=lambda row: (row["family"] != answer["best"], row["verdict"] != "meets"))
     table = pd.DataFrame(rows)
     table.attrs.update(answer)
@@ -169,19 +179,22 @@ def _ask(words: list[str], scenario: str | os.PathLike[str], plugins: Any,
     import warnings
 
     from ._settings import Settings
+
     settings = Settings(changes)
     text = textwrap.dedent(scenario) if isinstance(scenario, str) and "\n" in scenario else None
     path = os.fspath(scenario) if text is None else "notebook.ini"      # other files are searched next to it
     options = [f"--plugin={file}" for file in _plugin_files(plugins, scratch)]
+
     while True:
         source = f"{scratch}/scenario.ini" if text is not None or settings.has_sweep() else ""
         if source:
             with open(source, "w", encoding="utf-8", errors="surrogateescape") as file:
                 file.write(settings.add_sweep(text or _scenario_text(path)))
         done = call([*words, *options, *settings.options(), "--", path], BANYAN_SCENARIO_FROM=source)
-        if done.returncode != 2 or not settings.adapt(done.stderr):
+        if done.returncode != _INVALID_INPUT or not settings.adapt(done.stderr):
             break
-    if done.returncode == 3:
+
+    if done.returncode == _EXPECTATION_FAILED:
         warnings.warn(done.stderr.strip(), stacklevel=3)
     elif done.returncode:
         sys.stdout.write(done.stdout)
@@ -248,11 +261,13 @@ def load(directory: str | os.PathLike[str], table: str = "runs") -> pandas.DataF
     import contextlib
     import pathlib
     import sqlite3
+
     pd = _pandas()
     path = pathlib.Path(directory).absolute()
     path = path if path.is_file() else path / "results.db"
     if not path.is_file():
         raise Error(f"{directory} has no results.db; name a directory that `banyan run` has written")
+
     try:
         if table == "summary":
             return pd.read_csv(path.with_name("summary.csv"), keep_default_na=False, na_values=[""])
