@@ -39,6 +39,7 @@ static void cells_are_split_like_in_other_programs(void)
         { "{\"a\": {\"0\": 1, \"1\": 2}, \"b\": {\"0\": 3, \"1\": null}}", "a|b\n1|3\n2|\n" }, /* pandas */
         { "{\"columns\": [\"a\", \"b\"], \"index\": [\"x\"], \"data\": [[1, 2]]}", "|a|b\nx|1|2\n" },
         { "{\"data\": {\"p\": {\"q\": {\"avg\": 5}}, \"q\": {\"p\": {\"avg\": 6}}}}", "name|p|q\np||5\nq|6|\n" },
+        { "{\"a\": 1, \"b\": 2}\n#*** second day ***\n{\"a\": 3, \"b\": 4}\n", "a|b\n1|2\n3|4\n" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_auto(Sheet) table = { 0 };

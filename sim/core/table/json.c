@@ -29,10 +29,10 @@ static const char *string_end(const char *p)
 /* Returns the end of the comment that starts at `p`. */
 static const char *comment_end(const char *p)
 {
-    if (p[1] != '*')
+    if (!g_str_has_prefix(p, "/*"))
         return p + strcspn(p, "\n");
 
-    const char *close = *p == '/' ? strstr(p + 2, "*/") : NULL;
+    const char *close = strstr(p + 2, "*/");
     return close ? close + 2 : p + strlen(p);
 }
 
