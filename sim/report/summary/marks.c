@@ -11,6 +11,9 @@
 
 #define FULL_COVERAGE (0.99 - 1e-12) /* with fewer cases, a p99 says nothing about all of them */
 
+/* Flow control keeps a link at 100 %, plus its short backlog.  That is an overload only if deliveries fall behind. */
+#define SATURATED 1.01
+
 static const struct {
     const char *symbol, *footnote;
 } legend[MARK_COUNT] = {
@@ -52,7 +55,7 @@ bool summary_is_overloaded(const Samples *samples, guint variant, guint point)
         const char *name = samples_metric(samples, m);
         if (strchr(name, '[') || !metric_text(measure_find(name), METRIC_PEAK_LOAD_OF))
             continue;
-        if (samples_mean(samples, variant, point, m).value > 1 + 1e-9)
+        if (samples_mean(samples, variant, point, m).value > SATURATED)
             return true;
     }
     return doubt_overloaded(samples, variant, point);
