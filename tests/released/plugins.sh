@@ -96,7 +96,7 @@ shows 2 "that work.. of 'chooser' chooses has no receive" "the result of work() 
 
 # fails CALL PATTERN: a protocol that makes this call ends its run with a message
 fails() {
-    changed protocol "s/{ pass_on(self, NODE_NONE, publication); }/{ $1; }/"
+    changed protocol "s/pass_on(self, NODE_NONE, publication);/$1;/"
     shows 2 "node 0 at 1 s: .*$2" "$1 is explained" ring --plugin changed.so --set protocol.kind=shout
 }
 fails 'node_after(self, 0, 0)' 'has no function timer'
