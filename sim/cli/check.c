@@ -7,7 +7,7 @@
 #include "cli/warnings.h"
 #include "experiment/budget.h"
 #include "experiment/machine.h"
-#include "analysis/choose/question.h"
+#include "analysis/choose/choice.h"
 #include "report/layout.h"
 #include "report/plugins.h"
 #include "scenario/plan.h"
@@ -152,6 +152,22 @@ static void print_notes(const GPtrArray *notes)
     for (guint i = 0; i < notes->len; i++) g_print("  note          %s\n", (char *)notes->pdata[i]);
 }
 
+/* Prints nothing if no search can be set up; `choose` then reports the cause. */
+static void print_search_effort(Question *question)
+{
+    g_auto(Choice) choice = { 0 };
+    if (!question || !choice_prepare(&choice, question, CHOICE_COST, NULL))
+        return;
+
+    ChoiceEffort effort = choice_effort(&choice);
+    uint32_t cores = machine_cores();
+    g_autofree char *runs = about(effort.runs), *memory = about((double)effort.bytes / 1e6 + 1);
+    g_autofree char *time = budget_time_text(effort.seconds / cores);
+    g_print("  runs          about %s\n", runs);
+    g_print("  memory        about %s MB for the largest run; one run per core at a time\n", memory);
+    g_print("  time          %s on %u core%s\n", time, cores, cores == 1 ? "" : "s");
+}
+
 static bool check_question(const char *path, GError **error)
 {
     g_autoptr(Question) question = question_read(path, (const char *const *)overrides, error);
@@ -164,9 +180,11 @@ static bool check_question(const char *path, GError **error)
     g_print("  overlay       %s\n", question->overlay_stays ? "stays as it is written" : "is chosen for each protocol");
     g_print("  nodes         %s\n", nodes);
     print_times(plan);
+    g_autoptr(Question) searched = stream_question_read(path, (const char *const *)overrides, SHORT_IS_STREAM, NULL);
+    print_search_effort(searched);
     g_print("  expectations  %u\n", plan->expects->len);
     print_notes(plan->notes);
-    print_notes(question->notes);
+    print_notes(searched ? searched->notes : question->notes);
     return budget_check(plan, error);
 }
 

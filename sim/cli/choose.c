@@ -3,10 +3,10 @@
 #include <stdio.h>
 
 #include "cli/question.h"
-#include "experiment/store.h"
 #include "analysis/choose/choice.h"
 #include "report/layout.h"
-#include "figure/view/front.h"
+
+#define LONG_SEARCH_S 30.0 /* a longer search is announced with its estimate */
 
 static char *metric, *directory;
 static gboolean fresh;
@@ -30,24 +30,77 @@ static void print_next_steps(const char *place)
         g_string_append_printf(plugins, " --plugin %s", quoted);
     }
     printf("All that meet the goal: banyan run %s%s\n", file, plugins->str);
-    printf("Latency against cost:   banyan plot %s\n", results);
+    printf("Latency versus cost:    banyan plot %s\n", results);
+}
+
+static void announce(const Choice *choice, unsigned workers)
+{
+    ChoiceEffort effort = choice_effort(choice);
+    double seconds = effort.seconds / MAX(workers, 1);
+    if (seconds < LONG_SEARCH_S)
+        return;
+
+    g_autofree char *time = budget_time_text(seconds);
+    g_printerr("note: the search is expected to take %s, and about %.0f MB of memory per worker.  After Ctrl-C, the "
+               "same command continues.\n",
+               time, (double)effort.bytes / 1e6 + 1);
 }
 
 /* Searches, unless it is proved that nothing can meet the goal. */
-static bool answer(Choice *choice, const Experiment *experiment, GError **error)
+static bool answer(Choice *choice, Question *question, const Experiment *experiment, GError **error)
 {
-    const Limit *limit = &choice->limit;
-    bool searches = !limit->proved || budget_forced;
-    if (!chosen_may_replace(experiment, choice->question, error))
+    unsigned workers;
+    if (!choice_prepare(choice, question, metric ? metric : CHOICE_COST, error) ||
+        !chosen_may_replace(experiment, question, error) || !experiment_workers(experiment, &workers, error) ||
+        !choice_find_limit(choice, error))
         return false;
-    if (searches && limit->beyond)
-        g_printerr("note: %s\n", limit->beyond);
-    if (searches && !choice_search(choice, experiment, error))
+    if (choice->limit.proved && !budget_forced)
+        return true;
+
+    if (choice->limit.beyond)
+        g_printerr("note: %s\n", choice->limit.beyond);
+    announce(choice, workers);
+    return choice_search(choice, experiment, error);
+}
+
+static bool conclude(const Choice *choice, const Experiment *experiment, GError **error)
+{
+    g_autoptr(GPtrArray) notes = choice_notes(choice);
+    if (!chosen_store(choice, experiment, notes, error))
         return false;
-    if (!chosen_store(choice, experiment->directory, error))
+
+    question_print(question_wants_json() ? choice_json(choice) : choice_text(choice, print_width()));
+    if (choice->meeting && !question_wants_json())
+        print_next_steps(experiment->directory);
+    question_notes(notes, NULL);
+    if (choice->meeting)
+        return true;
+
+    g_autofree char *remedy = choice_remedy(choice);
+    return error_set(error, SIM_ERROR_EXPECTATION, "%s; %s",
+                     choice->runs ? "no protocol was found to meet the [expect] sections"
+                                  : "the [expect] sections lie beyond the physical limit",
+                     remedy);
+}
+
+/* No protocol sustains the stream, but the user may mean a single burst. */
+static bool retry_as_burst(const char *path, const Choice *as_stream, const Experiment *experiment, GError **error)
+{
+    Experiment retry = *experiment;
+    retry.fresh = experiment->fresh && !as_stream->runs;
+
+    g_autoptr(Question) question = stream_question_read(path, experiment->overrides, SHORT_IS_BURST, error);
+    g_auto(Choice) choice = { 0 };
+    if (!question || !answer(&choice, question, &retry, error))
         return false;
-    return !choice->meeting ||
-           store_set_meta(experiment->directory, FRONT_WINNER, choice->standings[0].contender->name, error);
+
+    /* A limit that holds only for the longer stream proves nothing about the workload as written. */
+    if (!choice.meeting && (as_stream->runs || !choice.runs))
+        return conclude(as_stream, experiment, error);
+
+    g_printerr("note: no protocol was found to meet the goal as a continuous stream, so this answer is for the "
+               "workload as written, as a single burst.  For a stream, set `duration`.  " STREAM_ADVICE "\n");
+    return conclude(&choice, experiment, error);
 }
 
 static bool run(char **arguments, GError **error)
@@ -56,46 +109,43 @@ static bool run(char **arguments, GError **error)
     g_auto(GStrv) overrides = NULL;
     if (!question_begin(&experiment, &overrides, error))
         return false;
-    g_autoptr(Question) question = question_read(arguments[0], experiment.overrides, error);
+
+    g_autoptr(Question) question = stream_question_read(arguments[0], experiment.overrides, SHORT_IS_STREAM, error);
     if (!question || !warnings_of_plan(question->written, error))
         return false;
     question_notes(question->written->notes, NULL);
     question_notes(question->notes, NULL);
+
     g_autofree char *place =
         directory ? g_strdup(directory) : g_strconcat("results/", question->written->stem, "-choose", NULL);
     experiment.plan = question->written;
     experiment.directory = place;
     experiment.fresh = fresh;
+
     g_auto(Choice) choice = { 0 };
-    if (!budget_check(question->written, error) || !budget_check(question->base, error) ||
-        !choice_prepare(&choice, question, metric ? metric : CHOICE_COST, error) ||
-        !answer(&choice, &experiment, error))
+    if (!answer(&choice, question, &experiment, error))
         return false;
-    question_print(question_wants_json() ? choice_json(&choice) : choice_text(&choice, print_width()));
-    if (choice.meeting && !question_wants_json())
-        print_next_steps(place);
-    g_autoptr(GPtrArray) notes = choice_notes(&choice);
-    question_notes(notes, NULL);
-    return choice.meeting || error_set(error, SIM_ERROR_EXPECTATION, "%s; lower the goal, or improve the network",
-                                       choice.runs ? "no protocol was found to meet the [expect] sections"
-                                                   : "the [expect] sections lie beyond the physical limit");
+    if (!choice.meeting && question->may_be_burst)
+        return retry_as_burst(arguments[0], &choice, &experiment, error);
+    return conclude(&choice, &experiment, error);
 }
 
 const Command command_choose = {
     .name = "choose",
     .usage = "SCENARIO [--minimize METRIC] [options]",
     .summary = "find the protocol that meets the expectations at the lowest cost",
-    .details = "The scenario has a network, workloads, failures, [expect] sections as the goal, and an [overlay] with "
-               "only `nodes`.  A whole overlay stays as it is.  A [protocol] or [variant] sections, also from a "
-               "plug-in, compete as they are written.\n\n"
-               "Tries each family of protocols on overlays that suit it, searches its main keys, and confirms the best "
-               "setting with new seeds.  A stream must not need more than 100 % of any link or processor.  Prints a "
-               "row for each family, the physical limit, and the keys of the winner.  If the goal lies beyond that "
-               "limit, nothing is searched, unless --force is given.\n\n"
-               "Writes chosen.ini, a scenario with one variant for each family that meets the goal; `banyan plot` "
-               "draws their latency against their cost.  The runs are stored, so the same command continues after "
-               "Ctrl-C.\n\n"
-               "Exit status: 0 a protocol was found; 3 none meets the goal; otherwise as for `run`.",
+    .details =
+        "The scenario has a network, workloads, failures, [expect] sections as the goal, and an [overlay] with "
+        "only `nodes`.  A whole overlay stays as it is.  A [protocol] or [variant] sections, also from a "
+        "plug-in, compete as they are written.\n\n"
+        "Tries each family of protocols on overlays that suit it, searches its main parameters, and confirms the best "
+        "setting with new seeds.  A stream must not need more than 100 % of any link or processor.  Prints a "
+        "row for each family, the physical limit, and the parameters of the winner.  If the goal lies beyond that "
+        "limit, nothing is searched, unless --force is given.\n\n"
+        "Writes chosen.ini, a scenario with one variant for each family that meets the goal; `banyan plot` "
+        "draws their latency versus their cost.  The runs are stored, so the same command continues after "
+        "Ctrl-C.\n\n"
+        "Exit status: 0 a protocol was found; 3 none meets the goal; otherwise as for `run`.",
     .options = options,
     .least = 1,
     .most = 1,

@@ -10,7 +10,7 @@
  * is written as in a scenario, or is "-" to leave the key out, or is computed: "2.5 NAME", "NAME + 2" or "2 ^ NAME".
  * NAME is an earlier key, or one of these units of the question:
  *
- *     H   the time to hand over a publication and hear back: median round trip + size / median upload
+ *     H   the time to hand over a publication and hear back: median round trip + size / median bandwidth
  *     P   the unit of periods: H, but so long that the timers of a long, idle run stay affordable
  *     C   the copies of the workload that the median uplink can carry
  *     W   the packets that are published in the time allowed
@@ -25,6 +25,7 @@ typedef struct {
     const char *values; /* separated by commas, numbers ascending; the search begins at the one with * */
     const char *start;  /* (optional) the search begins at the largest number that is not above this value */
     const char *when;   /* (optional) "KEY = VALUE" or "KEY != VALUE", for an earlier key */
+    bool optional;      /* the first value turns a mechanism off, and is preferred at equal cost */
 } FamilyKey;
 
 typedef enum {
@@ -52,6 +53,10 @@ typedef struct {
 #define FAMILY_ROW(name, list) \
     { \
         .key = (name), .values = (list) \
+    }
+#define FAMILY_OPTION(name, list) \
+    { \
+        .key = (name), .values = (list), .optional = true \
     }
 #define FAMILY_ROW_IF(name, list, condition) \
     { \
@@ -82,7 +87,7 @@ typedef struct {
         FAMILY_ROW("overlay.leaf-set", "4"), FAMILY_ROW("overlay.keep-alive", "4 protocol.heartbeat")
 
 #define FAMILY_TREE_REPAIR \
-    FAMILY_ROW("protocol.repair", "none, *backup, grandparent"), FAMILY_HEARTBEATS, \
+    FAMILY_OPTION("protocol.repair", "none, *backup, grandparent"), FAMILY_HEARTBEATS, \
         FAMILY_ROW("protocol.retry", "2 H"), \
         FAMILY_ROW_IF("protocol.max-degree", "k + 2", "overlay.kind != upload-tree"), \
         FAMILY_ROW_IF("protocol.max-degree", "upload", "overlay.kind = upload-tree")

@@ -130,7 +130,11 @@ bool publish_schedule(const Variant *kind, const void *data, PublishSchedule *sc
     if (kind->params != params) return false;
     *schedule = (PublishSchedule){ .publications = config->publications, .first = (double)config->start,
                                    .last = mean_last(config), .interval = distribution_mean(&config->interval),
-                                   .random = config->interval.kind != LAW_CONSTANT };
+                                   .random = config->interval.kind != LAW_CONSTANT,
+                                   .continuous = config->duration >= 0 || config->rate.kind != LAW_ABSENT,
+                                   .has_duration = config->duration >= 0,
+                                   .burst = config->bursts.length == PARAM_NO_COUNT ? 0 : config->bursts.length,
+                                   .period = (double)config->bursts.every };
     return true;
 }
 

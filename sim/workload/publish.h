@@ -8,6 +8,10 @@ typedef struct {
     double first, last; /* times of the first and the last publication, ns */
     double interval;    /* mean time between two publications, within a burst if there are bursts, ns */
     bool random;        /* the intervals are random, so `last` is a mean */
+    bool continuous;    /* `rate` or `duration` is set, so the user means a stream */
+    bool has_duration;
+    uint32_t burst; /* publications per burst; 0: there are no bursts */
+    double period;  /* from one burst to the next, ns */
 } PublishSchedule;
 
 /* Returns false if the workload is of another kind. */

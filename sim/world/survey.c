@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "world/publications.h"
+#include "world/sites/sites.h"
 #include "world/transport/access.h"
 
 struct Survey {
@@ -81,4 +82,40 @@ double survey_upload(const Survey *survey, NodeId node)
 SimTime survey_latency(const Survey *survey, NodeId from, NodeId to)
 {
     return world_latency(&survey->world, from, to);
+}
+
+double survey_download(const Survey *survey, NodeId node)
+{
+    return survey->world.access ? access_rate(&survey->world, STAGE_DOWNLOAD, node) / 8 : INFINITY;
+}
+
+SurveyedSite survey_site(const Survey *survey, NodeId node)
+{
+    const World *world = &survey->world;
+    if (!world->sites)
+        return (SurveyedSite){ 0, INFINITY, INFINITY };
+
+    uint32_t site = site_of(world, node);
+    return (SurveyedSite){ site, site_rate(world, SITE_UPLINK, site) / 8, site_rate(world, SITE_DOWNLINK, site) / 8 };
+}
+
+uint32_t survey_site_count(const Survey *survey)
+{
+    return survey->world.sites ? survey->world.sites->count : 1;
+}
+
+bool survey_is_limited(const Survey *survey)
+{
+    const World *world = &survey->world;
+    for (int stage = 0; world->access && stage < STAGE_PROCESSING; stage++) {
+        for (NodeId v = 0; v < world->nodes; v++)
+            if (isfinite(access_rate(world, (Stage)stage, v)))
+                return true;
+    }
+    return world->path_links || (world->access && world->access->stages[STAGE_PROCESSING].stations);
+}
+
+bool survey_is_short_for_load(double span)
+{
+    return span < LOAD_PERIOD_MIN;
 }

@@ -30,3 +30,20 @@ const GArray *survey_publications(const Survey *survey);
 bool survey_is_member(const Survey *survey, uint32_t group, NodeId node);
 double survey_upload(const Survey *survey, NodeId node);              /* B/s; INFINITY: unlimited */
 SimTime survey_latency(const Survey *survey, NodeId from, NodeId to); /* of two different nodes, without jitter */
+double survey_download(const Survey *survey, NodeId node);            /* B/s; INFINITY: unlimited */
+
+/* The site of a node, and the bandwidths of its shared links in B/s.  Without sites, all nodes are in one unlimited
+ * site. */
+typedef struct {
+    uint32_t index;
+    double upload, download;
+} SurveyedSite;
+
+SurveyedSite survey_site(const Survey *survey, NodeId node);
+uint32_t survey_site_count(const Survey *survey);
+
+/* True if some link or processor has a limited capacity. */
+bool survey_is_limited(const Survey *survey);
+
+/* True if publications that span this time, in ns, are too short for the load accounting. */
+bool survey_is_short_for_load(double span);

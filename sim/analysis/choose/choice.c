@@ -15,7 +15,7 @@ enum {
     CONFIRMING_RISKY = 20, /* if loss or failures can make a rare run miss by far */
     CONFIRMING_MOST = 1000,
     LIMIT_RUNS_MOST = 20,
-    RUNS_EXPECTED = 45, /* for each contender; only the progress uses it */
+    RUNS_EXPECTED = 60, /* for each contender; only estimates use it */
     /* A run may have so many events for each node and packet, and for so many packets more. */
     EVENTS_PER_PACKET = 100,
     SPARE_PACKETS = 250,
@@ -23,6 +23,9 @@ enum {
     BYTES_PER_EVENT = 16,
     BYTES_LEAST = 1 << 28,
 };
+
+/* If the publications span less of their whole periods, one burst can look like a growing backlog. */
+#define STEADY_SHARE 0.9
 
 /* ---- before the search ---- */
 
@@ -64,21 +67,48 @@ bool choice_prepare(Choice *choice, Question *question, const char *metric, GErr
         return false;
     choice->confirming = confirming_runs(choice);
     complete_common(choice);
-    if (!limit_find(&choice->limit, question, &choice->scale, MIN(choice->confirming, LIMIT_RUNS_MOST), error))
-        return false;
+
     choice->contenders = contenders_new(question, &choice->scale, choice->unfit);
     choice->standings = g_new0(Standing, choice->contenders->len);
     for (guint i = 0; i < choice->contenders->len; i++)
         choice->standings[i] = (Standing){ .contender = choice->contenders->pdata[i],
                                            .verdict = VERDICT_MISSES,
-                                           .runs = g_ptr_array_new() };
+                                           .runs = g_ptr_array_new(),
+                                           .further_runs = g_ptr_array_new() };
     return true;
+}
+
+bool choice_find_limit(Choice *choice, GError **error)
+{
+    return limit_find(&choice->limit, choice->question, &choice->scale, MIN(choice->confirming, LIMIT_RUNS_MOST),
+                      error);
+}
+
+ChoiceEffort choice_effort(const Choice *choice)
+{
+    ChoiceEffort effort = { 0 };
+    for (guint i = 0; i < choice->contenders->len; i++) {
+        Contender *contender = choice->contenders->pdata[i];
+        const Scenario *scenario = contender_setup(contender, &contender->start)->edited->scenario;
+        if (!scenario)
+            continue;
+
+        uint64_t bytes;
+        double messages, runs = choice->confirming + (contender->family ? RUNS_EXPECTED - CONFIRMING : SEARCH_SEEDS);
+        world_estimate(scenario, &bytes, &messages);
+        effort.runs += runs;
+        effort.seconds += runs * world_seconds(scenario);
+        effort.bytes = MAX(effort.bytes, bytes);
+    }
+    return effort;
 }
 
 void choice_clear(Choice *choice)
 {
-    for (guint i = 0; choice->standings && i < choice->contenders->len; i++)
+    for (guint i = 0; choice->standings && i < choice->contenders->len; i++) {
         g_ptr_array_unref(choice->standings[i].runs);
+        g_ptr_array_unref(choice->standings[i].further_runs);
+    }
     g_free(choice->standings);
     g_clear_pointer(&choice->contenders, g_ptr_array_unref);
     g_clear_pointer(&choice->unfit, g_ptr_array_unref);
@@ -88,21 +118,51 @@ void choice_clear(Choice *choice)
 
 /* ---- runs ---- */
 
-/* A short stream has no metrics of use.  Then the bytes of each node give that of its uplink. */
-static RunResult *run_short_stream(const Trial *trial, GError **error)
+/* What a trial returns besides its metrics. */
+typedef struct {
+    double upload_use; /* from the bytes of each node; NaN unless scale_needs_node_rows() */
+    double to_periods; /* converts a utilization metric to whole burst periods */
+    RiskRow risk;
+} Findings;
+
+/* The utilization metrics end at the last publication.  A short stream has none, and bursts inflate them. */
+static bool find_stream_load(Findings *findings, const Trial *trial, const RunResult *result, GError **error)
+{
+    const QuestionScale *scale = trial->data;
+    g_autoptr(Survey) survey = survey_new(trial->scenario, trial->seed, error);
+    if (!survey)
+        return false;
+
+    double length_s = stream_length(trial->scenario, survey);
+    if (length_s == 0)
+        return true;
+    if (scale->bursts)
+        findings->to_periods = stream_span(survey) / length_s;
+
+    for (guint i = 0; scale_needs_node_rows(scale) && i < result->node_results->len; i++) {
+        const NodeResultRow *row = &g_array_index(result->node_results, NodeResultRow, i);
+        double use = (double)row->bytes / length_s / survey_upload(survey, row->node);
+        findings->upload_use = fmax(findings->upload_use, use);
+    }
+    return true;
+}
+
+static RunResult *run_trial(const Trial *trial, GError **error)
 {
     const QuestionScale *scale = trial->data;
     g_autoptr(RunResult) result = world_run(trial->scenario, trial->seed, &trial->recording, error);
-    g_autoptr(Survey) survey = result ? survey_new(trial->scenario, trial->seed, error) : NULL;
-    if (!survey)
+    if (!result)
         return NULL;
-    double span_s = scale_span(survey, scale->allowed_s), use = 0;
-    for (guint i = 0; span_s > 0 && i < result->node_results->len; i++) {
-        const NodeResultRow *row = &g_array_index(result->node_results, NodeResultRow, i);
-        use = fmax(use, (double)row->bytes / span_s / survey_upload(survey, row->node));
-    }
-    g_array_set_size(result->node_results, 0);
-    result->findings = g_byte_array_append(g_byte_array_new(), (const guint8 *)&use, sizeof use);
+
+    Findings findings = { .upload_use = NAN, .to_periods = 1 };
+    if (result->risks->len)
+        findings.risk = g_array_index(result->risks, RiskRow, 0);
+    if ((scale->bursts || scale_needs_node_rows(scale)) && !find_stream_load(&findings, trial, result, error))
+        return NULL;
+
+    if (scale_needs_node_rows(scale))
+        g_array_set_size(result->node_results, 0);
+    result->findings = g_byte_array_append(g_byte_array_new(), (const guint8 *)&findings, sizeof findings);
     return g_steal_pointer(&result);
 }
 
@@ -113,7 +173,7 @@ static Trial trial_of(const Choice *choice, const Wanted *wanted)
     bool is_short = scale_needs_node_rows(&choice->scale);
     uint32_t replication = wanted->run->trial.name.replication;
     double events = (double)EVENTS_PER_PACKET * choice->scale.nodes * (wanted->setup->packets + SPARE_PACKETS);
-    events = fmin(events * (wanted->contender->family ? 1 : OWN_FACTOR), 1e17);
+    events = fmin(events * wanted->setup->length * (wanted->contender->family ? 1 : OWN_FACTOR), 1e17);
     return (Trial){
         .scenario = wanted->setup->edited->scenario,
         .seed = random_replication_seed(plan->seed, replication),
@@ -121,7 +181,7 @@ static Trial trial_of(const Choice *choice, const Wanted *wanted)
                               .bytes = (uint64_t)fmax(events * BYTES_PER_EVENT, BYTES_LEAST) },
         .name = { wanted->contender->name, is_short ? "{\"short\": true}" : "{}", plan->hash, wanted->setup->text,
                   replication },
-        .work = is_short ? run_short_stream : NULL,
+        .work = run_trial,
         .data = &choice->scale,
     };
 }
@@ -134,6 +194,24 @@ static MetricRow row_of(const RunResult *result, const char *metric)
     return (MetricRow){ .value = NAN, .numerator = NAN, .denominator = NAN };
 }
 
+static void measure_load(const QuestionScale *scale, const Findings *findings, Measured *run)
+{
+    static const char *const others[] = { "download_use_max", "processor_use_max", CHOICE_SITE_UPLOAD,
+                                          CHOICE_SITE_DOWNLOAD };
+    const RunResult *result = run->trial.result;
+
+    run->upload_use = row_of(result, CHOICE_UPLOAD).value * findings->to_periods;
+    if (isnan(run->upload_use) || scale->bursts)
+        run->upload_use = fmax(run->upload_use, findings->upload_use);
+    if (scale->span_s == 0)
+        return;
+
+    run->use = fmax(run->upload_use, 0);
+    for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
+        run->use = fmax(run->use, row_of(result, others[i]).value * findings->to_periods);
+    run->backlog = findings->to_periods > STEADY_SHARE && row_of(result, "overloaded_nodes").value > 0;
+}
+
 static void measure(const Choice *choice, Measured *run)
 {
     const GPtrArray *goals = choice->question->base->expects;
@@ -142,11 +220,12 @@ static void measure(const Choice *choice, Measured *run)
     for (guint i = 0; i < goals->len; i++)
         run->goals[i] = row_of(result, ((const Expect *)goals->pdata[i])->metric);
     run->cost = row_of(result, choice->metric).value;
-    run->upload_use = row_of(result, CHOICE_UPLOAD).value;
-    if (isnan(run->upload_use) && result && result->findings && result->findings->len == sizeof run->upload_use)
-        memcpy(&run->upload_use, result->findings->data, sizeof run->upload_use);
-    double others = fmax(row_of(result, "download_use_max").value, row_of(result, "processor_use_max").value);
-    run->use = fmax(fmax(run->upload_use, others), 0);
+
+    Findings findings = { .upload_use = NAN, .to_periods = 1 };
+    if (result && result->findings && result->findings->len == sizeof findings)
+        memcpy(&findings, result->findings->data, sizeof findings);
+    run->risk = findings.risk;
+    measure_load(&choice->scale, &findings, run);
 }
 
 static int by_replication(const void *a, const void *b)
@@ -221,6 +300,15 @@ static double known(double value)
     return isnan(value) ? INFINITY : value;
 }
 
+static int key_count(const Standing *standing)
+{
+    const GPtrArray *sections = standing->setup->keys->sections;
+    guint count = 0;
+    for (guint i = 0; i < sections->len; i++)
+        count += ((const Section *)sections->pdata[i])->entries->len;
+    return (int)count;
+}
+
 static int by_standing(gconstpointer a, gconstpointer b, gpointer metric)
 {
     const Standing *x = a, *y = b;
@@ -229,7 +317,11 @@ static int by_standing(gconstpointer a, gconstpointer b, gpointer metric)
         return meets ? -1 : 1;
     double first = meets ? known(standing_mean(x, metric)) : x->shortfall;
     double second = meets ? known(standing_mean(y, metric)) : y->shortfall;
-    return first != second ? (first < second ? -1 : 1) : strcmp(x->contender->name, y->contender->name);
+    if (first != second)
+        return first < second ? -1 : 1;
+
+    int more_keys = key_count(x) - key_count(y);
+    return more_keys ? more_keys : strcmp(x->contender->name, y->contender->name);
 }
 
 static void rank(Choice *choice)
@@ -240,6 +332,8 @@ static void rank(Choice *choice)
     g_array_append_vals(sorted, list, count);
     g_array_sort_with_data(sorted, by_standing, (gpointer)choice->metric);
     memcpy(list, sorted->data, count * sizeof *list);
+
+    choice->meeting = 0;
     while (choice->meeting < count && list[choice->meeting].verdict == VERDICT_MEETS)
         choice->meeting++;
     if (!choice->meeting)
@@ -271,12 +365,9 @@ static Trials *trials_open(const Choice *choice, const Experiment *experiment, G
     return trials_store(trials, directory, error) ? g_steal_pointer(&trials) : NULL;
 }
 
-bool choice_search(Choice *choice, const Experiment *experiment, GError **error)
+static bool decide_all(Choice *choice, Trials *trials, GError **error)
 {
-    g_autoptr(Trials) trials = trials_open(choice, experiment, error);
-    if (!trials)
-        return false;
-    for (bool first = true;; first = false) {
+    for (bool first = !choice->runs;; first = false) {
         g_autoptr(GArray) wanted = g_array_new(FALSE, FALSE, sizeof(Wanted));
         uint64_t expected = 0;
         for (Standing *one = choice->standings; one < choice->standings + choice->contenders->len; one++) {
@@ -295,4 +386,21 @@ bool choice_search(Choice *choice, const Experiment *experiment, GError **error)
     }
     rank(choice);
     return true;
+}
+
+bool choice_search(Choice *choice, const Experiment *experiment, GError **error)
+{
+    g_autoptr(Trials) trials = trials_open(choice, experiment, error);
+    if (!trials)
+        return false;
+
+    /* The tests of a finalist can change its setting, and so the order. */
+    while (decide_all(choice, trials, error)) {
+        Standing *leader = choice->standings;
+        if (!choice->meeting || leader->finalist)
+            return true;
+        leader->finalist = true;
+        leader->decided = false;
+    }
+    return false;
 }

@@ -8,11 +8,10 @@
 #define CHOICE_COST "bytes_per_byte"
 #define CHOICE_LATENCY "latency_p99_ms"
 #define CHOICE_UPLOAD "upload_use_max"
+#define CHOICE_SITE_UPLOAD "site_upload_use_max"
+#define CHOICE_SITE_DOWNLOAD "site_download_use_max"
 #define CHOICE_FILE "chosen.ini"
 #define CHOICE_SEARCH "search" /* the directory for the runs of the search */
-
-/* Of the costs within this share of the lowest, the one with the lowest latency wins. */
-#define CHOICE_TIE 0.02
 
 typedef struct {
     Question *question;
@@ -29,9 +28,20 @@ typedef struct {
     uint64_t runs, too_large; /* all runs, and those that were stopped */
 } Choice;
 
-/* Measures the question, finds the limit, and lists the contenders; nothing is simulated yet.  It adds `warmup` and
+/* Measures a question from stream.h, and lists the contenders; nothing is simulated yet.  It adds `warmup` and
  * `replications` to question->common.  Returns false and sets *error if the metric is no cost, or nothing can run. */
 bool choice_prepare(Choice *choice, Question *question, const char *metric, GError **error);
+
+/* Sets choice->limit.  Returns false and sets *error if a run cannot be set up. */
+bool choice_find_limit(Choice *choice, GError **error);
+
+typedef struct {
+    double runs, seconds; /* of the whole search, on one core */
+    uint64_t bytes;       /* memory of the largest run */
+} ChoiceEffort;
+
+/* Estimates the search from the first setting of each contender. */
+ChoiceEffort choice_effort(const Choice *choice);
 
 /* Does the search, with the workers and the options of `experiment`.  It keeps its runs in search/ below the directory
  * of the experiment.  Returns false and sets *error if they cannot be stored, or after Ctrl-C. */
@@ -48,8 +58,9 @@ double standing_mean(const Standing *standing, const char *metric);
 /* Returns false and sets *error if the directory has results that are not from `choose`, unless they may be deleted. */
 bool chosen_may_replace(const Experiment *experiment, const Question *question, GError **error);
 
-/* Writes chosen.ini and its results, which are the runs that confirmed it.  Without a winner, removes earlier ones. */
-bool chosen_store(const Choice *choice, const char *directory, GError **error);
+/* Writes chosen.ini and its results, which are the runs that confirmed it.  Without a winner, removes earlier ones.
+ * An edited file and added runs are kept under other names, each with a text in `notes` (char *). */
+bool chosen_store(const Choice *choice, const Experiment *experiment, GPtrArray *notes, GError **error);
 
 /* ---- text.c ---- */
 
@@ -61,3 +72,9 @@ char *choice_json(const Choice *choice);
 
 /* Returns what the reader should know about the answer (char *).  Free the array. */
 GPtrArray *choice_notes(const Choice *choice);
+
+/* Returns advice for a question without a winner.  Free it. */
+char *choice_remedy(const Choice *choice);
+
+/* Returns the idealizations on which the winner's result rests (const char *).  Free the array. */
+GPtrArray *choice_assumptions(const Choice *choice);

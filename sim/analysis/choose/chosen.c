@@ -6,11 +6,18 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "experiment/database.h"
 #include "experiment/numbering.h"
+#include "figure/stale.h"
+#include "figure/view/front.h"
 #include "analysis/choose/choice.h"
 #include "report/export.h"
 
 #define RESULTS "results.db"
+#define META_CHOSEN "chosen" /* the text of chosen.ini as it was written */
+
+static const char *const result_files[] = { RESULTS,        RESULTS "-wal", RESULTS "-shm", "summary.csv",
+                                            "summary.json", "runs.csv",     "quantiles.csv" };
 
 enum { POINTS_IN_ONE_COLUMN = 6 }; /* more names need a larger figure */
 
@@ -57,14 +64,17 @@ static void write_front(GString *text, const Choice *choice)
 }
 
 /* Returns the text of chosen.ini.  Free it. */
-static char *chosen_text(const Choice *choice)
+static char *chosen_text(const Choice *choice, Relocation *relocation)
 {
     const Question *question = choice->question;
     GString *text = g_string_new("# The settings that `banyan choose` has found to meet the goal, the best first.\n");
-    sections_write(text, question->common, question->base);
+    relocation->plan = question->base;
+    sections_write(text, question->common, relocation);
+
+    relocation->plan = question->written;
     for (const Standing *one = choice->standings; one < choice->standings + choice->meeting; one++) {
         g_string_append_printf(text, "\n[variant %s]\n", one->contender->name);
-        sections_write_keys(text, one->setup->keys, question->written);
+        sections_write_keys(text, one->setup->keys, relocation);
     }
     write_front(text, choice);
     return g_string_free(text, FALSE);
@@ -84,24 +94,120 @@ static bool store_runs(const Choice *choice, const Plan *plan, const char *direc
     return store_commit(store, error);
 }
 
-static bool remove_earlier(const char *directory, GError **error)
+/* ---- the earlier answer ---- */
+
+typedef struct {
+    char *text;      /* of chosen.ini as `choose` wrote it; NULL: unknown */
+    bool added_runs; /* the results have runs that are not from `choose` */
+} EarlierAnswer;
+
+static bool has_added_runs(sqlite3 *db, const char *text)
 {
-    static const char *const names[] = {
-        CHOICE_FILE, RESULTS, "summary.csv", "summary.json", "runs.csv", "quantiles.csv",
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-        g_autofree char *path = g_build_filename(directory, names[i], NULL);
-        if (g_unlink(path) != 0 && errno != ENOENT)
-            return error_set(error, SIM_ERROR_FILE, "cannot remove %s: %s", path, g_strerror(errno));
+    Faults *faults = faults_new("");
+    g_autoptr(Ini) file = ini_parse(text, strlen(text), faults);
+    faults_free(faults);
+    const Entry *replications = file ? sections_find(file, "scenario", NULL, "replications") : NULL;
+    if (!replications)
+        return true;
+
+    gint64 written = 0;
+    for (guint i = 0; i < file->sections->len; i++)
+        if (strcmp(((const Section *)file->sections->pdata[i])->kind, "variant") == 0)
+            written += g_ascii_strtoll(replications->value, NULL, 10);
+
+    g_autoptr(sqlite3_stmt) row = NULL;
+    return sqlite3_prepare_v2(db, "SELECT count(*) FROM run", -1, &row, NULL) != SQLITE_OK ||
+           sqlite3_step(row) != SQLITE_ROW || sqlite3_column_int64(row, 0) != written;
+}
+
+static EarlierAnswer earlier_answer(const char *directory)
+{
+    EarlierAnswer earlier = { .added_runs = has(directory, RESULTS) };
+    sqlite3 *db = database_read(directory, NULL);
+    g_autofree char *winner = db ? database_meta(db, FRONT_WINNER) : NULL;
+    if (winner && *winner) {
+        g_autofree char *text = database_meta(db, META_CHOSEN); /* 0.5.0 did not store it */
+        earlier.text = text && *text ? g_steal_pointer(&text) : database_meta(db, "scenario");
+        earlier.added_runs = !earlier.text || has_added_runs(db, earlier.text);
+    }
+
+    sqlite3_close(db);
+    return earlier;
+}
+
+/* Returns the first path DIRECTORY/STEM-NUMBER.ENDING that does not exist.  Free it. */
+static char *unused_path(const char *directory, const char *stem, const char *ending)
+{
+    for (unsigned number = 1;; number++) {
+        g_autofree char *name = g_strdup_printf("%s-%u%s", stem, number, ending);
+        if (!has(directory, name))
+            return g_build_filename(directory, name, NULL);
+    }
+}
+
+/* Moves a file, if it exists, to `target`.  Without a target, removes it. */
+static bool clear_file(const char *directory, const char *name, const char *target, GError **error)
+{
+    g_autofree char *path = g_build_filename(directory, name, NULL);
+    if (!has(directory, name) || (target ? g_rename(path, target) : g_unlink(path)) == 0)
+        return true;
+    return error_set(error, SIM_ERROR_FILE, "cannot %s %s: %s", target ? "move" : "remove", path, g_strerror(errno));
+}
+
+static void note_kept(GPtrArray *notes, const char *what, const char *path)
+{
+    g_autofree char *text = g_strdup_printf("%s %s", what, path);
+    g_ptr_array_add(notes, error_text(text));
+}
+
+static bool clear_scenario(const char *directory, const char *written, GPtrArray *notes, GError **error)
+{
+    g_autofree char *path = g_build_filename(directory, CHOICE_FILE, NULL), *found = NULL, *kept = NULL;
+    bool unchanged = g_file_get_contents(path, &found, NULL, NULL) && g_strcmp0(found, written) == 0;
+    if (has(directory, CHOICE_FILE) && !unchanged) {
+        kept = unused_path(directory, "chosen-edited", ".ini");
+        note_kept(notes, "your version of " CHOICE_FILE " is kept as", kept);
+    }
+    return clear_file(directory, CHOICE_FILE, kept, error);
+}
+
+static bool clear_results(const char *directory, bool keep, GPtrArray *notes, GError **error)
+{
+    g_autofree char *kept = keep ? unused_path(directory, "kept", "") : NULL;
+    if (kept && g_mkdir(kept, 0777) != 0)
+        return error_set(error, SIM_ERROR_FILE, "cannot create %s: %s", kept, g_strerror(errno));
+    if (kept)
+        note_kept(notes, "the results with the runs that you added are kept in", kept);
+
+    for (size_t i = 0; i < G_N_ELEMENTS(result_files); i++) {
+        g_autofree char *target = kept ? g_build_filename(kept, result_files[i], NULL) : NULL;
+        if (!clear_file(directory, result_files[i], target, error))
+            return false;
     }
     return true;
 }
 
-bool chosen_store(const Choice *choice, const char *directory, GError **error)
+/* `text` is the new chosen.ini, or NULL.  Figures stay only if they show the same answer. */
+static bool clear_earlier(const Experiment *experiment, const char *text, GPtrArray *notes, GError **error)
 {
-    if (!choice->meeting)
-        return !has(directory, CHOICE_SEARCH "/" RESULTS) || remove_earlier(directory, error);
-    g_autofree char *path = g_build_filename(directory, CHOICE_FILE, NULL), *text = chosen_text(choice);
+    const char *directory = experiment->directory;
+    EarlierAnswer earlier = earlier_answer(directory);
+    g_autofree char *written = earlier.text, *hash = stale_results_hash(directory);
+    if (hash && (earlier.added_runs || experiment->fresh || g_strcmp0(written, text) != 0))
+        stale_remove_outputs(directory, hash);
+
+    /* Otherwise store_open() replaces the results, and checks that they are not in use. */
+    bool keep = earlier.added_runs && !experiment->fresh;
+    if ((keep || !text) && !clear_results(directory, keep, notes, error))
+        return false;
+    return clear_scenario(directory, written, notes, error);
+}
+
+/* ---- the new answer ---- */
+
+static bool write_answer(const Choice *choice, const char *directory, const char *text, GError **error)
+{
+    g_autofree char *path = g_build_filename(directory, CHOICE_FILE, NULL);
     g_autoptr(GError) why = NULL;
     if (!g_file_set_contents(path, text, -1, &why))
         return error_set(error, SIM_ERROR_FILE, "%s", why->message);
@@ -110,7 +216,26 @@ bool chosen_store(const Choice *choice, const char *directory, GError **error)
         plan->precision = NAN;
     if (!plan || !store_runs(choice, plan, directory, error))
         return false;
+    if (!store_set_meta(directory, META_CHOSEN, text, error) ||
+        !store_set_meta(directory, FRONT_WINNER, choice->standings[0].contender->name, error))
+        return false;
+
     g_autoptr(Samples) samples = samples_read(directory, SAMPLES_ALL, error);
     g_autoptr(GArray) verdicts = samples ? expectation_judge(plan, samples) : NULL;
     return samples && export_write(samples, directory, verdicts, error);
+}
+
+bool chosen_store(const Choice *choice, const Experiment *experiment, GPtrArray *notes, GError **error)
+{
+    const char *directory = experiment->directory;
+    if (!choice->meeting)
+        return !has(directory, CHOICE_SEARCH "/" RESULTS) || clear_earlier(experiment, NULL, notes, error);
+
+    Relocation relocation = { .directory = directory };
+    g_autofree char *text = chosen_text(choice, &relocation);
+    g_autoptr(GError) cause = relocation.error;
+    if (cause)
+        return error_set(error, SIM_ERROR_FILE, "%s", cause->message);
+
+    return clear_earlier(experiment, text, notes, error) && write_answer(choice, directory, text, error);
 }

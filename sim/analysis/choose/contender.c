@@ -16,6 +16,7 @@ static void measured_free(gpointer data)
 static void setup_free(gpointer data)
 {
     Setup *setup = data;
+    g_clear_pointer(&setup->longer, setup_free);
     g_hash_table_unref(setup->runs);
     edited_free(setup->edited);
     ini_free(setup->keys);
@@ -50,8 +51,8 @@ static void add_edits(GArray *edits, const Ini *keys)
     }
 }
 
-/* Returns the scenario of a contender.  `keys` is NULL for a variant of the user. */
-static Edited *edited_with(const Contender *contender, const Ini *keys)
+/* Returns the scenario of a contender.  `keys` is NULL for a variant of the user; `workload` may be NULL. */
+static Edited *edited_with(const Contender *contender, const Ini *keys, const Ini *workload)
 {
     const Question *question = contender->question;
     g_autoptr(GArray) edits = g_array_new(FALSE, FALSE, sizeof(Edit));
@@ -62,6 +63,8 @@ static Edited *edited_with(const Contender *contender, const Ini *keys)
         g_array_append_val(edits, ((Edit){ .section = "record", .key = "nodes", .value = "yes" }));
     if (keys)
         add_edits(edits, keys);
+    if (workload)
+        add_edits(edits, workload);
     const Plan *plan = keys ? question->base : question->written;
     return plan_edit(plan, contender->variant, 0, (const Edit *)(void *)edits->data, edits->len);
 }
@@ -108,19 +111,39 @@ static Setup *setup_new(const Contender *contender, const Picks *picks)
 {
     Setup *setup = g_new0(Setup, 1);
     setup->runs = g_hash_table_new_full(NULL, NULL, NULL, measured_free);
+    setup->length = 1;
     setup->packets = contender->scale->packets;
     setup->keys = contender->family ? values_keys(contender, picks, &setup->packets) : NULL;
-    setup->edited = edited_with(contender, setup->keys);
+    setup->edited = edited_with(contender, setup->keys, NULL);
     if (!contender->family) {
         setup->keys = own_keys(contender, setup->edited->setting);
     } else if (setup->edited->scenario && drop_idle_keys(setup->keys, setup->edited)) {
         edited_free(setup->edited);
-        setup->edited = edited_with(contender, setup->keys);
+        setup->edited = edited_with(contender, setup->keys, NULL);
     }
     GString *text = g_string_new("");
     sections_write_keys(text, setup->keys, NULL);
     setup->text = g_string_free(text, FALSE);
     return setup;
+}
+
+Setup *contender_longer(const Contender *contender, Setup *setup)
+{
+    if (setup->longer)
+        return setup->longer;
+
+    const Question *question = contender->question;
+    GString *text = g_string_new(setup->text);
+    sections_write_keys(text, question->longer, NULL);
+
+    setup->longer = g_new(Setup, 1);
+    *setup->longer =
+        (Setup){ .text = g_string_free(text, FALSE),
+                 .edited = edited_with(contender, contender->family ? setup->keys : NULL, question->longer),
+                 .packets = setup->packets,
+                 .length = question->longer_factor,
+                 .runs = g_hash_table_new_full(NULL, NULL, NULL, measured_free) };
+    return setup->longer;
 }
 
 Setup *contender_setup(Contender *contender, const Picks *picks)
@@ -152,21 +175,35 @@ static Contender *contender_new(const Question *question, const QuestionScale *s
     return contender;
 }
 
-/* If the start does not fit the question, looks for one that differs in one key.  Returns false if there is none. */
-static bool find_start(Contender *contender)
+/* If a start does not fit the question, looks for one that differs in one key of the family.  Returns false if there is
+ * none. */
+static bool make_valid(Contender *contender, Picks *start)
 {
-    if (contender_setup(contender, &contender->start)->edited->scenario)
+    if (contender_setup(contender, start)->edited->scenario)
         return true;
-    for (guint i = 0; i < contender->ladder_count; i++) {
-        Picks other = contender->start;
+
+    for (guint i = contender->scope_count; i < contender->ladder_count; i++) {
+        Picks other = *start;
         for (other.of[i] = 0; other.of[i] < contender->ladders[i].count; other.of[i]++) {
             if (!contender_setup(contender, &other)->edited->scenario)
                 continue;
-            contender->start = other;
+            *start = other;
             return true;
         }
     }
     return false;
+}
+
+static bool find_starts(Contender *contender)
+{
+    contender->unrestricted = contender->start;
+    memset(contender->unrestricted.of, 0, contender->scope_count);
+    if (!make_valid(contender, &contender->unrestricted))
+        return false;
+
+    if (!make_valid(contender, &contender->start))
+        contender->start = contender->unrestricted;
+    return true;
 }
 
 static bool suits_overlay(const Family *family, const Question *question)
@@ -208,7 +245,7 @@ GPtrArray *contenders_new(const Question *question, const QuestionScale *scale, 
         g_autoptr(Contender) contender = contender_new(question, scale, family->name);
         contender->family = family;
         values_add_ladders(contender);
-        if (suits_overlay(family, question) && find_start(contender))
+        if (suits_overlay(family, question) && find_starts(contender))
             g_ptr_array_add(contenders, g_steal_pointer(&contender));
         else
             g_ptr_array_add(unfit, (gpointer)family->name);

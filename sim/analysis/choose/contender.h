@@ -12,7 +12,8 @@ typedef struct {
     const char *key, *when; /* as in FamilyKey */
     char **values;          /* owned */
     guint count;
-    bool ordered; /* the values are numbers, so only the next ones are worth a try */
+    bool ordered;  /* the values are numbers, so only the next ones are worth a try */
+    bool optional; /* as in FamilyKey */
 } Ladder;
 
 /* For each ladder, the index of its value. */
@@ -21,12 +22,14 @@ typedef struct {
 } Picks;
 
 /* A setting as a scenario.  Picks that differ only in keys without an effect share it. */
-typedef struct {
-    Ini *keys;        /* what it adds to the common sections */
-    char *text;       /* the same as text, which tells it from the other settings of its contender */
-    Edited *edited;   /* edited->scenario is NULL if the keys do not fit the question */
-    double packets;   /* of all publications */
-    GHashTable *runs; /* maps a replication to its Measured; the search fills it */
+typedef struct Setup {
+    Ini *keys;            /* what it adds to the common sections */
+    char *text;           /* the same as text, which tells it from the other settings of its contender */
+    Edited *edited;       /* edited->scenario is NULL if the keys do not fit the question */
+    double packets;       /* of all publications */
+    GHashTable *runs;     /* maps a replication to its Measured; the search fills it */
+    double length;        /* of its workload, as a multiple of that of the search */
+    struct Setup *longer; /* see contender_longer(); owned */
 } Setup;
 
 typedef struct {
@@ -37,7 +40,9 @@ typedef struct {
     uint32_t variant;     /* without a family: its index in question->written */
     Ladder ladders[LADDERS_MOST];
     guint ladder_count;
+    guint scope_count; /* the first ladders restrict the overlay to sites or to a group, unless they are at 0 */
     Picks start;
+    Picks unrestricted;             /* the start with these ladders at 0 */
     GHashTable *by_picks, *by_text; /* the setups so far */
 } Contender;
 
@@ -47,6 +52,9 @@ GPtrArray *contenders_new(const Question *question, const QuestionScale *scale, 
 
 /* Returns the setup of a setting; the contender owns it. */
 Setup *contender_setup(Contender *contender, const Picks *picks);
+
+/* Returns the same setting with the workload of Question.longer; `setup` owns it. */
+Setup *contender_longer(const Contender *contender, Setup *setup);
 
 /* ---- values.c ---- */
 

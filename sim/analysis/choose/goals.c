@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "report/doubt.h"
 #include "report/expectation.h"
 
 /* A share misses by the factor by which its remainder to 100 % is too large.  This is added to both remainders, so that
@@ -71,6 +72,18 @@ static double goal_shortfall(const Expect *goal, guint index, const Measured *co
     return fmax(miss_of(goal, estimate.low), miss_of(goal, estimate.high));
 }
 
+/* As in the summary, a backlog counts only if most runs have one. */
+bool goals_overloaded(const Measured *const *runs, guint count)
+{
+    guint backlogs = 0;
+    for (guint i = 0; i < count; i++) {
+        if (runs[i]->use > 1)
+            return true;
+        backlogs += runs[i]->backlog;
+    }
+    return 2 * backlogs > count;
+}
+
 double goals_shortfall(const GPtrArray *goals, const Measured *const *runs, guint count, bool surely)
 {
     double use = 1;
@@ -79,8 +92,54 @@ double goals_shortfall(const GPtrArray *goals, const Measured *const *runs, guin
             return INFINITY;
         use = fmax(use, runs[i]->use);
     }
-    double total = log(use);
+
+    double total = use == 1 && goals_overloaded(runs, count) ? SMALLEST_SHORTFALL : log(use);
     for (guint i = 0; i < goals->len; i++)
         total += goal_shortfall(goals->pdata[i], i, runs, count, surely);
     return total;
+}
+
+/* ---- rare failures ---- */
+
+static Risks mean_risks(const Measured *const *runs, guint count)
+{
+    Risks risks = { 0 };
+    for (guint i = 0; i < count; i++) {
+        const RiskRow *row = &runs[i]->risk;
+        if (!row->tries)
+            continue;
+        risks.runs++;
+        risks.cut_off += row->cut_off;
+        risks.cuts += row->cut_off * (double)row->tries;
+        if (isnan(row->second))
+            continue;
+        risks.trees++;
+        risks.second += row->second;
+        risks.third += row->third;
+    }
+
+    risks.cut_off /= fmax(risks.runs, 1);
+    risks.cuts /= fmax(risks.runs, 1);
+    risks.second /= fmax(risks.trees, 1);
+    risks.third /= fmax(risks.trees, 1);
+    return risks;
+}
+
+double goals_runs_needed(const GPtrArray *goals, const Measured *const *runs, guint count)
+{
+    Risks risks = mean_risks(runs, count);
+    g_autofree double *values = g_new(double, count);
+    double needed = 0;
+
+    for (guint g = 0; g < goals->len; g++) {
+        if (!goal_is_reach(goals->pdata[g]))
+            continue;
+        for (guint i = 0; i < count; i++)
+            values[i] = runs[i]->goals[g].value;
+
+        Estimate ratio = statistics_mean(values, count, SAMPLES_CONFIDENCE);
+        if (risks_possible_loss(&risks, &ratio) > ratio.value - goal_least(goals->pdata[g]))
+            needed = fmax(needed, risks_runs_needed(&risks, &ratio));
+    }
+    return needed;
 }

@@ -10,17 +10,24 @@ typedef struct {
     MetricRow *goals;  /* the metric of each goal; its value is NaN if the run has none */
     double cost;       /* NaN: unknown */
     double upload_use; /* of the busiest uplink; NaN unless the workload is a stream over limited uplinks */
-    double use;        /* the largest use of any link or processor; 0 if there is none */
+    double use;        /* maximum utilization of any link or processor by a stream; 0 if there is none */
+    bool backlog;      /* a queue of a stream keeps growing, also at a link that has no utilization metric */
+    RiskRow risk;      /* `tries` is 0 if the run has no such row */
 } Measured;
 
-/* True if the goal is a least share of the nodes that are reached. */
+/* True if the goal is a minimum delivery ratio. */
 bool goal_is_reach(const Expect *goal);
 
 /* The least and the largest value that a goal allows; infinite if it has no such bound. */
 double goal_least(const Expect *goal);
 double goal_most(const Expect *goal);
 
-/* Returns 0 if the means of the runs meet all goals (const Expect *), and no use is above 100 %.  Otherwise returns the
+/* Returns 0 if the means of the runs meet all goals (const Expect *), without overload.  Otherwise returns the
  * sum of the logarithms of the factors by which they miss; infinity if a run has not ended.  If `surely` is true, the
  * whole 95 % confidence interval must meet each goal. */
 double goals_shortfall(const GPtrArray *goals, const Measured *const *runs, guint count, bool surely);
+
+bool goals_overloaded(const Measured *const *runs, guint count);
+
+/* If the runs are too few to include a rare failure that could turn a goal, returns how many are needed; else 0. */
+double goals_runs_needed(const GPtrArray *goals, const Measured *const *runs, guint count);

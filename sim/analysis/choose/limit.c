@@ -20,7 +20,6 @@
 typedef struct {
     Histogram times; /* of all deliveries, ns */
     double timely;   /* the number of those that can be in time */
-    double upload_use;
 } Bounds;
 
 void limit_paths(const Survey *survey, NodeId source, SimTime *times)
@@ -54,11 +53,21 @@ double limit_all_uploads(const Survey *survey)
     return sum;
 }
 
-SimTime limit_delivery(const Survey *survey, const Surveyed *publication, SimTime path, uint32_t m, double all_uploads)
+SimTime limit_arrival(const Survey *survey, const Surveyed *publication, NodeId receiver, SimTime path)
 {
     double byte_ns = (double)publication->bytes * SIM_S;
-    double least = fmax(byte_ns / survey_upload(survey, publication->source) + (double)path, m * byte_ns / all_uploads);
-    return (SimTime)fmin(least, 0x1p62);
+    double rate = fmin(survey_upload(survey, publication->source), survey_download(survey, receiver));
+    double time = byte_ns / rate + (double)path;
+
+    SurveyedSite from = survey_site(survey, publication->source), to = survey_site(survey, receiver);
+    if (from.index != to.index)
+        time = fmax(time, byte_ns / fmin(from.upload, to.download));
+    return (SimTime)fmin(time, 0x1p62);
+}
+
+SimTime limit_copies(const Surveyed *publication, uint32_t m, double all_uploads)
+{
+    return (SimTime)fmin(m * (double)publication->bytes * SIM_S / all_uploads, 0x1p62);
 }
 
 static int by_source(const void *a, const void *b)
@@ -69,49 +78,76 @@ static int by_source(const void *a, const void *b)
     return (x->group > y->group) - (x->group < y->group);
 }
 
-/* Fills `sorted` with the paths to the receivers of a publication, in ascending order.  Returns their number. */
+/* Fills `sorted` with bound 1 for the receivers of a publication, in ascending order.  Returns their number. */
 static uint32_t receivers_sort(const Survey *survey, const Surveyed *publication, const SimTime *paths,
                                uint64_t *sorted)
 {
     uint32_t count = 0;
     for (NodeId v = 0; v < survey_nodes(survey); v++)
         if (v != publication->source && survey_is_member(survey, publication->group, v))
-            sorted[count++] = (uint64_t)paths[v];
+            sorted[count++] = (uint64_t)limit_arrival(survey, publication, v, paths[v]);
     qsort(sorted, count, sizeof *sorted, compare_u64);
     return count;
 }
 
-static void bounds_find(Bounds *bounds, const Survey *survey, SimTime deadline, double span_s, double pairs)
+static void bounds_find(Bounds *bounds, const Survey *survey, SimTime deadline, double pairs)
 {
     uint32_t nodes = survey_nodes(survey), receivers = 0;
     g_autoptr(GArray) list = g_array_copy((GArray *)survey_publications(survey));
     g_array_sort(list, by_source);
     g_autofree SimTime *paths = g_new0(SimTime, nodes);
     g_autofree uint64_t *sorted = g_new(uint64_t, nodes);
-    double all_uploads = limit_all_uploads(survey), of_source = 0, of_all = 0, busiest_s = 0;
+    double all_uploads = limit_all_uploads(survey);
     for (guint i = 0; i < list->len; i++) {
         const Surveyed *one = &g_array_index(list, Surveyed, i);
         if (!i || one[-1].source != one->source) {
-            of_source = 0;
             pairs -= (double)nodes * nodes / 2;
             if (pairs >= 0)
                 limit_paths(survey, one->source, paths);
             else
                 memset(paths, 0, nodes * sizeof *paths);
         }
-        if (!i || by_source(one - 1, one))
+        if (!i || by_source(one - 1, one) || one[-1].bytes != one->bytes)
             receivers = receivers_sort(survey, one, paths, sorted);
         SimTime allowed = MIN(survey_end(survey) - one->at, deadline >= 0 ? deadline : SIM_NEVER);
         for (uint32_t m = 1; m <= receivers; m++) {
-            SimTime time = limit_delivery(survey, one, (SimTime)sorted[m - 1], m, all_uploads);
+            SimTime time = MAX((SimTime)sorted[m - 1], limit_copies(one, m, all_uploads));
             histogram_add(&bounds->times, (uint64_t)time);
             bounds->timely += time <= allowed;
         }
-        of_source += receivers ? (double)one->bytes : 0;
-        of_all += (double)one->bytes * receivers;
-        busiest_s = fmax(busiest_s, fmax(of_source / survey_upload(survey, one->source), of_all / all_uploads));
     }
-    bounds->upload_use = span_s > 0 ? busiest_s / span_s : 0;
+}
+
+/* Applies bound 3 to the time from the first publication to the last deadline. */
+static void bound_volume(Bounds *bounds, const Survey *survey, SimTime deadline)
+{
+    if (!bounds->times.count)
+        return;
+
+    SimTime first = g_array_index(survey_publications(survey), Surveyed, 0).at;
+    double seconds = (double)(survey_end(survey) - first) / SIM_S;
+    if (deadline >= 0)
+        seconds = fmin(seconds, stream_span(survey) + (double)deadline / SIM_S);
+
+    CutBounds cuts = capacity_bounds(survey, NULL, seconds);
+    double fitting = (double)bounds->times.count - cuts.lost[capacity_bottleneck(&cuts)];
+    bounds->timely = CLAMP(fitting, 0, bounds->timely);
+}
+
+/* Adds bound 3 for the streams of one of `runs` runs to the means. */
+static void bound_streams(Limit *limit, const Question *question, const Survey *survey, double deliveries,
+                          uint32_t runs)
+{
+    double length_s = stream_length(question->base->scenarios[0], survey);
+    if (length_s == 0 || deliveries == 0)
+        return;
+
+    CutBounds cuts = capacity_bounds(survey, question->is_stream, length_s * BEYOND);
+    for (int kind = 0; kind < CUT_KINDS; kind++) {
+        limit->stream.utilization[kind] += cuts.utilization[kind] * BEYOND / runs;
+        limit->stream.lost[kind] += cuts.lost[kind] / deliveries / runs;
+    }
+    limit->upload_use += fmax(cuts.utilization[CUT_SOURCE], cuts.utilization[CUT_ALL_UPLINKS]) * BEYOND / runs;
 }
 
 /* ---- goals beyond the limit ---- */
@@ -151,6 +187,8 @@ double limit_of(const Limit *limit, const char *metric)
             return limit->latency_ms[i];
     if (strcmp(metric, "upload_use_max") == 0)
         return limit->upload_use;
+    if (strcmp(metric, "site_upload_use_max") == 0 && limit->stream.utilization[CUT_SITE_UPLINK] > 0)
+        return limit->stream.utilization[CUT_SITE_UPLINK];
     if (strcmp(metric, "bytes_per_byte") == 0)
         return 1;
     return is_reach_of_all(&(Expect){ .metric = (char *)metric, .op = EXPECT_GE }) ? limit->reach : NAN;
@@ -176,20 +214,25 @@ static void find_beyond(Limit *limit, const Question *question, const Bounds *bo
     g_autofree char *why = NULL;
     if (limit->reach < reach - 1e-9) {
         g_autofree char *share = measure_value("delivery_ratio", limit->reach);
-        why = g_strdup_printf("no protocol can reach more than %s of the nodes in time", share);
+        why = g_strdup_printf("no protocol can have a delivery ratio above %s", share);
     }
-    if (limit->upload_use * reach > BEYOND && limit->reach > 0) {
-        g_autofree char *use = digits_format("%.0f", 100 * limit->upload_use);
+
+    CutKind bottleneck = capacity_bottleneck(&limit->stream);
+    bool overloaded = 1 - limit->stream.lost[bottleneck] < reach - 1e-9 && limit->reach > 0;
+    if (overloaded) {
+        g_autofree char *use = digits_format("%.0f", 100 * limit->stream.utilization[bottleneck]);
         g_free(why);
-        why = g_strdup_printf("with any protocol, the stream needs at least %s %% of some uplink", use);
+        why = g_strdup_printf("as a continuous stream, the workload needs at least %s %% of some %s with any protocol",
+                              use, capacity_link_name(bottleneck));
     }
     for (guint i = 0; !why && i < goals->len; i++)
         why = goal_beyond(goals->pdata[i], limit, bounds, runs, reach);
     if (!why)
         return;
     limit->proved = !question->base->scenarios[0]->failures->len || (limit->reach == 0 && reach > 0);
-    limit->beyond = g_strdup_printf("The goal lies beyond the physical limit%s: %s.",
-                                    limit->proved ? "" : " if all nodes are up", why);
+    limit->beyond =
+        g_strdup_printf("The goal lies beyond the physical limit%s: %s.%s", limit->proved ? "" : " if all nodes are up",
+                        why, overloaded ? "  " STREAM_ADVICE : "");
 }
 
 bool limit_find(Limit *limit, const Question *question, const QuestionScale *scale, uint32_t runs, GError **error)
@@ -205,9 +248,12 @@ bool limit_find(Limit *limit, const Question *question, const QuestionScale *sca
         if (!survey)
             break;
         Bounds *one = &bounds[done];
-        bounds_find(one, survey, scenario->settings.deadline, scale_span(survey, scale->allowed_s), PAIRS_MOST / runs);
+        bounds_find(one, survey, scenario->settings.deadline, PAIRS_MOST / runs);
+        bound_volume(one, survey, scenario->settings.deadline);
+        if (scale->span_s > 0)
+            bound_streams(limit, question, survey, (double)one->times.count, runs);
+
         limit->reach += one->times.count ? one->timely / (double)one->times.count : 1;
-        limit->upload_use += one->upload_use / runs;
         for (size_t i = 0; i < SCALE_LATENCIES; i++)
             limit->latency_ms[i] += least_latency_ms(one, scale_latencies[i].quantile, 1) / runs;
     }

@@ -2,13 +2,14 @@
 /* The physical limit: what no protocol can beat if all nodes are up.  For a publication of S bytes from the source s:
  *
  * 1. A delivery takes at least S / upload(s) plus the shortest path from s, over the latencies of all pairs.  For S
- *    bytes must leave s, also with a code, and the last of them must travel.
+ *    bytes must leave s, also with a code, and the last of them must travel.  The same holds for the downlink of the
+ *    receiver, and without the path for the links of the two sites.
  * 2. The m-th delivery takes at least m S / (the sum of all uploads), as each needs S uploaded bytes.
- * 3. So a stream needs its rate from the uplink of its source, and its rate for each receiver from all uplinks.
- *
- * Downloads are left out, because repeated segments take no time on a link. */
+ * 3. All publications together must fit through these links (capacity.h): by the last deadline, and those of a stream
+ *    within its own length. */
 #pragma once
 #include "core/histogram.h"
+#include "analysis/choose/capacity.h"
 #include "analysis/choose/scale.h"
 
 /* Means over several runs. */
@@ -16,6 +17,7 @@ typedef struct {
     double reach;                       /* share of the deliveries that can be in time */
     double latency_ms[SCALE_LATENCIES]; /* in the order of scale_latencies */
     double upload_use; /* of the busiest uplink; NaN unless the workload is a stream over limited uplinks */
+    CutBounds stream;  /* bound 3 for streams; the losses are shares of all deliveries */
     char *beyond;      /* a sentence that says which goal lies beyond the limit; NULL: none does; owned */
     bool proved;       /* failures cannot change this, although they take nodes out of the count */
 } Limit;
@@ -29,8 +31,11 @@ double limit_of(const Limit *limit, const char *metric);
 /* Sets times[w] to the least latency from `source` to each node w over any path, in ns. */
 void limit_paths(const Survey *survey, NodeId source, SimTime *times);
 
-/* Returns the least time for bound 1 with this path, or for bound 2 with this m if it is longer, in ns. */
-SimTime limit_delivery(const Survey *survey, const Surveyed *publication, SimTime path, uint32_t m, double all_uploads);
+/* Returns bound 1 for a receiver with this shortest path, in ns. */
+SimTime limit_arrival(const Survey *survey, const Surveyed *publication, NodeId receiver, SimTime path);
+
+/* Returns bound 2, in ns. */
+SimTime limit_copies(const Surveyed *publication, uint32_t m, double all_uploads);
 
 /* Returns the sum of all uploads, B/s. */
 double limit_all_uploads(const Survey *survey);

@@ -3,11 +3,14 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "ipc/carrier/carrier.h"
 #include "report/caution.h"
 #include "analysis/choose/choice.h"
+#include "report/expectation.h"
 #include "report/layout.h"
+#include "world/remark/note.h"
 
-enum { FORMING_HANDOVERS = 20 }; /* a live overlay needs about so long to form */
+enum { FORMING_HANDOVERS = 20 }; /* a dynamic overlay needs about so long to form */
 
 static void note(GPtrArray *notes, char *text)
 {
@@ -35,6 +38,8 @@ static bool is_free(const Section *section, const Entry *entry)
         return g_str_has_prefix(entry->key, "protocol.");
     if (strcmp(section->kind, "workload") == 0)
         return g_strv_contains((const char *const[]){ "packets", "needed", "packet-groups", NULL }, entry->key);
+    if (strcmp(section->kind, "group") == 0)
+        return strcmp(entry->key, "overlay") == 0;
     return strcmp(section->kind, "protocol") == 0 ||
            (strcmp(section->kind, "overlay") == 0 && strcmp(entry->key, "nodes") != 0);
 }
@@ -67,16 +72,31 @@ static void note_early_start(GPtrArray *notes, const Choice *choice)
     if (first_s >= needed_s || !live_misses)
         return;
     g_autofree char *first = format_duration(choice->scale.first), *needed = measure_duration(needed_s);
-    note(notes, g_strdup_printf("the first publication is at %s, when live overlays and meshes are still forming; to "
-                                "give them a fair chance, set `start` of the workload to at least %s",
-                                first, needed));
+    note(notes,
+         g_strdup_printf("the first publication is at %s, when dynamic overlays and meshes are still forming; to "
+                         "give them a fair chance, set `start` of the workload to at least %s",
+                         first, needed));
+}
+
+static void note_groups(GPtrArray *notes, const Choice *choice)
+{
+    bool spans_all = false;
+    for (guint i = 0; i < choice->meeting; i++) {
+        const GPtrArray *groups = choice->standings[i].setup->edited->scenario->groups;
+        spans_all |= groups->len && ((const Group *)groups->pdata[0])->overlay != GROUP_MEMBERS_ONLY;
+    }
+
+    if (spans_all)
+        note(notes, g_strdup("some overlays span all nodes, so their cost can include copies for nodes outside the "
+                             "group; `overlay = members` needs a single group and a static overlay"));
 }
 
 /* Adds the remarks of the winner's first run. */
 static void note_remarks(GPtrArray *notes, const Standing *best)
 {
     const Measured *first = best->runs->pdata[0];
-    g_autoptr(GPtrArray) remarks = caution_remarks_of_run(first->trial.result, NULL);
+    const char *settled = best->held_longer ? REMARK_UNCHECKED : NULL;
+    g_autoptr(GPtrArray) remarks = caution_remarks_of_run(first->trial.result, settled);
     for (guint i = 0; i < remarks->len; i++)
         note(notes, g_strdup_printf("%s: %s", best->contender->name, (char *)remarks->pdata[i]));
 }
@@ -95,7 +115,54 @@ GPtrArray *choice_notes(const Choice *choice)
         note(notes, g_strdup_printf("%" G_GUINT64_FORMAT " of the runs had too many events, and count as misses",
                                     choice->too_large));
     note_early_start(notes, choice);
+    note_groups(notes, choice);
     if (choice->meeting)
         note_remarks(notes, choice->standings);
     return notes;
+}
+
+char *choice_remedy(const Choice *choice)
+{
+    const Expect *goal = choice->question->reach;
+    for (guint i = 0; strcmp(goal->metric, "delivery_ratio") == 0 && i < choice->contenders->len; i++) {
+        const Standing *one = &choice->standings[i];
+        double all = standing_mean(one, goal->metric), stayed = standing_mean(one, "delivery_ratio_stayed");
+        if (one->verdict != VERDICT_MISSES || expectation_holds(goal, all) || !expectation_holds(goal, stayed))
+            continue;
+
+        g_autofree char *ratio = measure_value(goal->metric, stayed);
+        return g_strdup_printf("%s delivers %s to the nodes that stay up; to count only these, set "
+                               "metric = delivery_ratio_stayed in [expect %s]",
+                               one->contender->name, ratio, goal->name);
+    }
+    return g_strdup("lower the goal, or improve the network");
+}
+
+static bool spares_sources(const Edited *edited)
+{
+    const GPtrArray *parts = edited->scenario->failures;
+    for (guint i = 0; i < parts->len; i++) {
+        const Entry *spare = sections_find(edited->setting, "failure", ((const Part *)parts->pdata[i])->name, "spare");
+        if (!spare || strcmp(spare->value, "source") != 0)
+            return false;
+    }
+    return true;
+}
+
+GPtrArray *choice_assumptions(const Choice *choice)
+{
+    GPtrArray *list = g_ptr_array_new();
+    if (!choice->meeting)
+        return list;
+
+    const Edited *edited = choice->standings->setup->edited;
+    const Scenario *scenario = edited->scenario;
+    bool uses_datagrams = scenario->protocol_settings.over == CARRIER_NONE;
+    if (!scenario_overlay(scenario)->live)
+        g_ptr_array_add(list, (gpointer) "an overlay built at no cost from global knowledge");
+    if (spares_sources(edited))
+        g_ptr_array_add(list, (gpointer) "a source that never fails");
+    if (uses_datagrams && !scenario->network.header)
+        g_ptr_array_add(list, (gpointer) "datagram headers of 0 B");
+    return list;
 }

@@ -253,8 +253,11 @@ static bool make_base(Question *question, const Draft *draft, GError **error)
     sections_write(text, question->common, NULL);
     g_auto(GStrv) stand_ins = with_stand_ins(question, NULL);
     question->base = plan_parse(text->str, text->len, question->written->path, (const char *const *)stand_ins, error);
-    if (!question->base)
-        return g_prefix_error(error, "without its variants, the scenario has errors:\n"), false;
+    if (!question->base) {
+        g_prefix_error(error, "without its variants, the scenario has errors:\n");
+        return false;
+    }
+
     for (guint i = question->base->expects->len; i-- > 0;)
         if (goal_is_reach(question->base->expects->pdata[i]))
             question->reach = question->base->expects->pdata[i];
@@ -270,7 +273,8 @@ Question *question_read(const char *path, const char *const *overrides, GError *
         refuse_other_questions(&draft);
     if (faults_count(draft.faults)) {
         g_autofree char *errors = faults_text(draft.faults);
-        return error_set(error, SIM_ERROR_SCENARIO, "%s", errors), NULL;
+        error_set(error, SIM_ERROR_SCENARIO, "%s", errors);
+        return NULL;
     }
     g_autoptr(Question) question = g_new(Question, 1);
     *question = (Question){ .has_own = has_own(&draft),
@@ -291,6 +295,8 @@ void question_free(Question *question)
     plan_free(question->base);
     plan_free(question->written);
     ini_free(question->common);
+    ini_free(question->longer);
+    g_free(question->is_stream);
     g_ptr_array_unref(question->notes);
     g_free(question);
 }

@@ -12,10 +12,16 @@ typedef struct {
     Ini *common;         /* the sections that all families share, with the goals */
     bool warmup_added;   /* `common` has a warm-up that the file and `base` do not have */
     Plan *base;          /* `common` with stand-ins; its [expect] sections are the goals */
-    const Expect *reach; /* the first goal that is about the nodes reached */
+    const Expect *reach; /* the first goal that is about the delivery ratio */
     bool reach_added;    /* the file has no such goal */
 
-    GPtrArray *notes; /* array of char *: what the file says without an effect on the choice */
+    /* stream.h sets these members. */
+    bool *is_stream;      /* for each workload; owned */
+    bool may_be_burst;    /* a short workload is read as a stream, but has neither `rate` nor `duration` */
+    Ini *longer;          /* the keys of a longer workload that the winner must also pass; NULL: none */
+    double longer_factor; /* it has at most this many times the publications */
+
+    GPtrArray *notes; /* array of char *: parts of the file that are ignored or changed */
 } Question;
 
 /* Reads and checks a question.  Arguments and errors are those of plan_read(). */
@@ -34,12 +40,18 @@ void sections_set(Ini *sections, const char *kind, const char *name, const char 
 /* Returns the entry of a key; NULL if it or its section is missing. */
 const Entry *sections_find(const Ini *sections, const char *kind, const char *name, const char *key);
 
-/* Appends the sections as the text of a scenario.  If `read_by` is not NULL, the input files of this plan get absolute
- * paths, so that the text can be stored in any directory. */
-void sections_write(GString *out, const Ini *sections, const Plan *read_by);
+/* Describes the move of a scenario to another directory. */
+typedef struct {
+    const Plan *plan;      /* has read the input files */
+    const char *directory; /* the paths of these files become relative to it */
+    GError *error;         /* the first input file that had to be copied there, but could not; the caller frees it */
+} Relocation;
+
+/* Appends the sections as the text of a scenario.  `relocation` may be NULL. */
+void sections_write(GString *out, const Ini *sections, Relocation *relocation);
 
 /* Likewise, but as the lines of a section [variant], such as "protocol.fanout = 4". */
-void sections_write_keys(GString *out, const Ini *sections, const Plan *read_by);
+void sections_write_keys(GString *out, const Ini *sections, Relocation *relocation);
 
 /* Returns the name of a key as a [variant] writes it.  Free it. */
 char *sections_path(const Section *section, const Entry *entry);

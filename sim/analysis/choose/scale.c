@@ -9,13 +9,10 @@
 #include "analysis/choose/goals.h"
 
 enum {
-    SAMPLED_NODES = 64,      /* the median round trip is that between so many nodes */
-    STREAM_PUBLICATIONS = 5, /* fewer are no stream */
+    SAMPLED_NODES = 64, /* the median round trip is that between so many nodes */
     IDLE_PERIODS = 2000,
     PERIODS_PER_PUBLICATION = 20, /* a run has at most so many periods P */
 };
-
-#define LASTING_S 2.0 /* publications that last so long are a stream, however much time they are allowed */
 
 const LatencyMetric scale_latencies[SCALE_LATENCIES] = {
     { "latency_mean_ms", NAN }, { "latency_p50_ms", 0.5 }, { "latency_p90_ms", 0.9 },
@@ -44,20 +41,24 @@ static double time_allowed(const Question *question, const Survey *survey)
     return fmax(allowed, 1e-6);
 }
 
-double scale_span(const Survey *survey, double allowed_s)
+/* A utilization does not tell workloads apart, so it is judged only if it is mainly due to streams. */
+static bool streams_dominate(const Question *question, const Survey *survey)
 {
     const GArray *publications = survey_publications(survey);
-    guint count = publications->len;
-    if (count < STREAM_PUBLICATIONS)
-        return 0;
-    SimTime first = g_array_index(publications, Surveyed, 0).at;
-    double between = (double)(g_array_index(publications, Surveyed, count - 1).at - first) / SIM_S;
-    return between >= fmin(allowed_s, LASTING_S) ? between * count / (count - 1) : 0;
+    double of_streams = 0, of_batches = 0;
+    for (guint i = 0; i < publications->len; i++) {
+        const Surveyed *one = &g_array_index(publications, Surveyed, i);
+        if (question->is_stream[one->workload])
+            of_streams += (double)one->bytes + 1; /* empty publications load processors */
+        else
+            of_batches += (double)one->bytes;
+    }
+    return of_streams > of_batches;
 }
 
 bool scale_needs_node_rows(const QuestionScale *scale)
 {
-    return scale->limited && scale->span_s > 0 && scale->span_s < 2 * LASTING_S;
+    return scale->limited && scale->span_s > 0 && (scale->span_s < STREAM_LENGTHENED_S || scale->bursts);
 }
 
 static void measure_workloads(QuestionScale *scale, const Survey *survey, guint count)
@@ -97,11 +98,15 @@ static double median_round_trip(const Survey *survey)
 
 static void measure_network(QuestionScale *scale, const Survey *survey, const NetworkSettings *network)
 {
-    g_autofree double *uploads = g_new(double, scale->nodes);
+    g_autofree double *uploads = g_new(double, scale->nodes), *slowest = g_new(double, scale->nodes);
     for (NodeId v = 0; v < scale->nodes; v++) {
         uploads[v] = survey_upload(survey, v);
         scale->limited |= isfinite(uploads[v]);
+
+        SurveyedSite site = survey_site(survey, v);
+        slowest[v] = fmin(fmin(uploads[v], survey_download(survey, v)), fmin(site.upload, site.download));
     }
+    scale->bottleneck = gsl_stats_select(slowest, 1, scale->nodes, scale->nodes / 2);
     scale->upload = gsl_stats_select(uploads, 1, scale->nodes, scale->nodes / 2);
     scale->lossy = loss_any(&network->loss);
     for (uint32_t i = 0; i < network->link_count; i++)
@@ -109,7 +114,7 @@ static void measure_network(QuestionScale *scale, const Survey *survey, const Ne
 
     /* A random delay of messages lengthens a round trip, and timers that ignore it fire too early. */
     double delays = (distribution_quantile(&network->jitter, 0.5) + distribution_quantile(&network->processing, 0.5));
-    double handover = median_round_trip(survey) + 2 * delays / SIM_S + scale->bytes / scale->upload;
+    double handover = median_round_trip(survey) + 2 * delays / SIM_S + scale->bytes / scale->bottleneck;
     scale->handover_s = fmax(handover, fmax(scale->allowed_s / 1e4, 1e-6));
 }
 
@@ -129,7 +134,8 @@ bool scale_measure(QuestionScale *scale, const Question *question, uint64_t seed
                               .publications = publications->len,
                               .first = g_array_index(publications, Surveyed, 0).at,
                               .allowed_s = time_allowed(question, survey) };
-    scale->span_s = scale_span(survey, scale->allowed_s);
+    scale->span_s = streams_dominate(question, survey) ? stream_length(scenario, survey) : 0;
+    scale->bursts = stream_has_bursts(scenario);
     measure_workloads(scale, survey, scenario->workloads->len);
     measure_network(scale, survey, &scenario->network);
     double periods = IDLE_PERIODS + (double)PERIODS_PER_PUBLICATION * scale->publications;

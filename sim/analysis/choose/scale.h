@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The sizes of a question, from which the values of protocol/family.h are computed. */
 #pragma once
-#include "analysis/choose/question.h"
-#include "world/survey.h"
+#include "analysis/choose/stream.h"
 
 typedef struct {
     double bytes;    /* mean size of its publications; 0 if it has none */
@@ -16,10 +15,12 @@ typedef struct {
     double bytes;            /* the largest of their sizes */
     SimTime first;           /* time of the first publication */
     double allowed_s;        /* time in which a publication must arrive: the deadline, the drain or a goal */
-    double span_s;           /* length of the stream; 0: there is only one publication, or one burst */
+    double span_s;           /* length of the stream; 0: most bytes belong to batches or single transfers */
     double rate;             /* B/s; without a stream, all bytes in the time allowed */
     double upload;           /* median, B/s; INFINITY: unlimited */
     bool limited;            /* some node has a limited upload */
+    double bottleneck;       /* median of the slowest link of each node and its site, B/s */
+    bool bursts;             /* a workload has repeated bursts */
     bool lossy;              /* the network loses messages */
     double handover_s;       /* the unit H */
     double period_s;         /* the unit P */
@@ -28,10 +29,7 @@ typedef struct {
 /* Measures the run of `question->base` with this seed.  Returns false and sets *error if it has no publication. */
 bool scale_measure(QuestionScale *scale, const Question *question, uint64_t seed, GError **error);
 
-/* Returns the length of the stream, s; 0 if the publications are rather one burst. */
-double scale_span(const Survey *survey, double allowed_s);
-
-/* True if the workload is a stream over limited uplinks, but may be too short for the metric upload_use_max. */
+/* True if the workload is a stream over limited uplinks, but too short or bursty for the metric upload_use_max. */
 bool scale_needs_node_rows(const QuestionScale *scale);
 
 /* The metrics that are a quantile of the latencies of all deliveries, or their mean (NaN). */

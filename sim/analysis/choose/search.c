@@ -6,8 +6,16 @@
 
 enum { PASSES = 3, TRAIL_MOST = 32, SEEDS_MOST = SEARCH_SEEDS + SEARCH_CONFIRMATIONS };
 
+/* Further runs of a finalist.  Their number doubles until the result is clear. */
+enum {
+    FURTHER_RUNS_FIRST = 25,
+    FURTHER_RUNS_FAILURES = 100, /* minimum with any failure: the risk table knows neither cut links nor packets */
+    FURTHER_RUNS_MAX = 400,
+    LONGER_RUNS = 2, /* overload depends little on the seed */
+};
+
 #define HOPELESS 2.0  /* a search ends if its shortfall is larger after a pass */
-#define PROGRESS 0.05 /* a setting that misses the goals must lower the shortfall by so much */
+#define PROGRESS 0.05 /* a setting that misses the goals must lower the shortfall by so much, or halve it */
 #define SAVING 0.01   /* a setting that meets them must save this share of the cost */
 #define BAD_LUCK 0.7  /* one run may fall short by so much more, and the mean still meet the goals */
 
@@ -21,6 +29,7 @@ typedef struct {
     Picks best;
     Picks trail[TRAIL_MOST]; /* the settings of the first attempt that have met the goals, ever cheaper */
     guint trail_length;
+    bool rare_failure;                         /* the last attempt failed only in the further runs */
     bool cautious;                             /* the search ends as soon as the goals are met */
     const Setup *failed[SEARCH_CONFIRMATIONS]; /* for each attempt: the setting that was not confirmed, or NULL */
 } Search;
@@ -105,8 +114,11 @@ static bool is_better(Search *search, const Picks *other)
     uint32_t seed = hardest_seed(search);
     Score old_there = score_in(search, setup_of(search, &search->best), &seed, 1);
     Score there = score_in(search, setup_of(search, other), &seed, 1);
+
+    /* Flow control keeps an overloaded link just above 100 %, so a small shortfall must be able to shrink too. */
+    double progress = fmin(PROGRESS, old.shortfall / 2);
     bool promises = old.shortfall > 0
-                        ? there.shortfall == 0 || there.shortfall < old_there.shortfall - PROGRESS / 2
+                        ? there.shortfall == 0 || there.shortfall < old_there.shortfall - progress / 2
                         : there.shortfall < old_there.shortfall + BAD_LUCK && saves(there, old_there, SAVING / 2);
     if (search->waits || !promises)
         return false;
@@ -114,7 +126,7 @@ static bool is_better(Search *search, const Picks *other)
     if (search->waits)
         return false;
     if (old.shortfall > 0)
-        return new.shortfall == 0 || new.shortfall < old.shortfall - PROGRESS;
+        return new.shortfall == 0 || new.shortfall < old.shortfall - progress;
     return new.shortfall == 0 && saves(new, old, SAVING);
 }
 
@@ -176,6 +188,71 @@ static void descend(Search *search)
     }
 }
 
+/* The descent stops at a local minimum.  Returns true if an end of some range is better. */
+static bool try_range_ends(Search *search)
+{
+    bool improved = false;
+    for (guint i = 0; i < search->contender->ladder_count; i++) {
+        const Ladder *ladder = &search->contender->ladders[i];
+        for (guint end = 0; ladder->ordered && end < 2 && goes_on(search); end++) {
+            Picks other = search->best;
+            other.of[i] = (uint8_t)(end * (ladder->count - 1));
+            if (!is_better(search, &other))
+                continue;
+            search->best = other;
+            improved = true;
+        }
+    }
+    return improved;
+}
+
+/* Turns off each mechanism without which the goals are met at an equal cost. */
+static void simplify(Search *search)
+{
+    Score before = score_of(search, &search->best);
+    for (guint i = 0; i < search->contender->ladder_count && goes_on(search); i++) {
+        if (!search->contender->ladders[i].optional)
+            continue;
+
+        Picks simpler = search->best;
+        simpler.of[i] = 0;
+        Score after = score_of(search, &simpler);
+        if (!search->waits && after.shortfall == 0 && !saves(before, after, CHOICE_TIE))
+            search->best = simpler;
+    }
+}
+
+static bool has_failures(const Search *search)
+{
+    return search->contender->question->base->scenarios[0]->failures->len > 0;
+}
+
+/* An overlay by site or of a group rules out some kinds and degrees, which may be the only ones that meet the goals. */
+static void restart_unrestricted(Search *search)
+{
+    Picks restricted = search->best;
+    search->best = search->contender->unrestricted;
+    descend(search);
+    if (!search->waits && score_of(search, &restricted).shortfall <= score_of(search, &search->best).shortfall)
+        search->best = restricted;
+}
+
+static void optimize(Search *search, uint32_t attempt)
+{
+    descend(search);
+    if (attempt == 0 && search->contender->scope_count && !search->waits &&
+        score_of(search, &search->best).shortfall > 0)
+        restart_unrestricted(search);
+    if (search->waits || score_of(search, &search->best).shortfall > 0)
+        return;
+    if (attempt == 0 && try_range_ends(search))
+        descend(search);
+
+    /* A few seeds cannot show that a protection against failures is useless. */
+    if (!search->waits && !has_failures(search))
+        simplify(search);
+}
+
 /* ---- confirming ---- */
 
 static double shortfall_of(const Search *search, const GPtrArray *runs, bool surely)
@@ -201,14 +278,79 @@ static bool confirm(Search *search, Standing *standing, uint32_t attempt, uint32
     return !search->waits && shortfall_of(search, standing->runs, false) == 0;
 }
 
+static double runs_needed(const Search *search, const GPtrArray *runs)
+{
+    return goals_runs_needed(search->goals, (const Measured *const *)runs->pdata, runs->len);
+}
+
+/* Makes these runs the evidence against a setting.  Returns false. */
+static bool reject(Standing *standing, GPtrArray *runs)
+{
+    g_ptr_array_set_size(standing->runs, 0);
+    g_ptr_array_extend(standing->runs, runs, NULL, NULL);
+    return false;
+}
+
+static bool holds_against_rare_failures(Search *search, Standing *standing, uint32_t attempt)
+{
+    double needed = runs_needed(search, standing->runs);
+    if (has_failures(search) && standing->runs->len < FURTHER_RUNS_FAILURES)
+        needed = fmax(needed, FURTHER_RUNS_FAILURES);
+    if (needed == 0)
+        return true;
+
+    uint32_t first = search->seeds[SEARCH_SEEDS - 1] + 1 + attempt * FURTHER_RUNS_MAX;
+    g_autoptr(GPtrArray) runs = g_ptr_array_new();
+    for (uint32_t count = FURTHER_RUNS_FIRST; count <= FURTHER_RUNS_MAX; count *= 2) {
+        list_block(search, standing->setup, first, count, runs);
+        if (search->waits || shortfall_of(search, runs, false) > 0)
+            break;
+
+        bool enough = count == FURTHER_RUNS_MAX || (count >= needed && runs_needed(search, runs) == 0);
+        if (enough && shortfall_of(search, runs, true) == 0) {
+            g_ptr_array_extend(standing->further_runs, runs, NULL, NULL);
+            return true;
+        }
+    }
+
+    search->rare_failure = true;
+    return reject(standing, runs);
+}
+
+/* Uses seeds that have met the goals, so that only the length can cause a miss. */
+static bool holds_longer(Search *search, Standing *standing)
+{
+    if (!search->contender->question->longer || search->contender->scale->span_s == 0)
+        return true;
+
+    Setup *longer = contender_longer(search->contender, standing->setup);
+    g_autoptr(GPtrArray) runs = g_ptr_array_new();
+    for (guint i = 0; longer->edited->scenario && i < standing->runs->len && runs->len < LONGER_RUNS; i++) {
+        const Measured *run = standing->runs->pdata[i];
+        if (shortfall_of_run(search, run) == 0)
+            g_ptr_array_add(runs, (gpointer)run_of(search, longer, run->trial.name.replication));
+    }
+
+    standing->held_longer = runs->len && shortfall_of(search, runs, false) == 0;
+    return !runs->len || standing->held_longer || reject(standing, runs);
+}
+
+static bool passes_final_tests(Search *search, Standing *standing, uint32_t attempt)
+{
+    return !standing->finalist ||
+           (holds_longer(search, standing) && holds_against_rare_failures(search, standing, attempt));
+}
+
 static void decide(const Search *search, Standing *standing, bool meets)
 {
     standing->decided = true;
     standing->shortfall = shortfall_of(search, standing->runs, false);
     standing->verdict = meets ? VERDICT_MEETS : VERDICT_MISSES;
-    for (guint i = 0; i < standing->runs->len; i++)
-        if (((const Measured *)standing->runs->pdata[i])->use > 1)
-            standing->verdict = VERDICT_OVERLOADED;
+    if (goals_overloaded((const Measured *const *)standing->runs->pdata, standing->runs->len))
+        standing->verdict = VERDICT_OVERLOADED;
+
+    const GPtrArray *evidence = standing->further_runs->len ? standing->further_runs : standing->runs;
+    standing->too_few_runs = meets && runs_needed(search, evidence) > 0;
 }
 
 static bool has_failed(const Search *search, const Setup *setup)
@@ -223,7 +365,6 @@ static bool has_failed(const Search *search, const Setup *setup)
  * first. */
 static void retreat(Search *search, guint length)
 {
-    search->cautious = true;
     for (guint i = MIN(length, search->trail_length); i-- > 0 && !search->waits;) {
         search->best = search->trail[i];
         if (!has_failed(search, setup_of(search, &search->best)) && score_of(search, &search->best).shortfall == 0)
@@ -234,10 +375,10 @@ static void retreat(Search *search, guint length)
 /* Searches and confirms one setting.  Returns true if it meets the goals. */
 static bool attempt_once(Search *search, Standing *standing, uint32_t attempt, uint32_t confirming)
 {
-    descend(search);
+    optimize(search, attempt);
     Setup *setup = setup_of(search, &search->best);
     if (search->waits || has_failed(search, setup))
-        return false; /* more seeds would only look for luck */
+        return false; /* Retrying a rejected setting with new seeds could accept it by chance. */
     standing->setup = setup;
     g_ptr_array_set_size(standing->runs, 0);
     for (guint i = 0; i < search->seed_count; i++)
@@ -247,7 +388,7 @@ static bool attempt_once(Search *search, Standing *standing, uint32_t attempt, u
     double shortfall = shortfall_of(search, standing->runs, false);
     if (search->contender->family ? shortfall > 0 : isinf(shortfall))
         return false;
-    if (confirm(search, standing, attempt, confirming))
+    if (confirm(search, standing, attempt, confirming) && passes_final_tests(search, standing, attempt))
         return true;
     search->failed[attempt] = setup;
     const Measured *const *runs = (const Measured *const *)standing->runs->pdata;
@@ -267,8 +408,10 @@ void search_continue(Standing *standing, uint32_t confirming, GArray *wanted)
     bool meets = attempt_once(&search, standing, 0, confirming);
     bool came_close = search.failed[0] != NULL;
     for (uint32_t attempt = 1; attempt < SEARCH_CONFIRMATIONS && came_close && !meets && !search.waits; attempt++) {
-        if (attempt >= 2)
-            retreat(&search, attempt == 2 ? TRAIL_MOST : 1);
+        /* After a rare failure, a small change would only move the weak node to where this seed misses it. */
+        search.cautious = attempt >= 2;
+        if (search.cautious || search.rare_failure)
+            retreat(&search, attempt <= 2 ? TRAIL_MOST : 1);
         meets = attempt_once(&search, standing, attempt, confirming);
     }
     if (!search.waits)

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The search for the best setting of one contender.
  *
- * It changes one key at a time: first to meet the goals, then to lower the cost.  Then it confirms the setting with new
+ * Coordinate descent: first to meet the goals, then to lower the cost.  Then it confirms the setting with new
  * seeds.  If that fails, the worst of these seeds joins the search, and from then on each seed must meet the goals.
  * The last two attempts no longer lower the cost: they return to dearer settings that have met the goals before.
+ * The prospective winner must also hold against rare failures and in a longer stream.
  *
  * The search does no runs itself.  When it needs some that are missing, it lists them and returns; after they are done,
  * it begins again and comes further.  So all contenders share the workers, and their number changes no decision. */
@@ -13,15 +14,23 @@
 
 enum { SEARCH_SEEDS = 2, SEARCH_CONFIRMATIONS = 4 };
 
+/* Costs within this share of each other count as equal. */
+#define CHOICE_TIE 0.02
+
 typedef enum { VERDICT_MEETS, VERDICT_MISSES, VERDICT_OVERLOADED } ChoiceVerdict;
 
 typedef struct {
     Contender *contender;
     bool decided;
     ChoiceVerdict verdict;
-    Setup *setup;     /* its best setting */
-    GPtrArray *runs;  /* array of Measured *: its last confirmation or search */
-    double shortfall; /* of these runs */
+    Setup *setup;      /* its best setting */
+    GPtrArray *runs;   /* array of Measured *: its last confirmation or search */
+    double shortfall;  /* of these runs */
+    bool too_few_runs; /* it meets the goals, but a rare failure could turn this */
+
+    bool finalist;           /* set by the caller for a prospective winner, which gets further tests */
+    GPtrArray *further_runs; /* array of Measured *: those in which it held against rare failures */
+    bool held_longer;        /* it met the goals with Question.longer */
 } Standing;
 
 /* A run that the search waits for. */

@@ -5,6 +5,9 @@
 #include "core/spelling.h"
 #include "analysis/choose/question.h"
 
+#define COPIES "inputs" /* directory for input files whose path cannot be written in a scenario */
+#define SYNTAX_CHARACTERS ",()=;#\"\n\r"
+
 void sections_set(Ini *sections, const char *kind, const char *name, const char *key, const char *value)
 {
     Section wanted = ini_describe(sections, kind, name, 0);
@@ -34,17 +37,58 @@ static char *input_named(const Plan *plan, const char *text)
     for (char **line = lines; *line; line++) {
         g_autofree char *input = g_canonicalize_filename(strchr(*line, ' ') + 1, directory);
         if (strcmp(input, path) == 0)
-            return strchr(path, '#') ? g_strdup_printf("\"%s\"", path) : g_strdup(path);
+            return g_steal_pointer(&path);
     }
     return NULL;
 }
 
-/* Returns a value with absolute paths, also in the arguments of a value such as matrix(FILE).  Free it. */
-static char *rooted(const Plan *plan, const char *value)
+/* Returns an absolute path as seen from a directory.  Free it. */
+static char *relative_path(const char *path, const char *directory)
 {
-    char *path = input_named(plan, value);
+    g_autofree char *base = g_canonicalize_filename(directory, NULL);
+    g_auto(GStrv) from = g_strsplit(base + 1, "/", -1), to = g_strsplit(path + 1, "/", -1);
+    guint shared = 0;
+    while (from[shared] && g_strcmp0(from[shared], to[shared]) == 0)
+        shared++;
+
+    g_autofree char *down = g_strjoinv("/", to + shared);
+    GString *relative = g_string_new(down);
+    for (guint i = shared; from[i]; i++)
+        g_string_prepend(relative, "../");
+    return g_string_free(relative, FALSE);
+}
+
+/* Returns the relative path of the copy, which depends on the content so that no other file is replaced.  Free it. */
+static char *copy_input(Relocation *relocation, const char *path)
+{
+    g_autofree char *bytes = NULL, *name = g_path_get_basename(path);
+    gsize length;
+    if (relocation->error || !g_file_get_contents(path, &bytes, &length, &relocation->error))
+        return g_steal_pointer(&name);
+
+    g_autofree char *hash = g_compute_checksum_for_data(G_CHECKSUM_SHA256, (const guchar *)bytes, length);
+    char *relative = g_strdup_printf(COPIES "/%.12s/%s", hash, name);
+    g_autofree char *copy = g_build_filename(relocation->directory, relative, NULL), *parent = g_path_get_dirname(copy);
+    (void)g_mkdir_with_parents(parent, 0777);
+    (void)g_file_set_contents(copy, bytes, (gssize)length, &relocation->error);
+    return relative;
+}
+
+static char *relocated_path(Relocation *relocation, const char *path)
+{
+    g_autofree char *relative = relative_path(path, relocation->directory), *parent = g_path_get_dirname(relative);
+    bool writable = !strpbrk(parent, SYNTAX_CHARACTERS) && g_utf8_validate(parent, -1, NULL);
+    g_autofree char *text = writable ? g_strdup(relative) : copy_input(relocation, path);
+    return strchr(text, '#') ? g_strdup_printf("\"%s\"", text) : g_strdup(text);
+}
+
+/* Returns a value with new paths, also in the arguments of a value such as matrix(FILE).  Free it. */
+static char *relocated(Relocation *relocation, const char *value)
+{
+    g_autofree char *path = input_named(relocation->plan, value);
     if (path)
-        return path;
+        return relocated_path(relocation, path);
+
     g_autofree char *inner = NULL, *call = parse_call(value, &inner);
     if (!call)
         return g_strdup(value);
@@ -53,27 +97,27 @@ static char *rooted(const Plan *plan, const char *value)
         g_autofree char *old = *argument;
         const char *equals = old + strcspn(old, "=(");
         const char *text = *equals == '=' ? equals + 1 + strspn(equals + 1, " ") : old;
-        g_autofree char *new = rooted(plan, text);
+        g_autofree char *new = relocated(relocation, text);
         *argument = g_strdup_printf("%.*s%s", (int)(text - old), old, new);
     }
     g_autofree char *list = g_strjoinv(", ", arguments);
     return g_strdup_printf("%s(%s)", call, list);
 }
 
-static void write_line(GString *out, const char *key, const char *value, const Plan *read_by)
+static void write_line(GString *out, const char *key, const char *value, Relocation *relocation)
 {
-    g_autofree char *changed = read_by && *read_by->inputs ? rooted(read_by, value) : NULL;
+    g_autofree char *changed = relocation && *relocation->plan->inputs ? relocated(relocation, value) : NULL;
     g_string_append_printf(out, "%s = %s\n", key, changed ? changed : value);
 }
 
-void sections_write(GString *out, const Ini *sections, const Plan *read_by)
+void sections_write(GString *out, const Ini *sections, Relocation *relocation)
 {
     for (guint i = 0; i < sections->sections->len; i++) {
         const Section *section = sections->sections->pdata[i];
         g_string_append_printf(out, "\n[%s]\n", section->title);
         for (guint k = 0; k < section->entries->len; k++) {
             const Entry *entry = &g_array_index(section->entries, Entry, k);
-            write_line(out, entry->key, entry->value, read_by);
+            write_line(out, entry->key, entry->value, relocation);
         }
     }
 }
@@ -83,14 +127,14 @@ char *sections_path(const Section *section, const Entry *entry)
     return g_strdelimit(g_strconcat(section->title, ".", entry->key, NULL), " ", '.');
 }
 
-void sections_write_keys(GString *out, const Ini *sections, const Plan *read_by)
+void sections_write_keys(GString *out, const Ini *sections, Relocation *relocation)
 {
     for (guint i = 0; i < sections->sections->len; i++) {
         const Section *section = sections->sections->pdata[i];
         for (guint k = 0; k < section->entries->len; k++) {
             const Entry *entry = &g_array_index(section->entries, Entry, k);
             g_autofree char *path = sections_path(section, entry);
-            write_line(out, path, entry->value, read_by);
+            write_line(out, path, entry->value, relocation);
         }
     }
 }

@@ -8,6 +8,7 @@
 #include "report/layout.h"
 #include "analysis/tune/tuning.h"
 #include "report/table.h"
+#include "scenario/sites.h"
 
 enum { GOALS_NAMED = 3, COLUMNS_MOST = 6 };
 
@@ -23,7 +24,7 @@ static char *name_of(const Choice *choice, const Standing *standing)
     return layout_variant(standing->contender->name, (guint)(standing - choice->standings));
 }
 
-/* Returns "the goal (nodes reached ≥ 99 %)". */
+/* Returns "the goal (delivery ratio ≥ 99 %)". */
 static char *goals_text(const Choice *choice)
 {
     const GPtrArray *goals = choice->question->base->expects;
@@ -95,6 +96,23 @@ static void column_add(Columns *columns, const Choice *choice, const char *metri
         columns->metrics[columns->count++] = metric;
 }
 
+static const char *const utilizations[] = { CHOICE_UPLOAD, CHOICE_SITE_UPLOAD, CHOICE_SITE_DOWNLOAD, NULL };
+
+static bool is_utilization(const char *metric)
+{
+    return g_strv_contains(utilizations, metric);
+}
+
+/* The table has space for one utilization: the highest of the first row. */
+static const char *busiest_link(const Choice *choice)
+{
+    const char *busiest = CHOICE_UPLOAD;
+    for (const char *const *metric = utilizations; *metric; metric++)
+        if (standing_mean(choice->standings, *metric) > fmax(standing_mean(choice->standings, busiest), 0))
+            busiest = *metric;
+    return busiest;
+}
+
 /* The goals come first.  The usual latency is shown only if no goal is about another. */
 static Columns columns_of(const Choice *choice)
 {
@@ -109,7 +127,7 @@ static Columns columns_of(const Choice *choice)
     if (!timed)
         column_add(&columns, choice, CHOICE_LATENCY);
     column_add(&columns, choice, choice->metric);
-    column_add(&columns, choice, CHOICE_UPLOAD);
+    column_add(&columns, choice, busiest_link(choice));
     return columns;
 }
 
@@ -120,7 +138,7 @@ static char *cell_text(const Choice *choice, const char *metric, double value, S
         return g_strdup("–");
     if (strcmp(metric, choice->question->reach->metric) == 0)
         return digits_fixed(floor(1e4 * value + 1e-6) / 100, 2);
-    if (strcmp(metric, CHOICE_UPLOAD) == 0)
+    if (is_utilization(metric))
         return digits_fixed(100 * value, 0);
     if (strcmp(metric, CHOICE_COST) == 0)
         return cost_text(metric, value);
@@ -133,9 +151,12 @@ static void add_heading(Table *table, const Choice *choice, const char *metric, 
 {
     g_autofree char *label = measure_label(metric), *unit = g_strdup_printf(*scale.unit ? "(%s)" : "%s", scale.unit);
     if (strcmp(metric, choice->question->reach->metric) == 0)
-        table_column(table, 'r', "reached", "(%)");
+        table_column(table, 'r', "delivery", "ratio (%)");
     else if (strcmp(metric, CHOICE_UPLOAD) == 0)
-        table_column(table, 'r', "busiest", "uplink (%)");
+        table_column(table, 'r', "max. uplink", "util. (%)");
+    else if (is_utilization(metric))
+        table_column(table, 'r', strcmp(metric, CHOICE_SITE_UPLOAD) == 0 ? "site uplink" : "site downlink",
+                     "util. (%)");
     else if (strcmp(metric, CHOICE_COST) == 0)
         table_column(table, 'r', "bytes", "per byte");
     else
@@ -144,6 +165,8 @@ static void add_heading(Table *table, const Choice *choice, const char *metric, 
 
 static const char *verdict_text(const Standing *standing)
 {
+    if (standing->too_few_runs)
+        return "meets ?";
     if (standing->verdict != VERDICT_MISSES)
         return standing->verdict == VERDICT_MEETS ? "meets" : "overloaded";
     return standing->contender->family ? "none found" : "misses";
@@ -176,12 +199,57 @@ static void add_table(GString *out, const Choice *choice)
     g_string_append(out, text);
 }
 
+static void add_footnotes(GString *out, const Choice *choice, guint width)
+{
+    bool doubtful = false, overloaded = false;
+    for (const Standing *one = choice->standings; one < standings_end(choice); one++) {
+        doubtful |= one->too_few_runs;
+        overloaded |= one->verdict == VERDICT_OVERLOADED;
+    }
+
+    if (doubtful)
+        layout_paragraph(out, "? Too few runs to rule out a rare failure that would miss the goal.", width);
+    if (overloaded)
+        layout_paragraph(out,
+                         "overloaded: as a continuous stream, the workload exceeds the capacity of a link or "
+                         "processor.  " STREAM_ADVICE,
+                         width);
+}
+
+static void add_assumptions(GString *out, const Choice *choice, guint width)
+{
+    g_autoptr(GPtrArray) assumptions = choice_assumptions(choice);
+    if (!assumptions->len)
+        return;
+
+    g_autofree char *list = layout_list(assumptions), *text = g_strdup_printf("The winner assumes %s.", list);
+    layout_paragraph(out, text, width);
+}
+
+static void add_confirmations(GString *text, const Choice *choice)
+{
+    const Standing *winner = choice->standings;
+    g_string_append_printf(text, "  Each \"meets\" was confirmed with %u new seeds", choice->confirming);
+    if (winner->further_runs->len) {
+        const char *metric = choice->question->reach->metric;
+        double mean = standing_mean(&(Standing){ .runs = winner->further_runs }, metric);
+        g_autofree char *ratio = cell_text(choice, metric, mean, measure_scale(metric, 1));
+        g_string_append_printf(text, ", and the winner with %u more (delivery ratio %s" NO_BREAK "%%)",
+                               winner->further_runs->len, ratio);
+    }
+    g_string_append_c(text, '.');
+
+    if (winner->held_longer)
+        g_string_append_printf(text, "  The winner also met the goal in a stream %.4g times as long as written.",
+                               choice->question->longer_factor);
+}
+
 static void add_method(GString *text, const Choice *choice)
 {
     g_autofree char *runs = measure_count((double)choice->runs);
     g_string_append_printf(text, "%s runs.", runs);
     if (choice->meeting)
-        g_string_append_printf(text, "  Each \"meets\" was confirmed with %u new seeds.", choice->confirming);
+        add_confirmations(text, choice);
     if (choice->question->base->scenarios[0]->failures->len)
         g_string_append(text, "  The limit holds if all nodes are up.");
     if (!choice->unfit->len)
@@ -197,17 +265,19 @@ char *choice_text(const Choice *choice, guint width)
     GString *out = g_string_new("");
     add_headline(headline, choice);
     if (!choice->runs)
-        g_string_append(headline, "  Nothing was searched; --force finds what comes closest.");
+        g_string_append(headline, "  Nothing was searched; --force finds the closest setting.");
     layout_paragraph(out, headline->str, width);
     if (!choice->runs)
         return g_string_free(out, FALSE);
     g_string_append_c(out, '\n');
     add_table(out, choice);
+    add_footnotes(out, choice, width);
     if (choice->meeting) {
         g_autofree char *name = table_clean(choice->standings->contender->name);
         g_string_append_printf(out, "\n[variant %s]\n%s", name, choice->standings->setup->text);
     }
     g_string_append_c(out, '\n');
+    add_assumptions(out, choice, width);
     add_method(method, choice);
     layout_paragraph(out, method->str, width);
     return g_string_free(out, FALSE);
@@ -252,7 +322,13 @@ static void add_standing(JsonBuilder *json, const Choice *choice, const Standing
         const Expect *goal = goals->pdata[i];
         add_member(json, goal->name, standing_mean(standing, goal->metric));
     }
-    json_add(json, "}}");
+    json_add(json, "}, further_runs: %d, too_few_runs:", standing->further_runs->len);
+    json_builder_add_boolean_value(json, standing->too_few_runs);
+    if (scenario_has_sites(choice->question->base->scenarios[0])) {
+        add_member(json, CHOICE_SITE_UPLOAD, standing_mean(standing, CHOICE_SITE_UPLOAD));
+        add_member(json, CHOICE_SITE_DOWNLOAD, standing_mean(standing, CHOICE_SITE_DOWNLOAD));
+    }
+    json_add(json, "}");
 }
 
 static int by_cost(gconstpointer a, gconstpointer b, gpointer metric)
@@ -275,6 +351,11 @@ char *choice_json(const Choice *choice)
     json_add(json, "beyond: %s }, families: [", choice->limit.beyond);
     for (guint i = 0; i < sorted->len; i++)
         add_standing(json, choice, &g_array_index(sorted, Standing, i));
+
+    g_autoptr(GPtrArray) assumptions = choice_assumptions(choice);
+    json_add(json, "], assumptions: [");
+    for (guint i = 0; i < assumptions->len; i++)
+        json_builder_add_string_value(json, assumptions->pdata[i]);
     json_add(json, "]}");
     return json_end(json);
 }

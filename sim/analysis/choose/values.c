@@ -5,6 +5,7 @@
 
 #include "analysis/choose/contender.h"
 #include "report/measure.h"
+#include "scenario/sites.h"
 
 enum {
     DATAGRAM_MOST = 14480, /* B; with limited bandwidth, larger messages travel over connections */
@@ -14,6 +15,7 @@ enum {
 };
 
 #define LEFT_OUT "-"
+#define GROUP_OVERLAY_KEY "group.overlay" /* stands for this key of the only group */
 
 typedef enum { SORT_WORD, SORT_COUNT, SORT_SECONDS, SORT_BYTES_PER_SECOND } Sort;
 
@@ -65,7 +67,8 @@ static Known evaluate(const Knowns *knowns, const char *text)
     g_auto(GStrv) words = g_strsplit(text, " ", -1);
     guint count = g_strv_length(words);
     const Known *first = known_find(knowns, words[0]), *last = known_find(knowns, words[count - 1]);
-    Known value = first ? *first : last ? *last : (Known){ .sort = SORT_WORD, .number = number_of(text), .word = text };
+    const Known *unit = first ? first : last;
+    Known value = unit ? *unit : (Known){ .sort = SORT_WORD, .number = number_of(text), .word = text };
     if (count == 1 || (!first && !last))
         return value;
     if (value.sort == SORT_WORD)
@@ -116,7 +119,8 @@ static void ladder_add(Contender *contender, const FamilyKey *row)
     g_assert(contender->ladder_count < LADDERS_MOST);
     uint8_t *start = &contender->start.of[contender->ladder_count];
     Ladder *ladder = &contender->ladders[contender->ladder_count++];
-    *ladder = (Ladder){ .key = row->key, .when = row->when, .values = parse_list(row->values) };
+    *ladder =
+        (Ladder){ .key = row->key, .when = row->when, .values = parse_list(row->values), .optional = row->optional };
     Knowns units = units_of(contender->scale, 1);
     double bound = row->start ? evaluate(&units, row->start).number : -INFINITY;
     for (char *value; (value = ladder->values[ladder->count]); ladder->count++) {
@@ -138,6 +142,11 @@ static bool can_split(const Question *question, guint workload)
            !sections_find(question->common, "workload", part->name, "packet-groups");
 }
 
+static bool needs_connection(const QuestionScale *scale, double bytes)
+{
+    return (scale->limited || isfinite(scale->bottleneck)) && bytes > DATAGRAM_MOST;
+}
+
 static void add_pieces(Contender *contender)
 {
     static const char *const lists[] = { "1", "1, 8", "1, 8, 32", "1, 8, 32, 128" };
@@ -148,18 +157,53 @@ static void add_pieces(Contender *contender)
         if (can_split(contender->question, w))
             bytes = fmax(bytes, scale->workloads[w].bytes);
     guint steps = (bytes >= 8 * PIECE_LEAST) + (bytes >= 32 * PIECE_LEAST) + (bytes >= 128 * PIECE_LEAST);
-    if (!steps || !(coded || (scale->limited && bytes > DATAGRAM_MOST)))
+    if (!steps || !(coded || needs_connection(scale, bytes)))
         return;
     /* In a stream, the publications themselves keep all links busy, so it needs fewer pieces. */
     ladder_add(contender, &(FamilyKey){ .key = "pieces", .values = lists[steps], .start = stream ? "8" : "32" });
     ladder_add(contender,
-               &(FamilyKey){ .key = "code", .values = "1, 1.125, 1.25, 1.5, 2", .start = coded ? "1.5" : "1" });
+               &(FamilyKey){
+                   .key = "code", .values = "1, 1.125, 1.25, 1.5, 2", .start = coded ? "1.5" : "1", .optional = true });
+}
+
+static void add_scope(Contender *contender, const char *key, const char *values)
+{
+    ladder_add(contender, &(FamilyKey)FAMILY_ROW(key, values));
+    contender->scope_count = contender->ladder_count;
+}
+
+/* An overlay of the members needs a single group, which receives all workloads. */
+static bool publishes_to_one_group(const Question *question, const Scenario *scenario)
+{
+    if (scenario->groups->len != 1)
+        return false;
+
+    const Group *group = scenario->groups->pdata[0];
+    for (guint w = 0; w < scenario->workloads->len; w++) {
+        const Part *workload = scenario->workloads->pdata[w];
+        const Entry *target = sections_find(question->common, "workload", workload->name, "group");
+        if (!target || strcmp(target->value, group->name) != 0)
+            return false;
+    }
+    return true;
+}
+
+/* These keys decide which nodes an overlay connects.  They change most, so they are searched first. */
+static void add_overlay_scope(Contender *contender, const Scenario *scenario)
+{
+    if (scenario_has_sites(scenario))
+        add_scope(contender, "overlay.by-site", scenario_limits_sites(scenario) ? "-, *yes" : "*-, yes");
+    if (publishes_to_one_group(contender->question, scenario))
+        add_scope(contender, GROUP_OVERLAY_KEY, "-, *members");
 }
 
 void values_add_ladders(Contender *contender)
 {
     const Question *question = contender->question;
     const Scenario *scenario = question->base->scenarios[0];
+    if (!question->overlay_stays)
+        add_overlay_scope(contender, scenario);
+
     for (size_t i = 0; i < contender->family->count; i++) {
         FamilyKey row = contender->family->keys[i];
         if (question->overlay_stays && strcmp(row.key, "overlay.kind") == 0)
@@ -191,8 +235,12 @@ static void key_set(Ini *keys, const Question *question, const char *path, const
     g_autofree char *section = g_strndup(path, (size_t)(dot - path));
     if (strcmp(section, "overlay") == 0 && question->overlay_stays)
         return;
-    if (!sections_find(question->common, section, NULL, dot + 1))
-        sections_set(keys, section, NULL, dot + 1, value);
+
+    const char *name = NULL;
+    if (strcmp(path, GROUP_OVERLAY_KEY) == 0)
+        name = ((const Group *)question->base->scenarios[0]->groups->pdata[0])->name;
+    if (!sections_find(question->common, section, name, dot + 1))
+        sections_set(keys, section, name, dot + 1, value);
 }
 
 /* Splits the large workloads.  Returns the size of the largest message, B. */
@@ -234,7 +282,7 @@ Ini *values_keys(const Contender *contender, const Picks *picks, double *packets
         knowns.list[knowns.count++] = value;
     }
     double largest = split_workloads(keys, contender, pieces, sent);
-    if (contender->scale->limited && largest > DATAGRAM_MOST)
+    if (needs_connection(contender->scale, largest))
         key_set(keys, question, "protocol.over", "connection");
     *packets = contender->scale->packets * sent;
     return keys;

@@ -67,7 +67,7 @@ char *tuning_note(const Tuning *tuning);
  * interval can prove it; it is met if no run misses it. */
 bool tuning_is_exact(const Expect *goal);
 
-/* Returns a text such as "nodes reached ≥ 99 %".  Free it. */
+/* Returns a text such as "delivery ratio ≥ 99 %".  Free it. */
 char *tuning_goal_text(const Expect *goal);
 
 /* Returns false and sets *error if the value of --minimize is no metric and no swept key, or measures the machine. */

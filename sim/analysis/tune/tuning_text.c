@@ -47,7 +47,7 @@ char *tuning_goal_text(const Expect *goal)
     return g_string_free(text, FALSE);
 }
 
-/* Returns the goals that apply to a setting, or all if it is NULL: "the goal (nodes reached ≥ 99 %)". */
+/* Returns the goals that apply to a setting, or all if it is NULL: "the goal (delivery ratio ≥ 99 %)". */
 static char *goals_text(const Tuning *tuning, const Candidate *setting)
 {
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);

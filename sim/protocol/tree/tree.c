@@ -253,17 +253,17 @@ KIND_TRAITS(protocol_tree,
 FAMILY(protocol_tree, "tree", FAMILY_PLAIN,
     FAMILY_TREES,
     FAMILY_ROW("protocol.spanning", "*-, latency"),
-    FAMILY_ROW("protocol.recover", "no, *yes"),
+    FAMILY_OPTION("protocol.recover", "no, *yes"),
     FAMILY_ROW("protocol.buffer", "2 W"),
     FAMILY_TREE_REPAIR,
-    FAMILY_ROW("protocol.new-root", "*-, yes"))
+    FAMILY_OPTION("protocol.new-root", "*-, yes"))
 
 FAMILY(protocol_tree, "multi-tree", FAMILY_OWN_OVERLAY,
     FAMILY_ROW("overlay.kind", "multi-tree"),
     { .key = "k", .values = "2, 4, 8, 16", .start = "0.5 C" },
     FAMILY_ROW("overlay.trees", "k"),
     FAMILY_ROW("overlay.arity", "k"),
-    FAMILY_ROW("protocol.recover", "no, *yes"),
+    FAMILY_OPTION("protocol.recover", "no, *yes"),
     FAMILY_ROW("protocol.buffer", "2 W"),
     FAMILY_TREE_REPAIR)
 

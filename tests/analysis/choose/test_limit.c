@@ -17,7 +17,7 @@ static Question *question_of(const char *text)
     g_autofree char *path = NULL;
     close(g_file_open_tmp("banyan-XXXXXX.ini", &path, NULL));
     g_assert_true(g_file_set_contents(path, text, -1, NULL));
-    Question *question = question_read(path, NULL, &error);
+    Question *question = stream_question_read(path, NULL, SHORT_IS_STREAM, &error);
     g_assert_no_error(error);
     g_assert_cmpint(g_unlink(path), ==, 0);
     return question;
@@ -26,7 +26,8 @@ static Question *question_of(const char *text)
 static void prepare(Choice *choice, Question *question)
 {
     g_autoptr(GError) error = NULL;
-    choice_prepare(choice, question, CHOICE_COST, &error);
+    if (choice_prepare(choice, question, CHOICE_COST, &error))
+        choice_find_limit(choice, &error);
     g_assert_no_error(error);
 }
 
@@ -51,7 +52,7 @@ static void by_hand(void)
     expect_limit(TEN SLOW GOAL, "latency_max_ms", 80 + 50, NULL);
     expect_limit(TEN SLOW GOAL, "upload_use_max", 0.08, NULL);
     expect_limit(TEN "interval = 40 ms\npublications = 100\n" SLOW GOAL, "upload_use_max", 2, "200 %");
-    expect_limit(TEN SLOW GOAL "[scenario]\ndeadline = 129 ms\n", "delivery_ratio", 0, "reach more than 0");
+    expect_limit(TEN SLOW GOAL "[scenario]\ndeadline = 129 ms\n", "delivery_ratio", 0, "delivery ratio above 0");
     expect_limit(TEN SLOW GOAL "[expect soon]\nmetric = latency_p50_ms\nop = le\nvalue = 100\n", "latency_p50_ms", 130,
                  "below 130");
 
@@ -64,6 +65,36 @@ static void by_hand(void)
     expect_limit("[overlay]\nnodes = 3\n[workload w]\nkind = publish\n[network]\nlatency = 10 ms\n[link 0-1]\n"
                  "latency = 70 ms\n" GOAL,
                  "latency_max_ms", 20, NULL);
+}
+
+#define FAST "[network]\nlatency = 50 ms\n"
+#define TWO_MBIT "interval = 40 ms\npublications = 100\n"
+
+static void downlinks_and_sites(void)
+{
+    expect_limit(TEN FAST "download = 1 Mbit/s\n" GOAL, "latency_max_ms", 80 + 50, NULL);
+    expect_limit(TEN TWO_MBIT FAST "download = 1 Mbit/s\n" GOAL "[scenario]\ndeadline = 1 s\n", "delivery_ratio",
+                 (3.96 + 1) / 8, "200 % of some downlink");
+    expect_limit(TEN TWO_MBIT FAST "sites = 2\nsite-upload = 1 Mbit/s\n" GOAL, "site_upload_use_max", 2,
+                 "200 % of some site uplink");
+    expect_limit(TEN TWO_MBIT FAST "sites = 2\nsite-download = 1 Mbit/s\n" GOAL, "latency_max_ms", 80,
+                 "200 % of some site downlink");
+
+    /* A goal of 90 % can be met without half of the deliveries to one of nine receivers. */
+    expect_limit(TEN TWO_MBIT FAST "[nodes slow]\nmembers = 9..9\nnetwork.download = 1 Mbit/s\n"
+                                   "[expect goal]\nmetric = delivery_ratio\nop = ge\nvalue = 90 %\n",
+                 "latency_max_ms", 130, NULL);
+}
+
+static void bursts_and_batches(void)
+{
+    expect_limit(TEN "interval = 1 ms\nburst = 45\nburst-every = 6 s\npublications = 90\n" SLOW GOAL, "upload_use_max",
+                 45 * 0.08 / 6, NULL);
+    expect_limit(TEN TWO_MBIT SLOW GOAL "[scenario]\ndeadline = 20 s\ndrain = 20 s\n", "delivery_ratio", 1, NULL);
+    expect_limit(TEN "rate = 2 Mbit/s\npublications = 100\n" SLOW GOAL "[scenario]\ndeadline = 20 s\ndrain = 20 s\n",
+                 "upload_use_max", 2, "as a continuous stream");
+    expect_limit(TEN "interval = 0 s\npublications = 100\n" SLOW GOAL "[scenario]\ndeadline = 2 s\n", "delivery_ratio",
+                 2.0 / 8, "delivery ratio above 25");
 }
 
 /* ---- random scenarios ---- */
@@ -84,10 +115,12 @@ static char *random_question(GRand *random)
     g_string_append_printf(text, "[network]\nlatency = %s\n",
                            PICK(random, "20 ms", "uniform(1 ms, 100 ms)", "euclidean(80 ms)", "exponential(30 ms)"));
     g_string_append(text, PICK(random, "", "upload = 2 Mbit/s\n", "upload = uniform(1 Mbit/s, 50 Mbit/s)\n",
-                               "upload = 20 Mbit/s\nsharing = equal\n", "upload = 5 Mbit/s\ndownload = 8 Mbit/s\n"));
+                               "upload = 20 Mbit/s\nsharing = equal\n", "upload = 5 Mbit/s\ndownload = 8 Mbit/s\n",
+                               "download = 3 Mbit/s\n", "upload = 9 Mbit/s\ndownload = uniform(1 Mbit/s, 9 Mbit/s)\n",
+                               "sites = 3\nsite-upload = 4 Mbit/s\nsite-download = 3 Mbit/s\n"));
     g_string_append(text, PICK(random, "", "", "loss = 5 %\n", "jitter = exponential(5 ms)\n", "access = 3 ms\n"));
     g_string_append(text, PICK(random, "", "", "[nodes fast]\nmembers = 0..1\nnetwork.upload = 200 Mbit/s\n"));
-    g_string_append_printf(text, "[workload w]\nkind = publish\nstart = 2 s\ninterval = 200 ms\npublications = %s\n",
+    g_string_append_printf(text, "[workload w]\nkind = publish\nstart = 2 s\ninterval = 400 ms\npublications = %s\n",
                            PICK(random, "1", "3", "6"));
     g_string_append_printf(text, "size = %s\n", PICK(random, "100 B", "9 kB", "40 kB", "uniform(1 kB, 30 kB)"));
     g_string_append_printf(text, "source = %s\n", PICK(random, "0", "3", "random"));
@@ -112,14 +145,14 @@ static void check_publication(const Survey *survey, const Surveyed *one, const R
         if (row->publication != one->number || row->node == one->source)
             continue;
         SimTime time = row->delivered - row->published;
-        SimTime bound = limit_delivery(survey, one, paths[row->node], 0, all_uploads);
+        SimTime bound = limit_arrival(survey, one, row->node, paths[row->node]);
         g_assert_cmpint(time + SIM_US, >=, bound);
         tally->near += time < bound + bound / 10;
         g_array_append_val(times, time);
     }
     g_array_sort(times, compare_u64);
     for (guint m = 1; m <= times->len; m++) {
-        SimTime bound = limit_delivery(survey, one, 0, m, all_uploads);
+        SimTime bound = limit_copies(one, m, all_uploads);
         g_assert_cmpint(g_array_index(times, SimTime, m - 1) + SIM_US, >=, bound);
     }
     tally->deliveries += times->len;
@@ -188,6 +221,8 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/limit/by_hand", by_hand);
+    g_test_add_func("/limit/downlinks_and_sites", downlinks_and_sites);
+    g_test_add_func("/limit/bursts_and_batches", bursts_and_batches);
     g_test_add_func("/limit/no_delivery_beats_the_bounds", no_delivery_beats_the_bounds);
     g_test_add_func("/families/every_value_is_valid", every_value_of_every_family_is_valid);
     return g_test_run();

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/choose/capacity.h"
+
+#include <math.h>
+#include <string.h>
+
+typedef struct {
+    double rate;   /* B/s */
+    double bytes;  /* that must cross the link */
+    double saving; /* maximum bytes that one omitted delivery saves */
+} Demand;
+
+typedef struct {
+    Demand *links[CUT_KINDS];
+    uint32_t *receivers; /* for each site: those of the current publication */
+} Demands;
+
+static void demand_add(Demand *demand, double bytes, uint32_t deliveries)
+{
+    if (!deliveries)
+        return;
+    demand->bytes += bytes;
+    demand->saving = fmax(demand->saving, bytes / deliveries);
+}
+
+static void set_rates(Demands *demands, const Survey *survey)
+{
+    for (NodeId v = 0; v < survey_nodes(survey); v++) {
+        SurveyedSite site = survey_site(survey, v);
+        demands->links[CUT_SOURCE][v].rate = survey_upload(survey, v);
+        demands->links[CUT_ALL_UPLINKS][0].rate += survey_upload(survey, v);
+        demands->links[CUT_DOWNLINK][v].rate = survey_download(survey, v);
+        demands->links[CUT_SITE_UPLINK][site.index].rate = site.upload;
+        demands->links[CUT_SITE_DOWNLINK][site.index].rate = site.download;
+    }
+}
+
+static void add_publication(Demands *demands, const Survey *survey, const Surveyed *publication)
+{
+    double bytes = (double)publication->bytes;
+    uint32_t sites = survey_site_count(survey), home = survey_site(survey, publication->source).index, receivers = 0;
+
+    memset(demands->receivers, 0, sites * sizeof *demands->receivers);
+    for (NodeId v = 0; v < survey_nodes(survey); v++) {
+        if (v == publication->source || !survey_is_member(survey, publication->group, v))
+            continue;
+        demand_add(&demands->links[CUT_DOWNLINK][v], bytes, 1);
+        demands->receivers[survey_site(survey, v).index]++;
+        receivers++;
+    }
+
+    demand_add(&demands->links[CUT_SOURCE][publication->source], bytes, receivers);
+    demand_add(&demands->links[CUT_ALL_UPLINKS][0], bytes * receivers, receivers);
+    demand_add(&demands->links[CUT_SITE_UPLINK][home], bytes, receivers - demands->receivers[home]);
+    for (uint32_t site = 0; site < sites; site++)
+        if (site != home)
+            demand_add(&demands->links[CUT_SITE_DOWNLINK][site], bytes, demands->receivers[site]);
+}
+
+CutBounds capacity_bounds(const Survey *survey, const bool *selected, double seconds)
+{
+    size_t count = MAX(survey_nodes(survey), survey_site_count(survey));
+    g_autofree Demand *links = g_new0(Demand, count * CUT_KINDS);
+    g_autofree uint32_t *receivers = g_new(uint32_t, count);
+    Demands demands = { .receivers = receivers };
+    for (size_t kind = 0; kind < CUT_KINDS; kind++)
+        demands.links[kind] = links + kind * count;
+    set_rates(&demands, survey);
+
+    const GArray *publications = survey_publications(survey);
+    for (guint i = 0; i < publications->len; i++) {
+        const Surveyed *publication = &g_array_index(publications, Surveyed, i);
+        if (!selected || selected[publication->workload])
+            add_publication(&demands, survey, publication);
+    }
+
+    CutBounds bounds = { { 0 }, { 0 } };
+    for (size_t kind = 0; kind < CUT_KINDS; kind++) {
+        for (const Demand *link = demands.links[kind]; link < demands.links[kind] + count; link++) {
+            if (link->bytes == 0 || isinf(link->rate))
+                continue;
+            double capacity = link->rate * seconds;
+            bounds.utilization[kind] = fmax(bounds.utilization[kind], link->bytes / capacity);
+            bounds.lost[kind] += fmax(link->bytes - capacity, 0) / link->saving;
+        }
+    }
+    return bounds;
+}
+
+CutKind capacity_bottleneck(const CutBounds *bounds)
+{
+    CutKind worst = CUT_SOURCE;
+    for (CutKind kind = CUT_SOURCE; kind < CUT_KINDS; kind++)
+        if (bounds->lost[kind] > bounds->lost[worst])
+            worst = kind;
+    return worst;
+}
+
+const char *capacity_link_name(CutKind kind)
+{
+    static const char *const names[CUT_KINDS] = { "uplink", "uplink", "downlink", "site uplink", "site downlink" };
+    return names[kind];
+}

@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/choose/stream.h"
+
+#include <math.h>
+
+#include "core/error.h"
+#include "experiment/budget.h"
+#include "workload/publish.h"
+
+enum {
+    STREAM_PUBLICATIONS = 5,         /* the load accounting needs this many */
+    BATCH_DEADLINE_FACTOR = 5,       /* a deadline of this many spans shows that a backlog is acceptable */
+    SEARCH_PUBLICATIONS_MAX = 2000,  /* a longer stream is too expensive for every run of the search */
+    WINNER_PUBLICATIONS_MAX = 50000, /* and this one also for the winner */
+    BURST_PERIODS = 20,              /* the last burst then distorts a utilization by at most 5 % */
+};
+
+static bool schedule_of(const Scenario *scenario, guint workload, PublishSchedule *schedule)
+{
+    const Part *part = scenario->workloads->pdata[workload];
+    return publish_schedule(part->variant, part->config, schedule);
+}
+
+/* Returns the time that `count` publications occupy, in whole intervals or burst periods, ns. */
+static double time_for(const PublishSchedule *schedule, double count)
+{
+    return schedule->burst ? ceil(count / schedule->burst) * schedule->period : count * schedule->interval;
+}
+
+double stream_span(const Survey *survey)
+{
+    const GArray *list = survey_publications(survey);
+    if (!list->len)
+        return 0;
+    return (double)(g_array_index(list, Surveyed, list->len - 1).at - g_array_index(list, Surveyed, 0).at) / SIM_S;
+}
+
+double stream_length(const Scenario *scenario, const Survey *survey)
+{
+    const GArray *list = survey_publications(survey);
+    if (list->len < 2)
+        return 0;
+
+    double first = (double)g_array_index(list, Surveyed, 0).at;
+    double length_s = stream_span(survey) * list->len / (list->len - 1);
+    for (guint w = 0; w < scenario->workloads->len; w++) {
+        PublishSchedule schedule;
+        if (schedule_of(scenario, w, &schedule) && schedule.burst)
+            length_s = fmax(length_s, (schedule.first + time_for(&schedule, schedule.publications) - first) / SIM_S);
+    }
+    return length_s;
+}
+
+bool stream_has_bursts(const Scenario *scenario)
+{
+    PublishSchedule schedule;
+    for (guint w = 0; w < scenario->workloads->len; w++)
+        if (schedule_of(scenario, w, &schedule) && schedule.burst)
+            return true;
+    return false;
+}
+
+/* ---- classification ---- */
+
+/* The schedule of a plug-in's workload.  It has no interval, and cannot be lengthened. */
+static PublishSchedule observed_schedule(const Survey *survey, guint workload)
+{
+    const GArray *list = survey_publications(survey);
+    PublishSchedule schedule = { 0 };
+    for (guint i = 0; i < list->len; i++) {
+        const Surveyed *one = &g_array_index(list, Surveyed, i);
+        if (one->workload != workload)
+            continue;
+        if (!schedule.publications)
+            schedule.first = (double)one->at;
+        schedule.last = (double)one->at;
+        schedule.publications++;
+    }
+    return schedule;
+}
+
+static bool is_short(const PublishSchedule *schedule)
+{
+    return survey_is_short_for_load(schedule->last - schedule->first);
+}
+
+static bool is_stream(const PublishSchedule *schedule, SimTime deadline, ShortWorkload reading)
+{
+    double span = schedule->last - schedule->first;
+    if (schedule->has_duration)
+        return true;
+    if (schedule->publications < STREAM_PUBLICATIONS || !(span > 0))
+        return false;
+    if (schedule->continuous)
+        return true;
+    return is_short(schedule) ? reading == SHORT_IS_STREAM : (double)deadline < BATCH_DEADLINE_FACTOR * span;
+}
+
+/* ---- longer streams ---- */
+
+typedef struct {
+    Ini *keys;
+    double added;  /* to the longest stream, ns */
+    double factor; /* maximum growth of the number of publications */
+} Extension;
+
+static void extend_workload(Extension *extension, const char *name, const PublishSchedule *schedule, double count)
+{
+    double time = time_for(schedule, count);
+    g_autofree char *value = schedule->has_duration ? format_duration(llround(time)) : format_number(count);
+    sections_set(extension->keys, "workload", name, schedule->has_duration ? "duration" : "publications", value);
+
+    extension->added = fmax(extension->added, time - time_for(schedule, schedule->publications));
+    extension->factor = fmax(extension->factor, count / schedule->publications);
+}
+
+/* A run without a `duration` follows its last publication by itself. */
+static void extend_run(Extension *extension, const Scenario *scenario)
+{
+    if (scenario->settings.duration < 0 || !extension->keys->sections->len)
+        return;
+    g_autofree char *duration = format_duration(scenario->settings.duration + (SimTime)ceil(extension->added));
+    sections_set(extension->keys, "scenario", NULL, "duration", duration);
+}
+
+/* Returns the number of publications with which the load of a stream can be measured. */
+static double measurable_count(const PublishSchedule *schedule)
+{
+    if (!is_short(schedule))
+        return schedule->publications;
+    if (schedule->burst)
+        return schedule->burst * ceil(STREAM_LENGTHENED_S * SIM_S / schedule->period);
+    return ceil(STREAM_LENGTHENED_S * SIM_S / schedule->interval);
+}
+
+static void plan_extensions(Question *question, const char *name, const PublishSchedule *schedule, Extension *search,
+                            Extension *winner)
+{
+    double count = measurable_count(schedule), searched = schedule->publications;
+    if (count > searched && count <= SEARCH_PUBLICATIONS_MAX) {
+        searched = count;
+        extend_workload(search, name, schedule, count);
+        g_autofree char *note = g_strdup_printf("[workload %s] is too short to show overload, so choose lengthens it "
+                                                "to %.0f s (%.0f publications)",
+                                                name, STREAM_LENGTHENED_S, count);
+        g_ptr_array_add(question->notes, error_text(note));
+    }
+
+    count = fmax(count, fmax((double)BURST_PERIODS * schedule->burst, STREAM_PUBLICATIONS));
+    count = fmin(count, WINNER_PUBLICATIONS_MAX);
+    if (count > searched)
+        extend_workload(winner, name, schedule, count);
+}
+
+static bool classify(Question *question, ShortWorkload reading, Extension *search, Extension *winner, GError **error)
+{
+    const Plan *plan = question->base;
+    const Scenario *scenario = plan->scenarios[0];
+    g_autoptr(Survey) survey =
+        survey_new(scenario, random_replication_seed(plan->seed, plan->first_replication), error);
+    if (!survey)
+        return false;
+
+    bool limited = survey_is_limited(survey);
+    question->is_stream = g_new0(bool, scenario->workloads->len);
+    for (guint w = 0; w < scenario->workloads->len; w++) {
+        PublishSchedule schedule;
+        bool adjustable = schedule_of(scenario, w, &schedule);
+        if (!adjustable)
+            schedule = observed_schedule(survey, w);
+
+        question->is_stream[w] = is_stream(&schedule, scenario->settings.deadline, limited ? reading : SHORT_IS_BURST);
+        if (!question->is_stream[w] || !limited)
+            continue;
+        question->may_be_burst |= is_short(&schedule) && !schedule.continuous;
+        if (adjustable)
+            plan_extensions(question, ((const Part *)scenario->workloads->pdata[w])->name, &schedule, search, winner);
+    }
+
+    winner->added = fmax(winner->added, search->added);
+    extend_run(search, scenario);
+    extend_run(winner, scenario);
+    return true;
+}
+
+/* Reads the question again with further keys, which thus also apply to the user's variants. */
+static Question *read_with_keys(Question *original, const char *const *overrides, const Ini *keys, GError **error)
+{
+    g_autoptr(GString) text = g_string_new("");
+    sections_write_keys(text, keys, NULL);
+    g_auto(GStrv) lines = g_strsplit(g_strchomp(text->str), "\n", -1);
+
+    g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+    if (overrides)
+        g_strv_builder_addv(builder, (const char **)overrides);
+    g_strv_builder_addv(builder, (const char **)lines);
+    g_auto(GStrv) all = g_strv_builder_end(builder);
+
+    Question *question = question_read(original->written->path, (const char *const *)all, error);
+    if (!question)
+        return NULL;
+
+    question->is_stream = g_steal_pointer(&original->is_stream);
+    question->may_be_burst = original->may_be_burst;
+    g_ptr_array_unref(question->notes);
+    question->notes = g_ptr_array_ref(original->notes);
+    return question;
+}
+
+Question *stream_question_read(const char *path, const char *const *overrides, ShortWorkload reading, GError **error)
+{
+    g_autoptr(Question) original = question_read(path, overrides, error);
+    if (!original || !budget_check(original->written, error) || !budget_check(original->base, error))
+        return NULL;
+
+    g_autoptr(Ini) search_keys = ini_new(), winner_keys = ini_new();
+    Extension search = { .keys = search_keys }, winner = { .keys = winner_keys };
+    if (!classify(original, reading, &search, &winner, error))
+        return NULL;
+
+    Question *question = search_keys->sections->len ? read_with_keys(original, overrides, search_keys, error)
+                                                    : g_steal_pointer(&original);
+    if (question && winner_keys->sections->len) {
+        question->longer = g_steal_pointer(&winner_keys);
+        question->longer_factor = winner.factor;
+    }
+    return question;
+}
