@@ -56,7 +56,9 @@ static bool are_equal(const char *name, double then, double now)
 {
     if (then == now || (isnan(then) && isnan(now)))
         return true;
-    return isfinite(then) && fabs(then - now) <= 1e-12 * fabs(then) + (strstr(name, "_ms") ? 1e-6 : 0);
+    const double relative_error = 1e-12, nanosecond_in_ms = 1e-6;
+    return isfinite(then) &&
+           fabs(then - now) <= relative_error * fabs(then) + (strstr(name, "_ms") ? nanosecond_in_ms : 0);
 }
 
 /* Appends a line for each of the first metrics that differ. */
@@ -67,6 +69,7 @@ static void list_differences(GString *out, const RunResult *stored, const RunRes
         MetricRow *row = &g_array_index(stored->metrics, MetricRow, i);
         g_hash_table_insert(then, (gpointer)row->name, row);
     }
+
     unsigned count = 0;
     for (guint i = 0; i < repeated->metrics->len; i++) {
         const MetricRow *now = &g_array_index(repeated->metrics, MetricRow, i);
@@ -75,6 +78,7 @@ static void list_differences(GString *out, const RunResult *stored, const RunRes
             continue;
         g_string_append_printf(out, "  %s: %.10g then, %.10g now\n", now->name, old->value, now->value);
     }
+
     if (count > LISTED)
         g_string_append_printf(out, "  and %u more\n", count - LISTED);
 }
@@ -86,6 +90,7 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
     g_autoptr(RunResult) stored = store_metrics(check->store, id, error);
     if (!stored)
         return POOL_FAILED;
+
     g_autoptr(GString) lines = g_string_new("");
     if (result)
         list_differences(lines, stored, result);
@@ -93,6 +98,7 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
         g_string_printf(lines, "  the run fails now: %s\n", failure->message);
     if (!lines->len)
         return POOL_CONTINUE;
+
     RunKey key = numbering_key_of_id(check->plan, id);
     const char *label = check->plan->points[point_of(check->plan, id)].label;
     error_set(error, SIM_ERROR_RESULT,
@@ -108,7 +114,13 @@ bool agreement_check(Store *store, const Plan *plan, const Pool *pool, GError **
 {
     g_autofree uint64_t *chosen = g_new0(uint64_t, plan->variant_count);
     Agreement check = { .store = store, .plan = plan, .pool = pool, .chosen = chosen };
+
     Pool own = *pool;
-    own.data = &check, own.work = work, own.next = next, own.done = done, own.tick = NULL;
+    own.data = &check;
+    own.work = work;
+    own.next = next;
+    own.done = done;
+    own.tick = NULL;
+
     return store_finished(store, "", choose, &check, error) && pool_run(&own, error);
 }

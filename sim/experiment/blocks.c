@@ -40,6 +40,7 @@ static char *view_text(const ResultTable *table, bool rows)
     g_autofree char *list = g_strjoinv(", ", names);
     if (!rows)
         return g_strdup_printf("CREATE VIEW %s AS SELECT %s FROM %s_row", table->name, list, table->name);
+
     GString *sql = g_string_new("");
     g_string_printf(sql, "CREATE VIEW %s_row AS SELECT block.run AS run", table->name);
     for (guint c = 0; table->columns[c].name; c++) {
@@ -47,6 +48,7 @@ static char *view_text(const ResultTable *table, bool rows)
             g_string_append_printf(sql, ", layout.name AS %s", names[1]);
             continue;
         }
+
         g_string_append(sql, ",\n  CAST(");
         if (pack_has_bins(table) && (c == BIN_LOW || c == BIN_HIGH))
             add_bin_limit(sql, c);
@@ -54,6 +56,7 @@ static char *view_text(const ResultTable *table, bool rows)
             add_choice(sql, c);
         g_string_append_printf(sql, " AS %s) AS %s", schema_type(table->columns[c].type), names[c + 1]);
     }
+
     g_string_append_printf(sql,
                            ",\n  block.id * %d + layout.place AS place\n  FROM %s_block AS block "
                            "CROSS JOIN layout ON layout.id = block.layout WHERE NOT deleted >> layout.place & 1",
@@ -72,14 +75,17 @@ static void add_triggers(GString *sql, const ResultTable *table)
         g_string_append_printf(values, ", NEW.%s", names[c + 1]);
         g_string_append_printf(equal, " AND %s IS OLD.%s", names[c + 1], names[c + 1]);
     }
+
     g_autofree char *insert =
         g_strdup_printf("INSERT INTO layout SELECT ifnull(max(id), 0) + 1, 0, %s, 0, 1, 2, 3, 4, 5, 6, 7 FROM layout;\n"
                         "  INSERT INTO %s_block(run, layout, deleted%s) SELECT NEW.run, max(id), 0%s FROM layout;",
                         pack_is_named(table) ? "NEW.name" : "NULL", name, cells->str, values->str);
+
     g_autofree char *place = g_strdup_printf("(SELECT min(place) FROM %s_row WHERE %s)", name, equal->str);
     g_autofree char *delete = g_strdup_printf("UPDATE %s_block SET deleted = deleted | (1 << %s %% %d)\n"
                                               "  WHERE id = %s / %d;",
                                               name, place, BLOCK_CELLS, place, BLOCK_CELLS);
+
     const char *const triggers[][3] = { { "insert", insert, "" },
                                         { "delete", delete, "" },
                                         { "update", delete, insert } };
@@ -94,6 +100,7 @@ void blocks_schema(GString *sql)
     g_string_append(sql, "CREATE TABLE layout(id INTEGER, place INTEGER, name TEXT, at0, at1, at2, at3, at4, at5, at6, "
                          "at7, PRIMARY KEY(id, place)) WITHOUT ROWID;"
                          "CREATE INDEX layout_name ON layout(id, name) WHERE name NOT NULL;");
+
     for (const ResultTable *table = result_tables; table->name; table++) {
         if (!pack_is_packed(table))
             continue;
@@ -103,6 +110,7 @@ void blocks_schema(GString *sql)
                                table->name);
         for (guint cell = 0; cell < BLOCK_CELLS; cell++)
             g_string_append_printf(sql, ", c%u", cell);
+
         g_autofree char *rows = view_text(table, true), *view = view_text(table, false);
         g_string_append_printf(sql, "); CREATE INDEX %s_block_run ON %s_block(run); %s; %s;", table->name, table->name,
                                rows, view);
@@ -174,11 +182,13 @@ Blocks *blocks_new(sqlite3 *db)
     blocks->db = db;
     blocks->tables = g_array_new(FALSE, TRUE, sizeof(BlockTable));
     blocks->layouts = g_hash_table_new_full(layout_hash, layouts_equal, g_free, NULL);
+
     if (!database_number(db, "", "SELECT max(id) FROM layout", &blocks->last_layout, NULL) ||
         sqlite3_prepare_v2(db, "INSERT INTO layout VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", -1, &blocks->add_place,
                            NULL) != SQLITE_OK)
         return NULL;
     blocks->last_layout = MIN(blocks->last_layout, INT64_MAX / 2);
+
     for (const ResultTable *table = result_tables; table->name; table++) {
         BlockTable own = { 0 };
         g_autoptr(GString) sql = g_string_new("");
@@ -186,6 +196,7 @@ Blocks *blocks_new(sqlite3 *db)
         for (guint cell = 0; cell < BLOCK_CELLS; cell++)
             g_string_append(sql, ", ?");
         g_string_append_c(sql, ')');
+
         if (pack_is_packed(table) && sqlite3_prepare_v2(db, sql->str, -1, &own.insert, NULL) != SQLITE_OK)
             return NULL;
         g_array_append_val(blocks->tables, own);
@@ -236,10 +247,12 @@ static PutResult add_layout(Blocks *blocks, BlockLayout *layout)
     int columns = (int)pack_columns(&result_tables[layout->table]);
     const guint8 *at = layout->bytes, *end = at + layout->size;
     layout->id = ++blocks->last_layout;
+
     for (int place = 0; at < end; place++) {
         Cell name;
         if (!pack_read_cell(&at, end, &name) || end - at < columns)
             return DAMAGED;
+
         sqlite3_clear_bindings(insert);
         sqlite3_bind_int64(insert, 1, layout->id);
         sqlite3_bind_int(insert, 2, place);
@@ -250,6 +263,7 @@ static PutResult add_layout(Blocks *blocks, BlockLayout *layout)
         if (execute(insert) != PUT)
             return REFUSED;
     }
+
     if (g_hash_table_size(blocks->layouts) == LAYOUTS_MOST)
         g_hash_table_remove_all(blocks->layouts);
     BlockLayout *kept = g_malloc(sizeof *kept + layout->size);
@@ -266,6 +280,7 @@ static PutResult put_block(Blocks *blocks, int64_t run, const guint8 **at, const
     if ((size_t)(end - *at) < sizeof header)
         return DAMAGED;
     memcpy(&header, *at, sizeof header);
+
     BlockLayout layout = { *at + sizeof header, header.layout_size, header.layout_hash, header.table, 0 };
     if ((uint64_t)(end - layout.bytes) < (uint64_t)header.layout_size + header.cells_size ||
         header.table >= blocks->tables->len)
@@ -273,20 +288,25 @@ static PutResult put_block(Blocks *blocks, int64_t run, const guint8 **at, const
     BlockTable *table = &g_array_index(blocks->tables, BlockTable, header.table);
     if (!table->insert)
         return DAMAGED;
+
     const BlockLayout *known = g_hash_table_lookup(blocks->layouts, &layout);
     PutResult added = known ? PUT : add_layout(blocks, &layout);
     if (added != PUT)
         return added;
+
     sqlite3_bind_int64(table->insert, 1, run);
     sqlite3_bind_int64(table->insert, 2, known ? known->id : layout.id);
     *at = layout.bytes + layout.size;
     int count = 0;
     for (const guint8 *last = *at + header.cells_size; *at < last; count++) {
         Cell cell;
-        if (count == BLOCK_CELLS || !pack_read_cell(at, last, &cell))
-            return table->bound = BLOCK_CELLS, DAMAGED;
+        if (count == BLOCK_CELLS || !pack_read_cell(at, last, &cell)) {
+            table->bound = BLOCK_CELLS;
+            return DAMAGED;
+        }
         blocks_bind(table->insert, 3 + count, &cell);
     }
+
     for (int unused = count; unused < table->bound; unused++)
         sqlite3_bind_null(table->insert, 3 + unused);
     table->bound = count;
@@ -300,6 +320,7 @@ bool blocks_put(Blocks *blocks, int64_t run, const GByteArray *bytes, const char
     PutResult result = PUT;
     for (const guint8 *at = bytes->data, *end = at + bytes->len; at < end && result == PUT;)
         result = put_block(blocks, run, &at, end);
+
     if (result == DAMAGED)
         return error_set(error, SIM_ERROR_MACHINE, "a worker process sent a damaged result");
     return result == PUT || database_fail(blocks->db, path, error);

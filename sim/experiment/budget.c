@@ -9,8 +9,9 @@
 #include "world/cost/burden.h"
 #include "world/world.h"
 
-#define EVENTS_MOST 1e9
-#define LONG_S 3600.0
+#define EVENTS_MOST 1e9  /* more events from a period below 1 us suggest a wrong unit */
+#define LONG_S 3600.0    /* longer experiments are announced */
+#define ULIMIT_SHARE 0.9 /* if a process may use less of the free memory, a ulimit is the cause */
 
 gboolean budget_forced;
 
@@ -22,6 +23,7 @@ static char *place_of(const Plan *plan, uint32_t index, const Burden *burden)
     const Point *point = &plan->points[index % plan->point_count];
     g_autoptr(Ini) setting = layers_merge(plan->layers, index / plan->point_count, point->values, ignored);
     faults_free(ignored);
+
     int line = 1;
     for (guint i = 0; i < setting->sections->len; i++) {
         const Section *section = setting->sections->pdata[i];
@@ -29,6 +31,7 @@ static char *place_of(const Plan *plan, uint32_t index, const Burden *burden)
         if (strcmp(section->title, title) == 0)
             line = entry ? entry->line : section->line;
     }
+
     g_autofree char *name = g_path_get_basename(plan->path), *file = error_text(name);
     if (!line)
         return g_strdup_printf("--set: [%s] %s", clean, burden->key);
@@ -58,6 +61,7 @@ static bool check_periods(const Plan *plan, GError **error)
         Burden period = burden_short_period(plan->scenarios[i]);
         if (period.amount <= EVENTS_MOST)
             continue;
+
         g_autofree char *place = place_of(plan, i, &period), *run = run_text(plan, i);
         return error_set(error, SIM_ERROR_SCENARIO,
                          "%s: a period below 1 us causes about %.0f billion events in %s; "
@@ -74,8 +78,11 @@ static double largest_run(const Plan *plan, uint32_t *index, Burden *cause)
     for (uint32_t i = 0; plan->scenarios[i]; i++) {
         Burden own;
         double bytes = burden_memory(plan->scenarios[i], &own);
-        if (bytes > most)
-            most = bytes, *index = i, *cause = own;
+        if (bytes > most) {
+            most = bytes;
+            *index = i;
+            *cause = own;
+        }
     }
     return most;
 }
@@ -87,13 +94,14 @@ static bool check_memory(const Plan *plan, GError **error)
     double needed = largest_run(plan, &index, &cause), available = (double)machine_process_memory();
     if (needed <= available)
         return true;
+
     g_autofree char *place = place_of(plan, index, &cause), *run = run_text(plan, index);
     g_autofree char *want = bytes_text(needed), *have = bytes_text(available);
     return error_set(error, SIM_ERROR_MACHINE,
                      "%s: %s needs about %s of memory, but only %s are free%s; %s, or add "
                      "--force to run anyway",
-                     place, run, want, have, available < 0.9 * (double)machine_free_memory() ? " under ulimit" : "",
-                     cause.remedy);
+                     place, run, want, have,
+                     available < ULIMIT_SHARE * (double)machine_free_memory() ? " under ulimit" : "", cause.remedy);
 }
 
 bool budget_check(const Plan *plan, GError **error)
@@ -106,6 +114,7 @@ unsigned budget_workers(const Plan *plan, unsigned wanted, unsigned threads)
     for (uint32_t i = 0; plan->scenarios[i]; i++) /* a run on sockets needs the whole machine */
         if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS)
             return 1;
+
     double workers = wanted ? wanted : floor((double)machine_cores() / MAX(threads, 1));
     double fit = (double)machine_free_memory() / largest_run(plan, &(uint32_t){ 0 }, &(Burden){ 0 });
     return (unsigned)fmax(1, fmin(workers, fit));
@@ -132,6 +141,7 @@ void budget_announce(const Plan *plan, double runs, unsigned cores)
     uint32_t count = 0;
     for (; plan->scenarios[count]; count++)
         sum += world_seconds(plan->scenarios[count]);
+
     double seconds = runs >= 1 ? runs * sum / count / fmin(cores, runs) : 0;
     if (seconds <= LONG_S)
         return;

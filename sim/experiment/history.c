@@ -61,6 +61,7 @@ static void add_new_metrics(GPtrArray *notes, sqlite3 *db, int64_t runs)
     sqlite3_prepare_v2(db, sql, -1, &row, NULL);
     if (sqlite3_step(row) != SQLITE_ROW || !sqlite3_column_text(row, 0))
         return;
+
     add(notes, g_strdup_printf("Only %d of the %d runs have the new metrics %s.  The column n of summary.csv has the "
                                "number of runs of every metric.",
                                sqlite3_column_int(row, 1), (int)runs, (const char *)sqlite3_column_text(row, 0)));
@@ -75,8 +76,10 @@ char **history_notes(sqlite3 *db)
     g_autofree char *last = database_meta(db, "version");
     g_autoptr(sqlite3_stmt) row = NULL;
     int64_t mixed = 0;
+
     sqlite3_prepare_v2(db, sql, -1, &row, NULL);
     sqlite3_bind_text(row, 1, last ? last : BANYAN_VERSION, -1, SQLITE_STATIC);
+
     while (sqlite3_step(row) == SQLITE_ROW) {
         g_autofree char *stored = g_strndup((const char *)sqlite3_column_text(row, 0), 20);
         g_autofree char *version = stored ? error_text(stored) : NULL;
@@ -84,6 +87,7 @@ char **history_notes(sqlite3 *db)
             mixed = sqlite3_column_int64(row, 2);
         if (!version || strcmp(version, BANYAN_VERSION) == 0)
             continue;
+
         if (mixed)
             add(notes, g_strdup_printf("Version %s of Banyan computed %d of these %d runs; this is version %s.",
                                        version, sqlite3_column_int(row, 1), (int)mixed, BANYAN_VERSION));
@@ -93,6 +97,7 @@ char **history_notes(sqlite3 *db)
                                        version, BANYAN_VERSION));
         add_changes(notes, db, version);
     }
+
     if (mixed)
         add_new_metrics(notes, db, mixed);
     g_ptr_array_add(notes, NULL);

@@ -102,7 +102,9 @@ static bool are_equal(const Cell *a, const Cell *b)
 
 static size_t cell_size(const Cell *cell)
 {
-    return 1 + (cell->type == SQLITE_TEXT ? strlen(cell->text) + 1 : cell->type == SQLITE_NULL ? 0 : sizeof(int64_t));
+    if (cell->type == SQLITE_NULL)
+        return 1;
+    return 1 + (cell->type == SQLITE_TEXT ? strlen(cell->text) + 1 : sizeof(int64_t));
 }
 
 static guint8 *put_cell(guint8 *at, const Cell *cell)
@@ -120,6 +122,7 @@ bool pack_read_cell(const guint8 **at, const guint8 *end, Cell *cell)
 {
     if (*at == end)
         return false;
+
     cell->type = *(*at)++;
     if (cell->type == SQLITE_NULL)
         return true;
@@ -130,6 +133,7 @@ bool pack_read_cell(const guint8 **at, const guint8 *end, Cell *cell)
             *at = nul + 1;
         return nul != NULL;
     }
+
     if ((size_t)(end - *at) < sizeof cell->whole)
         return false;
     memcpy(&cell->whole, *at, sizeof cell->whole);
@@ -151,10 +155,14 @@ static void choose_packing(Block *block, const Packing *packing, const Cell *fir
 {
     guint sure = MIN(count, BLOCK_CELLS / block->columns);
     for (guint c = 0; c < block->columns; c++) {
+        block->packing[c] = packing[c];
+        if (packing[c] != SHARED)
+            continue;
+
         guint row = 1;
-        while (packing[c] == SHARED && row < sure && are_equal(&first[c], &first[row * block->columns + c]))
+        while (row < sure && are_equal(&first[c], &first[row * block->columns + c]))
             row++;
-        block->packing[c] = packing[c] != SHARED ? packing[c] : row == sure ? CONSTANT : OWN;
+        block->packing[c] = row == sure ? CONSTANT : OWN;
     }
 }
 
@@ -177,8 +185,10 @@ static bool add_row(Block *block, const Cell *row)
             block->cells[used++] = &row[c];
         }
     }
+
     if (used > BLOCK_CELLS)
         return false;
+
     block->used = used;
     block->rows++;
     return true;
@@ -192,13 +202,18 @@ static void fill(Block *block, const Cell *first, guint count)
     while (block->rows < count) {
         const Cell *row = first + block->rows * block->columns;
         for (guint c = 0; c < block->columns && block->rows; c++)
-            if (block->packing[c] == REPEATED && !are_equal(&row[c], &row[c] - block->columns))
-                whole_rows = block->rows, whole_used = block->used;
+            if (block->packing[c] == REPEATED && !are_equal(&row[c], &row[c] - block->columns)) {
+                whole_rows = block->rows;
+                whole_used = block->used;
+            }
         if (block->rows == BLOCK_CELLS || !add_row(block, row))
             break;
     }
-    if (block->rows < count && whole_rows)
-        block->rows = whole_rows, block->used = whole_used;
+
+    if (block->rows < count && whole_rows) {
+        block->rows = whole_rows;
+        block->used = whole_used;
+    }
 }
 
 /* Returns the width of a bin whose limits are multiples of this width; else 0. */
@@ -277,6 +292,7 @@ static void put_block(GByteArray *out, const ResultTable *table, const Block *bl
         header.layout_size += cell_size(named ? &first[r * block->columns] : &none);
     for (guint i = 0; i < block->used; i++)
         header.cells_size += cell_size(block->cells[i]);
+
     guint start = out->len;
     g_byte_array_set_size(out, start + (guint)sizeof header + header.layout_size + header.cells_size);
     guint8 *layout = out->data + start + sizeof header, *at = layout;
@@ -287,6 +303,7 @@ static void put_block(GByteArray *out, const ResultTable *table, const Block *bl
     }
     for (guint i = 0; i < block->used; i++)
         at = put_cell(at, block->cells[i]);
+
     header.layout_hash = hash_of(layout, header.layout_size);
     memcpy(out->data + start, &header, sizeof header);
 }
@@ -296,6 +313,7 @@ void pack_rows(GByteArray *out, const ResultTable *table, const Cell *cells, gui
     const Packing *packing = packing_of(table);
     Block block = { .columns = pack_columns(table) };
     g_assert(packing && block.columns > 0 && block.columns <= BLOCK_COLUMNS);
+
     for (guint done = 0; done < count; done += block.rows) {
         const Cell *first = cells + (size_t)done * block.columns;
         block.rows = block.used = 0;
@@ -322,9 +340,11 @@ GByteArray *pack_tables(const RunResult *result)
     for (const ResultTable *table = result_tables; table->name; table++) {
         if (!pack_is_packed(table))
             continue;
+
         const GArray *rows = result_array(result, table);
         guint more = rows == result->metrics ? G_N_ELEMENTS(times) : 0;
         g_autofree Cell *cells = g_new0(Cell, ((size_t)rows->len + more + 1) * pack_columns(table));
+
         guint early = more ? MIN(result->first_columns, rows->len) : rows->len, late = rows->len - early;
         Cell *next = add_cells(add_cells(cells, table, rows->data, early), table, times, more);
         if (late)
@@ -338,6 +358,7 @@ void pack_result(RunResult *result, const char *kept)
 {
     MetricRow row = { result_text(result, kept), result_metric(result, kept), NAN, NAN };
     result->packed = pack_tables(result);
+
     for (const ResultTable *table = result_tables; table->name; table++)
         if (pack_is_packed(table))
             g_array_set_size(result_array(result, table), 0);

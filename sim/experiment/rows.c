@@ -47,12 +47,14 @@ static bool prepare_all(Rows *rows)
     for (const ResultTable *table = result_tables; table->name; table++)
         if (!prepare_insert(rows, rows->one, table, 1) || !prepare_insert(rows, rows->groups, table, GROUP))
             return false;
+
     for (const char *const *name = schema_run_tables; *name; name++) {
         g_autofree char *sql =
             g_strdup_printf("DELETE FROM %s%s WHERE run = ?", *name, schema_packed_table(*name) ? "_block" : "");
         if (!prepare(rows, rows->forget, sql))
             return false;
     }
+
     rows->blocks = blocks_new(rows->db);
     return rows->blocks && prepare(rows, rows->forget, "DELETE FROM run WHERE id = ?") &&
            sqlite3_prepare_v2(rows->db, "INSERT INTO run VALUES(?, ?, ?, ?, ?, ?, ?, ?)", -1, &rows->add_run, NULL) ==
@@ -67,7 +69,12 @@ Rows *rows_new(sqlite3 *db, const char *path, GError **error)
                     .one = g_ptr_array_new_with_free_func(finalize),
                     .groups = g_ptr_array_new_with_free_func(finalize),
                     .forget = g_ptr_array_new_with_free_func(finalize) };
-    return prepare_all(rows) ? g_steal_pointer(&rows) : (database_fail(db, path, error), NULL);
+
+    if (!prepare_all(rows)) {
+        database_fail(db, path, error);
+        return NULL;
+    }
+    return g_steal_pointer(&rows);
 }
 
 void rows_free(Rows *rows)
@@ -112,9 +119,10 @@ static bool put_run(const Rows *rows, const RunKey *key, const RunResult *result
         sqlite3_bind_int64(insert, 7, (int64_t)result->event_count);
         sqlite3_bind_double(insert, 8, result->wall_s);
     }
+
     int code = execute(insert);
     if (code == SQLITE_CONSTRAINT && forget(rows, (int64_t)key->id))
-        code = execute(insert); /* it was stored */
+        code = execute(insert); /* replaces a stored run with this id */
     return code == SQLITE_OK;
 }
 
@@ -135,6 +143,7 @@ static bool put_table(const Rows *rows, guint index, int64_t run, const GArray *
             if (numbered)
                 sqlite3_bind_int64(insert, position++, (int64_t)r + 1);
         }
+
         if (execute(insert) != SQLITE_OK)
             return false;
     }
@@ -148,9 +157,11 @@ bool rows_put(Rows *rows, const RunKey *key, const RunResult *result, GError **e
         return database_fail(rows->db, rows->path, error);
     if (!result)
         return true;
+
     for (guint i = 0; i < rows->one->len; i++)
         if (rows->one->pdata[i] && !put_table(rows, i, (int64_t)key->id, result_array(result, &result_tables[i])))
             return database_fail(rows->db, rows->path, error);
+
     g_autoptr(GByteArray) packed = result->packed ? g_byte_array_ref(result->packed) : pack_tables(result);
     return blocks_put(rows->blocks, (int64_t)key->id, packed, rows->path, error);
 }
@@ -164,12 +175,14 @@ bool rows_forget_after(Rows *rows, const RunKey *key, uint32_t last, GError **er
     if (!rows->has_index && !database_exec(rows->db, rows->path, index, error))
         return false;
     rows->has_index = true;
+
     g_autoptr(sqlite3_stmt) later = NULL;
     sqlite3_prepare_v2(rows->db, "SELECT id FROM temp.stored WHERE variant = ? AND point = ? AND replication > ?", -1,
                        &later, NULL);
     sqlite3_bind_text(later, 1, key->variant, -1, SQLITE_STATIC);
     sqlite3_bind_text(later, 2, key->point, -1, SQLITE_STATIC);
     sqlite3_bind_int64(later, 3, last);
+
     int code;
     while ((code = sqlite3_step(later)) == SQLITE_ROW && forget(rows, sqlite3_column_int64(later, 0)))
         continue;

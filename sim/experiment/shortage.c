@@ -66,17 +66,22 @@ int shortage_victim(const Shortage *shortage, const pid_t *processes, unsigned c
     uint64_t all = 0, reserve = CLAMP(shortage->free_at_start / 20, RESERVE_LEAST, RESERVE_MOST);
     int largest = -1;
     *bytes = 0;
+
     for (unsigned i = 0; i < count; i++) {
         uint64_t used = processes[i] ? machine_used_memory(processes[i]) : 0;
         used -= MIN(used, shortage->inherited);
         all += used;
-        if (used > *bytes)
-            *bytes = used, largest = (int)i;
+        if (used > *bytes) {
+            *bytes = used;
+            largest = (int)i;
+        }
     }
+
     if (budget_forced)
         return -1; /* the user may want to use swap space */
     if (all < 2 * reserve)
         return -1; /* if memory is short, then because of other programs */
+
     /* The second test is for a limit whose use the kernel does not count, such as that in a variable of Slurm. */
     uint64_t free_now = machine_free_memory(), most = MAX(shortage->free_at_start, free_now);
     return free_now < reserve || all + reserve > most ? largest : -1;

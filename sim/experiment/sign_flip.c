@@ -23,6 +23,7 @@ static Subsets subsets_new(size_t pairs)
 {
     Subsets subsets = { pairs <= EXACT_PAIRS ? ((size_t)1 << pairs) - 1 : MOST_SUBSETS, (pairs + 7) / 8, NULL };
     subsets.bits = g_new0(guint8, subsets.count * subsets.bytes);
+
     gsl_rng *random = gsl_rng_alloc(gsl_rng_mt19937);
     gsl_rng_set(random, 1);
     for (size_t s = 0; s < subsets.count; s++)
@@ -30,6 +31,7 @@ static Subsets subsets_new(size_t pairs)
             size_t member = pairs <= EXACT_PAIRS ? (s + 1) >> i & 1 : gsl_rng_get(random) >> 31;
             subsets.bits[s * subsets.bytes + i / 8] |= (guint8)(member << i % 8);
         }
+
     gsl_rng_free(random);
     return subsets;
 }
@@ -39,6 +41,8 @@ static const Subsets *subsets_of(size_t pairs)
 {
     static Subsets known[MOST_PAIRS + 1];
     static GMutex lock;
+    g_assert(pairs <= MOST_PAIRS);
+
     g_mutex_lock(&lock);
     if (!known[pairs].bits)
         known[pairs] = subsets_new(pairs);
@@ -59,10 +63,12 @@ static double *sums_of(const Subsets *subsets, const double *differences, size_t
         for (size_t s = 0; s < subsets->count; s++)
             sums[s] += of_bits[subsets->bits[s * subsets->bytes + byte]];
     }
+
+    const double rounding_error = 1e-9; /* relative; a smaller sum is a tie */
     for (size_t i = 0; i < pairs; i++)
         size += fabs(differences[i]);
     for (size_t s = 0; s < subsets->count; s++)
-        if (fabs(sums[s]) <= 1e-9 * size)
+        if (fabs(sums[s]) <= rounding_error * size)
             sums[s] = 0;
     return sums;
 }
@@ -76,6 +82,7 @@ static double lower_bound(const Subsets *subsets, double *sums, double risk)
             members += __builtin_popcount(subsets->bits[s * subsets->bytes + byte]);
         sums[s] /= MAX(members, 1);
     }
+
     qsort(sums, subsets->count, sizeof *sums, compare_doubles);
     size_t rank = (size_t)ceil((double)(subsets->count + 1) * risk / 2) - 1;
     return sums[MAX(rank, 1) - 1];
@@ -88,11 +95,13 @@ void sign_flip_sharpen(Paired *paired, const double *differences, double confide
         return;
     if (!(paired->p > 2.0 / (MOST_SUBSETS + 1)))
         return;
+
     const Subsets *subsets = subsets_of(mean->count);
     g_autofree double *sums = sums_of(subsets, differences, mean->count, mean->value > 0 ? 1 : -1);
     size_t against = 0;
     for (size_t s = 0; s < subsets->count; s++)
         against += sums[s] <= 0;
+
     double p = 2 * (double)(against + 1) / (double)(subsets->count + 1), risk = 1 - confidence;
     if (p < risk && risk <= paired->p) {
         double bound = fmin(lower_bound(subsets, sums, risk), fabs(mean->value));
@@ -101,5 +110,6 @@ void sign_flip_sharpen(Paired *paired, const double *differences, double confide
         else
             mean->high = -bound;
     }
+
     paired->p = fmin(paired->p, p);
 }

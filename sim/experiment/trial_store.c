@@ -70,8 +70,10 @@ TrialStore *trial_store_open(const char *directory, GError **error)
     open = open && execute(store, tables);
     for (int i = 0; open && i < STATEMENTS; i++)
         open = succeeds(store, sqlite3_prepare_v2(store->writer.db, statements[i], -1, &store->statements[i], NULL));
+
     if (open)
         return store;
+
     g_propagate_error(error, g_steal_pointer(&store->error));
     trial_store_close(store);
     return NULL;
@@ -127,6 +129,7 @@ bool trial_store_load(TrialStore *store, Trial *trial)
     if (bytes)
         trial->result = wire_read(bytes, (gsize)sqlite3_column_bytes(find, 0), &trial->problem);
     sqlite3_reset(find);
+
     bool damaged = g_error_matches(trial->problem, SIM_ERROR, SIM_ERROR_MACHINE);
     if (damaged)
         g_clear_error(&trial->problem);
@@ -152,6 +155,7 @@ static void result_save(TrialStore *store, int64_t run, const Trial *trial)
     sqlite3_stmt *add = store->statements[ADD_RESULT];
     g_autoptr(GByteArray) bytes = g_byte_array_new();
     wire_write(bytes, trial->result, trial->problem);
+
     sqlite3_bind_int64(add, 1, run);
     if (trial->end == TRIAL_TOO_LARGE)
         bind_budget(add, 2, trial->recording.budget);
@@ -167,6 +171,7 @@ void trial_store_save(TrialStore *store, const Trial *trial)
     sqlite3_stmt *add = bind_name(store->statements[ADD_RUN], &trial->name);
     sqlite3_bind_text(add, NAME_COLUMNS + 1, trial->problem ? trial->problem->message : NULL, -1, SQLITE_STATIC);
     insert(store, add);
+
     int64_t run = sqlite3_last_insert_rowid(store->writer.db);
     if (trial->result && store->in_file)
         metrics_save(store, run, trial->result->metrics);

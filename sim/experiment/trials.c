@@ -76,8 +76,12 @@ static RunResult *work(void *data, uint64_t job, GError **error)
 
 static void trial_end(Trials *trials, Trial *trial)
 {
-    bool too_large = g_error_matches(trial->problem, SIM_ERROR, SIM_ERROR_TOO_LARGE);
-    trial->end = trial->result ? TRIAL_DONE : too_large ? TRIAL_TOO_LARGE : TRIAL_FAILED;
+    if (trial->result)
+        trial->end = TRIAL_DONE;
+    else if (g_error_matches(trial->problem, SIM_ERROR, SIM_ERROR_TOO_LARGE))
+        trial->end = TRIAL_TOO_LARGE;
+    else
+        trial->end = TRIAL_FAILED;
     trials->progress.finished++;
 }
 
@@ -87,8 +91,9 @@ static void trial_finish(Trials *trials, Trial *trial)
     trial_end(trials, trial);
     if (trial->result)
         trials->progress.events += trial->result->event_count;
-    bool may_pass = g_error_matches(trial->problem, SIM_ERROR, SIM_ERROR_MACHINE); /* in another attempt */
-    if (trial->name.variant && !may_pass)
+
+    bool is_transient = g_error_matches(trial->problem, SIM_ERROR, SIM_ERROR_MACHINE);
+    if (trial->name.variant && !is_transient)
         trial_store_save(trials->store, trial);
 }
 
@@ -120,6 +125,7 @@ static void tick(void *data)
     progress_draw(&trials->progress);
     if (!trials->store || g_get_monotonic_time() < trials->commit_due)
         return;
+
     trials->store_failed = !trial_store_commit(trials->store, NULL);
     trials->commit_due = g_get_monotonic_time() + COMMIT_US;
 }
@@ -132,9 +138,11 @@ static bool run_open(Trials *trials, GError **error)
                   .next = next,
                   .done = done,
                   .tick = tick };
+
     trials->next = 0;
     if (pool.workers)
         return pool_run(&pool, error);
+
     for (uint64_t job; next(trials, &job); tick(trials)) {
         Trial *trial = trials->open->pdata[job];
         trial->result = work(trials, job, &trial->problem);
@@ -154,6 +162,7 @@ static bool recall(Trials *trials, Trial *list, size_t count, GError **error)
             trial->recording.budget = (RunBudget){ 0 };
         if (trial->name.variant && !trials->store && !trials_store(trials, NULL, error))
             return false;
+
         if (trial->name.variant && trial_store_load(trials->store, trial)) {
             trial_end(trials, trial);
             trials->progress.before++;
@@ -168,12 +177,14 @@ bool trials_run(Trials *trials, Trial *list, size_t count, GError **error)
 {
     trials->asked += count;
     trials->progress.total = MAX(trials->progress.total, trials->asked);
+
     g_autoptr(GError) stopped = NULL;
     bool finished = recall(trials, list, count, &stopped) && run_open(trials, &stopped);
     if (trials->store && !trial_store_commit(trials->store, error))
         return false;
     if (finished)
         return true;
+
     const char *path = trials->store ? trial_store_path(trials->store) : NULL;
     if (path && g_error_matches(stopped, SIM_ERROR, SIM_ERROR_INTERRUPTED))
         return error_set(error, SIM_ERROR_INTERRUPTED,

@@ -29,6 +29,7 @@ Unpacker *unpacker_new(sqlite3 *db)
     unpacker->layouts = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, (GDestroyNotify)g_array_unref);
     unpacker->names = g_string_chunk_new(1024);
     unpacker->metrics = g_array_new(FALSE, FALSE, sizeof(MetricRow));
+
     bool plain = sqlite3_table_column_metadata(db, "main", "metric", NULL, NULL, NULL, NULL, NULL, NULL) == SQLITE_OK;
     if (plain)
         sqlite3_prepare_v2(db,
@@ -81,8 +82,10 @@ static const GArray *layout_of(const Unpacker *unpacker, int64_t id)
     GArray *layout = g_hash_table_lookup(unpacker->layouts, &id);
     if (layout)
         return layout;
+
     layout = g_array_new(FALSE, FALSE, sizeof(LayoutRow));
     g_hash_table_insert(unpacker->layouts, g_memdup2(&id, sizeof id), layout);
+
     sqlite3_stmt *row = unpacker->layout;
     sqlite3_bind_int64(row, 1, id);
     while (layout->len < BLOCK_CELLS && sqlite3_step(row) == SQLITE_ROW) {
@@ -104,6 +107,7 @@ static bool add_block(const Unpacker *unpacker, sqlite3_stmt *block)
         double values[VALUES];
         for (int v = 0; v < VALUES; v++)
             values[v] = number_of(block, row->cells[v] < 0 ? -1 : FIRST_CELL + row->cells[v]);
+
         MetricRow metric = { row->name, values[0], values[1], values[2] };
         if (!(deleted >> row->place & 1))
             g_array_append_val(unpacker->metrics, metric);
@@ -116,9 +120,11 @@ const GArray *unpacker_metrics(Unpacker *unpacker, int64_t run)
     sqlite3_stmt *row = unpacker->rows;
     if (!row)
         return NULL;
+
     g_array_set_size(unpacker->metrics, 0);
     sqlite3_reset(row);
     sqlite3_bind_int64(row, 1, run);
+
     int code;
     while ((code = sqlite3_step(row)) == SQLITE_ROW) {
         if (unpacker->layout) {

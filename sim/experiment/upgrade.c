@@ -40,6 +40,7 @@ static char *views_digest(sqlite3 *db)
             g_string_append_printf(sql, ", '%s_row', '%s_block'", *table, *table);
     }
     g_string_append(sql, ") AND lower(type) IN ('view', 'table') AND sql NOT LIKE 'CREATE TABLE %' ORDER BY name");
+
     g_autoptr(sqlite3_stmt) row = NULL;
     g_autoptr(GString) all = g_string_new("");
     int code = sqlite3_prepare_v2(db, sql->str, -1, &row, NULL);
@@ -63,6 +64,7 @@ bool upgrade_check(sqlite3 *db, const char *path, GError **error)
     int64_t schema;
     if (!database_number(db, path, "PRAGMA user_version", &schema, error))
         return false;
+
     if (schema < SCHEMA_OLDEST || schema > BANYAN_SCHEMA) {
         int64_t plain = 0;
         database_number(db, path,
@@ -75,11 +77,13 @@ bool upgrade_check(sqlite3 *db, const char *path, GError **error)
                          "this is %s, schema %d); use that version, or repeat the experiment with -o DIR",
                          path, version ? version : "unknown", (int)schema, BANYAN_VERSION, BANYAN_SCHEMA);
     }
+
     g_autofree char *digest = views_digest(db);
     if (!digest)
         return database_fail(db, path, error);
     if (views_are_known(digest, schema))
         return true;
+
     g_debug("the views of %s have the SHA-256 %s", path, digest);
     return error_set(error, SIM_ERROR_RESULT, "%s: a table was replaced by a view; use results that 'banyan run' wrote",
                      path);
@@ -120,23 +124,29 @@ static char *query_of(sqlite3 *db, const char *prefix, const char *table, bool *
     g_autofree char *name = g_strconcat(prefix, table, NULL);
     bool packed = schema_packed_table(table) && !has_table(db, name);
     g_autofree char *place = packed ? g_strconcat("main.", table, "_row", NULL) : g_strconcat("main.", name, NULL);
+
     g_autofree char *probe = g_strconcat("SELECT * FROM ", place, NULL);
     g_autoptr(sqlite3_stmt) all = NULL;
     sqlite3_prepare_v2(db, probe, -1, &all, NULL);
+
     g_auto(GStrv) columns = schema_columns(table);
     GString *sql = g_string_new("SELECT ");
     *same = !packed;
     for (char **column = columns; *column; column++) {
         bool stored = has_column(all, *column);
-        g_autofree char *value = stored ? g_strdup(*column) : all ? computed(table, *column, place) : g_strdup("NULL");
+        g_autofree char *value = NULL;
+        if (stored)
+            value = g_strdup(*column);
+        else
+            value = all ? computed(table, *column, place) : g_strdup("NULL");
         g_string_append_printf(sql, "%s AS %s, ", value, *column);
         *same &= stored;
     }
-    g_string_append_printf(sql, "%s AS rowid FROM %s AS stored",
-                           strcmp(table, "meta") == 0 ? "key"
-                           : packed && all            ? "place"
-                                                      : "stored.rowid",
-                           all ? place : "(SELECT 0 AS rowid WHERE 0)");
+
+    const char *rowid = packed && all ? "place" : "stored.rowid";
+    if (strcmp(table, "meta") == 0)
+        rowid = "key";
+    g_string_append_printf(sql, "%s AS rowid FROM %s AS stored", rowid, all ? place : "(SELECT 0 AS rowid WHERE 0)");
     return g_string_free(sql, FALSE);
 }
 
@@ -170,6 +180,7 @@ static bool copy_plain(const RowCopy *copy, const char *name, GError **error)
     g_autoptr(sqlite3_stmt) insert = NULL;
     if (sqlite3_prepare_v2(copy->to, g_string_append_c(sql, ')')->str, -1, &insert, NULL) != SQLITE_OK)
         return database_fail(copy->to, copy->to_path, error);
+
     while ((code = sqlite3_step(copy->rows)) == SQLITE_ROW) {
         for (int c = 0; c < columns; c++)
             sqlite3_bind_value(insert, c + 1, sqlite3_column_value(copy->rows, c));
@@ -199,6 +210,7 @@ static bool copy_packed(const RowCopy *copy, const ResultTable *table, GError **
     g_autoptr(Blocks) blocks = blocks_new(copy->to);
     if (!blocks)
         return database_fail(copy->to, copy->to_path, error);
+
     g_autoptr(GStringChunk) texts = g_string_chunk_new(1024);
     guint columns = pack_columns(table);
     int code = sqlite3_step(copy->rows);
@@ -214,6 +226,7 @@ static bool copy_packed(const RowCopy *copy, const ResultTable *table, GError **
             }
             count++;
         }
+
         pack_rows(bytes, table, &g_array_index(cells, Cell, 0), count);
         if (!blocks_put(blocks, run, bytes, copy->to_path, error))
             return false;
@@ -229,6 +242,7 @@ static bool copy_table(sqlite3 *from, RowCopy copy, const char *prefix, const ch
     g_autoptr(sqlite3_stmt) rows = NULL;
     if (sqlite3_prepare_v2(from, sql, -1, &rows, NULL) != SQLITE_OK)
         return database_fail(from, copy.from_path, error);
+
     copy.rows = rows;
     const ResultTable *packed = schema_packed_table(name);
     return packed ? copy_packed(&copy, packed, error) : copy_plain(&copy, name, error);
@@ -256,6 +270,7 @@ static bool set_aside(sqlite3 *db, const char *path, GError **error)
     g_autoptr(GString) sql = g_string_new("PRAGMA legacy_alter_table = ON;");
     for (const char *const *view = schema_views; *view; view++)
         g_string_append_printf(sql, "DROP VIEW IF EXISTS %s;", *view);
+
     bool has_blocks = false;
     for (const char *const *name = schema_tables; *name; name++) {
         const char *t = *name;
@@ -269,6 +284,7 @@ static bool set_aside(sqlite3 *db, const char *path, GError **error)
             has_blocks = true;
         }
     }
+
     if (has_blocks)
         g_string_append(sql, "DROP TABLE layout;");
     g_string_append(sql, "CREATE INDEX old_packet_run ON old_packet(run)");
@@ -279,6 +295,7 @@ bool upgrade_file(sqlite3 *db, const char *path, GError **error)
 {
     if (!set_aside(db, path, error) || !schema_create(db, path, error))
         return false;
+
     for (const char *const *table = schema_tables; *table; table++) {
         g_autofree char *drop = g_strdup_printf("DROP TABLE IF EXISTS old_%s", *table);
         if (!copy_table(db, (RowCopy){ .from_path = path, .to_path = path, .to = db }, "old_", *table, error) ||

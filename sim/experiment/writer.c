@@ -28,6 +28,7 @@ static bool is_on_network(int directory)
         0x01021997 /* 9P */,
         0x65735546 /* FUSE, such as sshfs */,
     };
+
     struct statfs about;
     if (directory < 0 || fstatfs(directory, &about) != 0)
         return false;
@@ -37,8 +38,8 @@ static bool is_on_network(int directory)
     return false;
 }
 
-/* A reader of a read-only results.db can leave read-only files next to it.  Gives them the rights of results.db. */
-static void repair_rights(const char *path)
+/* A reader of a read-only results.db can leave read-only files next to it.  Gives them the mode of results.db. */
+static void repair_permissions(const char *path)
 {
     static const char *const endings[] = { "-wal", "-shm" };
     GStatBuf own, other;
@@ -69,14 +70,17 @@ static bool connect_to_file(Writer *writer, GError **error)
                          "%s: the file system does not support file locks, like some network "
                          "file systems; choose a local directory with -o, and copy it afterwards",
                          path);
+
     /* Results can come from other people, and a trigger could run forever. */
     sqlite3_db_config(writer->db, SQLITE_DBCONFIG_ENABLE_TRIGGER, 0, NULL);
     if (writer->alone)
         sqlite3_exec(writer->db, "PRAGMA locking_mode = EXCLUSIVE", NULL, NULL, NULL);
+
     if (database_exec(writer->db, path, "SELECT count(*) FROM sqlite_master", NULL))
         return true;
     if (!lacks_shared_memory(writer))
         return database_fail(writer->db, path, error);
+
     writer->alone = true;
     return connect_to_file(writer, error);
 }
@@ -90,11 +94,11 @@ bool writer_open(Writer *writer, const char *directory, GError **error)
                          writer->path);
 
     writer->alone = is_on_network(writer->lock.directory);
-    repair_rights(writer->path);
+    repair_permissions(writer->path);
     return connect_to_file(writer, error);
 }
 
-static bool enter_log(const Writer *writer)
+static bool enter_wal_mode(const Writer *writer)
 {
     sqlite3_busy_timeout(writer->db, QUERY_MS);
     return database_exec(writer->db, writer->path,
@@ -119,6 +123,7 @@ static bool leave_to_reader(Writer *writer, GError **error)
     g_autofree char *copy = g_strconcat(writer->path, ".part", NULL);
     GStatBuf about;
     sqlite3 *db = NULL;
+
     g_unlink(copy);
     bool done = database_open(copy, "mode=rwc", &db) == SQLITE_OK;
     sqlite3_backup *backup = done ? sqlite3_backup_init(db, "main", writer->db, "main") : NULL;
@@ -127,12 +132,16 @@ static bool leave_to_reader(Writer *writer, GError **error)
     if (!done)
         database_fail(db, copy, error);
     sqlite3_close(db);
+
     if (done && g_stat(writer->path, &about) == 0)
         (void)g_chmod(copy, about.st_mode & 0666);
     if (done && g_rename(copy, writer->path) != 0)
         done = error_set(error, SIM_ERROR_FILE, "%s: cannot write: %s", writer->path, g_strerror(errno));
-    if (!done)
-        return g_unlink(copy), false;
+    if (!done) {
+        g_unlink(copy);
+        return false;
+    }
+
     g_printerr("note: another program is in the middle of a query on %s, and keeps the old file; open the results "
                "again there before its next query\n",
                writer->path);
@@ -141,7 +150,7 @@ static bool leave_to_reader(Writer *writer, GError **error)
 
 bool writer_start(Writer *writer, GError **error)
 {
-    for (bool copied = false; !enter_log(writer);) {
+    for (bool copied = false; !enter_wal_mode(writer);) {
         if (lacks_shared_memory(writer)) {
             writer->alone = true;
             if (!connect_to_file(writer, error))
@@ -154,22 +163,25 @@ bool writer_start(Writer *writer, GError **error)
             return database_fail(writer->db, writer->path, error);
         }
     }
+
     writer->started = true;
     return true;
 }
 
 /* Leaves WAL mode.  This fails while another program has the file open, but then the log is at least empty. */
-static bool leave_log(sqlite3 *db)
+static bool leave_wal_mode(sqlite3 *db)
 {
     enum { ATTEMPTS = 10 };
     sqlite3_exec(db, "ROLLBACK", NULL, NULL, NULL);
     sqlite3_busy_timeout(db, CLOSING_MS);
+
     for (int i = 0; i < ATTEMPTS; i++) {
         int code = sqlite3_exec(db, "PRAGMA journal_mode = DELETE", NULL, NULL, NULL);
         if (code != SQLITE_BUSY)
             return code == SQLITE_OK;
         g_usleep(1000ul * CLOSING_MS / ATTEMPTS); /* SQLite does not wait for this lock */
     }
+
     sqlite3_wal_checkpoint_v2(db, "main", SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
     return false;
 }
@@ -177,7 +189,7 @@ static bool leave_log(sqlite3 *db)
 void writer_close(Writer *writer)
 {
     g_autofree char *shared = g_strconcat(writer->path, "-shm", NULL);
-    if (writer->started && leave_log(writer->db) && writer->alone)
+    if (writer->started && leave_wal_mode(writer->db) && writer->alone)
         g_unlink(shared); /* from a failed attempt */
     sqlite3_close(writer->db);
     directory_unlock(&writer->lock);
