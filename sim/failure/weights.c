@@ -22,9 +22,11 @@ uint32_t failure_choose_weight(FailureScope *scope, double share, bool heaviest,
     double total = 0, sum = 0;
     for (NodeId v = 0; v < failure_node_count(scope); v++)
         total += failure_weight(scope, v);
+
     random_shuffle(failure_random(scope), nodes, count);
     if (heaviest)
         sort_by_weight(scope, nodes, count);
+
     uint32_t taken = 0;
     while (share > 0 && taken < count && sum + failure_weight(scope, nodes[taken]) / 2 <= share * total)
         sum += failure_weight(scope, nodes[taken++]);
