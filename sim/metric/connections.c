@@ -32,6 +32,7 @@ static void report(const Observation *seen, Report *out)
         report_value(out, "queue_longest_bytes", (double)seen->queue_longest_bytes);
         report_value(out, "copies_taken_back", (double)seen->taken_back);
     }
+
     if (!seen->resends)
         return;
     report_value(out, "retransmissions", (double)seen->retransmissions);

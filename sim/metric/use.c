@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The use of links and processors, and the nodes that cannot keep up. */
+/* The utilization of links and processors, and the nodes that cannot keep up. */
 #include <math.h>
 
 #include "core/facts.h"
@@ -42,7 +42,7 @@ METRIC_FACTS(names, { "overloaded_nodes overflowing_nodes upload_use_max upload_
                       "download_use_mean processor_use_max processor_use_mean", METRIC_OF_SETS })
 /* clang-format on */
 
-/* The uses of the nodes that have one limit. */
+/* The utilization of one resource, over the nodes at which it is limited. */
 typedef struct {
     double most, sum, nodes;
 } Uses;
@@ -68,6 +68,7 @@ static void report(const Observation *seen, Report *out)
 {
     if (!seen->uses)
         return;
+
     Uses upload = { 0 }, download = { 0 }, processor = { 0 };
     uint32_t overloaded = 0, overflowing = 0;
     for (const NodeUse *node = seen->uses; node < seen->uses + seen->nodes; node++) {
@@ -77,6 +78,7 @@ static void report(const Observation *seen, Report *out)
         overloaded += node->overloaded;
         overflowing += node->overflowing;
     }
+
     report_value(out, "overloaded_nodes", overloaded);
     report_value(out, "overflowing_nodes", overflowing);
     uses_report(out, &upload, "upload_use_max", "upload_use_mean");

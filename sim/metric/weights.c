@@ -28,6 +28,7 @@ METRIC_CASES(names,
 static void report(const Observation *seen, Report *out)
 {
     double reached = (double)seen->weights.reached;
+
     /* The unit of weight differs between runs, so only the quotient may be combined with that of other runs. */
     double expected = 0, delivered = 0;
     int first = 0;
@@ -37,6 +38,7 @@ static void report(const Observation *seen, Report *out)
         expected += ldexp((double)WEIGHT_SUM(seen, level, expected), (first - level) * WEIGHT_STEP);
         delivered += ldexp((double)WEIGHT_SUM(seen, level, delivered), (first - level) * WEIGHT_STEP);
     }
+
     if (expected > 0)
         report_value(out, "weight_ratio", delivered / expected);
     if (reached > 0)
