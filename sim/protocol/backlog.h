@@ -8,7 +8,7 @@
 #include "protocol/window.h"
 
 typedef struct {
-    struct Urgent *root;
+    struct TreapNode *root;
 } Backlog; /* all zero: empty */
 
 /* Piece.rounds says how often the piece has been sent.  It must not change while the piece is in the backlog. */

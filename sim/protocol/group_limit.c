@@ -14,7 +14,7 @@
 #include "protocol/group_tree.h"
 
 enum { ENTRY_BYTES = 6, LISTED_MOST = 16, TRIES_MOST = 200 };
-enum { TRIES_WAITING = 8 }; /* so often a seeker asks a node again that is not connected to the root yet */
+enum { TRIES_WAITING = 8 }; /* retries at a node that is not connected to the root yet */
 
 GroupRequest group_limit_request(const Node *self, const GroupTree *tree, uint8_t kind)
 {
@@ -50,6 +50,7 @@ static void hand_down(Node *self, const GroupTree *tree, NodeId child)
     }
     if (!count && tree->parent != NODE_NONE && tree->parent != child)
         list[count++] = tree->parent;
+
     Message message = group_control(REJECT, tree);
     message.size += ENTRY_BYTES * count;
     message.data = list;
@@ -70,8 +71,10 @@ static uint32_t weaker_child(Node *self, const GroupTree *tree, NodeId seeker)
     uint32_t weakest = tree->count, least = limit_of(self, seeker);
     for (uint32_t i = 0; i < tree->count; i++) {
         uint32_t limit = limit_of(self, tree->children[i].node);
-        if (limit < least)
-            weakest = i, least = limit;
+        if (limit < least) {
+            weakest = i;
+            least = limit;
+        }
     }
     return weakest;
 }
@@ -94,9 +97,11 @@ static void adopt(Node *self, GroupTree *tree, const GroupRequest *request)
     NodeId gone = NODE_NONE;
     if (!has_room(self, tree, request->seeker)) {
         uint32_t weakest = weaker_child(self, tree, request->seeker);
+        g_assert(weakest < tree->count); /* admits() has found one */
         gone = tree->children[weakest].node;
         group_child_drop(node_state(self), tree, weakest);
     }
+
     group_child_add(self, tree, request->seeker);
     bool on_route = request->kind != ATTACH && (tree->root || tree->on_route);
     request_send(self, request->seeker, on_route ? ACCEPT_ON_ROUTE : ACCEPT, tree, request, 0);
@@ -128,6 +133,7 @@ static void consider(Node *self, GroupTree *tree, const Message *message)
     memcpy(&request, message->data, sizeof request);
     request.asked = node_id(self);
     request.checked |= tree->root || tree->parent == request.seeker;
+
     if (!admits(self, tree, &request))
         return;
     if (request.checked && !tree->root)
@@ -142,6 +148,7 @@ bool group_limit_forward(Node *self, const Message *message)
     const GroupRequest *request = message->data;
     const GroupTree *tree = group_find(node_state(self), topic);
     bool is_root = tree && tree->root;
+
     if (request->seeker == node_id(self) || (!tree && message->kind == IMPROVE))
         return true;
     if (!is_root && (message->kind == JOIN_ROOT || !limit_of(self, node_id(self))))
@@ -156,6 +163,7 @@ static void ask(Node *self, GroupTree *tree, NodeId node, uint8_t kind)
 {
     if (tree->tries == TRIES_MOST)
         return; /* until the next heartbeat */
+
     tree->tries++;
     GroupRequest request = group_limit_request(self, tree, kind);
     if (node == NODE_NONE)
@@ -170,6 +178,7 @@ static void receive_refusal(Node *self, GroupTree *tree, NodeId from, const Mess
     uint32_t count = message->data_size / (uint32_t)sizeof *list;
     if (tree->root || (tree->parent != NODE_NONE && tree->parent != from))
         return;
+
     tree->parent = NODE_NONE;
     ask(self, tree, count ? list[random_below(node_random(self), count)] : NODE_NONE, ATTACH);
 }
@@ -179,11 +188,13 @@ static bool is_valid(Node *self, GroupTree *tree, NodeId from, const GroupReques
 {
     if (tree->parent == from)
         return true;
+
     bool is_current = request->serial == tree->serial;
     if (is_current && (request->checked || !tree->count)) {
         tree->serial++;
         return true;
     }
+
     if (is_current && tree->parent == NODE_NONE)
         ask(self, tree, from, request->kind);
     else
@@ -200,6 +211,7 @@ bool group_limit_receive(Node *self, GroupTree *tree, NodeId from, const Message
             group_tell(self, request->seeker, REJECT, (uint32_t)message->word);
         return seeks;
     }
+
     switch (message->kind) {
     case ACCEPT:
     case ACCEPT_ON_ROUTE:

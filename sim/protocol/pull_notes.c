@@ -4,9 +4,12 @@
 #include "protocol/note.h"
 #include "protocol/packets.h"
 
+enum { TICKS_PER_TIMEOUT = 1024 }; /* resolution of the timestamps in requests */
+enum { LATE_ONE_IN = 10 };         /* rarer late answers do not deserve a note */
+
 static SimTime tick_of(SimTime timeout)
 {
-    return MAX(timeout / 1024, 1);
+    return MAX(timeout / TICKS_PER_TIMEOUT, 1);
 }
 
 uint32_t pull_stamp(const Node *self, SimTime timeout)
@@ -20,8 +23,9 @@ void pull_note_answer(Node *self, PullNotes *notes, SimTime timeout, uint32_t st
     notes->answers++;
     if (notes->noted_late || waited <= timeout / tick_of(timeout) + 1)
         return;
-    if (++notes->late < notes->answers / 10)
+    if (++notes->late < notes->answers / LATE_ONE_IN)
         return;
+
     notes->noted_late = true;
     g_autofree char *text = format_duration(timeout);
     node_note(self, "timeout",
@@ -35,11 +39,13 @@ void pull_note_store(Node *self, PullNotes *notes, const Window *window, uint32_
     const Piece *oldest = window->pieces;
     if (!oldest->unsent || notes->noted_store || window_before(self, publication, oldest->publication))
         return;
+
     PacketPlace place = node_packet(self, oldest->publication);
     notes->unsent = place.first == notes->group ? notes->unsent + 1 : 1;
     notes->group = place.first;
     if (notes->unsent <= place.count - place.needed)
         return;
+
     notes->noted_store = true;
     node_note(self, "availability",
               "a publication did not fit into the store of mesh-pull, which holds %u %s: the "

@@ -11,11 +11,13 @@ bool seen_add(const Node *self, Seen *seen, uint32_t publication, SimTime memory
         seen->known = g_hash_table_new(NULL, NULL);
     if (!g_hash_table_add(seen->known, GUINT_TO_POINTER(publication)))
         return false;
+
     if (seen->first > seen->count / 2) {
         seen->count -= seen->first;
         memmove(seen->sights, seen->sights + seen->first, seen->count * sizeof(SeenOne));
         seen->first = 0;
     }
+
     list_grow(seen->sights, seen->count, seen->capacity);
     seen->sights[seen->count++] = (SeenOne){ node_now(self) + memory, publication };
     return true;

@@ -33,6 +33,7 @@ void unconfirmed_repeat(Node *self, Unconfirmed *open,
         if (open->list[i].until >= node_now(self))
             open->list[left++] = open->list[i];
     open->count = left;
+
     g_autofree Announcement *list = g_new(Announcement, left + 1);
     for (uint32_t n = 0; left && n < node_degree(self); n++) {
         NodeId to = node_neighbor(self, n);

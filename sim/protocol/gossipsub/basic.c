@@ -77,7 +77,8 @@ static void mesh_add(Topic *topic, NodeId node)
         NodeId *longer = g_new(NodeId, 2 * topic->capacity);
         memcpy(longer, topic->mesh, topic->count * sizeof *longer);
         mesh_free(topic);
-        topic->mesh = longer, topic->capacity *= 2;
+        topic->mesh = longer;
+        topic->capacity *= 2;
     }
     topic->mesh[topic->count++] = node;
 }
@@ -99,6 +100,7 @@ static bool backs_off(const Topic *topic, NodeId node, SimTime now)
 static void drop(Node *self, Topic *topic, NodeId node, const Config *sender)
 {
     mesh_remove(topic, node);
+
     uint32_t i = list_find(topic->backoffs, topic->backoff_count, node, node);
     list_grow(topic->backoffs, i, topic->backoff_capacity);
     if (i == topic->backoff_count)
@@ -115,6 +117,7 @@ static uint32_t *outsiders(Node *self, const Topic *topic, Purpose purpose, uint
     uint32_t degree = node_degree(self), found = 0;
     uint32_t *picks = g_new(uint32_t, degree + 1);
     bool connections = node_has_connections(self);
+
     for (uint32_t i = 0; i < degree; i++) {
         NodeId node = node_neighbor(self, i);
         if (!node_in_group(self, node, topic->group))
@@ -126,11 +129,15 @@ static uint32_t *outsiders(Node *self, const Topic *topic, Purpose purpose, uint
         picks[found] = i;
         found += !in_mesh(topic, node);
     }
+
     uint32_t told = MAX(config->d_lazy, (uint32_t)(config->gossip_factor * found));
     *count = MIN(found, purpose == TO_TELL ? told : config->d - topic->count);
+
+    /* Partial Fisher-Yates shuffle. */
     for (uint32_t i = 0; i < *count && *count < found; i++) {
         uint32_t at = i + (uint32_t)random_below(node_random(self), found - i), pick = picks[at];
-        picks[at] = picks[i], picks[i] = pick;
+        picks[at] = picks[i];
+        picks[i] = pick;
     }
     return picks;
 }
@@ -171,14 +178,17 @@ static void start(Node *self)
     State *state = node_state(self);
     const uint32_t *groups = node_groups(self, &state->count);
     state->topics = g_new0(Topic, MAX(state->count, 1));
+
     for (uint32_t t = 0; t < state->count; t++) {
         Topic *topic = &state->topics[t];
         topic->group = groups[t];
-        topic->mesh = topic->few, topic->capacity = MESH_FEW;
+        topic->mesh = topic->few;
+        topic->capacity = MESH_FEW;
         topic->member = node_in_group(self, node_id(self), topic->group);
         if (topic->member)
             fill(self, topic);
     }
+
     node_after(self, (SimTime)random_below(node_random(self), (uint64_t)config->heartbeat), 0);
 }
 
@@ -200,6 +210,7 @@ static void gossip(Node *self, const Topic *topic)
     const Config *config = node_config(self);
     const State *state = node_state(self);
     g_autoptr(GArray) list = NULL;
+
     for (uint32_t i = 0; i < state->cache.count; i++) {
         const HeldOne *cached = held_at(&state->cache, i);
         if (node_publication(self, cached->publication)->group != topic->group)
@@ -212,6 +223,7 @@ static void gossip(Node *self, const Topic *topic)
     }
     if (!list)
         return;
+
     uint32_t count;
     g_autofree uint32_t *picks = outsiders(self, topic, TO_TELL, &count);
     Message news = control(IHAVE, topic->group, list);
@@ -224,6 +236,7 @@ static void timer(Node *self, uint32_t tag)
     State *state = node_state(self);
     for (uint32_t t = 0; t < state->count; t++) {
         Topic *topic = &state->topics[t];
+
         /* Expired backoffs have no effect.  They are removed from time to time to save memory. */
         bool check = node_now(self) >= topic->checked + config->prune_backoff;
         if (check)
@@ -231,6 +244,7 @@ static void timer(Node *self, uint32_t tag)
         for (uint32_t i = topic->backoff_count; check && i--;)
             if (topic->backoffs[i].until <= node_now(self))
                 topic->backoffs[i] = topic->backoffs[--topic->backoff_count];
+
         if (topic->member && topic->count < config->d_low)
             fill(self, topic);
         if (topic->member && topic->count > config->d_high) {
@@ -240,8 +254,10 @@ static void timer(Node *self, uint32_t tag)
         }
         if (!topic->member && topic->published + config->fanout_ttl < node_now(self))
             topic->count = 0;
+
         gossip(self, topic);
     }
+
     held_expire(self, &state->cache, ++state->beats - config->mcache_len + 1);
     node_after(self, config->heartbeat, 0);
 }
@@ -261,9 +277,11 @@ static void publish(Node *self, const Message *publication)
     State *state = node_state(self);
     Topic *topic = topic_of(self, node_publication(self, publication->publication)->group);
     held_add(self, &state->cache, publication, state->beats);
+
     if (!topic->member)
         fill(self, topic);
     topic->published = node_now(self);
+
     if (config->flood_publish) {
         for (uint32_t i = 0; i < node_degree(self); i++)
             if (node_in_group(self, node_neighbor(self, i), topic->group) &&
@@ -279,6 +297,7 @@ static void receive_publication(Node *self, NodeId from, const Message *message)
     State *state = node_state(self);
     if (!node_deliver(self, message))
         return;
+
     const Topic *topic = topic_of(self, node_publication(self, message->publication)->group);
     if (!topic->member)
         return;
@@ -300,6 +319,7 @@ static void receive_graft(Node *self, NodeId from, Topic *topic)
     bool full = topic->count >= config->d_high && !outbound(node_id(self), from);
     if ((topic->member && in_mesh(topic, from)) || !node_connection_is_up(self, from))
         return;
+
     if (!topic->member || full || backs_off(topic, from, node_now(self)))
         prune(self, topic, from);
     else
@@ -310,6 +330,7 @@ static void receive_ihave(Node *self, NodeId from, const Message *message)
 {
     const uint32_t *list = message->data;
     g_autoptr(GArray) wanted = NULL;
+
     for (uint32_t i = 0; i < message->data_size / sizeof *list; i++) {
         if (node_has(self, list[i]))
             continue;
@@ -319,6 +340,7 @@ static void receive_ihave(Node *self, NodeId from, const Message *message)
     }
     if (!wanted)
         return;
+
     Message request = control(IWANT, 0, wanted);
     node_counter_add(self, REQUESTS, wanted->len);
     node_send(self, from, &request);
@@ -365,11 +387,15 @@ static unsigned fetch(const Upcoming *event)
     const Message *message = event->message;
     if (message && message->kind == IHAVE)
         return 0; /* an announcement usually causes no work */
+
     memory_fetch(state->topics, sizeof(Topic));
     if (message && message->kind != PUBLISH)
         return 0;
+
     held_fetch(&state->cache);
-    return message ? FETCH_SENDS | FETCH_NEIGHBORS : state->cache.count ? FETCH_RANDOM_SENDS : 0;
+    if (message)
+        return FETCH_SENDS | FETCH_NEIGHBORS;
+    return state->cache.count ? FETCH_RANDOM_SENDS : 0;
 }
 
 static void neighbor_down(Node *self, NodeId other)
@@ -383,6 +409,7 @@ static double value(Node *self, uint32_t which)
 {
     const State *state = node_state(self);
     double sum = 0, count = 0;
+
     for (uint32_t t = 0; t < state->count; t++) {
         const Topic *topic = &state->topics[t];
         if (!topic->member)
@@ -404,7 +431,7 @@ double gossipsub_copies(const void *data, const RunSize *run)
     double mesh = fmin(config->d, run->degree), others = run->degree - mesh;
     double told = fmin(others, fmax(config->d_lazy, config->gossip_factor * others));
     double beats = run->interval * run->publications * SIM_S / (double)config->heartbeat + config->mcache_gossip;
-    double forwarded = fmax(0, mesh - 1) + 1 / run->nodes;      /* the source leaves out no sender */
+    double forwarded = fmax(0, mesh - 1) + 1 / run->nodes; /* the source leaves out no sender */
     return forwarded + told * fmin(config->mcache_gossip, beats / run->publications);
 }
 

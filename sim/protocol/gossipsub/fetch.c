@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Loads what a later event will need of the state of its node.  The first call loads the tables in which the event will
- * search, and the second what it will find there. */
+/* Prefetches the node state for an upcoming event.  The first call loads the tables that the event will search, and the
+ * second call loads the entries that it will find. */
 #include "protocol/gossipsub/deployed.h"
 
 enum { TOPICS_FEW = 12 };
@@ -18,11 +18,13 @@ static unsigned tables_fetch(const State *state, const Upcoming *event)
 {
     const Message *message = event->message;
     uint32_t publication = publication_of(event);
+
     line_fetch(&state->seen);
     if (publication != PUBLICATION_NONE)
         map_fetch(&state->entries, publication);
     if (!message || message->kind != IDONTWANT)
         memory_fetch(state->topics, MIN(state->topic_count, TOPICS_FEW) * sizeof(TopicRow));
+
     if (!message)
         return FETCH_AGAIN | FETCH_SENDS | FETCH_RANDOM;
     peers_fetch(state, event->from);
@@ -36,14 +38,17 @@ static void items_fetch(const State *state, const Upcoming *event)
     const Cached *entry = publication != PUBLICATION_NONE ? map_find(&state->entries, publication) : NULL;
     if (entry)
         memory_fetch(entry, sizeof *entry);
+
     if (!message) {
         for (uint32_t t = 0; state->topic_count <= TOPICS_FEW && t < state->topic_count; t++)
             memory_fetch(state->topics[t].topic, sizeof(Topic));
         return;
     }
+
     uint32_t at = peers_below(state, event->from);
     if (at < state->peer_count)
         line_fetch(peer_at(state, at));
+
     if (message->kind != PUBLISH && message->kind != GRAFT && message->kind != PRUNE)
         return;
     const Topic *topic = topics_joined(state, (uint32_t)message->word);

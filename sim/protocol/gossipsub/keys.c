@@ -297,6 +297,7 @@ static void check_listed(const Keys *keys, const char *key, Nodes *nodes)
                    keys_value(keys, key));
     if (nodes->kind != NODES_LISTED)
         return;
+
     NodeRange *ranges = nodes->ranges;
     uint32_t last = 0;
     qsort(ranges, nodes->count, sizeof *ranges, compare_u32);
@@ -336,21 +337,26 @@ void gossipsub_check(void *data, const Keys *keys)
 {
     Config *config = data;
     preset_apply(gossipsub_params, keys, config);
+
     config->deployed = needs_deployed(config, g_strcmp0(keys_value(keys, "over"), "connection") == 0);
     for (const Param *p = params_find(gossipsub_params, "preset") + 1; p->type; p++)
         config->names_deployed |= keys_given(keys, p->name);
+
     if (!config->scores)
         ignore(config, "d-score");
     if (config->opportunistic_threshold == 0)
         ignore(config, "opportunistic-heartbeats");
+
     check_order(keys, "d-low", config->d_low, "d", config->d);
     check_order(keys, "d", config->d, "d-high", config->d_high);
     check_order(keys, "mcache-gossip", config->mcache_gossip, "mcache-len", config->mcache_len);
     check_order(keys, "d-out", config->d_out, "d", config->d);
     check_order(keys, "publish-threshold", config->publish_threshold, "gossip-threshold", config->gossip_threshold);
     check_order(keys, "graylist-threshold", config->graylist_threshold, "publish-threshold", config->publish_threshold);
+
     if (keys_given(keys, "graft-at-once") && config->subscribe.kind == LAW_ABSENT)
         keys_warn(keys, "graft-at-once", "has no effect, because subscriptions are not messages; add 'subscribe'");
+
     check_listed(keys, "sybils", &config->sybils);
     check_listed(keys, "invalid-sources", &config->invalid_sources);
     check_listed(keys, "same-address", &config->same_address);

@@ -130,16 +130,20 @@ static bool packet_send(Node *self, NodeId to, uint8_t kind, uint64_t word, uint
     Compound packet;
     int64_t room = packet.room = (int64_t)config->udp_buffer_size - size - COMPOUND_BYTES;
     packet.news_count = packet.item_count = 0;
+
     if (state->news.count)
         broadcasts_take(self, &state->news, &packet, PART_BYTES, transmit_limit(config, state->members.listed));
     if (state->publications.count)
         broadcasts_take(self, &state->publications, &packet, PART_BYTES + USER_BYTES,
                         transmit_limit(config, node_count(self)));
+
     uint32_t parts = packet.news_count + packet.item_count + (size > 0);
     if (!parts)
         return false;
+
     size += (uint32_t)(room - packet.room) + (size ? PART_BYTES : 0) + CRC_BYTES;
     size = parts > 1 ? size + COMPOUND_BYTES : size - PART_BYTES;
+
     Message message =
         message_list(kind, word, size, packet.news_count ? packet.news : NULL, packet.news_count * sizeof(MemberNews));
     node_send_batch(self, to, &message, packet.items, packet.item_count);
@@ -173,6 +177,7 @@ static void gossip(Node *self)
     uint32_t count = members_draw(self, config->gossip_nodes, NODE_NONE, true, contacts), sent = 0;
     while (sent < count && packet_send(self, contacts[sent], PACKET_GOSSIP, 0, 0))
         sent++;
+
     state->gossips = false;
     if (state->news.count || state->publications.count)
         gossip_plan(self);
@@ -191,6 +196,7 @@ static void publish(Node *self, const Message *publication)
     MemberlistState *state = node_state(self);
     uint32_t size = node_publication(self, publication->publication)->size;
     uint32_t most = (uint32_t)config->udp_buffer_size - COMPOUND_BYTES - PART_BYTES - USER_BYTES;
+
     if (size > most && !state->noted) {
         state->noted = true;
         node_note(self, "udp-buffer-size",
@@ -198,6 +204,7 @@ static void publish(Node *self, const Message *publication)
                   "not fit into a packet.  Use a smaller size, or a larger udp-buffer-size in [protocol].",
                   most);
     }
+
     broadcasts_add_publication(self, &state->publications, publication);
     gossip_plan(self);
 }
@@ -219,10 +226,12 @@ static void receive(Node *self, NodeId from, const Message *message)
         stream_receive(self, from, message);
         return;
     }
+
     if (message->kind != PACKET_GOSSIP)
         probe_receive(self, from, message);
     if (!message->data_size)
         return;
+
     news_receive(self, message, true);
     for (uint32_t i = batch_length(message); i-- > 0;) {
         Message publication = batch_item(self, message, i);

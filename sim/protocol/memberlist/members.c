@@ -13,7 +13,7 @@
 typedef struct {
     SimTime begun, shortest, longest;
     uint64_t timer;
-    uint32_t wanted; /* so many confirmations shorten the suspicion to `shortest` */
+    uint32_t wanted; /* number of confirmations that shorten the suspicion to `shortest` */
     uint32_t confirmed;
     NodeId accusers[]; /* the first accuser, and those that have confirmed */
 } Suspicion;
@@ -60,17 +60,20 @@ static void member_set(Node *self, NodeId node, Member next)
     NodeId first = node - node % PAGE_MEMBERS;
     if (!table->pages)
         table->pages = g_new0(Member *, page_count(self));
+
     Member **page = &table->pages[node / PAGE_MEMBERS];
     if (!*page) {
         *page = g_new0(Member, PAGE_MEMBERS);
         for (NodeId v = first; v < MIN(first + PAGE_MEMBERS, node_count(self)); v++)
             (*page)[v - first] = at_start(self, table->founder, v);
     }
+
     Member *member = &(*page)[node - first];
     if (member->status == STATUS_SUSPECT) {
         (void)node_cancel(self, member->suspicion->timer);
         g_free(member->suspicion);
     }
+
     table->listed += (next.status != STATUS_UNKNOWN) - (member->status != STATUS_UNKNOWN);
     table->dead += (next.status == STATUS_DEAD) - (member->status == STATUS_DEAD);
     *member = next;
@@ -124,13 +127,16 @@ static void suspicion_begin(Node *self, MemberNews news)
     const MemberlistConfig *config = node_config(self);
     uint32_t members = table_of(self)->listed;
     uint32_t wanted = config->suspicion_mult > 2 && members >= config->suspicion_mult ? config->suspicion_mult - 2 : 0;
+    /* The library truncates the scale to three decimals. */
     double scale = floor(1000 * fmax(1, log10(members)) + 1e-9) / 1000;
     double shortest = config->suspicion_mult * scale * (double)config->probe_interval;
+
     Suspicion *suspicion = g_malloc(sizeof *suspicion + (wanted + 1) * sizeof(NodeId));
     *suspicion = (Suspicion){ .begun = node_now(self),
                               .shortest = time_of(shortest),
                               .wanted = wanted,
                               .longest = time_of(shortest * config->suspicion_max_timeout_mult) };
+
     suspicion->accusers[0] = news.from;
     suspicion->timer = node_after(self, wanted ? suspicion->longest : suspicion->shortest, TICK_SUSPICION + news.node);
     member_set(self, news.node, (Member){ news.incarnation, STATUS_SUSPECT, .suspicion = suspicion });
@@ -142,10 +148,12 @@ static bool suspicion_confirm(Node *self, Suspicion *suspicion, MemberNews news)
     uint32_t known = suspicion->confirmed + 1;
     if (known > suspicion->wanted || node_find(suspicion->accusers, known, news.from) < known)
         return false;
+
     suspicion->accusers[++suspicion->confirmed] = news.from;
     double share = log(suspicion->confirmed + 1.0) / log(suspicion->wanted + 1.0);
     SimTime length = suspicion->longest - time_of(share * (double)(suspicion->longest - suspicion->shortest));
     SimTime left = MAX(length - length % SIM_MS, suspicion->shortest) - (node_now(self) - suspicion->begun);
+
     (void)node_cancel(self, suspicion->timer);
     suspicion->timer = node_after(self, MAX(left, 0), TICK_SUSPICION + news.node);
     return true;
@@ -157,6 +165,7 @@ static void learn_about_self(Node *self, MemberNews news)
     MemberTable *table = table_of(self);
     if (news.incarnation < table->incarnation + (news.status == STATUS_ALIVE))
         return;
+
     table->incarnation = news.incarnation + 1;
     probe_awareness_add(self, 1);
     node_counter_add(self, COUNT_REFUTATIONS, 1);
@@ -173,6 +182,7 @@ static bool learn_about_other(Node *self, MemberNews news)
         member_set(self, news.node, (Member){ .incarnation = news.incarnation, .status = STATUS_ALIVE });
         return true;
     }
+
     if (known.status == STATUS_UNKNOWN || known.status == STATUS_DEAD || news.incarnation < known.incarnation)
         return false;
     if (news.status == STATUS_DEAD) {
@@ -180,6 +190,7 @@ static bool learn_about_other(Node *self, MemberNews news)
         node_found_down(self, news.node);
         return true;
     }
+
     if (known.status == STATUS_SUSPECT)
         return suspicion_confirm(self, known.suspicion, news);
     suspicion_begin(self, news);
@@ -222,10 +233,12 @@ uint32_t members_draw(Node *self, uint32_t wanted, NodeId except, bool to_gossip
     Random *random = node_random(self);
     uint32_t count = 0, nodes = node_count(self);
     wanted = MIN(wanted, (to_gossip ? table_of(self)->listed : members_alive(self)) - 1);
+
     for (uint64_t draws = 0; count < wanted && draws < UINT64_C(3) * nodes; draws++) {
         NodeId node = (NodeId)random_below(random, nodes);
         if (node == node_id(self) || node == except)
             continue;
+
         Member member = member_of(self, node);
         bool suits =
             to_gossip ? member.status != STATUS_UNKNOWN && !is_long_dead(self, &member) : member.status == STATUS_ALIVE;
@@ -245,6 +258,7 @@ GArray *members_export(Node *self)
     GArray *list = g_array_new(FALSE, FALSE, sizeof(MemberNews));
     MemberNews own = { node_id(self), table->founder, table->incarnation, STATUS_ALIVE };
     g_array_append_val(list, own);
+
     for (uint32_t p = 0; table->pages && p < page_count(self); p++)
         for (NodeId v = p * PAGE_MEMBERS; table->pages[p] && v < MIN((p + 1) * PAGE_MEMBERS, node_count(self)); v++) {
             MemberNews news = members_get(self, v);
@@ -268,11 +282,13 @@ void members_merge(Node *self, const MemberNews *list, uint32_t count)
     const MemberTable *table = table_of(self);
     bool founder = list[0].from;
     merge_one(self, list[0].node, list[0].incarnation, STATUS_ALIVE);
+
     for (uint32_t p = 0, next = 1; p < page_count(self); p++) {
         NodeId end = MIN((p + 1) * PAGE_MEMBERS, node_count(self));
         bool nothing_new = !founder || (table->founder && !page_of(table, p));
         if (nothing_new && (next == count || list[next].node >= end))
             continue;
+
         for (NodeId v = p * PAGE_MEMBERS; v < end; v++) {
             Member member = at_start(self, founder, v);
             if (next < count && list[next].node == v) {

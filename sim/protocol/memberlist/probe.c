@@ -51,12 +51,14 @@ static NodeId next_in_turn(Node *self)
         members_reap(self);
         return NODE_NONE;
     }
+
     for (;;) {
         if (prober->position >> 2 * half) {
             members_reap(self);
             prober->order = random_bits(node_random(self));
             prober->position = 0;
         }
+
         uint64_t node = permuted(prober->order, prober->position++, half);
         if (node >= node_count(self) || node == node_id(self))
             continue;
@@ -74,21 +76,25 @@ static void probe_begin(Node *self)
     Prober *prober = prober_of(self);
     SimTime now = node_now(self), length = config->probe_interval * (prober->awareness + 1);
     prober->due += (MAX(now - prober->due, 0) / config->probe_interval + 1) * config->probe_interval;
+
     prober->target = next_in_turn(self);
     if (prober->target == NODE_NONE) {
         node_after(self, prober->due - now, TICK_PROBE);
         return;
     }
+
     MemberNews known = members_get(self, prober->target);
     prober->incarnation = known.incarnation;
     prober->number = number_next(self);
     prober->deadline = now + length;
     prober->reached = false;
     prober->timer = node_after(self, MIN(config->probe_timeout, length), TICK_PROBE_TIMEOUT);
+
     if (known.status == STATUS_ALIVE) {
         memberlist_send(self, prober->target, PACKET_PING, prober->number, PING_BYTES);
         return;
     }
+
     /* A suspected member is told of the suspicion, so that it can refute it soon. */
     uint32_t size = COMPOUND_BYTES + PING_BYTES + ACCUSATION_BYTES + 2 * PART_BYTES + CRC_BYTES;
     Message ping = message_list(PACKET_PING, prober->number, size, &known, sizeof known);
@@ -112,6 +118,7 @@ static void ask_others(Node *self)
     uint32_t count = members_draw(self, config->indirect_checks, prober->target, false, others);
     for (uint32_t i = 0; i < count; i++)
         memberlist_send(self, others[i], PACKET_ASK, (uint64_t)prober->target << 32 | prober->number, ASK_BYTES);
+
     prober->nacks_missing = MAX(count, 1);
     if (!config->disable_tcp_pings)
         stream_open(self, STREAM_FOR_PING, prober->target, prober->deadline);
@@ -145,6 +152,7 @@ static void relay_begin(Node *self, NodeId asker, uint64_t word)
 static void relay_end(Node *self)
 {
     Prober *prober = prober_of(self);
+    g_assert(prober->relay_count > 0);
     Relay relay = prober->relays[0];
     list_remove(prober->relays, prober->relay_count, 0);
     if (!relay.answered)
@@ -165,6 +173,7 @@ void probe_receive(Node *self, NodeId from, const Message *message)
 {
     Prober *prober = prober_of(self);
     bool own = prober->target != NODE_NONE && message->word == prober->number;
+
     if (message->kind == PACKET_PING)
         memberlist_send(self, from, PACKET_ACK, message->word, ACK_BYTES);
     else if (message->kind == PACKET_ASK)
@@ -200,8 +209,10 @@ void probe_start(Node *self)
     prober->target = NODE_NONE;
     if (!config->probe_interval)
         return;
+
     prober->order = random_bits(random);
     prober->position = random_below(random, UINT64_C(1) << 2 * half_bits(self));
+
     SimTime wait = config->probe_interval;
     if (node_now(self) == 0)
         wait = (SimTime)random_below(random, (uint64_t)wait);

@@ -25,6 +25,7 @@ static void level_add(BroadcastQueue *queue, Broadcast *broadcast)
         list_grow(queue->levels, queue->level_count, queue->level_capacity);
         queue->levels[queue->level_count++] = (BroadcastLevel){ 0 };
     }
+
     BroadcastLevel *level = &queue->levels[broadcast->sent];
     uint32_t at = place_of(level, broadcast->size, broadcast->serial);
     list_insert(level->list, level->count, level->capacity, at);
@@ -58,6 +59,7 @@ void broadcasts_add_news(BroadcastQueue *queue, MemberNews news, uint32_t size)
 {
     if (!queue->about)
         queue->about = g_hash_table_new(NULL, NULL);
+
     Broadcast *broadcast = g_hash_table_lookup(queue->about, GUINT_TO_POINTER(news.node));
     if (broadcast) {
         BroadcastLevel *level = &queue->levels[broadcast->sent];
@@ -67,6 +69,7 @@ void broadcasts_add_news(BroadcastQueue *queue, MemberNews news, uint32_t size)
         broadcast = g_new(Broadcast, 1);
         g_hash_table_insert(queue->about, GUINT_TO_POINTER(news.node), broadcast);
     }
+
     *broadcast = (Broadcast){ .size = size, .news = news };
     insert(queue, broadcast);
 }
@@ -89,6 +92,7 @@ void broadcasts_take(Node *self, BroadcastQueue *queue, Compound *packet, uint32
 {
     Broadcast *taken[PARTS_MOST];
     uint32_t count = 0;
+
     for (uint32_t sent = 0; sent < queue->level_count && count < queue->count && has_room(packet, overhead);) {
         BroadcastLevel *level = &queue->levels[sent];
         uint32_t fitting = place_of(level, (uint32_t)packet->room - overhead, UINT64_MAX);
@@ -96,6 +100,7 @@ void broadcasts_take(Node *self, BroadcastQueue *queue, Compound *packet, uint32
             sent++;
             continue;
         }
+
         Broadcast *next = taken[count++] = level->list[fitting - 1];
         level_remove(level, fitting - 1);
         packet->room -= next->size + overhead;
@@ -104,6 +109,7 @@ void broadcasts_take(Node *self, BroadcastQueue *queue, Compound *packet, uint32
         else
             packet->items[packet->item_count++] = next->item;
     }
+
     for (uint32_t i = count; i-- > 0;) {
         if (!queue->about)
             node_hold(self, taken[i]->item.publication);
@@ -122,6 +128,7 @@ void broadcasts_clear(Node *self, BroadcastQueue *queue)
             finish(self, queue, level->list[i]);
         g_free((void *)level->list);
     }
+
     g_clear_pointer(&queue->levels, g_free);
     queue->level_count = queue->level_capacity = 0;
     g_clear_pointer(&queue->about, g_hash_table_unref);

@@ -22,6 +22,7 @@ static void transmit(Node *self, NodeId to, uint8_t kind, uint64_t word)
         uint64_t size = STATE_BYTES + (uint64_t)STATE_MEMBER_BYTES * state->members.listed;
         message = message_list(kind, word, (uint32_t)MIN(size, UINT32_MAX), list->data, list->len * sizeof(MemberNews));
     }
+
     node_counter_add(self, COUNT_STREAM_MESSAGES, 1);
     node_send(self, to, &message);
 }
@@ -61,8 +62,10 @@ static void attempt(Node *self, StreamUse use)
             join(self);
         return;
     }
+
     if (left > 0)
         transmit(self, dial->to, use == STREAM_FOR_PING ? STREAM_PING : STREAM_STATE, dial->number);
+
     SimTime wait = MAX(dial->wait, 2 * node_round_trip(self, dial->to));
     dial->timer = node_after(self, left > 0 ? MIN(wait, left) : wait, TICK_STREAM + use);
     dial->wait = 2 * wait;
@@ -73,7 +76,10 @@ static SimTime push_pull_wait(Node *self)
 {
     const MemberlistConfig *config = node_config(self);
     uint32_t members = ((const MemberlistState *)node_state(self))->members.listed;
-    return config->push_pull_interval * (members <= 32 ? 1 : (SimTime)g_bit_storage(members - 1) - 4);
+    enum { SCALE_BITS = 5 }; /* 2^5 is the library's pushPullScaleThreshold */
+    if (members <= 1u << SCALE_BITS)
+        return config->push_pull_interval;
+    return config->push_pull_interval * ((SimTime)g_bit_storage(members - 1) - SCALE_BITS + 1);
 }
 
 static void push_pull(Node *self)
@@ -121,6 +127,7 @@ void stream_receive(Node *self, NodeId from, const Message *message)
         transmit(self, from, STREAM_STATE_BACK, message->word);
     else if (!answered(self, from, message))
         return;
+
     if (message->kind == STREAM_ACK && prober->target == from)
         prober->reached = true;
     if (message->kind >= STREAM_STATE)
@@ -132,12 +139,14 @@ void stream_start(Node *self)
     const MemberlistConfig *config = node_config(self);
     bool founder = ((const MemberlistState *)node_state(self))->members.founder;
     Random *random = node_random(self);
+
     if (!founder)
         join(self);
     if (config->rejoin_interval > 0)
         node_after(self, 1 + (SimTime)random_below(random, (uint64_t)config->rejoin_interval), TICK_REJOIN);
     if (!config->push_pull_interval)
         return;
+
     SimTime wait = (SimTime)random_below(random, (uint64_t)push_pull_wait(self));
     node_after(self, founder ? wait : wait + config->push_pull_interval, TICK_PUSH_PULL);
 }

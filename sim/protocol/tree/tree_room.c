@@ -32,6 +32,7 @@ TreeChild *tree_child_take(Node *self, TreeView *view, NodeId node)
     child->heard = node_now(self);
     if (!is_by_upload(self))
         return child;
+
     child->limit = limit_of(self, node);
     child->room = child->limit ? 0 : ROOM_NONE;
     return child;
@@ -48,6 +49,7 @@ static bool has_room(Node *self, uint32_t tree)
     uint64_t children = together ? 0 : view->count;
     for (uint32_t t = 0; together && t < shared->trees; t++)
         children += tree_view(self, t)->count;
+
     return children < ((const TreeState *)node_state(self))->limit || (view->is_root && !view->count);
 }
 
@@ -103,6 +105,7 @@ static bool displace(Node *self, uint32_t tree, NodeId seeker, uint32_t limit)
             weakest = &view->children[i];
     if (!weakest || limit <= 2u * weakest->limit)
         return false;
+
     tell_value(self, weakest->node, TREE_GONE, tree, seeker + 1, TREE_ID_BYTES);
     tree_child_drop(view, weakest->node);
     return true;
@@ -116,6 +119,7 @@ static NodeId next_to_ask(TreeView *view, bool can_displace)
         child = &view->children[view->turn % view->count];
     if (!child)
         return view->parent;
+
     view->turn = (uint32_t)(child - view->children) + 1;
     return child->node;
 }
@@ -125,6 +129,7 @@ bool tree_make_room(Node *self, uint32_t tree, NodeId seeker)
     TreeView *view = tree_view(self, tree);
     if (has_room(self, tree))
         return true;
+
     NodeId next;
     if (is_by_upload(self)) {
         uint32_t limit = limit_of(self, seeker);
@@ -134,6 +139,7 @@ bool tree_make_room(Node *self, uint32_t tree, NodeId seeker)
     } else {
         next = view->children[view->turn++ % view->count].node;
     }
+
     if (next == NODE_NONE)
         tree_tell(self, seeker, TREE_FULL, tree);
     else
@@ -150,6 +156,7 @@ void tree_note_full(Node *self, uint32_t tree)
         view->refused_since = node_now(self);
     if (state->noted_full || (node_now(self) - view->refused_since) / TIMEOUTS_UNTIL_NOTE < config->timeout)
         return;
+
     state->noted_full = true;
     node_note(self, "full",
               "some nodes found no parent, because no node in the tree had the upload bandwidth for "
@@ -183,6 +190,7 @@ void tree_note_many(Node *self, uint32_t tree)
         return;
     if (!is_by_upload(self))
         return;
+
     state->noted_many = true;
     node_note(self, "max-degree",
               "the overlay gives some nodes more children than max-degree = upload allows; the "

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A new root for a tree whose root has failed (`new-root`).
  *
- * The root names one of its children as its heir, and the heartbeats tell all nodes.  The heir becomes the root when it
- * has lost the root and asked it once more in vain.  The other orphans ask the heir after the root.
+ * The root names one of its children as its successor (`heir`), and the heartbeats tell all nodes.  If the root times
+ * out and a final probe fails, the heir takes over.  The other orphans ask the heir after the root.
  *
  * The heir may have failed too, or be in another partition.  So an orphan that has asked all its candidates also asks
  * random nodes for their root.  After two such rounds without an answer, it becomes a root itself, unless it may
@@ -80,14 +80,17 @@ static void become_root(Node *self, uint32_t tree)
     if (view->retry)
         (void)node_cancel(self, view->retry);
     view->retry = 0;
+
     if (view->lost != NODE_NONE)
         node_replaced(self, view->lost);
+
     view->lost = view->asked = view->backup = view->sibling = NODE_NONE;
     view->path_count = 0;
     view->former_root = view->root;
     view->root = node_id(self);
     view->is_root = true;
     view->root_since = node_now(self);
+
     tree_beat(self, tree);
     tree_climb_again(self, tree);
     tree_claim(self, tree);
@@ -98,6 +101,7 @@ bool tree_round_failed(Node *self, uint32_t tree)
     TreeView *view = tree_view(self, tree);
     view->silent_rounds = view->answered ? 0 : MIN(view->silent_rounds + 1, SILENT_ROUNDS_MOST);
     view->answered = false;
+
     bool is_due = view->silent_rounds >= (view->heir == node_id(self) ? 1 : SILENT_ROUNDS_MOST);
     if (is_due && ((const TreeState *)node_state(self))->limit)
         become_root(self, tree);
@@ -112,6 +116,7 @@ static void follow(Node *self, uint32_t tree, NodeId root)
     TreeView *view = tree_view(self, tree);
     if (view->is_root)
         (void)node_cancel(self, view->claim);
+
     view->is_root = false;
     view->root = root;
     view->heir = NODE_NONE;
@@ -125,6 +130,7 @@ void tree_receive_claim(Node *self, NodeId from, const Message *message)
     const TreeView *view = tree_view(self, tree);
     Claim other = { .root = (NodeId)(message->word >> TREE_VALUE_SHIFT) }, own = own_claim(self, view);
     memcpy(&other.since, message->data, sizeof other.since);
+
     if (view->parent != NODE_NONE) {
         if (view->rooted && from == other.root)
             claim_send(self, view->root, tree, other);
@@ -142,6 +148,7 @@ void tree_note_root(Node *self, uint32_t tree)
     NodeId root = ((const TreeShared *)node_shared(self))->roots[tree];
     if (config->repair == REPAIR_NONE || config->new_root || state->noted_root || node_is_up(self, root))
         return;
+
     state->noted_root = true;
     node_note(self, "new-root",
               "the root of the tree, node %lu, was down while another node published.  Repair does "

@@ -75,6 +75,7 @@ static void send_to_children(Node *self, const Message *packet)
     const Order *order = shuffle_of(self, packet);
     if (!plan_is_early(order, node_id(self)))
         return;
+
     uint64_t fanout = ((const Config *)node_config(self))->fanout, place = order->places[node_id(self)];
     uint64_t offset = place ? (place - 1) % fanout : 0, child = (place - offset) * fanout + offset + 1;
     for (uint64_t i = 0; i < fanout && child < order->count; i++, child += place ? fanout : 1)
@@ -86,12 +87,14 @@ static void turbine_receive(Node *self, NodeId from, const Message *packet)
     if (!node_deliver(self, packet))
         return;
     send_to_children(self, packet);
+
     int resend = ((const Config *)node_config(self))->resend;
     if (resend == RESEND_NONE)
         return;
     PacketPlace place = node_packet(self, packet->publication);
     if (node_packets_received(self, packet->publication) != place.needed)
         return;
+
     /* A node that lacks no data packet does not decode, and so restores no code packet either. */
     for (uint32_t missed = place.first, end = place.first + place.needed; missed < end; missed++) {
         if (!node_restore_packet(self, missed))
@@ -156,8 +159,8 @@ static void rotor_publish(Node *self, const Message *packet)
     send_to_root(self, roster, random_unit(&random), packet);
 }
 
-/* The packets of a group are evenly spaced over the weights, from a random start.  So each node gets its exact share,
- * rounded up or down. */
+/* Systematic sampling: the packets of a group are evenly spaced over the weights, from a random start.  So each node
+ * gets its exact share, rounded up or down. */
 static void raptorcast_publish(Node *self, const Message *packet)
 {
     PacketPlace place = node_packet(self, packet->publication);
