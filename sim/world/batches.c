@@ -16,11 +16,13 @@ Message batch_message(const Message *message, const BatchItem *items, uint32_t c
 {
     size_t own = message->data ? message->data_size : 0, list = count * sizeof *items;
     g_assert(count && own + list + sizeof(Trailer) <= UINT32_MAX);
+
     char *data = g_malloc(own + list + sizeof(Trailer));
     if (own)
         memcpy(data, message->data, own);
     memcpy(data + own, items, list);
     memcpy(data + own + list, &(Trailer){ count, BATCH_MARK }, sizeof(Trailer));
+
     return (Message){ .word = message->word,
                       .data = data,
                       .data_size = (uint32_t)(own + list + sizeof(Trailer)),
@@ -45,6 +47,7 @@ uint32_t batch_length(const Message *message)
     Trailer trailer;
     if (!may_be_batch(message) || !message->data || message->data_size < sizeof trailer)
         return 0;
+
     size_t before = message->data_size - sizeof trailer;
     memcpy(&trailer, (const char *)message->data + before, sizeof trailer);
     return trailer.mark == BATCH_MARK && trailer.count <= before / sizeof(BatchItem) ? (uint32_t)trailer.count : 0;
@@ -97,10 +100,13 @@ void batch_count_sent(World *world, NodeId from, const Message *message, int cop
     uint32_t count = batch_length(message);
     if (!count || !copies)
         return;
+
+    /* Divides the bytes among the publications in proportion to their sizes. */
     uint64_t each = (uint64_t)((int64_t)bytes / copies), total = 0, before = 0, given = 0;
     PublicationState *first = NULL;
     for (uint32_t i = 0; i < count; i++)
         total += state_of(world, message, i)->public.size + UINT64_C(1);
+
     for (uint32_t i = 0; i < count; i++) {
         PublicationState *publication = state_of(world, message, i);
         before += publication->public.size + UINT64_C(1);
@@ -110,6 +116,7 @@ void batch_count_sent(World *world, NodeId from, const Message *message, int cop
         if (!first && publication->counted)
             first = publication;
     }
+
     if (!first)
         return;
     first->traffic.sent[1] += copies;

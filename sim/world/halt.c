@@ -35,11 +35,13 @@ static void halt_prepare(World *world)
 {
     Halt *halt = world->halt = g_new0(Halt, 1);
     g_mutex_init(&halt->lock);
+
     halt->protocol = *world->protocol;
     halt->protocol.publish = ignore_publication;
     halt->protocol.receive = ignore_message;
     halt->protocol.timer = halt->protocol.neighbor_up = halt->protocol.neighbor_down = ignore_number;
     halt->protocol.forward = NULL;
+
     if (!world->live)
         return;
     halt->live = *world->live;
@@ -59,13 +61,16 @@ void node_fail(Node *self, const char *format, ...)
     Halt *halt = world->halt;
     if (world->protocol == &halt->protocol)
         return;
+
     world->protocol = &halt->protocol;
     if (world->live)
         world->live = &halt->live;
+
     va_list arguments;
     va_start(arguments, format);
     g_autofree char *what = g_strdup_vprintf(format, arguments), *time = time_text(world->now);
     va_end(arguments);
+
     g_mutex_lock(&halt->lock);
     if (!halt->text || world->now < halt->time || (world->now == halt->time && self->id < halt->node)) {
         g_free(halt->text);
@@ -110,9 +115,11 @@ static void halt_free(World *world)
     Halt *halt = world->halt;
     if (!halt)
         return;
+
     bool is_repeated = world->rehearsal != NULL; /* the real run reports it */
     if (halt->text && !halt->reported && !is_repeated)
         g_printerr("warning: after the end of the run: %s\n", halt->text);
+
     g_mutex_clear(&halt->lock);
     g_free(halt->text);
     g_free(halt);

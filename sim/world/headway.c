@@ -10,7 +10,7 @@ void headway_report_to(Headway *headway)
     reported = headway;
 }
 
-/* The engine asks this now and then; it never stops the run. */
+/* A stop condition that the engine polls; it only reports the progress. */
 static bool report(const void *data)
 {
     const World *world = data;

@@ -23,6 +23,7 @@ Needs modules_needs(const World *world)
     for (int i = 0; i < COUNT; i++) {
         if (!modules[i]->needs)
             continue;
+
         Needs own = modules[i]->needs(world);
         all.channel |= own.channel;
         all.chance |= own.chance;

@@ -30,12 +30,15 @@ void receivers_keep(World *world, PublicationState *publication)
     size_t stored = publishing->receivers ? g_hash_table_size(publishing->receivers) * (bytes + SET_OVERHEAD) : 0;
     if (!publication->seen || (stored >= UNASKED_BYTES && !is_asked(world)) || has_all(world, publication->seen))
         return;
+
     if (!publishing->receivers)
         publishing->receivers = g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL);
     g_autoptr(GBytes) set = g_bytes_new(publication->seen, bytes);
     GBytes *known = g_hash_table_lookup(publishing->receivers, set);
-    if (!known)
-        g_hash_table_add(publishing->receivers, known = g_bytes_ref(set));
+    if (!known) {
+        known = g_bytes_ref(set);
+        g_hash_table_add(publishing->receivers, known);
+    }
     publication->receivers = g_bytes_get_data(known, NULL);
 }
 

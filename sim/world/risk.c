@@ -52,6 +52,7 @@ static double crashed_share(const World *world, SimTime until)
 {
     if (!availability_changes(world) || !copies_met_crashes(world))
         return 0;
+
     const GArray *changes = world->changes->list;
     g_autofree uint64_t *counted = g_new0(uint64_t, world->words + 1);
     uint32_t crashed = 0;
@@ -59,6 +60,7 @@ static double crashed_share(const World *world, SimTime until)
         const Change *change = &g_array_index(changes, Change, i);
         if (!change->drawn || bit_get(counted, change->node))
             continue;
+
         bool crashes = !change->up && !change->graceful && change->time <= until;
         const Outage *first = outage_at(world, change->node, 0);
         if (!crashes && !(first && first->begin < 0))
@@ -79,6 +81,7 @@ static uint32_t *nodes_below(const NodeId *senders, uint32_t nodes)
     for (NodeId v = 0; v < nodes; v++)
         if (senders[v])
             waiting[senders[v] - 1]++;
+
     for (NodeId start = 0; start < nodes; start++)
         for (NodeId v = start; waiting[v] == 0 && senders[v]; v = senders[v] - 1) {
             waiting[v] = DONE;
@@ -110,18 +113,21 @@ void risk_report(World *world)
 {
     if (!world->risk || !world->seen.all.publications)
         return;
+
     const PublicationState *last = &world->publications[world->risk->publication];
     const Counters *counters = &world->seen.counters;
     uint64_t unrepaired = world->seen.resends ? 0 : counters->dropped[DROP_LOSS]; /* connections retransmit */
     double lost = (double)unrepaired / (double)MAX(counters->sent[0] + counters->sent[1], 1);
     if (lost == 0 && !has_drawn_changes(world))
         return;
+
     RiskRow row = { .second = NAN, .third = NAN, .cut_off = 0, .tries = 1 };
     if (last->counted && !last->skipped && last->members) {
         double publications = (double)world->seen.all.publications;
         double down = has_drawn_changes(world) ? 1 - (double)last->expected / (double)last->members : 0;
         double copies = (double)world->load[last->public.source].messages / publications;
         bool spare_paths = last->packets || 2 * last->traffic.duplicates >= last->delivered;
+
         if (lost > down)
             row.tries = world->seen.all.publications;
         if (!spare_paths)

@@ -10,10 +10,10 @@
 /* A round of which a node has received some publications, but not all. */
 typedef struct {
     uint32_t round, missing;
-} Open;
+} OpenRound;
 
 typedef struct OpenRounds {
-    Open *list; /* sorted by round */
+    OpenRound *list; /* sorted by round */
     uint32_t count, room;
 } OpenRounds;
 
@@ -59,15 +59,19 @@ static void members_draw(World *world, const Group *group, const Members *whole,
                                         ? NULL
                                         : nodes_resolve(&group->all_topics, world->nodes, NULL, 0, &random, &count);
     g_autofree uint32_t *chosen = g_new(uint32_t, group->topics);
+
     for (uint32_t i = 0, next = 0; i < whole->count; i++) {
         NodeId node = whole->members[i];
         while (next < count && everywhere[next] < node)
             next++;
         uint32_t take = next < count && everywhere[next] == node ? group->topics : each;
+
         Random own = random_keyed(random.key, (uint64_t)node + 1);
         random_sample(&own, group->topics, take, chosen);
-        for (uint32_t t = 0; t < take; t++)
-            bit_set(topics[chosen[t]].is_member, node), topics[chosen[t]].count++;
+        for (uint32_t t = 0; t < take; t++) {
+            bit_set(topics[chosen[t]].is_member, node);
+            topics[chosen[t]].count++;
+        }
     }
 }
 
@@ -77,6 +81,7 @@ void topics_draw(World *world)
         uint32_t first, count = topics_of(world, g, &first);
         if (!count)
             continue;
+
         world->group_count += count;
         world->groups = g_renew(Members, world->groups, world->group_count);
         const Members *whole = &world->groups[g];
@@ -84,6 +89,7 @@ void topics_draw(World *world)
         for (uint32_t t = 0; t < count; t++)
             topics[t] = (Members){ .name = whole->name, .is_member = big_new(world->words, sizeof(uint64_t)) };
         members_draw(world, section_of(world, g), whole, topics);
+
         for (Members *topic = topics; topic < topics + count; topic++) {
             NodeId *next = topic->members = g_new(NodeId, topic->count + 1);
             for (uint32_t w = 0; w < world->words; w++)
@@ -97,6 +103,7 @@ G_GNUC_NO_INLINE void topics_delivered(World *world, const PublicationState *pub
 {
     if (!world->open_rounds)
         return;
+
     OpenRounds *open = &world->open_rounds[node];
     uint32_t at = list_place(open->list, open->count, round, publication->round);
     if (at == open->count || open->list[at].round != publication->round) {
@@ -104,8 +111,9 @@ G_GNUC_NO_INLINE void topics_delivered(World *world, const PublicationState *pub
         for (uint32_t t = 0; t < count; t++)
             own += bit_get(world->groups[first + t].is_member, node);
         list_insert(open->list, open->count, open->room, at);
-        open->list[at] = (Open){ publication->round, own };
+        open->list[at] = (OpenRound){ publication->round, own };
     }
+
     if (--open->list[at].missing)
         return;
     list_remove(open->list, open->count, at);
@@ -118,6 +126,7 @@ void topics_end(World *world)
         const PublicationState *publication = publication_due(world, i);
         if (!publication->round || !publication->counted || publication->skipped)
             continue;
+
         uint32_t section = topics_section(world, publication->public.group), first;
         (void)topics_of(world, section, &first);
         const Members *whole = &world->groups[section];

@@ -10,6 +10,9 @@
 #include "world/availability.h"
 #include "world/modules.h"
 
+enum { TOTAL_BITS = 60 }; /* the total weight is scaled to about 2^60, so three times it fits into 64 bits */
+#define MIN_TOTAL 1e-200  /* keeps the scale finite */
+
 double node_weight(const Node *self, NodeId node)
 {
     return weight_of(self->world, node);
@@ -31,14 +34,16 @@ bool weights_draw(World *world, GError **error)
 {
     if (!world->scenario->weights && !world->scenario->weight_law)
         return true;
+
     double total = 0;
     world->weights = g_new0(Weights, 1);
     world->weights->of_node = weights_new(world, world->nodes);
     for (NodeId v = 0; v < world->nodes; v++)
         total += world->weights->of_node[v];
-    if (!(total >= 1e-200))
+
+    if (!(total >= MIN_TOTAL))
         return error_set(error, SIM_ERROR_RANGE, "[overlay] weights: all nodes drew the weight 0; use larger weights");
-    world->weights->scale = ldexp(1, 60 - ilogb(total));
+    world->weights->scale = ldexp(1, TOTAL_BITS - ilogb(total));
     return true;
 }
 
@@ -56,7 +61,9 @@ static int by_latency(const void *a, const void *b)
 /* The level of Observation.weights whose unit suits a sum of weights. */
 static int level_of(const World *world, double sum)
 {
-    return sum > 0 ? CLAMP((60 - ilogb(world->weights->scale) - ilogb(sum)) / WEIGHT_STEP, 0, WEIGHT_LEVELS - 1) : 0;
+    if (!(sum > 0))
+        return 0;
+    return CLAMP((TOTAL_BITS - ilogb(world->weights->scale) - ilogb(sum)) / WEIGHT_STEP, 0, WEIGHT_LEVELS - 1);
 }
 
 static uint64_t units_of(const World *world, NodeId node, int level)
@@ -80,6 +87,7 @@ void weights_evaluate(World *world, const PublicationState *publication)
         of_members += world->weights->of_node[node];
         of_expected += is_expected(world, publication, node) ? world->weights->of_node[node] : 0;
     }
+
     int coarse = level_of(world, of_members), fine = level_of(world, of_expected);
     g_autofree Arrival *list = g_new(Arrival, members->count + 1);
     uint32_t count = 0;
@@ -91,13 +99,16 @@ void weights_evaluate(World *world, const PublicationState *publication)
         total += weight;
         if (source || got)
             list[count++] = (Arrival){ source ? 0 : publication->arrivals[node] - 1, weight };
+
         if (!is_expected(world, publication, node))
             continue;
         WEIGHT_SUM(&world->seen, fine, expected) += units_of(world, node, fine);
         WEIGHT_SUM(&world->seen, fine, delivered) += got ? units_of(world, node, fine) : 0;
     }
+
     if (!total)
         return;
+
     world->seen.weights.publications++;
     qsort(list, count, sizeof *list, by_latency);
     for (uint32_t i = 0; i < count; i++) {

@@ -8,7 +8,7 @@
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
 
-#define SHORT_NS 1000.0
+#define SHORT_NS 1000.0 /* a shorter period probably has the wrong unit */
 
 /* Something that is repeated: a timer, or a cycle of failure and repair. */
 typedef struct {
@@ -25,6 +25,7 @@ static bool applies(const Scenario *scenario, const Part *part, const Param *par
         subject_unnamed(scenario, "protocol", &subject);
     if (part == &scenario->overlay)
         subject_unnamed(scenario, "overlay", &subject);
+
     const char *when;
     for (unsigned i = 0; (when = key_condition(param, i)); i++)
         if (!condition_holds(&subject, when))
@@ -55,10 +56,15 @@ static double amount_of(const Part *part, double all)
 
 static double set_size(const Nodes *set, double all)
 {
+    if (set->kind == NODES_RANDOM)
+        return set->count;
+    if (set->kind != NODES_LISTED)
+        return all;
+
     double listed = 0;
-    for (uint32_t i = 0; set->kind == NODES_LISTED && i < set->count; i++)
+    for (uint32_t i = 0; i < set->count; i++)
         listed += set->ranges[i].last - set->ranges[i].first + 1.0;
-    return set->kind == NODES_LISTED ? listed : set->kind == NODES_RANDOM ? set->count : all;
+    return listed;
 }
 
 /* The number of nodes or links, out of `all`, that a failure selects. */
@@ -67,6 +73,7 @@ static double selected(const Part *part, double all)
     double amount = amount_of(part, all);
     if (amount > 0)
         return amount;
+
     for (const Param *param = part->variant->params; param && param->type; param++) {
         if (param->type != PARAM_NODES)
             continue;
@@ -110,9 +117,11 @@ static Cycle failure_cycle(const Scenario *scenario, const Part *part, const Run
         if (one.period > kept->period)
             *kept = one;
     }
+
     double until = estimate_value(part, "until"), end = run->seconds * SIM_S;
     double span = fmax(0, (until > 0 ? fmin(until, end) : end) - estimate_value(part, "at"));
     double count = cycling(scenario, part, run), changes = length > 0 ? 2 * count * span / length : 0;
+
     if (rate.key && longest.key)
         return (Cycle){ rate.key, rate.period, span / rate.period, fmin(2 * span / rate.period, changes) };
     if (rate.key)
@@ -155,12 +164,15 @@ static Cycle protocol_cycle(const Scenario *scenario, guint profile, const RunSi
     *set = NULL;
     if (protocol->idle && !(protocol->idle(alike.protocol.config, run) > 0))
         return (Cycle){ 0 };
+
     double nodes = run->nodes * scenario_protocol_share(scenario, profile);
     Cycle cycle = timer_cycle(&alike, &alike.protocol, nodes * run->seconds * SIM_S);
+
     const Param *key = cycle.key ? params_find(alike.protocol.variant->params, cycle.key) : NULL;
     int giver = key ? scenario_key_giver(scenario, profile, key) : -1;
     if (giver < 0)
         return cycle;
+
     g_autofree char *written = g_strconcat("protocol.", cycle.key, NULL);
     cycle.key = g_intern_string(written);
     *set = scenario->sets->list[giver].name;
@@ -200,9 +212,11 @@ static double cycles(const Scenario *scenario, const RunSize *run, Burden *short
         const char *set;
         ADD(set ? "nodes" : "protocol", set, protocol_cycle(scenario, i, run, &set));
     }
+
     ADD("overlay", NULL, detector_cycle(scenario, run));
     if (scenario_overlay(scenario)->live)
         ADD("overlay", NULL, timer_cycle(scenario, &scenario->overlay, run->nodes * run->seconds * SIM_S));
+
     for (guint i = 0; i < scenario->failures->len; i++) {
         const Part *part = scenario->failures->pdata[i];
         ADD("failure", part->name, failure_cycle(scenario, part, run));

@@ -36,6 +36,7 @@ static void log_add(const World *world, NodeId node, LogKind kind, const Publica
 {
     if (!world->guarantees->logged || (publication && !publication->counted))
         return;
+
     NodeLog *log = &world->guarantees->logs[node];
     list_grow(log->entries, log->count, log->room);
     uint32_t index = publication ? (uint32_t)(publication - world->publications) : 0;
@@ -85,6 +86,7 @@ void node_deliver_again(Node *self, const Message *publication)
         node_fail(self, "node_deliver_again() needs .repeats = true in the protocol");
         return;
     }
+
     if (node_deliver(self, publication))
         return;
     const PublicationState *state = &world->publications[publication->publication];
@@ -112,7 +114,7 @@ bool violation_is_first(const History *history, Guarantee guarantee, SimTime tim
     return !history->found[guarantee].text || time < history->found[guarantee].time;
 }
 
-void violation_tell(History *history, Guarantee guarantee, SimTime time, NodeId node, const char *format, ...)
+void violation_describe(History *history, Guarantee guarantee, SimTime time, NodeId node, const char *format, ...)
 {
     Violations *found = &history->found[guarantee];
     va_list values;
@@ -120,6 +122,7 @@ void violation_tell(History *history, Guarantee guarantee, SimTime time, NodeId 
     g_free(found->text);
     found->text = g_strdup_vprintf(format, values);
     va_end(values);
+
     found->time = time;
     found->node = node;
 }
@@ -164,6 +167,7 @@ static void history_fill(History *history, NodeLog *logs)
     g_autofree NodeId *sources = g_new0(NodeId, world->publishing->due->len + 1);
     g_autofree uint32_t *delivered_in = g_new0(uint32_t, world->publishing->due->len + 1); /* life of the source */
     history->ranked = g_new0(const PublicationState *, world->publishing->due->len + 1);
+
     for (guint i = 0; i < world->publishing->due->len; i++) {
         const PublicationState *publication = publication_due(world, i);
         if (!publication->counted || publication->skipped)
@@ -172,6 +176,7 @@ static void history_fill(History *history, NodeLog *logs)
         sources[history->count] = publication->public.source;
         history->ranked[history->count++] = publication;
     }
+
     for (NodeId v = 0; v < world->nodes; v++) {
         uint32_t kept = 0, life = 1;
         for (uint32_t i = 0; i < logs[v].count; i++) {
@@ -196,16 +201,17 @@ static void check_repeats(History *history)
         if (!log->repeats)
             continue;
         violations_add(history, NO_REPEATS, v, log->repeats);
+
         SimTime time = log->first_repeat.time;
         if (!violation_is_first(history, NO_REPEATS, time))
             continue;
         const PublicationState *publication = &history->world->publications[log->first_repeat.publication];
-        violation_tell(history, NO_REPEATS, time, v,
-                       "At %s, node %lu delivers %s again, because it has forgotten it.  "
-                       "Node %lu published it at %s.",
-                       history_time(history, time), history_node(history, v), history_name(history, publication),
-                       history_node(history, publication->public.source),
-                       history_time(history, publication->public.published));
+        violation_describe(history, NO_REPEATS, time, v,
+                           "At %s, node %lu delivers %s again, because it has forgotten it.  "
+                           "Node %lu published it at %s.",
+                           history_time(history, time), history_node(history, v), history_name(history, publication),
+                           history_node(history, publication->public.source),
+                           history_time(history, publication->public.published));
     }
 }
 
@@ -219,6 +225,7 @@ void guarantees_report(World *world)
         check_total_order(&history);
     }
     check_repeats(&history);
+
     guint before = world->result->metrics->len;
     for (Guarantee g = world->guarantees->logged ? FIFO : NO_REPEATS; g < GUARANTEES; g++) {
         const char *name = metric_guarantees.names[g].name;
@@ -227,11 +234,13 @@ void guarantees_report(World *world)
             MetricRow count = { metric_in_part(world, name, part), (double)found->counts[part], NAN, NAN };
             g_array_append_val(world->result->metrics, count);
         }
+
         ViolationRow row = { name, (double)found->time / SIM_S, found->node, result_text(world->result, found->text) };
         if (found->text)
             g_array_append_val(world->result->violations, row);
         g_free(found->text);
     }
+
     metric_rows_yield(world, &metric_guarantees, before);
     g_free(history.ranked);
 }
@@ -241,6 +250,7 @@ static void guarantees_prepare(World *world)
     bool logged = world->scenario->record.guarantees && !world->rehearsal;
     if (!logged && !world->protocol->repeats)
         return;
+
     /* A built-in protocol makes this call only when a copy returns to the source, to learn that it is a duplicate. */
     bool source_delivers = !world->protocol->once && registry_is_added(world->scenario->protocol.variant);
     world->guarantees = g_new(Guarantees, 1);

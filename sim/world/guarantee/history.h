@@ -45,7 +45,7 @@ uint64_t history_sets(const History *history, NodeId node);
 void violations_add(History *history, Guarantee guarantee, NodeId node, uint64_t count);
 
 /* Describes a violation, in place of the one that was described before. */
-void violation_tell(History *history, Guarantee guarantee, SimTime time, NodeId node, const char *format, ...)
+void violation_describe(History *history, Guarantee guarantee, SimTime time, NodeId node, const char *format, ...)
     G_GNUC_PRINTF(5, 6);
 
 /* True if no violation at this time or earlier is described yet. */
@@ -56,7 +56,7 @@ static inline unsigned long history_node(const History *history, NodeId node)
     return scenario_node_number(history->world->scenario, node);
 }
 
-/* These return texts for violation_tell(), which the result owns: "1.25 s" and "publication 3 of news". */
+/* These return texts for violation_describe(), which the result owns: "1.25 s" and "publication 3 of news". */
 const char *history_time(const History *history, SimTime time);
 const char *history_name(const History *history, const PublicationState *publication);
 

@@ -51,12 +51,14 @@ static void source_add(Predecessors *before, const NodeLog *log, bool with_deliv
         end--;
     if (!end)
         return;
+
     g_autoptr(GArray) words = g_array_new(FALSE, FALSE, sizeof(uint32_t)); /* those of `pending` that are not 0 */
     g_array_append_val(before->first, before->pieces->len);
     for (uint32_t i = 0; i < end; i++) {
         uint32_t kind = log->entries[i].kind, rank = log->entries[i].publication, word = rank / 64;
         if (kind == LOG_RESTARTED || (kind == LOG_DELIVERED && !with_deliveries))
             continue;
+
         if (kind == LOG_PUBLISHED) {
             for (guint w = 0; w < words->len; w++) {
                 Piece piece = { pending[g_array_index(words, uint32_t, w)], g_array_index(words, uint32_t, w) };
@@ -66,6 +68,7 @@ static void source_add(Predecessors *before, const NodeLog *log, bool with_deliv
             g_array_set_size(words, 0);
             before->of[rank] = (struct Before){ source, before->pieces->len };
         }
+
         if (!pending[word])
             g_array_append_val(words, word);
         if (i + 1 < end)
@@ -116,7 +119,7 @@ static const LogEntry *entry_of(const NodeLog *log, uint32_t from, uint32_t rank
     return NULL;
 }
 
-static void order_tell(History *history, Guarantee guarantee, NodeId node, uint32_t position, uint32_t missed)
+static void order_describe(History *history, Guarantee guarantee, NodeId node, uint32_t position, uint32_t missed)
 {
     const LogEntry *entry = &history->logs[node].entries[position];
     const PublicationState *publication = history->ranked[entry->publication];
@@ -124,13 +127,15 @@ static void order_tell(History *history, Guarantee guarantee, NodeId node, uint3
     const LogEntry *cause = entry_of(&history->logs[source], 0, missed);
     const LogEntry *later = entry_of(&history->logs[node], position, missed);
     g_autofree char *when = later ? g_strconcat("delivers at ", history_time(history, later->time), NULL) : NULL;
-    violation_tell(history, guarantee, entry->time, node,
-                   "At %s, node %lu delivers %s without %s, which it %s.  Node %lu had %s that one at %s, "
-                   "before it published the other at %s.",
-                   history_time(history, entry->time), history_node(history, node), history_name(history, publication),
-                   history_name(history, history->ranked[missed]), when ? when : "never delivers",
-                   history_node(history, source), cause->kind == LOG_PUBLISHED ? "published" : "delivered",
-                   history_time(history, cause->time), history_time(history, publication->public.published));
+
+    violation_describe(history, guarantee, entry->time, node,
+                       "At %s, node %lu delivers %s without %s, which it %s.  Node %lu had %s that one at %s, "
+                       "before it published the other at %s.",
+                       history_time(history, entry->time), history_node(history, node),
+                       history_name(history, publication), history_name(history, history->ranked[missed]),
+                       when ? when : "never delivers", history_node(history, source),
+                       cause->kind == LOG_PUBLISHED ? "published" : "delivered", history_time(history, cause->time),
+                       history_time(history, publication->public.published));
 }
 
 static void missing_begin(Walk *walk, NodeId node)
@@ -144,6 +149,7 @@ static void missing_begin(Walk *walk, NodeId node)
         if (members && !bit_get(members, node))
             bit_clear(walk->missing, rank);
     }
+
     for (Guarantee g = FIFO; g <= CAUSAL; g++)
         memcpy(walk->before[g].reached, walk->before[g].first->data, walk->before[g].first->len * sizeof(uint32_t));
 }
@@ -159,13 +165,15 @@ static void check_order(Walk *walk, NodeId node)
                 bit_clear(walk->missing, excused++);
             continue;
         }
+
         for (Guarantee g = FIFO; entry.kind == LOG_DELIVERED && g <= CAUSAL; g++) {
             uint32_t missed = missing_before(&walk->before[g], entry.publication, walk->missing);
             if (missed != PUBLICATION_NONE && !counts[g]++ && violation_is_first(walk->history, g, entry.time))
-                order_tell(walk->history, g, node, i, missed);
+                order_describe(walk->history, g, node, i, missed);
         }
         bit_clear(walk->missing, entry.publication);
     }
+
     for (Guarantee g = FIFO; g <= CAUSAL; g++)
         violations_add(walk->history, g, node, counts[g]);
 }
@@ -186,6 +194,7 @@ static void agreement_add(Walk *walk, NodeId node)
     while (last && log->entries[last - 1].kind != LOG_RESTARTED)
         last--;
     uint32_t stayed_from = last ? log->entries[last - 1].publication : 0;
+
     for (uint32_t i = 0; i < log->count; i++) {
         LogEntry entry = log->entries[i];
         if (entry.kind != LOG_DELIVERED)
@@ -194,6 +203,7 @@ static void agreement_add(Walk *walk, NodeId node)
             earliest_update(&walk->earliest[entry.publication][0], entry.time, node);
         earliest_update(&walk->earliest[entry.publication][1], entry.time, node);
     }
+
     for (uint32_t w = 0; is_up && w < walk->words; w++) {
         for (uint64_t first = walk->missing[w] & ~walk->missed[w]; first; first &= first - 1)
             walk->missed_by[w * 64 + (uint32_t)__builtin_ctzll(first)] = node;
@@ -212,17 +222,19 @@ static void check_agreement(const Walk *walk, Guarantee guarantee)
             continue;
         for (uint32_t part = 0; part <= sets_count(history->world); part++)
             history->found[guarantee].counts[part] += bit_get(&walk->missed[(size_t)part * walk->words], rank);
+
         if (history->found[guarantee].text)
             continue;
         const Publication *publication = &history->ranked[rank]->public;
         const Earliest *stayed = &walk->earliest[rank][0], *told = stayed->exists ? stayed : earliest;
-        violation_tell(history, guarantee, told->time, walk->missed_by[rank],
-                       "Node %lu stays up, and never delivers %s, which node %lu published at %s.  Node %lu delivers "
-                       "it at %s, and %s.",
-                       history_node(history, walk->missed_by[rank]), history_name(history, history->ranked[rank]),
-                       history_node(history, publication->source), history_time(history, publication->published),
-                       history_node(history, told->node), history_time(history, told->time),
-                       stayed->exists ? "stays up too" : "does not stay up");
+        violation_describe(
+            history, guarantee, told->time, walk->missed_by[rank],
+            "Node %lu stays up, and never delivers %s, which node %lu published at %s.  Node %lu delivers "
+            "it at %s, and %s.",
+            history_node(history, walk->missed_by[rank]), history_name(history, history->ranked[rank]),
+            history_node(history, publication->source), history_time(history, publication->published),
+            history_node(history, told->node), history_time(history, told->time),
+            stayed->exists ? "stays up too" : "does not stay up");
     }
 }
 
@@ -235,13 +247,16 @@ void check_missing(History *history)
     walk.missed = g_new0(uint64_t, (size_t)walk.words * (1 + sets_count(history->world)));
     walk.missed_by = g_new0(NodeId, (size_t)walk.words * 64);
     walk.earliest = g_malloc0_n(history->count + 1, sizeof *walk.earliest);
+
     for (NodeId v = 0; v < history->world->nodes; v++) {
         missing_begin(&walk, v);
         check_order(&walk, v);
         agreement_add(&walk, v);
     }
+
     check_agreement(&walk, AGREEMENT);
     check_agreement(&walk, UNIFORM_AGREEMENT);
+
     for (Guarantee g = FIFO; g <= CAUSAL; g++)
         predecessors_clear(&walk.before[g]);
     g_free(walk.missing);

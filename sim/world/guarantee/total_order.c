@@ -49,6 +49,7 @@ static inline void arc_add(Vertex *vertices, uint32_t from, uint32_t to)
     uint32_t bit = to - from + 32;
     if (bit < 64 && vertex->near >> bit & 1)
         return;
+
     if (bit < 64)
         vertex->near |= 1ull << bit;
     list_grow(vertex->next, vertex->count, vertex->room);
@@ -58,9 +59,9 @@ static inline void arc_add(Vertex *vertices, uint32_t from, uint32_t to)
 /* The stacks of Tarjan's search. */
 typedef struct {
     uint32_t *path, *open, opened, numbered;
-} Search;
+} Tarjan;
 
-static void components_from(Vertex *vertices, Search *search, uint32_t root)
+static void components_from(Vertex *vertices, Tarjan *search, uint32_t root)
 {
     uint32_t depth = 0;
     search->path[depth++] = root;
@@ -71,6 +72,7 @@ static void components_from(Vertex *vertices, Search *search, uint32_t root)
             vertex->order = vertex->low = ++search->numbered;
             search->open[search->opened++] = at;
         }
+
         for (; vertex->tried < vertex->count && vertices[vertex->next[vertex->tried]].order; vertex->tried++) {
             const Vertex *next = &vertices[vertex->next[vertex->tried]];
             if (!next->component)
@@ -80,6 +82,7 @@ static void components_from(Vertex *vertices, Search *search, uint32_t root)
             search->path[depth++] = vertex->next[vertex->tried];
             continue;
         }
+
         depth--;
         bool several = search->open[search->opened - 1] != at;
         while (vertex->low == vertex->order && !vertex->component) {
@@ -100,15 +103,16 @@ static Vertex *graph_of(const History *history, uint32_t part)
         for (Step step = { 0 }; step_next(&history->logs[v], &step);)
             arc_add(vertices, step.first->publication, step.second->publication);
     }
+
     g_autofree uint32_t *path = g_new0(uint32_t, history->count + 1), *open = g_new0(uint32_t, history->count + 1);
-    Search search = { path, open, 0, 0 };
+    Tarjan search = { path, open, 0, 0 };
     for (uint32_t rank = 0; rank < history->count; rank++)
         if (!vertices[rank].order)
             components_from(vertices, &search, rank);
     return vertices;
 }
 
-/* ---- telling a cycle ---- */
+/* ---- describing a cycle ---- */
 
 /* Looks at the deliveries in the life of a node in which it delivers entry `own`.  For each other publication, keeps in
  * sides[rank][0] the earliest node that delivers it before this one, and in sides[rank][1] after it. */
@@ -117,6 +121,7 @@ static void sides_update(const NodeLog *log, NodeId node, uint32_t own, Step (*s
     uint32_t i = own;
     while (i && log->entries[i - 1].kind != LOG_RESTARTED)
         i--;
+
     for (; i < log->count && log->entries[i].kind != LOG_RESTARTED; i++) {
         if (i == own || log->entries[i].kind != LOG_DELIVERED)
             continue;
@@ -138,6 +143,7 @@ static uint32_t opposite_steps(const History *history, uint32_t rank, Step *step
             if (log->entries[i].kind == LOG_DELIVERED && log->entries[i].publication == rank)
                 sides_update(log, v, i, sides);
     }
+
     uint32_t count = 0;
     for (uint32_t other = 0; other < history->count; other++) {
         if (!sides[other][0].second || !sides[other][1].second)
@@ -149,6 +155,7 @@ static uint32_t opposite_steps(const History *history, uint32_t rank, Step *step
         steps[1] = sides[other][later];
         count = 2;
     }
+
     g_free(sides);
     return count;
 }
@@ -160,6 +167,8 @@ static uint32_t cycle_steps(const History *history, const Vertex *vertices, uint
     g_autofree uint32_t *place = g_new0(uint32_t, history->count); /* from the end of the cycle, from 1 */
     for (uint32_t i = 0; i < history->count; i++)
         before[i] = NONE;
+
+    /* Breadth-first search until it returns to `rank`. */
     uint32_t queued = 0, length = 0;
     queue[queued++] = rank;
     for (uint32_t head = 0; before[rank] == NONE; head++)
@@ -170,8 +179,11 @@ static uint32_t cycle_steps(const History *history, const Vertex *vertices, uint
             before[next] = queue[head];
             queue[queued++] = next;
         }
+
     for (uint32_t at = rank; !place[at]; at = before[at])
         place[at] = ++length;
+
+    /* For each arc of the cycle, keeps the earliest pair of deliveries. */
     for (NodeId v = 0; v < history->world->nodes; v++)
         for (Step step = { .node = v }; step_next(&history->logs[v], &step);) {
             uint32_t to = step.second->publication;
@@ -184,12 +196,13 @@ static uint32_t cycle_steps(const History *history, const Vertex *vertices, uint
     return length;
 }
 
-static void cycle_tell(History *history, const Vertex *vertices, uint32_t rank)
+static void cycle_describe(History *history, const Vertex *vertices, uint32_t rank)
 {
     g_autofree Step *steps = g_new0(Step, history->count + 2);
     uint32_t count = opposite_steps(history, rank, steps), last = 0;
     if (!count)
         count = cycle_steps(history, vertices, rank, steps);
+
     g_autoptr(GString) text = g_string_new("");
     for (uint32_t i = 0; i < count; i++) {
         const LogEntry *first = steps[i].first, *second = steps[i].second;
@@ -204,12 +217,13 @@ static void cycle_tell(History *history, const Vertex *vertices, uint32_t rank)
             history_time(history, first->time), history_name(history, history->ranked[second->publication]),
             history_time(history, second->time));
     }
+
     if (count > STEPS_TOLD)
         g_string_append_printf(text, "  The cycle has %u such steps.", count);
-    violation_tell(history, TOTAL_ORDER, steps[last].second->time, steps[last].node, "%s", text->str);
+    violation_describe(history, TOTAL_ORDER, steps[last].second->time, steps[last].node, "%s", text->str);
 }
 
-/* Returns the number of publications that lie on a cycle in the graph of a part.  Tells the first cycle of part 0. */
+/* Returns the number of publications on a cycle in the graph of a part.  Describes the first cycle of part 0. */
 static uint64_t cycles_count(History *history, uint32_t part)
 {
     g_autofree Vertex *vertices = graph_of(history, part);
@@ -218,9 +232,10 @@ static uint64_t cycles_count(History *history, uint32_t part)
         if (!vertices[rank].on_cycle)
             continue;
         if (part == 0 && count == 0)
-            cycle_tell(history, vertices, rank);
+            cycle_describe(history, vertices, rank);
         count++;
     }
+
     for (uint32_t rank = 0; rank < history->count; rank++)
         g_free(vertices[rank].next);
     return count;

@@ -37,6 +37,7 @@ static Topology *overlay_now(const World *world)
             g_array_append_val(b, to);
         }
     }
+
     return topology_new(world->nodes,
                         graph_new(world->nodes, (NodeId *)(void *)a->data, (NodeId *)(void *)b->data, a->len));
 }
@@ -47,9 +48,11 @@ static Topology *rehearse(const World *real, Rehearsal *rehearsal)
     g_autofree World *world = g_new(World, 1);
     g_auto(Quiet) quiet = quiet_begin(true);
     Topology *overlay = NULL;
+
     *world = world_prepared(real->scenario, real->seed, &(Recording){ 0 });
     world->result = result;
     world->rehearsal = rehearsal;
+
     bool ready = world_set_up(world, NULL);
     if (ready) {
         world_start_all(world);
@@ -58,6 +61,7 @@ static Topology *rehearse(const World *real, Rehearsal *rehearsal)
             world_advance(world, rehearsal->stop - 1);
         overlay = overlay_now(world);
     }
+
     world_clear(world, ready);
     return overlay;
 }
@@ -66,9 +70,11 @@ const Topology *rehearsal_overlay(const World *world, GPtrArray *snapshots, SimT
 {
     if (at > world->end || (world->rehearsal && at >= world->rehearsal->stop))
         return NULL;
+
     for (guint i = 0; i < snapshots->len; i++)
         if (((const Snapshot *)snapshots->pdata[i])->at == at)
             return ((const Snapshot *)snapshots->pdata[i])->overlay;
+
     Snapshot snapshot = { at, rehearse(world, &(Rehearsal){ at, snapshots }) };
     g_ptr_array_add(snapshots, g_memdup2(&snapshot, sizeof snapshot));
     return snapshot.overlay;

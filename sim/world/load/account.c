@@ -15,6 +15,7 @@ static void marks_of_publications(const World *world, SimTime *marks)
     const PublicationState *first = world->publications, *after = first + world->publishing->planned_count;
     while (first < after && !first->counted)
         first++;
+
     for (const PublicationState *one = first; one < after; one++)
         for (int k = 0; k <= QUARTERS; k++)
             if (one->public.published <= quarter_end(first->public.published, after[-1].public.published, k))
@@ -72,6 +73,7 @@ void account_turn(LoadAccount *account, SimTime now)
     int passed = 0;
     while (passed <= QUARTERS && account->period.marks[passed] <= now)
         passed++;
+
     bool inside = account->counts && passed > 0 && passed <= QUARTERS;
     account->current = inside ? counts_of(account, passed - 1) : NULL;
     account->from = passed ? account->period.marks[passed - 1] : 0;

@@ -46,6 +46,7 @@ void copies_count_resent(World *world, const Message *message, uint64_t bytes)
     uint64_t whole = message->size + world->scenario->network.header;
     if (!(message->flags & MESSAGE_PAYLOAD) || message->flags & MESSAGE_IPC || bytes >= whole)
         return;
+
     double first, counted = message->publication == PUBLICATION_NONE ? batch_copies(world, message, &first)
                                                                      : share_of(world, message->publication);
     world->recorder->more_copies -= llround(counted * (1 - (double)bytes / (double)whole) * COPY_PARTS);
@@ -58,6 +59,7 @@ double copies_sent(const World *world)
         const PublicationState *publication = publication_due(world, i);
         if (!publication->counted)
             continue;
+
         uint64_t packets = 0;
         for (uint32_t p = 0; p < publication->packets; p++)
             packets += world->publications[publication->first + p].traffic.sent[1];

@@ -23,6 +23,7 @@ static double sends_of(const World *world, NodeId node, Quarters quarters)
 {
     if (!world->access->sends_take_time)
         return 0;
+
     double handled = rate_of(world, LEFT_PROCESSING, node, ALL_QUARTERS);
     double each = handled > 0 ? rate_of(world, ASKED_FORWARDING, node, ALL_QUARTERS) / handled : 0;
     return rate_of(world, ASKED_SENDING, node, quarters) + each * rate_of(world, ASKED_PROCESSING, node, quarters);
@@ -32,6 +33,7 @@ static double processor_use(const World *world, NodeId node, Quarters quarters)
 {
     if (!world->access->stages[STAGE_PROCESSING].stations)
         return NAN;
+
     const Processor *processor = processor_of(world, node);
     double each = processor->receive_mean + processor->send_mean;
     if (each == 0 || !isfinite(each))

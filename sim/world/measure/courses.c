@@ -18,7 +18,7 @@ typedef struct Courses {
     uint32_t parts;     /* 1 for the whole run, and 1 for each set of nodes */
     Deliveries **steps; /* SERIES_STEPS for each part; NULL for a step without publications */
     char **asked;       /* the metrics of Record.courses */
-    bool complete;      /* some of them need more than the latency and the nodes reached */
+    bool complete;      /* some of them need more than the latency and the delivery ratio */
 } Courses;
 
 static Deliveries *step_of(const World *world, const PublicationState *publication, uint32_t part)
@@ -35,6 +35,7 @@ void courses_evaluate(World *world, const PublicationState *publication, uint32_
 {
     if (!world->courses)
         return;
+
     Deliveries *step = step_of(world, publication, part);
     if (world->courses->complete) {
         Histogram completion = { 0 };
@@ -42,6 +43,7 @@ void courses_evaluate(World *world, const PublicationState *publication, uint32_
         histogram_clear(&completion);
         return;
     }
+
     step->expected += outcome->expected;
     step->delivered += outcome->delivered;
     histogram_merge_sparse(&step->latency, outcome->latency);
@@ -68,6 +70,7 @@ static GArray *metrics_of(World *world, const Deliveries *step, uint32_t part)
         recorder_rows(world, &metric_latency, step, rows);
         return rows;
     }
+
     for (int i = 0; metrics[i]; i++) /* who sent the messages of a publication is not kept, so sets have no costs */
         if (metrics[i]->deliveries && !(part && metrics[i] == &metric_messages))
             recorder_rows(world, metrics[i], step, rows);
@@ -81,6 +84,7 @@ static void part_report(World *world, uint32_t part, GHashTable *taken)
         const Deliveries *step = courses->steps[part * SERIES_STEPS + s];
         if (!step)
             continue;
+
         g_autoptr(GArray) rows = metrics_of(world, step, part);
         for (guint i = 0; i < rows->len; i++) {
             const MetricRow *metric = &g_array_index(rows, MetricRow, i);
@@ -99,15 +103,18 @@ void courses_report(World *world)
 {
     if (!world->courses || world->end == 0)
         return;
+
     const GArray *series = world->result->series;
     g_autoptr(GHashTable) taken = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; world->courses->complete && i < series->len; i++)
         g_hash_table_add(taken, (gpointer)g_array_index(series, SeriesRow, i).name);
+
     for (guint i = 0; world->courses->complete && i < world->publishing->due->len; i++) {
         const PublicationState *publication = publication_due(world, i);
         if (publication->counted && !publication->skipped)
             costs_add(step_of(world, publication, 0), &publication->traffic);
     }
+
     for (uint32_t part = 0; part < world->courses->parts; part++)
         part_report(world, part, taken);
 }
@@ -118,10 +125,12 @@ static void courses_prepare(World *world)
 {
     if (!world->recording.series)
         return;
+
     const char *asked = world->scenario->record.courses;
     Courses *courses = world->courses = g_new0(Courses, 1);
     courses->parts = 1 + sets_count(world);
     courses->steps = g_new0(Deliveries *, (size_t)courses->parts * SERIES_STEPS);
+
     courses->asked = parse_list(asked ? asked : "");
     for (char **name = courses->asked; *name; name++)
         courses->complete |= !g_strv_contains(always, *name);

@@ -22,7 +22,7 @@ static void histogram_write(World *world, const char *name, uint32_t part, const
         g_array_append_val(world->result->histograms, row);
 }
 
-/* Adds the uses of the links and processors of the members, or of all nodes if `is_member` is NULL. */
+/* Adds the utilization of the links and processors of the members, or of all nodes if `is_member` is NULL. */
 static void uses_write(World *world, uint32_t part, const uint64_t *is_member)
 {
     static const char *const names[] = { "upload_use", "download_use", "processor_use" };
@@ -30,10 +30,12 @@ static void uses_write(World *world, uint32_t part, const uint64_t *is_member)
         Percentiles values = { 0 };
         for (NodeId v = 0; v < world->nodes; v++) {
             const NodeUse *use = &world->seen.uses[v];
-            double value = i == 0 ? use->upload : i == 1 ? use->download : use->processor;
+            const double uses[] = { use->upload, use->download, use->processor };
+            double value = uses[i];
             if (isfinite(value) && (!is_member || bit_get(is_member, v)))
                 percentiles_add(&values, value);
         }
+
         distribution_write(world->result, metric_in_part(world, names[i], part), &values);
         percentiles_clear(&values);
     }
@@ -46,6 +48,7 @@ static void histograms_write(World *world, uint32_t part, const Deliveries *deli
     Histogram of_nodes[G_N_ELEMENTS(names)] = { 0 };
     uint64_t publications = world->seen.all.publications;
     const uint64_t *is_member = part ? world->sets->list[part - 1].is_member : NULL;
+
     for (NodeId v = 0; v < world->nodes; v++) {
         if (is_member && !bit_get(is_member, v))
             continue;
@@ -58,6 +61,7 @@ static void histograms_write(World *world, uint32_t part, const Deliveries *deli
         if (publications)
             histogram_add(&of_nodes[3], (load->payload + publications / 2) / publications);
     }
+
     histogram_write(world, "latency", part, &deliveries->latency);
     histogram_write(world, "hops", part, &deliveries->hops);
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
@@ -98,6 +102,7 @@ static void value_add(void *data, double value, uint64_t count)
         thinning->left -= thinning->open.count;
         thinning->open.count = 0;
     }
+
     thinning->open.value = value;
     thinning->open.count += count;
 }

@@ -61,6 +61,7 @@ static uint32_t step_now(const World *world)
     Measures *measures = world->measures;
     if (G_LIKELY(world->now > measures->after && world->now <= measures->until))
         return measures->step;
+
     uint32_t step = world->now > 0 ? (uint32_t)(((__int128)world->now * SERIES_STEPS - 1) / MAX(world->end, 1)) : 0;
     measures->step = step = MIN(step, SERIES_STEPS - 1);
     measures->after = step ? series_time(world, step - 1) : -1;
@@ -86,6 +87,7 @@ static void quantity_add(const World *world, Quantity *quantity, Table table, do
         quantity->steps[step_now(world)].count += amount;
     else if (world->recording.series)
         tally_add(&quantity->steps[step_now(world)], value);
+
     if (world->now < world->warmup)
         return;
     if (is_counter(table)) {
@@ -114,6 +116,7 @@ static void add(Node *self, Table table, uint32_t i, double value, uint64_t amou
                   world->measures->tables[table][i].name, isnan(value) ? "not a number" : "infinite");
         return;
     }
+
     if (value == 0)
         value = 0; /* -0 would be written with its sign */
     Quantity *parts = parts_of(world->measures, table, i);
@@ -146,9 +149,11 @@ void measures_at_end(World *world)
     void (*of_overlay)(Node * self) = world->live ? world->live->at_end : NULL;
     if (!of_overlay && !world->protocol->at_end)
         return;
+
     for (NodeId v = 0; v < world->nodes && !halt_text(world); v++) {
         if (!bit_get(world->up, v))
             continue;
+
         World *shard = shard_of(world, v);
         shard->now = world->end;
         shard->sender = NODE_NONE;
@@ -184,9 +189,11 @@ static void part_report(const World *world, const MetricName *names, Quantity *m
         series_row(world, mean, s, tally_mean(&measure->steps[s]));
         series_row(world, most, s, measure->steps[s].most);
     }
+
     const Tally *total = &measure->total;
     if (!total->count)
         return;
+
     double values[MEASURE_METRICS] = { tally_mean(total), total->least, total->most };
     double sum = (double)exact_sum_value(total->sum);
     percentiles_find(&measure->percentiles, (const double[]){ 0.5, 0.99 }, &values[MEASURE_P50], 2);
@@ -214,6 +221,7 @@ static void counter_report(World *world, Table table, uint32_t i)
     bool over_time = world->recording.series && !has_series(world->result, name);
     if (table == OVERLAY_COUNTERS)
         metric_rows_remove(world->result, name);
+
     for (uint32_t part = 0; part < world->measures->parts; part++) {
         const Quantity *counter = &parts_of(world->measures, table, i)[part];
         MetricRow row = { metric_in_part(world, name, part), (double)counter->total.count, NAN, NAN };
@@ -230,6 +238,7 @@ static void measure_report(World *world, Table table, uint32_t i)
     for (int m = 0; m < MEASURE_METRICS; m++)
         metric_rows_remove(world->result, names[m].name);
     distribution_remove(world->result, world->measures->tables[table][i].name);
+
     for (uint32_t part = 0; part < world->measures->parts; part++) {
         Quantity *measure = &parts_of(world->measures, table, i)[part];
         part_report(world, names, measure, part);
@@ -242,7 +251,10 @@ void measures_report(World *world)
 {
     for (Table table = 0; table < TABLES; table++)
         for (uint32_t i = 0; is_declared(world->measures, table, i); i++)
-            (is_counter(table) ? counter_report : measure_report)(world, table, i);
+            if (is_counter(table))
+                counter_report(world, table, i);
+            else
+                measure_report(world, table, i);
 }
 
 /* ---- the module ---- */
@@ -262,6 +274,7 @@ static void measures_prepare(World *world)
                     world->live ? world->live->counters : NULL, over_time ? world->protocol->counters : NULL },
         .parts = 1 + sets_count(world),
     };
+
     for (Table t = 0; t < TABLES; t++)
         measures.first[t + 1] = measures.first[t] + protocol_metrics_count(measures.tables[t]);
     measures.quantities = g_new0(Quantity, quantity_count(&measures));

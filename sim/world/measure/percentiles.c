@@ -14,6 +14,7 @@ typedef struct RankBucket {
     uint64_t count;
 } RankBucket; /* `sum` adds the keys */
 
+/* Maps a double to an integer with the same order. */
 static uint64_t key_of(double value)
 {
     uint64_t bits;
@@ -48,6 +49,7 @@ static void use_buckets(Percentiles *all)
 {
     if (all->octaves)
         return;
+
     all->octaves = g_new0(RankBucket *, OCTAVES);
     for (guint i = 0; all->keys && i < all->keys->len; i++)
         bucket_add(all, g_array_index(all->keys, uint64_t, i));
@@ -61,6 +63,7 @@ static void key_add(Percentiles *all, uint64_t key)
         bucket_add(all, key);
         return;
     }
+
     if (!all->keys)
         all->keys = g_array_new(FALSE, FALSE, sizeof key);
     g_array_append_val(all->keys, key);
@@ -75,8 +78,10 @@ void percentiles_merge(Percentiles *into, const Percentiles *from)
 {
     for (guint i = 0; from->keys && i < from->keys->len; i++)
         key_add(into, g_array_index(from->keys, uint64_t, i));
+
     if (!from->octaves)
         return;
+
     use_buckets(into);
     into->count += from->count;
     for (uint32_t o = 0; o < OCTAVES; o++)
@@ -125,6 +130,7 @@ void percentiles_visit(Percentiles *all, void (*visit)(void *data, double value,
             end++;
         visit(data, value_of(key), end - i);
     }
+
     for (uint32_t o = 0; all->octaves && o < OCTAVES; o++)
         for (uint32_t b = 0; all->octaves[o] && b < BUCKETS; b++) {
             const RankBucket *bucket = &all->octaves[o][b];

@@ -19,11 +19,13 @@ static void metrics_divide(RunResult *result, const Ratio *ratio, double seconds
     g_autoptr(GHashTable) divisors = g_hash_table_new(g_str_hash, g_str_equal); /* maps a part to its row */
     g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(MetricRow));
     MetricRow *rows = (MetricRow *)(void *)result->metrics->data;
+
     for (guint i = 0; i < result->metrics->len; i++) {
         const char *part = part_after(rows[i].name, ratio->per);
         if (part)
             g_hash_table_insert(divisors, (char *)part, &rows[i]);
     }
+
     for (guint i = 0; i < result->metrics->len; i++) {
         const char *part = part_after(rows[i].name, ratio->of);
         if (!part)
@@ -34,6 +36,7 @@ static void metrics_divide(RunResult *result, const Ratio *ratio, double seconds
         MetricRow row = { name_with(result, ratio->name, part), rows[i].value / per->value, rows[i].value, per->value };
         g_array_append_val(found, row);
     }
+
     metric_rows_remove(result, ratio->name);
     g_array_append_vals(result->metrics, found->data, found->len);
 }
@@ -50,11 +53,13 @@ static void series_divide(RunResult *result, const Ratio *ratio, double seconds)
     g_autoptr(GHashTable) divisors = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(SeriesRow));
     SeriesRow *rows = (SeriesRow *)(void *)result->series->data;
+
     for (guint i = 0; i < result->series->len; i++) {
         const char *part = part_after(rows[i].name, ratio->per);
         if (part)
             g_hash_table_insert(divisors, point_key(part, &rows[i]), &rows[i]);
     }
+
     for (guint i = 0; i < result->series->len; i++) {
         const char *part = part_after(rows[i].name, ratio->of);
         if (!part)
@@ -66,6 +71,7 @@ static void series_divide(RunResult *result, const Ratio *ratio, double seconds)
         SeriesRow row = { name_with(result, ratio->name, part), rows[i].time_s, rows[i].value / per->value };
         g_array_append_val(found, row);
     }
+
     for (guint i = result->series->len; i-- > 0;)
         if (part_after(rows[i].name, ratio->name))
             g_array_remove_index(result->series, i);

@@ -44,6 +44,7 @@ static Graph *views_now(const World *world)
         (void)links_of(world, v, &count, &first);
         views->room += count;
     }
+
     views->first = g_new0(uint32_t, views->nodes + 1);
     views->links = g_new(Link, (size_t)views->room + 1);
     for (NodeId v = 0; v < world->nodes; v++) {
@@ -72,6 +73,7 @@ static Values values_measure(World *world, uint32_t step)
         return (Values){ { NAN, NAN } };
     if (is_complete(world))
         return (Values){ { up > 2 ? 1 : 0, up > 1 ? 1 : NAN } };
+
     g_autoptr(GError) error = NULL;
     Graph *views = views_now(world);
     Values values = { { NAN, shape_path_length(views, world->seed, step) } };
@@ -88,9 +90,11 @@ static Values values_now(World *world, uint32_t step)
     size_t bytes = world->words * sizeof *world->up;
     if (shape->last_up && memcmp(shape->last_up, world->up, bytes) == 0)
         return shape->last;
+
     g_free(shape->last_up);
     shape->last_up = world->live ? NULL : g_memdup2(world->up, bytes);
-    return shape->last = values_measure(world, step);
+    shape->last = values_measure(world, step);
+    return shape->last;
 }
 
 void shape_sample(World *world, uint32_t step)
@@ -115,11 +119,13 @@ static void value_report(World *world, int which, double final)
     const char *name = metric_shape.names[which].name;
     if (is_taken(world->result, name))
         return;
+
     for (uint32_t s = 0; s < world->shape->sampled; s++) {
         SeriesRow point = { name, (double)series_time(world, s) / 1e9, world->shape->steps[s].of[which] };
         if (!isnan(point.value))
             g_array_append_val(world->result->series, point);
     }
+
     MetricRow row = { name, final, NAN, NAN };
     if (!isnan(final))
         g_array_append_val(world->result->metrics, row);
@@ -134,6 +140,7 @@ static uint32_t *in_degrees(World *world)
             continue;
         if (is_complete(world))
             degrees[v] = up - 1;
+
         const Link *links = links_of(world, v, &count, &first);
         for (uint32_t i = 0; links && i < count; i++) {
             NeighborRow row = { v, links[i].to };
@@ -157,6 +164,7 @@ static void in_degrees_report(World *world)
             if (is_member && bit_get(world->up, v))
                 histogram_add(&histogram, degrees[v]);
         }
+
         HistogramRow row = { .name = metric_in_part(world, "in_degree", part) };
         for (uint32_t position = 0; histogram_next(&histogram, &position, &row.low, &row.high, &row.count);)
             g_array_append_val(world->result->histograms, row);

@@ -17,6 +17,7 @@ void exact_sum_add(ExactSum *sum, double value)
         whole |= 1ull << FRACTION_BITS;
     else
         exponent = 1;
+
     __int128 part = (__int128)whole << exponent % SUM_DIGIT_BITS;
     sum->digits[exponent / SUM_DIGIT_BITS] += value < 0 ? -part : part;
 }

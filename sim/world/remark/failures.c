@@ -46,6 +46,7 @@ static SimTime begin_of(const Part *failure)
     const Param *param = params_find(failure->variant->params, "at");
     if (!param)
         return 0;
+
     const void *field = (const char *)failure->config + param->offset;
     if (param->type == PARAM_DURATION_LAW)
         return (SimTime)fmin(distribution_least(field), 0x1p62);
@@ -68,10 +69,12 @@ void remarks_of_plan(const FailureScope *scope, const Part *failure)
     double rough = fmin(amount(failure, KEY_ROUGH_AMOUNT, PARAM_COUNT), amount(failure, KEY_ROUGH_AMOUNT, PARAM_SHARE));
     if (count == 0 || share == 0 || rough == 0)
         return;
+
     uint32_t left = scope->offered - scope->spared;
     bool exact = !isnan(count) || !isnan(share) || scope->listed;
     bool chance = !exact && !part_has_trait(world->scenario, failure, TRAIT_NOT_RANDOM);
     g_autofree char *end = format_duration(world->end), *begin = format_duration(begin_of(failure));
+
     if (begin_of(failure) > world->end)
         remark(world, scope->name, false, "hit nothing: it begins at %s, after the run ends (%s).", begin, end);
     else if (spares_many(scope, count))
@@ -93,7 +96,7 @@ void remarks_of_plan(const FailureScope *scope, const Part *failure)
                scope->late_crashes, end);
 }
 
-/* What the planned changes of one section come to. */
+/* The combined effect of the planned changes of one section. */
 typedef struct {
     const Change *first;
     bool matters; /* one of them changes the state of a node, or concerns a link that can be used */
@@ -126,12 +129,14 @@ static void remark_links(World *world)
     const NetworkSettings *network = &world->scenario->network;
     if (!world->graph || world->scenario->mesh.variant || world->warmup)
         return;
+
     for (uint32_t i = 0; i < network->link_count; i++) {
         const LinkRule *link = &network->links[i];
         if (link->b >= world->nodes || graph_find(world->graph, link->a, link->b) != LINK_NONE)
             continue;
         if (link_rule_messages(world, link) > 0)
             continue;
+
         g_autofree char *topic = g_strconcat(REMARK_CHANCE "link ", link->name, NULL);
         run_remark(world, topic, "no message used [link %s]; its nodes are not neighbors in the overlay.", link->name);
     }
@@ -145,6 +150,7 @@ void remarks_of_failures(World *world)
     g_autoptr(GHashTable) by_name = g_hash_table_new(NULL, NULL); /* Change.failure is the pointer Part.name */
     for (guint i = 0; i < sections->len; i++)
         g_hash_table_insert(by_name, (gpointer)((const Part *)sections->pdata[i])->name, &summaries[i]);
+
     for (guint i = 0; i < changes->len; i++) {
         const Change *change = &g_array_index(changes, Change, i);
         Summary *summary = g_hash_table_lookup(by_name, change->failure);
@@ -153,6 +159,7 @@ void remarks_of_failures(World *world)
         if (summary && !summary->matters)
             summary->matters = change_matters(world, change);
     }
+
     SimTime delivered = delivered_by(world);
     for (const Summary *summary = summaries; summary < summaries + sections->len; summary++) {
         const Change *first = summary->first;
@@ -166,5 +173,6 @@ void remarks_of_failures(World *world)
         else if (first->time > delivered)
             remark(world, first->failure, true, "met no publication: it begins at %s, when all had arrived.", begin);
     }
+
     remark_links(world);
 }

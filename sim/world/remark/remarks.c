@@ -17,10 +17,12 @@ void run_remark(World *world, const char *topic, const char *format, ...)
     for (guint i = 0; i < remarks->len; i++)
         if (strcmp(g_array_index(remarks, RemarkRow, i).topic, topic) == 0)
             return;
+
     va_list values;
     va_start(values, format);
     g_autofree char *text = g_strdup_vprintf(format, values);
     va_end(values);
+
     RemarkRow row = { result_text(world->result, topic), result_text(world->result, text) };
     g_array_append_val(remarks, row);
 }
@@ -33,6 +35,7 @@ static void note_add(RunResult *result, const char *topic, const char *text)
     guint at = 0, count = result->remarks->len;
     while (at < count && (!g_str_has_prefix(rows[at].topic, REMARK_NOTE) || strcmp(rows[at].topic, topic) < 0))
         at++;
+
     if (at == count || strcmp(rows[at].topic, topic) != 0) {
         RemarkRow row = { result_text(result, topic), result_text(result, text) };
         g_array_insert_val(result->remarks, at, row);
@@ -48,6 +51,7 @@ void node_note(Node *self, const char *topic, const char *format, ...)
     va_start(values, format);
     g_autofree char *text = g_strdup_vprintf(format, values), *marked = g_strconcat(REMARK_NOTE, topic, NULL);
     va_end(values);
+
     g_mutex_lock(&lock);
     note_add(self->world->result, marked, text);
     g_mutex_unlock(&lock);

@@ -20,9 +20,11 @@ static void substitute(Copying *copying, Nodes *nodes)
 {
     if (nodes->kind != NODES_SET)
         return;
+
     const Sets *sets = copying->sets;
     int set = node_set_index(sets->written->sets, nodes->group);
     g_assert(set >= 0);
+
     NodeRange *ranges = g_new(NodeRange, sets->list[set].size + 1);
     uint32_t count = 0;
     for (NodeId v = 0; v < sets->nodes; v++) {
@@ -33,6 +35,7 @@ static void substitute(Copying *copying, Nodes *nodes)
         else
             ranges[count++] = (NodeRange){ v, v };
     }
+
     if (!count)
         copying->empty = nodes->group;
     g_ptr_array_add(sets->copies[0], ranges);
@@ -90,16 +93,19 @@ bool sets_substitute(World *world, GError **error)
     Copying copying = { .sets = world->sets };
     Scenario *scenario = copy_of(&copying, world->scenario, sizeof *scenario);
     world->scenario = scenario;
+
     protocol_substitute(&copying, scenario);
     scenario->failures = parts_copy(&copying, scenario->failures);
     scenario->groups = array_copy(&copying, scenario->groups, sizeof(Group));
     for (guint i = 0; i < scenario->groups->len; i++)
         substitute(&copying, &((Group *)scenario->groups->pdata[i])->all_topics);
+
     copying.empty = NULL; /* the keys above work without nodes, and those below do not */
     for (guint i = 0; i < scenario->groups->len; i++)
         substitute(&copying, &((Group *)scenario->groups->pdata[i])->members);
     scenario->workloads = parts_copy(&copying, scenario->workloads);
     scenario->models = parts_copy(&copying, scenario->models);
+
     if (!copying.empty)
         return true;
     return error_set(error, SIM_ERROR_RANGE,

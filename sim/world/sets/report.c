@@ -38,12 +38,14 @@ static void parts_complete(const World *world)
     for (uint32_t c = 0; world->sets && c < world->sets->cell_count; c++)
         for (uint64_t in = world->sets->cell_sets[c]; in; in &= in - 1)
             deliveries_sum(&tallies->parts[__builtin_ctzll(in)], &cells[c]);
+
     for (NodeId v = 0; v < world->nodes; v++) {
         for (uint64_t in = world->sets ? sets_of(world, v) : 0; in; in &= in - 1)
             copies_add(&tallies->parts[__builtin_ctzll(in)], world, v);
         if (access_classes(world))
             copies_add(&tallies->parts[sets_count(world) + access_classes(world)[v]], world, v);
     }
+
     for (uint32_t p = 0; p < sets_count(world) + world->scenario->network.class_count; p++) {
         tallies->parts[p].of_class = true;
         tallies->parts[p].publications = world->seen.all.publications;
@@ -75,6 +77,7 @@ static void load_report(World *world, uint32_t set, Report *report)
                          .detections.by = world->seen.detections.by };
     memcpy(seen.counters.sent, seen.all.sent, sizeof seen.all.sent);
     memcpy(seen.counters.bytes, seen.all.bytes, sizeof seen.all.bytes);
+
     for (uint32_t w = 0; w < world->words; w++)
         for (uint64_t bits = is_member[w]; bits; bits &= bits - 1) {
             NodeId node = 64 * w + (uint32_t)__builtin_ctzll(bits);
@@ -84,6 +87,7 @@ static void load_report(World *world, uint32_t set, Report *report)
             seen.false_victims += detection_has_wronged(world, node);
         }
     sites_observe(world, is_member, &seen);
+
     GArray *rows = world->result->metrics;
     for (int i = 0; metrics[i]; i++) {
         guint before = rows->len;
@@ -148,10 +152,12 @@ void tallies_report(World *world, Report *report)
     const Tallies *tallies = world->tallies;
     const NetworkSettings *network = &world->scenario->network;
     parts_complete(world);
+
     for (uint32_t c = 0; c < network->class_count; c++) {
         g_autofree char *part = g_strconcat("class.", network->class_list[c].name, NULL);
         recorder_deliveries(world, &tallies->parts[sets_count(world) + c], part);
     }
+
     for (uint32_t s = 0; s < sets_count(world); s++) {
         recorder_deliveries(world, &tallies->parts[s], sets_part(world, s));
         report_part(report, sets_part(world, s));
@@ -161,6 +167,7 @@ void tallies_report(World *world, Report *report)
         report_part(report, NULL);
         distributions_of_set(world, s, &tallies->parts[s]);
     }
+
     if (tallies->nodes)
         nodes_report(world);
 }

@@ -26,17 +26,19 @@ static void heaviest_choose(const World *world, uint32_t nodes, uint32_t size, u
     g_autofree double *weights = weights_new(world, nodes);
     for (NodeId v = 0; v < nodes; v++)
         all[v] = (Weighed){ weights[v], v };
+
     qsort(all, nodes, sizeof *all, heaviest_first);
     for (uint32_t i = 0; i < size; i++)
         bit_set(is_member, all[i].node);
 }
 
-/* Takes the beginning of a random order of the nodes, so that a larger set has the same nodes and some more. */
+/* A partial Fisher-Yates shuffle, so that a larger set includes the nodes of a smaller one. */
 static void random_choose(Random *random, uint32_t nodes, uint32_t size, uint64_t *is_member)
 {
     g_autofree NodeId *left = g_new(NodeId, nodes);
     for (NodeId v = 0; v < nodes; v++)
         left[v] = v;
+
     for (uint32_t i = 0; i < size && i < nodes; i++) {
         uint32_t pick = i + (uint32_t)random_below(random, nodes - i);
         bit_set(is_member, left[pick]);
@@ -139,6 +141,7 @@ static void cohorts_fill(const World *world)
         Cohort *cohort = &sets->cohorts[sets->cohort_of[v]];
         if (cohort->config)
             continue;
+
         cohort->config = scenario_protocol_part(scenario, profile_index(scenario->sets, cohort->sets))->config;
         const uint32_t *queue = link_value(scenario, cohort, LINK_FIELD(processing_queue));
         cohort->processor = processor_new(link_value(scenario, cohort, LINK_FIELD(processing)),
@@ -155,6 +158,7 @@ static void cells_choose(Sets *sets, uint32_t cohorts)
         sets->cohorts[c].cells = few ? UINT64_C(1) << c : sets->cohorts[c].sets;
     for (uint32_t c = 0; c < sets->cell_count; c++)
         sets->cell_sets[c] = few ? sets->cohorts[c].sets : UINT64_C(1) << c;
+
     if (cohorts > UINT8_MAX)
         return;
     sets->short_cohort_of = g_new(uint8_t, sets->nodes);
@@ -167,6 +171,7 @@ static void sets_free(World *world)
     Sets *sets = g_steal_pointer(&world->sets);
     if (!sets)
         return;
+
     world->scenario = sets->written;
     for (uint32_t s = 0; s < sets->count; s++) {
         g_free(sets->list[s].part);
@@ -185,6 +190,7 @@ bool sets_draw(World *world, GError **error)
     uint32_t nodes = world->nodes;
     if (!world->scenario->sets || (world->sets && world->sets->nodes == nodes))
         return true;
+
     sets_free(world);
     const NodeSets *sections = world->scenario->sets;
     uint32_t others = sections->count;
@@ -195,6 +201,7 @@ bool sets_draw(World *world, GError **error)
                     .written = world->scenario,
                     .copies = { g_ptr_array_new_with_free_func(g_free),
                                 g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref) } };
+
     GArray *cohorts = g_array_set_size(g_array_new(FALSE, TRUE, sizeof(Cohort)), 1);
     for (uint32_t s = 0; s <= others; s++) {
         sets->list[s].part = g_strconcat("nodes.", s == others ? SET_OTHERS : sections->list[s].name, NULL);
@@ -204,13 +211,18 @@ bool sets_draw(World *world, GError **error)
         members_draw(world, &sections->list[s], sets->list[s].is_member);
         cohorts_split(sets, cohorts, s);
     }
+
     for (NodeId v = 0; v < nodes; v++)
-        if (!sets->cohort_of[v])
-            bit_set(sets->list[others].is_member, v), sets->list[others].size++;
+        if (!sets->cohort_of[v]) {
+            bit_set(sets->list[others].is_member, v);
+            sets->list[others].size++;
+        }
+
     uint32_t cohort_count = cohorts->len;
     sets->cohorts = (Cohort *)(void *)g_array_free(cohorts, FALSE);
     sets->cohorts[0].sets = UINT64_C(1) << others;
     cells_choose(sets, cohort_count);
+
     if (!sets_substitute(world, error))
         return false;
     cohorts_fill(world);

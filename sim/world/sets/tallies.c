@@ -103,12 +103,14 @@ static void own_free(World *world)
     Tallies *tallies = world->tallies;
     if (!tallies)
         return;
+
     for (uint32_t p = 0; p < part_count(world); p++)
         deliveries_clear(&tallies->parts[p]);
     for (uint32_t s = 0; s < sets_count(world); s++)
         histogram_clear(&tallies->completion[s]);
     for (guint i = 0; i < tallies->arrivals->len; i++)
         arrivals_free(world, tallies->arrivals->pdata[i]);
+
     g_ptr_array_unref(tallies->arrivals);
     g_free(tallies->completion);
     free(tallies->parts);
@@ -148,12 +150,14 @@ G_GNUC_NO_INLINE void tally_delivered(World *world, const PublicationState *publ
         if (delivery.expected)
             sparse_histogram_add(&arrivals[cell].latency[!delivery.stayed], latency);
     }
+
     if (access_classes(world)) {
         Deliveries *class = class_part(world, delivery.node);
         delivery_add(class, publication, &delivery);
         if (delivery.stayed)
             histogram_add(&class->latency, latency);
     }
+
     if (!tallies->nodes)
         return;
     NodeTally *node = &tallies->nodes[delivery.node];
@@ -210,12 +214,17 @@ static void members_count(const World *world, const PublicationState *publicatio
         NodeId node = members->members ? members->members[i] : i;
         if (node == publication->public.source)
             continue;
+
         bool stays = up_during(world, node, published, until), expected = stays || up_at(world, node, published);
         bool reached = stays && bit_get(publication->had, node);
         for (uint64_t in = sets_if_any(world, node); in; in &= in - 1) {
             SetMembers *set = &of_sets[__builtin_ctzll(in)];
-            set->all++, set->expected += expected, set->stayed += stays, set->reached += reached;
+            set->all++;
+            set->expected += expected;
+            set->stayed += stays;
+            set->reached += reached;
         }
+
         if (world->tallies->nodes)
             world->tallies->nodes[node].expected += expected;
         if (!access_classes(world))
@@ -233,9 +242,14 @@ void tallies_evaluate(World *world, const PublicationState *publication)
     Tallies *tallies = world->tallies;
     SetMembers of_sets[SETS_MOST + 1] = { 0 };
     bool simple = !availability_changes(world) && !access_classes(world) && !tallies->nodes;
-    (simple ? members_count_quickly : members_count)(world, publication, of_sets);
+    if (simple)
+        members_count_quickly(world, publication, of_sets);
+    else
+        members_count(world, publication, of_sets);
+
     if (!world->sets)
         return;
+
     arrivals_collect(world, publication);
     Arrivals *arrivals = g_steal_pointer(&tallies->arrivals->pdata[publication - world->publications]);
     for (uint32_t s = 0; s < sets_count(world); s++) {
@@ -243,6 +257,7 @@ void tallies_evaluate(World *world, const PublicationState *publication)
         for (uint32_t c = 0; c < cell_count(world); c++)
             if (world->sets->cell_sets[c] >> s & 1)
                 arrivals_add(&sum, &arrivals[c]);
+
         const SparseHistogram *latency = sum.latency;
         PublicationOutcome outcome = { .members = of_sets[s].all,
                                        .expected = of_sets[s].expected,
@@ -250,6 +265,7 @@ void tallies_evaluate(World *world, const PublicationState *publication)
                                        .delivered = latency[0].count + latency[1].count,
                                        .latency = latency,
                                        .reached = of_sets[s].reached - sum.late_stayed };
+
         outcome_add(&tallies->parts[s], &tallies->completion[s], &outcome);
         courses_evaluate(world, publication, s + 1, &outcome);
         arrivals_clear(&sum);

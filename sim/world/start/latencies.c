@@ -37,12 +37,14 @@ void latencies_compute(const World *world, Graph *graph)
     const Network *network = world->network;
     bool alone = (network->path && !network->paths_on_request) || registry_is_added(&network->variant);
     uint32_t threads = alone ? 1 : parallel_threads(graph->first[graph->nodes]);
+
     if (threads > 1) {
         Task task = { .world = world, .graph = graph };
         parallel_run(threads, graph->nodes, short_latencies, &task);
         if (!atomic_load(&task.escaped))
             return;
     }
+
     for (NodeId v = 0; v < graph->nodes; v++)
         for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
             if (threads == 1 || graph->links[i].latency == LATENCY_ESCAPED)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Sorts the plan of changes.  Divides the time into periods of equal length, moves each change to its period, and then
- * sorts each period.  A period fits into the cache of the processor, and threads can sort different periods. */
+/* Bucket sort of the planned changes, with periods of equal length as the buckets.  A period fits into the CPU cache,
+ * and threads can sort different periods. */
 #include <string.h>
 
 #include "core/parallel.h"
@@ -51,24 +51,31 @@ GArray *changes_sorted(GArray *list)
     uint32_t count = list->len, shift = 0;
     if (is_sorted(changes, count))
         return list;
+
     SimTime first = changes[0].time, last = first;
-    for (uint32_t i = 1; i < count; i++)
-        first = MIN(first, changes[i].time), last = MAX(last, changes[i].time);
+    for (uint32_t i = 1; i < count; i++) {
+        first = MIN(first, changes[i].time);
+        last = MAX(last, changes[i].time);
+    }
+
     uint64_t span = (uint64_t)last - (uint64_t)first, most = MIN(count / PER_PERIOD + 2, PERIODS_MOST);
     while (span >> shift >= most)
         shift++;
     uint32_t period_count = (uint32_t)(span >> shift) + 1;
+
     /* next[p] is the place for the next change of period p. */
     g_autofree uint32_t *next = g_new0(uint32_t, period_count + 1);
     for (uint32_t i = 0; i < count; i++)
         next[(((uint64_t)changes[i].time - (uint64_t)first) >> shift) + 1]++;
     for (uint32_t p = 0; p < period_count; p++)
         next[p + 1] += next[p];
+
     GArray *sorted = g_array_set_size(g_array_sized_new(FALSE, FALSE, sizeof(Change), count), count);
     Periods periods = { (Change *)(void *)sorted->data, next };
     for (uint32_t i = 0; i < count; i++)
         periods.changes[next[((uint64_t)changes[i].time - (uint64_t)first) >> shift]++] = changes[i];
     g_array_unref(list);
+
     parallel_run(parallel_threads(count), period_count, periods_sort, &periods);
     return sorted;
 }

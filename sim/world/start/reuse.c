@@ -9,11 +9,11 @@
 /* Limits for the kept overlays, and again for the kept latencies.  The oldest items make room for new ones. */
 enum { ITEMS_MOST = 32, BYTES_MOST = 16 << 20 };
 
-/* Each item of a Shelf begins with a size_t: the bytes that it needs. */
+/* Each item of a Cache begins with a size_t: the bytes that it needs. */
 typedef struct {
     GPtrArray *items;
     size_t bytes;
-} Shelf;
+} Cache;
 
 typedef struct {
     size_t bytes;
@@ -46,25 +46,25 @@ typedef struct {
 
 static _Thread_local struct {
     uint32_t depth;            /* 0: nothing is kept */
-    Shelf overlays, latencies; /* the latencies are those of `network` */
+    Cache overlays, latencies; /* the latencies are those of `network` */
     KeptNetwork network;
     Reused counts;
 } kept;
 
-static void shelf_drop(Shelf *shelf, guint count)
+static void cache_evict(Cache *cache, guint count)
 {
     for (guint i = 0; i < count; i++)
-        shelf->bytes -= *(const size_t *)shelf->items->pdata[i];
+        cache->bytes -= *(const size_t *)cache->items->pdata[i];
     if (count)
-        g_ptr_array_remove_range(shelf->items, 0, count);
+        g_ptr_array_remove_range(cache->items, 0, count);
 }
 
-static void shelf_add(Shelf *shelf, void *item)
+static void cache_add(Cache *cache, void *item)
 {
-    shelf->bytes += *(const size_t *)item;
-    g_ptr_array_add(shelf->items, item);
-    while (shelf->items->len > ITEMS_MOST || shelf->bytes > BYTES_MOST)
-        shelf_drop(shelf, 1);
+    cache->bytes += *(const size_t *)item;
+    g_ptr_array_add(cache->items, item);
+    while (cache->items->len > ITEMS_MOST || cache->bytes > BYTES_MOST)
+        cache_evict(cache, 1);
 }
 
 static void overlay_free(gpointer data)
@@ -91,20 +91,21 @@ static void network_drop(void)
     if (network && network->free)
         network->free(kept.network.state);
     kept.network = (KeptNetwork){ 0 };
-    shelf_drop(&kept.latencies, kept.latencies.items->len);
+    cache_evict(&kept.latencies, kept.latencies.items->len);
 }
 
 void reuse_begin(void)
 {
     if (kept.depth++)
         return;
-    kept.overlays = (Shelf){ g_ptr_array_new_with_free_func(overlay_free), 0 };
-    kept.latencies = (Shelf){ g_ptr_array_new_with_free_func(latencies_free), 0 };
+    kept.overlays = (Cache){ g_ptr_array_new_with_free_func(overlay_free), 0 };
+    kept.latencies = (Cache){ g_ptr_array_new_with_free_func(latencies_free), 0 };
     kept.counts = (Reused){ 0 };
 }
 
 void reuse_end(void)
 {
+    g_assert(kept.depth > 0);
     if (--kept.depth)
         return;
     g_assert(!kept.network.users);
@@ -151,10 +152,12 @@ Topology *reuse_overlay(const Part *part, const OverlayScope *scope, GError **er
     if (!kept.depth || overlay->from_file || registry_is_added(part->variant) ||
         (scope->mesh && scope->mesh->long_latencies))
         return overlay_new(overlay, part->config, scope, error);
+
     /* Runs come in the order of their replications, so an earlier seed seldom returns.  All items have one seed. */
     GPtrArray *items = kept.overlays.items;
     if (items->len && ((const KeptOverlay *)items->pdata[0])->seed != scope->seed)
-        shelf_drop(&kept.overlays, items->len);
+        cache_evict(&kept.overlays, items->len);
+
     for (guint i = 0; i < items->len; i++) {
         const KeptOverlay *item = items->pdata[i];
         if (!is_overlay_of(item, part, scope))
@@ -162,13 +165,16 @@ Topology *reuse_overlay(const Part *part, const OverlayScope *scope, GError **er
         kept.counts.overlays++;
         return topology_copy(item->topology);
     }
+
     Topology *topology = overlay_new(overlay, part->config, scope, error);
     if (!topology)
         return NULL;
+
     size_t per_node = topology->trees * sizeof(NodeId) + (topology->x ? 2 * sizeof(double) : 0);
     size_t bytes = graph_bytes(topology->graph) + graph_bytes(scope->mesh) + topology->nodes * per_node;
     if (bytes > BYTES_MOST)
         return topology;
+
     KeptOverlay *item = g_new(KeptOverlay, 1);
     *item = (KeptOverlay){ bytes,
                            part->variant,
@@ -177,7 +183,7 @@ Topology *reuse_overlay(const Part *part, const OverlayScope *scope, GError **er
                            scope->seed,
                            scope->mesh ? graph_copy(scope->mesh) : NULL,
                            topology_copy(topology) };
-    shelf_add(&kept.overlays, item);
+    cache_add(&kept.overlays, item);
     return topology;
 }
 
@@ -205,9 +211,11 @@ void *reuse_network(const World *world, const NetworkScope *scope, GError **erro
         kept.network.users++;
         return kept.network.state;
     }
+
     bool room = kept.depth && !kept.network.users;
     if (room)
         network_drop();
+
     void *state = network->build ? network->build(config, scope, error) : config;
     if (state && room && !network->after_overlay && !registry_is_added(&network->variant))
         kept.network = (KeptNetwork){ network, config, *scope, state, 1 };
@@ -236,6 +244,7 @@ static bool are_latencies_of(const KeptLatencies *item, const World *world, cons
     if (item->override_count &&
         !are_equal(item->overrides, settings->override_list, item->override_count * sizeof *item->overrides))
         return false;
+
     for (uint32_t i = 0, links = graph->first[graph->nodes]; i < links; i++)
         if (item->graph->links[i].to != graph->links[i].to)
             return false;
@@ -254,6 +263,7 @@ void reuse_latencies(const World *world, Graph *graph)
         memcpy(graph->links, item->graph->links, graph->first[graph->nodes] * sizeof *graph->links);
         return;
     }
+
     latencies_compute(world, graph);
     size_t places = world->place ? graph->nodes * sizeof *world->place : 0;
     size_t access = world->access_latency ? graph->nodes * sizeof *world->access_latency : 0;
@@ -261,6 +271,7 @@ void reuse_latencies(const World *world, Graph *graph)
     size_t bytes = graph_bytes(graph) + places + access + overrides;
     if (!shared || graph->long_latencies || bytes > BYTES_MOST)
         return;
+
     KeptLatencies *item = g_new(KeptLatencies, 1);
     *item = (KeptLatencies){ bytes,
                              graph_copy(graph),
@@ -268,5 +279,5 @@ void reuse_latencies(const World *world, Graph *graph)
                              g_memdup2(world->access_latency, access),
                              g_memdup2(settings->override_list, overrides),
                              settings->override_count };
-    shelf_add(&kept.latencies, item);
+    cache_add(&kept.latencies, item);
 }

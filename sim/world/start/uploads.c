@@ -12,12 +12,14 @@ double *uploads_new(World *world, const Members *members_only, uint32_t count)
 {
     if (!(world->scenario->upload_per_child > 0))
         return NULL;
+
     double *uploads = g_new(double, count);
     bool limited = false;
     for (uint32_t i = 0; i < count; i++) {
         uploads[i] = access_upload(world, members_only && members_only->members ? members_only->members[i] : i);
         limited |= isfinite(uploads[i]);
     }
+
     if (!limited)
         run_remark(world, REMARK_NOTE "uploads",
                    "the number of children depends on the upload bandwidth, but no uplink "
@@ -31,6 +33,7 @@ uint32_t node_upload_children(const Node *self, NodeId node)
     uint32_t children = children_for(access_upload(world, node), world->scenario->upload_per_child);
     if (!scenario_overlay(world->scenario)->upload_per_child || world->topology->trees != 1)
         return children;
+
     uint32_t links = world->graph->first[node + 1] - world->graph->first[node];
     return MAX(children, links - (world->topology->parents[0][node] != NODE_NONE));
 }

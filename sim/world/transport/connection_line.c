@@ -43,6 +43,7 @@ Turn *line_next(Line *line)
     Turn *turn = line_first(line);
     if (!turn)
         return NULL;
+
     if (turn == line->fresh.head)
         line->fresh.head = turn->right;
     else if (turn == line->again.head)

@@ -20,6 +20,7 @@ static void index_add(Map *index, int priority, LinkQueued *queued)
 {
     if (queued->publication == PUBLICATION_NONE)
         return;
+
     uint64_t key = index_key(priority, queued->publication);
     LinkQueued *newest = map_find(index, key);
     queued->same = newest ? newest->same : queued;
@@ -79,6 +80,7 @@ void queued_add(World *world, Flow *flow, uint32_t body, Priority priority)
     *queued = (LinkQueued){ .since = world->now,
                             .body = body,
                             .publication = message->flags & MESSAGE_PAYLOAD ? message->publication : PUBLICATION_NONE };
+
     *(queue->head ? &queue->tail->next : &queue->head) = queued;
     queue->tail = queued;
     flow->counts[priority]++;
@@ -92,6 +94,7 @@ bool queued_take(World *world, Flow *flow, LinkQueued *taken)
         LinkQueue *queue = &flow->queues[p];
         if (!queue->head)
             continue;
+
         *taken = *queue->head;
         flow->counts[p]--;
         if (G_UNLIKELY(flow->index != NULL))
@@ -110,6 +113,7 @@ static void copy_take_back(World *world, Flow *flow, int priority, uint32_t body
     flow->counts[priority]--;
     if (world->witness)
         witness_dropped(world, flow->hop.from, flow->hop.to, message, CAUSE_NEVER_SENT);
+
     load_count(world, ASKED_CONNECTIONS, flow->hop.from, -wire_bytes(link_bytes(world, body)));
     if (world->path_links)
         path_links_offer(world, &flow->hop, -(int64_t)link_bytes(world, body), false);
@@ -126,6 +130,7 @@ static void take_back_by_walk(World *world, Flow *flow, int priority, uint32_t p
             at = &queued->next;
             continue;
         }
+
         *at = queued->next;
         copy_take_back(world, flow, priority, queued->body);
         item_free(&world->connections->queued, queued, sizeof *queued);
@@ -137,6 +142,7 @@ static void take_back_by_index(World *world, Flow *flow, int priority, uint32_t 
     LinkQueued *newest = map_find(flow->index, index_key(priority, publication)), *queued = newest;
     if (!newest)
         return;
+
     map_remove(flow->index, index_key(priority, publication));
     do {
         queued = queued->same;
@@ -150,12 +156,17 @@ uint32_t flow_take_back(World *world, Flow *flow, uint32_t publication)
     uint32_t before = flow_queued(flow);
     if (!before || publication == PUBLICATION_NONE)
         return 0;
+
     if (!flow->index && before > QUEUE_SHORT)
         index_build(flow);
     for (int p = 0; p < PRIORITIES; p++)
-        (flow->index ? take_back_by_index : take_back_by_walk)(world, flow, p, publication);
+        if (flow->index)
+            take_back_by_index(world, flow, p, publication);
+        else
+            take_back_by_walk(world, flow, p, publication);
     if (flow->index)
         index_tidy(world, flow);
+
     uint32_t taken = before - flow_queued(flow);
     if (world->now >= world->warmup)
         world->seen.taken_back += taken;

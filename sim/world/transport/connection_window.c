@@ -15,6 +15,9 @@
 #define CURVE (0.4F * SEGMENT)                        /* C of the RFC, in bytes per s³ */
 #define SLOPE (3 * (1 - BETA) / (1 + BETA) * SEGMENT) /* of the line, per round trip; it gives Reno's throughput */
 
+#define MATHIS_FACTOR 1.22   /* Reno's mean window is this / sqrt(loss) segments */
+#define CUBIC_FACTOR 1.054   /* CUBIC's is this * (RTT / loss)^(3/4) */
+#define IDLE_THRESHOLD 0.75F /* share of the window that an idle connection keeps as its threshold */
 enum { HALVINGS_MOST = 15 };
 
 /* The window that a long transfer would have reached: twice what the slowest link carries in a round trip, or
@@ -26,10 +29,11 @@ static LinkWindow window_warm(const World *world, const Hop *hop, SimTime round_
     rate = fmin(rate, site_path_rate(world, hop->from, hop->to));
     double seconds = (double)MAX(round_trip, 1) / SIM_S,
            size = fmin(WINDOW_MOST, WINDOW_FIRST + 2 * rate / 8 * seconds);
+
     double bad = loss_bursts(loss) ? loss->turn_bad / (loss->turn_bad + loss->turn_good) : 0;
     double share = bad * loss->bad + (1 - bad) * loss->good, allowed = WINDOW_MOST;
     if (share > 0)
-        allowed = fmax(2, fmax(1.22 / sqrt(share), 1.054 * pow(seconds / share, 0.75))) * SEGMENT;
+        allowed = fmax(2, fmax(MATHIS_FACTOR / sqrt(share), CUBIC_FACTOR * pow(seconds / share, 0.75))) * SEGMENT;
     return (LinkWindow){ .size = (float)fmin(size, allowed), .threshold = (float)fmin(WINDOW_MOST, allowed) };
 }
 
@@ -59,19 +63,22 @@ void window_resume(const World *world, Flow *flow, const LinkPeer *peer)
                                                 : window_warm(world, &flow->hop, round_trip_of(world, &flow->hop));
         return;
     }
+
     *window = peer->window;
     window->peak = 0;
     if (window->size <= WINDOW_FIRST)
         return;
+
     SimTime idle = world->now - peer->idle_since;
     if (settings->idle != IDLE_RESTART) {
         flow->rested = MIN(peer->rested + halvings_of(idle, 2 * flow->hop.latency), HALVINGS_MOST) & HALVINGS_MOST;
         return;
     }
+
     unsigned halvings = halvings_of(idle, round_trip_of(world, &flow->hop));
     if (halvings)
         *window = (LinkWindow){ .size = halved(window->size, halvings),
-                                .threshold = fmaxf(window->threshold, 0.75F * window->size) };
+                                .threshold = fmaxf(window->threshold, IDLE_THRESHOLD * window->size) };
 }
 
 /* The first large flight has left with the kept window.  With a smaller one it would have needed more round trips. */
@@ -104,6 +111,7 @@ static void window_reduce(const World *world, Flow *flow, const Signal *ack, flo
     /* Fast convergence: a window that has not reached its last plateau makes room for other connections. */
     if (window->plateau && top < curve_at(window, (float)window->plateau / 1000))
         top *= (1 + BETA) / 2;
+
     *window = (LinkWindow){ .size = size,
                             .threshold = size,
                             .plateau = (uint16_t)(1000 * cbrt(fmax(0, (double)(top - size) / CURVE))) };
@@ -115,6 +123,7 @@ static void window_grow(LinkWindow *window, float bytes, float round_trip)
 {
     float share = bytes / window->size;
     window->age += share * round_trip;
+
     /* Above the size before the last reduction, the line rises by one segment per round trip. */
     float rise = SLOPE * window->age / round_trip, former = window->threshold / (window->plateau ? BETA : 1);
     float line = window->threshold + rise + fmaxf(0, window->threshold + rise - former) * (SEGMENT / SLOPE - 1);
@@ -128,9 +137,11 @@ void window_acknowledge(const World *world, Flow *flow, const Signal *ack)
     LinkWindow *window = &flow->window;
     if (flow->rested && flow->in_flight > WINDOW_FIRST)
         idle_gain_note(world, flow);
+
     /* A window grows only while it is used: up to twice the largest flight, as in the slow start of Linux. */
     float most = fminf(WINDOW_MOST, 2.0F * SEGMENT * (float)window->peak);
     bool piled = (float)signal_detail(ack) * SEGMENT > fmaxf(2.0F * SEGMENT * (float)flow->piece, window->size / 2);
+
     if (ack->sent >= flow->lost) {
         flow->lost = SIM_NEVER;
         window_reduce(world, flow, ack, 2 * SEGMENT);

@@ -14,9 +14,11 @@ void message_dropped(World *world, const Drop *drop)
             packet_dropped(world, drop->message);
         return;
     }
+
     world->counters.dropped[drop->reason]++;
     if (world->witness && !drop->resent)
         witness_dropped(world, drop->from, drop->to, drop->message, (int)drop->reason);
+
     if (!world->trace || !world->recording.trace_drops)
         return;
     const Message *m = drop->message;

@@ -47,6 +47,7 @@ double flap_pairs(const Flapping *flapping, uint64_t key, uint32_t nodes)
     enum { COUNTED_NODES = 300 };
     if (nodes > COUNTED_NODES)
         return round(flapping->fraction * nodes * (nodes - 1.0) / 2);
+
     Random random;
     uint32_t count = 0;
     for (NodeId a = 0; a < nodes; a++)
@@ -61,6 +62,7 @@ static bool pair_is_down(const Flap *flap, NodeId a, NodeId b, SimTime now)
     Random random;
     if (now < flapping->at || !pair_flaps(flapping, flap->key, a, b, &random))
         return false;
+
     Period *period = pair_table_get(flap->periods, a, b, sizeof *period);
     if (!period->end || now < period->begin) {
         /* At the start, the link is down with the same probability as at any later time. */
@@ -69,6 +71,7 @@ static bool pair_is_down(const Flap *flap, NodeId a, NodeId b, SimTime now)
         SimTime end = failure_later(flapping->at, residual_time(up ? &flapping->up : &flapping->down, &random));
         *period = (Period){ random, flapping->at, end, up };
     }
+
     while (period->end <= now) {
         if (period->end > failure_until(flapping->until))
             return false;

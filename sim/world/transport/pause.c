@@ -17,7 +17,7 @@
 
 typedef struct {
     SimTime at, until;
-} Standstill;
+} PauseSpan;
 typedef struct {
     PausedWork work;
     NodeId other;
@@ -25,7 +25,7 @@ typedef struct {
 } Postponed;
 
 typedef struct {
-    Standstill *spans;
+    PauseSpan *spans;
     Postponed *waiting;
     uint32_t span_count, span_capacity, count, capacity;
     bool waking; /* the node is handling what has waited */
@@ -43,16 +43,18 @@ void failure_pause_nodes(FailureScope *scope, const NodeId *nodes, uint32_t coun
         failure_remark(scope, "does not stop the processes of the communication models, only protocol and overlay");
     if (!count || at > world->end)
         return;
+
     if (!world->pauses) {
         world->pauses = g_new(Pauses, 1);
         world->pauses->sleepers = g_new0(Sleeper *, world->nodes);
     }
+
     for (uint32_t i = 0; i < count; i++) {
         Sleeper **sleeper = &world->pauses->sleepers[nodes[i]];
         if (!*sleeper)
             *sleeper = g_new0(Sleeper, 1);
         list_grow((*sleeper)->spans, (*sleeper)->span_count, (*sleeper)->span_capacity);
-        (*sleeper)->spans[(*sleeper)->span_count++] = (Standstill){ at, until };
+        (*sleeper)->spans[(*sleeper)->span_count++] = (PauseSpan){ at, until };
     }
 }
 
@@ -84,9 +86,10 @@ static void pauses_free(World *world)
 static bool wake_plan(World *world, NodeId node, const Sleeper *sleeper)
 {
     SimTime until = 0;
-    for (const Standstill *span = sleeper->spans; span < sleeper->spans + sleeper->span_count; span++)
+    for (const PauseSpan *span = sleeper->spans; span < sleeper->spans + sleeper->span_count; span++)
         if (span->at <= world->now && up_during(world, node, span->at, world->now))
             until = MAX(until, span->until);
+
     if (until <= world->now)
         return false;
     if (until <= world->end)
@@ -99,6 +102,7 @@ static void postponed_handle(World *world, NodeId node, Postponed item)
     void (*tell)(Node *, NodeId) = item.word ? world->protocol->neighbor_down : world->protocol->neighbor_up;
     world->sender = NODE_NONE;
     world->parked -= item.work <= WAITS_MESSAGE;
+
     switch (item.work) {
     case WAITS_PROCESSING:
         access_downloaded(world, node, item.other, item.word);
@@ -163,9 +167,11 @@ bool pause_take(World *world, NodeId node, PausedWork work, NodeId other, uint32
         return false;
     if (!sleeper->count && !wake_plan(world, node, sleeper))
         return false;
+
     list_grow(sleeper->waiting, sleeper->count, sleeper->capacity);
     sleeper->waiting[sleeper->count++] = (Postponed){ work, other, word };
     world->parked += work <= WAITS_MESSAGE;
+
     if (world->witness && !world->access && work == WAITS_MESSAGE)
         timing_stamp(world, STAMP_DOWNLOADED, other, node, word);
     if (world->witness && work <= WAITS_MESSAGE)

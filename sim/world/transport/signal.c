@@ -8,6 +8,7 @@ void signals_grow(Signals *signals)
     enum { SIZE_FIRST = 1024 };
     if (signals->size == SIGNAL_BIT)
         g_error("too many pieces of messages are in flight");
+
     uint32_t size = signals->size ? 2 * signals->size : SIZE_FIRST;
     Signal *longer = big_new(size, sizeof *longer);
     if (signals->list)

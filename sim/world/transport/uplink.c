@@ -20,8 +20,10 @@ bool uplinks_foresee(World *world, bool steady)
     access->foresees = plain && steady && world->shortcuts.any_order && !world->connections && !world->resends;
     if (!access->foresees)
         return false;
+
     for (NodeId v = 0; v < world->nodes; v++)
         uplink_reset(world, v);
+
     for (int s = 0; s < STAGES; s++)
         if (s != STAGE_UPLOAD && access->stages[s].stations)
             return false;
@@ -41,6 +43,7 @@ static G_GNUC_NO_INLINE void uplink_keep(World *world, const Station *station, c
         channel_foresee(world, hop, body, world->now);
         return;
     }
+
     world->bodies.list[body].copies++;
     Waiting waiting = { .other = hop->to, .link = hop->link, .body = body };
     if (station->last == world->end)
@@ -70,6 +73,7 @@ bool uplink_takes(World *world, NodeId from, uint32_t body, uint32_t copies, Dep
     SimTime need = sending_time(world, from, bytes), begins = MAX(station->event_time, world->now);
     if (G_UNLIKELY(begins + (__int128)need * copies > station->last))
         return false;
+
     *departures = (Departures){ begins, need };
     station->event_time = begins + need * copies;
     load_count(world, ASKED_UPLOAD, from, (int64_t)(bytes * copies));
@@ -83,6 +87,7 @@ void uplink_send(World *world, NodeId from, NodeId to, uint32_t link, SimTime la
     SimTime need = sending_time(world, from, bytes), begins = MAX(station->event_time, world->now);
     SimTime leaves = station->event_time = need < SIM_NEVER - begins ? begins + need : SIM_NEVER;
     load_count(world, ASKED_UPLOAD, from, (int64_t)bytes);
+
     if (G_UNLIKELY(leaves > station->last)) {
         uplink_keep(world, station, &(Hop){ from, to, link, latency }, body);
     } else if (world->shortcuts.clear) {
