@@ -15,7 +15,7 @@
 
 enum { FIRST_RUNS = 3, LEAST_RUNS = 6, EXACT_RUNS = 30 };
 
-/* A setting is looked at many times, and one wrong look would drop it for good.  So dropping needs more confidence. */
+/* A setting is tested after every round, and one false rejection is final.  So rejection needs a higher confidence. */
 #define CONFIDENCE_TO_DROP 0.999
 
 typedef struct {
@@ -32,6 +32,7 @@ bool tuning_is_exact(const Expect *goal)
     bool share = measure_is_share(goal->metric), all = share && goal->value == 1;
     if (goal->against || !(share || (declared && declared->better == BETTER_LOWER)))
         return false;
+
     if (goal->op == EXPECT_EQ)
         return goal->value == 0 || all;
     if (goal->op == EXPECT_WITHIN)
@@ -53,27 +54,31 @@ static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, cons
     int base = goal && goal->against ? samples_find(samples->variants, goal->against) : -1;
     guint count = 0, used = 0;
     const Sample *list = v < 0 || p < 0 || m < 0 ? NULL : samples_of(samples, (guint)v, (guint)p, (guint)m, &count);
+
     g_autofree double *a = g_new(double, count + 1), *b = g_new(double, count + 1);
     bool pooled = goal && goal->pooled;
     double trials = 0;
     for (guint i = 0; i < count; i++) {
         uint32_t number = list[i].replication - plan->first_replication;
         a[used] = pooled ? list[i].numerator : list[i].value;
-        b[used] = pooled      ? list[i].denominator
-                  : base >= 0 ? samples_at(samples, (guint)base, (guint)p, (guint)m, list[i].replication)
-                              : 0;
+        if (pooled)
+            b[used] = list[i].denominator;
+        else
+            b[used] = base >= 0 ? samples_at(samples, (guint)base, (guint)p, (guint)m, list[i].replication) : 0;
         if (number < from || number >= setting->runs || isnan(a[used]) || isnan(b[used]))
             continue;
         used++;
         trials += list[i].denominator;
     }
+
     if (base >= 0)
         return statistics_paired(a, b, used, confidence).difference;
     Estimate found = pooled ? statistics_ratio(a, b, used, confidence) : statistics_mean(a, used, confidence);
+
     if (!measure_is_share(metric))
         return found;
     if (found.low == 1 && found.high == 1 && samples_trials(samples, (guint)v, (guint)p, (guint)m) > 0) {
-        found.low = statistics_without_miss(trials, confidence); /* no miss is not certainty */
+        found.low = statistics_without_miss(trials, confidence); /* zero observed losses do not prove 100 % */
     }
     return estimate_of_share(found, confidence);
 }
@@ -92,13 +97,17 @@ static CandidateState judge_goal(const Tuner *tuner, const Candidate *setting, c
     Estimate usual = estimate_of(tuner->tuning, setting, goal->metric, goal, from, SAMPLES_CONFIDENCE);
     if (!usual.count)
         return runs >= LEAST_RUNS ? CANDIDATE_MISSES : CANDIDATE_OPEN;
-    if (tuning_is_exact(goal))
-        return !expectation_holds(goal, usual.value) ? CANDIDATE_MISSES
-               : runs >= tuner->exact_runs           ? CANDIDATE_MEETS
-                                                     : CANDIDATE_OPEN;
+
+    if (tuning_is_exact(goal)) {
+        if (!expectation_holds(goal, usual.value))
+            return CANDIDATE_MISSES;
+        return runs >= tuner->exact_runs ? CANDIDATE_MEETS : CANDIDATE_OPEN;
+    }
+
     bool straddles = goal->op == EXPECT_NE && usual.low <= goal->value && goal->value <= usual.high;
     if (expectation_holds(goal, usual.low) && expectation_holds(goal, usual.high) && !straddles)
         return runs >= MIN(LEAST_RUNS, tuner->most) ? CANDIDATE_MEETS : CANDIDATE_OPEN;
+
     Estimate wide = estimate_of(tuner->tuning, setting, goal->metric, goal, 0, CONFIDENCE_TO_DROP);
     return excludes(goal, wide.low, wide.high) ? CANDIDATE_MISSES : CANDIDATE_OPEN;
 }
@@ -135,6 +144,7 @@ static Estimate crashes_of(const Tuning *tuning, const Candidate *setting, uint3
     const Samples *samples = tuning->samples;
     int v = samples_find(samples->variants, tuning->plan->variants[setting->variant]);
     int p = samples_find(samples->points, tuning->plan->points[setting->point].json);
+
     g_autofree double *crashes = g_new0(double, setting->runs + 1);
     for (guint m = 0, count; v >= 0 && p >= 0 && m < samples->metrics->len; m++) {
         if (!caution_counts_crashes(samples_metric(samples, m)))
@@ -212,11 +222,13 @@ static bool is_overloaded(const Tuning *tuning, const Candidate *setting)
         if (!strcmp(goal->metric, metric) && expectation_applies(goal, plan, setting->variant, setting->point))
             return false;
     }
+
     int v = samples_find(samples->variants, plan->variants[setting->variant]);
     int p = samples_find(samples->points, plan->points[setting->point].json);
     int m = metric_is_added(metric) ? -1 : samples_find(samples->metrics, metric);
     guint count = 0, overloaded = 0;
     const Sample *list = v < 0 || p < 0 || m < 0 ? NULL : samples_of(samples, (guint)v, (guint)p, (guint)m, &count);
+
     for (guint i = 0; i < count; i++)
         overloaded += list[i].replication - plan->first_replication < setting->runs && list[i].value > 0;
     return 2 * overloaded > setting->runs;
@@ -227,6 +239,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
     const Plan *plan = tuner->tuning->plan;
     setting->cost = cost_of(tuner->tuning, setting);
     setting->state = CANDIDATE_WITHOUT_GOAL;
+
     for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++) {
         const Expect *goal = plan->expects->pdata[i];
         if (!expectation_applies(goal, plan, setting->variant, setting->point))
@@ -234,6 +247,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
         (void)decides(setting, goal, judge_goal(tuner, setting, goal));
         judge_cases(tuner, setting, goal);
     }
+
     bool meets = setting->state == CANDIDATE_MEETS;
     setting->few_crashes = meets && (has_few_crashes(tuner->tuning, setting, setting->unseen) ||
                                      has_few_crashes(tuner->tuning, setting, 0));
@@ -243,6 +257,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
         setting->state = CANDIDATE_CLOSE;
     if (is_overloaded(tuner->tuning, setting))
         setting->state = CANDIDATE_OVERLOADED;
+
     if (setting->goal)
         setting->value =
             estimate_of(tuner->tuning, setting, setting->goal->metric, setting->goal, 0, SAMPLES_CONFIDENCE);
@@ -313,16 +328,20 @@ static bool plan_round(Tuner *tuner)
     Tuning *tuning = tuner->tuning;
     uint32_t open = 0, at_once = 2 + tuning->count / 16;
     Candidate *meeting[2] = { NULL, NULL };
+
     for (Candidate *s = tuning->settings; s < tuning->settings + tuning->count && !meeting[1]; s++) {
         if (open + (meeting[0] != NULL) == at_once)
             break;
         if (!can_win(s))
             continue;
-        if (s->state == CANDIDATE_MEETS)
+        if (s->state == CANDIDATE_MEETS) {
             meeting[meeting[0] != NULL] = s;
-        else
-            want_more(tuner, s), open++;
+        } else {
+            want_more(tuner, s);
+            open++;
+        }
     }
+
     tuning->best = meeting[0];
     tuning->second = meeting[1];
     if (open || !meeting[0])
@@ -331,6 +350,8 @@ static bool plan_round(Tuner *tuner)
         return true;
     if (meeting[0]->unseen)
         return false;
+
+    /* Confirms the winner with as many new seeds. */
     meeting[0]->unseen = meeting[0]->runs;
     want(tuner, meeting[0], 2 * meeting[0]->runs);
     return true;
@@ -345,6 +366,7 @@ static bool has_costs(const Tuning *tuning, GError **error)
                              "--minimize %s: '%s' cannot be a cost; sweep only numbers, with "
                              "or without a unit",
                              tuning->metric, key->values[i].raw);
+
     if (key || samples_find(tuning->samples->metrics, tuning->metric) >= 0)
         return true;
     g_autofree char *hint = metric_hint(tuning->metric, tuning->samples->metrics);
@@ -360,8 +382,11 @@ static bool run_round(Tuner *tuner, GError **error)
     if (!experiment_run(&tuner->experiment, &outcome, error))
         return false;
     tuner->experiment.fresh = false;
-    if (outcome.problem)
-        return g_propagate_error(error, g_steal_pointer(&outcome.problem)), false;
+    if (outcome.problem) {
+        g_propagate_error(error, g_steal_pointer(&outcome.problem));
+        return false;
+    }
+
     tuning->samples =
         samples_read(tuner->experiment.directory,
                      (SampleRange){ .first = outcome.first, .last = outcome.last, .finished = true }, error);
@@ -369,6 +394,7 @@ static bool run_round(Tuner *tuner, GError **error)
         return false;
     if (!has_costs(tuning, error))
         return false;
+
     for (uint32_t i = 0; i < tuning->count; i++)
         judge(tuner, &tuning->settings[i]);
     qsort(tuning->settings, tuning->count, sizeof(Candidate), by_cost);
@@ -397,6 +423,7 @@ bool tuning_check_cost(const Plan *plan, const char *metric, GError **error)
         return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: unknown metric '%s'%s%s", metric,
                          plan->axis_count ? ", and no key of [sweep]" : "", hint);
     }
+
     if (samples_measures_machine(metric))
         return error_set(error, SIM_ERROR_RANGE,
                          "--minimize: '%s' measures this machine, not the setting; use a "
@@ -414,6 +441,7 @@ static bool can_search(const Plan *plan, const char *metric, GError **error)
                          "%s: there is no goal to meet; add one, for example\n"
                          "  [expect goal]\n  metric = delivery_ratio\n  op = ge\n  value = 99 %%",
                          plan->path);
+
     for (uint64_t i = 0; i < numbering_groups(plan); i++)
         if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS)
             return error_set(error, SIM_ERROR_RESULT,
@@ -432,12 +460,14 @@ static bool search(const Experiment *experiment, Plan *plan, Tuning *out, GError
     tuner.exact_runs = MIN(MAX(plan->replications, EXACT_RUNS), tuner.most);
     tuner.experiment.wanted = wanted;
     plan->precision = NAN;
+
     out->settings = g_new0(Candidate, count);
     out->count = count;
     for (uint32_t i = 0; i < count; i++) {
         out->settings[i] = (Candidate){ .variant = i / plan->point_count, .point = i % plan->point_count };
         want(&tuner, &out->settings[i], FIRST_RUNS);
     }
+
     do {
         out->runs = plan->replications = 0;
         for (uint32_t i = 0; i < count; i++) {
@@ -447,6 +477,7 @@ static bool search(const Experiment *experiment, Plan *plan, Tuning *out, GError
         if (!run_round(&tuner, error))
             return false;
     } while (plan_round(&tuner));
+
     if (out->best)
         out->best_at = out->of_key ? tuning_key_value(out, out->best)->at : out->best->cost.value;
     return true;
@@ -470,6 +501,7 @@ bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric,
         return false;
     if (out->best || !lacks_only_tail(out))
         return true;
+
     tuning_clear(out);
     *out = (Tuning){ .plan = plan, .metric = metric, .of_key = out->of_key, .lenient = true };
     plan->replications = replications;
