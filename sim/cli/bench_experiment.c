@@ -27,7 +27,7 @@ enum {
     REPLAY_TIMES = 4, /* the replay has this many times as many runs, because they are fast */
 };
 
-/* What an experiment has cost.  Times are processor times in s, except `clock`. */
+/* The cost of an experiment.  Times are CPU times in s, except `clock`. */
 typedef struct {
     double runs, clock, workers, storing, summary, loops, bytes;
 } Effort;
@@ -40,7 +40,7 @@ static double processor_s(int who)
            (double)(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) / 1e6;
 }
 
-/* Stores the processor time of the event loop in place of its clock time. */
+/* Stores the CPU time of the event loop in place of its wall-clock time. */
 static RunResult *simulate(const Scenario *scenario, uint64_t seed, const Recording *recording, GError **error)
 {
     RunResult *result = world_run(scenario, seed, recording, error);
@@ -86,17 +86,22 @@ static bool run_command(const Experiment *experiment, Effort *effort, GError **e
     double own = processor_s(RUSAGE_SELF), workers = processor_s(RUSAGE_CHILDREN);
     if (!experiment_run(experiment, &outcome, error))
         return false;
-    if (outcome.problem)
-        return g_propagate_error(error, g_steal_pointer(&outcome.problem)), false;
+    if (outcome.problem) {
+        g_propagate_error(error, g_steal_pointer(&outcome.problem));
+        return false;
+    }
+
     double stored = processor_s(RUSAGE_SELF);
     g_autoptr(Samples) samples = samples_read(experiment->directory, SAMPLES_ALL, error);
     if (!samples || !export_write(samples, experiment->directory, NULL, error))
         return false;
+
     *effort = (Effort){ .runs = (double)outcome.runs,
                         .clock = (double)(g_get_monotonic_time() - begun) / 1e6,
                         .workers = processor_s(RUSAGE_CHILDREN) - workers,
                         .storing = stored - own,
                         .summary = processor_s(RUSAGE_SELF) - stored };
+
     int64_t loops_ns, bytes;
     if (!database_number(samples->db, experiment->directory, "SELECT sum(wall_s) * 1e9 FROM run", &loops_ns, error) ||
         !database_number(samples->db, experiment->directory,
@@ -115,11 +120,13 @@ static bool measure(uint32_t nodes, uint32_t replications, unsigned workers, boo
     g_autofree char *directory = plan ? g_dir_make_tmp("banyan-XXXXXX", error) : NULL;
     if (!directory)
         return false;
+
     Experiment experiment = {
         .plan = plan, .directory = directory, .workers = workers, .work = replays ? replay : simulate
     };
     recorded = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)g_ptr_array_unref);
     bool done = (!replays || record(plan, error)) && run_command(&experiment, effort, error);
+
     g_clear_pointer(&recorded, g_hash_table_unref);
     plot_gnuplot_remove(directory);
     return done;
@@ -132,9 +139,11 @@ bool bench_experiment(uint32_t nodes, uint32_t replications, const char *format,
         nodes = NODES;
     if (!replications)
         replications = REPLICATIONS;
+
     if (!measure(nodes, replications, 1, false, &one, error) || !measure(nodes, replications, 2, false, &two, error) ||
         !measure(nodes, MIN(replications, 1000000) * REPLAY_TIMES, 2, true, &replayed, error))
         return false;
+
     double all = one.workers + one.storing + one.summary, stored = replayed.runs / replayed.storing;
     const struct {
         const char *name, *label;
@@ -153,11 +162,13 @@ bool bench_experiment(uint32_t nodes, uint32_t replications, const char *format,
         { "stored_per_s", "replayed runs stored per processor second", 0, stored },
         { "workers_served", "workers that one process can serve", 0, stored * one.workers / one.runs },
     };
+
     JsonObject *json = json_object_new();
     json_object_set_string_member(json, "workload", "experiment");
     bool table = strcmp(format, "table") == 0, line = strcmp(format, "lines") == 0;
     if (table || line)
         g_print(table ? "experiment\n" : "peer=banyan workload=experiment");
+
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         json_object_set_double_member(json, rows[i].name, rows[i].value);
         if (table)
@@ -167,6 +178,7 @@ bool bench_experiment(uint32_t nodes, uint32_t replications, const char *format,
     }
     if (line)
         g_print("\n");
+
     json_array_add_object_element(results, json);
     return true;
 }

@@ -47,6 +47,7 @@ static bool copy_file(Copy *copy, const char *name, GError **error)
     gsize size = 0;
     if (!g_file_get_contents(from, &bytes, &size, &why))
         return error_set(error, SIM_ERROR_FILE, "%s", why->message);
+
     if (g_file_test(to, G_FILE_TEST_EXISTS | G_FILE_TEST_IS_SYMLINK)) {
         if (has_content(to, bytes, size))
             copy->equal++;
@@ -54,6 +55,7 @@ static bool copy_file(Copy *copy, const char *name, GError **error)
             g_printerr("note: %s differs from the example and was kept; remove it to get the example\n", to);
         return true;
     }
+
     if (g_mkdir_with_parents(directory, 0777) != 0)
         return error_set(error, SIM_ERROR_FILE, "cannot create %s: %s; name another directory", directory,
                          g_strerror(errno));
@@ -73,13 +75,16 @@ static bool run(char **arguments, GError **error)
     const char *to = *arguments ? *arguments : DEFAULT_DIRECTORY;
     if (!*to)
         return error_set(error, SIM_ERROR_SYNTAX, "examples: the name of the directory is empty; leave it out");
+
     g_autofree char *from = home_examples(error);
     if (!from)
         return false;
+
     g_autoptr(GPtrArray) files = g_ptr_array_new_with_free_func(g_free);
     list(from, "scenarios", files);
     list(from, "topologies", files);
     g_ptr_array_sort(files, by_name);
+
     Copy copy = { .from = from, .to = to };
     for (guint i = 0; i < files->len; i++)
         if (!copy_file(&copy, files->pdata[i], error))
@@ -91,6 +96,7 @@ static bool run(char **arguments, GError **error)
     if (copy.equal)
         g_print("; %u %s there already", copy.equal, copy.equal == 1 ? "was" : "were");
     g_print(".\n");
+
     g_autofree char *manual = g_build_filename(from, "README.md", NULL);
     if (g_file_test(manual, G_FILE_TEST_EXISTS))
         g_print("The manual starts at %s\n", manual);

@@ -20,6 +20,7 @@ static bool contains(const Finder *finder, const char *text)
 {
     if (!text)
         return false;
+
     g_autofree char *small = g_ascii_strdown(text, -1);
     size_t length = strlen(finder->stem);
     bool lost_y = length < strlen(finder->word);
@@ -69,6 +70,7 @@ static void find_kind(const Finder *finder, const char *section, const Variant *
         g_ptr_array_add(list, g_strdup_printf("%s (%s): %s%s", kind->name, section, texts[i][0], texts[i][1]));
         break;
     }
+
     g_autofree char *owner = g_strdup_printf("the %s %s", section, kind->name);
     find_keys(finder, owner, kind->params);
 }
@@ -92,12 +94,14 @@ static void find_all(const Finder *finder)
             g_ptr_array_add(list, g_strdup_printf("%s: %s", owner, kind->summary));
         find_keys(finder, owner, kind->params);
     }
+
     for (const Category *category = categories; category->name; category++) {
         if (strcmp(category->section, "metric") == 0)
             continue;
         for (guint i = 0; category->variants[i]; i++)
             find_kind(finder, category->section, category->variants[i]);
     }
+
     g_autoptr(GPtrArray) declared = metrics_declared(false);
     for (guint i = 0; i < declared->len; i++)
         find_metric(finder, declared->pdata[i]);
@@ -113,9 +117,11 @@ GPtrArray *explain_search(const char *word)
     size_t length = strlen(word);
     if (length < SHORTEST)
         return lines;
+
     g_autofree char *stem = g_ascii_strdown(word, -1);
     if (length > SHORTEST_STEM && stem[length - 1] == 'y')
         stem[length - 1] = '\0';
+
     Finder finder = { .word = word,
                       .stem = stem,
                       .by_synonym = lines,

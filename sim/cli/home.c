@@ -40,6 +40,7 @@ char *home_bridge(GError **error)
     g_autofree char *place = place_with(file, places);
     if (place)
         return g_build_filename(place, file, NULL);
+
     if (host_python)
         error_set(error, SIM_ERROR_FILE,
                   "this banyan cannot run protocols in this Python (%s); use another version of "

@@ -29,17 +29,20 @@ bool plugin_python_load(const char *path, GError **error)
     void *bridge = bridge_open(error);
     if (!bridge)
         return false;
+
     const unsigned *contract = dlsym(bridge, "banyan_contract");
     PythonLoad *load = (PythonLoad *)dlsym(bridge, "banyan_python_load");
     pid_t (*fork_python)(void) = (pid_t(*)(void))dlsym(bridge, "banyan_python_fork");
     if (!load || !fork_python || !contract || *contract != BANYAN_CONTRACT)
         return error_set(error, SIM_ERROR_FILE, "python-bridge.so belongs to another version; install banyan again");
+
     g_auto(GStrv) files = NULL;
     g_autofree char *problem = NULL;
     g_autofree const char **sections = NULL;
     g_autofree const Variant **list = load(path, &budget_forced, &sections, &files, &problem);
     if (!list)
         return error_set(error, SIM_ERROR_SYNTAX, "%s", problem);
+
     process_fork_use(fork_python);
     for (size_t i = 0; list[i]; i++) {
         const char *name = list[i]->name;
@@ -54,6 +57,7 @@ bool plugin_python_load(const char *path, GError **error)
                          "such as name = \"my-%s\" to it",
                          sections[i], name, name);
     }
+
     for (char **file = files; *file; file++)
         inputs_add_plugin(*file);
     return true;

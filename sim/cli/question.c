@@ -19,8 +19,11 @@ bool question_begin(Experiment *experiment, char ***overrides, GError **error)
     *experiment = (Experiment){ .overrides = (const char *const *)*overrides,
                                 .progress = isatty(STDERR_FILENO),
                                 .plugins = (const char *const *)plugin_paths };
-    if (given->format && !find_named(formats, sizeof *formats, "format", given->format, error))
-        return g_prefix_error(error, "--format: "), false;
+
+    if (given->format && !find_named(formats, sizeof *formats, "format", given->format, error)) {
+        g_prefix_error(error, "--format: ");
+        return false;
+    }
     return option_count("-j", given->jobs, 1, 4096, &experiment->workers, error) && plugins_load(error);
 }
 
@@ -35,6 +38,7 @@ static void key_excuse(Plan *plan, const char *key)
         if (!excused)
             g_strv_builder_add(kept, warning->text);
     }
+
     g_strfreev(plan->warnings);
     plan->warnings = g_strv_builder_end(kept);
 }
@@ -51,6 +55,7 @@ Plan *question_plan_using(Experiment *experiment, const char *path, const char *
         key_excuse(plan, key);
     if (!plan || !warnings_of_plan(plan, error))
         return NULL;
+
     for (guint i = 0; i < plan->notes->len; i++)
         g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
     experiment->plan = plan;

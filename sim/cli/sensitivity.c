@@ -18,7 +18,7 @@
  * describe. */
 enum { OWN_FEW = 3, OWN_MOST = 20 };
 
-#define WORTH_TELLING_S 2.0
+#define WORTH_TELLING_S 2.0 /* a shorter time needs no corrected estimate */
 #define REACHED "delivery_ratio"
 #define LATENCY "latency_p50_ms"
 #define TAIL_LATENCY "latency_p99_ms"
@@ -55,6 +55,7 @@ static uint32_t *own_runs(Plan *plan, uint32_t given)
     plan->precision = NAN;
     bool chooses = (!point && plan->point_count > 1) || (!metric && plan->variant_count > 1);
     plan->replications = MIN(plan->replications, chooses ? OWN_MOST : OWN_FEW);
+
     for (uint32_t i = 0; i < count; i++)
         wanted[i] = !point || i % plan->point_count == given ? plan->replications : 0;
     return wanted;
@@ -80,17 +81,21 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
         return false;
     if (!chosen->len)
         return error_set(error, SIM_ERROR_RESULT, "%s: the scenario has no answer; name one with --metric", plan->path);
+
     int reached = samples_find(samples->metrics, REACHED);
     int at = point ? samples_find(samples->points, plan->points[sensitivity->point].json) : -1;
     bool named = metric || settings_of_experiment(samples, "answer");
     guint first = named ? g_array_index(chosen, guint, 0) : usual_metric(samples, chosen, at);
-    guint subject = choice_varies(samples, first)                            ? first
-                    : reached >= 0 && choice_varies(samples, (guint)reached) ? (guint)reached
-                                                                             : answer_subject(samples, chosen);
+    guint subject = first;
+    if (!choice_varies(samples, first))
+        subject =
+            reached >= 0 && choice_varies(samples, (guint)reached) ? (guint)reached : answer_subject(samples, chosen);
+
     const char *json = samples_point(samples, choice_point(samples, subject));
     for (uint32_t p = 0; !point && p < plan->point_count; p++)
         if (strcmp(plan->points[p].json, json) == 0)
             sensitivity->point = p;
+
     for (guint i = 1; named && !metric && !sensitivity->next && i < chosen->len; i++)
         if (g_array_index(chosen, guint, i) != (guint)reached)
             sensitivity->next = g_strdup(samples_metric(samples, g_array_index(chosen, guint, i)));
@@ -116,9 +121,11 @@ static void announce(const Experiment *experiment, const Sensitivity *sensitivit
         if (experiment->wanted[i])
             seconds += experiment->wanted[i] * world_seconds(experiment->plan->scenarios[i]);
     }
+
     double longest = (seconds + slowness * cost.seconds[1]) / workers;
     if (*told > 0 && longest < fmax(2 * *told, WORTH_TELLING_S))
         return;
+
     g_autofree char *least = budget_time_text((seconds + slowness * cost.seconds[0]) / workers);
     g_autofree char *most = budget_time_text(longest);
     g_printerr("note: %s%u keys need about %.0f to %.0f runs, which take %s%s%s on %u core%s.  After Ctrl-C, the same "
@@ -155,11 +162,13 @@ static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GErr
     if (!sensitivity->variations || !experiment_workers(experiment, &workers, error))
         return false;
     announce(experiment, sensitivity, workers, 1, &told);
+
     g_autoptr(Samples) samples = run_to_samples(experiment, error);
     if (!samples || !choose_question(samples, sensitivity, error))
         return false;
     g_autoptr(GPtrArray) remarks = caution_remarks(samples);
     question_notes(remarks, NULL);
+
     if (sensitivity->point != guess) {
         variations_free(sensitivity->variations);
         if (!(sensitivity->variations = variations_new(sensitivity->plan, sensitivity->point, error)))
@@ -174,9 +183,13 @@ static bool draw(const char *place, GError **error)
     g_autoptr(Samples) samples = samples_read(place, SAMPLES_ALL, error);
     if (!samples)
         return false;
+
     g_autoptr(PlotSheet) sheet = plot_sensitivity(samples, &(PlotAsk){ .name = "sensitivity" });
-    if (samples->error)
-        return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
+    if (samples->error) {
+        g_propagate_error(error, g_steal_pointer(&samples->error));
+        return false;
+    }
+
     g_autofree char *file = g_build_filename(place, "sensitivity.svg", NULL), *quoted = layout_shell(file);
     if (!plot_gnuplot_save(sheet, file, error))
         return false;
@@ -191,11 +204,13 @@ static bool run(char **arguments, GError **error)
     g_auto(GStrv) overrides = NULL;
     if (!question_begin(&experiment, &overrides, error))
         return false;
+
     g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], error);
     g_auto(Sensitivity) sensitivity = { .plan = plan, .latency_metric = metric ? NULL : TAIL_LATENCY };
     if (!plan || !can_ask(plan, error) ||
         !option_count("--point", point, 0, plan->point_count - 1, &sensitivity.point, error))
         return false;
+
     g_autofree char *place =
         directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-sensitivity", NULL);
     g_autofree uint32_t *wanted = own_runs(plan, sensitivity.point);
@@ -204,6 +219,7 @@ static bool run(char **arguments, GError **error)
     experiment.wanted = wanted;
     if (!prepare(&experiment, &sensitivity, error) || !sensitivity_search(&experiment, &sensitivity, error))
         return false;
+
     g_autofree char *json = sensitivity_json(&sensitivity);
     question_print(question_wants_json() ? g_strdup(json) : sensitivity_text(&sensitivity, print_width()));
     (void)fflush(stdout);

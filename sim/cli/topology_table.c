@@ -31,7 +31,7 @@ void topology_row(const char *name, const char *format, ...)
     g_print("%-20s %s\n", name, shown);
 }
 
-static void hear(const char *path, const char *new_notes, const char *new_roles)
+static void store_loader_notes(const char *path, const char *new_notes, const char *new_roles)
 {
     g_free(notes);
     g_free(roles);
@@ -41,8 +41,8 @@ static void hear(const char *path, const char *new_notes, const char *new_roles)
 
 static void listen_to_loader(void)
 {
-    hear(NULL, "", "");
-    file_listener = hear;
+    store_loader_notes(NULL, "", "");
+    file_listener = store_loader_notes;
 }
 
 /* True if the loader has found the column for this role by its title, and has guessed no column. */
@@ -67,6 +67,7 @@ static bool show_cities(const char *path, bool sure)
     g_autoptr(GArray) towns = cities_load(source, NULL);
     if (!towns || (sure && (!is_titled("latitude") || strstr(roles, "latitude: column 'y'"))))
         return false;
+
     const Town *first = &g_array_index(towns, Town, 0);
     row("content", "%u cit%s; the first is %s%sat latitude %g, longitude %g, with weight %.10g", towns->len,
         towns->len == 1 ? "y" : "ies", first->name, *first->name ? " " : "", first->latitude, first->longitude,
@@ -83,6 +84,7 @@ static bool show_coordinates(const char *path, bool sure)
     g_autoptr(GArray) points = coordinates_load(source, NULL);
     if (!points)
         return false;
+
     const Coordinates *first = &g_array_index(points, Coordinates, 0);
     /* Whole numbers below the titles x and y can also be the ends of links. */
     bool fractions = false;
@@ -90,6 +92,7 @@ static bool show_coordinates(const char *path, bool sure)
         fractions |= first[i].x != fabs(floor(first[i].x));
     if (sure && (!is_titled("x coordinate") || !(fractions || strstr(roles, "name: "))))
         return false;
+
     row("content", "%u points, in ms; the first is at %g, %g", points->len, first->x, first->y);
     show_reading();
     row("in [network]", "latency = coordinates(%s)", path);
@@ -118,6 +121,7 @@ static bool is_profile(const Trace *trace, const char *path)
         return false;
     if (trace->period || g_regex_match_simple("[.](profile|trace|fail)([.]gz)?$", path, 0, 0))
         return true;
+
     const TraceChange *changes = (const TraceChange *)(const void *)trace->changes->data;
     for (guint i = 1; i < trace->changes->len; i++)
         if (changes[i].up == changes[i - 1].up)
@@ -131,16 +135,19 @@ static bool show_trace(const char *path, bool sure)
     g_autoptr(Trace) trace = trace_load_in(path, TRACE_GUESS, 0, NULL);
     if (!trace)
         return false;
+
     /* Three columns of numbers, the last of which has only 0 and 1, can also be links with weights. */
     bool words = trace->format == TRACE_OVERSIM || trace->format == TRACE_VIEWER || trace->format == TRACE_AVT ||
                  is_profile(trace, path);
     if (sure && !words && !is_titled("event") && !is_titled("end") && !(trace->worded && trace->format == TRACE_LIST))
         return false;
+
     g_auto(GStrv) formats = g_strsplit(TRACE_FORMATS, "|", -1);
     g_autofree char *length = format_duration(trace->last - trace->first);
     guint downs = 0;
     for (guint i = 0; i < trace->changes->len; i++)
         downs += !g_array_index(trace->changes, TraceChange, i).up;
+
     row("content", "a trace of %u node%s over %s; departures: %u, arrivals: %u, format: %s", trace->nodes,
         trace->nodes == 1 ? "" : "s", length, downs, trace->changes->len - downs, formats[trace->format]);
     show_reading();
@@ -157,6 +164,7 @@ static bool fits_nodes(const GArray *rows)
     uint64_t node;
     if (all->index != WEIGHTED_NO_INDEX || !all->name || all->guessed || !cell_whole(all->name, &node))
         return true;
+
     for (guint i = 0; i < rows->len; i++) {
         if (!cell_whole(all[i].name, &node) || node >= rows->len || seen[node])
             return false;
@@ -172,6 +180,7 @@ static bool show_weights(const char *path, bool sure, bool after)
     g_autoptr(GArray) rows = weights_load(path, NULL);
     if (!rows || rows->len < 2 || (sure && !strstr(roles, "weight: column '")))
         return false;
+
     const Weighted *all = (const Weighted *)(const void *)rows->data, *most = all;
     double total = 0;
     for (guint i = 0; i < rows->len; i++) {
@@ -179,6 +188,7 @@ static bool show_weights(const char *path, bool sure, bool after)
         if (all[i].weight > most->weight)
             most = &all[i];
     }
+
     if (after)
         g_print("\n");
     row(after ? "as weights" : "content", "%u weights; the largest is %.10g%s%s%s, which is %.3g %% of their sum",
@@ -201,12 +211,14 @@ static bool show_values(const char *path)
         { UNIT_SIZE, 1, "B", "size" },
         { UNIT_BANDWIDTH, 1e6, "Mbit/s", "upload" },
     };
+
     g_autofree char *call = g_strdup_printf("empirical(%s)", path);
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
         Distribution law;
         listen_to_loader();
         if (!distribution_parse(call, kinds[i].unit, NULL, &law, NULL))
             continue;
+
         row("content", "%u values from %g to %g %s", law.count, law.values[0] / kinds[i].factor,
             law.values[law.count - 1] / kinds[i].factor, kinds[i].name);
         show_reading();
@@ -251,6 +263,7 @@ static bool is_connected(const Latencies *l)
     g_autofree uint32_t *queue = g_new0(uint32_t, l->rows);
     uint32_t count = 1;
     seen[0] = true;
+
     for (uint32_t i = 0; i < count; i++)
         for (size_t a = queue[i], b = 0; b < l->rows; b++) {
             if (seen[b] || (isnan(l->cells[a * l->rows + b]) && isnan(l->cells[b * l->rows + a])))
@@ -266,17 +279,23 @@ bool topology_show_latencies(const char *path, bool after_graph)
     listen_to_loader();
     LatencyFile file = { .path = path };
     g_autoptr(Latencies) l = latencies_load(&file, NULL);
-    if (!l)
-        file.repeats = REPEATS_MEDIAN, l = latencies_load(&file, NULL);
+    if (!l) {
+        file.repeats = REPEATS_MEDIAN;
+        l = latencies_load(&file, NULL);
+    }
     if (!l)
         return done(false);
+
     double least = INFINITY, most = -INFINITY, pairs = (double)l->rows * (l->rows - 1);
     for (size_t i = 0; i < (size_t)l->rows * l->rows; i++)
-        if (i % (l->rows + 1))
-            least = fmin(least, l->cells[i]), most = fmax(most, l->cells[i]);
+        if (i % (l->rows + 1)) {
+            least = fmin(least, l->cells[i]);
+            most = fmax(most, l->cells[i]);
+        }
     uint64_t holes = latencies_holes(l);
     if (least > most || (after_graph && least == 1 && most == 1))
         return done(false);
+
     const char *unit = unit_of_latencies(), *value = strstr(roles, "latency: column '");
     const char *rtt = value && title_is_round_trip(value) ? "rtt" : NULL;
     if (after_graph)
@@ -287,6 +306,7 @@ bool topology_show_latencies(const char *path, bool after_graph)
         row("missing", "%" G_GUINT64_FORMAT " of %.0f ordered pairs", holes, pairs);
     show_reading();
     row("note", "%s", l->notes->str);
+
     row("in [network]", "latency = matrix(%s, %s, %s%s%s)", path, unit ? unit : "ms", rtt ? rtt : "one-way",
         file.repeats ? ", repeats = median" : "", is_connected(l) ? "" : ", missing = drop");
     if (!unit)
@@ -306,7 +326,7 @@ typedef enum {
     LIKE_POINTS,
     LIKE_MATRIX,
     LIKE_WEIGHTS
-} Like;
+} FileKind;
 
 /* True if a title means weights.  Links have weights too, so the title `weight` needs one row per name. */
 static bool has_weights(Sheet *table)
@@ -318,8 +338,10 @@ static bool has_weights(Sheet *table)
         return false;
     if (table->width < 3 || !title_match(sheet_cell(table, header, column), "weight|value|count"))
         return true;
+
     for (guint c = 0; c < table->width; c++)
         names += c != column && title_match(sheet_cell(table, header, c), NAME_TITLES "|index") > TITLE_PART;
+
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint r = header + 1; r < table->rows; r++)
         if (!g_hash_table_add(seen, (char *)sheet_cell(table, r, 0)))
@@ -338,8 +360,9 @@ static bool has_graph_keys(const char *start)
 }
 
 /* A large file is a graph unless it has a word that a graph would not need; this saves reading it several times. */
-static Like first_look(const char *path)
+static FileKind guess_kind(const char *path)
 {
+    enum { SAMPLE_BYTES = 4000, LARGE_BYTES = 1000000 };
     static const char words[] = "(?<![a-z])(lat|latitude|breite|x|up|down|on|off)(?![a-z])|join|leav|left|line|event|"
                                 "state|status|action|start|stop|end|duration|crash|connect|add|remove|seek|bit|bps|"
                                 "stake|power|tokens|balance";
@@ -349,38 +372,46 @@ static Like first_look(const char *path)
         [LIKE_TRACE] = { { "", "time|timestamp", false, NULL }, { "", "event", false, NULL } },
         [LIKE_POINTS] = { { "", "x", false, NULL }, { "", "y", false, NULL } },
     };
+
     g_auto(Text) text = { 0 }, start = { 0 };
     g_auto(Sheet) table = { 0 };
     guint found[2];
     if (!text_open(&text, path, NULL))
         return LIKE_GRAPH;
-    start.next = start.data = g_utf8_make_valid(text.data, (gssize)MIN(text.size, 4000));
+
+    start.next = start.data = g_utf8_make_valid(text.data, (gssize)MIN(text.size, SAMPLE_BYTES));
     start.file = g_strdup(path);
     bool nested = json_begins(text.data) || text_is_yaml(&text);
     if (nested && has_graph_keys(start.data))
         return LIKE_GRAPH;
     if (g_str_has_suffix(path, ".avt") || g_str_has_suffix(path, ".avt.gz"))
         return LIKE_TRACE;
-    if (text.size > 1000000 && !g_regex_match_simple(words, start.data, G_REGEX_CASELESS, 0))
+    if (text.size > LARGE_BYTES && !g_regex_match_simple(words, start.data, G_REGEX_CASELESS, 0))
         return LIKE_GRAPH;
+
     if (!sheet_read(&table, nested ? &text : &start, 2, NULL))
         return LIKE_ANY;
     if (pair_ends_find(&table, found, false) != SHEET_NONE)
         return LIKE_GRAPH;
-    for (Like like = LIKE_CITIES; like <= LIKE_POINTS; like++)
+    for (FileKind like = LIKE_CITIES; like <= LIKE_POINTS; like++)
         if (sheet_find_header(&table, titles[like], 2, found) == 0 &&
             (like != LIKE_POINTS || sheet_has_numbers(&table, 1, found[0])))
             return like;
-    return latencies_is_matrix(&table) ? LIKE_MATRIX : has_weights(&table) ? LIKE_WEIGHTS : LIKE_ANY;
+    if (latencies_is_matrix(&table))
+        return LIKE_MATRIX;
+    return has_weights(&table) ? LIKE_WEIGHTS : LIKE_ANY;
 }
 
-static void explain_failure(const char *path, Like like, GError **error)
+static void explain_failure(const char *path, FileKind like, GError **error)
 {
     GError *reason = NULL;
     uint32_t count;
-    g_autoptr(GArray) places = like == LIKE_CITIES   ? cities_load(path, &reason)
-                               : like == LIKE_POINTS ? coordinates_load(path, &reason)
-                                                     : NULL;
+    g_autoptr(GArray) places = NULL;
+
+    if (like == LIKE_CITIES)
+        places = cities_load(path, &reason);
+    if (like == LIKE_POINTS)
+        places = coordinates_load(path, &reason);
     if (like == LIKE_CLASSES)
         g_free(network_classes_read(path, &count, &reason));
     if (like == LIKE_TRACE)
@@ -389,6 +420,7 @@ static void explain_failure(const char *path, Like like, GError **error)
         places = weights_load(path, &reason);
     if (like == LIKE_MATRIX)
         latencies_free(latencies_load(&(LatencyFile){ .path = path }, &reason));
+
     if (!reason)
         return;
     g_clear_error(error);
@@ -423,13 +455,15 @@ void topology_show_weights(const char *path)
 
 bool topology_show_table(const char *path, bool *also_weights, GError **error)
 {
-    Like like = first_look(path);
+    FileKind like = guess_kind(path);
     *also_weights = like == LIKE_WEIGHTS && is_connected_graph(path, "weight"); /* as node,parent,weight */
     if (like == LIKE_GRAPH || *also_weights)
         return false;
+
     if (done(show_trace(path, true) || show_places(path) || show_coordinates(path, true) || show_classes(path) ||
              (like == LIKE_WEIGHTS && (show_values(path) || show_weights(path, true, false)))))
         return true;
+
     /* The titles of points and weights can also stand above links. */
     bool doubtful = like == LIKE_POINTS || like == LIKE_WEIGHTS;
     if (like < LIKE_POINTS || (doubtful && !is_connected_graph(path, NULL)))
@@ -445,6 +479,6 @@ bool topology_show_rest(const char *path, GError **error)
     if (shown)
         g_clear_error(error);
     else
-        explain_failure(path, first_look(path), error);
+        explain_failure(path, guess_kind(path), error);
     return shown;
 }

@@ -27,9 +27,11 @@ static bool run(char **arguments, GError **error)
     g_auto(GStrv) overrides = NULL;
     if (!question_begin(&experiment, &overrides, error))
         return false;
+
     g_autoptr(Plan) plan = question_plan_using(&experiment, arguments[0], "replications-max", error);
     if (!plan)
         return false;
+
     g_autofree char *place = directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-tune", NULL);
     experiment.directory = place;
     experiment.fresh = fresh;
@@ -37,19 +39,23 @@ static bool run(char **arguments, GError **error)
     if (!tuning_search(&experiment, plan, metric ? metric : "messages", &tuning, error) ||
         !export_write(tuning.samples, place, NULL, error))
         return false;
+
     g_autofree char *answer = question_wants_json() ? tuning_json(&tuning) : tuning_text(&tuning, print_width());
     g_autoptr(GPtrArray) remarks = caution_remarks(tuning.samples);
     char *note = tuning_note(&tuning);
     if (note)
         g_ptr_array_add(remarks, note);
+
     g_clear_pointer(&tuning.samples, samples_free);
     if (!tuning_store(&tuning, place, error))
         return false;
+
     question_print(g_steal_pointer(&answer));
     g_autofree char *quoted = layout_shell(place);
     if (!question_wants_json())
         printf("Benefit against cost: banyan plot %s\n", quoted);
     question_notes(remarks, NULL);
+
     return tuning.best || error_set(error, SIM_ERROR_EXPECTATION,
                                     "no setting meets the [expect] sections; sweep more "
                                     "values, or lower the goal");

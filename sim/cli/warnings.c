@@ -16,6 +16,7 @@ bool warnings_of_plan(const Plan *plan, GError **error)
         g_autofree char *all = g_strjoinv("\n", plan->warnings);
         return error_set(error, SIM_ERROR_SCENARIO, "%s", all);
     }
+
     for (char *const *warning = plan->warnings; *warning; warning++)
         g_printerr("warning: %s\n", *warning);
     return true;

@@ -34,10 +34,13 @@ static bool read_node(const Scenario *scenario, NodeId *out, GError **error)
     const Names *names = scenario_names(scenario);
     if (!node)
         return true;
+
     g_autofree char *quoted = g_strconcat("\"", node, "\"", NULL);
     g_autofree char *number = names ? names_replace(names, quoted, error) : g_strdup(node);
-    if (!number)
-        return g_prefix_error(error, "--node: "), false;
+    if (!number) {
+        g_prefix_error(error, "--node: ");
+        return false;
+    }
     return option_count("--node", number + (*number == 'n'), 0, scenario->nodes - 1, out, error);
 }
 
@@ -58,15 +61,19 @@ static bool check_workload(const Scenario *scenario, GError **error)
 static bool choose(Plan *plan, Samples *samples, Trials *trials, WhyRun *run, GError **error)
 {
     uint64_t number;
-    if (samples && !only)
-        return *run = replay_choose_stored(samples, plan), true;
+    if (samples && !only) {
+        *run = replay_choose_stored(samples, plan);
+        return true;
+    }
     if (!only)
         return replay_choose(plan, trials, run, error);
+
     plan->precision = NAN; /* any replication can be repeated */
     plan->first_replication = 0;
     plan->replications = UINT32_MAX;
     if (!numbering_find(plan, only, &number, error))
         return false;
+
     uint64_t group = number % numbering_groups(plan);
     *run = (WhyRun){ plan, (uint32_t)(group / plan->point_count), (uint32_t)(group % plan->point_count),
                      numbering_key(plan, number).replication };
@@ -90,6 +97,7 @@ static Why *ask(const WhyRun *run, Trials *trials, GError **error)
         !option_count("--publication", publication, 0, PUBLICATION_NONE - 1, &question.publication, error) ||
         !check_workload(scenario, error))
         return NULL;
+
     (void)signal(SIGINT, interrupt);
     shortage_fail_on_failure();
     trials_expect(trials, 1);
@@ -103,6 +111,7 @@ static Slowest *variants_time(const Why *why, const WhyRun *run, guint *count)
     const Plan *plan = run->plan;
     WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, workload, .patient = true };
     *count = plan->variant_count > 1 && !only && !publication ? MIN(plan->variant_count, VARIANTS_MOST) : 0;
+
     Slowest *means = g_new0(Slowest, *count + 1);
     for (guint v = 0; v < *count; v++) {
         if (v == run->variant)
@@ -113,18 +122,28 @@ static Slowest *variants_time(const Why *why, const WhyRun *run, guint *count)
     return means;
 }
 
+/* `results` is NULL if the run comes from a scenario file.  Free the path. */
+static char *picture_directory(const Plan *plan, const char *results)
+{
+    if (directory)
+        return g_strdup(directory);
+    if (!results)
+        return g_strconcat("results/", plan->stem, "-why", NULL);
+
+    g_autofree char *parent =
+        g_file_test(results, G_FILE_TEST_IS_DIR) ? g_strdup(results) : g_path_get_dirname(results);
+    return g_build_filename(parent, "plots", NULL);
+}
+
 /* The answer stands without its picture, so a failure is an error only if the user has named the directory. */
 static bool draw(const Why *why, const WhyRun *run, const char *results, GError **error)
 {
     if (!why->late || (!directory && (question_wants_json() || node)))
         return true;
-    g_autofree char *beside = !results                                   ? NULL
-                              : g_file_test(results, G_FILE_TEST_IS_DIR) ? g_strdup(results)
-                                                                         : g_path_get_dirname(results);
-    g_autofree char *place = directory ? g_strdup(directory)
-                             : beside  ? g_build_filename(beside, "plots", NULL)
-                                       : g_strconcat("results/", run->plan->stem, "-why", NULL);
+
+    g_autofree char *place = picture_directory(run->plan, results);
     g_autofree char *file = g_build_filename(place, "why.svg", NULL);
+
     guint count;
     g_autofree Slowest *variants = variants_time(why, run, &count);
     g_autoptr(GError) problem = NULL;
@@ -133,8 +152,11 @@ static bool draw(const Why *why, const WhyRun *run, const char *results, GError 
             printf("# Picture: %s\n", file);
         return true;
     }
-    if (directory)
-        return g_propagate_error(error, g_steal_pointer(&problem)), false;
+
+    if (directory) {
+        g_propagate_error(error, g_steal_pointer(&problem));
+        return false;
+    }
     g_printerr("note: no picture was drawn: %s\n", problem->message);
     return true;
 }
@@ -146,31 +168,37 @@ static bool run(char **arguments, GError **error)
     g_auto(GStrv) overrides = NULL;
     if (!question_begin(&experiment, &overrides, error))
         return false;
+
     bool stored = is_results(arguments[0]);
     if (stored && *overrides)
         return error_set(error, SIM_ERROR_SYNTAX,
                          "--set and --seed cannot change stored results; name the scenario "
                          "file");
+
     g_autoptr(Samples) samples = stored ? samples_read(arguments[0], SAMPLES_ALL, error) : NULL;
     if (stored && !samples)
         return false;
     g_autoptr(Plan) plan = stored ? replay_plan(samples, error) : question_plan(&experiment, arguments[0], error);
     experiment.plan = plan;
+
     unsigned workers;
     if (!plan || !question_can_repeat(plan, plan->scenarios[0], error) ||
         !experiment_workers(&experiment, &workers, error))
         return false;
+
     Trials *trials = trials_new(workers, experiment.progress);
     g_autoptr(Why) why = choose(plan, samples, trials, &chosen, error) ? ask(&chosen, trials, error) : NULL;
     trials_free(trials);
     if (!why)
         return false;
+
     double misses = stored && !publication && !workload ? replay_stored_misses(samples, &chosen) : NAN;
     if (!isnan(misses) && misses != (double)why->missed)
         return error_set(error, SIM_ERROR_RESULT,
                          "%s: the stored run has %.0f missing deliveries, but this version of "
                          "banyan gives %" G_GUINT64_FORMAT "; run the scenario again, or name the scenario file",
                          arguments[0], misses, why->missed);
+
     question_print(question_wants_json() ? why_json(why, &chosen) : why_text(why, &chosen, print_width()));
     g_autoptr(GPtrArray) remarks = caution_remarks_of_run(why->result, NULL);
     question_notes(remarks, NULL);

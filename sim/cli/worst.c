@@ -33,8 +33,11 @@ static bool read_options(WorstAnswer *answer, Target *target, unsigned *budget, 
 {
     if (!crashes == !cuts)
         return error_set(error, SIM_ERROR_SYNTAX, "worst: use either --crash K or --cut K");
-    if (at && !parse_duration(at, &target->at, error))
-        return g_prefix_error(error, "--at: "), false;
+    if (at && !parse_duration(at, &target->at, error)) {
+        g_prefix_error(error, "--at: ");
+        return false;
+    }
+
     answer->links = cuts != NULL;
     answer->replication = answer->plan->first_replication;
     return option_count(cuts ? "--cut" : "--crash", cuts ? cuts : crashes, 1, FAILURES_MOST, &answer->size, error) &&
@@ -50,11 +53,13 @@ static bool search(const Experiment *experiment, WorstAnswer *answer, GArray *fo
     Target target = { .plan = plan, .at = -1 };
     if (!read_options(answer, &target, &budget, error) || !experiment_workers(experiment, &workers, error))
         return false;
+
     g_autoptr(Trials) trials = target.trials = trials_new(workers, experiment->progress);
     target.point = answer->point;
     target.seed = random_replication_seed(plan->seed, answer->replication);
     target.links = answer->links;
     target.size = answer->size;
+
     for (target.variant = 0; target.variant < plan->variant_count; target.variant++) {
         target.scenario = plan->scenarios[target.variant * plan->point_count + target.point];
         if (target.scenario->end >= 0 && target.at > target.scenario->end)
@@ -87,14 +92,17 @@ static bool run(char **arguments, GError **error)
     g_auto(GStrv) overrides = NULL;
     if (!question_begin(&experiment, &overrides, error))
         return false;
+
     g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], error);
     if (!plan)
         return false;
+
     g_autoptr(GArray) found = g_array_set_size(g_array_new(FALSE, TRUE, sizeof(Worst)), plan->variant_count);
     g_array_set_clear_func(found, (GDestroyNotify)worst_clear);
     WorstAnswer answer = { .plan = plan, .found = &g_array_index(found, Worst, 0) };
     if (!search(&experiment, &answer, found, error))
         return false;
+
     question_print(question_wants_json() ? worst_json(&answer) : worst_text(&answer, print_width()));
     g_autofree char *place = directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-worst", NULL);
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);

@@ -79,12 +79,14 @@ bool reference_write(const char *directory, GError **error)
     if (g_mkdir_with_parents(directory, 0777) != 0)
         return error_set(error, SIM_ERROR_FILE, "--reference: cannot create '%s': %s; use another directory", directory,
                          g_strerror(errno));
+
     g_autoptr(GString) page = g_string_new(NULL);
     for (const SectionKind *section = section_kinds(); section->name; section++) {
         reference_section(page, section);
         if (!page_write(directory, section->name, page, error))
             return false;
     }
+
     reference_metrics(page);
     if (!page_write(directory, "metrics", page, error))
         return false;

@@ -12,6 +12,7 @@ static void add_overview(GString *page)
         reference_text(page, commands[i]->summary);
         g_string_append(page, " |\n");
     }
+
     g_string_append(page, "\n## Exit statuses\n\n| status | meaning |\n|---|---|\n");
     for (const ExitStatus *status = exit_statuses; status->meaning; status++)
         g_string_append_printf(page, "| %s | %s |\n", status->status, status->meaning);
@@ -42,6 +43,7 @@ static void add_command(GString *page, const Command *command)
     g_autofree char *usage = words_usage(command);
     g_string_append_printf(page, "\n## %s\n\n`%s`\n\n", command->name, usage);
     add_details(page, command->details);
+
     if (command->options->long_name)
         g_string_append(page, "\n| option | meaning |\n|---|---|\n");
     for (const GOptionEntry *entry = command->options; entry->long_name; entry++) {

@@ -13,6 +13,7 @@ static void add_row(GString *page, const char *prefix, const MetricName *metric)
     reference_text(page, strcmp(metric->unit, "1") == 0 ? "" : metric->unit);
     g_string_append_printf(page, " | %s | ", metric->better < G_N_ELEMENTS(better) ? better[metric->better] : "");
     reference_text(page, metric->help);
+
     const MetricCases *cases = metric_cases(metric);
     if (cases)
         g_string_append_printf(page, ".  The share of the cases that count is `%s`", cases->share);
@@ -63,6 +64,7 @@ static void add_others(GString *page, bool of_protocols)
         g_string_truncate(page, page->len - strlen(" |\n"));
         g_string_append_printf(page, " (%s) |\n", owners);
     }
+
     if (!of_protocols)
         add_row(page, "", metric_find("failure_"));
 }
@@ -71,14 +73,17 @@ void reference_metrics(GString *page)
 {
     g_string_append(page, "# Metrics\n\nA metric with the unit % is stored as a number from 0 to 1.  If a metric "
                           "counts only some cases, reports say so when their share is small.\n");
+
     for (guint i = 0; metrics[i]; i++) {
         add_heading(page, metrics[i]->variant.name, &metrics[i]->variant);
         reference_metric_table(page, "", metrics[i]->names);
     }
+
     g_string_append(page, "\n## Of single protocols\n");
     add_others(page, true);
     g_string_append(page, "\n## Of the run and its failures\n");
     add_others(page, false);
+
     for (guint i = 0; models[i]; i++) {
         if (!models[i]->books && !(models[i]->metrics && models[i]->metrics->name))
             continue;

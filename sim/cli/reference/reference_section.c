@@ -16,6 +16,7 @@ static void add_facts(GString *page, const Param *param)
         g_string_append(page, ".  An assumption of the model");
     if (key_is(param, KEY_MAY_NOT_DIFFER))
         g_string_append(page, ".  The same for all nodes");
+
     const char *lift = key_fact_value(param, KEY_CAPACITY);
     if (lift && *lift)
         g_string_append_printf(page, ".  A capacity, which `%s` lifts", lift);
@@ -28,15 +29,17 @@ static void add_key(GString *page, const Param *param)
     reference_text(page, type);
     if (range)
         g_string_append_printf(page, ", %s", range);
+
     g_string_append(page, " | ");
     reference_text(page, param->fallback ? param->fallback : "required");
     g_string_append(page, " | ");
     reference_text(page, param->help);
     add_facts(page, param);
-    if (when)
+
+    if (when) {
         g_string_append(page, ".  Applies only if ");
-    if (when)
         reference_text(page, when);
+    }
     g_string_append(page, " |\n");
 }
 
@@ -46,6 +49,7 @@ static void add_keys(GString *page, const Param *params)
         g_string_append(page, "\n| key | value | default | meaning |\n|---|---|---|---|\n");
     for (const Param *param = params; param && param->type; param++)
         add_key(page, param);
+
     if (presets_of(params))
         g_string_append(page, "\n| preset | values | source |\n|---|---|---|\n");
     for (const Preset *row = presets_of(params); row && row->name; row++) {
@@ -69,6 +73,7 @@ static void add_traits(GString *page, const char *section, const Variant *kind)
     g_autoptr(GString) all = g_string_new(NULL);
     if (strcmp(section, "overlay") == 0)
         g_string_append(all, ((const Overlay *)kind)->live ? "is dynamic" : "is static");
+
     const KindTrait *row;
     for (unsigned i = 0; (row = kind_trait(kind, i)); i++) {
         g_autofree char *when = row->when ? key_condition_text(row->when) : NULL;
@@ -86,6 +91,7 @@ static void add_kind(GString *page, const char *section, const Variant *kind)
     add_origin(page, kind);
     add_traits(page, section, kind);
     add_keys(page, kind->params);
+
     if (strcmp(section, "protocol") != 0)
         return;
     reference_metric_table(page, "", ((const Protocol *)kind)->counters);
@@ -109,12 +115,14 @@ void reference_section(GString *page, const SectionKind *section)
     const Variant *of_model;
     if (model_of(section->name, &of_model))
         add_origin(page, of_model->source ? of_model : &section->model->variant);
+
     /* [network] names its kind in the key `latency`.  The kinds of metrics are not those of a section. */
     const Category *category = section->kind || section->params == network_params ? category_of(section->name) : NULL;
     if (category)
         add_overview(page, category, section->kind ? section->kind->name : "latency");
     if (category && !section->kind)
         g_string_append(page, "\nTheir keys are arguments, as in `latency = matrix(FILE, missing = drop)`.\n");
+
     if (category && section->params)
         g_string_append(page, "\n## Keys of the section\n");
     add_keys(page, section->params);
