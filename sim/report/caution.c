@@ -50,6 +50,7 @@ static void add_remarks(const Samples *samples, NoticeKind kind, const char *exc
 {
     if (!caution_has_topic(samples, NULL))
         return;
+
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, topics, REMARK_CHANCE);
     guint limit = notices->len + TOPICS_MOST;
     while (row && notices->len < limit && sqlite3_step(row) == SQLITE_ROW) {
@@ -57,6 +58,7 @@ static void add_remarks(const Samples *samples, NoticeKind kind, const char *exc
         if (kind != (g_str_has_prefix(topic, REMARK_NOTE) ? NOTICE_NOTE : NOTICE_WARNING) ||
             g_strcmp0(topic, except) == 0)
             continue;
+
         g_autofree char *valid = g_utf8_make_valid(query_text(row, 0), -1), *text = error_text(valid);
         int variant = samples_find(samples->variants, query_text(row, 1));
         int point = samples_find(samples->points, query_text(row, 2));
@@ -65,6 +67,7 @@ static void add_remarks(const Samples *samples, NoticeKind kind, const char *exc
             notices_add(notices, kind, "%s", text);
             continue;
         }
+
         g_autofree char *setting = setting_text(samples, (guint)variant, (guint)point);
         g_autofree char *where = g_strdup_printf(" (%s%s)", sqlite3_column_int64(row, 4) > 1 ? "first: " : "", setting);
         const char *lead = g_str_has_prefix(text, REMARK_OVERLOAD) ? REMARK_OVERLOAD : "";
@@ -80,8 +83,11 @@ bool caution_counts_crashes(const char *metric)
 
 bool caution_few_crashes(const Estimate *reached, double crashes)
 {
-    return sqrt(reached->variance) > 0.4 * (1 - reached->value) && reached->most - reached->least >= 0.002 &&
-           crashes > 0 && crashes < CAUTION_CRASHES;
+    const double min_variation = 0.4; /* standard deviation / mean loss; above it, a few runs dominate the loss */
+    const double min_range = 0.002;   /* smaller differences between runs are negligible */
+
+    return sqrt(reached->variance) > min_variation * (1 - reached->value) &&
+           reached->most - reached->least >= min_range && crashes > 0 && crashes < CAUTION_CRASHES;
 }
 
 bool caution_add_few_crashes(const Samples *samples, bool strict, GPtrArray *notices)
@@ -136,6 +142,7 @@ static void add_rounded(const Samples *samples, GPtrArray *notes)
         const char *asked = samples_metric(samples, m);
         if (!g_str_has_prefix(asked, "failure_") || !g_str_has_suffix(asked, "_share_asked"))
             continue;
+
         g_autofree char *got = g_strndup(asked, strlen(asked) - strlen("_asked"));
         for (guint i = 1; i < samples->points->len; i++) {
             guint p = samples->order[i - 1], q = samples->order[i];
@@ -143,6 +150,7 @@ static void add_rounded(const Samples *samples, GPtrArray *notes)
             bool same = first.count && first.least > 0 && first.least == second.most && first.most == second.least;
             if (!same || samples_mean(samples, 0, p, m).value == samples_mean(samples, 0, q, m).value)
                 continue;
+
             g_autofree char *one = sweep_phrase(samples, p), *other = sweep_phrase(samples, q);
             g_autofree char *share = measure_value("delivery_ratio", first.least);
             notices_add(notes, NOTICE_NOTE,
@@ -214,12 +222,14 @@ static char *too_many_nines(const Expect *expect, const Samples *samples, guint 
         return NULL;
     if (found.value < 1 && expect->value < 0.99)
         return NULL; /* the table shows such an interval */
+
     g_autofree char *setting = setting_text(samples, variant, point), *supported = nines_text(bound);
     g_autofree char *goal = format_number(expect->value);
     g_autofree char *what =
         found.value == 1 ? g_strdup_printf("no miss in %.0f cases supports only %s %%, even if misses are independent",
                                            trials, supported)
                          : g_strdup_printf("the 95 %% confidence interval reaches down to %s %%", supported);
+
     /* The distance of the bound from the mean shrinks with the number of runs without a miss, else with its root. */
     double times = (found.value - bound) / (found.value - expect->value);
     double runs = ceil((double)found.count * (found.value == 1 ? log(bound) / log(expect->value) : times * times));
@@ -234,6 +244,7 @@ static char *doubt_about(const Expect *expect, const Plan *plan, const Samples *
     bool at_least = expect->op == EXPECT_GE || expect->op == EXPECT_GT || expect->op == EXPECT_WITHIN;
     if (metric < 0 || expect->against || !at_least || expect->value < 0.9 || expect->value >= 1)
         return NULL;
+
     for (uint32_t v = 0; v < plan->variant_count; v++) {
         int variant = samples_find(samples->variants, plan->variants[v]);
         for (uint32_t p = 0; variant >= 0 && p < plan->point_count; p++) {

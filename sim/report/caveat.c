@@ -9,7 +9,7 @@
 #include "report/sweep.h"
 #include "report/table.h"
 
-/* Where a metric leaves out most. */
+/* The setting in which a metric counts the smallest share of its cases. */
 typedef struct {
     const MetricCases *cases;
     double share;
@@ -34,6 +34,7 @@ static Worst worst_of(const Samples *samples, guint metric)
     int share = caveat_share(samples, name);
     if (share < 0)
         worst.cases = NULL;
+
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++) {
             guint count, runs;
@@ -73,6 +74,7 @@ static char *text_of(const Samples *samples, guint metric, const Worst *worst)
         return g_strdup_printf("%.*s: %s%s.", (int)strlen(worst->cases->caveat) - 1, worst->cases->caveat, share,
                                setting);
     }
+
     g_autofree char *noun = measure_noun(samples_metric(samples, metric)), *label = table_clean(noun);
     guint count;
     samples_of(samples, worst->variant, worst->point, metric, &count);
@@ -85,9 +87,12 @@ static bool counts_late_crashes(const Samples *samples, guint metric)
 {
     if (strcmp(samples_metric(samples, metric), "delivery_ratio") != 0)
         return false;
+
+    const double large_gap = 0.1;
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++)
-            if (samples_value(samples, v, p, "delivery_ratio_stayed") - samples_mean(samples, v, p, metric).value > 0.1)
+            if (samples_value(samples, v, p, "delivery_ratio_stayed") - samples_mean(samples, v, p, metric).value >
+                large_gap)
                 return true;
     return false;
 }
@@ -106,6 +111,7 @@ char **caveat_list(const Samples *samples, const GArray *chosen)
         g_autofree char *text = text_of(samples, metric, &worst);
         g_strv_builder_add(list, text);
     }
+
     for (guint i = 0; i < chosen->len; i++)
         if (counts_late_crashes(samples, g_array_index(chosen, guint, i)))
             g_strv_builder_add(list, "A node counts if it was up at the publication, also if it crashed later.");

@@ -28,6 +28,7 @@ static int places_of(const Summary *summary, guint m, const guint *cells, guint 
         largest = fmax(largest, fabs(difference.value));
         whole &= !difference.count || difference.value == round(difference.value);
     }
+
     if (!(largest > 0) || (whole && half == 0))
         return 0;
     int places = 2 - (int)floor(log10(largest));
@@ -64,10 +65,12 @@ static char *table_of(const Summary *summary, guint variants, guint points, guin
         guint variant = r / points + (r / points >= summary->against);
         cells[r] = variant * all + samples->order[points > 1 ? r % points * (all - 1) / (points - 1) : all - 1];
     }
+
     g_autoptr(Table) table = table_new("");
     g_autoptr(GString) name = g_string_new("");
     append_setting(samples, -1, name);
     table_column(table, 'l', name->str, "");
+
     int places[MOST_METRICS];
     for (guint m = 0; m < summary->metrics; m++) {
         Scale scale = summary->scales[m];
@@ -77,6 +80,7 @@ static char *table_of(const Summary *summary, guint variants, guint points, guin
         table_column(table, 'r', heading, "");
         places[m] = places_of(summary, m, cells, rows);
     }
+
     for (guint r = 0; r < rows; r++) {
         g_autofree char *label = layout_variant(samples_label(samples, cells[r] / all), cells[r] / all);
         g_string_assign(name, samples->variants->len > 2 || all == 1 ? label : "");
@@ -85,6 +89,7 @@ static char *table_of(const Summary *summary, guint variants, guint points, guin
         for (guint m = 0; m < summary->metrics; m++)
             add_cell(table, &summary->findings[m][cells[r]], summary->scales[m], places[m]);
     }
+
     guint shown = table_columns_shown(table, rows, width) - 1;
     for (guint i = 0; i < shown * rows; i++)
         *doubtful |= finding_may_be_chance(&summary->findings[i / rows][cells[i % rows]]);
@@ -110,6 +115,7 @@ static char *foot_of(const Samples *samples, const GArray *chosen, guint width)
     g_auto(GStrv) caveats = caveat_list(samples, chosen);
     for (guint i = 0; i < MOST_CAVEATS && caveats[i]; i++)
         layout_paragraph(out, caveats[i], width);
+
     g_autofree char *mean = g_strdup_printf("Mean difference in %u pairs of runs with its 95 %% confidence interval.",
                                             samples->replications);
     g_autofree char *holm = g_strdup_printf(", with Holm's correction for %u comparisons", comparisons);
@@ -131,6 +137,7 @@ char *comparison_summary(const Samples *samples, guint against, const GArray *ch
         summary.findings[m] = comparison_findings(samples, against, g_array_index(chosen, guint, m));
         summary.scales[m] = samples_scale(samples, g_array_index(chosen, guint, m));
     }
+
     g_autofree char *head = head_of(samples, against, width), *foot = foot_of(samples, shown, width);
     guint others = samples->variants->len - 1, all = others * samples->points->len;
     char *text = NULL;
@@ -145,6 +152,7 @@ char *comparison_summary(const Samples *samples, guint against, const GArray *ch
             g_strconcat(head, "\n", table, "\n", foot, doubtful ? FINDING_CHANCE_LEGEND "\n" : "", part,
                         whole ? "Complete tables follow.\n" : "Complete tables: add --metric NAME or --all.\n", NULL);
     }
+
     for (guint m = 0; m < summary.metrics; m++)
         g_free(summary.findings[m]);
     return text;

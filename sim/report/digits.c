@@ -6,6 +6,7 @@
 
 enum { DIGITS_MOST = 6 }; /* maximum number of significant digits of a mean */
 enum { PLACES_MOST = 30 };
+#define TINY 1e-6 /* smaller numbers are printed with an exponent */
 
 char *digits_format(const char *format, double value)
 {
@@ -63,10 +64,11 @@ static Printed with_exponent(const Estimate *estimate, int places)
 {
     double half = estimate_half_width(estimate);
     double value = estimate->value;
-    char *number = fabs(value) < 1e-6 ? digits_format("%.3g", value) : digits_number(value);
+    char *number = fabs(value) < TINY ? digits_format("%.3g", value) : digits_number(value);
     Printed printed = printed_with(number, estimate, places, with_minus);
     if (!printed.around)
         return printed;
+
     g_autofree char *reach = digits_format("%.2g", half);
     g_free(printed.around);
     printed.around = g_strconcat("± ", reach, NULL);
@@ -83,7 +85,7 @@ static Printed printed_at(const Estimate *estimate, int places)
 {
     int before = estimate->value ? (int)floor(log10(fabs(estimate->value))) + 1 : 0;
     bool many = places > DIGITS_MOST - MIN(before, DIGITS_MOST) && places > 0;
-    bool tiny = estimate_half_width(estimate) < 1e-6 && fabs(estimate->value) < 1e-6;
+    bool tiny = estimate_half_width(estimate) < TINY && fabs(estimate->value) < TINY;
     if (many || tiny)
         return with_exponent(estimate, places);
     return printed_with(digits_fixed(estimate->value, places), estimate, places, with_minus);
@@ -96,9 +98,11 @@ Printed digits_printed(const Estimate *estimate)
         return printed_alone(g_strconcat(">", plain, NULL));
     if (!has_width(estimate))
         return printed_alone(g_steal_pointer(&plain));
+
     int places = places_of_half(estimate_half_width(estimate));
     if (estimate->high != estimate->value)
         return printed_at(estimate, places);
+
     double digit = pow(10, -places); /* no miss was seen */
     g_autofree char *low = digits_fixed(floor(estimate->low / digit) * digit, places);
     return (Printed){ g_strdup(plain), NULL, g_strdup_printf("(%s to %s)", low, plain) };
@@ -108,7 +112,7 @@ Printed digits_signed(const Estimate *estimate, int places)
 {
     Printed printed;
     if (has_width(estimate)) {
-        bool tiny = estimate_half_width(estimate) < 1e-6 && fabs(estimate->value) < 1e-6;
+        bool tiny = estimate_half_width(estimate) < TINY && fabs(estimate->value) < TINY;
         if (places < 0 || tiny)
             places = places_of_half(estimate_half_width(estimate));
         printed = printed_at(estimate, places_beside_zero(estimate, places));
@@ -116,8 +120,13 @@ Printed digits_signed(const Estimate *estimate, int places)
         bool vanishes = fabs(estimate->value) * pow(10, places) < 1;
         printed = printed_alone(digits_fixed(estimate->value, vanishes || isnan(estimate->value) ? -1 : places));
     }
+
     g_autofree char *number = printed.number;
-    const char *sign = estimate->value > 0 ? "+" : estimate->value < 0 ? "−" : "";
+    const char *sign = "";
+    if (estimate->value > 0)
+        sign = "+";
+    else if (estimate->value < 0)
+        sign = "−";
     printed.number = g_strconcat(sign, number + (*number == '-'), NULL);
     return printed;
 }

@@ -26,8 +26,10 @@ static double events_per_run(const Risks *risks, const Estimate *reached)
 {
     if (2 * risks->trees > risks->runs)
         return risks->third > 0 ? pow(risks->second, 3) / (risks->third * risks->third) : INFINITY;
+
+    const double negligible_loss = 0.001;
     double lost = risks->cut_off * reached->value; /* a cut loses only what would have been delivered */
-    return lost < fmax(0.001, (reached->value - reached->low) / 4) ? INFINITY : risks->cuts;
+    return lost < fmax(negligible_loss, (reached->value - reached->low) / 4) ? INFINITY : risks->cuts;
 }
 
 double risks_runs_needed(const Risks *risks, const Estimate *reached)
@@ -35,6 +37,7 @@ double risks_runs_needed(const Risks *risks, const Estimate *reached)
     double events = events_per_run(risks, reached);
     if (reached->count < 2 || !(events > 0) || (double)reached->count * events >= FEWEST_EVENTS)
         return 0;
+
     double runs = WANTED_EVENTS / events, unit = pow(10, floor(log10(runs)));
     return ceil(runs / unit - 1e-9) * unit;
 }
@@ -125,6 +128,7 @@ static void find_risks(const Samples *samples)
         Doubt *doubt = doubt_in_row(samples, row, &variant, &point);
         if (!doubt)
             continue;
+
         Risks risks = { query_number(row, 2), query_number(row, 3), query_number(row, 4),
                         query_number(row, 5), query_number(row, 6), query_number(row, 7) };
         Estimate reached = samples_named(samples, variant, point, "delivery_ratio");
@@ -170,12 +174,14 @@ static void find_few_crashes(const Samples *samples)
     for (guint m = 0; m < samples->metrics->len; m++)
         if (caution_counts_crashes(samples_metric(samples, m)))
             g_array_append_val(downs, m);
+
     for (guint i = 0; downs->len && i < samples->variants->len * samples->points->len; i++) {
         guint v = i / samples->points->len, p = i % samples->points->len;
         Estimate reached = samples_named(samples, v, p, "delivery_ratio");
         double crashes = crashes_of(samples, downs, v, p);
         if (!caution_few_crashes(&reached, crashes))
             continue;
+
         Doubt *doubt = &samples->doubts[i];
         double enough = ceil(CAUTION_CRASHES * (double)reached.count / crashes / 10) * 10;
         doubt->crashes = crashes;
@@ -190,6 +196,7 @@ const Doubt *doubt_of(const Samples *samples, guint variant, guint point)
     static const Doubt none = { 0 };
     if (variant >= samples->variants->len || point >= samples->points->len)
         return &none;
+
     if (!samples->doubts) { /* set first, because the searches ask for means, and so come here again */
         ((Samples *)samples)->doubts = g_new0(Doubt, (size_t)samples->variants->len * samples->points->len);
         find_few_crashes(samples);
@@ -214,6 +221,7 @@ static bool is_cut(const Samples *samples, guint variant, guint point, const cha
     const MetricCases *cases = metric_cases(measure_find(metric));
     if (!cases || !measure_is_time(metric) || strcmp(cases->share, "delivery_ratio") != 0)
         return false;
+
     g_autofree char *share = g_strconcat(cases->share, strchr(metric, '['), NULL);
     double reached = samples_named(samples, variant, point, share).value;
     return reached < (measure_is_tail(metric) ? 1 : cases->enough);

@@ -123,6 +123,7 @@ static void append_character(GString *out, gunichar character)
 void latex_append(GString *out, const char *text)
 {
     g_autofree char *composed = g_utf8_normalize(text, -1, G_NORMALIZE_NFC);
+
     /* After \\ and \item, these characters would belong to the command. */
     if (*text == '[' || *text == '*')
         g_string_append(out, "{}");

@@ -30,6 +30,8 @@ Paint paint_of_variant(const Samples *samples, guint variant)
     uint32_t rgb;
     if (!samples_color(samples, variant, &rgb))
         return paint_of(variant);
+
+    /* Darkens the colour for text, by its luma (ITU-R BT.601). */
     double red = rgb >> 16, green = rgb >> 8 & 255, blue = rgb & 255;
     double shade = fmin(1, LIGHTEST / (0.299 * red + 0.587 * green + 0.114 * blue + 1));
     Paint paint = paint_with(variant, rgb,

@@ -16,6 +16,7 @@ static char **among_inputs(sqlite3 *db)
     g_autofree char *directory = g_path_get_dirname(path);
     g_auto(GStrv) lines = g_strsplit(inputs ? inputs : "", "\n", -1);
     g_autoptr(GStrvBuilder) files = g_strv_builder_new();
+
     for (char **line = lines; *line; line++) {
         const char *name = strchr(*line, ' '); /* "SHA-256 NAME" */
         if (!name || !(g_str_has_suffix(name, ".so") || g_str_has_suffix(name, ".py")))

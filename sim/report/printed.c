@@ -18,7 +18,7 @@ Printed printed_alone(char *number)
 
 Printed printed_with(char *number, const Estimate *estimate, int places, PrintedFormat *format)
 {
-    const double noise = 1e-6; /* of the last digit; an end that is round but for this stays as it is */
+    const double noise = 1e-6; /* floating-point error, in units of the last digit; it must not widen the interval */
     double digit = pow(10, -places), down = estimate->value - estimate->low, up = estimate->high - estimate->value;
     g_autofree char *low = format(floor(estimate->low / digit + noise) * digit + 0.0, places); /* + 0.0: no "-0" */
     g_autofree char *high = format(ceil(estimate->high / digit - noise) * digit + 0.0, places);

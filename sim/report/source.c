@@ -24,6 +24,7 @@ static bool is_scenario(const char *path)
         return false;
     if (!g_file_test(path, G_FILE_TEST_IS_REGULAR))
         return g_str_has_suffix(path, ".ini") && !g_file_test(path, G_FILE_TEST_EXISTS);
+
     char start[sizeof database] = "";
     FILE *file = fopen(path, "rb");
     if (!file)
@@ -40,6 +41,7 @@ static char *default_results(const char *scenario)
     char *dot = strrchr(stem, '.');
     if (dot && dot > stem)
         *dot = '\0';
+
     g_autofree char *here = g_build_filename("results", stem, NULL), *there = g_build_filename(beside, here, NULL);
     bool only_there = !g_file_test(here, G_FILE_TEST_EXISTS) && g_file_test(there, G_FILE_TEST_EXISTS);
     return only_there ? g_steal_pointer(&there) : g_steal_pointer(&here);
@@ -63,6 +65,7 @@ static char *sections_of(const char *text)
     Faults *ignored = faults_new("");
     g_autoptr(Ini) file = ini_parse(text, strlen(text), ignored);
     faults_free(ignored);
+
     g_autoptr(GPtrArray) variants = g_ptr_array_new();
     GString *titles = g_string_new("");
     for (guint i = 0; file && i < file->sections->len; i++) {
@@ -72,6 +75,7 @@ static char *sections_of(const char *text)
         else if (section->name && section->type && section->type->affects_runs)
             g_string_append_printf(titles, "[%s]", section->title);
     }
+
     g_ptr_array_sort(variants, by_text);
     for (guint i = 0; i < variants->len; i++)
         g_string_append_printf(titles, "[%s]", (char *)variants->pdata[i]);
@@ -85,6 +89,7 @@ static char *changes_of(sqlite3 *db, const Plan *plan, const char *set)
     g_autofree char *inputs = database_meta(db, "inputs"); /* version 0.1.0 did not record them */
     if (strcmp(hash, plan->hash) == 0)
         return g_strdup("");
+
     g_autofree char *settings = settings_difference(text, set, plan->text, set);
     g_autofree char *files = settings_changed_files(inputs ? inputs : plan->inputs, plan->inputs);
     g_autofree char *then = sections_of(text), *now = sections_of(plan->text);
@@ -101,6 +106,7 @@ bool source_find(ResultsSource *source, const char *argument, const char *result
         return !results ||
                error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option", argument);
     }
+
     source->results = results ? g_strdup(results) : default_results(argument);
     g_autofree char *file = layout_shell(argument), *place = layout_shell(source->results);
     g_autofree char *plugins = plugin_options_here(NULL);
@@ -111,9 +117,11 @@ bool source_find(ResultsSource *source, const char *argument, const char *result
                                  "name their directory with --results DIR",
                                  argument, source->results, file, plugins);
     }
+
     sqlite3 *db = database_read(source->results, error);
     if (!db)
         return false;
+
     g_autofree char *set = meta_text(db, "overrides");
     g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
     g_autoptr(Plan) plan = plugins_are_named(db, source->results, error)
@@ -123,6 +131,7 @@ bool source_find(ResultsSource *source, const char *argument, const char *result
     sqlite3_close(db);
     if (!plan)
         return false;
+
     if (*changes)
         return error_set(error, SIM_ERROR_RESULT,
                          "%s has results of other settings (- earlier, + now):\n%sstart "

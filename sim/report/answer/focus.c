@@ -39,8 +39,9 @@ const char *answer_phase(const Samples *samples, guint metric)
 /* False if only the sweep moves a metric, while the variants stay within 2 % of each other. */
 static bool tells_variants_apart(const Samples *samples, guint metric)
 {
+    const double min_spread = 0.02;
     for (guint p = 0; samples->variants->len > 1 && p < samples->points->len; p++)
-        if (!(samples_spread(samples, p, metric) < 0.02 * fabs(samples_mean(samples, 0, p, metric).value)))
+        if (!(samples_spread(samples, p, metric) < min_spread * fabs(samples_mean(samples, 0, p, metric).value)))
             return true;
     return samples->variants->len == 1 || samples->points->len == 1;
 }
@@ -68,7 +69,7 @@ static void add_once(GArray *facts, int metric)
         g_array_append_val(facts, metric);
 }
 
-/* True if some variant misses so many deadlines that its cost per node reached says more about them than about it. */
+/* True if a variant misses so many deadlines that the misses dominate its cost per delivery. */
 static bool is_often_late(const Samples *samples, guint point)
 {
     const double most_nodes = 0.9;
@@ -81,7 +82,7 @@ static bool is_often_late(const Samples *samples, guint point)
     return has_deadline && misses_many;
 }
 
-/* Without `answer`: the nodes reached, the subject, and the cost. */
+/* Without `answer`: the delivery ratio, the subject, and the cost. */
 static void add_usual(const Samples *samples, guint subject, guint point, GArray *wanted)
 {
     int cost = samples_find(samples->metrics, "all_messages_per_delivery");
@@ -89,6 +90,7 @@ static void add_usual(const Samples *samples, guint subject, guint point, GArray
     add_once(wanted, samples_find(samples->metrics, "delivery_ratio"));
     if (!answer_phase(samples, subject))
         add_once(wanted, (int)subject);
+
     if (samples->variants->len * samples->points->len == 1 && samples_find(samples->metrics, PHASE_BEFORE) < 0)
         add_once(wanted, samples_find(samples->metrics, "latency_p99_ms"));
     int recovery = samples_find(samples->metrics, "recovery_ms");
@@ -96,6 +98,7 @@ static void add_usual(const Samples *samples, guint subject, guint point, GArray
         choice_any_value(samples, (guint)recovery))
         add_once(wanted, recovery);
     parts_add(samples, point, true, wanted);
+
     if (is_often_late(samples, point))
         return;
     if (choice_needs_bytes(samples, point))
@@ -119,6 +122,7 @@ GArray *focus_facts(const Samples *samples, const GArray *chosen, guint subject,
             add_once(wanted, (int)at(chosen, i));
         add_once(wanted, (int)subject);
     }
+
     GArray *facts = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < wanted->len; i++) {
         bool split = (int)at(wanted, i) == reach && samples_find(samples->metrics, PHASE_BEFORE) >= 0;
@@ -144,9 +148,12 @@ static void choose_settings(const Samples *samples, AnswerFocus *focus)
         if (values[i] > values[high] || isnan(values[high]))
             high = i;
     }
-    bool nearly = fabs(values[count - 1] - values[0]) > 0.9 * (values[high] - values[low]);
+
+    const double most_of_range = 0.9;
+    bool nearly = fabs(values[count - 1] - values[0]) > most_of_range * (values[high] - values[low]);
     bool ends = low == high || (samples->keys->len == 1 && sweep_key(samples, 0)->numeric && nearly);
     guint first = ends ? 0 : MIN(low, high), last = ends ? count - 1 : MAX(low, high);
+
     const MetricName *declared = measure_find(samples_metric(samples, focus->subject));
     double gain = (values[last] - values[first]) * (declared && declared->better == BETTER_HIGHER ? 1 : -1);
     focus->point = samples->order[gain > 0 ? first : last];
@@ -159,6 +166,7 @@ AnswerFocus answer_focus(const Samples *samples, const GArray *chosen)
     AnswerFocus focus = {
         .subject = subject, .metric = subject, .point = choice_point(samples, subject), .other = ANSWER_NO_POINT
     };
+
     g_autoptr(GArray) sizes = choice_sizes(samples, focus.point);
     if (samples->variants->len == 1 && samples->points->len > 1) {
         choose_settings(samples, &focus);
@@ -166,6 +174,7 @@ AnswerFocus answer_focus(const Samples *samples, const GArray *chosen)
         focus.point = at(sizes, sizes->len - 1);
         focus.other = at(sizes, 0);
     }
+
     g_autoptr(GArray) facts = focus_facts(samples, chosen, subject, focus.point);
     if (facts->len)
         focus.metric = at(facts, 0);

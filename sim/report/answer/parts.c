@@ -11,6 +11,7 @@
  * share, else 20 %.  Returns 0 if the distance may be chance. */
 static double distance(const Samples *samples, guint point, guint whole, guint part)
 {
+    const double share_unit = 0.01, relative_unit = 0.2;
     bool share = measure_is_share(samples_metric(samples, whole));
     double farthest = 0;
     for (guint v = 0; v < samples->variants->len; v++) {
@@ -18,7 +19,8 @@ static double distance(const Samples *samples, guint point, guint whole, guint p
         Estimate own = samples_mean(samples, v, point, part);
         if (!own.count || (own.low <= all && all <= own.high))
             continue;
-        farthest = fmax(farthest, fabs(own.value - all) / (share ? 0.01 : 0.2 * fmax(fabs(all), fabs(own.value))));
+        double unit = share ? share_unit : relative_unit * fmax(fabs(all), fabs(own.value));
+        farthest = fmax(farthest, fabs(own.value - all) / unit);
     }
     return farthest;
 }
@@ -35,6 +37,7 @@ static int oddest_part(const Samples *samples, guint point, guint whole)
 {
     if (!is_comparable(samples_metric(samples, whole)))
         return -1;
+
     g_autofree char *prefix = g_strconcat(samples_metric(samples, whole), "[", NULL);
     int oddest = -1;
     double farthest = 1;
@@ -69,6 +72,7 @@ void parts_add(const Samples *samples, guint point, bool also_latency, GArray *f
     for (guint i = 0; i < facts->len; i++)
         if (strchr(samples_metric(samples, g_array_index(facts, guint, i)), '['))
             return; /* already asked for */
+
     for (guint i = 0; part < 0 && i < facts->len; i++)
         part = oddest_part(samples, point, g_array_index(facts, guint, i));
     if (part < 0 && latency >= 0)

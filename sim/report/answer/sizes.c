@@ -17,14 +17,17 @@ GArray *choice_sizes(const Samples *samples, guint point)
     int key = choice_size_key(samples);
     if (key < 0)
         return sizes;
+
     const SweepKey *size = sweep_key(samples, (guint)key);
     g_autofree guint *best = g_new0(guint, size->count), *shared = g_new0(guint, size->count);
     for (guint p = 0; p < samples->points->len; p++) { /* with `zip`, other keys change with the size */
         guint same = 1;
         for (guint k = 0; k < samples->keys->len; k++)
             same += sweep_key(samples, k)->places[p] == sweep_key(samples, k)->places[point];
-        if (same > shared[size->places[p]])
-            shared[size->places[p]] = same, best[size->places[p]] = p;
+        if (same > shared[size->places[p]]) {
+            shared[size->places[p]] = same;
+            best[size->places[p]] = p;
+        }
     }
     return g_array_append_vals(sizes, best, size->count);
 }

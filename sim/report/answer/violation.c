@@ -23,6 +23,7 @@ static char *text_of(Samples *samples, const Plan *plan, const MetricName *metri
                                             (gint64)range->run, metric->name, variant, point);
     if (!query_next(samples, row))
         return NULL;
+
     g_autoptr(GString) text = g_string_new("");
     g_string_printf(text, "First of the %s (", metric->label);
     if (plan->variant_count > 1)
@@ -31,6 +32,7 @@ static char *text_of(Samples *samples, const Plan *plan, const MetricName *metri
         if (strcmp(plan->points[p].json, query_text(row, 2)) == 0)
             g_string_append_printf(text, "%s, ", plan->points[p].label);
     g_string_append_printf(text, "replication %lld): %s", sqlite3_column_int64(row, 3), query_text(row, 0));
+
     g_autofree char *valid = g_utf8_make_valid(text->str, -1);
     return error_text(valid);
 }
@@ -38,40 +40,43 @@ static char *text_of(Samples *samples, const Plan *plan, const MetricName *metri
 typedef struct {
     Samples *samples;
     const Plan *plan;
-    GPtrArray *told; /* array of const MetricName * */
+    GPtrArray *covered; /* array of const MetricName * */
     GPtrArray *texts;
-} Telling;
+} Examples;
 
-static void tell(Telling *telling, const char *name, const char *variant, const char *point)
+static void example_add(Examples *examples, const char *name, const char *variant, const char *point)
 {
     const MetricName *metric = guarantee_find(name);
-    if (!metric || samples_find(telling->samples->metrics, metric->name) < 0)
+    if (!metric || samples_find(examples->samples->metrics, metric->name) < 0)
         return;
-    if (g_ptr_array_find(telling->told, metric, NULL))
+    if (g_ptr_array_find(examples->covered, metric, NULL))
         return;
-    char *text = text_of(telling->samples, telling->plan, metric, variant, point);
+
+    char *text = text_of(examples->samples, examples->plan, metric, variant, point);
     if (!text)
         return;
-    g_ptr_array_add(telling->told, (gpointer)metric);
-    g_ptr_array_add(telling->texts, text);
+    g_ptr_array_add(examples->covered, (gpointer)metric);
+    g_ptr_array_add(examples->texts, text);
 }
 
 GPtrArray *violation_texts(Samples *samples, const Plan *plan, const GArray *verdicts)
 {
-    g_autoptr(GPtrArray) told = g_ptr_array_new();
-    Telling telling = { samples, plan, told, g_ptr_array_new_with_free_func(g_free) };
+    g_autoptr(GPtrArray) covered = g_ptr_array_new();
+    Examples examples = { samples, plan, covered, g_ptr_array_new_with_free_func(g_free) };
     for (guint i = 0; verdicts && i < verdicts->len; i++) {
         const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
         if (!verdict->holds)
-            tell(&telling, verdict->expect->metric, verdict->variant, verdict->point);
+            example_add(&examples, verdict->expect->metric, verdict->variant, verdict->point);
     }
+
     const char *answer = settings_of_experiment(samples, "answer");
     g_auto(GStrv) names = parse_list(answer ? answer : "");
     for (char **name = names; *name; name++)
-        tell(&telling, *name, NULL, NULL);
+        example_add(&examples, *name, NULL, NULL);
+
     for (guint i = 0; i < plan->expects->len; i++) {
         const Expect *expect = plan->expects->pdata[i];
-        tell(&telling, expect->metric, expect->of, NULL);
+        example_add(&examples, expect->metric, expect->of, NULL);
     }
-    return telling.texts;
+    return examples.texts;
 }
