@@ -21,9 +21,12 @@ static GConverterResult pass(GConverter *converter, const void *in, gsize in_siz
         g_set_error_literal(error, G_IO_ERROR, G_IO_ERROR_MESSAGE_TOO_LARGE, "the message is too large");
         return G_CONVERTER_ERROR;
     }
-    gate->passed += *read = *written = size;
+
+    *read = *written = size;
+    gate->passed += size;
     if (size)
         memcpy(out, in, size);
+
     if (size == in_size && flags & G_CONVERTER_INPUT_AT_END)
         return G_CONVERTER_FINISHED;
     if (size)

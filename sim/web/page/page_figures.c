@@ -27,19 +27,28 @@ bool page_figure_files(Page *page, const PageOrder *report, GError **error)
                         .format = page->format == TABLE_LATEX ? "pdf" : "svg",
                         .captions = captions,
                         .add_figures = plot_choice_sensitivity };
+
     page_section(page, "Figures", "");
-    if (!plot_gnuplot_ready(&why))
-        return page_paragraph(page, why->message), true;
-    if (!plot_results(&order, drawn, &why) && !drawn->len)
-        return g_propagate_error(error, g_steal_pointer(&why)), false;
-    if (why)
-        page_paragraph(page, why->message), g_printerr("note: the report lacks a figure: %s\n", why->message);
+    if (!plot_gnuplot_ready(&why)) {
+        page_paragraph(page, why->message);
+        return true;
+    }
+    if (!plot_results(&order, drawn, &why) && !drawn->len) {
+        g_propagate_error(error, g_steal_pointer(&why));
+        return false;
+    }
+    if (why) {
+        page_paragraph(page, why->message);
+        g_printerr("note: the report lacks a figure: %s\n", why->message);
+    }
+
     for (guint i = 0; i < drawn->len; i++) {
         g_autofree char *name = name_of(drawn->pdata[i]);
         if (page->format == TABLE_LATEX) {
             page_latex_figure(page, name, captions->pdata[i]);
             continue;
         }
+
         g_autofree char *caption = g_strdup_printf("Figure %u: %s", i + 1, (char *)captions->pdata[i]);
         g_string_append_printf(page->out, "![%s.svg](plots/%s.svg)\n\n", name, name);
         page_paragraph(page, caption);
@@ -64,14 +73,17 @@ static void append_image(Page *page, const char *file, const char *caption, guin
     const char *start = g_file_get_contents(file, &svg, NULL, NULL) ? strstr(svg, "<svg") : NULL;
     if (!start)
         return;
+
     g_autoptr(GRegex) titles = g_regex_new("<(title|desc)>[^<]*</\\1>|(?<=<g) id=\"[^\"]*\"", 0, 0, NULL);
     g_autoptr(GRegex) names = g_regex_new("(?: id=['\"]|href=['\"]#|url\\(#)(?=[^<>]*>)", 0, 0, NULL);
     g_autofree char *bare = g_regex_replace_literal(titles, start + strlen("<svg"), -1, 0, "", 0, NULL);
     g_autofree char *prefix = g_strdup_printf("\\g<0>figure-%u-", number);
     g_autofree char *plain = bare ? g_regex_replace(names, bare, -1, 0, prefix, 0, NULL) : NULL;
+
     g_autofree char *safe = table_escape(caption, TABLE_HTML);
     const char *box = strstr(start, "viewBox=\"0 0 ");
-    int width = box ? (int)(1.4 * g_ascii_strtod(box + strlen("viewBox=\"0 0 "), NULL)) : 0;
+    const double pixels_per_unit = 1.4;
+    int width = box ? (int)(pixels_per_unit * g_ascii_strtod(box + strlen("viewBox=\"0 0 "), NULL)) : 0;
     g_autofree char *name = name_of(file), *data = data_of(file, name);
     g_string_append_printf(page->out,
                            "<figure style=\"width:%dpx\" data-name=\"%s\" data-table=\"%s\">"
@@ -83,6 +95,7 @@ void page_figures_inline(Page *page)
 {
     if (page->samples->error)
         return;
+
     g_autoptr(GError) why = NULL;
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) captions = g_ptr_array_new_with_free_func(g_free);
@@ -94,6 +107,7 @@ void page_figures_inline(Page *page)
                         .add_figures = plot_choice_sensitivity };
     if (work)
         (void)plot_samples(&order, page->samples, drawn, &why);
+
     if (drawn->len || why) {
         g_string_append(page->out, "<section class=\"more\" id=\"figures\">\n<h2>Figures</h2>\n<div>\n");
         for (guint i = 0; i < drawn->len; i++)
@@ -102,6 +116,7 @@ void page_figures_inline(Page *page)
             page_paragraph(page, why->message);
         g_string_append(page->out, "</div>\n</section>\n");
     }
+
     if (!work)
         return;
     g_autofree char *data = g_build_filename(work, "data", NULL);

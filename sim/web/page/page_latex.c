@@ -49,9 +49,11 @@ void page_latex_table(Page *page, Table *table, const char *caption)
     g_autoptr(GString) whole = g_string_new("");
     table_end(table, TABLE_LATEX, whole);
     g_auto(GStrv) lines = g_strsplit(whole->str, "\n", -1);
+
     g_autofree char *safe = table_escape(caption, TABLE_LATEX), *stem = g_strdup(page->samples->stem);
     g_strcanon(stem, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS, '-');
     *safe = g_ascii_toupper(*safe);
+
     for (guint first = 0; first < rows; first += PAGE_ROWS) {
         g_string_append_printf(page->out,
                                "\\begin{table}\\centering\n\\caption{%s%s}\\label{tab:%s-%u}\n"

@@ -66,12 +66,16 @@ static PlotAxis axis_of(const View *view, guint metric, const PlotAsk *ask, bool
         g_array_append_val(shares, g_array_index(all, Estimate, i).value);
         extent_add(&sizes, fabs(g_array_index(all, Estimate, i).value));
     }
+
     AxisWish wish = ask->y_axis;
-    if (ask->make == plot_variants && !wish.range_key) /* rows take the range of either axis */
-        wish.range_key = ask->x_axis.range_key, wish.range = ask->x_axis.range;
+    if (ask->make == plot_variants && !wish.range_key) { /* rows take the range of either axis */
+        wish.range_key = ask->x_axis.range_key;
+        wish.range = ask->x_axis.range;
+    }
     g_autofree char *label = page_label(name);
     PlotAxis axis = axis_new(label, measure_scale(name, sizes.most), &wish);
     axis_show_missed(&axis, name, shares);
+
     for (guint i = 0; i < all->len; i++) {
         Estimate mean = digits_scaled(axis_estimate(&axis, g_array_index(all, Estimate, i)), axis.scale.factor);
         extent_add(&means, mean.value);
@@ -79,11 +83,14 @@ static PlotAxis axis_of(const View *view, guint metric, const PlotAsk *ask, bool
         extent_add(&bands, mean.value >= 0 && mean.low < 0 ? 0 : mean.low);
         extent_add(&bands, axis.is_share && mean.value <= 100 && mean.high > 100 ? 100 : mean.high);
     }
+
     bool fine = !samples->error;
     axis_fit_marks(&axis, &means, &bands, means.most > 20 * means.least, NULL, samples);
     if (fine)
         g_clear_error(&samples->error); /* the section of the figures reports it */
-    *cut = axis_share(&axis, means.least) < -1e-6 || axis_share(&axis, means.most) > 1 + 1e-6;
+
+    const double rounding_error = 1e-6;
+    *cut = axis_share(&axis, means.least) < -rounding_error || axis_share(&axis, means.most) > 1 + rounding_error;
     return axis;
 }
 
@@ -110,6 +117,7 @@ static char *value_text(const char *text, const PlotAxis *axis, double value)
                                  &interval);
     if (number)
         return g_strconcat(number, "\u00a0%", NULL);
+
     GString *brief = g_string_new(text); /* small figures have no room for "more than" */
     g_string_replace(brief, "more than ", ">", 1);
     return g_string_free(brief, FALSE);
@@ -124,11 +132,13 @@ static void add_cell(JsonBuilder *json, const Samples *samples, guint cell, guin
         json_builder_add_null_value(json);
         return;
     }
+
     bool exact = !isfinite(mean.low);
     double low = exact ? mean.value : mean.low, high = exact ? mean.value : mean.high, f = axis->scale.factor;
     g_autofree char *text = value_text(compared, axis, mean.value);
     if (mean.value >= 0 && !(mean.least < 0))
         low = fmax(low, 0);
+
     json_add(json, "[%f, %f, %f, %s", mean.value * f, low * f, high * f, text);
     if (variant && findings) {
         g_autofree char *verdict = finding_verdict(&findings[cell]);
@@ -141,11 +151,13 @@ static void add_metric(JsonBuilder *json, const Samples *samples, guint metric, 
 {
     json_add(json, "{ label: %s, unit: %s, scale: { low: %f, high: %f, log: %d, zero: %d, cut: %d }, cells: [",
              axis->title, axis->scale.unit, axis->low, axis->high, axis->log, axis->zero, cut);
+
     g_autofree Finding *findings = samples->variants->len == 2 ? comparison_findings(samples, 0, metric) : NULL;
     guint points = samples->points->len;
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func((GDestroyNotify)g_strfreev);
     for (guint p = 0; p < points; p++)
         g_ptr_array_add(texts, compared_texts(samples, p, metric));
+
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < points; p++)
             add_cell(json, samples, v * points + p, metric, axis, findings, ((char **)texts->pdata[p])[v]);
@@ -175,10 +187,12 @@ void page_metrics(JsonBuilder *json, const Page *page, const GPtrArray *asked, c
         g_clear_error(&samples->error); /* the section of the figures reports it */
     if (!variants)
         variants = plot_variants_of(samples, &(PlotAsk){ 0 });
+
     json_add(json, "shown: [");
     for (guint i = 0; i < variants->len; i++)
         json_add(json, "%d", g_array_index(variants, guint, i));
     json_add(json, "], metrics: [");
+
     PlotAxis first = { 0 };
     for (guint i = 0; i < page->chosen->len; i++) {
         bool cut;

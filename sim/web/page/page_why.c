@@ -43,20 +43,24 @@ void page_why(JsonBuilder *json, PageWhy *state, Samples *samples, gint64 id, co
         missed |= picture->node[i].state == PICTURE_CUT_OFF;
     if (!missed || picture->number < 0 || state->reasons > REASONS_MOST)
         return;
+
     if (!state->tried)
         state->plan = replay_plan(samples, NULL);
     state->tried = true;
     WhyRun run;
     if (!state->plan || !run_of(samples, state->plan, id, &run))
         return;
+
     double seconds = world_seconds(state->plan->scenarios[run.variant * state->plan->point_count + run.point]);
     if (!(state->seconds + RUNS_USUAL * seconds <= SECONDS_MOST))
         return;
+
     WhyQuestion question = { NODE_NONE, (uint32_t)picture->number, picture->workload, .each = true };
     g_autoptr(Why) why = replay_why(&run, &question, NULL, NULL);
     state->seconds += (why ? why->runs : RUNS_USUAL) * seconds;
     if (why)
         state->seconds += why->untried->len * FULL_BUDGET_S;
+
     g_autofree NodeId *shown = g_new(NodeId, picture->nodes);
     if (why && agrees(why, picture, shown))
         state->reasons += why_for_page(json, why, shown, picture->nodes);
