@@ -21,7 +21,7 @@ static inline void item_fetch(const void *item, size_t offset, const void *loade
     line_fetch(item ? (const char *)item + offset : loaded);
 }
 
-static inline void turns_fetch(const Line *line)
+static inline void turns_fetch(const FairQueue *line)
 {
     item_fetch(line->fresh.head, 0, line);
     item_fetch(line->again.head, 0, line);
@@ -72,6 +72,7 @@ static inline void signal_step_2(const Prefetch *prefetch, FetchPlan *plan, cons
         plan->part = PART_PIECE;
         incoming_slot_fetch(world, event->to, event->from);
     }
+
     /* A small message needs the downlink so briefly that its turn comes too soon for these steps. */
     if (signal_has_body(signal) && (!host->receiving || signal->bytes <= SEGMENT))
         delivery_plan(prefetch, plan, event->to, signal->content);
@@ -83,6 +84,7 @@ static ALWAYS_INLINE void link_step_2(Prefetch *prefetch, const Pending *event)
     const Host *host = &world->connections->hosts[event->to];
     FetchPlan *plan = plan_of(prefetch, event);
     *plan = (FetchPlan){ .from = event->from };
+
     if (word_is_signal(event->word)) {
         signal_step_2(prefetch, plan, event);
     } else if (event->word == TURN_UPLINK) {
@@ -96,7 +98,7 @@ static ALWAYS_INLINE void link_step_2(Prefetch *prefetch, const Pending *event)
         line_fetch(host->receiving);
         line_fetch(&host->receiving->last);
         turns_fetch(&host->down);
-        if (!line_is_empty(&host->down))
+        if (!fair_queue_is_empty(&host->down))
             incoming_slot_fetch(world, event->to, plan->from);
         if (host->receiving_content < SIGNAL_BIT)
             delivery_plan(prefetch, plan, event->to, host->receiving_content);
@@ -114,7 +116,7 @@ static inline void flow_fetch(const Flow *flow)
 static inline const Flow *flow_expected(const Host *host, const FetchPlan *plan)
 {
     if (plan->part == PART_UPLINK)
-        return (const Flow *)line_first(&host->up);
+        return (const Flow *)fair_queue_peek(&host->up);
     return plan->tag < host->count && host->peers[plan->tag].sends ? host->peers[plan->tag].out : NULL;
 }
 
@@ -135,14 +137,16 @@ static ALWAYS_INLINE void link_step_3(Prefetch *prefetch, const Pending *event)
         flow_fetch(flow_expected(host, plan));
         return;
     }
+
     if (plan->part == PART_PIECE) {
         const Incoming *in = incoming_expected(world, event);
         item_fetch(in, 0, host);
         item_fetch(in, CACHE_LINE, host);
     } else if (plan->part == PART_DOWNLINK && host->receiving) {
         item_fetch(host->receiving->first.next, 0, host);
-        item_fetch(line_first(&host->down), CACHE_LINE, host);
+        item_fetch(fair_queue_peek(&host->down), CACHE_LINE, host);
     }
+
     if (plan->message && !plan->handler)
         *plan = message_plan(prefetch, plan->tag, plan->from);
     lists_fetch(prefetch, event);
@@ -157,6 +161,7 @@ static inline void link_step_4(Prefetch *prefetch, const Pending *event)
         last_fetch(prefetch, event);
         return;
     }
+
     const Flow *flow = flow_expected(host, plan);
     if (!flow || !flow->waiting)
         return;
@@ -188,6 +193,7 @@ static inline void prefetch_connections(Prefetch *prefetch)
     if (next == prefetch->next && prefetch->begun)
         return;
     prefetch->next = next;
+
     const Pending *first = engine_ahead(engine, AHEAD_CONTENT), *second = engine_ahead(engine, AHEAD_STATE);
     const Pending *third = engine_ahead(engine, AHEAD_LISTS), *last = engine_ahead(engine, AHEAD_LAST);
     if (G_UNLIKELY(engine_bucket_begins(engine) || !prefetch->begun))

@@ -2,7 +2,7 @@
 /* The metrics of deliveries as series, by the time at which a publication was made: for the whole run, and for each set
  * of nodes.
  *
- * Each run has the latency, and the nodes reached of each set.  Other metrics are kept if Record.courses names them. */
+ * Each run has the latency, and the delivery ratio of each set.  Other metrics are kept if Record.courses names them. */
 #pragma once
 #include "world/deliveries.h"
 

@@ -32,7 +32,7 @@ typedef struct {
     SimTime turn_end;     /* when the piece of `serving` will have left */
     SiteFlow *serving;    /* the flow of the latest turn, which is not in `line`; NULL: none */
     bool planned;         /* true if an event at `turn_end` is pending; only waiting pieces need one */
-    Line line;
+    FairQueue line;
 } SiteLink;
 
 /* Counted from SITE_EVENT_FIRST, an event's word is the index of a link whose turn ends, or link_count plus the index
@@ -227,11 +227,11 @@ static void turn_begin(World *world, uint32_t at, SiteFlow *flow)
 static void flow_wait(SiteLinks *all, uint32_t at, SiteFlow *flow)
 {
     SiteLink *link = &all->links[at];
-    if (!flow->listed && (link->serving || !line_is_empty(&link->line))) {
+    if (!flow->listed && (link->serving || !fair_queue_is_empty(&link->line))) {
         map_set(&all->flows[at % SITE_DIRECTIONS], flow->key, flow);
         flow->listed = true;
     }
-    line_join(&link->line, &flow->turn);
+    fair_queue_push(&link->line, &flow->turn);
 }
 
 static void turn_finish(SiteLinks *all, uint32_t at)
@@ -252,9 +252,9 @@ static void link_serve(World *world, uint32_t at)
 {
     SiteLink *link = &world->site_links->links[at];
     if (!link->serving)
-        turn_begin(world, at, (SiteFlow *)line_next(&link->line));
+        turn_begin(world, at, (SiteFlow *)fair_queue_pop(&link->line));
 
-    link->planned = link->serving->head || !line_is_empty(&link->line);
+    link->planned = link->serving->head || !fair_queue_is_empty(&link->line);
     if (link->planned)
         event_plan(world, link->turn_end, at, at);
 }

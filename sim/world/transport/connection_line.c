@@ -25,31 +25,31 @@ static inline void append(TurnList *list, Turn *turn)
     list->tail = turn;
 }
 
-void line_join(Line *line, Turn *turn)
+void fair_queue_push(FairQueue *queue, Turn *turn)
 {
-    *turn = (Turn){ .tag = MAX(turn->tag, line->served), .ticket = line->tickets++ };
-    if (turn->tag == line->served) {
-        append(&line->fresh, turn);
-    } else if (!line->again.head || turn->tag >= line->again_tag) {
-        append(&line->again, turn);
-        line->again_tag = turn->tag;
+    *turn = (Turn){ .tag = MAX(turn->tag, queue->served), .ticket = queue->tickets++ };
+    if (turn->tag == queue->served) {
+        append(&queue->fresh, turn);
+    } else if (!queue->again.head || turn->tag >= queue->again_tag) {
+        append(&queue->again, turn);
+        queue->again_tag = turn->tag;
     } else {
-        line->heap = merge(line->heap, turn);
+        queue->heap = merge(queue->heap, turn);
     }
 }
 
-Turn *line_next(Line *line)
+Turn *fair_queue_pop(FairQueue *queue)
 {
-    Turn *turn = line_first(line);
+    Turn *turn = fair_queue_peek(queue);
     if (!turn)
         return NULL;
 
-    if (turn == line->fresh.head)
-        line->fresh.head = turn->right;
-    else if (turn == line->again.head)
-        line->again.head = turn->right;
+    if (turn == queue->fresh.head)
+        queue->fresh.head = turn->right;
+    else if (turn == queue->again.head)
+        queue->again.head = turn->right;
     else
-        line->heap = merge(turn->left, turn->right);
-    line->served = turn->tag;
+        queue->heap = merge(turn->left, turn->right);
+    queue->served = turn->tag;
     return turn;
 }

@@ -11,7 +11,7 @@
 /* The place of a connection among those that wait for an access link. */
 typedef struct Turn {
     struct Turn *left, *right; /* its children in a heap; in a list, `right` is the next one */
-    uint64_t tag;              /* bytes that it has been served, on the scale of Line.served */
+    uint64_t tag;              /* bytes that it has been served, on the scale of FairQueue.served */
     uint64_t ticket;           /* of equal tags, the lower ticket is first */
 } Turn;
 
@@ -28,11 +28,11 @@ typedef struct {
     uint64_t again_tag; /* tag of again.tail */
     uint64_t served;    /* tag of the last turn */
     uint64_t tickets;
-} Line;
+} FairQueue;
 
-static inline bool line_is_empty(const Line *line)
+static inline bool fair_queue_is_empty(const FairQueue *queue)
 {
-    return !((uintptr_t)line->fresh.head | (uintptr_t)line->again.head | (uintptr_t)line->heap);
+    return !((uintptr_t)queue->fresh.head | (uintptr_t)queue->again.head | (uintptr_t)queue->heap);
 }
 
 static inline bool turn_is_before(const Turn *a, const Turn *b)
@@ -40,22 +40,22 @@ static inline bool turn_is_before(const Turn *a, const Turn *b)
     return a->tag != b->tag ? a->tag < b->tag : a->ticket < b->ticket;
 }
 
-/* The turn that line_next() would return. */
-static inline Turn *line_first(const Line *line)
+/* The turn that fair_queue_pop() would return. */
+static inline Turn *fair_queue_peek(const FairQueue *queue)
 {
-    Turn *first = line->fresh.head, *again = line->again.head, *heap = line->heap;
+    Turn *first = queue->fresh.head, *again = queue->again.head, *heap = queue->heap;
     if (again && (!first || turn_is_before(again, first)))
         first = again;
     return heap && (!first || turn_is_before(heap, first)) ? heap : first;
 }
 
-void line_join(Line *line, Turn *turn);
-Turn *line_next(Line *line); /* removes the first turn; NULL: there is none */
+void fair_queue_push(FairQueue *queue, Turn *turn);
+Turn *fair_queue_pop(FairQueue *queue); /* removes the first turn; NULL: there is none */
 
-/* Like line_join() and line_next() for an empty line. */
-static inline void line_pass(Line *line, Turn *turn)
+/* Like fair_queue_push() and fair_queue_pop() for an empty queue. */
+static inline void fair_queue_pass(FairQueue *queue, Turn *turn)
 {
-    if (turn->tag > line->served)
-        line->served = turn->tag;
-    turn->tag = line->served;
+    if (turn->tag > queue->served)
+        queue->served = turn->tag;
+    turn->tag = queue->served;
 }

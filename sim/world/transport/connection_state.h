@@ -96,7 +96,7 @@ typedef struct {
 G_STATIC_ASSERT(sizeof(LinkPeer) <= 32);
 
 typedef struct Host {
-    _Alignas(CACHE_LINE) Line up;
+    _Alignas(CACHE_LINE) FairQueue up;
 
     LinkPeer *peers; /* sorted by LinkPeer.node */
     uint32_t count, room;
@@ -107,7 +107,7 @@ typedef struct Host {
     uint32_t receiving_content;
     bool up_planned; /* true if an event TURN_UPLINK is pending */
 
-    _Alignas(CACHE_LINE) Line down;
+    _Alignas(CACHE_LINE) FairQueue down;
 } Host;
 
 static inline uint64_t incoming_key(NodeId node, NodeId from)

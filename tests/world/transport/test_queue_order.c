@@ -11,13 +11,13 @@ static void the_least_served_connection_is_next(void)
     Random random = random_stream(1, "line", 0);
     Turn turns[TURNS] = { 0 };
     uint64_t tags[TURNS] = { 0 }, joined[TURNS] = { 0 }, served = 0; /* joined: the step; 0: not in line */
-    Line line = { 0 };
+    FairQueue line = { 0 };
     for (uint64_t step = 1; step < 20000; step++) {
         uint64_t chosen = random_below(&random, TURNS), best = TURNS;
         if (!joined[chosen]) {
             joined[chosen] = step;
             tags[chosen] = MAX(tags[chosen], served);
-            line_join(&line, &turns[chosen]);
+            fair_queue_push(&line, &turns[chosen]);
             continue;
         }
         for (uint64_t i = 0; i < TURNS; i++) {
@@ -26,7 +26,7 @@ static void the_least_served_connection_is_next(void)
             if (best == TURNS || tags[i] < tags[best] || (tags[i] == tags[best] && joined[i] < joined[best]))
                 best = i;
         }
-        g_assert_true(line_next(&line) == &turns[best]);
+        g_assert_true(fair_queue_pop(&line) == &turns[best]);
         joined[best] = 0;
         served = tags[best];
         turns[best].tag = tags[best] += 1 + random_below(&random, 4);
