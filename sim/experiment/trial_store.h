@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The memory of the runner (trials.h): the tables `changed_run`, `changed_metric` and `changed_result`, in results.db
+/* The cache of the runner (trials.h): the tables `changed_run`, `changed_metric` and `changed_result`, in results.db
  * or only in memory. */
 #pragma once
 #include "world/trial.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The runner of trials (world/trial.h).  All questions use it.
+/* The runner of trials (world/trial.h).  All analysis commands use it.
  *
  * It does them on the workers, and shows the progress.  A trial with a name is done only once.  Of its rows, it keeps
  * only metrics, node_results and remarks.  No result depends on the number of workers. */
