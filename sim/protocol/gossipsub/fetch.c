@@ -35,7 +35,7 @@ static void items_fetch(const State *state, const Upcoming *event)
 {
     const Message *message = event->message;
     uint32_t publication = publication_of(event);
-    const Cached *entry = publication != PUBLICATION_NONE ? map_find(&state->entries, publication) : NULL;
+    const CacheEntry *entry = publication != PUBLICATION_NONE ? map_find(&state->entries, publication) : NULL;
     if (entry)
         memory_fetch(entry, sizeof *entry);
 

@@ -85,7 +85,7 @@ typedef struct {
     uint64_t order;    /* chooses the order of this pass over the members */
     uint64_t position; /* place in this order */
     SimTime due;       /* time of the next tick */
-    SimTime deadline;  /* end of the probe that is under way */
+    SimTime deadline;  /* end of the current probe */
     uint64_t timer;
     NodeId target;        /* NODE_NONE between two probes */
     uint32_t incarnation; /* that of the target when the probe began */

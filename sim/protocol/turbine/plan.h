@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Who gets a packet from whom.  Every node computes the same answer from the weights and a seed that all know. */
+/* The order of the nodes in a packet's tree.  Every node computes it from the weights and a shared seed. */
 #pragma once
 #include "protocol/packets.h"
 
