@@ -20,6 +20,7 @@ static void list_publications(Survey *survey)
         const Publication *public = &state->public;
         if (public->published < world->warmup || public->source == NODE_NONE)
             continue;
+
         Surveyed one = {
             .at = public->published,
             .source = public->source,
@@ -41,6 +42,7 @@ Survey *survey_new(const Scenario *scenario, uint64_t seed, GError **error)
     survey->world = world_prepared(scenario, seed, &(Recording){ 0 });
     survey->world.result = result_new();
     survey->world.warmup = MAX(scenario->settings.warmup, 0);
+
     if (!world_set_up(&survey->world, error))
         return NULL;
     list_publications(survey);

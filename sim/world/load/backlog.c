@@ -54,6 +54,7 @@ static double connections_backlog(World *world, NodeId node, double rate)
 {
     if (!world->connections)
         return 0;
+
     const Host *host = &world->connections->hosts[node];
     int64_t bytes = 0;
     for (uint32_t i = 0; host->waiting && i < host->count; i++)
@@ -122,12 +123,14 @@ void backlog_sample(World *world)
 {
     if (!world->access || !world->scenario->record.courses)
         return;
+
     SeriesRow rows[] = { { "upload_queue_max_ms", (double)world->now / 1e9, 0 },
                          { "upload_queue_mean_ms", (double)world->now / 1e9, 0 } };
     g_auto(GStrv) drawn = parse_list(world->scenario->record.courses);
     if (!g_strv_contains((const char *const *)drawn, rows[0].name) &&
         !g_strv_contains((const char *const *)drawn, rows[1].name))
         return;
+
     uint32_t count = 0;
     for (NodeId v = 0; v < world->nodes; v++) {
         double rate = access_rate(world, STAGE_UPLOAD, v);
@@ -138,6 +141,7 @@ void backlog_sample(World *world)
         rows[1].value += ms;
         count++;
     }
+
     if (!count)
         return;
     rows[1].value /= count;
