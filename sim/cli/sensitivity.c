@@ -27,9 +27,8 @@ static char *metric, *point, *directory;
 static gboolean fresh;
 
 static const GOptionEntry options[] = {
-    { "metric", 0, 0, G_OPTION_ARG_STRING, &metric, "the metric to watch (default: that of the answer)", "NAME" },
-    { "point", 0, 0, G_OPTION_ARG_STRING, &point, "number of the sweep point, from 0 (default: that of the answer)",
-      "N" },
+    { "metric", 0, 0, G_OPTION_ARG_STRING, &metric, "metric to analyze (default: the main metric)", "NAME" },
+    { "point", 0, 0, G_OPTION_ARG_STRING, &point, "sweep point, from 0 (default: one where the variants differ)", "N" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-sensitivity)", "DIR" },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
@@ -230,14 +229,15 @@ const Command command_sensitivity = {
     .name = "sensitivity",
     .usage = "SCENARIO [--metric NAME] [--point N] [options]",
     .summary = "find the assumptions that decide the answer",
-    .details = "Changes each key that applies, one at a time, also those that the scenario does not write: halved, "
-               "doubled, flipped, or to its other choices.  Names the few keys that reverse the order of the variants, "
-               "erase a difference, or move the answer or the delivery ratio by at least 10 % (a share: by 2 "
-               "points).  A written quantity that acts at most in proportion is only counted.  Without --metric, "
-               "an answer that is not a time is followed by one about latency_p99_ms.\n\n"
-               "One run screens each change; the best eight are tested with new seeds, and only these are reported.  "
-               "The cost is printed first.  The runs are stored, so the same command continues after Ctrl-C.  Draws "
-               "sensitivity.svg; `banyan plot` draws it in other formats.",
+    .details =
+        "Changes each key that applies, one at a time, including those left at their defaults: halved, "
+        "doubled, flipped, or to its other choices.  Names the few keys that reverse the order of the variants, "
+        "erase a difference, or move the metric or the delivery ratio by at least 10 % (a share: by 2 "
+        "points).  An explicit parameter with an at most proportional effect is only counted.  Without --metric, "
+        "a metric that is not a time is followed by a table for latency_p99_ms.\n\n"
+        "One run screens each change; the best eight are tested with new seeds, and only these are reported.  "
+        "The cost is printed first.  The runs are stored, so the same command continues after Ctrl-C.  Draws "
+        "sensitivity.svg; `banyan plot` draws it in other formats.",
     .options = options,
     .least = 1,
     .most = 1,

@@ -72,7 +72,7 @@ const Command command_tune = {
                "maximum 99 %, unless another [expect] names their share.\n\n"
                "Each setting gets 3 runs; then only the cheapest that can still win get more, up to replications-max.  "
                "The winner is confirmed with new seeds, and with enough crashes.  The runs are stored, so the same "
-               "command continues after Ctrl-C, and `banyan plot` draws benefit against cost.\n\n"
+               "command continues after Ctrl-C, and `banyan plot` draws benefit versus cost.\n\n"
                "Exit status: 0 a setting was found; 3 no setting meets the goals; otherwise as for `run`.",
     .options = options,
     .least = 1,

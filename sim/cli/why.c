@@ -210,11 +210,11 @@ const Command command_why = {
     .usage = "SCENARIO|RESULTS [--only VARIANT:POINT:REPLICATION] [--node N] [--publication P]",
     .summary = "say why nodes missed publications, or got them late",
     .details =
-        "Repeats one run, finds out what its misses are due to, names the nodes and links that cost most, and "
-        "tells the story of one node.  Without --only, it explains the variant and sweep point with the "
+        "Repeats one run, finds the causes of missed deliveries, names the nodes and links responsible, and "
+        "traces one node.  Without --only, it explains the variant and sweep point with the "
         "lowest delivery ratio.  With --node, it lists each copy that was, or would have been, on its way to this node; "
         "if the node was reached, it shows where the time of each hop went.\n\n"
-        "It also divides the time of the late deliveries, or of the slowest 1 %, and draws it as why.svg.  It "
+        "It also breaks down the latency of the late deliveries, or of the slowest 1 %, and draws it as why.svg.  It "
         "names the link, processor, failure, parameter or other workload that a repeated run shows to delay "
         "them, or else lists the suspects that it tried.\n\n"
         "Each miss has one cause.  too_late (after the deadline) and run_ended (it arrives if the run goes on) "

@@ -120,12 +120,12 @@ const Command command_worst = {
     .summary = "search for the crashes or cut links that hurt most",
     .details =
         "For each variant, searches for the K failures that lower the delivery ratio most, in one "
-        "replication.  Sources are spared, and the failures of the scenario stay.  Prints the result next to "
+        "replication.  Sources are spared, and the scenario's own failures remain.  Prints the result next to "
         "that of K random failures, and a [failure] section that reproduces it; draws the overlay as worst.svg.\n\n"
         "If --runs allows it, all choices are tried.  Otherwise the candidates come from minimum cuts of the "
         "overlay and of the paths that delivered.  Each is judged by a run, and the best are improved by "
-        "exchanging one failure at a time.  Then a worse choice may exist.\n\n"
-        "The result is repeated with new seeds of the protocol, which tells a weak spot from chance.",
+        "exchanging one failure at a time.  This search can miss the worst case.\n\n"
+        "The result is repeated with new seeds of the protocol, which distinguishes a weak spot from chance.",
     .options = options,
     .least = 1,
     .most = 1,
