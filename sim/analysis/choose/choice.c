@@ -35,6 +35,7 @@ static uint32_t confirming_runs(const Choice *choice)
     bool all_or_nothing = choice->scale.span_s == 0;
     for (guint i = 0; i < plan->expects->len; i++)
         all_or_nothing |= tuning_is_exact(plan->expects->pdata[i]);
+
     bool risky = all_or_nothing && (choice->scale.lossy || plan->scenarios[0]->failures->len);
     uint32_t least = risky ? CONFIRMING_RISKY : CONFIRMING;
     return CLAMP(plan->replications, least, CONFIRMING_MOST);
@@ -62,6 +63,7 @@ bool choice_prepare(Choice *choice, Question *question, const char *metric, GErr
                          "--minimize: more of '%s' is better, so it is no cost; make it a goal "
                          "in an [expect] section",
                          metric);
+
     uint64_t seed = random_replication_seed(plan->seed, plan->first_replication);
     if (!scale_measure(&choice->scale, question, seed, error))
         return false;
@@ -174,6 +176,7 @@ static Trial trial_of(const Choice *choice, const Wanted *wanted)
     uint32_t replication = wanted->run->trial.name.replication;
     double events = (double)EVENTS_PER_PACKET * choice->scale.nodes * (wanted->setup->packets + SPARE_PACKETS);
     events = fmin(events * wanted->setup->length * (wanted->contender->family ? 1 : OWN_FACTOR), 1e17);
+
     return (Trial){
         .scenario = wanted->setup->edited->scenario,
         .seed = random_replication_seed(plan->seed, replication),
@@ -240,6 +243,7 @@ static bool run_wanted(Choice *choice, Trials *trials, GArray *wanted, GError **
     g_autofree Trial *list = g_new(Trial, wanted->len);
     for (guint i = 0; i < wanted->len; i++)
         list[i] = trial_of(choice, &g_array_index(wanted, Wanted, i));
+
     bool done = trials_run(trials, list, wanted->len, error);
     for (guint i = 0; i < wanted->len; i++) {
         Measured *run = g_array_index(wanted, Wanted, i).run;
@@ -315,6 +319,7 @@ static int by_standing(gconstpointer a, gconstpointer b, gpointer metric)
     bool meets = x->verdict == VERDICT_MEETS;
     if (meets != (y->verdict == VERDICT_MEETS))
         return meets ? -1 : 1;
+
     double first = meets ? known(standing_mean(x, metric)) : x->shortfall;
     double second = meets ? known(standing_mean(y, metric)) : y->shortfall;
     if (first != second)
@@ -338,10 +343,12 @@ static void rank(Choice *choice)
         choice->meeting++;
     if (!choice->meeting)
         return;
+
     double least = known(standing_mean(list, choice->metric)), tied = least + CHOICE_TIE * fabs(least);
     for (guint i = 1; i < choice->meeting && known(standing_mean(&list[i], choice->metric)) <= tied; i++)
         if (standing_mean(&list[i], CHOICE_LATENCY) < standing_mean(&list[best], CHOICE_LATENCY))
             best = i;
+
     Standing winner = list[best];
     memmove(list + 1, list, best * sizeof *list);
     list[0] = winner;
@@ -356,11 +363,13 @@ static Trials *trials_open(const Choice *choice, const Experiment *experiment, G
     unsigned workers;
     if (!experiment_workers(experiment, &workers, error))
         return NULL;
+
     if (experiment->fresh || !g_file_test(file, G_FILE_TEST_EXISTS)) {
         g_autoptr(Store) store = store_open(directory, choice->question->written, experiment->overrides, true, error);
         if (!store)
             return NULL;
     }
+
     g_autoptr(Trials) trials = trials_new(workers, experiment->progress);
     return trials_store(trials, directory, error) ? g_steal_pointer(&trials) : NULL;
 }
@@ -378,12 +387,14 @@ static bool decide_all(Choice *choice, Trials *trials, GError **error)
         }
         if (!wanted->len)
             break;
+
         trials_expect(trials, MAX(expected, wanted->len));
         if (!run_wanted(choice, trials, wanted, error))
             return false;
         if (first && !check_first_runs(choice, wanted, error))
             return false;
     }
+
     rank(choice);
     return true;
 }

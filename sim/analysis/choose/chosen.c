@@ -38,6 +38,7 @@ bool chosen_may_replace(const Experiment *experiment, const Question *question, 
                          "%s is the question, and the answer would replace it; choose another "
                          "directory with -o",
                          chosen);
+
     if (experiment->fresh || has(directory, CHOICE_SEARCH "/" RESULTS))
         return true;
     if (!has(directory, RESULTS) && !has(directory, CHOICE_FILE))
@@ -57,6 +58,7 @@ static void write_front(GString *text, const Choice *choice)
         g_string_append(text, "x-scale = log\n");
     if (choice->meeting > POINTS_IN_ONE_COLUMN)
         g_string_append(text, "size = 170 x 110 mm\n");
+
     double limit_ms = limit_of(&choice->limit, CHOICE_LATENCY);
     g_autofree char *rounded = digits_format("%.2e", limit_ms), *limit = format_number(g_ascii_strtod(rounded, NULL));
     if (limit_ms > 0)
@@ -85,6 +87,7 @@ static bool store_runs(const Choice *choice, const Plan *plan, const char *direc
     g_autoptr(Store) store = store_open(directory, plan, NULL, true, error);
     if (!store)
         return false;
+
     for (uint64_t run = 0; run < (uint64_t)choice->meeting * choice->confirming; run++) {
         RunKey key = numbering_key(plan, run);
         const Measured *measured = choice->standings[run % choice->meeting].runs->pdata[run / choice->meeting];
@@ -211,6 +214,7 @@ static bool write_answer(const Choice *choice, const char *directory, const char
     g_autoptr(GError) why = NULL;
     if (!g_file_set_contents(path, text, -1, &why))
         return error_set(error, SIM_ERROR_FILE, "%s", why->message);
+
     g_autoptr(Plan) plan = plan_parse(text, strlen(text), path, NULL, error);
     if (plan)
         plan->precision = NAN;

@@ -27,8 +27,8 @@ static void setup_free(gpointer data)
 static void contender_free(gpointer data)
 {
     Contender *contender = data;
-    for (guint i = 0; i < contender->ladder_count; i++)
-        g_strfreev(contender->ladders[i].values);
+    for (guint i = 0; i < contender->dimension_count; i++)
+        g_strfreev(contender->dimensions[i].values);
     g_hash_table_unref(contender->by_picks);
     g_hash_table_unref(contender->by_text);
     g_free(contender->name);
@@ -65,6 +65,7 @@ static Edited *edited_with(const Contender *contender, const Ini *keys, const In
         add_edits(edits, keys);
     if (workload)
         add_edits(edits, workload);
+
     const Plan *plan = keys ? question->base : question->written;
     return plan_edit(plan, contender->variant, 0, (const Edit *)(void *)edits->data, edits->len);
 }
@@ -85,6 +86,7 @@ static bool drop_idle_keys(Ini *keys, const Edited *edited)
             dropped = true;
         }
     }
+
     faults_free(idle);
     return dropped;
 }
@@ -113,6 +115,7 @@ static Setup *setup_new(const Contender *contender, const Picks *picks)
     setup->runs = g_hash_table_new_full(NULL, NULL, NULL, measured_free);
     setup->length = 1;
     setup->packets = contender->scale->packets;
+
     setup->keys = contender->family ? values_keys(contender, picks, &setup->packets) : NULL;
     setup->edited = edited_with(contender, setup->keys, NULL);
     if (!contender->family) {
@@ -121,6 +124,7 @@ static Setup *setup_new(const Contender *contender, const Picks *picks)
         edited_free(setup->edited);
         setup->edited = edited_with(contender, setup->keys, NULL);
     }
+
     GString *text = g_string_new("");
     sections_write_keys(text, setup->keys, NULL);
     setup->text = g_string_free(text, FALSE);
@@ -152,12 +156,15 @@ Setup *contender_setup(Contender *contender, const Picks *picks)
     Setup *setup = g_hash_table_lookup(contender->by_picks, key);
     if (setup)
         return setup;
+
     Setup *made = setup_new(contender, picks);
     setup = g_hash_table_lookup(contender->by_text, made->text);
     if (setup)
         setup_free(made);
-    else
-        g_hash_table_insert(contender->by_text, made->text, setup = made);
+    else {
+        setup = made;
+        g_hash_table_insert(contender->by_text, setup->text, setup);
+    }
     g_hash_table_insert(contender->by_picks, g_steal_pointer(&key), setup);
     return setup;
 }
@@ -182,9 +189,9 @@ static bool make_valid(Contender *contender, Picks *start)
     if (contender_setup(contender, start)->edited->scenario)
         return true;
 
-    for (guint i = contender->scope_count; i < contender->ladder_count; i++) {
+    for (guint i = contender->scope_count; i < contender->dimension_count; i++) {
         Picks other = *start;
-        for (other.of[i] = 0; other.of[i] < contender->ladders[i].count; other.of[i]++) {
+        for (other.of[i] = 0; other.of[i] < contender->dimensions[i].count; other.of[i]++) {
             if (!contender_setup(contender, &other)->edited->scenario)
                 continue;
             *start = other;
@@ -232,6 +239,7 @@ static void add_own(GPtrArray *contenders, const Question *question, const Quest
         g_string_new(question->has_variants ? plan->variants[variant] : plan->scenarios[0]->protocol.variant->name);
     while (is_taken(contenders, name->str))
         g_string_append(name, "-own");
+
     Contender *contender = contender_new(question, scale, name->str);
     contender->variant = variant;
     g_ptr_array_add(contenders, contender);
@@ -244,12 +252,13 @@ GPtrArray *contenders_new(const Question *question, const QuestionScale *scale, 
     for (unsigned i = 0; (family = family_at(i)); i++) {
         g_autoptr(Contender) contender = contender_new(question, scale, family->name);
         contender->family = family;
-        values_add_ladders(contender);
+        values_add_dimensions(contender);
         if (suits_overlay(family, question) && find_starts(contender))
             g_ptr_array_add(contenders, g_steal_pointer(&contender));
         else
             g_ptr_array_add(unfit, (gpointer)family->name);
     }
+
     for (uint32_t v = 0; question->has_own && v < question->written->variant_count; v++)
         add_own(contenders, question, scale, v);
     return contenders;

@@ -5,7 +5,7 @@
 #include "analysis/choose/scale.h"
 #include "scenario/edit.h"
 
-enum { LADDERS_MOST = 32 };
+enum { MAX_DIMENSIONS = 32 };
 
 /* The values that one key can take. */
 typedef struct {
@@ -14,11 +14,11 @@ typedef struct {
     guint count;
     bool ordered;  /* the values are numbers, so only the next ones are worth a try */
     bool optional; /* as in FamilyKey */
-} Ladder;
+} Dimension;
 
-/* For each ladder, the index of its value. */
+/* For each dimension, the index of its value. */
 typedef struct {
-    uint8_t of[LADDERS_MOST];
+    uint8_t of[MAX_DIMENSIONS];
 } Picks;
 
 /* A setting as a scenario.  Picks that differ only in keys without an effect share it. */
@@ -38,11 +38,11 @@ typedef struct {
     const QuestionScale *scale;
     const Family *family; /* NULL: a variant of the user */
     uint32_t variant;     /* without a family: its index in question->written */
-    Ladder ladders[LADDERS_MOST];
-    guint ladder_count;
-    guint scope_count; /* the first ladders restrict the overlay to sites or to a group, unless they are at 0 */
+    Dimension dimensions[MAX_DIMENSIONS];
+    guint dimension_count;
+    guint scope_count; /* the first dimensions restrict the overlay to sites or to a group, unless they are at 0 */
     Picks start;
-    Picks unrestricted;             /* the start with these ladders at 0 */
+    Picks unrestricted;             /* the start with these dimensions at 0 */
     GHashTable *by_picks, *by_text; /* the setups so far */
 } Contender;
 
@@ -58,8 +58,8 @@ Setup *contender_longer(const Contender *contender, Setup *setup);
 
 /* ---- values.c ---- */
 
-/* Adds the ladders of the family, and those that all families share, and sets the start. */
-void values_add_ladders(Contender *contender);
+/* Adds the dimensions of the family, and those that all families share, and sets the start. */
+void values_add_dimensions(Contender *contender);
 
 /* Returns the keys of a setting of a family, and sets *packets as in Setup.  Free them. */
 Ini *values_keys(const Contender *contender, const Picks *picks, double *packets);

@@ -10,8 +10,8 @@
  * a goal of 100 % has a factor too. */
 #define REMAINDER 1e-4
 
-#define SMALLEST_SHORTFALL 1e-6
-#define WITHOUT_VALUE 100.0
+#define SMALLEST_SHORTFALL 1e-6 /* any miss must be positive, because 0 means that the goals are met */
+#define WITHOUT_VALUE 100.0     /* shortfall of a metric that was not measured */
 
 extern const Metric metric_delivery;
 
@@ -41,6 +41,7 @@ static double miss_of(const Expect *goal, double value)
 {
     if (expectation_holds(goal, value))
         return 0;
+
     double least = goal_least(goal), most = goal_most(goal), factor = 1;
     if (value < least && least <= 1 && measure_is_share(goal->metric))
         factor = (1 - value + REMAINDER) / (1 - least + REMAINDER);
@@ -61,6 +62,7 @@ static double goal_shortfall(const Expect *goal, guint index, const Measured *co
         values[i] = goal->pooled ? row->numerator : row->value;
         denominators[i] = row->denominator;
     }
+
     Estimate estimate = goal->pooled ? statistics_ratio(values, denominators, count, SAMPLES_CONFIDENCE)
                                      : statistics_mean(values, count, SAMPLES_CONFIDENCE);
     if (isnan(estimate.value))

@@ -30,6 +30,7 @@ void limit_paths(const Survey *survey, NodeId source, SimTime *times)
         waiting[v] = v;
         times[v] = v == source ? 0 : SIM_NEVER;
     }
+
     for (uint32_t nearest = source; open;) { /* Dijkstra's algorithm on a complete graph */
         NodeId from = waiting[nearest];
         waiting[nearest] = waiting[--open];
@@ -98,6 +99,7 @@ static void bounds_find(Bounds *bounds, const Survey *survey, SimTime deadline, 
     g_autofree SimTime *paths = g_new0(SimTime, nodes);
     g_autofree uint64_t *sorted = g_new(uint64_t, nodes);
     double all_uploads = limit_all_uploads(survey);
+
     for (guint i = 0; i < list->len; i++) {
         const Surveyed *one = &g_array_index(list, Surveyed, i);
         if (!i || one[-1].source != one->source) {
@@ -109,6 +111,7 @@ static void bounds_find(Bounds *bounds, const Survey *survey, SimTime deadline, 
         }
         if (!i || by_source(one - 1, one) || one[-1].bytes != one->bytes)
             receivers = receivers_sort(survey, one, paths, sorted);
+
         SimTime allowed = MIN(survey_end(survey) - one->at, deadline >= 0 ? deadline : SIM_NEVER);
         for (uint32_t m = 1; m <= receivers; m++) {
             SimTime time = MAX((SimTime)sorted[m - 1], limit_copies(one, m, all_uploads));
@@ -203,6 +206,7 @@ static char *goal_beyond(const Expect *goal, const Limit *limit, const Bounds *b
         least += least_latency_ms(&bounds[r], latency->quantile, reach_of_one) / runs;
     if (!(least > goal_most(goal) * BEYOND))
         return NULL;
+
     g_autofree char *label = measure_label(goal->metric), *value = measure_value(goal->metric, least);
     return g_strdup_printf("no protocol can bring its %s below %s", label, value);
 }
@@ -225,10 +229,12 @@ static void find_beyond(Limit *limit, const Question *question, const Bounds *bo
         why = g_strdup_printf("as a continuous stream, the workload needs at least %s %% of some %s with any protocol",
                               use, capacity_link_name(bottleneck));
     }
+
     for (guint i = 0; !why && i < goals->len; i++)
         why = goal_beyond(goals->pdata[i], limit, bounds, runs, reach);
     if (!why)
         return;
+
     limit->proved = !question->base->scenarios[0]->failures->len || (limit->reach == 0 && reach > 0);
     limit->beyond =
         g_strdup_printf("The goal lies beyond the physical limit%s: %s.%s", limit->proved ? "" : " if all nodes are up",
@@ -242,6 +248,7 @@ bool limit_find(Limit *limit, const Question *question, const QuestionScale *sca
     g_autofree Bounds *bounds = g_new0(Bounds, runs);
     uint32_t done = 0;
     *limit = (Limit){ .upload_use = scale->limited && scale->span_s > 0 ? 0 : NAN };
+
     for (; done < runs; done++) {
         uint64_t seed = random_replication_seed(plan->seed, (uint64_t)plan->first_replication + done);
         g_autoptr(Survey) survey = survey_new(scenario, seed, error);
@@ -257,9 +264,11 @@ bool limit_find(Limit *limit, const Question *question, const QuestionScale *sca
         for (size_t i = 0; i < SCALE_LATENCIES; i++)
             limit->latency_ms[i] += least_latency_ms(one, scale_latencies[i].quantile, 1) / runs;
     }
+
     limit->reach /= runs;
     if (done == runs)
         find_beyond(limit, question, bounds, runs);
+
     for (uint32_t r = 0; r < runs; r++)
         histogram_clear(&bounds[r].times);
     return done == runs;

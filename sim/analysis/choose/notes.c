@@ -58,6 +58,7 @@ static void note_other_conditions(GPtrArray *notes, const Standing *standing)
     }
     if (!paths->len)
         return;
+
     g_autofree char *list = layout_list(paths);
     note(notes, g_strdup_printf("%s changes %s, so it does not compete under the same conditions",
                                 standing->contender->name, list));
@@ -71,6 +72,7 @@ static void note_early_start(GPtrArray *notes, const Choice *choice)
         live_misses |= scenario_overlay(choice->standings[i].setup->edited->scenario)->live != NULL;
     if (first_s >= needed_s || !live_misses)
         return;
+
     g_autofree char *first = format_duration(choice->scale.first), *needed = measure_duration(needed_s);
     note(notes,
          g_strdup_printf("the first publication is at %s, when dynamic overlays and meshes are still forming; to "
@@ -106,11 +108,13 @@ GPtrArray *choice_notes(const Choice *choice)
     GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
     if (!choice->runs)
         return notes;
+
     for (const Standing *one = choice->standings; one < choice->standings + choice->contenders->len; one++) {
         note_unfinished(notes, one);
         if (!one->contender->family)
             note_other_conditions(notes, one);
     }
+
     if (choice->too_large)
         note(notes, g_strdup_printf("%" G_GUINT64_FORMAT " of the runs had too many events, and count as misses",
                                     choice->too_large));

@@ -57,10 +57,12 @@ static bool draft_read(Draft *draft, const char *path, const char *const *overri
 {
     if (!plan_file_read(path, &draft->bytes, &draft->length, error))
         return false;
+
     draft->faults = faults_new(path);
     Ini *file = ini_parse(draft->bytes, draft->length, draft->faults);
     if (!file)
         return true;
+
     draft->layers = layers_read(file, overrides, draft->faults);
     g_ptr_array_add(draft->layers->of_variants, ini_new());
     draft->shared = merged(draft->layers, draft->layers->of_variants->len - 1);
@@ -94,6 +96,7 @@ static bool is_of_a_kind(const Ini *shared, const Section *section, const Entry 
         (void)vocabulary_enter(&words, entry->key);
         return words.kind->params == protocol_params;
     }
+
     bool common = params_find(section->type->params, entry->key) != NULL;
     if (strcmp(section->kind, "protocol") == 0)
         return has_kind(shared, "protocol") || !common;
@@ -157,12 +160,14 @@ static void refuse_other_questions(const Draft *draft)
         faults_add(draft->faults, 1, "expect", NULL,
                    "there is no goal for all protocols to meet; add [expect goal] "
                    "with, for example, metric = delivery_ratio, op = ge and value = 99 %%");
+
     if (!first_section(draft->shared, "workload"))
         faults_add(draft->faults, 1, "workload", NULL, "section missing; add [workload NAME] with kind = publish");
     const Section *overlay = first_section(draft->shared, "overlay");
     if (!overlay || !(section_entry(overlay, "kind") || section_entry(overlay, "nodes")))
         faults_add(draft->faults, overlay ? MAX(overlay->line, 1) : 1, "overlay", NULL,
                    "the number of nodes is missing; add for example nodes = 100 to [overlay]");
+
     if (sweep)
         faults_add(draft->faults, sweep->line, "sweep", NULL,
                    "choose answers one question at a time; remove this "
@@ -213,6 +218,7 @@ static void add_goals(Question *question, const Ini *file, const Ini *shared)
         else if (strcmp(section->kind, "plot") == 0)
             note_unused(question, section, "and is not copied to chosen.ini");
     }
+
     for (guint i = 0; i < question->written->expects->len; i++) {
         const Expect *goal = question->written->expects->pdata[i];
         if (goal_is_reach(goal) && !goal->of && !goal->against)
@@ -220,6 +226,7 @@ static void add_goals(Question *question, const Ini *file, const Ini *shared)
     }
     if (!question->reach_added)
         return;
+
     g_autoptr(GString) name = g_string_new("reach");
     while (ini_section(file, section_kind("expect"), name->str))
         g_string_append(name, "-too");
@@ -249,6 +256,7 @@ static bool make_base(Question *question, const Draft *draft, GError **error)
         g_ptr_array_add(question->notes, g_strdup("[scenario] precision has no effect on the choice; for more runs, "
                                                   "raise replications"));
     add_goals(question, draft->layers->file, draft->shared);
+
     g_autoptr(GString) text = g_string_new("");
     sections_write(text, question->common, NULL);
     g_auto(GStrv) stand_ins = with_stand_ins(question, NULL);
@@ -269,6 +277,7 @@ Question *question_read(const char *path, const char *const *overrides, GError *
     g_auto(Draft) draft = { 0 };
     if (!draft_read(&draft, path, overrides, error))
         return NULL;
+
     if (!faults_count(draft.faults))
         refuse_other_questions(&draft);
     if (faults_count(draft.faults)) {
@@ -276,12 +285,14 @@ Question *question_read(const char *path, const char *const *overrides, GError *
         error_set(error, SIM_ERROR_SCENARIO, "%s", errors);
         return NULL;
     }
+
     g_autoptr(Question) question = g_new(Question, 1);
     *question = (Question){ .has_own = has_own(&draft),
                             .overlay_stays = has_kind(draft.shared, "overlay"),
                             .has_variants = first_section(draft.layers->file, "variant") != NULL,
                             .common = ini_new(),
                             .notes = g_ptr_array_new_with_free_func(g_free) };
+
     g_auto(GStrv) stand_ins = with_stand_ins(question, overrides);
     question->written = plan_parse(draft.bytes, draft.length, path,
                                    question->has_own ? overrides : (const char *const *)stand_ins, error);

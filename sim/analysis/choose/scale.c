@@ -67,6 +67,7 @@ static void measure_workloads(QuestionScale *scale, const Survey *survey, guint 
     g_autofree uint32_t *counts = g_new0(uint32_t, count);
     double total = 0;
     scale->workloads = g_new0(WorkloadSize, count);
+
     for (guint i = 0; i < publications->len; i++) {
         const Surveyed *one = &g_array_index(publications, Surveyed, i);
         scale->workloads[one->workload].bytes += (double)one->bytes;
@@ -75,6 +76,7 @@ static void measure_workloads(QuestionScale *scale, const Survey *survey, guint 
         scale->packets += one->packets;
         total += (double)one->bytes;
     }
+
     for (guint w = 0; w < count; w++) {
         scale->workloads[w].bytes /= MAX(counts[w], 1);
         scale->bytes = fmax(scale->bytes, scale->workloads[w].bytes);
@@ -124,12 +126,14 @@ bool scale_measure(QuestionScale *scale, const Question *question, uint64_t seed
     g_autoptr(Survey) survey = survey_new(scenario, seed, error);
     if (!survey)
         return false;
+
     const GArray *publications = survey_publications(survey);
     if (!publications->len || survey_nodes(survey) < 2)
         return error_set(error, SIM_ERROR_RESULT,
                          "%s: there is nothing to deliver; use two or more nodes, and publish "
                          "between the warm-up and the end of the run",
                          question->base->path);
+
     *scale = (QuestionScale){ .nodes = survey_nodes(survey),
                               .publications = publications->len,
                               .first = g_array_index(publications, Surveyed, 0).at,
@@ -138,6 +142,7 @@ bool scale_measure(QuestionScale *scale, const Question *question, uint64_t seed
     scale->bursts = stream_has_bursts(scenario);
     measure_workloads(scale, survey, scenario->workloads->len);
     measure_network(scale, survey, &scenario->network);
+
     double periods = IDLE_PERIODS + (double)PERIODS_PER_PUBLICATION * scale->publications;
     scale->period_s = fmax(scale->handover_s, (double)survey_end(survey) / SIM_S / periods);
     return true;

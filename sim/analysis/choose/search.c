@@ -32,14 +32,14 @@ typedef struct {
     bool rare_failure;                         /* the last attempt failed only in the further runs */
     bool cautious;                             /* the search ends as soon as the goals are met */
     const Setup *failed[SEARCH_CONFIRMATIONS]; /* for each attempt: the setting that was not confirmed, or NULL */
-} Search;
+} Descent;
 
 /* How good a setting is in some runs. */
 typedef struct {
     double shortfall, cost;
 } Score;
 
-static const Measured *run_of(Search *search, Setup *setup, uint32_t replication)
+static const Measured *run_of(Descent *search, Setup *setup, uint32_t replication)
 {
     Measured *run = g_hash_table_lookup(setup->runs, GUINT_TO_POINTER(replication));
     if (!run) {
@@ -52,18 +52,20 @@ static const Measured *run_of(Search *search, Setup *setup, uint32_t replication
     return run;
 }
 
-static double shortfall_of_run(const Search *search, const Measured *run)
+static double shortfall_of_run(const Descent *search, const Measured *run)
 {
     return goals_shortfall(search->goals, &run, 1, false);
 }
 
-static Score score_in(Search *search, Setup *setup, const uint32_t *seeds, guint count)
+static Score score_in(Descent *search, Setup *setup, const uint32_t *seeds, guint count)
 {
     if (!setup->edited->scenario)
         return (Score){ INFINITY, INFINITY };
+
     const Measured *runs[SEEDS_MOST] = { NULL };
     for (guint i = 0; i < count; i++)
         runs[i] = run_of(search, setup, seeds[i]);
+
     Score score = { goals_shortfall(search->goals, runs, count, false), 0 };
     for (guint i = 0; i < count; i++) {
         score.cost += isnan(runs[i]->cost) ? INFINITY : runs[i]->cost / count;
@@ -73,18 +75,18 @@ static Score score_in(Search *search, Setup *setup, const uint32_t *seeds, guint
     return score;
 }
 
-static Setup *setup_of(const Search *search, const Picks *picks)
+static Setup *setup_of(const Descent *search, const Picks *picks)
 {
     return contender_setup(search->contender, picks);
 }
 
-static Score score_of(Search *search, const Picks *picks)
+static Score score_of(Descent *search, const Picks *picks)
 {
     return score_in(search, setup_of(search, picks), search->seeds, search->seed_count);
 }
 
 /* Returns the index of the run that is farthest from the goals; of equal ones, the first. */
-static guint worst_of(const Search *search, const Measured *const *runs, guint count)
+static guint worst_of(const Descent *search, const Measured *const *runs, guint count)
 {
     guint worst = 0;
     for (guint i = 1; i < count; i++)
@@ -94,7 +96,7 @@ static guint worst_of(const Search *search, const Measured *const *runs, guint c
 }
 
 /* The seed on which the best setting does worst.  Another setting is tried on this one first. */
-static uint32_t hardest_seed(Search *search)
+static uint32_t hardest_seed(Descent *search)
 {
     const Measured *runs[SEEDS_MOST] = { NULL };
     Setup *best = setup_of(search, &search->best);
@@ -108,7 +110,7 @@ static bool saves(Score new, Score old, double share)
     return isinf(old.cost) ? isfinite(new.cost) : new.cost < old.cost - share *fabs(old.cost);
 }
 
-static bool is_better(Search *search, const Picks *other)
+static bool is_better(Descent *search, const Picks *other)
 {
     Score old = score_of(search, &search->best);
     uint32_t seed = hardest_seed(search);
@@ -122,6 +124,7 @@ static bool is_better(Search *search, const Picks *other)
                         : there.shortfall < old_there.shortfall + BAD_LUCK && saves(there, old_there, SAVING / 2);
     if (search->waits || !promises)
         return false;
+
     Score new = score_of(search, other);
     if (search->waits)
         return false;
@@ -131,13 +134,13 @@ static bool is_better(Search *search, const Picks *other)
 }
 
 /* Asks for the first runs of the values that are sure to be tried, so that they can run at the same time. */
-static void ask_ahead(Search *search, guint index)
+static void ask_ahead(Descent *search, guint index)
 {
-    const Ladder *ladder = &search->contender->ladders[index];
-    bool all = !ladder->ordered || score_of(search, &search->best).shortfall > 0;
+    const Dimension *dimension = &search->contender->dimensions[index];
+    bool all = !dimension->ordered || score_of(search, &search->best).shortfall > 0;
     uint32_t seed = hardest_seed(search);
     Picks other = search->best;
-    for (int value = 0; value < (int)ladder->count; value++) {
+    for (int value = 0; value < (int)dimension->count; value++) {
         other.of[index] = (uint8_t)value;
         if (all || ABS(value - search->best.of[index]) == 1)
             (void)score_in(search, setup_of(search, &other), &seed, 1);
@@ -145,7 +148,7 @@ static void ask_ahead(Search *search, guint index)
 }
 
 /* True if the search should look for a better setting.  Extends the trail. */
-static bool goes_on(Search *search)
+static bool goes_on(Descent *search)
 {
     bool meets = score_of(search, &search->best).shortfall == 0;
     guint length = search->trail_length;
@@ -156,32 +159,33 @@ static bool goes_on(Search *search)
 }
 
 /* While the goals are missed, tries all values of a key.  Once they are met, goes on only while the cost falls. */
-static void vary(Search *search, guint index)
+static void vary(Descent *search, guint index)
 {
-    const Ladder *ladder = &search->contender->ladders[index];
+    const Dimension *dimension = &search->contender->dimensions[index];
     int from = search->best.of[index];
     ask_ahead(search, index);
     for (int step = -1; step <= 1; step += 2) {
-        for (int value = from + step; value >= 0 && value < (int)ladder->count && goes_on(search); value += step) {
+        for (int value = from + step; value >= 0 && value < (int)dimension->count && goes_on(search); value += step) {
             Picks other = search->best;
             other.of[index] = (uint8_t)value;
             if (!setup_of(search, &other)->edited->scenario)
                 continue;
             if (is_better(search, &other))
                 search->best = other;
-            else if (ladder->ordered && score_of(search, &search->best).shortfall == 0)
+            else if (dimension->ordered && score_of(search, &search->best).shortfall == 0)
                 break;
         }
     }
 }
 
-static void descend(Search *search)
+static void descend(Descent *search)
 {
     for (int pass = 0; pass < PASSES && !search->waits; pass++) {
         Picks before = search->best;
-        for (guint i = 0; i < search->contender->ladder_count && goes_on(search); i++)
-            if (search->contender->ladders[i].count > 1)
+        for (guint i = 0; i < search->contender->dimension_count && goes_on(search); i++)
+            if (search->contender->dimensions[i].count > 1)
                 vary(search, i);
+
         bool same = memcmp(&before, &search->best, sizeof before) == 0;
         if (!goes_on(search) || same || score_of(search, &search->best).shortfall > HOPELESS)
             return;
@@ -189,14 +193,14 @@ static void descend(Search *search)
 }
 
 /* The descent stops at a local minimum.  Returns true if an end of some range is better. */
-static bool try_range_ends(Search *search)
+static bool try_range_ends(Descent *search)
 {
     bool improved = false;
-    for (guint i = 0; i < search->contender->ladder_count; i++) {
-        const Ladder *ladder = &search->contender->ladders[i];
-        for (guint end = 0; ladder->ordered && end < 2 && goes_on(search); end++) {
+    for (guint i = 0; i < search->contender->dimension_count; i++) {
+        const Dimension *dimension = &search->contender->dimensions[i];
+        for (guint end = 0; dimension->ordered && end < 2 && goes_on(search); end++) {
             Picks other = search->best;
-            other.of[i] = (uint8_t)(end * (ladder->count - 1));
+            other.of[i] = (uint8_t)(end * (dimension->count - 1));
             if (!is_better(search, &other))
                 continue;
             search->best = other;
@@ -207,11 +211,11 @@ static bool try_range_ends(Search *search)
 }
 
 /* Turns off each mechanism without which the goals are met at an equal cost. */
-static void simplify(Search *search)
+static void simplify(Descent *search)
 {
     Score before = score_of(search, &search->best);
-    for (guint i = 0; i < search->contender->ladder_count && goes_on(search); i++) {
-        if (!search->contender->ladders[i].optional)
+    for (guint i = 0; i < search->contender->dimension_count && goes_on(search); i++) {
+        if (!search->contender->dimensions[i].optional)
             continue;
 
         Picks simpler = search->best;
@@ -222,13 +226,13 @@ static void simplify(Search *search)
     }
 }
 
-static bool has_failures(const Search *search)
+static bool has_failures(const Descent *search)
 {
     return search->contender->question->base->scenarios[0]->failures->len > 0;
 }
 
 /* An overlay by site or of a group rules out some kinds and degrees, which may be the only ones that meet the goals. */
-static void restart_unrestricted(Search *search)
+static void restart_unrestricted(Descent *search)
 {
     Picks restricted = search->best;
     search->best = search->contender->unrestricted;
@@ -237,7 +241,7 @@ static void restart_unrestricted(Search *search)
         search->best = restricted;
 }
 
-static void optimize(Search *search, uint32_t attempt)
+static void optimize(Descent *search, uint32_t attempt)
 {
     descend(search);
     if (attempt == 0 && search->contender->scope_count && !search->waits &&
@@ -255,12 +259,12 @@ static void optimize(Search *search, uint32_t attempt)
 
 /* ---- confirming ---- */
 
-static double shortfall_of(const Search *search, const GPtrArray *runs, bool surely)
+static double shortfall_of(const Descent *search, const GPtrArray *runs, bool surely)
 {
     return goals_shortfall(search->goals, (const Measured *const *)runs->pdata, runs->len, surely);
 }
 
-static void list_block(Search *search, Setup *setup, uint32_t first, uint32_t count, GPtrArray *runs)
+static void list_block(Descent *search, Setup *setup, uint32_t first, uint32_t count, GPtrArray *runs)
 {
     g_ptr_array_set_size(runs, 0);
     for (uint32_t i = 0; i < count; i++)
@@ -268,7 +272,7 @@ static void list_block(Search *search, Setup *setup, uint32_t first, uint32_t co
 }
 
 /* A setting that a later confirmation accepts must also hold in the replications of the first.  `run` uses these. */
-static bool confirm(Search *search, Standing *standing, uint32_t attempt, uint32_t confirming)
+static bool confirm(Descent *search, Standing *standing, uint32_t attempt, uint32_t confirming)
 {
     uint32_t first = search->contender->question->base->first_replication;
     list_block(search, standing->setup, first + attempt * confirming, confirming, standing->runs);
@@ -278,7 +282,7 @@ static bool confirm(Search *search, Standing *standing, uint32_t attempt, uint32
     return !search->waits && shortfall_of(search, standing->runs, false) == 0;
 }
 
-static double runs_needed(const Search *search, const GPtrArray *runs)
+static double runs_needed(const Descent *search, const GPtrArray *runs)
 {
     return goals_runs_needed(search->goals, (const Measured *const *)runs->pdata, runs->len);
 }
@@ -291,7 +295,7 @@ static bool reject(Standing *standing, GPtrArray *runs)
     return false;
 }
 
-static bool holds_against_rare_failures(Search *search, Standing *standing, uint32_t attempt)
+static bool holds_against_rare_failures(Descent *search, Standing *standing, uint32_t attempt)
 {
     double needed = runs_needed(search, standing->runs);
     if (has_failures(search) && standing->runs->len < FURTHER_RUNS_FAILURES)
@@ -318,7 +322,7 @@ static bool holds_against_rare_failures(Search *search, Standing *standing, uint
 }
 
 /* Uses seeds that have met the goals, so that only the length can cause a miss. */
-static bool holds_longer(Search *search, Standing *standing)
+static bool holds_longer(Descent *search, Standing *standing)
 {
     if (!search->contender->question->longer || search->contender->scale->span_s == 0)
         return true;
@@ -335,13 +339,13 @@ static bool holds_longer(Search *search, Standing *standing)
     return !runs->len || standing->held_longer || reject(standing, runs);
 }
 
-static bool passes_final_tests(Search *search, Standing *standing, uint32_t attempt)
+static bool passes_final_tests(Descent *search, Standing *standing, uint32_t attempt)
 {
     return !standing->finalist ||
            (holds_longer(search, standing) && holds_against_rare_failures(search, standing, attempt));
 }
 
-static void decide(const Search *search, Standing *standing, bool meets)
+static void decide(const Descent *search, Standing *standing, bool meets)
 {
     standing->decided = true;
     standing->shortfall = shortfall_of(search, standing->runs, false);
@@ -353,7 +357,7 @@ static void decide(const Search *search, Standing *standing, bool meets)
     standing->too_few_runs = meets && runs_needed(search, evidence) > 0;
 }
 
-static bool has_failed(const Search *search, const Setup *setup)
+static bool has_failed(const Descent *search, const Setup *setup)
 {
     for (guint i = 0; i < SEARCH_CONFIRMATIONS; i++)
         if (search->failed[i] == setup)
@@ -363,7 +367,7 @@ static bool has_failed(const Search *search, const Setup *setup)
 
 /* Returns to the cheapest of the first `length` settings of the trail that meets the goals with all seeds; else to the
  * first. */
-static void retreat(Search *search, guint length)
+static void retreat(Descent *search, guint length)
 {
     for (guint i = MIN(length, search->trail_length); i-- > 0 && !search->waits;) {
         search->best = search->trail[i];
@@ -373,12 +377,13 @@ static void retreat(Search *search, guint length)
 }
 
 /* Searches and confirms one setting.  Returns true if it meets the goals. */
-static bool attempt_once(Search *search, Standing *standing, uint32_t attempt, uint32_t confirming)
+static bool attempt_once(Descent *search, Standing *standing, uint32_t attempt, uint32_t confirming)
 {
     optimize(search, attempt);
     Setup *setup = setup_of(search, &search->best);
     if (search->waits || has_failed(search, setup))
         return false; /* Retrying a rejected setting with new seeds could accept it by chance. */
+
     standing->setup = setup;
     g_ptr_array_set_size(standing->runs, 0);
     for (guint i = 0; i < search->seed_count; i++)
@@ -390,6 +395,7 @@ static bool attempt_once(Search *search, Standing *standing, uint32_t attempt, u
         return false;
     if (confirm(search, standing, attempt, confirming) && passes_final_tests(search, standing, attempt))
         return true;
+
     search->failed[attempt] = setup;
     const Measured *const *runs = (const Measured *const *)standing->runs->pdata;
     search->seeds[search->seed_count++] = runs[worst_of(search, runs, standing->runs->len)]->trial.name.replication;
@@ -400,7 +406,7 @@ void search_continue(Standing *standing, uint32_t confirming, GArray *wanted)
 {
     Contender *contender = standing->contender;
     const Plan *base = contender->question->base;
-    Search search = { .contender = contender, .goals = base->expects, .wanted = wanted, .best = contender->start };
+    Descent search = { .contender = contender, .goals = base->expects, .wanted = wanted, .best = contender->start };
     uint32_t unused = base->first_replication + SEARCH_CONFIRMATIONS * confirming;
     while (search.seed_count < SEARCH_SEEDS)
         search.seeds[search.seed_count++] = unused++;
@@ -414,6 +420,7 @@ void search_continue(Standing *standing, uint32_t confirming, GArray *wanted)
             retreat(&search, attempt <= 2 ? TRAIL_MOST : 1);
         meets = attempt_once(&search, standing, attempt, confirming);
     }
+
     if (!search.waits)
         decide(&search, standing, meets);
 }

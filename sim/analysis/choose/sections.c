@@ -14,6 +14,7 @@ void sections_set(Ini *sections, const char *kind, const char *name, const char 
     Section *section = ini_section(sections, wanted.type, name);
     if (!section)
         section = ini_add(sections, &wanted);
+
     Entry entry = { .key = g_string_chunk_insert_const(sections->strings, key),
                     .value = g_string_chunk_insert_const(sections->strings, value) };
     Entry *old = section_entry(section, key);
@@ -92,6 +93,7 @@ static char *relocated(Relocation *relocation, const char *value)
     g_autofree char *inner = NULL, *call = parse_call(value, &inner);
     if (!call)
         return g_strdup(value);
+
     g_auto(GStrv) arguments = parse_list(inner);
     for (char **argument = arguments; *argument; argument++) {
         g_autofree char *old = *argument;
@@ -100,6 +102,7 @@ static char *relocated(Relocation *relocation, const char *value)
         g_autofree char *new = relocated(relocation, text);
         *argument = g_strdup_printf("%.*s%s", (int)(text - old), old, new);
     }
+
     g_autofree char *list = g_strjoinv(", ", arguments);
     return g_strdup_printf("%s(%s)", call, list);
 }

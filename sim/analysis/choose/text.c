@@ -30,6 +30,7 @@ static char *goals_text(const Choice *choice)
     const GPtrArray *goals = choice->question->base->expects;
     if (goals->len > GOALS_NAMED)
         return g_strdup_printf("the %u goals", goals->len);
+
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < goals->len; i++)
         g_ptr_array_add(texts, tuning_goal_text(goals->pdata[i]));
@@ -51,6 +52,7 @@ static void add_cost(GString *text, const Choice *choice)
     g_string_append_printf(text, "  Its cost (%s) is %s.", label, value);
     if (choice->meeting < 2)
         return;
+
     double other = standing_mean(second, choice->metric);
     if (!(other <= cost + CHOICE_TIE * fabs(cost)))
         return;
@@ -69,6 +71,7 @@ static void add_headline(GString *text, const Choice *choice)
             g_string_append_printf(text, "  %s", choice->limit.beyond);
         return;
     }
+
     g_autofree char *name = name_of(choice, choice->standings);
     if (choice->meeting == 1)
         g_string_append_printf(text, "%s is the only protocol found to meet %s.", name, goals);
@@ -179,22 +182,26 @@ static void add_table(GString *out, const Choice *choice)
     g_autoptr(Table) table = table_new("");
     table_column(table, 'l', "", "");
     table_column(table, 'l', "goal", "");
+
     for (guint c = 0; c < columns.count; c++) {
         double best = standing_mean(choice->standings, columns.metrics[c]);
         scales[c] = measure_scale(columns.metrics[c], isnan(best) ? 1 : fabs(best));
         add_heading(table, choice, columns.metrics[c], scales[c]);
     }
+
     for (const Standing *one = choice->standings; one < standings_end(choice); one++) {
         table_take(table, name_of(choice, one));
         table_add(table, verdict_text(one));
         for (guint c = 0; c < columns.count; c++)
             table_take(table, cell_text(choice, columns.metrics[c], standing_mean(one, columns.metrics[c]), scales[c]));
     }
+
     table_row(table, "physical limit", "", NULL);
     for (guint c = 0; c < columns.count; c++) {
         double value = limit_of(&choice->limit, columns.metrics[c]);
         table_take(table, cell_text(choice, columns.metrics[c], value, scales[c]));
     }
+
     g_autofree char *text = table_screen(table, table_rows(table), G_MAXUINT);
     g_string_append(out, text);
 }
@@ -254,6 +261,7 @@ static void add_method(GString *text, const Choice *choice)
         g_string_append(text, "  The limit holds if all nodes are up.");
     if (!choice->unfit->len)
         return;
+
     g_autofree char *list = layout_list(choice->unfit);
     g_string_append_printf(text, "  %s cannot run %s.", list,
                            choice->question->overlay_stays ? "on this overlay" : "in this scenario");
@@ -269,6 +277,7 @@ char *choice_text(const Choice *choice, guint width)
     layout_paragraph(out, headline->str, width);
     if (!choice->runs)
         return g_string_free(out, FALSE);
+
     g_string_append_c(out, '\n');
     add_table(out, choice);
     add_footnotes(out, choice, width);
@@ -276,6 +285,7 @@ char *choice_text(const Choice *choice, guint width)
         g_autofree char *name = table_clean(choice->standings->contender->name);
         g_string_append_printf(out, "\n[variant %s]\n%s", name, choice->standings->setup->text);
     }
+
     g_string_append_c(out, '\n');
     add_assumptions(out, choice, width);
     add_method(method, choice);
@@ -317,11 +327,13 @@ static void add_standing(JsonBuilder *json, const Choice *choice, const Standing
     add_member(json, "cost", standing_mean(standing, choice->metric));
     for (size_t i = 0; i < G_N_ELEMENTS(means); i++)
         add_member(json, means[i], standing_mean(standing, means[i]));
+
     json_add(json, "goals: {");
     for (guint i = 0; i < goals->len; i++) {
         const Expect *goal = goals->pdata[i];
         add_member(json, goal->name, standing_mean(standing, goal->metric));
     }
+
     json_add(json, "}, further_runs: %d, too_few_runs:", standing->further_runs->len);
     json_builder_add_boolean_value(json, standing->too_few_runs);
     if (scenario_has_sites(choice->question->base->scenarios[0])) {
@@ -342,6 +354,7 @@ char *choice_json(const Choice *choice)
     g_autoptr(GArray) sorted = g_array_new(FALSE, FALSE, sizeof(Standing));
     g_array_append_vals(sorted, choice->standings, choice->contenders->len);
     g_array_sort_with_data(sorted, by_cost, (gpointer)choice->metric);
+
     JsonBuilder *json = json_builder_new();
     json_add(json, "{ best: %s, runs: %t, minimize: %s, limit: {",
              choice->meeting ? choice->standings->contender->name : NULL, (gint64)choice->runs, choice->metric);

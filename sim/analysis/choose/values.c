@@ -17,43 +17,43 @@ enum {
 #define LEFT_OUT "-"
 #define GROUP_OVERLAY_KEY "group.overlay" /* stands for this key of the only group */
 
-typedef enum { SORT_WORD, SORT_COUNT, SORT_SECONDS, SORT_BYTES_PER_SECOND } Sort;
+typedef enum { SYMBOL_WORD, SYMBOL_COUNT, SYMBOL_SECONDS, SYMBOL_BYTES_PER_SECOND } SymbolType;
 
 /* A unit of the question, or a key with its value. */
 typedef struct {
     const char *name;
-    Sort sort;
+    SymbolType type;
     double number;
-    const char *word; /* for SORT_WORD */
-} Known;
+    const char *word; /* for SYMBOL_WORD */
+} Symbol;
 
 enum { UNITS = 5 };
 typedef struct {
-    Known list[UNITS + LADDERS_MOST];
+    Symbol list[UNITS + MAX_DIMENSIONS];
     guint count;
-} Knowns;
+} SymbolTable;
 
 /* `pieces` is the number of packets that each packet of the file becomes. */
-static Knowns units_of(const QuestionScale *scale, double pieces)
+static SymbolTable units_of(const QuestionScale *scale, double pieces)
 {
     double in_time = scale->span_s > 0 ? fmin(1, scale->allowed_s / scale->span_s) : 1;
     double window = fmax(in_time * scale->publications, 1) * scale->packets / scale->publications * pieces;
-    Known rate = { "R", scale->span_s > 0 ? SORT_WORD : SORT_BYTES_PER_SECOND, scale->rate, LEFT_OUT };
-    return (Knowns){ .count = UNITS,
-                     .list = {
-                         { "H", SORT_SECONDS, scale->handover_s, NULL },
-                         { "P", SORT_SECONDS, scale->period_s, NULL },
-                         { "C", SORT_COUNT, scale->upload / scale->rate, NULL },
-                         { "W", SORT_COUNT, CLAMP(window, WINDOW_LEAST, WINDOW_MOST), NULL },
-                         rate,
-                     } };
+    Symbol rate = { "R", scale->span_s > 0 ? SYMBOL_WORD : SYMBOL_BYTES_PER_SECOND, scale->rate, LEFT_OUT };
+    return (SymbolTable){ .count = UNITS,
+                          .list = {
+                              { "H", SYMBOL_SECONDS, scale->handover_s, NULL },
+                              { "P", SYMBOL_SECONDS, scale->period_s, NULL },
+                              { "C", SYMBOL_COUNT, scale->upload / scale->rate, NULL },
+                              { "W", SYMBOL_COUNT, CLAMP(window, WINDOW_LEAST, WINDOW_MOST), NULL },
+                              rate,
+                          } };
 }
 
-static const Known *known_find(const Knowns *knowns, const char *name)
+static const Symbol *symbol_find(const SymbolTable *symbols, const char *name)
 {
-    for (guint i = 0; i < knowns->count; i++)
-        if (g_strcmp0(knowns->list[i].name, name) == 0)
-            return &knowns->list[i];
+    for (guint i = 0; i < symbols->count; i++)
+        if (g_strcmp0(symbols->list[i].name, name) == 0)
+            return &symbols->list[i];
     return NULL;
 }
 
@@ -62,17 +62,19 @@ static double number_of(const char *text)
     return g_ascii_strtod(text, NULL);
 }
 
-static Known evaluate(const Knowns *knowns, const char *text)
+/* Evaluates a word, a symbol, or one operation with a symbol and a number: a sum, a product or a power. */
+static Symbol evaluate(const SymbolTable *symbols, const char *text)
 {
     g_auto(GStrv) words = g_strsplit(text, " ", -1);
     guint count = g_strv_length(words);
-    const Known *first = known_find(knowns, words[0]), *last = known_find(knowns, words[count - 1]);
-    const Known *unit = first ? first : last;
-    Known value = unit ? *unit : (Known){ .sort = SORT_WORD, .number = number_of(text), .word = text };
+    const Symbol *first = symbol_find(symbols, words[0]), *last = symbol_find(symbols, words[count - 1]);
+    const Symbol *unit = first ? first : last;
+    Symbol value = unit ? *unit : (Symbol){ .type = SYMBOL_WORD, .number = number_of(text), .word = text };
     if (count == 1 || (!first && !last))
         return value;
-    if (value.sort == SORT_WORD)
-        value.sort = SORT_COUNT;
+
+    if (value.type == SYMBOL_WORD)
+        value.type = SYMBOL_COUNT;
     if (first)
         value.number += number_of(words[2]);
     else if (count == 2)
@@ -89,47 +91,50 @@ static double three_digits(double number)
 }
 
 /* Returns a value as in a scenario.  Free it. */
-static char *value_text(const Known *value)
+static char *value_text(const Symbol *value)
 {
-    if (value->sort == SORT_WORD)
+    if (value->type == SYMBOL_WORD)
         return g_strdup(value->word);
-    if (value->sort == SORT_COUNT)
+    if (value->type == SYMBOL_COUNT)
         return format_number(ceil(value->number));
-    if (value->sort == SORT_SECONDS)
+    if (value->type == SYMBOL_SECONDS)
         return format_duration(llround(fmin(three_digits(value->number), 1e9) * SIM_S));
+
     bool fast = 8 * value->number >= 1e6;
     g_autofree char *number = format_number(three_digits(8 * value->number / (fast ? 1e6 : 1e3)));
     return g_strconcat(number, fast ? " Mbit/s" : " kbit/s", NULL);
 }
 
-static bool applies(const Knowns *knowns, const char *when)
+static bool applies(const SymbolTable *symbols, const char *when)
 {
     if (!when)
         return true;
+
     g_auto(GStrv) words = g_strsplit(when, " ", 3);
-    const Known *known = known_find(knowns, words[0]);
-    bool equal = known && known->sort == SORT_WORD && strcmp(known->word, words[2]) == 0;
+    const Symbol *symbol = symbol_find(symbols, words[0]);
+    bool equal = symbol && symbol->type == SYMBOL_WORD && strcmp(symbol->word, words[2]) == 0;
     return equal == (strcmp(words[1], "=") == 0);
 }
 
-/* ---- ladders ---- */
+/* ---- dimensions ---- */
 
-static void ladder_add(Contender *contender, const FamilyKey *row)
+static void dimension_add(Contender *contender, const FamilyKey *row)
 {
-    g_assert(contender->ladder_count < LADDERS_MOST);
-    uint8_t *start = &contender->start.of[contender->ladder_count];
-    Ladder *ladder = &contender->ladders[contender->ladder_count++];
-    *ladder =
-        (Ladder){ .key = row->key, .when = row->when, .values = parse_list(row->values), .optional = row->optional };
-    Knowns units = units_of(contender->scale, 1);
+    g_assert(contender->dimension_count < MAX_DIMENSIONS);
+    uint8_t *start = &contender->start.of[contender->dimension_count];
+    Dimension *dimension = &contender->dimensions[contender->dimension_count++];
+    *dimension =
+        (Dimension){ .key = row->key, .when = row->when, .values = parse_list(row->values), .optional = row->optional };
+
+    SymbolTable units = units_of(contender->scale, 1);
     double bound = row->start ? evaluate(&units, row->start).number : -INFINITY;
-    for (char *value; (value = ladder->values[ladder->count]); ladder->count++) {
+    for (char *value; (value = dimension->values[dimension->count]); dimension->count++) {
         bool marked = *value == '*';
         if (marked)
             memmove(value, value + 1, strlen(value));
         if (marked || number_of(value) <= bound)
-            *start = (uint8_t)ladder->count;
-        ladder->ordered = g_ascii_isdigit(*value);
+            *start = (uint8_t)dimension->count;
+        dimension->ordered = g_ascii_isdigit(*value);
     }
 }
 
@@ -156,20 +161,23 @@ static void add_pieces(Contender *contender)
     for (guint w = 0; w < contender->question->base->scenarios[0]->workloads->len; w++)
         if (can_split(contender->question, w))
             bytes = fmax(bytes, scale->workloads[w].bytes);
+
     guint steps = (bytes >= 8 * PIECE_LEAST) + (bytes >= 32 * PIECE_LEAST) + (bytes >= 128 * PIECE_LEAST);
     if (!steps || !(coded || needs_connection(scale, bytes)))
         return;
+
     /* In a stream, the publications themselves keep all links busy, so it needs fewer pieces. */
-    ladder_add(contender, &(FamilyKey){ .key = "pieces", .values = lists[steps], .start = stream ? "8" : "32" });
-    ladder_add(contender,
-               &(FamilyKey){
-                   .key = "code", .values = "1, 1.125, 1.25, 1.5, 2", .start = coded ? "1.5" : "1", .optional = true });
+    dimension_add(contender, &(FamilyKey){ .key = "pieces", .values = lists[steps], .start = stream ? "8" : "32" });
+    dimension_add(contender, &(FamilyKey){ .key = "code",
+                                           .values = "1, 1.125, 1.25, 1.5, 2",
+                                           .start = coded ? "1.5" : "1",
+                                           .optional = true });
 }
 
 static void add_scope(Contender *contender, const char *key, const char *values)
 {
-    ladder_add(contender, &(FamilyKey)FAMILY_ROW(key, values));
-    contender->scope_count = contender->ladder_count;
+    dimension_add(contender, &(FamilyKey)FAMILY_ROW(key, values));
+    contender->scope_count = contender->dimension_count;
 }
 
 /* An overlay of the members needs a single group, which receives all workloads. */
@@ -197,7 +205,7 @@ static void add_overlay_scope(Contender *contender, const Scenario *scenario)
         add_scope(contender, GROUP_OVERLAY_KEY, "-, *members");
 }
 
-void values_add_ladders(Contender *contender)
+void values_add_dimensions(Contender *contender)
 {
     const Question *question = contender->question;
     const Scenario *scenario = question->base->scenarios[0];
@@ -208,21 +216,22 @@ void values_add_ladders(Contender *contender)
         FamilyKey row = contender->family->keys[i];
         if (question->overlay_stays && strcmp(row.key, "overlay.kind") == 0)
             row.values = scenario->overlay.variant->name;
-        ladder_add(contender, &row);
+        dimension_add(contender, &row);
     }
+
     add_pieces(contender);
     bool lossy = contender->scale->lossy;
     if (lossy || scenario->failures->len)
-        ladder_add(contender, &(FamilyKey)FAMILY_ROW("protocol.over", lossy ? "-, *connection" : "*-, connection"));
+        dimension_add(contender, &(FamilyKey)FAMILY_ROW("protocol.over", lossy ? "-, *connection" : "*-, connection"));
 }
 
 /* ---- the keys of a setting ---- */
 
 static double picked(const Contender *contender, const Picks *picks, const char *key)
 {
-    for (guint i = 0; i < contender->ladder_count; i++)
-        if (strcmp(contender->ladders[i].key, key) == 0)
-            return number_of(contender->ladders[i].values[picks->of[i]]);
+    for (guint i = 0; i < contender->dimension_count; i++)
+        if (strcmp(contender->dimensions[i].key, key) == 0)
+            return number_of(contender->dimensions[i].values[picks->of[i]]);
     return 1;
 }
 
@@ -255,6 +264,7 @@ static double split_workloads(Ini *keys, const Contender *contender, double piec
         largest = fmax(largest, size->bytes / (split ? pieces : MAX(size->needed, 1)));
         if (!split)
             continue;
+
         const char *name = ((const Part *)parts->pdata[w])->name;
         sections_set(keys, "workload", name, "packets", sent);
         if (packets > pieces)
@@ -268,19 +278,21 @@ Ini *values_keys(const Contender *contender, const Picks *picks, double *packets
     const Question *question = contender->question;
     double pieces = picked(contender, picks, "pieces");
     double sent = pieces > 1 ? floor(pieces * picked(contender, picks, "code")) : 1;
-    Knowns knowns = units_of(contender->scale, sent);
+    SymbolTable symbols = units_of(contender->scale, sent);
+
     Ini *keys = ini_new();
     sections_set(keys, "protocol", NULL, "kind", contender->family->protocol->variant.name);
-    for (guint i = 0; i < contender->ladder_count; i++) {
-        const Ladder *ladder = &contender->ladders[i];
-        if (!applies(&knowns, ladder->when))
+    for (guint i = 0; i < contender->dimension_count; i++) {
+        const Dimension *dimension = &contender->dimensions[i];
+        if (!applies(&symbols, dimension->when))
             continue;
-        Known value = evaluate(&knowns, ladder->values[picks->of[i]]);
+        Symbol value = evaluate(&symbols, dimension->values[picks->of[i]]);
         g_autofree char *text = value_text(&value);
-        key_set(keys, question, ladder->key, text);
-        value.name = ladder->key;
-        knowns.list[knowns.count++] = value;
+        key_set(keys, question, dimension->key, text);
+        value.name = dimension->key;
+        symbols.list[symbols.count++] = value;
     }
+
     double largest = split_workloads(keys, contender, pieces, sent);
     if (needs_connection(contender->scale, largest))
         key_set(keys, question, "protocol.over", "connection");

@@ -30,7 +30,8 @@ static char *goal_value(const Expect *goal, double value)
     bool share = measure_is_share(goal->metric);
     bool timed = metric && (!strcmp(metric->unit, "ms") || !strcmp(metric->unit, "s"));
     g_autofree char *number = digits_format("%.10g", share ? 100 * value : value);
-    return g_strconcat(number, share || timed ? NO_BREAK : "", share ? "%" : timed ? metric->unit : "", NULL);
+    const char *unit = timed ? metric->unit : "";
+    return g_strconcat(number, share || timed ? NO_BREAK : "", share ? "%" : unit, NULL);
 }
 
 char *tuning_goal_text(const Expect *goal)
@@ -38,6 +39,7 @@ char *tuning_goal_text(const Expect *goal)
     static const char *const signs[] = { "=", "≠", "<", "≤", ">", "≥", "from" };
     g_autofree char *label = measure_label(goal->metric), *low = goal_value(goal, goal->value);
     g_autofree char *high = goal_value(goal, goal->high);
+
     GString *text = g_string_new(label);
     if (goal->against)
         g_string_append_printf(text, ", minus that of %s,", goal->against);
@@ -56,6 +58,7 @@ static char *goals_text(const Tuning *tuning, const Candidate *setting)
         if (!setting || expectation_applies(goal, tuning->plan, setting->variant, setting->point))
             g_ptr_array_add(texts, tuning_goal_text(goal));
     }
+
     if (texts->len > GOALS_NAMED)
         return g_strdup_printf("the %u goals", texts->len);
     g_autofree char *list = layout_list(texts);
@@ -85,6 +88,7 @@ static void add_headline(GString *text, const Tuning *tuning)
     g_autofree char *lenient =
         tuning->lenient ? g_strdup_printf(" if %.0f" NO_BREAK "%% of the cases are enough", 100 * EXPECTATION_CASES)
                         : g_strdup("");
+
     if (best) {
         g_autofree char *name = name_of(tuning, best), *value = cost_text(tuning, best);
         g_string_append_printf(text, "%s is the cheapest setting that %s %s%s.  Its cost (%s) is %s.", name,
@@ -93,22 +97,27 @@ static void add_headline(GString *text, const Tuning *tuning)
         g_string_append_printf(text, "No setting %s %s%s.", close ? "is known to meet" : "meets", goals,
                                count_in(tuning, CANDIDATE_OVERLOADED, NULL) ? " without overload" : "");
     }
+
     if (second) {
         g_autofree char *name = name_of(tuning, second), *value = cost_text(tuning, second);
         bool same = second->cost.high == best->cost.low && second->cost.low == best->cost.high;
         bool alike = !(second->cost.low > best->cost.high);
-        g_string_append_printf(text, "  The runner-up is %s, with %s%s.", name, value,
-                               same    ? ", which is the same cost"
-                               : alike ? "; the intervals of the two costs overlap"
-                                       : "");
+        const char *remark = "";
+        if (same)
+            remark = ", which is the same cost";
+        else if (alike)
+            remark = "; the intervals of the two costs overlap";
+        g_string_append_printf(text, "  The runner-up is %s, with %s%s.", name, value, remark);
     } else if (best) {
         g_string_append(text, "  There is no runner-up.");
     }
+
     if (close)
         g_string_append_printf(text,
                                "  %u %ssetting%s too close to a goal to decide; a larger replications-max may "
                                "decide it.",
                                close, best ? "cheaper " : "", close > 1 ? "s are" : " is");
+
     uint32_t overloaded = count_in(tuning, CANDIDATE_OVERLOADED, best);
     if (overloaded)
         g_string_append_printf(text, "  %u %ssetting%s overloaded, and would get worse in a longer run.", overloaded,
@@ -124,7 +133,9 @@ static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
         return "too few crashes";
     if (setting->state == CANDIDATE_MISSES && setting->cases.count)
         return "too few cases";
-    return setting == tuning->best ? "best" : setting == tuning->second ? "runner-up" : words[setting->state];
+    if (setting == tuning->best)
+        return "best";
+    return setting == tuning->second ? "runner-up" : words[setting->state];
 }
 
 /* Adds the value for a goal, with enough digits to see on which side of the goal it lies. */
@@ -133,6 +144,7 @@ static void add_value(Table *table, const Candidate *setting, bool named)
     bool known = setting->goal && setting->value.count, share = known && measure_is_share(setting->goal->metric);
     Estimate scaled = digits_scaled(setting->value, share ? 100 : 1);
     Printed value = known ? digits_printed(&scaled) : printed_alone(g_strdup("–"));
+
     if (named && setting->goal) {
         g_autofree char *number = value.number;
         value.number = g_strdup_printf("%s: %s", setting->goal->name, number);
@@ -151,8 +163,10 @@ static Table *table_of(const Tuning *tuning, uint32_t first, uint32_t shown, boo
     g_autofree char *cost = tuning->of_key ? g_strdup("cost") : measure_heading(tuning->metric, scale);
     const char *goal = ((const Expect *)tuning->plan->expects->pdata[0])->metric;
     g_autofree char *noun = measure_label(goal), *label = g_strconcat(noun, measure_is_share(goal) ? " (%)" : "", NULL);
+
     Table *table = table_new("lrlrr");
     table_row(table, "", cost, "verdict", one ? label : "deciding goal", "runs", NULL);
+
     for (const Candidate *s = tuning->settings + first; s < tuning->settings + first + shown; s++) {
         table_take(table, name_of(tuning, s));
         if (tuning->of_key)
@@ -173,6 +187,7 @@ static void add_table(GString *out, const Tuning *tuning, guint rows, guint widt
     enum { COLUMNS = 5 };
     uint32_t center = tuning->best ? (uint32_t)(tuning->best - tuning->settings) : tuning->count;
     uint32_t shown = MIN(rows, tuning->count), first = MIN(center - MIN(center, shown / 2), tuning->count - shown);
+
     g_autoptr(Table) wide = table_of(tuning, first, shown, true), narrow = table_of(tuning, first, shown, false);
     g_autofree char *text =
         table_screen(table_columns_shown(wide, shown, width) == COLUMNS ? wide : narrow, shown, width);
@@ -206,6 +221,7 @@ static void add_cases(GString *text, const Tuning *tuning)
             last = s;
     if (!last)
         return;
+
     g_autofree char *name = name_of(tuning, last), *share = measure_value("delivery_ratio", last->cases.value);
     g_autofree char *metric = table_clean(last->goal->metric);
     g_string_append_printf(text,
@@ -221,6 +237,7 @@ char *tuning_note(const Tuning *tuning)
         const char *share = expectation_share(goal, tuning->plan, tuning->samples, best->variant, best->point);
         if (!share || expectation_cases(goal->metric) == EXPECTATION_CASES)
             continue;
+
         g_autofree char *text = g_strdup_printf(
             "no setting is known to meet [expect %s] with %.0f %% of the cases, so %.0f %% were accepted; add an "
             "[expect] for %s to choose the share",
@@ -240,10 +257,12 @@ static void add_method(GString *text, const Tuning *tuning)
     add_cases(text, tuning);
     if (!best)
         return;
+
     g_string_append_printf(text, "  The best setting was confirmed in %u runs with new seeds.",
                            best->runs - best->unseen);
     if (!has_exact_goal(tuning, best))
         return;
+
     g_autofree char *bound = digits_format("%.2g", 100 * miss_bound(best->runs));
     g_string_append_printf(text,
                            "  A goal of exactly 0 or 100" NO_BREAK "%% cannot be proved: none of its %u runs "
@@ -256,6 +275,7 @@ char *tuning_text(const Tuning *tuning, guint width)
     g_autoptr(GString) headline = g_string_new(""), method = g_string_new("");
     add_headline(headline, tuning);
     add_method(method, tuning);
+
     for (guint rows = ROWS_MOST;; rows--) {
         g_autoptr(GString) out = g_string_new("");
         layout_paragraph(out, headline->str, width);
@@ -277,6 +297,7 @@ bool tuning_store(const Tuning *tuning, const char *directory, GError **error)
     g_autofree char *cost = best ? format_number(tuning->best_at) : NULL;
     g_autofree char *marked = best ? name_of(tuning, best) : NULL;
     g_autofree char *name = layout_print(marked ? marked : "", false);
+
     g_autofree char *text =
         g_strjoin("\n", tuning->metric, goal->metric, low ? low : "", high ? high : "", cost ? cost : "", name, NULL);
     return store_set_meta(directory, "tune", text, error);
@@ -286,9 +307,12 @@ bool tuning_store(const Tuning *tuning, const char *directory, GError **error)
 
 static void add_estimate(JsonBuilder *json, const Estimate *estimate)
 {
-    json_add(json, "{ mean:"), json_add_number(json, estimate->value);
-    json_add(json, "low:"), json_add_number(json, estimate->low);
-    json_add(json, "high:"), json_add_number(json, estimate->high);
+    json_add(json, "{ mean:");
+    json_add_number(json, estimate->value);
+    json_add(json, "low:");
+    json_add_number(json, estimate->low);
+    json_add(json, "high:");
+    json_add_number(json, estimate->high);
     json_add(json, "}");
 }
 
@@ -299,18 +323,25 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
         json_builder_add_null_value(json);
         return;
     }
+
     json_add(json, "{ variant: %s, point:", tuning->plan->variants[setting->variant]);
     json_builder_add_value(json, json_from_string(tuning->plan->points[setting->point].json, NULL));
     if (details) {
         json_add(json, "verdict: %s, runs: %d, confirming_runs: %d, cost:", states[setting->state], setting->runs,
                  setting->unseen ? setting->runs - setting->unseen : 0);
         add_estimate(json, &setting->cost);
-        if (setting->goal)
-            json_add(json, "goal: %s, value:", setting->goal->name), add_estimate(json, &setting->value);
-        if (setting->cases.count)
-            json_add(json, "cases:"), add_estimate(json, &setting->cases);
-        if (setting->few_crashes)
-            json_add(json, "too_few_crashes:"), json_builder_add_boolean_value(json, true);
+        if (setting->goal) {
+            json_add(json, "goal: %s, value:", setting->goal->name);
+            add_estimate(json, &setting->value);
+        }
+        if (setting->cases.count) {
+            json_add(json, "cases:");
+            add_estimate(json, &setting->cases);
+        }
+        if (setting->few_crashes) {
+            json_add(json, "too_few_crashes:");
+            json_builder_add_boolean_value(json, true);
+        }
     }
     json_add(json, "}");
 }
@@ -318,11 +349,13 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
 char *tuning_json(const Tuning *tuning)
 {
     JsonBuilder *json = json_builder_new();
-    json_add(json, "{ best:"), add_setting(json, tuning, tuning->best, false);
+    json_add(json, "{ best:");
+    add_setting(json, tuning, tuning->best, false);
     json_add(json, "runs: %t, minimize: %s, runner_up:", (gint64)tuning->runs, tuning->metric);
     add_setting(json, tuning, tuning->second, false);
     if (tuning->best && has_exact_goal(tuning, tuning->best))
         json_add(json, "miss_bound: %f", miss_bound(tuning->best->runs));
+
     json_add(json, "settings: [");
     for (uint32_t i = 0; i < tuning->count; i++)
         add_setting(json, tuning, &tuning->settings[i], true);

@@ -161,8 +161,8 @@ static void check_publication(const Survey *survey, const Surveyed *one, const R
 static const Scenario *random_setting(GRand *random, Contender *contender)
 {
     Picks picks = { { 0 } };
-    for (guint i = 0; i < contender->ladder_count; i++)
-        picks.of[i] = (uint8_t)g_rand_int_range(random, 0, (gint32)contender->ladders[i].count);
+    for (guint i = 0; i < contender->dimension_count; i++)
+        picks.of[i] = (uint8_t)g_rand_int_range(random, 0, (gint32)contender->dimensions[i].count);
     const Scenario *scenario = contender_setup(contender, &picks)->edited->scenario;
     return scenario ? scenario : contender_setup(contender, &contender->start)->edited->scenario;
 }
@@ -206,9 +206,9 @@ static void every_value_of_every_family_is_valid(void)
     g_assert_cmpuint(choice.unfit->len, ==, 0);
     for (guint c = 0; c < choice.contenders->len; c++) {
         Contender *contender = choice.contenders->pdata[c];
-        for (guint i = 0; i < contender->ladder_count; i++) {
+        for (guint i = 0; i < contender->dimension_count; i++) {
             Picks picks = contender->start;
-            for (picks.of[i] = 0; picks.of[i] < contender->ladders[i].count; picks.of[i]++) {
+            for (picks.of[i] = 0; picks.of[i] < contender->dimensions[i].count; picks.of[i]++) {
                 g_autoptr(GError) error = NULL;
                 edited_check(contender_setup(contender, &picks)->edited, &error);
                 g_assert_no_error(error);
