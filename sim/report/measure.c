@@ -281,13 +281,6 @@ static bool has_range(const Estimate *estimate, Scale scale, int places)
     return !printed.around;
 }
 
-void measure_one_notation(Estimate *estimates, guint count, Scale scale, int places)
-{
-    bool range = false;
-    for (guint i = 0; i < count && !range; i++) range = has_range(&estimates[i], scale, places);
-    for (guint i = 0; i < count; i++) estimates[i].lopsided = range;
-}
-
 /* Returns the decimal places that tell shares near 100 % apart, such as 2 for 99.5 and 99.98; 0 for other shares. */
 static int places_of_nines(const Estimate *estimates, guint count)
 {
@@ -355,19 +348,6 @@ char *measure_text(const char *metric, const Estimate *estimate)
 bool measure_has_range(const char *metric, const Estimate *estimate)
 {
     return has_range(estimate, text_scale(metric, fabs(estimate->value)), -1);
-}
-
-Printed measure_worded(const char *metric, const Estimate *estimate)
-{
-    Scale scale = text_scale(metric, fabs(estimate->value));
-    Printed printed = measure_printed(estimate, scale, -1);
-    if (printed.around) {
-        printed_clear(&printed);
-        return printed_alone(measure_text(metric, estimate));
-    }
-    g_autofree char *number = printed.number;
-    printed.number = with_unit(number, "", scale);
-    return printed;
 }
 
 /* Returns the decimal places for values in a sentence.  Times have three digits, without zeros at the end. */

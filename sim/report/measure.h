@@ -69,17 +69,11 @@ Printed measure_printed(const Estimate *estimate, Scale scale, int places);
 /* The same as two texts: returns the mean, and sets *half to its interval.  Free both. */
 char *measure_aligned(const Estimate *estimate, Scale scale, int places, char **half);
 
-/* Sets `lopsided` in all estimates if the interval of one is not symmetric, so that all get the same notation. */
-void measure_one_notation(Estimate *estimates, guint count, Scale scale, int places);
-
 /* True if measure_text() shows the interval as a range. */
 bool measure_has_range(const char *metric, const Estimate *estimate);
 
 /* Formats a value with its unit for a sentence: "45 ± 6 %", "94 % (87 to 97)", "10 min 13 s".  Free the result. */
 char *measure_text(const char *metric, const Estimate *estimate);
-
-/* Like measure_text(), for a table: a range follows the unit, and so is the interval; "±" is part of the number. */
-Printed measure_worded(const char *metric, const Estimate *estimate);
 
 /* Like measure_text(), for `count` values that a sentence compares: they get the same unit, decimal places and
  * notation.  Free the result with g_strfreev(). */

@@ -7,6 +7,10 @@
 
 #define NOISE 1e-6 /* floating-point error of a mean, in units of its last printed digit */
 
+/* Beyond these limits, an exponent is shorter. */
+#define PLAIN_MIN 1e-5
+#define PLAIN_MAX 1e12
+
 enum { SIGNIFICANT_DIGITS = 3 };
 
 static int places_of(double share)
@@ -54,6 +58,9 @@ char *rounded_percent_interval(double low, double high)
 char *rounded_number(double value)
 {
     const double carry = 0.9995; /* from here on, three digits round up to the next power of ten */
+    if (value != 0 && (fabs(value) < PLAIN_MIN || fabs(value) >= PLAIN_MAX))
+        return digits_format("%.2e", value);
+
     int places = value == 0 ? 0 : SIGNIFICANT_DIGITS - 1 - (int)floor(log10(fabs(value) / carry));
     return places > 0 ? digits_fixed(value, places) : measure_count(rint(value));
 }

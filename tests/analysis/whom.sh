@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # `tune` and `sensitivity` look at the nodes that `run` speaks of.
 set -u
-cases=$(realpath "$(dirname "$0")/../report/answer/claims")
+cases=$(realpath "$(dirname "$0")/../report/summary/claims")
 BANYAN=$(realpath "${BANYAN:-./banyan}")
 . "$(dirname "$0")/../cli/functions"
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Variants that are the same experiment, with other random crashes, are rarely said to differ.
 
-With "-m slow": 1,000 comparisons and 1,002 rankings.  The sample has wider limits, which chance exceeds in about 1 %."""
+With "-m slow": 1,000 comparisons and 1,002 rankings.  CI has wider limits, which chance exceeds in about 1 %."""
 import csv
 import os
 import re

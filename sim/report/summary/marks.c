@@ -20,11 +20,11 @@ static const struct {
     [MARK_DELIVERED_ONLY] = { "*", "Latency covers successful deliveries only; the delivery ratio is below 99 %." },
     [MARK_PARTIAL] = { "+", "Covers only the cases and runs that have a value." },
     [MARK_CUT_OFF] = { ">", "Cut off by the end of the run; the true value may be higher." },
-    [MARK_OVERLOADED] = { "!", "Overloaded: a link or processor cannot keep up with the stream." },
+    [MARK_OVERLOADED] = { "!", "Overloaded: the load offered to a link or processor exceeds its capacity." },
     [MARK_LOAD_UNCHECKED] = { "~", "The load was not checked: the stream is too short. Publish for at least 2 s." },
     [MARK_FEW_RUNS] = { "?", "Too few runs to sample rare failures; use --replications" },
     [MARK_NO_VALUE] = { "–", "No run has a value." },
-    [MARK_NEVER] = { "never", "= no recovery: publications were still being lost at the end of each run." },
+    [MARK_NEVER] = { "no recovery", "= the losses never ended, in any run." },
 };
 
 const char *summary_symbols(guint marks)

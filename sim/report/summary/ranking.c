@@ -240,17 +240,20 @@ static void append_variant(GString *out, const Samples *samples, const PointGrou
         g_string_append_printf(out, " (%s)", details->str + strlen(", "));
 }
 
-/* Appends `lead` and the variants that have the title, if there are any.  Returns their number. */
+/* Appends `lead` and the variants that have the title, those with a handicap last.  Returns their number. */
 static guint append_holders(GString *out, const Samples *samples, const PointGroup *group, guint title,
                             const char *lead)
 {
     const guint8 *standings = g_bytes_get_data(group->standings, NULL);
     guint count = 0;
-    for (guint v = 0; v < samples->variants->len; v++) {
-        if (!(standings[v] & title) || count++ >= MAX_NAMES)
-            continue;
-        g_string_append(out, count == 1 ? lead : " or ");
-        append_variant(out, samples, group, v);
+    for (int handicapped = 0; handicapped <= 1; handicapped++) {
+        for (guint v = 0; v < samples->variants->len; v++) {
+            bool is_due = (standings[v] & title) && ((standings[v] & HANDICAP) != 0) == handicapped;
+            if (!is_due || count++ >= MAX_NAMES)
+                continue;
+            g_string_append(out, count == 1 ? lead : " or ");
+            append_variant(out, samples, group, v);
+        }
     }
 
     if (count > MAX_NAMES)

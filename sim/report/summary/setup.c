@@ -166,7 +166,7 @@ static void append_amount(GString *out, const Samples *samples, const Section *s
         Range percent = values_of(samples, section->title, param->name).percent;
         if (isnan(percent.min))
             continue;
-        append_taken(out, " of ", range_text(percent, "%"));
+        append_taken(out, key_is(param, KEY_HEADING) ? " of " : " on ", range_text(percent, "%"));
         g_string_append(out, always_has(kind, TRAIT_HITS_LINKS) ? " of the links" : " of the nodes");
         return;
     }

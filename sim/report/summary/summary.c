@@ -3,12 +3,15 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/metric_text.h"
 #include "report/answer/answer.h"
 #include "report/caution.h"
+#include "report/caveat.h"
 #include "report/settings.h"
 #include "report/summary/summary_private.h"
 #include "scenario/ini.h"
+#include "scenario/metrics.h"
 #include "world/remark/note.h"
 
 enum {
@@ -27,6 +30,7 @@ typedef struct {
     GHashTable *shown;  /* the metrics that have a column */
     GPtrArray *columns; /* of the table under construction */
     guint explained;    /* the marks that have a footnote */
+    GArray *partial;    /* the metrics (guint) of this table whose declaration says which cases they omit */
 } Builder;
 
 /* ---- rows ---- */
@@ -79,8 +83,16 @@ static bool has_value(const Samples *samples, const char *name)
 
 static void add_column(Builder *builder, const char *metric, guint options)
 {
-    if (g_hash_table_add(builder->shown, g_strdup(metric)))
-        g_ptr_array_add(builder->columns, column_of_metric(builder->summary, builder->timelines, metric, options));
+    if (!g_hash_table_add(builder->shown, g_strdup(metric)))
+        return;
+    g_ptr_array_add(builder->columns, column_of_metric(builder->summary, builder->timelines, metric, options));
+
+    /* The footnote of the mark already says what the latency omits. */
+    const char *omits = caveat_of(builder->samples, metric);
+    if (omits && strcmp(omits, metric_cases(measure_find("latency_p99_ms"))->caveat) != 0) {
+        guint index = (guint)samples_find(builder->samples->metrics, metric);
+        g_array_append_val(builder->partial, index);
+    }
 }
 
 static void add_answer_columns(Builder *builder)
@@ -109,6 +121,17 @@ static void add_group_columns(Builder *builder, const char *group)
         if (has_value(samples, total))
             add_column(builder, total, 0);
         else if (has_value(samples, name))
+            add_column(builder, name, 0);
+    }
+}
+
+/* Adds the metrics that a plug-in declares as important. */
+static void add_plugin_columns(Builder *builder)
+{
+    for (guint m = 0; m < builder->samples->metrics->len; m++) {
+        const char *name = samples_metric(builder->samples, m);
+        const MetricName *declared = strchr(name, '[') ? NULL : measure_find(name);
+        if (declared && declared->rank > 0 && metric_is_added(name) && has_value(builder->samples, name))
             add_column(builder, name, 0);
     }
 }
@@ -154,6 +177,11 @@ static SummaryTable *end_table(Builder *builder, const char *caption)
         marks |= ((const SummaryColumn *)table->columns->pdata[i])->marks;
     marks_explain(builder->samples, marks & ~builder->explained, table->footnotes);
     builder->explained |= marks;
+
+    g_auto(GStrv) omissions = caveat_list(builder->samples, builder->partial);
+    for (char **text = omissions; *text; text++)
+        notices_add(table->footnotes, NOTICE_FOOTNOTE, "%s", *text);
+    g_array_set_size(builder->partial, 0);
 
     if (!summary->tables->len && summary->rows->len < row_count(builder->samples))
         notices_add(table->footnotes, NOTICE_FOOTNOTE, "%u of %u rows shown; summary.csv has all.", summary->rows->len,
@@ -245,6 +273,7 @@ static void add_table_without_publications(Builder *builder)
         add_group_columns(builder, SUMMARY_UNDELIVERED);
         if (!builder->columns->len)
             add_group_columns(builder, SUMMARY_FALLBACK);
+        add_plugin_columns(builder);
     }
     end_table(builder, "Results");
 }
@@ -264,7 +293,8 @@ Summary *summary_new(const Samples *samples)
     };
 
     g_autoptr(GHashTable) shown = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    Builder builder = { summary, samples, timelines, shown, g_ptr_array_new_with_free_func(column_free), 0 };
+    g_autoptr(GArray) partial = g_array_new(FALSE, FALSE, sizeof(guint));
+    Builder builder = { summary, samples, timelines, shown, g_ptr_array_new_with_free_func(column_free), 0, partial };
     if (has_value(samples, "delivery_ratio"))
         add_multicast_tables(&builder);
     else if (samples->metrics->len)

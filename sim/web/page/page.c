@@ -151,7 +151,6 @@ char *page_report(const PageOrder *order, GError **error)
     TableStyle format = order->format;
     g_autoptr(Samples) samples = samples_read_as(path, order->scenario, SAMPLES_ALL, error);
     if (!samples) return NULL;
-    phases_add(samples);
     g_autoptr(GArray) chosen = choice_key_metrics(samples);
     if (!chosen->len) return error_set(error, SIM_ERROR_RESULT, "%s: no run has a result", path), NULL;
     g_autoptr(Summary) summary = summary_new(samples);
@@ -160,6 +159,7 @@ char *page_report(const PageOrder *order, GError **error)
     put_first(samples, chosen, samples_metric(samples, answer_subject(samples, chosen)));
     put_first(samples, chosen, "latency_p99_ms");
     put_first(samples, chosen, "delivery_ratio");
+    phases_add(samples);        /* only for the charts over time; the summary has its own phases */
     g_autoptr(GString) out = g_string_new(NULL);
     Page page = { .format = format, .out = out, .samples = samples, .chosen = chosen,
                   .start = start };

@@ -25,14 +25,6 @@
 #include "report/settings.h"
 #include "web/page/page_private.h"
 
-char *page_label(const char *metric)
-{
-    static const char *const phases[] = { PHASE_BEFORE, PHASE_DURING, PHASE_AFTER, NULL };
-    if (!g_strv_contains(phases, metric)) return measure_noun(metric);
-    g_autofree char *plain = measure_base(metric), *label = measure_label(plain), *phase = measure_object(metric);
-    return g_strdup_printf("%s %s the failure", label, phase);
-}
-
 /* ---- variants ---- */
 
 /* Returns the kind of overlay or protocol (`section`) that a variant uses; NULL if the sweep changes it. */

@@ -44,7 +44,7 @@ static void add_verdict(Table *table, const Samples *samples, sqlite3_stmt *verd
     const char *metric = query_text(verdict, METRIC);
     double observed = query_number(verdict, OBSERVED);
     table_add(table, query_text(verdict, NAME));
-    table_take(table, page_label(metric));
+    table_take(table, measure_noun(metric));
     table_take(table, where_of(samples, verdict));
     table_take(table, expected_text(metric, query_text(verdict, EXPECTED)));
     table_take(table, isnan(observed) ? g_strdup("no data") : measure_value(metric, observed));

@@ -72,7 +72,7 @@ static PlotAxis axis_of(const View *view, guint metric, const PlotAsk *ask, bool
         wish.range_key = ask->x_axis.range_key;
         wish.range = ask->x_axis.range;
     }
-    g_autofree char *label = page_label(name);
+    g_autofree char *label = measure_noun(name);
     PlotAxis axis = axis_new(label, measure_scale(name, sizes.most), &wish);
     axis_show_missed(&axis, name, shares);
 

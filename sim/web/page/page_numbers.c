@@ -32,7 +32,7 @@ static void write_tables(Page *page, guint first, guint end, const Scale *scales
     bool swept = points > 1, compared = swept && samples->variants->len == 2;
     Table *table = NULL;
     for (guint i = 0; i < page->chosen->len; i++) {
-        g_autofree char *label = page_label(samples_metric(samples, metric_at(page, i)));
+        g_autofree char *label = measure_noun(samples_metric(samples, metric_at(page, i)));
         g_autofree char *heading = *scales[i].unit ? g_strdup_printf("%s (%s)", label, scales[i].unit)
                                                    : g_strdup(label);
         g_autofree Finding *findings = compared ? comparison_findings(samples, 0, metric_at(page, i)) : NULL;
@@ -92,7 +92,7 @@ void page_differences(Page *page)
         for (guint i = 0; i < findings->len; i++) {
             const Finding *all = findings->pdata[i];
             table_add(table, i ? "" : samples_label(samples, v));
-            table_take(table, page_label(samples_metric(samples, metric_at(page, i))));
+            table_take(table, measure_noun(samples_metric(samples, metric_at(page, i))));
             finding_add_verdict(table, &all[v * samples->points->len + page->start]);
         }
     page_section(page, title, *phrase ? where : "their size and significance");

@@ -82,6 +82,3 @@ void page_spreads(JsonBuilder *json, const Page *page);
 
 /* Returns the description that `banyan list` shows for a kind of overlay, protocol or failure; "" if it is unknown. */
 const char *page_summary(const char *section, const char *kind);
-
-/* The label of a metric, such as "nodes reached during the failure"; free it. */
-char *page_label(const char *metric);

@@ -44,7 +44,7 @@ shows 0 'latency: star, at 2 of 6 points tree, at 2 of 6 points chain, at 2 of 6
 # With a hop limit of 2, a flood along a chain of 11 delivers to 2 of 10 nodes in 20 ms.  A ring needs 50 ms for all.
 printf '%s\n' '[network]' 'latency = 10 ms' '[overlay]' 'kind = chain' 'nodes = 11' '[protocol]' 'kind = flood' '[workload w]' \
     'kind = publish' '[variant short]' 'protocol.hop-limit = 2' '[variant chain]' '[variant ring]' 'overlay.kind = ring' > less.ini
-shows 0 'ratio: chain or ring Lowest p99 latency: short \(delivers 20 %\), otherwise ring Lowest byte overhead: short \(delivers 20 %\) or chain Next' \
+shows 0 'ratio: chain or ring Lowest p99 latency: short \(delivers 20 %\), otherwise ring Lowest byte overhead: chain or short \(delivers 20 %\) Next' \
     "a winner that delivers less is followed by the best of the others" said less.ini
 
 two_variants 'replications = 2' | sed 's/^nodes = 60/nodes = 8/; s/degree = 6/degree = 4/; s/= 0 %, 30 %/= 10 %, 20 %, 30 %/' > few.ini

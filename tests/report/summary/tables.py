@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The main table must have every row and number of summary.csv, in 80 columns.  This is checked for the cases below, and
-for the random scenarios of figure/summary.py: 12 of them, or 200 with "-m slow"."""
+"""The main table must have every row and number of summary.csv, in 80 columns.  This is checked for the cases below,
+and for the random scenarios of figure/summary.py: 12 of them, or 200 with "-m slow"."""
 import csv
 import functools
 import os
@@ -110,6 +110,9 @@ def churn_has_the_mean_of_all_runs():
     text = case("churn-headline-from-one-run", "--seed", 8)
     assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "failure (%)" not in text and "stayed up" in text, text
 
+    banyan("report", "r")
+    assert "ratio during the failure" not in Path("r/report.html").read_text()
+
 
 def control_traffic_has_a_footnote():
     for drain in (10, 60):
@@ -183,8 +186,9 @@ def there_is_one_number_of_replications():
 def phases_follow_the_scenario():
     """While node 4 of the chain is down, 3 of the other 9 receivers have a path."""
     crash = CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
-    assert re.search(r"before since .* 100\.0 33\.3 never ", text := written(crash)), text
-    assert re.search(r"before during after .* 100\.0 33\.3 100\.0 ", text := written(crash + "recover-after = 6 s")), text
+    assert re.search(r"before since .* 100\.0 33\.3 no recovery ", text := written(crash)), text
+    text = written(crash + "recover-after = 6 s")
+    assert re.search(r"before during after .* 100\.0 33\.3 100\.0 ", text), text
     assert "failure (%)" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
 
 
@@ -197,7 +201,8 @@ def sites_have_their_traffic():
 def random_scenario(number):
     rng = random.Random(number)
     text = GENERATOR["scenario"](number, GENERATOR["multicast"])
-    written(re.sub(r"\[variant (.*)\]", lambda m: f"{m[0]}\nlabel = {m[1]}{' and more' * rng.choice([0, 0, 1, 4])}", text))
+    written(re.sub(r"\[variant (.*)\]",
+                   lambda m: f"{m[0]}\nlabel = {m[1]}{' and more' * rng.choice([0, 0, 1, 4])}", text))
 
 
 def main():
