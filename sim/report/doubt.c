@@ -105,6 +105,17 @@ static bool loss_matters(const Samples *samples, guint variant, guint point, dou
     return false;
 }
 
+/* True if the protocol seems to repair the losses of a tree, and one failure delays enough deliveries to move the p99
+ * latency of its run. */
+static bool delay_matters(const Samples *samples, guint variant, guint point, const Risks *risks)
+{
+    const double tail_share = 0.01;
+    Estimate reached = samples_named(samples, variant, point, "delivery_ratio");
+    bool repairs = samples_value(samples, variant, point, "control_messages") > 0 &&
+                   1 - reached.value < risks_possible_loss(risks, &reached);
+    return repairs && 2 * risks->trees > risks->runs && risks->third >= tail_share * risks->second;
+}
+
 /* Returns the doubt of the variant and sweep point in the first two columns of a row, or NULL. */
 static Doubt *doubt_in_row(const Samples *samples, sqlite3_stmt *row, guint *variant, guint *point)
 {
@@ -133,7 +144,8 @@ static void find_risks(const Samples *samples)
                         query_number(row, 5), query_number(row, 6), query_number(row, 7) };
         Estimate reached = samples_named(samples, variant, point, "delivery_ratio");
         double needed = fmax(risks_runs_needed(&risks, &reached), doubt->runs_for_crashes);
-        if (needed > 0 && loss_matters(samples, variant, point, risks_possible_loss(&risks, &reached)))
+        if (needed > 0 && (loss_matters(samples, variant, point, risks_possible_loss(&risks, &reached)) ||
+                           delay_matters(samples, variant, point, &risks)))
             doubt->runs_needed = needed;
     }
 }

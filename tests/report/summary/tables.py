@@ -127,7 +127,10 @@ def retransmitted_loss_needs_no_more_runs():
 
 
 def a_small_risk_matters_only_to_an_expectation():
-    scenario = (HERE.parent / "coverage/wide-tree-loss.ini").read_text()      # loses 0.08 points on average
+    scenario = (HERE.parent / "coverage/wide-tree-loss.ini").read_text()
+    assert "? Too few" in written(scenario), "repaired losses can move the p99 latency"
+
+    scenario = scenario.replace("recover = yes", "")      # loses about 0.4 points on average
     assert "oo few" not in written(scenario)
     limit = means(MAIN[0])[0] - 1e-6
     assert "? Too few" in written(f"{scenario}[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = {limit}\n")
