@@ -24,6 +24,9 @@ static const struct {
     { "0.3.0", "recovery_ms",
       "gave a time to recover also for a failure that keeps striking until the run ends, such "
       "as churn.  That time means nothing; the times of other failures are right." },
+    { "0.5.0", "outage_ms",
+      "counted publications in flight at the end of a run as an outage, in outage_ms, recovery_ms and "
+      "recovered_share." },
 };
 
 static bool has_metric(sqlite3 *db, const char *name)
