@@ -117,8 +117,8 @@ check(found["nodes"] == [9] and 0.4 < found["confirmed"] <= 8 / 17 and found["we
       "the node between two cliques stays a weak spot", found)
 three = write("three.ini", GOSSIP.format("kind = complete\nnodes = 20", 2) + "[variant gossip]\nprotocol.fanout = 2\n"
               "[variant ring]\noverlay.kind = ring\n[variant chain]\noverlay.kind = chain\n")
-says(0, "For gossip, new seeds show that the worst case may be due to chance", "also with three variants", "worst", three,
-     "--crash", 1)
+says(0, "For gossip, new seeds show that the worst case may be due to chance", "also with three variants", "worst",
+     three, "--crash", 1)
 says(0, "the failure 'worst' met no publication", "crashes that come too late get a note", "worst",
      scenario("kind = chain\nnodes = 4"), "--crash", 1, "--at", "3s")
 equal(banyan("worst", repaired, "--crash", 1).stderr, "", "but not those at the first publication")

@@ -51,7 +51,7 @@ static void chance_is_no_difference(Results *results, gconstpointer unused)
 {
     (void)unused;
     g_autofree char *text = text_with(results, 0.1, 0, -1);
-    g_assert_nonnull(strstr(text, "Simulation and measurement agree: there is no significant difference in nodes"));
+    g_assert_nonnull(strstr(text, "Simulation and measurement agree: there is no significant difference in delivery"));
 }
 
 int main(int argc, char **argv)

@@ -187,9 +187,12 @@ static void idle_connections_get_a_note(void)
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *network = g_strdup_printf("upload = 1 Gbit/s\nlatency = %s", rows[i].latency);
         g_autoptr(RunResult) result = run(network, "nodes = 2", rows[i].protocol, rows[i].workload);
-        g_assert_cmpuint(result->remarks->len, ==, rows[i].notes);
-        if (rows[i].notes)
-            g_assert_cmpstr(g_array_index(result->remarks, RemarkRow, 0).topic, ==, "note: over-idle");
+
+        /* The stream of 0.9 s also gets the note that its load was not checked. */
+        guint notes = 0;
+        for (guint r = 0; r < result->remarks->len; r++)
+            notes += g_str_equal(g_array_index(result->remarks, RemarkRow, r).topic, "note: over-idle");
+        g_assert_cmpuint(notes, ==, rows[i].notes);
     }
 }
 
