@@ -14,8 +14,8 @@
 enum { NODES, STEPS, PUBLICATIONS, RATIOS, QUERIES };
 
 static const char *const query_texts[QUERIES] = {
-    [NODES] = "SELECT coalesce((SELECT max(node) + 1 FROM node WHERE run = ?1), "
-              "(SELECT sum(count) FROM histogram WHERE run = ?1 AND name = 'load'))",
+    [NODES] = ("SELECT coalesce((SELECT max(node) + 1 FROM node WHERE run = ?1), "
+               "(SELECT sum(count) FROM histogram WHERE run = ?1 AND name = 'load'))"),
     [STEPS] = "SELECT max(time_s), count(*) FROM series WHERE run = ?1 AND name = 'available'",
     [PUBLICATIONS] = "SELECT count(*), min(published_s), max(published_s) FROM publication WHERE run = ?1",
     [RATIOS] = "SELECT time_s, value FROM series WHERE run = ?1 AND name = 'delivery_ratio' AND value NOTNULL",
