@@ -8,6 +8,7 @@ and that of JSON is the path and type of each member.  Later releases may add co
 import csv
 import json
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -51,6 +52,11 @@ def forms(directory: Path) -> Iterator[tuple[str, dict]]:
                 yield f"{command} > {name}", {"status": done.returncode, **form_of(text)}
 
 
+def fixed_members(form: dict) -> list[str]:
+    """The parameters that `choose` selects for a family are its result, so only their type belongs to the form."""
+    return [re.sub(r"^(\.families\[\]\.keys\.)[^:]+", r"\1*", member) for member in form.get("members", [])]
+
+
 def losses(then: dict, now: dict) -> Iterator[str]:
     if then["status"] != now["status"]:
         yield f"the exit status was {then['status']}, and is {now['status']}"
@@ -59,8 +65,8 @@ def losses(then: dict, now: dict) -> Iterator[str]:
         if columns[place:place + 1] != [column]:
             yield f"column {place + 1} was {column}, and is {columns[place:place + 1]}"
             break
-    present = {*now.get("members", []), *(member.split(": ")[0] for member in now.get("members", []))}
-    yield from (f"{member} is gone" for member in then.get("members", []) if member not in present)
+    present = {*fixed_members(now), *(member.split(": ")[0] for member in fixed_members(now))}
+    yield from (f"{member} is gone" for member in fixed_members(then) if member not in present)
 
 
 def main(action: str, directory: Path) -> None:
