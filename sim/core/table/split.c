@@ -201,7 +201,8 @@ static SeparatorTrial try_separator(const char *text, char separator)
 
         if (*line == '%' || strspn(line, ",;|\t\r \"") == (size_t)length)
             continue;
-        if (separator == ',' && has_decimal_commas(line))
+        bool decimal = separator == ',' && has_decimal_commas(line);
+        if (decimal)
             filled = 1;
         if (separator == '\t' && (g_strstr_len(line, length, ",\t") || g_strstr_len(line, length, ";\t")))
             filled = 1;
@@ -214,7 +215,7 @@ static SeparatorTrial try_separator(const char *text, char separator)
             trial.least = MIN(trial.least, count);
             trial.most = MAX(trial.most, count);
         }
-        trial.marked += count > 1;
+        trial.marked += count > 1 && !decimal;
         trial.last = filled > 1;
         trial.split += trial.last;
     }
