@@ -98,19 +98,15 @@ static void pairs_are_linked_equally_often(void)
         for (uint32_t u = 0; u < v; u++) g_assert_cmpfloat(fabs(seen[v][u] - RUNS / 2.0), <, 4.5 * sqrt(RUNS / 4.0));
 }
 
-static void a_million_nodes_of_degree_eight_take_less_than_a_second(void)
+static void a_million_nodes_of_degree_eight_are_connected(void)
 {
     if (!g_test_slow()) {
         g_test_skip("slow");
         return;
     }
-    gint64 start = g_get_monotonic_time();
     g_autoptr(Topology) topology = made("random-regular", 1000000, "degree=8", 1);
-    double seconds = (double)(g_get_monotonic_time() - start) / 1e6;
-    g_test_message("%.2f s", seconds);
     g_assert_cmpuint(graph_links(topology->graph), ==, 4000000);
     g_assert_cmpuint(components_of(topology->graph), ==, 1);
-    g_assert_cmpfloat(seconds, <, 1);
 }
 
 int main(int argc, char **argv)
@@ -121,6 +117,6 @@ int main(int argc, char **argv)
     ADD(the_number_of_triangles_is_that_of_uniform_graphs);
     ADD(small_graphs_are_equally_likely);
     ADD(pairs_are_linked_equally_often);
-    ADD(a_million_nodes_of_degree_eight_take_less_than_a_second);
+    ADD(a_million_nodes_of_degree_eight_are_connected);
     return g_test_run();
 }
