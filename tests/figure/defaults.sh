@@ -90,6 +90,14 @@ plots=results/tuned/plots data=results/tuned/plots/data
 has tune "tune names keys, values and the goal" 'degree 6' 'fanout 6' 'goal: at least 95 %'
 equals "$(grep -c '^ring' "$data/tune.layout.tsv")" 1 "and has a ring around the winner"
 
+# Both stars send the same messages, and only the second meets the deadline.  The top of the panel is at 100 %.
+printf '%s\n' '[scenario]' 'deadline = 50 ms' '[overlay]' 'kind = star' 'nodes = 8' "${flood[@]}" "${news[@]}" \
+    '[variant far]' 'network.latency = 100 ms' '[variant near]' 'network.latency = 10 ms' \
+    '[expect goal]' 'metric = delivery_ratio' 'op = ge' 'value = 80 %' > tie.ini
+"$BANYAN" tune tie.ini -j 1 -o results/tie > /dev/null && "$BANYAN" plot results/tie > list
+equals "$(awk '{ y[$1] = $3 } END { print y["ring"] - y["panel"] }' results/tie/plots/data/tune.layout.tsv)" 0 \
+    "also if a loser has the same cost"
+
 # Release 0.4.0 wrote these files for the first scenario.
 missing=$(for name in nodes-reached latency-p99 time spread overlay; do [ -s "results/split/plots/$name.svg" ] || echo "$name"; done)
 equals "$missing" "" "the files of earlier releases are still written"

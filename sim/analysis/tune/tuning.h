@@ -76,7 +76,8 @@ char *tuning_goal_text(const Expect *goal);
 bool tuning_check_cost(const Plan *plan, const char *metric, GError **error);
 
 /* Stores what `banyan plot` needs to draw the result.  The key `tune` of the table `meta` gets six lines: the metrics
- * of cost and benefit, the goal and its upper end, and the cost and name of the best setting.  Unknown ones are "". */
+ * of cost and benefit, the goal and its upper end, and the cost and name of the best setting.  Unknown ones are "".
+ * The keys `tune_variant` and `tune_point` identify that setting as in the table `run`. */
 bool tuning_store(const Tuning *tuning, const char *directory, GError **error);
 
 /* The answer for a terminal of this width, in at most 24 lines, with the marks of report/layout.h.  Free it. */

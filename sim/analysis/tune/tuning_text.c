@@ -301,7 +301,10 @@ bool tuning_store(const Tuning *tuning, const char *directory, GError **error)
 
     g_autofree char *text =
         g_strjoin("\n", tuning->metric, goal->metric, low ? low : "", high ? high : "", cost ? cost : "", name, NULL);
-    return store_set_meta(directory, "tune", text, error);
+    const Plan *plan = tuning->plan;
+    return store_set_meta(directory, "tune", text, error) &&
+           store_set_meta(directory, "tune_variant", best ? plan->variants[best->variant] : "", error) &&
+           store_set_meta(directory, "tune_point", best ? plan->points[best->point].json : "", error);
 }
 
 /* ---- JSON ---- */

@@ -21,8 +21,7 @@ static double number_of(const char *text)
     return parse_number(text, &number, NULL) ? number : NAN;
 }
 
-/* Finds the setting whose mean cost is nearest to that of the best one. */
-static PlotCell best_cell(const Samples *samples, const char *metric, double cost)
+static PlotCell cell_with_nearest_cost(const Samples *samples, const char *metric, double cost)
 {
     PlotCell best = { 0 };
     double nearest = INFINITY;
@@ -35,6 +34,19 @@ static PlotCell best_cell(const Samples *samples, const char *metric, double cos
             }
         }
     return best;
+}
+
+/* Results before schema 8 identify the best setting only by its cost, which other settings can share. */
+static PlotCell best_cell(const Samples *samples, const char *metric, double cost)
+{
+    g_autofree char *variant_name = database_meta(samples->db, "tune_variant");
+    g_autofree char *point_name = database_meta(samples->db, "tune_point");
+    int variant = variant_name ? samples_find(samples->variants, variant_name) : -1;
+    int point = point_name ? samples_find(samples->points, point_name) : -1;
+
+    if (variant < 0 || point < 0)
+        return cell_with_nearest_cost(samples, metric, cost);
+    return (PlotCell){ .variant = (guint)variant, .point = (guint)point };
 }
 
 static PlotSheet *plot_tune(Samples *samples, const PlotAsk *ask)
