@@ -14,6 +14,7 @@ struct Faults {
     GHashTable *texts;              /* set of all texts in `list`, to find repeated ones */
     unsigned reports;
     Faults *warnings;               /* NULL until faults_warnings() is called */
+    Faults *notes;                  /* NULL until faults_notes() is called */
 };
 
 static char *copy(GStringChunk *strings, const char *text)
@@ -35,6 +36,7 @@ void faults_free(Faults *faults)
 {
     if (!faults) return;
     faults_free(faults->warnings);
+    faults_free(faults->notes);
     g_hash_table_unref(faults->texts);
     g_array_unref(faults->list);
     g_string_chunk_free(faults->strings);
@@ -46,6 +48,13 @@ Faults *faults_warnings(Faults *faults)
 {
     if (!faults->warnings) faults->warnings = faults_new(faults->file);
     return faults->warnings;
+}
+
+Faults *faults_notes(Faults *faults)
+{
+    if (!faults->notes)
+        faults->notes = faults_new(faults->file);
+    return faults->notes;
 }
 
 unsigned faults_count(const Faults *faults)
@@ -209,5 +218,13 @@ void keys_warn(const Keys *keys, const char *key, const char *format, ...)
     va_list args;
     va_start(args, format);
     add(faults_warnings(keys->faults), keys_line(keys, key), keys->section, key, format, args);
+    va_end(args);
+}
+
+void keys_note(const Keys *keys, const char *key, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    add(faults_notes(keys->faults), keys_line(keys, key), keys->section, key, format, args);
     va_end(args);
 }

@@ -6,6 +6,7 @@
 #include "core/facts.h"
 #include "core/message_size.h"
 #include "core/metric_text.h"
+#include "core/warning.h"
 #include "model/keys.h"
 #include "core/hash.h"
 #include "model/zeromq_sections.h"
@@ -51,7 +52,7 @@ static const Param producer_params[] = {
     { "mandatory", PARAM_BOOL, offsetof(ProducerConfig, options.mandatory), "no", 0, 0,
       "the broker returns unroutable messages", NULL },
     { "confirm", PARAM_BOOL, offsetof(ProducerConfig, options.confirm), "no", 0, 0,
-      "the broker confirms each message", NULL },
+      "the broker confirms each message; `wait-for-confirm` and `resend-unconfirmed` imply this", NULL },
     { "wait-for-confirm", PARAM_BOOL, offsetof(ProducerConfig, options.wait), "no", 0, 0,
       "send the next message only after the broker has confirmed the previous one", NULL },
     { "resend-unconfirmed", PARAM_BOOL, offsetof(ProducerConfig, options.resend), "no", 0, 0,
@@ -65,8 +66,7 @@ KEY_CONDITIONS(producer_params,
     { "persistent priority ttl", "it uses no ZeroMQ socket or consumer.forward is set" },
     { "headers", "it uses an AMQP broker or consumer.forward is set" },
     { "topics keys", "it uses an AMQP broker or it uses a ZeroMQ socket and zmq.type = PUB|XPUB|ROUTER" },
-    { "mandatory confirm wait-for-confirm resend-unconfirmed", "it uses an AMQP broker" },
-    { "confirm", "confirm = yes or wait-for-confirm = no and resend-unconfirmed = no" })
+    { "mandatory confirm wait-for-confirm resend-unconfirmed", "it uses an AMQP broker" })
 
 KEY_FACTS(producer_params, { "arrivals", KEY_PERIOD, NULL }, { "count", KEY_AMOUNT, NULL })
 
@@ -135,6 +135,11 @@ static void producer_check(void *data, const Keys *keys)
     headers_check(keys, config->headers);
     bursts_check(&config->bursts, &config->arrivals, "arrivals", keys);
     message_size_check(keys, &config->size, 1, "use a smaller size");
+
+    bool needs_confirms = config->options.wait || config->options.resend;
+    if (needs_confirms && !config->options.confirm && keys_given(keys, "confirm"))
+        keys_note(keys, "confirm", "has no effect, because '%s' needs confirms; remove one of the two lines",
+                  config->options.wait ? "wait-for-confirm" : "resend-unconfirmed");
 }
 
 static void producer_clear(void *data) { g_clear_pointer(&((ProducerConfig *)data)->choice, g_array_unref); }

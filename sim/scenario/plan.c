@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/fault.h"
 #include "core/file.h"
 #include "core/warning.h"
 #include "scenario/effect/effects.h"
@@ -178,6 +179,10 @@ static void take_versions(Plan *plan)
 
 static void take_notes(Plan *plan)
 {
+    const Faults *on_keys = faults_notes(plan->faults);
+    for (unsigned i = 0; i < faults_count(on_keys); i++)
+        g_ptr_array_add(plan->notes, g_strdup(faults_at(on_keys, i)->text));
+
     for (uint32_t i = 0; plan->scenarios[i]; i++) {
         const Scenario *scenario = plan->scenarios[i];
         const Overlay *mesh = (const Overlay *)scenario->mesh.variant;

@@ -89,6 +89,9 @@ static inline bool warns_about(const Plan *plan, const char *key)
     for (char *const *warning = plan->warnings; *warning; warning++)
         if (strstr(*warning, wanted))
             return true;
+    for (guint i = 0; i < plan->notes->len; i++)
+        if (strstr(plan->notes->pdata[i], wanted))
+            return true;
     return false;
 }
 

@@ -3,6 +3,7 @@
 # Hints name the kind or key that was meant, and a swept key applies to the variants that have it.
 set -u
 BANYAN=$(realpath "${BANYAN:-./banyan}")
+scenarios=$(realpath "$(dirname "$0")/../../scenarios")
 . "$(dirname "$0")/../cli/functions"
 
 base=('[network]' 'latency = 1 ms' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' 'publications = 1')
@@ -96,4 +97,6 @@ shows 0 '^  mesh-pull \(protocol\)' "and a kind" "$BANYAN" explain swarm
 shows 0 'value +bandwidth$' "explain offers no distribution where none is allowed" "$BANYAN" explain overlay.rate
 check '[overlay]' 'kind = ring' 'nodes = 9' > /dev/null
 shows 2 'did you mean .*latency_p99_ms' "--metric names the metrics" "$BANYAN" run s.ini -o out --metric latency
+shows 0 "note .*confirm: has no effect, because 'resend-unconfirmed'" "an overridden confirm passes --strict, with a note" \
+    "$BANYAN" check --strict "$scenarios/ipc/amqp-broker-restart.ini" --set producer.careful.confirm=no
 echo "1..$n"
