@@ -92,8 +92,8 @@ KEY_CONDITIONS(network_params,
     { "queue", "the network limits bandwidth or rate is set or protocol.over = connection" },
     { "processing-queue", "processing is set or send-processing is set" },
     { "routing heal convergence",
-      "a section has route = overlay and the overlay is static and overlay.kind != complete or "
-      "a section has route = overlay and overlay.by-site = yes" },
+      "a section routes through the overlay and the overlay is static and overlay.kind != complete or "
+      "a section routes through the overlay and overlay.by-site = yes" },
     { "convergence", "heal = yes" },
     { "site-upload site-download", "sites is set" },
     { "site-queue", "site-upload is set or site-download is set" },

@@ -44,7 +44,7 @@ static const Case warnings[] = {
     { RPC "[zmq z]\nprocess = p\ntype = PUSH\nbind = p.z\nlinger = 1 s\n", "linger: has no effect" },
     { "[scenario]\nduration = 20 s\ndrain = 1 s\n" BASE, "drain: has no effect" },
     { "[scenario]\nagents = 3\n" BASE, "only if run-on is sockets" },
-    { NETWORK "heal = no\n" TREE WORK, "only if a section has route" },
+    { NETWORK "heal = no\n" TREE WORK, "only if a section routes" },
 };
 
 static const Case remarks[] = {

@@ -225,7 +225,8 @@ static const struct {
     { "the nodes have coordinates", NULL, has_coordinates, { NULL } },
     { "the places of the nodes have names", NULL, has_place_names, { NULL } },
     { "a failure delays messages", NULL, failures_delay, { NULL } },
-    { "a section has route = overlay", NULL, routes_over_overlay, { NULL } },
+    { "a section routes through the overlay", NULL, routes_over_overlay, { NULL } },
+    { "a section has route = overlay", NULL, routes_over_overlay, { NULL } }, /* the spelling in released plug-ins */
     { "it uses a ZeroMQ socket", "it uses no ZeroMQ socket", uses_zeromq, { "to", "from" } },
     { "the socket is closed, which the processes of a scenario never do", NULL, never, { NULL } },
     { "it uses an AMQP broker", NULL, uses_broker, { "to", "from" } },
