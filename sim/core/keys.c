@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "core/fault.h"
+#include "core/key_note.h"
 #include "core/warning.h"
 
 struct Faults {

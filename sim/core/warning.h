@@ -12,7 +12,3 @@ void keys_warn(const Keys *keys, const char *key, const char *format, ...) G_GNU
 
 /* Returns the list of the warnings that belong to `faults`, which owns it.  Add to it with faults_add(). */
 Faults *faults_warnings(Faults *faults);
-
-/* The same for notes, which --strict ignores.  They suit a scenario that a release has accepted without a warning. */
-void keys_note(const Keys *keys, const char *key, const char *format, ...) G_GNUC_PRINTF(3, 4);
-Faults *faults_notes(Faults *faults);

@@ -5,6 +5,7 @@
 
 #include "core/fault.h"
 #include "core/file.h"
+#include "core/key_note.h"
 #include "core/warning.h"
 #include "scenario/effect/effects.h"
 #include "scenario/hint/hint.h"
