@@ -24,7 +24,7 @@ FILES = {
     "publications-that-reached-every-node": "atomic_ratio", "time-to-recover": "recovery_ms", "messages": "messages",
     "copies-per-node-reached": "messages_per_delivery", "hops": "hops_mean",
     "time-to-detect-a-crash": "detection_ms", "false-suspicions": "false_suspicions",
-    "bytes-sent-per-byte-delivered": "bytes_per_byte",
+    "bytes-sent-per-byte-delivered": "bytes_per_byte", "latency-p50": "latency_p50_ms",
 }
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 STUDENT = 3.182446          # the 97.5 % quantile with three degrees of freedom
