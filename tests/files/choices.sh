@@ -28,6 +28,10 @@ latency 'empirical(e.csv, value = rtt_cnt, unit = us)'; has 'latency_max_ms=0.5$
 write e.tsv '\t\tdelay\n\t0\t7,5\n\t1\t7,5'; latency 'empirical(e.tsv, unit = ms)'; has 'latency_max_ms=7.5$'
 write e.tsv '"a"\t"b"\t"rtt"\n"1"\t"2"\t"7,5"\n"1"\t"3"\t"7,5"'; latency 'empirical(e.tsv, unit = ms)'; has 'latency_max_ms=7.5$'
 write e.txt 'from to rtt\na b 7,5\na c 7,5'; latency 'empirical(e.txt, unit = ms)'; has 'latency_max_ms=7.5$'
+
+# Here the comma separates a label with blanks from its value.
+write e.csv ',rtt\n25 Mar 2024,7\n26 Mar 2024,7'; latency 'empirical(e.csv, unit = ms)'; has 'latency_max_ms=7$'
+write e.csv 'host no 1,7\nhost no 2,7'; latency 'empirical(e.csv, value = 2, unit = ms)'; has 'latency_max_ms=7$'
 write p.csv 'a,b,c\n0,0,9\n3000,4000,9'
 placed 'coordinates(p.csv, x = a, y = b, unit = us)' 2; has 'latency_max_ms=5$'
 write o.csv 'from,to,latency,p99\n0,1,20,70'

@@ -181,6 +181,7 @@ typedef struct {
     unsigned lines;              /* lines that have a filled cell */
     unsigned split;              /* lines that have several */
     unsigned marked;             /* lines that have the separator, if only at their end */
+    unsigned decimal;            /* those in which it could also be a decimal comma */
     unsigned first, least, most; /* cells in the first line, and in the others */
     bool last;                   /* the last line has several filled cells */
 } SeparatorTrial;
@@ -215,7 +216,8 @@ static SeparatorTrial try_separator(const char *text, char separator)
             trial.least = MIN(trial.least, count);
             trial.most = MAX(trial.most, count);
         }
-        trial.marked += count > 1 && !decimal;
+        trial.marked += count > 1;
+        trial.decimal += count > 1 && decimal;
         trial.last = filled > 1;
         trial.split += trial.last;
     }
@@ -254,9 +256,16 @@ static char find_separator(const char *text, guint least)
         return '\n';
 
     SeparatorTrial blanks = try_separator(text, ' '), best = { 0 };
+    bool even = blanks.least == blanks.most, whole = even && blanks.first == blanks.most && blanks.first > 1;
+
     char found = ' ';
     for (const char *separator = "\t;|,"; *separator; separator++) {
         SeparatorTrial trial = try_separator(text, *separator);
+
+        /* "25 Mar 2024,7" has two cells, unless other punctuation or a header without commas explains the lines. */
+        if (2 * best.split > best.lines || (whole && trial.first == 1))
+            trial.marked -= trial.decimal;
+
         if (least == 1 && !trial.split && 2 * trial.marked > trial.lines)
             return *separator;
         if (trial.split > best.split) {
@@ -265,7 +274,6 @@ static char find_separator(const char *text, guint least)
         }
     }
 
-    bool even = blanks.least == blanks.most, whole = even && blanks.first == blanks.most && blanks.first > 1;
     if (found != ' ' && !(whole && best.first == 1 && found != '\t') &&
         (2 * best.split >= best.lines || (best.last && best.split > 1) || least == 1 || best.first > 1))
         return found;
