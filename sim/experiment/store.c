@@ -226,7 +226,13 @@ bool store_commit(Store *store, GError **error)
 
 bool store_tick(Store *store, GError **error)
 {
-    return g_get_monotonic_time() < store->commit_due || store_commit(store, error);
+    if (g_get_monotonic_time() < store->commit_due)
+        return true;
+
+    /* A reader can have kept the last commit from copying the log into results.db.  This attempt does not wait. */
+    if (sqlite3_get_autocommit(store->writer.db))
+        sqlite3_wal_checkpoint(store->writer.db, "main");
+    return store_commit(store, error);
 }
 
 bool store_put(Store *store, const RunKey *key, const RunResult *result, GError **error)

@@ -86,7 +86,12 @@ wait "${readers[0]}" && wait "${readers[1]}" && wait "${readers[2]}" && kill -0 
 outcome $? "three readers work beside a run"
 shows 2 'in use by another program' "a second run is refused" run -o busy
 worker=$(cat "/proc/$long/task/$long/children")
+# An open query keeps the last commits in the log.  No commit follows after it ends.
+notebook busy "db.execute('BEGIN'); db.execute('SELECT count(*) FROM run').fetchall()"
+sleep 0.5
 kill -STOP "${worker% }"
+sleep 1
+notebook_end "print(db.rollback())"
 mkdir alone
 for attempt in $(seq 300); do
     cp busy/results.db alone
