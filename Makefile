@@ -56,7 +56,7 @@ OBJ     := $(SRC:%.c=$(BUILD)/%.o) $(BUILD)/plots.o
 LIB     := $(BUILD)/libsim.a
 TESTS   := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/*/test_*.c tests/*/*/test_*.c)))
 BENCHES := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/bench/bench_*.c)))
-SCRIPTS := $(sort $(wildcard tests/*/*.sh tests/*/*/*.sh))
+SCRIPTS := $(sort $(wildcard tests/*/*.sh tests/*/*/*.sh tests/*/test_*.py tests/*/*/test_*.py))
 # Patterns for tests in C.  Tests in real time are left to `make verify`.  Long statistics repeat what shorter tests
 # run under the sanitizers; `make asan STATISTICS=` includes them.
 REAL_TIME  := %/world/real/test_agreement
@@ -71,7 +71,7 @@ chosen      = $(if $(filter quick,$(WHICH)),$(filter-out $(SLOW),$1),$(if $(filt
 RUN_TESTS  := $(call chosen,$(filter-out $(LEAVE_OUT),$(TESTS)))
 # The scripts that `make asan` runs, in addition to the tests in C.
 SAMPLE  := $(wildcard $(patsubst %,tests/cli/%.sh,faults merge plugin test_run topology verify) \
-                      tests/files/cases.sh tests/files/corpus.sh tests/analysis/*.sh tests/web/live/large.sh \
+                      tests/files/cases.sh tests/files/corpus.sh tests/analysis/*.sh tests/analysis/test_*.py tests/web/live/test_large.py \
                       $(patsubst %,tests/released/%.sh,commands plugins results))
 # Code that never runs on several threads.
 SERIAL  := $(patsubst %,sim/%,main.c cli/% web/% analysis/% figure/% report/% experiment/% scenario/% dataset/% graph/format/% ipc/% model/%)

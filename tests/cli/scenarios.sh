@@ -45,7 +45,7 @@ for scenario in scenarios/*.ini scenarios/*/*.ini; do
     [ $status = 0 ] || sed 's/^/# /' "$scratch/out"
     outcome $status "check $scenario"
     [ -n "$slow" ] || [[ "$scenario" == scenarios/ipc/* ]] || continue
-    ! grep -q 'a question for choose' "$scratch/out" || continue                    # tests/analysis/choose.py asks them
+    ! grep -q 'a question for choose' "$scratch/out" || continue                    # tests/analysis/test_choose.py asks them
     if grep -q '^# Ask with: banyan tune' "$scenario"; then                         # only some sweep points meet its goal
         "$program" tune "$scenario" --minimize messages -o "$scratch/tune-$n" > /dev/null
         outcome $? "tune $scenario"

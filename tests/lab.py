@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the tests of why, tune and worst share: a scratch directory, the program, and output in TAP."""
+"""For tests in Python: a scratch directory, the program, and output in TAP."""
 import json
 import os
 import sqlite3
@@ -8,7 +8,7 @@ import sys
 import tempfile
 
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "banyan"))
-HERE = os.path.dirname(os.path.abspath(__file__))
+HERE = os.path.dirname(os.path.abspath(sys.argv[0]))       # the directory of the test
 SLOW = "slow" in sys.argv
 NETWORK = "[network]\nlatency = 50 ms\n"
 IDLE = NETWORK + "[scenario]\nduration = 1 s\n[overlay]\nkind = ring\nnodes = 5\n[protocol]\nkind = flood\n"

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The main table must have every row and number of summary.csv, in 80 columns.  This is checked for the cases below,
-and for the random scenarios of figure/summary.py: 12 of them, or 200 with "-m slow"."""
+and for the random scenarios of figure/test_summary.py: 12 of them, or 200 with "-m slow"."""
 import csv
 import functools
 import os
@@ -15,7 +15,7 @@ from pathlib import Path
 
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 HERE = Path(__file__).resolve().parent
-GENERATOR = runpy.run_path(str(HERE.parents[1] / "figure/summary.py"))
+GENERATOR = runpy.run_path(str(HERE.parents[1] / "figure/test_summary.py"))
 MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
 TARGETS = [50, 90, 95, 99, 100]         # a percentage is never rounded up to these
 CELL = r" +(>?[\d,.]+[*+]?|–)"

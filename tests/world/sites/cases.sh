@@ -1,4 +1,0 @@
-#!/bin/sh
-# SPDX-License-Identifier: GPL-3.0-or-later
-here=$(cd "$(dirname "$0")" && pwd)
-PYTHONPATH=$here/../../analysis exec python3 -B "$here/cases.py" "$@"
