@@ -54,9 +54,10 @@ SRC     := $(filter-out sim/python/%,$(sort $(wildcard sim/*.c sim/*/*.c sim/*/*
 PLOTS   := $(sort $(wildcard plots/*.gp sim/web/page/*.css sim/web/page/*.js sim/web/page/*.html))
 OBJ     := $(SRC:%.c=$(BUILD)/%.o) $(BUILD)/plots.o
 LIB     := $(BUILD)/libsim.a
-TESTS   := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/*/test_*.c tests/*/*/test_*.c)))
+TEST_SOURCES := $(sort $(wildcard $(foreach name,test_*.c test_*.py *.sh,tests/*/$(name) tests/*/*/$(name))))
+TESTS   := $(patsubst %.c,$(BUILD)/%,$(filter %.c,$(TEST_SOURCES)))
 BENCHES := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/bench/bench_*.c)))
-SCRIPTS := $(sort $(wildcard tests/*/*.sh tests/*/*/*.sh tests/*/test_*.py tests/*/*/test_*.py))
+SCRIPTS := $(filter-out %.c,$(TEST_SOURCES))
 # Patterns for tests in C.  Tests in real time are left to `make verify`.  Long statistics repeat what shorter tests
 # run under the sanitizers; `make asan STATISTICS=` includes them.
 REAL_TIME  := %/world/real/test_agreement
@@ -68,7 +69,16 @@ SLOW_SECONDS := 3
 EACH_KIND  := %/cli/each_command.sh %/graph/format/test_formats
 SLOW       := $(filter-out $(EACH_KIND),$(shell awk '/^[0-9]/ && $$1 >= $(SLOW_SECONDS) { print "%/" $$2 }' tests/times 2>/dev/null))
 chosen      = $(if $(filter quick,$(WHICH)),$(filter-out $(SLOW),$1),$(if $(filter slow,$(WHICH)),$(filter $(SLOW),$1),$1))
-RUN_TESTS  := $(call chosen,$(filter-out $(LEAVE_OUT),$(TESTS)))
+RUN_TESTS   := $(call chosen,$(filter-out $(LEAVE_OUT),$(TESTS)))
+RUN_SCRIPTS := $(call chosen,$(SCRIPTS))
+# T selects tests, quick or slow, by regular expressions for their source files: T="metric/ test_tree".
+ifeq ($(origin T)$(if $(value T),, is empty),command line)
+matching     = $(or $(shell printf '%s\n' $(TEST_SOURCES) | grep -E -e '$1'), \
+                    $(error no test matches '$1'; give a part of its file name, such as T=world/test_golden))
+MATCHED     := $(sort $(foreach pattern,$(value T),$(call matching,$(pattern))))
+RUN_TESTS   := $(patsubst %.c,$(BUILD)/%,$(filter %.c,$(MATCHED)))
+RUN_SCRIPTS := $(filter-out %.c,$(MATCHED))
+endif
 # The scripts that `make asan` runs, in addition to the tests in C.
 SAMPLE  := $(wildcard $(patsubst %,tests/cli/%.sh,faults merge plugin test_run topology verify) \
                       tests/files/cases.sh tests/files/corpus.sh tests/analysis/*.sh tests/analysis/test_*.py tests/web/live/test_large.py \
@@ -98,6 +108,7 @@ DEBUG          := -g1
 SYSTEMS        :=
 QUICK_LINKER   := $(shell command -v mold > /dev/null && $(CC) -fuse-ld=mold -E -x c /dev/null > /dev/null 2>&1 && \
                           echo 'LDFLAGS="$(LDFLAGS) -fuse-ld=mold"')
+DEV_BUILD      := BUILD=build/dev PROGRAM=build/dev/banyan PRECOMPILED=1 CFLAGS="-O0 -g" $(QUICK_LINKER)
 TEST_BUILD     := BUILD=build/test PROGRAM=build/test/banyan PRECOMPILED=1 QUICK_BUILD=1 CFLAGS="-O1 $(DEBUG)" $(QUICK_LINKER)
 ASAN_BUILD     := BUILD=build/asan PROGRAM=build/asan/banyan PRECOMPILED=1 \
                   CFLAGS="-O1 -g1 -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=all" $(QUICK_LINKER)
@@ -108,11 +119,14 @@ PGO_BUILD      := BUILD=build/pgo PROGRAM=build/pgo/banyan
 VALIDATE_BUILD := BUILD=build/validate PROGRAM=build/validate/banyan PRECOMPILED=1 \
                   CFLAGS="-O2 $(DEBUG) $(if $(CLANG),,-Wno-maybe-uninitialized)" $(QUICK_LINKER)
 
-.PHONY: all deps demo test test-all test-times test-program test-real lint format coverage asan tsan fuzz validate verify bench bench-ratios bench-peers build-tests run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb wheel conda missing help clean compile_commands.json FORCE
+.PHONY: all dev deps demo test test-all test-times test-program test-real lint format coverage asan tsan fuzz validate verify bench bench-ratios bench-peers build-tests run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb wheel conda missing help clean compile_commands.json FORCE
 .SECONDARY:
 
 all:                            ## build the optimised program ./banyan (the default)
 	@$(MAKE) $(ALL_CORES) $(PROGRAM)
+
+dev:                            ## build build/dev/banyan for debugging; T=PATTERN: also these tests
+	@$(MAKE) $(ALL_CORES) $(DEV_BUILD) $(if $(MATCHED),build-tests,build/dev/banyan)
 
 deps:                           ## install the compiler, libraries and programs that are missing
 	@CC="$(CC)" TOOLS="$(TOOLS)" .ci/deps $(PKGS) $(if $(filter deps deb test test-all test-times asan coverage validate,$(MAKECMDGOALS)),python3-embed)
@@ -129,7 +143,7 @@ demo: deps                      ## build, compare a tree with a mesh, show table
 	@echo "Report page, to open in a browser:"; echo "  $(CURDIR)/results/tree-vs-mesh/report.html"
 
 test test-all test-times asan tsan validate verify: TOOLS = sqlite3 prove:perl
-test: deps                      ## run the quick tests
+test: deps                      ## run the quick tests; T=PATTERN: only the tests whose file names match
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) WHICH=quick LEAVE_OUT="$(REAL_TIME)" $(if $(ONLY_BUILD),build-tests,run-tests)
 
 test-all: deps                  ## run the quick and the slow tests; WHICH=slow: only the slow ones
@@ -195,7 +209,7 @@ bench-peers: $(PROGRAM)         ## compare the speed with other simulators that 
 build-tests: $(if $(wildcard sim/main.c),$(PROGRAM)) $(RUN_TESTS)
 
 run-tests: build-tests
-	@BANYAN="$(abspath $(PROGRAM))" MODE="$(MODE)" tests/run $(RUN_TESTS) $(call chosen,$(SCRIPTS))
+	@BANYAN="$(abspath $(PROGRAM))" MODE="$(MODE)" tests/run $(RUN_TESTS) $(RUN_SCRIPTS)
 
 # Serial code comes from the build of `make test`.  The sanitizer of gcc 12 fails if addresses are too random.
 run-tsan: $(patsubst %.c,$(BUILD)/%.o,tests/world/test_threads.c $(filter-out $(SERIAL),$(SRC)))
@@ -264,8 +278,8 @@ $(LIB): $(filter-out $(BUILD)/sim/main.o,$(OBJ))
 	@rm -f $@
 	@$(AR) rcsT $@ $^
 
-# Prints a directory, such as sim/world, before the first of its files is compiled.
-top_directory = $(subst $() ,/,$(wordlist 1,2,$(subst /, ,$(<D))))
+# Prints a directory, such as sim/world, before the first of its files is compiled or linked.
+top_directory = $(subst $() ,/,$(wordlist 1,2,$(subst /, ,$(patsubst $(BUILD)/%,%,$(<D)))))
 progress      = $(if $(V)$(filter $(top_directory),$(BEGUN)),,$(eval BEGUN += $(top_directory))@echo "  CC    $(top_directory)")
 objects_in    = $(foreach directory,$1,$(BUILD)/sim/$(directory)/%.o)
 
@@ -308,7 +322,7 @@ $(BUILD)/plots.o: $(BUILD)/plots.c $(BUILD)/flags
 	$(Q)$(CC) $(FLAGS) $(STRICT) $(CFLAGS) -c -o $@ $<
 
 $(BUILD)/tests/%: $(BUILD)/tests/%.o $(LIB)
-	$(if $(V),,@echo "  LINK  $@")
+	$(progress)
 	$(Q)$(CC) $(LINK) $(CFLAGS) $(LDFLAGS) -o $@ $^ $(LDLIBS)
 
 $(BUILD)/tests/fuzz/fuzz: LDFLAGS += -fsanitize=fuzzer
