@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests the conclusions of `banyan choose` on generated questions.  It takes minutes, and is not in the test suite.
 
-    BANYAN=./banyan python3 tests/analysis/choose_generated.py
+    PYTHONPATH=tests python3 tests/analysis/choose_generated.py
 """
 import itertools
 import json
