@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Source files and tests are found by wildcard: a new file needs no line here.
-MAKEFLAGS += --no-print-directory
+MAKEFLAGS += --no-print-directory --no-builtin-rules
 Q       := $(if $(V),,@)                       # make V=1 shows every command
 PKG_CONFIG ?= pkg-config
 # The compiler and the libraries of an environment of conda, if .ci/deps had to make one.
