@@ -16,6 +16,9 @@ typedef enum {
     METRIC_SUMMARY,      /* the summary shows it in this group of columns, one of the SUMMARY_ names below */
     METRIC_ENDED_SHARE,  /* it is the length of a period; this metric is the share of the periods that ended */
     METRIC_PEAK_LOAD_OF, /* it is the maximum utilization of this resource */
+    METRIC_COUNTS_OVERLOAD, /* it counts these things, and one of them makes a run overloaded */
+    METRIC_POOLED,       /* it is a cost per this thing, which tables and figures pool over the runs */
+    METRIC_OPEN_SHARE,   /* it is the length of a period; this metric is 1 if the period did not end */
 } MetricTextKind;
 
 /* A higher utilization leaves a backlog of half the stream, which flow control does not explain.  It counts as overload
@@ -25,6 +28,7 @@ typedef enum {
 /* With publications: */
 #define SUMMARY_IF_MEASURED "measured" /* it has a value only if the scenario asks for it */
 #define SUMMARY_CHURN "churn"          /* nodes fail throughout the run */
+#define SUMMARY_PHASE "phase"          /* the delivery ratio in a phase of the failures */
 #define SUMMARY_RECOVERY "recovery"    /* a failure starts within the stream */
 
 /* Without publications and without `answer`: */

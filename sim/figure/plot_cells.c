@@ -91,7 +91,7 @@ const char *plot_cell_metric(const PlotRoles *roles, const PlotCell *cell)
 
 Estimate plot_cell_mean(const Samples *samples, const PlotRoles *roles, const PlotCell *cell)
 {
-    return samples_named(samples, cell->variant, cell->point, plot_cell_metric(roles, cell));
+    return samples_reported(samples, cell->variant, cell->point, plot_cell_metric(roles, cell));
 }
 
 Paint plot_cell_paint(const Samples *samples, const PlotRoles *roles, const PlotCell *cell)

@@ -18,6 +18,8 @@ METRIC_TEXTS(names, { "bytes_per_byte", METRIC_HEADING, "bytes per byte delivere
 METRIC_TEXTS(names, { "copies_per_delivery", METRIC_FILE_NAME, "copies-per-node-reached" },
              { "copies_per_delivery", METRIC_PER, "delivery" }, { "bytes_per_byte", METRIC_PER, "byte delivered" })
 
+METRIC_TEXTS(names, { "copies_per_delivery", METRIC_POOLED, "delivery" }, { "bytes_per_byte", METRIC_POOLED, "byte" })
+
 static void report(const Observation *seen, Report *out)
 {
     const Deliveries *all = &seen->all;

@@ -43,6 +43,7 @@ METRIC_TEXTS(names,
     { "all_messages_per_delivery", METRIC_FILE_NAME, "messages-per-node-reached" },
     { "messages_per_delivery", METRIC_FILE_NAME, "copies-per-node-reached" },
     { "all_messages_per_delivery messages_per_delivery", METRIC_PER, "delivery" },
+    { "all_messages_per_delivery messages_per_delivery", METRIC_POOLED, "delivery" },
     { "redundancy", METRIC_PER, "useful copy" })
 
 METRIC_FACTS(names, { "messages_per_node_s control_per_node_s control_bytes_per_node_s", METRIC_OF_SETS })

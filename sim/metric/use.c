@@ -15,8 +15,8 @@
 
 static const MetricName names[] = {
     { "overloaded_nodes", "nodes", "overloaded nodes", BETTER_LOWER, 0,
-      "nodes with a saturated link or processor while deliveries fall behind, so that the result depends on the run "
-      "length" },
+      "nodes with a saturated link or processor that drops less than 1 %; counted only if a backlog keeps growing, or "
+      "if the last publications arrive later or at fewer members than the first" },
     { "overflowing_nodes", "nodes", "overflowing nodes", BETTER_LOWER, 0,
       "nodes with a saturated link or processor whose queue has a drop rate of at least 1 % at the end of the run" },
     { "upload_use_max", "%", "maximum uplink utilization", BETTER_LOWER, 0, USE_HELP("an uplink", "the maximum") },
@@ -29,7 +29,8 @@ static const MetricName names[] = {
 };
 
 METRIC_TEXTS(names, { "upload_use_max download_use_max", METRIC_PEAK_LOAD_OF, "access link" },
-             { "processor_use_max", METRIC_PEAK_LOAD_OF, "processor" })
+             { "processor_use_max", METRIC_PEAK_LOAD_OF, "processor" },
+             { "overloaded_nodes overflowing_nodes", METRIC_COUNTS_OVERLOAD, "nodes" })
 
 METRIC_TEXTS(names, { "upload_use_max", METRIC_FILE_NAME, "use-of-the-busiest-uplink" },
              { "upload_use_mean", METRIC_FILE_NAME, "mean-use-of-the-uplinks" },

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "core/metric_text.h"
 #include "ipc/host/drops.h"
 #include "report/layout.h"
 #include "scenario/metrics.h"
@@ -24,6 +25,11 @@ const MetricName *measure_find(const char *metric)
     if (!found && base) found = metric_find(base);
     if (found) g_hash_table_insert(known, g_strdup(metric), (gpointer)found);
     return found;
+}
+
+bool measure_is_pooled(const char *metric)
+{
+    return metric_text(measure_find(metric), METRIC_POOLED) != NULL;
 }
 
 char *measure_object(const char *metric)

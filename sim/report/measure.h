@@ -38,6 +38,9 @@ bool measure_is_share(const char *metric);
 
 bool measure_is_time(const char *metric);
 
+/* True for a cost per delivery; see samples_reported(). */
+bool measure_is_pooled(const char *metric);
+
 /* True for a metric that the last 1 % of the cases decide, such as a p99 or a maximum. */
 bool measure_is_tail(const char *metric);
 

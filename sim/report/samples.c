@@ -369,6 +369,19 @@ Estimate samples_pooled(const Samples *samples, guint variant, guint point, guin
     return with_bound(samples, variant, point, metric, estimate_of_share(ratio, SAMPLES_CONFIDENCE));
 }
 
+Estimate samples_reported(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    Estimate mean = samples_named(samples, variant, point, metric);
+    if (!mean.count || !measure_is_pooled(metric))
+        return mean;
+
+    Estimate pooled = samples_pooled(samples, variant, point, (guint)samples_find(samples->metrics, metric));
+    pooled.few_runs = mean.few_runs;
+
+    /* Equal runs need no pooling, whose rounding errors would give them an interval. */
+    return isnan(pooled.value) || mean.least == mean.most ? mean : pooled;
+}
+
 double samples_at(const Samples *samples, guint variant, guint point, guint metric, uint32_t replication)
 {
     guint count;

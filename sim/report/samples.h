@@ -113,6 +113,10 @@ double samples_spread(const Samples *samples, guint point, guint metric);
  * is NaN if the metric is not a ratio. */
 Estimate samples_pooled(const Samples *samples, guint variant, guint point, guint metric);
 
+/* Returns the estimate that tables and figures show: the mean, or the pooled value of a cost per delivery.  Runs with
+ * few deliveries would dominate the mean of such a ratio.  If the metric was not measured, the count is 0. */
+Estimate samples_reported(const Samples *samples, guint variant, guint point, const char *metric);
+
 /* Returns the value of a metric in one replication; NaN if it is not known. */
 double samples_at(const Samples *samples, guint variant, guint point, guint metric, uint32_t replication);
 

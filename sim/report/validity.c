@@ -12,7 +12,6 @@
 #include "report/sweep.h"
 #include "scenario/ini.h"
 #include "scenario/look.h"
-#include "scenario/metrics.h"
 #include "world/remark/note.h"
 
 enum { FEWEST_EVENTS = 4, WANTED_EVENTS = 10 }; /* costly failures that all runs of a setting can expect */
@@ -247,20 +246,4 @@ void doubt_mark(const Samples *samples, guint variant, guint point, guint metric
     mean->few_runs = validity->runs_needed > 0;
     mean->cut =
         validity->ended_early && mean->count && is_cut(samples, variant, point, samples_metric(samples, metric));
-}
-
-static bool has_in_most_runs(const Samples *samples, guint variant, guint point, const char *name)
-{
-    int metric = metric_is_added(name) ? -1 : samples_find(samples->metrics, name);
-    guint count = 0, positive = 0;
-    const Sample *list = metric < 0 ? NULL : samples_of(samples, variant, point, (guint)metric, &count);
-    for (guint i = 0; i < count; i++)
-        positive += list[i].value > 0;
-    return 2 * positive > count;
-}
-
-bool validity_overloaded(const Samples *samples, guint variant, guint point)
-{
-    return has_in_most_runs(samples, variant, point, "overloaded_nodes") ||
-           has_in_most_runs(samples, variant, point, "overflowing_nodes");
 }

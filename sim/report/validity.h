@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Threats to the validity of a mean that its confidence interval does not show: rare failures that the runs have not
- * sampled, runs that end too early, and overload (docs/statistics.md). */
+ * sampled, and runs that end too early (docs/statistics.md). */
 #pragma once
 #include "report/samples.h"
 
@@ -34,6 +34,3 @@ double validity_runs_needed(const Samples *samples);
 
 /* Sets `few_runs` and `cut` in the mean of a metric. */
 void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean);
-
-/* True if most runs have a node that cannot keep up, so that the result depends on the length of the run. */
-bool validity_overloaded(const Samples *samples, guint variant, guint point);

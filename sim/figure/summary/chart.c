@@ -3,6 +3,7 @@
 #include "figure/summary/chart.h"
 
 #include "core/declared.h"
+#include "report/overload.h"
 #include "report/rounding.h"
 #include "report/summary/summary.h"
 
@@ -80,7 +81,7 @@ bool plot_summary_shows(const Samples *samples, const char *metric)
 static Estimate mean_of(const SummaryChart *chart, guint i, const char *metric)
 {
     const PlotCell *cell = plot_cell(chart->roles, i);
-    return samples_named(chart->samples, cell->variant, cell->point, metric);
+    return samples_reported(chart->samples, cell->variant, cell->point, metric);
 }
 
 static PanelValue read_value(const SummaryChart *chart, const SummaryPanel *panel, guint i)
@@ -263,7 +264,7 @@ static void explain_marks(const SummaryChart *chart)
                             "99\u00a0%.");
     if (missing)
         add_footnote(chart, "A mark is missing where no run has a value.");
-    add_caveat(chart, summary_is_overloaded, "Overload makes the results depend on the run length");
+    add_caveat(chart, overload_of_row, "Overload makes the results depend on the run length");
     add_caveat(chart, is_cut_off, "Runs ended early, so delivery ratio and latency are lower bounds");
 
     const char *shape = chart->has_curves ? "bands" : "bars";

@@ -337,7 +337,7 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
         const PlotCell *cell = plot_cell(roles, i);
         double reached = samples_named(samples, cell->variant, cell->point, "delivery_ratio").value;
         points[i] =
-            (FrontPoint){ roles->names->pdata[cell->curve], samples_named(samples, cell->variant, cell->point, ask->x),
+            (FrontPoint){ roles->names->pdata[cell->curve], samples_reported(samples, cell->variant, cell->point, ask->x),
                           plot_cell_mean(samples, roles, cell), !shows_reach && reached < DELIVERY_RATIO_MIN,
                           cell == winner };
     }

@@ -323,7 +323,7 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
     g_autoptr(GArray) means = g_array_new(FALSE, FALSE, sizeof(Estimate));
     for (guint i = 0; i < shown; i++) {
         const PlotCell *cell = plot_cell(rows.roles, i / found->len);
-        Estimate mean = samples_named(samples, cell->variant, cell->point, found->pdata[i % found->len]);
+        Estimate mean = samples_reported(samples, cell->variant, cell->point, found->pdata[i % found->len]);
         g_array_append_val(means, mean);
     }
     rows_set_axis(&rows, means);

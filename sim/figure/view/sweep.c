@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "report/overload.h"
 #include "report/survivor_bias.h"
 #include "report/validity.h"
 #include "figure/view/curves.h"
@@ -38,7 +39,7 @@ static void remark_overloads(const PlotCurves *chart, PlotSheet *sheet)
         const PlotCell *cell = plot_cell(chart->roles, i);
         const MetricName *metric = measure_find(chart->roles->metrics[cell->y]);
         if (*cell->set || !metric || !metric_is_reach(metric) ||
-            !validity_overloaded(samples, cell->variant, cell->point) ||
+            !overload_of_row(samples, cell->variant, cell->point) ||
             !(plot_cell_mean(samples, chart->roles, cell).value >= LOOKS_HEALTHY) || count++ >= MOST_NAMES)
             continue;
         g_ptr_array_add(names, caveat_setting(samples, cell->variant, cell->point, "for"));
@@ -147,7 +148,7 @@ static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool 
     for (guint i = 0; i < chart->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart->roles, i);
         Estimate mean = plot_cell_mean(samples, chart->roles, cell);
-        double x = samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, chart->ask->x)).value;
+        double x = samples_reported(samples, cell->variant, cell->point, plot_cell_name(cell, chart->ask->x)).value;
         PlotCurvePoint *point = curve_point(curves_of(chart, cell), x, &mean);
 
         const char *value = key ? plot_value_name(key, sweep_value(samples, cell->point, (guint)along)) : NULL;

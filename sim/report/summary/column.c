@@ -59,8 +59,8 @@ static Scale scale_of(const Summary *summary, const char *metric, guint options)
     scale.whole = !(options & COLUMN_DECIMALS);
     for (guint i = 0; scale.whole && i < summary->rows->len; i++) {
         const SummaryRow *row = summary_row(summary, i);
-        double mean = samples_value(samples, row->variant, row->point, metric) * scale.factor;
-        scale.whole = mean == round(mean);
+        double mean = samples_reported(samples, row->variant, row->point, metric).value * scale.factor;
+        scale.whole = isnan(mean) || mean == round(mean);
     }
     return scale;
 }
@@ -119,7 +119,7 @@ SummaryColumn *column_of_metric(const Summary *summary, const Timeline *timeline
             continue;
         }
 
-        Estimate mean = samples_named(samples, row->variant, row->point, metric);
+        Estimate mean = samples_reported(samples, row->variant, row->point, metric);
         g_autofree char *number = mean_text(metric, mean.value, scale);
         g_autofree char *interval = options & COLUMN_INTERVALS ? interval_text(metric, &mean, scale) : NULL;
         add_cell(column, number, marks, interval);

@@ -5,6 +5,7 @@
 
 #include "core/declared.h"
 #include "core/metric_text.h"
+#include "report/overload.h"
 #include "report/survivor_bias.h"
 #include "report/validity.h"
 #include "report/summary/summary_private.h"
@@ -46,23 +47,11 @@ void marks_explain(const Samples *samples, guint marks, GPtrArray *footnotes)
     }
 }
 
-bool summary_is_overloaded(const Samples *samples, guint variant, guint point)
-{
-    for (guint m = 0; m < samples->metrics->len; m++) {
-        const char *name = samples_metric(samples, m);
-        if (strchr(name, '[') || !metric_text(measure_find(name), METRIC_PEAK_LOAD_OF))
-            continue;
-        if (samples_mean(samples, variant, point, m).value > PEAK_LOAD_EXCESSIVE)
-            return true;
-    }
-    return validity_overloaded(samples, variant, point);
-}
-
 guint marks_of_row(const Samples *samples, guint variant, guint point)
 {
     const Validity *validity = validity_of(samples, variant, point);
     guint marks = validity->runs_needed > 0 ? 1U << MARK_FEW_RUNS : 0;
-    if (summary_is_overloaded(samples, variant, point))
+    if (overload_of_row(samples, variant, point))
         marks |= 1U << MARK_OVERLOADED;
     else if (validity->load_unchecked)
         marks |= 1U << MARK_LOAD_UNCHECKED;

@@ -9,6 +9,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "report/overload.h"
 #include "report/layout.h"
 #include "report/rounding.h"
 #include "report/summary/summary_private.h"
@@ -390,7 +391,7 @@ void rankings_add(const Samples *samples, GPtrArray *rankings)
     g_assert(samples->variants->len > 1);
     g_autofree bool *overloaded = g_new0(bool, row_count(samples) + 1);
     for (guint i = 0; i < row_count(samples); i++)
-        overloaded[i] = summary_is_overloaded(samples, i % samples->variants->len, i / samples->variants->len);
+        overloaded[i] = overload_of_row(samples, i % samples->variants->len, i / samples->variants->len);
 
     g_ptr_array_add(rankings, ranking_new(samples, overloaded, "Highest delivery ratio:", "delivery_ratio"));
     g_ptr_array_add(rankings, ranking_new(samples, overloaded, "Lowest p99 latency:", "latency_p99_ms"));

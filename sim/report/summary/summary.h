@@ -68,6 +68,7 @@ typedef struct {
 enum { SUMMARY_MAIN_METRICS = 5 };
 extern const char *const summary_main_metrics[SUMMARY_MAIN_METRICS];
 
+#define SUMMARY_METHOD "Latencies are means over runs.  Costs are pooled, and include control messages."
 #define SUMMARY_INTERVAL_HEADING "95\u00a0%\u00a0CI"
 
 /* `samples` must outlive the summary. */
@@ -87,9 +88,6 @@ static inline const SummaryCell *summary_cell(const SummaryColumn *column, guint
 
 /* Returns the symbols of a set of marks, such as "!?".  The text is never freed. */
 const char *summary_symbols(guint marks);
-
-/* True if queues grow, or if a link or processor is offered more than its capacity. */
-bool summary_is_overloaded(const Samples *samples, guint variant, guint point);
 
 /* Renders all but the notices for a terminal.  `verdicts` may be NULL; `results` is the directory.  Free the text. */
 char *summary_text(const Summary *summary, const GArray *verdicts, const char *results, bool colored);

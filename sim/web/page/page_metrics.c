@@ -48,7 +48,7 @@ static GArray *means_of(const View *view, guint metric)
     GArray *means = g_array_new(FALSE, FALSE, sizeof(Estimate));
     for (guint i = 0; i < view->variants->len; i++)
         for (guint p = 0; p < samples->points->len; p++) {
-            Estimate mean = samples_mean(samples, g_array_index(view->variants, guint, i), p, metric);
+            Estimate mean = samples_reported(samples, g_array_index(view->variants, guint, i), p, samples_metric(samples, metric));
             if (view->shown[p] && mean.count)
                 g_array_append_val(means, mean);
         }
@@ -99,7 +99,7 @@ static char **compared_texts(const Samples *samples, guint point, guint metric)
 {
     g_autofree Estimate *means = g_new(Estimate, samples->variants->len);
     for (guint v = 0; v < samples->variants->len; v++) {
-        Estimate mean = samples_mean(samples, v, point, metric);
+        Estimate mean = samples_reported(samples, v, point, samples_metric(samples, metric));
         means[v] = (Estimate){ .count = 1, .value = mean.count ? mean.value : 0, .low = NAN, .high = NAN };
     }
     return measure_texts(samples_metric(samples, metric), means, samples->variants->len);
@@ -128,7 +128,7 @@ static void add_cell(JsonBuilder *json, const Samples *samples, guint cell, guin
                      const Finding *findings, const char *compared)
 {
     guint variant = cell / samples->points->len, point = cell % samples->points->len;
-    Estimate mean = axis_estimate(axis, samples_mean(samples, variant, point, metric));
+    Estimate mean = axis_estimate(axis, samples_reported(samples, variant, point, samples_metric(samples, metric)));
     if (!mean.count) {
         json_builder_add_null_value(json);
         return;

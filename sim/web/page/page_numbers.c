@@ -41,7 +41,7 @@ static void write_tables(Page *page, guint first, guint end, const Scale *scales
             guint point = samples->order[p];
             table_take(table, swept ? sweep_phrase(samples, point) : g_strdup(heading));
             for (guint v = first; v < end; v++) {
-                Estimate mean = samples_mean(samples, v, point, metric_at(page, i));
+                Estimate mean = samples_reported(samples, v, point, samples_metric(samples, metric_at(page, i)));
                 table_estimate(table, &mean, scales[i]);
             }
             if (compared) finding_add_verdict(table, &findings[points + point]);
