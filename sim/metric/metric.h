@@ -165,6 +165,9 @@ typedef struct {
         double upload_use, download_use;        /* utilization of the busiest site links; NaN: not measured */
     } sites;
     struct { bool measured; SimTime longest; } delivery_gap;    /* see delivery_gap_max_ms; ns */
+    bool delivery_gap_open;             /* no delivery ended that gap */
+    struct { uint64_t expected, delivered; } before, during, after;     /* by the phase of the failures */
+    SimTime publication_interval;       /* longest time between two consecutive publications, ns */
 } Observation;
 
 typedef struct Report Report;           /* collects the metrics of a run */
