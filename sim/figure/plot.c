@@ -46,8 +46,7 @@ static PlotSheet *sheet_of(Samples *samples, const PlotAsk *ask, GError **error)
     }
     if (sheet->svg) return g_steal_pointer(&sheet);     /* this drawing already contains title and caption */
     g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", sheet->width - 3, PLOT_FONT, false);
-    g_auto(GStrv) caption = plot_caption_lines(samples, ask, sheet->key->str, sheet->statistics->str, sheet->width - 3,
-                                               2.469);
+    g_auto(GStrv) caption = plot_caption_lines(samples, ask, sheet, sheet->width - 3, 2.469);
     for (guint i = 0; title[i]; i++) plot_sheet_text(sheet, "title", title[i]);
     for (guint i = 0; caption[i]; i++) plot_sheet_text(sheet, "caption", caption[i]);
     return g_steal_pointer(&sheet);
@@ -85,7 +84,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     if (!sheet) return false;
     ask->unlisted |= ask->listed_if_map && !sheet->is_map;
     if (ask->unlisted && order->captions) return true;
-    g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet->key->str, sheet->statistics->str);
+    g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet);
     g_autofree char *caption = g_strjoinv(" ", paragraphs);
     for (guint i = 0; formats[i]; i++) {
         if (!plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error)) return false;

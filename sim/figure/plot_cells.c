@@ -106,6 +106,11 @@ char *plot_roles_heading(const PlotRoles *roles)
 
 void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet)
 {
+    g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
+    for (guint i = 0; i < roles->cells->len; i++)
+        if (g_hash_table_add(seen, GUINT_TO_POINTER(plot_cell(roles, i)->point)))
+            g_array_append_val(sheet->points, plot_cell(roles, i)->point);
+
     if (roles->thinned)
         plot_sheet_explain(sheet, "%s", roles->thinned);
     if (roles->ignored)

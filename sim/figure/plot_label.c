@@ -5,7 +5,7 @@
 #include "report/comment.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
-#include "figure/plot_setup.h"
+#include "report/summary/setup.h"
 
 #define SMALL 9.333             /* font size in px: 7 pt */
 #define LEAD 12.0               /* distance between two lines of text, px */
@@ -19,13 +19,15 @@ static void add(GStrvBuilder *paragraphs, const char *text)
     g_strv_builder_add(paragraphs, clean);
 }
 
-char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key, const char *statistics)
+char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet)
 {
     g_autoptr(GStrvBuilder) paragraphs = g_strv_builder_new();
-    g_autofree char *setup = plot_setup(samples, ask);
+    PlotAsk selection = { .variants = ask->of && *ask->of ? ask->of : ask->variants };
+    g_autoptr(GArray) shown = plot_variants_of(samples, &selection);
+    g_autofree char *setup = setup_caption(samples, shown, sheet->points);
     bool has_own = ask->about && *ask->about;
     add(paragraphs, has_own ? ask->about : "");
-    add(paragraphs, key);
+    add(paragraphs, sheet->key->str);
     g_autoptr(GArray) variants = has_own || (ask->brief && !ask->of) ? NULL : plot_variants_of(samples, ask);
     for (guint i = 0; variants && i < variants->len && (ask->of || i < PLOT_MOST_CURVES); i++) {
         guint v = g_array_index(variants, guint, i);
@@ -36,15 +38,14 @@ char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key, const
         if (*about) add(paragraphs, text);
     }
     add(paragraphs, setup);
-    add(paragraphs, statistics);
+    add(paragraphs, sheet->statistics->str);
     return g_strv_builder_end(paragraphs);
 }
 
-char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const char *key, const char *statistics,
-                          double room, double size)
+char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet, double room, double size)
 {
     g_autoptr(GStrvBuilder) lines = g_strv_builder_new();
-    g_auto(GStrv) paragraphs = ask->caption ? plot_caption(samples, ask, key, statistics) : NULL;
+    g_auto(GStrv) paragraphs = ask->caption ? plot_caption(samples, ask, sheet) : NULL;
     for (guint i = 0; paragraphs && paragraphs[i]; i++) {
         g_auto(GStrv) wrapped = font_wrap(paragraphs[i], room, size, false);
         g_strv_builder_addv(lines, (const char **)wrapped);
@@ -55,7 +56,9 @@ char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const char *key,
 PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,
                               double height)
 {
-    g_auto(GStrv) lines = plot_caption_lines(samples, ask, key, "", width - 4, SMALL);
+    g_autoptr(PlotSheet) words = plot_sheet_new("", width, height, "");
+    plot_sheet_explain(words, "%s", key);
+    g_auto(GStrv) lines = plot_caption_lines(samples, ask, words, width - 4, SMALL);
     CanvasFont font = { .size = SMALL, .colour = "#59626d" };
     for (guint i = 0; lines[i]; i++) canvas_text(canvas, 2, height + 6 + LEAD * (i + 1), &font, lines[i]);
     if (ask->width > 0) canvas_paper(canvas, ask->width, ask->height);

@@ -52,14 +52,13 @@ enum { PLOT_MOST_CURVES = 24, PLOT_MOST_PANELS = 24, PLOT_MOST_PARTS = 288, PLOT
 
 /* ---- the caption (plot_label.c) ---- */
 
-/* Returns the caption of a figure as paragraphs: the author's comment; `key`, which says what the figure shows; the
- * set-up; and `statistics`.  Free with g_strfreev(). */
-char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key, const char *statistics);
+/* Returns the caption of a figure as paragraphs: the author's comment, what the sheet shows, the set-up, and
+ * the statistics.  Free with g_strfreev(). */
+char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet);
 
 /* Breaks the caption into lines that are at most `room` wide in the font `size`.  There are none unless the scenario
  * asks for a drawn caption. */
-char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const char *key, const char *statistics, double room,
-                          double size);
+char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet, double room, double size);
 
 /* Finishes a drawing that is `width` x `height` px: adds the caption if it is wanted, and sets the size on paper. */
 PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,

@@ -72,7 +72,7 @@ Paint plot_cell_paint(const Samples *samples, const PlotRoles *roles, const Plot
 /* The text next to the heading of a figure, such as "by neighbors; nodes: 100".  Free it. */
 char *plot_roles_heading(const PlotRoles *roles);
 
-/* Adds to the sheet what the figure leaves out. */
+/* Adds to the sheet which sweep points the figure shows, and what it leaves out. */
 void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet);
 
 /* Returns the indices of the variants that the figure shows, in its order (an array of guint).  If a name is unknown,

@@ -19,6 +19,7 @@ PlotSheet *plot_sheet_new(const char *script, double width, double height, const
     sheet->layout = g_string_new(NULL);
     sheet->omitted = g_string_new(NULL);
     sheet->advice = g_ptr_array_new_with_free_func(g_free);
+    sheet->points = g_array_new(FALSE, FALSE, sizeof(guint));
     sheet->data = g_string_new(header);
     sheet->labels = g_string_new(NULL);
     sheet->key = g_string_new(NULL);
@@ -37,6 +38,7 @@ static void sheet_clear(gpointer data)
     g_string_free(sheet->layout, TRUE);
     g_string_free(sheet->omitted, TRUE);
     g_ptr_array_unref(sheet->advice);
+    g_array_unref(sheet->points);
     g_free(sheet->svg);
 }
 

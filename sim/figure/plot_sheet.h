@@ -24,6 +24,7 @@ typedef struct {
     GString *statistics;        /* the last part of the caption, such as "Means of 5 runs." */
     GString *omitted;           /* what the figure leaves out, in sentences that the figure itself shows */
     GPtrArray *advice;          /* lines for the user who draws the figure (char *) */
+    GArray *points;             /* the sweep points that it shows (guint); empty: not known */
     char *svg;                  /* the complete figure, if it was drawn without gnuplot; else NULL */
     bool is_map;                /* it shows the nodes and links of an overlay */
     int looks;                  /* number of calls of frame_look() */

@@ -46,6 +46,7 @@ typedef struct {
     GPtrArray *keys;                    /* the swept keys: array of SweepKey * (report/sweep.h) */
     guint *order;                       /* indices of the sweep points, sorted by the values of their keys */
     GHashTable *recorded;               /* the answers of plot_recorded_run(); NULL before its first call */
+    void *timelines;                    /* cache of report/summary/setup.c; NULL before its first use */
 } Samples;
 
 /* Reads runs from `path`, which is results.db or its directory.  On failure returns NULL and sets *error. */

@@ -12,7 +12,7 @@
 #include "report/settings.h"
 
 /* Words for a swept key.  `heading` is for tables.  If `of` is true, a share is followed by it in a sentence, as in
- * "5 % of the messages lost".  `own` is true if the key declares the heading itself (KEY_HEADING). */
+ * "5 % of the messages lost".  `own` is true if sentences use the heading too, in place of the key. */
 typedef struct { const char *heading; bool of, own; } Words;
 
 /* Terms that mean the same in all kinds, also in those of plug-ins. */
@@ -21,6 +21,8 @@ static const struct { const char *key; Words words; } terms[] = {
     { "loss", { "messages lost", true, false } },
     { "degree", { "neighbors", false, false } },
     { "arrivals", { "mean time between arrivals", false, false } },
+    { "at", { "start time", false, true } },
+    { "until", { "end time", false, true } },
     { "arity", { "children", false, false } },
 };
 

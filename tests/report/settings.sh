@@ -11,21 +11,21 @@ study() {               # NAME OPTION...: runs NAME.ini, and draws its figures
     "$BANYAN" run "$1.ini" -o "$1" "${@:2}" > "$1.txt" && "$BANYAN" plot "$1" > /dev/null
 }
 words() { sed 's/\xc2\xa0/ /g' "$@" | tr -s '\n ' ' '; }
-setup() { grep -o 'Set-up: .*' "$1/plots/p.caption.md"; }
+setup() { words "$1/plots/p.caption.md" | grep -o 'Set-up: .*'; }
 report_setup() {
     "$BANYAN" report "$1" --format md > /dev/null && sed -n '/^#* Set-up/,/^#/p' "$1/report.md" | words
 }
 
 study caption-of-variant
-shows 0 'chain overlay, ' "a variant's overlay loses the keys of the file's overlay" setup caption-of-variant
-shows 0 '30 % of the nodes crashed' "a failure that only the variant has is described" setup caption-of-variant
+shows 0 'chain overlay; ' "a variant's overlay loses the keys of the file's overlay" setup caption-of-variant
+shows 0 'crash of 30 % of the nodes' "a failure that only the variant has is described" setup caption-of-variant
 shows 0 'bursts of 2 every 5 s' "bursts are described" setup caption-of-variant
 shows 0 'variant mesh: overlay.kind = random-regular; overlay.degree = 8 . variant line: overlay.kind = chain; failure' \
     "the report gives the degree only for the variant that has one" report_setup caption-of-variant
 
 study deadline-on-downtime
-shows 1 '^0$' "a figure of downtimes has no deadline" \
-    grep -ci 'deadline\|later copies' deadline-on-downtime/plots/down.caption.md
+shows 1 '^0$' "a figure of downtimes has the deadline only in its set-up" \
+    grep -ci 'deadline\|later copies' <(sed 's/Set-up: .* Model://' deadline-on-downtime/plots/down.caption.md)
 
 study chain --set 'scenario.deadline = 55 ms' --set network.latency=50ms --set overlay.nodes=21
 shows 0 'deadline (of )?55 ms' "the terminal reads --set with spaces" words chain.txt
@@ -46,7 +46,7 @@ study file
 study variant
 study sweep
 study set "${values[@]/#/--set=}"
-shows 0 'kary-tree.* arity 3.*2.5 %.*2 kB.*20 % of the nodes crashed at 1 s' "the file's values are described" setup file
+shows 0 '2.5 %.*crash of 20 % of the nodes at 1 s.*kary-tree.* arity 3.*2 kB' "the file's values are described" setup file
 for layer in variant sweep set; do
     diff <(setup file) <(setup $layer) >&2
     outcome $? "the caption is the same with values from the layer '$layer'"

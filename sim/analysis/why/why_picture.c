@@ -193,7 +193,7 @@ static void caption_draw(Drawing *drawing, const Why *why, const WhyRun *run, bo
                                why->late->causes->len > 1 ? "Causes" : "Cause", causes);
 
     const char *point = run->plan->points[run->point].label;
-    g_string_append_printf(text, " Set-up: %s nodes%s%s; run %u.", nodes, *point ? ", " : "", point, run->replication);
+    g_string_append_printf(text, " Run %u, with %s nodes%s%s.", run->replication, nodes, *point ? ", " : "", point);
 
     g_autofree char *printable = font_printable(text->str);
     g_auto(GStrv) lines = font_wrap(printable, WIDTH - 4, SMALL, false);

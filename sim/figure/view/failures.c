@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "figure/view/curves.h"
+#include "report/summary/setup.h"
 
 enum { MOST_BEGINNINGS = 12 }; /* failures that begin at more times, such as churn, are one span */
 
@@ -119,9 +120,10 @@ GArray *curves_failure_times(const PlotCurves *chart)
 
 static char *name_of(const PlotCurves *chart, const Span *span)
 {
+    g_autoptr(GArray) variants = plot_variants_of(chart->samples, chart->ask);
     char *name = words_of(span->kind, span->count);
     if (!name)
-        name = plot_failure_name(chart->samples, chart->ask, span->section);
+        name = setup_failure_name(chart->samples, variants, span->section);
     if (!name)
         name = g_strdelimit(g_strdup(*span->kind ? span->kind : "failures"), "-_", ' ');
     return name;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "report/settings.h"
 #include "report/survivor_bias.h"
 
 PlotSheet *view_sheet(const PlotAsk *ask, PlotSheet *fresh)
@@ -30,6 +31,13 @@ bool view_has_metrics(Samples *samples, const PlotAsk *ask)
         if (plot_metric(samples, *metric) < 0)
             return false;
     return true;
+}
+
+const char *plot_shared(Samples *samples, const PlotAsk *ask, const char *section, const char *key)
+{
+    g_autoptr(GArray) variants = plot_variants_of(samples, ask);
+    const Ini *shared = settings_shared(samples, variants);
+    return g_intern_string(settings_entry(shared, section, key) ? settings_value(shared, section, key) : "");
 }
 
 /* ---- parts with axes of their own ---- */

@@ -2,7 +2,6 @@
 /* What all figures with axes share: their sheet, the axis of a metric, their marks, and their caption. */
 #pragma once
 #include "figure/plot_parts.h"
-#include "figure/plot_setup.h"
 #include "scenario/quantity.h"
 
 /* An axis of means is logarithmic if they differ by more than this factor; a linear one would squeeze the small
@@ -19,6 +18,10 @@ double view_width(const PlotAsk *ask, bool wide);
 
 /* True if runs have a value of each metric of ask->y.  Otherwise sets samples->error. */
 bool view_has_metrics(Samples *samples, const PlotAsk *ask);
+
+/* Returns the value that a key has in all variants of the figure and at all sweep points; "" if none of them sets it,
+ * and NULL if it varies.  `section` is written as in the file, such as "failure storm".  The text is never freed. */
+const char *plot_shared(Samples *samples, const PlotAsk *ask, const char *section, const char *key);
 
 /* True if some run has missed a node, so that a deadline may have left out late copies. */
 bool view_misses_nodes(const Samples *samples);

@@ -2,6 +2,7 @@
 #include "report/summary/document.h"
 
 #include "report/latex.h"
+#include "report/summary/setup.h"
 
 /* The cell between the sweep point and the values: the variant and the marks of the row.  Free it. */
 static char *row_name(const Summary *summary, const SummaryRow *row)
@@ -61,9 +62,10 @@ static char *caption_of(const Summary *summary, TableStyle style)
 {
     const SummaryTable *table = first_table(summary);
     const SummaryColumn *column = table->columns->pdata[0];
-    g_autofree char *text = g_strdup_printf("%s (%s%s%s). Set-up: %s.", table->caption,
+    g_autofree char *setup = setup_caption(summary->samples, NULL, NULL);
+    g_autofree char *text = g_strdup_printf("%s (%s%s%s). %s", table->caption,
                                             summary->samples->replications > 1 ? "means of " : "", summary->runs,
-                                            column->has_intervals ? "; CI: confidence interval" : "", summary->setup);
+                                            column->has_intervals ? "; CI: confidence interval" : "", setup);
     return table_escape(text, style);
 }
 

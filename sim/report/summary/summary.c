@@ -9,6 +9,7 @@
 #include "report/result_warnings.h"
 #include "report/survivor_bias.h"
 #include "report/settings.h"
+#include "report/summary/setup.h"
 #include "report/summary/summary_private.h"
 #include "scenario/ini.h"
 #include "scenario/metrics.h"
@@ -288,7 +289,7 @@ Summary *summary_new(const Samples *samples)
     *summary = (Summary){
         .samples = samples,
         .runs = setup_runs(samples, timelines),
-        .setup = samples->metrics->len ? setup_text(samples, timelines) : g_strdup("No run has a result."),
+        .setup = samples->metrics->len ? setup_text(samples) : g_strdup("No run has a result."),
         .rows = select_rows(samples),
         .tables = g_ptr_array_new_with_free_func(summary_table_free),
         .rankings = g_ptr_array_new_with_free_func(ranking_free),

@@ -38,7 +38,6 @@ Timeline *timelines_read(const Samples *samples);
 /* ---- setup.c; free the texts ---- */
 
 char *setup_runs(const Samples *samples, const Timeline *timelines);
-char *setup_text(const Samples *samples, const Timeline *timelines);
 
 /* Returns a text such as "19 s"; NULL if the length of the runs was not recorded. */
 char *setup_duration(const Samples *samples, const Timeline *timelines);

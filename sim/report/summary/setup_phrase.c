@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads what the described rows have in common, and writes it as phrases. */
+#include <string.h>
+
+#include "report/layout.h"
+#include "report/summary/setup_private.h"
+#include "report/table.h"
+#include "scenario/look.h"
+
+enum { MAX_SECTIONS = 6 }; /* further sections of a kind are only counted */
+
+Description description_new(const Samples *samples, const GArray *variants, const GArray *points)
+{
+    bool all_variants = !variants || !variants->len;
+    bool all_points = !points || !points->len;
+
+    GArray *rows = g_array_new(FALSE, FALSE, sizeof(SummaryRow));
+    for (guint p = 0; p < (all_points ? samples->points->len : points->len); p++) {
+        for (guint v = 0; v < (all_variants ? samples->variants->len : variants->len); v++) {
+            SummaryRow row = { .variant = all_variants ? v : g_array_index(variants, guint, v),
+                               .point = all_points ? p : g_array_index(points, guint, p) };
+            g_array_append_val(rows, row);
+        }
+    }
+
+    const Ini *shared = settings_shared(samples, all_variants ? NULL : variants);
+    return (Description){ samples, rows, shared->sections, g_string_new("") };
+}
+
+void description_clear(Description *setup)
+{
+    g_array_unref(setup->rows);
+    g_string_free(setup->text, TRUE);
+}
+
+/* ---- reading ---- */
+
+static const Ini *settings_of_row(const Description *setup, guint i)
+{
+    return settings_of(setup->samples, description_row(setup, i)->variant, description_row(setup, i)->point);
+}
+
+KeyValues description_values(const Description *setup, const char *section, const char *key)
+{
+    KeyValues values = { .percent = RANGE_EMPTY };
+    bool is_optional = strchr(section, ' ') != NULL; /* an unnamed section always exists, with its defaults */
+    guint rows = 0;
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const Ini *settings = settings_of_row(setup, i);
+        if (is_optional && !settings_section(settings, section))
+            continue;
+
+        const char *text = settings_value(settings, section, key);
+        if (g_strcmp0(text, "off") == 0)
+            text = NULL;
+        if (rows++ && g_strcmp0(text, values.text) != 0)
+            values.varies = true;
+        if (!text)
+            continue;
+
+        double number;
+        Unit unit;
+        values.text = text;
+        if (look_value(text, &number, &unit))
+            range_add(&values.percent, 100 * number);
+    }
+    return values;
+}
+
+const char *description_shared(const Description *setup, const char *section, const char *key)
+{
+    KeyValues values = description_values(setup, section, key);
+    return values.varies ? NULL : values.text;
+}
+
+Range description_means(const Description *setup, const char *section, const char *metric)
+{
+    Range means = RANGE_EMPTY;
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const SummaryRow *row = description_row(setup, i);
+        Estimate mean = samples_named(setup->samples, row->variant, row->point, metric);
+        if (mean.count && (!section || settings_section(settings_of_row(setup, i), section)))
+            range_add(&means, mean.value);
+    }
+    return means;
+}
+
+/* ---- writing ---- */
+
+void phrase_value(Description *setup, const char *words, const char *value)
+{
+    if (!value)
+        return;
+
+    /* No line breaks between a number and its unit. */
+    g_autofree char *clean = table_clean(value);
+    g_string_append(setup->text, words);
+    for (const char *c = clean; *c; c++) {
+        if (*c == ' ' && c > clean && g_ascii_isdigit(c[-1]))
+            g_string_append(setup->text, NO_BREAK);
+        else
+            g_string_append_c(setup->text, *c);
+    }
+}
+
+static char *interval_text(const char *low, const char *high)
+{
+    const char *unit = strchr(low, ' ');
+    if (unit && g_strcmp0(unit, strchr(high, ' ')) == 0)
+        return g_strdup_printf("%.*s–%s", (int)(unit - low), low, high);
+    return g_strdup_printf("%s to %s", low, high);
+}
+
+void phrase_distribution(Description *setup, const char *words, const char *value)
+{
+    g_autofree char *inner = NULL;
+    g_autofree char *function = value ? parse_call(value, &inner) : NULL;
+    g_auto(GStrv) arguments = parse_list(function ? inner : "");
+
+    g_autofree char *text = NULL;
+    if (g_strcmp0(function, "uniform") == 0 && g_strv_length(arguments) == 2)
+        text = interval_text(arguments[0], arguments[1]);
+    else if (g_strcmp0(function, "exponential") == 0 && g_strv_length(arguments) == 1)
+        text = g_strconcat(inner, " on average", NULL);
+    phrase_value(setup, words, text ? text : value);
+}
+
+void phrase_key(Description *setup, const char *words, const char *section, const char *key)
+{
+    KeyValues values = description_values(setup, section, key);
+    phrase_distribution(setup, words, values.varies ? "varies" : values.text);
+}
+
+static char *number_text(double value)
+{
+    return value >= 1000 ? measure_count(round(value)) : digits_format("%.4g", value);
+}
+
+void phrase_range(Description *setup, const char *words, Range range, const char *unit)
+{
+    if (isnan(range.min))
+        return;
+
+    g_autofree char *min = number_text(range.min);
+    g_autofree char *max = number_text(range.max);
+    g_string_append_printf(setup->text, "%s%s", words, min);
+    if (strcmp(min, max) != 0)
+        g_string_append_printf(setup->text, "-%s", max);
+    g_string_append_printf(setup->text, NO_BREAK "%s", unit);
+}
+
+void phrase_count(Description *setup, const char *words, Range range, const char *noun)
+{
+    Range whole = { round(range.min), round(range.max) };
+    g_autofree char *unit = g_strconcat(noun, whole.min == 1 && whole.max == 1 ? "" : "s", NULL);
+    phrase_range(setup, words, whole, unit);
+}
+
+static bool all_rows_have(const Description *setup, const Section *section)
+{
+    for (guint i = 0; i < setup->rows->len; i++)
+        if (!settings_section(settings_of_row(setup, i), section->title))
+            return false;
+    return true;
+}
+
+guint phrase_sections(Description *setup, const char *kind, const char *plural,
+                      void (*describe)(Description *, const Section *))
+{
+    guint count = 0;
+    for (guint i = 0; i < setup->sections->len; i++) {
+        const Section *section = setup->sections->pdata[i];
+        if (strcmp(section->kind, kind) != 0 || count++ >= MAX_SECTIONS)
+            continue;
+
+        gsize before = setup->text->len;
+        describe(setup, section);
+        if (setup->text->len > before && !all_rows_have(setup, section))
+            g_string_append(setup->text, " (some variants)");
+    }
+
+    if (count > MAX_SECTIONS)
+        g_string_append_printf(setup->text, "; %u %s in all", count, plural);
+    return count;
+}
