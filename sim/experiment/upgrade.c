@@ -25,6 +25,7 @@ static const struct {
     { 6, "c83269223da5e2b433da671adfb255e9518a7ae5bf50c0d011f6dae0f074b391" },
     { 7, "c83269223da5e2b433da671adfb255e9518a7ae5bf50c0d011f6dae0f074b391" },
     { 8, "c9e790a86550e25063a52a6ccf13b55f74cc807b2eee7e352c8e3cbc5b9fb04c" },
+    { 9, "c9e790a86550e25063a52a6ccf13b55f74cc807b2eee7e352c8e3cbc5b9fb04c" },
 };
 
 /* ---- the guard ---- */

@@ -154,6 +154,12 @@
     X(Row, REAL, cut_off)               /* with spare paths: the chance that all copies of the source fail */ \
     X(Row, WHOLE, tries)                /* how often the run takes this chance */
 
+#define TRAFFIC_COLUMNS(X, Row)         /* with [record] messages: what was sent after the warm-up, by kind */ \
+    X(Row, TEXT, layer)                 /* protocol, overlay, detector or spam */ \
+    X(Row, TEXT, kind) \
+    X(Row, WHOLE, messages) \
+    X(Row, WHOLE, bytes)
+
 /* The tables of results.db.  The arguments of X are: name of the table, name of its array in RunResult, type of a row,
  * list of columns, and the columns that form a unique key within one run ("": none). */
 #define RESULT_TABLES(X) \
@@ -177,7 +183,8 @@
     X(side, sides, SideRow, SIDE_COLUMNS, "") \
     X(risk, risks, RiskRow, RISK_COLUMNS, "") \
     X(neighbor, neighbors, NeighborRow, NEIGHBOR_COLUMNS, "") \
-    X(site, sites, SiteRow, SITE_COLUMNS, "")
+    X(site, sites, SiteRow, SITE_COLUMNS, "") \
+    X(traffic, traffic, TrafficRow, TRAFFIC_COLUMNS, "")
 
 /* The C type of the values in each type of column. */
 typedef const char *ResultTEXT;         /* a NULL pointer is stored as the SQL value NULL */
