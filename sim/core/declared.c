@@ -104,6 +104,35 @@ void kind_traits_add(const Variant *kind, const KindTrait *rows, size_t count)
         add_row(DECLARED_TRAIT, kind, &rows[i]);
 }
 
+const MessageKind *declared_message_kind(const void *owner, unsigned i)
+{
+    return declared_row(DECLARED_MESSAGE_KIND, owner, i);
+}
+
+static bool message_kind_check(const void *owner, const MessageKind *row, GError **error)
+{
+    if (row->kind > UINT8_MAX)
+        return error_set(error, SIM_ERROR_RANGE, "MESSAGE_KINDS: the kind %u is out of range; use 0 to 255", row->kind);
+    if (!row->name || !*row->name)
+        return error_set(error, SIM_ERROR_RANGE, "MESSAGE_KINDS: the kind %u has no name; add one", row->kind);
+
+    const MessageKind *earlier;
+    for (unsigned i = 0; (earlier = declared_message_kind(owner, i)); i++) {
+        if (earlier->kind == row->kind)
+            return error_set(error, SIM_ERROR_RANGE, "MESSAGE_KINDS has the kind %u twice; remove one", row->kind);
+        if (strcmp(earlier->name, row->name) == 0)
+            return error_set(error, SIM_ERROR_RANGE, "MESSAGE_KINDS has the name '%s' twice; rename one", row->name);
+    }
+    return true;
+}
+
+void message_kinds_add(const void *owner, const MessageKind *rows, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (message_kind_check(owner, &rows[i], first_error ? NULL : &first_error))
+            add_row(DECLARED_MESSAGE_KIND, owner, &rows[i]);
+}
+
 const KeyFact *key_fact(const Param *param, unsigned i)
 {
     return declared_row(DECLARED_FACT, param, i);

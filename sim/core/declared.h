@@ -3,6 +3,7 @@
  * loaded; afterwards any thread may read them. */
 #pragma once
 #include "core/facts.h"
+#include "core/message_kinds.h"
 
 /* `param` is an element of the table that the declaration names. */
 bool key_is(const Param *param, KeyFactKind fact);
@@ -21,6 +22,9 @@ bool metric_is(const MetricName *metric, MetricFactKind fact);
 /* Returns trait number i of a kind; NULL after the last.  part_has_trait() also tests its condition. */
 const KindTrait *kind_trait(const Variant *kind, unsigned i);
 
+/* Returns declared message kind number i of a Protocol, Overlay or Detector; NULL after the last. */
+const MessageKind *declared_message_kind(const void *owner, unsigned i);
+
 /* ---- for condition.c and the loader of plug-ins ---- */
 
 typedef enum {
@@ -30,6 +34,7 @@ typedef enum {
     DECLARED_METRIC_FACT,
     DECLARED_METRIC_TEXT,
     DECLARED_TRAIT,
+    DECLARED_MESSAGE_KIND,
     DECLARED_SORTS
 } DeclarationKind;
 
@@ -45,5 +50,6 @@ const void *declared_row(DeclarationKind sort, const void *owner, unsigned i);
 /* Gives a copy of a Param, MetricName or Variant the declarations of the original. */
 void declared_copy(const void *copy, const void *original);
 
-/* Fails if a declaration since the last call named a key or metric that its table does not have. */
+/* Fails if a declaration since the last call named a key or metric that its table does not have, or had a wrong
+ * message kind. */
 bool declared_names_check(GError **error);

@@ -4,6 +4,7 @@
  * A node sends a heartbeat to each neighbor in every period.  Neighbor relations can be one-sided.  Therefore a node
  * also answers heartbeats from nodes that are not its neighbors. */
 #include "core/memory.h"
+#include "core/message_kinds.h"
 #include "detector/settings.h"
 
 enum { BEAT, ANSWER };                      /* kinds of messages */
@@ -133,3 +134,5 @@ const Detector detector_heartbeat = {
     .state_size = sizeof(State), .rate = rate,
     .start = start, .receive = receive, .timer = timer, .gain = gain, .lose = lose, .stop = stop,
 };
+
+MESSAGE_KINDS(detector_heartbeat, { BEAT, "heartbeat" }, { ANSWER, "heartbeat-reply" })

@@ -18,6 +18,7 @@
 #include <math.h>
 
 #include "core/memory.h"
+#include "core/message_kinds.h"
 #include "detector/settings.h"
 
 enum { PING, ASK, ACK };                            /* kinds of messages */
@@ -307,3 +308,5 @@ const Detector detector_swim = {
     .state_size = sizeof(State), .rate = rate,
     .start = start, .receive = receive, .timer = timer, .gain = gain, .lose = lose, .stop = stop,
 };
+
+MESSAGE_KINDS(detector_swim, { PING, "ping" }, { ASK, "ping-req" }, { ACK, "ack" })

@@ -21,6 +21,7 @@
  * overlays", JNSM 13(2), 2005. */
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/message_kinds.h"
 #include "core/synonym.h"
 #include "overlay/overlay.h"
 
@@ -324,6 +325,13 @@ const Overlay overlay_cyclon = {
     },
     .live = &live, .degree = degree,
 };
+
+MESSAGE_KINDS(overlay_cyclon,
+    { JOIN, "join" },
+    { WALK, "walk" },
+    { WELCOME, "welcome" },
+    { SHUFFLE, "shuffle" },
+    { ANSWER, "shuffle-reply" })
 
 KIND_SYNONYMS(overlay_cyclon, "peer-sampling newscast")
 

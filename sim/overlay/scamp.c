@@ -20,6 +20,7 @@
 
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/message_kinds.h"
 #include "overlay/overlay.h"
 
 typedef struct {
@@ -270,3 +271,9 @@ const Overlay overlay_scamp = {
     },
     .live = &live,
 };
+
+MESSAGE_KINDS(overlay_scamp,
+    { SUBSCRIBE, "subscription" },
+    { COPY, "forwarded-subscription" },
+    { HEARTBEAT, "heartbeat" },
+    { REPLACE, "replace" })

@@ -20,6 +20,7 @@
  * overlay", Computer Networks 57(8), 2013; A. D. Peris, J. M. Hernandez, E. Huedo,
  * "Evaluation of the broadcast operation in Kademlia", HPCC 2012.
  */
+#include "core/message_kinds.h"
 #include "core/synonym.h"
 #include "protocol/family.h"
 #include "protocol/protocol.h"
@@ -87,6 +88,8 @@ const Protocol protocol_bucket_broadcast = {
     .once = true, .routed = true, .copies = copies,
     .publish = publish, .receive = receive,
 };
+
+MESSAGE_KINDS(protocol_bucket_broadcast, { 0, "publication" })
 
 FAMILY(protocol_bucket_broadcast, "bucket-broadcast", FAMILY_PLAIN,
     FAMILY_ROW("overlay.kind", "kademlia"),

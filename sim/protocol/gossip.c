@@ -15,6 +15,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/message_kinds.h"
 #include "core/synonym.h"
 #include "protocol/answers.h"
 #include "protocol/backlog.h"
@@ -495,6 +496,8 @@ const Protocol protocol_gossip = {
     },
     LIMITED, .work = work, .repeats = true,
 };
+
+MESSAGE_KINDS(protocol_gossip, { RUMOUR, "publication" }, { REQUEST, "request" })
 
 KIND_TRAITS(protocol_gossip, { TRAIT_LEARNS_NOTHING, NULL })
 

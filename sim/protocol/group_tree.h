@@ -76,6 +76,15 @@ enum {
     JOIN_ROOT, CHECK, REJOIN, CHECKED, NOT_YET
 };
 
+/* Their rows of MESSAGE_KINDS(). */
+#define GROUP_MESSAGE_NAMES \
+    { JOIN, "JOIN" }, { ATTACH, "ATTACH" }, { ACCEPT, "ACCEPT" }, \
+    { REJECT, "REJECT" }, { GONE, "GONE" }, { LEAVE, "LEAVE" }, \
+    { HEARTBEAT, "HEARTBEAT" }, { REFRESH, "REFRESH" }, { PUBLISH, "PUBLISH" }, \
+    { DATA, "MULTICAST" }, { IMPROVE, "IMPROVE" }, { ACCEPT_ON_ROUTE, "ACCEPT_ON_ROUTE" }, \
+    { JOIN_ROOT, "JOIN_ROOT" }, { CHECK, "CHECK" }, { REJOIN, "REJOIN" }, \
+    { CHECKED, "CHECKED" }, { NOT_YET, "NOT_YET" }
+
 /* With `max-degree`, the data of a request for a parent, and of the messages that follow from it. */
 typedef struct {
     NodeId seeker, asked;

@@ -6,6 +6,7 @@
  * copy that arrives at a wrong node is not delivered. */
 #include <math.h>
 
+#include "core/message_kinds.h"
 #include "protocol/protocol.h"
 
 static void publish(Node *self, const Message *publication)
@@ -38,3 +39,5 @@ const Protocol protocol_lookup = {
     .routed = true, .copies = copies,
     .publish = publish, .receive = receive,
 };
+
+MESSAGE_KINDS(protocol_lookup, { 0, "lookup" })

@@ -17,6 +17,7 @@
  * src/partisan_plumtree_broadcast.erl; n0-computer/iroh-gossip, src/proto/plumtree.rs. */
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/message_kinds.h"
 #include "protocol/family.h"
 #include "protocol/held.h"
 #include "protocol/lazy_links.h"
@@ -440,6 +441,15 @@ const Protocol protocol_plumtree = {
     .start = start, .publish = publish, .receive = receive, .timer = timer,
     .neighbor_up = neighbor_up, .neighbor_down = neighbor_down, .stop = stop, .fetch = fetch,
 };
+
+MESSAGE_KINDS(protocol_plumtree,
+    { GOSSIP, "GOSSIP" },
+    { IHAVE, "IHAVE" },
+    { IHAVE_LIST, "IHAVE_LIST" },
+    { GRAFT, "GRAFT" },
+    { PRUNE, "PRUNE" },
+    { CONFIRM_THESE, "CONFIRM" },
+    { CONFIRMED, "CONFIRMED" })
 
 FAMILY(protocol_plumtree, "plumtree", FAMILY_PLAIN,
     FAMILY_MESHES("random-regular, *hyparview", "3, *4, 6, 8"),

@@ -14,6 +14,7 @@
  * Source: A. Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987, section 1.4. */
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/message_kinds.h"
 #include "core/synonym.h"
 #include "protocol/answers.h"
 
@@ -270,5 +271,11 @@ const Protocol protocol_rumour = {
     .copies = copies, .idle = idle, .state_size = sizeof(State),
     .start = start, .publish = learn, .receive = receive, .timer = timer, .stop = stop,
 };
+
+MESSAGE_KINDS(protocol_rumour,
+    { RUMOUR, "rumour" },
+    { QUESTION, "request" },
+    { ANSWER_NEEDED, "needed" },
+    { ANSWER_KNOWN, "known" })
 
 KIND_SYNONYMS(protocol_rumour, "rumor-mongering")

@@ -12,6 +12,7 @@
  * decentralized application-level multicast infrastructure", IEEE JSAC 20(8), 2002.
  */
 #include "core/facts.h"
+#include "core/message_kinds.h"
 #include "protocol/child_limit.h"
 #include "protocol/family.h"
 #include "protocol/group_tree.h"
@@ -52,6 +53,8 @@ const Protocol protocol_scribe = {
     },
     GROUP_PROTOCOL, .neighbor_up = group_neighbor_up,
 };
+
+MESSAGE_KINDS(protocol_scribe, GROUP_MESSAGE_NAMES)
 
 KIND_TRAITS(protocol_scribe, { TRAIT_DEGREE_BY_UPLOAD, "max-degree = upload" })
 

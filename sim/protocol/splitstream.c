@@ -21,6 +21,7 @@
  * "SplitStream: high-bandwidth multicast in cooperative environments", SOSP 2003.
  */
 #include "core/facts.h"
+#include "core/message_kinds.h"
 #include "protocol/family.h"
 #include "protocol/group_tree.h"
 
@@ -62,6 +63,8 @@ const Protocol protocol_splitstream = {
     },
     GROUP_PROTOCOL,
 };
+
+MESSAGE_KINDS(protocol_splitstream, GROUP_MESSAGE_NAMES)
 
 FAMILY(protocol_splitstream, "splitstream", FAMILY_PLAIN,
     FAMILY_PASTRY("1, *2, 3, 4"),

@@ -128,6 +128,15 @@ enum {
     TREE_CLAIM, /* names a root, and since when it is one */
     TREE_KINDS
 };
+
+/* The rows of MESSAGE_KINDS() for the messages that build and repair a tree. */
+#define TREE_CONTROL_NAMES \
+    { TREE_HEARTBEAT, "heartbeat" }, { TREE_ALIVE, "alive" }, { TREE_ATTACH, "attach" }, \
+    { TREE_ACCEPT, "accept" }, { TREE_REJECT, "reject" }, { TREE_REDIRECT, "redirect" }, \
+    { TREE_LEAVE, "leave" }, { TREE_GONE, "gone" }, { TREE_LOOK, "ask-children" }, \
+    { TREE_SHOWN, "children" }, { TREE_PROBE, "probe" }, { TREE_PROBED, "probe-reply" }, \
+    { TREE_FULL, "full" }, { TREE_CLAIM, "claim-root" }
+
 enum { TREE_BITS = 16, TREE_NUMBER_BITS = 24, TREES_MOST = 1 << TREE_BITS };
 enum { TREE_CONTROL_BYTES = 20, TREE_ID_BYTES = 6 };
 

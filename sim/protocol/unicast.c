@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Unicast: the source sends one copy to each member directly.  This baseline shows how much multicast saves. */
 #include "core/facts.h"
+#include "core/message_kinds.h"
 #include "core/synonym.h"
 #include "protocol/family.h"
 #include "protocol/protocol.h"
@@ -27,6 +28,8 @@ const Protocol protocol_unicast = {
     },
     .copies = copies, .publish = publish, .receive = receive,
 };
+
+MESSAGE_KINDS(protocol_unicast, { 0, "publication" })
 
 KIND_TRAITS(protocol_unicast, { TRAIT_SOURCE_SENDS_ALL, NULL })
 

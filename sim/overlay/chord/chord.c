@@ -24,6 +24,7 @@
 #include <string.h>
 
 #include "core/facts.h"
+#include "core/message_kinds.h"
 #include "overlay/chord/chord_table.h"
 
 enum { FIND, FOUND, ASK, LIST, NOTIFY, HINT, PROBE };               /* kinds of message */
@@ -343,3 +344,12 @@ const Overlay overlay_chord = {
     },
     .live = &live, .degree = degree, .fits = fits,
 };
+
+MESSAGE_KINDS(overlay_chord,
+    { FIND, "find-successor" },
+    { FOUND, "successor" },
+    { ASK, "stabilize" },
+    { LIST, "successor-list" },
+    { NOTIFY, "notify" },
+    { HINT, "hint" },
+    { PROBE, "probe" })

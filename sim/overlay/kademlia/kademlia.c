@@ -24,6 +24,7 @@
 
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/message_kinds.h"
 #include "core/synonym.h"
 #include "overlay/kademlia/kademlia_table.h"
 
@@ -273,6 +274,8 @@ const Overlay overlay_kademlia = {
     },
     .live = &live, .degree = degree,
 };
+
+MESSAGE_KINDS(overlay_kademlia, { FIND, "FIND_NODE" }, { NODES, "NODES" })
 
 KIND_SYNONYMS(overlay_kademlia, "dht kad")
 

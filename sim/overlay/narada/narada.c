@@ -25,6 +25,7 @@
  * Source: Y. Chu, S. Rao, S. Seshan, H. Zhang, "A case for end system multicast", IEEE JSAC 20(8), 2002 (SIGMETRICS
  * 2000). */
 #include "core/facts.h"
+#include "core/message_kinds.h"
 #include "overlay/narada/narada_table.h"
 #include "overlay/note.h"
 #include "overlay/overlay.h"
@@ -419,3 +420,14 @@ const Overlay overlay_narada = {
     },
     .live = &live, .degree = degree, .fits = fits,
 };
+
+MESSAGE_KINDS(overlay_narada,
+    { ADD, "add-link" },
+    { ACCEPT, "accept" },
+    { DROP, "drop-link" },
+    { LEAVE, "leave" },
+    { UPDATE, "refresh" },
+    { PING, "ping" },
+    { PONG, "pong" },
+    { ASK, "ask-costs" },
+    { COSTS, "costs" })

@@ -30,6 +30,7 @@
  */
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/message_kinds.h"
 #include "overlay/nice/nice.h"
 
 enum { MESSAGE_BYTES = 26, NODE_BYTES = 6, DISTANCE_BYTES = 2 };
@@ -303,3 +304,20 @@ const Overlay overlay_nice = {
     },
     .live = &live, .degree = degree,
 };
+
+MESSAGE_KINDS(overlay_nice,
+    { NICE_HEARTBEAT, "heartbeat" },
+    { NICE_UPDATE, "update" },
+    { NICE_REPLACE, "replace" },
+    { NICE_LEAVE, "leave" },
+    { NICE_JOIN, "join" },
+    { NICE_REFUSE, "refuse" },
+    { NICE_MERGE, "merge" },
+    { NICE_MERGE_ASK, "merge-request" },
+    { NICE_FIND, "find" },
+    { NICE_TOP, "top" },
+    { NICE_MEET, "meet" },
+    { NICE_QUERY, "query" },
+    { NICE_LIST, "list" },
+    { NICE_PROBE, "probe" },
+    { NICE_ECHO, "echo" })

@@ -31,6 +31,7 @@
 
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/message_kinds.h"
 #include "overlay/pastry/pastry_table.h"
 
 enum { JOIN, ROWS, ASK_LEAVES, LEAVES, ARRIVED, PROBE, ASK_ENTRY, ENTRY, ASK_ROW };     /* messages */
@@ -329,3 +330,14 @@ const Overlay overlay_pastry = {
     },
     .live = &live, .degree = degree,
 };
+
+MESSAGE_KINDS(overlay_pastry,
+    { JOIN, "join" },
+    { ROWS, "rows" },
+    { ASK_LEAVES, "ask-leaf-set" },
+    { LEAVES, "leaf-set" },
+    { ARRIVED, "arrived" },
+    { PROBE, "probe" },
+    { ASK_ENTRY, "ask-entry" },
+    { ENTRY, "entry" },
+    { ASK_ROW, "ask-row" })

@@ -12,6 +12,7 @@
 
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/message_kinds.h"
 #include "core/preset.h"
 #include "core/synonym.h"
 #include "protocol/membership.h"
@@ -336,6 +337,17 @@ const Protocol protocol_memberlist = {
     .idle = idle, .copies = copies, .heap = heap, .start = start, .publish = publish, .receive = receive,
     .timer = timer, .stop = stop, .value = value, .at_end = at_end,
 };
+
+MESSAGE_KINDS(protocol_memberlist,
+    { PACKET_GOSSIP, "gossip" },
+    { PACKET_PING, "ping" },
+    { PACKET_ASK, "indirect-ping" },
+    { PACKET_ACK, "ack" },
+    { PACKET_NACK, "nack" },
+    { STREAM_PING, "tcp-ping" },
+    { STREAM_ACK, "tcp-ack" },
+    { STREAM_STATE, "push-pull" },
+    { STREAM_STATE_BACK, "push-pull-reply" })
 
 KIND_TRAITS(protocol_memberlist, { TRAIT_NEEDS_ALL_LINKED, NULL }, { TRAIT_OWN_VERDICTS, NULL })
 

@@ -7,6 +7,7 @@
 
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/message_kinds.h"
 #include "core/synonym.h"
 #include "graph/tree.h"
 #include "protocol/family.h"
@@ -246,6 +247,15 @@ const Protocol protocol_tree = {
     .counters = tree_counters,
     .prepare = tree_prepare, .release = tree_release, .publish = publish, .receive = receive,
 };
+
+MESSAGE_KINDS(protocol_tree,
+    { TREE_DOWN, "publication" },
+    { TREE_CLIMBING, "to-root" },
+    { TREE_AFTER_GAP, "after-gap" },
+    { TREE_RECOVERED, "recovered" },
+    { TREE_ASK, "request" },
+    { TREE_ASK_REST, "request-rest" },
+    TREE_CONTROL_NAMES)
 
 KIND_TRAITS(protocol_tree,
     { TRAIT_LEARNS_NOTHING, NULL },

@@ -6,6 +6,7 @@
  * Nodes send directly to each other, so the links of the overlay are not used. */
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/message_kinds.h"
 #include "protocol/family.h"
 #include "protocol/turbine/plan.h"
 
@@ -120,6 +121,8 @@ const Protocol protocol_turbine = {
     .publish = turbine_publish, .receive = turbine_receive,
 };
 
+MESSAGE_KINDS(protocol_turbine, { 0, "shred" })
+
 /* ---- two hops: Rotor and RaptorCast ---- */
 
 static void send_to_all(Node *self, const Order *roster, const Message *packet)
@@ -191,6 +194,8 @@ const Protocol protocol_rotor = {
     .receive = rotor_receive,
 };
 
+MESSAGE_KINDS(protocol_rotor, { TO_ROOT, "to-relay" }, { FROM_ROOT, "from-relay" })
+
 const Protocol protocol_raptorcast = {
     .variant = {
         .name = "raptorcast",
@@ -204,6 +209,8 @@ const Protocol protocol_raptorcast = {
     .shared_size = sizeof(Shared), .once = true, .copies = copies, .prepare = prepare, .publish = raptorcast_publish,
     .receive = raptorcast_receive,
 };
+
+MESSAGE_KINDS(protocol_raptorcast, { TO_ROOT, "to-relay" }, { FROM_ROOT, "from-relay" })
 
 /* clang-format off */
 FAMILY(protocol_turbine, "turbine", FAMILY_OWN_OVERLAY | FAMILY_CODED,
