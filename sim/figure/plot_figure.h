@@ -40,6 +40,7 @@ struct PlotAsk {
     const char *of;             /* variant to show in a sequence chart; NULL or "": the first */
     double width, height;       /* size on paper, mm; 0: automatic */
     SimTime from, until;        /* time span of a sequence chart; both -1: the time around the first failure */
+    const char *nodes;          /* list of the nodes of a sequence chart; NULL: the chart selects them */
     bool transport;             /* a sequence chart also shows packets that set up, acknowledge or close connections */
     const char *title;          /* title above the figure; NULL or "": none */
     bool caption;               /* draw the caption below the figure */

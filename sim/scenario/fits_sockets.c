@@ -54,6 +54,8 @@ void fits_sockets(const Making *making)
     if (scenario->record.nodes) refuse(making, making_keys(making, "record", NULL), "nodes", "results per node");
     if (scenario->record.shape)
         refuse(making, making_keys(making, "record", NULL), "shape", "measuring the shape of the overlay");
+    if (scenario->record.messages)
+        refuse(making, making_keys(making, "record", NULL), "messages", "counts by message kind");
     if (scenario->sets)
         keys_fault(making_keys(making, "nodes", scenario->sets->list[0].name), NULL,
                    "run-on = sockets does not support sets of nodes; remove this section or use run-on = simulator");

@@ -61,6 +61,7 @@ typedef struct {
     bool nodes;                 /* true: store a row for each node, and for each verdict of a failure detector */
     char *trace;                /* file in the results directory with one line per event; NULL: off */
     bool guarantees, shape;
+    bool messages;              /* true: count messages and bytes by kind */
     bool counters;              /* not a key: a figure needs the series of the counters of a built-in protocol */
     const char *courses;        /* not a key: the metrics that figures show over time, with commas; NULL: none */
 } Record;

@@ -97,8 +97,8 @@ const Param record_params[] = {
       "store the deliveries, latency and load of each node (table node_result), and every declaration of a node as "
       "failed (table verdict)", NULL },
     { "sequence", PARAM_CHOICE, offsetof(Record, sequence), "auto", 0, 0,
-      "store packets and events of the communication models for figures; auto: store at most 2,000 "
-      "packets", "auto|yes|no" },
+      "store the messages of one replication for sequence charts; yes: up to 200,000 messages of a protocol, or all "
+      "packets and events of the communication models; auto: only 2,000 packets of these models", "auto|yes|no" },
     { "trace", PARAM_TEXT, offsetof(Record, trace), "off", 0, 0,
       "write one line per event to this file in the results directory", NULL },
     { "guarantees", PARAM_BOOL, offsetof(Record, guarantees), "no", 0, 0,
@@ -106,6 +106,8 @@ const Param record_params[] = {
     { "shape", PARAM_BOOL, offsetof(Record, shape), "no", 0, 0,
       "measure the overlay formed by the nodes that are up: clustering and path_length over time and at the end, and "
       "the distribution of in_degree at the end", NULL },
+    { "messages", PARAM_BOOL, offsetof(Record, messages), "no", 0, 0,
+      "count messages and bytes by message kind; `run` and `report` show them (table traffic)", NULL },
     PARAM_END
 };
 
@@ -115,7 +117,7 @@ KEY_CONDITIONS(record_params,
 
 KEY_FACTS(record_params, { "deliveries stretch stress series guarantees sequence", KEY_NEVER_VARIED, NULL })
 
-KEY_FACTS(record_params, { "nodes shape", KEY_NEVER_VARIED, NULL })
+KEY_FACTS(record_params, { "nodes shape messages", KEY_NEVER_VARIED, NULL })
 
 const Param protocol_params[] = {
     { "over", PARAM_CHOICE, offsetof(ProtocolSettings, over), "datagram", 0, 0,

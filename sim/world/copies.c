@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Implements protocol/copies.h. */
+/* Implements protocol/copies.h, and counts the control messages in flight. */
 #include "protocol/copies.h"
 
 #include "protocol/batch.h"
+#include "protocol/messages.h"
 #include "world/publications.h"
 
 bool node_deliver_from(Node *self, NodeId from, const Message *publication)
@@ -32,6 +33,16 @@ uint64_t node_copies_in_transit(const Node *self, uint32_t publication)
     uint64_t sum = 0;
     for (uint32_t i = 0; i < bodies->size; i++)
         if (bodies->list[i].copies && carries(&bodies->list[i].message, publication))
+            sum += bodies->list[i].copies;
+    return sum;
+}
+
+uint64_t node_control_in_transit(const Node *self)
+{
+    const Bodies *bodies = &self->world->bodies;
+    uint64_t sum = 0;
+    for (uint32_t i = 0; i < bodies->size; i++)
+        if (bodies->list[i].copies && !(bodies->list[i].message.flags & (MESSAGE_PAYLOAD | MESSAGE_IPC)))
             sum += bodies->list[i].copies;
     return sum;
 }

@@ -3,6 +3,7 @@
 #pragma once
 #include "world/coding.h"
 #include "world/host/models.h"
+#include "world/messages/counts.h"
 #include "world/publications.h"
 #include "world/sets/tallies.h"
 #include "world/stress.h"
@@ -82,7 +83,9 @@ static ALWAYS_INLINE void count_sent(World *world, NodeId from, const Message *m
     } else if (may_be_batch(message)) {
         batch_count_sent(world, from, message, copies, bytes);
     }
-    if (G_UNLIKELY(world->tallies != NULL)) tally_sent(world, from, message, copies, bytes);
+    if (G_LIKELY(!world->itemizes_sent)) return;
+    if (world->tallies) tally_sent(world, from, message, copies, bytes);
+    if (world->kind_counts) kind_counts_add(world, message, copies, bytes);
 }
 
 /* Counts a payload message that arrives at a node that is up. */

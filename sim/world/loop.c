@@ -6,6 +6,7 @@
 #include "world/availability.h"
 #include "world/changes.h"
 #include "world/host/models.h"
+#include "world/messages/names.h"
 #include "world/modules.h"
 #include "world/prefetch_connections.h"
 #include "world/publications.h"
@@ -45,8 +46,9 @@ static void trace_event(World *world, const Event *event)
                 event->class == EVENT_MESSAGE ? "turn" : names[event->class], event->to, event->from);
     if (!body) return;
     const Message *m = &body->message;
-    fprintf(world->trace, "%" G_GINT64_FORMAT "\t%s\t%u\t%u\t%u\t%u\t%u\t%u\n", event->time, names[EVENT_MESSAGE],
+    fprintf(world->trace, "%" G_GINT64_FORMAT "\t%s\t%u\t%u\t%u\t%u\t%u\t%u", event->time, names[EVENT_MESSAGE],
             event->to, event->from, m->kind, m->publication, m->hops, m->size);
+    trace_end_message_line(world, m, "");
 }
 
 /* Handles an event that is neither a message nor a timer.  Returns false if this thread must pause, so that the metrics
@@ -101,7 +103,7 @@ static bool trace_open(World *world, GError **error)
     if (!world->recording.trace) return true;
     world->trace = fopen(world->recording.trace, "w");
     if (world->trace && world->recording.trace_drops)
-        (void)fputs("time_ns\tevent\tnode\tfrom\tkind\tpublication\thops\tbytes\treason\n", world->trace);
+        (void)fputs("time_ns\tevent\tnode\tfrom\tkind\tpublication\thops\tbytes\treason\tname\n", world->trace);
     if (world->trace) return true;
     return error_set(error, SIM_ERROR_MACHINE, "cannot write '%s': %s", world->recording.trace, g_strerror(errno));
 }

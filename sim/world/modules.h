@@ -65,10 +65,13 @@ typedef struct {
     X(measures) \
     X(shape) \
     X(guarantees) \
+    X(message_names) \
+    X(kind_counts) \
     X(protocol) \
     X(witness) \
     X(trace) \
-    X(models)
+    X(models) \
+    X(message_log)
 
 #define MODULE_DECLARE(name) extern const Module module_##name;
 MODULES(MODULE_DECLARE)

@@ -18,6 +18,8 @@
 #include "world/measure/distributions.h"
 #include "world/measure/measures.h"
 #include "world/measure/shape.h"
+#include "world/messages/counts.h"
+#include "world/messages/log.h"
 #include "world/modules.h"
 #include "world/protocol_metrics.h"
 #include "world/recording.h"
@@ -82,6 +84,7 @@ void recorder_warmup(World *world)
 {
     world->counters.up_time = availability_total(world);
     protocol_metrics_warmup(world);
+    kind_counts_reset(world);
     world->recorder->before = world->counters;
     world->recorder->before.dropped[DROP_LOSS] -= world->recorder->early_losses;
     memset(world->load, 0, world->nodes * sizeof *world->load);
@@ -282,6 +285,8 @@ void recorder_end(World *world)
     g_array_sort(world->result->events, by_time);
     recording_end(world);
     distributions_report(world);
+    kind_counts_report(world);
+    if (world->message_log) message_log_report(world);
     Report report = { world->result, world->result->metrics, NULL };
     recorder_deliveries(world, &seen->all, NULL);
     recorder_completion(world, &world->subtotals->completion, &seen->all, &report);

@@ -64,7 +64,7 @@ def at_the_edge(file):
     with open("trace.tsv", encoding="utf-8") as trace:
         for f in (line.split() for line in trace if "\tdrop\t" in line):
             to, sender = int(f[2]), int(f[3])
-            drops.setdefault((int(f[5]), to), (f[-1], to if to in down else tuple(sorted((to, sender)))))
+            drops.setdefault((int(f[5]), to), (f[8], to if to in down else tuple(sorted((to, sender)))))
     for number, source in rows("SELECT publication, source FROM publication"):
         reached = {node for node, in rows("SELECT node FROM delivery WHERE publication = ?", number)} | {source}
         for node, path in shortest_paths(rows("SELECT a, b, latency_ms FROM link"), source).items():
@@ -181,7 +181,7 @@ run(file, "--only", "default:0:0", "--trace", "plain.tsv")
 with open("drops.tsv", encoding="utf-8") as long, open("plain.tsv", encoding="utf-8") as plain:
     header, *lines = long.readlines()
     equal(header.split()[:2], ["time_ns", "event"], "--trace-drops writes a header")
-    equal(dict(Counter(line.split()[-1] for line in lines if "\tdrop\t" in line)), stored, "and a line for each drop")
+    equal(dict(Counter(line.split()[8] for line in lines if "\tdrop\t" in line)), stored, "and a line for each drop")
     equal([line for line in lines if "\tdrop\t" not in line], plain.readlines(), "and changes no other line")
 says(2, "--trace-drops: there is no trace", "--trace-drops needs a trace", "run", file, "--trace-drops")
 end()

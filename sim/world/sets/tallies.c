@@ -73,6 +73,7 @@ static void tallies_prepare(World *world)
     bool nodes = world->scenario->record.nodes;
     if (!part_count(world) && !nodes)
         return;
+    world->itemizes_sent = true;
     own_new(world, &(Tallies){ .firsts = node_counts_new(world->nodes),
                                .duplicates = node_counts_new(world->nodes),
                                .sent = big_new(world->nodes, sizeof(NodeSent)),

@@ -3,6 +3,8 @@
 
 #include "world/host/packets.h"
 #include "world/live/live_overlay.h"
+#include "world/messages/log.h"
+#include "world/messages/names.h"
 #include "world/publications.h"
 #include "world/why/witness.h"
 
@@ -18,12 +20,15 @@ void message_dropped(World *world, const Drop *drop)
     world->counters.dropped[drop->reason]++;
     if (world->witness && !drop->resent)
         witness_dropped(world, drop->from, drop->to, drop->message, (int)drop->reason);
+    if (world->message_log)
+        message_log_dropped(world, drop);
 
     if (!world->trace || !world->recording.trace_drops)
         return;
     const Message *m = drop->message;
-    (void)fprintf(world->trace, "%" G_GINT64_FORMAT "\tdrop\t%u\t%u\t%u\t%u\t%u\t%u\t%s\n", world->now, drop->to,
-                  drop->from, m->kind, m->publication, m->hops, m->size, cause_name((int)drop->reason));
+    (void)fprintf(world->trace, "%" G_GINT64_FORMAT "\tdrop\t%u\t%u\t%u\t%u\t%u\t%u", world->now, drop->to,
+                  drop->from, m->kind, m->publication, m->hops, m->size);
+    trace_end_message_line(world, m, cause_name((int)drop->reason));
 }
 
 void copy_drop(World *world, NodeId from, NodeId to, uint32_t body, DropReason reason)
