@@ -11,8 +11,11 @@
  * it in their view.  When a node leaves gracefully, it tells these nodes to remove it from their views.  All except
  * the last c + 1 also get a replacement: a node from the view of the leaving node.
  *
- * Nodes do not detect crashed neighbors.  Nodes that are up from the start subscribe one after the other before the
- * run, without messages.
+ * Only a `lease` removes crashed nodes from the views.  After a third of it, heartbeats ask for a renewal.  Entries are
+ * renewed in place; a new subscription, as in the paper, would enlarge the views each time.  A node keeps asking the
+ * last node whose entry expired, so that the overlay reconnects after a long partition.
+ *
+ * Nodes that are up from the start subscribe one after the other before the run, without messages.
  *
  * Source: A. J. Ganesh, A.-M. Kermarrec, L. Massoulie, "Peer-to-peer membership management for gossip-based protocols",
  * IEEE Transactions on Computers 52(2), 2003. */
@@ -28,7 +31,8 @@ typedef struct {
     SimTime heartbeat, lease;
 } Config;
 
-enum { SUBSCRIBE, COPY, HEARTBEAT, REPLACE };           /* kinds of message */
+enum { SUBSCRIBE, COPY, HEARTBEAT, REPLACE, RENEW };    /* kinds of message */
+enum { LEASE_VALID, LEASE_DUE };                        /* word of a HEARTBEAT */
 enum { MESSAGE_BYTES = 26, MISSED_MOST = 3 };
 enum { HOPS_MOST = 10000 };                             /* a subscription is dropped after this number of hops */
 
@@ -38,15 +42,16 @@ static const Param params[] = {
     { "heartbeat", PARAM_DURATION, FIELD(heartbeat), "10 s", 1, 9e17,
       "interval at which a node sends a heartbeat to all nodes in its view", NULL },
     { "lease", PARAM_DURATION, FIELD(lease), "0 s", 0, 0,
-      "time after which a subscription expires; nodes resubscribe shortly before that; 0 s: never", NULL },
+      "time after which an entry of a view expires, if its node has also ignored three heartbeats that ask for a "
+      "renewal; 0 s: never", NULL },
     PARAM_END
 };
 
 KEY_FACTS(params, { "heartbeat lease", KEY_PERIOD, NULL }, { "lease", KEY_EVICTS_DEAD, "60 s" })
 
 /* In the view `out`, the entry expires at the time `until`.  In the view `in`, `until` is the latest time for the next
- * heartbeat of the node. */
-typedef struct { NodeId node; SimTime until; } Entry;
+ * heartbeat of the node.  `unanswered` counts the requests for a renewal. */
+typedef struct { NodeId node; uint32_t unanswered; SimTime until; } Entry;
 typedef struct { Entry *list; uint32_t count, capacity; } View;
 
 /* The initial views of nodes that are up from the start. */
@@ -56,7 +61,7 @@ typedef struct {
     View out;                   /* the node's own view */
     View in;                    /* nodes that have this node in their view */
     SimTime heard;              /* time at which this node last received a heartbeat */
-    SimTime renew;              /* time at which this node subscribes again */
+    NodeId expired;             /* the last node whose entry has expired, or NODE_NONE */
 } State;
 
 static uint32_t view_find(const View *view, NodeId node) { return list_find(view->list, view->count, node, node); }
@@ -64,7 +69,7 @@ static uint32_t view_find(const View *view, NodeId node) { return list_find(view
 static void view_add(View *view, NodeId node, SimTime until)
 {
     list_grow(view->list, view->count, view->capacity);
-    view->list[view->count++] = (Entry){ node, until };
+    view->list[view->count++] = (Entry){ .node = node, .until = until };
 }
 
 static bool view_accepts(const View *view, Random *random) { return random_below(random, 1 + view->count) == 0; }
@@ -143,11 +148,9 @@ static NodeId random_entry(Node *self)
 
 static void subscribe(Node *self)
 {
-    const Config *config = overlay_config(self);
     State *state = overlay_state(self);
     NodeId contact = overlay_contact(self);
     state->heard = node_now(self);
-    state->renew = config->lease ? node_now(self) + config->lease / 10 * 9 : SIM_NEVER;
     if (contact == NODE_NONE) return;
     if (!state->out.count) entry_add(self, contact);
     send(self, contact, SUBSCRIBE, 0);
@@ -182,6 +185,19 @@ static void receive_heartbeat(Node *self, NodeId from)
     else view_add(&state->in, from, until);
 }
 
+static void receive_renew(Node *self, NodeId from)
+{
+    State *state = overlay_state(self);
+    if (from == state->expired) {
+        state->expired = NODE_NONE;
+        entry_add(self, from);
+    }
+
+    uint32_t at = view_find(&state->out, from);
+    if (at < state->out.count)
+        state->out.list[at] = (Entry){ .node = from, .until = lease_end(overlay_config(self), node_now(self)) };
+}
+
 static void receive(Node *self, NodeId from, const Message *message)
 {
     const State *state = overlay_state(self);
@@ -189,7 +205,11 @@ static void receive(Node *self, NodeId from, const Message *message)
     switch (message->kind) {
     case SUBSCRIBE: receive_subscribe(self, from); break;
     case COPY: receive_copy(self, (NodeId)message->word, message); break;
-    case HEARTBEAT: receive_heartbeat(self, from); break;
+    case RENEW: receive_renew(self, from); break;
+    case HEARTBEAT:
+        receive_heartbeat(self, from);
+        if (message->word == LEASE_DUE) send(self, from, RENEW, 0);
+        break;
     default:
         if (at == state->out.count) break;
         entry_remove(self, at);
@@ -198,17 +218,47 @@ static void receive(Node *self, NodeId from, const Message *message)
     }
 }
 
+/* Removes the expired entries.  A node that loses its last entry subscribes again. */
+static void entries_expire(Node *self)
+{
+    State *state = overlay_state(self);
+    for (uint32_t i = state->out.count; i--; ) {
+        const Entry *entry = &state->out.list[i];
+        if (entry->until > node_now(self) || entry->unanswered < MISSED_MOST)
+            continue;
+
+        state->expired = entry->node;
+        entry_remove(self, i);
+        if (!state->out.count)
+            subscribe(self);
+    }
+}
+
+static void heartbeats_send(Node *self)
+{
+    const Config *config = overlay_config(self);
+    State *state = overlay_state(self);
+    for (uint32_t i = 0; i < state->out.count; i++) {
+        Entry *entry = &state->out.list[i];
+        bool due = entry->until - node_now(self) <= config->lease / 3 * 2;
+        entry->unanswered += due;
+        send(self, entry->node, HEARTBEAT, due ? LEASE_DUE : LEASE_VALID);
+    }
+
+    if (state->expired != NODE_NONE)
+        send(self, state->expired, HEARTBEAT, LEASE_DUE);
+}
+
 static void timer(Node *self, uint32_t tag)
 {
     const Config *config = overlay_config(self);
     State *state = overlay_state(self);
     SimTime now = node_now(self);
-    for (uint32_t i = state->out.count; i--; )
-        if (state->out.list[i].until <= now) entry_remove(self, i);
+    entries_expire(self);
     for (uint32_t i = state->in.count; i--; )
         if (state->in.list[i].until <= now) state->in.list[i] = state->in.list[--state->in.count];
-    if (state->renew <= now || state->heard + MISSED_MOST * config->heartbeat < now) subscribe(self);
-    for (uint32_t i = 0; i < state->out.count; i++) send(self, state->out.list[i].node, HEARTBEAT, 0);
+    if (state->heard + MISSED_MOST * config->heartbeat < now) subscribe(self);
+    heartbeats_send(self);
     overlay_after(self, config->heartbeat, tag);
 }
 
@@ -218,7 +268,7 @@ static void start(Node *self)
     const Shared *shared = overlay_shared(self);
     State *state = overlay_state(self);
     const View *first = &shared->views[node_id(self)];
-    state->renew = config->lease ? (SimTime)random_below(overlay_random(self), (uint64_t)config->lease) : SIM_NEVER;
+    state->expired = NODE_NONE;
     for (uint32_t i = 0; !node_now(self) && i < first->count; i++) entry_add(self, first->list[i].node);
     if (!state->out.count) subscribe(self);
     overlay_after_random(self, config->heartbeat, 0);

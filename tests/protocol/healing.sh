@@ -44,8 +44,15 @@ needs kademlia-dead-contacts overlay refresh '10 s'
 needs memberlist-split protocol rejoin-interval '30 s'
 needs narada-route-change overlay ways told
 needs overlay-split overlay rejoin '30 s' overlay.contact=0
-needs scamp-no-lease overlay lease '60 s'
 needs tree-no-limit protocol max-degree upload
+
+# Gossip over SCAMP misses some nodes even without a failure.
+run scamp-no-lease failure.crash.fraction=0%
+calm=$(sqlite3 out/results.db "SELECT value FROM metric WHERE name = 'delivery_ratio'")
+run scamp-no-lease && always delivery_ratio '< 0.96' && grep -q '^note: .*lease = 60 s' notes
+outcome $? "scamp-no-lease does not heal, and a note suggests lease"
+run scamp-no-lease overlay.lease=60s && always delivery_ratio ">= $calm" && ! grep -q 'after the last failure' notes
+outcome $? "with a lease, it delivers as much as without the crashes"
 
 run overlay-split failure.long.until=2h && ! grep -q 'after the last failure' notes
 outcome $? "a partition that lasts to the end is not blamed on the overlay"

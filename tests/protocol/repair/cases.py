@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs the scenarios of this directory."""
+import csv
+import statistics
+from pathlib import Path
+
+from lab import HERE, banyan, write
+
+
+def case(name, until=None, more=""):
+    """The text of a scenario, up to the text `until`, and with further lines."""
+    text = Path(HERE, name + ".ini").read_text()
+    return (text[:text.index(until)] if until else text) + more
+
+
+class Runs:
+    """The runs of a scenario, in whose text a semicolon also ends a line."""
+
+    def __init__(self, text, *settings, threads=1):
+        done = banyan("run", write("case.ini", text.replace("; ", "\n")), "-o", "out", "--fresh", "-j", 1,
+                      "--threads", threads, "--format", "none", *(f"--set={setting}" for setting in settings))
+        self.notes = " ".join(done.stderr.split())
+        assert done.returncode in (0, 3), done.stderr
+        self.rows = list(csv.DictReader(Path("out/runs.csv").read_text().splitlines()))
+
+    def values(self, metric="delivery_ratio"):
+        return [float(row[metric]) for row in self.rows]
+
+    def mean(self, metric="delivery_ratio"):
+        return statistics.mean(self.values(metric))
+
+    def margin(self, metric="delivery_ratio"):
+        """Two standard errors: a little less than half the 95 % confidence interval."""
+        return 2 * statistics.stdev(self.values(metric)) / len(self.rows) ** 0.5
