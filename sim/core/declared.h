@@ -35,6 +35,7 @@ typedef enum {
     DECLARED_METRIC_TEXT,
     DECLARED_TRAIT,
     DECLARED_MESSAGE_KIND,
+    DECLARED_DEFAULT,
     DECLARED_SORTS
 } DeclarationKind;
 

@@ -35,6 +35,7 @@ typedef enum {
     KEY_NODE,                 /* a whole number that is a node, or an address such as n3:80 */
     KEY_HEALS_SPLIT,          /* of a dynamic overlay: if it stays split after the failures, a note suggests `value` */
     KEY_EVICTS_DEAD,          /* the same, if its nodes keep dead neighbors */
+    KEY_ARITY, /* of a tree overlay: the maximum number of children; with defaults = 2, repair keeps it */
 } KeyFactKind;
 
 typedef struct {

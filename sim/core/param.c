@@ -19,11 +19,12 @@ static bool is_absent(const Param *param, const char *text)
     return param->fallback && strcmp(text, param->fallback) == 0 && g_strv_contains(words, text);
 }
 
-/* Returns the word that a key takes in place of a number, or NULL.  The key then has no value. */
-static const char *word_for_number(const Param *param)
+/* Returns the words that a key takes in place of a number, or NULL.  With the first, the key has no value.  Free them. */
+static char **words_for_number(const Param *param)
 {
-    if (param->type == PARAM_COUNT && param->choices && *param->choices == '|') return param->choices + 1;
-    return param->type == PARAM_SIZE ? param->choices : NULL;
+    if (param->type == PARAM_COUNT && param->choices && *param->choices == '|')
+        return g_strsplit(param->choices + 1, "|", -1);
+    return param->type == PARAM_SIZE && param->choices ? g_strsplit(param->choices, "|", 1) : NULL;
 }
 
 static void set_absent(const Param *param, void *field)
@@ -185,8 +186,14 @@ bool param_read(const Param *param, const char *text, const char *directory, voi
     void *field = (char *)config + param->offset;
     if (is_absent(param, text)) return set_absent(param, field), true;
     if (!*text) return error_set(error, SIM_ERROR_SYNTAX, "value missing");
-    const char *word = word_for_number(param);
-    if (word && g_ascii_strcasecmp(text, word) == 0) return set_absent(param, field), true;
+    g_auto(GStrv) words = words_for_number(param);
+    for (uint32_t i = 0; words && words[i]; i++) {
+        if (g_ascii_strcasecmp(text, words[i]) != 0) continue;
+        if (i) *(uint32_t *)field = PARAM_NO_COUNT - i;
+        else set_absent(param, field);
+        return true;
+    }
+    g_autofree char *word = words ? g_strjoinv(" or ", words) : NULL;
     if (word && param->type == PARAM_COUNT && g_ascii_isalpha(*text))
         return error_set(error, SIM_ERROR_UNKNOWN, "unknown value '%s'; use a whole number or %s", text, word);
     switch (param->type) {
@@ -308,7 +315,8 @@ const Param *params_find(const Param *params, const char *name)
 
 char *param_type_text(const Param *param)
 {
-    const char *word = word_for_number(param);
+    g_auto(GStrv) others = words_for_number(param);
+    g_autofree char *word = others ? g_strjoinv(" or ", others) : NULL;
     if (word) return g_strconcat(param->type == PARAM_SIZE ? "size or " : "whole number or ", word, NULL);
     if (param->type == PARAM_COUNT && param->choices) return g_strdup("whole number or duration");
     if (is_constant_bandwidth(param)) return g_strdup("bandwidth");

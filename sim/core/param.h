@@ -47,7 +47,8 @@ typedef struct {
     const char *help;       /* one line: what the key does */
     const char *choices;    /* the allowed values of a PARAM_CHOICE, such as "push|pull".  A value can name another key,
                              * as in "after(wait)".  Then after(5 s) sets the key `wait` to 5 s.
-                             * For a PARAM_COUNT, "|word" allows this word, which is stored as PARAM_NO_COUNT. */
+                             * For a PARAM_COUNT, "|word" allows this word, which is stored as PARAM_NO_COUNT.  With
+                             * "|word|other", the second word is stored as PARAM_NO_COUNT - 1. */
 } Param;
 
 #define PARAM_END { .type = PARAM_END_TYPE }

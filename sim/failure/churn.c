@@ -11,6 +11,7 @@
 
 #include "core/compare.h"
 #include "core/condition.h"
+#include "core/defaults.h"
 #include "core/facts.h"
 #include "core/parallel.h"
 #include "core/residual.h"
@@ -72,6 +73,14 @@ KEY_FACTS(params, { "format origin unit", KEY_NEVER_VARIED, NULL }, { "begin map
 
 KEY_FACTS(params, { "session downtime", KEY_PERIOD, NULL },
     { "mapping", KEY_TRY, "sample" }, { "mapping", KEY_TRY, "in-order" })
+
+/* A trace that is mapped in order or by name says which nodes fail, as `nodes` does. */
+static char *spare_default(const DefaultScope *scope)
+{
+    return ((const Config *)scope->configs[0])->mapping == MAPPING_SAMPLE ? default_spare(scope) : NULL;
+}
+
+KEY_DEFAULTS_2(params, { "spare", DEFAULT_SPARE_TEXT ", and `mapping` is sample", spare_default, DEFAULT_SPARE_NOTE })
 
 static const char *const distribution_keys[] = { "session", "downtime", "begin", NULL };
 static const char *const trace_keys[] = { "format", "origin", "window", "speed", "mapping", "unit", NULL };

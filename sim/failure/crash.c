@@ -2,6 +2,7 @@
 /* Nodes crash: they stop without notifying their neighbors, and can restart later.
  * world/availability.c simulates the crash itself. */
 #include "core/condition.h"
+#include "core/defaults.h"
 #include "core/facts.h"
 #include "core/synonym.h"
 #include "failure/weights.h"
@@ -42,6 +43,16 @@ KEY_FACTS(params,
     { "probability weight", KEY_ROUGH_AMOUNT, NULL },
     { "fraction count", KEY_HEADING, "nodes crashed" },
     { "nodes", KEY_HEADING, "crashed node" })
+
+/* A count that needs the sources wins. */
+static char *spare_default(const DefaultScope *scope)
+{
+    uint32_t count = ((const Config *)scope->configs[0])->selection.count;
+    bool needs_sources = count != PARAM_NO_COUNT && count > scope->basis->nodes - scope->basis->sources;
+    return needs_sources ? NULL : default_spare(scope);
+}
+
+KEY_DEFAULTS_2(params, { "spare", DEFAULT_SPARE_TEXT, spare_default, DEFAULT_SPARE_NOTE })
 
 static void check(void *config, const Keys *keys)
 {

@@ -12,6 +12,8 @@ static const Param params[] = {
     PARAM_END
 };
 
+KEY_FACTS(params, { "arity", KEY_ARITY, NULL })
+
 static NodeId parent(const void *config, NodeId node, Random *random)
 {
     return (node - 1) / ((const Config *)config)->arity;

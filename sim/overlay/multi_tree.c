@@ -14,6 +14,8 @@ static const Param params[] = {
     PARAM_END
 };
 
+KEY_FACTS(params, { "arity", KEY_ARITY, NULL })
+
 static void check(void *config, const Keys *keys)
 {
     const Config *c = config;

@@ -5,11 +5,12 @@
 #include "core/node.h"
 #include "core/param.h"
 
-#define MAX_DEGREE_UPLOAD PARAM_NO_COUNT /* the value of max-degree = upload */
+#define MAX_DEGREE_UPLOAD PARAM_NO_COUNT        /* the value of max-degree = upload */
+#define MAX_DEGREE_INITIAL (PARAM_NO_COUNT - 1) /* the value of max-degree = initial, which only `tree` resolves */
 
-#define MAX_DEGREE_PARAM(offset, help) \
+#define MAX_DEGREE_PARAM(offset, words, help) \
     { \
-        "max-degree", PARAM_COUNT, offset, "0", 0, 1e9, help, "|upload" \
+        "max-degree", PARAM_COUNT, offset, "0", 0, 1e9, help, words \
     }
 
 /* Returns how many children the upload of a node can serve, or CHILDREN_UNLIMITED.  If the overlay is built by upload

@@ -11,6 +11,7 @@
  * Source: M. Castro, P. Druschel, A.-M. Kermarrec, A. Rowstron, "Scribe: a large-scale and
  * decentralized application-level multicast infrastructure", IEEE JSAC 20(8), 2002.
  */
+#include "core/defaults.h"
 #include "core/facts.h"
 #include "core/message_kinds.h"
 #include "protocol/child_limit.h"
@@ -21,7 +22,7 @@ static const Param params[] = {
     GROUP_PARAMS,
     { "improve", PARAM_DURATION, offsetof(GroupConfig, improve), "1 min", 0, 0,
       "interval at which a node replaces its parent by the next node on the route to the root; 0 s: never", NULL },
-    MAX_DEGREE_PARAM(offsetof(GroupConfig, max_degree),
+    MAX_DEGREE_PARAM(offsetof(GroupConfig, max_degree), "|upload",
       "maximum number of children per node in a group's tree; a full node pushes a child down to its other children; "
       "0: no limit; upload: as many as " CHILDREN_USE_TEXT " of its upload bandwidth allows"),
     PARAM_END
@@ -30,6 +31,28 @@ static const Param params[] = {
 KEY_FACTS(params, { "heartbeat timeout", KEY_WAIT, NULL })
 
 KEY_FACTS(params, { "heartbeat improve", KEY_PERIOD, NULL }, { "max-degree", KEY_MAY_NOT_DIFFER, NULL })
+
+KEY_FACTS(params, { "max-degree", KEY_TRY, "4" })
+
+static char *timeout_default(const DefaultScope *scope)
+{
+    return default_timeout(scope, offsetof(GroupConfig, heartbeat));
+}
+
+/* If the median node cannot serve one child, the limit would leave most nodes without a parent. */
+static char *degree_default(const DefaultScope *scope)
+{
+    const DefaultBasis *basis = scope->basis;
+    bool is_limited_stream = basis->stream_rate > 0 && isfinite(basis->upload);
+    if (!is_limited_stream || !children_for(basis->upload, basis->stream_rate / CHILDREN_USE))
+        return NULL;
+    return g_strdup("upload");
+}
+
+KEY_DEFAULTS_2(params,
+    { "heartbeat", DEFAULT_PERIOD_TEXT, default_heartbeat, NULL },
+    { "timeout", "3.5 heartbeats", timeout_default, NULL },
+    { "max-degree", "upload, for a stream that fits into limited uplinks", degree_default, NULL })
 
 static void check(void *data, const Keys *keys)
 {

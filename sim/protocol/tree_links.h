@@ -4,6 +4,7 @@
  * Another protocol begins its configuration with a TreeConfig, its shared data with a TreeShared and its state with a
  * TreeState.  It passes its calls on to `tree_with_repair`, and reads the present links from tree_view(). */
 #pragma once
+#include "core/defaults.h"
 #include "protocol/answers.h"
 #include "protocol/child_limit.h"
 #include "protocol/held.h"
@@ -13,6 +14,7 @@ typedef enum { REPAIR_NONE, REPAIR_GRANDPARENT, REPAIR_ROOT, REPAIR_BACKUP } Tre
 typedef struct {
     int spanning, use, repair, clock, join;
     bool via_root, recover, new_root;
+    bool max_degree_written; /* not a key */
     SimTime heartbeat, timeout, retry, improve;
     uint32_t max_degree, buffer;
 } TreeConfig;
@@ -60,10 +62,10 @@ typedef struct {
           "timeout of a request for a new parent or a missing publication", \
           NULL }, \
         MAX_DEGREE_PARAM( \
-            offsetof(TreeConfig, max_degree), \
+            offsetof(TreeConfig, max_degree), "|upload|initial", \
             "maximum number of children that a node accepts, across all trees of a multi-tree, but at least one in " \
             "each; a full node redirects new nodes to its children; 0: no limit; upload: as many as the node would " \
-            "have in an upload-tree overlay"), \
+            "have in an upload-tree overlay; initial: the largest number of children in the initial tree"), \
         { "new-root", \
           PARAM_BOOL, \
           offsetof(TreeConfig, new_root), \
@@ -86,6 +88,17 @@ typedef struct {
             "time between a node's searches for a nearer parent", NULL \
     }
 
+#define TREE_REPAIR_DEFAULTS \
+    { "heartbeat", DEFAULT_PERIOD_TEXT, default_heartbeat, NULL }, \
+        { "retry", DEFAULT_PERIOD_TEXT, default_period, NULL }, \
+        { "max-degree", "the overlay's `arity`; upload on an upload-tree; otherwise initial", tree_default_degree, \
+          "degree crowded" }, \
+    { \
+        "new-root", "yes", NULL, "new-root" \
+    }
+
+char *tree_default_degree(const DefaultScope *scope);
+
 enum { USE_TURN, USE_ALL };
 enum { TREE_JOIN_GIVEN, TREE_JOIN_LATENCY };
 enum { TREE_CLOCK_PERIODIC, TREE_CLOCK_SYNCHRONOUS };
@@ -98,8 +111,9 @@ typedef struct {
     uint64_t **links; /* links[t] has one bit per link of the overlay, which is 1 for the links of tree t.
                                  * links[t] is NULL if the tree has all links, or if the overlay is complete */
     NodeId *roots;
-    NodeId **siblings; /* siblings[t][v] replaces node v in tree t if v fails; NULL without backups */
-    NodeId *heirs;     /* for each tree: the first child of the root; NULL without `new-root` */
+    NodeId **siblings;       /* siblings[t][v] replaces node v in tree t if v fails; NULL without backups */
+    NodeId *heirs;           /* for each tree: the first child of the root; NULL without `new-root` */
+    uint32_t initial_degree; /* the largest number of children, counted as `max-degree` counts them */
 } TreeShared;
 
 /* Kinds of messages.  The lowest TREE_BITS bits of Message.word are the number of the tree.  With repair or recovery,
@@ -212,7 +226,7 @@ typedef struct {
     AnswerQueue *answers;
     uint32_t since; /* start time of the node, ms */
     uint32_t limit; /* most children that it accepts, or CHILDREN_UNLIMITED */
-    bool noted_root, noted_full, noted_many;
+    bool noted_root, noted_full, noted_many, noted_degree;
 } TreeState;
 
 static inline TreeView *tree_view(Node *self, uint32_t tree)

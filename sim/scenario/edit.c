@@ -2,6 +2,7 @@
 #include "scenario/edit.h"
 
 #include "core/error.h"
+#include "scenario/defaults/supply.h"
 #include "scenario/effect/effects.h"
 #include "scenario/make.h"
 
@@ -66,7 +67,8 @@ Edited *plan_edit(const Plan *plan, uint32_t variant, uint32_t point, const Edit
 
     g_autofree char *directory = g_path_get_dirname(plan->path);
     parts_report_to(plan->parts, edited->faults);
-    edited->scenario = scenario_make(edited->setting, plan->parts, edited->faults, directory);
+    bool may_settle = !plan->settle_obstacle && !defaults_settle_obstacle(edited->setting);
+    edited->scenario = scenario_make(edited->setting, plan->parts, edited->faults, directory, may_settle);
     if (!faults_count(edited->faults))
         return edited;
 

@@ -7,8 +7,7 @@
 #include "scenario/make.h"
 #include "scenario/sets/sets.h"
 
-/* Returns in how many topics a workload makes each of its publications. */
-static uint32_t topics_each(const Scenario *scenario, const Part *workload)
+uint32_t workload_topics_each(const Scenario *scenario, const Part *workload)
 {
     Subject subject = { .scenario = scenario, .part = workload };
     Setting name = subject_setting(&subject, "group");
@@ -23,8 +22,7 @@ static uint32_t topics_each(const Scenario *scenario, const Part *workload)
     return 1;
 }
 
-/* Returns the sum of the rates of the workloads in bit/s; NaN after an error in one of them. */
-static double workloads_rate(const Scenario *scenario)
+double workloads_rate(const Scenario *scenario)
 {
     double sum = 0;
     for (guint i = 0; i < scenario->workloads->len; i++) {
@@ -33,7 +31,7 @@ static double workloads_rate(const Scenario *scenario)
         if (!part->config)
             return NAN;
         if (workload->rate)
-            sum += workload->rate(part->config) * topics_each(scenario, part);
+            sum += workload->rate(part->config) * workload_topics_each(scenario, part);
     }
     return sum;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Creates a Scenario from the merged sections of one variant at one point of the sweep. */
 #pragma once
+#include "core/defaults.h"
 #include "core/names.h"
 #include "scenario/layers.h"
 
@@ -12,6 +13,12 @@ void parts_forget_faults(Parts *parts);         /* what had an error is checked 
 /* Returns a line number that no other key has.  So a section with such a key gets a configuration of its own. */
 int parts_new_line(Parts *parts);
 
+/* The values that defaults = 2 supplies for one section (defaults/supply.h). */
+typedef struct {
+    const struct Supplied *list;
+    guint count;
+} SuppliedValues;
+
 /* The place where part_fill() finds the values.  Usually these are all keys of a section, and `call` is NULL.  But the
  * values can also be the arguments of one key: for latency = matrix(FILE, ms), `call` is "latency" and `inner` is
  * "FILE, ms". */
@@ -20,6 +27,7 @@ typedef struct {
     const SectionKind *kind;
     const Keys *keys;
     const char *call, *inner;
+    SuppliedValues supplied;
 } PartSource;
 
 /* Fills part->variant and part->config.  If there are errors, reports them and sets part->config to NULL.  If a section
@@ -37,10 +45,12 @@ typedef struct {
     Keys *none;                 /* an empty set of keys, for absent sections */
     Scenario *scenario;
     const Names *names;         /* names of the nodes in the overlay's file; NULL if there are none */
+    DefaultBasis basis;         /* complete only with defaults = 2 */
 } Making;
 
-/* Fills and checks a scenario.  Never returns NULL, but the scenario is only usable if no error was reported. */
-Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const char *directory);
+/* Fills and checks a scenario.  Never returns NULL, but the scenario is only usable if no error was reported.
+ * `may_settle` is DefaultBasis.may_settle. */
+Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const char *directory, bool may_settle);
 
 /* Returns the keys of [section] or [section name]; NULL if the scenario has no such section. */
 const Keys *making_keys(const Making *making, const char *section, const char *name);
@@ -69,10 +79,17 @@ void fits_protocol_nodes(const Making *making, const Part *protocol, const Keys 
 void fits_sockets(const Making *making);
 void fits_target(const Making *making, const Part *failure);    /* checks that the target of the failure exists */
 
+/* Returns the sum of the rates of the workloads in bit/s; NaN after an error in one of them. */
+double workloads_rate(const Scenario *scenario);
+
+/* Returns in how many topics a workload makes each of its publications. */
+uint32_t workload_topics_each(const Scenario *scenario, const Part *workload);
+
 /* sets/sets.c: the sections [nodes NAME].  Call fits_sets() when the number of nodes is known. */
 void making_set(Making *making, const Section *section);
 void fits_sets(Making *making);
 uint32_t making_set_size(const Making *making, const char *name);       /* UINT32_MAX: only a run can tell */
+double making_set_share(const Making *making, const char *name);        /* of all nodes; an estimate in that case */
 void sets_check_requests(const Plan *plan, Faults *faults);             /* call it for a plan without errors */
 /* If `nodes` is nodes(NAME), checks that this set exists, and with `needs_nodes` that it is not empty. */
 void fits_set_named(const Making *making, const Keys *keys, const char *key, const Nodes *nodes, bool needs_nodes);

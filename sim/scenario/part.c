@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <string.h>
 
-#include "scenario/make.h"
+#include "scenario/defaults/supply.h"
 
 struct Parts {
     GHashTable *made;           /* cache: maps the result of identity() to a Part; its config is NULL after an error */
@@ -70,6 +70,8 @@ static char *identity(const PartSource *source)
     g_string_append_printf(id, " %p %d", (const void *)source->variant, keys_line(source->keys, source->call));
     if (!source->call) identify_keys(id, source->variant->params, source->keys);
     if (!source->call) identify_keys(id, source->kind->params, source->keys);
+    for (guint i = 0; i < source->supplied.count; i++)
+        g_string_append_printf(id, " %s=%s", source->supplied.list[i].param->name, source->supplied.list[i].value);
     return g_string_free(id, FALSE);
 }
 
@@ -80,6 +82,7 @@ static void *config_make(const PartSource *source, Faults *faults)
     unsigned before = faults_reports(faults);
     if (source->call) params_fill_call(variant->params, source->inner, source->keys, source->call, config);
     else params_fill(variant->params, source->keys, config);
+    defaults_apply(source->supplied, source->keys, config);
     if (faults_reports(faults) == before && variant->check) variant->check(config, source->keys);
     if (faults_reports(faults) == before) return config;
     config_free(variant, config);

@@ -7,6 +7,7 @@
 #include "core/file.h"
 #include "core/key_note.h"
 #include "core/warning.h"
+#include "scenario/defaults/supply.h"
 #include "scenario/effect/effects.h"
 #include "scenario/hint/hint.h"
 #include "scenario/inputs.h"
@@ -103,9 +104,14 @@ static void make_scenarios(Plan *plan, GPtrArray *settings, const char *director
         const Point *point = &plan->points[i % plan->point_count];
         Ini *setting = layers_merge(plan->layers, i / plan->point_count, point->values, faults);
         g_ptr_array_add(settings, setting);
+        if (!plan->settle_obstacle) plan->settle_obstacle = defaults_settle_obstacle(setting);
+    }
+
+    for (uint32_t i = 0; i < count; i++) {
+        Ini *setting = settings->pdata[i];
         for (guint s = 0; s < setting->sections->len && faults_count(faults); s++)
             correct_keys(plan->layers->file, setting->sections->pdata[s]);
-        plan->scenarios[i] = scenario_make(setting, plan->parts, faults, directory);
+        plan->scenarios[i] = scenario_make(setting, plan->parts, faults, directory, !plan->settle_obstacle);
         plan->stores_deliveries |= plan->scenarios[i]->record.deliveries != RECORD_NONE;
     }
 }

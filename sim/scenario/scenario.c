@@ -6,6 +6,7 @@
 
 #include "core/error.h"
 #include "registry/plugins.h"
+#include "scenario/defaults/supply.h"
 #include "scenario/hint/hint.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
@@ -43,6 +44,7 @@ void scenario_free(Scenario *scenario)
     g_ptr_array_unref(scenario->models);
     g_ptr_array_unref(scenario->failures);
     g_clear_pointer(&scenario->ratios, g_ptr_array_unref);
+    g_array_unref(scenario->supplied);
     g_free(scenario);
 }
 
@@ -139,6 +141,7 @@ static void fill_kind(Making *making, Part *part, const Section *section, const 
     const Variant *variant = category_find(category, kind ? kind : "", &error);
     PartSource source = { .variant = variant, .kind = section->type, .keys = section->keys };
     g_autofree char *unknown = kind && !variant ? unknown_kind_text(category, kind) : NULL;
+    if (variant) source.supplied = defaults_supply(making, section, variant->params, variant->config_size);
     if (variant) part_fill(part, making->parts, &source);
     else if (kind) keys_fault(section->keys, key, "%s", unknown);
     else keys_fault(section->keys, key, "'kind' is missing%s", strchr(error->message, ';'));
@@ -215,14 +218,44 @@ static void add_part(Making *making, GPtrArray *parts, const Section *section)
 static void fill_section(Making *making, const Section *section)
 {
     Scenario *scenario = making->scenario;
-    if (strcmp(section->kind, "protocol") == 0) fill_kind(making, &scenario->protocol, section, "kind");
     if (strcmp(section->kind, "nodes") == 0) making_set(making, section);
     if (strcmp(section->kind, "group") == 0) fill_group(making, section);
     if (strcmp(section->kind, "link") == 0) fill_link(making, section);
-    if (strcmp(section->kind, "metric") == 0) ratio_fill(making, section);
     if (section->type->model) add_part(making, scenario->models, section);
     if (strcmp(section->kind, "workload") == 0) add_part(making, scenario->workloads, section);
+}
+
+/* Fills a section that needs the others, because its defaults can depend on them. */
+static void fill_dependent_section(Making *making, const Section *section)
+{
+    Scenario *scenario = making->scenario;
+    if (strcmp(section->kind, "protocol") == 0) fill_kind(making, &scenario->protocol, section, "kind");
     if (strcmp(section->kind, "failure") == 0) add_part(making, scenario->failures, section);
+    if (strcmp(section->kind, "metric") == 0) ratio_fill(making, section);
+}
+
+/* Visits the sections by their type, and those of one type in the order of the file. */
+static void each_section(Making *making, void (*visit)(Making *, const Section *))
+{
+    const GPtrArray *sections = making->setting->sections;
+    for (const SectionKind *type = section_kinds(); type->name; type++)
+        for (guint i = 0; i < sections->len; i++)
+            if (((const Section *)sections->pdata[i])->type == type) visit(making, sections->pdata[i]);
+}
+
+/* Finds the basis of the second defaults, and applies them to the two sections that had to be read before it. */
+static void fill_second_defaults(Making *making)
+{
+    Scenario *scenario = making->scenario;
+    defaults_find_basis(making);
+    g_array_set_size(scenario->supplied, 0);
+
+    const Section *settings = ini_section(making->setting, section_kind("scenario"), NULL);
+    SuppliedValues values = defaults_supply(making, settings, STORED_SETTINGS, sizeof(Settings));
+    defaults_apply(values, settings->keys, &scenario->settings);
+
+    if (scenario->overlay.config)
+        fill_kind(making, &scenario->overlay, ini_section(making->setting, section_kind("overlay"), NULL), "kind");
 }
 
 static void demand(const Making *making, const char *section, const char *example)
@@ -234,7 +267,6 @@ static void demand(const Making *making, const char *section, const char *exampl
 static void fill(Making *making)
 {
     Scenario *scenario = making->scenario;
-    const GPtrArray *sections = making->setting->sections;
     const Section *overlay = ini_section(making->setting, section_kind("overlay"), NULL);
     demand(making, "network", "latency = 50 ms");
     demand(making, "overlay", "a kind");
@@ -249,9 +281,14 @@ static void fill(Making *making)
     /* Fill the overlay first, because its file can contain the names of nodes. */
     if (overlay) fill_overlay(making, overlay);
     making_name_nodes(making);
-    for (const SectionKind *type = section_kinds(); type->name; type++)
-        for (guint i = 0; i < sections->len; i++)
-            if (((const Section *)sections->pdata[i])->type == type) fill_section(making, sections->pdata[i]);
+    each_section(making, fill_section);
+}
+
+static void fill_dependent(Making *making)
+{
+    Scenario *scenario = making->scenario;
+    if (scenario->settings.defaults == DEFAULTS_2) fill_second_defaults(making);
+    each_section(making, fill_dependent_section);
     if (making_keys(making, "protocol", NULL)) return;
     const Overlay *kind = scenario_overlay(scenario);
     bool busy = scenario->models->len || (kind && kind->live) || scenario->overlay_settings.detector.kind;
@@ -266,12 +303,13 @@ static void fill(Making *making)
         .keys = making->none });
 }
 
-Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const char *directory)
+Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const char *directory, bool may_settle)
 {
     Making making = { .setting = setting, .parts = parts, .faults = faults,
-                      .none = keys_new(faults, "", 1, directory) };
+                      .none = keys_new(faults, "", 1, directory), .basis.may_settle = may_settle };
     const GPtrArray *sections = setting->sections;
     Scenario *scenario = making.scenario = g_new0(Scenario, 1);
+    scenario->supplied = g_array_new(FALSE, FALSE, sizeof(Supplied));
     scenario->groups = g_ptr_array_new_with_free_func(group_free);
     scenario->workloads = g_ptr_array_new_with_free_func(g_free);
     scenario->models = g_ptr_array_new_with_free_func(g_free);
@@ -282,6 +320,8 @@ Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const 
     }
     fill(&making);
     fits_nodes(&making);
+    fits_network(&making);
+    fill_dependent(&making);
     making_weights(&making);
     fits_members(&making);
     fits_sets(&making);
@@ -290,7 +330,6 @@ Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const 
     fits_files(&making);
     fits_live(&making);
     fits_times(&making);
-    fits_network(&making);
     fits_uploads(&making);
     fits_models(&making);
     fits_measures(&making);

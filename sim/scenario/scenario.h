@@ -42,7 +42,10 @@ typedef struct {
     int run_on;                 /* a value of RunOn */
     int transport;              /* a value of TransportKind; only for runs on sockets */
     uint32_t agents;            /* number of processes that run the nodes; only for runs on sockets */
+    int defaults;               /* a value of Defaults */
 } Settings;
+
+typedef enum { DEFAULTS_RELEASED, DEFAULTS_2 } Defaults;
 
 #define WARMUP_AUTO ((SimTime)-2)
 
@@ -104,6 +107,7 @@ typedef struct {
     GPtrArray *models;          /* array of Part *: the sections of communication models, in the order of building */
     GPtrArray *failures;        /* array of Part *; each Part.variant points to a Failure */
     GPtrArray *ratios;          /* array of Ratio * (own/own.h): the sections [metric]; NULL if there are none */
+    GArray *supplied;           /* array of Supplied (defaults/defaults.h); empty with defaults = 1 */
 
     uint32_t nodes;
     SimTime end;                /* end of the run; -1 if it depends on random times */

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "scenario/sections.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/defaults.h"
 #include "core/facts.h"
 #include "core/suggest.h"
 #include "core/synonym.h"
@@ -17,6 +19,9 @@ const Param settings_params[] = {
       "default: the main metrics", NULL },
     { "title", PARAM_TEXT, offsetof(Settings, title), "", 0, 0,
       "title of the scenario; default: the file name", NULL },
+    { "defaults", PARAM_CHOICE, offsetof(Settings, defaults), "1", 0, 0,
+      "set of defaults; 1: fixed values; 2 (recommended): overlays form before time 0, and timers, buffers and `drain` "
+      "follow the workloads and the bandwidth; `banyan check` lists the values", "1|2" },
     { "seed", PARAM_WHOLE, offsetof(Settings, seed), "1", 0, 0, "seed for all random number generators", NULL },
     { "replications", PARAM_COUNT, offsetof(Settings, replications), "10", 1, 1000000000,
       "number of runs of each variant at each sweep point, with different seeds", NULL },
@@ -64,6 +69,16 @@ KEY_FACTS(settings_params,
       KEY_NEVER_VARIED, NULL },
     { "drain", KEY_ONLY_RAISED, NULL },
     { "drain strict-rfc", KEY_ASSUMPTION, NULL })
+
+KEY_FACTS(settings_params, { "defaults", KEY_NEVER_VARIED, NULL })
+
+static char *drain_default(const DefaultScope *scope)
+{
+    return default_duration(fmax(10.0 * SIM_S, 100 * scope->basis->publication_time));
+}
+
+KEY_DEFAULTS_2(settings_params,
+    { "drain", "the time to upload the largest publication 100 times, at least 10 s", drain_default, "end held" })
 
 bool settings_are_common(const char *key)
 {

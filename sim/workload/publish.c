@@ -78,13 +78,19 @@ static void interval_from_rate(Config *config, const Keys *keys)
         config->interval = (Distribution){ .kind = LAW_CONSTANT, .a = interval };
 }
 
-/* Counts the publications in [start, start + duration). */
-static void count_from_duration(Config *config, const Keys *keys)
+/* The mean interval for counting: one that was rounded down to whole nanoseconds must not add a publication. */
+static double mean_gap(const Config *config)
 {
-    /* An interval that was rounded down to whole nanoseconds must not add a publication. */
     double gap = distribution_mean(&config->interval);
     if (config->rate.kind == LAW_CONSTANT)
         gap = fmax(gap, distribution_mean(&config->size) * 8e9 / config->rate.a);
+    return gap;
+}
+
+/* Counts the publications in [start, start + duration). */
+static void count_from_duration(Config *config, const Keys *keys)
+{
+    double gap = mean_gap(config);
     double count = bursts_count_within(&config->bursts, gap, config->duration);
 
     if (keys_given(keys, "publications"))
@@ -136,6 +142,34 @@ bool publish_schedule(const Variant *kind, const void *data, PublishSchedule *sc
                                    .has_duration = config->duration >= 0,
                                    .burst = config->bursts.length == PARAM_NO_COUNT ? 0 : config->bursts.length,
                                    .period = (double)config->bursts.every };
+    return true;
+}
+
+static double largest_size(const Distribution *size)
+{
+    if (size->kind == LAW_UNIFORM)
+        return size->b;
+    if (size->kind == LAW_EMPIRICAL)
+        return size->values[size->count - 1];
+    return distribution_quantile(size, 0.99);
+}
+
+bool publish_load(const Variant *kind, const void *data, SimTime span, PublishLoad *load)
+{
+    const Config *config = data;
+    if (kind->params != params)
+        return false;
+
+    double needed = MIN(config->needed, config->packets);
+    double largest = largest_size(&config->size);
+    double in_span = fmin(config->publications, bursts_count_within(&config->bursts, mean_gap(config), span));
+    *load = (PublishLoad){
+        .sources = &config->source,
+        .publications = config->publications,
+        .largest_size = largest * config->packets / needed,
+        .packet_size = fmin(distribution_mean(&config->size), largest) / needed / config->packet_groups,
+        .packets_in_span = fmax(in_span, 1) * config->packets * config->packet_groups,
+    };
     return true;
 }
 

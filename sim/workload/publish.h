@@ -16,3 +16,15 @@ typedef struct {
 
 /* Returns false if the workload is of another kind. */
 bool publish_schedule(const Variant *kind, const void *data, PublishSchedule *schedule);
+
+/* How much a workload publishes. */
+typedef struct {
+    const Nodes *sources; /* belongs to the configuration */
+    uint32_t publications;
+    double largest_size; /* bytes of all packets of a publication; of an unbounded distribution, the 99th percentile */
+    double packet_size;  /* mean, bytes */
+    double packets_in_span; /* at the mean interval */
+} PublishLoad;
+
+/* Returns false if the workload is of another kind.  `span` is in ns. */
+bool publish_load(const Variant *kind, const void *data, SimTime span, PublishLoad *load);

@@ -28,6 +28,7 @@
  *
  * Source: S. Banerjee, B. Bhattacharjee, C. Kommareddy, "Scalable application layer multicast", SIGCOMM 2002.
  */
+#include "core/defaults.h"
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/message_kinds.h"
@@ -51,6 +52,15 @@ static const Param params[] = {
 };
 
 KEY_FACTS(params, { "heartbeat refine", KEY_PERIOD, NULL })
+
+static char *timeout_default(const DefaultScope *scope)
+{
+    return default_timeout(scope, offsetof(NiceConfig, heartbeat));
+}
+
+KEY_DEFAULTS_2(params,
+    { "heartbeat", DEFAULT_PERIOD_TEXT, default_heartbeat, NULL },
+    { "timeout", "3.5 heartbeats", timeout_default, NULL })
 
 static void check(void *data, const Keys *keys)
 {

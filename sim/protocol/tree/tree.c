@@ -47,9 +47,14 @@ KEY_FACTS(params, { "heartbeat timeout clock retry max-degree improve buffer", K
 
 KEY_FACTS(params, { "heartbeat improve", KEY_PERIOD, NULL }, { "buffer", KEY_CAPACITY, "65536" })
 
+KEY_FACTS(params, { "max-degree", KEY_TRY, "initial" })
+
+KEY_DEFAULTS_2(params, TREE_REPAIR_DEFAULTS, { "buffer", DEFAULT_STORE_TEXT, default_store, NULL })
+
 void tree_check(void *data, const Keys *keys)
 {
     TreeConfig *config = data;
+    config->max_degree_written = keys_given(keys, "max-degree");
     /* 3.5 heartbeats of more than 81 years are no time; with repair, the check below then refuses the timeout. */
     if (config->timeout < 0 && config->heartbeat > (SimTime)(9e18 / 3.5)) config->timeout = config->heartbeat;
     if (config->timeout < 0) config->timeout = config->heartbeat / 2 * 7 + config->heartbeat % 2 * 7 / 2;

@@ -5,6 +5,7 @@
  *     tree_forward.c   forwarding over a tree that is repaired
  *     tree_repair.c    heartbeats, new parents, loops
  *     tree_room.c      the limit on children
+ *     tree_degree.c    the degree of the initial tree
  *     tree_root.c      a new root
  *     tree_join.c      search for a nearby parent
  *     tree_recover.c   missing publications
@@ -90,6 +91,12 @@ void tree_room_changed(Node *self, uint32_t tree);             /* tells the pare
 void tree_note_full(Node *self, uint32_t tree);                /* call it for each TREE_FULL */
 void tree_note_many(Node *self, uint32_t tree);                /* call it when the initial children are added */
 void tree_note_crowded(Node *self);                            /* call it at the end of the run */
+
+/* Functions in tree_degree.c. */
+
+uint32_t tree_initial_degree(const TreeShared *shared, uint32_t nodes);
+uint32_t tree_child_limit(Node *self, NodeId node, uint32_t max_degree);    /* child_limit(), with the value `initial` */
+void tree_note_degree(Node *self, const TreeView *view);                    /* call it when a child is added */
 
 /* Functions in tree_root.c. */
 

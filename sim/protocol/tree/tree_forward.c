@@ -148,7 +148,7 @@ static void start(Node *self)
     SimTime now = node_now(self), period = config->heartbeat;
     state->since = (uint32_t)(now / SIM_MS) & SINCE_MASK;
     state->limit = config->repair == REPAIR_NONE ? CHILDREN_UNLIMITED
-                                                 : child_limit(self, node_id(self), config->max_degree);
+                                                 : tree_child_limit(self, node_id(self), config->max_degree);
     if (shared->trees > 1) state->more = g_new0(TreeView, shared->trees - 1);
     for (uint32_t t = 0; t < shared->trees; t++) view_begin(self, t);
     if (config->repair == REPAIR_NONE) return;
@@ -244,6 +244,7 @@ static bool prepare(const void *data, const ProtocolScope *scope, void *data_sha
                          "(limit %d), and the depths of all nodes add up to %.3g (limit %.3g); "
                          "use fewer or flatter trees",
                          shared->trees, TREES_MOST, ancestors, ANCESTORS_MOST);
+    shared->initial_degree = tree_initial_degree(shared, nodes);
     if (config->new_root) shared->heirs = heirs_of(config, shared, nodes);
     if (config->repair != REPAIR_BACKUP) return true;
     shared->siblings = g_new0(NodeId *, shared->trees + 1);

@@ -25,7 +25,7 @@ static bool is_by_upload(Node *self)
 
 static uint16_t limit_of(Node *self, NodeId node)
 {
-    uint32_t limit = child_limit(self, node, ((const TreeConfig *)node_config_of(self, node))->max_degree);
+    uint32_t limit = tree_child_limit(self, node, ((const TreeConfig *)node_config_of(self, node))->max_degree);
     return (uint16_t)MIN(limit, UINT16_MAX);
 }
 
@@ -33,6 +33,7 @@ TreeChild *tree_child_take(Node *self, TreeView *view, NodeId node)
 {
     TreeChild *child = tree_child_add(view, node);
     child->heard = node_now(self);
+    tree_note_degree(self, view);
     if (!is_by_upload(self))
         return child;
 

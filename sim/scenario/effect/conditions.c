@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/condition.h"
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
@@ -79,11 +80,16 @@ static double number_of(Setting setting)
     }
 }
 
-/* Returns the word that a key has in place of a whole number, or NULL. */
+/* Returns the word that a key has in place of a whole number, or NULL.  It is interned. */
 static const char *count_word(Setting setting)
 {
     const char *choices = setting.param->type == PARAM_COUNT ? setting.param->choices : NULL;
-    return choices && *choices == '|' && isnan(number_of(setting)) ? choices + 1 : NULL;
+    if (!choices || *choices != '|')
+        return NULL;
+
+    g_auto(GStrv) words = g_strsplit(choices + 1, "|", -1);
+    uint32_t index = PARAM_NO_COUNT - *(const uint32_t *)setting.field;
+    return index < g_strv_length(words) ? g_intern_string(words[index]) : NULL;
 }
 
 static bool is_set(Setting setting)
@@ -113,8 +119,10 @@ static char *word_of(Setting setting)
         return g_strdup(*(const bool *)setting.field ? "yes" : "no");
     if (setting.param->type == PARAM_TEXT)
         return g_strdup(*(char *const *)setting.field);
+    if (count_word(setting))
+        return g_strdup(count_word(setting));
     if (setting.param->type != PARAM_CHOICE)
-        return isnan(number_of(setting)) ? g_strdup(count_word(setting)) : format_number(number_of(setting));
+        return isnan(number_of(setting)) ? NULL : format_number(number_of(setting));
 
     g_auto(GStrv) choices = g_strsplit(setting.param->choices, "|", -1);
     const char *choice = choices[*(const int *)setting.field];
@@ -212,6 +220,17 @@ bool condition_holds(const Subject *subject, const char *when)
         any |= all;
     }
     return any;
+}
+
+bool setting_applies(const Subject *subject, const Param *param)
+{
+    if (subject_setting(subject, param->name).param != param)
+        return false;
+
+    for (unsigned i = 0; key_condition(param, i); i++)
+        if (!condition_holds(subject, key_condition(param, i)))
+            return false;
+    return true;
 }
 
 bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait)

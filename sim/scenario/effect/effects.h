@@ -30,6 +30,9 @@ Setting subject_setting(const Subject *subject, const char *key);
 /* Evaluates a condition such as "repair != none or recover = yes".  Its syntax must be valid. */
 bool condition_holds(const Subject *subject, const char *when);
 
+/* True if `param` is a key of the section, and all its conditions hold. */
+bool setting_applies(const Subject *subject, const Param *param);
+
 /* Returns the parts (Part *) among which a named section of this type is: models, failures, or else workloads. */
 const GPtrArray *scenario_parts_of(const Scenario *scenario, const SectionKind *type);
 

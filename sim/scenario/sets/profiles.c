@@ -7,6 +7,7 @@
 
 #include "core/compare.h"
 #include "core/declared.h"
+#include "scenario/defaults/supply.h"
 #include "scenario/sets/sets_private.h"
 
 enum { MAX_PROFILES = 4096 }; /* each overlapping set can double their number */
@@ -234,7 +235,10 @@ static void profile_add(Making *making, uint64_t in)
     if (in) {
         Keys *keys = keys_merged(making, in);
         part_fill(&profile.part, making->parts,
-                  &(PartSource){ .variant = profile.part.variant, .kind = section_kind("protocol"), .keys = keys });
+                  &(PartSource){ .variant = profile.part.variant,
+                                 .kind = section_kind("protocol"),
+                                 .keys = keys,
+                                 .supplied = defaults_of_protocol(making->scenario) });
         fits_protocol_nodes(making, &profile.part, keys);
         keys_free(keys);
     }

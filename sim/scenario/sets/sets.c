@@ -276,6 +276,32 @@ uint32_t making_set_size(const Making *making, const char *name)
     return sets->count == 1 && first != SET_SIZE_UNKNOWN ? total - first : SET_SIZE_UNKNOWN;
 }
 
+double making_set_share(const Making *making, const char *name)
+{
+    const Scenario *scenario = making->scenario;
+    uint32_t size = making_set_size(making, name);
+    if (size != SET_SIZE_UNKNOWN)
+        return (double)size / scenario->nodes;
+
+    int index = node_set_index(scenario->sets, name);
+    if (index < 0 || (uint32_t)index == scenario->sets->count || !scenario->sets->list[index].places)
+        return 1;
+
+    /* Assume that all sites or places have equally many nodes. */
+    const NodeSet *set = &scenario->sets->list[index];
+    uint64_t sites;
+    if (set->names_sites && !parse_count(scenario->network.sites, &sites, NULL))
+        sites = scenario_network(scenario)->places(scenario->latency.config);
+    if (set->names_sites)
+        return fmin(g_strv_length(set->places) / (double)sites, 1);
+
+    g_autoptr(GPtrArray) known = places_known(making);
+    double matching = 0;
+    for (guint i = 0; i < known->len; i++)
+        matching += node_set_has_place(set, known->pdata[i]);
+    return matching / MAX(known->len, 1);
+}
+
 void fits_set_named(const Making *making, const Keys *keys, const char *key, const Nodes *nodes, bool needs_nodes)
 {
     const NodeSets *sets = making->scenario->sets;

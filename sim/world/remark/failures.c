@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Remarks about failures that hit nothing or less than the scenario asks for, and about unused [link] sections. */
 #include "failure/live.h"
+#include "scenario/defaults/defaults.h"
 #include "scenario/effect/effects.h"
 #include "world/changes.h"
 #include "world/failure_scope.h"
@@ -59,6 +60,8 @@ static bool spares_many(const FailureScope *scope, double count)
 {
     uint32_t left = scope->offered - scope->spared;
     if (!scope->spared || count <= left)
+        return false;
+    if (left && scenario_supplied(scope->world->scenario, "failure", scope->name, "spare"))
         return false;
     return scope->listed || !left || (scope->spared > 1 && scope->spared >= scope->offered / 10.0);
 }

@@ -80,9 +80,6 @@ void late_all_sites_add(const World *world, GArray *suspects);
 
 /* ---- late_settings.c ---- */
 
-/* True if a key of the subject has an effect in its scenario. */
-bool setting_applies(const Subject *subject, const Param *param);
-
 /* The timers with KEY_WAIT, or else all durations of the protocol; shorter, or longer. */
 void late_waits_add(const Scenario *scenario, bool longer, GArray *suspects);
 void late_durations_add(const Scenario *scenario, GArray *suspects);

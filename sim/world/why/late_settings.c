@@ -8,17 +8,6 @@
 /* A timer that is so much shorter removes most of its delay, and the run stays within its budget. */
 enum { TIMER_FACTOR = 4 };
 
-bool setting_applies(const Subject *subject, const Param *param)
-{
-    if (subject_setting(subject, param->name).param != param)
-        return false;
-
-    for (unsigned i = 0; key_condition(param, i); i++)
-        if (!condition_holds(subject, key_condition(param, i)))
-            return false;
-    return true;
-}
-
 /* ---- durations ---- */
 
 /* Returns a multiple of a duration as a scenario writes it; NULL if the key has no such value.  Free the text. */

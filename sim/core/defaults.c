@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/defaults.h"
+
+#include <math.h>
+
+#include "core/declared.h"
+
+enum { PACKETS_PER_PERIOD = 4, NODES_PER_SPARED_SOURCE = 10 };
+
+#define HEARTBEATS_PER_TIMEOUT 3.5
+#define MAX_DURATION (365 * 86400.0 * SIM_S) /* far from an overflow, also in sums of times */
+
+void key_defaults_add(const Param *params, const KeyDefault *rows, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        declared_for_keys(DECLARED_DEFAULT, params, rows[i].keys, &rows[i]);
+}
+
+const KeyDefault *key_default(const Param *param)
+{
+    return declared_row(DECLARED_DEFAULT, param, 0);
+}
+
+static SimTime rounded(double time)
+{
+    return llround(fmin(time, MAX_DURATION) / SIM_MS) * SIM_MS;
+}
+
+char *default_duration(double time)
+{
+    return format_duration(rounded(time));
+}
+
+double default_period_ns(const DefaultBasis *basis)
+{
+    return (double)rounded(fmax(SIM_S, PACKETS_PER_PERIOD * basis->packet_time));
+}
+
+char *default_period(const DefaultScope *scope)
+{
+    return default_duration(default_period_ns(scope->basis));
+}
+
+char *default_heartbeat(const DefaultScope *scope)
+{
+    for (size_t i = 0; scope->configs[i]; i++) {
+        const char *written = keys_value(scope->config_keys[i], "timeout");
+        SimTime timeout;
+        if (written && parse_duration(written, &timeout, NULL) && (double)timeout <= default_period_ns(scope->basis))
+            return NULL;
+    }
+    return default_period(scope);
+}
+
+char *default_timeout(const DefaultScope *scope, size_t heartbeat)
+{
+    SimTime longest = 0;
+    for (size_t i = 0; scope->configs[i]; i++)
+        longest = MAX(longest, G_STRUCT_MEMBER(SimTime, scope->configs[i], heartbeat));
+
+    return format_duration((SimTime)fmin(HEARTBEATS_PER_TIMEOUT * (double)longest, scope->param->max));
+}
+
+char *default_store(const DefaultScope *scope)
+{
+    uint32_t first_default = G_STRUCT_MEMBER(uint32_t, scope->configs[0], scope->param->offset);
+    return format_number(fmin(fmax(first_default, scope->basis->stored_packets), scope->param->max));
+}
+
+char *default_spare(const DefaultScope *scope)
+{
+    const DefaultBasis *basis = scope->basis;
+    bool few = basis->sources < basis->nodes && basis->sources <= MAX(1, basis->nodes / NODES_PER_SPARED_SOURCE);
+    return basis->sources && few && !keys_given(scope->keys, "nodes") ? g_strdup("source") : NULL;
+}

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The second set of defaults, which [scenario] defaults = 2 selects.  Each rule stands below the table of its key:
+ *
+ *     KEY_DEFAULTS_2(params,
+ *         { "new-root", "yes", NULL, "new-root" },
+ *         { "retry", DEFAULT_PERIOD_TEXT, default_period, NULL })
+ *
+ * A rule applies if its key is not written and has an effect (core/condition.h).  Rules apply in the order of the table,
+ * so each sees the values of the earlier ones.  Presets override them.  scenario/defaults/ applies the rules. */
+#pragma once
+#include "core/facts.h"
+
+#define DEFAULT_STORE_SPAN (30 * SIM_S)
+#define DEFAULT_STORE_TEXT "at least the packets of 30 s"
+#define DEFAULT_PERIOD_TEXT "the time to upload 4 packets, at least 1 s"
+
+/* The properties of a scenario from which the rules derive their values.  They do not depend on the seed. */
+typedef struct {
+    double upload;           /* median upload bandwidth, bit/s; INFINITY: unlimited */
+    double publication_time; /* time to upload the largest publication, ns */
+    double packet_time;      /* time to upload one packet of the workload with the most publications, ns */
+    double stored_packets;   /* packets that all workloads publish within DEFAULT_STORE_SPAN */
+    double stream_rate;      /* of all workloads, bit/s; 0: there is no stream */
+    uint32_t nodes;
+    uint32_t sources;     /* upper bound for the number of nodes that publish */
+    uint32_t arity;       /* children per node, if a key of the overlay determines them; else 0 */
+    bool built_by_upload; /* the overlay chooses the number of children by upload bandwidth */
+    bool may_settle;      /* all variants can start before time 0 */
+} DefaultBasis;
+
+typedef struct {
+    const DefaultBasis *basis;
+    const Param *param; /* the key that gets the value */
+    const Keys *keys;   /* the written keys of its section */
+
+    /* The configuration of the section before its check(), then one for each node set; ended by NULL.  The value must
+     * suit all of them. */
+    const void *const *configs;
+    const Keys *const *config_keys; /* the written keys of each configuration */
+} DefaultScope;
+
+typedef struct {
+    const char *keys; /* names of keys, separated by blanks */
+    const char *text; /* the value; with derive(), a description of it for the manual */
+
+    /* (optional) Returns the value as a scenario writes it; the caller frees it.  NULL keeps the first default. */
+    char *(*derive)(const DefaultScope *scope);
+
+    const char *notes; /* (optional) topics of the notes and warnings that name the key, separated by blanks */
+} KeyDefault;
+
+#define KEY_DEFAULTS_2(params, ...) FACTS_DECLARE(KeyDefault, key_defaults_add, params, __VA_ARGS__)
+
+void key_defaults_add(const Param *params, const KeyDefault *rows, size_t count); /* called by the macro */
+
+/* Returns the rule of a key; NULL if both sets have the same default. */
+const KeyDefault *key_default(const Param *param);
+
+/* ---- rules that several kinds share ---- */
+
+/* Formats a duration (ns), rounded to whole milliseconds and limited to a year.  Free the text. */
+char *default_duration(double time);
+
+/* The period for timers that must not expire while a message waits behind a few packets, ns. */
+double default_period_ns(const DefaultBasis *basis);
+char *default_period(const DefaultScope *scope);
+
+/* The period, unless a written `timeout` is too short for it. */
+char *default_heartbeat(const DefaultScope *scope);
+
+/* 3.5 times the longest heartbeat.  `heartbeat` is the offset of that field in the configuration. */
+char *default_timeout(const DefaultScope *scope, size_t heartbeat);
+
+/* Raises a number of stored packets to DefaultBasis.stored_packets, as far as the range of the key allows. */
+char *default_store(const DefaultScope *scope);
+
+/* Spares the sources if they are few, and if the failure does not name its nodes. */
+#define DEFAULT_SPARE_TEXT "source, if `nodes` is not set and only one node or at most a tenth of the nodes publish"
+#define DEFAULT_SPARE_NOTE "source-down"
+char *default_spare(const DefaultScope *scope);

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The degree of the initial tree.  Repair keeps it with max-degree = initial; without a limit, a note says when repair
+ * has more than doubled it. */
+#include <string.h>
+
+#include "protocol/note.h"
+#include "protocol/tree/tree.h"
+
+uint32_t tree_initial_degree(const TreeShared *shared, uint32_t nodes)
+{
+    g_autofree uint32_t *children = g_new0(uint32_t, nodes);
+    uint32_t largest = 1;
+    for (uint32_t t = 0; t < shared->trees; t++) {
+        if (shared->by_source)
+            memset(children, 0, nodes * sizeof *children);
+
+        for (NodeId v = 0; v < nodes; v++) {
+            NodeId parent = shared->parents[t][v];
+            if (parent != NODE_NONE && ++children[parent] > largest)
+                largest = children[parent];
+        }
+    }
+    return largest;
+}
+
+uint32_t tree_child_limit(Node *self, NodeId node, uint32_t max_degree)
+{
+    const TreeShared *shared = node_shared(self);
+    return max_degree == MAX_DEGREE_INITIAL ? shared->initial_degree : child_limit(self, node, max_degree);
+}
+
+char *tree_default_degree(const DefaultScope *scope)
+{
+    const DefaultBasis *basis = scope->basis;
+    if (basis->built_by_upload)
+        return g_strdup("upload");
+    return basis->arity && basis->arity <= scope->param->max ? format_number(basis->arity) : g_strdup("initial");
+}
+
+void tree_note_degree(Node *self, const TreeView *view)
+{
+    const TreeConfig *config = node_config(self);
+    TreeState *state = node_state(self);
+    uint32_t initial = ((const TreeShared *)node_shared(self))->initial_degree;
+    if (view->count <= 2ull * initial || state->noted_degree)
+        return;
+    if (config->max_degree || config->max_degree_written || config->join != TREE_JOIN_GIVEN)
+        return;
+
+    /* A failed child keeps its place until its timeout, so count only those that were heard within two heartbeats. */
+    uint32_t alive = 0;
+    for (uint32_t i = 0; i < view->count; i++)
+        alive += (node_now(self) - view->children[i].heard) / 2 < config->heartbeat;
+    if (alive <= 2ull * initial)
+        return;
+
+    state->noted_degree = true;
+    node_note(self, "degree",
+              "repair more than doubled the tree's largest degree, which was %u at the start; this can flatten the "
+              "tree.  To keep the degree, set max-degree = %u in [protocol].",
+              initial, initial);
+}

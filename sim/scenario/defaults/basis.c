@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Derives the DefaultBasis from the settings of a scenario, which may still have errors. */
+#include <math.h>
+
+#include "core/compare.h"
+#include "core/declared.h"
+#include "scenario/defaults/supply.h"
+#include "scenario/sets/sets.h"
+#include "workload/publish.h"
+
+/* ---- sources ---- */
+
+typedef struct {
+    GArray *listed;   /* array of NodeRange; they may overlap */
+    GHashTable *seen; /* the Nodes * that are counted, because workloads can share a set or group */
+    double drawn;     /* upper bound for the sources that each run selects */
+} Sources;
+
+/* Replaces the name of a group or set by its members, if these are known before a run. */
+static const Nodes *members_of(const Scenario *scenario, const Nodes *nodes)
+{
+    for (guint i = 0; nodes->kind == NODES_MEMBERS && i < scenario->groups->len; i++) {
+        const Group *group = scenario->groups->pdata[i];
+        if (g_str_equal(group->name, nodes->group))
+            nodes = &group->members;
+    }
+
+    int set = nodes->kind == NODES_SET ? node_set_index(scenario->sets, nodes->group) : -1;
+    if (set < 0 || (uint32_t)set == scenario->sets->count || scenario->sets->list[set].places)
+        return nodes;
+    return &scenario->sets->list[set].members;
+}
+
+static void sources_add(Sources *sources, const Making *making, const Nodes *written)
+{
+    uint32_t total = making->scenario->nodes;
+    const Nodes *nodes = members_of(making->scenario, written);
+    if (!g_hash_table_add(sources->seen, (gpointer)nodes))
+        return;
+
+    if (nodes->kind == NODES_LISTED)
+        g_array_append_vals(sources->listed, nodes->ranges, nodes->count);
+    else if (nodes->kind == NODES_SET)
+        sources->drawn += round(making_set_share(making, nodes->group) * total);
+    else
+        sources->drawn += node_set_size(&(NodeSet){ .members = *nodes }, total);
+}
+
+/* Returns the size of the union of the ranges. */
+static double listed_count(GArray *ranges)
+{
+    g_array_sort(ranges, compare_u32);
+
+    uint64_t count = 0;
+    uint64_t next = 0; /* the nodes below it are counted */
+    for (guint i = 0; i < ranges->len; i++) {
+        NodeRange range = g_array_index(ranges, NodeRange, i);
+        uint64_t end = MAX(next, (uint64_t)range.last + 1);
+        count += end - MAX(next, range.first);
+        next = end;
+    }
+    return (double)count;
+}
+
+/* ---- workloads ---- */
+
+static double upload_time(const DefaultBasis *basis, double bytes)
+{
+    return isfinite(basis->upload) ? 8 * bytes * SIM_S / basis->upload : 0;
+}
+
+static void add_workloads(const Making *making, DefaultBasis *basis)
+{
+    const Scenario *scenario = making->scenario;
+    g_autoptr(GArray) listed = g_array_new(FALSE, FALSE, sizeof(NodeRange));
+    g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
+    Sources sources = { listed, seen, 0 };
+    PublishLoad busiest = { 0 };
+
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *part = scenario->workloads->pdata[i];
+        PublishLoad load;
+        if (!part->config || !publish_load(part->variant, part->config, DEFAULT_STORE_SPAN, &load)) {
+            sources.drawn += scenario->nodes; /* the workload of a plug-in can publish anywhere */
+            continue;
+        }
+        if (!load.publications)
+            continue;
+
+        sources_add(&sources, making, load.sources);
+        basis->publication_time = fmax(basis->publication_time, upload_time(basis, load.largest_size));
+        basis->stored_packets += load.packets_in_span * workload_topics_each(scenario, part);
+
+        bool wins_tie = load.publications == busiest.publications && load.packet_size > busiest.packet_size;
+        if (load.publications > busiest.publications || wins_tie)
+            busiest = load;
+    }
+
+    basis->packet_time = upload_time(basis, busiest.packet_size);
+    basis->sources = (uint32_t)fmin(sources.drawn + listed_count(listed), scenario->nodes);
+    basis->stream_rate = workloads_rate(scenario);
+}
+
+/* ---- the overlay ---- */
+
+static void add_overlay(const Scenario *scenario, DefaultBasis *basis)
+{
+    const Part *overlay = &scenario->overlay;
+    if (!overlay->config)
+        return;
+
+    basis->built_by_upload = scenario_overlay(scenario)->upload_per_child != NULL;
+
+    /* With by-site, a node can have children both inside and outside its site. */
+    for (const Param *param = overlay->variant->params; param && param->type; param++)
+        if (key_is(param, KEY_ARITY) && !scenario->overlay_settings.by_site)
+            basis->arity = G_STRUCT_MEMBER(uint32_t, overlay->config, param->offset);
+}
+
+void defaults_find_basis(Making *making)
+{
+    DefaultBasis *basis = &making->basis;
+    basis->nodes = making->scenario->nodes;
+    basis->upload = defaults_median_upload(making);
+    add_workloads(making, basis);
+    add_overlay(making->scenario, basis);
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The values that [scenario] defaults = 2 has supplied (core/defaults.h). */
+#pragma once
+#include "scenario/plan.h"
+
+/* An element of Scenario.supplied: a value that differs from the first default.  All texts are interned. */
+typedef struct Supplied {
+    const char *section, *name; /* the two words of [section NAME]; `name` is NULL for [section] */
+    const Param *param;
+    const char *value; /* as a scenario writes it */
+} Supplied;
+
+/* Returns the supplied value of a key; NULL if it is written, or has its first default. */
+const char *scenario_supplied(const Scenario *scenario, const char *section, const char *name, const char *key);
+
+/* Returns one line for each supplied value, such as "failure.storm.spare = source\n"; "" if there are none.  Free it. */
+char *scenario_supplied_text(const Scenario *scenario);

@@ -1,0 +1,160 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/defaults/supply.h"
+
+#include <string.h>
+
+#include "core/fault.h"
+#include "registry/plugins.h"
+#include "scenario/effect/effects.h"
+#include "scenario/sets/sets_private.h"
+
+/* Unchecked configurations of one section, which the rules read: its own, and for [protocol] one per node set. */
+typedef struct {
+    const Param *params;
+    size_t size;     /* of a configuration, bytes */
+    Faults *ignored; /* part_fill() reports the errors later */
+    size_t count;
+    void *configs[SETS_MOST + 2]; /* ended by NULL */
+    Keys *keys[SETS_MOST + 1];
+} Drafts;
+
+/* `set` has the keys of a section [nodes], which override those of the section; it may be NULL. */
+static void draft_add(Drafts *drafts, const Keys *section, const Keys *set)
+{
+    Keys *keys = keys_new(drafts->ignored, "", 1, keys_directory(section));
+    const char *key;
+    for (unsigned i = 0; set && (key = keys_name(set, i)); i++)
+        if (key_of_section(key, "protocol"))
+            keys_add(keys, key_of_section(key, "protocol"), keys_value(set, key), 1);
+    for (unsigned i = 0; (key = keys_name(section, i)); i++)
+        if (!keys_given(keys, key))
+            keys_add(keys, key, keys_value(section, key), 1);
+
+    void *config = g_malloc0(drafts->size);
+    params_fill(drafts->params, keys, config);
+    drafts->keys[drafts->count] = keys;
+    drafts->configs[drafts->count++] = config;
+}
+
+static void drafts_clear(Drafts *drafts)
+{
+    for (size_t i = 0; i < drafts->count; i++) {
+        params_clear(drafts->params, drafts->configs[i]);
+        g_free(drafts->configs[i]);
+        keys_free(drafts->keys[i]);
+    }
+    faults_free(drafts->ignored);
+}
+
+static bool has_rules(const Param *params)
+{
+    for (const Param *param = params; param && param->type; param++)
+        if (key_default(param))
+            return true;
+    return false;
+}
+
+/* True if some nodes use the default of the key. */
+static bool needs_default(const Scenario *scenario, const Drafts *drafts, const Param *param)
+{
+    for (size_t i = 0; i < drafts->count; i++) {
+        Subject subject = { .scenario = scenario, .params = drafts->params, .config = drafts->configs[i] };
+        if (!keys_given(drafts->keys[i], param->name) && setting_applies(&subject, param))
+            return true;
+    }
+    return false;
+}
+
+/* Returns the value of a rule, interned; NULL if the first default stays. */
+static const char *rule_value(const Making *making, const Drafts *drafts, const Param *param)
+{
+    const KeyDefault *rule = key_default(param);
+    if (!rule || !needs_default(making->scenario, drafts, param))
+        return NULL;
+
+    DefaultScope scope = { .basis = &making->basis,
+                           .param = param,
+                           .keys = drafts->keys[0],
+                           .configs = (const void *const *)drafts->configs,
+                           .config_keys = (const Keys *const *)drafts->keys };
+    g_autofree char *value = rule->derive ? rule->derive(&scope) : g_strdup(rule->text);
+    return value && !g_str_equal(value, param->fallback) ? g_intern_string(value) : NULL;
+}
+
+static SuppliedValues values_between(const GArray *supplied, guint first, guint end)
+{
+    return (SuppliedValues){ first < end ? &g_array_index(supplied, Supplied, first) : NULL, end - first };
+}
+
+SuppliedValues defaults_supply(const Making *making, const Section *section, const Param *params, size_t size)
+{
+    const Scenario *scenario = making->scenario;
+    if (scenario->settings.defaults != DEFAULTS_2 || !has_rules(params))
+        return (SuppliedValues){ 0 };
+
+    Drafts drafts = { .params = params, .size = size, .ignored = faults_new("") };
+    const NodeSets *sets = section->type->params == protocol_params ? scenario->sets : NULL;
+    draft_add(&drafts, section->keys, NULL);
+    for (uint32_t s = 0; sets && s < sets->count; s++)
+        draft_add(&drafts, section->keys, making_keys(making, "nodes", sets->list[s].name));
+
+    guint first = scenario->supplied->len;
+    for (const Param *param = params; param->type; param++) {
+        const char *value = rule_value(making, &drafts, param);
+        if (!value)
+            continue;
+
+        Supplied one = { g_intern_string(section->kind), g_intern_string(section->name), param, value };
+        g_array_append_val(scenario->supplied, one);
+        for (size_t i = 0; i < drafts.count; i++)
+            defaults_apply((SuppliedValues){ &one, 1 }, drafts.keys[i], drafts.configs[i]);
+    }
+
+    drafts_clear(&drafts);
+    return values_between(scenario->supplied, first, scenario->supplied->len);
+}
+
+SuppliedValues defaults_of_protocol(const Scenario *scenario)
+{
+    guint count = 0;
+    guint end = 0;
+    for (guint i = 0; i < scenario->supplied->len; i++) {
+        if (g_str_equal(g_array_index(scenario->supplied, Supplied, i).section, "protocol")) {
+            count++;
+            end = i + 1;
+        }
+    }
+    return values_between(scenario->supplied, end - count, end);
+}
+
+void defaults_apply(SuppliedValues values, const Keys *keys, void *config)
+{
+    for (guint i = 0; i < values.count; i++) {
+        const Supplied *one = &values.list[i];
+        if (!keys_given(keys, one->param->name) && !param_read(one->param, one->value, NULL, config, NULL))
+            g_error("invalid second default of '%s': %s", one->param->name, one->value);
+    }
+}
+
+static bool is_from_plugin(const Section *section)
+{
+    Vocabulary words = section_vocabulary(section);
+    return (words.variant && registry_is_added(words.variant)) || (words.mesh && registry_is_added(words.mesh));
+}
+
+const char *defaults_settle_obstacle(const Ini *setting)
+{
+    for (guint i = 0; i < setting->sections->len; i++) {
+        const Section *section = setting->sections->pdata[i];
+        const Param *params = section->type->params;
+        const Entry *run_on = params == settings_params ? section_entry(section, "run-on") : NULL;
+
+        if (section->type->model)
+            return "the scenario has communication models";
+        if (run_on && g_str_equal(run_on->value, "sockets"))
+            return "settling takes real time on sockets";
+        if ((params == protocol_params || params == overlay_params) && is_from_plugin(section))
+            return "the clock of a plug-in's protocol or overlay would include it";
+    }
+    return NULL;
+}

@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The median upload bandwidth, without drawing it: the weighted median of the mixture of node sets, access classes and
+ * [network] upload.  A distribution enters with evenly spaced quantiles. */
+#include <math.h>
+
+#include "core/compare.h"
+#include "scenario/defaults/supply.h"
+#include "scenario/sets/sets.h"
+
+enum { QUANTILES = 99 }; /* odd, so that the median is one of them */
+enum { MAX_SAMPLED_NODES = 10000 };
+
+#define HALF (0.5 - 1e-9) /* of two equal halves, the slower one decides, despite rounding errors */
+
+typedef struct {
+    double upload; /* bit/s; must be the first member */
+    double share;  /* of all nodes */
+} Component;
+
+/* The shares of the nodes that take their bandwidth from each origin. */
+typedef struct {
+    double of_set[SETS_MOST];
+    double of_network;  /* from `upload`, or from a randomly drawn class */
+    GArray *components; /* array of Component */
+} Mixture;
+
+static void add_constant(Mixture *mixture, double upload, double share)
+{
+    g_array_append_val(mixture->components, ((Component){ fmax(upload, 1), share }));
+}
+
+static void add_law(Mixture *mixture, const Distribution *law, double share)
+{
+    if (law->kind == LAW_ABSENT || law->kind == LAW_CONSTANT) {
+        add_constant(mixture, law->kind == LAW_ABSENT ? INFINITY : law->a, share);
+        return;
+    }
+
+    for (int i = 0; i < QUANTILES; i++)
+        add_constant(mixture, distribution_quantile(law, (i + 0.5) / QUANTILES), share / QUANTILES);
+}
+
+static const Distribution *upload_of_set(const NodeSets *sets, uint32_t set)
+{
+    return sets_link_value(sets, UINT64_C(1) << set, LINK_FIELD(upload));
+}
+
+static bool is_listed(const Nodes *nodes, NodeId node)
+{
+    for (uint32_t i = 0; i < nodes->count; i++)
+        if (nodes->ranges[i].first <= node && node <= nodes->ranges[i].last)
+            return true;
+    return false;
+}
+
+/* Divides the share of one node among the origins, in their order of precedence. */
+static void add_node(Mixture *mixture, const Scenario *scenario, const double *set_shares, NodeId node, double share)
+{
+    for (uint32_t s = scenario->sets ? scenario->sets->count : 0; s-- > 0;) {
+        const Nodes *members = &scenario->sets->list[s].members;
+        if (!upload_of_set(scenario->sets, s))
+            continue;
+
+        double probability = members->kind == NODES_LISTED ? is_listed(members, node) : set_shares[s];
+        mixture->of_set[s] += share * probability;
+        share *= 1 - probability;
+    }
+
+    for (uint32_t i = 0; i < scenario->network.class_count; i++) {
+        const NetworkClass *class = &scenario->network.class_list[i];
+        if (class->first <= node && node <= class->last) {
+            add_constant(mixture, class->upload, share);
+            return;
+        }
+    }
+    mixture->of_network += share;
+}
+
+static void add_network(Mixture *mixture, const NetworkSettings *network)
+{
+    if (!network->class_count)
+        add_law(mixture, &network->upload, mixture->of_network);
+
+    double before = 0;
+    for (uint32_t i = 0; i < network->class_count; i++) {
+        const NetworkClass *class = &network->class_list[i];
+        if (class->first != NODE_NONE)
+            continue;
+        add_constant(mixture, class->upload, (class->up_to - before) * mixture->of_network);
+        before = class->up_to;
+    }
+}
+
+static double weighted_median(GArray *components)
+{
+    g_array_sort(components, compare_doubles);
+
+    double sum = 0;
+    for (guint i = 0; i < components->len; i++) {
+        const Component *component = &g_array_index(components, Component, i);
+        sum += component->share;
+        if (sum >= HALF)
+            return component->upload;
+    }
+    return INFINITY;
+}
+
+double defaults_median_upload(const Making *making)
+{
+    const Scenario *scenario = making->scenario;
+    uint32_t set_count = scenario->sets ? scenario->sets->count : 0;
+    double set_shares[SETS_MOST] = { 0 };
+    for (uint32_t s = 0; s < set_count; s++)
+        set_shares[s] = making_set_share(making, scenario->sets->list[s].name);
+
+    g_autoptr(GArray) components = g_array_new(FALSE, FALSE, sizeof(Component));
+    Mixture mixture = { .components = components };
+    uint32_t sampled = MIN(scenario->nodes, MAX_SAMPLED_NODES);
+    for (uint64_t i = 0; i < sampled; i++)
+        add_node(&mixture, scenario, set_shares, (NodeId)(i * scenario->nodes / sampled), 1.0 / sampled);
+
+    for (uint32_t s = 0; s < set_count; s++)
+        if (mixture.of_set[s] > 0)
+            add_law(&mixture, upload_of_set(scenario->sets, s), mixture.of_set[s]);
+    add_network(&mixture, &scenario->network);
+    return weighted_median(components);
+}
