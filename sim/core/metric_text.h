@@ -28,7 +28,6 @@ typedef enum {
 /* With publications: */
 #define SUMMARY_IF_MEASURED "measured" /* it has a value only if the scenario asks for it */
 #define SUMMARY_CHURN "churn"          /* nodes fail throughout the run */
-#define SUMMARY_PHASE "phase"          /* the delivery ratio in a phase of the failures */
 #define SUMMARY_RECOVERY "recovery"    /* a failure starts within the stream */
 
 /* Without publications and without `answer`: */

@@ -6,13 +6,13 @@
 #include "metric/metric.h"
 
 static const MetricName names[] = {
-    { "recovery_ms", "ms", "time until losses end", BETTER_LOWER, 3,
+    { "recovery_ms", "ms", "time until delivery is back at 99 %", BETTER_LOWER, 3,
       "mean time from the start of a failure until all later publications reach 99 % of their members; counts only the "
       "failures followed by such a recovery (recovered_share), and none that recurs until the end, such as churn; for "
       "publications that are only delayed, see delivery_gap_max_ms" },
-    { "recovered_share", "%", "failures whose losses end", BETTER_HIGHER, 0,
+    { "recovered_share", "%", "failures with delivery back at 99 %", BETTER_HIGHER, 0,
       "share of the [failure] sections after which new publications again reached 99 % of their members" },
-    { "outage_ms", "ms", "period of lost publications", BETTER_LOWER, 0,
+    { "outage_ms", "ms", "period with delivery below 99 %", BETTER_LOWER, 0,
       "mean time from the first publication that reaches less than 99 % of its members until recovery; if there is "
       "none, until the end of the run; publications that may still be in flight at the end are ignored" },
     { "connected_mean", "%", "nodes in the largest connected part", BETTER_HIGHER, 0,
@@ -23,20 +23,46 @@ static const MetricName names[] = {
       "longest stall at a member that stayed up: the time from a publication until the member's next delivery of any "
       "publication, even a late one; an unfinished stall ends at the last publication addressed to the member; "
       "measured only if a failure can occur after the first publication, and on sockets only without a deadline" },
+    { "delivery_ratio_before", "%", "delivery before failure", BETTER_HIGHER, 0,
+      "delivery_ratio of the publications made before the first failure; a [failure] section that must begin by the "
+      "first publication is background, and defines no phases" },
+    { "delivery_ratio_during", "%", "delivery during failure", BETTER_HIGHER, 0,
+      "delivery_ratio of the publications made between the first failure of a section and its last repair; for a "
+      "recurring failure such as churn, between `at` and `until`" },
+    { "delivery_ratio_after", "%", "delivery after failure", BETTER_HIGHER, 0,
+      "delivery_ratio of the publications made after a failure has ended, and during no other" },
+    { "delivery_gap_open", "1", "longest gap never ended", BETTER_LOWER, 0,
+      "1 if no delivery ended the gap of delivery_gap_max_ms, so that it is a lower bound; otherwise 0" },
+    { "publication_interval_max_ms", "ms", "longest publication interval", BETTER_NEITHER, 0,
+      "longest time between two consecutive publications; one missed publication can cause a gap of this length" },
     METRIC_END
 };
 
 METRIC_TEXTS(names,
-    { "outage_ms delivery_gap_max_ms", METRIC_SUMMARY, SUMMARY_RECOVERY },
-    { "outage_ms recovery_ms", METRIC_ENDED_SHARE, "recovered_share" })
+    { "delivery_gap_max_ms", METRIC_OPEN_SHARE, "delivery_gap_open" },
+    { "outage_ms", METRIC_ENDED_SHARE, "recovered_share" })
 
 METRIC_CASES(names,
-    { "recovery_ms", "recovered_share", 1, "The time until losses end counts only the failures with a recovery." })
+    { "recovery_ms", "recovered_share", 1, "The time to recover counts only the failures with a recovery." })
+
+METRIC_FACTS(names, { "delivery_ratio_before delivery_ratio_during delivery_ratio_after", METRIC_OF_TRIALS })
 
 METRIC_TEXTS(names,
     { "recovery_ms", METRIC_FILE_NAME, "time-to-recover" },
     { "recovered_share", METRIC_FILE_NAME, "failures-recovered-from" },
     { "outage_ms", METRIC_FILE_NAME, "length-of-the-outage" })
+
+static void report_phases(const Observation *seen, Report *out)
+{
+    report_ratio(out, "delivery_ratio_before", (double)seen->before.delivered, (double)seen->before.expected);
+    report_ratio(out, "delivery_ratio_during", (double)seen->during.delivered, (double)seen->during.expected);
+    report_ratio(out, "delivery_ratio_after", (double)seen->after.delivered, (double)seen->after.expected);
+
+    if (seen->delivery_gap.measured)
+        report_value(out, "delivery_gap_open", seen->delivery_gap_open);
+    if (seen->all.publications)
+        report_value(out, "publication_interval_max_ms", (double)seen->publication_interval / 1e6);
+}
 
 static void report(const Observation *seen, Report *out)
 {
@@ -44,6 +70,7 @@ static void report(const Observation *seen, Report *out)
     report_ratio(out, "recovered_share", (double)seen->recovered, (double)seen->failures);
     if (seen->failures) report_value(out, "outage_ms", seen->outage_time / (double)seen->failures / 1e6);
     if (seen->delivery_gap.measured) report_value(out, "delivery_gap_max_ms", (double)seen->delivery_gap.longest / 1e6);
+    report_phases(seen, out);
     if (!seen->connected_samples) return;
     report_value(out, "connected_mean", seen->connected_sum / (double)seen->connected_samples);
     report_value(out, "connected_least", seen->connected_least);

@@ -10,6 +10,7 @@
 #include "world/changes.h"
 #include "world/live/live_overlay.h"
 #include "world/measure/gaps.h"
+#include "world/measure/phases.h"
 #include "world/transport/cut.h"
 
 #define COMPLETE 0.99                       /* a publication is complete if it reaches this share of expected members */
@@ -103,6 +104,7 @@ void recovery_measure(World *world)
     double sum = 0;
     uint64_t timed = 0;
     gaps_end(world);
+    phases_measure(world);
     for (guint i = 0; i < parts->len; i++) {
         const Change *change = g_hash_table_lookup(first, ((const Part *)parts->pdata[i])->name);
         SimTime time = change && change->time >= world->warmup ? measure(world, change->time) : -1;

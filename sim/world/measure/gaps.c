@@ -172,6 +172,8 @@ void gaps_end(World *world)
     if (!gaps)
         return;
 
+    SimTime longest_ended = gaps->longest;
+    gaps->longest = -1;
     for (NodeId v = 0; v < world->nodes; v++) {
         SimTime last = last_publication(gaps->common, v, -1);
         if (gaps->own)
@@ -179,6 +181,8 @@ void gaps_end(World *world)
         wait_end(gaps, v, last);
     }
 
+    world->seen.delivery_gap_open = gaps->longest >= MAX(longest_ended, 0);
+    gaps->longest = MAX(gaps->longest, longest_ended);
     world->seen.delivery_gap.measured = gaps->longest >= 0;
     world->seen.delivery_gap.longest = MAX(gaps->longest, 0);
 }
