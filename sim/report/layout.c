@@ -127,18 +127,3 @@ char *layout_print(const char *text, bool colored)
     }
     return g_string_free(out, FALSE);
 }
-
-char *layout_html(const char *text)
-{
-    GString *out = g_string_new("");
-    for (const char *next; *text; text = next) {
-        gunichar c = g_utf8_get_char(text);
-        next = g_utf8_next_char(text);
-        g_autofree char *plain = is_mark(c) ? NULL : g_markup_escape_text(text, next - text);
-        if (plain) g_string_append(out, plain);
-        else if (c == MARK_END) g_string_append(out, "</span>");
-        else if (c == MARK_BOLD) g_string_append(out, "<span class=\"b\">");
-        else g_string_append_printf(out, "<span class=\"t v%u\">", c - MARK_FIRST);
-    }
-    return g_string_free(out, FALSE);
-}

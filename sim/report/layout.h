@@ -47,7 +47,3 @@ char *layout_bold(const char *text);
 /* Replaces the marks for colours and bold text with escape sequences for the terminal.  If `colored` is false, removes
  * the marks.  Free the result. */
 char *layout_print(const char *text, bool colored);
-
-/* Converts `text` to HTML.  The name of variant 0 gets the tag <span class="t v0">, and bold text <span class="b">.
- * Free the result. */
-char *layout_html(const char *text);

@@ -73,9 +73,6 @@ static void append_footnotes(GString *out, const Summary *summary, TableStyle st
 {
     const SummaryTable *table = first_table(summary);
     for (guint i = 0; i < table->footnotes->len; i++) {
-        if (table->footnotes->pdata[i] == summary->no_ranking)
-            continue;
-
         g_autofree char *line = notice_line(table->footnotes->pdata[i]);
         g_autofree char *safe = table_escape(line, style);
         g_string_append_printf(out, "\n%s\n", safe);

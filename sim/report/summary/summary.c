@@ -203,17 +203,6 @@ static void add_main_table(Builder *builder)
     g_assert(table);
     table->is_main = true;
     notes_on_main_table(samples, builder->timelines, table->footnotes);
-    if (samples->variants->len < 2)
-        return;
-
-    guint fewest_runs = G_MAXUINT;
-    for (guint i = 0; i < row_count(samples); i++)
-        fewest_runs = MIN(fewest_runs, builder->timelines[i].runs);
-    if (fewest_runs < 2)
-        builder->summary->no_ranking =
-            notices_add(table->footnotes, NOTICE_FOOTNOTE, "No ranking: it needs at least 2 runs per row.");
-    else
-        rankings_add(samples, builder->summary->rankings);
 }
 
 static void add_failure_table(Builder *builder)
@@ -292,7 +281,6 @@ Summary *summary_new(const Samples *samples)
         .setup = samples->metrics->len ? setup_text(samples) : g_strdup("No run has a result."),
         .rows = select_rows(samples),
         .tables = g_ptr_array_new_with_free_func(summary_table_free),
-        .rankings = g_ptr_array_new_with_free_func(ranking_free),
         .notices = notices_new(),
     };
 
@@ -317,7 +305,6 @@ void summary_free(Summary *summary)
     g_free(summary->setup);
     g_array_unref(summary->rows);
     g_ptr_array_unref(summary->tables);
-    g_ptr_array_unref(summary->rankings);
     g_ptr_array_unref(summary->notices);
     g_free(summary);
 }

@@ -49,20 +49,12 @@ typedef struct {
 } SummaryTable;
 
 typedef struct {
-    const char *heading; /* such as "Lowest p99 latency:" */
-    GPtrArray *lines;    /* char *, with the colour marks of report/layout.h */
-} Ranking;
-
-typedef struct {
     const Samples *samples;
     char *runs;          /* such as "10 runs per row" */
     char *setup;         /* nodes, publications and failures */
     GArray *rows;        /* the SummaryRow of all tables; of a large sweep, only some */
     GPtrArray *tables;   /* SummaryTable * */
-    GPtrArray *rankings; /* Ranking *: three, or none */
     GPtrArray *notices;  /* ResultNotice *: the warnings and notes that no mark replaces */
-
-    const ResultNotice *no_ranking; /* the footnote that says why there is none, or NULL */
 } Summary;
 
 enum { SUMMARY_MAIN_METRICS = 5 };

@@ -70,10 +70,10 @@ bool marks_is_cut_off(const Samples *samples, guint variant, guint point, const 
 /* Appends a footnote for each mark. */
 void marks_explain(const Samples *samples, guint marks, GPtrArray *footnotes);
 
-/* ---- ranking.c ---- */
+/* ---- terminal.c ---- */
 
-void rankings_add(const Samples *samples, GPtrArray *rankings);
-void ranking_free(gpointer data);
+/* Appends a blank line, a table and its footnotes, with the colour marks of report/layout.h. */
+void summary_write_table(GString *out, const Summary *summary, const SummaryTable *table);
 
 /* ---- notes.c ---- */
 

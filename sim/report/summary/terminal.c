@@ -9,7 +9,7 @@
 #include "report/expectation.h"
 #include "report/layout.h"
 #include "report/plugins.h"
-#include "report/summary/summary.h"
+#include "report/summary/summary_private.h"
 #include "report/table.h"
 
 enum {
@@ -17,7 +17,6 @@ enum {
     MIN_NAME_WIDTH = 15, /* a further table leaves this room for sweep points and variants */
     MAX_NAME_WIDTH = 32,
     HEADING_LINES = 3,
-    RANKING_INDENT = 24,
 };
 
 /* Appends wrapped text, indented by `indent` columns.  `lead` stands in the indentation of the first line. */
@@ -227,7 +226,7 @@ static guint values_width(const Samples *samples)
     return WIDTH - CLAMP(longest + 1, MIN_NAME_WIDTH, MAX_NAME_WIDTH);
 }
 
-static void write_table(GString *out, const Summary *summary, const SummaryTable *table)
+void summary_write_table(GString *out, const Summary *summary, const SummaryTable *table)
 {
     g_autoptr(GPtrArray) values = block_of_marks(summary);
     for (guint i = 0; i < table->columns->len; i++) {
@@ -268,17 +267,6 @@ static void write_section_tables(GString *out, const Samples *samples)
 
 /* ---- the lines around the tables ---- */
 
-static void write_rankings(GString *out, const GPtrArray *rankings)
-{
-    if (rankings->len)
-        g_string_append_c(out, '\n');
-    for (guint r = 0; r < rankings->len; r++) {
-        const Ranking *ranking = rankings->pdata[r];
-        for (guint i = 0; i < ranking->lines->len; i++)
-            write_hanging(out, i ? "" : ranking->heading, RANKING_INDENT, ranking->lines->pdata[i]);
-    }
-}
-
 static void write_expectations(GString *out, const GArray *verdicts)
 {
     g_autoptr(GString) failed = g_string_new("");
@@ -296,17 +284,24 @@ static void write_expectations(GString *out, const GArray *verdicts)
     layout_paragraph(out, text, WIDTH);
 }
 
-/* The alternatives are a shell comment, so that the whole command can be pasted. */
-static void write_next_command(GString *out, const Samples *samples, const char *results)
+/* The comment is a shell comment, so that the whole command can be pasted. */
+static void write_command(GString *out, const char *command, const char *arguments, const char *comment)
+{
+    g_autofree char *line = g_strdup_printf("%s %s", command, arguments);
+    bool fits = layout_width(line) + strlen("   # ") + strlen(comment) <= WIDTH;
+    g_string_append_printf(out, "%s%s   # %s\n", line, fits ? "" : "\n   ", comment);
+}
+
+static void write_next_commands(GString *out, const Samples *samples, const char *results)
 {
     g_autofree char *path = layout_shell_path(results);
     g_autofree char *plugins = plugin_options_here(samples->db);
-    g_autofree char *command = g_strdup_printf("Next: banyan plot %s%s", path, plugins);
-    g_autofree char *others = g_strconcat("   # or report", samples->variants->len > 1 ? ", compare" : "",
-                                          samples_find(samples->metrics, "delivery_ratio") >= 0 ? ", why" : "", NULL);
+    g_autofree char *arguments = g_strconcat(path, plugins, NULL);
+    bool has_publications = samples_find(samples->metrics, "delivery_ratio") >= 0;
 
-    bool fits = layout_width(command) + layout_width(others) <= WIDTH;
-    g_string_append_printf(out, "%s%s%s\n", command, fits ? "" : "\n   ", others);
+    write_command(out, "Next: banyan plot", arguments, has_publications ? "or report, why" : "or report");
+    if (samples->variants->len > 1)
+        write_command(out, "      banyan compare", arguments, "tests the differences");
 }
 
 char *summary_text(const Summary *summary, const GArray *verdicts, const char *results, bool colored)
@@ -321,18 +316,14 @@ char *summary_text(const Summary *summary, const GArray *verdicts, const char *r
     if (!samples->metrics->len)
         return layout_print(out->str, colored);
 
-    for (guint i = 0; i < summary->tables->len; i++) {
-        const SummaryTable *table = summary->tables->pdata[i];
-        write_table(out, summary, table);
-        if (table->is_main)
-            write_rankings(out, summary->rankings);
-    }
+    for (guint i = 0; i < summary->tables->len; i++)
+        summary_write_table(out, summary, summary->tables->pdata[i]);
     if (exchange_applies(samples))
         write_section_tables(out, samples);
 
     g_string_append_c(out, '\n');
     if (verdicts && verdicts->len)
         write_expectations(out, verdicts);
-    write_next_command(out, samples, results);
+    write_next_commands(out, samples, results);
     return layout_print(out->str, colored);
 }

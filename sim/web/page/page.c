@@ -84,7 +84,7 @@ static bool write_document(Page *page, const PageOrder *order, const char *quest
     page_heading(page, 1, page->samples->title);
     if (*question) page_paragraph(page, question);
     page_section(page, "Summary", "");
-    page_rankings(page, summary);
+    page_setup(page, summary);
     page_summary_tables(page, summary);
     write_remarks(page, summary);
     page_sections(page);
@@ -115,7 +115,7 @@ static void write_html(Page *page, const char *question, const Summary *summary)
     g_string_append(out, "<main>\n<header>\n");
     page_heading(page, 1, title);
     if (*question) page_paragraph(page, question);
-    page_rankings(page, summary);
+    page_setup(page, summary);
     g_string_append(out, "</header>\n<div class=\"remarks\">\n");
     write_remarks(page, summary);
     g_string_append(out, "</div>\n<div id=\"sections\">\n");

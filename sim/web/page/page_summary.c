@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Renders the summary (report/summary/summary.h) as HTML, Markdown or LaTeX. */
-#include "report/layout.h"
 #include "report/summary/document.h"
 #include "web/page/page_private.h"
 
@@ -17,39 +16,10 @@ void page_notices(Page *page, const GPtrArray *notices)
     }
 }
 
-static void write_html_rankings(GString *out, const GPtrArray *rankings)
-{
-    g_string_append(out, "<dl id=\"rankings\">\n");
-    for (guint r = 0; r < rankings->len; r++) {
-        const Ranking *ranking = rankings->pdata[r];
-        g_string_append_printf(out, "<div><dt>%s</dt>\n", ranking->heading);
-        for (guint i = 0; i < ranking->lines->len; i++) {
-            g_autofree char *html = layout_html(ranking->lines->pdata[i]);
-            g_string_append_printf(out, "<dd>%s</dd>\n", html);
-        }
-        g_string_append(out, "</div>\n");
-    }
-    g_string_append(out, "</dl>\n");
-}
-
-void page_rankings(Page *page, const Summary *summary)
+void page_setup(Page *page, const Summary *summary)
 {
     g_autofree char *setup = g_strdup_printf("%s; %s.", summary->setup, summary->runs);
     page_paragraph(page, setup);
-    if (page->format == TABLE_HTML && summary->rankings->len) {
-        write_html_rankings(page->out, summary->rankings);
-        return;
-    }
-
-    g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func(g_free);
-    for (guint r = 0; r < summary->rankings->len; r++) {
-        const Ranking *ranking = summary->rankings->pdata[r];
-        g_autoptr(GString) item = g_string_new(ranking->heading);
-        for (guint i = 0; i < ranking->lines->len; i++)
-            g_string_append_printf(item, " %s.", (char *)ranking->lines->pdata[i]);
-        g_ptr_array_add(items, layout_print(item->str, false));
-    }
-    page_list(page, items);
 }
 
 void page_summary_tables(Page *page, const Summary *summary)
