@@ -77,21 +77,20 @@ static void write_details(Page *page)
 }
 
 /* Writes the report as Markdown or LaTeX. */
-static bool write_document(Page *page, const PageOrder *order, const char *question, const Summary *summary,
-                           GError **error)
+static void write_document(Page *page, const char *question, const Summary *summary, PageFigures *figures)
 {
     if (page->format == TABLE_LATEX) g_string_append(page->out, page_latex_begin);
     page_heading(page, 1, page->samples->title);
     if (*question) page_paragraph(page, question);
     page_section(page, "Summary", "");
     page_setup(page, summary);
+    page_summary_figure(page, figures);
     page_summary_tables(page, summary);
     write_remarks(page, summary);
     page_sections(page);
-    if (!page_figure_files(page, order, error)) return false;
+    page_other_figures(page, figures);
     write_details(page);
     if (page->format == TABLE_LATEX) g_string_append(page->out, page_latex_end);
-    return true;
 }
 
 /* Writes the sequence chart as a static image, for browsers without JavaScript. */
@@ -105,7 +104,7 @@ static void write_still(const Page *page)
         g_string_append_printf(page->out, "<noscript><figure class=\"still\">%s</figure></noscript>\n", sheet->svg);
 }
 
-static void write_html(Page *page, const char *question, const Summary *summary)
+static void write_html(Page *page, const char *question, const Summary *summary, PageFigures *figures)
 {
     GString *out = page->out;
     const char *title = page->samples->title;
@@ -116,16 +115,16 @@ static void write_html(Page *page, const char *question, const Summary *summary)
     page_heading(page, 1, title);
     if (*question) page_paragraph(page, question);
     page_setup(page, summary);
-    g_string_append(out, "</header>\n<div class=\"remarks\">\n");
+    g_string_append(out, "</header>\n<section id=\"summary\" aria-label=\"Summary\">\n");
+    page_summary_figure(page, figures);
+    page_summary_tables(page, summary);
+    g_string_append(out, "</section>\n<div class=\"remarks\">\n");
     write_remarks(page, summary);
     g_string_append(out, "</div>\n<div id=\"sections\">\n");
     page_sections(page);
     g_string_append_printf(out, "</div>\n%s", plot_script_text("stage.html"));
-    g_string_append(out, "<section id=\"summary\" aria-label=\"Summary\">\n");
-    page_summary_tables(page, summary);
-    g_string_append(out, "</section>\n");
     write_still(page);
-    page_figures_inline(page);
+    page_other_figures(page, figures);
     g_string_append(out, "<section id=\"details\" aria-label=\"Details\">\n");
     write_details(page);
     g_autofree char *json = page_data(page);
@@ -159,12 +158,14 @@ char *page_report(const PageOrder *order, GError **error)
     put_first(samples, chosen, samples_metric(samples, answer_subject(samples, chosen)));
     put_first(samples, chosen, "latency_p99_ms");
     put_first(samples, chosen, "delivery_ratio");
-    phases_add(samples);        /* only for the charts over time; the summary has its own phases */
+    phases_add(samples);        /* selects the charts over time */
     g_autoptr(GString) out = g_string_new(NULL);
     Page page = { .format = format, .out = out, .samples = samples, .chosen = chosen,
                   .start = start };
-    if (format == TABLE_HTML) write_html(&page, question, summary);
-    else if (!write_document(&page, order, question, summary, error)) return NULL;
+    g_autoptr(PageFigures) figures = page_figures_new(&page, order, error);
+    if (!figures) return NULL;
+    if (format == TABLE_HTML) write_html(&page, question, summary, figures);
+    else write_document(&page, question, summary, figures);
     if (!samples->error) return g_string_free(g_steal_pointer(&out), FALSE);
     return g_propagate_error(error, g_steal_pointer(&samples->error)), NULL;
 }

@@ -16,44 +16,72 @@ static char *name_of(const char *file)
     return name;
 }
 
-bool page_figure_files(Page *page, const PageOrder *report, GError **error)
+struct PageFigures {
+    GPtrArray *files, *captions; /* char *, of the figures that are not yet written */
+    guint written;
+    char *temporary; /* the directory to remove, or NULL */
+    GError *missing; /* why a figure is missing, or NULL */
+};
+
+void page_figures_free(PageFigures *figures)
 {
-    g_autoptr(GError) why = NULL;
-    g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
-    g_autoptr(GPtrArray) captions = g_ptr_array_new_with_free_func(g_free);
+    if (figures->temporary) {
+        g_autofree char *data = g_build_filename(figures->temporary, "data", NULL);
+        plot_gnuplot_remove(data);
+        plot_gnuplot_remove(figures->temporary);
+    }
+
+    g_ptr_array_unref(figures->files);
+    g_ptr_array_unref(figures->captions);
+    g_free(figures->temporary);
+    g_clear_error(&figures->missing);
+    g_free(figures);
+}
+
+static void draw_for_html(const Page *page, PageFigures *figures)
+{
+    figures->temporary = g_dir_make_tmp("banyan-XXXXXX", &figures->missing);
+    PlotOrder order = { .directory = figures->temporary,
+                        .format = "svg",
+                        .captions = figures->captions,
+                        .for_page = true,
+                        .add_figures = plot_choice_sensitivity };
+
+    if (figures->temporary)
+        (void)plot_samples(&order, page->samples, figures->files, &figures->missing);
+}
+
+static bool draw_for_document(const Page *page, const PageOrder *report, PageFigures *figures, GError **error)
+{
     PlotOrder order = { .results = report->results,
                         .scenario = report->scenario,
                         .beside = report->directory,
                         .format = page->format == TABLE_LATEX ? "pdf" : "svg",
-                        .captions = captions,
+                        .captions = figures->captions,
                         .add_figures = plot_choice_sensitivity };
 
-    page_section(page, "Figures", "");
-    if (!plot_gnuplot_ready(&why)) {
-        page_paragraph(page, why->message);
-        return true;
-    }
-    if (!plot_results(&order, drawn, &why) && !drawn->len) {
-        g_propagate_error(error, g_steal_pointer(&why));
+    if (!plot_results(&order, figures->files, &figures->missing) && !figures->files->len) {
+        g_propagate_error(error, g_steal_pointer(&figures->missing));
         return false;
     }
-    if (why) {
-        page_paragraph(page, why->message);
-        g_printerr("note: the report lacks a figure: %s\n", why->message);
-    }
-
-    for (guint i = 0; i < drawn->len; i++) {
-        g_autofree char *name = name_of(drawn->pdata[i]);
-        if (page->format == TABLE_LATEX) {
-            page_latex_figure(page, name, captions->pdata[i]);
-            continue;
-        }
-
-        g_autofree char *caption = g_strdup_printf("Figure %u: %s", i + 1, (char *)captions->pdata[i]);
-        g_string_append_printf(page->out, "![%s.svg](plots/%s.svg)\n\n", name, name);
-        page_paragraph(page, caption);
-    }
+    if (figures->missing)
+        g_printerr("note: the report lacks a figure: %s\n", figures->missing->message);
     return true;
+}
+
+PageFigures *page_figures_new(const Page *page, const PageOrder *order, GError **error)
+{
+    g_autoptr(PageFigures) figures = g_new0(PageFigures, 1);
+    figures->files = g_ptr_array_new_with_free_func(g_free);
+    figures->captions = g_ptr_array_new_with_free_func(g_free);
+    if (page->samples->error || !plot_gnuplot_ready(&figures->missing))
+        return g_steal_pointer(&figures);
+
+    if (page->format == TABLE_HTML)
+        draw_for_html(page, figures);
+    else if (!draw_for_document(page, order, figures, error))
+        return NULL;
+    return g_steal_pointer(&figures);
 }
 
 /* Returns the data of a figure in Base64, for save.js.  Free it. */
@@ -91,37 +119,53 @@ static void append_image(Page *page, const char *file, const char *caption, guin
                            width, name, data, plain ? plain : "></svg>", safe);
 }
 
-void page_figures_inline(Page *page)
+/* Writes a figure, and removes it from the list. */
+static void write_figure(Page *page, PageFigures *figures, guint index)
 {
-    if (page->samples->error)
-        return;
+    g_autofree char *file = g_ptr_array_steal_index(figures->files, index);
+    g_autofree char *caption = g_ptr_array_steal_index(figures->captions, index);
+    g_autofree char *name = name_of(file);
+    guint number = figures->written++;
 
-    g_autoptr(GError) why = NULL;
-    g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
-    g_autoptr(GPtrArray) captions = g_ptr_array_new_with_free_func(g_free);
-    g_autofree char *work = plot_gnuplot_ready(&why) ? g_dir_make_tmp("banyan-XXXXXX", &why) : NULL;
-    PlotOrder order = { .directory = work,
-                        .format = "svg",
-                        .captions = captions,
-                        .for_page = true,
-                        .add_figures = plot_choice_sensitivity };
-    if (work)
-        (void)plot_samples(&order, page->samples, drawn, &why);
-
-    if (drawn->len || why) {
-        g_string_append(page->out, "<section class=\"more\" id=\"figures\">\n<h2>Figures</h2>\n<div>\n");
-        for (guint i = 0; i < drawn->len; i++)
-            append_image(page, drawn->pdata[i], captions->pdata[i], i);
-        if (why)
-            page_paragraph(page, why->message);
-        g_string_append(page->out, "</div>\n</section>\n");
+    if (page->format == TABLE_HTML) {
+        append_image(page, file, caption, number);
+    } else if (page->format == TABLE_LATEX) {
+        page_latex_figure(page, name, caption);
+    } else {
+        g_autofree char *numbered = g_strdup_printf("Figure %u: %s", number + 1, caption);
+        g_string_append_printf(page->out, "![%s.svg](plots/%s.svg)\n\n", name, name);
+        page_paragraph(page, numbered);
     }
+}
 
-    if (!work)
+void page_summary_figure(Page *page, PageFigures *figures)
+{
+    for (guint i = 0; i < figures->files->len; i++) {
+        g_autofree char *name = name_of(figures->files->pdata[i]);
+        if (strcmp(name, "summary") == 0) {
+            write_figure(page, figures, i);
+            return;
+        }
+    }
+}
+
+void page_other_figures(Page *page, PageFigures *figures)
+{
+    if (!figures->files->len && !figures->missing)
         return;
-    g_autofree char *data = g_build_filename(work, "data", NULL);
-    plot_gnuplot_remove(data);
-    plot_gnuplot_remove(work);
+
+    if (page->format == TABLE_HTML)
+        g_string_append(page->out, "<section class=\"more\" id=\"figures\">\n<h2>Figures</h2>\n<div>\n");
+    else
+        page_section(page, "Figures", "");
+
+    while (figures->files->len)
+        write_figure(page, figures, 0);
+    if (figures->missing)
+        page_paragraph(page, figures->missing->message);
+
+    if (page->format == TABLE_HTML)
+        g_string_append(page->out, "</div>\n</section>\n");
 }
 
 char *page_colours(const Samples *samples)

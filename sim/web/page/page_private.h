@@ -33,11 +33,16 @@ void page_titled_table(Page *page, Table *table, const char *title);
 
 /* ---- the figures of `banyan plot` (page_figures.c) ---- */
 
-/* Draws the figures into plots/ and refers to them; not for HTML. */
-bool page_figure_files(Page *page, const PageOrder *order, GError **error);
+typedef struct PageFigures PageFigures;
 
-/* Puts the figures that `banyan plot` lists into the HTML page. */
-void page_figures_inline(Page *page);
+/* Draws the figures that `banyan plot` lists: for HTML into a temporary directory, otherwise into plots/.  Returns NULL
+ * if a document would get none of them because of an error. */
+PageFigures *page_figures_new(const Page *page, const PageOrder *order, GError **error);
+void page_figures_free(PageFigures *figures);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(PageFigures, page_figures_free)
+
+void page_summary_figure(Page *page, PageFigures *figures);     /* the results may have none */
+void page_other_figures(Page *page, PageFigures *figures);      /* a section with all others */
 
 /* Returns the style rules for the colours of the variants.  Free the text. */
 char *page_colours(const Samples *samples);
