@@ -117,20 +117,35 @@ static bool all_runs_have_phases(const Choice *choice)
     return true;
 }
 
+/* Draws the phases that the runs have counted.  Results before 0.7.0 have only those from the series. */
 static void add_phases(const Choice *choice)
 {
-    static const char *const phases[] = { PHASE_BEFORE, PHASE_DURING, PHASE_AFTER };
+    enum { BEFORE, DURING, AFTER, PHASES };
+    static const char *const counted[] = { "delivery_ratio_before", "delivery_ratio_during", "delivery_ratio_after" };
+    static const char *const of_series[] = { PHASE_BEFORE, PHASE_DURING, PHASE_AFTER };
+    bool is_counted = samples_find(choice->samples->metrics, "publication_interval_max_ms") >= 0;
+    const char *const *phases = is_counted ? counted : of_series;
+
+    bool has[PHASES];
     g_autoptr(GString) list = g_string_new("");
-    for (size_t i = 0; i < G_N_ELEMENTS(phases); i++)
-        if (samples_find(choice->samples->metrics, phases[i]) >= 0)
+    for (int i = 0; i < PHASES; i++) {
+        has[i] = samples_find(choice->samples->metrics, phases[i]) >= 0 && measure_is_built_in(phases[i]);
+        if (has[i])
             g_string_append_printf(list, "%s%s", list->len ? ", " : "", phases[i]);
+    }
+
     PlotAsk *ask = add_metric(choice, "delivery_ratio", "");
-    if (!all_runs_have_phases(choice)) return;
+    if (!has[BEFORE] || !all_runs_have_phases(choice))
+        return;
+
     ask->y = g_intern_string(list->str);
     ask->curves = choice->samples->variants->len > 1 ? "variant" : NULL;
-    if (!strstr(list->str, PHASE_DURING)) ask->x_axis.label = "publications before and after the failure began";
-    else if (!strstr(list->str, PHASE_AFTER)) ask->x_axis.label = "publications before and during the failure";
-    else ask->x_axis.label = "publications before, during and after the failure";
+    if (!has[DURING])
+        ask->x_axis.label = "publications before and after the failure began";
+    else if (!has[AFTER])
+        ask->x_axis.label = "publications before and during the failure";
+    else
+        ask->x_axis.label = "publications before, during and after the failure";
 }
 
 /* With one variant and no sweep, there is nothing to compare but sections, or several metrics with one unit.  The

@@ -39,6 +39,7 @@ static const MetricName names[] = {
 };
 
 METRIC_TEXTS(names,
+    { "delivery_gap_max_ms", METRIC_HEADING, "longest gap, mean" },
     { "delivery_gap_max_ms", METRIC_OPEN_SHARE, "delivery_gap_open" },
     { "outage_ms", METRIC_ENDED_SHARE, "recovered_share" })
 

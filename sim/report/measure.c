@@ -10,6 +10,7 @@
 #include "ipc/host/drops.h"
 #include "report/layout.h"
 #include "scenario/metrics.h"
+#include "scenario/own/own.h"
 #include "scenario/quantity.h"
 
 char *measure_base(const char *metric) { return g_strndup(metric, strcspn(metric, "[")); }
@@ -25,6 +26,11 @@ const MetricName *measure_find(const char *metric)
     if (!found && base) found = metric_find(base);
     if (found) g_hash_table_insert(known, g_strdup(metric), (gpointer)found);
     return found;
+}
+
+bool measure_is_built_in(const char *metric)
+{
+    return !own_metric_find(metric) && !metric_is_added(metric);
 }
 
 bool measure_is_pooled(const char *metric)

@@ -38,6 +38,9 @@ bool measure_is_share(const char *metric);
 
 bool measure_is_time(const char *metric);
 
+/* False if a plug-in or a [metric] section has taken the name, which it may do with those of later releases. */
+bool measure_is_built_in(const char *metric);
+
 /* True for a cost per delivery; see samples_reported(). */
 bool measure_is_pooled(const char *metric);
 

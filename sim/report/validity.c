@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "core/metric_text.h"
 #include "failure/metric_names.h"
 #include "report/result_warnings.h"
 #include "report/query.h"
@@ -236,14 +237,26 @@ static bool is_cut(const Samples *samples, guint variant, guint point, const cha
         return false;
 
     g_autofree char *share = g_strconcat(cases->share, strchr(metric, '['), NULL);
-    double reached = samples_named(samples, variant, point, share).value;
-    return reached < (measure_is_tail(metric) ? 1 : cases->enough);
+    return samples_named(samples, variant, point, share).value < 1;
+}
+
+bool validity_is_unended(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    const MetricName *declared = measure_find(metric);
+    const char *open = metric_text(declared, METRIC_OPEN_SHARE);
+    const char *ended = metric_text(declared, METRIC_ENDED_SHARE);
+
+    if (open && measure_is_built_in(open))
+        return samples_named(samples, variant, point, open).value > 0;
+    return ended && samples_named(samples, variant, point, ended).value < 1;
 }
 
 void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean)
 {
     const Validity *validity = validity_of(samples, variant, point);
     mean->few_runs = validity->runs_needed > 0;
-    mean->cut =
-        validity->ended_early && mean->count && is_cut(samples, variant, point, samples_metric(samples, metric));
+
+    const char *name = samples_metric(samples, metric);
+    bool lacks_pending = validity->ended_early && is_cut(samples, variant, point, name);
+    mean->cut = mean->count && (lacks_pending || validity_is_unended(samples, variant, point, name));
 }

@@ -32,5 +32,8 @@ const Validity *validity_of(const Samples *samples, guint variant, guint point);
 /* The maximum of `runs_needed` over all variants and sweep points. */
 double validity_runs_needed(const Samples *samples);
 
+/* True for the length of a gap or outage that had not ended in some run. */
+bool validity_is_unended(const Samples *samples, guint variant, guint point, const char *metric);
+
 /* Sets `few_runs` and `cut` in the mean of a metric. */
 void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean);

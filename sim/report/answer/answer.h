@@ -47,7 +47,9 @@ GPtrArray *exchange_tables(const Samples *samples);
 #define PHASE_DURING "delivery_ratio[during]"
 #define PHASE_AFTER  "delivery_ratio[after]"
 
-/* Adds the delivery ratio before, during and after a failure as three metrics.  If the failure is never repaired, all
+/* These estimates from the series select figures.  They are drawn only for results that lack delivery_ratio_during.
+ *
+ * Adds the delivery ratio before, during and after a failure as three metrics.  If the failure is never repaired, all
  * time after its start counts as "after".  Adds nothing if there is a sweep, if nothing fails in the middle of the run,
  * or if the ratios differ by less than 1 percentage point. */
 void phases_add(Samples *samples);

@@ -78,6 +78,8 @@ static char *heading_of(const char *metric, Scale scale, guint options)
         g_string_printf(heading, "%s: ", space ? space + 1 : object);
     }
     g_string_append(heading, short_label ? short_label : label);
+    if (options & COLUMN_WORST_RUN)
+        g_string_assign(heading, "in the worst run");
     if (*scale.unit)
         g_string_append_printf(heading, " (%s)", scale.unit);
     return g_string_free(heading, FALSE);
@@ -114,41 +116,15 @@ SummaryColumn *column_of_metric(const Summary *summary, const Timeline *timeline
     for (guint i = 0; i < summary->rows->len; i++) {
         const SummaryRow *row = summary_row(summary, i);
         guint marks = marks_of_cell(samples, row, metric, timelines[row_index(samples, row->variant, row->point)].runs);
-        if (marks & (1U << MARK_NO_VALUE | 1U << MARK_NEVER)) {
+        if (marks & 1U << MARK_NO_VALUE) {
             add_cell(column, NULL, marks, NULL);
             continue;
         }
 
         Estimate mean = samples_reported(samples, row->variant, row->point, metric);
-        g_autofree char *number = mean_text(metric, mean.value, scale);
+        g_autofree char *number = mean_text(metric, options & COLUMN_WORST_RUN ? mean.most : mean.value, scale);
         g_autofree char *interval = options & COLUMN_INTERVALS ? interval_text(metric, &mean, scale) : NULL;
         add_cell(column, number, marks, interval);
     }
-    return column;
-}
-
-SummaryColumn *column_of_phase(const Summary *summary, const Timeline *timelines, TimelinePhase phase)
-{
-    static const char *const names[TIMELINE_PHASES] = { "before", "during", "after", "since" };
-    g_autofree char *heading = g_strdup_printf("delivery %s failure (%%)", names[phase]);
-    SummaryColumn *column = column_new(heading);
-
-    bool has_value = false;
-    for (guint i = 0; i < summary->rows->len; i++) {
-        const SummaryRow *row = summary_row(summary, i);
-        const Timeline *timeline = &timelines[row_index(summary->samples, row->variant, row->point)];
-        guint runs = timeline->phases[phase].runs;
-        if (!runs) {
-            add_cell(column, NULL, 1U << MARK_NO_VALUE, NULL);
-            continue;
-        }
-
-        g_autofree char *number = rounded_percentage(timeline->phases[phase].sum / runs);
-        add_cell(column, number, runs < timeline->runs ? 1U << MARK_PARTIAL : 0, NULL);
-        has_value = true;
-    }
-
-    if (!has_value)
-        g_clear_pointer(&column, column_free);
     return column;
 }

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/declared.h"
-#include "core/metric_text.h"
 #include "report/overload.h"
 #include "report/survivor_bias.h"
 #include "report/validity.h"
@@ -17,12 +16,12 @@ static const struct {
 } legend[MARK_COUNT] = {
     [MARK_DELIVERED_ONLY] = { "*", "Latency covers successful deliveries only; the delivery ratio is below 99 %." },
     [MARK_PARTIAL] = { "+", "Covers only the cases and runs that have a value." },
-    [MARK_CUT_OFF] = { ">", "Cut off by the end of the run; the true value may be higher." },
-    [MARK_OVERLOADED] = { "!", "Overloaded: the load offered to a link or processor exceeds its capacity." },
+    [MARK_CUT_OFF] = { ">", "Cut off by the end of the run; pending deliveries count as missed." },
+    [MARK_UNENDED] = { ">", "The gap or outage lasted until the last publication in at least one run." },
+    [MARK_OVERLOADED] = { "!", "Overloaded: " OVERLOAD_MEANING ". Try a longer stream." },
     [MARK_LOAD_UNCHECKED] = { "~", "The load was not checked: the stream is too short. Publish for at least 2 s." },
     [MARK_FEW_RUNS] = { "?", "Too few runs to sample rare failures; use --replications" },
     [MARK_NO_VALUE] = { "–", "No run has a value." },
-    [MARK_NEVER] = { "no recovery", "= the losses never ended, in any run." },
 };
 
 const char *summary_symbols(guint marks)
@@ -71,35 +70,15 @@ static bool covers_deliveries(const char *metric)
     return cases && strcmp(cases->share, "delivery_ratio") == 0;
 }
 
-/* For the length of a period: the share of the periods that ended within the run.  Otherwise NaN. */
-static double ended_share(const Samples *samples, guint variant, guint point, const char *metric)
-{
-    const char *share = metric_text(measure_find(metric), METRIC_ENDED_SHARE);
-    if (!share)
-        return NAN;
-
-    g_autofree char *own = g_strconcat(share, strchr(metric, '['), NULL);
-    return samples_named(samples, variant, point, own).value;
-}
-
-bool marks_is_cut_off(const Samples *samples, guint variant, guint point, const char *metric)
-{
-    if (!metric_cases(measure_find(metric)))
-        return ended_share(samples, variant, point, metric) < 1;
-    return validity_of(samples, variant, point)->ended_early && covers_deliveries(metric) && measure_is_time(metric) &&
-           coverage(samples, variant, point, metric) < 1;
-}
-
 guint marks_of_cell(const Samples *samples, const SummaryRow *row, const char *metric, guint runs)
 {
-    if (ended_share(samples, row->variant, row->point, metric) == 0)
-        return 1U << MARK_NEVER;
-
     Estimate mean = samples_named(samples, row->variant, row->point, metric);
     if (!isfinite(mean.value))
         return 1U << MARK_NO_VALUE;
 
-    guint marks = marks_is_cut_off(samples, row->variant, row->point, metric) ? 1U << MARK_CUT_OFF : 0;
+    guint marks = 0;
+    if (mean.cut)
+        marks = 1U << (validity_is_unended(samples, row->variant, row->point, metric) ? MARK_UNENDED : MARK_CUT_OFF);
     if (coverage(samples, row->variant, row->point, metric) < FULL_COVERAGE)
         marks |= 1U << (covers_deliveries(metric) ? MARK_DELIVERED_ONLY : MARK_PARTIAL);
     else if (mean.count < runs)

@@ -202,24 +202,55 @@ static void add_main_table(Builder *builder)
     SummaryTable *table = end_table(builder, "Delivery ratio, latency and cost");
     g_assert(table);
     table->is_main = true;
-    notes_on_main_table(samples, builder->timelines, table->footnotes);
+    notes_on_main_table(samples, table->footnotes);
+}
+
+static bool has_built_in(const Samples *samples, const char *name)
+{
+    return measure_is_built_in(name) && has_value(samples, name);
+}
+
+/* Results before 0.7.0 have no phases, so their scenario decides. */
+static bool fails_in_old_stream(const Builder *builder)
+{
+    if (has_built_in(builder->samples, "publication_interval_max_ms"))
+        return false;
+
+    for (guint i = 0; i < row_count(builder->samples); i++)
+        if (builder->timelines[i].fails_in_stream)
+            return true;
+    return false;
+}
+
+/* Adds a built-in metric if it has a value, even if an earlier table has it.  Returns true if it did. */
+static bool add_failure_column(Builder *builder, const char *metric, guint options)
+{
+    if (!has_built_in(builder->samples, metric))
+        return false;
+
+    g_hash_table_remove(builder->shown, metric);
+    add_column(builder, metric, options);
+    return true;
 }
 
 static void add_failure_table(Builder *builder)
 {
-    bool fails_in_stream = false;
-    for (guint i = 0; i < row_count(builder->samples); i++)
-        fails_in_stream |= !isnan(builder->timelines[i].failure_start);
-    if (!fails_in_stream)
+    const Samples *samples = builder->samples;
+    bool has_phases = has_built_in(samples, "delivery_ratio_during") || has_built_in(samples, "delivery_ratio_after");
+    if (!has_phases && !fails_in_old_stream(builder))
         return;
 
-    for (guint phase = 0; phase < TIMELINE_PHASES; phase++) {
-        SummaryColumn *column = column_of_phase(builder->summary, builder->timelines, (TimelinePhase)phase);
-        if (column)
-            g_ptr_array_add(builder->columns, column);
-    }
+    add_failure_column(builder, "delivery_ratio_before", 0);
+    add_failure_column(builder, "delivery_ratio_during", 0);
+    add_failure_column(builder, "delivery_ratio_after", 0);
+    bool has_gap = add_failure_column(builder, "delivery_gap_max_ms", COLUMN_DECIMALS);
+    if (samples->replications > 1)
+        add_failure_column(builder, "delivery_gap_max_ms", COLUMN_DECIMALS | COLUMN_WORST_RUN);
     add_group_columns(builder, SUMMARY_RECOVERY);
-    end_table(builder, "Failure and recovery");
+
+    SummaryTable *table = end_table(builder, "Failure and recovery");
+    if (table)
+        notes_on_failure_table(samples, has_phases, has_gap, table->footnotes);
 }
 
 /* Adds a table if the scenario has at least `minimum` sections of this kind. */

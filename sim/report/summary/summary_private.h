@@ -16,20 +16,13 @@ static inline guint row_index(const Samples *samples, guint variant, guint point
 
 /* ---- timeline.c ---- */
 
-/* A failure without an end has TIMELINE_SINCE in place of the two phases before it. */
-typedef enum { TIMELINE_BEFORE, TIMELINE_DURING, TIMELINE_AFTER, TIMELINE_SINCE, TIMELINE_PHASES } TimelinePhase;
-
 /* The course of the runs of one row.  Times are in seconds, and come from one of its runs.  NaN: not recorded. */
 typedef struct {
     guint runs;
     double nodes, duration;
     double first_publication, last_publication;
     bool is_estimate;                  /* the last is only as precise as the series */
-    double failure_start, failure_end; /* of the failures that start within the stream; the end may be infinite */
-    struct {
-        double sum; /* of the delivery ratios of the runs */
-        guint runs;
-    } phases[TIMELINE_PHASES];
+    bool fails_in_stream;              /* a failure has a constant `at` between them */
 } Timeline;
 
 /* Returns a timeline for each row_index().  Free the array. */
@@ -51,12 +44,10 @@ typedef enum {
     COLUMN_INTERVALS = 1,
     COLUMN_DECIMALS = 2,   /* three significant digits even if all means are integers */
     COLUMN_SHORT_PART = 4, /* the heading says "video" for "workload video" */
+    COLUMN_WORST_RUN = 8,  /* the maximum in place of the mean */
 } ColumnOption;
 
 SummaryColumn *column_of_metric(const Summary *summary, const Timeline *timelines, const char *metric, guint options);
-
-/* Returns NULL if no row has a value. */
-SummaryColumn *column_of_phase(const Summary *summary, const Timeline *timelines, TimelinePhase phase);
 void column_free(gpointer data);
 
 /* ---- marks.c ---- */
@@ -65,7 +56,6 @@ guint marks_of_row(const Samples *samples, guint variant, guint point);
 
 /* The marks of a mean in a row with so many runs. */
 guint marks_of_cell(const Samples *samples, const SummaryRow *row, const char *metric, guint runs);
-bool marks_is_cut_off(const Samples *samples, guint variant, guint point, const char *metric);
 
 /* Appends a footnote for each mark. */
 void marks_explain(const Samples *samples, guint marks, GPtrArray *footnotes);
@@ -78,7 +68,10 @@ void summary_write_table(GString *out, const Summary *summary, const SummaryTabl
 /* ---- notes.c ---- */
 
 /* Appends the footnotes of the main table that belong to no mark. */
-void notes_on_main_table(const Samples *samples, const Timeline *timelines, GPtrArray *footnotes);
+void notes_on_main_table(const Samples *samples, GPtrArray *footnotes);
+
+/* Prepends the footnote that defines the columns of the failure table. */
+void notes_on_failure_table(const Samples *samples, bool has_phases, bool has_gap, GPtrArray *footnotes);
 
 /* Appends notes on publications that were not made, and on a disconnected overlay. */
 void notes_on_runs(const Samples *samples, GPtrArray *notices);

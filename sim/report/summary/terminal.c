@@ -223,7 +223,9 @@ static guint values_width(const Samples *samples)
         g_autofree char *name = table_clean(samples_label(samples, v));
         longest = MAX(longest, layout_width(name));
     }
-    return WIDTH - CLAMP(longest + 1, MIN_NAME_WIDTH, MAX_NAME_WIDTH);
+
+    guint minimum = samples->keys->len ? MIN_NAME_WIDTH : (guint)strlen("variant ");
+    return WIDTH - CLAMP(longest + 1, minimum, MAX_NAME_WIDTH);
 }
 
 void summary_write_table(GString *out, const Summary *summary, const SummaryTable *table)

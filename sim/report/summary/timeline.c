@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Reads the times of the publications, and the delivery ratio before, during and after a failure.  The phases come from
- * the scenario, so that all runs of a row have the same. */
+/* Reads the number and length of the runs of each row, and the times of their publications. */
 #include <math.h>
 #include <string.h>
 
@@ -100,7 +99,6 @@ static void read_stream(Reader *reader, const Ini *settings, double publications
     timeline->is_estimate = true;
 }
 
-/* Sets the time span of the failures that start after the first publication and not after the last. */
 static void find_failures(const Ini *settings, Timeline *timeline)
 {
     for (guint i = 0; i < settings->sections->len; i++) {
@@ -109,14 +107,8 @@ static void find_failures(const Ini *settings, Timeline *timeline)
             continue;
 
         double start = seconds_of(settings, section->title, "at");
-        if (!(timeline->first_publication < start && start < timeline->last_publication + TIME_TOLERANCE))
-            continue;
-
-        double end = seconds_of(settings, section->title, "until");
-        if (isnan(end))
-            end = start + seconds_of(settings, section->title, "recover-after");
-        timeline->failure_start = fmin(timeline->failure_start, start);
-        timeline->failure_end = fmax(timeline->failure_end, isnan(end) ? INFINITY : end);
+        if (timeline->first_publication < start && start < timeline->last_publication + TIME_TOLERANCE)
+            timeline->fails_in_stream = true;
     }
 }
 
@@ -138,46 +130,9 @@ static void read_first_run(Reader *reader, guint variant, guint point, Timeline 
     }
 }
 
-/* Returns TIMELINE_PHASES for a sample that straddles the boundary of a phase. */
-static TimelinePhase phase_of(const Timeline *timeline, double from, double to)
-{
-    if (to <= timeline->failure_start)
-        return TIMELINE_BEFORE;
-    if (from >= timeline->failure_end)
-        return TIMELINE_AFTER;
-    if (from >= timeline->failure_start && to <= timeline->failure_end)
-        return isinf(timeline->failure_end) ? TIMELINE_SINCE : TIMELINE_DURING;
-    return TIMELINE_PHASES;
-}
-
-static void read_phases(Reader *reader, Timeline *timeline)
-{
-    double step = series_step(reader);
-    double sums[TIMELINE_PHASES + 1] = { 0 };
-    guint counts[TIMELINE_PHASES + 1] = { 0 };
-    for (sqlite3_stmt *row = first_row(reader, RATIOS); row; row = next_row(row)) {
-        double end = query_number(row, 0);
-        TimelinePhase phase = phase_of(timeline, end - step + TIME_TOLERANCE, end - TIME_TOLERANCE);
-        sums[phase] += query_number(row, 1);
-        counts[phase]++;
-    }
-
-    for (guint phase = 0; phase < TIMELINE_PHASES; phase++) {
-        if (!counts[phase] || !isfinite(sums[phase]))
-            continue;
-        timeline->phases[phase].sum += sums[phase] / counts[phase];
-        timeline->phases[phase].runs++;
-    }
-}
-
 Timeline *timelines_read(const Samples *samples)
 {
-    static const Timeline unknown = { .nodes = NAN,
-                                      .duration = NAN,
-                                      .first_publication = NAN,
-                                      .last_publication = NAN,
-                                      .failure_start = NAN,
-                                      .failure_end = NAN };
+    static const Timeline unknown = { .nodes = NAN, .duration = NAN, .first_publication = NAN, .last_publication = NAN };
     Timeline *timelines = g_new0(Timeline, row_count(samples) + 1);
     for (guint i = 0; i < row_count(samples); i++)
         timelines[i] = unknown;
@@ -198,8 +153,6 @@ Timeline *timelines_read(const Samples *samples)
         reader.run = sqlite3_column_int64(runs, 0);
         if (timeline->runs++ == 0)
             read_first_run(&reader, (guint)variant, (guint)point, timeline);
-        if (!isnan(timeline->failure_start))
-            read_phases(&reader, timeline);
     }
 
     for (guint i = 0; i < QUERIES; i++)
