@@ -34,9 +34,10 @@ static Estimate rounded(Estimate estimate)
 
 static void add_cells(const Sheet *sheet, Table *table, guint point, guint metric, double factor)
 {
+    const char *name = samples_metric(sheet->samples, metric);
     for (guint v = sheet->differences; v < sheet->samples->variants->len; v++) {
         Estimate value = sheet->differences ? samples_difference(sheet->samples, v, 0, point, metric).difference
-                                            : samples_mean(sheet->samples, v, point, metric);
+                                            : samples_reported(sheet->samples, v, point, name);
         value = rounded(digits_scaled(value, factor));
         table_printed(table, sheet->differences ? digits_signed(&value, -1) : digits_printed(&value), "");
     }
@@ -144,6 +145,8 @@ char *listing_text(const Samples *samples, const GArray *chosen, const GArray *v
     if (verdicts && verdicts->len) write_verdicts(verdicts, style, out);
     g_auto(GStrv) caveats = caveat_list(samples, chosen);
     for (char **caveat = caveats; *caveat; caveat++) listing_paragraph(*caveat, style, out);
+    if (samples_pools_any(samples, chosen))
+        listing_paragraph(MEASURE_POOLED_LEGEND, style, out);
     listing_paragraph(runs, style, out);
     listing_end(style, out);
     return g_string_free(out, FALSE);

@@ -383,6 +383,14 @@ Estimate samples_reported(const Samples *samples, guint variant, guint point, co
     return isnan(pooled.value) || mean.least == mean.most ? mean : pooled;
 }
 
+bool samples_pools_any(const Samples *samples, const GArray *chosen)
+{
+    for (guint i = 0; i < chosen->len && samples->replications > 1; i++)
+        if (measure_is_pooled(samples_metric(samples, g_array_index(chosen, guint, i))))
+            return true;
+    return false;
+}
+
 double samples_at(const Samples *samples, guint variant, guint point, guint metric, uint32_t replication)
 {
     guint count;

@@ -118,6 +118,9 @@ Estimate samples_pooled(const Samples *samples, guint variant, guint point, guin
  * few deliveries would dominate the mean of such a ratio.  If the metric was not measured, the count is 0. */
 Estimate samples_reported(const Samples *samples, guint variant, guint point, const char *metric);
 
+/* True if samples_reported() pools several runs for one of these metrics (guint). */
+bool samples_pools_any(const Samples *samples, const GArray *chosen);
+
 /* Returns the value of a metric in one replication; NaN if it is not known. */
 double samples_at(const Samples *samples, guint variant, guint point, guint metric, uint32_t replication);
 

@@ -20,30 +20,37 @@ static double amount_of(const Samples *samples, const PlotCell *cell, const char
     return isnan(found->numerator) ? found->value : found->numerator;
 }
 
-/* Returns the mean of the total, and sets the means of its parts. */
+/* Returns the total, and sets its parts.  A total per delivery is pooled; any other is the mean of the runs. */
 static Estimate total_of(const Samples *samples, const PlotCell *cell, const MetricParts *total, double *parts)
 {
     guint count, known = 0;
     const Sample *runs =
         samples_of(samples, cell->variant, cell->point, (guint)samples_find(samples->metrics, total->metric), &count);
-    g_autofree double *values = g_new(double, count + 1);
+    g_autofree double *amounts = g_new(double, count + 1);
+    g_autofree double *divisors = g_new(double, count + 1);
+    double sum = 0;
+
     for (const Sample *run = runs; runs && run < runs + count; run++) {
-        double value = run->value / (total->per ? amount_of(samples, cell, total->per, run->replication) : 1);
         double all = amount_of(samples, cell, total->parts[METRIC_PARTS - 1].upto, run->replication), end = all;
-        if (!isfinite(value))
+        double divisor = total->per ? amount_of(samples, cell, total->per, run->replication) : 1;
+        if (!(divisor > 0) || !isfinite(all))
             continue;
 
-        values[known++] = value;
-        for (int k = METRIC_PARTS - 1; k >= 0 && all > 0; k--) {
+        amounts[known] = all;
+        divisors[known++] = divisor;
+        sum += all;
+        for (int k = METRIC_PARTS - 1; k >= 0; k--) {
             double start = k ? fmin(amount_of(samples, cell, total->parts[k - 1].upto, run->replication), end) : 0;
-            parts[k] += value * (end - start) / all;
+            parts[k] += end - start;
             end = start;
         }
     }
 
-    for (int k = 0; k < METRIC_PARTS && known; k++)
-        parts[k] /= known;
-    return statistics_mean(values, known, SAMPLES_CONFIDENCE);
+    Estimate estimate = total->per ? statistics_ratio(amounts, divisors, known, SAMPLES_CONFIDENCE)
+                                   : samples_reported(samples, cell->variant, cell->point, total->metric);
+    for (int k = 0; k < METRIC_PARTS && sum > 0; k++)
+        parts[k] *= estimate.value / sum;
+    return estimate;
 }
 
 static bool has_parts(const Samples *samples, const MetricParts *total)

@@ -72,6 +72,8 @@ void page_numbers(Page *page)
         g_strdup_printf("Mean of %u runs with its 95 %% confidence interval, unless that is narrow.", runs) :
         g_strdup("One run, so there is no confidence interval.");
     page_paragraph(page, how);
+    if (samples_pools_any(page->samples, page->chosen))
+        page_paragraph(page, MEASURE_POOLED_LEGEND);
     g_auto(GStrv) caveats = caveat_list(page->samples, page->chosen);
     for (char **caveat = caveats; *caveat; caveat++) page_paragraph(page, *caveat);
     if (points > MOST_ROWS) page_paragraph(page, "These tables show only the first 60 settings; see summary.csv.");
@@ -110,7 +112,8 @@ void page_reading(Page *page)
     bool repeated = samples->replications > 1, models = choice_of_models(samples);
     bool reach = samples_find(samples->metrics, "delivery_ratio") >= 0;
     g_autofree char *mean = g_strdup_printf("A value is the mean of %u runs with different overlays, latencies and "
-                                            "failures.  The shaded band is its 95 %% confidence interval.",
+                                            "failures; costs are pooled.  The shaded band is its 95 %% confidence "
+                                            "interval.",
                                             samples->replications);
     const struct { bool applies; const char *text; } notes[] = {
         { repeated, mean },
