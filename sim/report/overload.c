@@ -51,7 +51,11 @@ bool overload_is_usual(guint overloaded, guint runs)
     return 2 * overloaded > runs;
 }
 
-bool overload_of_runs(const Samples *samples, guint variant, guint point, uint32_t first, uint32_t count)
+typedef struct {
+    guint checked, overloaded;
+} RunCounts;
+
+static RunCounts count_runs(const Samples *samples, guint variant, guint point, uint32_t first, uint32_t count)
 {
     /* Sets of replications.  A run whose load was not checked is in neither. */
     g_autoptr(GHashTable) checked = g_hash_table_new(NULL, NULL);
@@ -72,7 +76,18 @@ bool overload_of_runs(const Samples *samples, guint variant, guint point, uint32
                 g_hash_table_add(overloaded, GUINT_TO_POINTER(list[i].replication));
         }
     }
-    return overload_is_usual(g_hash_table_size(overloaded), g_hash_table_size(checked));
+    return (RunCounts){ g_hash_table_size(checked), g_hash_table_size(overloaded) };
+}
+
+guint overload_run_count(const Samples *samples, guint variant, guint point)
+{
+    return count_runs(samples, variant, point, 0, UINT32_MAX).overloaded;
+}
+
+bool overload_of_runs(const Samples *samples, guint variant, guint point, uint32_t first, uint32_t count)
+{
+    RunCounts runs = count_runs(samples, variant, point, first, count);
+    return overload_is_usual(runs.overloaded, runs.checked);
 }
 
 bool overload_of_row(const Samples *samples, guint variant, guint point)

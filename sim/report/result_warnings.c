@@ -5,30 +5,16 @@
 #include <string.h>
 
 #include "failure/metric_names.h"
+#include "report/causes.h"
 #include "report/survivor_bias.h"
 #include "report/validity.h"
 #include "report/expectation.h"
 #include "report/query.h"
 #include "report/sweep.h"
 #include "report/table.h"
-#include "world/remark/note.h"
-
-enum { TOPICS_MOST = 20 };
 
 #define ONE_NINE 0.9   /* lower goals are not checked for the number of runs */
 #define TWO_NINES 0.99 /* lower goals are checked only if no miss was observed */
-
-/* Names a variant and a sweep point, such as "tree, fraction = 40 %"; "" if the results have no others.  Free it. */
-static char *setting_text(const Samples *samples, guint variant, guint point)
-{
-    g_autoptr(GString) text = g_string_new(samples->variants->len > 1 ? samples_variant(samples, variant) : "");
-    for (guint i = 0; samples->points->len > 1 && i < samples->keys->len; i++) {
-        const char *key = sweep_key(samples, i)->key, *dot = strrchr(key, '.');
-        g_string_append_printf(text, "%s%s = %s", text->len ? ", " : "", dot ? dot + 1 : key,
-                               sweep_value(samples, point, i)->raw);
-    }
-    return error_text(text->str);
-}
 
 bool remarks_have_topic(const Samples *samples, const char *topic)
 {
@@ -37,47 +23,6 @@ bool remarks_have_topic(const Samples *samples, const char *topic)
         "SELECT 1 FROM remark JOIN run ON run.id = remark.run WHERE topic = coalesce(?4, topic) AND " QUERY_RUNS,
         topic);
     return row && sqlite3_step(row) == SQLITE_ROW;
-}
-
-/* One row per topic: the text, variant and point of its first run, the number of its runs, of its settings, and of all
- * runs; the topic.  SQLite takes the bare columns from the row with the minimum. */
-static const char topics[] =
-    "WITH setting AS (SELECT variant, point, count(*) AS runs FROM run WHERE " QUERY_RUNS " GROUP BY variant, point), "
-    "found AS (SELECT topic, text, variant, point, count(*) AS runs, min(run.id) AS first "
-    "  FROM remark JOIN run ON run.id = remark.run WHERE " QUERY_RUNS " GROUP BY topic, variant, point) "
-    "SELECT text, variant, point, sum(found.runs), count(*), (SELECT sum(runs) FROM setting), min(first), topic "
-    "FROM found JOIN setting USING (variant, point) WHERE found.runs = setting.runs OR instr(topic, ?4) <> 1 "
-    "GROUP BY topic ORDER BY sum(found.runs) DESC, min(first), topic";
-
-/* Adds the stored remarks of one kind. */
-static void add_remarks(const Samples *samples, NoticeKind kind, const char *except, GPtrArray *notices)
-{
-    if (!remarks_have_topic(samples, NULL))
-        return;
-
-    g_autoptr(sqlite3_stmt) row = query_of_runs(samples, topics, REMARK_CHANCE);
-    guint limit = notices->len + TOPICS_MOST;
-    while (row && notices->len < limit && sqlite3_step(row) == SQLITE_ROW) {
-        const char *topic = query_text(row, 7);
-        if (kind != (g_str_has_prefix(topic, REMARK_NOTE) ? NOTICE_NOTE : NOTICE_WARNING) ||
-            g_strcmp0(topic, except) == 0)
-            continue;
-
-        g_autofree char *valid = g_utf8_make_valid(query_text(row, 0), -1), *text = error_text(valid);
-        int variant = samples_find(samples->variants, query_text(row, 1));
-        int point = samples_find(samples->points, query_text(row, 2));
-        long long runs = sqlite3_column_int64(row, 3), all = sqlite3_column_int64(row, 5);
-        if (runs == all || variant < 0 || point < 0) {
-            notices_add(notices, kind, "%s", text);
-            continue;
-        }
-
-        g_autofree char *setting = setting_text(samples, (guint)variant, (guint)point);
-        g_autofree char *where = g_strdup_printf(" (%s%s)", sqlite3_column_int64(row, 4) > 1 ? "first: " : "", setting);
-        const char *lead = g_str_has_prefix(text, REMARK_OVERLOAD) ? REMARK_OVERLOAD : "";
-        notices_add(notices, kind, "%sin %lld of %lld runs%s, %s", lead, runs, all, *setting ? where : "",
-                    text + strlen(lead));
-    }
 }
 
 bool too_few_crashes(const Estimate *reached, double crashes)
@@ -97,7 +42,7 @@ bool notices_add_few_crashes(const Samples *samples, bool strict, GPtrArray *not
         if (!validity->crashes || !(strict || validity->runs_needed > 0))
             continue;
 
-        g_autofree char *setting = setting_text(samples, v, p);
+        g_autofree char *setting = cause_setting_text(samples, (int)v, (int)p);
         notices_add(notices, NOTICE_WARNING,
                     "%zu runs are too few%s%s: they have only %.0f crash%s, and a rare one can cost far more than the "
                     "interval shows.  Use at least %.0f replications.",
@@ -162,8 +107,8 @@ static void add_rounded(const Samples *samples, GPtrArray *notes)
 
 void notices_add_remarks(const Samples *samples, const char *except, GPtrArray *notices)
 {
-    add_remarks(samples, NOTICE_WARNING, except, notices);
-    add_remarks(samples, NOTICE_NOTE, except, notices);
+    if (remarks_have_topic(samples, NULL))
+        causes_of_results(samples, except, notices);
     add_rounded(samples, notices);
 }
 
@@ -176,28 +121,26 @@ GPtrArray *caution_notices(const Samples *samples, bool strict)
     return notices;
 }
 
-GPtrArray *remark_texts(const Samples *samples)
+static GPtrArray *texts_of(const GPtrArray *notices)
 {
-    g_autoptr(GPtrArray) notices = notices_new();
-    add_remarks(samples, NOTICE_WARNING, NULL, notices);
-    add_remarks(samples, NOTICE_NOTE, NULL, notices);
-
     GPtrArray *texts = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < notices->len; i++)
         g_ptr_array_add(texts, g_strdup(((const ResultNotice *)notices->pdata[i])->text));
     return texts;
 }
 
+GPtrArray *remark_texts(const Samples *samples)
+{
+    g_autoptr(GPtrArray) notices = notices_new();
+    causes_of_results(samples, NULL, notices);
+    return texts_of(notices);
+}
+
 GPtrArray *remark_texts_of_run(const RunResult *result, const char *except)
 {
-    GPtrArray *remarks = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < result->remarks->len; i++) {
-        const RemarkRow *row = &g_array_index(result->remarks, RemarkRow, i);
-        g_autofree char *valid = g_utf8_make_valid(row->text, -1);
-        if (g_strcmp0(row->topic, except) != 0)
-            g_ptr_array_add(remarks, error_text(valid));
-    }
-    return remarks;
+    g_autoptr(GPtrArray) notices = notices_new();
+    causes_of_run(result, except, notices);
+    return texts_of(notices);
 }
 
 /* ---- expectations ---- */
@@ -223,7 +166,8 @@ static char *too_many_nines(const Expect *expect, const Samples *samples, guint 
     if (found.value < 1 && expect->value < TWO_NINES)
         return NULL; /* the table shows such an interval */
 
-    g_autofree char *setting = setting_text(samples, variant, point), *supported = nines_text(bound);
+    g_autofree char *setting = cause_setting_text(samples, (int)variant, (int)point);
+    g_autofree char *supported = nines_text(bound);
     g_autofree char *goal = format_number(expect->value);
     g_autofree char *what =
         found.value == 1 ? g_strdup_printf("no miss in %.0f cases supports only %s %%, even if misses are independent",

@@ -5,7 +5,7 @@
 #include "world/world_private.h"
 
 /* Adds a remark, unless the run has one with this topic.  The text begins with a small letter, because it may follow
- * "In 3 of 10 runs, ".  Do not call this while threads run. */
+ * "tree (3 of 10 runs): ".  Do not call this while threads run. */
 void run_remark(World *world, const char *topic, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
 /* remark/failures.c */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "core/metric_text.h"
 #include "metric/use.h"
 #include "scenario/node_names.h"
 #include "world/availability.h"
@@ -223,42 +224,32 @@ static char *busiest_text(const World *world, const Busiest *busiest, uint32_t n
     return nodes > 1 ? g_strdup_printf("%s (%u nodes are at their limit)", text, nodes) : g_steal_pointer(&text);
 }
 
-static void growing_note(World *world, const Findings *found, bool behind)
-{
-    g_autofree char *text = busiest_text(world, &found->growing, found->growing_nodes);
-    if (behind) {
-        run_remark(world, REMARK_NOTE "overload",
-                   REMARK_OVERLOAD "%s.  Deliveries fall behind, so the result depends on the length of the run.",
-                   text);
-        return;
-    }
-    if (found->dropping_nodes)
-        return;
-
-    if (pace_of(world, QUARTERS - 1).in_time >= 1 - RATIO_FALLS)
-        run_remark(world, REMARK_NOTE "full", "%s; deliveries do not fall behind in this run.", text);
-    else
-        run_remark(world, REMARK_NOTE "full with misses", "%s; this may lower the delivery ratio.", text);
-}
-
 static void notes_add(World *world, const Findings *found, bool behind)
 {
-    if (found->growing_nodes)
-        growing_note(world, found, behind);
+    bool has_misses =
+        found->growing_nodes && !found->dropping_nodes && !(pace_of(world, QUARTERS - 1).in_time >= 1 - RATIO_FALLS);
+    if (behind || has_misses) {
+        g_autofree char *text = busiest_text(world, &found->growing, found->growing_nodes);
+        run_remark(world, behind ? REMARK_OVERLOAD : REMARK_SATURATED, "%s.", text);
+    }
     if (found->dropping_nodes) {
         g_autofree char *text = busiest_text(world, &found->dropping, found->dropping_nodes);
-        run_remark(world, REMARK_NOTE "overflow", REMARK_OVERLOAD "%s.  Its queue is full and drops %.0f %%.", text,
+        run_remark(world, REMARK_OVERFLOW, "%s.  Its queue is full and drops %.0f %%.", text,
                    100 * resource_drop_ratio(world, &found->dropping.resource));
     }
-
-    const Busiest *doubtful = found->at_end.use > 0 ? &found->at_end : &found->on_average;
-    if (found->growing_nodes || found->dropping_nodes || doubtful->use == 0)
+    if (behind || has_misses || found->dropping_nodes)
         return;
 
-    g_autofree char *name = resource_name(world, &doubtful->resource);
-    run_remark(world, REMARK_NOTE "perhaps full",
-               "%s, the utilization of %s is %.0f %%.  A longer run shows whether this is temporary.",
-               doubtful == &found->at_end ? "at the end" : "on average", name, 100 * doubtful->use);
+    /* Saturation without harm is normal under flow control. */
+    bool is_excessive = found->on_average.use > PEAK_LOAD_EXCESSIVE;
+    bool at_end = found->at_end.use > 0 && !is_excessive;
+    const Busiest *peak = at_end ? &found->at_end : &found->on_average;
+    if (peak->use == 0 || (found->growing_nodes && !is_excessive))
+        return;
+
+    g_autofree char *load = resource_load_text(world, &peak->resource, at_end ? LAST_QUARTER : ALL_QUARTERS);
+    run_remark(world, REMARK_PEAK_LOAD, "%s, %s (utilization %.0f %%).", at_end ? "at the end" : "on average", load,
+               100 * peak->use);
 }
 
 static bool has_limits(const World *world)

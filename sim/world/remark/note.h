@@ -6,8 +6,12 @@
  * --strict ignores it. */
 #define REMARK_NOTE "note: "
 
-/* The text of a note about an overload begins like this, also if it then says in which runs. */
-#define REMARK_OVERLOAD "overload: "
+/* The topics of the notes about load.  With REMARK_END_OVERLOADED, they are printed as one cause. */
+#define REMARK_OVERLOAD REMARK_NOTE "overload"
+#define REMARK_OVERFLOW REMARK_NOTE "overflow"
+#define REMARK_SATURATED REMARK_NOTE "full with misses"
+#define REMARK_PEAK_LOAD REMARK_NOTE "perhaps full"
+#define REMARK_CROWDED REMARK_NOTE "crowded" /* a protocol's advice against the load */
 
 /* The topics of the remarks that the run ended while publications were under way. */
 #define REMARK_END "end"
