@@ -13,6 +13,7 @@
 #include "experiment/database.h"
 #include "report/comparison.h"
 #include "report/layout.h"
+#include "report/summary/summary.h"
 
 static char *against, *directory;
 static PrintOrder order;
@@ -50,7 +51,7 @@ static void print(const Samples *samples, guint base, const GArray *chosen)
         return;
     }
     if (plain) {
-        g_autofree char *summary = comparison_summary(samples, base, chosen, print_width(), whole);
+        g_autofree char *summary = comparison_summary(samples, base, chosen, whole);
         g_autofree char *shown = layout_print(summary, print_colored());
         printf("%s%s", shown, whole ? "\n" : "");
     }
@@ -82,7 +83,9 @@ static bool run(char **arguments, GError **error)
         g_autofree char *hint = suggest_from(against, samples->variants);
         return error_set(error, SIM_ERROR_UNKNOWN, "unknown variant '%s'%s", against, hint);
     }
-    g_autoptr(GArray) chosen = print_metrics(samples, &order, error);
+    bool like_summary = !order.all && !order.metrics && !print_is_data(&order);
+    g_autoptr(GArray) chosen = like_summary ? summary_metrics(samples) : NULL;
+    if (!chosen) chosen = print_metrics(samples, &order, error);
     if (!chosen) return false;
     print(samples, (guint)base, chosen);
     print_unlike(samples);
@@ -95,7 +98,8 @@ const Command command_compare = {
     .usage = "SCENARIO|RESULTS [--against VARIANT] [--metric NAME]... [options]",
     .summary = "compare variants and test whether they differ significantly",
     .details = "RESULTS is a results.db or its directory.  With a SCENARIO, missing runs are simulated first.  Prints "
-               "one table of differences; differences between percentages are in percentage points.  --metric and "
+               "the mean differences for the columns of the main table, and marks the significant ones with `sig.`; "
+               "differences between percentages are in percentage points.  --metric and "
                "--all add complete tables, which also show where in a sweep the ranking of two variants changes.\n\n"
                "Within one replication, all variants have the same failures, network and workload, so the comparison "
                "is paired.  The column `variance` shows how much pairing changes the variance of the difference.  If a "

@@ -79,7 +79,7 @@ static void add_cells(Table *table, const Finding *finding, Scale scale, bool te
     table_printed(table, digits_signed(&difference, -1), "");
     if (!tested) return;
     table_take(table, variance_text(&finding->paired));
-    table_add(table, finding_may_be_chance(finding) ? "?" : finding_significance(finding));
+    table_add(table, finding_significance(finding));
 }
 
 static void write_crossovers(const Comparison *comparison, guint metric)
@@ -131,6 +131,7 @@ static void write_foot(const Samples *samples, const GArray *chosen, bool doubtf
         g_string_append_printf(text, "  Significant: at the 5 %% level, with Holm's correction for %u comparisons.",
                                comparisons);
     if (doubtful) g_string_append(text, "  " FINDING_CHANCE_LEGEND);
+    if (samples_pools_any(samples, chosen)) g_string_append(text, "  " FINDING_COSTS_LEGEND);
     listing_paragraph(text->str, style, out);
 }
 

@@ -5,10 +5,10 @@
 #include "report/sweep.h"
 #include "report/table.h"
 
-/* Writes one table with the differences of the other variants to variant number `against`, and its notes: at most 24
- * lines of `width` columns.  `chosen` holds the indices of the metrics (a GArray of guint).  If `whole` is false, a
+/* Writes one table with the differences of the other variants to variant number `against`, and its notes: a large sweep
+ * is thinned to a screen.  `chosen` holds the indices of the metrics (a GArray of guint).  If `whole` is false, a
  * note says what is left out.  The text contains colour marks (report/layout.h).  Free it. */
-char *comparison_summary(const Samples *samples, guint against, const GArray *chosen, guint width, bool whole);
+char *comparison_summary(const Samples *samples, guint against, const GArray *chosen, bool whole);
 
 /* Writes the complete tables: for each variant, metric and sweep point both means, their difference, its 95 %
  * confidence interval, and whether it is significant.  Free the text. */
@@ -56,10 +56,12 @@ FindingKind finding_kind(const Finding *finding);
 /* True if the interval excludes 0, but the difference is not significant after Holm's correction. */
 bool finding_may_be_chance(const Finding *finding);
 
-/* Returns "*" if the difference is significant, "?" if it may be chance, and else "". */
+/* Returns FINDING_SIGNIFICANT or "". */
 const char *finding_mark(const Finding *finding);
 
-#define FINDING_CHANCE_LEGEND "? excludes 0, but may be chance among so many comparisons."
+#define FINDING_SIGNIFICANT "sig."
+#define FINDING_CHANCE_LEGEND "Among so many comparisons, an interval can exclude 0 by chance."
+#define FINDING_COSTS_LEGEND "Costs are means over runs, not pooled."
 
 /* Returns "yes", "no", "equal" or "unknown": whether the difference is significant. */
 const char *finding_significance(const Finding *finding);

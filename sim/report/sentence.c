@@ -35,7 +35,7 @@ bool finding_may_be_chance(const Finding *finding)
 
 const char *finding_mark(const Finding *finding)
 {
-    return finding_kind(finding) == FINDING_DIFFERENT ? "*" : finding_may_be_chance(finding) ? "?" : "";
+    return finding_kind(finding) == FINDING_DIFFERENT ? FINDING_SIGNIFICANT : "";
 }
 
 static Scale scale_of(const Finding *finding)

@@ -35,7 +35,7 @@ static void name_difference(Rows *rows)
                                           : g_strdup_printf("difference to %s, %s", base, axis->title));
 }
 
-/* Formats a difference as "+4.0 ± 3.5 *", or with a range if `range` is true.  Free the text. */
+/* Formats a difference as "+4.0 ± 3.5 sig.", or with a range if `range` is true.  Free the text. */
 static char *difference_text(const Finding *finding, double factor, bool range)
 {
     Estimate mean = digits_scaled(finding->paired.difference, factor);
@@ -119,7 +119,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     marks_add(rows.frame.guides, samples, ask, "", &rows.frame.axis, true);
     marks_extend(rows.frame.guides, &rows.frame.axis, true, &rows.extent);
 
-    plot_sheet_explain(rows.sheet, "A filled mark and *: the difference is significant at the 5\u00a0%% level.");
+    plot_sheet_explain(rows.sheet, "A filled mark and sig.: the difference is significant at the 5\u00a0%% level.");
     if (tests > 1)
         g_string_append_printf(rows.sheet->statistics,
                                " The test has Holm's correction for %u comparisons; the intervals do not.", tests);

@@ -25,15 +25,6 @@ void column_free(gpointer data)
     g_free(column);
 }
 
-static SummaryColumn *column_new(const char *heading)
-{
-    SummaryColumn *column = g_new0(SummaryColumn, 1);
-    column->heading = table_clean(heading);
-    column->cells = g_array_new(FALSE, FALSE, sizeof(SummaryCell));
-    g_array_set_clear_func(column->cells, cell_clear);
-    return column;
-}
-
 /* `number` is NULL if a mark stands in its place.  `interval` may be NULL. */
 static void add_cell(SummaryColumn *column, const char *number, guint marks, const char *interval)
 {
@@ -48,7 +39,7 @@ static void add_cell(SummaryColumn *column, const char *number, guint marks, con
 }
 
 /* Times and counts keep the unit of summary.csv.  Sizes get a prefix that suits their values. */
-static Scale scale_of(const Summary *summary, const char *metric, guint options)
+Scale column_scale(const Summary *summary, const char *metric, guint options)
 {
     const Samples *samples = summary->samples;
     int index = samples_find(samples->metrics, metric);
@@ -85,6 +76,16 @@ static char *heading_of(const char *metric, Scale scale, guint options)
     return g_string_free(heading, FALSE);
 }
 
+SummaryColumn *column_new(const char *metric, Scale scale, guint options)
+{
+    g_autofree char *heading = heading_of(metric, scale, options);
+    SummaryColumn *column = g_new0(SummaryColumn, 1);
+    column->heading = table_clean(heading);
+    column->cells = g_array_new(FALSE, FALSE, sizeof(SummaryCell));
+    g_array_set_clear_func(column->cells, cell_clear);
+    return column;
+}
+
 static char *mean_text(const char *metric, double mean, Scale scale)
 {
     if (measure_is_share(metric))
@@ -109,9 +110,8 @@ static char *interval_text(const char *metric, const Estimate *mean, Scale scale
 SummaryColumn *column_of_metric(const Summary *summary, const Timeline *timelines, const char *metric, guint options)
 {
     const Samples *samples = summary->samples;
-    Scale scale = scale_of(summary, metric, options);
-    g_autofree char *heading = heading_of(metric, scale, options);
-    SummaryColumn *column = column_new(heading);
+    Scale scale = column_scale(summary, metric, options);
+    SummaryColumn *column = column_new(metric, scale, options);
 
     for (guint i = 0; i < summary->rows->len; i++) {
         const SummaryRow *row = summary_row(summary, i);

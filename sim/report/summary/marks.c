@@ -57,6 +57,16 @@ guint marks_of_row(const Samples *samples, guint variant, guint point)
     return marks;
 }
 
+guint marks_of_table(const Summary *summary, const GPtrArray *columns)
+{
+    guint marks = 0;
+    for (guint i = 0; i < summary->rows->len; i++)
+        marks |= summary_row(summary, i)->marks;
+    for (guint i = 0; i < columns->len; i++)
+        marks |= ((const SummaryColumn *)columns->pdata[i])->marks;
+    return marks;
+}
+
 /* The share of the cases that a metric covers; NaN if it covers all by definition. */
 static double coverage(const Samples *samples, guint variant, guint point, const char *metric)
 {

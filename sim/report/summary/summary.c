@@ -173,11 +173,7 @@ static SummaryTable *end_table(Builder *builder, const char *caption)
     *table = (SummaryTable){ .caption = caption, .columns = builder->columns, .footnotes = notices_new() };
     builder->columns = g_ptr_array_new_with_free_func(column_free);
 
-    guint marks = 0;
-    for (guint i = 0; i < summary->rows->len; i++)
-        marks |= summary_row(summary, i)->marks;
-    for (guint i = 0; i < table->columns->len; i++)
-        marks |= ((const SummaryColumn *)table->columns->pdata[i])->marks;
+    guint marks = marks_of_table(summary, table->columns);
     marks_explain(builder->samples, marks & ~builder->explained, table->footnotes);
     builder->explained |= marks;
 
@@ -300,6 +296,26 @@ static void add_table_without_publications(Builder *builder)
         add_plugin_columns(builder);
     }
     end_table(builder, "Results");
+}
+
+GArray *summary_metrics(const Samples *samples)
+{
+    if (!has_value(samples, "delivery_ratio"))
+        return NULL;
+
+    GArray *chosen = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_autoptr(GHashTable) added = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < SUMMARY_MAIN_METRICS; i++) {
+        g_hash_table_add(added, (gpointer)summary_main_metrics[i]);
+        choice_add_named(samples, summary_main_metrics[i], chosen);
+    }
+
+    const char *answer = settings_of_experiment(samples, "answer");
+    g_auto(GStrv) names = parse_list(answer ? answer : "");
+    for (char **name = names; *name; name++)
+        if (g_hash_table_add(added, *name))
+            choice_add_named(samples, *name, chosen);
+    return chosen;
 }
 
 Summary *summary_new(const Samples *samples)

@@ -63,6 +63,10 @@ extern const char *const summary_main_metrics[SUMMARY_MAIN_METRICS];
 #define SUMMARY_METHOD "Latencies are means over runs.  Costs are pooled, and include control messages."
 #define SUMMARY_INTERVAL_HEADING "95\u00a0%\u00a0CI"
 
+/* Returns the metrics (guint) of the main table, followed by those of `[scenario] answer`; NULL if the results have no
+ * main table.  Free the array. */
+GArray *summary_metrics(const Samples *samples);
+
 /* `samples` must outlive the summary. */
 Summary *summary_new(const Samples *samples);
 void summary_free(Summary *summary);

@@ -50,12 +50,19 @@ typedef enum {
 SummaryColumn *column_of_metric(const Summary *summary, const Timeline *timelines, const char *metric, guint options);
 void column_free(gpointer data);
 
+/* The unit of a column, and a column without cells. */
+Scale column_scale(const Summary *summary, const char *metric, guint options);
+SummaryColumn *column_new(const char *metric, Scale scale, guint options);
+
 /* ---- marks.c ---- */
 
 guint marks_of_row(const Samples *samples, guint variant, guint point);
 
 /* The marks of a mean in a row with so many runs. */
 guint marks_of_cell(const Samples *samples, const SummaryRow *row, const char *metric, guint runs);
+
+/* The marks of all rows, and of these columns (SummaryColumn *). */
+guint marks_of_table(const Summary *summary, const GPtrArray *columns);
 
 /* Appends a footnote for each mark. */
 void marks_explain(const Samples *samples, guint marks, GPtrArray *footnotes);

@@ -77,8 +77,13 @@ static void block_add_column(GPtrArray *block, const char *heading, const GPtrAr
     if (!widest(cells))
         return;
 
+    /* The heading extends over all but the last character of the marks. */
+    guint overhang = 0;
+    for (guint i = 0; marked && i < cells->len; i++)
+        overhang = MAX(overhang + 1, layout_width(summary_cell(marked, i)->mark)) - 1;
+
     g_autoptr(GPtrArray) words = layout_wrap(heading, 1);
-    guint width = MAX(widest(cells), widest(words));
+    guint width = MAX(widest(cells) + overhang, widest(words));
     g_autoptr(GPtrArray) lines = layout_wrap(heading, width);
     while (lines->len > HEADING_LINES) {
         g_ptr_array_unref(lines);
@@ -91,8 +96,8 @@ static void block_add_column(GPtrArray *block, const char *heading, const GPtrAr
         g_string_append_c(block->pdata[i], ' ');
     }
     for (guint i = 0; i < cells->len; i++) {
-        layout_pad(block->pdata[HEADING_LINES + i], cells->pdata[i], width + gap, left);
-        layout_pad(block->pdata[HEADING_LINES + i], marked ? summary_cell(marked, i)->mark : "", 1, true);
+        layout_pad(block->pdata[HEADING_LINES + i], cells->pdata[i], width - overhang + gap, left);
+        layout_pad(block->pdata[HEADING_LINES + i], marked ? summary_cell(marked, i)->mark : "", overhang + 1, true);
     }
 }
 
