@@ -352,8 +352,14 @@ void overload_judge(World *world)
 
 bool overload_found(const World *world)
 {
-    for (NodeId v = 0; world->seen.uses && v < world->nodes; v++)
-        if (world->seen.uses[v].overloaded || world->seen.uses[v].overflowing)
+    if (!world->seen.uses)
+        return false;
+
+    double peak = fmax(path_links_use_max(world, PATH_SITE_UPLINK), path_links_use_max(world, PATH_SITE_DOWNLINK));
+    for (const NodeUse *node = world->seen.uses; node < world->seen.uses + world->nodes; node++) {
+        if (node->overloaded || node->overflowing)
             return true;
-    return false;
+        peak = fmax(fmax(peak, node->processor), fmax(node->upload, node->download));
+    }
+    return peak > PEAK_LOAD_EXCESSIVE;
 }

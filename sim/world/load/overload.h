@@ -12,5 +12,5 @@
  * it after the last event, before the other remarks. */
 void overload_judge(World *world);
 
-/* True if overload_judge() has found a node that is overloaded or overflows. */
+/* The rule of report/overload.h for a run that has no metrics yet.  Call overload_judge() first. */
 bool overload_found(const World *world);
