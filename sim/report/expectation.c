@@ -6,6 +6,7 @@
 
 #include "core/declared.h"
 #include "core/error.h"
+#include "report/result_warnings.h"
 #include "report/survivor_bias.h"
 #include "report/sweep.h"
 #include "scenario/own/own.h"
@@ -126,11 +127,23 @@ static void append_setting(GString *text, const Samples *samples, const Verdict 
     g_string_append_c(text, ')');
 }
 
+bool expectation_has_mean_cost(const Expect *expect, const Samples *samples)
+{
+    return !expect->pooled && samples->replications > 1 && measure_is_pooled(expect->metric);
+}
+
+static void verdict_clear(gpointer verdict)
+{
+    g_free(((Verdict *)verdict)->warning);
+}
+
 GArray *expectation_judge(const Plan *plan, const Samples *samples)
 {
     GArray *verdicts = g_array_new(FALSE, FALSE, sizeof(Verdict));
+    g_array_set_clear_func(verdicts, verdict_clear);
     for (guint i = 0; i < plan->expects->len; i++) {
         Verdict verdict = judge(plan->expects->pdata[i], plan, samples);
+        verdict.warning = expectation_warning(verdict.expect, plan, samples);
         g_array_append_val(verdicts, verdict);
     }
     return verdicts;
@@ -155,6 +168,7 @@ GError *expectation_error(const Plan *plan, const Samples *samples, const GArray
         g_autofree char *expected = expectation_text(verdict->expect), *interval = interval_text(verdict);
         g_string_append_printf(text, "%s%s:%d: [expect %s] %s ", text->len ? "\n" : "", plan->path,
                                verdict->expect->line, verdict->expect->name, verdict->expect->metric);
+        if (expectation_has_mean_cost(verdict->expect, samples)) g_string_append(text, "(mean of the runs) ");
         if (verdict->expect->against) g_string_append_printf(text, "difference to %s ", verdict->expect->against);
         if (isnan(verdict->observed)) g_string_append_printf(text, "has no data, expected %s", expected);
         else g_string_append_printf(text, "is %s%s, expected %s", observed, interval, expected);

@@ -11,6 +11,7 @@ typedef struct {
     double observed;            /* the first value that violates the expectation, else the first value; NaN: no data */
     const char *variant;        /* variant with the value `observed`; NULL if the expectation matches no variant */
     const char *point;          /* sweep point with the value `observed`, as JSON; NULL if `variant` is NULL */
+    char *warning;              /* that the runs are too few for the verdict, or NULL; owned by the array */
 } Verdict;
 
 /* Checks all expectations of the scenario, and returns a GArray with a Verdict for each, in file order.  Two values
@@ -33,6 +34,9 @@ const char *expectation_share(const Expect *expect, const Plan *plan, const Samp
 
 /* Returns notes (char *) on expectations that are met with too few cases, and on named metrics without a value. */
 GPtrArray *expectation_notes(const Plan *plan, const Samples *samples);
+
+/* True if the expectation judges the mean of a cost, which can differ from the pooled value in the tables. */
+bool expectation_has_mean_cost(const Expect *expect, const Samples *samples);
 
 /* True if the value meets the condition of the expectation. */
 bool expectation_holds(const Expect *expect, double value);

@@ -100,6 +100,18 @@ static char *verdicts_text(const GArray *verdicts)
     return g_string_free(out, FALSE);
 }
 
+/* Returns the notices (ResultNotice *) that --strict would judge. */
+static GPtrArray *strict_notices(const Samples *samples, const GArray *verdicts)
+{
+    GPtrArray *notices = caution_notices(samples, true);
+    for (guint i = 0; verdicts && i < verdicts->len; i++) {
+        const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
+        if (verdict->warning)
+            notices_add(notices, NOTICE_WARNING, "[expect %s] %s", verdict->expect->name, verdict->warning);
+    }
+    return notices;
+}
+
 char *export_json_of(const Samples *samples, const GArray *chosen, const GArray *verdicts)
 {
     GString *out = g_string_new("");
@@ -109,7 +121,7 @@ char *export_json_of(const Samples *samples, const GArray *chosen, const GArray 
     append_variants(out, samples, chosen);
     append_comparisons(out, samples, chosen);
     append(out, "  \"expectations\": %j,\n", judged);
-    g_autoptr(GPtrArray) notices = caution_notices(samples, false);
+    g_autoptr(GPtrArray) notices = strict_notices(samples, verdicts);
     g_string_append(out, "  \"warnings\": [");
     for (guint i = 0, written = 0; i < notices->len; i++) {
         const ResultNotice *notice = notices->pdata[i];

@@ -182,7 +182,7 @@ static char *too_many_nines(const Expect *expect, const Samples *samples, guint 
                            *setting ? " for " : "", setting, what, advice);
 }
 
-static char *expectation_warning(const Expect *expect, const Plan *plan, const Samples *samples)
+char *expectation_warning(const Expect *expect, const Plan *plan, const Samples *samples)
 {
     int metric = samples_find(samples->metrics, expect->metric);
     bool at_least = expect->op == EXPECT_GE || expect->op == EXPECT_GT || expect->op == EXPECT_WITHIN;

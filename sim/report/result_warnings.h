@@ -31,5 +31,8 @@ bool too_few_crashes(const Estimate *reached, double crashes);
 /* True if a run has a remark with this topic; NULL: with any topic. */
 bool remarks_have_topic(const Samples *samples, const char *topic);
 
-/* Returns a warning "FILE:LINE: …" for each [expect] that asks for more nines than the runs support. */
+/* Returns a warning if an [expect] asks for more nines than the runs support; otherwise NULL.  Free it. */
+char *expectation_warning(const Expect *expect, const Plan *plan, const Samples *samples);
+
+/* Returns all these warnings, as "FILE:LINE: …". */
 GPtrArray *expectation_warnings(const Plan *plan, const Samples *samples);

@@ -274,12 +274,14 @@ static void write_section_tables(GString *out, const Samples *samples)
 
 /* ---- the lines around the tables ---- */
 
-static void write_expectations(GString *out, const GArray *verdicts)
+static void write_expectations(GString *out, const Samples *samples, const GArray *verdicts)
 {
     g_autoptr(GString) failed = g_string_new("");
     guint met = 0;
+    bool has_mean_cost = false;
     for (guint i = 0; i < verdicts->len; i++) {
         const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
+        has_mean_cost |= expectation_has_mean_cost(verdict->expect, samples);
         if (verdict->holds)
             met++;
         else
@@ -287,7 +289,8 @@ static void write_expectations(GString *out, const GArray *verdicts)
     }
 
     g_autofree char *names = table_clean(failed->str);
-    g_autofree char *text = g_strdup_printf("Expectations met: %u of %u%s.", met, verdicts->len, names);
+    g_autofree char *text = g_strdup_printf("Expectations met: %u of %u%s.%s", met, verdicts->len, names,
+ has_mean_cost ? " They use mean costs, not pooled ones." : "");
     layout_paragraph(out, text, WIDTH);
 }
 
@@ -330,7 +333,7 @@ char *summary_text(const Summary *summary, const GArray *verdicts, const char *r
 
     g_string_append_c(out, '\n');
     if (verdicts && verdicts->len)
-        write_expectations(out, verdicts);
+        write_expectations(out, samples, verdicts);
     write_next_commands(out, samples, results);
     return layout_print(out->str, colored);
 }
