@@ -30,6 +30,9 @@ typedef enum {
 #define SUMMARY_CHURN "churn"          /* nodes fail throughout the run */
 #define SUMMARY_RECOVERY "recovery"    /* a failure starts within the stream */
 
+/* Without publications: */
+#define SUMMARY_TRAFFIC "traffic" /* sent, received and dropped; shown even if it is 0 */
+
 /* Without publications and without `answer`: */
 #define SUMMARY_APPLICATION "application" /* results of the applications */
 #define SUMMARY_UNDELIVERED "undelivered" /* the fate of their other messages */

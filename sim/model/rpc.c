@@ -202,7 +202,8 @@ static const MetricName metrics[] = {
     METRIC_END
 };
 
-METRIC_TEXTS(metrics, { "rpc_calls rpc_success_ratio rpc_latency_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
+METRIC_TEXTS(metrics, { "rpc_calls rpc_ok", METRIC_SUMMARY, SUMMARY_TRAFFIC },
+             { "rpc_success_ratio rpc_latency_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
 
 METRIC_TEXTS(metrics,
     { "rpc_repeated_effects", METRIC_FILE_NAME, "work-done-again" },

@@ -330,7 +330,8 @@ static const MetricName metrics[] = {
 };
 
 METRIC_TEXTS(metrics,
-    { "socket_completed socket_failures socket_received", METRIC_SUMMARY, SUMMARY_APPLICATION },
+    { "socket_sent socket_received", METRIC_SUMMARY, SUMMARY_TRAFFIC },
+    { "socket_completed socket_failures", METRIC_SUMMARY, SUMMARY_APPLICATION },
     { "socket_round_trip_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
 
 const Model model_socket = {

@@ -370,7 +370,8 @@ static const MetricName names[] = {
     METRIC_END
 };
 
-METRIC_TEXTS(names, { "producer_sent consumer_taken consumer_latency_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
+METRIC_TEXTS(names, { "producer_sent consumer_taken consumer_last_s", METRIC_SUMMARY, SUMMARY_TRAFFIC },
+             { "consumer_latency_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
 
 static void report_producer(void *built, ModelScope *scope)
 {

@@ -43,7 +43,8 @@ static const MetricName message_counters[] = {
     METRIC_END
 };
 
-METRIC_TEXTS(message_counters, { "dropped queued in_flight", METRIC_SUMMARY, SUMMARY_UNDELIVERED })
+METRIC_TEXTS(message_counters, { "dropped", METRIC_SUMMARY, SUMMARY_TRAFFIC },
+             { "queued in_flight", METRIC_SUMMARY, SUMMARY_UNDELIVERED })
 
 static const MetricName byte_counters[] = {
     { "published", "B", "bytes published", BETTER_NEITHER, 0, "bytes that applications sent" },
@@ -59,6 +60,8 @@ static const MetricName byte_counters[] = {
     { "dead_lettered", "B", "bytes dead-lettered", BETTER_LOWER, 0, "bytes moved to a dead-letter queue" },
     METRIC_END
 };
+
+METRIC_TEXTS(byte_counters, { "dropped", METRIC_SUMMARY, SUMMARY_TRAFFIC })
 
 const MetricName *accounting_metrics(const Model *model)
 {

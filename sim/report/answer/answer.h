@@ -40,6 +40,9 @@ bool exchange_applies(const Samples *samples);
  * per section.  Returns an array of Table *; free it with g_ptr_array_unref(). */
 GPtrArray *exchange_tables(const Samples *samples);
 
+/* Lists the reasons for which the models dropped messages in any run; "" if they dropped none.  Free the text. */
+char *exchange_drop_reasons(const Samples *samples);
+
 /* ---- the delivery ratio before, during and after a failure in the middle of the run (phases.c) ---- */
 
 /* Names of the metrics that phases_add() adds. */

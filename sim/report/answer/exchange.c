@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/metric_text.h"
 #include "ipc/host/drops.h"
 #include "registry.h"
 #include "report/settings.h"
@@ -33,12 +34,33 @@ static void add(Losses *losses, double count, const char *reason)
     }
 }
 
+/* The name of the metric that counts the drops of a model for one reason.  Free it. */
+static char *drop_metric(const char *books, int reason)
+{
+    return g_strdelimit(g_strdup_printf("%s_dropped_%s", books, ipc_drop_names[reason]), "-", '_');
+}
+
+char *exchange_drop_reasons(const Samples *samples)
+{
+    GString *reasons = g_string_new("");
+    for (int reason = 0; reason < IPC_DROP_REASONS; reason++) {
+        bool occurs = false;
+        for (guint i = 0; models[i] && !occurs; i++) {
+            g_autofree char *name = models[i]->books ? drop_metric(models[i]->books, reason) : NULL;
+            int metric = name ? samples_find(samples->metrics, name) : -1;
+            occurs = metric >= 0 && choice_any_value(samples, (guint)metric);
+        }
+        if (occurs)
+            g_string_append_printf(reasons, "%s%s", reasons->len ? ", " : "", ipc_drop_words[reason]);
+    }
+    return g_string_free(reasons, FALSE);
+}
+
 /* Adds the messages that a communication model dropped in the section `object`. */
 static void add_dropped(const Samples *samples, const char *books, const char *object, Losses *losses)
 {
     for (int reason = 0; reason < IPC_DROP_REASONS; reason++) {
-        g_autofree char *metric = g_strdelimit(g_strdup_printf("%s_dropped_%s", books, ipc_drop_names[reason]), "-",
-                                               '_');
+        g_autofree char *metric = drop_metric(books, reason);
         add(losses, mean_in(samples, metric, object), ipc_drop_words[reason]);
     }
 }
@@ -88,12 +110,18 @@ static int metric_of(const Part *part, const char *metric, guint section)
     return samples_find(part->samples->metrics, name);
 }
 
-/* True if the metric gets a column: it is important (rank > 0) or in `chosen`, and it is not 0 in all sections. */
+static bool is_always_shown(const MetricName *metric)
+{
+    return g_strcmp0(metric_text(metric, METRIC_SUMMARY), SUMMARY_TRAFFIC) == 0;
+}
+
+/* Any other metric gets a column if it is important (rank > 0) or in `chosen`, and not 0 in all sections. */
 static bool is_column(const Part *part, const MetricName *metric, const GArray *chosen)
 {
     if (!describes(part, metric->name)) return false;
     for (guint i = 0; i < part->names->len; i++) {
         int m = metric_of(part, metric->name, i);
+        if (m >= 0 && is_always_shown(metric)) return true;
         bool wanted = m >= 0 && (metric->rank > 0 || answer_contains(chosen, (guint)m));
         if (wanted && choice_any_value(part->samples, (guint)m)) return true;
     }
@@ -121,12 +149,12 @@ static Losses losses_of(const Part *part, guint section)
     return exchange_losses(part->samples, part->model, part->kind, part->names->pdata[section]);
 }
 
-/* True if the section was active: it dropped or missed messages, or an important metric (rank > 0) is not 0. */
-static bool did_something(const Part *part, guint section)
+/* True if the section sends or receives, has dropped or missed messages, or has an important metric that is not 0. */
+static bool gets_row(const Part *part, guint section)
 {
     for (const MetricName *metric = part->model->metrics; metric && metric->name; metric++) {
         int m = metric->rank > 0 && describes(part, metric->name) ? metric_of(part, metric->name, section) : -1;
-        if (m >= 0 && choice_any_value(part->samples, (guint)m)) return true;
+        if (m >= 0 && (is_always_shown(metric) || choice_any_value(part->samples, (guint)m))) return true;
     }
     return losses_of(part, section).total > 0;
 }
@@ -154,11 +182,11 @@ static Table *part_table(const Part *part, const GArray *chosen)
         for (guint c = 0; c < columns->len; c++) {
             Estimate mean = mean_of(part, columns->pdata[c], i);
             if (mean.count && mean.value != 0) table_estimate(table, &mean, scale_of(part, columns->pdata[c]));
-            else table_add(table, "–");
+            else table_add(table, mean.count ? "0" : "–");
         }
         if (!lost) continue;
         Losses losses = losses_of(part, i);
-        table_take(table, losses.total ? measure_count(losses.total) : g_strdup("–"));
+        table_take(table, measure_count(losses.total));
         table_take(table, g_strconcat(losses.most < losses.total ? "mostly: " : "", losses.reason, NULL));
     }
     return table;
@@ -175,7 +203,7 @@ static void add_table(const Samples *samples, const Model *model, const char *ki
     for (char **group = groups; *group; group++)
         if (strncmp(*group, kind, length) == 0 && (*group)[length] == ' ') g_ptr_array_add(names, *group + length + 1);
     for (guint i = names->len; i--; )
-        if (!did_something(&part, i)) g_ptr_array_remove_index(names, i);
+        if (!gets_row(&part, i)) g_ptr_array_remove_index(names, i);
     if (names->len) g_ptr_array_add(tables, part_table(&part, chosen));
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/metric_text.h"
+#include "registry.h"
 #include "report/rounding.h"
 #include "report/summary/summary_private.h"
 #include "report/table.h"
@@ -56,10 +57,31 @@ Scale column_scale(const Summary *summary, const char *metric, guint options)
     return scale;
 }
 
-static char *heading_of(const char *metric, Scale scale, guint options)
+/* All communication models have counters such as "dropped".  Returns the prefix that tells this one from those of the
+ * other models in the results; NULL if it needs none. */
+static const char *model_prefix(const Samples *samples, const char *metric)
+{
+    const MetricName *declared = measure_find(metric);
+    const char *prefix = NULL;
+    bool has_others = false;
+    for (guint i = 0; declared && models[i]; i++) {
+        if (!models[i]->books)
+            continue;
+
+        g_autofree char *name = g_strconcat(models[i]->books, "_", declared->name, NULL);
+        if (strcmp(name, metric) == 0)
+            prefix = models[i]->books;
+        else
+            has_others |= samples_find(samples->metrics, name) >= 0;
+    }
+    return has_others ? prefix : NULL;
+}
+
+static char *heading_of(const Samples *samples, const char *metric, Scale scale, guint options)
 {
     g_autofree char *base = measure_base(metric);
-    g_autofree char *object = measure_object(metric);
+    const char *model = model_prefix(samples, metric);
+    g_autofree char *object = model ? g_strdup(model) : measure_object(metric);
     g_autofree char *label = measure_label(base);
     const char *short_label = metric_text(measure_find(metric), METRIC_HEADING);
 
@@ -76,9 +98,9 @@ static char *heading_of(const char *metric, Scale scale, guint options)
     return g_string_free(heading, FALSE);
 }
 
-SummaryColumn *column_new(const char *metric, Scale scale, guint options)
+SummaryColumn *column_new(const Samples *samples, const char *metric, Scale scale, guint options)
 {
-    g_autofree char *heading = heading_of(metric, scale, options);
+    g_autofree char *heading = heading_of(samples, metric, scale, options);
     SummaryColumn *column = g_new0(SummaryColumn, 1);
     column->heading = table_clean(heading);
     column->cells = g_array_new(FALSE, FALSE, sizeof(SummaryCell));
@@ -111,7 +133,7 @@ SummaryColumn *column_of_metric(const Summary *summary, const Timeline *timeline
 {
     const Samples *samples = summary->samples;
     Scale scale = column_scale(summary, metric, options);
-    SummaryColumn *column = column_new(metric, scale, options);
+    SummaryColumn *column = column_new(samples, metric, scale, options);
 
     for (guint i = 0; i < summary->rows->len; i++) {
         const SummaryRow *row = summary_row(summary, i);

@@ -84,7 +84,7 @@ static SummaryColumn *column_of(const Differences *differences, const Summary *s
     Scale scale = column_scale(summary, findings->metric, COLUMN_DECIMALS);
     if (measure_is_share(findings->metric))
         scale.unit = "points";
-    SummaryColumn *column = column_new(findings->metric, scale, 0);
+    SummaryColumn *column = column_new(summary->samples, findings->metric, scale, 0);
 
     for (guint i = 0; i < summary->rows->len; i++) {
         const SummaryRow *row = summary_row(summary, i);

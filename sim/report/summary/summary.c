@@ -31,6 +31,7 @@ typedef struct {
     GHashTable *shown;  /* the metrics that have a column */
     GPtrArray *columns; /* of the table under construction */
     guint explained;    /* the marks that have a footnote */
+    bool totals_only;   /* the sections have tables of their own */
     GArray *partial;    /* the metrics (guint) of this table whose declaration says which cases they omit */
 } Builder;
 
@@ -123,7 +124,7 @@ static void add_group_columns(Builder *builder, const char *group)
         g_autofree char *total = measure_base(name);
         if (has_value(samples, total))
             add_column(builder, total, 0);
-        else if (has_value(samples, name))
+        else if (!builder->totals_only && has_value(samples, name))
             add_column(builder, name, 0);
     }
 }
@@ -285,17 +286,23 @@ static void add_multicast_tables(Builder *builder)
 static void add_table_without_publications(Builder *builder)
 {
     g_autoptr(GPtrArray) sections = exchange_applies(builder->samples) ? exchange_tables(builder->samples) : NULL;
-    bool has_section_tables = sections && sections->len;
+    builder->totals_only = sections && sections->len;
 
     add_answer_columns(builder);
-    if (!builder->columns->len && !has_section_tables) {
+    bool has_answer = builder->columns->len > 0;
+    add_group_columns(builder, SUMMARY_TRAFFIC);
+    if (!has_answer && !builder->totals_only) {
         add_group_columns(builder, SUMMARY_APPLICATION);
         add_group_columns(builder, SUMMARY_UNDELIVERED);
         if (!builder->columns->len)
             add_group_columns(builder, SUMMARY_FALLBACK);
         add_plugin_columns(builder);
     }
-    end_table(builder, "Results");
+
+    SummaryTable *table = end_table(builder, "Results");
+    g_autofree char *reasons = exchange_drop_reasons(builder->samples);
+    if (table && *reasons)
+        notices_add(table->footnotes, NOTICE_FOOTNOTE, "Reasons for drops: %s.", reasons);
 }
 
 GArray *summary_metrics(const Samples *samples)
@@ -333,7 +340,7 @@ Summary *summary_new(const Samples *samples)
 
     g_autoptr(GHashTable) shown = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GArray) partial = g_array_new(FALSE, FALSE, sizeof(guint));
-    Builder builder = { summary, samples, timelines, shown, g_ptr_array_new_with_free_func(column_free), 0, partial };
+    Builder builder = { summary, samples, timelines, shown, g_ptr_array_new_with_free_func(column_free), 0, false, partial };
     if (has_value(samples, "delivery_ratio"))
         add_multicast_tables(&builder);
     else if (samples->metrics->len)

@@ -52,7 +52,7 @@ void column_free(gpointer data);
 
 /* The unit of a column, and a column without cells. */
 Scale column_scale(const Summary *summary, const char *metric, guint options);
-SummaryColumn *column_new(const char *metric, Scale scale, guint options);
+SummaryColumn *column_new(const Samples *samples, const char *metric, Scale scale, guint options);
 
 /* ---- marks.c ---- */
 
