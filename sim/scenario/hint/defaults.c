@@ -76,6 +76,23 @@ static char *head_of_line_note(const Scenario *scenario, const Ini *setting, con
     return NULL;
 }
 
+/* This is no condition of the key, because its request to the broker still takes a round trip. */
+static char *idle_prefetch_note(const Scenario *scenario, const Ini *setting, const Part *part)
+{
+    const SectionKind *type = section_kind("consumer");
+    if (strcmp(part->variant->name, type->name) != 0)
+        return NULL;
+
+    Subject subject = { .scenario = scenario, .section = ini_section(setting, type, part->name), .part = part };
+    if (!condition_holds(&subject, "prefetch is set and it uses an AMQP broker") ||
+        condition_holds(&subject, "mode = push|notify and ack != auto or broker.protocol != amqp-0-9-1"))
+        return NULL;
+
+    return g_strdup_printf("[consumer %s] prefetch has no effect on the messages that the consumer gets; it limits "
+                           "only pushed, unacknowledged messages, so set 'mode = push' and 'ack = manual'",
+                           part->name);
+}
+
 /* Adds one note per section, from the first variant and sweep point that calls for it. */
 static void add_notes(Plan *plan, const GPtrArray *settings, size_t parts_offset, NoteOfPart *note_of)
 {
@@ -95,4 +112,5 @@ void note_defaults(Plan *plan, const GPtrArray *settings)
 {
     add_notes(plan, settings, offsetof(Scenario, workloads), short_workload_note);
     add_notes(plan, settings, offsetof(Scenario, failures), head_of_line_note);
+    add_notes(plan, settings, offsetof(Scenario, models), idle_prefetch_note);
 }
