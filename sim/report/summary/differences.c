@@ -4,6 +4,7 @@
 
 #include "report/comparison.h"
 #include "report/layout.h"
+#include "report/rounding.h"
 #include "report/summary/summary_private.h"
 
 enum {
@@ -12,6 +13,7 @@ enum {
     MIN_ROWS = 6, /* a sweep is thinned to fit the screen, but not below this */
     MAX_METRICS = 8,
     MAX_PLACES = 9,
+    THOUSAND = 1000,
 };
 
 typedef struct {
@@ -75,7 +77,15 @@ static SummaryCell cell_of(const Finding *finding, Scale scale, guint marks, boo
     const char *significance = finding_mark(finding);
     g_autofree char *rest = g_strconcat(summary_symbols(marks), *interval ? " " : "", interval,
                                         *significance ? " " : "", significance, NULL);
-    return (SummaryCell){ .value = g_strdup(printed.number), .mark = g_intern_string(rest) };
+
+    SummaryCell cell = { .mark = g_intern_string(rest) };
+    if (fabs(difference.value) >= THOUSAND) {
+        g_autofree char *grouped = rounded_number(fabs(difference.value));
+        cell.value = g_strconcat(difference.value > 0 ? "+" : "−", grouped, NULL);
+    } else {
+        cell.value = g_strdup(printed.number);
+    }
+    return cell;
 }
 
 static SummaryColumn *column_of(const Differences *differences, const Summary *summary, const Finding *findings,
@@ -97,6 +107,7 @@ static SummaryColumn *column_of(const Differences *differences, const Summary *s
         SummaryCell cell = cell_of(finding, scale, marks, with_intervals);
         g_array_append_val(column->cells, cell);
         column->marks |= marks;
+        column->has_intervals |= with_intervals && estimate_half_width(&finding->paired.difference) > 0;
     }
     return column;
 }
@@ -126,12 +137,16 @@ static char *table_text(const Differences *differences, GArray *rows, guint inte
 {
     Summary summary = { .samples = differences->samples, .rows = rows };
     g_autoptr(GPtrArray) columns = g_ptr_array_new_with_free_func(column_free);
-    for (guint i = 0; i < differences->findings->len; i++)
-        g_ptr_array_add(columns, column_of(differences, &summary, differences->findings->pdata[i], i < intervals));
+    bool has_intervals = false;
+    for (guint i = 0; i < differences->findings->len; i++) {
+        SummaryColumn *column = column_of(differences, &summary, differences->findings->pdata[i], i < intervals);
+        has_intervals |= column->has_intervals;
+        g_ptr_array_add(columns, column);
+    }
 
     guint marks = marks_of_table(&summary, columns);
     g_autoptr(GPtrArray) footnotes = notices_new();
-    explain_method(differences, intervals > 0, marks != 0, footnotes);
+    explain_method(differences, has_intervals, marks != 0, footnotes);
     marks_explain(summary.samples, marks, footnotes);
 
     GString *out = g_string_new("");
