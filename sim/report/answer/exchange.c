@@ -112,7 +112,7 @@ static int metric_of(const Part *part, const char *metric, guint section)
 
 static bool is_always_shown(const MetricName *metric)
 {
-    return g_strcmp0(metric_text(metric, METRIC_SUMMARY), SUMMARY_TRAFFIC) == 0;
+    return metric->rank > 0 && g_strcmp0(metric_text(metric, METRIC_SUMMARY), SUMMARY_TRAFFIC) == 0;
 }
 
 /* Any other metric gets a column if it is important (rank > 0) or in `chosen`, and not 0 in all sections. */

@@ -17,7 +17,7 @@
 
 enum {
     MAX_ROWS = 60,  /* about one printed page */
-    MAX_PARTS = 12, /* node sets or workloads with columns of their own */
+    MAX_PARTS = 12, /* node sets, workloads or sections with columns of their own */
 };
 
 const char *const summary_main_metrics[SUMMARY_MAIN_METRICS] = {
@@ -31,7 +31,7 @@ typedef struct {
     GHashTable *shown;  /* the metrics that have a column */
     GPtrArray *columns; /* of the table under construction */
     guint explained;    /* the marks that have a footnote */
-    bool totals_only;   /* the sections have tables of their own */
+    guint sections;     /* the number of wanted columns that are about one section each */
     GArray *partial;    /* the metrics (guint) of this table whose declaration says which cases they omit */
 } Builder;
 
@@ -124,7 +124,7 @@ static void add_group_columns(Builder *builder, const char *group)
         g_autofree char *total = measure_base(name);
         if (has_value(samples, total))
             add_column(builder, total, 0);
-        else if (!builder->totals_only && has_value(samples, name))
+        else if (has_value(samples, name) && builder->sections++ < MAX_PARTS)
             add_column(builder, name, 0);
     }
 }
@@ -286,12 +286,12 @@ static void add_multicast_tables(Builder *builder)
 static void add_table_without_publications(Builder *builder)
 {
     g_autoptr(GPtrArray) sections = exchange_applies(builder->samples) ? exchange_tables(builder->samples) : NULL;
-    builder->totals_only = sections && sections->len;
+    bool has_section_tables = sections && sections->len;
 
     add_answer_columns(builder);
     bool has_answer = builder->columns->len > 0;
     add_group_columns(builder, SUMMARY_TRAFFIC);
-    if (!has_answer && !builder->totals_only) {
+    if (!has_answer && !has_section_tables) {
         add_group_columns(builder, SUMMARY_APPLICATION);
         add_group_columns(builder, SUMMARY_UNDELIVERED);
         if (!builder->columns->len)
@@ -303,6 +303,8 @@ static void add_table_without_publications(Builder *builder)
     g_autofree char *reasons = exchange_drop_reasons(builder->samples);
     if (table && *reasons)
         notices_add(table->footnotes, NOTICE_FOOTNOTE, "Reasons for drops: %s.", reasons);
+    if (table && builder->sections > MAX_PARTS)
+        notices_add(table->footnotes, NOTICE_FOOTNOTE, "Some sections are omitted; summary.csv has all.");
 }
 
 GArray *summary_metrics(const Samples *samples)
@@ -340,7 +342,7 @@ Summary *summary_new(const Samples *samples)
 
     g_autoptr(GHashTable) shown = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GArray) partial = g_array_new(FALSE, FALSE, sizeof(guint));
-    Builder builder = { summary, samples, timelines, shown, g_ptr_array_new_with_free_func(column_free), 0, false, partial };
+    Builder builder = { summary, samples, timelines, shown, g_ptr_array_new_with_free_func(column_free), 0, 0, partial };
     if (has_value(samples, "delivery_ratio"))
         add_multicast_tables(&builder);
     else if (samples->metrics->len)
