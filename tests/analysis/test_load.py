@@ -23,7 +23,7 @@ rows = case("overload-idle-connections", 20)
 equal((values(rows, "overloaded_nodes"), notes(rows, "connections carry")), ([0] * 20, 0), "idle connections")
 
 rows = case("overload-collapse")
-check(min(values(rows, "overloaded_nodes")) > 0 and not notes(rows, "do not fall behind"), "a collapse is an overload")
+check(min(values(rows, "overloaded_nodes")) > 0, "a collapse is an overload")
 
 UNCHECKED = "load was not checked"
 rows = case("overload-short")

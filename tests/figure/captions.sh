@@ -36,7 +36,6 @@ lacks "$plots/o.caption.md" representative "a typical publication has no warning
 draw coin 'kind = chain' "${overlay[@]}" '[variant sure]' '[variant coin]' 'overlay.nodes = 2' 'network.loss = 50 %'
 has "$plots/o.caption.md" 'not representative[^.]*\(coin\)' "an atypical publication has one"
 lacks "$plots/o.caption.md" 'mean covers' "without a failure, the mean covers all publications"
-lacks "$plots/summary.table.tex" ranking "the table alone does not mention rankings"
 
 # Nine hops of 2 s take longer than the 10 s that follow the last publication.
 draw grid 'kind = chain' '[sweep]' 'network.latency = 1 s, 2 s' 'workload.w.size = 1 kB, 2 kB, 3 kB'

@@ -57,7 +57,7 @@ outcome $? "with a lease, it delivers as much as without the crashes"
 run overlay-split failure.long.until=2h && ! grep -q 'after the last failure' notes
 outcome $? "a partition that lasts to the end is not blamed on the overlay"
 
-run tree-no-limit && always overloaded_nodes '> 0' && ! grep -q 'do not fall behind' notes
+run tree-no-limit && always overloaded_nodes '> 0' && grep -q 'overloaded: ' notes
 outcome $? "a collapse before the end of the warm-up is an overload"
 
 run plumtree-graft-storm && always overloaded_nodes '> 0'

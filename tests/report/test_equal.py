@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Variants that are the same experiment, with other random crashes, are rarely said to differ.
 
-With "-m slow": 1,000 comparisons and 1,002 rankings.  CI has wider limits, which chance exceeds in about 1 %."""
+With "-m slow": 1,000 comparisons and 1,002 columns.  CI has wider limits, which chance exceeds in about 1 %."""
 import csv
 import os
 import re
@@ -46,18 +46,21 @@ def differs(seed):
     return row["significant"] == "yes"
 
 
-def winners(seed):
-    """The number of the three rankings that name a winner without reservation."""
-    text = " ".join(banyan("run", seed, variants([2, 3, 5, 8][seed % 4]), "-j", "1").split())
-    rankings = re.search(r"Highest delivery ratio:(.*)Lowest p99 latency:(.*)Lowest byte overhead:(.*)Next:", text)
-    return sum("no significant difference" not in line and "may be chance" not in line for line in rankings.groups())
+def marked_columns(seed):
+    """How many of the columns for delivery ratio, p99 latency and bytes have a significant difference."""
+    count = [2, 3, 5, 8][seed % 4]
+    text = banyan("compare", seed, variants(count))
+    rows = [re.findall(r" (?:[+−][\d.,]+|0(?![.\d]))[*>+]*(?: ± \S+| \(.*?\))?( sig\.)?", line)
+            for line in text.splitlines() if re.match("[b-h] ", line)]
+    assert [len(row) for row in rows] == [5] * (count - 1), text
+    return sum(any(row[column] for row in rows) for column in (0, 2, 4))
 
 
 def main():
     slow = "slow" in sys.argv
     for number, (test, seeds, most, what) in enumerate([
             (differs, 1000 if slow else 30, 80 if slow else 5, "comparisons find a difference"),
-            (winners, 334 if slow else 12, 80 if slow else 6, "× 3 rankings name a winner")], 1):
+            (marked_columns, 334 if slow else 12, 80 if slow else 6, "× 3 columns have a significant difference")], 1):
         found = sum(test(seed) for seed in range(1, seeds + 1))
         print(f"{'ok' if found <= most else 'not ok'} {number} - {found} of {seeds} {what}", flush=True)
     print("1..2")

@@ -56,7 +56,7 @@ static void a_verdict_never_contradicts_its_interval(void)
 {
     Finding finding = finding_of("latency_p99_ms", 300, 40, 35);
     finding.p = 0.08;
-    g_assert_cmpstr(finding_mark(&finding), ==, "?");
+    g_assert_cmpstr(finding_mark(&finding), ==, "");
     g_assert_cmpstr(finding_significance(&finding), ==, "no");
     g_autofree char *verdict = finding_verdict(&finding);
     g_assert_cmpstr(verdict, ==, "+40 ± 35 ms, which may be chance among so many comparisons");

@@ -29,7 +29,6 @@ says five-metrics 'delivered .*maximum .*duplicates' "the metrics of answer foll
 says runs-without-value '[0-9]\+ .*\+ Covers only the cases and runs that have a value' "runs without a value are marked"
 
 # ---- marks ----
-says reversal 'deadline 2 s.*Highest delivery ratio: tree[^:]* mesh, at upload[a-z ]* = 10 Mbit/s' "a ranking shows a reversal"
 says deadline 'stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*only deliveries within the deadline' "a p99 says which deliveries it covers"
 has 'far: .* healthy 100\.0 .* stalled( [0-9.]+)* 0\.0 ' "a node set that the mean hides has a column"
 shows 0 'deadline 500ms' "the set-up follows --set" joined run "$cases/deadline.ini" --fresh --set scenario.deadline=500ms
@@ -82,11 +81,11 @@ shows 0 'crash of 1 node' "a crash of a given node" joined run s.ini --fresh
 lacks 'oo few' "is no chance"
 
 # ---- differences ----
-says steady-winner 'Highest delivery ratio: mesh Lowest' "16 wins to 0"
-shows 0 '\+1\.9 \(0\.3 to 4\.0\) \*' "and their interval excludes 0" joined compare results/steady-winner
+says steady-winner 'banyan compare results/steady-winner' "the summary leaves 16 wins to 0 to compare"
+shows 0 '\+1\.9 \(0\.3 to 4\.0\) sig\.' "and their interval excludes 0" joined compare results/steady-winner --metric delivery_ratio
 says chance ' 0 % .* 40 % ' "all loss rates are shown"
-shows 0 '−41 ± 35 \? .* \? excludes 0, but may be chance' "an interval without 0 is never called not significant" \
-    joined compare results/chance
+shows 0 '−41 ± 35 [^ ]+ % no .* an interval can exclude 0 by chance' "an interval without 0 that is not significant is explained" \
+    joined compare results/chance --all
 
 # ---- errors ----
 write '[scenario]' 'precision = 90 %' '[overlay]' 'kind = ring' 'nodes = 9' '[protocol]' 'kind = flood' 'fanout = 3' '[sweep]' \

@@ -15,11 +15,6 @@ printf '%s\n' "${base[@]}" '[scenario]' 'replications = 1' 'answer = delivery_ra
     'nodes = 1001' '[failure f]' 'kind = link-cut' '[variant a]' 'failure.f.fraction = 1.3 %' \
     '[variant b]' 'failure.f.fraction = 6 %' > star.ini
 shows 0 ' a +98\.7 .* b +94\.0 ' "compared numbers have the same digits" joined run star.ini
-# A leaf of a star misses what its link loses, whatever the size: a and b are equal but for chance.
-printf '%s\n' "${base[@]}" '[scenario]' 'replications = 4' '[overlay]' 'kind = star' 'nodes = 41' '[variant a]' \
-    'network.loss = 8 %' '[variant b]' 'network.loss = 8 %' 'overlay.nodes = 21' '[variant c]' \
-    'network.loss = 50 %' > tie.ini
-shows 0 'Highest delivery ratio: a or b' "a tie at the top is named" joined run tie.ini
 
 # A chain of n nodes needs n - 1 hops, a ring n / 2, and a star one.
 printf '%s\n' "${base[@]}" '[scenario]' 'replications = 1' 'answer = reach_all_max_ms' 'drain = 20 s' \

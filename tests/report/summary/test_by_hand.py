@@ -28,27 +28,21 @@ def summary():
     return " ".join(text("run", "s.ini", "-o", "out").split())
 
 
-def latency_ranking():
-    return re.search(r"Lowest p99 latency: (.*?) Lowest", summary())[1]
-
-
-def correction_for_all_pairs():
-    """The differences m - 1, m and m + 1 have t = m sqrt(3) and p = 1 - t / sqrt(2 + t^2).  This is 0.020 for m = 4,
-    and 0.013 for m = 5.  Three variants are three pairs, so the limit is 0.05 / 3 = 0.017."""
+def correction_for_all_comparisons():
+    """The differences m - 1, m and m + 1 have t = m sqrt(3) and p = 1 - t / sqrt(2 + t^2).  This is 0.035 for m = 3,
+    and 0.020 for m = 4.  Three variants are two comparisons, so the limit is 0.05 / 2."""
     run(write("s.ini", CHAIN + THREE_VARIANTS))
-    for slower, wanted in ([13, 14, 15], "a; may be chance"), ([14, 15, 16], "a"):
+    for slower, wanted in ([12, 13, 14], 0), ([13, 14, 15], 2):
         store("latency_p99_ms", a=[10] * 3, b=slower, c=slower)
-        equal(latency_ranking(), wanted, f"10 ms versus {slower}")
+        equal(text("compare", "out", "--metric", "latency_p99_ms").count(" sig."), wanted, f"10 ms versus {slower}")
 
 
-def overloaded_winners():
+def overload_is_judged_per_run():
     run(write("s.ini", CHAIN + THREE_VARIANTS))
-    store("latency_p99_ms", a=[10] * 3, b=[20] * 3, c=[30] * 3)
-    for metric in "upload_use_max", "overloaded_nodes":
-        store(metric, a=[2] * 3, b=[2] * 3)
-
-    ranking = latency_ranking()
-    check(re.fullmatch(r"a \(overloaded[^)]*\), otherwise c", ranking), "the runner-up is not overloaded", ranking)
+    store("overloaded_nodes", a=[1, 0, 0])
+    store("overflowing_nodes", a=[0, 1, 0])
+    store("upload_use_max", b=[9, 1.5, 1.5], c=[1.6, 1.6, 0])
+    equal(re.findall(r" (\w) ! ", summary()), ["a", "c"], "a row is overloaded if most runs are, for whatever reason")
 
 
 def unit_of_an_interval():
@@ -62,15 +56,15 @@ def runs_without_a_value():
     """After the crash of node 4, 3 of the other 9 receivers have a path."""
     run(write("s.ini", CHAIN + "answer = messages\n[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"))
     store("messages", default=[700, None, 800])
-    execute("DELETE FROM series WHERE run = 2 AND name = 'delivery_ratio' AND time_s > 6")
+    store("delivery_ratio_during", default=[None])
 
     shown = summary()
     check(" 750+ " in shown, "a metric is the mean of the runs that have it, with a mark", shown)
     check(" 100.0 33.3+ " in shown, "and so is the delivery ratio of a phase", shown)
 
 
-correction_for_all_pairs()
-overloaded_winners()
+correction_for_all_comparisons()
+overload_is_judged_per_run()
 unit_of_an_interval()
 runs_without_a_value()
 end()

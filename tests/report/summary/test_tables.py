@@ -58,7 +58,7 @@ def check_cell(cell, name, row):
         return
 
     digits = cell.strip(">*+").replace(",", "")
-    step, mean = 10 ** -len(digits.partition(".")[2]), float(row[name]["mean"])
+    step, mean = 10 ** -len(digits.partition(".")[2]), float(row[name]["pooled" if name in MAIN[3:] else "mean"])
     tolerance, fault = 0.5001 * step, f"{cell} differs from {row[name]}"
     if name == "delivery_ratio":
         mean *= 100
@@ -130,7 +130,7 @@ def control_traffic_has_a_footnote():
     for drain in (10, 60):
         text = case("cost-grows-with-drain", "--set", f"scenario.drain={drain}s", "--replications", 2)
         assert abs(means(MAIN[3])[0] - (1 + 2 * (9 + drain) / 10)) < 0.05
-        assert f"control messages for the whole run of {9 + drain} s" in text, text
+        assert "include control messages" in text and f"run length {9 + drain} s" in text, text
 
 
 def retransmitted_loss_needs_no_more_runs():
@@ -162,7 +162,7 @@ def a_crash_sweep_shows_the_latency():
 
 
 def retransmissions_cost_latency():
-    assert "Lowest p99 latency: mesh" in case("latency-price-hidden", "--replications", 3)
+    case("latency-price-hidden", "--replications", 3)
     _, repaired, mesh = means(MAIN[2])[6:9]
     assert repaired > 5 * mesh
 
@@ -174,13 +174,14 @@ def documents_have_the_same_table():
         banyan("report", "r", "--format", ending)
         document = Path(f"r/report.{ending}").read_text()
         words = " ".join(re.sub(r"<[^<>]*>|[|&]", " ", re.sub(r"\\rlap|[\\{}]", "", document)).split())
-        assert " ".join(row) in words and "Lowest byte overhead: tree" in words, ending
+        assert " ".join(row) in words and "Costs are pooled" in words, ending
         assert "figures show the same run" not in document
 
 
-def a_ranking_shows_where_the_winner_changes():
-    text = case("reversal-at-wrong-size")
-    assert re.search(r"latency: mesh, at size = 1 kB to 10 kB .*tree, at size = 1 MB Lowest", text), text
+def the_faster_variant_changes_with_size():
+    case("reversal-at-wrong-size")
+    tree, mesh = means(MAIN[2])[::2], means(MAIN[2])[1::2]
+    assert mesh[0] < tree[0] and tree[-1] < mesh[-1], (tree, mesh)
 
 
 def all_sweep_points_are_shown():
@@ -203,7 +204,7 @@ def there_is_one_number_of_replications():
 def phases_follow_the_scenario():
     """While node 4 of the chain is down, 3 of the other 9 receivers have a path."""
     crash = CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
-    assert re.search(r"before since .* 100\.0 33\.3 no recovery ", text := written(crash)), text
+    assert re.search(r"before during .* 100\.0 33\.3 >13,000 ", text := written(crash)), text
     text = written(crash + "recover-after = 6 s")
     assert re.search(r"before during after .* 100\.0 33\.3 100\.0 ", text), text
     assert "failure (%)" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
@@ -218,7 +219,7 @@ def sites_have_their_traffic():
 def a_short_run_also_lowers_the_delivery_ratio():
     """With 3 s for a hop, 3 of the 10 receivers are within the 10 s of the run."""
     text = written(CHAIN.replace("1 ms", "3 s").replace("publications = 20", "publications = 1"))
-    assert " 30.0 " in text and "pending at the end count as missed" in text, text
+    assert " 30.0 " in text and "pending deliveries count as missed" in text, text
     if CAN_PLOT:
         check_exported_tables()
     assert "pending" not in written(CHAIN)
@@ -238,7 +239,7 @@ def main():
         churn_has_the_mean_of_all_runs, control_traffic_has_a_footnote, retransmitted_loss_needs_no_more_runs,
         a_small_risk_matters_only_to_an_expectation, a_point_without_deliveries_has_dashes,
         a_crash_sweep_shows_the_latency, retransmissions_cost_latency, documents_have_the_same_table,
-        a_ranking_shows_where_the_winner_changes, all_sweep_points_are_shown, a_messaging_sweep_shows_the_latency,
+        the_faster_variant_changes_with_size, all_sweep_points_are_shown, a_messaging_sweep_shows_the_latency,
         there_is_one_number_of_replications, phases_follow_the_scenario, sites_have_their_traffic,
         a_short_run_also_lowers_the_delivery_ratio)}
     for number in range(200 if "slow" in sys.argv else 12):

@@ -24,12 +24,13 @@ async function quiet(name) {
     result(!ids.length, `${name}: every id is unique`, ids);
 }
 
-/* The page has the rankings that `banyan run` prints. */
+/* The page has the table that `banyan run` prints. */
 async function sameAnswer(name) {
     const paragraphs = fs.readFileSync(path.join(directory, `${name}.txt`), "utf8").split("\n\n"), plain = (words) => words.replace(/\s+/g, " ").trim();
-    const printed = paragraphs.find((paragraph) => paragraph.startsWith("Highest delivery ratio:")) ?? "";
-    const seen = await browser.run(`return document.querySelector("#rankings")?.textContent ?? ""`);
-    result(plain(printed) === plain(seen) && paragraphs[0].startsWith(await text("h1")), `${name}: title and rankings are those of banyan run`, `${printed}\n${seen}`);
+    const cells = await browser.run(`return [...document.querySelector("#summary table").querySelectorAll("td")].map((cell) => cell.textContent)`);
+    const missing = cells.filter((cell) => !plain(paragraphs.join(" ")).includes(plain(cell)));
+    result(cells.length && !missing.length && paragraphs[0].startsWith(await text("h1")), `${name}: title and table are those of banyan run`, missing);
+    result(await browser.run(`return document.querySelector("header + section").id === "summary"`), `${name}: the page opens with the summary`);
 }
 
 async function fits(name) {
@@ -147,8 +148,8 @@ async function without(page) {
         const { nodeId } = await browser.command("DOM.querySelector", { nodeId: root.nodeId, selector });
         return nodeId ? (await browser.command("DOM.getOuterHTML", { nodeId })).outerHTML : "";
     };
-    const answer = await read("#rankings"), table = await read("details[open] table"), stage = await read("#stage");
-    result(/Lowest p99 latency/.test(answer) && /<td/.test(table) && /hidden/.test(stage.slice(0, 200)), "without JavaScript there are the rankings and the tables", `${answer}\n${table.slice(0, 200)}`);
+    const answer = await read("#summary"), table = await read("details[open] table"), stage = await read("#stage");
+    result(/latency p99/.test(answer) && /<td/.test(table) && /hidden/.test(stage.slice(0, 200)), "without JavaScript there are the summary and the tables", `${answer}\n${table.slice(0, 200)}`);
     await browser.command("Emulation.setScriptExecutionDisabled", { value: false });
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The use of links and processors, the notes about overload, and the costs of a delivery, against closed forms. */
+#include "report/overload.h"
 #include "run_text.h"
 
 /* 200 publications of 12.5 kB at 2 Mbit/s down a tree of 40 nodes with three children each. */
@@ -54,22 +55,21 @@ static void the_overloaded_node_is_named(void)
         double overloaded, overflowing;
     } cases[] = {
         { TREE("", "") NODE_2("network.upload = 4 Mbit/s"),
-          "overload: node 2 needs 6 Mbit/s, but its uplink has 4 Mbit/s.  Deliveries "
-          "fall behind, so the result depends on the length of the run.",
+          "node 2 needs 6 Mbit/s, but its uplink has 4 Mbit/s.\n",
           1, 0 },
         { TREE("", "") NODE_2("network.upload = 4 Mbit/s") "[scenario]\ndeadline = 200 ms\n", "node 2 needs", 1, 0 },
         { TREE("", "") NODE_2("network.download = 1 Mbit/s"),
-          "overload: node 2 needs 2 Mbit/s, but its downlink has 1 Mbit/s.", 1, 0 },
+          "node 2 needs 2 Mbit/s, but its downlink has 1 Mbit/s.", 1, 0 },
         { TREE("", OVER) NODE_2("network.upload = 4 Mbit/s"),
-          "overload: node 2 needs 6.35 Mbit/s, but its uplink has 4 Mbit/s.", 1, 0 },
+          "node 2 needs 6.35 Mbit/s, but its uplink has 4 Mbit/s.", 1, 0 },
         { TREE("", "") NODE_2("network.processing = 100 ms"),
           "node 2 must process 20 messages/s, but its capacity is 10 messages/s.", 1, 0 },
         { TREE("", "") NODE_2("network.send-processing = 25 ms"),
           "must process 60 messages/s, but its capacity is 40 messages/s.", 1, 0 },
         { TREE("rate = 3 Mbit/s\nburst = 20 kB\nshaped = sources", ""),
-          "overload: node 0 needs 6 Mbit/s, but its token bucket has 3 Mbit/s.", 1, 0 },
+          "node 0 needs 6 Mbit/s, but its token bucket has 3 Mbit/s.", 1, 0 },
         { TREE("queue = 100 kB", "") NODE_2("network.upload = 4 Mbit/s"),
-          "overload: node 2 needs 6 Mbit/s, but its uplink has 4 Mbit/s.  Its queue is full and drops 33 %.", 0, 1 },
+          "node 2 needs 6 Mbit/s, but its uplink has 4 Mbit/s.  Its queue is full and drops 33 %.", 0, 1 },
         { TREE("", "") NODE_2("network.processing = 100 ms\nnetwork.processing-queue = 4"), "drops 50 %.", 0, 1 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -95,8 +95,7 @@ static void a_queue_that_passes_is_no_overload(void)
     };
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         g_autoptr(RunResult) result = run_text(texts[i], 0);
-        g_autofree char *remarks = remarks_of(result);
-        g_assert_null(strstr(remarks, "overload"));
+        g_assert_false(overload_of_result(result));
         g_assert_cmpfloat(metric_value(result, "overloaded_nodes"), ==, 0);
     }
 }
@@ -110,7 +109,7 @@ static void a_use_above_all_is_noted(void)
                                            "kind = publish\nsize = 12.5 kB\ninterval = 1 ms\npublications = 60\n",
         0);
     g_autofree char *remarks = remarks_of(result);
-    g_assert_nonnull(strstr(remarks, "on average, the utilization of the uplink of node 2 is 120 %"));
+    g_assert_nonnull(strstr(remarks, "but its uplink has 6.5 Mbit/s (utilization 120 %)"));
 }
 
 static void no_advice_of_a_larger_store(void)
@@ -122,7 +121,7 @@ static void no_advice_of_a_larger_store(void)
         "publications = 600\nstart = 1 s\n",
         0);
     g_autofree char *remarks = remarks_of(result);
-    g_assert_nonnull(strstr(remarks, "overload: the uplink of node 0"));
+    g_assert_nonnull(strstr(remarks, "the uplink of node 0"));
     g_assert_null(strstr(remarks, "Set a l"));
 }
 
@@ -137,7 +136,7 @@ static void short_runs_and_long_queues(void)
     g_assert_null(metric_row(one, "overloaded_nodes"));
     g_autofree char *remarks = remarks_of(all);
     assert_near(metric_value(all, "upload_use_max"), 10, 1e-9);
-    g_assert_nonnull(strstr(remarks, "overload: node 0 needs 80 Mbit/s, but its uplink has 8 Mbit/s."));
+    g_assert_nonnull(strstr(remarks, "node 0 needs 80 Mbit/s, but its uplink has 8 Mbit/s."));
 }
 
 /* Nodes 0 to 19 are site 0.  They are the parents of all 20 nodes of site 1. */
@@ -148,7 +147,7 @@ static void links_and_sites_are_named(void)
         const char *text, *note;
         double overloaded, overflowing;
     } cases[] = {
-        { TREE("", "") LINK("1 Mbit/s"), "overload: node 0 needs 2 Mbit/s, but [link 0-1] has 1 Mbit/s.", 1, 0 },
+        { TREE("", "") LINK("1 Mbit/s"), "node 0 needs 2 Mbit/s, but [link 0-1] has 1 Mbit/s.", 1, 0 },
         { TREE("upload = 10 Mbit/s", "") LINK("1.5 Mbit/s"), "but [link 0-1] has 1.5 Mbit/s.", 1, 0 },
         { TREE("", OVER) LINK("1 Mbit/s"), "but [link 0-1] has 1 Mbit/s.", 1, 0 },
         { TREE("", "") LINK("2.1 Mbit/s"), NULL, 0, 0 },
