@@ -100,7 +100,7 @@ shows 0 '^[^W]*warning: the run ended too early' "other formats have it on stand
 said run-ends-too-early --strict --set 'scenario.drain=60 s' > out && is run-ends-too-early delivery_ratio 'mean == 1'
 outcome $? "with the advised drain all nodes are reached, without a warning"
 shows 0 'warning: the run ended too early' "copies wait for the uplink" said run-ends-before-delivery
-shows 0 "in 10 of 15 runs \(first: defaults\), the failure 'crashes' and the first publication are both at 0 s" \
+shows 0 "warning: defaults, [a-z-]+: the failure 'crashes' and the first publication are both at 0 s" \
     "a crash at the first publication" said crash-at-first-publication
 shows 0 'source had not joined yet. Set a later start' "a source that has not joined" said source-not-joined
 ! grep -q spare <<< "$output"; outcome $? "gets no advice about failures"

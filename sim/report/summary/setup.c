@@ -92,13 +92,6 @@ char *setup_caption(const Samples *samples, const GArray *variants, const GArray
     return model ? g_strdup_printf("Set-up: %s. Model: %s.", course, model) : g_strdup_printf("Set-up: %s.", course);
 }
 
-char *setup_duration(const Samples *samples, const Timeline *timelines)
-{
-    g_auto(Description) setup = description_new(samples, NULL, NULL);
-    phrase_range(&setup, "; ", extents_of(&setup, timelines).duration, "s");
-    return take_phrases(&setup);
-}
-
 char *setup_runs(const Samples *samples, const Timeline *timelines)
 {
     g_auto(Description) setup = description_new(samples, NULL, NULL);

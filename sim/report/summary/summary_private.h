@@ -32,9 +32,6 @@ Timeline *timelines_read(const Samples *samples);
 
 char *setup_runs(const Samples *samples, const Timeline *timelines);
 
-/* Returns a text such as "19 s"; NULL if the length of the runs was not recorded. */
-char *setup_duration(const Samples *samples, const Timeline *timelines);
-
 /* True if the scenario has a failure of a kind that takes nodes down repeatedly, even if only for a part of the run. */
 bool setup_has_churn(const Samples *samples);
 

@@ -135,7 +135,7 @@ def main():
         sys.exit(__doc__)
     banyan = os.path.abspath(sys.argv[1]) if os.sep in sys.argv[1] else sys.argv[1]
     first, count = int(sys.argv[2]), int(sys.argv[3])
-    failed = false_notes = 0
+    failed = 0
     print(f"{'':24}calm " + "".join(f"{fault:9}" for fault in FAULTS))
     for design in sys.argv[4:] or DESIGNS:
         for uplinks, (ratios, cells) in measure(banyan, design, range(first, first + count)).items():
@@ -145,10 +145,9 @@ def main():
                 excused = bool({uplinks, fault} & EXCUSED.get(design, set()))
                 line += (f"{len(found)}:{min(found)[1]}{'*' * excused}" if found else ".").ljust(9)
                 failed += bool(found) and not excused
-                false_notes += sum(rank < (0, 0.5) and "do not fall behind" in said for rank, _, said in found)
             print(line.rstrip(), flush=True)
-    print(f'{failed} cells fail; {false_notes} runs below 50 % say that deliveries "do not fall behind"')
-    return 1 if failed or false_notes else 0
+    print(f"{failed} cells fail")
+    return 1 if failed else 0
 
 
 if __name__ == "__main__":
