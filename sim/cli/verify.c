@@ -14,6 +14,7 @@
 #include "report/comparison.h"
 #include "scenario/ini.h"
 #include "world/real/remote.h"
+#include "world/world.h"
 
 #define MEASURED "-measured"
 
@@ -98,7 +99,7 @@ static void announce(const Plan *plan)
     double seconds = 0;
     for (guint i = 0; i < plan->variant_count * plan->point_count; i++)
         if (is_measured(plan, i / plan->point_count) && plan->scenarios[i]->end > 0)
-            seconds += (double)plan->scenarios[i]->end / SIM_S * plan->replications;
+            seconds += world_seconds(plan->scenarios[i]) * plan->replications;
     g_autofree char *text = measure_duration(seconds), *clean = table_clean(text);
     if (seconds > 0) g_printerr("note: the runs on sockets take place in real time, %s in total\n", clean);
 }

@@ -74,10 +74,22 @@ static double by_length(const Distribution *law, double u)
     g_assert_not_reached();
 }
 
+static double length_draw(const Distribution *law, Random *random)
+{
+    return fmin(by_length(law, random_open(random)), MOST);
+}
+
 double residual_draw(const Distribution *law, Random *random)
 {
-    double length = by_length(law, random_open(random));
-    return fmin(length, MOST) * random_open(random);
+    double length = length_draw(law, random);
+    return length * random_open(random);
+}
+
+RunningPeriod residual_period(const Distribution *law, Random *random)
+{
+    double length = length_draw(law, random);
+    double rest = length * random_open(random);
+    return (RunningPeriod){ .age = llround(length - rest), .rest = llround(rest) };
 }
 
 SimTime residual_time(const Distribution *law, Random *random)

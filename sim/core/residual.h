@@ -18,3 +18,11 @@ double residual_draw(const Distribution *law, Random *random);
 
 /* Like residual_draw(), but returns a duration in whole ns. */
 SimTime residual_time(const Distribution *law, Random *random);
+
+/* The two parts of a running period, in ns. */
+typedef struct {
+    SimTime age, rest;
+} RunningPeriod;
+
+/* Like residual_time(), but also returns the part that has passed (backward recurrence time). */
+RunningPeriod residual_period(const Distribution *law, Random *random);

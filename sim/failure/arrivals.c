@@ -10,6 +10,7 @@
 #include "core/residual.h"
 #include "core/synonym.h"
 #include "failure/failure.h"
+#include "failure/history.h"
 
 typedef enum { BEGIN_STATIONARY, BEGIN_UP, BEGIN_DOWN } Begin;
 typedef enum { PATTERN_POISSON, PATTERN_STAGED } Pattern;
@@ -86,6 +87,7 @@ typedef struct {
     GSequence *leaving;         /* the Session * of each node that is up, sorted by its end */
     double joined, rejected;
     Durations sessions;
+    SimTime *ages;              /* in steady state: how long each node has been up at the start; 0: it is down */
 } Arrivals;
 
 /* Moves the nodes that left before `time` from `leaving` to `down`, so that they can join again. */
@@ -138,14 +140,33 @@ static uint32_t begin(Arrivals *all, double mean)
     }
     for (uint32_t i = 0; i < first; i++) {
         NodeId node = pool_take(all);
-        SimTime rest = config->begin == BEGIN_UP ? failure_draw(&config->session, all->random, &all->sessions)
-                                                 : residual_time(&config->session, all->random);
-        session_begin(all, node, failure_later(config->at, rest));
+        RunningPeriod session = { 0 };
+        if (config->begin == BEGIN_UP)
+            session.rest = failure_draw(&config->session, all->random, &all->sessions);
+        else
+            session = residual_period(&config->session, all->random);
+
+        all->ages[node] = MAX(session.age, 1);
+        session_begin(all, node, failure_later(config->at, session.rest));
     }
     return first;
 }
 
-static void plan_arrivals(Arrivals *all)
+static void arrive(Arrivals *all, NodeId node, SimTime at, SimTime end)
+{
+    down_until(all, node, at);
+    session_begin(all, node, end);
+}
+
+/* In reversed time, a session begins with its departure. */
+static void arrive_reversed(Arrivals *past, NodeId node, SimTime left_ago, SimTime joined_ago)
+{
+    session_begin(past, node, joined_ago);
+    failure_past_departure(past->scope, node, left_ago, past->last[node].graceful);
+    failure_past_join(past->scope, node, joined_ago);
+}
+
+static void plan_arrivals(Arrivals *all, void (*add_session)(Arrivals *, NodeId, SimTime begin, SimTime end))
 {
     const Config *config = all->config;
     double gap = 1e9 / config->rate, time = (double)config->at;
@@ -159,10 +180,31 @@ static void plan_arrivals(Arrivals *all)
             continue;
         }
         all->joined++;
-        down_until(all, node, (SimTime)time);
         SimTime length = failure_draw(&config->session, all->random, &all->sessions);
-        session_begin(all, node, failure_later((SimTime)time, length));
+        add_session(all, node, (SimTime)time, failure_later((SimTime)time, length));
     }
+}
+
+/* Plans the sessions before time 0: the same process from the same state, with times that count backward. */
+static void plan_past(const Arrivals *all, const NodeId *nodes, uint32_t count)
+{
+    g_autoptr(GArray) down = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    g_autoptr(GSequence) leaving = g_sequence_new(NULL);
+    Random random = random_keyed(all->random->key, 1); /* independent of the length of the run */
+    Arrivals past = { .config = all->config, .scope = all->scope, .random = &random, .last = all->last,
+                      .until = failure_settle_time(all->scope), .down = down, .leaving = leaving };
+
+    for (uint32_t i = 0; i < count; i++) {
+        NodeId node = nodes[i];
+        if (all->ages[node]) {
+            session_begin(&past, node, all->ages[node]);
+            failure_past_join(past.scope, node, all->ages[node]);
+        } else {
+            g_array_append_val(down, node);
+        }
+    }
+
+    plan_arrivals(&past, arrive_reversed);
 }
 
 static void plan(const void *data, FailureScope *scope)
@@ -171,14 +213,18 @@ static void plan(const void *data, FailureScope *scope)
     uint32_t count;
     g_autofree NodeId *nodes = failure_candidates(scope, &config->nodes, config->spare == 1, &count);
     g_autofree Session *last = g_new0(Session, failure_node_count(scope));
-    Arrivals all = { .config = config, .scope = scope, .random = failure_random(scope), .last = last,
+    g_autofree SimTime *ages = g_new0(SimTime, failure_node_count(scope));
+    Arrivals all = { .config = config, .scope = scope, .random = failure_random(scope), .last = last, .ages = ages,
                      .until = MIN(failure_until(config->until), failure_end(scope)),
                      .down = g_array_new(FALSE, FALSE, sizeof(NodeId)), .leaving = g_sequence_new(NULL) };
     g_array_append_vals(all.down, nodes, count);
     double mean_up = config->rate * distribution_mean(&config->session) / 1e9;
     uint32_t first = begin(&all, mean_up);
-    plan_arrivals(&all);
+    plan_arrivals(&all, arrive);
     for (uint32_t i = 0; i < count; i++) down_until(&all, nodes[i], SIM_NEVER);
+    if (config->begin == BEGIN_STATIONARY && config->at == 0 && failure_settle_time(scope) > 0)
+        plan_past(&all, nodes, count);
+
     double seconds = (double)(all.until - config->at) / 1e9;
     if (seconds > 0) failure_note(scope, "arrivals_per_s", (all.joined + all.rejected) / seconds, config->rate);
     failure_note(scope, "refused", all.rejected, NAN);

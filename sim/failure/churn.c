@@ -16,6 +16,7 @@
 #include "core/parallel.h"
 #include "core/residual.h"
 #include "core/synonym.h"
+#include "failure/history.h"
 
 typedef enum { BEGIN_STATIONARY, BEGIN_UP, BEGIN_DOWN } Begin;
 
@@ -164,7 +165,7 @@ static void depart(Churn *churn, Random *random, NodeId node, SimTime at, SimTim
 typedef struct {
     Random random;              /* the node's random numbers after these draws */
     bool up;
-    SimTime rest;               /* in steady state: the rest of the first session or downtime */
+    RunningPeriod first;        /* in steady state: the first session or downtime */
 } Start;
 
 typedef struct { const Churn *churn; const NodeId *nodes; Start *starts; } Batch;
@@ -178,8 +179,26 @@ static void starts_draw(void *data, uint32_t begin, uint32_t end)
         Random random = random_keyed(batch->churn->key, batch->nodes[i]);
         double first = random_unit(&random);
         bool up = stationary ? first < batch->churn->up_share : config->begin == BEGIN_UP;
-        SimTime rest = stationary ? residual_time(up ? &config->session : &config->downtime, &random) : 0;
-        batch->starts[i] = (Start){ random, up, rest };
+        RunningPeriod period = { 0 };
+        if (stationary)
+            period = residual_period(up ? &config->session : &config->downtime, &random);
+        batch->starts[i] = (Start){ random, up, period };
+    }
+}
+
+/* Plans the sessions and downtimes of a node before time 0, from the latest to the earliest. */
+static void past_plan(const Churn *churn, NodeId node, const Start *start)
+{
+    const Config *config = churn->config;
+    Random random = random_keyed(churn->key, (UINT64_C(1) << 32) + node); /* not the stream of any node's future */
+    bool up = start->up;
+
+    for (SimTime ago = start->first.age; ago < failure_settle_time(churn->scope); up = !up) {
+        if (up)
+            failure_past_join(churn->scope, node, ago);
+        else
+            failure_past_departure(churn->scope, node, ago, random_unit(&random) < config->graceful);
+        ago = failure_later(ago, distribution_time(up ? &config->downtime : &config->session, &random));
     }
 }
 
@@ -192,13 +211,16 @@ static void node_plan(Churn *churn, NodeId node, const Start *start)
     SimTime time = config->at;
     for (bool is_first = true; is_first || time <= churn->until; is_first = false, up = !up) {
         const Distribution *law = up ? &config->session : &config->downtime;
-        SimTime length = is_first && stationary ? start->rest
+        SimTime length = is_first && stationary ? start->first.rest
                                                 : failure_draw(law, &random, up ? &churn->sessions : &churn->downs);
         SimTime end = failure_later(time, length);
         if (!up && is_first && time == 0) failure_node_absent(churn->scope, node, end);
         else if (!up) depart(churn, &random, node, time, end);
         time = end;
     }
+
+    if (stationary && config->at == 0)
+        past_plan(churn, node, start);
 }
 
 /* The rest of a period is found by iteration, which takes most of the time.  So all threads draw the starts. */

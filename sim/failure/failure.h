@@ -29,7 +29,7 @@ typedef struct {
     double (*up)(const void *config, double nodes);
 } Failure;
 
-/* ---- functions that plan() may call; times are in ns since the start of the run ---- */
+/* ---- functions that plan() may call; times are in ns since time 0 of the scenario ---- */
 uint32_t failure_node_count(const FailureScope *scope);
 SimTime  failure_end(const FailureScope *scope);    /* end of the run */
 Random  *failure_random(FailureScope *scope);       /* random number generator of this [failure] section */

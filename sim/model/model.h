@@ -74,7 +74,8 @@ const ModelSection *model_section(const ModelScope *scope);
 Ipc *model_ipc(ModelScope *scope);
 uint32_t model_nodes(const ModelScope *scope);
 bool model_strict(const ModelScope *scope);             /* value of strict-rfc in [scenario] */
-SimTime model_end(const ModelScope *scope);             /* end of the run */
+SimTime model_end(const ModelScope *scope);             /* end of the run, on the clock of ipc_now() */
+SimTime model_duration(const ModelScope *scope);        /* time for which the sections run */
 Random *model_random(ModelScope *scope);                /* random stream of this section */
 /* Returns a new random stream for process number `i` of this section. */
 Random model_process_random(ModelScope *scope, uint32_t i);
@@ -139,6 +140,9 @@ void model_value(ModelScope *scope, const char *metric, double value);
 void model_ratio(ModelScope *scope, const char *metric, double numerator, double denominator);
 /* Like model_value(), but without a total.  For values that cannot be added, such as quantiles. */
 void model_own(ModelScope *scope, const char *metric, double value);
+
+/* Like model_own() for a value of ipc_now(), which it reports in seconds of scenario time.  Ignores -1. */
+void model_instant(ModelScope *scope, const char *metric, SimTime time);
 /* Like model_value(), but `pick`, such as fmax, makes the total.  Ignores NaN. */
 void model_extreme(ModelScope *scope, const char *metric, double value, double (*pick)(double, double));
 /* These functions store the mean or a quantile of `times` (in ns) as ms.  They ignore an empty histogram. */

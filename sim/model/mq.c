@@ -326,7 +326,7 @@ static void report_queue(void *port, ModelScope *scope)
     if (!queue) return;
     QueueCounts counts = queue_counts(queue);
     model_own(scope, "mq_depth_max", counts.deepest);
-    model_own(scope, "mq_depth_mean", counts.depth_time / (double)model_end(scope));
+    model_own(scope, "mq_depth_mean", counts.depth_time / (double)model_duration(scope));
     model_ratio(scope, "mq_wait_mean_ms", counts.wait_time / SIM_MS, (double)counts.gets);
     model_value(scope, "mq_refused", (double)counts.refused);
     model_value(scope, "mq_backouts", (double)counts.backouts);

@@ -109,7 +109,7 @@ static void report(void *port, ModelScope *scope)
 {
     QueueCounts counts = queue_counts(queue_port_queue(port));
     model_own(scope, "queue_depth_max", counts.deepest);
-    model_own(scope, "queue_depth_mean", counts.depth_time / (double)model_end(scope));
+    model_own(scope, "queue_depth_mean", counts.depth_time / (double)model_duration(scope));
     model_ratio(scope, "queue_wait_mean_ms", counts.wait_time / SIM_MS, (double)counts.gets);
     model_value(scope, "queue_refused", (double)counts.refused);
     model_value(scope, "queue_backouts", (double)counts.backouts);

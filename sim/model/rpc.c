@@ -112,7 +112,7 @@ static void report(void *built, ModelScope *scope)
     const RpcServed *served = built;
     if (!served->latest) return;
     RpcServerCounts c = rpc_server_counts(served->latest);
-    double time = (double)model_end(scope), threads = MAX(served->config->settings.threads, 1);
+    double time = (double)model_duration(scope), threads = MAX(served->config->settings.threads, 1);
     model_value(scope, "rpc_executions", (double)c.finished);
     model_value(scope, "rpc_executions_begun", (double)c.begun);
     model_value(scope, "rpc_repeated_effects", served->config->idempotent ? 0 : (double)c.repeated);

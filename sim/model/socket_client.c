@@ -292,8 +292,8 @@ static void report(void *built, ModelScope *scope)
     if (all->connecting->count) model_own(scope, "socket_connect_max_ms", (double)all->connecting->most / SIM_MS);
     model_mean_ms(scope, "socket_round_trip_mean_ms", all->round_trips);
     model_quantile_ms(scope, "socket_round_trip_p99_ms", all->round_trips, 0.99);
-    if (all->failed_at >= 0) model_own(scope, "socket_failed_at_s", (double)all->failed_at / SIM_S);
-    if (all->last >= 0) model_own(scope, "socket_last_s", (double)all->last / SIM_S);
+    model_instant(scope, "socket_failed_at_s", all->failed_at);
+    model_instant(scope, "socket_last_s", all->last);
     model_value(scope, "socket_blocked_s", (double)all->blocked / SIM_S);
 }
 

@@ -382,7 +382,7 @@ static void report_producer(void *built, ModelScope *scope)
     model_value(scope, "producer_failed", (double)traffic->failed);
     model_mean_ms(scope, "producer_blocked_ms", traffic->blocked);
     if (traffic->blocked->count) model_own(scope, "producer_blocked_max_ms", (double)traffic->blocked->most / SIM_MS);
-    if (traffic->last >= 0) model_own(scope, "producer_last_s", (double)traffic->last / SIM_S);
+    model_instant(scope, "producer_last_s", traffic->last);
 }
 
 static void report_consumer(void *built, ModelScope *scope)
@@ -404,7 +404,7 @@ static void report_consumer(void *built, ModelScope *scope)
     model_value(scope, "consumer_duplicates", (double)traffic->duplicates);
     model_value(scope, "consumer_redelivered", (double)traffic->redelivered);
     model_value(scope, "consumer_rejected", (double)traffic->rejected);
-    if (traffic->last >= 0) model_own(scope, "consumer_last_s", (double)traffic->last / SIM_S);
+    model_instant(scope, "consumer_last_s", traffic->last);
 }
 
 static const ModelKind producer = {

@@ -11,6 +11,7 @@
 #include "core/synonym.h"
 
 #define LONGEST_TIME 0x1p63         /* limit of SimTime, ns */
+#define LONGEST_SETTLE 1e15         /* ns */
 
 const Param settings_params[] = {
     /* Must be first.  Settings has no place for it, because only reports use it, and they read it from the text. */
@@ -38,6 +39,9 @@ const Param settings_params[] = {
       "length of the run; default: until `drain` after the last publication", NULL },
     { "drain", PARAM_DURATION, offsetof(Settings, drain), "10 s", 0, LONGEST_TIME,
       "time from the last publication to the end of the run", NULL },
+    { "settle", PARAM_DURATION, offsetof(Settings, settle), "0 s", 0, LONGEST_SETTLE,
+      "time for which the nodes and stationary churn run before time 0, so that overlays have formed; nothing is "
+      "measured during it", NULL },
     { "warmup", PARAM_DURATION, offsetof(Settings, warmup), "0 s", 0, LONGEST_TIME,
       "exclude everything before this time from the metrics; auto: detect the warm-up (MSER-5)", NULL },
     { "deadline", PARAM_DURATION, offsetof(Settings, deadline), "off", 1, LONGEST_TIME,
@@ -60,6 +64,7 @@ const Param settings_params[] = {
 KEY_CONDITIONS(settings_params,
     { "precision-metric replications-max", "precision is set" },
     { "drain", "duration is not set" },
+    { "settle", "overlay.join is not set" },
     { "deadline", "the scenario has publications" },
     { "transport agents", "run-on = sockets" },
     { "strict-rfc", "the scenario has a [zmq] section" })
@@ -355,6 +360,7 @@ KEY_SYNONYMS(settings_params,
     { "duration", "time length end stop until runtime sim-time simulation-time time-limit horizon" },
     { "deadline", "max-latency latency-bound latency-limit playout playout-delay" },
     { "drain", "cooldown" },
+    { "settle", "settling settle-time settling-time stabilization" },
     { "answer", "metric metrics" })
 
 KEY_SYNONYMS(group_params, { "members", "nodes size count fraction share subscribers receivers" })

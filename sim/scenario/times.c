@@ -73,4 +73,9 @@ void fits_times(Making *making)
         faults_add(making->faults, keys ? keys_line(keys, "duration") : 1, "scenario", "duration",
                    "'duration' is missing; add the length of the run, because this scenario has no publications");
     check_warmup(making, latest);
+
+    /* With `join`, no node is up before time 0. */
+    const Distribution *join = &scenario->overlay_settings.join;
+    if (join->kind != LAW_CONSTANT || join->a != 0)
+        scenario->settings.settle = 0;
 }

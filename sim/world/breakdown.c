@@ -4,6 +4,7 @@
 #include "graph/tree.h"
 #include "world/availability.h"
 #include "world/deliveries.h"
+#include "world/settle/origin.h"
 
 #define DEPTHS_MOST ((uint64_t)100 << 20)   /* maximum memory for the distances from all sources, bytes */
 enum { BINS = 96, BIN_NONE = 255, DEPTH_SINGLE = 64 };      /* hop counts below DEPTH_SINGLE have one bin each */
@@ -58,6 +59,13 @@ static void count(Bins *bins, uint32_t bin, bool delivered)
     bins->delivered[bin] += delivered;
 }
 
+/* How long a node has been up at `time`, at most since the origin. */
+static SimTime age_of(const World *world, NodeId node, SimTime time)
+{
+    SimTime since = up_since(world, node, time);
+    return time - MAX(since, world_origin(world));
+}
+
 void breakdown_count(World *world, const PublicationState *publication)
 {
     Source *source = &world->publishing->sources[publication->public.source];
@@ -73,7 +81,7 @@ void breakdown_count(World *world, const PublicationState *publication)
         if (node == publication->public.source || !up_at(world, node, published)) continue;
         bool delivered = bit_get(publication->had, node);
         if (depths && depths[node] != BIN_NONE) count(&breakdown->by_depth, depths[node], delivered);
-        if (ages) count(&breakdown->by_age, age_bin(published - up_since(world, node, published)), delivered);
+        if (ages) count(&breakdown->by_age, age_bin(age_of(world, node, published)), delivered);
     }
 }
 

@@ -5,13 +5,14 @@
 #include "world/host/models.h"
 #include "world/host/overlay_route.h"
 #include "world/modules.h"
+#include "world/settle/origin.h"
 #include "world/shard.h"
 #include "world/transport/cut.h"
 #include "world/transport/disturbance.h"
 
-static bool is_at(const GArray *list, guint i, SimTime time)
+static bool is_at(const Changes *changes, guint i, SimTime time)
 {
-    return i < list->len && g_array_index(list, Change, i).time == time;
+    return i < changes_count(changes) && change_at(changes, i)->time == time;
 }
 
 /* Schedules an event for each planned failure or repair.  A crash or restart is usually an EVENT_NODE, which the engine
@@ -19,10 +20,11 @@ static bool is_at(const GArray *list, guint i, SimTime time)
  * because a restarting node can contact only nodes that are already up. */
 void changes_schedule(World *world)
 {
-    const GArray *list = world->changes->list;
-    for (guint i = 0; i < list->len; i++) {
-        const Change *change = &g_array_index(list, Change, i);
-        bool alone = change->time > 0 && !is_at(list, i + 1, change->time) && !is_at(list, i - 1, change->time);
+    const Changes *changes = world->changes;
+    for (guint i = 0; i < changes_count(changes); i++) {
+        const Change *change = change_at(changes, i);
+        bool alone = change->time != world_origin(world) && !is_at(changes, i + 1, change->time) &&
+                     !is_at(changes, i - 1, change->time);
         if (alone && change->type == CHANGE_NODE && world->shortcuts.any_order) {
             changes_record(world, change->time, change->failure, change->kind, change->node, change->other);
             if (change->effective)
@@ -42,6 +44,7 @@ static void changes_free(World *world)
     partitions_free(world);
     disturbances_free(world);
     g_array_unref(changes->list);
+    g_array_unref(changes->history);
     g_array_unref(changes->absences);
     g_ptr_array_unref(changes->controls);
     g_free(changes);
@@ -49,13 +52,16 @@ static void changes_free(World *world)
 
 void changes_record(World *world, SimTime time, const char *failure, const char *kind, NodeId node, NodeId other)
 {
-    EventRow row = { (double)time / 1e9, result_text(world->result, failure), kind, node, other };
+    if (time < world_origin(world))
+        return;
+
+    EventRow row = { scenario_seconds(world, time), result_text(world->result, failure), kind, node, other };
     g_array_append_val(world->result->events, row);
 }
 
 void changes_apply(World *world, uint32_t index)
 {
-    const Change *change = &g_array_index(world->changes->list, Change, index);
+    const Change *change = change_at(world->changes, index);
     if (change->type != CHANGE_DISTURBANCE && change->type != CHANGE_SPAM)
         changes_record(world, world->now, change->failure, change->kind, change->node, change->other);
     switch (change->type) {

@@ -22,11 +22,24 @@ typedef struct {
 } Change;
 
 typedef struct Changes {
-    GArray *list;               /* array of Change; sorted by time after failures_plan() */
-    GArray *absences;           /* array of NodeId: the nodes that are down at the start */
+    GArray *list;               /* array of Change, from the origin on; sorted by time after failures_plan() */
+    GArray *history;            /* the same before the origin (failure/history.h); results do not show these */
+    GArray *absences;           /* array of NodeId: the nodes that are down just before the origin */
     GPtrArray *controls;        /* array of char *: the target and the value of each CHANGE_CONTROL */
     SimTime last_node_change;   /* last time at which a node goes down or comes up; -1: never */
 } Changes;
+
+static inline guint changes_count(const Changes *changes)
+{
+    return changes->history->len + changes->list->len;
+}
+
+/* Returns change number i in the order of time, beginning with the history.  Events identify changes by this number. */
+static inline Change *change_at(const Changes *changes, guint i)
+{
+    guint past = changes->history->len;
+    return i < past ? &g_array_index(changes->history, Change, i) : &g_array_index(changes->list, Change, i - past);
+}
 
 /* failures.c: fills the plan from the [failure] sections. */
 void failures_plan(World *world);
@@ -34,5 +47,5 @@ void failures_plan(World *world);
 void changes_schedule(World *world);                    /* call it just before the run starts */
 void changes_apply(World *world, uint32_t index);       /* carries out a change at its planned time */
 
-/* Adds a row to the table `event`. */
+/* Adds a row to the table `event`, unless `time` is before the origin. */
 void changes_record(World *world, SimTime time, const char *failure, const char *kind, NodeId node, NodeId other);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The functions that a failure may call (failure.h) to plan changes of nodes, links and messages. */
+/* The functions that a failure may call (failure.h) to plan changes of nodes, links and messages.  Their arguments are
+ * scenario times. */
 #include <math.h>
 #include <string.h>
 
@@ -16,6 +17,7 @@
 #include "world/recording.h"
 #include "world/recording.h"
 #include "world/remarks.h"
+#include "world/settle/origin.h"
 #include "world/sites/sites.h"
 #include "world/start/start.h"
 #include "world/transport/cut.h"
@@ -24,7 +26,7 @@
 #include "world/weights.h"
 
 uint32_t failure_node_count(const FailureScope *scope) { return scope->world->nodes; }
-SimTime failure_end(const FailureScope *scope) { return scope->world->end; }
+SimTime failure_end(const FailureScope *scope) { return world_duration(scope->world); }
 Random *failure_random(FailureScope *scope) { return &scope->random; }
 
 NodeId failure_node_named(const FailureScope *scope, const char *name)
@@ -44,7 +46,8 @@ const Topology *failure_overlay(const FailureScope *scope)
 
 void failure_look_at(FailureScope *scope, SimTime at)
 {
-    if (scope->world->live) scope->overlay = rehearsal_overlay(scope->world, scope->snapshots, at);
+    if (scope->world->live)
+        scope->overlay = rehearsal_overlay(scope->world, scope->snapshots, engine_time(scope->world, at));
 }
 
 NodeId *failure_nodes(FailureScope *scope, const Nodes *nodes, uint32_t *count)
@@ -107,22 +110,22 @@ static void change_add(FailureScope *scope, Change change, SimTime at)
     if (change.type != CHANGE_LINK) change.other = NODE_NONE;
     if (change.type != CHANGE_LINK && change.type != CHANGE_NODE && change.type != CHANGE_SPAM) change.node = NODE_NONE;
     change.failure = scope->name;
-    change.time = at;
+    change.time = engine_time(scope->world, at);
     change.drawn = scope->drawn && change.type == CHANGE_NODE;
-    scope->late += at > scope->world->end && (!change.up || change.ends_other);
-    if (at > scope->world->end) return;
+    scope->late += at > failure_end(scope) && (!change.up || change.ends_other);
+    if (at > failure_end(scope)) return;
     scope->hits++;
     Changes *changes = scope->world->changes;
     g_array_append_val(changes->list, change);
-    if (change.type == CHANGE_NODE) changes->last_node_change = MAX(changes->last_node_change, at);
+    if (change.type == CHANGE_NODE) changes->last_node_change = MAX(changes->last_node_change, change.time);
     if (change.type == CHANGE_LINK) link_cuts_prepare(scope->world);
 }
 
 static void span_add(FailureScope *scope, Change change, SimTime at, SimTime until, const char *repair)
 {
     change_add(scope, change, at);
-    scope->late_crashes += at > scope->world->end && change.type == CHANGE_NODE;
-    if (at > scope->world->end) return;
+    scope->late_crashes += at > failure_end(scope) && change.type == CHANGE_NODE;
+    if (at > failure_end(scope)) return;
     change.kind = repair;
     change.up = true;
     change.graceful = false;
@@ -149,7 +152,7 @@ void failure_node_absent(FailureScope *scope, NodeId node, SimTime until)
 {
     g_array_append_val(scope->world->changes->absences, node);
     scope->hits++;
-    changes_record(scope->world, 0, scope->name, "absent", node, NODE_NONE);
+    changes_record(scope->world, world_origin(scope->world), scope->name, "absent", node, NODE_NONE);
     change_add(scope, (Change){ .type = CHANGE_NODE, .node = node, .kind = "join", .up = true }, until);
 }
 
@@ -183,7 +186,7 @@ void failure_flap_pairs(FailureScope *scope, const Flapping *flapping)
     uint64_t key = random_bits(&scope->random);
     g_autofree char *name = note_name(scope, "links");
     recorder_note(scope->world, name, flap_pairs(flapping, key, scope->world->nodes), 0);
-    if (flapping->fraction == 0 || flapping->at > scope->world->end) return;
+    if (flapping->fraction == 0 || flapping->at > failure_end(scope)) return;
     flap_add(scope->world, scope->name, flapping, key);
     scope->hits++;
 }
@@ -216,7 +219,7 @@ void failure_spam(FailureScope *scope, NodeId node, double interval, uint32_t si
 {
     GArray *spams = scope->world->disturbances->spams;
     change_add(scope, (Change){ .type = CHANGE_SPAM, .node = node, .kind = "spam", .index = spams->len }, at);
-    g_array_append_vals(spams, &(Spam){ interval, size, until }, 1);
+    g_array_append_vals(spams, &(Spam){ interval, size, engine_time(scope->world, until) }, 1);
 }
 
 void failure_control(FailureScope *scope, const char *kind, const char *target, const char *value, SimTime at)
@@ -251,7 +254,7 @@ static void joins_plan(World *world)
     for (NodeId v = 0; v < world->nodes; v++) {
         Random random = random_keyed(key, v);
         SimTime at = distribution_time(join, &random);
-        failure_node_absent(&scope, v, MIN(at, world->end));
+        failure_node_absent(&scope, v, MIN(at, world_duration(world)));
     }
 }
 
@@ -264,9 +267,9 @@ static void nodes_report(FailureScope *scope, guint first_change, guint first_ab
     const Changes *changes = world->changes;
     if (first_change == changes->list->len && first_absence == changes->absences->len) return;
     g_autofree uint64_t *affected = g_new0(uint64_t, world->words + 1);
-    double time = 0, downs = 0;
+    double time = 0, downs = 0, duration = (double)world_duration(world);
     for (guint i = first_absence; i < changes->absences->len; i++) {
-        time += (double)world->end;
+        time += duration;
         bit_set(affected, g_array_index(changes->absences, NodeId, i));
     }
     for (guint i = first_change; i < changes->list->len; i++) {
@@ -281,7 +284,7 @@ static void nodes_report(FailureScope *scope, guint first_change, guint first_ab
     if (!count) return;
     failure_note(scope, "nodes", count, NAN);
     failure_note(scope, "downs", downs, NAN);
-    if (world->end > 0) failure_note(scope, "down_share", time / ((double)world->end * world->nodes), NAN);
+    if (duration > 0) failure_note(scope, "down_share", time / (duration * world->nodes), NAN);
     if (!world->weights) return;
     double weight = 0, total = 0;
     for (NodeId v = 0; v < world->nodes; v++) {
@@ -295,6 +298,7 @@ void failures_plan(World *world)
 {
     Changes *changes = world->changes = g_new0(Changes, 1);
     changes->list = g_array_new(FALSE, FALSE, sizeof(Change));
+    changes->history = g_array_new(FALSE, FALSE, sizeof(Change));
     changes->absences = g_array_new(FALSE, FALSE, sizeof(NodeId));
     changes->controls = g_ptr_array_new_with_free_func(g_free);
     changes->last_node_change = -1;
@@ -313,4 +317,5 @@ void failures_plan(World *world)
         remarks_of_plan(&scope, part);
     }
     changes->list = changes_sorted(changes->list);
+    changes->history = changes_sorted(changes->history);
 }

@@ -8,6 +8,7 @@
 #include "scenario/node_names.h"
 #include "world/modules.h"
 #include "world/publications.h"
+#include "world/settle/origin.h"
 
 /* All threads of a run share this. */
 typedef struct Halt {
@@ -49,12 +50,6 @@ static void halt_prepare(World *world)
     halt->live.timer = ignore_number;
 }
 
-static char *time_text(SimTime time)
-{
-    g_autofree char *number = format_number((double)time / (double)(time && time < SIM_S ? SIM_MS : SIM_S));
-    return g_strconcat(number, time && time < SIM_S ? " ms" : " s", NULL);
-}
-
 void node_fail(Node *self, const char *format, ...)
 {
     World *world = self->world;
@@ -68,7 +63,7 @@ void node_fail(Node *self, const char *format, ...)
 
     va_list arguments;
     va_start(arguments, format);
-    g_autofree char *what = g_strdup_vprintf(format, arguments), *time = time_text(world->now);
+    g_autofree char *what = g_strdup_vprintf(format, arguments), *time = scenario_time_text(world, world->now);
     va_end(arguments);
 
     g_mutex_lock(&halt->lock);

@@ -11,7 +11,8 @@
 #include "world/prefetch_connections.h"
 #include "world/publications.h"
 #include "world/recorder.h"
-#include "world/recording.h"
+#include "world/settle/marks.h"
+#include "world/settle/origin.h"
 #include "world/shard.h"
 #include "world/timers.h"
 #include "world/transport/pause.h"
@@ -39,14 +40,18 @@ void world_timer_fire(World *world, const Event *event)
 static void trace_event(World *world, const Event *event)
 {
     static const char *const names[] = { "mark", "down", "up", "node", "publish", "timer", "message", "sample" };
+    SimTime time = scenario_time(world, event->time);
+    if (time < 0 || (event->class == EVENT_MARK && event->word == MARK_ORIGIN))
+        return;
+
     bool other = event->class == EVENT_MESSAGE && event->to != event->from;
     const Body *body = other ? word_body(world, event->word) : NULL;
     if (!body || word_is_signal(event->word))
-        fprintf(world->trace, "%" G_GINT64_FORMAT "\t%s\t%u\t%u\n", event->time,
+        fprintf(world->trace, "%" G_GINT64_FORMAT "\t%s\t%u\t%u\n", time,
                 event->class == EVENT_MESSAGE ? "turn" : names[event->class], event->to, event->from);
     if (!body) return;
     const Message *m = &body->message;
-    fprintf(world->trace, "%" G_GINT64_FORMAT "\t%s\t%u\t%u\t%u\t%u\t%u\t%u", event->time, names[EVENT_MESSAGE],
+    fprintf(world->trace, "%" G_GINT64_FORMAT "\t%s\t%u\t%u\t%u\t%u\t%u\t%u", time, names[EVENT_MESSAGE],
             event->to, event->from, m->kind, m->publication, m->hops, m->size);
     trace_end_message_line(world, m, "");
 }
@@ -57,13 +62,13 @@ static bool event_handle(World *world, const Event *event)
 {
     switch (event->class) {
     case EVENT_DOWN: case EVENT_UP: changes_apply(world, event->word); break;
-    case EVENT_NODE: node_change(world, &g_array_index(world->changes->list, Change, event->word)); break;
+    case EVENT_NODE: node_change(world, change_at(world->changes, event->word)); break;
     case EVENT_WORKLOAD: (world->shard ? shard_publish : publication_make)(world, event->word); break;
     case EVENT_SAMPLE:
         if (world->shard) world->shard->stopped = true;
         else recorder_sample(world);
         return !world->shard;
-    case EVENT_MARK: (event->word == MARK_OVERLAY ? recording_overlay : recorder_warmup)(world); break;
+    case EVENT_MARK: mark_handle(world, event->word); break;
     case EVENT_TIMER: case EVENT_MESSAGE: break;
     }
     return true;

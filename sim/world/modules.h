@@ -55,7 +55,7 @@ typedef struct {
     X(link_rules) \
     X(channel) \
     X(site_links) \
-    X(warmup) \
+    X(marks) \
     X(live) \
     X(resend) \
     X(connections) \

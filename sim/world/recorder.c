@@ -26,6 +26,8 @@
 #include "world/remarks.h"
 #include "world/risk.h"
 #include "world/sets/tallies.h"
+#include "world/settle/messages.h"
+#include "world/settle/origin.h"
 #include "world/shard.h"
 #include "world/sites/sites.h"
 #include "world/transport/access.h"
@@ -80,6 +82,19 @@ static void recorder_free(World *world)
     g_free(world->recorder);
 }
 
+void recorder_origin(World *world)
+{
+    Recorder *recorder = world->recorder;
+    world->counters.up_time = availability_total(world);
+    recorder->settled = recorder->before = recorder->last = world->counters;
+    recorder->last_deliveries = recorder->deliveries;
+
+    uint64_t sent = world->counters.sent[0] + world->counters.sent[1];
+    HistogramRow row = { HISTOGRAM_SETTLE_MESSAGES, sent, sent + 1, 1 };
+    if (sent)
+        g_array_append_val(world->result->histograms, row);
+}
+
 void recorder_warmup(World *world)
 {
     world->counters.up_time = availability_total(world);
@@ -98,7 +113,7 @@ void recorder_loss_foreseen(World *world, SimTime time)
 
 static void series_add(World *world, const char *name, SimTime time, double value)
 {
-    SeriesRow row = { name, (double)time / 1e9, value };
+    SeriesRow row = { name, scenario_seconds(world, time), value };
     g_array_append_val(world->result->series, row);
 }
 
@@ -139,9 +154,8 @@ static void ratios_add(World *world)
     double delivered[SERIES_STEPS] = { 0 }, expected[SERIES_STEPS] = { 0 };
     for (guint i = 0; i < world->publishing->due->len; i++) {
         const PublicationState *publication = publication_due(world, i);
-        if (!publication->counted || world->end == 0) continue;
-        int step = (int)((__int128)publication->public.published * SERIES_STEPS / world->end);
-        step = MIN(step, SERIES_STEPS - 1);
+        if (!publication->counted || world_duration(world) == 0) continue;
+        uint32_t step = series_step_of(world, publication);
         delivered[step] += (double)publication->delivered;
         expected[step] += (double)publication->expected;
     }
@@ -171,13 +185,15 @@ void count_in_flight(void *count, const Event *event)
 }
 
 /* Counts the messages that were sent, that arrived, that were dropped, and that are still in flight.  A message that a
- * faulty node refused to forward does not count, because it was never sent. */
+ * faulty node refused to forward does not count, because it was never sent.  Nor does one that arrived before the
+ * origin. */
 static void ledger_fill(World *world)
 {
     const Counters *all = &world->counters;
     Ledger *ledger = &world->seen.ledger;
-    ledger->sent = all->sent[0] + all->sent[1];
-    ledger->arrived = all->arrived[0] + all->arrived[1];
+    uint64_t early = world->recorder->settled.arrived[0] + world->recorder->settled.arrived[1];
+    ledger->sent = all->sent[0] + all->sent[1] - early;
+    ledger->arrived = all->arrived[0] + all->arrived[1] - early;
     for (int r = 0; r < DROP_REASONS; r++) ledger->dropped += r != DROP_WITHHELD ? all->dropped[r] : 0;
     for (uint32_t i = 0; i < shard_count(world); i++) {
         const World *shard = shard_at(world, i);
@@ -274,12 +290,12 @@ void recorder_end(World *world)
     remarks_of_healing(world);
     remark_idle_connections(world);
     seen->nodes = world->nodes;
-    seen->start = world->warmup;
-    seen->end = world->end;
+    seen->start = scenario_time(world, world->warmup);
+    seen->end = world_duration(world);
     seen->beyond_end = world->publishing->beyond_end;
     seen->load = world->load;
     sites_observe(world, NULL, seen);
-    seen->packets = world->models ? &world->models->packets : NULL;
+    seen->packets = world->models ? models_measured_packets(world) : NULL;
     if (world->recording.series) ratios_add(world);
     /* changes_schedule() has added some rows in advance, so the rows are not in the order of time yet. */
     g_array_sort(world->result->events, by_time);
@@ -323,10 +339,3 @@ static void recorder_add(World *whole, World *shard)
 
 const Module module_recorder = { .prepare = recorder_prepare, .divide = recorder_divide, .add = recorder_add,
                                  .free_shard = recorder_free_shard, .free = recorder_free };
-
-static void warmup_schedule(World *world)
-{
-    if (world->warmup > 0) engine_at(world->engine, MIN(world->warmup, world->end), EVENT_MARK, 0, 0, MARK_WARMUP);
-}
-
-const Module module_warmup = { .prepare = warmup_schedule };

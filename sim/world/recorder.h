@@ -2,16 +2,25 @@
 /* Computes the results: time series during the run, and metrics and histograms at its end. */
 #pragma once
 #include "world/publications.h"
+#include "world/settle/origin.h"
 
 enum { SERIES_STEPS = 100 };
 
-/* Returns the time at which a step of the series ends; the first step is 0. */
+/* Returns the engine time at which a step of the series ends; the first step is 0. */
 static inline SimTime series_time(const World *world, uint32_t step)
 {
-    return (SimTime)((__int128)world->end * (step + 1) / SERIES_STEPS);
+    return engine_time(world, (SimTime)((__int128)world_duration(world) * (step + 1) / SERIES_STEPS));
+}
+
+/* Returns the step in which a counted publication was made. */
+static inline uint32_t series_step_of(const World *world, const PublicationState *publication)
+{
+    __int128 time = scenario_time(world, publication->public.published);
+    return (uint32_t)MIN(time * SERIES_STEPS / MAX(world_duration(world), 1), SERIES_STEPS - 1);
 }
 
 typedef struct Recorder {
+    Counters settled;           /* counters at the origin */
     Counters before;            /* counters at the end of the warm-up */
     GArray *notes;              /* array of MetricRow: the metrics from recorder_note() */
     uint64_t deliveries;        /* number of first deliveries since the start of the run */
@@ -24,6 +33,7 @@ typedef struct Recorder {
     uint64_t last_deliveries, last_detections;          /* number of deliveries and of detections at the last sample */
 } Recorder;
 
+void recorder_origin(World *world);                         /* call it when settling ends */
 void recorder_warmup(World *world);                         /* call it at the end of the warm-up */
 /* Says that a message that is counted as lost now will only be lost at `time`, which may be after the warm-up. */
 void recorder_loss_foreseen(World *world, SimTime time);

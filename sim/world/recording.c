@@ -10,6 +10,8 @@
 #include "world/changes.h"
 #include "world/live/live_overlay.h"
 #include "world/modules.h"
+#include "world/settle/marks.h"
+#include "world/settle/origin.h"
 #include "world/sites/sites.h"
 
 typedef struct { SimTime begin, end; } Span;
@@ -138,7 +140,8 @@ void recording_delivery(World *world, const PublicationState *publication, NodeI
     bool stays = !world->choice || is_in_sample(world, publication);
     if (!is_last && !stays) return;
     ArrivalRow row = { publication_origin(world, publication), publication->public.number, node, world->sender,
-                       publication->public.published, world->now, hops, reason };
+                       scenario_time(world, publication->public.published), scenario_time(world, world->now), hops,
+                       reason };
     if (stays) row_add(world->result, &row);
     else g_array_append_val(world->choice->rows, row);
 }
@@ -147,9 +150,9 @@ void recording_sides(World *world, const char *failure, const uint32_t *part, Si
 {
     enum { PARTITIONS_MOST = 16 };
     GArray *sides = world->result->sides;
-    if (!world->recording.overlay || at > world->end || sides->len / world->nodes >= PARTITIONS_MOST) return;
+    if (!world->recording.overlay || at > world_duration(world) || sides->len / world->nodes >= PARTITIONS_MOST) return;
     for (NodeId v = 0; v < world->nodes; v++) {
-        SideRow row = { at, until > world->end ? -1 : until, result_text(world->result, failure), v, part[v] };
+        SideRow row = { at, until > world_duration(world) ? -1 : until, result_text(world->result, failure), v, part[v] };
         g_array_append_val(sides, row);
     }
 }
@@ -242,8 +245,9 @@ static void publications_write(World *world)
         const PublicationState *state = publication_due(world, i);
         const Publication *public = &state->public;
         if (!state->counted || state->skipped) continue;
-        PublicationRow row = { publication_origin(world, state), public->number, public->source, public->published,
-                               public->size, (uint32_t)state->expected, (uint32_t)state->delivered,
+        PublicationRow row = { publication_origin(world, state), public->number, public->source,
+                               scenario_time(world, public->published), public->size,
+                               (uint32_t)state->expected, (uint32_t)state->delivered,
                                state->traffic.sent[1], state->traffic.sent[0], state->traffic.duplicates };
         g_array_append_val(world->result->publications, row);
     }

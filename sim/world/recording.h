@@ -7,8 +7,6 @@
 #pragma once
 #include "world/publications.h"
 
-enum { MARK_WARMUP, MARK_OVERLAY };         /* values of Event.word for events of class EVENT_MARK */
-
 void recording_overlay(World *world);       /* writes nodes and links as they are now */
 void recording_end(World *world);           /* writes the publications; call after publications_evaluate() */
 

@@ -11,6 +11,7 @@
 #include "world/live/live_overlay.h"
 #include "world/measure/gaps.h"
 #include "world/measure/phases.h"
+#include "world/settle/origin.h"
 #include "world/transport/cut.h"
 
 #define COMPLETE 0.99                       /* a publication is complete if it reaches this share of expected members */
@@ -92,7 +93,7 @@ static bool never_ends(const World *world, const Part *part)
         const void *value = (const char *)part->config + param->offset;
         if (param->type == PARAM_FILE && *(char *const *)value && replay_has_ended(world, part, last)) return false;
         if (param->type == PARAM_DURATION && strcmp(param->name, "until") == 0 &&
-            failure_until(*(const SimTime *)value) < last) return false;
+            failure_until(*(const SimTime *)value) < scenario_time(world, last)) return false;
     }
     return true;
 }

@@ -6,6 +6,7 @@
 #include "core/memory.h"
 #include "world/availability.h"
 #include "world/modules.h"
+#include "world/settle/origin.h"
 
 G_STATIC_ASSERT((NodeId)(NODE_NONE + 1) == 0);
 
@@ -63,8 +64,8 @@ static double crashed_share(const World *world, SimTime until)
             continue;
 
         bool crashes = !change->up && !change->graceful && change->time <= until;
-        const Outage *first = outage_at(world, change->node, 0);
-        if (!crashes && !(first && first->begin < 0))
+        const Outage *first = outage_at(world, change->node, world_origin(world));
+        if (!crashes && !(first && first->begin < world_origin(world)))
             continue;
         bit_set(counted, change->node);
         crashed++;

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "world/publications.h"
+#include "world/settle/origin.h"
 #include "world/sites/sites.h"
 #include "world/transport/access.h"
 
@@ -22,7 +23,7 @@ static void list_publications(Survey *survey)
             continue;
 
         SurveyedPublication one = {
-            .at = public->published,
+            .at = scenario_time(world, public->published),
             .source = public->source,
             .bytes = publication_bytes(state),
             .workload = state->workload,
@@ -41,7 +42,7 @@ Survey *survey_new(const Scenario *scenario, uint64_t seed, GError **error)
     survey->publications = g_array_new(FALSE, FALSE, sizeof(SurveyedPublication));
     survey->world = world_prepared(scenario, seed, &(Recording){ 0 });
     survey->world.result = result_new();
-    survey->world.warmup = MAX(scenario->settings.warmup, 0);
+    survey->world.warmup = engine_time(&survey->world, MAX(scenario->settings.warmup, 0));
 
     if (!world_set_up(&survey->world, error))
         return NULL;
@@ -63,7 +64,7 @@ uint32_t survey_nodes(const Survey *survey)
 }
 SimTime survey_end(const Survey *survey)
 {
-    return survey->world.end;
+    return world_duration(&survey->world);
 }
 const GArray *survey_publications(const Survey *survey)
 {

@@ -11,6 +11,7 @@
 #include "world/publications.h"
 #include "world/recorder.h"
 #include "world/recording.h"
+#include "world/settle/marks.h"
 #include "world/shard.h"
 
 enum {
@@ -170,7 +171,7 @@ static void whole_handle(Threads *threads, SimTime from)
             global_events_handle(threads);
             continue;
         }
-        (threads->head.word == MARK_OVERLAY ? recording_overlay : recorder_warmup)(world);
+        mark_handle(world, threads->head.word);
         head_next(threads);
     }
     threads->done = !threads->has_head && from > world->end;

@@ -8,6 +8,7 @@
 #include "workload/packets.h"
 #include "workload/topics.h"
 #include "world/publications.h"
+#include "world/settle/origin.h"
 #include "world/topics.h"
 
 struct WorkloadScope {
@@ -55,8 +56,8 @@ static void plan_one(WorkloadScope *scope, SimTime at, NodeId source, uint64_t s
     if ((double)size > MESSAGE_MOST * (code.packets ? (double)code.needed * scope->packet_groups : 1))
         scope->too_large = size;
     PublicationState publication = {
-        .public = { .published = at, .source = source, .number = number, .size = (uint32_t)MIN(size, UINT32_MAX),
-                    .group = group },
+        .public = { .published = engine_time(world, at), .source = source, .number = number,
+                    .size = (uint32_t)MIN(size, UINT32_MAX), .group = group },
         .large = size > UINT32_MAX ? size : 0, .workload = scope->workload,
         .packets = code.packets * scope->packet_groups, .packet_groups = scope->packet_groups,
         .needed = code.needed, .round = round,
@@ -105,7 +106,9 @@ bool workloads_plan(World *world, GError **error)
                              "'packets'", part->name, (double)scope.too_large / 1e6);
     }
     publications_sort(world);
-    SimTime last = planned->len ? g_array_index(planned, PublicationState, planned->len - 1).public.published : 0;
-    world->end = world->scenario->end >= 0 ? world->scenario->end : last + world->scenario->settings.drain;
+    SimTime last = planned->len ? g_array_index(planned, PublicationState, planned->len - 1).public.published
+                                : world_origin(world);
+    world->end = world->scenario->end >= 0 ? engine_time(world, world->scenario->end)
+                                           : last + world->scenario->settings.drain;
     return fits;
 }

@@ -12,6 +12,7 @@
 #include "world/modules.h"
 #include "world/protocol_metrics.h"
 #include "world/sets/sets.h"
+#include "world/settle/origin.h"
 
 typedef struct Guarantees {
     NodeLog *logs;
@@ -129,9 +130,9 @@ void violation_describe(History *history, Guarantee guarantee, SimTime time, Nod
 
 const char *history_time(const History *history, SimTime time)
 {
-    SimTime shown = time < SIM_MS ? time : time - time % 1000; /* microseconds are exact enough */
-    g_autofree char *number = format_number((double)shown / (double)(time && time < SIM_S ? SIM_MS : SIM_S));
-    g_autofree char *text = g_strconcat(number, time && time < SIM_S ? " ms" : " s", NULL);
+    SimTime exact = scenario_time(history->world, time);
+    SimTime excess = ABS(exact) < SIM_MS ? 0 : exact % SIM_US; /* microseconds are exact enough */
+    g_autofree char *text = scenario_time_text(history->world, time - excess);
     return result_text(history->world->result, text);
 }
 
@@ -235,7 +236,7 @@ void guarantees_report(World *world)
             g_array_append_val(world->result->metrics, count);
         }
 
-        ViolationRow row = { name, (double)found->time / SIM_S, found->node, result_text(world->result, found->text) };
+        ViolationRow row = { name, scenario_seconds(world, found->time), found->node, result_text(world->result, found->text) };
         if (found->text)
             g_array_append_val(world->result->violations, row);
         g_free(found->text);

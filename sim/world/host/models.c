@@ -12,6 +12,7 @@
 #include "world/host/sequence.h"
 #include "world/modules.h"
 #include "world/recorder.h"
+#include "world/settle/origin.h"
 
 typedef struct { const char *kind, *target; void (*call)(void *subject, const char *value); void *subject; } Control;
 /* The sum of one metric over all sections.  `denominator` is 0 if the metric is not a ratio. */
@@ -50,20 +51,47 @@ static Models *models_new(void)
     return state;
 }
 
+static void sections_build(World *world)
+{
+    for (uint32_t i = 0; i < world->scenario->models->len; i++) {
+        ModelSection section = section_of(part_at(world, i));
+        ModelScope scope = { world, &section, stream_of(world, &section) };
+        g_ptr_array_add(world->models->built, kind_at(world, i)->build(&section, &scope));
+    }
+}
+
 static void models_build(World *world)
 {
-    const GPtrArray *parts = world->scenario->models;
-    if (!parts->len && !protocol_has_carrier(world->scenario)) return;
+    if (!world->scenario->models->len && !protocol_has_carrier(world->scenario)) return;
     world->models = models_new();
     packets_open(world);
     sequence_open(world);                           /* must come before the first packet */
     overlay_route_prepare(world);
     protocol_carrier_prepare(world);
-    for (uint32_t i = 0; i < parts->len; i++) {
-        ModelSection section = section_of(part_at(world, i));
-        ModelScope scope = { world, &section, stream_of(world, &section) };
-        g_ptr_array_add(world->models->built, kind_at(world, i)->build(&section, &scope));
-    }
+    if (!world_is_settling(world))
+        sections_build(world);
+}
+
+void models_origin(World *world)
+{
+    if (!world->models)
+        return;
+
+    world->models->settled = world->models->packets;
+    sections_build(world);
+    models_settle(world);
+}
+
+const PacketCounts *models_measured_packets(World *world)
+{
+    Models *state = world->models;
+    state->measured = (PacketCounts){
+        .sent = state->packets.sent - state->settled.sent,
+        .bytes = state->packets.bytes - state->settled.bytes,
+        .arrived = state->packets.arrived - state->settled.arrived,
+        .dropped = state->packets.dropped - state->settled.dropped,
+    };
+    return &state->measured;
 }
 
 const ModelSection *model_section(const ModelScope *scope) { return scope->section; }
@@ -77,6 +105,7 @@ void model_fail(ModelScope *scope, const char *key, const char *problem)
 uint32_t model_nodes(const ModelScope *scope) { return scope->world->nodes; }
 bool model_strict(const ModelScope *scope) { return scope->world->scenario->settings.strict_rfc; }
 SimTime model_end(const ModelScope *scope) { return scope->world->end; }
+SimTime model_duration(const ModelScope *scope) { return world_duration(scope->world); }
 Random *model_random(ModelScope *scope) { return &scope->random; }
 
 uint32_t model_serial(ModelScope *scope) { return scope->world->models->serial++; }
@@ -209,6 +238,12 @@ void model_own(ModelScope *scope, const char *metric, double value)
     note_add(scope->world, metric, scope->section->name, value, 0);
 }
 
+void model_instant(ModelScope *scope, const char *metric, SimTime time)
+{
+    if (time >= 0)
+        model_own(scope, metric, scenario_seconds(scope->world, time));
+}
+
 void model_value(ModelScope *scope, const char *metric, double value)
 {
     model_own(scope, metric, value);
@@ -265,7 +300,7 @@ static void accounts_report(World *world)
 static void sample_add(World *world, guint first, const char *name, double value)
 {
     GArray *series = world->result->series;
-    SeriesRow row = { result_text(world->result, name), (double)world->now / 1e9, 0 };
+    SeriesRow row = { result_text(world->result, name), scenario_seconds(world, world->now), 0 };
     guint i = first;
     while (i < series->len && g_array_index(series, SeriesRow, i).name != row.name) i++;
     if (i == series->len) g_array_append_val(series, row);

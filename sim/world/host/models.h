@@ -8,6 +8,8 @@ typedef struct Models {
     Ipc *ipc;
     Carrier *carrier;           /* transports the protocol's messages, such as RPC; NULL: plain datagrams */
     PacketCounts packets;       /* World.counters does not include them */
+    PacketCounts settled;       /* `packets` at the origin */
+    PacketCounts measured;      /* the result of models_measured_packets() */
     struct Sequence *sequence;  /* NULL: no events are recorded for sequence charts or a trace */
     struct OverlayRoutes *routes;       /* NULL: the overlay has no graph */
     GPtrArray *built;           /* for each section in scenario->models: the object that its build() has returned */
@@ -18,6 +20,12 @@ typedef struct Models {
     GArray *sums;               /* array of Sum: the sum of each metric over all sections */
     GHashTable *ports;          /* the ports in use, each stored as host << 32 | port */
 } Models;
+
+/* Starts the sections of a run that has settled.  Only a carrier runs before the origin. */
+void models_origin(World *world);
+
+/* Returns the packets since the origin; needs World.models, which owns the result. */
+const PacketCounts *models_measured_packets(World *world);
 
 void models_settle(World *world);                           /* runs the processes that are ready, if there are any */
 void models_report(World *world);                           /* adds the metrics of the models to the recorder */

@@ -5,13 +5,15 @@
 
 #include "world/changes.h"
 #include "world/host/models.h"
+#include "world/settle/origin.h"
 
 enum { STEPS_PER_PACKET = 8 };  /* the table `step` may have this many times more rows than the table `packet` */
 
 typedef struct Sequence {
     uint32_t sent;              /* number of packets sent so far */
     uint32_t removed;           /* number of old packets that were removed from the table `packet` */
-    GArray *numbers;            /* array of uint32_t: maps the index of a packet to its serial number (from 1) */
+    GArray *numbers;            /* array of uint32_t: maps the index of a packet to its serial number (from 1);
+                                 * 0 if it was sent before the origin */
     GString *label;
 } Sequence;
 
@@ -32,7 +34,7 @@ static void put_text(FILE *file, const char *text)
 static void put_line(const World *world, const IpcEvent *event)
 {
     FILE *file = world->trace;
-    fprintf(file, "%" PRId64 "\t%s\t%u", event->time, event->event, event->node);
+    fprintf(file, "%" PRId64 "\t%s\t%u", scenario_time(world, event->time), event->event, event->node);
     put_text(file, event->process);
     put_text(file, event->object);
     fprintf(file, "\t%" PRIu64 "\t%" PRIu64, event->message, event->number);
@@ -77,14 +79,17 @@ static void steps_remove(GArray *steps, guint count)
 static void event_seen(void *data, const IpcEvent *event)
 {
     World *world = data;
+    if (world_is_settling(world))
+        return;
+
     RunResult *result = world->result;
     if (world->trace) put_line(world, event);
     guint old;
     if (!has_room(world, result->steps, (uint64_t)world->recording.sequence * STEPS_PER_PACKET, &old)) return;
     if (old) steps_remove(result->steps, old);
-    StepRow row = { event->time, result_text(result, event->event), event->node, result_text(result, event->process),
-                    result_text(result, event->object), event->message, event->number,
-                    result_text(result, event->reason) };
+    StepRow row = { scenario_time(world, event->time), result_text(result, event->event), event->node,
+                    result_text(result, event->process), result_text(result, event->object), event->message,
+                    event->number, result_text(result, event->reason) };
     g_array_append_val(result->steps, row);
 }
 
@@ -102,7 +107,7 @@ static void row_add(World *world, const Packet *packet, const char *label)
     world->models->sequence->removed += old;
     PacketRow row = { result_text(result, packet->library->name), result_text(result, kind_of(packet)),
                       *label ? result_text(result, label) : NULL, packet->from, packet->to, packet->size,
-                      result_text(result, "under-way"), world->now, -1 };
+                      result_text(result, "under-way"), scenario_time(world, world->now), -1 };
     g_array_append_val(result->packets, row);
 }
 
@@ -112,7 +117,7 @@ static void row_end(World *world, uint32_t number, PacketFate fate)
     if (number <= removed || number - removed > world->result->packets->len) return;
     PacketRow *row = &g_array_index(world->result->packets, PacketRow, number - removed - 1);
     row->fate = result_text(world->result, fate == PACKET_ARRIVED ? "arrived" : "lost");
-    row->ended = world->now;
+    row->ended = scenario_time(world, world->now);
 }
 
 static void packet_line(World *world, const Packet *packet, uint32_t number, PacketFate fate, const char *label)
@@ -128,11 +133,14 @@ static void packet_line(World *world, const Packet *packet, uint32_t number, Pac
 static void packet_seen(void *data, const Packet *packet, uint32_t index, PacketFate fate)
 {
     World *world = data;
+    if (world_is_settling(world))
+        return;
+
     Sequence *sequence = world->models->sequence;
     g_string_truncate(sequence->label, 0);
+    if (index >= sequence->numbers->len) g_array_set_size(sequence->numbers, index + 1);
     if (fate == PACKET_SENT) {
         ipc_packet_label(world->models->ipc, packet, sequence->label);
-        if (index >= sequence->numbers->len) g_array_set_size(sequence->numbers, index + 1);
         g_array_index(sequence->numbers, uint32_t, index) = ++sequence->sent;
         row_add(world, packet, sequence->label->str);
     }

@@ -14,6 +14,7 @@
 #include "world/live/live_overlay.h"
 #include "world/modules.h"
 #include "world/real/real.h"
+#include "world/settle/origin.h"
 #include "world/timers.h"
 
 typedef struct Detection {
@@ -147,7 +148,7 @@ void detection_count(World *world, NodeId observer, NodeId other)
     if (world->real) real_detected(world, other);
     if (world->now < world->warmup || !world->detection->first) return;
     const Outage *outage = outage_at(world, other, world->now);
-    verdict_add(world, (VerdictRow){ world->now, observer, other, outage != NULL });
+    verdict_add(world, (VerdictRow){ scenario_time(world, world->now), observer, other, outage != NULL });
     if (!outage) {
         world->seen.detections.wrong++;
         return;

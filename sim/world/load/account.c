@@ -6,6 +6,7 @@
 #include "core/memory.h"
 #include "world/publications.h"
 #include "workload/publish.h"
+#include "world/settle/origin.h"
 
 /* Smaller bursts distort a utilization too little to give up the end of the other workloads for them. */
 #define BURST_SHARE_MIN 0.1
@@ -55,7 +56,7 @@ static bool shapes_load(const World *world, guint workload)
     return count > QUARTERS && own >= BURST_SHARE_MIN * all;
 }
 
-/* Returns the longest period of the bursts that go on from `first` to `last`; 0 if there are none. */
+/* Returns the longest period of the bursts that go on between two scenario times; 0 if there are none. */
 static SimTime burst_period(const World *world, SimTime first, SimTime last)
 {
     const GPtrArray *parts = world->scenario->workloads;
@@ -80,7 +81,7 @@ static SimTime burst_period(const World *world, SimTime first, SimTime last)
 static void align_with_bursts(const World *world, LoadPeriod *period)
 {
     SimTime first = period->marks[0], last = period->marks[QUARTERS];
-    SimTime length = burst_period(world, first, last);
+    SimTime length = burst_period(world, scenario_time(world, first), scenario_time(world, last));
     bool is_long = last - first >= LOAD_PERIOD_MIN;
     if (!length || (!is_long && length > last - first))
         return;

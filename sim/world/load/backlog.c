@@ -4,6 +4,7 @@
 #include "world/load/backlog.h"
 
 #include "protocol/answers.h"
+#include "world/settle/origin.h"
 #include "world/shard.h"
 #include "world/sites/links.h"
 #include "world/transport/access.h"
@@ -160,8 +161,8 @@ void backlog_sample(World *world)
     if (!world->access || !world->scenario->record.courses)
         return;
 
-    SeriesRow rows[] = { { "upload_queue_max_ms", (double)world->now / 1e9, 0 },
-                         { "upload_queue_mean_ms", (double)world->now / 1e9, 0 } };
+    SeriesRow rows[] = { { "upload_queue_max_ms", scenario_seconds(world, world->now), 0 },
+                         { "upload_queue_mean_ms", scenario_seconds(world, world->now), 0 } };
     g_auto(GStrv) drawn = parse_list(world->scenario->record.courses);
     if (!g_strv_contains((const char *const *)drawn, rows[0].name) &&
         !g_strv_contains((const char *const *)drawn, rows[1].name))

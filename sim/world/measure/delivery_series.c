@@ -7,6 +7,7 @@
 #include "world/modules.h"
 #include "world/recorder.h"
 #include "world/sets/sets.h"
+#include "world/settle/origin.h"
 
 extern const Metric metric_delivery, metric_latency, metric_messages;
 
@@ -23,8 +24,7 @@ typedef struct Courses {
 
 static Deliveries *step_of(const World *world, const PublicationState *publication, uint32_t part)
 {
-    uint32_t step = (uint32_t)((__int128)publication->public.published * SERIES_STEPS / MAX(world->end, 1));
-    Deliveries **cell = &world->courses->steps[part * SERIES_STEPS + MIN(step, SERIES_STEPS - 1)];
+    Deliveries **cell = &world->courses->steps[part * SERIES_STEPS + series_step_of(world, publication)];
     if (!*cell)
         *cell = g_new0(Deliveries, 1);
     return *cell;
@@ -93,7 +93,7 @@ static void part_report(World *world, uint32_t part, GHashTable *taken)
                 !(courses->complete && g_strv_contains((const char *const *)courses->asked, metric->name)))
                 continue;
             SeriesRow row = { part ? metric_in_part(world, metric->name, part) : metric->name,
-                              (double)series_time(world, s) / 1e9, metric->value };
+                              scenario_seconds(world, series_time(world, s)), metric->value };
             if (!g_hash_table_contains(taken, row.name))
                 g_array_append_val(world->result->series, row);
         }
@@ -102,7 +102,7 @@ static void part_report(World *world, uint32_t part, GHashTable *taken)
 
 void courses_report(World *world)
 {
-    if (!world->courses || world->end == 0)
+    if (!world->courses || world_duration(world) == 0)
         return;
 
     const GArray *series = world->result->series;

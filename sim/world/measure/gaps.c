@@ -7,6 +7,7 @@
 #include "scenario/effect/effects.h"
 #include "world/availability.h"
 #include "world/modules.h"
+#include "world/settle/origin.h"
 
 #define NEARLY_CERTAIN (1 - 1e-9) /* this quantile stands for the maximum, which not every distribution has */
 
@@ -54,7 +55,7 @@ static bool may_strike_after(const World *world, const Part *failure, SimTime ti
         latest = (double)(ends ? failure_until(*(const SimTime *)(config + until->offset)) : SIM_NEVER);
     }
 
-    return latest > (double)time && earliest <= (double)world->end;
+    return latest > (double)scenario_time(world, time) && earliest <= (double)world_duration(world);
 }
 
 static bool has_failure_after(const World *world, SimTime time)
@@ -196,14 +197,14 @@ static void gaps_prepare(World *world)
     /* On sockets, the agents do not report deliveries after the deadline. */
     if (world->scenario->settings.run_on == RUN_ON_SOCKETS && world->scenario->settings.deadline >= 0)
         return;
-    if (!has_failure_after(world, planned ? world->publications[0].public.published : 0))
+    if (!has_failure_after(world, planned ? world->publications[0].public.published : world_origin(world)))
         return;
 
     Gaps *gaps = world->gaps = g_new0(Gaps, 1);
     gaps->longest = -1;
     gaps->received = big_new(world->nodes, sizeof(SimTime));
     for (NodeId v = 0; v < world->nodes; v++)
-        gaps->received[v] = up_during(world, v, 0, world->end) ? -1 : SIM_NEVER;
+        gaps->received[v] = up_during(world, v, world_origin(world), world->end) ? -1 : SIM_NEVER;
 
     gaps->schedules = g_new0(Schedule, (size_t)world->group_count * SCHEDULES_PER_GROUP);
     for (uint32_t i = 0; i < planned; i++)

@@ -17,6 +17,7 @@
 #include "world/protocol_metrics.h"
 #include "world/recorder.h"
 #include "world/sets/sets.h"
+#include "world/settle/origin.h"
 #include "world/shard.h"
 
 /* The values of a measure in some time.  A counter uses only `count`. */
@@ -62,7 +63,8 @@ static uint32_t step_now(const World *world)
     if (G_LIKELY(world->now > measures->after && world->now <= measures->until))
         return measures->step;
 
-    uint32_t step = world->now > 0 ? (uint32_t)(((__int128)world->now * SERIES_STEPS - 1) / MAX(world->end, 1)) : 0;
+    __int128 now = scenario_time(world, world->now);
+    uint32_t step = now > 0 ? (uint32_t)((now * SERIES_STEPS - 1) / MAX(world_duration(world), 1)) : 0;
     measures->step = step = MIN(step, SERIES_STEPS - 1);
     measures->after = step ? series_time(world, step - 1) : -1;
     measures->until = series_time(world, step);
@@ -83,6 +85,9 @@ static void tally_add(Tally *tally, double value)
 /* Adds `value` to a measure, or `amount` to a counter. */
 static void quantity_add(const World *world, Quantity *quantity, Table table, double value, uint64_t amount)
 {
+    if (world_is_settling(world))
+        return;
+
     if (world->recording.series && is_counter(table))
         quantity->steps[step_now(world)].count += amount;
     else if (world->recording.series)
@@ -174,7 +179,7 @@ static double tally_mean(const Tally *tally)
 
 static void series_row(const World *world, const char *name, uint32_t step, double value)
 {
-    SeriesRow row = { name, (double)series_time(world, step) / 1e9, value };
+    SeriesRow row = { name, scenario_seconds(world, series_time(world, step)), value };
     g_array_append_val(world->result->series, row);
 }
 

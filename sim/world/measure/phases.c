@@ -3,9 +3,10 @@
 
 #include "scenario/effect/effects.h"
 #include "world/changes.h"
+#include "world/settle/origin.h"
 #include "world/transport/disturbance.h"
 
-/* The period [start, end); either may be SIM_NEVER. */
+/* The period [start, end) in scenario time; either may be SIM_NEVER. */
 typedef struct {
     SimTime start, end;
 } FailureWindow;
@@ -67,9 +68,9 @@ static GHashTable *changes_by_section(const World *world)
 
         if (change->up) {
             section->repairs++;
-            section->last_repair = change->time;
+            section->last_repair = scenario_time(world, change->time);
         } else if (section->failures++ == 0) {
-            section->first_failure = change->time;
+            section->first_failure = scenario_time(world, change->time);
         }
     }
     return sections;
@@ -125,7 +126,7 @@ void phases_measure(World *world)
 
     for (guint i = 0; i < world->publishing->due->len; i++) {
         const PublicationState *publication = publication_due(world, i);
-        SimTime time = publication->public.published;
+        SimTime time = scenario_time(world, publication->public.published);
         if (!publication->counted || publication->skipped)
             continue;
 

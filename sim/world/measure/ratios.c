@@ -9,6 +9,7 @@
 #include "scenario/own/own.h"
 #include "world/measure/rows.h"
 #include "world/recorder.h"
+#include "world/settle/origin.h"
 
 static const char *name_with(RunResult *result, const char *name, const char *part)
 {
@@ -86,6 +87,6 @@ void ratios_report(World *world)
     const GPtrArray *ratios = world->scenario->ratios;
     for (guint i = 0; ratios && i < ratios->len; i++) {
         metrics_divide(world->result, ratios->pdata[i], (double)MAX(world->end - world->warmup, 0) / 1e9);
-        series_divide(world->result, ratios->pdata[i], (double)world->end / 1e9 / SERIES_STEPS);
+        series_divide(world->result, ratios->pdata[i], scenario_seconds(world, world->end) / SERIES_STEPS);
     }
 }

@@ -12,6 +12,7 @@
 #include "world/modules.h"
 #include "world/recorder.h"
 #include "world/sets/sets.h"
+#include "world/settle/origin.h"
 
 extern const Metric metric_shape;
 
@@ -121,7 +122,7 @@ static void value_report(World *world, int which, double final)
         return;
 
     for (uint32_t s = 0; s < world->shape->sampled; s++) {
-        SeriesRow point = { name, (double)series_time(world, s) / 1e9, world->shape->steps[s].of[which] };
+        SeriesRow point = { name, scenario_seconds(world, series_time(world, s)), world->shape->steps[s].of[which] };
         if (!isnan(point.value))
             g_array_append_val(world->result->series, point);
     }

@@ -10,6 +10,7 @@
 #include "world/modules.h"
 #include "world/publications.h"
 #include "world/remarks.h"
+#include "world/settle/origin.h"
 
 enum {
     MAX_ROWS = 200000,
@@ -117,6 +118,9 @@ static bool window_add(MessageLog *log, SimTime now)
 /* Returns the serial of the new row; 0 if the message gets none. */
 static uint64_t row_add(World *world, const Hop *hop, const Message *message)
 {
+    if (world_is_settling(world))
+        return 0;
+
     MessageLog *log = world->message_log;
     bool is_landmark = landmark_add(world, hop, message);
     if (!is_landmark && !window_add(log, world->now))
@@ -224,12 +228,12 @@ static void remark_limit(World *world)
     if (log->complete_from < 0 && log->complete_until < 0)
         return;
 
-    SimTime from = MAX(log->complete_from, 0);
+    SimTime from = MAX(log->complete_from, world_origin(world));
     SimTime until = log->complete_until < 0 ? world->end : log->complete_until;
     run_remark(world, REMARK_SEQUENCE_LIMIT,
                "[record] sequence stores at most %d,000 messages, and is complete only from %.5g s to %.5g s; to "
                "record all, use fewer nodes or a shorter run",
-               MAX_ROWS / 1000, (double)from / SIM_S, (double)until / SIM_S);
+               MAX_ROWS / 1000, scenario_seconds(world, from), scenario_seconds(world, until));
 }
 
 void message_log_report(World *world)
@@ -250,8 +254,8 @@ void message_log_report(World *world)
             .receiver = row->to,
             .bytes = row->size,
             .fate = result_text(world->result, fates[row->fate]),
-            .sent = row->sent,
-            .ended = row->ended,
+            .sent = scenario_time(world, row->sent),
+            .ended = scenario_time_or_none(world, row->ended),
         };
         g_array_append_val(world->result->packets, packet);
     }
@@ -265,7 +269,7 @@ void message_log_report(World *world)
 static void find_first_failure(const World *world, MessageLog *log)
 {
     const GArray *changes = world->changes->list;
-    for (guint i = 0; i < changes->len && log->failure <= 0; i++) {
+    for (guint i = 0; i < changes->len && log->failure <= world_origin(world); i++) {
         const Change *change = &g_array_index(changes, Change, i);
         if (!change->up && change->time <= world->end)
             log->failure = change->time;

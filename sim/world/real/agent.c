@@ -15,6 +15,7 @@
 #include "world/protocol_metrics.h"
 #include "world/real/real_private.h"
 #include "world/recorder.h"
+#include "world/settle/marks.h"
 #include "world/sites/sites.h"
 #include "world/timers.h"
 
@@ -44,7 +45,12 @@ static void handle(World *world, const Event *event)
     case EVENT_WORKLOAD: publication_make(world, event->word); break;
     case EVENT_TIMER: world_timer_fire(world, event); break;
     case EVENT_SAMPLE: g_array_append_val(real->samples, world->counters); break;
-    case EVENT_MARK: case EVENT_NODE: break;
+    case EVENT_MARK:
+        if (event->word != MARK_ORIGIN) break;
+        real->tally.settled = world->counters;
+        recorder_warmup(world);
+        break;
+    case EVENT_NODE: break;
     case EVENT_MESSAGE:
         if (is_transmitted(world, event)) sockets_send(world, event);
         else node_receive(world, event->to, event->from, event->word);

@@ -13,6 +13,7 @@
 #include "world/protocol_metrics.h"
 #include "world/real/real_private.h"
 #include "world/recorder.h"
+#include "world/settle/marks.h"
 #include "world/sites/sites.h"
 
 /* The process of an agent and the connection to it.  `process` is 0 if the agent runs on another machine. */
@@ -112,6 +113,7 @@ static bool agents_finish(World *world, const Agent *agents, uint32_t count)
 static void tally_add(Tally *sum, const Tally *more)
 {
     counters_add(&sum->counters, &more->counters, 1);
+    counters_add(&sum->settled, &more->settled, 1);
     detections_add(&sum->detections, &more->detections);
     sum->more_copies += more->more_copies;
     sum->in_flight += more->in_flight;
@@ -255,7 +257,12 @@ static void handle(World *world, const Event *event)
         if (sample < samples->len) counters_set(world, &g_array_index(samples, Counters, sample));
         recorder_sample(world);
         break;
-    case EVENT_MARK: case EVENT_NODE: case EVENT_TIMER: case EVENT_MESSAGE: break;
+    case EVENT_MARK:
+        if (event->word != MARK_ORIGIN) break;
+        counters_set(world, &world->real->tally.settled);
+        recorder_origin(world);
+        break;
+    case EVENT_NODE: case EVENT_TIMER: case EVENT_MESSAGE: break;
     }
 }
 

@@ -19,6 +19,7 @@ typedef struct {
 /* The counts of one agent.  The agent sends this struct as it is in memory, because all agents run the same program. */
 typedef struct {
     Counters counters;
+    Counters settled;           /* the counters at the end of settling */
     Detections detections;      /* only the counts of detector messages and of repairs are used */
     int64_t more_copies;        /* as in Recorder */
     uint64_t in_flight;         /* number of messages in flight at the end of the run */

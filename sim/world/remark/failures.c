@@ -7,6 +7,7 @@
 #include "world/failure_scope.h"
 #include "world/publications.h"
 #include "world/remarks.h"
+#include "world/settle/origin.h"
 #include "world/transport/link_rules.h"
 
 /* If `chance` is true, single runs may have this remark by chance. */
@@ -77,9 +78,9 @@ void remarks_of_plan(const FailureScope *scope, const Part *failure)
     uint32_t left = scope->offered - scope->spared;
     bool exact = !isnan(count) || !isnan(share) || scope->listed;
     bool chance = !exact && !part_has_trait(world->scenario, failure, TRAIT_NOT_RANDOM);
-    g_autofree char *end = format_duration(world->end), *begin = format_duration(begin_of(failure));
+    g_autofree char *end = format_duration(world_duration(world)), *begin = format_duration(begin_of(failure));
 
-    if (begin_of(failure) > world->end)
+    if (begin_of(failure) > world_duration(world))
         remark(world, scope->name, false, "hit nothing: it begins at %s, after the run ends (%s).", begin, end);
     else if (spares_many(scope, count))
         remark(world, scope->name, false,
@@ -131,7 +132,7 @@ static SimTime delivered_by(const World *world)
 static void remark_links(World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
-    if (!world->graph || world->scenario->mesh.variant || world->warmup)
+    if (!world->graph || world->scenario->mesh.variant || world->warmup > world_origin(world))
         return;
 
     for (uint32_t i = 0; i < network->link_count; i++) {
@@ -169,7 +170,7 @@ void remarks_of_failures(World *world)
         const Change *first = summary->first;
         if (!first || first->up)
             continue;
-        g_autofree char *begin = format_duration(first->time);
+        g_autofree char *begin = format_duration(scenario_time(world, first->time));
         if (!summary->matters)
             remark(world, first->failure, true, "changed nothing: %s.",
                    first->type == CHANGE_LINK ? "its nodes are not neighbors in the overlay"

@@ -6,6 +6,7 @@
 #include "world/messages/log.h"
 #include "world/messages/names.h"
 #include "world/publications.h"
+#include "world/settle/origin.h"
 #include "world/why/witness.h"
 
 void message_dropped(World *world, const Drop *drop)
@@ -23,10 +24,10 @@ void message_dropped(World *world, const Drop *drop)
     if (world->message_log)
         message_log_dropped(world, drop);
 
-    if (!world->trace || !world->recording.trace_drops)
+    if (!world->trace || !world->recording.trace_drops || world_is_settling(world))
         return;
     const Message *m = drop->message;
-    (void)fprintf(world->trace, "%" G_GINT64_FORMAT "\tdrop\t%u\t%u\t%u\t%u\t%u\t%u", world->now, drop->to,
+    (void)fprintf(world->trace, "%" G_GINT64_FORMAT "\tdrop\t%u\t%u\t%u\t%u\t%u\t%u", scenario_time(world, world->now), drop->to,
                   drop->from, m->kind, m->publication, m->hops, m->size);
     trace_end_message_line(world, m, cause_name((int)drop->reason));
 }

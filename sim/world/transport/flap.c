@@ -5,6 +5,7 @@
 
 #include "core/residual.h"
 #include "world/modules.h"
+#include "world/settle/origin.h"
 #include "world/transport/pair_table.h"
 
 /* An item of Cuts.flaps. */
@@ -17,7 +18,7 @@ typedef struct {
 
 typedef struct {
     Random random;      /* draws the later periods */
-    SimTime begin, end; /* end is 0 until the first period is drawn */
+    SimTime begin, end; /* scenario times; end is 0 until the first period is drawn */
     bool up;
 } Period;
 
@@ -87,7 +88,7 @@ const char *flap_failure(const World *world, NodeId a, NodeId b)
 {
     for (guint i = 0; i < world->cuts.flaps->len; i++) {
         const Flap *flap = &g_array_index(world->cuts.flaps, Flap, i);
-        if (pair_is_down(flap, MIN(a, b), MAX(a, b), world->now))
+        if (pair_is_down(flap, MIN(a, b), MAX(a, b), scenario_time(world, world->now)))
             return flap->failure;
     }
     return NULL;

@@ -9,6 +9,7 @@
 #include "world/failure_scope.h"
 #include "world/modules.h"
 #include "world/publications.h"
+#include "world/settle/origin.h"
 #include "world/timers.h"
 #include "world/transport/access.h"
 #include "world/transport/drop.h"
@@ -41,7 +42,7 @@ void failure_pause_nodes(FailureScope *scope, const NodeId *nodes, uint32_t coun
     failure_disturb(scope, &(Disturbance){ .kind = PAUSE_KIND, .nodes = nodes, .count = count }, at, until);
     if (world->scenario->models->len)
         failure_remark(scope, "does not stop the processes of the communication models, only protocol and overlay");
-    if (!count || at > world->end)
+    if (!count || at > failure_end(scope))
         return;
 
     if (!world->pauses) {
@@ -54,7 +55,7 @@ void failure_pause_nodes(FailureScope *scope, const NodeId *nodes, uint32_t coun
         if (!*sleeper)
             *sleeper = g_new0(NodePauses, 1);
         list_grow((*sleeper)->spans, (*sleeper)->span_count, (*sleeper)->span_capacity);
-        (*sleeper)->spans[(*sleeper)->span_count++] = (PauseSpan){ at, until };
+        (*sleeper)->spans[(*sleeper)->span_count++] = (PauseSpan){ engine_time(world, at), engine_time(world, until) };
     }
 }
 

@@ -8,6 +8,7 @@
 #include "world/availability.h"
 #include "world/halt.h"
 #include "world/load/overload.h"
+#include "world/settle/origin.h"
 #include "world/why/timing.h"
 
 /* ---- one run ---- */
@@ -50,7 +51,7 @@ AblationRun *ablation_run(Ablation *ablation, const Scenario *scenario, const Re
     World *world = &run->world;
     *world = world_prepared(scenario, seed_of_run(&ablation->run), recording);
     world->result = run->result = result_new();
-    world->warmup = ablation->warmup;
+    world->warmup = engine_time(world, ablation->warmup);
     world->witness = witness;
 
     if (!world_set_up(world, error))

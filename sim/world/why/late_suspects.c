@@ -10,6 +10,7 @@
 #include "scenario/node_names.h"
 #include "world/load/overload.h"
 #include "world/load/use.h"
+#include "world/settle/origin.h"
 #include "world/why/late.h"
 
 /* Each suspect costs a run, so their number is limited.  LIMITS_EACH are chosen by time, and as many by utilization. */
@@ -118,7 +119,7 @@ static void workloads_add(const World *world, const uint64_t *slow, GArray *susp
     for (guint w = 1; w < sections->len + world->protocol->publishes; w++)
         own = slow[w] > slow[own] ? w : own;
 
-    g_autofree char *end = g_strdup_printf("%" G_GINT64_FORMAT " ns", world->end);
+    g_autofree char *end = g_strdup_printf("%" G_GINT64_FORMAT " ns", world_duration(world));
     for (guint w = 0; w < MIN(sections->len, SELECTION_WORKLOADS) && added < WORKLOADS_MAX; w++) {
         const Part *part = sections->pdata[w];
         if (w == own || !params_find(part->variant->params, "publications"))

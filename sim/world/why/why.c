@@ -5,6 +5,7 @@
 #include "core/error.h"
 #include "scenario/node_names.h"
 #include "world/availability.h"
+#include "world/settle/origin.h"
 #include "world/why/blame.h"
 #include "world/why/late.h"
 #include "world/why/low_parameter.h"
@@ -162,7 +163,7 @@ static Why *why_new(const World *world)
 {
     Why *why = g_new(Why, 1);
     *why = (Why){ .nodes = world->nodes,
-                  .end = world->end,
+                  .end = world_duration(world),
                   .deadline = world->scenario->settings.deadline,
                   .several_workloads = world->scenario->workloads->len + world->protocol->publishes > 1,
                   .culprits = g_array_new(FALSE, FALSE, sizeof(Culprit)) };
@@ -181,6 +182,30 @@ static Why *why_new(const World *world)
         why->parents = g_new0(NodeId, world->nodes);
     }
     return why;
+}
+
+static void blame_to_scenario_time(const World *world, Blame *blame)
+{
+    if (blame->node != NODE_NONE && (blame->cause == DROP_NODE_DOWN || blame->cause == CAUSE_PAUSE))
+        blame->time = scenario_time_or_none(world, blame->time);
+}
+
+static void answer_to_scenario_time(const World *world, Why *why)
+{
+    for (NodeId v = 0; why->blames && v < why->nodes; v++)
+        blame_to_scenario_time(world, &why->blames[v]);
+
+    Story *story = why->story;
+    if (!story)
+        return;
+
+    story->published = scenario_time(world, story->published);
+    blame_to_scenario_time(world, &story->blame);
+    for (guint i = 0; story->copies && i < story->copies->len; i++) {
+        Copy *copy = &g_array_index(story->copies, Copy, i);
+        copy->sent = scenario_time_or_none(world, copy->sent);
+        copy->ended = scenario_time_or_none(world, copy->ended);
+    }
 }
 
 static bool has_publications(const Ablation *ablation, GError **error)
@@ -241,6 +266,7 @@ Why *why_run(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GE
             return NULL;
     }
 
+    answer_to_scenario_time(world, why);
     why->result = g_steal_pointer(&ablation->real->result);
     return g_steal_pointer(&why);
 }

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The events of the class EVENT_MARK: instants at which a measurement begins. */
+#pragma once
+#include "world/world_private.h"
+
+/* The values of Event.word. */
+typedef enum {
+    MARK_ORIGIN,  /* settling ends; only in a run that settles */
+    MARK_WARMUP,  /* the warm-up ends; only if that is after the origin */
+    MARK_OVERLAY, /* a dynamic overlay is recorded for the figures */
+} MarkKind;
+
+/* With several threads, call it on the World of the whole run, after adding their counters. */
+void mark_handle(World *world, MarkKind mark);
