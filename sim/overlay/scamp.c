@@ -326,4 +326,5 @@ MESSAGE_KINDS(overlay_scamp,
     { SUBSCRIBE, "subscription" },
     { COPY, "forwarded-subscription" },
     { HEARTBEAT, "heartbeat" },
+    { RENEW, "renewal" },
     { REPLACE, "replace" })
