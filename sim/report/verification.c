@@ -12,6 +12,7 @@
 static const char *const compared[] = { "delivery_ratio", "messages", "latency_p50_ms", "latency_p99_ms" };
 
 #define MOST_DELAY 0.05         /* a reliable machine delays messages by at most 5 % of their latency */
+#define TOLERANCE 0.05          /* results agree within this part of the simulated value; shares: of 100 % */
 #define MOST_LOST 0.001         /* a reliable machine loses at most 0.1 % of the datagrams */
 #define CLOCK_SHOWN_MS 0.1      /* the text does not mention smaller differences between the clocks */
 #define WAITS_SHOWN 0.05        /* the text mentions waits for a processor if they take at least 5 % of the time */
@@ -78,22 +79,51 @@ static void write_paragraph(const char *text, TableStyle style, guint width, GSt
     } else listing_paragraph(text, style, out);
 }
 
-/* If `different` is true, lists the significant differences.  Otherwise lists the metrics without a significant
- * difference. */
-static char *labels(const Block *block, bool different)
+typedef enum { OUTCOME_DIFFERS, OUTCOME_AGREES, OUTCOME_INCONCLUSIVE } MetricOutcome;
+
+/* An equivalence test: agreement needs the whole confidence interval of the difference within the tolerance. */
+static MetricOutcome outcome_of(const Finding *finding)
+{
+    FindingKind kind = finding_kind(finding);
+    if (kind == FINDING_DIFFERENT)
+        return OUTCOME_DIFFERS;
+
+    const Estimate *difference = &finding->paired.difference;
+    double tolerance = TOLERANCE * (measure_is_share(finding->metric) ? 1 : fabs(finding->base.value));
+    bool within = kind == FINDING_UNCLEAR && difference->low >= -tolerance && difference->high <= tolerance;
+    return kind == FINDING_EQUAL || within ? OUTCOME_AGREES : OUTCOME_INCONCLUSIVE;
+}
+
+/* Lists the metrics with this outcome; significant differences come with their values. */
+static char *labels(const Block *block, MetricOutcome outcome)
 {
     g_autoptr(GPtrArray) list = g_ptr_array_new_with_free_func(g_free);
     for (guint m = 0; m < block->metrics; m++) {
         const Finding *finding = &block->findings[m];
-        if (!finding->other.count || (finding_kind(finding) == FINDING_DIFFERENT) != different) continue;
-        g_ptr_array_add(list, different ? finding_clause(finding) : measure_label(finding->metric));
+        if (!finding->other.count || outcome_of(finding) != outcome) continue;
+        g_ptr_array_add(list, outcome == OUTCOME_DIFFERS ? finding_clause(finding) : measure_label(finding->metric));
     }
     return layout_list(list);
 }
 
+static void write_outcomes(const Block *block, GString *text)
+{
+    g_autofree char *differ = labels(block, OUTCOME_DIFFERS);
+    g_autofree char *unclear = labels(block, OUTCOME_INCONCLUSIVE);
+    g_autofree char *agree = labels(block, OUTCOME_AGREES);
+
+    if (*differ)
+        g_string_append_printf(text, "On sockets, %s.  ", differ);
+    if (*unclear)
+        g_string_append_printf(text, "The comparison is inconclusive for %s: a difference of over %.0f" NO_BREAK
+                               "%% is neither shown nor excluded; add replications.  ", unclear, 100 * TOLERANCE);
+    if (*agree)
+        g_string_append_printf(text, "%s is no significant difference in %s.",
+                               text->len ? "There" : "Simulation and measurement agree: there", agree);
+}
+
 static void write_sentence(const Block *block, guint width, GString *out)
 {
-    g_autofree char *differ = labels(block, true), *agree = labels(block, false);
     g_autoptr(GString) text = g_string_new("");
     if (!block->reliable)
         g_string_assign(text, "Unreliable: the machine is overloaded.  Repeat the command when other programs use "
@@ -101,11 +131,8 @@ static void write_sentence(const Block *block, guint width, GString *out)
     else if (!block->metrics || block->findings[0].paired.difference.count < 2)
         g_string_assign(text, "One pair of runs does not show whether the difference is due to chance; "
                               "add replications.");
-    else if (*differ && *agree)
-        g_string_printf(text, "On sockets, %s.  There is no significant difference in %s.", differ, agree);
-    else if (*differ) g_string_printf(text, "On sockets, %s.", differ);
-    else g_string_printf(text, "Simulation and measurement agree: there is no significant difference in %s.", agree);
-    write_paragraph(text->str, block->style, width, out);
+    else write_outcomes(block, text);
+    write_paragraph(g_strchomp(text->str), block->style, width, out);
 }
 
 /* Adds a table cell with the difference in one metric, or with "unreliable" if the measurement is unreliable. */

@@ -3,7 +3,7 @@
 
 #include "results.h"
 
-static double delay_ms, lost, shift;
+static double delay_ms, lost, shift, scatter = 1;
 
 /* `tree` takes the part of the simulation, `mesh` that of the measurement. */
 static void fill(RunResult *result, const RunKey *key)
@@ -11,7 +11,7 @@ static void fill(RunResult *result, const RunKey *key)
     bool measured = strcmp(key->variant, "mesh") == 0;
     double chance = 5 * key->replication;
     synthetic_metric(result, "delivery_ratio", 1, 100, 100);
-    synthetic_metric(result, "messages", 1000 + chance + (measured ? shift + key->replication : 0), NAN, NAN);
+    synthetic_metric(result, "messages", 1000 + chance + (measured ? shift + scatter * key->replication : 0), NAN, NAN);
     synthetic_metric(result, "latency_mean_ms", 100, NAN, NAN);
     synthetic_metric(result, "hops_mean", 4, NAN, NAN);
     if (!measured) return;
@@ -54,11 +54,24 @@ static void chance_is_no_difference(Results *results, gconstpointer unused)
     g_assert_nonnull(strstr(text, "Simulation and measurement agree: there is no significant difference in delivery"));
 }
 
+/* The differences are -100, 0, 100 and so on, and the tolerance is about 50 messages. */
+static void a_wide_interval_is_inconclusive(Results *results, gconstpointer unused)
+{
+    (void)unused;
+    scatter = 100;
+    g_autofree char *text = text_with(results, 0.1, 0, -100);
+    scatter = 1;
+
+    g_assert_nonnull(strstr(text, "inconclusive for messages"));
+    g_assert_null(strstr(text, "agree"));
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
 #define CASE(name) g_test_add("/verification/" #name, Results, NULL, results_set_up, name, results_tear_down)
     CASE(a_disturbed_measurement_has_no_differences);
     CASE(chance_is_no_difference);
+    CASE(a_wide_interval_is_inconclusive);
     return g_test_run();
 }
