@@ -63,13 +63,33 @@ static char *with_measured_variants(const char *bytes, gsize length, const char 
     return g_string_free(added, FALSE);
 }
 
+/* Errors in the added variants cite lines that the file does not have.  This looks for them in the file itself, and
+ * replaces *error if it finds any. */
+static void errors_relocate(const char *bytes, gsize length, const char *path, char *const *overrides, GError **error)
+{
+    g_autoptr(GPtrArray) on_sockets = g_ptr_array_new();
+    for (char *const *setting = overrides; *setting; setting++)
+        g_ptr_array_add(on_sockets, *setting);
+    g_ptr_array_add(on_sockets, "scenario.run-on=sockets");
+    g_ptr_array_add(on_sockets, NULL);
+
+    GError *located = NULL;
+    plan_free(plan_parse(bytes, length, path, (const char *const *)on_sockets->pdata, &located));
+    if (located) {
+        g_clear_error(error);
+        g_propagate_error(error, located);
+    }
+}
+
 static Plan *read_plan(const char *path, char *const *overrides, GError **error)
 {
     g_autofree char *bytes = NULL;
     gsize length;
     if (!plugins_load(error) || !file_read(path, &bytes, &length, error)) return NULL;
     g_autofree char *whole = with_measured_variants(bytes, length, path);
-    return plan_parse(whole, strlen(whole), path, (const char *const *)overrides, error);
+    Plan *plan = plan_parse(whole, strlen(whole), path, (const char *const *)overrides, error);
+    if (!plan && strlen(whole) > length) errors_relocate(bytes, length, path, overrides, error);
+    return plan;
 }
 
 static bool is_measured(const Plan *plan, guint variant)

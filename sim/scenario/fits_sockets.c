@@ -5,7 +5,9 @@
 
 static void refuse(const Making *making, const Keys *keys, const char *key, const char *what)
 {
-    keys_conflict(making_keys(making, "scenario", NULL), "run-on", keys, key,
+    /* If `run-on` comes from the command line, the other key has the line to look at. */
+    const Keys *scenario = making_keys(making, "scenario", NULL);
+    keys_conflict(scenario && keys_line(scenario, "run-on") ? scenario : NULL, "run-on", keys, key,
                   "run-on = sockets does not support %s; remove '%s' or use run-on = simulator", what, key);
 }
 
