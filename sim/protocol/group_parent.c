@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds a parent for a node, and decides which children the node accepts. */
 #include "protocol/group_tree.h"
+#include "protocol/note.h"
 
 enum { CONTROL_BYTES = 20, ENTRY_BYTES = 6, KEY_BYTES = 8, LISTED_MOST = 16 };
 enum { JOINS };                                     /* index in group_counters[] */
@@ -237,6 +238,17 @@ static NodeId other_parent(Node *self, const GroupTree *tree)
         if (is_inner(self, prefix_of(self, node), tree->topic)) return node;
     }
     return degree ? node_neighbor(self, first) : NODE_NONE;
+}
+
+void group_note_orphans(Node *self)
+{
+    const GroupTrees *trees = node_state(self);
+    for (uint32_t t = 0; t < trees->count; t++) {
+        const GroupTree *tree = &trees->trees[t];
+        if (tree->wanted && !tree->root && tree->parent == NODE_NONE && tree->tries > TRIES_MOST)
+            node_note(self, "out-degree", "some nodes found no parent for a stripe, because all nodes that they asked "
+                      "were full.  Set a larger out-degree in [protocol].");
+    }
 }
 
 /* After a refusal, asks another node to become the parent: one of the nodes that the message suggests, or a neighbor if

@@ -116,6 +116,7 @@ void group_child_add(Node *self, GroupTree *tree, NodeId node);
 void group_child_drop(GroupTrees *trees, GroupTree *tree, uint32_t at);
 void group_receive_attach(Node *self, GroupTree *tree, NodeId from, uint32_t topic);
 void group_receive_reject(Node *self, GroupTree *tree, NodeId from, const Message *message);
+void group_note_orphans(Node *self);   /* call it at the end of the run */
 
 /* Reports errors in the configuration. */
 void group_check(const GroupConfig *config, const Keys *keys);

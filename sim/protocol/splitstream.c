@@ -61,7 +61,7 @@ const Protocol protocol_splitstream = {
                 "moves only the former root",
         .params = params, .config_size = sizeof(GroupConfig), .check = check,
     },
-    GROUP_PROTOCOL,
+    GROUP_PROTOCOL, .at_end = group_note_orphans,
 };
 
 MESSAGE_KINDS(protocol_splitstream, GROUP_MESSAGE_NAMES)
