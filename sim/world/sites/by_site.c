@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Two-level overlays.  The overlay's kind builds one cluster inside each site, and a backbone whose nodes are the sites.
  * In a tree, a backbone link joins the roots of two clusters.  In a mesh, the nodes of a cluster take the backbone
- * links in turn, so that no single crash isolates the site. */
+ * links in turn, so that no single crash isolates the site.  If there are too few sites for the degree, pairs of sites
+ * get several links. */
 #include <math.h>
 
 #include "graph/edges.h"
@@ -276,6 +277,44 @@ static void cluster_links_add(const Level *cluster, Edges *edges)
             edges_add(edges, cluster->nodes[v], cluster->nodes[graph->links[i].to]);
 }
 
+/* The number of external links that each site of a mesh should have.  A complete graph has no degree of its own. */
+static uint32_t external_degree(const Hierarchy *hierarchy)
+{
+    enum { SURVIVES_A_CRASH = 2 };
+    const World *world = hierarchy->world;
+    const Overlay *overlay = scenario_overlay(world->scenario);
+    double degree = overlay->degree ? overlay->degree(world->scenario->overlay.config, world->nodes) : 0;
+    bool complete = overlay->degree && overlay->degree(world->scenario->overlay.config, UINT32_MAX) >= UINT32_MAX - 1;
+    return complete ? SURVIVES_A_CRASH : (uint32_t)fmax(round(degree), SURVIVES_A_CRASH);
+}
+
+static bool wants_link(const Level *cluster, uint32_t degree)
+{
+    return cluster->gateways < MIN(degree, cluster->count);
+}
+
+/* Links pairs of sites round-robin, while both have too few external links and a node without one. */
+static void parallel_links_add(Hierarchy *hierarchy, Edges *edges)
+{
+    uint32_t sites = hierarchy->backbone.count;
+    uint32_t degree = external_degree(hierarchy);
+
+    for (bool added = sites <= degree; added;) {
+        added = false;
+        for (uint32_t distance = 1; distance < sites; distance++) {
+            for (uint32_t c = 0; c < sites; c++) {
+                Level *one = &hierarchy->clusters[c];
+                Level *other = &hierarchy->clusters[(c + distance) % sites];
+                if (!wants_link(one, degree) || !wants_link(other, degree))
+                    continue;
+
+                edges_add(edges, gateway_next(one), gateway_next(other));
+                added = true;
+            }
+        }
+    }
+}
+
 static Topology *levels_join(Hierarchy *hierarchy)
 {
     uint32_t nodes = hierarchy->world->nodes;
@@ -295,6 +334,8 @@ static Topology *levels_join(Hierarchy *hierarchy)
         for (uint32_t i = backbone->first[c]; i < backbone->first[c + 1] && backbone->links[i].to < c; i++)
             edges_add(&edges, gateway_next(&clusters[c]), gateway_next(&clusters[backbone->links[i].to]));
     }
+
+    parallel_links_add(hierarchy, &edges);
     return topology_new(nodes, edges_graph(&edges, nodes));
 }
 
