@@ -87,6 +87,8 @@ typedef enum {
     TRAIT_OWN_VERDICTS,       /* with `detects`: its verdicts count in place of the overlay's broken connections */
     TRAIT_DEGREE_BY_UPLOAD,   /* its key `max-degree` follows from a node's upload and the rate of the workloads */
     TRAIT_HOLDS_ALL_IT_SENDS, /* it calls node_hold() for all that it sends later, so memory can be freed sooner */
+    TRAIT_OWN_LINKS,          /* it links to nodes that are not its neighbors in a static overlay, so it gets
+                               * neighbor_down() for every connection that breaks */
 } Trait;
 
 typedef struct {

@@ -80,6 +80,10 @@ const Param network_params[] = {
       NULL },
     { "site-queue", PARAM_SIZE, KEY(site_queue), "unlimited", 0, 0,
       "maximum bytes of datagrams queued at a site's uplink or downlink; further datagrams are dropped", NULL },
+    { "crashed-nodes", PARAM_CHOICE, KEY(crashed_nodes), "reset", 0, 0,
+      "how a crashed node answers on a connection; reset: like the host of a killed process, so a sender notices after "
+      "one round trip; silent: like a host without power, so a sender waits for `connection-timeout` or the restart",
+      "reset|silent" },
     PARAM_END
 };
 
@@ -88,7 +92,7 @@ KEY_CONDITIONS(network_params,
     { "asymmetric", "the latency is a random distribution" },
     { "reorder", "jitter is random or a failure delays messages or sharing = equal" },
     { "sharing", "the network limits bandwidth and protocol.over != connection" },
-    { "connection-timeout", "the overlay is dynamic or protocol.over = connection" },
+    { "connection-timeout crashed-nodes", "the overlay is dynamic or protocol.over = connection" },
     { "queue", "the network limits bandwidth or rate is set or protocol.over = connection" },
     { "processing-queue", "processing is set or send-processing is set" },
     { "routing heal convergence",
@@ -102,7 +106,7 @@ KEY_CONDITIONS(network_params,
 
 KEY_FACTS(network_params,
     { "seed", KEY_NEVER_VARIED, NULL },
-    { "placement asymmetric connection-timeout reorder sharing", KEY_ASSUMPTION, NULL },
+    { "placement asymmetric connection-timeout crashed-nodes reorder sharing", KEY_ASSUMPTION, NULL },
     { "queue processing-queue site-queue", KEY_CAPACITY, "unlimited" },
     { "send-processing processing-queue", KEY_VARIED_IF_WRITTEN, NULL },
     { "placement", KEY_TRY, "random" }, { "placement", KEY_TRY, "distinct" }, { "placement", KEY_TRY, "in-order" },

@@ -57,6 +57,7 @@ typedef struct {
     X(site_links) \
     X(marks) \
     X(live) \
+    X(silence) \
     X(resend) \
     X(connections) \
     X(routing) \

@@ -8,6 +8,7 @@
 #include "detector/settings.h"
 #include "overlay/measures.h"
 #include "protocol/note.h"
+#include "protocol/own_links.h"
 #include "registry/descriptors.h"
 #include "scenario/effect/effects.h"
 #include "world/availability.h"
@@ -187,6 +188,15 @@ void node_found_down(Node *self, NodeId other)
 {
     World *world = self->world;
     if (world->seen.detections.by == DETECTED_BY_PROTOCOL) detection_count(world, self->id, other);
+}
+
+void node_found_broken(Node *self, NodeId other, SimTime heard)
+{
+    const World *world = self->world;
+    SimTime sent = heard - world_latency(world, other, self->id);
+    bool restarted = up_at(world, other, world->now) && !up_during(world, other, sent, world->now);
+    if (!restarted)
+        node_found_down(self, other);
 }
 
 void overlay_found_down(Node *self, NodeId other) { node_found_down(self, other); }

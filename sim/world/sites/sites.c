@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "world/load/path_links.h"
+#include "protocol/own_links.h"
 #include "world/modules.h"
 #include "world/remark/note.h"
 #include "world/remarks.h"
@@ -126,6 +127,16 @@ bool sites_draw(World *world, const NetworkScope *scope, GError **error)
 
     g_prefix_error(error, "[network] sites: ");
     return false;
+}
+
+bool node_overlay_is_by_site(const Node *self)
+{
+    return self->world->sites && self->world->scenario->overlay_settings.by_site;
+}
+
+uint32_t node_site_of(const Node *self, NodeId node)
+{
+    return site_of(self->world, node);
 }
 
 void sites_observe(const World *world, const uint64_t *is_member, Observation *seen)

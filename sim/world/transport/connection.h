@@ -25,6 +25,7 @@ typedef struct Connections {
     struct Host *hosts; /* the connections of each node (connection_state.h); all threads share this array */
     Signals signals;
     uint8_t priority; /* Priority of the message that is being sent */
+    bool own_links;   /* the protocol has TRAIT_OWN_LINKS, and the overlay is static */
     ItemPool flows, queued, incomings, arrived;
     Map waiting;       /* maps incoming_key() to each Incoming that has had to wait for the downlink */
     SimTime idle_gain; /* see connections_idle_gain() */

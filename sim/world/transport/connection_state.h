@@ -119,6 +119,12 @@ static inline uint64_t incoming_key(NodeId node, NodeId from)
     return (uint64_t)node << 32 | from;
 }
 
+/* True if the protocol learns of all its connections, and not only of those along the links of the overlay. */
+static inline bool reports_all_peers(const World *world)
+{
+    return world->connections->own_links || (!world->graph && !world->live);
+}
+
 /* The results are valid until the next call of peer_get() for this node. */
 LinkPeer *peer_find(const World *world, NodeId node, NodeId other); /* NULL: they have had no connection */
 LinkPeer *peer_get(World *world, NodeId node, NodeId other);

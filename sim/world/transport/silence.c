@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/transport/silence.h"
+
+#include "core/memory.h"
+#include "world/availability.h"
+#include "world/modules.h"
+
+/* The period in which a crashed node ignores one connection. */
+typedef struct {
+    SimTime begin, end;
+} Wait;
+
+/* Each node has one, and only its thread uses it. */
+typedef struct Silence {
+    GHashTable *waits; /* maps a sender to its latest Wait; NULL: none yet */
+} Silence;
+
+static Wait *wait_get(Silence *silence, NodeId sender)
+{
+    if (!silence->waits)
+        silence->waits = g_hash_table_new_full(NULL, NULL, NULL, g_free);
+
+    Wait *wait = g_hash_table_lookup(silence->waits, GUINT_TO_POINTER(sender));
+    if (!wait) {
+        wait = g_new(Wait, 1);
+        *wait = (Wait){ -1, -1 };
+        g_hash_table_insert(silence->waits, GUINT_TO_POINTER(sender), wait);
+    }
+    return wait;
+}
+
+SimTime silence_before_reset(World *world, NodeId sender, NodeId down)
+{
+    const Outage *outage = world->silences ? outage_at(world, down, world->now) : NULL;
+    if (!outage || outage->graceful)
+        return 0;
+
+    /* Messages that were in flight when the sender gave up belong to the same connection. */
+    SimTime round_trip = world_latency(world, sender, down) + world_latency(world, down, sender);
+    Wait *wait = wait_get(&world->silences[down], sender);
+    bool continues = wait->begin >= MAX(outage->begin, 0) && world->now - round_trip < wait->end &&
+                     up_during(world, sender, wait->begin, world->now);
+    if (continues)
+        return MAX(wait->end - world->now, 0);
+
+    /* The sender's timeout includes the travel of the message and of the reset. */
+    SimTime timeout = world_after(world, MAX(world->scenario->network.connection_timeout - round_trip, 0));
+    *wait = (Wait){ world->now, MIN(timeout, outage->end) };
+    if (timeout < outage->end && timeout >= world->warmup && timeout <= world->end)
+        world->seen.connections_broken += up_during(world, sender, world->now, timeout);
+    return wait->end - world->now;
+}
+
+bool silence_ended_by_restart(const World *world, NodeId sender, NodeId other)
+{
+    if (!world->silences || !up_at(world, other, world->now))
+        return false;
+
+    SimTime round_trip = world_latency(world, sender, other) + world_latency(world, other, sender);
+    return !up_during(world, other, world->now - round_trip - 1, world->now);
+}
+
+static void silence_prepare(World *world)
+{
+    if (world->scenario->network.crashed_nodes == CRASHED_NODES_SILENT)
+        world->silences = big_new(world->nodes, sizeof(Silence));
+}
+
+static void silence_free(World *world)
+{
+    for (NodeId v = 0; world->silences && v < world->nodes; v++)
+        g_clear_pointer(&world->silences[v].waits, g_hash_table_unref);
+    big_free(world->silences, world->nodes, sizeof(Silence));
+}
+
+const Module module_silence = { .prepare = silence_prepare, .free = silence_free };
