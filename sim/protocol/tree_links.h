@@ -145,11 +145,13 @@ enum {
 
 /* The rows of MESSAGE_KINDS() for the messages that build and repair a tree. */
 #define TREE_CONTROL_NAMES \
-    { TREE_HEARTBEAT, "heartbeat" }, { TREE_ALIVE, "alive" }, { TREE_ATTACH, "attach" }, \
-    { TREE_ACCEPT, "accept" }, { TREE_REJECT, "reject" }, { TREE_REDIRECT, "redirect" }, \
-    { TREE_LEAVE, "leave" }, { TREE_GONE, "gone" }, { TREE_LOOK, "ask-children" }, \
-    { TREE_SHOWN, "children" }, { TREE_PROBE, "probe" }, { TREE_PROBED, "probe-reply" }, \
-    { TREE_FULL, "full" }, { TREE_CLAIM, "claim-root" }
+    { TREE_HEARTBEAT, "heartbeat" }, { TREE_ALIVE, "alive" }, { TREE_ATTACH, "attach" }, { TREE_ACCEPT, "accept" }, \
+        { TREE_REJECT, "reject" }, { TREE_REDIRECT, "redirect" }, { TREE_LEAVE, "leave" }, { TREE_GONE, "gone" }, \
+        { TREE_LOOK, "ask-children" }, { TREE_SHOWN, "children" }, { TREE_PROBE, "probe" }, \
+        { TREE_PROBED, "probe-reply" }, { TREE_FULL, "full" }, \
+    { \
+        TREE_CLAIM, "claim-root" \
+    }
 
 enum { TREE_BITS = 16, TREE_NUMBER_BITS = 24, TREES_MOST = 1 << TREE_BITS };
 enum { TREE_CONTROL_BYTES = 20, TREE_ID_BYTES = 6 };
@@ -162,6 +164,7 @@ typedef struct {
     uint16_t room;  /* hops from the child down to the nearest node with room for a child */
     SimTime heard;
     uint64_t kept;
+    bool pinned; /* true if it could not reach the branch of its site, and so stays here */
 } TreeChild;
 
 /* Records which publications of one source a node has received. */
@@ -204,6 +207,7 @@ typedef struct {
     bool answered;         /* true if such a node has answered in this round */
     SimTime root_since;    /* time at which this node became the root; -1: it is the root of the initial tree */
     SimTime refused_since; /* time at which the root first told this orphan that the tree is full; -1: never */
+    SimTime guided_since;  /* time at which this orphan was first redirected towards its site; -1: never */
     uint64_t claim;        /* timer with which a new root searches for other roots */
 
     TreeSearch *search; /* the running search for a parent, or NULL; owned */

@@ -264,6 +264,7 @@ MESSAGE_KINDS(protocol_tree,
 
 KIND_TRAITS(protocol_tree,
     { TRAIT_LEARNS_NOTHING, NULL },
+    { TRAIT_OWN_LINKS, "repair != none" },
     { TRAIT_DEGREE_BY_UPLOAD, "max-degree = upload and repair != none" })
 
 FAMILY(protocol_tree, "tree", FAMILY_PLAIN,

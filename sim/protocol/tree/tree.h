@@ -6,6 +6,7 @@
  *     tree_repair.c    heartbeats, new parents, loops
  *     tree_room.c      the limit on children
  *     tree_degree.c    the degree of the initial tree
+ *     tree_sites.c     few links between sites
  *     tree_root.c      a new root
  *     tree_join.c      search for a nearby parent
  *     tree_recover.c   missing publications
@@ -45,6 +46,11 @@ enum {
 
 enum { TREE_VALUE_SHIFT = 32 };         /* a control message can carry a node or a number in this part of its word */
 
+/* A flag in Message.word.  TREE_REDIRECT: towards the seeker's site.  TREE_ATTACH: such redirects have failed. */
+enum { TREE_SITE_FLAG = 1 << TREE_BITS };
+
+enum { ROOM_NONE = UINT16_MAX };        /* TreeChild.room if there is no room below a child */
+
 void tree_tell(Node *self, NodeId to, uint8_t kind, uint32_t tree);   /* sends a message without further data */
 static inline bool tree_is_root(Node *self, uint32_t tree) { return tree_view(self, tree)->is_root; }
 TreeChild *tree_child(const TreeView *view, NodeId node);     /* NULL if it is not a child */
@@ -76,14 +82,34 @@ bool tree_is_tied(Node *self, uint32_t tree);                  /* true if this n
 
 void tree_receive_control(Node *self, NodeId from, const Message *message);     /* all messages except publications */
 void tree_timer(Node *self, uint32_t tag);                     /* handles all timers */
+void tree_connection_broken(Node *self, NodeId other);         /* ends the links to this node in all trees */
+
+/* Functions in tree_sites.c.  Without `by-site`, they do nothing and return NODE_NONE or false. */
+
+bool tree_is_remote(const Node *self, NodeId node);            /* true if the node is in another site */
+
+/* For a seeker from another site: returns the child in its site, or else in the nearest site upstream of it. */
+NodeId tree_sites_branch(Node *self, uint32_t tree, NodeId seeker);
+
+/* For a full node: returns the child in its own site that the seeker should ask. */
+NodeId tree_sites_local_child(Node *self, uint32_t tree, NodeId seeker);
+
+/* For a full node: moves a child down if the seeker needs its place.  Returns true if it has done so. */
+bool tree_sites_displace(Node *self, uint32_t tree, NodeId seeker);
+
+void tree_sites_regroup(Node *self, uint32_t tree);            /* hands adopted children over to their branches */
+void tree_sites_trim_path(Node *self, TreeView *view);         /* forgets the ancestors in other sites */
 
 /* Functions in tree_room.c. */
+
+void tree_hand_over(Node *self, uint32_t tree, NodeId child, NodeId parent);   /* drops the child, which asks `parent` */
 
 /* Adds a child that this node has from the start, or has just accepted. */
 TreeChild *tree_child_take(Node *self, TreeView *view, NodeId node);
 
-/* Returns true if this node can accept `seeker` as a child now.  Otherwise tells the seeker where to go. */
-bool tree_make_room(Node *self, uint32_t tree, NodeId seeker);
+/* Returns true if this node can accept `seeker` as a child now.  Otherwise tells the seeker where to go.  With
+ * `any_site`, sites do not matter. */
+bool tree_make_room(Node *self, uint32_t tree, NodeId seeker, bool any_site);
 
 /* Sends TREE_ATTACH or TREE_ALIVE.  They tell how far below this node there is room for a child. */
 void tree_tell_room(Node *self, NodeId to, uint8_t kind, uint32_t tree);
@@ -115,6 +141,7 @@ void tree_seek(Node *self, uint32_t tree, NodeId from, bool improving);
 
 /* Handles the refusal of `from` to become the parent.  Returns false if the refusal does not belong to a search. */
 bool tree_seek_refused(Node *self, uint32_t tree, NodeId from);
+void tree_seek_broken(Node *self, uint32_t tree, NodeId other);        /* a running search stops waiting for this node */
 void tree_seek_end(Node *self, TreeView *view);
 
 void tree_join_receive(Node *self, NodeId from, const Message *message);

@@ -132,6 +132,7 @@ static void view_begin(Node *self, uint32_t tree)
     if (laid_out) children_laid_out(self, tree);
     if (tree_is_root(self, tree)) return;
     if (laid_out) view->parent = parents[node_id(self)];
+    else tree_sites_trim_path(self, view);
     if (view->parent == NODE_NONE) {
         if (config->repair != REPAIR_NONE) tree_orphan(self, tree, true);
         return;
@@ -271,5 +272,6 @@ const Protocol tree_with_repair = {
     .state_size = sizeof(TreeState), .shared_size = sizeof(TreeShared), .heap = heap,
     .fixed_overlay = true, .detects = true, .idle = idle, .copies = tree_copies, .counters = tree_counters,
     .prepare = prepare, .release = tree_release, .start = start, .publish = publish, .receive = receive,
-    .timer = tree_timer, .stop = stop, .fetch = fetch, .at_end = tree_note_crowded,
+    .timer = tree_timer, .neighbor_down = tree_connection_broken,
+    .stop = stop, .fetch = fetch, .at_end = tree_note_crowded,
 };

@@ -237,6 +237,27 @@ void tree_seek_on(Node *self, uint32_t tree)
     else seek_fail(self, tree, false);
 }
 
+void tree_seek_broken(Node *self, uint32_t tree, NodeId other)
+{
+    TreeSearch *search = tree_view(self, tree)->search;
+    if (search->phase != PROBING) {
+        if (search->at == other)
+            seek_fail(self, tree, false);
+        return;
+    }
+
+    for (guint i = 0; i < search->near->len; i++) {
+        const Near *near = &g_array_index(search->near, Near, i);
+        if (near->node != other || near->distance >= 0)
+            continue;
+
+        g_array_remove_index(search->near, i);
+        if (--search->waiting == 0)
+            decide(self, tree);
+        return;
+    }
+}
+
 void tree_improve(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);

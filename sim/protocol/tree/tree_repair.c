@@ -10,11 +10,14 @@
  * Loops: only a node connected to the root accepts a child, and never one from its own path to the root.  If two nodes
  * move at the same time and close a loop, they see themselves in their path: they leave their parent and ask the root.
  *
+ * With `over = connection`, a broken connection has the same effect as a timeout.
+ *
  * A node that starts late or restarts asks its ancestors in the initial tree.
  *
  * Sources: S. Banerjee, B. Bhattacharjee, C. Kommareddy, "Scalable application layer multicast", SIGCOMM 2002
  * (heartbeats); B. Zhang, S. Jamin, L. Zhang, "Host Multicast", INFOCOM 2002 (root paths, loops); M. Yang, Z. Fei, "A
  * proactive approach to reconstructing overlay multicast trees", INFOCOM 2004 (parents chosen in advance). */
+#include "protocol/own_links.h"
 #include "protocol/tree/tree.h"
 
 enum { REDIRECTS_MOST = 64, ROOTED_BIT = TREE_BITS };
@@ -134,6 +137,7 @@ static bool candidate_at(Node *self, uint32_t tree, uint32_t i, NodeId *node)
     else if (i - 1 == MAX(known, 1)) *node = view->root;
     else if (i - 2 == MAX(known, 1) && config->new_root) *node = view->heir;
     else return false;
+    if (i == 1 && *node != NODE_NONE && tree_is_remote(self, *node)) *node = NODE_NONE;
     if (*node == node_id(self) || (i > 2 && *node == view->asked)) *node = NODE_NONE;
     return true;
 }
@@ -191,7 +195,7 @@ void tree_move(Node *self, uint32_t tree, NodeId first, bool parent_answers)
     view->candidate = view->redirects = view->silent_rounds = view->backoff = 0;
     view->asked = NODE_NONE;
     view->answered = false;
-    view->refused_since = -1;
+    view->refused_since = view->guided_since = -1;
     tree_beat(self, tree);      /* tell the children at once, so that no descendant accepts this node as a child */
     if (first == NODE_NONE) tree_ask_next(self, tree, false);
     else tree_ask(self, tree, first);
@@ -262,6 +266,39 @@ static void watch_children_ends(Node *self, uint32_t tree)
     tree_watch_children(self, tree);
 }
 
+static void link_break(Node *self, uint32_t tree, NodeId other)
+{
+    TreeView *view = tree_view(self, tree);
+    const TreeChild *child = tree_child(view, other);
+    if (child) {
+        node_found_broken(self, other, child->heard);
+        tree_child_drop(view, other);
+    }
+
+    if (view->parent == other) {
+        view->lost = other;
+        node_found_broken(self, other, view->heard);
+        tree_orphan(self, tree, false);
+    } else if (view->search) {
+        tree_seek_broken(self, tree, other);
+    } else if (view->parent == NODE_NONE && view->asked == other) {
+        tree_ask_next(self, tree, false);
+    }
+}
+
+void tree_connection_broken(Node *self, NodeId other)
+{
+    const TreeConfig *config = node_config(self);
+    const TreeShared *shared = node_shared(self);
+    if (config->repair == REPAIR_NONE)
+        return;
+
+    for (uint32_t t = 0; t < shared->trees; t++) {
+        link_break(self, t, other);
+        tree_room_changed(self, t);
+    }
+}
+
 static void receive_heartbeat(Node *self, NodeId from, const Message *message)
 {
     uint32_t tree = tree_of(message);
@@ -285,8 +322,10 @@ static void receive_attach(Node *self, NodeId from, const Message *message)
         tree_tell(self, from, TREE_REJECT, tree);
         return;
     }
-    if (!child && !tree_make_room(self, tree, from)) return;
+    bool any_site = message->word & TREE_SITE_FLAG;
+    if (!child && !tree_make_room(self, tree, from, any_site)) return;
     if (!child) child = tree_child_take(self, view, from);
+    child->pinned = any_site;
     child->room = (uint16_t)(message->word >> TREE_VALUE_SHIFT);
     child->heard = node_now(self);
     child->kept = view->kept.total;
@@ -331,6 +370,10 @@ static void receive_refusal(Node *self, NodeId from, const Message *message)
     TreeView *view = tree_view(self, tree);
     view->answered |= message->kind != TREE_REJECT;
     if (view->asked != from) tree_back_off(view);
+    if (message->word & TREE_SITE_FLAG && (view->asked == from || view->moving == from)) {
+        tree_seek_end(self, view);      /* the site matters more than the latency */
+        if (view->guided_since < 0) view->guided_since = node_now(self);
+    }
     if (tree_seek_refused(self, tree, from) || view->parent != NODE_NONE || view->asked != from) return;
     if (message->kind == TREE_FULL) tree_note_full(self, tree);
     uint32_t most = REDIRECTS_MOST + node_count(self);        /* the only room can be deep down */
@@ -362,6 +405,7 @@ static void tick(Node *self)
     const TreeShared *shared = node_shared(self);
     for (uint32_t t = 0; t < shared->trees; t++) {
         const TreeView *view = tree_view(self, t);
+        tree_sites_regroup(self, t);
         tree_beat(self, t);
         if (view->parent != NODE_NONE) tree_tell_room(self, view->parent, TREE_ALIVE, t);
     }

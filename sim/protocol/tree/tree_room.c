@@ -14,7 +14,6 @@
 #include "protocol/note.h"
 #include "protocol/tree/tree.h"
 
-enum { ROOM_NONE = UINT16_MAX };  /* TreeChild.room if there is no room below a child */
 enum { TIMEOUTS_UNTIL_NOTE = 3 }; /* by then, the places of failed children have long been freed */
 
 static bool is_by_upload(Node *self)
@@ -90,7 +89,16 @@ void tree_tell_room(Node *self, NodeId to, uint8_t kind, uint32_t tree)
     uint16_t room = hops_to_room(self, tree);
     if (is_by_upload(self))
         view->room_told = room;
-    tell_value(self, to, kind, tree, room, 0);
+
+    bool any_site = view->parent == NODE_NONE && view->guided_since >= 0 &&
+                    node_now(self) - view->guided_since > ((const TreeConfig *)node_config(self))->timeout;
+    tell_value(self, to, kind, any_site ? tree | TREE_SITE_FLAG : tree, room, 0);
+}
+
+void tree_hand_over(Node *self, uint32_t tree, NodeId child, NodeId parent)
+{
+    tell_value(self, child, TREE_GONE, tree, parent + 1, TREE_ID_BYTES);
+    tree_child_drop(tree_view(self, tree), child);
 }
 
 void tree_room_changed(Node *self, uint32_t tree)
@@ -111,8 +119,7 @@ static bool displace(Node *self, uint32_t tree, NodeId seeker, uint32_t limit)
     if (!weakest || limit <= 2u * weakest->limit)
         return false;
 
-    tell_value(self, weakest->node, TREE_GONE, tree, seeker + 1, TREE_ID_BYTES);
-    tree_child_drop(view, weakest->node);
+    tree_hand_over(self, tree, weakest->node, seeker);
     return true;
 }
 
@@ -129,13 +136,24 @@ static NodeId next_to_ask(TreeView *view, bool can_displace)
     return child->node;
 }
 
-bool tree_make_room(Node *self, uint32_t tree, NodeId seeker)
+bool tree_make_room(Node *self, uint32_t tree, NodeId seeker, bool any_site)
 {
     TreeView *view = tree_view(self, tree);
-    if (has_room(self, tree))
+    NodeId next = any_site ? NODE_NONE : tree_sites_branch(self, tree, seeker);
+    if (next == NODE_NONE && has_room(self, tree))
         return true;
 
-    NodeId next;
+    if (next == NODE_NONE && !any_site) {
+        bool can_serve = !is_by_upload(self) || limit_of(self, seeker) > 0;
+        if (can_serve && tree_sites_displace(self, tree, seeker))
+            return true;
+        next = tree_sites_local_child(self, tree, seeker);
+    }
+    if (next != NODE_NONE) {
+        tell_value(self, seeker, TREE_REDIRECT, tree | TREE_SITE_FLAG, next, TREE_ID_BYTES);
+        return false;
+    }
+
     if (is_by_upload(self)) {
         uint32_t limit = limit_of(self, seeker);
         if (displace(self, tree, seeker, limit))

@@ -4,7 +4,7 @@ import csv
 import statistics
 from pathlib import Path
 
-from lab import HERE, banyan, write
+from lab import HERE, banyan, check, query, write
 
 
 def case(name, until=None, more=""):
@@ -32,3 +32,13 @@ class Runs:
     def margin(self, metric="delivery_ratio"):
         """Two standard errors: a little less than half the 95 % confidence interval."""
         return 2 * statistics.stdev(self.values(metric)) / len(self.rows) ** 0.5
+
+
+def check_threads(text, *settings):
+    def metrics(threads):
+        runs = Runs(text, *settings, "overlay.nodes=136", "scenario.replications=1", threads=threads)
+        assert "one thread" not in runs.notes, runs.notes
+        return set(query("out")("SELECT name, value FROM metric WHERE name NOT IN ('wall_s', 'events_per_s')"))
+
+    differences = metrics(1) ^ metrics(2)
+    check(not differences, f"two threads give equal results with {settings}", differences)
