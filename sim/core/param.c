@@ -145,6 +145,10 @@ static bool read_choice(const Param *param, const char *text, void *field, GErro
             *(int *)field = i;
             return true;
         }
+    if (names[0] && g_ascii_isdigit(*names[0])) {       /* a similar number is no help */
+        g_autofree char *known = g_strjoinv(", ", names);
+        return error_set(error, SIM_ERROR_UNKNOWN, "unknown value '%s'; use one of: %s", text, known);
+    }
     char **meant = names;
     while (*meant && !value_has_synonym(param, *meant, text)) meant++;
     g_autofree char *hint = *meant ? suggest_name(*meant) : suggest(text, (const char *const *)names);

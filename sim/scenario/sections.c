@@ -12,6 +12,7 @@
 
 #define LONGEST_TIME 0x1p63         /* limit of SimTime, ns */
 #define LONGEST_SETTLE 1e15         /* ns */
+#define USUAL_SETTLE "60 s"         /* NICE needs more than 10 s to form */
 
 const Param settings_params[] = {
     /* Must be first.  Settings has no place for it, because only reports use it, and they read it from the text. */
@@ -75,7 +76,12 @@ KEY_FACTS(settings_params,
     { "drain", KEY_ONLY_RAISED, NULL },
     { "drain strict-rfc", KEY_ASSUMPTION, NULL })
 
-KEY_FACTS(settings_params, { "defaults", KEY_NEVER_VARIED, NULL })
+KEY_FACTS(settings_params, { "defaults", KEY_NEVER_VARIED, NULL }, { "settle", KEY_TRY, USUAL_SETTLE })
+
+static char *settle_default(const DefaultScope *scope)
+{
+    return scope->basis->may_settle ? g_strdup(USUAL_SETTLE) : NULL;
+}
 
 static char *drain_default(const DefaultScope *scope)
 {
@@ -83,6 +89,8 @@ static char *drain_default(const DefaultScope *scope)
 }
 
 KEY_DEFAULTS_2(settings_params,
+    { "settle", USUAL_SETTLE ", unless a variant has communication models, sockets, or a plug-in's protocol or overlay",
+      settle_default, "forming" },
     { "drain", "the time to upload the largest publication 100 times, at least 10 s", drain_default, "end held" })
 
 bool settings_are_common(const char *key)
