@@ -6,7 +6,6 @@
 #include "core/condition.h"
 #include "report/result_warnings.h"
 #include "analysis/worst/worst_text.h"
-#include "scenario/effect/effects.h"
 #include "world/remark/note.h"
 
 enum { RUNS_USUAL = 300, RUNS_MOST = 1000000, FAILURES_MOST = 1000 };
@@ -71,16 +70,13 @@ static bool search(const Experiment *experiment, WorstAnswer *answer, GArray *fo
     return true;
 }
 
-/* The failures occur at the first publication on purpose, so only an overlay that has not formed is worth a note. */
+/* The failures occur at the first publication on purpose, so this gets no note. */
 static void print_remarks(const WorstAnswer *answer)
 {
     const Plan *plan = answer->plan;
     for (uint32_t v = 0; v < plan->variant_count; v++) {
         const Worst *worst = &answer->found[v];
-        const Scenario *scenario = plan->scenarios[v * plan->point_count + answer->point];
-        bool forming = !worst->at && scenario_overlay(scenario)->live &&
-                       !condition_holds(&(Subject){ .scenario = scenario }, "overlay.begin = ready");
-        g_autoptr(GPtrArray) remarks = remark_texts_of_run(worst->result, forming ? NULL : REMARK_START);
+        g_autoptr(GPtrArray) remarks = remark_texts_of_run(worst->result, REMARK_START);
         question_notes(remarks, plan->variant_count > 1 ? plan->variants[v] : NULL);
     }
 }

@@ -162,7 +162,7 @@ void causes_of_run(const RunResult *result, const char *except, GPtrArray *notic
     bool overloaded = overload_of_result(result);
     for (guint i = 0; i < result->remarks->len; i++) {
         const RemarkRow *row = &g_array_index(result->remarks, RemarkRow, i);
-        if (g_strcmp0(row->topic, except) != 0)
+        if (g_strcmp0(remark_subject(row->topic), except) != 0)
             causes_add(&causes, &(Remark){ .topic = row->topic, .text = row->text, .variant_overloaded = overloaded });
     }
 
@@ -200,7 +200,9 @@ static void read_remarks(const Samples *samples, const char *except, Causes *cau
 
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, remarks_query, REMARK_CHANCE);
     while (row && sqlite3_step(row) == SQLITE_ROW) {
-        Remark remark = { .topic = query_text(row, 0), .text = query_text(row, 1), .run = sqlite3_column_int64(row, 2) };
+        Remark remark = { .topic = query_text(row, 0),
+                          .text = query_text(row, 1),
+                          .run = sqlite3_column_int64(row, 2) };
         int variant = samples_find(samples->variants, query_text(row, 3));
         int point = samples_find(samples->points, query_text(row, 4));
         if (variant < 0 || point < 0 || g_strcmp0(remark.topic, except) == 0)

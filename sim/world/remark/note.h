@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The topics and prefixes by which other modules recognize remarks. */
 #pragma once
+#include <string.h>
 
 /* A remark whose topic begins like this is a note, not a warning: it is printed to standard error in every format, and
  * --strict ignores it. */
@@ -13,6 +14,12 @@
 #define REMARK_PEAK_LOAD REMARK_NOTE "perhaps full"
 #define REMARK_CROWDED REMARK_NOTE "crowded" /* a protocol's advice against the load */
 
+/* Returns a topic without this prefix. */
+static inline const char *remark_subject(const char *topic)
+{
+    return strncmp(topic, REMARK_NOTE, strlen(REMARK_NOTE)) == 0 ? topic + strlen(REMARK_NOTE) : topic;
+}
+
 /* The topics of the remarks that the run ended while publications were under way. */
 #define REMARK_END "end"
 #define REMARK_END_OVERLOADED "end of an overload"
@@ -20,7 +27,7 @@
 /* The topic of the note that a protocol of a plug-in may have held a publication back until after the end. */
 #define REMARK_HELD REMARK_NOTE "held"
 
-/* The topic of the remark that the first publication comes before the overlay has formed, or before any repair. */
+/* The topic of the remark that the first publication coincides with a crash. */
 #define REMARK_START "start"
 
 /* The topics of the notes that a stream was too short for a check of the load begin like this. */
