@@ -10,6 +10,7 @@
 #include "analysis/choose/choice.h"
 #include "report/layout.h"
 #include "report/plugins.h"
+#include "report/supplied.h"
 #include "scenario/plan.h"
 #include "workload/publish.h"
 #include "world/world.h"
@@ -131,6 +132,26 @@ static void print_times(const Plan *plan)
     print_of_first_run(plan, "a run ends", end_text);
 }
 
+static void print_defaults(const Plan *plan)
+{
+    bool has_second_set = false;
+    bool unsettled = false;
+    for (uint32_t i = 0; plan->scenarios[i]; i++) {
+        const Settings *settings = &plan->scenarios[i]->settings;
+        has_second_set |= settings->defaults == DEFAULTS_2;
+        unsettled |= settings->defaults == DEFAULTS_2 && !settings->settle;
+    }
+    if (!has_second_set)
+        return;
+
+    g_autoptr(GPtrArray) lines = supplied_lines_of_plan(plan);
+    g_print("  defaults      2, which %s\n", lines->len ? "supplies:" : "changes no value");
+    for (guint i = 0; i < lines->len; i++)
+        g_print("                %s\n", (char *)lines->pdata[i]);
+    if (unsettled && plan->settle_obstacle)
+        g_print("                the default of settle stays 0 s, because %s\n", plan->settle_obstacle);
+}
+
 static void print_effort(const Plan *plan, const Effort *effort)
 {
     uint32_t cores = effort->sockets ? 1 : machine_cores();
@@ -180,6 +201,7 @@ static bool check_question(const char *path, GError **error)
     g_print("  overlay       %s\n", question->overlay_stays ? "stays as it is written" : "is chosen for each protocol");
     g_print("  nodes         %s\n", nodes);
     print_times(plan);
+    print_defaults(plan);
     g_autoptr(Question) searched = stream_question_read(path, (const char *const *)overrides, SHORT_IS_STREAM, NULL);
     print_search_effort(searched);
     g_print("  expectations  %u\n", plan->expects->len);
@@ -196,6 +218,7 @@ static bool run(char **arguments, GError **error)
     if (!plan || !warnings_of_plan(plan, error)) return false;
     print_plan(plan);
     print_times(plan);
+    print_defaults(plan);
     Effort effort = estimate(plan);
     print_effort(plan, &effort);
     g_print("  expectations  %u\n", plan->expects->len);

@@ -5,6 +5,7 @@
 #include "cli/explain_search.h"
 #include "cli/plugin.h"
 #include "cli/words.h"
+#include "core/defaults.h"
 #include "core/preset.h"
 #include "core/suggest.h"
 #include "scenario/metrics.h"
@@ -44,6 +45,7 @@ static void print_key(Search *search, const char *where, const Param *param)
     if (range) g_print("  range    %s\n", range);
     const char *fallback = param->fallback;
     g_print("  default  %s\n", !fallback ? "none; this key is required" : *fallback ? fallback : "none");
+    if (key_default(param)) words_print(11, "           with defaults = 2: %s", key_default(param)->text);
     g_autofree char *when = words_condition(param);
     if (when) words_print(11, "  applies  only if %s", when);
 }

@@ -6,9 +6,11 @@
 #include "core/error.h"
 #include "report/result_warnings.h"
 #include "report/expectation.h"
+#include "report/supplied.h"
 
 gboolean warnings_strict;
-static guint found; /* number of warnings about results */
+static bool summarized; /* the notes of a summary were printed */
+static guint found;     /* number of warnings about results */
 
 bool warnings_of_plan(const Plan *plan, GError **error)
 {
@@ -44,6 +46,7 @@ void warnings_of_summary(Summary *summary)
     if (warnings_strict)
         notices_add_few_crashes(summary->samples, true, summary->notices);
     print_notices(summary->notices);
+    summarized = true;
 }
 
 void warnings_of_expectations(const Plan *plan, const Samples *samples)
@@ -55,6 +58,7 @@ void warnings_of_expectations(const Plan *plan, const Samples *samples)
         notices_add(notices, NOTICE_WARNING, "%s", (char *)warnings->pdata[i]);
     for (guint i = 0; i < notes->len; i++)
         notices_add(notices, NOTICE_NOTE, "%s", (char *)notes->pdata[i]);
+    notices_suggest_defaults(plan, samples, summarized, notices);
 
     print_notices(notices);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/defaults.h"
 #include "core/suggest.h"
 
 const ValueForm node_set_forms[] = {
@@ -43,6 +44,7 @@ char *words_value(const Param *param)
     if (range) g_string_append_printf(text, ", %s", range);
     if (!param->fallback) g_string_append(text, "; required");
     else if (*param->fallback) g_string_append_printf(text, "; default %s", param->fallback);
+    if (key_default(param)) g_string_append_printf(text, " (with defaults = 2: %s)", key_default(param)->text);
     return g_string_free(text, FALSE);
 }
 

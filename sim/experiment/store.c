@@ -10,6 +10,7 @@
 #include "experiment/settings.h"
 #include "experiment/upgrade.h"
 #include "experiment/writer.h"
+#include "scenario/defaults/defaults.h"
 #include "scenario/inputs.h"
 
 enum { COMMIT_US = 200000 };            /* shortest time between two commits */
@@ -82,6 +83,9 @@ static bool put_all_meta(Store *store, const Plan *plan, const char *set, GError
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)
         if (!exec(store, error, "REPLACE INTO meta VALUES(%Q, %Q)", rows[i][0], rows[i][1])) return false;
+    g_autofree char *supplied = plan_supplied_json(plan);
+    if (!exec(store, error, "DELETE FROM meta WHERE key = 'defaults'")) return false;
+    if (supplied && !exec(store, error, "INSERT INTO meta VALUES('defaults', %Q)", supplied)) return false;
     return !plan->unlike || exec(store, error, "REPLACE INTO meta VALUES('unlike', %Q)", plan->unlike);
 }
 

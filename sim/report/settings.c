@@ -15,6 +15,7 @@ typedef struct StoredSettings {
     GHashTable *variants;  /* name of a variant → its index in the layers */
     GHashTable *spellings; /* spelling_key() → the value as [sweep] writes it */
     GHashTable *cache;     /* description of a request → its answer (Ini *) */
+    JsonNode *supplied;    /* the stored plan_supplied_json(); may be NULL */
 } StoredSettings;
 
 /* ---- reading ---- */
@@ -67,9 +68,11 @@ void settings_load(Samples *samples, char *const *overrides)
     g_ptr_array_add(layers->of_variants, ini_new());
     faults_free(ignored);
 
+    g_autofree char *supplied = database_meta(samples->db, "defaults");
     StoredSettings *stored = g_new(StoredSettings, 1);
     *stored = (StoredSettings){
         .layers = layers,
+        .supplied = supplied ? json_from_string(supplied, NULL) : NULL,
         .variants = g_hash_table_new(g_str_hash, g_str_equal),
         .spellings = index_spellings(layers->axes),
         .cache = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)ini_free),
@@ -88,16 +91,32 @@ void settings_unload(Samples *samples)
     g_hash_table_unref(stored->cache);
     g_hash_table_unref(stored->spellings);
     g_hash_table_unref(stored->variants);
+    g_clear_pointer(&stored->supplied, json_node_unref);
     layers_free(stored->layers);
 }
 
 /* ---- one variant at one sweep point ---- */
 
+/* Returns NULL unless `node` is an object with this member. */
+static JsonNode *member_of(JsonNode *node, const char *name)
+{
+    return node && JSON_NODE_HOLDS_OBJECT(node) ? json_object_get_member(json_node_get_object(node), name) : NULL;
+}
+
+static void add_supplied(JsonObject *keys, const char *key, JsonNode *value, gpointer data)
+{
+    Section *section = data;
+    if (json_node_get_value_type(value) != G_TYPE_STRING || section_entry(section, key))
+        return;
+
+    Entry entry = { g_intern_string(key), json_node_get_string(value), section->line, LAYER_SUPPLIED };
+    g_array_append_val(section->entries, entry);
+}
+
 /* The value of a swept key at a stored point, which is a JSON object or NULL.  The text belongs to the layers. */
 static char *swept_value(const StoredSettings *stored, JsonNode *point, const Axis *axis)
 {
-    bool is_object = point && JSON_NODE_HOLDS_OBJECT(point);
-    JsonNode *member = is_object ? json_object_get_member(json_node_get_object(point), axis->key) : NULL;
+    JsonNode *member = member_of(point, axis->key);
     if (!member || !JSON_NODE_HOLDS_VALUE(member))
         return axis->values[0];
 
@@ -123,7 +142,15 @@ static Ini *merge(const StoredSettings *stored, const char *variant, const char 
     for (const Axis *axis = layers->axes; axis->key; axis++)
         g_ptr_array_add(values, swept_value(stored, json, axis));
 
-    return layers_merge(layers, GPOINTER_TO_UINT(index), (char *const *)values->pdata, NULL);
+    Ini *merged = layers_merge(layers, GPOINTER_TO_UINT(index), (char *const *)values->pdata, NULL);
+    JsonNode *supplied = member_of(member_of(stored->supplied, variant), point);
+    for (guint i = 0; i < merged->sections->len; i++) {
+        Section *section = merged->sections->pdata[i];
+        JsonNode *keys = member_of(supplied, section->title);
+        if (keys && JSON_NODE_HOLDS_OBJECT(keys))
+            json_object_foreach_member(json_node_get_object(keys), add_supplied, section);
+    }
+    return merged;
 }
 
 static const Ini *remember(const Samples *samples, const char *request, Ini *answer)

@@ -5,6 +5,7 @@
 #include "cli/reference/reference.h"
 #include "cli/words.h"
 #include "core/condition.h"
+#include "core/defaults.h"
 #include "core/preset.h"
 #include "scenario/effect/declarations.h"
 
@@ -32,6 +33,10 @@ static void add_key(GString *page, const Param *param)
 
     g_string_append(page, " | ");
     reference_text(page, param->fallback ? param->fallback : "required");
+    if (key_default(param)) {
+        g_string_append(page, "; with `defaults = 2`: ");
+        reference_text(page, key_default(param)->text);
+    }
     g_string_append(page, " | ");
     reference_text(page, param->help);
     add_facts(page, param);

@@ -15,3 +15,9 @@ const char *scenario_supplied(const Scenario *scenario, const char *section, con
 
 /* Returns one line for each supplied value, such as "failure.storm.spare = source\n"; "" if there are none.  Free it. */
 char *scenario_supplied_text(const Scenario *scenario);
+
+/* Returns the values of a plan as JSON, {VARIANT: {POINT: {SECTION: {KEY: VALUE}}}}; NULL if it has none.  Free it. */
+char *plan_supplied_json(const Plan *plan);
+
+/* The Edit (scenario/edit.h) that shows what the second set would supply. */
+#define EDIT_DEFAULTS_2 ((Edit){ "scenario", NULL, "defaults", "2", false })

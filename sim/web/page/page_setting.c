@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "report/settings.h"
+#include "report/supplied.h"
 #include "scenario/ini.h"
 #include "web/page/page_private.h"
 
@@ -18,12 +19,17 @@ static void add_item(GPtrArray *items, const char *title, const GString *text)
         g_ptr_array_add(items, g_strconcat(title, ": ", text->str, NULL));
 }
 
+static bool is_written(const Entry *entry)
+{
+    return entry && entry->value && entry->layer != LAYER_SUPPLIED;
+}
+
 static void add_section(GPtrArray *items, const Section *section)
 {
     g_autoptr(GString) text = g_string_new("");
     for (guint i = 0; i < section->entries->len; i++) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
-        if (!entry->value)
+        if (!is_written(entry))
             continue;
 
         start_phrase(text);
@@ -52,7 +58,7 @@ static void add_variant(GPtrArray *items, const Samples *samples, guint variant)
         g_autofree char *prefix = g_strdelimit(g_strdup(section->title), " ", '.');
         for (guint i = 0; i < section->entries->len; i++) {
             const Entry *entry = &g_array_index(section->entries, Entry, i);
-            if (!entry->value || settings_value(shared, section->title, entry->key))
+            if (!is_written(entry) || is_written(settings_entry(shared, section->title, entry->key)))
                 continue;
             start_phrase(text);
             g_string_append_printf(text, "%s.%s = %s", prefix, entry->key, entry->value);
@@ -84,4 +90,10 @@ void page_setting(Page *page)
 
     page_section(page, "Set-up", "network, overlay, protocol, failures");
     page_list(page, items);
+
+    g_autoptr(GPtrArray) supplied = supplied_lines_of_results(samples);
+    if (supplied->len) {
+        page_paragraph(page, "Values supplied by defaults = 2:");
+        page_list(page, supplied);
+    }
 }
