@@ -8,6 +8,7 @@
 #include "analysis/choose/choice.h"
 #include "report/expectation.h"
 #include "report/layout.h"
+#include "scenario/effect/effects.h"
 #include "world/remark/note.h"
 
 enum { FORMING_HANDOVERS = 20 }; /* a dynamic overlay needs about so long to form */
@@ -146,8 +147,7 @@ static bool spares_sources(const Edited *edited)
 {
     const GPtrArray *parts = edited->scenario->failures;
     for (guint i = 0; i < parts->len; i++) {
-        const Entry *spare = sections_find(edited->setting, "failure", ((const Part *)parts->pdata[i])->name, "spare");
-        if (!spare || strcmp(spare->value, "source") != 0)
+        if (!condition_holds(&(Subject){ .scenario = edited->scenario, .part = parts->pdata[i] }, "spare = source"))
             return false;
     }
     return true;

@@ -254,6 +254,13 @@ static bool make_base(Question *question, const Draft *draft, GError **error)
     sections_set(question->common, "scenario", NULL, "title", question->written->title);
     for (guint i = 0; i < draft->shared->sections->len; i++)
         copy_section(question->common, draft->shared, draft->shared->sections->pdata[i]);
+
+    /* If the user's variants cannot settle, their rivals must not either. */
+    bool keeps_start =
+        question->written->settle_obstacle && sections_find(question->common, "scenario", NULL, "defaults");
+    if (keeps_start && !sections_find(question->common, "scenario", NULL, "settle"))
+        sections_set(question->common, "scenario", NULL, "settle", "0 s");
+
     if (!isnan(question->written->precision))
         g_ptr_array_add(question->notes, g_strdup("[scenario] precision has no effect on the choice; for more runs, "
                                                   "raise replications"));

@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "core/defaults.h"
 #include "core/error.h"
 #include "registry/plugins.h"
+#include "scenario/defaults/defaults.h"
 #include "scenario/edit.h"
 #include "scenario/effect/effects.h"
 #include "scenario/layers.h"
@@ -220,13 +222,35 @@ static bool propose_scaled(VariationBuilder *builder, const Key *key, const char
     return any;
 }
 
+/* Returns the value that defaults = 2 would supply, or else `declared`. */
+static const char *fitted_value(const VariationBuilder *builder, const Key *key, const char *declared)
+{
+    if (!key_default(key->param))
+        return declared;
+
+    const Section *section = key->section;
+    const Edit edits[] = { EDIT_DEFAULTS_2, { section->kind, section->name, key->name, NULL, false } };
+    g_autoptr(Edited) edited = plan_edit(builder->all->plan, key->variant, builder->point, edits, G_N_ELEMENTS(edits));
+    const char *value =
+        edited->scenario ? scenario_supplied(edited->scenario, section->kind, section->name, key->name) : NULL;
+    return value ? value : declared;
+}
+
 /* Proposes the values of the key's KEY_TRY facts.  Returns false if it has no such fact. */
 static bool propose_declared(VariationBuilder *builder, const Key *key, const char *from)
 {
+    /* A word in place of a number, as in max-degree = upload, is a limit already. */
+    if (key->param->type == PARAM_COUNT && key->param->choices && g_ascii_isalpha(*from) &&
+        g_strcmp0(from, key->param->fallback) != 0)
+        return false;
+
     const KeyFact *fact;
-    for (unsigned i = 0; (fact = key_fact(key->param, i)); i++)
-        if (fact->fact == KEY_TRY && strcmp(fact->value, from) != 0)
-            propose(builder, key, fact->value, from, fact->value)->ideal = key->param->type != PARAM_CHOICE;
+    for (unsigned i = 0; (fact = key_fact(key->param, i)); i++) {
+        if (fact->fact != KEY_TRY || strcmp(fact->value, from) == 0)
+            continue;
+        const char *to = fitted_value(builder, key, fact->value);
+        propose(builder, key, to, from, to)->ideal = key->param->type != PARAM_CHOICE;
+    }
     return key_is(key->param, KEY_TRY);
 }
 
@@ -259,7 +283,8 @@ static void propose_values(VariationBuilder *builder, Key key)
     const Scenario *scenario = scenario_of(builder, key.variant);
     const void *field = field_of(scenario, &key);
     const Entry *entry = section_entry(key.section, key.name);
-    g_autofree char *from = entry ? g_strdup(entry->value) : variation_current_value(key.section, key.param, field);
+    g_autofree char *from =
+        entry ? g_strdup(entry->value) : variation_current_value(scenario, key.section, key.param, field);
     ParamType type = key.param->type;
     key.file_data = file_data_of(scenario, &key, field, from);
 
@@ -317,7 +342,8 @@ static bool gives_other_variant(const VariationBuilder *builder, const Proposal 
     for (uint32_t v = 0; !proposal->variation->factor && v < builder->settings->len; v++) {
         const Ini *other = builder->settings->pdata[v];
         const Section *section = ini_section(other, key->section->type, key->section->name);
-        g_autofree char *value = section ? variation_current_value(section, key->param, NULL) : NULL;
+        g_autofree char *value =
+            section ? variation_current_value(scenario_of(builder, v), section, key->param, NULL) : NULL;
         if (g_strcmp0(value, proposal->variation->of[key->variant].to) == 0 && is_subset(own, other, key) &&
             is_subset(other, own, key))
             return true;

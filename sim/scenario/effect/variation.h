@@ -49,7 +49,7 @@ char *variation_scaled(const Param *param, const char *text, double factor, bool
 
 /* Returns the value of a key in a section as text: the written one, that of a preset, or the default.  `field` is the
  * value in the scenario, or NULL; it gives a default that is computed from other keys.  Free the text. */
-char *variation_current_value(const Section *section, const Param *param, const void *field);
+char *variation_current_value(const Scenario *scenario, const Section *section, const Param *param, const void *field);
 
 /* Multiplies all latencies of varied->scenario, or all rates of the classes of a network. */
 void variation_scale_latencies(VariedScenario *varied, double factor);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/preset.h"
+#include "scenario/defaults/defaults.h"
 #include "scenario/effect/variation.h"
 
 /* ---- values that the scenario writes ---- */
@@ -79,10 +80,12 @@ static char *preset_value(const Section *section, const char *key)
     return found;
 }
 
-char *variation_current_value(const Section *section, const Param *param, const void *field)
+char *variation_current_value(const Scenario *scenario, const Section *section, const Param *param, const void *field)
 {
     const Entry *entry = section_entry(section, param->name);
     char *value = entry ? g_strdup(entry->value) : preset_value(section, param->name);
+    if (!value)
+        value = g_strdup(scenario_supplied(scenario, section->kind, section->name, param->name));
     if (value)
         return value;
     if (param->fallback && *param->fallback)

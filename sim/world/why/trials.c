@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "scenario/defaults/defaults.h"
 #include "scenario/edit.h"
 #include "world/budget.h"
 #include "world/why/late.h"
@@ -171,6 +172,13 @@ static void trial_take(const TrialJob *job, RunResult *result)
 static Edited *scenario_without(const Ablation *ablation, SuspectSet removed, const GArray *more)
 {
     g_autoptr(GArray) edits = g_array_new(FALSE, FALSE, sizeof(Edit));
+
+    /* Keep the values of defaults = 2.  Otherwise, lifting a bandwidth limit would also change timers and the end. */
+    for (guint i = 0; i < ablation->scenario->supplied->len; i++) {
+        const Supplied *one = &g_array_index(ablation->scenario->supplied, Supplied, i);
+        g_array_append_val(edits, ((Edit){ one->section, one->name, one->param->name, one->value, false }));
+    }
+
     for (int i = 0; i < (int)ablation->suspects->len; i++) {
         const Suspect *suspect = ablation_suspect(ablation, i);
         if (suspect->bit & removed)
