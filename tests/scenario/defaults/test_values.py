@@ -1,0 +1,107 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The values of defaults = 2, computed by hand, and the commands that show and use them."""
+from lab import ask, banyan, check, end, equal, text, write
+from scenarios import CHURN, CRASH, DYNAMIC, FILE, NICE, PLAIN, PULL, RELEASED, SCRIBE, STREAM, TREE
+from scenarios import Result, listed, scenario
+
+
+def supplies(what, wanted, *parts):
+    """`wanted` has keys without their section; the value - means that the first default stays."""
+    got = {line.split(" = ")[0].split(".")[-1]: line.split(" = ")[1] for line in listed(scenario(*parts))}
+    wanted = dict(one.split(" = ") for one in wanted.split("; "))
+    equal({key: got.get(key, "-") for key in wanted}, wanted, what)
+
+
+# FILE takes 8 s to upload.
+equal(listed(scenario(PLAIN)), ["scenario.settle = 60 s"], "keys without an effect or a change are not listed")
+supplies("tree", "drain = 800 s; heartbeat = 32 s; retry = 32 s; max-degree = 3; new-root = yes", TREE, FILE)
+supplies("pull", "timeout = 64 s; announce = both; period = 5 s; availability = -", PULL, FILE)
+supplies("periodic pull keeps its period", "period = -", PULL, "protocol.announce = periodic")
+supplies("Scribe", "heartbeat = 1 s; timeout = 3.5 s; max-degree = upload", SCRIBE, STREAM)
+supplies("Scribe without a stream", "heartbeat = 32 s; timeout = 112 s; max-degree = -", SCRIBE, FILE)
+supplies("Scribe with too little upload", "max-degree = -", SCRIBE, STREAM, "network.upload = 550 kbit/s")
+supplies("NICE", "heartbeat = 32 s; timeout = 112 s", NICE, FILE)
+supplies("a written heartbeat", "heartbeat = -; timeout = 140 s", NICE, "overlay.heartbeat = 40 s")
+supplies("a timeout that suits only the second set", "heartbeat = 1 s", SCRIBE, "protocol.timeout = 2 s")
+supplies("a short timeout keeps the heartbeat", "heartbeat = -; retry = 32 s", TREE, FILE, "protocol.timeout = 5 s")
+supplies("also in a node set", "heartbeat = -", TREE, FILE, "nodes.a.members = 5; nodes.a.protocol.timeout = 5 s")
+supplies("a duration needs no drain", "drain = -", TREE, FILE, "scenario.duration = 1 h")
+supplies("packets and parity", "drain = 1600 s; heartbeat = 8 s", TREE, FILE,
+         "workload.w.packets = 8; workload.w.needed = 4")
+supplies("random sizes", "drain = 800 s; heartbeat = 24 s", TREE, FILE, "workload.w.size = uniform(50 MB, 100 MB)")
+
+CHAT = "workload.c.kind = publish; workload.c.interval = 100 ms; workload.c.publications = 1000"
+supplies("several workloads", "drain = 800 s; timeout = -; availability = 320", PULL, FILE, CHAT,
+         "workload.w.packets = 20")
+supplies("tree-mesh", "window = 310; max-degree = 3; new-root = yes", TREE, CHAT, "protocol.kind = tree-mesh")
+supplies("bursts", "availability = 160", PULL, CHAT, "workload.c.burst = 50; workload.c.burst-every = 10 s")
+supplies("the range limits a value", "buffer = 65536", TREE, CHAT, "protocol.recover = yes; workload.c.packets = 300")
+
+SLOW = "nodes.a.network.upload = 10 Mbit/s; nodes.a.members = "
+write("classes.txt", "30 %, 1 Mbit/s, 1 Gbit/s\n30 %, 20 Mbit/s, 1 Gbit/s\n40 %, 1 Gbit/s, 1 Gbit/s\n")
+for drain, upload in ((800, SLOW + "0..28"), (8000, SLOW + "0..30"), (800, SLOW + "40 %"), (8000, SLOW + "60 %"),
+                      (8000, SLOW + "0..15; nodes.b.network.upload = 1 Mbit/s; nodes.b.members = 16..31"),
+                      (8000, SLOW + "place(0, 1); network.sites = 3"), (800, SLOW + "place(0); network.sites = 3"),
+                      (1600, "network.upload = lognormal(50 Mbit/s, 2)"),
+                      (4000, "network.upload = -; network.classes = classes.txt")):
+    supplies(f"median of {upload}", f"drain = {drain} s", PLAIN, FILE, upload)
+
+for degree, overlay in (("3", "multi-tree; overlay.trees = 2"), ("upload", "upload-tree; overlay.arity = -"),
+                        ("initial", "random-tree; overlay.arity = -")):
+    supplies(overlay, f"max-degree = {degree}", TREE, STREAM, f"overlay.kind = {overlay}")
+
+for spare, source in (("source", "0..5"), ("-", "0..6"), ("-", "random"), ("source", "random(6)"),
+                      ("source", f"0..5; {CHAT}; workload.c.source = 3"), ("-", f"0..5; {CHAT}; workload.c.source = 9"),
+                      ("source", "nodes(a); nodes.a.members = 5 %"), ("-", "members(g); group.g.members = 20"),
+                      ("-", "0; failure.f.fraction = -; failure.f.count = 60")):
+    supplies(f"sources {source}", f"spare = {spare}", PLAIN, CRASH, f"workload.w.source = {source}")
+supplies("churn of named nodes", "spare = -", PLAIN, CHURN, "failure.f.nodes = all")
+tenth = Result(scenario(PLAIN, CRASH, "workload.w.source = 0..5"))
+check(tenth.runs and "spare" not in tenth.notices, "a supplied value gets no warning", tenth.notices)
+
+output = text("check", scenario(DYNAMIC, tail="[variant a]\n[variant b]\nscenario.run-on = sockets\n"))
+check("settle stays 0 s" in output and "settle = 60" not in output, "no variant settles beside sockets", output)
+done = banyan("check", scenario(PLAIN, "scenario.defaults = 3"))
+check(done.returncode == 2 and "use one of: 1, 2" in done.stderr, "an unknown set", done.stderr)
+check("default  no\n           with defaults = 2: yes" in text("explain", "new-root"), "explain gives both defaults")
+
+# A sweep, and the report
+path = scenario(PLAIN, FILE, "scenario.replications = 1; overlay.nodes = 7",
+                tail="[variant a]\n[variant b]\nprotocol.repair = root\n[sweep]\nworkload.w.size = 1 kB, 100 MB\n")
+lines = ["scenario.settle = 60 s", "scenario.drain = 800 s  (at size = 100 MB)", "protocol.max-degree = 3  (variant b)",
+         "protocol.new-root = yes  (variant b)", "protocol.heartbeat = 32 s  (variant b at size = 100 MB)",
+         "protocol.retry = 32 s  (variant b at size = 100 MB)"]
+equal(listed(path), lines, "check names variants and sweep points")
+equal(Result(path).mean("false_suspicions", "b"), 0, "each point has its own configuration")
+text("report", "out")
+with open("out/report.html", encoding="utf-8") as file:
+    report = file.read()
+equal([line for line in lines if line.split("  (")[0] not in report], [], "the report lists the values")
+
+# The suggestion
+for key, parts in (("drain", (PLAIN, FILE)), ("settle", (DYNAMIC,)), ("spare", (PLAIN, CRASH, "failure.f.fraction = 80 %")),
+                   ("availability", (PULL, "workload.w.publications = 1; workload.w.packets = 130; overlay.nodes = 8"))):
+    notices = Result(scenario(*parts, RELEASED)).notices
+    *earlier, last = notices.splitlines() or [""]
+    check("defaults = 2" in last and key in last and key in "".join(earlier), f"a note on {key} suggests it", notices)
+for written in "scenario.drain = 10 s", "scenario.defaults = 1":
+    notices = Result(scenario(PLAIN, FILE, RELEASED, written)).notices
+    check("drain" in notices and "defaults" not in notices, f"no suggestion with {written}", notices)
+
+# Analysis commands
+SMALL = "overlay.nodes = 13; scenario.replications = 3"
+answer = ask("sensitivity", scenario(TREE, CHURN, SMALL, RELEASED), "-o", "first")
+check({"scenario.settle", "protocol.max-degree"} <= set(answer["tried"]), "sensitivity tries both", answer["tried"])
+answer = ask("sensitivity", scenario(SCRIBE, CRASH, SMALL, "failure.f.at = 1 s"), "-o", "second",
+             "--metric", "control_messages")
+equal({key["from"] for key in answer["keys"] if key["key"] == "protocol.heartbeat"}, {"1 s"},
+      "sensitivity starts from the supplied value")
+
+parts = (TREE, FILE, CRASH, SMALL, "protocol.recover = yes; scenario.deadline = 100 s")
+answers = []
+for more in (), (RELEASED, *listed(scenario(*parts))):
+    Result(scenario(*parts, *more))
+    answers.append(text("why", "out"))
+equal(*answers, "the trials of why keep the supplied values")
+end()
