@@ -101,6 +101,9 @@ void blocks_schema(GString *sql)
     g_string_append(sql, "CREATE TABLE layout(id INTEGER, place INTEGER, name TEXT, at0, at1, at2, at3, at4, at5, at6, "
                          "at7, PRIMARY KEY(id, place)) WITHOUT ROWID;"
                          "CREATE INDEX layout_name ON layout(id, name) WHERE name NOT NULL;");
+    /* Without statistics SQLite ignores this index, and unpacks all rows of a run to find those with one name. */
+    g_string_append(sql, "ANALYZE layout; INSERT INTO sqlite_stat1 VALUES('layout', 'layout', '1000 20 1'), "
+                         "('layout', 'layout_name', '500 46 3');");
 
     for (const ResultTable *table = result_tables; table->name; table++) {
         if (!pack_is_packed(table))

@@ -19,10 +19,23 @@ enum { STEPS = 100, SMOOTHED_STEPS = 24 }; /* of a series; of an averaged curve 
 /* Selects the values of a series and the length of their run, sorted by their step on the time axis. */
 static const char in_steps[] =
     "SELECT round(100 * s.time_s / e.last) AS step, s.time_s, s.value, e.last, s.run "
-    "FROM series s JOIN run r ON r.id = s.run "
-    "JOIN (SELECT run, max(time_s) AS last FROM series WHERE run IN "
-    "  (SELECT id FROM run WHERE variant = ?1 AND point = ?2) GROUP BY run) e ON e.run = s.run "
+    "FROM run r CROSS JOIN temp.run_end e ON e.run = r.id CROSS JOIN series s ON s.run = r.id "
     "WHERE r.variant = ?1 AND r.point = ?2 AND s.name = ?3 AND step BETWEEN 0 AND 100 ORDER BY step, s.run, s.rowid";
+
+/* The length of a run is found only once, because that unpacks all its series. */
+static sqlite3_stmt *steps_query(Samples *samples, const PlotCell *cell, const char *name)
+{
+    static const char *const before[] = {
+        "CREATE TEMP TABLE IF NOT EXISTS run_end(run INTEGER PRIMARY KEY, last REAL)",
+        "INSERT INTO temp.run_end SELECT id, (SELECT max(time_s) FROM series WHERE run = r.id) FROM run r "
+        "WHERE variant = ?1 AND point = ?2 AND id NOT IN (SELECT run FROM temp.run_end)",
+    };
+    for (guint i = 0; i < G_N_ELEMENTS(before); i++) {
+        g_autoptr(sqlite3_stmt) statement = plot_cell_query(samples, cell->variant, cell->point, before[i], name);
+        (void)query_next(samples, statement);
+    }
+    return plot_cell_query(samples, cell->variant, cell->point, in_steps, name);
+}
 
 typedef struct {
     Course course;
@@ -111,7 +124,7 @@ static bool is_apart(const Binning *binning, const SeriesSample *first, const Se
 static void find_sending(Samples *samples, const PlotCell *cell, const char *metric, double lengths[STEPS + 1])
 {
     g_autofree char *reach = g_strconcat("delivery_ratio", strchr(metric, '['), NULL);
-    g_autoptr(sqlite3_stmt) rows = plot_cell_query(samples, cell->variant, cell->point, in_steps, reach);
+    g_autoptr(sqlite3_stmt) rows = steps_query(samples, cell, reach);
     while (query_next(samples, rows))
         lengths[sqlite3_column_int(rows, 0)] = sqlite3_column_double(rows, 3) / STEPS;
 }
@@ -143,7 +156,7 @@ static void add_curve(PlotCurves *chart, Binning *binning, const PlotCell *cell)
     if (binning->stairs && binning->course.kind == COURSE_BY_SENDING)
         find_sending(samples, cell, name, sending);
 
-    g_autoptr(sqlite3_stmt) rows = plot_cell_query(samples, cell->variant, cell->point, in_steps, name);
+    g_autoptr(sqlite3_stmt) rows = steps_query(samples, cell, name);
     g_autoptr(GArray) readings = g_array_new(FALSE, FALSE, sizeof(SeriesSample));
     PlotCurve *curve = curves_of(chart, cell);
 

@@ -273,7 +273,7 @@ def load(directory: str | os.PathLike[str], table: str = "runs") -> pandas.DataF
             return pd.read_csv(path.with_name("summary.csv"), keep_default_na=False, na_values=[""])
         with contextlib.closing(_connect(path)) as database:
             names = [row[0] for row in database.execute("SELECT name FROM sqlite_master WHERE type IN "
-                                                        "('table', 'view') ORDER BY name")]
+                                                        "('table', 'view') AND name != 'sqlite_stat1' ORDER BY name")]
             if "metric" not in names:
                 raise Error(f"{path} does not contain results of Banyan")
             if table == "runs":
