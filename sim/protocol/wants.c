@@ -9,6 +9,10 @@
 static uint32_t index_of(const Node *self, const Wants *wants, uint32_t publication)
 {
     uint32_t at = wants->count;
+    if (at && node_numbers_follow_time(self)) {
+        if (wants->list[at - 1].publication < publication) return at;
+        return list_place(wants->list, wants->count, publication, publication);
+    }
     while (at && !window_before(self, wants->list[at - 1].publication, publication)) at--;
     return at;
 }
@@ -36,7 +40,7 @@ Want *wants_add(const Node *self, Wants *wants, uint32_t publication)
 
 void wants_drop(Node *self, Wants *wants, Want *want)
 {
-    want_ask_none(self, want);
+    want_ask_none(self, wants, want);
     g_free(want->holders);
     list_remove(wants->list, wants->count, want - wants->list);
 }
@@ -54,11 +58,17 @@ uint32_t wants_open(const Wants *wants, NodeId to)
     return open;
 }
 
-bool want_holder_is(const Want *want, NodeId node) { return node_find(want->holders, want->count, node) < want->count; }
-
 void want_holder_add(Want *want, NodeId node)
 {
     if (want_holder_is(want, node)) return;
+
+    enum { HOLDERS_FIRST = 8 };
+    if (!want->capacity) {
+        want->holders = g_new(NodeId, HOLDERS_FIRST);
+        want->capacity = HOLDERS_FIRST;
+    }
+
+    want->filter |= want_bit(node);
     list_grow(want->holders, want->count, want->capacity);
     want->holders[want->count++] = node;
 }
@@ -66,6 +76,7 @@ void want_holder_add(Want *want, NodeId node)
 void wants_demote(Wants *wants, NodeId node)
 {
     for (Want *want = wants->list; want < wants->list + wants->count; want++) {
+        if (!(want->filter & want_bit(node))) continue;
         uint32_t at = node_find(want->holders, want->count, node);
         if (at == want->count) continue;
         memmove(want->holders + 1, want->holders, at * sizeof node);
@@ -79,9 +90,11 @@ void want_holder_drop(Want *want, NodeId node)
     if (at < want->count) list_remove(want->holders, want->count, at);
 }
 
-void want_ask_none(Node *self, Want *want)
+void want_ask_none(Node *self, Wants *wants, Want *want)
 {
-    if (want->asked != NODE_NONE) node_cancel(self, want->timer);
+    if (want->asked == NODE_NONE) return;
+    node_cancel(self, want->timer);
+    wants->open--;
     want->asked = NODE_NONE;
 }
 

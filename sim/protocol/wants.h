@@ -6,6 +6,7 @@
 typedef struct {
     uint64_t timer;             /* timer id of the open request */
     NodeId *holders;            /* nodes that have the publication, in the order of their announcements; owned */
+    uint64_t filter;            /* a Bloom filter of the holders; see want_bit() */
     uint32_t publication;
     NodeId asked;               /* node to which the open request was sent; NODE_NONE: no open request */
     uint32_t count, capacity;   /* size and capacity of `holders` */
@@ -14,6 +15,7 @@ typedef struct {
 typedef struct {
     Want *list;                 /* oldest publication first; owned */
     uint32_t count, capacity;
+    uint32_t open;              /* number of entries with an open request */
 } Wants;
 
 /* Returns the entry of a publication; NULL if there is none.  The pointer is valid until an entry is added or
@@ -37,8 +39,14 @@ void wants_demote(Wants *wants, NodeId node);
 
 void want_holder_add(Want *want, NodeId node);      /* adds `node` at the end, if it is not in the list */
 void want_holder_drop(Want *want, NodeId node);
-bool want_holder_is(const Want *want, NodeId node);
 
-void want_ask_none(Node *self, Want *want);         /* ends the open request, if there is one */
+static inline uint64_t want_bit(NodeId node) { return UINT64_C(1) << node % 64; }
+
+static inline bool want_holder_is(const Want *want, NodeId node)
+{
+    return want->filter & want_bit(node) && node_find(want->holders, want->count, node) < want->count;
+}
+
+void want_ask_none(Node *self, Wants *wants, Want *want);   /* ends the open request, if there is one */
 
 void wants_stop(Wants *wants);
