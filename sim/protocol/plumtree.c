@@ -82,7 +82,7 @@ typedef struct { uint32_t sources; } Shared;
 
 typedef struct {
     Held held;                  /* stored publications */
-    Missing *missing;           /* announcements of missing publications, oldest first */
+    Missing *missing;           /* announcements of missing publications; by number, then oldest first */
     uint32_t missing_count, missing_capacity;
     LazyLinks lazy;
     uint32_t waiting_count, waiting_capacity;
@@ -206,10 +206,23 @@ static void push(Node *self, NodeId except, const Message *message)
     if (!config->batch) send_batch(self);
 }
 
+/* Returns the number of announcements for publications with lower numbers. */
+static uint32_t missing_place(const State *state, uint32_t publication)
+{
+    uint32_t count = state->missing_count;
+    if (!count || state->missing[count - 1].publication < publication) return count;
+    return list_place(state->missing, count, publication, publication);
+}
+
+static bool missing_is(const State *state, uint32_t at, uint32_t publication)
+{
+    return at < state->missing_count && state->missing[at].publication == publication;
+}
+
 static Missing *missing_find(const State *state, uint32_t publication)
 {
-    uint32_t at = list_find(state->missing, state->missing_count, publication, publication);
-    return at < state->missing_count ? &state->missing[at] : NULL;
+    uint32_t at = missing_place(state, publication);
+    return missing_is(state, at, publication) ? &state->missing[at] : NULL;
 }
 
 /* Removes the announcements of a failed neighbor.  If an announcement has a timer, the timer moves
@@ -234,9 +247,9 @@ static void optimise(Node *self, const Message *message, NodeId sender)
 {
     const Config *config = node_config(self);
     State *state = node_state(self);
-    for (uint32_t i = 0; i < state->missing_count; i++) {
+    for (uint32_t i = missing_place(state, message->publication); missing_is(state, i, message->publication); i++) {
         const Missing *missing = &state->missing[i];
-        if (missing->publication != message->publication || missing->from == sender) continue;
+        if (missing->from == sender) continue;
         if (missing->hops + config->threshold > message->hops) continue;
         control(self, missing->from, GRAFT, message->publication, false);
         control(self, sender, PRUNE, message->publication, false);
@@ -248,11 +261,12 @@ static void optimise(Node *self, const Message *message, NodeId sender)
 static void missing_end(Node *self, uint32_t publication)
 {
     State *state = node_state(self);
-    for (uint32_t i = state->missing_count; i--; ) {
-        if (state->missing[i].publication != publication) continue;
-        if (state->missing[i].timed) node_cancel(self, state->missing[i].timer);
-        list_remove(state->missing, state->missing_count, i);
-    }
+    uint32_t first = missing_place(state, publication), end = first;
+    for (; missing_is(state, end, publication); end++)
+        if (state->missing[end].timed) node_cancel(self, state->missing[end].timer);
+    if (end == first) return;
+    memmove(&state->missing[first], &state->missing[end], (state->missing_count - end) * sizeof(Missing));
+    state->missing_count -= end - first;
 }
 
 static void receive_gossip(Node *self, NodeId from, const Message *message)
@@ -273,9 +287,10 @@ static void receive_news(Node *self, NodeId from, uint32_t publication, uint16_t
     const Config *config = node_config(self);
     State *state = node_state(self);
     if (node_has(self, publication)) return;
-    bool first = !missing_find(state, publication);
-    list_grow(state->missing, state->missing_count, state->missing_capacity);
-    Missing *missing = &state->missing[state->missing_count++];
+    uint32_t at = missing_place(state, publication + 1);
+    bool first = !at || !missing_is(state, at - 1, publication);
+    list_insert(state->missing, state->missing_count, state->missing_capacity, at);
+    Missing *missing = &state->missing[at];
     *missing = (Missing){ .publication = publication, .from = from, .hops = hops, .timed = first };
     if (first) missing->timer = node_after(self, config->timeout1, publication);
 }
@@ -289,8 +304,8 @@ static void receive_list(Node *self, NodeId from, const Message *message)
 
 static bool is_announced(const State *state, NodeId from, uint32_t publication)
 {
-    for (uint32_t i = 0; i < state->missing_count; i++)
-        if (state->missing[i].publication == publication && state->missing[i].from == from) return true;
+    for (uint32_t i = missing_place(state, publication); missing_is(state, i, publication); i++)
+        if (state->missing[i].from == from) return true;
     return false;
 }
 
