@@ -17,6 +17,7 @@
 #include "protocol/gossipsub/config.h"
 #include "protocol/request.h"
 #include "protocol/held.h"
+#include "protocol/send_each.h"
 
 enum { PUBLISH, GRAFT, PRUNE, IHAVE, IWANT }; /* kinds of message; in GRAFT, PRUNE and IHAVE, `word` is the group */
 enum { GRAFTS, PRUNES, REQUESTS };            /* indices of counters */
@@ -266,9 +267,15 @@ static void timer(Node *self, uint32_t tag)
 static void forward(Node *self, const Topic *topic, NodeId from, const Message *message)
 {
     NodeId source = node_publication(self, message->publication)->source;
-    for (uint32_t i = 0; i < topic->count; i++)
-        if (topic->mesh[i] != from && topic->mesh[i] != source)
-            node_send(self, topic->mesh[i], message);
+    for (uint32_t i = 0; i < topic->count;) {
+        NodeId receivers[MESH_FEW];
+        uint32_t count = 0;
+        for (; i < topic->count && count < MESH_FEW; i++)
+            if (topic->mesh[i] != from && topic->mesh[i] != source)
+                receivers[count++] = topic->mesh[i];
+        if (count)
+            node_send_each(self, receivers, count, message);
+    }
 }
 
 static void publish(Node *self, const Message *publication)

@@ -28,6 +28,7 @@ static void channel_prepare(World *world)
     }
     bool over = world->scenario->protocol_settings.over == OVER_CONNECTION;
     bool varies = jitter || world->disturbances->change_latency || (over && world->link_rules);
+    channel->only_loss = !varies && !loss_bursts(&network->loss);
     if (!varies || (network->reorder && !over && !world->live)) return;     /* connections always keep the order */
     if (links) channel->arrivals = big_new(links, sizeof(SimTime));
     channel->other_arrivals = pair_table_new();
@@ -126,13 +127,18 @@ void channel_send(World *world, const Hop *hop, uint32_t body)
     message_travel(world, hop, body, network->reorder ? arrival : channel_in_order(world, hop, arrival));
 }
 
+void channel_foresee_loss(World *world, NodeId from, NodeId to, uint32_t body, SimTime leaves)
+{
+    message_dropped(world, &(Drop){ from, to, &world->bodies.list[body].message, DROP_LOSS, false });
+    recorder_loss_foreseen(world, leaves);
+}
+
 void channel_foresee(World *world, const Hop *hop, uint32_t body, SimTime leaves)
 {
     const Message *message = &world->bodies.list[body].message;
     Attempt attempt = { .segments = 1, .latency = hop->latency };
     if (!chance_pass(world, hop, &attempt, false)) {
-        message_dropped(world, &(Drop){ hop->from, hop->to, message, DROP_LOSS, false });
-        recorder_loss_foreseen(world, leaves);
+        channel_foresee_loss(world, hop->from, hop->to, body, leaves);
         return;
     }
     SimTime arrival = leaves + attempt.latency;

@@ -5,10 +5,12 @@
  *
  * A datagram skips the two stages before this one. */
 #pragma once
+#include "core/memory.h"
 #include "world/world_private.h"
 
 typedef struct Channel {
     bool is_random;             /* true if the network has loss or jitter */
+    bool only_loss;             /* true if it has neither jitter nor bursts of loss, and keeps the order by itself */
     NodeStreams randoms;        /* random streams for loss and jitter, one for each sending node */
     uint8_t *losses;            /* state (good or bad) of the burst-loss model per directed link, or NULL */
     GHashTable *other_losses;   /* state of the burst-loss model per pair of nodes that have no link */
@@ -43,6 +45,34 @@ void channel_send(World *world, const Hop *hop, uint32_t body);
 
 /* The same for a message that will leave its sender at the time `leaves`, if only loss and jitter can affect it. */
 void channel_foresee(World *world, const Hop *hop, uint32_t body, SimTime leaves);
+
+/* Counts a message that will be lost when it leaves its sender, at the time `leaves`. */
+void channel_foresee_loss(World *world, NodeId from, NodeId to, uint32_t body, SimTime leaves);
+
+/* The copies of one message, if nothing but independent loss can affect them (Channel.only_loss). */
+typedef struct {
+    NodeId from;
+    uint32_t body;
+    Random *random;             /* NULL without loss */
+} PlainCopies;
+
+static inline PlainCopies plain_copies(World *world, NodeId from, uint32_t body)
+{
+    return (PlainCopies){ from, body, world->shortcuts.clear ? NULL : channel_random(world, from) };
+}
+
+/* A shorter channel_foresee() for one of these copies. */
+static ALWAYS_INLINE void plain_copy_foresee(World *world, PlainCopies copies, NodeId to, SimTime leaves,
+                                             SimTime latency)
+{
+    if (copies.random && G_UNLIKELY(random_unit(copies.random) < world->scenario->network.loss.good)) {
+        channel_foresee_loss(world, copies.from, to, copies.body, leaves);
+        return;
+    }
+
+    world->bodies.list[copies.body].copies++;
+    arrival_add(world, leaves + latency, to, copies.from, copies.body);
+}
 
 /* Returns a lower bound for the latency of all messages, ns.  Returns 0 if none is known.  Within this time, nodes
  * cannot affect each other. */

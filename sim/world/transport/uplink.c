@@ -90,9 +90,8 @@ void uplink_send(World *world, NodeId from, NodeId to, uint32_t link, SimTime la
 
     if (G_UNLIKELY(leaves > station->last)) {
         uplink_keep(world, station, &(Hop){ from, to, link, latency }, body);
-    } else if (world->shortcuts.clear) {
-        world->bodies.list[body].copies++;
-        arrival_add(world, leaves + latency, to, from, body);
+    } else if (world->channel->only_loss) {
+        plain_copy_foresee(world, plain_copies(world, from, body), to, leaves, latency);
     } else {
         channel_foresee(world, &(Hop){ from, to, link, latency }, body, leaves);
     }
