@@ -165,7 +165,7 @@ static void print_effort(const Plan *plan, const Effort *effort)
     if (effort->messages > 0 || !*partly) g_print("  messages      about %s per run%s\n", messages, partly);
     else g_print("  messages      not estimated, because only communication models send messages\n");
     g_print("  memory        about %s MB for the largest run%s; one run per core at a time\n", memory, partly);
-    g_print("  time          %s on %u core%s%s\n", time, cores, cores == 1 ? "" : "s", partly);
+    g_print("  time          %s on %u core%s (a rough estimate)%s\n", time, cores, cores == 1 ? "" : "s", partly);
 }
 
 static void print_notes(const GPtrArray *notes)
@@ -186,7 +186,7 @@ static void print_search_effort(Question *question)
     g_autofree char *time = budget_time_text(effort.seconds / cores);
     g_print("  runs          about %s\n", runs);
     g_print("  memory        about %s MB for the largest run; one run per core at a time\n", memory);
-    g_print("  time          %s on %u core%s\n", time, cores, cores == 1 ? "" : "s");
+    g_print("  time          %s on %u core%s (a rough estimate)\n", time, cores, cores == 1 ? "" : "s");
 }
 
 static bool check_question(const char *path, GError **error)

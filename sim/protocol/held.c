@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "protocol/held.h"
 
+#include <math.h>
+
 void held_add(Node *self, Held *held, const Message *message, int64_t mark)
 {
     if (held->count == held->capacity) {
@@ -39,6 +41,12 @@ void held_clear(Node *self, Held *held)
     while (held->count) held_drop(self, held);
     g_free(held->list);
     *held = (Held){ 0 };
+}
+
+double held_heap(const RunSize *run, double seconds)
+{
+    const double slack = 1.5;   /* the capacity doubles */
+    return slack * sizeof(HeldOne) * fmin(run->publications, seconds / run->interval);
 }
 
 const HeldOne *held_find(const Held *held, uint32_t publication)

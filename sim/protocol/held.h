@@ -47,6 +47,9 @@ static inline void held_fetch(const Held *held)
     line_fetch(held_at(held, held->count));
 }
 
+/* Estimates the bytes of a node that keeps each publication for this many seconds. */
+double held_heap(const RunSize *run, double seconds);
+
 /* Finds a publication; NULL if it is not stored. */
 const HeldOne *held_find(const Held *held, uint32_t publication);
 

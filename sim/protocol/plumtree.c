@@ -439,6 +439,11 @@ static void stop(Node *self)
     memset(state, 0, sizeof *state);
 }
 
+static double heap(const void *config, const RunSize *run)
+{
+    return held_heap(run, (double)((const Config *)config)->keep / SIM_S);
+}
+
 const Protocol protocol_plumtree = {
     .variant = {
         .name = "plumtree",
@@ -452,7 +457,7 @@ const Protocol protocol_plumtree = {
         .params = params, .config_size = sizeof(Config),
     },
     .state_size = sizeof(State), .announcements = 1 << IHAVE, .counters = counters,
-    .shared_size = sizeof(Shared), .prepare = prepare,
+    .shared_size = sizeof(Shared), .prepare = prepare, .heap = heap,
     .start = start, .publish = publish, .receive = receive, .timer = timer,
     .neighbor_up = neighbor_up, .neighbor_down = neighbor_down, .stop = stop, .fetch = fetch,
 };

@@ -43,6 +43,12 @@ static const struct { const char *name, *text; } scenarios[] = {
       "[workload news]\nkind = publish\npublications = 200\ninterval = 50 ms\nsize = 50 B\n" },
     { "gossip", "[overlay]\nkind = random-regular\ndegree = 12\nnodes = 2000\n[protocol]\nkind = gossip\nfanout = 5\n"
                 "[workload news]\nkind = publish\npublications = 10\n" },
+    { "the buffers of plumtree",
+      "[overlay]\nkind = kary-tree\narity = 4\nnodes = 1000\n[protocol]\nkind = plumtree\n"
+      "[workload news]\nkind = publish\npublications = 2000\ninterval = 4 ms\n" },
+    { "complete within each site",
+      "sites = 4\n[overlay]\nkind = complete\nby-site = yes\nnodes = 3000\n[protocol]\nkind = flood\n"
+      "[workload news]\nkind = publish\npublications = 1\n" },
     { "large mesh", "[overlay]\nkind = random-regular\ndegree = 8\nnodes = 200000\n[protocol]\nkind = flood\n"
                     "[workload news]\nkind = publish\npublications = 1\n" },
     { "full membership", "[overlay]\nkind = narada\nnodes = 400\nrefresh = 2 s\n[protocol]\nkind = reverse-path\n"

@@ -449,7 +449,7 @@ static double heap(const void *data, const RunSize *run)
 {
     const Config *config = data;
     double seconds = config->mcache_len * (double)config->heartbeat / SIM_S;
-    return 1.5 * sizeof(HeldOne) * fmin(run->publications, seconds / run->interval);
+    return held_heap(run, seconds);
 }
 
 /* Estimates how many GRAFT and PRUNE messages a node sends per second.  Most are sent at the start of the run. */
