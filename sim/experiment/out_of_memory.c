@@ -47,6 +47,15 @@ void shortage_report_on_failure(void)
     exit_on_failure(1);
 }
 
+char *shortage_advice(const char *overload)
+{
+    if (!*overload)
+        return g_strdup("use fewer nodes or publications, or a shorter run");
+
+    g_autofree char *cause = g_utf8_make_valid(overload, -1); /* a long name may have been cut */
+    return g_strdup_printf("it is overloaded: %s; lower the load, raise that capacity, or limit the queue", cause);
+}
+
 Shortage shortage_begin(void)
 {
     return (Shortage){ machine_free_memory(), machine_used_memory(getpid()), g_get_monotonic_time() + LOOK_EVERY_US };

@@ -14,6 +14,9 @@ void shortage_exit_on_failure(void);
 /* For a command that does a run itself: if an allocation fails, it says so and ends with status 1. */
 void shortage_report_on_failure(void);
 
+/* Returns the cause and remedy for a run that has outgrown the memory; free it.  `overload` is from its Headway. */
+char *shortage_advice(const char *overload);
+
 /* Watches the memory of the machine while workers are running. */
 typedef struct {
     uint64_t free_at_start;

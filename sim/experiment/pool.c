@@ -167,7 +167,7 @@ static bool hand_out(Crew *crew, GError **error)
         if (!worker->busy) worker->busy = pool->next(pool->data, &worker->job);
         crew->no_more |= !worker->busy;
         working += worker->busy;
-        if (worker->headway) *worker->headway = 0;
+        if (worker->headway) *worker->headway = (Headway){ .wants_share = pool->under_way != NULL };
         /* Ignore an error here: if the worker has ended, read_worker() notices it. */
         if (worker->busy) (void)control_write(worker->connection, &worker->job, sizeof worker->job);
     }
@@ -200,9 +200,9 @@ static PoolVerdict out_of_memory(Crew *crew, Worker *worker, uint64_t bytes, GEr
     }
     worker->busy = worker->again = false;
     g_autofree char *size = bytes ? g_strdup_printf(", at %.1f GB", (double)bytes / 1e9) : g_strdup("");
+    g_autofree char *advice = shortage_advice(worker->headway ? worker->headway->overload : "");
     g_autoptr(GError) failure = g_error_new(SIM_ERROR, SIM_ERROR_MACHINE, "the run was stopped because it outgrew the "
-                                            "available memory%s; use fewer nodes or publications, or a shorter run",
-                                            size);
+                                            "available memory%s; %s", size, advice);
     return crew->pool->done(crew->pool->data, worker->job, NULL, failure, error);
 }
 
@@ -260,7 +260,7 @@ static double under_way(const Crew *crew)
 {
     double sum = 0;
     for (unsigned i = 0; i < crew->count; i++)
-        if (crew->workers[i].busy && crew->workers[i].headway) sum += *crew->workers[i].headway;
+        if (crew->workers[i].busy && crew->workers[i].headway) sum += crew->workers[i].headway->share;
     return sum;
 }
 
@@ -303,8 +303,7 @@ bool pool_run(const Pool *pool, GError **error)
     g_autofree Worker *workers = g_new0(Worker, count);
     Crew crew = { .pool = pool, .workers = workers, .count = count, .at_once = count, .shortage = shortage_begin() };
     size_t bytes = count * sizeof(Headway);
-    Headway *shared = pool->under_way ? mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0)
-                                      : MAP_FAILED;
+    Headway *shared = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     for (unsigned i = 0; shared != MAP_FAILED && i < count; i++) workers[i].headway = &shared[i];
     Signals before;
     signals_take(&before);

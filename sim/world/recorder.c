@@ -25,6 +25,7 @@
 #include "world/recording.h"
 #include "world/remarks.h"
 #include "world/risk.h"
+#include "world/run_progress.h"
 #include "world/sets/tallies.h"
 #include "world/settle/messages.h"
 #include "world/settle/origin.h"
@@ -142,6 +143,7 @@ void recorder_sample(World *world)
         series_add(world, "connected", world->now, connected);
     if (world->models) models_sample(world);
     backlog_sample(world);
+    headway_check_queues(world);
     recorder->last = *now;
     recorder->last_deliveries = recorder->deliveries;
     recorder->last_detections = world->seen.detections.detections;

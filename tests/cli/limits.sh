@@ -62,6 +62,17 @@ shows 1 'large.*outgrew the available memory' "with --force the run starts, and 
 [ "$(sqlite3 r/results.db "SELECT variant FROM run WHERE status = 'done'")" = small ] &&
     ! grep -q 'GLib\|signal' <<< "$output"
 outcome $? "and the finished run is kept"
+! grep -q overloaded <<< "$output"
+outcome $? "without a queue, no overload is named"
+
+# A stream of 8 Mbit/s, and one link of 10 kbit/s that all copies of the source must pass.
+overload() {            # QUEUE SETTING...
+    scenario s.ini 'kind = complete' 'kind = unicast' 'size = 1 kB\ninterval = 1 ms\n[record]\ndeliveries = no'
+    shows 1 "outgrew the available memory.*overloaded.*longest queue, at $1," "memory ends behind $1" \
+        limited -v 300000 run s.ini -o r --fresh --force --set overlay.nodes=1000 --set workload.w.publications=50000 "${@:2}"
+}
+overload 'the uplink of node 0' --set network.upload=10kbit/s --set network.queue=100GB
+overload 'the uplink of site 0' --set network.sites=2 --set network.site-upload=10kbit/s
 scenario s.ini "$mesh" "$flood" '[record]\ndeliveries = no'
 for kib in 1100000 1150000; do
     shows 0 '' "a run of 50 MB fits into $kib KiB" limited -v $kib run s.ini -o r --fresh --format none \

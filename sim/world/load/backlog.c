@@ -156,6 +156,28 @@ SimTime node_receive_backlog(Node *self, NodeId from)
     return wait;
 }
 
+double stage_backlog(World *world, Stage stage, NodeId node)
+{
+    if (!world->access->stages[stage].stations)
+        return 0;
+
+    const Station *station = &world->access->stages[stage].stations[node];
+    if (stage == STAGE_PROCESSING) {
+        const Processor *processor = processor_of(world, node);
+        return station->received * processor->receive_mean +
+               (station->count - station->received) * processor->send_mean;
+    }
+
+    double rate = access_rate(world, stage, node);
+    if (stage == STAGE_UPLOAD)
+        return (double)station_backlog(world, node) + connections_backlog(world, node, rate);
+
+    uint64_t bytes = station->bytes;
+    if (stage == STAGE_DOWNLOAD && world->connections)
+        bytes += world->connections->hosts[node].arrived;
+    return (double)bytes * 8e9 / rate;
+}
+
 void backlog_sample(World *world)
 {
     if (!world->access || !world->scenario->record.courses)
@@ -173,7 +195,7 @@ void backlog_sample(World *world)
         double rate = access_rate(world, STAGE_UPLOAD, v);
         if (rate == INFINITY || !bit_get(world->up, v))
             continue;
-        double ms = ((double)station_backlog(world, v) + connections_backlog(world, v, rate)) / 1e6;
+        double ms = stage_backlog(world, STAGE_UPLOAD, v) / 1e6;
         rows[0].value = fmax(rows[0].value, ms);
         rows[1].value += ms;
         count++;
