@@ -49,10 +49,20 @@ double held_heap(const RunSize *run, double seconds)
     return slack * sizeof(HeldOne) * fmin(run->publications, seconds / run->interval);
 }
 
+/* Publications arrive roughly in the order of their numbers, so the search spreads from the expected place. */
 const HeldOne *held_find(const Held *held, uint32_t publication)
 {
-    for (uint32_t i = held->count; i--; )
-        if (held_at(held, i)->publication == publication) return held_at(held, i);
+    if (!held->count)
+        return NULL;
+
+    uint32_t last = held->count - 1, newest = held_at(held, last)->publication;
+    uint32_t expected = publication < newest ? last - MIN(newest - publication, last) : last;
+    for (uint32_t step = 0; step <= MAX(expected, last - expected); step++) {
+        if (expected + step <= last && held_at(held, expected + step)->publication == publication)
+            return held_at(held, expected + step);
+        if (step < expected && held_at(held, expected - step - 1)->publication == publication)
+            return held_at(held, expected - step - 1);
+    }
     return NULL;
 }
 

@@ -73,7 +73,7 @@ static const MetricName counters[] = { METRIC_GRAFTS, METRIC_PRUNES, METRIC_REQU
 
 /* A missing publication and a neighbor that announced it.  If `timed` is true, `timer` is running.  When this timer
  * expires, the node requests the publication from the neighbor. */
-typedef struct { uint64_t timer; uint32_t publication; NodeId from; uint16_t hops; bool timed; } Missing;
+typedef struct { uint32_t publication; NodeId from; uint64_t timer; uint16_t hops; bool timed; } Missing;
 
 /* An announcement for the next batch.  It is not sent to `except`. */
 typedef struct { uint32_t publication; NodeId except; uint16_t hops; } Waiting;
@@ -82,8 +82,7 @@ typedef struct { uint32_t sources; } Shared;
 
 typedef struct {
     Held held;                  /* stored publications */
-    Missing *missing;           /* announcements of missing publications; by number, then oldest first */
-    uint32_t missing_count, missing_capacity;
+    Multimap missing;           /* of Missing: announcements of missing publications */
     LazyLinks lazy;
     uint32_t waiting_count, waiting_capacity;
     Waiting *waiting;
@@ -152,7 +151,7 @@ static void repeat_later(Node *self)
 {
     const Config *config = node_config(self);
     State *state = node_state(self);
-    if (state->repeats || !state->unconfirmed.count) return;
+    if (state->repeats || !state->unconfirmed.entries.count) return;
     state->repeats = true;
     node_after(self, config->repeat, TAG_REPEAT);
 }
@@ -206,36 +205,25 @@ static void push(Node *self, NodeId except, const Message *message)
     if (!config->batch) send_batch(self);
 }
 
-/* Returns the number of announcements for publications with lower numbers. */
-static uint32_t missing_place(const State *state, uint32_t publication)
+/* Returns the oldest announcement of a publication in its bucket; NULL if there is none. */
+static Missing *missing_find(const MultimapBucket *bucket, uint32_t publication)
 {
-    uint32_t count = state->missing_count;
-    if (!count || state->missing[count - 1].publication < publication) return count;
-    return list_place(state->missing, count, publication, publication);
-}
-
-static bool missing_is(const State *state, uint32_t at, uint32_t publication)
-{
-    return at < state->missing_count && state->missing[at].publication == publication;
-}
-
-static Missing *missing_find(const State *state, uint32_t publication)
-{
-    uint32_t at = missing_place(state, publication);
-    return missing_is(state, at, publication) ? &state->missing[at] : NULL;
+    Missing *list = bucket->items;
+    uint32_t at = list_find(list, bucket->count, publication, publication);
+    return at < bucket->count ? &list[at] : NULL;
 }
 
 /* Removes the announcements of a failed neighbor.  If an announcement has a timer, the timer moves
  * to the next announcement of the same publication. */
-static void missing_from(Node *self, NodeId gone)
+static void missing_from(Node *self, MultimapBucket *bucket, NodeId gone)
 {
     State *state = node_state(self);
-    for (uint32_t i = state->missing_count; i--; ) {
-        Missing missing = state->missing[i];
+    for (uint32_t i = bucket->count; i--; ) {
+        Missing missing = ((const Missing *)bucket->items)[i];
         if (missing.from != gone) continue;
-        list_remove(state->missing, state->missing_count, i);
+        multimap_remove(&state->missing, bucket, i, sizeof missing);
         if (!missing.timed) continue;
-        Missing *next = missing_find(state, missing.publication);
+        Missing *next = missing_find(bucket, missing.publication);
         if (next) next->timer = missing.timer, next->timed = true;
         else node_cancel(self, missing.timer);
     }
@@ -247,9 +235,10 @@ static void optimise(Node *self, const Message *message, NodeId sender)
 {
     const Config *config = node_config(self);
     State *state = node_state(self);
-    for (uint32_t i = missing_place(state, message->publication); missing_is(state, i, message->publication); i++) {
-        const Missing *missing = &state->missing[i];
-        if (missing->from == sender) continue;
+    const MultimapBucket *bucket = multimap_bucket(&state->missing, message->publication);
+    for (uint32_t i = 0; i < bucket->count; i++) {
+        const Missing *missing = (const Missing *)bucket->items + i;
+        if (missing->publication != message->publication || missing->from == sender) continue;
         if (missing->hops + config->threshold > message->hops) continue;
         control(self, missing->from, GRAFT, message->publication, false);
         control(self, sender, PRUNE, message->publication, false);
@@ -261,12 +250,13 @@ static void optimise(Node *self, const Message *message, NodeId sender)
 static void missing_end(Node *self, uint32_t publication)
 {
     State *state = node_state(self);
-    uint32_t first = missing_place(state, publication), end = first;
-    for (; missing_is(state, end, publication); end++)
-        if (state->missing[end].timed) node_cancel(self, state->missing[end].timer);
-    if (end == first) return;
-    memmove(&state->missing[first], &state->missing[end], (state->missing_count - end) * sizeof(Missing));
-    state->missing_count -= end - first;
+    MultimapBucket *bucket = multimap_bucket(&state->missing, publication);
+    const Missing *list = bucket->items;
+    for (uint32_t i = bucket->count; i--; ) {
+        if (list[i].publication != publication) continue;
+        if (list[i].timed) node_cancel(self, list[i].timer);
+        multimap_remove(&state->missing, bucket, i, sizeof *list);
+    }
 }
 
 static void receive_gossip(Node *self, NodeId from, const Message *message)
@@ -287,10 +277,8 @@ static void receive_news(Node *self, NodeId from, uint32_t publication, uint16_t
     const Config *config = node_config(self);
     State *state = node_state(self);
     if (node_has(self, publication)) return;
-    uint32_t at = missing_place(state, publication + 1);
-    bool first = !at || !missing_is(state, at - 1, publication);
-    list_insert(state->missing, state->missing_count, state->missing_capacity, at);
-    Missing *missing = &state->missing[at];
+    bool first = !missing_find(multimap_bucket(&state->missing, publication), publication);
+    Missing *missing = multimap_add(&state->missing, publication, sizeof *missing);
     *missing = (Missing){ .publication = publication, .from = from, .hops = hops, .timed = first };
     if (first) missing->timer = node_after(self, config->timeout1, publication);
 }
@@ -302,10 +290,12 @@ static void receive_list(Node *self, NodeId from, const Message *message)
         receive_news(self, from, list[i].publication, (uint16_t)(list[i].hops + 1));
 }
 
-static bool is_announced(const State *state, NodeId from, uint32_t publication)
+static bool is_announced(State *state, NodeId from, uint32_t publication)
 {
-    for (uint32_t i = missing_place(state, publication); missing_is(state, i, publication); i++)
-        if (state->missing[i].from == from) return true;
+    const MultimapBucket *bucket = multimap_bucket(&state->missing, publication);
+    const Missing *list = bucket->items;
+    for (uint32_t i = 0; i < bucket->count; i++)
+        if (list[i].publication == publication && list[i].from == from) return true;
     return false;
 }
 
@@ -364,12 +354,13 @@ static void timer(Node *self, uint32_t tag)
         repeat_later(self);
         return;
     }
-    Missing *missing = missing_find(state, tag);
+    MultimapBucket *bucket = multimap_bucket(&state->missing, tag);
+    Missing *missing = missing_find(bucket, tag);
     if (!missing) return;
     NodeId from = missing->from;
-    list_remove(state->missing, state->missing_count, missing - state->missing);
+    multimap_remove(&state->missing, bucket, (uint32_t)(missing - (Missing *)bucket->items), sizeof *missing);
     control(self, from, GRAFT, tag, true);
-    Missing *next = missing_find(state, tag);
+    Missing *next = missing_find(bucket, tag);
     if (!next) return;
     next->timed = true;
     next->timer = node_after(self, config->timeout2, tag);
@@ -380,7 +371,7 @@ static unsigned fetch(const Upcoming *event)
     const State *state = event->state;
     const Message *message = event->message;
     if (message && message->kind == PRUNE) return FETCH_NEIGHBORS;
-    line_fetch(state->missing);
+    line_fetch(state->missing.only.items);
     if (message && message->kind == IHAVE) return 0;
     held_fetch(&state->held);
     return FETCH_SENDS | FETCH_NEIGHBORS;
@@ -424,8 +415,9 @@ static void neighbor_down(Node *self, NodeId other)
     bool stays = neighbor_find(self, other, &at);               /* a static overlay, whose connection has broken */
     if (stays) lazy_set_all(&state->lazy, at, true);
     else lazy_remove(&state->lazy, at);
-    missing_from(self, other);
-    unconfirmed_remove(&state->unconfirmed, other, PUBLICATION_NONE);
+    for (uint32_t b = 0; b <= state->missing.last; b++)
+        missing_from(self, multimap_at(&state->missing, b), other);
+    unconfirmed_remove_all(&state->unconfirmed, other);
 }
 
 static void stop(Node *self)
@@ -433,9 +425,9 @@ static void stop(Node *self)
     State *state = node_state(self);
     held_clear(self, &state->held);
     lazy_clear(&state->lazy);
-    g_free(state->missing);
+    multimap_clear(&state->missing);
     g_free(state->waiting);
-    g_free(state->unconfirmed.list);
+    multimap_clear(&state->unconfirmed.entries);
     memset(state, 0, sizeof *state);
 }
 
