@@ -12,6 +12,7 @@
  * one of them needed it.
  *
  * Source: A. Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987, section 1.4. */
+#include "core/container/map.h"
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/message_kinds.h"
@@ -72,6 +73,7 @@ typedef struct {
 typedef struct {
     Hot *hot;
     uint32_t count, capacity;
+    Map places;                 /* maps a publication to its index + 1 in `hot`, if is_indexed() */
     bool ticking;
     SimTime phase;
 } State;
@@ -113,10 +115,34 @@ static void stop(Node *self)
     State *state = node_state(self);
     for (uint32_t i = 0; i < state->count; i++) node_release(self, state->hot[i].publication);
     g_free(state->hot);
+    map_clear(&state->places);
+}
+
+/* A short list is faster without an index. */
+static bool is_indexed(const State *state) { return state->capacity > 16; }
+
+static void place_set(State *state, uint32_t at)
+{
+    map_set(&state->places, state->hot[at].publication, GUINT_TO_POINTER(at + 1));
+}
+
+static void forget(State *state, Hot *hot)
+{
+    uint32_t publication = hot->publication;
+    *hot = state->hot[--state->count];
+    if (is_indexed(state)) {
+        place_set(state, (uint32_t)(hot - state->hot));
+        map_remove(&state->places, publication);
+    }
 }
 
 static Hot *find(State *state, uint32_t publication)
 {
+    if (is_indexed(state)) {
+        uint32_t place = GPOINTER_TO_UINT(map_find(&state->places, publication));
+        return place ? &state->hot[place - 1] : NULL;
+    }
+
     uint32_t at = list_find(state->hot, state->count, publication, publication);
     return at < state->count ? &state->hot[at] : NULL;
 }
@@ -127,6 +153,8 @@ static void learn(Node *self, const Message *message)
     list_grow(state->hot, state->count, state->capacity);
     state->hot[state->count++] =
         (Hot){ .learned = node_now(self), .publication = message->publication, .hops = message->hops };
+    for (uint32_t at = state->places.count; is_indexed(state) && at < state->count; at++)
+        place_set(state, at);
     node_hold(self, message->publication);
     tick_at_next_round(self);
 }
@@ -140,7 +168,7 @@ static void contact(Node *self, Hot *hot, bool needed)
         hot->counter = 0;
     } else if (config->stop == STOP_COIN ? !random_below(node_random(self), config->k) : ++hot->counter >= config->k) {
         node_release(self, hot->publication);
-        *hot = state->hot[--state->count];
+        forget(state, hot);
     }
 }
 
