@@ -53,9 +53,32 @@ uint32_t wants_newer(const Node *self, const Wants *wants, uint32_t publication)
 
 uint32_t wants_open(const Wants *wants, NodeId to)
 {
-    uint32_t open = 0;
-    for (uint32_t i = 0; i < wants->count; i++) open += wants->list[i].asked == to;
-    return open;
+    uint32_t at = list_find(wants->asked, wants->asked_count, to, to);
+    return at < wants->asked_count ? wants->asked[at].count : 0;
+}
+
+void want_request_open(Wants *wants, Want *want, NodeId to)
+{
+    uint32_t at = list_find(wants->asked, wants->asked_count, to, to);
+    if (at == wants->asked_count) {
+        list_grow(wants->asked, wants->asked_count, wants->asked_capacity);
+        wants->asked[wants->asked_count++] = (OpenRequests){ .to = to };
+    }
+
+    wants->asked[at].count++;
+    wants->open++;
+    want->asked = to;
+}
+
+void want_request_close(Wants *wants, Want *want)
+{
+    uint32_t at = list_find(wants->asked, wants->asked_count, to, want->asked);
+    g_assert(at < wants->asked_count);
+    if (!--wants->asked[at].count)
+        wants->asked[at] = wants->asked[--wants->asked_count];
+
+    wants->open--;
+    want->asked = NODE_NONE;
 }
 
 void want_holder_add(Want *want, NodeId node)
@@ -94,12 +117,12 @@ void want_ask_none(Node *self, Wants *wants, Want *want)
 {
     if (want->asked == NODE_NONE) return;
     node_cancel(self, want->timer);
-    wants->open--;
-    want->asked = NODE_NONE;
+    want_request_close(wants, want);
 }
 
 void wants_stop(Wants *wants)
 {
     for (uint32_t i = 0; i < wants->count; i++) g_free(wants->list[i].holders);
     g_free(wants->list);
+    g_free(wants->asked);
 }

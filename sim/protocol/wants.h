@@ -13,9 +13,16 @@ typedef struct {
 } Want;
 
 typedef struct {
+    NodeId to;
+    uint32_t count;             /* above 0 */
+} OpenRequests;
+
+typedef struct {
     Want *list;                 /* oldest publication first; owned */
     uint32_t count, capacity;
     uint32_t open;              /* number of entries with an open request */
+    uint32_t asked_count, asked_capacity;
+    OpenRequests *asked;        /* their number for each node; owned */
 } Wants;
 
 /* Returns the entry of a publication; NULL if there is none.  The pointer is valid until an entry is added or
@@ -47,6 +54,8 @@ static inline bool want_holder_is(const Want *want, NodeId node)
     return want->filter & want_bit(node) && node_find(want->holders, want->count, node) < want->count;
 }
 
+void want_request_open(Wants *wants, Want *want, NodeId to);    /* the caller starts the timer */
+void want_request_close(Wants *wants, Want *want);              /* does not cancel the timer */
 void want_ask_none(Node *self, Wants *wants, Want *want);   /* ends the open request, if there is one */
 
 void wants_stop(Wants *wants);
