@@ -202,6 +202,7 @@ bench-ratios: $(PROGRAM)        ## check that ten times the input costs at most 
 	@BANYAN="$(abspath $(PROGRAM))" tests/bench/ratios
 
 bench-peers: $(PROGRAM)         ## compare the speed with other simulators that are installed
+	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/ordinary/run
 	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/run
 	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/stream/run
 	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/tcp
