@@ -16,5 +16,5 @@ jobs:
         image: ["debian:12", "debian:13"]
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates make
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - run: .ci/run
