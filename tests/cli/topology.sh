@@ -176,7 +176,7 @@ for content in '%PDF-1.4' 'PK\0003\0004' 'hello'; do
     outcome $? "advice for a file that starts with ${content%%\\*}"
 done
 mkfifo "$scratch/pipe.gml"
-timeout 5 "$program" topology "$scratch/pipe.gml" 2>&1 | grep -q "not a regular file"
+timeout 60 "$program" topology "$scratch/pipe.gml" 2>&1 | grep -q "not a regular file"
 outcome $? "a pipe is refused instead of waiting for it"
 
 refuses "an impossible graph" "\

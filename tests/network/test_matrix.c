@@ -273,15 +273,13 @@ static void wrong_files_are_refused_with_their_line(void)
     }
 }
 
-/* Nearly all of 9 million pairs are missing; the time must not grow with the cube of the places. */
-static void sparse_lists_are_fast(void)
+/* Nearly all of 9 million pairs are missing.  tests/bench/ratios measures the time. */
+static void sparse_lists_are_completed(void)
 {
     GString *text = g_string_new(NULL);
     for (int i = 1; i <= 3000; i++) g_string_append_printf(text, "0,%d %d\n", i, i);
-    gint64 start = g_get_monotonic_time();
     Fixture *f = built(text->str, "ms, one-way", 3001);
     g_assert_cmpint(fixture_latency(f, 2, 3000), ==, 3002 * SIM_MS);
-    g_assert_cmpint(g_get_monotonic_time() - start, <, 30 * G_USEC_PER_SEC);
     fixture_free(f);
     g_string_free(text, TRUE);
 }
@@ -348,7 +346,7 @@ int main(int argc, char **argv)
     CASE(two_nodes_on_one_row_have_0_or_the_diagonal);
     CASE(several_nodes_can_share_a_row);
     CASE(wrong_files_are_refused_with_their_line);
-    CASE(sparse_lists_are_fast);
+    CASE(sparse_lists_are_completed);
     CASE(a_missing_file_is_refused);
     CASE(published_files_have_the_expected_size);
     CASE(the_two_directions_can_differ);

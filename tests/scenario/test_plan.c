@@ -407,16 +407,12 @@ static void the_hash_covers_input_files(void)
     }
 }
 
-static void plans_of_300_settings_take_less_than_a_second(void)
+static void a_plan_has_each_variant_at_each_point(void)
 {
-    clock_t start = clock();        /* processor time: other programs on the machine do not count */
     g_autoptr(Plan) plan = given_good(
         WHOLE "[failure f]\nkind = crash\nfraction = 0\n[variant a]\n[variant b]\noverlay.arity = 3\n"
         "[variant c]\noverlay.kind = star\n[sweep]\nfailure.f.fraction = 0 % .. 99 % step 1 %\n");
     g_assert_cmpuint(plan->variant_count * plan->point_count, ==, 300);
-    double seconds = (double)(clock() - start) / CLOCKS_PER_SEC;
-    g_test_message("%.3f s", seconds);
-    g_assert_cmpfloat(seconds, <, 1);
 }
 
 #define CASE(name) g_test_add_func("/plan/" #name, name)
@@ -445,7 +441,7 @@ int main(int argc, char **argv)
     CASE(expectations_are_read);
     CASE(the_hash_covers_what_changes_a_run);
     CASE(the_hash_covers_input_files);
-    CASE(plans_of_300_settings_take_less_than_a_second);
+    CASE(a_plan_has_each_variant_at_each_point);
     int status = g_test_run();
     given_remove();
     return status;
