@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/plugin.h"
+#include "experiment/outputs.h"
 #include "web/page/page.h"
 #include "report/source.h"
 
@@ -42,7 +43,8 @@ static bool run(char **arguments, GError **error)
     g_autofree char *text = page_report(&(PageOrder){ source.results, source.scenario, beside, chosen }, error);
     if (!text) return false;
     g_autofree char *path = file ? g_strdup(file) : g_build_filename(beside, name, NULL);
-    if (!g_file_set_contents(path, text, -1, error)) return false;
+    g_autofree char *base = g_path_get_basename(path);
+    if (!output_write(beside, base, OUTPUT_TEXT, text, -1, error)) return false;
     puts(path);
     return true;
 }

@@ -11,7 +11,6 @@
 #include "experiment/budget.h"
 #include "experiment/numbering.h"
 #include "experiment/ranks.h"
-#include "figure/stale.h"
 #include "report/violation.h"
 #include "analysis/choose/question.h"
 #include "report/export.h"
@@ -180,9 +179,7 @@ static bool run(char **arguments, GError **error)
     }
     for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
     g_auto(Outcome) outcome = { 0 };
-    g_autofree char *replaced = fresh ? stale_results_hash(place) : NULL;
     if (!experiment_run(&experiment, &outcome, error)) return false;
-    if (replaced) stale_remove_outputs(place, replaced);
     return conclude(plan, place, &outcome, error) && warnings_conclude(error);
 }
 

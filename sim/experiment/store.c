@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "experiment/outputs.h"
 #include "experiment/rows.h"
 #include "experiment/schema.h"
 #include "experiment/settings.h"
@@ -19,6 +20,7 @@ struct Store {
     Writer writer;
     Rows *rows;                 /* NULL: nothing can be stored */
     const Plan *plan;
+    StoreOptions options;
     char *set;                  /* the values of --set, one per line */
     char *earlier;              /* the other version that wrote the results, until store_take_over(); else NULL */
     gint64 commit_due;          /* monotonic time from which new runs are committed, µs */
@@ -62,9 +64,14 @@ static bool refuse(const Store *store, int code, const char *why, GError **error
     return error_set(error, code, "%s: %s", store->writer.path, why);
 }
 
-/* Deletes all tables.  Keeps the file itself, because this program has locked it. */
+/* Deletes all tables, and the outputs that show them.  Keeps the file itself, because this program has locked it. */
 static bool reset(Store *store, GError **error)
 {
+    g_autofree char *directory = g_path_get_dirname(store->writer.path);
+    bool readable = upgrade_check(store->writer.db, store->writer.path, NULL);
+    g_autofree char *hash = readable ? database_meta(store->writer.db, "hash") : NULL;
+    if (!store->options.keeps_outputs && !outputs_clear(directory, hash, NULL, error)) return false;
+
     sqlite3_db_config(store->writer.db, SQLITE_DBCONFIG_RESET_DATABASE, 1, NULL);
     bool done = exec(store, error, "VACUUM");
     sqlite3_db_config(store->writer.db, SQLITE_DBCONFIG_RESET_DATABASE, 0, NULL);
@@ -128,7 +135,7 @@ static bool create(Store *store, bool has_tables, GError **error)
            end_preparing(store, error);
 }
 
-static bool prepare(Store *store, bool fresh, GError **error)
+static bool prepare(Store *store, GError **error)
 {
     const Plan *plan = store->plan;
     int64_t application, tables, finished;
@@ -137,7 +144,7 @@ static bool prepare(Store *store, bool fresh, GError **error)
     if (tables && application != DATABASE_APPLICATION)
         return refuse(store, SIM_ERROR_RESULT,
                       "is a database of another program; move it away, or choose another directory with -o", error);
-    if (!tables || fresh) return create(store, tables, error);
+    if (!tables || store->options.fresh) return create(store, tables, error);
     if (!upgrade_check(store->writer.db, store->writer.path, error) ||
         !number(store, "SELECT EXISTS (SELECT 1 FROM run WHERE status = 'done')", &finished, error)) return false;
     /* If all earlier runs failed, delete them, because the scenario was probably corrected. */
@@ -154,11 +161,17 @@ static bool prepare(Store *store, bool fresh, GError **error)
 
 Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error)
 {
+    return store_open_with(directory, plan, &(StoreOptions){ .overrides = overrides, .fresh = fresh }, error);
+}
+
+Store *store_open_with(const char *directory, const Plan *plan, const StoreOptions *options, GError **error)
+{
     if (!database_make_directory(directory, error)) return NULL;
     g_autoptr(Store) store = g_new0(Store, 1);
     store->plan = plan;
-    store->set = overrides ? g_strjoinv("\n", (char **)overrides) : g_strdup("");
-    if (!writer_open(&store->writer, directory, error) || !prepare(store, fresh, error)) return NULL;
+    store->options = *options;
+    store->set = options->overrides ? g_strjoinv("\n", (char **)options->overrides) : g_strdup("");
+    if (!writer_open(&store->writer, directory, error) || !prepare(store, error)) return NULL;
     return g_steal_pointer(&store);
 }
 

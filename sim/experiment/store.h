@@ -21,9 +21,16 @@ typedef struct {
     uint64_t seed;
 } RunKey;
 
-/* Opens or creates DIRECTORY/results.db and locks it.  `overrides` are the values of --set, or NULL. Earlier results
- * are deleted if `fresh` is true or if all their runs failed.  Other earlier results must come from the same settings
- * and input files.  On failure, returns NULL and sets *error, with the codes of database_fail(). */
+typedef struct {
+    const char *const *overrides;       /* the values of --set, or NULL */
+    bool fresh;                         /* delete earlier results */
+    bool keeps_outputs;                 /* leave the figures and reports of deleted results to the caller */
+} StoreOptions;
+
+/* Opens or creates DIRECTORY/results.db and locks it.  Earlier results are deleted if all their runs failed.  Others
+ * must come from the same settings and input files, unless the options say what to do with them.  On failure, returns
+ * NULL and sets *error, with the codes of database_fail(). */
+Store *store_open_with(const char *directory, const Plan *plan, const StoreOptions *options, GError **error);
 Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error);
 
 /* Returns the version that wrote the results, if it is another one; else NULL.  Such results can only be read. */

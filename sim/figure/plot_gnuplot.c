@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "experiment/outputs.h"
 #include "figure/glyphs.h"
 
 const char *plot_script_text(const char *name)
@@ -55,31 +56,49 @@ bool plot_gnuplot_ready(GError **error)
     return program || error_set(error, SIM_ERROR_MACHINE, "gnuplot not found; install it (" HOW_TO_INSTALL ")");
 }
 
-/* Writes the file `name` in `directory`.  If `name` is a symbolic link, replaces the link, not its target. */
-static bool save(const char *directory, const char *name, const char *bytes, gssize length, GError **error)
+/* A directory that files are written to. */
+typedef struct {
+    const char *directory;
+    const char *prefix;         /* of all names: "" or "data/" */
+    bool keeps_edits;           /* false for temporary files, and for a single image that the user has asked for */
+} Target;
+
+/* If `name` is a symbolic link, replaces the link, not its target. */
+static bool save(Target to, const char *name, OutputKind kind, const char *bytes, gssize length, GError **error)
 {
-    g_autofree char *path = g_build_filename(directory, name, NULL);
+    g_autofree char *relative = g_strconcat(to.prefix, name, NULL);
+    if (to.keeps_edits) return output_write(to.directory, relative, kind, bytes, length, error);
+
+    g_autofree char *path = g_build_filename(to.directory, relative, NULL);
     g_autoptr(GError) why = NULL;
     if (g_file_set_contents_full(path, bytes, length, G_FILE_SET_CONTENTS_CONSISTENT, 0666, &why)) return true;
     return error_set(error, SIM_ERROR_FILE, "%s", why->message);
 }
 
-/* Writes the files that gnuplot reads: the scripts, the data and the labels. */
-static bool save_input(const PlotSheet *sheet, const char *style, const char *directory, const char *name,
-                       GError **error)
+static bool save_script(Target to, const char *name, GError **error)
 {
-    g_autofree char *own = NULL, *data = g_strconcat(name, ".tsv", NULL);
-    g_autofree char *labels = g_strconcat(name, ".labels.tsv", NULL), *layout = g_strconcat(name, ".layout.tsv", NULL);
+    return save(to, name, OUTPUT_TEXT, plot_script_text(name), -1, error);
+}
+
+static bool save_table(Target to, const char *figure, const char *ending, const GString *table, GError **error)
+{
+    g_autofree char *name = g_strconcat(figure, ending, NULL);
+    return save(to, name, OUTPUT_DRAWING, table->str, (gssize)table->len, error);
+}
+
+/* Writes the files that gnuplot reads: the scripts, the data and the labels. */
+static bool save_input(const PlotSheet *sheet, const char *style, Target to, const char *name, GError **error)
+{
+    g_autofree char *own = NULL;
     g_autoptr(GError) why = NULL;
     if (style && !g_file_get_contents(style, &own, NULL, &why))
         return error_set(error, SIM_ERROR_FILE, "%s", why->message);
-    bool framed = !sheet->layout->len || (save(directory, "frame.gp", plot_script_text("frame.gp"), -1, error) &&
-                                          save(directory, "curves.gp", plot_script_text("curves.gp"), -1, error) &&
-                                          save(directory, layout, sheet->layout->str, -1, error));
-    return framed && save(directory, "style.gp", own ? own : plot_script_text("style.gp"), -1, error) &&
-           save(directory, sheet->script, plot_script_text(sheet->script), -1, error) &&
-           save(directory, data, sheet->data->str, (gssize)sheet->data->len, error) &&
-           save(directory, labels, sheet->labels->str, (gssize)sheet->labels->len, error);
+
+    bool framed = !sheet->layout->len || (save_script(to, "frame.gp", error) && save_script(to, "curves.gp", error) &&
+                                          save_table(to, name, ".layout.tsv", sheet->layout, error));
+    return framed && save(to, "style.gp", OUTPUT_TEXT, own ? own : plot_script_text("style.gp"), -1, error) &&
+           save_script(to, sheet->script, error) && save_table(to, name, ".tsv", sheet->data, error) &&
+           save_table(to, name, ".labels.tsv", sheet->labels, error);
 }
 
 /* Like save_input(), without the characters that gnuplot cannot draw into `image`.  The fonts of SVG and TeX are those
@@ -88,7 +107,7 @@ static bool save_drawable(const PlotSheet *sheet, const char *style, const char 
                           GError **error)
 {
     if (!g_str_has_suffix(image, ".png") && !g_str_has_suffix(image, ".pdf"))
-        return save_input(sheet, style, work, "drawing", error);
+        return save_input(sheet, style, (Target){ work, "", false }, "drawing", error);
 
     g_autofree char *program = find_gnuplot(false);
     g_auto(GStrv) environment = environment_for(program);
@@ -98,7 +117,7 @@ static bool save_drawable(const PlotSheet *sheet, const char *style, const char 
     g_autoptr(GString) data = glyphs_replace_missing(&probe, sheet->data);
 
     PlotSheet drawable = { .script = sheet->script, .data = data, .labels = labels, .layout = layout };
-    return save_input(&drawable, style, work, "drawing", error);
+    return save_input(&drawable, style, (Target){ work, "", false }, "drawing", error);
 }
 
 /* Runs gnuplot.  The option -d makes it ignore the start-up files of the system and the user. */
@@ -123,14 +142,14 @@ static bool run(const PlotSheet *sheet, const char *directory, const char *image
     return true;
 }
 
-/* Copies the file `image` from the directory `from` to `directory`, with the new name `name`. */
-static bool publish(const char *from, const char *image, const char *directory, const char *name, GError **error)
+/* Copies the file `image` from the directory `from`, with the new name `name`. */
+static bool publish(const char *from, const char *image, Target to, const char *name, GError **error)
 {
     g_autofree char *path = g_build_filename(from, image, NULL), *bytes = NULL;
     gsize length = 0;
     g_autoptr(GError) why = NULL;
     if (g_file_get_contents(path, &bytes, &length, &why))
-        return save(directory, name, bytes, (gssize)length, error);
+        return save(to, name, OUTPUT_DRAWING, bytes, (gssize)length, error);
     return error_set(error, SIM_ERROR_MACHINE, "gnuplot drew nothing: %s", why->message);
 }
 
@@ -145,31 +164,31 @@ void plot_gnuplot_remove(const char *path)
 }
 
 /* Copies the frames NAME-001.svg, NAME-002.svg, … that film.gp draws next to NAME.svg. */
-static bool publish_frames(const char *from, const char *image, const char *directory, GError **error)
+static bool publish_frames(const char *from, const char *image, Target to, GError **error)
 {
     const char *ending = strrchr(image, '.');
     for (unsigned frame = 1;; frame++) {
         g_autofree char *name = g_strdup_printf("%.*s-%03u%s", (int)(ending - image), image, frame, ending);
         g_autofree char *path = g_build_filename(from, name, NULL);
         if (!g_file_test(path, G_FILE_TEST_EXISTS)) return true;
-        if (!publish(from, name, directory, name, error)) return false;
+        if (!publish(from, name, to, name, error)) return false;
     }
 }
 
-/* Draws the file `image` in a temporary directory and moves it to `directory`, where it gets the name `name`. */
-static bool draw(const PlotSheet *sheet, const char *style, const char *image, const char *directory, const char *name,
+/* Draws the file `image` in a temporary directory and moves it to the target, where it gets the name `name`. */
+static bool draw(const PlotSheet *sheet, const char *style, const char *image, Target to, const char *name,
                  GError **error)
 {
-    if (sheet->svg && g_str_has_suffix(image, ".svg")) return save(directory, name, sheet->svg, -1, error);
+    if (sheet->svg && g_str_has_suffix(image, ".svg")) return save(to, name, OUTPUT_DRAWING, sheet->svg, -1, error);
     g_autoptr(GError) why = NULL;
     g_autofree char *work = plot_gnuplot_ready(error) ? g_dir_make_tmp("banyan-XXXXXX", &why) : NULL;
     if (why) error_set(error, SIM_ERROR_MACHINE, "%s", why->message);
     if (!work) return false;
     bool done = save_drawable(sheet, style, work, image, error) && run(sheet, work, image, error) &&
-                publish(work, image, directory, name, error) && publish_frames(work, image, directory, error);
+                publish(work, image, to, name, error) && publish_frames(work, image, to, error);
     if (done && g_str_has_suffix(image, ".tex")) {
         g_autofree char *included = g_strdup_printf("%.*s.pdf", (int)strlen(image) - 4, image);
-        done = publish(work, included, directory, included, error);
+        done = publish(work, included, to, included, error);
     }
     plot_gnuplot_remove(work);
     return done;
@@ -188,20 +207,21 @@ bool plot_gnuplot_draw(const PlotSheet *sheet, const char *directory, const char
 {
     g_autofree char *data = g_build_filename(directory, "data", NULL);
     g_autofree char *image = g_strdup_printf("%s%s.%s", name, strcmp(format, "tex") == 0 ? "-tex" : "", format);
-    if (!make_directories(directory, data, error) || !save_input(sheet, style, data, name, error) ||
-        !draw(sheet, style, image, directory, image, error)) return false;
+    if (!make_directories(directory, data, error) ||
+        !save_input(sheet, style, (Target){ directory, "data/", true }, name, error) ||
+        !draw(sheet, style, image, (Target){ directory, "", true }, image, error)) return false;
     g_ptr_array_add(drawn, g_build_filename(directory, image, NULL));
     return true;
 }
 
 bool plot_gnuplot_beside(const char *directory, const char *name, const char *text, GError **error)
 {
-    return save(directory, name, text, -1, error);
+    return output_write(directory, name, OUTPUT_TEXT, text, -1, error);
 }
 
 bool plot_gnuplot_save(const PlotSheet *sheet, const char *file, GError **error)
 {
     g_autofree char *directory = g_path_get_dirname(file), *base = g_path_get_basename(file);
     g_autofree char *image = g_strconcat("drawing", strrchr(base, '.'), NULL);
-    return draw(sheet, NULL, image, directory, base, error);
+    return draw(sheet, NULL, image, (Target){ directory, "", false }, base, error);
 }

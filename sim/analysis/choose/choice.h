@@ -62,7 +62,7 @@ double standing_mean(const Standing *standing, const char *metric);
 bool chosen_may_replace(const Experiment *experiment, const Question *question, GError **error);
 
 /* Writes chosen.ini and its results, which are the runs that confirmed it.  Without a winner, removes earlier ones.
- * An edited file and added runs are kept under other names, each with a text in `notes` (char *). */
+ * An edited file is kept (experiment/outputs.h).  So are added runs, with a text in `notes` (char *). */
 bool chosen_store(const Choice *choice, const Experiment *experiment, GPtrArray *notes, GError **error);
 
 /* ---- text.c ---- */

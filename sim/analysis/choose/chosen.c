@@ -8,7 +8,7 @@
 #include "core/error.h"
 #include "experiment/database.h"
 #include "experiment/numbering.h"
-#include "figure/stale.h"
+#include "experiment/outputs.h"
 #include "figure/view/front.h"
 #include "analysis/choose/choice.h"
 #include "report/export.h"
@@ -84,7 +84,8 @@ static char *chosen_text(const Choice *choice, Relocation *relocation)
 
 static bool store_runs(const Choice *choice, const Plan *plan, const char *directory, GError **error)
 {
-    g_autoptr(Store) store = store_open(directory, plan, NULL, true, error);
+    StoreOptions options = { .fresh = true, .keeps_outputs = true }; /* see clear_earlier() */
+    g_autoptr(Store) store = store_open_with(directory, plan, &options, error);
     if (!store)
         return false;
 
@@ -101,6 +102,7 @@ static bool store_runs(const Choice *choice, const Plan *plan, const char *direc
 
 typedef struct {
     char *text;      /* of chosen.ini as `choose` wrote it; NULL: unknown */
+    char *hash;      /* of its results; NULL: there are none */
     bool added_runs; /* the results have runs that are not from `choose` */
 } EarlierAnswer;
 
@@ -128,6 +130,7 @@ static EarlierAnswer earlier_answer(const char *directory)
 {
     EarlierAnswer earlier = { .added_runs = has(directory, RESULTS) };
     sqlite3 *db = database_read(directory, NULL);
+    earlier.hash = db ? database_meta(db, "hash") : NULL;
     g_autofree char *winner = db ? database_meta(db, FRONT_WINNER) : NULL;
     if (winner && *winner) {
         g_autofree char *text = database_meta(db, META_CHOSEN); /* 0.5.0 did not store it */
@@ -139,11 +142,11 @@ static EarlierAnswer earlier_answer(const char *directory)
     return earlier;
 }
 
-/* Returns the first path DIRECTORY/STEM-NUMBER.ENDING that does not exist.  Free it. */
-static char *unused_path(const char *directory, const char *stem, const char *ending)
+/* Returns the first path DIRECTORY/kept-NUMBER that does not exist.  Free it. */
+static char *unused_path(const char *directory)
 {
     for (unsigned number = 1;; number++) {
-        g_autofree char *name = g_strdup_printf("%s-%u%s", stem, number, ending);
+        g_autofree char *name = g_strdup_printf("kept-%u", number);
         if (!has(directory, name))
             return g_build_filename(directory, name, NULL);
     }
@@ -158,31 +161,15 @@ static bool clear_file(const char *directory, const char *name, const char *targ
     return error_set(error, SIM_ERROR_FILE, "cannot %s %s: %s", target ? "move" : "remove", path, g_strerror(errno));
 }
 
-static void note_kept(GPtrArray *notes, const char *what, const char *path)
-{
-    g_autofree char *text = g_strdup_printf("%s %s", what, path);
-    g_ptr_array_add(notes, error_text(text));
-}
-
-/* Removes chosen.ini, or renames it if it differs from `written`, the text that `choose` wrote. */
-static bool clear_scenario(const char *directory, const char *written, GPtrArray *notes, GError **error)
-{
-    g_autofree char *path = g_build_filename(directory, CHOICE_FILE, NULL), *found = NULL, *kept = NULL;
-    bool unchanged = g_file_get_contents(path, &found, NULL, NULL) && g_strcmp0(found, written) == 0;
-    if (has(directory, CHOICE_FILE) && !unchanged) {
-        kept = unused_path(directory, "chosen-edited", ".ini");
-        note_kept(notes, "your version of " CHOICE_FILE " is kept as", kept);
-    }
-    return clear_file(directory, CHOICE_FILE, kept, error);
-}
-
 static bool clear_results(const char *directory, bool keep, GPtrArray *notes, GError **error)
 {
-    g_autofree char *kept = keep ? unused_path(directory, "kept", "") : NULL;
+    g_autofree char *kept = keep ? unused_path(directory) : NULL;
     if (kept && g_mkdir(kept, 0777) != 0)
         return error_set(error, SIM_ERROR_FILE, "cannot create %s: %s", kept, g_strerror(errno));
-    if (kept)
-        note_kept(notes, "the results with the runs that you added are kept in", kept);
+    if (kept) {
+        g_autofree char *note = g_strconcat("the results with the runs that you added are kept in ", kept, NULL);
+        g_ptr_array_add(notes, error_text(note));
+    }
 
     for (size_t i = 0; i < G_N_ELEMENTS(result_files); i++) {
         g_autofree char *target = kept ? g_build_filename(kept, result_files[i], NULL) : NULL;
@@ -197,15 +184,17 @@ static bool clear_earlier(const Experiment *experiment, const char *text, GPtrAr
 {
     const char *directory = experiment->directory;
     EarlierAnswer earlier = earlier_answer(directory);
-    g_autofree char *written = earlier.text, *hash = stale_results_hash(directory);
-    if (hash && (earlier.added_runs || experiment->fresh || g_strcmp0(written, text) != 0))
-        stale_remove_outputs(directory, hash);
+    g_autofree char *written = earlier.text, *hash = earlier.hash;
 
     /* Otherwise store_open() replaces the results, and checks that they are not in use. */
     bool keep = earlier.added_runs && !experiment->fresh;
     if ((keep || !text) && !clear_results(directory, keep, notes, error))
         return false;
-    return clear_scenario(directory, written, notes, error);
+
+    bool outdated = hash && (earlier.added_runs || experiment->fresh || g_strcmp0(written, text) != 0);
+    if (outdated && !outputs_clear(directory, hash, NULL, error))
+        return false;
+    return text || output_remove(directory, CHOICE_FILE, OUTPUT_TEXT, error);
 }
 
 /* ---- the new answer ---- */
@@ -213,9 +202,8 @@ static bool clear_earlier(const Experiment *experiment, const char *text, GPtrAr
 static bool write_answer(const Choice *choice, const char *directory, const char *text, GError **error)
 {
     g_autofree char *path = g_build_filename(directory, CHOICE_FILE, NULL);
-    g_autoptr(GError) why = NULL;
-    if (!g_file_set_contents(path, text, -1, &why))
-        return error_set(error, SIM_ERROR_FILE, "%s", why->message);
+    if (!output_write(directory, CHOICE_FILE, OUTPUT_TEXT, text, -1, error))
+        return false;
 
     g_autoptr(Plan) plan = plan_parse(text, strlen(text), path, NULL, error);
     if (plan)
