@@ -327,7 +327,7 @@ static bool has_section(const Ini *setting, const Layers *layers, const Section 
     return false;
 }
 
-/* Removes the swept keys that the kind of the section does not have, and reports its other unknown keys. */
+/* Removes the keys of [sweep] and --set that the kind of the section does not have, and reports its other unknown keys. */
 static void check_merged(const Layers *layers, Section *section, Faults *faults)
 {
     const Section *written = ini_section(layers->file, section->type, section->name);
@@ -336,7 +336,8 @@ static void check_merged(const Layers *layers, Section *section, Faults *faults)
     for (guint i = 0; i < section->entries->len; i++) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
         if (vocabulary_find(&words, entry->key)) continue;
-        if (entry->layer == LAYER_SWEEP) g_array_remove_index(section->entries, i--);
+        bool optional = entry->layer == LAYER_SWEEP || (entry->layer == LAYER_SET && is_key_of_any(section, entry->key));
+        if (optional) g_array_remove_index(section->entries, i--);
         else if (entry->layer > LAYER_FILE || !checked) report_unknown(layers->file, section, entry, faults);
     }
 }
@@ -349,7 +350,7 @@ static void drop_foreign_keys(Section *section)
     Layer chosen_in = kind ? kind->layer : LAYER_FILE;
     for (guint i = words.variant ? section->entries->len : 0; i-- > 0;) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
-        bool may_be_foreign = entry->layer == LAYER_SWEEP || entry->layer < chosen_in;
+        bool may_be_foreign = entry->layer >= LAYER_SWEEP || entry->layer < chosen_in;
         if (may_be_foreign && !vocabulary_find(&words, entry->key)) g_array_remove_index(section->entries, i);
     }
 }
@@ -363,7 +364,7 @@ Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, F
     for (Layer layer = LAYER_FILE; layer < LAYERS; layer++) {
         const GPtrArray *sections = layer == LAYER_FILE ? layers->of_runs : all[layer]->sections;
         for (guint i = 0; i < sections->len; i++)
-            if (layer != LAYER_SWEEP || has_section(setting, layers, sections->pdata[i]))
+            if (layer < LAYER_SWEEP || has_section(setting, layers, sections->pdata[i]))
                 merge_section(setting, sections->pdata[i]);
         for (guint i = 0; i < setting->sections->len && layer; i++) prune(setting, setting->sections->pdata[i], layer);
     }
@@ -380,38 +381,39 @@ void layers_check_edits(const Layers *layers, Ini *setting, Faults *faults)
     for (guint i = 0; i < setting->sections->len; i++) check_merged(layers, setting->sections->pdata[i], faults);
 }
 
-/* ---- the swept keys ---- */
+/* ---- keys that apply only to some variants ---- */
 
-static const Section *swept_section(const Plan *plan, const GPtrArray *settings, uint32_t axis, guint setting)
+static const Section *merged_section(const GPtrArray *settings, const Section *given, guint setting)
 {
-    const Section *swept = plan->layers->swept->sections->pdata[axis];
-    return ini_section(settings->pdata[setting], swept->type, swept->name);
+    return ini_section(settings->pdata[setting], given->type, given->name);
 }
 
-static void report_unused(const Plan *plan, const GPtrArray *settings, uint32_t axis, Faults *faults)
+static void report_unused(const Plan *plan, const GPtrArray *settings, const Section *given, const char *path,
+                          Faults *faults)
 {
-    const Section *swept = plan->layers->swept->sections->pdata[axis];
     bool found = false;
     for (guint i = 0; i < settings->len; i++) {
-        const Section *section = swept_section(plan, settings, axis, i);
-        if (section) report_unknown(plan->layers->file, section, first_entry(swept), faults), found = true;
+        const Section *section = merged_section(settings, given, i);
+        if (section) report_unknown(plan->layers->file, section, first_entry(given), faults), found = true;
     }
     if (!found)
-        faults_add(faults, swept->line, "sweep", plan->axes[axis].key,
-                   "no variant has a section [%s]; add it with its 'kind', or correct the name", swept->title);
+        faults_add(faults, given->line, first_entry(given)->layer == LAYER_SWEEP ? "sweep" : NULL, path,
+                   "no variant has a section [%s]; add it with its 'kind', or correct the name", given->title);
 }
 
-const Param *layers_swept_param(const Plan *plan, const GPtrArray *settings, uint32_t axis, Faults *faults)
+/* See layers_swept_param().  `given` has one key of [sweep] or --set, whose whole name is `path`. */
+static const Param *check_applies(const Plan *plan, const GPtrArray *settings, const Section *given, const char *path,
+                                  Faults *faults)
 {
     enum { MOST_NAMED = 8 };
-    const char *key = first_entry(plan->layers->swept->sections->pdata[axis])->key;
+    const char *key = first_entry(given)->key, *place = first_entry(given)->layer == LAYER_SWEEP ? "[sweep]" : "--set";
     const Param *found = NULL;
     g_autoptr(GString) without = g_string_new("");
     guint lacking = 0, partly = 0;
     for (uint32_t v = 0; v < plan->variant_count; v++) {
         guint has = 0;
         for (uint32_t p = 0; p < plan->point_count; p++) {
-            const Section *section = swept_section(plan, settings, axis, v * plan->point_count + p);
+            const Section *section = merged_section(settings, given, v * plan->point_count + p);
             has += section && section_entry(section, key);
             if (found || !has) continue;
             Vocabulary words = section_vocabulary(section);
@@ -422,12 +424,27 @@ const Param *layers_swept_param(const Plan *plan, const GPtrArray *settings, uin
             g_string_append_printf(without, "%s%s", without->len ? ", " : "",
                                    lacking > MOST_NAMED ? "…" : plan->variants[v]);
     }
-    if (!found) report_unused(plan, settings, axis, faults);
+    if (lacking == plan->variant_count) report_unused(plan, settings, given, path, faults);
     else if (lacking)
-        g_ptr_array_add(plan->notes, g_strdup_printf("[sweep] %s does not apply to the variant%s without this key: %s",
-                                                     plan->axes[axis].key, lacking > 1 ? "s" : "", without->str));
+        g_ptr_array_add(plan->notes, g_strdup_printf("%s %s does not apply to the variant%s without this key: %s",
+                                                     place, path, lacking > 1 ? "s" : "", without->str));
     if (partly)
-        g_ptr_array_add(plan->notes, g_strdup_printf("[sweep] %s applies only at the points whose kind has this key",
-                                                     plan->axes[axis].key));
+        g_ptr_array_add(plan->notes, g_strdup_printf("%s %s applies only at the points whose kind has this key",
+                                                     place, path));
     return found;
+}
+
+const Param *layers_swept_param(const Plan *plan, const GPtrArray *settings, uint32_t axis, Faults *faults)
+{
+    return check_applies(plan, settings, plan->layers->swept->sections->pdata[axis], plan->axes[axis].key, faults);
+}
+
+void layers_check_sets(const Plan *plan, const GPtrArray *settings, Faults *faults)
+{
+    const GPtrArray *sets = plan->layers->sets->sections;
+    for (guint i = 0; i < sets->len; i++) {
+        const Section *set = sets->pdata[i];
+        g_autofree char *path = g_strdelimit(g_strconcat(set->title, ".", first_entry(set)->key, NULL), " ", '.');
+        check_applies(plan, settings, set, path, faults);
+    }
 }

@@ -3,7 +3,7 @@
  * line.  Later layers override earlier ones.
  *
  * If a layer sets the `kind` of a section (or the `mesh` of an overlay), the section loses all keys from earlier layers
- * that the new kind does not have.  A swept key applies only to the variants that have it. */
+ * that the new kind does not have.  A key of [sweep] or --set applies only to the variants that have it. */
 #pragma once
 #include "scenario/ini.h"
 
@@ -34,6 +34,9 @@ void layers_check_edits(const Layers *layers, Ini *setting, Faults *faults);
 /* Returns the description of the swept key number `axis`, from the first of the merged `settings` (an array of Ini *)
  * that has it.  Adds a note to the plan if some do not have it.  If none has it, reports an error and returns NULL. */
 const Param *layers_swept_param(const Plan *plan, const GPtrArray *settings, uint32_t axis, Faults *faults);
+
+/* Adds the same notes and errors for the keys of --set. */
+void layers_check_sets(const Plan *plan, const GPtrArray *settings, Faults *faults);
 
 /* Returns the SHA-256, in hexadecimal, of the merged settings of all variants and points, and of all input
  * files in `inputs`.  It does not depend on comments, spaces, the order of keys, the title,

@@ -211,6 +211,7 @@ static void make_points(Plan *plan, Faults *faults)
     make_scenarios(plan, settings, directory, faults);
     plan->inputs = inputs_end(directory);
     describe_points(plan, settings, faults);
+    layers_check_sets(plan, settings, faults);
     counters_follow_plots(plan);
     plan->hash = settings_hash(plan, settings, plan->inputs);
     plan->hash_of_keys = settings_hash(plan, settings, "");
