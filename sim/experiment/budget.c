@@ -120,6 +120,23 @@ unsigned budget_workers(const Plan *plan, unsigned wanted, unsigned threads)
     return (unsigned)fmax(1, fmin(workers, fit));
 }
 
+void budget_note_ranks(const Plan *plan, int ranks)
+{
+    if (ranks < 1)
+        return;
+
+    double each = largest_run(plan, &(uint32_t){ 0 }, &(Burden){ 0 });
+    double available = (double)machine_free_memory();
+    if (ranks * each <= available)
+        return;
+
+    g_autofree char *want = bytes_text(ranks * each);
+    g_autofree char *have = bytes_text(available);
+    g_printerr("note: the runs of %d MPI rank%s on %s need about %s of memory, but only %s are free; start fewer ranks "
+               "per machine, or request more memory\n",
+               ranks, ranks > 1 ? "s" : "", g_get_host_name(), want, have);
+}
+
 char *budget_time_text(double seconds)
 {
     if (seconds < 0.05)

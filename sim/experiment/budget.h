@@ -22,6 +22,9 @@ bool budget_check(const Plan *plan, GError **error);
  * threads; fewer if memory is short. */
 unsigned budget_workers(const Plan *plan, unsigned wanted, unsigned threads);
 
+/* Prints a note if the memory of this machine is too small for a run on each of so many MPI ranks. */
+void budget_note_ranks(const Plan *plan, int ranks);
+
 /* Prints a note if `runs` runs of the plan are expected to take more than an hour on `cores` cores. */
 void budget_announce(const Plan *plan, double runs, unsigned cores);
 

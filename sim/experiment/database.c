@@ -6,7 +6,16 @@
 #include <unistd.h>
 
 #include "core/error.h"
+#include "experiment/ranks.h"
 #include "experiment/upgrade.h"
+
+bool database_in_use(const char *path, GError **error)
+{
+    bool once_per_rank = ranks_launched() && ranks_count() == 1;
+    return error_set(error, SIM_ERROR_RESULT,
+                     "%s: in use by another program; wait until it ends, or choose another directory with -o%s", path,
+                     once_per_rank ? ".  Only 'banyan run' uses MPI; start other commands without the launcher" : "");
+}
 
 bool database_fail(sqlite3 *db, const char *path, GError **error)
 {
@@ -14,8 +23,7 @@ bool database_fail(sqlite3 *db, const char *path, GError **error)
     int cause = sqlite3_system_errno(db);
     switch (sqlite3_errcode(db) & 0xff) {
     case SQLITE_BUSY: case SQLITE_LOCKED:
-        return error_set(error, SIM_ERROR_RESULT, "%s: in use by another program; wait until it ends, or choose "
-                         "another directory with -o", path);
+        return database_in_use(path, error);
     case SQLITE_NOTADB: case SQLITE_CORRUPT:
         return error_set(error, SIM_ERROR_RESULT, "%s: %s; move it away, or choose another directory with -o", path,
                          reason);

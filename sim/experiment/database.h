@@ -20,6 +20,9 @@ enum { DATABASE_WAIT_MS = 10000 };
  * SIM_ERROR_FILE (no permission) or SIM_ERROR_RESULT (all others). */
 bool database_fail(sqlite3 *db, const char *path, GError **error);
 
+/* Sets *error to say that another program has locked the results, and returns false. */
+bool database_in_use(const char *path, GError **error);
+
 /* Runs SQL statements that return no rows. */
 bool database_exec(sqlite3 *db, const char *path, const char *sql, GError **error);
 

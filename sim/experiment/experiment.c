@@ -326,6 +326,7 @@ static bool run_all(Course *course, GError **error)
     Pool pool = { .workers = workers, .data = course, .work = work, .next = next, .done = done, .tick = tick,
                   .under_way = course->progress.shown ? &course->progress.under_way : NULL };
     if (ranks_count() > 1) pool.workers = (unsigned)ranks_count() - 1, pool.ranks = course->plan->hash;
+    budget_note_ranks(course->plan, ranks_working_here());
     double least = (double)course->group_count * course->plan->replications - (double)course->progress.finished;
     if (!course->experiment->work && !course->experiment->wanted)
         budget_announce(course->plan, all ? least : 1, pool.workers);
@@ -421,5 +422,6 @@ bool experiment_run(const Experiment *experiment, Outcome *outcome, GError **err
 void experiment_serve(const Experiment *experiment, const GError *failure)
 {
     Course course = failure ? (Course){ 0 } : course_of(experiment);
+    if (!failure) budget_note_ranks(course.plan, ranks_working_here());
     ranks_serve(&(Pool){ .data = &course, .work = work }, failure ? NULL : course.plan->hash, failure);
 }

@@ -20,6 +20,7 @@
 #include "world/start/reuse.h"
 
 enum { TICK_MS = 50 };
+enum { RECONNECT_S = 60 };          /* time that rank 0 waits after it has lost all other ranks */
 
 /* The state of one worker, kept by the process that distributes the jobs. */
 typedef struct {
@@ -41,6 +42,7 @@ typedef struct {
     unsigned at_once;               /* how many of them may work at the same time; fewer after a lack of memory */
     Shortage shortage;
     bool no_more;                   /* next() has returned false: there are no more jobs */
+    gint64 alone_since;             /* monotonic time at which the last MPI rank was lost, µs; 0: some remain */
 } Crew;
 
 typedef struct { struct sigaction interrupt, terminate, pipe; sigset_t mask; } Signals;
@@ -149,6 +151,28 @@ static unsigned working_count(const Crew *crew)
     return working;
 }
 
+/* Returns a worker that has a job but no connection, because its MPI rank may be dead; NULL if there is none. */
+static Worker *stranded_worker(const Crew *crew)
+{
+    for (unsigned i = 0; crew->pool->ranks && i < crew->count; i++)
+        if (crew->workers[i].busy && !crew->workers[i].received) return &crew->workers[i];
+    return NULL;
+}
+
+static void take_job(Crew *crew, Worker *worker)
+{
+    Worker *stranded = stranded_worker(crew);
+    if (stranded) {
+        worker->job = stranded->job;
+        worker->busy = worker->again = true;
+        stranded->busy = stranded->again = false;
+        return;
+    }
+
+    worker->busy = crew->pool->next(crew->pool->data, &worker->job);
+    crew->no_more |= !worker->busy;
+}
+
 /* Gives each idle worker a job.  Starts a missing worker before it takes a job for it, so that no job is lost if the
  * start fails. */
 static bool hand_out(Crew *crew, GError **error)
@@ -157,15 +181,14 @@ static bool hand_out(Crew *crew, GError **error)
     for (unsigned i = 0, working = working_count(crew); i < crew->count && working < crew->at_once; i++) {
         Worker *worker = &crew->workers[i];
         g_autoptr(GError) failure = NULL;
-        if (worker->busy ? worker->received != NULL : crew->no_more) continue;
+        if (worker->busy ? worker->received != NULL : crew->no_more && !stranded_worker(crew)) continue;
         if (!worker->received && !start(worker, pool, &failure)) {
             /* Continue if no MPI rank is ready yet, or if other worker processes can do the jobs. */
             if (!failure || (!pool->ranks && working)) continue;
             g_propagate_error(error, g_steal_pointer(&failure));
             return false;
         }
-        if (!worker->busy) worker->busy = pool->next(pool->data, &worker->job);
-        crew->no_more |= !worker->busy;
+        if (!worker->busy) take_job(crew, worker);
         working += worker->busy;
         if (worker->headway) *worker->headway = (Headway){ .wants_share = pool->under_way != NULL };
         /* Ignore an error here: if the worker has ended, read_worker() notices it. */
@@ -276,6 +299,12 @@ static PoolVerdict step(Crew *crew, const sigset_t *outside, GError **error)
         polled[i] = (struct pollfd){ worker->received ? worker->connection : -1, POLLIN, 0 };   /* ppoll() ignores -1 */
         connected += worker->received != NULL;
     }
+    gint64 now = g_get_monotonic_time();
+    if (connected) crew->alone_since = 0;
+    else if (!crew->alone_since && stranded_worker(crew)) crew->alone_since = now;
+    if (crew->alone_since && now - crew->alone_since > (gint64)RECONNECT_S * G_USEC_PER_SEC)
+        return error_set(error, SIM_ERROR_MACHINE, "all other MPI ranks have ended; finished runs are stored"),
+               POOL_FAILED;
     bool accepts = crew->pool->ranks && !crew->no_more && connected < count;
     polled[count] = (struct pollfd){ accepts ? ranks_listener() : -1, POLLIN, 0 };
     struct timespec tick = { .tv_nsec = TICK_MS * 1000000L };

@@ -4,10 +4,11 @@
 #include "core/error.h"
 #include "core/units.h"
 
-static int total = 1, number, listener = -1;
+static int total = 1, number, listener = -1, working_here;
 
 int ranks_count(void) { return total; }
 int ranks_number(void) { return number; }
+int ranks_working_here(void) { return working_here; }
 int ranks_listener(void) { return listener; }
 
 /* Returns the number of processes that the launcher has started; 0: unknown. */
@@ -82,11 +83,13 @@ static void leave(int status, void *unused)
  * if a rank runs on another machine. */
 static bool listen_for_ranks(char *text, size_t size)
 {
-    int near;
+    int near, place;
     char host[256] = "127.0.0.1";
     MPI_Comm here;
     MPI_Comm_split_type(MPI_COMM_WORLD, MPI_COMM_TYPE_SHARED, 0, MPI_INFO_NULL, &here);
     MPI_Comm_size(here, &near);
+    MPI_Comm_rank(here, &place);
+    if (place == 0) working_here = near - (number == 0);
     if (number) return true;
     if (near < total && gethostname(host, sizeof host - 1)) return false;
     meeting.address = (struct sockaddr_in){ .sin_family = AF_INET,

@@ -20,6 +20,9 @@ int ranks_count(void);          /* number of ranks; 1 without a launcher */
 int ranks_number(void);         /* rank of this process, from 0 */
 int ranks_listener(void);       /* the socket on which rank 0 listens */
 
+/* For the first rank of a machine, the number of its ranks that do jobs; 0 for all other ranks. */
+int ranks_working_here(void);
+
 /* Does jobs with work->work() until rank 0 ends.  All other ranks call this function.  `hash` identifies the scenario
  * that this rank has read.  `failure` is the error from reading it, or NULL. */
 void ranks_serve(const Pool *work, const char *hash, const GError *failure);

@@ -89,9 +89,7 @@ bool writer_open(Writer *writer, const char *directory, GError **error)
 {
     *writer = (Writer){ .path = g_build_filename(directory, "results.db", NULL) };
     if (!directory_lock(&writer->lock, directory))
-        return error_set(error, SIM_ERROR_RESULT,
-                         "%s: in use by another program; wait until it ends, or choose another directory with -o",
-                         writer->path);
+        return database_in_use(writer->path, error);
 
     writer->alone = is_on_network(writer->lock.directory);
     repair_permissions(writer->path);
