@@ -28,6 +28,23 @@ static const struct {
     { 9, "c9e790a86550e25063a52a6ccf13b55f74cc807b2eee7e352c8e3cbc5b9fb04c" },
 };
 
+/* The first schema with a table.  In an earlier one, a table or view with this name is a user's own. */
+static const struct {
+    const char *table;
+    int schema;
+} introduced[] = {
+    { "traffic", 9 },
+};
+
+static bool is_newer_than_file(sqlite3 *db, const char *table)
+{
+    int64_t schema;
+    for (size_t i = 0; i < G_N_ELEMENTS(introduced); i++)
+        if (strcmp(introduced[i].table, table) == 0)
+            return database_number(db, "", "PRAGMA user_version", &schema, NULL) && schema < introduced[i].schema;
+    return false;
+}
+
 /* ---- the guard ---- */
 
 /* Returns the SHA-256 of the stored views among the tables that Banyan reads; "" if there is none, and NULL if the
@@ -36,6 +53,8 @@ static char *views_digest(sqlite3 *db)
 {
     g_autoptr(GString) sql = g_string_new("SELECT sql FROM sqlite_master WHERE lower(name) IN ('layout'");
     for (const char *const *table = schema_tables; *table; table++) {
+        if (is_newer_than_file(db, *table))
+            continue;
         g_string_append_printf(sql, ", '%s'", *table);
         if (schema_packed_table(*table))
             g_string_append_printf(sql, ", '%s_row', '%s_block'", *table, *table);
@@ -128,7 +147,8 @@ static char *query_of(sqlite3 *db, const char *prefix, const char *table, bool *
 
     g_autofree char *probe = g_strconcat("SELECT * FROM ", place, NULL);
     g_autoptr(sqlite3_stmt) all = NULL;
-    sqlite3_prepare_v2(db, probe, -1, &all, NULL);
+    if (!is_newer_than_file(db, table))
+        sqlite3_prepare_v2(db, probe, -1, &all, NULL);
 
     g_auto(GStrv) columns = schema_columns(table);
     GString *sql = g_string_new("SELECT ");
@@ -292,9 +312,25 @@ static bool set_aside(sqlite3 *db, const char *path, GError **error)
     return database_exec(db, path, sql->str, error);
 }
 
+/* Frees the names that the present schema adds.  The user's views follow the renamed tables. */
+static bool rename_own_tables(sqlite3 *db, const char *path, GError **error)
+{
+    for (const char *const *table = schema_tables; *table; table++) {
+        if (!is_newer_than_file(db, *table) || !has_table(db, *table))
+            continue;
+
+        g_autofree char *sql = g_strdup_printf("ALTER TABLE %s RENAME TO own_%s", *table, *table);
+        if (!database_exec(db, path, sql, error))
+            return false;
+        g_printerr("note: %s: your table %s is now called own_%s, because Banyan uses its name\n", path, *table,
+                   *table);
+    }
+    return true;
+}
+
 bool upgrade_file(sqlite3 *db, const char *path, GError **error)
 {
-    if (!set_aside(db, path, error) || !schema_create(db, path, error))
+    if (!rename_own_tables(db, path, error) || !set_aside(db, path, error) || !schema_create(db, path, error))
         return false;
 
     for (const char *const *table = schema_tables; *table; table++) {

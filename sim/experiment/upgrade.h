@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Opens results of earlier schemas.
  *
- * A column or a table that an earlier schema lacks is read as NULL or as empty, so a new one needs no code here.  If
- * its values can be computed from the old rows, add one row to `steps` in upgrade.c. */
+ * A column or a table that an earlier schema lacks is read as NULL or as empty, so a new column needs no code here.
+ * If its values can be computed from the old rows, add one row to `steps` in upgrade.c; for a new table, to
+ * `introduced`. */
 #pragma once
 #include "experiment/database.h"
 
