@@ -27,6 +27,9 @@ static const struct {
     { "0.5.0", "outage_ms",
       "counted publications in flight at the end of a run as an outage, in outage_ms, recovery_ms and "
       "recovered_share." },
+    { "0.5.0", "bytes_per_byte",
+      "had another definition of bytes_per_byte: it left out the 80 B per segment on the connections that an overlay "
+      "implies, such as those of HyParView and Pastry." },
 };
 
 static bool has_metric(sqlite3 *db, const char *name)
