@@ -136,7 +136,7 @@ missing:
 
 demo: deps                      ## build, compare a tree with a mesh, show table and figures
 	@$(MAKE) $(ALL_CORES) $(PROGRAM)
-	./$(PROGRAM) run scenarios/tree-vs-mesh.ini -o results/tree-vs-mesh --format none
+	./$(PROGRAM) run scenarios/tree-vs-mesh.ini -o results/tree-vs-mesh --update --format none
 	@./$(PROGRAM) report results/tree-vs-mesh > /dev/null
 	@echo; ./$(PROGRAM) run scenarios/tree-vs-mesh.ini -o results/tree-vs-mesh
 	@echo; echo "Figures:"; ./$(PROGRAM) plot results/tree-vs-mesh

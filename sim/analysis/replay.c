@@ -6,6 +6,7 @@
 
 #include "experiment/budget.h"
 #include "experiment/machine.h"
+#include "experiment/meta.h"
 #include "experiment/numbering.h"
 #include "experiment/settings.h"
 #include "report/plugins.h"
@@ -35,7 +36,7 @@ Plan *replay_plan(Samples *samples, GError **error)
     }
 
     g_autofree char *changed = settings_changed_files(inputs, plan->inputs);
-    if (!*changed)
+    if (!*changed || meta_matches(samples->db, plan))
         return g_steal_pointer(&plan);
 
     error_set(error, SIM_ERROR_RESULT,

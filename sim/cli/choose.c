@@ -42,8 +42,8 @@ static void announce(const Choice *choice, unsigned workers)
 
     g_autofree char *time = budget_time_text(seconds);
     g_printerr("note: the search is expected to take %s, and about %.0f MB of memory per worker.  After Ctrl-C, the "
-               "same command continues.\n",
-               time, (double)effort.bytes / 1e6 + 1);
+               "same command%s continues.\n",
+               time, (double)effort.bytes / 1e6 + 1, fresh ? " without --fresh" : "");
 }
 
 /* Searches, unless it is proved that nothing can meet the goal. */

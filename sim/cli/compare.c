@@ -13,6 +13,7 @@
 #include "experiment/database.h"
 #include "report/comparison.h"
 #include "report/layout.h"
+#include "report/plugins.h"
 #include "report/summary/summary.h"
 
 static char *against, *directory;
@@ -37,8 +38,10 @@ static Samples *run_and_read(const char *path, GError **error)
     g_autoptr(Plan) plan = plan_read(path, NULL, error);
     if (!plan || !warnings_of_plan(plan, error)) return NULL;
     g_autofree char *place = directory ? g_strdup(directory) : g_build_filename("results", plan->stem, NULL);
+    g_autofree char *file = layout_shell_path(path), *quoted = layout_shell(place), *plugins = plugin_options_here(NULL);
+    g_autofree char *update = g_strdup_printf("'banyan run %s%s -o %s --update'", file, plugins, quoted);
     Experiment experiment = { .plan = plan, .directory = place, .progress = isatty(STDERR_FILENO),
-                              .plugins = (const char *const *)plugin_paths };
+                              .plugins = (const char *const *)plugin_paths, .update_hint = update };
     return run_to_samples(&experiment, error);
 }
 

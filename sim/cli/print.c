@@ -12,7 +12,9 @@
 #include "experiment/ranks.h"
 #include "report/answer/answer.h"
 #include "report/export.h"
+#include "report/layout.h"
 #include "report/settings.h"
+#include "report/violation.h"
 #include "scenario/metrics.h"
 
 char **overrides_new(const char *first, char *const *sets, const char *seed, const char *replications)
@@ -46,12 +48,22 @@ bool is_results(const char *path)
     return got == sizeof head && memcmp(head, "SQLite format 3", sizeof head) == 0;
 }
 
+Samples *outcome_samples(const Outcome *outcome, const char *directory, GError **error)
+{
+    if (outcome->unused)
+        g_printerr("note: %" G_GUINT64_FORMAT " stored runs are left out, because the scenario does not ask for their "
+                   "replications; plot, report and banyan.load() use all stored runs\n", outcome->unused);
+
+    SampleRange range = { .first = outcome->first, .last = outcome->last, .without = outcome->surplus };
+    return samples_read(directory, range, error);
+}
+
 Samples *run_to_samples(const Experiment *experiment, GError **error)
 {
     g_auto(Outcome) outcome = { 0 };
     if (!experiment_run(experiment, &outcome, error)) return NULL;
     if (outcome.problem) return g_propagate_error(error, g_steal_pointer(&outcome.problem)), NULL;
-    return samples_read(experiment->directory, (SampleRange){ .first = outcome.first, .last = outcome.last }, error);
+    return outcome_samples(&outcome, experiment->directory, error);
 }
 
 /* True if the scenario has the [failure] section that a metric such as failure_NAME_links is about. */
@@ -167,4 +179,32 @@ bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *o
     fputs(text, stdout);
     warnings_of_results(samples);
     return true;
+}
+
+/* Tells the first violations of guarantees.  In a format for programs, they go to standard error. */
+static void print_violations(Samples *samples, const Plan *plan, const GArray *verdicts, bool for_people)
+{
+    g_autoptr(GPtrArray) texts = violation_texts(samples, plan, verdicts);
+    (void)fflush(stdout);
+    for (guint i = 0; i < texts->len; i++) {
+        g_autoptr(GString) lines = g_string_new("\n");
+        layout_paragraph(lines, texts->pdata[i], print_width());
+        g_autofree char *text = layout_print(lines->str, false);
+        if (for_people) (void)fputs(text, stdout);
+        else g_printerr("note: %s\n", (char *)texts->pdata[i]);
+    }
+}
+
+bool print_judged(const Plan *plan, Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
+{
+    if (!print_results(samples, verdicts, order, error)) return false;
+    print_violations(samples, plan, verdicts, is_format(order, "table"));
+    if (!verdicts) return true;
+
+    warnings_of_expectations(plan, samples);
+    GError *broken = expectation_error(plan, samples, verdicts);
+    if (!broken) return true;
+    fflush(stdout);
+    g_propagate_error(error, broken);
+    return false;
 }

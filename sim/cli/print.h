@@ -7,7 +7,7 @@
 #include "report/table.h"
 
 typedef struct {
-    const char *results;        /* the directory of the results */
+    const char *results;        /* names the results for `banyan plot`: their directory or their scenario file */
     const char *format;         /* table, json, csv, markdown, latex or none; NULL: table */
     char *const *metrics;       /* the names given with --metric, ended by NULL; NULL if there are none */
     gboolean all;               /* print every metric for every variant and sweep point */
@@ -41,6 +41,9 @@ bool option_count(const char *option, const char *text, unsigned least, unsigned
 /* True if `path` is a directory or an SQLite database, not a scenario file. */
 bool is_results(const char *path);
 
+/* Reads the runs that an experiment has asked for.  Prints a note if further ones are stored. */
+Samples *outcome_samples(const Outcome *outcome, const char *directory, GError **error);
+
 /* Does the missing runs of an experiment and reads its results.  If any run fails, returns NULL and sets *error. */
 Samples *run_to_samples(const Experiment *experiment, GError **error);
 
@@ -51,6 +54,10 @@ GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
 /* Prints the results.  This can add metrics to `samples`.  `verdicts` are the checked expectations, or NULL.  If a
  * metric is unknown, returns false and sets *error (SIM_ERROR_UNKNOWN). */
 bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error);
+
+/* Like print_results(), followed by the violations of guarantees and the warnings about expectations.  If one of
+ * `verdicts` (may be NULL) has failed, returns false and sets *error (SIM_ERROR_EXPECTATION). */
+bool print_judged(const Plan *plan, Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error);
 
 /* Returns the width of the terminal in columns; 80 if standard output is not a terminal. */
 guint print_width(void);

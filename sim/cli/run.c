@@ -11,16 +11,16 @@
 #include "experiment/budget.h"
 #include "experiment/numbering.h"
 #include "experiment/ranks.h"
-#include "report/violation.h"
 #include "analysis/choose/question.h"
 #include "report/export.h"
 #include "report/layout.h"
 #include "report/plugins.h"
 #include "report/settings.h"
+#include "report/source.h"
 
 static char **sets, *seed, *replications, *directory, *only, *trace, *jobs, *threads;
 static gboolean trace_drops;
-static gboolean fresh;
+static gboolean fresh, update;
 static PrintOrder order;
 
 static const GOptionEntry options[] = {
@@ -35,7 +35,10 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>)", "DIR" },
     PRINT_OPTIONS(order),
-    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results, figures and reports in this directory", NULL },
+    { "update", 0, 0, G_OPTION_ARG_NONE, &update,
+      "after an edit, simulate only what has changed; the previous results move to earlier/ in this directory", NULL },
+    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh,
+      "delete the stored results, and their unedited figures and reports", NULL },
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "repeat one run; points and replications are numbered from 0",
       "VARIANT:POINT:REPLICATION" },
     STRICT_OPTION,
@@ -50,6 +53,9 @@ static const GOptionEntry options[] = {
 static bool check_options(Experiment *experiment, GError **error)
 {
     if (!print_check(&order, error)) return false;
+    if (update && (fresh || only))
+        return error_set(error, SIM_ERROR_SYNTAX, "--update: conflicts with %s; remove one of them",
+                         fresh ? "--fresh" : "--only");
     if (trace && !only)
         return error_set(error, SIM_ERROR_SYNTAX, "--trace: no run selected; add --only VARIANT:POINT:REPLICATION");
     return option_count("-j", jobs, 1, 4096, &experiment->workers, error) &&
@@ -75,29 +81,13 @@ static void print_effort(const Outcome *outcome, const char *place)
     g_printerr("\n");
 }
 
-/* Tells the first violations of guarantees.  In a format for programs, they go to standard error. */
-static void print_violations(Samples *samples, const Plan *plan, const GArray *verdicts)
-{
-    g_autoptr(GPtrArray) texts = violation_texts(samples, plan, verdicts);
-    bool for_people = !order.format || strcmp(order.format, "table") == 0;
-    (void)fflush(stdout);
-    for (guint i = 0; i < texts->len; i++) {
-        g_autoptr(GString) lines = g_string_new("\n");
-        layout_paragraph(lines, texts->pdata[i], print_width());
-        g_autofree char *text = layout_print(lines->str, false);
-        if (for_people) (void)fputs(text, stdout);
-        else g_printerr("note: %s\n", (char *)texts->pdata[i]);
-    }
-}
-
 /* Exports and prints all results; with --only, prints only the selected run. */
 static bool report(const Plan *plan, const char *place, const Outcome *outcome, GError **error)
 {
     SampleRange range = { .first = outcome->first, .last = outcome->last };
-    g_autoptr(Samples) samples = samples_read(place, range, error);
+    g_autoptr(Samples) samples = outcome_samples(outcome, place, error);
     if (!samples) return false;
     g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
-    order.results = place;
     settings_load(samples, sets);
     if (!export_write(samples, place, only ? NULL : verdicts, error)) return false;
     if (only) {
@@ -107,18 +97,9 @@ static bool report(const Plan *plan, const char *place, const Outcome *outcome, 
         g_autoptr(Samples) alone = samples_read(place, range, error);
         if (!alone) return false;
         settings_load(alone, sets);
-        if (!print_results(alone, NULL, &order, error)) return false;
-        print_violations(alone, plan, NULL);
-        return true;
+        return print_judged(plan, alone, NULL, &order, error);
     }
-    if (!print_results(samples, verdicts, &order, error)) return false;
-    print_violations(samples, plan, verdicts);
-    warnings_of_expectations(plan, samples);
-    GError *broken = expectation_error(plan, samples, verdicts);
-    if (!broken) return true;
-    fflush(stdout);
-    g_propagate_error(error, broken);
-    return false;
+    return print_judged(plan, samples, verdicts, &order, error);
 }
 
 /* Prints the results.  Failed runs come first in *error: a failed expectation or a missing metric may follow from
@@ -157,6 +138,7 @@ static bool run(char **arguments, GError **error)
     Experiment experiment = {
         .overrides = (const char *const *)overrides, .plugins = (const char *const *)plugin_paths,
         .fresh = fresh, .only = only, .trace = trace, .trace_drops = trace_drops,
+        .update = update, .update_hint = only ? "without --only, --update" : "--update",
         .progress = isatty(STDERR_FILENO) && !(only && plugin_paths),       /* a debugger may need the terminal */
     };
     bool ready = check_options(&experiment, &failure) && plugins_load(&failure);
@@ -180,6 +162,7 @@ static bool run(char **arguments, GError **error)
     for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
     g_auto(Outcome) outcome = { 0 };
     if (!experiment_run(&experiment, &outcome, error)) return false;
+    order.results = source_is_default(arguments[0], place) ? arguments[0] : place;
     return conclude(plan, place, &outcome, error) && warnings_conclude(error);
 }
 
@@ -193,7 +176,8 @@ const Command command_run = {
                "table for LaTeX and Markdown.\n\n"
                "Runs that are already stored are not repeated, so the same command resumes after Ctrl-C or a crash, "
                "and you can add replications later.  If the directory contains results for different settings, the "
-               "command fails; --fresh deletes them first.\n\n"
+               "command fails.  --update then reuses the runs of all unchanged variants and sweep points, and keeps the "
+               "previous results in earlier/1, earlier/2 and so on.  Only --fresh deletes runs.\n\n"
                "Each worker process (-j) executes one run at a time.  --threads N divides each run among N threads, "
                "with exactly the same results.  Threads help only in large runs.  Only one thread is used with "
                "--trace, communication models, runs on sockets, erasure codes, failure detectors on dynamic overlays, "

@@ -147,6 +147,7 @@ static GByteArray *to_utf8(GByteArray *bytes, const char *path, GError **error)
     return fail(path, error, "damaged UTF-16 text; save it as UTF-8"), NULL;
 }
 
+void (*file_named)(const char *path);
 void (*file_observer)(const char *path, const char *data, gsize size);
 void (*file_listener)(const char *path, const char *notes, const char *roles);
 

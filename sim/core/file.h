@@ -16,6 +16,9 @@ bool file_read(const char *path, char **data, gsize *size, GError **error);
 /* If this pointer is not NULL, file_read() calls the function with the content of each file. */
 extern void (*file_observer)(const char *path, const char *data, gsize size);
 
+/* If this pointer is not NULL, it is called with each existing file that a key names. */
+extern void (*file_named)(const char *path);
+
 /* Tells the user what a loader guessed about a file (`notes`), and which columns it took for what (`roles`).  Both can
  * be empty.  They go to `file_listener`, if that is not NULL. */
 void file_note(const char *path, const char *notes, const char *roles);

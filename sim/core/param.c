@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "core/error.h"
+#include "core/file.h"
 #include "core/spelling.h"
 #include "core/suggest.h"
 #include "core/synonym.h"
@@ -166,6 +167,7 @@ static bool read_file(const char *text, const char *directory, void *field, GErr
                       : g_file_test(path, G_FILE_TEST_IS_DIR) ? "is a directory, not a file"
                       : g_access(path, R_OK) ? "cannot be read; change its permissions" : NULL;
     if (wrong) return error_set(error, SIM_ERROR_FILE, "file '%s' (%s) %s", text, path, wrong);
+    if (file_named) file_named(path);
     *(char **)field = g_steal_pointer(&whole);
     return true;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "experiment/machine.h"
+#include "experiment/resume.h"
 #include "scenario/layers.h"
 #include "world/cost/burden.h"
 #include "world/world.h"
@@ -163,7 +164,6 @@ void budget_announce(const Plan *plan, double runs, unsigned cores)
     if (seconds <= LONG_S)
         return;
     g_autofree char *time = budget_time_text(seconds);
-    g_printerr("note: this is expected to take %s.  After Ctrl-C, finished runs are kept and the same command "
-               "continues.\n",
-               time);
+    g_printerr("note: this is expected to take %s.  After Ctrl-C, finished runs are kept; %s.\n", time,
+               resume_advice());
 }

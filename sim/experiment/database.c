@@ -7,6 +7,7 @@
 
 #include "core/error.h"
 #include "experiment/ranks.h"
+#include "experiment/resume.h"
 #include "experiment/upgrade.h"
 
 bool database_in_use(const char *path, GError **error)
@@ -33,9 +34,8 @@ bool database_fail(sqlite3 *db, const char *path, GError **error)
                              "choose another directory with -o", path, reason, g_strerror(cause));
         G_GNUC_FALLTHROUGH;
     case SQLITE_FULL:
-        return error_set(error, SIM_ERROR_MACHINE,
-                         "%s: %s; finished runs are stored; free some space and repeat the command to continue", path,
-                         reason);
+        return error_set(error, SIM_ERROR_MACHINE, "%s: %s; finished runs are stored; free some space and %s", path,
+                         reason, resume_advice());
     case SQLITE_READONLY: case SQLITE_CANTOPEN: case SQLITE_PERM: case SQLITE_AUTH:
         return error_set(error, SIM_ERROR_FILE, "%s: %s; choose another directory with -o", path, reason);
     case SQLITE_NOMEM: return error_set(error, SIM_ERROR_MACHINE, "%s: %s", path, reason);
@@ -84,11 +84,24 @@ bool database_make_directory(const char *directory, GError **error)
                      "%s: cannot create the directory: %s; choose another with -o", directory, g_strerror(errno));
 }
 
+bool database_copy(sqlite3 *from, sqlite3 *to, const char *to_path, GError **error)
+{
+    sqlite3_backup *backup = sqlite3_backup_init(to, "main", from, "main");
+    bool done = backup && sqlite3_backup_step(backup, -1) == SQLITE_DONE;
+    sqlite3_backup_finish(backup);
+    return done || database_fail(to, to_path, error);
+}
+
+char *database_uri(const char *path, const char *parameters)
+{
+    g_autofree char *escaped = g_uri_escape_string(path, "/", FALSE);
+    return g_strconcat(*path == '/' ? "file://" : "file:./", escaped, "?", parameters, NULL);
+}
+
 int database_open(const char *path, const char *parameters, sqlite3 **db)
 {
     /* Always use a URI, because SQLite would read a path that begins with "file:" as one. */
-    g_autofree char *escaped = g_uri_escape_string(path, "/", FALSE);
-    g_autofree char *uri = g_strconcat(*path == '/' ? "file://" : "file:./", escaped, "?", parameters, NULL);
+    g_autofree char *uri = database_uri(path, parameters);
     int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_URI | SQLITE_OPEN_NOMUTEX;
     int code = sqlite3_open_v2(uri, db, flags, NULL);
     sqlite3_busy_timeout(*db, DATABASE_WAIT_MS);

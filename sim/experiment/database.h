@@ -43,6 +43,12 @@ sqlite3 *database_read(const char *path, GError **error);
  * also after a failure. */
 int database_open(const char *path, const char *parameters, sqlite3 **db);
 
+/* Returns that URI.  Free it. */
+char *database_uri(const char *path, const char *parameters);
+
+/* Replaces the whole content of `to` by that of `from`, in one transaction. */
+bool database_copy(sqlite3 *from, sqlite3 *to, const char *to_path, GError **error);
+
 /* False if the file system of an open database refuses file locks. */
 bool database_has_locks(sqlite3 *db);
 

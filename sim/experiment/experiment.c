@@ -8,11 +8,14 @@
 #include "core/error.h"
 #include "experiment/reproducibility.h"
 #include "experiment/budget.h"
+#include "experiment/drawn.h"
+#include "experiment/inventory.h"
 #include "experiment/machine.h"
 #include "experiment/numbering.h"
 #include "experiment/pack.h"
 #include "experiment/progress.h"
 #include "experiment/ranks.h"
+#include "experiment/resume.h"
 #include "experiment/statistics.h"
 #include "registry/quiet.h"
 #include "scenario/metrics.h"
@@ -51,7 +54,9 @@ typedef struct {
     uint64_t details;           /* FOR_FIGURES and DONE_BEFORE, if they apply to the runs */
     Run *runs;
     uint64_t only;              /* number of the run that --only selects; UINT64_MAX: do all runs */
-    bool repeats;               /* true if the runs are repeated, only to record the data for figures */
+    bool *repeats;              /* while runs are repeated only to record the data for figures: true for each variant
+                                 * and point that needs this; else NULL */
+    uint64_t found;             /* number of finished runs that earlier commands stored, also outside the plan */
     GError *not_stored;         /* why a commit between two results has failed; else NULL */
 } Course;
 
@@ -95,19 +100,10 @@ static RunResult *work(void *data, uint64_t job, GError **error)
     return result;
 }
 
-/* True if a normal run of this replication does not record all data that figures need. */
-static bool lacks_details(const Scenario *scenario, uint32_t replication)
-{
-    Recording plain = world_recording(scenario, replication, false);
-    Recording drawn = world_recording(scenario, replication, true);
-    return plain.overlay != drawn.overlay || plain.deliveries != drawn.deliveries || plain.sequence != drawn.sequence;
-}
-
 static bool is_needed(const Course *course, uint64_t run)
 {
     uint64_t group = run % course->group_count;
-    if (course->repeats)
-        return lacks_details(course->plan->scenarios[group], numbering_key(course->plan, run).replication);
+    if (course->repeats) return course->repeats[group];
     if (course->experiment->wanted && run / course->group_count >= course->experiment->wanted[group]) return false;
     return run == course->only || (course->runs[run].state == TO_DO && !course->groups[group].enough);
 }
@@ -167,6 +163,36 @@ static PoolVerdict judge(Course *course, uint64_t group)
     return enough ? POOL_ENOUGH : POOL_CONTINUE;
 }
 
+/* True for a run after those with which its variant and point have reached `precision`. */
+static bool is_surplus(const Course *course, uint64_t run)
+{
+    const Replications *group = &course->groups[run % course->group_count];
+    return group->enough && run / course->group_count >= group->judged;
+}
+
+/* Deletes the surplus runs of this command, which depend on the timing of the workers.  Earlier ones stay. */
+static bool trim(Course *course, uint64_t group, GError **error)
+{
+    for (uint64_t run = group; course->groups[group].enough && run < course->next; run += course->group_count) {
+        Run *own = &course->runs[run];
+        if (!is_surplus(course, run) || own->state == TO_DO || own->state == RESUMED) continue;
+
+        g_clear_error(&own->failure);
+        own->state = TO_DO;
+        if (!store_forget(course->store, numbering_key(course->plan, run).id, error)) return false;
+    }
+    return true;
+}
+
+static char *surplus_ids(const Course *course)
+{
+    GString *ids = g_string_new("");
+    for (uint64_t run = 0; run < course->total; run++)
+        if (is_surplus(course, run) && course->runs[run].state == RESUMED)
+            g_string_append_printf(ids, "%s%" G_GUINT64_FORMAT, ids->len ? "," : "", numbering_key(course->plan, run).id);
+    return g_string_free(ids, !ids->len);
+}
+
 static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const GError *failure, GError **error)
 {
     Course *course = data;
@@ -176,8 +202,9 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
     if ((job & (FOR_FIGURES | DONE_BEFORE)) != course->details) return POOL_CONTINUE;
     if (course->repeats && !result) return POOL_CONTINUE;               /* keep the results of the first attempt */
     if (course->not_stored) return POOL_FAILED;
+    bool keeps_earlier = course->runs[run].state == RESUMED;            /* a failure of --only deletes no result */
     bool stored = result ? store_put(course->store, &key, result, error)
-                         : store_fail(course->store, &key, failure->message, error);
+                         : keeps_earlier || store_fail(course->store, &key, failure->message, error);
     if (!stored) return POOL_FAILED;
     if (course->repeats) return POOL_CONTINUE;
     if (result) {
@@ -188,7 +215,8 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
         course->runs[run] = (Run){ FAILED, NAN, g_error_copy(failure) };
     }
     course->progress.finished++;
-    return judge(course, run % course->group_count);
+    PoolVerdict verdict = judge(course, run % course->group_count);
+    return trim(course, run % course->group_count, error) ? verdict : POOL_FAILED;
 }
 
 static void tick(void *data)
@@ -212,6 +240,7 @@ static void add_finished(void *data, uint64_t id, double value)
 {
     Course *course = data;
     uint64_t run;
+    course->found++;
     if (numbering_run(course->plan, id, &run)) course->runs[run] = (Run){ RESUMED, value, NULL };
 }
 
@@ -243,18 +272,17 @@ static bool prepare(Course *course, const Experiment *experiment, GError **error
     if (experiment->only) course->next = course->only, course->end = course->only + 1;
     /* With only one replication, record the data for figures now, so that no run must be repeated for it. */
     if (course->end - course->next <= course->group_count) course->details = FOR_FIGURES;
-    course->store = store_open(experiment->directory, plan, experiment->overrides, experiment->fresh, error);
+    StoreOptions options = { .overrides = experiment->overrides, .fresh = experiment->fresh,
+                             .update = experiment->update, .update_hint = experiment->update_hint };
+    course->store = store_open_with(experiment->directory, plan, &options, error);
+    if (course->store && experiment->fresh) resume_without_fresh();
     return course->store && store_finished(course->store, plan->precision_metric, add_finished, course, error);
 }
 
 static uint64_t count_states(const Course *course, State state)
 {
     uint64_t count = 0;
-    for (uint64_t i = 0; i < course->total; i++) {
-        const Replications *group = &course->groups[i % course->group_count];
-        bool counts = !group->enough || i / course->group_count < group->judged;
-        count += counts && course->runs[i].state == state;
-    }
+    for (uint64_t i = 0; i < course->total; i++) count += !is_surplus(course, i) && course->runs[i].state == state;
     return count;
 }
 
@@ -266,51 +294,64 @@ static void explain_interrupt(const Course *course, GError **error)
     g_clear_error(error);
     error_set(error, SIM_ERROR_INTERRUPTED,
               "interrupted: %" G_GUINT64_FORMAT " of %s%" G_GUINT64_FORMAT
-              " runs are stored in %s; repeat the command to continue", stored, adaptive(course) ? "at most " : "",
-              course->total, path);
+              " runs are stored in %s; %s", stored, adaptive(course) ? "at most " : "",
+              course->total, path, resume_advice());
 }
 
-/* Deletes the results of replications that were not needed to reach `precision`. */
-static bool trim(Course *course, GError **error)
-{
-    for (uint64_t g = 0; adaptive(course) && g < course->group_count; g++) {
-        RunKey key = numbering_key(course->plan, g);
-        uint32_t last = course->plan->first_replication + course->groups[g].judged - 1;
-        if (!store_forget_after(course->store, &key, last, error)) return false;
-    }
-    return true;
-}
-
-/* Deletes the data for figures of one replication, because figures now show another replication. */
-static bool forget_details(const Course *course, uint32_t replication, GError **error)
-{
-    for (uint64_t g = 0; g < course->group_count; g++)
-        if (lacks_details(course->plan->scenarios[g], replication) &&
-            !store_forget_details(course->store, replication * course->group_count + g + 1, error)) return false;
-    return true;
-}
-
-/* Chooses the replication that figures show, and repeats its runs to record more data.  This is the replication closest
- * to the mean, or the first one if the scenario sets deliveries = first. */
+/* Chooses the replication that figures show, and repeats those of its runs that lack the data for figures. */
 static bool record_drawn(Course *course, const Pool *pool, GError **error)
 {
-    uint32_t earlier = store_drawn(course->store), drawn, first = course->plan->first_replication;
-    uint64_t replications = course->total / course->group_count;
-    if (earlier != UINT32_MAX && store_is_mixed(course->store)) return true;    /* keep what another version stored */
+    Store *store = course->store;
+    uint32_t earlier = store_drawn(store), drawn;
+    if (earlier != UINT32_MAX && store_is_mixed(store)) return true;    /* keep what another version stored */
     if (course->only != UINT64_MAX)
         return earlier != UINT32_MAX ||
-               store_set_drawn(course->store, numbering_key(course->plan, course->only).replication, error);
-    for (uint64_t g = 0; g < course->group_count; g++)
-        if (course->plan->scenarios[g]->record.deliveries == RECORD_FIRST) replications = 1;
-    if (!store_typical(course->store, first, replications, course->group_count, &drawn, error)) return false;
-    if (drawn == earlier || drawn == UINT32_MAX) return true;
-    if (earlier != UINT32_MAX && !forget_details(course, earlier, error)) return false;
-    course->next = (drawn - first) * course->group_count;
+               store_set_drawn(store, numbering_key(course->plan, course->only).replication, error);
+
+    g_autofree char *surplus = surplus_ids(course);
+    if (!drawn_choose(store, course->plan, surplus, &drawn, error)) return false;
+    if (drawn == UINT32_MAX || (drawn == earlier && !count_states(course, DONE))) return true;
+
+    /* No replication counts as drawn until its data is complete, so that the next command continues here. */
+    course->repeats = g_new(bool, course->group_count);
+    if (!store_set_drawn(store, UINT32_MAX, error) || !drawn_select(store, course->plan, drawn, course->repeats, error))
+        return false;
+
+    course->next = (drawn - course->plan->first_replication) * course->group_count;
     course->end = course->next + course->group_count;
-    course->repeats = true;
-    bool recorded = course->details != 0;
+    for (uint64_t g = 0; course->details && g < course->group_count; g++)
+        course->repeats[g] &= course->runs[course->next + g].state != DONE;
     course->details = FOR_FIGURES | DONE_BEFORE;
-    return (recorded || run_jobs(course, pool, error)) && store_set_drawn(course->store, drawn, error);
+    return (!skip_to_needed(course) || run_jobs(course, pool, error)) && store_set_drawn(store, drawn, error);
+}
+
+/* Records which runs this command wants, so that others can tell which are missing (inventory.h). */
+static bool record_plan(const Course *course, GError **error)
+{
+    uint64_t first = course->plan->first_replication;
+    uint64_t end = course->experiment->wanted ? first : first + course->plan->replications;
+    g_autofree char *planned = inventory_plan_text(course->group_count, first, end);
+    return store_set(course->store, META_PLANNED, planned, error) &&
+           (course->only != UINT64_MAX || store_set(course->store, META_PRECISE_RUNS, NULL, error));
+}
+
+static bool record_outcome(const Course *course, const Outcome *outcome, GError **error)
+{
+    if (store_earlier(course->store) || course->only != UINT64_MAX) return true;
+
+    bool system_error = g_error_matches(outcome->problem, SIM_ERROR, SIM_ERROR_MACHINE);
+    g_autofree char *runs = adaptive(course) ? g_strdup_printf("%" G_GUINT64_FORMAT, outcome->runs) : NULL;
+    return store_set(course->store, META_PRECISE_RUNS, runs, error) &&
+           store_set(course->store, META_SYSTEM_ERROR, system_error ? "yes" : NULL, error) &&
+           store_commit(course->store, error);
+}
+
+/* True if all runs should record the data for figures, so that none must be repeated for it. */
+static bool records_figures_at_once(const Course *course)
+{
+    const Experiment *experiment = course->experiment;
+    return !experiment->wanted && !experiment->work && store_drawn(course->store) == UINT32_MAX &&
+           drawn_is_cheap(course->plan);
 }
 
 static bool run_all(Course *course, GError **error)
@@ -337,9 +378,9 @@ static bool run_all(Course *course, GError **error)
         if (!agreement_check(course->store, course->plan, &pool, error) || !store_take_over(course->store, error))
             return false;
     }
-    if (verdict != POOL_ENOUGH && !run_jobs(course, &pool, error)) return false;
-    return trim(course, error) && (course->experiment->wanted || record_drawn(course, &pool, error)) &&
-           store_commit(course->store, error);
+    if (records_figures_at_once(course)) course->details = FOR_FIGURES;
+    if (!record_plan(course, error) || (verdict != POOL_ENOUGH && !run_jobs(course, &pool, error))) return false;
+    return (course->experiment->wanted || record_drawn(course, &pool, error)) && store_commit(course->store, error);
 }
 
 /* Returns an error that lists the failed runs with numbers below `limit`; NULL if there are none.  `runs` is the number
@@ -360,7 +401,8 @@ static GError *failures_error(const Course *course, uint64_t limit, uint64_t run
     if (!count) return NULL;
     if (count > listed) g_string_append(list, "\n  … (see the view `failed` in results.db)");
     if (course->experiment->adds_variants)
-        g_string_append(list, "\n  to repeat only the failed runs, use the same command again");
+        g_string_append_printf(list, "\n  to repeat only the failed runs, use the same command again%s",
+                               course->experiment->fresh ? ", without --fresh" : "");
     return g_error_new(SIM_ERROR, code, "%" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " runs failed:%s", count, runs,
                        list->str);
 }
@@ -380,6 +422,8 @@ static void sum_up(const Course *course, Outcome *outcome)
     outcome->last = outcome->first + (all ? last : replications) - 1;
     outcome->runs = all ? runs : 1;
     outcome->resumed = all ? count_states(course, RESUMED) : 0;
+    outcome->unused = all ? course->found - outcome->resumed : 0;
+    outcome->surplus = surplus_ids(course);
     outcome->events = course->progress.events;
     outcome->problem = failures_error(course, all ? last * course->group_count : UINT64_MAX, outcome->runs);
 }
@@ -389,6 +433,7 @@ static void clear(Course *course)
     progress_wipe(&course->progress);
     store_free(course->store);
     g_free(course->groups);
+    g_free(course->repeats);
     for (uint64_t i = 0; course->runs && i < course->total; i++) g_clear_error(&course->runs[i].failure);
     g_free(course->runs);
 }
@@ -397,6 +442,7 @@ void outcome_clear(Outcome *outcome)
 {
     g_clear_error(&outcome->problem);
     g_clear_pointer(&outcome->one_thread, g_free);
+    g_clear_pointer(&outcome->surplus, g_free);
 }
 
 bool experiment_run(const Experiment *experiment, Outcome *outcome, GError **error)
@@ -410,7 +456,9 @@ bool experiment_run(const Experiment *experiment, Outcome *outcome, GError **err
     outcome->seconds = (double)(g_get_monotonic_time() - start) / 1e6;
     if (ok) {
         sum_up(&course, outcome);
-    } else {
+        ok = record_outcome(&course, outcome, &failure);
+    }
+    if (!ok) {
         explain_interrupt(&course, &failure);
         outcome_clear(outcome);
         g_propagate_error(error, g_steal_pointer(&failure));

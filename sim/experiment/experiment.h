@@ -17,6 +17,8 @@ typedef struct {
     unsigned workers;                   /* largest number of worker processes; 0: as many as the cores allow */
     unsigned threads;                   /* threads per run; 0: one */
     bool fresh;                         /* delete earlier results */
+    bool update;                        /* archive earlier results of other settings, and reuse their unchanged runs */
+    const char *update_hint;            /* what a refusal tells the user to type for `update`; NULL: nothing */
     const char *only;                   /* repeat one run, "VARIANT:POINT:REPLICATION"; NULL: all runs */
     bool adds_variants;                 /* true for `verify`, which adds variants to those of the scenario file */
     const char *trace;                  /* file to which the run `only` writes one line per event; NULL: none */
@@ -34,6 +36,9 @@ typedef struct {
     uint32_t first, last;               /* numbers of the first and last replication with results */
     uint64_t runs;                      /* number of runs with results */
     uint64_t resumed;                   /* number of these runs that were already stored before this command */
+    uint64_t unused;                    /* number of further finished runs, which the plan does not ask for */
+    char *surplus;                      /* ids of the stored runs that `precision` does not need, separated by commas;
+                                         * NULL if there are none */
     uint64_t events;                    /* number of events in all runs that were not already stored */
     double seconds;
     char *one_thread;                   /* why some runs used only one thread; NULL if all runs used the requested

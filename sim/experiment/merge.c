@@ -6,16 +6,20 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "experiment/inventory.h"
+#include "experiment/meta.h"
 #include "experiment/schema.h"
 #include "experiment/settings.h"
+#include "experiment/update/reusable.h"
 #include "experiment/upgrade.h"
 
-/* origin_read() returns an array with these texts: the path of a database, and four values from its table `meta`. */
-enum { PATH, HASH, VERSION, SCENARIO, OVERRIDES, FACTS };
+/* origin_read() returns an array with these texts: the path of a database, and values from its table `meta`.
+ * The last one is NULL in results of 0.1.0. */
+enum { PATH, HASH, VERSION, SCENARIO, OVERRIDES, INPUTS, FACTS };
 
 static char **origin_read(const char *source, GError **error)
 {
-    static const char *const keys[] = { "", "hash", "version", "scenario", "overrides" };
+    static const char *const keys[] = { "", "hash", "version", "scenario", "overrides", "inputs" };
     sqlite3 *db = database_read(source, error);
     if (!db) return NULL;
     g_auto(GStrv) origin = g_new0(char *, FACTS + 1);
@@ -24,7 +28,7 @@ static char **origin_read(const char *source, GError **error)
     while (known < FACTS && (origin[known] = known == VERSION ? database_version(db) : database_meta(db, keys[known])))
         known++;
     sqlite3_close(db);
-    if (known == FACTS) return g_steal_pointer(&origin);
+    if (known >= INPUTS) return g_steal_pointer(&origin);
     return error_set(error, SIM_ERROR_RESULT, "%s: damaged: rows missing in table meta", origin[PATH]), NULL;
 }
 
@@ -35,7 +39,8 @@ static bool same_origin(char *const *first, char *const *other, GError **error)
                          "%s is from banyan %s, but %s from banyan %s; use results of one version, or let "
                          "'banyan run' add the replications, which first checks that both versions agree", first[PATH],
                          first[VERSION], other[PATH], other[VERSION]);
-    if (strcmp(first[HASH], other[HASH]) == 0) return true;
+    g_autofree char *replaced = settings_replaced_files(first[INPUTS], other[INPUTS]);
+    if (strcmp(first[HASH], other[HASH]) == 0 && !*replaced) return true;
     g_autofree char *difference =
         settings_difference(first[SCENARIO], first[OVERRIDES], other[SCENARIO], other[OVERRIDES]);
     return error_set(error, SIM_ERROR_RESULT, "%s and %s have different settings%s%s", first[PATH], other[PATH],
@@ -62,8 +67,28 @@ static bool has_new_runs(sqlite3 *db, sqlite3 *source, const char *file, GError 
                                "use a different first-replication on each machine", file, count, example);
 }
 
+/* Extends `planned` by the replications of a source, and updates the keys of `meta` that describe all runs. */
+static bool join_meta(sqlite3 *db, sqlite3 *source, const char *target, Inventory *planned, GError **error)
+{
+    g_auto(Inventory) own = inventory_read(source);
+    if (own.planned_end > own.planned_first) {
+        planned->planned_first = planned->rows ? MIN(planned->planned_first, own.planned_first) : own.planned_first;
+        planned->planned_end = MAX(planned->planned_end, own.planned_end);
+        planned->rows = own.rows;
+
+        g_autofree char *text = inventory_plan_text(planned->rows, planned->planned_first, planned->planned_end);
+        if (!meta_set(db, target, META_PLANNED, text, error)) return false;
+    }
+
+    g_autofree char *system_error = database_meta(source, META_SYSTEM_ERROR);
+    if (system_error && !meta_set(db, target, META_SYSTEM_ERROR, system_error, error)) return false;
+
+    g_autofree char *joined = database_meta(db, META_FINGERPRINTS), *added = database_meta(source, META_FINGERPRINTS);
+    return g_strcmp0(joined, added) == 0 || meta_set(db, target, META_FINGERPRINTS, NULL, error);
+}
+
 /* Copies the runs of the database `file`.  The data for figures is copied only from the first database. */
-static bool copy(sqlite3 *db, const char *file, const char *target, bool first, GError **error)
+static bool copy(sqlite3 *db, const char *file, const char *target, bool first, Inventory *planned, GError **error)
 {
     sqlite3 *source = database_read(file, error);
     if (!source) return false;
@@ -74,6 +99,7 @@ static bool copy(sqlite3 *db, const char *file, const char *target, bool first, 
     for (const char *const *table = schema_tables; ok && *table; table++)
         if (strcmp(*table, "meta") == 0 ? first : all || !g_strv_contains(schema_detail_tables, *table))
             ok = upgrade_copy(source, file, db, target, *table, error);
+    ok = ok && join_meta(db, source, target, planned, error);
     sqlite3_close(source);
     return ok;
 }
@@ -84,10 +110,11 @@ static bool fill(sqlite3 *db, const char *const *sources, const char *target, GE
     if (!schema_create(db, target, error)) return false;
     g_auto(GStrv) first = origin_read(sources[0], error);
     if (!first) return false;
+    Inventory planned = { 0 };
     for (size_t i = 0; sources[i]; i++) {
         g_auto(GStrv) origin = origin_read(sources[i], error);
         if (!origin || !same_origin(first, origin, error)) return false;
-        if (!copy(db, origin[PATH], target, i == 0, error)) return false;
+        if (!copy(db, origin[PATH], target, i == 0, &planned, error)) return false;
     }
     return database_exec(db, target, "DELETE FROM meta WHERE key = 'expectations';"
                          "REPLACE INTO meta VALUES('schema', '" G_STRINGIFY(BANYAN_SCHEMA) "'); COMMIT", error);

@@ -300,7 +300,7 @@ bool outputs_clear(const char *directory, const char *hash, const char *archive,
 {
     static const char *const reports[] = { "report.html", "report.md", "report.tex" };
     static const char *const derived[] = { "summary.csv",   "summary.json",    "runs.csv",
-                                           "quantiles.csv", "sensitivity.svg", "why.svg" };
+                                           "quantiles.csv", "sensitivity.svg", "plots/why.svg" };
     Clearing clearing = { .directory = directory, .archive = archive };
 
     /* With `-o .`, report.tex can be the user's own document. */

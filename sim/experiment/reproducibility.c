@@ -6,6 +6,7 @@
 
 #include "core/error.h"
 #include "experiment/numbering.h"
+#include "experiment/progress.h"
 #include "experiment/version.h"
 #include "failure/metric_names.h"
 #include "scenario/metrics.h"
@@ -16,8 +17,11 @@ typedef struct {
     Store *store;
     const Plan *plan;
     const Pool *pool;
-    uint64_t *chosen; /* for each variant, the id of the run to repeat; 0: none is stored */
-    uint32_t next;    /* the next variant */
+    GArray *ids;   /* of the runs to repeat (uint64_t); at first, only the first one of each variant and point */
+    GArray *later; /* of the other runs */
+    bool *seen;    /* for each variant and point: `ids` has a run */
+    guint next;    /* index in `ids` */
+    Progress progress;
 } ReproducibilityCheck;
 
 static uint64_t point_of(const Plan *plan, uint64_t id)
@@ -25,26 +29,29 @@ static uint64_t point_of(const Plan *plan, uint64_t id)
     return (id - 1) % plan->point_count;
 }
 
-/* Chooses the first replication at the last sweep point, because sweeps usually end with the most failures. */
-static void choose(void *data, uint64_t id, double value)
+static void add_run(void *data, uint64_t id, double value)
 {
     ReproducibilityCheck *check = data;
     if (!id || id >= JOB_REPEAT)
         return;
-    uint64_t *chosen = &check->chosen[(id - 1) % numbering_groups(check->plan) / check->plan->point_count];
-    if (!*chosen || point_of(check->plan, id) > point_of(check->plan, *chosen))
-        *chosen = id;
+
+    bool *seen = &check->seen[(id - 1) % numbering_groups(check->plan)];
+    g_array_append_val(*seen ? check->later : check->ids, id);
+    *seen = true;
 }
 
 static bool next(void *data, uint64_t *job)
 {
     ReproducibilityCheck *check = data;
-    while (check->next < check->plan->variant_count && !check->chosen[check->next])
-        check->next++;
-    if (check->next == check->plan->variant_count)
+    if (check->next == check->ids->len)
         return false;
-    *job = check->chosen[check->next++] | JOB_REPEAT;
+    *job = g_array_index(check->ids, uint64_t, check->next++) | JOB_REPEAT;
     return true;
+}
+
+static void tick(void *data)
+{
+    progress_draw(&((ReproducibilityCheck *)data)->progress);
 }
 
 static RunResult *work(void *data, uint64_t job, GError **error)
@@ -94,7 +101,9 @@ static void list_differences(GString *out, const RunResult *stored, const RunRes
 
 static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const GError *failure, GError **error)
 {
-    const ReproducibilityCheck *check = data;
+    ReproducibilityCheck *check = data;
+    check->progress.finished++;
+
     uint64_t id = job & ~JOB_REPEAT;
     g_autoptr(RunResult) stored = store_metrics(check->store, id, error);
     if (!stored)
@@ -110,26 +119,40 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
 
     RunKey key = numbering_key_of_id(check->plan, id);
     const char *label = check->plan->points[point_of(check->plan, id)].label;
+    g_autofree char *remedies = store_remedies(check->store);
     error_set(error, SIM_ERROR_RESULT,
               "no run was added, because version %s wrote the stored results, and version %s "
-              "computes other values for %s%s%s, replication %u:\n%sthe stored runs are kept; use -o DIR to run the "
-              "experiment next to them, or --fresh to replace them",
+              "computes other values for %s%s%s, replication %u:\n%s%s",
               store_earlier(check->store), BANYAN_VERSION, key.variant, *label ? ", " : "", label, key.replication,
-              lines->str);
+              lines->str, remedies);
     return POOL_FAILED;
 }
 
 bool agreement_check(Store *store, const Plan *plan, const Pool *pool, GError **error)
 {
-    g_autofree uint64_t *chosen = g_new0(uint64_t, plan->variant_count);
-    ReproducibilityCheck check = { .store = store, .plan = plan, .pool = pool, .chosen = chosen };
+    g_autoptr(GArray) ids = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    g_autoptr(GArray) later = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    g_autofree bool *seen = g_new0(bool, numbering_groups(plan));
+    ReproducibilityCheck check = {
+        .store = store, .plan = plan, .pool = pool, .ids = ids, .later = later, .seen = seen
+    };
+    if (!store_finished(store, "", add_run, &check, error))
+        return false;
+    g_array_append_vals(ids, later->data, later->len);
+
+    g_printerr("note: repeating all %u stored runs of version %s, to check that version %s computes the same results\n",
+               ids->len, store_earlier(store), BANYAN_VERSION);
+    check.progress = progress_start(ids->len, 0, pool->under_way != NULL);
 
     Pool own = *pool;
     own.data = &check;
     own.work = work;
     own.next = next;
     own.done = done;
-    own.tick = NULL;
+    own.tick = tick;
+    own.under_way = pool->under_way ? &check.progress.under_way : NULL;
 
-    return store_finished(store, "", choose, &check, error) && pool_run(&own, error);
+    bool agrees = pool_run(&own, error);
+    progress_wipe(&check.progress);
+    return agrees;
 }

@@ -7,6 +7,7 @@
 /* A job with this bit repeats the run whose id is in the other bits. */
 #define JOB_REPEAT ((uint64_t)1 << 62)
 
-/* Repeats one stored run of each variant, and compares the metrics that both versions record.  `pool` provides the
- * workers and work().  If a metric differs, returns false and sets *error (SIM_ERROR_RESULT).  Stores nothing. */
+/* Repeats all stored runs, beginning with one of each variant and point, and compares the metrics that both versions
+ * record.  `pool` provides the workers and work().  At the first difference, returns false and sets *error
+ * (SIM_ERROR_RESULT).  Stores nothing. */
 bool agreement_check(Store *store, const Plan *plan, const Pool *pool, GError **error);

@@ -13,7 +13,6 @@ struct Rows {
     sqlite3_stmt *add_run;
     GPtrArray *one, *groups; /* for each of result_tables, inserts 1 or GROUP rows; NULL for a packed table */
     GPtrArray *forget;       /* for each table, deletes the rows of one run */
-    bool has_index;          /* true if the temporary table `stored` lists all runs */
 };
 
 static void finalize(gpointer statement)
@@ -153,7 +152,6 @@ static bool put_table(const Rows *rows, guint index, int64_t run, const GArray *
 
 bool rows_put(Rows *rows, const RunKey *key, const RunResult *result, GError **error)
 {
-    rows->has_index = false;
     if (!put_run(rows, key, result))
         return database_fail(rows->db, rows->path, error);
     if (!result)
@@ -167,25 +165,7 @@ bool rows_put(Rows *rows, const RunKey *key, const RunResult *result, GError **e
     return blocks_put(rows->blocks, (int64_t)key->id, packed, rows->path, error);
 }
 
-bool rows_forget_after(Rows *rows, const RunKey *key, uint32_t last, GError **error)
+bool rows_forget(Rows *rows, uint64_t id, GError **error)
 {
-    /* This function is called for every variant and point.  Without the index, each call would read all runs. */
-    static const char index[] =
-        "DROP TABLE IF EXISTS temp.stored; CREATE TEMP TABLE stored AS SELECT id, variant, point, replication FROM run;"
-        "CREATE INDEX temp.stored_at ON stored(variant, point, replication)";
-    if (!rows->has_index && !database_exec(rows->db, rows->path, index, error))
-        return false;
-    rows->has_index = true;
-
-    g_autoptr(sqlite3_stmt) later = NULL;
-    sqlite3_prepare_v2(rows->db, "SELECT id FROM temp.stored WHERE variant = ? AND point = ? AND replication > ?", -1,
-                       &later, NULL);
-    sqlite3_bind_text(later, 1, key->variant, -1, SQLITE_STATIC);
-    sqlite3_bind_text(later, 2, key->point, -1, SQLITE_STATIC);
-    sqlite3_bind_int64(later, 3, last);
-
-    int code;
-    while ((code = sqlite3_step(later)) == SQLITE_ROW && forget(rows, sqlite3_column_int64(later, 0)))
-        continue;
-    return code == SQLITE_DONE || database_fail(rows->db, rows->path, error);
+    return forget(rows, (int64_t)id) || database_fail(rows->db, rows->path, error);
 }

@@ -14,5 +14,5 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Rows, rows_free)
 /* Replaces all rows of a run.  `result` is NULL if the run has failed. */
 bool rows_put(Rows *rows, const RunKey *key, const RunResult *result, GError **error);
 
-/* Deletes the runs after the replication `last` that have the variant and the sweep point of `key`. */
-bool rows_forget_after(Rows *rows, const RunKey *key, uint32_t last, GError **error);
+/* Deletes all rows of a run. */
+bool rows_forget(Rows *rows, uint64_t id, GError **error);

@@ -14,6 +14,8 @@ const char *const schema_detail_tables[] = {
     "node", "link", "publication", "delivery", "arrival", "side", "packet", "step", "neighbor", "site", NULL
 };
 
+const char *const schema_sequence_tables[] = { "packet", "step", NULL };
+
 static const char fixed[] =
     "CREATE TABLE meta(key TEXT PRIMARY KEY, value TEXT) WITHOUT ROWID;"
     "CREATE TABLE run(id INTEGER PRIMARY KEY, variant TEXT NOT NULL, point TEXT NOT NULL,"

@@ -22,6 +22,9 @@ extern const char *const schema_run_tables[];
 /* Names of the tables that only figures and replays need.  The last element is NULL. */
 extern const char *const schema_detail_tables[];
 
+/* Those of them that Recording.sequence fills. */
+extern const char *const schema_sequence_tables[];
+
 /* Names of all tables, and of the views that answer common questions.  The last element is NULL. */
 extern const char *const schema_tables[], *const schema_views[];
 

@@ -65,3 +65,53 @@ char *settings_changed_files(const char *then, const char *now)
     }
     return g_string_free(out, FALSE);
 }
+
+/* Returns a table from the path of each file in a value of Plan.inputs to its checksum. */
+static GHashTable *checksums_of(const char *inputs)
+{
+    GHashTable *checksums = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_auto(GStrv) lines = g_strsplit(inputs ? inputs : "", "\n", -1);
+    for (char **line = lines; *line; line++) {
+        const char *space = strchr(*line, ' ');
+        if (space) g_hash_table_insert(checksums, g_strdup(space + 1), g_strndup(*line, (gsize)(space - *line)));
+    }
+    return checksums;
+}
+
+/* Returns the number of components with which both paths end. */
+static unsigned common_components(const char *one, const char *other)
+{
+    unsigned count = 0;
+    for (size_t a = strlen(one), b = strlen(other); a && b && one[a - 1] == other[b - 1]; a--, b--)
+        count += (a == 1 || one[a - 2] == '/') && (b == 1 || other[b - 2] == '/');
+    return count;
+}
+
+/* A file at a new path is compared with the most similar paths that are no longer in use. */
+static bool is_replaced(GHashTable *old, GHashTable *new, const char *path)
+{
+    const char *sum = g_hash_table_lookup(new, path), *before = g_hash_table_lookup(old, path);
+    if (before) return strcmp(before, sum) != 0;
+
+    unsigned best_equal = 0, best_different = 0;
+    GHashTableIter iter;
+    g_hash_table_iter_init(&iter, old);
+    for (gpointer old_path, old_sum; g_hash_table_iter_next(&iter, &old_path, &old_sum);) {
+        unsigned common = common_components(old_path, path);
+        unsigned *best = strcmp(old_sum, sum) == 0 ? &best_equal : &best_different;
+        if (common > *best && !g_hash_table_contains(new, old_path)) *best = common;
+    }
+    return best_different > best_equal;
+}
+
+char *settings_replaced_files(const char *then, const char *now)
+{
+    g_autoptr(GHashTable) old = checksums_of(then), new = checksums_of(now);
+    g_auto(GStrv) lines = g_strsplit(now ? now : "", "\n", -1);
+    GString *out = g_string_new("");
+    for (char **line = lines; *line; line++) {
+        const char *space = strchr(*line, ' ');
+        if (space && is_replaced(old, new, space + 1)) g_string_append_printf(out, "  changed: %s\n", space + 1);
+    }
+    return g_string_free(out, FALSE);
+}

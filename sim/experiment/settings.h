@@ -10,3 +10,7 @@ char *settings_difference(const char *then, const char *set_then, const char *no
 /* Lists the input files whose content has changed, one per line; free the result.  `then` and `now` are the old and the
  * new value of Plan.inputs. */
 char *settings_changed_files(const char *then, const char *now);
+
+/* The same, without files that are new, or have only moved to another directory.  `then` may be NULL.  Equal hashes of
+ * two plans do not make this list empty: two files can have exchanged their content. */
+char *settings_replaced_files(const char *then, const char *now);

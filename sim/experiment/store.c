@@ -5,16 +5,20 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "experiment/meta.h"
+#include "experiment/numbering.h"
 #include "experiment/outputs.h"
 #include "experiment/rows.h"
 #include "experiment/schema.h"
-#include "experiment/settings.h"
+#include "experiment/update/reusable.h"
+#include "experiment/update/update.h"
 #include "experiment/upgrade.h"
 #include "experiment/writer.h"
-#include "scenario/defaults/defaults.h"
-#include "scenario/inputs.h"
 
 enum { COMMIT_US = 200000 };            /* shortest time between two commits */
+
+/* Lets the file shrink when data for figures is deleted.  It takes effect in an empty file, or with VACUUM. */
+#define AUTO_VACUUM "PRAGMA auto_vacuum = FULL"
 
 struct Store {
     Writer writer;
@@ -23,6 +27,7 @@ struct Store {
     StoreOptions options;
     char *set;                  /* the values of --set, one per line */
     char *earlier;              /* the other version that wrote the results, until store_take_over(); else NULL */
+    bool other_fingerprints;    /* new runs record other series than the stored ones */
     gint64 commit_due;          /* monotonic time from which new runs are committed, µs */
 };
 
@@ -72,67 +77,61 @@ static bool reset(Store *store, GError **error)
     g_autofree char *hash = readable ? database_meta(store->writer.db, "hash") : NULL;
     if (!store->options.keeps_outputs && !outputs_clear(directory, hash, NULL, error)) return false;
 
+    exec(store, NULL, AUTO_VACUUM);
     sqlite3_db_config(store->writer.db, SQLITE_DBCONFIG_RESET_DATABASE, 1, NULL);
     bool done = exec(store, error, "VACUUM");
     sqlite3_db_config(store->writer.db, SQLITE_DBCONFIG_RESET_DATABASE, 0, NULL);
     return done;
 }
 
-static bool put_all_meta(Store *store, const Plan *plan, const char *set, GError **error)
+char *store_remedies(const Store *store)
 {
-    g_autofree char *seed = g_strdup_printf("%" G_GUINT64_FORMAT, plan->seed), *libraries = version_libraries();
-    g_autofree char *plugins = inputs_plugin_paths();
-    const char *const rows[][2] = {
-        { "scenario", plan->text }, { "hash", plan->hash }, { "inputs", plan->inputs }, { "overrides", set },
-        { "path", plan->path }, { "stem", plan->stem }, { "title", plan->title }, { "seed", seed },
-        { "details", plan->stores_deliveries ? "replications" : "figures" }, { "plugins", plugins },
-        { "version", BANYAN_VERSION }, { "schema", G_STRINGIFY(BANYAN_SCHEMA) }, { "libraries", libraries },
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)
-        if (!exec(store, error, "REPLACE INTO meta VALUES(%Q, %Q)", rows[i][0], rows[i][1])) return false;
-    g_autofree char *supplied = plan_supplied_json(plan);
-    if (!exec(store, error, "DELETE FROM meta WHERE key = 'defaults'")) return false;
-    if (supplied && !exec(store, error, "INSERT INTO meta VALUES('defaults', %Q)", supplied)) return false;
-    return !plan->unlike || exec(store, error, "REPLACE INTO meta VALUES('unlike', %Q)", plan->unlike);
+    g_auto(ReusableRuns) reusable = { 0 };
+    const char *hint = store->options.update_hint;
+    if (!hint || !reusable_find(&reusable, store->writer.db, store->writer.path, store->plan, NULL))
+        return g_strdup("use --fresh to delete the old results, or -o DIR to keep both");
+
+    g_autofree char *count = reusable_count_text(&reusable, store->plan);
+    return g_strdup_printf("%s would reuse %s, and keep the old results in earlier/\n"
+                           "in place of --update, use --fresh to delete the old results, or -o DIR to keep both",
+                           hint, count);
 }
 
-/* True if new runs can be added to the stored ones, because the settings and input files are equal. */
-static bool fits(const Store *store, const Plan *plan, const char *set, GError **error)
+static bool refuse_other_results(const Store *store, GError **error)
 {
-    static const char fix[] = "use --fresh to delete the old results, or -o DIR to keep both";
-    sqlite3 *db = store->writer.db;
-    g_autofree char *hash = database_meta(db, "hash"), *text = database_meta(db, "scenario");
-    g_autofree char *old_set = database_meta(db, "overrides"), *inputs = database_meta(db, "inputs");
-    g_autofree char *version = database_meta(db, "version");
-    bool keys_only = g_strcmp0(version, "0.1.0") == 0;          /* this version did not record the input files */
-    if (!hash || !text || !old_set || !version || (!inputs && !keys_only))
-        return refuse(store, SIM_ERROR_RESULT, "is damaged: rows missing in table meta; move it away", error);
-    if (g_strcmp0(hash, keys_only ? plan->hash_of_keys : plan->hash) == 0) return true;
-    g_autofree char *settings = settings_difference(text, old_set, plan->text, set);
-    g_autofree char *files = settings_changed_files(inputs ? inputs : plan->inputs, plan->inputs);
-    if (!*settings && !*files)
-        return refuse(store, SIM_ERROR_RESULT, "has results of other sections, plug-ins or another order of variants; "
-                      "to reorder a figure, use 'banyan plot SCENARIO' or the key 'variants' of [plot]; else use "
-                      "--fresh to delete the old results, or -o DIR to keep both", error);
-    g_autofree char *why = g_strdup_printf("has results of other %s:\n%s%s%s",
-                                           *settings ? "settings (- earlier, + now)" : "input files",
-                                           settings, files, fix);
+    g_autofree char *difference = meta_difference(store->writer.db, store->plan, store->set);
+    g_autofree char *remedies = store_remedies(store), *why = g_strconcat(difference, remedies, NULL);
     return refuse(store, SIM_ERROR_RESULT, why, error);
 }
 
-/* Records the scenario, commits, and prepares the statements that store runs. */
-static bool end_preparing(Store *store, GError **error)
+/* True if a fresh experiment would compute the stored runs again. */
+static bool is_up_to_date(const Store *store)
 {
-    if (!put_all_meta(store, store->plan, store->set, error) || !exec(store, error, "COMMIT")) return false;
+    sqlite3 *db = store->writer.db;
+    g_autofree char *version = database_version(db);
+    return strcmp(version, BANYAN_VERSION) == 0 && !store_is_mixed(store) && meta_matches(db, store->plan) &&
+           meta_has_fingerprints(db, store->plan);
+}
+
+/* Records the scenario, commits, and prepares the statements that store runs.  `resumes`: this version has already
+ * stored runs, which keep their fingerprints. */
+static bool end_preparing(Store *store, bool resumes, GError **error)
+{
+    sqlite3 *db = store->writer.db;
+    store->other_fingerprints = resumes && !meta_has_fingerprints(db, store->plan);
+    if (!resumes && !meta_write_fingerprints(db, store->writer.path, store->plan, error)) return false;
+    if (!meta_write(db, store->writer.path, store->plan, store->set, error) || !exec(store, error, "COMMIT"))
+        return false;
     store->rows = rows_new(store->writer.db, store->writer.path, error);
     return store->rows != NULL;
 }
 
 static bool create(Store *store, bool has_tables, GError **error)
 {
+    if (!has_tables) exec(store, NULL, "PRAGMA synchronous = NORMAL;" AUTO_VACUUM);
     return writer_start(&store->writer, error) && (!has_tables || reset(store, error)) &&
            exec(store, error, "BEGIN IMMEDIATE") && schema_create(store->writer.db, store->writer.path, error) &&
-           end_preparing(store, error);
+           end_preparing(store, false, error);
 }
 
 static bool prepare(Store *store, GError **error)
@@ -149,7 +148,11 @@ static bool prepare(Store *store, GError **error)
         !number(store, "SELECT EXISTS (SELECT 1 FROM run WHERE status = 'done')", &finished, error)) return false;
     /* If all earlier runs failed, delete them, because the scenario was probably corrected. */
     if (!finished) return create(store, true, error);
-    if (!fits(store, plan, store->set, error)) return false;
+    if (!meta_is_complete(store->writer.db))
+        return refuse(store, SIM_ERROR_RESULT, "is damaged: rows missing in table meta; move it away", error);
+    if (store->options.update && !is_up_to_date(store) && !update_results(&store->writer, plan, store->set, error))
+        return false;
+    if (!meta_matches(store->writer.db, plan)) return refuse_other_results(store, error);
     store->earlier = database_version(store->writer.db);
     if (strcmp(store->earlier, BANYAN_VERSION) == 0) return store_take_over(store, error);
     /* The file keeps its version.  Only [plot], [expect] or the like can have changed. */
@@ -188,7 +191,7 @@ bool store_take_over(Store *store, GError **error)
         !exec(store, error, "INSERT OR IGNORE INTO origin SELECT id, %Q FROM run;"
               "INSERT OR IGNORE INTO meta SELECT 'drawn', '0' FROM run WHERE replication = 0 AND %Q = '0.1.0' LIMIT 1",
               earlier, earlier)) return false;
-    if (!end_preparing(store, error)) return false;
+    if (!end_preparing(store, strcmp(earlier, BANYAN_VERSION) == 0, error)) return false;
     if (converts) exec(store, NULL, "VACUUM");          /* only makes the file smaller */
     return true;
 }
@@ -254,6 +257,8 @@ bool store_tick(Store *store, GError **error)
 
 bool store_put(Store *store, const RunKey *key, const RunResult *result, GError **error)
 {
+    if (store->other_fingerprints && !store_set(store, META_FINGERPRINTS, NULL, error)) return false;
+    store->other_fingerprints = false;
     return begin(store, error) && rows_put(store->rows, key, result, error) ? store_tick(store, error) : give_up(store);
 }
 
@@ -264,17 +269,34 @@ bool store_fail(Store *store, const RunKey *key, const char *why, GError **error
     return stored ? store_tick(store, error) : give_up(store);
 }
 
-bool store_forget_after(Store *store, const RunKey *key, uint32_t last, GError **error)
+bool store_forget(Store *store, uint64_t id, GError **error)
 {
-    return (begin(store, error) && rows_forget_after(store->rows, key, last, error)) || give_up(store);
+    return (begin(store, error) && rows_forget(store->rows, id, error)) || give_up(store);
 }
 
-bool store_forget_details(Store *store, uint64_t id, GError **error)
+GArray *store_runs_in(Store *store, const char *table, GError **error)
 {
-    bool ok = begin(store, error);
-    for (guint i = 0; ok && schema_detail_tables[i]; i++)
-        ok = exec(store, error, "DELETE FROM %s WHERE run = %lld", schema_detail_tables[i], id);
-    return ok || give_up(store);
+    g_autofree char *sql = g_strdup_printf("SELECT DISTINCT run FROM %s", table);
+    g_autoptr(GArray) ids = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    g_autoptr(sqlite3_stmt) row = NULL;
+    sqlite3_prepare_v2(store->writer.db, sql, -1, &row, NULL);
+
+    int code;
+    while ((code = sqlite3_step(row)) == SQLITE_ROW) {
+        uint64_t id = (uint64_t)sqlite3_column_int64(row, 0);
+        g_array_append_val(ids, id);
+    }
+    return code == SQLITE_DONE ? g_steal_pointer(&ids) : (fail(store, error), NULL);
+}
+
+bool store_forget_rows(Store *store, const char *table, uint64_t id, GError **error)
+{
+    return (begin(store, error) && exec(store, error, "DELETE FROM %s WHERE run = %lld", table, id)) || give_up(store);
+}
+
+bool store_set(Store *store, const char *key, const char *value, GError **error)
+{
+    return (begin(store, error) && meta_set(store->writer.db, store->writer.path, key, value, error)) || give_up(store);
 }
 
 bool store_finished(Store *store, const char *metric, void (*visit)(void *data, uint64_t id, double value), void *data,
@@ -293,18 +315,19 @@ bool store_finished(Store *store, const char *metric, void (*visit)(void *data, 
     return code == SQLITE_DONE || fail(store, error);
 }
 
-bool store_typical(Store *store, uint32_t first, uint64_t replications, uint64_t groups, uint32_t *found,
-                   GError **error)
+bool store_typical(Store *store, uint64_t replications, const char *surplus, uint32_t *found, GError **error)
 {
+    uint32_t first = store->plan->first_replication;
     int64_t replication;
     g_autofree char *sql = g_strdup_printf(
         "SELECT ifnull((SELECT replication FROM ("
         "  SELECT replication, value - avg(value) OVER (PARTITION BY variant, point) AS distance"
         "  FROM (SELECT *, (SELECT value FROM metric WHERE metric.run = run.id AND name = 'delivery_ratio') AS value"
-        "  FROM run WHERE status = 'done' AND replication >= %u AND replication < %" G_GUINT64_FORMAT ")) "
+        "  FROM run WHERE status = 'done' AND replication >= %u AND replication < %" G_GUINT64_FORMAT
+        "  AND id NOT IN (%s))) "
         "GROUP BY replication HAVING count(*) = %" G_GUINT64_FORMAT
         " ORDER BY count(*) - count(distance), total(distance * distance), replication LIMIT 1), %u)",
-        first, first + replications, groups, UINT32_MAX);
+        first, first + replications, surplus ? surplus : "", numbering_groups(store->plan), UINT32_MAX);
     if (!number(store, sql, &replication, error)) return false;
     *found = (uint32_t)replication;
     return true;
@@ -320,12 +343,13 @@ uint32_t store_drawn(const Store *store)
 
 bool store_set_drawn(Store *store, uint32_t replication, GError **error)
 {
-    return exec(store, error, "REPLACE INTO meta VALUES('drawn', '%u')", replication);
+    g_autofree char *text = replication == UINT32_MAX ? NULL : g_strdup_printf("%u", replication);
+    return store_set(store, "drawn", text, error);
 }
 
 bool store_set_meta(const char *directory, const char *key, const char *value, GError **error)
 {
     g_autoptr(Store) store = g_new0(Store, 1);
     return writer_open(&store->writer, directory, error) && writer_start(&store->writer, error) &&
-           exec(store, error, "REPLACE INTO meta VALUES(%Q, %Q)", key, value);
+           meta_set(store->writer.db, store->writer.path, key, value, error);
 }

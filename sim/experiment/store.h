@@ -24,6 +24,8 @@ typedef struct {
 typedef struct {
     const char *const *overrides;       /* the values of --set, or NULL */
     bool fresh;                         /* delete earlier results */
+    bool update;                        /* archive them if they differ from the plan, and keep the runs that it has */
+    const char *update_hint;            /* what a refusal tells the user to type for `update`; NULL: nothing */
     bool keeps_outputs;                 /* leave the figures and reports of deleted results to the caller */
 } StoreOptions;
 
@@ -32,6 +34,9 @@ typedef struct {
  * NULL and sets *error, with the codes of database_fail(). */
 Store *store_open_with(const char *directory, const Plan *plan, const StoreOptions *options, GError **error);
 Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error);
+
+/* Returns what the user can do about results that do not fit the plan.  Free the text. */
+char *store_remedies(const Store *store);
 
 /* Returns the version that wrote the results, if it is another one; else NULL.  Such results can only be read. */
 const char *store_earlier(const Store *store);
@@ -61,8 +66,8 @@ bool store_tick(Store *store, GError **error);
 /* Stores that a run failed, and the reason (in table `problem`). */
 bool store_fail(Store *store, const RunKey *key, const char *why, GError **error);
 
-/* Deletes all replications after number `last`, but only for the variant and the sweep point in `key`. */
-bool store_forget_after(Store *store, const RunKey *key, uint32_t last, GError **error);
+/* Deletes a run. */
+bool store_forget(Store *store, uint64_t id, GError **error);
 
 /* Calls visit() for each finished run, in the order of the run ids.  `value` is the value of `metric` in this run, or
  * NaN if the run does not have this metric. */
@@ -70,17 +75,21 @@ bool store_finished(Store *store, const char *metric, void (*visit)(void *data, 
                     GError **error);
 
 /* Sets *found to the replication whose delivery ratios are closest to the mean.  If possible, all its runs have one,
- * because a run whose source is down shows nothing.  The candidates are `replications` replications, starting with
- * number `first`.  A candidate must have `groups` finished runs; if none has, *found is UINT32_MAX. */
-bool store_typical(Store *store, uint32_t first, uint64_t replications, uint64_t groups, uint32_t *found,
-                   GError **error);
+ * because a run whose source is down shows nothing.  The candidates are those of the plan's first `replications`
+ * whose runs are all finished and not in `surplus` (see Outcome); without any, *found is UINT32_MAX. */
+bool store_typical(Store *store, uint64_t replications, const char *surplus, uint32_t *found, GError **error);
 
 /* Returns the number of the replication that figures and replays show; UINT32_MAX if none was chosen yet. */
 uint32_t store_drawn(const Store *store);
 bool store_set_drawn(Store *store, uint32_t replication, GError **error);
 
-/* Deletes the data for figures of one run: the overlay, publications, deliveries and packets. */
-bool store_forget_details(Store *store, uint64_t id, GError **error);
+/* For one of schema_detail_tables: returns the ids (uint64_t) of the runs that have rows in it, or NULL on failure; and
+ * deletes the rows of one run. */
+GArray *store_runs_in(Store *store, const char *table, GError **error);
+bool store_forget_rows(Store *store, const char *table, uint64_t id, GError **error);
+
+/* Sets a value in the table `meta`; NULL removes it. */
+bool store_set(Store *store, const char *key, const char *value, GError **error);
 
 /* Sets a value in the table `meta` of results that no Store has open. */
 bool store_set_meta(const char *directory, const char *key, const char *value, GError **error);

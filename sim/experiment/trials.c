@@ -5,6 +5,7 @@
 #include "experiment/budget.h"
 #include "experiment/pool.h"
 #include "experiment/progress.h"
+#include "experiment/resume.h"
 #include "experiment/trial_store.h"
 #include "experiment/wire.h"
 #include "registry/quiet.h"
@@ -190,8 +191,8 @@ bool trials_run(Trials *trials, Trial *list, size_t count, GError **error)
     if (path && g_error_matches(stopped, SIM_ERROR, SIM_ERROR_INTERRUPTED))
         return error_set(error, SIM_ERROR_INTERRUPTED,
                          "interrupted: %" G_GUINT64_FORMAT " runs with changed keys are "
-                         "stored in %s; repeat the command to continue",
-                         trials->progress.finished, path);
+                         "stored in %s; %s",
+                         trials->progress.finished, path, resume_advice());
     g_propagate_error(error, g_steal_pointer(&stopped));
     return false;
 }

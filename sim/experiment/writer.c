@@ -116,24 +116,26 @@ static bool only_a_reader_blocks(const Writer *writer)
     return database_exec(writer->db, writer->path, "BEGIN IMMEDIATE; ROLLBACK", NULL);
 }
 
+bool writer_copy(const Writer *writer, const char *copy, GError **error)
+{
+    sqlite3 *db = NULL;
+    bool opened = database_open(copy, "mode=rwc", &db) == SQLITE_OK;
+    bool done = opened ? database_copy(writer->db, db, copy, error) : database_fail(db, copy, error);
+    sqlite3_close(db);
+
+    GStatBuf about;
+    if (done && g_stat(writer->path, &about) == 0)
+        (void)g_chmod(copy, about.st_mode & 0666);
+    return done;
+}
+
 /* Replaces results.db by a copy.  A program that is in the middle of a query keeps the old file. */
 static bool leave_to_reader(Writer *writer, GError **error)
 {
     g_autofree char *copy = g_strconcat(writer->path, ".part", NULL);
-    GStatBuf about;
-    sqlite3 *db = NULL;
-
     g_unlink(copy);
-    bool done = database_open(copy, "mode=rwc", &db) == SQLITE_OK;
-    sqlite3_backup *backup = done ? sqlite3_backup_init(db, "main", writer->db, "main") : NULL;
-    done = backup && sqlite3_backup_step(backup, -1) == SQLITE_DONE;
-    sqlite3_backup_finish(backup);
-    if (!done)
-        database_fail(db, copy, error);
-    sqlite3_close(db);
 
-    if (done && g_stat(writer->path, &about) == 0)
-        (void)g_chmod(copy, about.st_mode & 0666);
+    bool done = writer_copy(writer, copy, error);
     if (done && g_rename(copy, writer->path) != 0)
         done = error_set(error, SIM_ERROR_FILE, "%s: cannot write: %s", writer->path, g_strerror(errno));
     if (!done) {
@@ -167,9 +169,26 @@ bool writer_start(Writer *writer, GError **error)
     return true;
 }
 
-/* Leaves WAL mode.  This fails while another program has the file open, but then the log is at least empty. */
-static bool leave_wal_mode(sqlite3 *db)
+/* Copies the log into results.db.  SQLite stops at the state that the oldest open query sees. */
+static void empty_log(const Writer *writer)
 {
+    static bool noted;
+    int pages = 0;
+    int copied = 0;
+    sqlite3_wal_checkpoint_v2(writer->db, "main", SQLITE_CHECKPOINT_TRUNCATE, &pages, &copied);
+    if (copied == pages || noted)
+        return;
+
+    noted = true;
+    g_printerr("note: another program is in the middle of a query, so the last runs are still in %s-wal; to copy the "
+               "results, copy their whole directory\n",
+               writer->path);
+}
+
+/* Leaves WAL mode.  This fails while another program has the file open. */
+static bool leave_wal_mode(const Writer *writer)
+{
+    sqlite3 *db = writer->db;
     enum { ATTEMPTS = 10 };
     sqlite3_exec(db, "ROLLBACK", NULL, NULL, NULL);
     sqlite3_busy_timeout(db, CLOSING_MS);
@@ -181,14 +200,14 @@ static bool leave_wal_mode(sqlite3 *db)
         g_usleep(1000ul * CLOSING_MS / ATTEMPTS); /* SQLite does not wait for this lock */
     }
 
-    sqlite3_wal_checkpoint_v2(db, "main", SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
+    empty_log(writer);
     return false;
 }
 
 void writer_close(Writer *writer)
 {
     g_autofree char *shared = g_strconcat(writer->path, "-shm", NULL);
-    if (writer->started && leave_wal_mode(writer->db) && writer->alone)
+    if (writer->started && leave_wal_mode(writer) && writer->alone)
         g_unlink(shared); /* from a failed attempt */
     sqlite3_close(writer->db);
     directory_unlock(&writer->lock);

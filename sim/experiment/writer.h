@@ -23,5 +23,8 @@ bool writer_open(Writer *writer, const char *directory, GError **error);
 /* Prepares the file for writing.  No statement may be prepared yet. */
 bool writer_start(Writer *writer, GError **error);
 
+/* Writes the database to the new file `copy`, with the same permissions. */
+bool writer_copy(const Writer *writer, const char *copy, GError **error);
+
 /* All statements must be finalized.  An open transaction is rolled back. */
 void writer_close(Writer *writer);

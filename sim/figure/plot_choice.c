@@ -113,7 +113,7 @@ static bool lacks(Samples *samples, const char *section, const char *metric, cha
     return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,
                       metric,
                       kind == COURSE_COUNTED      ? "; if it is a counter, run the scenario again with this section"
-                      : kind == COURSE_BY_SENDING ? "; run the scenario again with this section and --fresh"
+                      : kind == COURSE_BY_SENDING ? "; run the scenario again with this section and --update"
                                                   : hint);
 }
 

@@ -9,6 +9,7 @@
 #include "core/hash.h"
 #include "experiment/database.h"
 #include "experiment/history.h"
+#include "experiment/inventory.h"
 #include "experiment/unpack.h"
 #include "report/validity.h"
 #include "report/measure.h"
@@ -176,14 +177,30 @@ static bool add_runs(Samples *samples)
     return !samples->error;
 }
 
-/* Prints the notes on earlier versions, but not again if a command reads the same results twice. */
-static void print_history(sqlite3 *db)
+/* Prints and frees notes, unless they are those whose hash is *printed. */
+static void print_once(char **notes, guint *printed)
 {
-    static guint printed;
-    g_auto(GStrv) notes = history_notes(db);
     g_autofree char *text = g_strjoinv("\nnote: ", notes);
-    if (*text && printed != g_str_hash(text)) g_printerr("note: %s\n", text);
-    printed = g_str_hash(text);
+    if (*text && *printed != g_str_hash(text)) g_printerr("note: %s\n", text);
+    *printed = g_str_hash(text);
+    g_strfreev(notes);
+}
+
+/* Prints the notes on the stored runs, but not again if a command reads the same results twice.  A command that reads
+ * only some replications has just completed them, and reports their failures itself. */
+static void print_notes(sqlite3 *db, SampleRange range)
+{
+    static guint history, inventory;
+    print_once(history_notes(db), &history);
+    if (range.last == UINT32_MAX) print_once(inventory_notes(db), &inventory);
+}
+
+/* Hides runs from all queries on this connection. */
+static bool hide_runs(sqlite3 *db, const char *path, const char *ids, GError **error)
+{
+    g_autofree char *sql = g_strdup_printf("CREATE TEMP TABLE run AS SELECT * FROM main.run WHERE id NOT IN (%s);"
+                                           "CREATE UNIQUE INDEX temp.run_id ON run(id)", ids);
+    return database_exec(db, path, sql, error);
 }
 
 /* Returns the value of a key in the section of a variant, or NULL.  Free it. */
@@ -217,7 +234,8 @@ Samples *samples_read_as(const char *path, const char *now, SampleRange range, G
 {
     sqlite3 *db = database_read(path, error);
     if (!db) return NULL;
-    print_history(db);
+    if (range.without && !hide_runs(db, path, range.without, error)) return sqlite3_close(db), NULL;
+    print_notes(db, range);
     g_autofree char *seed = database_meta(db, "seed"), *text = now ? g_strdup(now) : database_meta(db, "scenario");
     g_autoptr(Samples) samples = g_new(Samples, 1);
     *samples = (Samples){

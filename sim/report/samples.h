@@ -19,6 +19,7 @@ typedef struct {
     uint32_t first, last;       /* first and last replication */
     uint64_t run;               /* read only the run with this id; 0: all runs */
     bool finished;              /* true: ignore variants and sweep points that have no finished run */
+    const char *without;        /* ids of runs to ignore, separated by commas, or NULL; needed only while reading */
 } SampleRange;
 
 #define SAMPLES_ALL ((SampleRange){ .last = UINT32_MAX })

@@ -6,6 +6,7 @@
 
 #include "core/error.h"
 #include "experiment/database.h"
+#include "experiment/meta.h"
 #include "experiment/settings.h"
 #include "report/layout.h"
 #include "report/plugins.h"
@@ -35,8 +36,7 @@ static bool is_scenario(const char *path)
     return length != sizeof start || memcmp(start, database, sizeof start) != 0;
 }
 
-/* Returns results/NAME in the current directory; or next to the scenario, if the results are only there. */
-static char *default_results(const char *scenario)
+char *source_default_results(const char *scenario)
 {
     g_autofree char *stem = g_path_get_basename(scenario), *beside = g_path_get_dirname(scenario);
     char *dot = strrchr(stem, '.');
@@ -86,9 +86,9 @@ static char *sections_of(const char *text)
 /* Lists what the plan changes in the runs of the results; "" if nothing.  Free the text. */
 static char *changes_of(sqlite3 *db, const Plan *plan, const char *set)
 {
-    g_autofree char *hash = meta_text(db, "hash"), *text = meta_text(db, "scenario");
+    g_autofree char *text = meta_text(db, "scenario");
     g_autofree char *inputs = database_meta(db, "inputs"); /* version 0.1.0 did not record them */
-    if (strcmp(hash, plan->hash) == 0)
+    if (meta_matches(db, plan))
         return g_strdup("");
 
     g_autofree char *settings = settings_difference(text, set, plan->text, set);
@@ -97,6 +97,14 @@ static char *changes_of(sqlite3 *db, const Plan *plan, const char *set)
     if (*settings || *files || strcmp(then, now) == 0)
         return g_strconcat(settings, files, NULL);
     return g_strdup("  sections were added, removed or reordered\n");
+}
+
+bool source_is_default(const char *scenario, const char *results)
+{
+    g_autofree char *usual = source_default_results(scenario);
+    g_autofree char *one = g_canonicalize_filename(usual, NULL);
+    g_autofree char *other = g_canonicalize_filename(results, NULL);
+    return g_file_test(scenario, G_FILE_TEST_IS_REGULAR) && is_scenario(scenario) && strcmp(one, other) == 0;
 }
 
 bool source_find(ResultsSource *source, const char *argument, const char *results, GError **error)
@@ -108,7 +116,7 @@ bool source_find(ResultsSource *source, const char *argument, const char *result
                error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option", argument);
     }
 
-    source->results = results ? g_strdup(results) : default_results(argument);
+    source->results = results ? g_strdup(results) : source_default_results(argument);
     g_autofree char *file = layout_shell(argument), *place = layout_shell(source->results);
     g_autofree char *plugins = plugin_options_here(NULL);
     if (!g_file_test(source->results, G_FILE_TEST_EXISTS)) {
@@ -133,11 +141,16 @@ bool source_find(ResultsSource *source, const char *argument, const char *result
     if (!plan)
         return false;
 
+    g_autoptr(GString) options = g_string_new(plugins);
+    for (char **line = overrides; *line; line++) {
+        g_autofree char *quoted = layout_shell(*line);
+        g_string_append_printf(options, " --set %s", quoted);
+    }
     if (*changes)
         return error_set(error, SIM_ERROR_RESULT,
                          "%s has results of other settings (- earlier, + now):\n%sstart "
-                         "'banyan run %s%s -o %s --fresh', or use %s in place of %s to see the earlier results",
-                         source->results, changes, file, plugins, place, place, file);
+                         "'banyan run %s%s -o %s --update', or use %s in place of %s to see the earlier results",
+                         source->results, changes, file, options->str, place, place, file);
     source->scenario = g_strdup(plan->text);
     return true;
 }

@@ -14,5 +14,11 @@ typedef struct {
  * it differs from the stored scenario in anything that changes runs. */
 bool source_find(ResultsSource *source, const char *argument, const char *results, GError **error);
 
+/* Returns results/NAME in the current directory; or next to the scenario, if the results are only there.  Free it. */
+char *source_default_results(const char *scenario);
+
+/* True if source_find() finds the directory `results` from this scenario file alone. */
+bool source_is_default(const char *scenario, const char *results);
+
 void source_clear(ResultsSource *source);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ResultsSource, source_clear)

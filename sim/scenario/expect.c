@@ -151,13 +151,14 @@ static char **conditions(const Keys *keys, const char *text, const Plan *plan)
     return g_strv_builder_end(out);
 }
 
-/* Reads a number in the unit of the metric.  Shares can be written in %, times with any unit. */
+/* Reads a number in the unit of the metric.  Shares can be written in %, times with any unit.  An unknown
+ * metric, such as that of a plug-in which is not loaded, allows both. */
 static bool read_value(const char *text, const MetricName *metric, double *out, GError **error)
 {
     SimTime time;
     if (parse_number(text, out, NULL)) return true;
-    if (metric && is_ratio(metric) && parse_quantity(text, UNIT_SHARE, out, NULL)) return true;
-    bool is_time = metric && strcmp(metric->unit, "ms") == 0 && parse_duration(text, &time, NULL);
+    if ((!metric || is_ratio(metric)) && parse_quantity(text, UNIT_SHARE, out, NULL)) return true;
+    bool is_time = (!metric || strcmp(metric->unit, "ms") == 0) && parse_duration(text, &time, NULL);
     if (is_time) *out = (double)time / SIM_MS;
     return is_time || parse_number(text, out, error);
 }

@@ -33,19 +33,42 @@ static void add_section(GChecksum *sum, const Section *section)
     }
 }
 
+static void add_setting(GChecksum *sum, const Ini *setting, const Scenario *scenario)
+{
+    const GPtrArray *sections = setting->sections;
+    /* Sort the sections by their kind; sections of the same kind keep the order of the file. */
+    for (const SectionKind *type = section_kinds(); type->name; type++)
+        for (guint s = 0; s < sections->len; s++)
+            if (((const Section *)sections->pdata[s])->type == type) add_section(sum, sections->pdata[s]);
+    if (scenario->record.counters) add(sum, "series of counters");
+    add(sum, "");
+}
+
+char **settings_row_hashes(const Plan *plan, const GPtrArray *settings)
+{
+    char **hashes = g_new0(char *, settings->len + 1);
+    for (guint i = 0; i < settings->len; i++) {
+        const Ini *setting = settings->pdata[i];
+        g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+        add_setting(sum, setting, plan->scenarios[i]);
+
+        /* The order of communication models, and a named section without keys, can affect the results too. */
+        for (guint s = 0; s < setting->sections->len; s++) {
+            const Section *section = setting->sections->pdata[s];
+            if (section->type->model || (section->name && !section->entries->len)) add(sum, section->title);
+        }
+        hashes[i] = g_strdup(g_checksum_get_string(sum));
+    }
+    return hashes;
+}
+
 char *settings_hash(const Plan *plan, const GPtrArray *settings, const char *inputs)
 {
     g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
     for (guint i = 0; i < settings->len; i++) {
-        const GPtrArray *sections = ((const Ini *)settings->pdata[i])->sections;
         if (i % plan->point_count == 0) add(sum, plan->variants[i / plan->point_count]);
         add(sum, plan->points[i % plan->point_count].json);
-        /* Sort the sections by their kind; sections of the same kind keep the order of the file. */
-        for (const SectionKind *type = section_kinds(); type->name; type++)
-            for (guint s = 0; s < sections->len; s++)
-                if (((const Section *)sections->pdata[s])->type == type) add_section(sum, sections->pdata[s]);
-        if (plan->scenarios[i]->record.counters) add(sum, "series of counters");
-        add(sum, "");
+        add_setting(sum, settings->pdata[i], plan->scenarios[i]);
     }
     /* Add the SHA-256 of each input file, but not its path, because paths differ between machines. */
     g_auto(GStrv) lines = g_strsplit(inputs, "\n", -1);

@@ -6,6 +6,7 @@
 #include "core/file.h"
 
 static GHashTable *files, *plugins;     /* map the path of a file to its SHA-256 */
+static GHashTable *named;               /* set of the paths that keys name */
 static GPtrArray *notes;
 
 const char *const *inputs_plugins;
@@ -26,8 +27,19 @@ static void add_note(const char *path, const char *text, const char *roles)
         g_ptr_array_add(notes, g_steal_pointer(&note));
 }
 
+static void add_named(const char *path) { g_hash_table_add(named, g_canonicalize_filename(path, NULL)); }
+
+static void add_from_disk(GHashTable **table, const char *path)
+{
+    g_autoptr(GMappedFile) file = g_file_test(path, G_FILE_TEST_IS_REGULAR) ? g_mapped_file_new(path, FALSE, NULL) : NULL;
+    if (file) add(table, path, g_mapped_file_get_contents(file), g_mapped_file_get_length(file));
+}
+
 void inputs_begin(GPtrArray *list)
 {
+    g_clear_pointer(&named, g_hash_table_unref);
+    named = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    file_named = add_named;
     notes = list;
     file_listener = add_note;
     file_observer = add_file;
@@ -38,28 +50,57 @@ static int by_text(gconstpointer a, gconstpointer b)
     return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-char *inputs_end(const char *directory)
+/* Returns the sorted lines of two tables, which can be NULL.  Without `directory`, a line has only the checksum. */
+static char *lines_of(GHashTable *one, GHashTable *other, const char *directory)
 {
     g_autoptr(GPtrArray) list = g_ptr_array_new_with_free_func(g_free);
-    GHashTable *const tables[] = { files, plugins };
-    size_t length = strlen(directory);
-    file_observer = NULL;
-    file_listener = NULL;
+    GHashTable *const tables[] = { one, other };
+    size_t length = directory ? strlen(directory) : 0;
     for (size_t t = 0; t < G_N_ELEMENTS(tables); t++) {
         GHashTableIter iter;
         gpointer path, sum;
         if (!tables[t]) continue;
         g_hash_table_iter_init(&iter, tables[t]);
         while (g_hash_table_iter_next(&iter, &path, &sum)) {
-            bool inside = strncmp(path, directory, length) == 0 && ((char *)path)[length] == '/';
-            g_ptr_array_add(list, g_strconcat(sum, " ", (char *)path + (inside ? length + 1 : 0), NULL));
+            bool inside = directory && strncmp(path, directory, length) == 0 && ((char *)path)[length] == '/';
+            const char *name = (char *)path + (inside ? length + 1 : 0);
+            g_ptr_array_add(list, directory ? g_strconcat(sum, " ", name, NULL) : g_strdup(sum));
         }
     }
-    g_clear_pointer(&files, g_hash_table_unref);
     g_ptr_array_sort(list, by_text);
     g_ptr_array_add(list, NULL);
     return g_strjoinv("\n", (char **)list->pdata);
 }
+
+static gboolean was_read(gpointer path, gpointer value, gpointer unused)
+{
+    return files && g_hash_table_contains(files, path);
+}
+
+char *inputs_end(const char *directory)
+{
+    file_observer = NULL;
+    file_listener = NULL;
+    file_named = NULL;
+    g_hash_table_foreach_remove(named, was_read, NULL);
+
+    char *lines = lines_of(files, plugins, directory);
+    g_clear_pointer(&files, g_hash_table_unref);
+    return lines;
+}
+
+void inputs_append_unread(char **inputs, const char *directory)
+{
+    g_autoptr(GHashTable) unread = NULL;
+    g_autofree gpointer *paths = g_hash_table_get_keys_as_array(named, NULL);
+    for (gpointer *path = paths; *path; path++) add_from_disk(&unread, *path);
+    if (!unread) return;
+
+    g_autofree char *before = *inputs, *lines = lines_of(unread, NULL, directory);
+    *inputs = g_strconcat(before, *before ? "\n" : "", lines, NULL);
+}
+
+char *inputs_plugin_checksums(void) { return lines_of(plugins, NULL, NULL); }
 
 char *inputs_plugin_paths(void)
 {
@@ -71,9 +112,4 @@ char *inputs_plugin_paths(void)
     return g_string_free(lines, FALSE);
 }
 
-void inputs_add_plugin(const char *path)
-{
-    g_autofree char *data = NULL;
-    gsize size;
-    if (g_file_get_contents(path, &data, &size, NULL)) add(&plugins, path, data, size);
-}
+void inputs_add_plugin(const char *path) { add_from_disk(&plugins, path); }

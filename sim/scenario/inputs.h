@@ -10,6 +10,11 @@ void inputs_begin(GPtrArray *notes);
 /* Ends the list that inputs_begin() has started.  Returns a line "SHA-256 NAME" for each file and plug-in, sorted.
  * Names of files in `directory` are relative to this directory.  Free the result. */
 char *inputs_end(const char *directory);
+
+/* After inputs_end(): adds such lines to *inputs for the files that a key has named but file_read() has not read.  A
+ * plug-in can read them in its own way. */
+void inputs_append_unread(char **inputs, const char *directory);
+
 void inputs_add_plugin(const char *path);           /* a plug-in, or a file that it imports */
 
 /* The files of the option --plugin as the user has written them, ended by NULL; NULL if there are none. */
@@ -17,3 +22,6 @@ extern const char *const *inputs_plugins;
 
 /* Returns their whole paths, one in each line.  Free the result. */
 char *inputs_plugin_paths(void);
+
+/* Returns the SHA-256 of each plug-in and of the files that it imports, sorted.  Free the result. */
+char *inputs_plugin_checksums(void);

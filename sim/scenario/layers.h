@@ -42,3 +42,7 @@ void layers_check_sets(const Plan *plan, const GPtrArray *settings, Faults *faul
  * files in `inputs`.  It does not depend on comments, spaces, the order of keys, the title,
  * the number of replications, [plot] and [expect].  Free it. */
 char *settings_hash(const Plan *plan, const GPtrArray *settings, const char *inputs);
+
+/* Returns such a hash for each of the settings alone, without the name of its variant, its point and the input files.
+ * Free them with g_strfreev(). */
+char **settings_row_hashes(const Plan *plan, const GPtrArray *settings);

@@ -215,6 +215,8 @@ static void make_points(Plan *plan, Faults *faults)
     counters_follow_plots(plan);
     plan->hash = settings_hash(plan, settings, plan->inputs);
     plan->hash_of_keys = settings_hash(plan, settings, "");
+    plan->row_hashes = settings_row_hashes(plan, settings);
+    inputs_append_unread(&plan->inputs, directory);
     if (!faults_count(faults)) effects_check(plan->scenarios, settings, faults_warnings(faults));
     if (!faults_count(faults)) note_defaults(plan, settings);
     if (!faults_count(faults)) sets_check_requests(plan, faults);
@@ -252,9 +254,9 @@ Plan *plan_read(const char *path, const char *const *overrides, GError **error)
     return plan_file_read(path, &bytes, &length, error) ? plan_parse(bytes, length, path, overrides, error) : NULL;
 }
 
-Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *const *overrides, GError **error)
+/* Returns as much of the plan as the errors allow, or NULL. */
+static Plan *parse(const char *bytes, gsize length, const char *path, const char *const *overrides, Faults *faults)
 {
-    Faults *faults = faults_new(path);
     g_autofree char *text = ini_text(bytes, length, faults);
     Ini *file = text ? ini_parse(text, strlen(text), faults) : NULL;
     if (file) correct_file(file, faults);
@@ -263,7 +265,33 @@ Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *
         ratios_declare(file);
         read_requests(plan, faults);
         make_points(plan, faults);
+        plan->text = g_steal_pointer(&text);
     }
+    return g_steal_pointer(&plan);
+}
+
+Plan *plan_parse_stored(const char *text, const char *path, const char *const *overrides)
+{
+    g_autoptr(Plan) plan = plan_parse(text, strlen(text), path, overrides, NULL);
+    if (plan) return g_steal_pointer(&plan);
+
+    Faults *faults = faults_new(path);
+    plan = parse(text, strlen(text), path, overrides, faults);
+    if (!plan || !plan->point_count) return faults_free(faults), NULL;
+
+    plan->faults = faults;
+    plan->warnings = g_new0(char *, 1);
+    g_ptr_array_set_size(plan->notes, 0);
+    take_settings(plan);
+    for (guint i = plan->expects->len; i-- > 0;)
+        if (!((const Expect *)plan->expects->pdata[i])->metric) g_ptr_array_remove_index(plan->expects, i);
+    return g_steal_pointer(&plan);
+}
+
+Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *const *overrides, GError **error)
+{
+    Faults *faults = faults_new(path);
+    g_autoptr(Plan) plan = parse(bytes, length, path, overrides, faults);
     g_autofree char *errors = faults_count(faults) ? faults_text(faults) : NULL;
     g_autofree char *warnings = faults_text(faults_warnings(faults));
     if (errors) {
@@ -271,7 +299,6 @@ Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *
         return error_set(error, SIM_ERROR_SCENARIO, "%s", errors), NULL;
     }
     plan->faults = faults;
-    plan->text = g_steal_pointer(&text);
     plan->warnings = g_strsplit(warnings, "\n", -1);
     take_settings(plan);
     take_notes(plan);
@@ -303,6 +330,7 @@ void plan_free(Plan *plan)
     g_free(plan->inputs);
     g_free(plan->hash);
     g_free(plan->hash_of_keys);
+    g_strfreev(plan->row_hashes);
     g_free(plan->title);
     g_free(plan);
 }

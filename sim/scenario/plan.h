@@ -46,6 +46,7 @@ typedef struct {
     char *inputs;               /* one line "SHA-256 NAME" for each input file and plug-in */
     char *hash;                 /* result of settings_hash() */
     char *hash_of_keys;         /* like `hash`, but without the input files, as in results of 0.1.0 */
+    char **row_hashes;          /* result of settings_row_hashes() */
     char *title;                /* title of the scenario; the same as `stem` if it has none */
     uint64_t seed;
     uint32_t replications, first_replication, replications_max;
@@ -79,6 +80,9 @@ Plan *plan_read(const char *path, const char *const *overrides, GError **error);
 /* Like plan_read(), for a text in memory.  Error messages contain `path`, and relative paths in the text start at the
  * directory of `path`. */
 Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *const *overrides, GError **error);
+/* Like plan_parse(), for a scenario that has run, but whose plug-ins or input files may be missing now.  If they are,
+ * `faults` has errors, and the plan serves only to judge the expectations.  Returns NULL if it has no sweep point. */
+Plan *plan_parse_stored(const char *text, const char *path, const char *const *overrides);
 /* Reads the bytes that plan_read() parses, like file_read(). */
 bool plan_file_read(const char *path, char **bytes, gsize *length, GError **error);
 void plan_free(Plan *plan);

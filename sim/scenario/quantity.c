@@ -131,7 +131,7 @@ const char *quantity_population(const Quantity *quantity)
     { \
         COURSE_SAMPLED, "latency_mean_ms", which " queue of an uplink", \
             "A queue is measured by the time that its uplink needs to send it; nodes that are down do not count.", \
-            "a limit of the upload in [network], and this section in the file when it runs; use --fresh" \
+            "a limit of the upload in [network], and this section in the file when it runs; use --update" \
     }
 
 /* The series that a run samples from its counters and queues. */

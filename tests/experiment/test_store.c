@@ -418,13 +418,12 @@ static void readers_do_not_disturb_a_run(Place *place, gconstpointer unused)
     answers(place, "SELECT count(*) FROM run", "40");
 }
 
-static void later_replications_are_removed_completely(Place *place, gconstpointer unused)
+static void a_run_is_removed_completely(Place *place, gconstpointer unused)
 {
     (void)unused;
     Store *store = open_store(place, false);
     for (uint64_t id = 1; id <= 6; id++) put(store, id);
-    RunKey tree = key_of(1);
-    g_assert_true(store_forget_after(store, &tree, 1, NULL));
+    g_assert_true(store_forget(store, 5, NULL));
     store_free(store);
     answers(place, "SELECT group_concat(id) FROM run", "1,2,3,4,6");
     answers(place, "SELECT group_concat(DISTINCT run), count(*) FROM delivery", "1,2,3,4,6|100");
@@ -484,7 +483,7 @@ int main(int argc, char **argv)
     CASE(failed_runs_do_not_block_a_corrected_scenario);
     CASE(one_of_two_programs_with_fresh_wins);
     CASE(readers_do_not_disturb_a_run);
-    CASE(later_replications_are_removed_completely);
+    CASE(a_run_is_removed_completely);
     CASE(views_answer_common_questions);
     CASE(results_in_a_read_only_directory_can_be_read);
     return g_test_run();

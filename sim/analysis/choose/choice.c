@@ -7,6 +7,7 @@
 
 #include "core/error.h"
 #include "core/metric_text.h"
+#include "experiment/resume.h"
 #include "experiment/store.h"
 #include "experiment/trials.h"
 #include "analysis/tune/tuning.h"
@@ -387,6 +388,8 @@ static Trials *trials_open(const Choice *choice, const Experiment *experiment, G
         if (!store)
             return NULL;
     }
+    if (experiment->fresh)
+        resume_without_fresh();
 
     g_autoptr(Trials) trials = trials_new(workers, experiment->progress);
     return trials_store(trials, directory, error) ? g_steal_pointer(&trials) : NULL;

@@ -126,18 +126,20 @@ def _scenario_text(scenario: str | os.PathLike[str]) -> str:
 def run(scenario: str | os.PathLike[str],
         plugins: Iterable[str | os.PathLike[str] | type] | str | os.PathLike[str] | type = (),
         set: Mapping[str, object] | Iterable[str] = (), *, output: str | os.PathLike[str] | None = None,
-        table: str = "runs", jobs: int | None = None, fresh: bool = False, force: bool = False) -> pandas.DataFrame:
+        table: str = "runs", jobs: int | None = None, fresh: bool = False, force: bool = False,
+        update: bool = False) -> pandas.DataFrame:
     """Run a scenario, which is a file or a text of several lines, and return a table of its results; see load().
 
     `plugins` are files or classes.  `set` changes keys, as in {"network.loss": "1 %", "protocol.timeout": 0.2}; a time
     may be a number of seconds, and a list is a sweep.  The results are kept only if `output` names a directory.  A
-    failed [expect] section gives a warning; wrong input and a failed run raise Error.
+    failed [expect] section gives a warning; wrong input and a failed run raise Error.  After a change, `update`
+    reuses the unchanged runs in `output` and archives the previous results; `fresh` deletes them.
     """
     import tempfile
     _pandas()
     with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
         directory = os.fspath(output) if output is not None else f"{scratch}/results"
-        words = ["run", "--format=none", *_options(directory, jobs, fresh, force)]
+        words = ["run", "--format=none", *_options(directory, jobs, fresh, force)] + ["--update"] * update
         sys.stdout.write(_ask(words, scenario, plugins, set, scratch))
         return load(directory, table)
 
@@ -208,6 +210,7 @@ def _for_notebook(errors: str, scratch: str) -> str:
     """Name arguments in place of options, and leave out a command that needs files which are gone."""
     lines = [line for line in errors.split("\n") if not (line.lstrip().startswith("repeat:") and scratch in line)]
     text = "\n".join(lines).replace(f"{scratch}/", "")
+    text = text.replace("--update", "update=True")
     return text.replace("add --force", "add force=True").replace("--fresh", "fresh=True").strip()
 
 

@@ -85,5 +85,6 @@ static inline const SummaryCell *summary_cell(const SummaryColumn *column, guint
 /* Returns the symbols of a set of marks, such as "!?".  The text is never freed. */
 const char *summary_symbols(guint marks);
 
-/* Renders all but the notices for a terminal.  `verdicts` may be NULL; `results` is the directory.  Free the text. */
+/* Renders all but the notices for a terminal.  `verdicts` may be NULL; `results` is the directory, or the
+ * scenario file if source_is_default().  Free the text. */
 char *summary_text(const Summary *summary, const GArray *verdicts, const char *results, bool colored);

@@ -5,10 +5,12 @@
  * headings, then one for each row. */
 #include <string.h>
 
+#include "experiment/database.h"
 #include "report/answer/answer.h"
 #include "report/expectation.h"
 #include "report/layout.h"
 #include "report/plugins.h"
+#include "report/source.h"
 #include "report/summary/summary_private.h"
 #include "report/table.h"
 
@@ -309,9 +311,18 @@ static void write_next_commands(GString *out, const Samples *samples, const char
     g_autofree char *arguments = g_strconcat(path, plugins, NULL);
     bool has_publications = samples_find(samples->metrics, "delivery_ratio") >= 0;
 
-    write_command(out, "Next: banyan plot", arguments, has_publications ? "or report, why" : "or report");
-    if (samples->variants->len > 1)
-        write_command(out, "      banyan compare", arguments, "tests the differences");
+    /* Given a scenario file, `compare` and `why` would simulate it without the stored values of --set. */
+    bool is_file = g_file_test(results, G_FILE_TEST_IS_REGULAR);
+    g_autofree char *overrides = is_file ? database_meta(samples->db, "overrides") : NULL;
+    bool offers_why = has_publications && !(overrides && *overrides);
+    write_command(out, "Next: banyan plot", arguments, offers_why ? "or report, why" : "or report");
+    if (samples->variants->len < 2)
+        return;
+
+    g_autofree char *directory = is_file ? source_default_results(results) : g_strdup(results);
+    g_autofree char *quoted = layout_shell_path(directory);
+    g_autofree char *of_directory = g_strconcat(quoted, plugins, NULL);
+    write_command(out, "      banyan compare", of_directory, "tests the differences");
 }
 
 char *summary_text(const Summary *summary, const GArray *verdicts, const char *results, bool colored)

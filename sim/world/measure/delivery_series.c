@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/measure/delivery_series.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "world/measure/rows.h"
@@ -56,6 +57,23 @@ G_GNUC_NO_INLINE void courses_delivered(World *world, const PublicationState *pu
     delivery_add(step_of(world, publication, 0), publication, &delivery);
     for (uint64_t in = sets_count(world) ? sets_of(world, delivery.node) : 0; in; in &= in - 1)
         delivery_add(step_of(world, publication, 1 + (uint32_t)__builtin_ctzll(in)), publication, &delivery);
+}
+
+static int by_name(const void *one, const void *other)
+{
+    return strcmp(*(char *const *)one, *(char *const *)other);
+}
+
+char *courses_optional(const char *courses)
+{
+    g_auto(GStrv) names = parse_list(courses ? courses : "");
+    qsort(names, g_strv_length(names), sizeof *names, by_name);
+
+    GString *list = g_string_new("");
+    for (char **name = names; *name; name++)
+        if (!g_strv_contains(always, *name) && g_strcmp0(name[0], name[1]) != 0)
+            g_string_append_printf(list, "%s,", *name);
+    return g_string_free(list, FALSE);
 }
 
 /* ---- the results ---- */

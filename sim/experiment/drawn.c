@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "experiment/drawn.h"
+
+#include <math.h>
+
+#include "experiment/numbering.h"
+#include "experiment/schema.h"
+
+static bool shows_first(const Plan *plan)
+{
+    for (Scenario **scenario = plan->scenarios; *scenario; scenario++)
+        if ((*scenario)->record.deliveries == RECORD_FIRST)
+            return true;
+    return false;
+}
+
+bool drawn_is_cheap(const Plan *plan)
+{
+    enum { MOST_REPLICATIONS = 16, ROWS_PER_NODE = 8, OTHER_ROWS = 3000 };
+    enum { MESSAGES_PER_ROW = 20 }; /* storing a row takes as long as simulating so many messages */
+    if (plan->replications > MOST_REPLICATIONS || !isnan(plan->precision) || shows_first(plan))
+        return false;
+
+    double saved = 0;
+    for (Scenario **scenario = plan->scenarios; *scenario; scenario++) {
+        uint64_t bytes;
+        double messages;
+        world_estimate(*scenario, &bytes, &messages);
+
+        double rows = ROWS_PER_NODE * (double)(*scenario)->nodes + OTHER_ROWS;
+        saved += messages - (plan->replications - 1) * rows * MESSAGES_PER_ROW;
+    }
+    return saved > 0;
+}
+
+bool drawn_choose(Store *store, const Plan *plan, const char *surplus, uint32_t *drawn, GError **error)
+{
+    return store_typical(store, shows_first(plan) ? 1 : numbering_replications(plan), surplus, drawn, error);
+}
+
+/* True if this run fills the table only if it is drawn. */
+static bool is_only_for_figures(const Plan *plan, uint64_t id, const char *table)
+{
+    const Scenario *scenario = plan->scenarios[(id - 1) % numbering_groups(plan)];
+    uint32_t replication = numbering_key_of_id(plan, id).replication;
+    Recording plain = world_recording(scenario, replication, false);
+    Recording drawn = world_recording(scenario, replication, true);
+
+    if (g_strv_contains(schema_sequence_tables, table))
+        return plain.sequence != drawn.sequence;
+    return plain.overlay != drawn.overlay || plain.deliveries != drawn.deliveries;
+}
+
+bool drawn_select(Store *store, const Plan *plan, uint32_t drawn, bool *lacking, GError **error)
+{
+    uint64_t groups = numbering_groups(plan);
+    for (uint64_t g = 0; g < groups; g++) {
+        lacking[g] = false;
+        for (const char *const *table = schema_detail_tables; *table && !lacking[g]; table++)
+            lacking[g] = is_only_for_figures(plan, drawn * groups + g + 1, *table);
+    }
+
+    for (const char *const *table = schema_detail_tables; *table; table++) {
+        g_autoptr(GArray) ids = store_runs_in(store, *table, error);
+        if (!ids)
+            return false;
+
+        for (guint i = 0; i < ids->len; i++) {
+            uint64_t id = g_array_index(ids, uint64_t, i);
+            if (!is_only_for_figures(plan, id, *table))
+                continue;
+
+            if ((id - 1) / groups == drawn)
+                lacking[(id - 1) % groups] = false;
+            else if (!store_forget_rows(store, *table, id, error))
+                return false;
+        }
+    }
+    return true;
+}

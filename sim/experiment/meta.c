@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "experiment/meta.h"
+
+#include "experiment/settings.h"
+#include "experiment/update/reusable.h"
+#include "scenario/defaults/defaults.h"
+#include "scenario/inputs.h"
+
+bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value, GError **error)
+{
+    char *sql = value ? sqlite3_mprintf("REPLACE INTO meta VALUES(%Q, %Q)", key, value)
+                      : sqlite3_mprintf("DELETE FROM meta WHERE key = %Q", key);
+    bool done = database_exec(db, path, sql, error);
+    sqlite3_free(sql);
+    return done;
+}
+
+bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *overrides, GError **error)
+{
+    g_autofree char *seed = g_strdup_printf("%" G_GUINT64_FORMAT, plan->seed);
+    g_autofree char *libraries = version_libraries();
+    g_autofree char *plugins = inputs_plugin_paths();
+    g_autofree char *supplied = plan_supplied_json(plan);
+    const char *const rows[][2] = {
+        { "scenario", plan->text },
+        { "hash", plan->hash },
+        { "inputs", plan->inputs },
+        { "overrides", overrides },
+        { "path", plan->path },
+        { "stem", plan->stem },
+        { "title", plan->title },
+        { "seed", seed },
+        { "details", plan->stores_deliveries ? "replications" : "figures" },
+        { "plugins", plugins },
+        { "version", BANYAN_VERSION },
+        { "schema", G_STRINGIFY(BANYAN_SCHEMA) },
+        { "libraries", libraries },
+        { "unlike", plan->unlike },
+        { "defaults", supplied },
+    };
+
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)
+        if (!meta_set(db, path, rows[i][0], rows[i][1], error))
+            return false;
+    return true;
+}
+
+bool meta_write_fingerprints(sqlite3 *db, const char *path, const Plan *plan, GError **error)
+{
+    g_autofree char *fingerprints = reusable_fingerprints(plan);
+    return meta_set(db, path, META_FINGERPRINTS, fingerprints, error);
+}
+
+static bool has_value(sqlite3 *db, const char *key, const char *value)
+{
+    g_autofree char *stored = database_meta(db, key);
+    return g_strcmp0(stored, value) == 0;
+}
+
+bool meta_has_fingerprints(sqlite3 *db, const Plan *plan)
+{
+    g_autofree char *fingerprints = reusable_fingerprints(plan);
+    return has_value(db, META_FINGERPRINTS, fingerprints);
+}
+
+static bool records_inputs(sqlite3 *db)
+{
+    return !has_value(db, "version", "0.1.0");
+}
+
+bool meta_is_complete(sqlite3 *db)
+{
+    static const char *const keys[] = { "hash", "scenario", "overrides", "version" };
+    for (size_t i = 0; i < G_N_ELEMENTS(keys); i++)
+        if (has_value(db, keys[i], NULL))
+            return false;
+    return !records_inputs(db) || !has_value(db, "inputs", NULL);
+}
+
+bool meta_matches(sqlite3 *db, const Plan *plan)
+{
+    g_autofree char *inputs = database_meta(db, "inputs");
+    g_autofree char *replaced = settings_replaced_files(inputs, plan->inputs);
+    return !*replaced && has_value(db, "hash", records_inputs(db) ? plan->hash : plan->hash_of_keys);
+}
+
+char *meta_difference(sqlite3 *db, const Plan *plan, const char *overrides)
+{
+    g_autofree char *text = database_meta(db, "scenario");
+    g_autofree char *stored_overrides = database_meta(db, "overrides");
+    g_autofree char *inputs = database_meta(db, "inputs");
+
+    g_autofree char *settings = settings_difference(text, stored_overrides, plan->text, overrides);
+    g_autofree char *files = settings_changed_files(inputs ? inputs : plan->inputs, plan->inputs);
+    if (!*settings && !*files)
+        return g_strdup("has results of other sections, plug-ins or another order of variants\n");
+    return g_strdup_printf("has results of other %s:\n%s%s", *settings ? "settings (- earlier, + now)" : "input files",
+                           settings, files);
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The description of a plan in the table `meta`.  `path` is for messages; `overrides` has the values of --set, one per
+ * line. */
+#pragma once
+#include "experiment/database.h"
+#include "scenario/plan.h"
+
+/* Sets one key; removes it if `value` is NULL. */
+bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value, GError **error);
+
+/* Records the scenario, its input files and the versions. */
+bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *overrides, GError **error);
+
+/* Records and compares the fingerprints of the plan (update/reusable.h). */
+bool meta_write_fingerprints(sqlite3 *db, const char *path, const Plan *plan, GError **error);
+bool meta_has_fingerprints(sqlite3 *db, const Plan *plan);
+
+/* False if a key is missing that the version of the results has written. */
+bool meta_is_complete(sqlite3 *db);
+
+/* True if the stored runs have the settings and input files of the plan. */
+bool meta_matches(sqlite3 *db, const Plan *plan);
+
+/* Says how complete results that do not match differ from the plan.  The text ends with a line break; free it. */
+char *meta_difference(sqlite3 *db, const Plan *plan, const char *overrides);

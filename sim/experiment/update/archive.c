@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "experiment/update/archive.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <glib/gstdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/error.h"
+
+static bool make_directory(const char *path, GError **error)
+{
+    if (g_file_test(path, G_FILE_TEST_IS_SYMLINK))
+        return error_set(error, SIM_ERROR_FILE, "%s is a symbolic link; remove it, or use -o DIR", path);
+    return database_make_directory(path, error);
+}
+
+static void remove_copy(const Archive *archive)
+{
+    static const char *const endings[] = { "", "-journal", "-wal" };
+    for (size_t i = 0; i < G_N_ELEMENTS(endings); i++) {
+        g_autofree char *path = g_strconcat(archive->copy, endings[i], NULL);
+        (void)g_unlink(path);
+    }
+}
+
+/* The copy of a database in WAL mode has that mode too, in which a read-only directory cannot be read. */
+static bool leave_wal_mode(const char *path, GError **error)
+{
+    sqlite3 *db = NULL;
+    (void)database_open(path, "mode=rw", &db);
+    bool done = database_exec(db, path, "PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = DELETE", error);
+    sqlite3_close(db);
+    return done;
+}
+
+bool archive_begin(Archive *archive, const Writer *writer, GError **error)
+{
+    g_autofree char *results = g_path_get_dirname(writer->path);
+    *archive = (Archive){ .parent = g_build_filename(results, "earlier", NULL) };
+
+    g_autofree char *unfinished = g_build_filename(archive->parent, ".unfinished", NULL);
+    if (!make_directory(archive->parent, error) || !make_directory(unfinished, error))
+        return false;
+    archive->unfinished = g_steal_pointer(&unfinished);
+    archive->copy = g_build_filename(archive->unfinished, "results.db", NULL);
+
+    remove_copy(archive);
+    return writer_copy(writer, archive->copy, error) && leave_wal_mode(archive->copy, error);
+}
+
+static uint64_t last_number(const char *parent)
+{
+    uint64_t last = 0;
+    g_autoptr(GDir) listing = g_dir_open(parent, 0, NULL);
+    for (const char *name; listing && (name = g_dir_read_name(listing));) {
+        guint64 number;
+        if (g_ascii_string_to_unsigned(name, 10, 1, G_MAXINT64, &number, NULL))
+            last = MAX(last, number);
+    }
+    return last;
+}
+
+static bool has_same_content(const char *directory, const char *copy)
+{
+    enum { HEADER = 100 }; /* bytes; it counts how often the file was written */
+    g_autofree char *path = g_build_filename(directory, "results.db", NULL);
+    if (g_file_test(directory, G_FILE_TEST_IS_SYMLINK) || g_file_test(path, G_FILE_TEST_IS_SYMLINK) ||
+        !g_file_test(path, G_FILE_TEST_IS_REGULAR))
+        return false;
+
+    g_autoptr(GMappedFile) one = g_mapped_file_new(path, FALSE, NULL);
+    g_autoptr(GMappedFile) other = g_mapped_file_new(copy, FALSE, NULL);
+    gsize size = one ? g_mapped_file_get_length(one) : 0;
+    return other && size > HEADER && size == g_mapped_file_get_length(other) &&
+           memcmp(g_mapped_file_get_contents(one) + HEADER, g_mapped_file_get_contents(other) + HEADER,
+                  size - HEADER) == 0;
+}
+
+/* Makes a renaming survive a power failure. */
+static void synchronize(const char *directory)
+{
+    int file = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (file < 0)
+        return;
+    (void)fsync(file);
+    close(file);
+}
+
+bool archive_finish(Archive *archive, GError **error)
+{
+    uint64_t last = last_number(archive->parent);
+    g_autofree char *previous = g_strdup_printf("%s/%" G_GUINT64_FORMAT, archive->parent, last);
+    if (has_same_content(previous, archive->copy)) {
+        archive->directory = g_steal_pointer(&previous);
+        return true;
+    }
+
+    archive->directory = g_strdup_printf("%s/%" G_GUINT64_FORMAT, archive->parent, last + 1);
+    if (g_rename(archive->unfinished, archive->directory) != 0)
+        return error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", archive->directory, g_strerror(errno));
+    synchronize(archive->parent);
+    return true;
+}
+
+void archive_clear(Archive *archive)
+{
+    if (archive->unfinished) {
+        remove_copy(archive);
+        (void)g_rmdir(archive->unfinished);
+        (void)g_rmdir(archive->parent); /* only if it is empty */
+    }
+
+    g_free(archive->parent);
+    g_free(archive->unfinished);
+    g_free(archive->copy);
+    g_free(archive->directory);
+}

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Keeps a copy of results.db in earlier/N/, with N counting from 1.  A numbered directory is always complete. */
+#pragma once
+#include "experiment/writer.h"
+
+typedef struct {
+    char *parent;     /* the directory earlier/ */
+    char *unfinished; /* the directory that has the copy until archive_finish(); NULL: none */
+    char *copy;       /* its results.db */
+    char *directory;  /* earlier/N, after archive_finish() */
+} Archive;
+
+/* Copies the whole database of the writer, with the tables that users have added. */
+bool archive_begin(Archive *archive, const Writer *writer, GError **error);
+
+/* Gives the copy its number.  If an interrupted command has already archived the same content, uses that directory. */
+bool archive_finish(Archive *archive, GError **error);
+
+/* Also removes an unfinished copy. */
+void archive_clear(Archive *archive);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Archive, archive_clear)

@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "experiment/update/reusable.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "core/error.h"
+#include "experiment/numbering.h"
+#include "experiment/schema.h"
+#include "experiment/settings.h"
+#include "experiment/upgrade.h"
+#include "scenario/inputs.h"
+#include "world/measure/delivery_series.h"
+
+char *reusable_fingerprints(const Plan *plan)
+{
+    enum { DIGITS = 32 };
+    g_autofree char *series = courses_optional(plan->scenarios[0]->record.courses);
+    g_autofree char *plugins = inputs_plugin_checksums();
+
+    GString *lines = g_string_new("");
+    for (uint64_t row = 0; row < numbering_groups(plan); row++) {
+        g_autofree char *all = g_strjoin("\n", plan->row_hashes[row], series, plugins, NULL);
+        g_autofree char *sum = g_compute_checksum_for_string(G_CHECKSUM_SHA256, all, -1);
+        g_string_append_printf(lines, "%s%.*s", row ? "\n" : "", DIGITS, sum);
+    }
+    return g_string_free(lines, FALSE);
+}
+
+/* ---- finding ---- */
+
+static char *obstacle_for_all(sqlite3 *db, const Plan *plan)
+{
+    g_autofree char *version = database_version(db);
+    if (g_strcmp0(version, BANYAN_VERSION) != 0 || !upgrade_is_done(db))
+        return g_strdup_printf("version %s computed them", version ? version : "unknown");
+
+    g_autofree char *inputs = database_meta(db, "inputs");
+    g_autofree char *replaced = settings_replaced_files(inputs, plan->inputs);
+    return *replaced ? g_strdup("an input file or plug-in has changed") : NULL;
+}
+
+static const char *obstacle_for_row(const Scenario *scenario)
+{
+    if (scenario->settings.run_on == RUN_ON_SOCKETS)
+        return "runs on sockets are measurements";
+    return scenario->record.trace ? "traces must be written again" : NULL;
+}
+
+static void set_obstacle(ReusableRuns *reusable, const char *obstacle)
+{
+    if (!reusable->obstacle)
+        reusable->obstacle = g_strdup(obstacle);
+}
+
+/* Returns a table from a fingerprint to the ids (GArray of uint64_t) of its finished runs, one for each replication.
+ * The keys belong to `stored`. */
+static GHashTable *runs_by_fingerprint(ReusableRuns *reusable, sqlite3 *db, char **stored, guint rows)
+{
+    g_autoptr(GHashTable) runs = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, (GDestroyNotify)g_array_unref);
+    g_autoptr(sqlite3_stmt) run = NULL;
+    sqlite3_prepare_v2(db, "SELECT id, id IN (SELECT run FROM origin) FROM run WHERE status = 'done' ORDER BY id", -1,
+                       &run, NULL);
+
+    int code;
+    while ((code = sqlite3_step(run)) == SQLITE_ROW) {
+        uint64_t id = (uint64_t)sqlite3_column_int64(run, 0);
+        if (sqlite3_column_int(run, 1)) {
+            set_obstacle(reusable, "an earlier version computed some of them");
+            continue;
+        }
+
+        char *fingerprint = stored[(id - 1) % rows];
+        GArray *ids = g_hash_table_lookup(runs, fingerprint);
+        if (!ids) {
+            ids = g_array_new(FALSE, FALSE, sizeof id);
+            g_hash_table_insert(runs, fingerprint, ids);
+        }
+        if (!ids->len || (g_array_index(ids, uint64_t, ids->len - 1) - 1) / rows != (id - 1) / rows)
+            g_array_append_val(ids, id);
+    }
+    return code == SQLITE_DONE ? g_steal_pointer(&runs) : NULL;
+}
+
+static void reuse_row(ReusableRuns *reusable, const Plan *plan, uint64_t row, const GArray *ids, guint stored_rows)
+{
+    const char *obstacle = obstacle_for_row(plan->scenarios[row]);
+    if (obstacle) {
+        set_obstacle(reusable, obstacle);
+        return;
+    }
+
+    for (guint i = 0; i < ids->len; i++) {
+        ReusedRun run = { .stored = g_array_index(ids, uint64_t, i) };
+        uint64_t replication = (run.stored - 1) / stored_rows;
+        run.planned = replication * numbering_groups(plan) + row + 1;
+
+        g_array_append_val(reusable->runs, run);
+        reusable->needed += numbering_run(plan, run.planned, &(uint64_t){ 0 });
+    }
+}
+
+bool reusable_find(ReusableRuns *reusable, sqlite3 *db, const char *path, const Plan *plan, GError **error)
+{
+    *reusable = (ReusableRuns){ .runs = g_array_new(FALSE, FALSE, sizeof(ReusedRun)) };
+    reusable->obstacle = obstacle_for_all(db, plan);
+
+    g_autofree char *stored_text = database_meta(db, META_FINGERPRINTS);
+    if (!stored_text || !*stored_text)
+        set_obstacle(reusable, "they were recorded for different [plot] sections");
+    if (reusable->obstacle)
+        return true;
+
+    g_auto(GStrv) stored = g_strsplit(stored_text, "\n", -1);
+    guint stored_rows = g_strv_length(stored);
+    g_autoptr(GHashTable) runs = runs_by_fingerprint(reusable, db, stored, stored_rows);
+    if (!runs)
+        return database_fail(db, path, error);
+
+    g_autofree char *planned_text = reusable_fingerprints(plan);
+    g_auto(GStrv) planned = g_strsplit(planned_text, "\n", -1);
+    for (uint64_t row = 0; planned[row]; row++) {
+        const GArray *ids = g_hash_table_lookup(runs, planned[row]);
+        if (ids)
+            reuse_row(reusable, plan, row, ids, stored_rows);
+    }
+    return true;
+}
+
+void reusable_clear(ReusableRuns *reusable)
+{
+    g_clear_pointer(&reusable->runs, g_array_unref);
+    g_clear_pointer(&reusable->obstacle, g_free);
+}
+
+char *reusable_count_text(const ReusableRuns *reusable, const Plan *plan)
+{
+    return g_strdup_printf("%" G_GUINT64_FORMAT " of %s%" G_GUINT64_FORMAT " runs", reusable->needed,
+                           isnan(plan->precision) ? "" : "at most ",
+                           numbering_groups(plan) * numbering_replications(plan));
+}
+
+/* ---- copying ---- */
+
+static bool write_map(const ReusableRuns *reusable, const Plan *plan, sqlite3 *db, const char *path, GError **error)
+{
+    if (!database_exec(db, path, "CREATE TEMP TABLE map(planned INTEGER PRIMARY KEY, stored INTEGER, variant, point)",
+                       error))
+        return false;
+
+    g_autoptr(sqlite3_stmt) insert = NULL;
+    sqlite3_prepare_v2(db, "INSERT INTO map VALUES(?, ?, ?, ?)", -1, &insert, NULL);
+    for (guint i = 0; i < reusable->runs->len; i++) {
+        const ReusedRun *run = &g_array_index(reusable->runs, ReusedRun, i);
+        RunKey key = numbering_key_of_id(plan, run->planned);
+
+        sqlite3_reset(insert);
+        sqlite3_bind_int64(insert, 1, (int64_t)run->planned);
+        sqlite3_bind_int64(insert, 2, (int64_t)run->stored);
+        sqlite3_bind_text(insert, 3, key.variant, -1, SQLITE_STATIC);
+        sqlite3_bind_text(insert, 4, key.point, -1, SQLITE_STATIC);
+        if (sqlite3_step(insert) != SQLITE_DONE)
+            return database_fail(db, path, error);
+    }
+    return true;
+}
+
+/* Packed tables are copied as blocks, without unpacking them. */
+static bool copy_table(sqlite3 *db, const char *path, const char *name, GError **error)
+{
+    g_autofree char *table = g_strconcat(name, schema_packed_table(name) ? "_block" : "", NULL);
+    g_autoptr(sqlite3_stmt) columns = NULL;
+    sqlite3_prepare_v2(db,
+                       "SELECT group_concat(CASE WHEN name = 'run' THEN 'map.planned' WHEN pk THEN 'NULL' "
+                       "ELSE 'source.' || name END) FROM pragma_table_info(?, 'main')",
+                       -1, &columns, NULL);
+    sqlite3_bind_text(columns, 1, table, -1, SQLITE_STATIC);
+    if (sqlite3_step(columns) != SQLITE_ROW)
+        return database_fail(db, path, error);
+
+    g_autofree char *sql = g_strdup_printf("INSERT INTO main.%s SELECT %s FROM map CROSS JOIN earlier.%s AS source "
+                                           "ON source.run = map.stored ORDER BY map.planned, source.rowid",
+                                           table, (const char *)sqlite3_column_text(columns, 0), table);
+    return database_exec(db, path, sql, error);
+}
+
+bool reusable_copy(const ReusableRuns *reusable, const Plan *plan, sqlite3 *db, const char *path, GError **error)
+{
+    static const char runs[] =
+        "INSERT INTO main.run SELECT planned, map.variant, map.point, replication, seed, status, "
+        "events, wall_s FROM map CROSS JOIN earlier.run ON id = stored";
+    if (!reusable->runs->len)
+        return true;
+    if (!write_map(reusable, plan, db, path, error) || !database_exec(db, path, runs, error))
+        return false;
+
+    g_autoptr(GString) layouts =
+        g_string_new("INSERT INTO main.layout SELECT * FROM earlier.layout WHERE id IN (SELECT 0");
+    for (const char *const *table = schema_run_tables; *table; table++) {
+        if (!copy_table(db, path, *table, error))
+            return false;
+        if (schema_packed_table(*table))
+            g_string_append_printf(layouts, " UNION SELECT layout FROM main.%s_block", *table);
+    }
+    return database_exec(db, path, g_string_append_c(layouts, ')')->str, error);
+}

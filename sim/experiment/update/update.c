@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "experiment/update/update.h"
+
+#include <glib/gstdio.h>
+
+#include "core/error.h"
+#include "experiment/meta.h"
+#include "experiment/outputs.h"
+#include "experiment/schema.h"
+#include "experiment/update/archive.h"
+#include "experiment/update/reusable.h"
+
+/* Opens an empty database next to the results, with the archived copy attached as `earlier`.  The file has no name, so
+ * it disappears with this process.  Close *draft also after a failure. */
+static bool draft_open(sqlite3 **draft, const Writer *writer, const Archive *archive, GError **error)
+{
+    int64_t page_size; /* a database in WAL mode can only be replaced by one with equal pages */
+    if (!database_number(writer->db, writer->path, "PRAGMA page_size", &page_size, error))
+        return false;
+
+    g_autofree char *path = g_strconcat(writer->path, ".part", NULL);
+    (void)g_unlink(path);
+    if (database_open(path, "mode=rwc&vfs=unix-none", draft) != SQLITE_OK)
+        return database_fail(*draft, path, error);
+    (void)g_unlink(path);
+
+    g_autofree char *earlier = database_uri(archive->copy, "mode=ro&immutable=1");
+    char *sql = sqlite3_mprintf("PRAGMA page_size = %d; PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;"
+                                "PRAGMA auto_vacuum = FULL; ATTACH %Q AS earlier",
+                                (int)page_size, earlier);
+    bool done = database_exec(*draft, writer->path, sql, error);
+    sqlite3_free(sql);
+    return done;
+}
+
+static bool draft_fill(sqlite3 *draft, const char *path, const ReusableRuns *reusable, const Plan *plan,
+                       const char *overrides, GError **error)
+{
+    return database_exec(draft, path, "BEGIN", error) && schema_create(draft, path, error) &&
+           meta_write(draft, path, plan, overrides, error) && meta_write_fingerprints(draft, path, plan, error) &&
+           reusable_copy(reusable, plan, draft, path, error) &&
+           database_exec(draft, path, "COMMIT; DETACH earlier", error);
+}
+
+static bool replace(Writer *writer, sqlite3 *draft, Archive *archive, GError **error)
+{
+    g_autofree char *directory = g_path_get_dirname(writer->path);
+    g_autofree char *hash = database_meta(writer->db, "hash");
+
+    return archive_finish(archive, error) && outputs_clear(directory, hash, archive->directory, error) &&
+           database_copy(draft, writer->db, writer->path, error);
+}
+
+bool update_results(Writer *writer, const Plan *plan, const char *overrides, GError **error)
+{
+    g_auto(ReusableRuns) reusable = { 0 };
+    g_auto(Archive) archive = { 0 };
+    if (!reusable_find(&reusable, writer->db, writer->path, plan, error) || !archive_begin(&archive, writer, error))
+        return false;
+
+    sqlite3 *draft = NULL;
+    bool done = draft_open(&draft, writer, &archive, error) &&
+                draft_fill(draft, writer->path, &reusable, plan, overrides, error) && writer_start(writer, error) &&
+                replace(writer, draft, &archive, error);
+    sqlite3_close(draft);
+    if (!done)
+        return false;
+
+    g_autofree char *count = reusable_count_text(&reusable, plan);
+    g_autofree char *place = error_text(archive.directory);
+    g_printerr("note: %s reused%s%s; the previous results are in %s\n", count, reusable.obstacle ? ", because " : "",
+               reusable.obstacle ? reusable.obstacle : "", place);
+    return true;
+}
