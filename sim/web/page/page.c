@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "experiment/history.h"
+#include "experiment/inventory.h"
 #include "report/answer/answer.h"
 #include "report/comment.h"
 #include "figure/plot_figure.h"
@@ -60,6 +61,8 @@ static void write_remarks(Page *page, const Summary *summary)
 {
     page_notices(page, summary->notices);
     page_failed(page);
+    g_auto(GStrv) gaps = inventory_notes(page->samples->db);
+    for (char **note = gaps; *note; note++) page_paragraph(page, *note);
     g_auto(GStrv) notes = history_notes(page->samples->db);
     for (char **note = notes; *note; note++) page_paragraph(page, *note);
 }

@@ -5,9 +5,9 @@
 #include "experiment/database.h"
 #include "figure/plot_parts.h"
 #include "report/layout.h"
+#include "report/repeat.h"
 #include "report/settings.h"
 #include "web/page/page_private.h"
-#include "report/plugins.h"
 
 enum { MOST_FAILURES = 100, MOST_RUNS = 12 };
 
@@ -52,35 +52,6 @@ static void add_meta(Table *table, const Samples *samples, const char *words, co
     for (guint i = 0; lines[i]; i++) table_row(table, i ? "" : words, lines[i], NULL);
 }
 
-static void add_option(GString *command, const char *option, char *quoted)
-{
-    g_string_append_printf(command, " %s%s", option, quoted);
-    g_free(quoted);
-}
-
-/* Returns the command that repeats the experiment in the directory of its scenario. */
-static char *repeat_command(const Samples *samples)
-{
-    g_autofree char *path = database_meta(samples->db, "path"), *set = database_meta(samples->db, "overrides");
-    g_autofree char *directory = g_path_get_dirname(path ? path : "");
-    g_autofree char *plugins = plugin_options_in(samples->db, directory);
-    g_autofree char *file = path && *path ? g_path_get_basename(path) : g_strconcat(samples->stem, ".ini", NULL);
-    g_auto(GStrv) sets = g_strsplit(set ? set : "", "\n", -1);
-    /* With `precision`, the number of replications is a result, and the option would set the least number. */
-    bool precise = settings_of_experiment(samples, "precision");
-    GString *command = g_string_new("banyan run");
-    add_option(command, "", layout_shell_path(file));
-    for (char **line = sets; *line; line++) {
-        bool follows = g_str_has_prefix(*line, "scenario.seed=") ||
-                       (!precise && g_str_has_prefix(*line, "scenario.replications="));
-        if (**line && !follows) add_option(command, "--set ", layout_shell(*line));
-    }
-    g_string_append(command, plugins);
-    g_string_append_printf(command, " --seed %" G_GUINT64_FORMAT, samples->seed);
-    if (!precise) g_string_append_printf(command, " --replications %u", samples->replications);
-    return g_string_free(command, FALSE);
-}
-
 void page_repeat(Page *page)
 {
     const Samples *samples = page->samples;
@@ -97,6 +68,8 @@ void page_repeat(Page *page)
     page_table(page, table);
     g_autofree char *command = repeat_command(samples);
     page_code(page, command);
+    g_autofree char *caveat = repeat_caveat(samples);
+    if (caveat) page_paragraph(page, caveat);
     page_paragraph(page, "The scenario:");
     page_code(page, samples->text);
 }
