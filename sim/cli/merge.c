@@ -1,34 +1,129 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `merge`: joins results from several machines. */
+#include <stdio.h>
+#include <string.h>
+
 #include "cli/cli.h"
 #include "cli/print.h"
+#include "cli/warnings.h"
+#include "experiment/inventory.h"
 #include "experiment/merge.h"
+#include "experiment/numbering.h"
 #include "report/export.h"
+#include "report/query.h"
+#include "report/repeat.h"
 
 static char *directory;
 
 static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory, "directory for the merged results; required", "DIR" },
+    { "strict", 0, 0, G_OPTION_ARG_NONE, &warnings_strict,
+      "exit with the status of `run --strict`, and with 2 if replications are missing", NULL },
     { 0 }
 };
+
+/* Returns the stored scenario without the options that select the replications of one task; NULL if it is damaged. */
+static Plan *stored_plan(Samples *samples)
+{
+    g_autofree char *path = database_meta(samples->db, "path");
+    g_auto(GStrv) overrides = repeat_overrides(samples);
+    Plan *plan = plan_parse_stored(samples->text, path ? path : samples->stem, (const char *const *)overrides);
+    if (!plan) return NULL;
+
+    /* Without its plug-in, the type of a swept key is unknown, and so the name of a point can differ. */
+    g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT min(id), point FROM run GROUP BY point", "");
+    while (query_next(samples, row)) {
+        Point *point = &plan->points[((uint64_t)sqlite3_column_int64(row, 0) - 1) % plan->point_count];
+        g_free(point->json);
+        point->json = query_copy(row, 1);
+    }
+    return plan;
+}
+
+/* Returns an error that lists the first failed runs; NULL if there are none. */
+static GError *failures_of(Samples *samples, const Plan *plan, const Inventory *inventory)
+{
+    if (!inventory->failed) return NULL;
+
+    g_autoptr(GString) list = g_string_new("");
+    g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT run, message FROM problem ORDER BY run LIMIT 10", "");
+    for (bool traceback = false; !traceback && query_next(samples, row);) {
+        RunKey key = numbering_key_of_id(plan, (uint64_t)sqlite3_column_int64(row, 0));
+        const char *label = plan->points[(key.id - 1) % plan->point_count].label;
+        g_autofree char *text = g_strdup_printf("%s%s%s, replication %u: %s", key.variant, *label ? ", " : "", label,
+                                                key.replication, query_text(row, 1));
+        g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+        for (char **line = lines; *line; line++) {
+            g_autofree char *clean = error_text(*line);
+            g_string_append_printf(list, "\n  %s", clean);
+        }
+        traceback = lines[1] != NULL;
+    }
+
+    g_autofree char *system_error = database_meta(samples->db, META_SYSTEM_ERROR);
+    return g_error_new(SIM_ERROR, system_error ? SIM_ERROR_MACHINE : SIM_ERROR_RESULT,
+                       "%" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " runs failed, beginning with:%s",
+                       inventory->failed, inventory->failed + inventory->finished, list->str);
+}
+
+/* With --strict, the first problem becomes the error of the command.  All others are printed.  Frees `problem`. */
+static void tell(GError *problem, GError **error)
+{
+    if (!problem) return;
+    if (warnings_strict && !*error) {
+        g_propagate_error(error, problem);
+        return;
+    }
+
+    (void)fflush(stdout);
+    g_printerr("warning: %s\n", problem->message);
+    g_error_free(problem);
+}
+
+/* Prints what `run` prints.  The problems have the order in which they decide the exit status of `run`. */
+static bool conclude(Samples *samples, const Plan *plan, const GArray *verdicts, GError **error)
+{
+    GError *of_scenario = NULL, *of_expectations = NULL;
+    g_auto(Inventory) inventory = inventory_read(samples->db);
+    (void)warnings_of_plan(plan, &of_scenario);
+    for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
+    if (inventory.first > plan->first_replication)
+        g_printerr("note: the merged results begin with replication %" G_GUINT64_FORMAT ", not %u; is a directory "
+                   "missing?\n", inventory.first, plan->first_replication);
+    (void)print_judged(plan, samples, verdicts, &(PrintOrder){ .results = directory }, &of_expectations);
+
+    tell(of_scenario, error);
+    tell(failures_of(samples, plan, &inventory), error);
+    if (warnings_strict && inventory.missing)
+        tell(g_error_new(SIM_ERROR, SIM_ERROR_RESULT, "--strict: replications are missing: %s; run their tasks again, "
+                         "and merge into a new directory", inventory.gaps), error);
+    tell(of_expectations, error);
+    return !*error && warnings_conclude(error);
+}
 
 static bool run(char **arguments, GError **error)
 {
     if (!directory) return error_set(error, SIM_ERROR_SYNTAX, "merge: output directory missing; add -o DIR");
     if (!merge_results((const char *const *)arguments, directory, error)) return false;
     g_autoptr(Samples) samples = samples_read(directory, SAMPLES_ALL, error);
-    if (!samples || !export_write(samples, directory, NULL, error)) return false;
-    return print_results(samples, NULL, &(PrintOrder){ .results = directory }, error);
+    if (!samples) return false;
+
+    g_autoptr(Plan) plan = stored_plan(samples);
+    if (!plan) return error_set(error, SIM_ERROR_RESULT, "%s: the stored scenario is damaged", arguments[0]);
+    g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
+    return export_write(samples, directory, verdicts, error) && conclude(samples, plan, verdicts, error);
 }
 
 const Command command_merge = {
     .name = "merge",
-    .usage = "RESULTS... -o DIR",
+    .usage = "RESULTS... -o DIR [--strict]",
     .summary = "merge replications from several machines",
     .details = "Each machine runs different replications of the same scenario, for example\n"
                "  banyan run SCENARIO --set scenario.first-replication=100 --replications 100\n"
                "The merged results are the same as if one machine had done all runs.  Results of different scenarios, "
                "and results that contain the same run, are rejected.  `banyan run SCENARIO -o DIR` adds replications "
-               "to the merged results.",
+               "to the merged results.\n\n"
+               "Prints what `run` prints, with the expectations, failed runs and missing replications.  These change "
+               "the exit status only with --strict.",
     .options = options, .least = 1, .most = -1, .run = run,
 };
