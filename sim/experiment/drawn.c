@@ -5,6 +5,7 @@
 
 #include "experiment/numbering.h"
 #include "experiment/schema.h"
+#include "world/messages/layer.h"
 
 static bool shows_first(const Plan *plan)
 {
@@ -23,6 +24,9 @@ bool drawn_is_cheap(const Plan *plan)
 
     double saved = 0;
     for (Scenario **scenario = plan->scenarios; *scenario; scenario++) {
+        if ((*scenario)->record.sequence == RECORD_ALWAYS)
+            return false;
+
         uint64_t bytes;
         double messages;
         world_estimate(*scenario, &bytes, &messages);
@@ -51,6 +55,13 @@ static bool is_only_for_figures(const Plan *plan, uint64_t id, const char *table
     return plain.overlay != drawn.overlay || plain.deliveries != drawn.deliveries;
 }
 
+static bool forget(Store *store, const char *table, uint64_t id, GError **error)
+{
+    bool is_sequence = g_strv_contains(schema_sequence_tables, table);
+    return store_forget_rows(store, table, id, error) &&
+           (!is_sequence || store_forget_remark(store, REMARK_SEQUENCE_LIMIT, id, error));
+}
+
 bool drawn_select(Store *store, const Plan *plan, uint32_t drawn, bool *lacking, GError **error)
 {
     uint64_t groups = numbering_groups(plan);
@@ -72,7 +83,7 @@ bool drawn_select(Store *store, const Plan *plan, uint32_t drawn, bool *lacking,
 
             if ((id - 1) / groups == drawn)
                 lacking[(id - 1) % groups] = false;
-            else if (!store_forget_rows(store, *table, id, error))
+            else if (!forget(store, *table, id, error))
                 return false;
         }
     }

@@ -294,6 +294,12 @@ bool store_forget_rows(Store *store, const char *table, uint64_t id, GError **er
     return (begin(store, error) && exec(store, error, "DELETE FROM %s WHERE run = %lld", table, id)) || give_up(store);
 }
 
+bool store_forget_remark(Store *store, const char *topic, uint64_t id, GError **error)
+{
+    return (begin(store, error) && exec(store, error, "DELETE FROM remark WHERE run = %lld AND topic = %Q", id, topic)) ||
+           give_up(store);
+}
+
 bool store_set(Store *store, const char *key, const char *value, GError **error)
 {
     return (begin(store, error) && meta_set(store->writer.db, store->writer.path, key, value, error)) || give_up(store);

@@ -88,6 +88,9 @@ bool store_set_drawn(Store *store, uint32_t replication, GError **error);
 GArray *store_runs_in(Store *store, const char *table, GError **error);
 bool store_forget_rows(Store *store, const char *table, uint64_t id, GError **error);
 
+/* Deletes the remarks of a run that have this topic. */
+bool store_forget_remark(Store *store, const char *topic, uint64_t id, GError **error);
+
 /* Sets a value in the table `meta`; NULL removes it. */
 bool store_set(Store *store, const char *key, const char *value, GError **error);
 

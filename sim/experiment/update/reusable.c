@@ -9,6 +9,7 @@
 #include "experiment/schema.h"
 #include "experiment/settings.h"
 #include "experiment/upgrade.h"
+#include "scenario/defaults/defaults.h"
 #include "scenario/inputs.h"
 #include "world/measure/delivery_series.h"
 
@@ -19,8 +20,9 @@ char *reusable_fingerprints(const Plan *plan)
     g_autofree char *plugins = inputs_plugin_checksums();
 
     GString *lines = g_string_new("");
-    for (uint64_t row = 0; row < numbering_groups(plan); row++) {
-        g_autofree char *all = g_strjoin("\n", plan->row_hashes[row], series, plugins, NULL);
+    for (uint64_t row = 0; plan->row_hashes && plan->row_hashes[row]; row++) {
+        g_autofree char *supplied = scenario_supplied_text(plan->scenarios[row]);
+        g_autofree char *all = g_strjoin("\n", plan->row_hashes[row], supplied, series, plugins, NULL);
         g_autofree char *sum = g_compute_checksum_for_string(G_CHECKSUM_SHA256, all, -1);
         g_string_append_printf(lines, "%s%.*s", row ? "\n" : "", DIGITS, sum);
     }
