@@ -70,6 +70,23 @@ for victim in 1 ${slow:+2}; do
     outcome $? "after a killed rank the same command continues ($kept runs stored)"
 done
 
+# Open MPI 4 can let the job go on without the rank.
+if mpirun --version 2>&1 | grep -q 'Open MPI) 4'; then
+    mpirun $options --enable-recovery -n 3 "$BANYAN" run two.ini -o lost --replications 300 --format none > out 2> err & pid=$!
+    await_runs lost $pid
+    kill -KILL "$(pgrep -P $pid | sed -n 2p)"; wait $pid
+    [ "$(sqlite3 lost/results.db "SELECT count(*) FROM run WHERE status = 'done'")" = 1200 ]
+    outcome $? "another rank does the job of a dead rank"
+fi
+
+sed 's/0 %, 30 %/30 %/' two.ini > half.ini
+"$BANYAN" run half.ini -o grown --format none 2> err
+SLURM_MEM_PER_NODE=1 ranks 3 run two.ini -o grown --update --force > out 2> err
+grep -q '16 of 32 runs reused' err && cmp -s one.rows <(rows grown); outcome $? "--update gives the rows of one process"
+[ "$(grep -c 'note: the runs of 2 MPI ranks .* memory' err)" = 1 ]; outcome $? "one note says that the ranks exceed the memory"
+OMPI_COMM_WORLD_SIZE=2 flock grown "$BANYAN" compare two.ini -o grown > out 2> err
+grep -q "in use by another program.*Only 'banyan run' uses MPI" err; outcome $? "other commands say that they do not use MPI"
+
 # The exit status after Ctrl-C is 130, except if the launcher of Open MPI was interrupted: it returns 1.
 for whom in ${slow:+launcher} rank; do
     mpirun $options -n 2 "$BANYAN" run two.ini -o stop$whom --replications 8000 --format none > out 2> err & pid=$!

@@ -1,0 +1,105 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Merged tasks tell what one machine would tell, and the manual's job array works."""
+import os
+import re
+import shlex
+import subprocess
+from pathlib import Path
+
+from lab import BANYAN, banyan, check, end, equal, text, write
+from stored import BASE, each_in_its_directory, exports, run
+
+MANUAL = Path(__file__).resolve().parents[3] / "sim/docs/large-runs.md"
+CALM = BASE.replace("30 %", "0 %")
+SHAKY = """import banyan
+class Shaky(banyan.Protocol):
+    def publish(self, publication):
+        if self.random.random() < 0.3:
+            raise ValueError("a rare state")
+    def receive(self, sender, message):
+        pass
+"""
+
+
+def tasks(scenario, firsts, *words):
+    for first in firsts:
+        run(scenario, f"t{first}", "--set", f"scenario.first-replication={first}", *words)
+    return [f"t{first}" for first in firsts]
+
+
+def report(directory):
+    return Path(text("report", directory, "--format", "md").strip()).read_text()
+
+
+def failed_runs():
+    scenario = CALM.replace("= flood", "= shaky") + "[expect e]\nmetric = delivery_ratio\nof = tree\nop = eq\nvalue = 1\n"
+    plugin = "--plugin", write("shaky.py", SHAKY)
+    whole = run(scenario, "whole", "--replications", 6, "--strict", *plugin)
+    count = re.search(r"\d+ of 12 runs failed", whole.stderr)[0]
+
+    parts = tasks(scenario, [0, 3], *plugin)
+    merged = banyan("merge", *parts, "-o", "all")
+    check(merged.returncode == 0 and count in merged.stderr and "a rare state" in merged.stderr,
+          "merge lists failed runs", merged)
+    check("Expectations met: 1 of 1" in merged.stdout, "and judges expectations without the plug-in", merged)
+    check(count in report("all"), "the report counts them too")
+    strict = banyan("merge", *parts, "-o", "strict", "--strict")
+    check(strict.returncode == whole.returncode != 0 and count in strict.stderr, "--strict has the status of run", strict)
+
+
+def expectations():
+    """A mesh sends more messages than a tree."""
+    for op, status in ("gt", 0), ("lt", 3):
+        scenario = CALM + f"[expect e]\nmetric = messages\nof = mesh\nagainst = tree\nop = {op}\n"
+        whole = run(scenario, "whole", "--replications", 6, "--strict")
+        parts = tasks(scenario, [3, 0])
+        merged = banyan("merge", *parts, "-o", op)
+        strict = banyan("merge", *parts, "-o", f"strict-{op}", "--strict")
+        equal((whole.returncode, merged.returncode, strict.returncode), (status, 0, status), f"{op}: the statuses")
+        check(merged.stdout.split("Next:")[0] == whole.stdout.split("Next:")[0] and exports(op) == exports("whole"),
+              f"{op}: merge prints and exports what run does", merged)
+
+
+def replications():
+    tasks(CALM + "[plot p]\nx = cdf(latency)\n", [0, 3, 6])
+    for name, parts in ("unordered", ["t6", "t0", "t3"]), ("late", ["t6", "t3"]):
+        merged = banyan("merge", *parts, "-o", name)
+        text(*shlex.split(re.search("banyan (run .*)", report(name))[1]), "-o", f"{name}-again")
+        check(exports(name) == exports(f"{name}-again"), f"{name}: the command of the report gives its numbers")
+    check("begin with replication 3, not 0" in merged.stderr, "a note says that the first task may be missing", merged)
+
+    merged = banyan("merge", "t0", "t6", "-o", "gap")
+    check(merged.returncode == 0 and re.search("6 of 18 runs are missing.*: 3 to 5", merged.stderr), "a gap", merged)
+    strict = banyan("merge", "t0", "t6", "-o", "strict", "--strict")
+    check(strict.returncode == 2 and "3 to 5" in strict.stderr, "a gap fails --strict", strict)
+    check("This command gives other numbers" in report("gap"), "the report says that it cannot be repeated")
+
+    done = banyan("run", "s.ini", "-o", "unordered")
+    check("12 stored runs are left out" in done.stderr, "run says that it uses only some merged runs", done)
+
+
+def job_array():
+    script = re.search(r"```sh[^\n]*\n(#!/bin/bash\n#SBATCH --array=0-(\d+).*?)```", MANUAL.read_text(), re.S)
+    write("array.sh", script[1])
+    write("scenario.ini", CALM)
+    os.mkdir("bin")
+    os.symlink(BANYAN, "bin/banyan")
+
+    def job(task, *words):
+        variables = {"PATH": f"{os.getcwd()}/bin:{os.environ['PATH']}", "SLURM_ARRAY_TASK_ID": str(task),
+                     "SLURM_CPUS_PER_TASK": "2"}
+        return subprocess.run(["bash", "array.sh", *words], env={**os.environ, **variables}, capture_output=True,
+                              check=False).returncode
+
+    last = int(script[2])
+    statuses = [job(task) for task in range(last)]
+    equal(job(0, "merge"), 2, "the merge job fails while the last task is missing")
+    equal({*statuses, job(last), job(0, "merge")}, {0}, "the tasks and the merge job succeed")
+
+    text("run", "scenario.ini", "--replications", 100, "-o", "whole")
+    check(os.path.exists("results/scenario/runs.csv") and exports("results/scenario") == exports("whole"),
+          "the job array gives the results of one machine")
+
+
+each_in_its_directory([expectations, replications, job_array], with_python=[failed_runs])
+end()
