@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "scenario/defaults/supply.h"
 
-#include <string.h>
-
 #include "core/fault.h"
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
-#include "scenario/sets/sets_private.h"
+#include "scenario/sets/sets.h"
 
 /* Unchecked configurations of one section, which the rules read: its own, and for [protocol] one per node set. */
 typedef struct {
@@ -23,9 +21,12 @@ static void draft_add(Drafts *drafts, const Keys *section, const Keys *set)
 {
     Keys *keys = keys_new(drafts->ignored, "", 1, keys_directory(section));
     const char *key;
-    for (unsigned i = 0; set && (key = keys_name(set, i)); i++)
-        if (key_of_section(key, "protocol"))
-            keys_add(keys, key_of_section(key, "protocol"), keys_value(set, key), 1);
+    for (unsigned i = 0; set && (key = keys_name(set, i)); i++) {
+        Vocabulary words = { .kind = section_kind("nodes") };
+        const char *own = vocabulary_enter(&words, key);
+        if (words.kind->params == protocol_params)
+            keys_add(keys, own, keys_value(set, key), 1);
+    }
     for (unsigned i = 0; (key = keys_name(section, i)); i++)
         if (!keys_given(keys, key))
             keys_add(keys, key, keys_value(section, key), 1);
