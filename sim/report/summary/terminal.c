@@ -13,6 +13,7 @@
 #include "report/source.h"
 #include "report/summary/summary_private.h"
 #include "report/table.h"
+#include "report/traffic.h"
 
 enum {
     WIDTH = 80,
@@ -341,6 +342,7 @@ char *summary_text(const Summary *summary, const GArray *verdicts, const char *r
         summary_write_table(out, summary, summary->tables->pdata[i]);
     if (exchange_applies(samples))
         write_section_tables(out, samples);
+    traffic_write(out, samples, WIDTH);
 
     g_string_append_c(out, '\n');
     if (verdicts && verdicts->len)

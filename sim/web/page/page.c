@@ -7,6 +7,7 @@
 #include "report/comment.h"
 #include "figure/plot_figure.h"
 #include "figure/plot_gnuplot.h"
+#include "report/traffic.h"
 #include "web/page/page_private.h"
 
 /* ---- the parts that all HTML pages share ---- */
@@ -67,8 +68,26 @@ static void write_remarks(Page *page, const Summary *summary)
     for (char **note = notes; *note; note++) page_paragraph(page, *note);
 }
 
+static void write_traffic(Page *page)
+{
+    enum { MAX_TABLES = 48 };
+    const char *omitted;
+    g_autoptr(GPtrArray) tables = traffic_tables(page->samples, MAX_TABLES, &omitted);
+    if (!tables->len)
+        return;
+
+    page_section(page, "Messages", "messages and bytes by kind");
+    for (guint i = 0; i < tables->len; i++) {
+        TrafficTable *traffic = tables->pdata[i];
+        page_titled_table(page, g_steal_pointer(&traffic->table), traffic->title);
+    }
+    if (omitted)
+        page_paragraph(page, omitted);
+}
+
 static void write_details(Page *page)
 {
+    write_traffic(page);
     page_numbers(page);
     page_differences(page);
     page_expectations(page);

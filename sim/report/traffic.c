@@ -1,0 +1,204 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/traffic.h"
+
+#include <math.h>
+
+#include "report/layout.h"
+#include "report/query.h"
+#include "report/sweep.h"
+
+enum { MAX_KINDS = 40 }; /* rows of one table; no built-in combination has more */
+
+typedef struct {
+    char *layer, *kind;
+    double messages, bytes; /* sums over all runs */
+} KindTotal;
+
+static void kind_total_clear(gpointer data)
+{
+    KindTotal *total = data;
+    g_free(total->layer);
+    g_free(total->kind);
+}
+
+static void kind_totals_free(gpointer totals)
+{
+    if (totals)
+        g_array_unref(totals);
+}
+
+/* Returns an array of KindTotal by descending bytes, or NULL, at each index point * variants + variant. */
+static GPtrArray *read_cells(const Samples *samples)
+{
+    static const char sql[] =
+        "SELECT variant, point, layer, kind, total(messages), total(bytes) FROM traffic JOIN run ON run.id = "
+        "traffic.run WHERE " QUERY_RUNS " GROUP BY variant, point, layer, kind ORDER BY 6 DESC, 5 DESC, layer, kind";
+    GPtrArray *cells = g_ptr_array_new_with_free_func(kind_totals_free);
+    g_ptr_array_set_size(cells, (gint)(samples->points->len * samples->variants->len));
+
+    g_autoptr(sqlite3_stmt) row = query_of_runs(samples, sql, NULL);
+    while (row && sqlite3_step(row) == SQLITE_ROW) {
+        int variant = samples_find(samples->variants, query_text(row, 0));
+        int point = samples_find(samples->points, query_text(row, 1));
+        if (variant < 0 || point < 0)
+            continue;
+
+        gpointer *cell = &cells->pdata[(guint)point * samples->variants->len + (guint)variant];
+        if (!*cell) {
+            *cell = g_array_new(FALSE, FALSE, sizeof(KindTotal));
+            g_array_set_clear_func(*cell, kind_total_clear);
+        }
+
+        KindTotal total = { table_clean(query_text(row, 2)), table_clean(query_text(row, 3)), query_number(row, 4),
+                            query_number(row, 5) };
+        g_array_append_val(*cell, total);
+    }
+    return cells;
+}
+
+static KindTotal sum_from(const GArray *kinds, guint first)
+{
+    KindTotal sum = { 0 };
+    for (guint i = first; i < kinds->len; i++) {
+        sum.messages += g_array_index(kinds, KindTotal, i).messages;
+        sum.bytes += g_array_index(kinds, KindTotal, i).bytes;
+    }
+    return sum;
+}
+
+/* Returns the mean bytes of the segment headers of connections.  `bytes_per_byte` includes them; `bytes` does not. */
+static double mean_segment_bytes(const Samples *samples, guint variant, guint point)
+{
+    int ratio = samples_find(samples->metrics, "bytes_per_byte");
+    int bytes = samples_find(samples->metrics, "bytes");
+    if (ratio < 0 || bytes < 0)
+        return 0;
+
+    guint count;
+    double sum = 0;
+    const Sample *runs = samples_of(samples, variant, point, (guint)ratio, &count);
+    for (guint i = 0; i < count; i++)
+        sum += runs[i].numerator - samples_at(samples, variant, point, (guint)bytes, runs[i].replication);
+    return count ? sum / count : 0;
+}
+
+static void add_mean(Table *table, double mean)
+{
+    table_take(table, measure_count(mean));
+}
+
+static void add_share(Table *table, double part, double whole)
+{
+    double percent = whole > 0 ? 100 * part / whole : 0;
+    if (percent > 0 && percent < 0.05)
+        table_add(table, "<0.1");
+    else if (percent < 100 && percent >= 99.95)
+        table_add(table, ">99.9");
+    else
+        table_take(table, digits_fixed(percent, 1));
+}
+
+static void add_amounts(Table *table, const KindTotal *part, const KindTotal *all, double runs)
+{
+    add_mean(table, part->messages / runs);
+    add_share(table, part->messages, all->messages);
+    add_mean(table, part->bytes / runs);
+    add_share(table, part->bytes, all->bytes);
+}
+
+/* A run without a row for a kind has sent none, so all runs count in each mean. */
+static Table *table_of(const Samples *samples, guint variant, guint point, const GArray *kinds)
+{
+    double runs = fmax((double)samples_named(samples, variant, point, "messages").count, 1);
+    KindTotal all = sum_from(kinds, 0);
+    Table *table = table_new("llrrrr");
+    table_row(table, "kind", "layer", "messages", "%", "bytes", "%", NULL);
+
+    guint listed = kinds->len <= MAX_KINDS ? kinds->len : MAX_KINDS - 1;
+    for (guint i = 0; i < listed; i++) {
+        const KindTotal *kind = &g_array_index(kinds, KindTotal, i);
+        table_row(table, kind->kind, kind->layer, NULL);
+        add_amounts(table, kind, &all, runs);
+    }
+
+    if (listed < kinds->len) {
+        KindTotal rest = sum_from(kinds, listed);
+        table_take(table, g_strdup_printf("%u more kinds", kinds->len - listed));
+        table_add(table, "");
+        add_amounts(table, &rest, &all, runs);
+    }
+
+    table_row(table, "total", "", NULL);
+    add_amounts(table, &all, &all, runs);
+
+    double segment_bytes = mean_segment_bytes(samples, variant, point);
+    if (segment_bytes > 0) {
+        table_row(table, "plus segment overhead", "", "", "", NULL);
+        add_mean(table, segment_bytes);
+        add_share(table, segment_bytes, all.bytes / runs);
+    }
+    return table;
+}
+
+static char *title_of(const Samples *samples, guint variant, guint point)
+{
+    g_autoptr(GString) title = g_string_new("Messages by kind, mean per run");
+    bool has_variants = samples->variants->len > 1;
+    if (has_variants)
+        g_string_append_printf(title, ": %s", samples_label(samples, variant));
+
+    g_autofree char *setting = sweep_label(samples, point, G_MAXUINT, G_MAXUINT);
+    if (*setting)
+        g_string_append_printf(title, "%s %s", has_variants ? "," : ":", setting);
+    return table_clean(title->str);
+}
+
+static void traffic_table_free(gpointer data)
+{
+    TrafficTable *traffic = data;
+    g_clear_pointer(&traffic->table, table_free);
+    g_free(traffic->title);
+    g_free(traffic);
+}
+
+GPtrArray *traffic_tables(const Samples *samples, guint max_tables, const char **omitted)
+{
+    g_autoptr(GPtrArray) cells = read_cells(samples);
+    guint variants = samples->variants->len, count = 0, last_point = 0;
+    for (guint i = 0; i < cells->len; i++) {
+        if (!cells->pdata[i])
+            continue;
+        count++;
+        last_point = i / variants;
+    }
+
+    GPtrArray *tables = g_ptr_array_new_with_free_func(traffic_table_free);
+    for (guint i = count > max_tables ? last_point * variants : 0; i < cells->len; i++) {
+        if (!cells->pdata[i])
+            continue;
+        TrafficTable *traffic = g_new(TrafficTable, 1);
+        traffic->title = title_of(samples, i % variants, i / variants);
+        traffic->table = table_of(samples, i % variants, i / variants, cells->pdata[i]);
+        g_ptr_array_add(tables, traffic);
+    }
+
+    *omitted = tables->len < count ? "The table traffic of results.db also has the other sweep points." : NULL;
+    return tables;
+}
+
+void traffic_write(GString *out, const Samples *samples, guint width)
+{
+    enum { MAX_TABLES = 8 };
+    const char *omitted;
+    g_autoptr(GPtrArray) tables = traffic_tables(samples, MAX_TABLES, &omitted);
+
+    for (guint i = 0; i < tables->len; i++) {
+        TrafficTable *traffic = tables->pdata[i];
+        g_string_append_c(out, '\n');
+        layout_paragraph(out, traffic->title, width);
+        table_end(g_steal_pointer(&traffic->table), TABLE_PLAIN, out);
+    }
+
+    if (omitted)
+        layout_paragraph(out, omitted, width);
+}
