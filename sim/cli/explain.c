@@ -5,9 +5,11 @@
 #include "cli/explain_search.h"
 #include "cli/plugin.h"
 #include "cli/words.h"
+#include "core/declared.h"
 #include "core/defaults.h"
 #include "core/preset.h"
 #include "core/suggest.h"
+#include "detector/detector.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
 
@@ -23,6 +25,17 @@ typedef struct {
 static void blank_line(Search *search)
 {
     if (search->found++) g_print("\n");
+}
+
+/* `owner` is a protocol, overlay or detector. */
+static void print_message_kinds(const char *heading, const void *owner)
+{
+    g_autoptr(GString) names = g_string_new("");
+    const MessageKind *row;
+    for (unsigned i = 0; (row = declared_message_kind(owner, i)); i++)
+        g_string_append_printf(names, "%s%s", i ? ", " : "", row->name);
+    if (names->len)
+        words_print(4, "  %s: %s", heading, names->str);
 }
 
 static void print_keys(const Param *params)
@@ -76,6 +89,7 @@ static void print_variant(Search *search, const Category *category, const Varian
     if (variant->source) words_print(4, "  source: %s", variant->source);
     if (variant->omits) words_print(4, "  not simulated: %s", variant->omits);
     if (variant->note) words_print(4, "  note: %s", variant->note);
+    print_message_kinds("messages", variant);
     print_keys(variant->params);
     print_presets(variant->params);
     print_own_metrics(category->section, variant);
@@ -199,6 +213,18 @@ static void search_values(Search *search, const ValueForm *forms, const char *wh
     }
 }
 
+/* Detectors are the values of a key, and have no description of their own. */
+static void search_detectors(Search *search)
+{
+    const Param *key = params_find(overlay_params, "detector");
+    g_auto(GStrv) names = g_strsplit(key->choices, "|", -1);
+    for (guint kind = 0; names[kind]; kind++) {
+        g_autofree char *heading = g_strdup_printf("messages of detector = %s", names[kind]);
+        if (strcmp(search->name, names[kind]) == 0 || (search->found && strcmp(search->key, key->name) == 0))
+            print_message_kinds(heading, detector_of((DetectorKind)kind));
+    }
+}
+
 static void search_commands(Search *search)
 {
     for (guint i = 0; commands[i]; i++) {
@@ -243,6 +269,7 @@ static bool run(char **arguments, GError **error)
     search_values(&search, node_set_forms, "set of nodes", strcmp(name, "nodes") == 0);
     search_commands(&search);
     if (!section && search.found == search.keys) print_mentions(&search);
+    search_detectors(&search);
     if (search.found) return true;
     g_autofree char *hint = suggest_from(search.key, names);
     bool near = suggest_nearest(search.key, (char *const *)names->pdata, names->len) != NULL;
