@@ -23,7 +23,21 @@ typedef struct {
     void (*count)(Node *self, uint32_t i, uint64_t amount);
     void (*measure)(Node *self, uint32_t i, double value);
     void (*found_down)(Node *self, NodeId other);
+    uint8_t (*message_kind)(Node *self, const char *name);
 } Role;
+
+/* The state of storm.c. */
+typedef struct {
+    const Message *handled; /* the control message that receive() is handling; NULL: none */
+    bool is_repeat;         /* its receiver has had the same message from the same sender */
+    uint32_t answers;       /* control messages sent while it is handled */
+    uint64_t next;          /* number of outstanding messages at which to count again */
+    GHashTable *seen;       /* hashes of the messages received in the current sample; NULL: there is no sample */
+    uint64_t base;          /* control messages in flight when the sample began */
+    int64_t surplus;        /* answers to the repeats in the sample, minus these repeats */
+    enum { STORM_NONE, STORM_FOUND, STORM_NOTED, STORM_PRINTED } stage;
+    char *note;
+} Storm;
 
 /* Activity counters of a run, from which watch.c detects common mistakes. */
 typedef struct {
@@ -77,6 +91,7 @@ typedef struct {
     GArray *free_tags;
     GHashTable *created; /* id -> PyPublication of new_publication(), until publish() is due; may be NULL */
     Watch watch;
+    Storm storm;
     PyGILState_STATE lock;
     struct sigaction interrupt; /* what Ctrl-C did before the run */
 } Run;
@@ -159,10 +174,14 @@ typedef struct {
     GByteArray *bytes;
     GArray *items;      /* the publications in the data, each once: an array of BatchItem */
     GHashTable *places; /* for many publications: number + 1 -> index in `items` + 1; else NULL */
+    uint8_t kind;       /* for Message.kind */
 } Encoded;
 
 bool codec_encode(PyObject *value, Encoded *out); /* call codec_clear() also after a failure */
 void codec_clear(Encoded *encoded);
+
+/* Returns the name of the kind of a message, as a new reference to bytes; NULL after an exception. */
+PyObject *codec_kind_name(PyObject *value);
 
 /* Returns a new copy of the data.  `publications` are the objects for Encoded.items. */
 PyObject *codec_decode(const void *bytes, size_t size, PyObject *const *publications, uint32_t count);

@@ -4,6 +4,7 @@
  * A value is one byte with its Tag, then a number of 8 bytes or a length of 4 bytes, then its content.  Decoding
  * builds only the types below; for a dataclass, named tuple or enum it asks _plain.py, which runs no code of the
  * class. */
+#include "protocol/messages.h"
 #include "python/bridge.h"
 
 typedef enum {
@@ -158,10 +159,28 @@ static bool put_value(Encoded *out, PyObject *value, int depth)
     return ok;
 }
 
+PyObject *codec_kind_name(PyObject *value)
+{
+    return PyObject_CallMethod(turn.run->session, "kind_name", "(O)", value);
+}
+
+static bool put_kind(Encoded *out, PyObject *value)
+{
+    if (!node_records_message_names(turn.node))
+        return true;
+
+    PyObject *name = codec_kind_name(value);
+    if (!name)
+        return false;
+    out->kind = turn.run->role->message_kind(turn.node, PyBytes_AS_STRING(name));
+    Py_DECREF(name);
+    return true;
+}
+
 bool codec_encode(PyObject *value, Encoded *out)
 {
-    *out = (Encoded){ g_byte_array_sized_new(64), g_array_new(FALSE, FALSE, sizeof(BatchItem)), NULL };
-    return put_value(out, value, 0);
+    *out = (Encoded){ g_byte_array_sized_new(64), g_array_new(FALSE, FALSE, sizeof(BatchItem)), NULL, 0 };
+    return put_value(out, value, 0) && put_kind(out, value);
 }
 
 void codec_clear(Encoded *encoded)

@@ -4,14 +4,15 @@
 
 #include "protocol/connection.h"
 #include "protocol/copies.h"
+#include "python/storm.h"
 #include "python/watch.h"
 
-/* Sends plain data.  `size` is negative if it is not given.  Returns false if a queue was full. */
-static bool send_encoded(NodeId to, const Encoded *data, long long size, Priority priority)
+/* Sends `value`, encoded as `data`.  `size` is negative if it is not given.  Returns false if a queue was full. */
+static bool send_encoded(NodeId to, PyObject *value, const Encoded *data, long long size, Priority priority)
 {
     const BatchItem *items = (const BatchItem *)(void *)data->items->data;
     uint32_t count = data->items->len;
-    Message message = message_list(0, 0, 0, data->bytes->data, data->bytes->len);
+    Message message = message_list(data->kind, count ? 0 : storm_send(value), 0, data->bytes->data, data->bytes->len);
 
     uint64_t bytes = count ? 0 : CONTROL_BYTES;
     for (uint32_t i = 0; i < count; i++)
@@ -68,7 +69,7 @@ static PyObject *py_send(FAST_ARGUMENTS)
     for (guint i = 0; allowed && i < data.items->len; i++)
         allowed = watch_copy(to, g_array_index(data.items, BatchItem, i).publication);
     if (allowed)
-        result = PyBool_FromLong(send_encoded(to, &data, size, (Priority)priority));
+        result = PyBool_FromLong(send_encoded(to, found[1], &data, size, (Priority)priority));
     codec_clear(&data);
     return result;
 }

@@ -2,10 +2,12 @@
 /* The functions of an Overlay that call the methods of a class in Python: a banyan.Overlay, or a banyan.Graph. */
 #include "overlay/error.h"
 #include "overlay/measures.h"
+#include "protocol/messages.h"
 #include "python/run.h"
+#include "python/storm.h"
 
-static const Role role = { &peer_type,          overlay_random,        overlay_after,     overlay_cancel,
-                           overlay_counter_add, overlay_measure_value, overlay_found_down };
+static const Role role = { &peer_type,          overlay_random,        overlay_after,      overlay_cancel,
+                           overlay_counter_add, overlay_measure_value, overlay_found_down, overlay_message_kind };
 
 /* `connected` is a constant of the class, or one of its keys. */
 static bool connects(const void *data)
@@ -38,7 +40,9 @@ static void receive(Node *self, NodeId from, const Message *message)
     NodeTurn before = enter(self);
     turn.run->watch.received++;
     PyObject *sender = PyLong_FromLong(from), *data = codec_decode(message->data, message->data_size, NULL, 0);
+    storm_receive_begin(from, message);
     turn_call(hooks.receive, sender, data, 2);
+    storm_receive_end();
     Py_XDECREF(sender);
     Py_XDECREF(data);
     turn = before;

@@ -2,6 +2,7 @@
 /* The class banyan._core.Peer: what only a dynamic overlay may call. */
 #include "python/methods.h"
 
+#include "python/storm.h"
 #include "python/watch.h"
 
 static PyObject *py_send(FAST_ARGUMENTS)
@@ -20,7 +21,8 @@ static PyObject *py_send(FAST_ARGUMENTS)
         allowed = false;
     }
     if (allowed) {
-        Message message = message_list(0, 0, (uint32_t)size, data.bytes->data, data.bytes->len);
+        Message message =
+            message_list(data.kind, storm_send(found[1]), (uint32_t)size, data.bytes->data, data.bytes->len);
         (turn.run->connected ? overlay_send_connected : overlay_send)(turn.node, to, &message);
     }
 

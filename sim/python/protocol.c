@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The functions of a Protocol that call the methods of a class in Python. */
 #include "protocol/measures.h"
+#include "protocol/messages.h"
 #include "python/run.h"
+#include "python/storm.h"
 
-static const Role role = { &node_type,       node_random,  node_after,     node_cancel,
-                           node_counter_add, node_measure, node_found_down };
+static const Role role = { &node_type,       node_random,  node_after,      node_cancel,
+                           node_counter_add, node_measure, node_found_down, node_message_kind };
 
 static bool prepare(const void *config, const ProtocolScope *scope, void *shared, GError **error)
 {
@@ -58,7 +60,9 @@ static void receive_data(NodeId from, PyObject *sender, const Message *message)
     }
 
     PyObject *data = complete ? codec_decode(message->data, batch_data_size(message), publications, count) : NULL;
+    storm_receive_begin(from, message);
     turn_call(hooks.receive, sender, data, 2);
+    storm_receive_end();
     Py_XDECREF(data);
     for (uint32_t i = 0; i < count; i++)
         publication_return(publications[i]);

@@ -4,6 +4,7 @@
 
 #include <math.h>
 
+#include "python/storm.h"
 #include "python/watch.h"
 
 NodeTurn turn;
@@ -121,6 +122,7 @@ void run_end(void *shared)
 
     g_assert(open_runs > 0);
     watch_end(run);
+    storm_clear(&run->storm);
     g_clear_pointer(&run->created, g_hash_table_unref);
     Py_XDECREF(run->class);
     Py_XDECREF(run->counters);

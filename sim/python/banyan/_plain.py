@@ -27,6 +27,15 @@ def _is_record(kind: Any) -> bool:
                                        or (issubclass(kind, tuple) and hasattr(kind, "_fields")))
 
 
+def _tag(message: Any) -> Any:
+    """Return the part of a message that may name its kind."""
+    if isinstance(message, dict):
+        return dict.get(message, "type", dict.get(message, "kind"))
+    if type(message) in (tuple, list) and message:
+        return message[0]
+    return message
+
+
 class Plain:
     """The classes that the messages of one run use."""
 
@@ -70,6 +79,15 @@ class Plain:
         if kind in self._fields:
             return (self._names[kind], *[getattr(value, field) for field in self._fields[kind]])
         return (self._names[kind], value.value) if isinstance(value, enum.Enum) else (self._names[kind], *value)
+
+    @staticmethod
+    def kind_name(message: Any) -> bytes:
+        """Return the name of a message in traces, tables and sequence charts."""
+        tag = _tag(message)
+        name = tag.name if isinstance(tag, enum.Enum) else tag
+        if type(name) is not str or not name.strip():
+            name = type(message).__name__
+        return name.replace("\0", "?").encode(errors="replace")
 
     def rebuild(self, name: str, *parts: Any) -> Any:
         """The opposite of flatten()."""
