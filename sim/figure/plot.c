@@ -8,6 +8,7 @@
 #include "figure/font.h"
 #include "figure/plot_parts.h"
 #include "figure/plot_gnuplot.h"
+#include "report/answer/answer.h"
 #include "report/summary/document.h"
 #include "report/table.h"
 
@@ -143,7 +144,8 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
     for (guint i = 0; i < requests->len; i++) {
         PlotAsk *ask = requests->pdata[i];
         g_autoptr(GError) why = NULL;
-        if (order->for_page && (ask->make == plot_overlay || ask->make == plot_sequence)) continue;
+        bool is_interactive = ask->make == plot_overlay || (ask->make == plot_sequence && choice_of_models(samples));
+        if (order->for_page && is_interactive) continue;
         if (order->captions && ask->unlisted) continue;
         if (!draw(order, samples, ask, drawn, &why)) add_failure(&failures, why);
         else if (ask->unlisted && order->unlisted) ++*order->unlisted;

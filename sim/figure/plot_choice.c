@@ -139,11 +139,12 @@ static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
     return true;
 }
 
-/* Reads the keys that only sequence charts have: `of`, `from`, `until` and `transport`. */
+/* Reads the keys that only sequence charts have: `of`, `nodes`, `from`, `until` and `transport`. */
 static bool read_chart_keys(PlotAsk *ask, Samples *samples, const char *section)
 {
     const char *from = value_of(samples, section, "from", NULL), *until = value_of(samples, section, "until", NULL);
     ask->of = value_of(samples, section, "of", NULL);
+    ask->nodes = value_of(samples, section, "nodes", NULL);
     (void)parse_bool(value_of(samples, section, "transport", "no"), &ask->transport, NULL);
     if (ask->of && samples_find(samples->variants, ask->of) < 0) {
         g_autofree char *hint = suggest_from(ask->of, samples->variants);

@@ -229,7 +229,8 @@ static GString *key_of(const ChartPlan *plan)
     bool cut = false, has[CHART_LINE + 1] = { false };
     for (guint i = 0; i < plan->stops->len; i++) cut = cut || plan->cut[i];
     for (guint i = 0; i < plan->chart->marks->len; i++) has[chart_mark(plan->chart, i)->kind] = true;
-    if (has[CHART_OUTAGE] || has[CHART_LINE]) g_string_append(key, "  Only the time around the failure is shown.");
+    if (plan->chart->selection) g_string_append(key, plan->chart->selection);
+    else if (has[CHART_OUTAGE] || has[CHART_LINE]) g_string_append(key, "  Only the time around the failure is shown.");
     else if (plan->chart->shortened) g_string_append(key, "  Only a part of the run is shown.");
     if (plan->chart->columns->len < plan->chart->nodes)
         g_string_append_printf(key, "  The chart shows %u of the %u nodes that exchange messages.",
@@ -256,6 +257,21 @@ static double needed_width(const Chart *chart)
     return fmin(fmax(first / 2, 80) + gap * (chart->columns->len - 1) + 96, WIDEST * CANVAS_MM);
 }
 
+static void fail_empty(Samples *samples, gint64 run)
+{
+    g_autoptr(sqlite3_stmt) row = query_new(
+        samples, "SELECT min(sent_s), max(sent_s) FROM packet WHERE run = ? GROUP BY run", "i", run);
+    if (!query_next(samples, row)) {
+        query_fail(samples, SIM_ERROR_RESULT, "the run recorded no messages; a sequence chart needs nodes that send "
+                   "some, and sequence = yes in [record]");
+        return;
+    }
+
+    query_fail(samples, SIM_ERROR_RESULT, "no recorded message between the chart's nodes in that time; the recording "
+               "lasts from %.5g s to %.5g s; change 'nodes', 'from' or 'until'", query_number(row, 0),
+               query_number(row, 1));
+}
+
 PlotSheet *plot_sequence(Samples *samples, const PlotAsk *ask)
 {
     PlotAsk one = *ask;
@@ -270,10 +286,8 @@ PlotSheet *plot_sequence(Samples *samples, const PlotAsk *ask)
 PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant, guint point)
 {
     gint64 run = plot_recorded_run(samples, variant, point, "packet");
-    g_autoptr(Chart) chart = chart_read(samples, run, &(ChartPart){ ask->from, ask->until, ask->transport });
-    if (!chart || !chart->rows->len || !chart->columns->len)
-        return query_fail(samples, SIM_ERROR_RESULT, "no run recorded packets of a communication model in that time; "
-                          "set sequence = yes in [record]"), NULL;
+    g_autoptr(Chart) chart = chart_read(samples, run, &(ChartPart){ ask->from, ask->until, ask->transport, ask->nodes });
+    if (!chart || !chart->rows->len || !chart->columns->len) return fail_empty(samples, run), NULL;
     double needed = needed_width(chart);
     bool wide = ask->width > 0 ? ask->width > 100 : chart->columns->len > NARROW || needed > 100 * CANVAS_MM;
     Clock clock = clock_of(chart);

@@ -74,7 +74,7 @@ static void repeats_are_one_box_and_the_failure_ends_them(Made *made, gconstpoin
 {
     (void)unused;
     made_calls(made);
-    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false });
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false, NULL });
     assert_row(chart, 0, "call print", NULL, 1);
     assert_row(chart, 1, "reply", NULL, 1);
     assert_row(chart, 2, "both repeated 9 times", "every 1 s", 18);
@@ -95,7 +95,7 @@ static void lifelines_have_the_names_of_the_scenario(Made *made, gconstpointer u
 {
     (void)unused;
     made_calls(made);
-    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false });
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false, NULL });
     g_assert_cmpuint(chart->columns->len, ==, 2);
     g_assert_cmpstr(chart_column_at(chart, 0)->names->pdata[0], ==, "client");
     g_assert_cmpstr(chart_column_at(chart, 1)->names->pdata[0], ==, "server");
@@ -105,9 +105,9 @@ static void packets_of_the_transport_are_drawn_on_request(Made *made, gconstpoin
 {
     (void)unused;
     made_calls(made);
-    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ 0, SIM_S / 2, true });
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ 0, SIM_S / 2, true, NULL });
     assert_row(chart, 0, "connect", NULL, 1);
-    g_autoptr(Chart) without = read_chart(made, &(ChartPart){ 0, SIM_S / 2, false });
+    g_autoptr(Chart) without = read_chart(made, &(ChartPart){ 0, SIM_S / 2, false, NULL });
     g_assert_null(without);
 }
 
@@ -117,13 +117,13 @@ static void messages_lost_with_a_host_are_counted(Made *made, gconstpointer unus
     made_calls(made);
     made_exec(made, "INSERT INTO step VALUES(0, 11, 'q.drop', 0, NULL, 'orders', 1, 0, ''),"
                     "(0, 12, 'q.drop', 0, NULL, 'orders', 2, 0, '')");
-    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false });
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false, NULL });
     guint outages;
     const ChartMark *outage = outages_of(chart, &outages);
     g_assert_cmpuint(outage->lost, ==, 2);
     g_assert_cmpstr(outage->object, ==, "orders");
     made_exec(made, "INSERT INTO step VALUES(0, 13, 'q.drop', 0, NULL, 'bills', 3, 0, '')");
-    g_autoptr(Chart) several = read_chart(made, &(ChartPart){ -1, -1, false });
+    g_autoptr(Chart) several = read_chart(made, &(ChartPart){ -1, -1, false, NULL });
     outage = outages_of(several, &outages);
     g_assert_cmpuint(outage->lost, ==, 3);
     g_assert_null(outage->object);
@@ -141,7 +141,7 @@ static void only_messages_with_a_meaning_are_drawn(Made *made, gconstpointer unu
     packet(made, 1.3, 1.4, "lost", 1, 0, "data", "heartbeat");
     packet(made, 1.4, 1.5, "arrived", 1, 0, "data", "get");
     packet(made, 1.5, 1.6, "arrived", 0, 1, "data", "reply");
-    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false });
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false, NULL });
     static const struct { const char *text; bool setup; } rows[] = {
         { "open orders", true }, { "reply", true }, { "heartbeat", false }, { "get", false }, { "reply", false },
     };
@@ -163,7 +163,7 @@ static void a_long_run_shows_its_failure(Made *made, gconstpointer unused)
                     "SELECT 0, i, i + 0.1 * (1 + i % 7), 'arrived', i % 2, 1 - i % 2, 'rpc', 'call', "
                     "'m' || (i * 7919 % 101), 1 FROM n;"
                     "INSERT INTO event VALUES(0, 5000.5, 'storm', 'down', 1, NULL), (0, 9000, 'storm', 'up', 1, NULL)");
-    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false });
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false, NULL });
     g_assert_cmpuint(chart->rows->len, >, 10);
     g_assert_cmpuint(chart->rows->len, <, 40);
     g_assert_cmpint(chart_row(chart, 0)->begin, >, 4990 * SIM_S);

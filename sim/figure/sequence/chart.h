@@ -2,7 +2,8 @@
 /* Reads the messages between the processes of a run, and arranges them as rows of a message-sequence chart.
  *
  * The chart shows the first failure, the messages shortly before and after it, and the recovery.  Repeated messages
- * become one row.  Packets without data, such as acknowledgements, are left out.
+ * become one row.  Packets without data, such as acknowledgements, are left out.  The messages of a protocol are
+ * selected by other rules; see chart_protocol.c.
  */
 #pragma once
 #include "core/units.h"
@@ -58,6 +59,7 @@ typedef struct {
     guint nodes;                /* number of nodes that sent or received them */
     bool shortened;             /* rows at the start or at the end were left out */
     bool calls;                 /* the notes include the socket calls */
+    char *selection;            /* of a protocol: sentences for the caption, each after two blanks; else NULL */
 } Chart;
 
 /* Returns the number by which users know a node. */
@@ -66,6 +68,7 @@ unsigned long chart_number(const Chart *chart, guint node);
 typedef struct {
     SimTime from, until;        /* time span to show; if both are -1, the time around the first failure */
     bool transport;             /* include packets without data, such as a SYN */
+    const char *nodes;          /* list of the nodes that get a lifeline; NULL: the chart selects them */
 } ChartPart;
 
 /* Reads the chart of a time span of a run.  NULL if the run recorded no packets in this time. */
@@ -80,6 +83,21 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Chart, chart_free)
 char *chart_duration(SimTime time);
 
 /* ---- the steps of chart_read() ---- */
+
+/* The SQL condition for the rows of the table `event` with which a failure begins. */
+#define CHART_IS_FAILURE "kind NOT IN ('absent', 'up', 'restart', 'join', 'mend', 'heal', 'normal')"
+
+Chart *chart_new(Samples *samples, gint64 run);     /* without lifelines */
+
+/* Adds a lifeline for each number or name in the list.  If a node is unknown, sets samples->error. */
+void chart_add_listed(Chart *chart, Samples *samples, gint64 run, const char *list);
+
+/* Adds up to four lifelines for the messages of a protocol.  `failure` is the time of the failure to show, or -1. */
+void chart_add_lifelines(Chart *chart, Samples *samples, gint64 run, SimTime failure);
+
+/* True if the run recorded the messages of a protocol, and not the packets of communication models. */
+bool chart_is_of_protocol(Samples *samples, gint64 run);
+Chart *chart_read_protocol(Samples *samples, gint64 run, const ChartPart *part);
 
 /* Returns the index of the column of a node.  If the node has none, adds a column if `add` is set, else returns
  * G_MAXUINT. */

@@ -270,5 +270,4 @@ void chart_select(Chart *chart, bool whole)
         if (first) skip(chart, 0, first - 1);
     }
     trim(chart, begin, end);
-    chart_remove_idle(chart);
 }

@@ -35,8 +35,10 @@ static void separate_arrows(Chart *chart)
         for (guint k = 0; k < i; k++) {
             const ChartRow *other = chart_row(chart, k);
             bool noted = other->notes && MIN(row->from, row->to) <= other->to && right_of(row) > other->to;
+            /* In the dense chart of a protocol, the label of a reply would lie on the arrow of the request. */
+            bool turns_back = chart->selection && (other->from < other->to) != (row->from < row->to);
             if (other->end == row->begin && (other->to == row->from || noted))
-                shift[i] = MAX(shift[i], shift[k] + noted);
+                shift[i] = MAX(shift[i], shift[k] + (noted || turns_back));
         }
         for (guint k = 0; k < i; k++) {
             const ChartRow *other = chart_row(chart, k);
@@ -123,7 +125,9 @@ static ChartArrow arrow_of(const ChartPlan *plan, guint i)
     const ChartRow *row = chart_row(plan->chart, i);
     double side = row->to > row->from ? 1 : -1, a = plan->x[row->from] + 5 * side, b = plan->x[row->to] - 5 * side;
     double y = chart_plan_y(plan, row->begin);
-    if (row->fate == CHART_LOST) return (ChartArrow){ a, y, a + 0.62 * (b - a), y + 6 };
+    /* A lost message ends in the last gap, so that its receiver is clear. */
+    double last_gap = (b - a) / MAX(abs((int)row->to - (int)row->from), 1);
+    if (row->fate == CHART_LOST) return (ChartArrow){ a, y, b - 0.38 * last_gap, y + 6 };
     if (plan->flat[i]) return (ChartArrow){ a, y, b, y + 6 };
     return (ChartArrow){ a, y, b, chart_plan_y(plan, row->end) };
 }

@@ -29,6 +29,7 @@ void chart_free(Chart *chart)
     g_array_unref(chart->rows);
     g_array_unref(chart->marks);
     g_array_unref(chart->numbers);
+    g_free(chart->selection);
     g_free(chart);
 }
 
@@ -56,6 +57,44 @@ static GArray *read_numbers(Samples *samples, gint64 run)
     while (query_next(samples, rows))
         g_array_append_vals(numbers, &(uint64_t){ g_ascii_strtoull(query_text(rows, 0), NULL, 10) }, 1);
     return numbers;
+}
+
+Chart *chart_new(Samples *samples, gint64 run)
+{
+    Chart *chart = g_new0(Chart, 1);
+    chart->columns = g_ptr_array_new_with_free_func(column_free);
+    chart->rows = g_array_new(FALSE, TRUE, sizeof(ChartRow));
+    chart->marks = g_array_new(FALSE, TRUE, sizeof(ChartMark));
+    chart->numbers = read_numbers(samples, run);
+    g_array_set_clear_func(chart->rows, row_clear);
+    return chart;
+}
+
+/* Without a match in the table `node`, which large runs do not store, a number is the position of the node. */
+static bool find_node(Samples *samples, gint64 run, const char *name, guint *node)
+{
+    g_autoptr(sqlite3_stmt) row = query_new(
+        samples, "SELECT node FROM node WHERE run = ?1 AND (number = ?2 OR name = ?2 COLLATE NOCASE) "
+        "ORDER BY number = ?2 DESC, name = ?2 DESC, node", "is", run, name);
+    if (query_next(samples, row))
+        return query_index(row, 0, G_MAXINT32, node);
+
+    guint64 position = 0;
+    bool is_number = g_ascii_string_to_unsigned(name, 10, 0, G_MAXINT32 - 1, &position, NULL);
+    *node = (guint)position;
+    return is_number;
+}
+
+void chart_add_listed(Chart *chart, Samples *samples, gint64 run, const char *list)
+{
+    g_auto(GStrv) names = parse_list(list);
+    for (char **name = names; *name; name++) {
+        guint node;
+        if (find_node(samples, run, *name, &node))
+            chart_column(chart, node, true);
+        else
+            query_fail(samples, SIM_ERROR_UNKNOWN, "nodes: the results have no node '%s'; use its number", *name);
+    }
 }
 
 /* ---- packets ---- */
@@ -130,7 +169,7 @@ static bool answers_setup(const Chart *chart, const ChartRow *reply)
     return false;
 }
 
-static void read_packet(Chart *chart, sqlite3_stmt *packet, bool transport)
+static void read_packet(Chart *chart, sqlite3_stmt *packet, const ChartPart *part)
 {
     const char *fate = query_text(packet, 2), *kind = query_text(packet, 6);
     bool lost = strcmp(fate, "lost") == 0, arrived = strcmp(fate, "arrived") == 0;
@@ -141,13 +180,14 @@ static void read_packet(Chart *chart, sqlite3_stmt *packet, bool transport)
     bool is_known = known < G_N_ELEMENTS(of_transport);
     bool carries_nothing = heartbeat || (is_known && strcmp(query_text(packet, 5), "stream") == 0);
     guint from, to;
-    if ((carries_nothing && !lost && !transport) || !query_index(packet, 3, G_MAXINT32, &from) ||
+    if ((carries_nothing && !lost && !part->transport) || !query_index(packet, 3, G_MAXINT32, &from) ||
         !query_index(packet, 4, G_MAXINT32, &to) || from == to) return;
     ChartRow row = { .begin = query_time(packet, 0), .end = query_time(packet, 1), .packets = 1, .bad = lost };
     if (row.begin < 0) return;
     row.end = MAX(row.end, row.begin);
-    row.from = chart_column(chart, from, true);
-    row.to = chart_column(chart, to, true);
+    row.from = chart_column(chart, from, !part->nodes);
+    row.to = chart_column(chart, to, !part->nodes);
+    if (row.from == G_MAXUINT || row.to == G_MAXUINT) return;
     row.fate = lost ? CHART_LOST : arrived ? CHART_ARRIVED : CHART_IN_FLIGHT;
     if (!label && is_known) label = g_strdup(of_transport[known][1]);
     row.text = label ? short_label(label) : g_utf8_make_valid(kind, -1);
@@ -166,7 +206,7 @@ static void read_packets(Chart *chart, Samples *samples, gint64 run, const Chart
         "WHERE run = ? AND sent_s >= ? AND sent_s <= ? ORDER BY sent_s, rowid LIMIT ?", "iddi", run,
         (double)MAX(part->from, 0) / 1e9 - 1e-10, part->until < 0 ? INFINITY : (double)part->until / 1e9 + 1e-10,
         (gint64)MOST_PACKETS);
-    for (; query_next(samples, rows); chart->packets++) read_packet(chart, rows, part->transport);
+    for (; query_next(samples, rows); chart->packets++) read_packet(chart, rows, part);
 }
 
 /* Finds the nodes whose first message sets up a connection after data has arrived elsewhere. */
@@ -210,12 +250,8 @@ static Chart *read_rows(Samples *samples, gint64 run, const ChartPart *part)
 {
     ChartPart read = *part;
     if (part->from < 0 && part->until < 0) read.from = start_of(samples, run);
-    g_autoptr(Chart) chart = g_new0(Chart, 1);
-    chart->columns = g_ptr_array_new_with_free_func(column_free);
-    chart->rows = g_array_new(FALSE, TRUE, sizeof(ChartRow));
-    chart->marks = g_array_new(FALSE, TRUE, sizeof(ChartMark));
-    chart->numbers = read_numbers(samples, run);
-    g_array_set_clear_func(chart->rows, row_clear);
+    g_autoptr(Chart) chart = chart_new(samples, run);
+    if (part->nodes) chart_add_listed(chart, samples, run, part->nodes);
     read_packets(chart, samples, run, &read);
     if (!chart->rows->len) return NULL;
     chart->nodes = chart->columns->len;
@@ -229,16 +265,18 @@ static Chart *read_rows(Samples *samples, gint64 run, const ChartPart *part)
 
 Chart *chart_read_all(Samples *samples, gint64 run)
 {
-    return read_rows(samples, run, &(ChartPart){ -1, -1, true });
+    return read_rows(samples, run, &(ChartPart){ -1, -1, true, NULL });
 }
 
 Chart *chart_read(Samples *samples, gint64 run, const ChartPart *part)
 {
+    if (chart_is_of_protocol(samples, run)) return chart_read_protocol(samples, run, part);
     g_autoptr(Chart) chart = read_rows(samples, run, part);
-    if (chart) chart_focus(chart);
+    if (chart && !part->nodes) chart_focus(chart);
     if (!chart || !chart->rows->len) return NULL;
     chart_thin_notes(chart);
     chart_fold(chart);
     chart_select(chart, part->from >= 0 || part->until >= 0);
+    if (!part->nodes) chart_remove_idle(chart);
     return g_steal_pointer(&chart);
 }

@@ -92,7 +92,8 @@ static PlotAsk ask_for(const Samples *samples, const GPtrArray *asked, guint var
     for (guint i = 0; i < asked->len; i++) {
         const PlotAsk *ask = asked->pdata[i];
         if (ask->make == plot_sequence && (ask->of ? samples_find(samples->variants, ask->of) : 0) == (int)variant)
-            return (PlotAsk){ .from = ask->from, .until = ask->until, .transport = ask->transport };
+            return (PlotAsk){ .from = ask->from, .until = ask->until, .transport = ask->transport,
+                              .nodes = ask->nodes };
     }
     return (PlotAsk){ .from = -1, .until = -1 };
 }
@@ -113,7 +114,8 @@ static void add_chart(JsonBuilder *json, Samples *samples, const PlotAsk *ask, g
         json_builder_add_null_value(json);
         return;
     }
-    g_autoptr(Chart) figure = chart_read(samples, run, &(ChartPart){ ask->from, ask->until, ask->transport });
+    ChartPart part = { ask->from, ask->until, ask->transport, ask->nodes };
+    g_autoptr(Chart) figure = chart_read(samples, run, &part);
     guint count = MIN(chart->rows->len, most);
     json_add(json, "{ packets: %d", chart->packets);
     if (variant * samples->points->len + point < MOST_FIGURES) add_figure(json, samples, ask, variant, point);

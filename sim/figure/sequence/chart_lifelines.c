@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Selects the nodes for the chart of a protocol.
+ *
+ * The first is the hub: the busiest node that the failure hits, or else the source.  The others should show the repair.
+ * A repair consists of flows (sender, receiver and kind) that did not exist before the failure, so a greedy search adds
+ * the nodes with the most new flows.  A flow weighs 1 / sqrt(messages of its kind), so that a GRAFT outweighs routine
+ * traffic.  Without new flows, the search adds the busiest peers of the hub. */
+#include <math.h>
+#include <stdlib.h>
+
+#include "core/compare.h"
+#include "figure/sequence/chart.h"
+
+enum {
+    LIFELINES = 4,
+    CASUAL_PEER_RATIO = 10 /* a peer with this many times fewer messages than the busiest does not depend on the hub */
+};
+
+/* The messages between two nodes, in both directions. */
+typedef struct {
+    guint ends[2];
+    double messages;
+    double novelty; /* sum of the weights of the new flows */
+} NodePair;
+
+/* The criteria for a lifeline, the most important first. */
+typedef struct {
+    guint node;
+    double novelty;     /* of its pairs with the selected nodes */
+    double with_hub;    /* messages */
+    double with_others; /* messages to and from the other selected nodes */
+} Candidate;
+
+typedef struct {
+    guint nodes[LIFELINES]; /* the first is the hub */
+    guint count;
+} Selection;
+
+/* ---- reading ---- */
+
+static bool read_hub(Samples *samples, gint64 run, SimTime failure, guint *hub)
+{
+    static const char sql[] =
+        "WITH failed AS (SELECT node FROM event WHERE run = ?1 AND abs(time_s - ?2) < 1e-9 AND " CHART_IS_FAILURE ") "
+        "SELECT coalesce("
+        "(SELECT node FROM (SELECT sender AS node FROM packet WHERE run = ?1 UNION ALL SELECT receiver FROM packet "
+        "  WHERE run = ?1) WHERE node IN failed GROUP BY node ORDER BY count(*) DESC, node), "
+        "(SELECT receiver FROM packet WHERE run = ?1 AND ?2 >= 0 AND sent_s >= ?2 AND fate = 'lost' ORDER BY number), "
+        "(SELECT sender FROM packet WHERE run = ?1 ORDER BY label IS NULL, number))";
+    g_autoptr(sqlite3_stmt) row = query_new(samples, sql, "id", run, failure < 0 ? -1.0 : (double)failure / SIM_S);
+    return query_next(samples, row) && query_index(row, 0, G_MAXINT32, hub);
+}
+
+/* Returns an array of NodePair, sorted by their ends. */
+static GArray *read_pairs(Samples *samples, gint64 run, SimTime failure)
+{
+    static const char sql[] =
+        "SELECT min(sender, receiver), max(sender, receiver), count(*), min(sent_s), max(fate = 'arrived'), "
+        "sum(count(*)) OVER (PARTITION BY model, kind) FROM packet WHERE run = ? "
+        "GROUP BY sender, receiver, model, kind ORDER BY 1, 2, 6";
+    GArray *pairs = g_array_new(FALSE, FALSE, sizeof(NodePair));
+    NodePair *pair = NULL;
+
+    g_autoptr(sqlite3_stmt) flow = query_new(samples, sql, "i", run);
+    while (query_next(samples, flow)) {
+        NodePair next = { 0 };
+        if (!query_index(flow, 0, G_MAXINT32, &next.ends[0]) || !query_index(flow, 1, G_MAXINT32, &next.ends[1]))
+            continue;
+        if (!pair || pair->ends[0] != next.ends[0] || pair->ends[1] != next.ends[1]) {
+            g_array_append_val(pairs, next);
+            pair = &g_array_index(pairs, NodePair, pairs->len - 1);
+        }
+
+        pair->messages += query_number(flow, 2);
+        bool is_new = failure >= 0 && query_time(flow, 3) >= failure && sqlite3_column_int(flow, 4);
+        if (is_new)
+            pair->novelty += 1 / sqrt(query_number(flow, 5));
+    }
+    return pairs;
+}
+
+/* ---- selecting ---- */
+
+static bool is_selected(const Selection *selection, guint node)
+{
+    for (guint i = 0; i < selection->count; i++)
+        if (selection->nodes[i] == node)
+            return true;
+    return false;
+}
+
+/* Returns the peers of the selected nodes: a map from a node to its Candidate. */
+static GHashTable *candidates_of(const GArray *pairs, const Selection *selection)
+{
+    GHashTable *candidates = g_hash_table_new_full(NULL, NULL, NULL, g_free);
+    for (guint i = 0; i < 2 * pairs->len; i++) {
+        const NodePair *pair = &g_array_index(pairs, NodePair, i / 2);
+        guint node = pair->ends[i % 2], peer = pair->ends[1 - i % 2];
+        if (is_selected(selection, node) || !is_selected(selection, peer))
+            continue;
+
+        Candidate *candidate = g_hash_table_lookup(candidates, GUINT_TO_POINTER(node));
+        if (!candidate) {
+            candidate = g_new0(Candidate, 1);
+            candidate->node = node;
+            g_hash_table_insert(candidates, GUINT_TO_POINTER(node), candidate);
+        }
+
+        candidate->novelty += pair->novelty;
+        if (peer == selection->nodes[0])
+            candidate->with_hub += pair->messages;
+        else
+            candidate->with_others += pair->messages;
+    }
+    return candidates;
+}
+
+/* The first peer has no partner yet.  So each regular peer of the hub gets the novelty of its best pair. */
+static void look_ahead(GHashTable *candidates, const GArray *pairs, guint hub)
+{
+    double busiest = 0;
+    for (guint i = 0; i < pairs->len; i++) {
+        const NodePair *pair = &g_array_index(pairs, NodePair, i);
+        if (pair->ends[0] == hub || pair->ends[1] == hub)
+            busiest = fmax(busiest, pair->messages);
+    }
+
+    for (guint i = 0; i < 2 * pairs->len; i++) {
+        const NodePair *pair = &g_array_index(pairs, NodePair, i / 2);
+        Candidate *candidate = g_hash_table_lookup(candidates, GUINT_TO_POINTER(pair->ends[i % 2]));
+        if (candidate && candidate->with_hub * CASUAL_PEER_RATIO >= busiest)
+            candidate->novelty = fmax(candidate->novelty, pair->novelty);
+    }
+}
+
+static bool is_better(const Candidate *a, const Candidate *b)
+{
+    if (a->novelty != b->novelty)
+        return a->novelty > b->novelty;
+    if (a->with_hub != b->with_hub)
+        return a->with_hub > b->with_hub;
+    if (a->with_others != b->with_others)
+        return a->with_others > b->with_others;
+    return a->node < b->node;
+}
+
+/* Returns false if no further node has exchanged messages with the selected ones. */
+static bool select_next(Selection *selection, const GArray *pairs)
+{
+    g_autoptr(GHashTable) candidates = candidates_of(pairs, selection);
+    if (selection->count == 1)
+        look_ahead(candidates, pairs, selection->nodes[0]);
+
+    const Candidate *best = NULL;
+    g_autoptr(GList) all = g_hash_table_get_values(candidates);
+    for (const GList *item = all; item; item = item->next)
+        if (!best || is_better(item->data, best))
+            best = item->data;
+
+    if (best)
+        selection->nodes[selection->count++] = best->node;
+    return best != NULL;
+}
+
+void chart_add_lifelines(Chart *chart, Samples *samples, gint64 run, SimTime failure)
+{
+    Selection selection = { .count = 1 };
+    if (!read_hub(samples, run, failure, &selection.nodes[0]))
+        return;
+
+    g_autoptr(GArray) pairs = read_pairs(samples, run, failure);
+    while (selection.count < LIFELINES)
+        if (!select_next(&selection, pairs))
+            break;
+
+    qsort(selection.nodes, selection.count, sizeof *selection.nodes, compare_u32);
+    for (guint i = 0; i < selection.count; i++)
+        chart_column(chart, selection.nodes[i], true);
+}
