@@ -338,16 +338,10 @@ const Protocol protocol_memberlist = {
     .timer = timer, .stop = stop, .value = value, .at_end = at_end,
 };
 
-MESSAGE_KINDS(protocol_memberlist,
-    { PACKET_GOSSIP, "gossip" },
-    { PACKET_PING, "ping" },
-    { PACKET_ASK, "indirect-ping" },
-    { PACKET_ACK, "ack" },
-    { PACKET_NACK, "nack" },
-    { STREAM_PING, "tcp-ping" },
-    { STREAM_ACK, "tcp-ack" },
-    { STREAM_STATE, "push-pull" },
-    { STREAM_STATE_BACK, "push-pull-reply" })
+MESSAGE_KINDS(protocol_memberlist, { PACKET_GOSSIP, "gossip" }, { PACKET_PING, "ping" },
+              { PACKET_ASK, "indirect-ping" }, { PACKET_ACK, "ack" }, { PACKET_NACK, "nack" },
+              { STREAM_PING, "tcp-ping" }, { STREAM_ACK, "tcp-ack" }, { STREAM_STATE, "push-pull" },
+              { STREAM_STATE_BACK, "push-pull-reply" })
 
 KIND_TRAITS(protocol_memberlist, { TRAIT_NEEDS_ALL_LINKED, NULL }, { TRAIT_OWN_VERDICTS, NULL })
 

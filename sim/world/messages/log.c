@@ -37,15 +37,15 @@ typedef struct {
 } EqualMessages;
 
 typedef struct MessageLog {
-    GArray *rows;    /* array of LoggedMessage, by ascending serial */
-    uint64_t serial; /* of the latest row */
+    GArray *rows;          /* array of LoggedMessage, by ascending serial */
+    uint64_t serial;       /* of the latest row */
     GHashTable *in_flight; /* set of EqualMessages */
 
     SimTime failure;          /* time of the first failure; -1: there is none */
     uint64_t *failed, *near;  /* one bit per node: the failure hits it; it has exchanged messages with such a node */
     GHashTable *landmarks[2]; /* sets of route_hash(), before and after the failure */
 
-    guint window_rows, rows_before; /* rows that are no landmarks; those of them before the failure */
+    guint window_rows, rows_before;        /* rows that are no landmarks; those of them before the failure */
     SimTime complete_from, complete_until; /* no message is missing in between; -1: the start or end of the run */
 } MessageLog;
 
