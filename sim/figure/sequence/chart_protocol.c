@@ -28,6 +28,7 @@ typedef struct {
     int fate;
     const char *layer, *kind, *label; /* in Reading.texts, so equal texts have the same address */
     guint order;                      /* position in the order of sending */
+    guint repeats;                    /* later messages for which it stands */
     Novelty novelty;
     SimTime distance; /* from the failure */
 } Arrow;
@@ -38,6 +39,7 @@ typedef struct {
     gint64 run;
     SimTime from, until; /* the time span; SIM_NEVER if it has no end */
     SimTime failure;     /* -1: none */
+    bool has_gaps;       /* the recording reached its limit, so repeats cannot be counted */
     GArray *arrows;
     GStringChunk *texts;
     GString *selection; /* becomes Chart.selection */
@@ -136,20 +138,24 @@ static bool recording_has_gaps(const Reading *reading)
 
 /* ---- selecting arrows ---- */
 
-/* `seen` is the set of the kinds and flows of the earlier arrows. */
-static Novelty novelty_of(const Arrow *arrow, bool after_failure, GHashTable *seen)
+/* `seen` has the kinds and flows of the earlier arrows.  A repeat is counted in the first arrow of its flow. */
+static Novelty classify(Arrow *arrow, bool after_failure, GHashTable *seen)
 {
     g_autofree char *kind = g_strconcat(arrow->layer, " ", arrow->kind, NULL);
     g_autofree char *flow = g_strdup_printf("%u %u %d %s", arrow->from, arrow->to, arrow->fate == CHART_LOST, kind);
-    bool first_of_kind = g_hash_table_add(seen, g_strdup_printf("kind %d %s", after_failure, kind));
-    bool first_of_flow = g_hash_table_add(seen, g_strdup_printf("flow %d %s", after_failure, flow));
-    bool first_ever = g_hash_table_add(seen, g_steal_pointer(&flow));
+    g_autofree char *flow_on_side = g_strdup_printf("flow %d %s", after_failure, flow);
 
-    if (first_of_kind)
+    Arrow *first = g_hash_table_lookup(seen, flow_on_side);
+    if (first) {
+        first->repeats++;
+        return REPEATED;
+    }
+
+    g_hash_table_insert(seen, g_steal_pointer(&flow_on_side), arrow);
+    bool first_ever = g_hash_table_add(seen, g_steal_pointer(&flow));
+    if (g_hash_table_add(seen, g_strdup_printf("kind %d %s", after_failure, kind)))
         return FIRST_OF_KIND;
-    if (first_ever && after_failure)
-        return NEW_FLOW;
-    return first_of_flow ? FIRST_OF_FLOW : REPEATED;
+    return first_ever && after_failure ? NEW_FLOW : FIRST_OF_FLOW;
 }
 
 static int by_order(const void *a, const void *b)
@@ -178,6 +184,8 @@ static void describe_thinning(Reading *reading, guint firsts)
                            "  Of the %u messages between these nodes, only the first of each sender, receiver, kind "
                            "and fate is shown%s.",
                            count, spans_failure ? ", before and after the failure" : "");
+    if (!reading->has_gaps)
+        g_string_append(reading->selection, "  A number after + counts the omitted repeats.");
     if (firsts > MAX_ARROWS)
         g_string_append_printf(reading->selection, "  The chart has room for %d of these %u.", MAX_ARROWS, firsts);
 }
@@ -188,7 +196,7 @@ static void thin_arrows(Reading *reading)
     guint firsts = 0;
     for (guint i = 0; i < reading->arrows->len; i++) {
         Arrow *arrow = arrow_at(reading, i);
-        arrow->novelty = novelty_of(arrow, arrow->sent >= reading->failure, seen);
+        arrow->novelty = classify(arrow, arrow->sent >= reading->failure, seen);
         arrow->distance = llabs(arrow->sent - reading->failure);
         firsts += arrow->novelty != REPEATED;
     }
@@ -225,19 +233,29 @@ static bool needs_layer(const Reading *reading, const Arrow *arrow)
     return false;
 }
 
+static char *text_of(const Reading *reading, const Arrow *arrow, bool numbered)
+{
+    GString *text = g_string_new("");
+    if (needs_layer(reading, arrow))
+        g_string_append_printf(text, "%s: ", arrow->layer);
+    g_string_append(text, numbered ? arrow->label : arrow->kind);
+    if (arrow->repeats && !reading->has_gaps)
+        g_string_append_printf(text, " (+%u)", arrow->repeats);
+    return g_string_free(text, FALSE);
+}
+
 static void add_rows(Reading *reading)
 {
     bool numbered = needs_numbers(reading);
     for (guint i = 0; i < reading->arrows->len; i++) {
         const Arrow *arrow = arrow_at(reading, i);
-        const char *text = numbered ? arrow->label : arrow->kind;
         ChartRow row = {
             .begin = arrow->sent,
             .end = arrow->ended,
             .from = arrow->from,
             .to = arrow->to,
             .fate = arrow->fate,
-            .text = needs_layer(reading, arrow) ? g_strdup_printf("%s (%s)", text, arrow->layer) : g_strdup(text),
+            .text = text_of(reading, arrow, numbered),
             .plain = g_strdup(arrow->kind),
             .packets = 1,
             .bad = arrow->fate == CHART_LOST,
@@ -315,6 +333,7 @@ Chart *chart_read_protocol(Samples *samples, gint64 run, const ChartPart *part)
                         .texts = texts,
                         .selection = selection };
     reading.failure = read_failure(&reading);
+    reading.has_gaps = recording_has_gaps(&reading);
 
     if (part->nodes)
         chart_add_listed(chart, samples, run, part->nodes);
@@ -327,7 +346,7 @@ Chart *chart_read_protocol(Samples *samples, gint64 run, const ChartPart *part)
         return NULL;
     if (part->from >= 0 || part->until >= 0)
         g_string_append(selection, "  Only a part of the run is shown.");
-    if (recording_has_gaps(&reading))
+    if (reading.has_gaps)
         g_string_append(selection, "  The recording reached its limit, so it lacks some messages.");
     if (arrows->len > MAX_ARROWS)
         thin_arrows(&reading);

@@ -43,6 +43,8 @@ equal((lifelines("chosen"), labels("chosen").count("attach"), labels("chosen").c
       ([3, 0, 6], 1, 1), "`nodes` gives the lifelines and their order, and the crash stays visible")
 equal(["only the first of each" in read(f"out/plots/{name}.caption.md") for name in ("default", "window")],
       [True, False], "the caption says if repeats are omitted")
+equal([label for label in labels("default") if "#0" in label], ["publication #0 (+4)"] * 3,
+      "five publications cross three links before the crash")
 text("report", "out")
 page = read("out/report.html")
 check("Messages by kind" in page and "only the first of each" in page, "the report page has the table and the chart")

@@ -43,7 +43,7 @@ publications = 10
 kind = crash
 nodes = 1, 7
 at = 4.5 s
-until = 10 s
+recover-after = 5.5 s
 [failure silent]
 kind = mute
 nodes = 5
