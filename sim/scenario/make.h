@@ -104,6 +104,7 @@ void expect_free(Expect *expect);
 
 /* Only checks a section [plot NAME]; `banyan plot` later reads it from the copy of the scenario in the results. */
 void plot_check(const Section *section, const Plan *plan, Faults *faults);
+void plot_check_charts(const Plan *plan, Faults *faults); /* needs the scenarios of the plan, without errors */
 
 /* True if the entry of a section [variant NAME] only changes how the variant looks; then checks its value. */
 bool variant_look_check(const Section *section, const Entry *entry, Faults *faults);

@@ -266,6 +266,7 @@ static Plan *parse(const char *bytes, gsize length, const char *path, const char
         read_requests(plan, faults);
         make_points(plan, faults);
         plan->text = g_steal_pointer(&text);
+        if (!faults_count(faults)) plot_check_charts(plan, faults);
     }
     return g_steal_pointer(&plan);
 }

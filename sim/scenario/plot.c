@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/error.h"
-#include "core/key_note.h"
 #include "core/suggest.h"
 #include "scenario/look.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
-#include "scenario/node_names.h"
 #include "scenario/quantity.h"
 
 typedef struct {
@@ -149,60 +147,6 @@ static void check_part(const Keys *keys, const Config *plot, const Plan *plan)
         keys_conflict(keys, "from", keys, "until", "'until' must be later than 'from'");
 }
 
-/* Returns the scenario of the chart's variant, at the sweep point with the most nodes. */
-static const Scenario *charted_scenario(const Config *plot, const Plan *plan)
-{
-    uint32_t variant = 0;
-    for (uint32_t i = 0; i < plan->variant_count; i++)
-        if (g_strcmp0(plan->variants[i], plot->of) == 0)
-            variant = i;
-
-    const Scenario *largest = NULL;
-    for (uint32_t point = 0; plan->scenarios && point < plan->point_count; point++) {
-        const Scenario *scenario = plan->scenarios[variant * plan->point_count + point];
-        if (scenario && (!largest || scenario->nodes >= largest->nodes))
-            largest = scenario;
-    }
-    return largest;
-}
-
-static void check_lifelines(const Keys *keys, const char *list, const Scenario *scenario)
-{
-    enum { MIN_NODES = 2, MAX_NODES = 8 };
-    g_auto(GStrv) names = parse_list(list);
-    guint count = g_strv_length(names);
-    if (count < MIN_NODES || count > MAX_NODES) {
-        keys_fault(keys, "nodes", "a chart needs %d to %d nodes; list them as in: 0, 1, 3", MIN_NODES, MAX_NODES);
-        return;
-    }
-
-    NodeId nodes[MAX_NODES];
-    for (guint i = 0; i < count; i++) {
-        nodes[i] = scenario_node_named(scenario, names[i]);
-        if (nodes[i] == NODE_NONE)
-            keys_fault(keys, "nodes", "unknown node '%s'; use the number or name of one of the %u nodes", names[i],
-                       scenario->nodes);
-        else if (node_find(nodes, i, nodes[i]) < i)
-            keys_fault(keys, "nodes", "'%s' is listed twice; remove one", names[i]);
-    }
-}
-
-/* Checks that a sequence chart will have its nodes and messages.  Needs scenarios without errors. */
-static void check_chart(const Keys *keys, const Config *plot, const Plan *plan)
-{
-    const Scenario *scenario = g_strcmp0(plot->x, "sequence") == 0 ? charted_scenario(plot, plan) : NULL;
-    if (!scenario)
-        return;
-    if (plot->nodes)
-        check_lifelines(keys, plot->nodes, scenario);
-
-    int sequence = scenario->record.sequence;
-    if (scenario->settings.run_on == RUN_ON_SOCKETS)
-        keys_note(keys, "x", "runs on sockets record no messages; use run-on = simulator for this chart");
-    else if (sequence == RECORD_NEVER || (sequence == RECORD_SMALL && !scenario->models->len))
-        keys_note(keys, "x", "no messages are recorded for this chart; set sequence = yes in [record]");
-}
-
 /* True if the list `text` contains `word`. */
 static bool lists(const char *text, const char *word)
 {
@@ -287,7 +231,6 @@ void plot_check(const Section *section, const Plan *plan, Faults *faults)
     check_y(keys, &plot);
     check_x(keys, &plot, plan);
     check_part(keys, &plot, plan);
-    if (!faults_count(faults)) check_chart(keys, &plot, plan);
     check_roles(keys, &plot, plan);
     check_useless(keys, &plot);
     check_look(keys, &plot);
