@@ -14,6 +14,7 @@
 #include "report/export.h"
 #include "report/layout.h"
 #include "report/settings.h"
+#include "report/traffic.h"
 #include "report/violation.h"
 #include "scenario/metrics.h"
 
@@ -177,6 +178,11 @@ bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *o
     g_autofree char *text = complete_text(samples, verdicts, order, error);
     if (!text) return false;
     fputs(text, stdout);
+    if (is_format(order, "table") && order->all) {
+        g_autoptr(GString) traffic = g_string_new("");
+        traffic_write(traffic, samples, print_width());
+        fputs(traffic->str, stdout);
+    }
     warnings_of_results(samples);
     return true;
 }

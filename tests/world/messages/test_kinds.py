@@ -124,7 +124,7 @@ check(0 < inner < 10 and shown and float(shown[1]) == 2 * inner / 10, "an absent
 FLOOD = write("flood.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[overlay]\nkind = chain\n"
               "nodes = 3\n[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 1\n"
               "[record]\nmessages = yes\n")
-output = " ".join(text("run", FLOOD, "--set=protocol.over=connection").split())
+output = " ".join(text("run", FLOOD, "--all", "--set=protocol.over=connection").split())
 check("total 2 100.0 2,000 100.0 plus segment overhead 160 8.0" in output, "two segments have 80 B each", output)
 says(2, "does not support counts by message kind", "sockets refuse the counts", "check", FLOOD,
      "--set=scenario.run-on=sockets")
