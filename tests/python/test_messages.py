@@ -84,7 +84,8 @@ equal([line[9:] for line in lines if line[1] == "message"], [["'" * (name[0] in 
 
 if shutil.which("gnuplot"):
     text("plot", "odd")
-    labels = {"".join(node.itertext()).strip() for node in ElementTree.parse("odd/plots/chart.svg").iterfind(".//{*}text")}
+    chart = ElementTree.parse("odd/plots/chart.svg")
+    labels = {"".join(node.itertext()).strip() for node in chart.iterfind(".//{*}text")}
     check(set(shown) <= labels and not list(pathlib.Path().rglob("made")), "in the chart", labels)
     for ending, raw in ("html", "<b>x"), ("md", '"a|b'), ("tex", r"\input{x}"):
         text("report", "odd", "--format", ending)

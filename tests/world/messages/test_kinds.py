@@ -142,7 +142,8 @@ static void publish(Node *self, const Message *publication)
         node_send(self, 1, &(Message){ .kind = kind, .publication = PUBLICATION_NONE });
 }
 static void receive(Node *self, NodeId from, const Message *message) {}
-static const Protocol own = { .variant = { .name = "own", .summary = "a test" }, .publish = publish, .receive = receive };
+static const Protocol own = { .variant = { .name = "own", .summary = "a test" },
+                              .publish = publish, .receive = receive };
 BANYAN_PLUGIN
 const Protocol *const banyan_protocols[] = { &own, NULL };
 """ + f"MESSAGE_KINDS(own, {declaration})\n")
