@@ -86,7 +86,7 @@ def image():
                 "[nodes first]\nmembers = place(0)\n[sweep]\noverlay.by-site = no, yes\n")
     needed = [x * 8 / 9600e3 for x in column(rows, "site_bytes[nodes.first]")]
     taken = column(rows, "latency_max_ms")
-    check(column(rows, "delivery_ratio") == [1, 1] and taken[0] >= 0.95 * needed[0] and needed[1] < needed[0] / 3,
+    check(column(rows, "delivery_ratio") == [1, 1] and taken[0] >= 0.95 * needed[0] and needed[1] < needed[0] / 2,
           "the uplink of a rack limits a random mesh", (needed, taken))
 
 

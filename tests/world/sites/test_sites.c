@@ -131,11 +131,12 @@ static void a_mesh_spreads_its_outer_links(void)
         guint inner, outer, gateways;
     } cases[] = {
         { MESH "4;overlay.nodes=256;network.sites=16", 16 * 32, 32, 64 },
-        { MESH "4", 4 * 32, 6, 12 },                                /* too few sites for the degree */
+        { MESH "4", 4 * 32, 8, 16 },                                /* too few sites for the degree */
         { MESH "4;network.sites=32", 32, 64, 64 },                  /* too few nodes */
         { MESH "3;overlay.nodes=60", 4 * (16 * 3 / 2 - 3), 6, 12 }, /* 15 nodes cannot all have 3 neighbors */
         { "overlay.kind=ring", 64, 4, 8 },
         { "overlay.kind=complete", 4 * 120, 6, 12 },
+        { "overlay.kind=complete;network.sites=2", 2 * 496, 2, 4 },
     };
 
     for (size_t c = 0; c < G_N_ELEMENTS(cases); c++) {
