@@ -70,4 +70,10 @@ on_sockets() { "$program" check "$scratch/small.ini" --set scenario.run-on=socke
 on_sockets protocol.kind=memberlist overlay.kind=complete && on_sockets protocol.{kind=tree,repair=root} &&
     on_sockets protocol.{kind=tree-mesh,repair=root}
 outcome $? "protocols that give notes at the end of a run are accepted on sockets"
+
+printf '[network]\nlatency = 1 ms\nupload = 1 Mbit/s\n[overlay]\nkind = ring\nnodes = 5\n[variant a]\nscenario.duration = 1 s\n' \
+    > "$scratch/limited.ini"
+"$program" verify "$scratch/limited.ini" --set protocol.kind=flood -o "$scratch/limited" 2> "$scratch/errors"
+[ "$(grep -o 'limited.ini:[0-9]*' "$scratch/errors")" = limited.ini:3 ]
+outcome $? "an unsupported key is reported at its own line"
 echo "1..$n"

@@ -12,6 +12,8 @@ static const char *const hints[][2] = {
     { "protocol/over-idle", "protocol.over=connection;workload.w.size=100 kB;workload.w.interval=1500 ms;"
                             "workload.w.publications=3" },
     { "network/connection-timeout", "protocol.over=connection;failure.p.kind=partition;failure.p.until=6 s" },
+    { "network/crashed-nodes", "protocol.over=connection;failure.c.kind=crash;failure.c.fraction=30 %;"
+                               "failure.c.spare=source" },
     { "gossipsub/idontwant-obey", "protocol.idontwant=yes;protocol.validation=100 ms;workload.w.size=2 kB" },
     { "gossipsub/opportunistic-peers", "protocol.scores=yes;protocol.opportunistic-threshold=1000;"
                                        "protocol.opportunistic-heartbeats=1" },
