@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs the scenarios of this directory."""
 import csv
+import re
 import statistics
 from pathlib import Path
 
@@ -9,7 +10,7 @@ from lab import HERE, banyan, check, query, write
 
 def case(name, until=None, more=""):
     """The text of a scenario, up to the text `until`, and with further lines."""
-    text = Path(HERE, name + ".ini").read_text()
+    text = re.sub(r"(?m)^#.*", "", Path(HERE, name + ".ini").read_text())
     return (text[:text.index(until)] if until else text) + more
 
 

@@ -18,7 +18,7 @@ TREE = """[scenario]; replications = 1; drain = 1 s; [network]; latency = unifor
 CHURN = TREE + """[failure f]; kind = churn; session = exponential(60 s); downtime = exponential(10 s); begin = up
 spare = source; until = 500 s"""
 for sites in 4, 16:
-    for setting in "repair=grandparent", "repair=root", "repair=backup", "max-degree=4", "join=latency":
+    for setting in "repair=grandparent", "repair=root", "repair=backup", "max-degree=4", "max-degree=initial", "join=latency":
         runs = Runs(CHURN, "protocol." + setting, f"network.sites={sites}", f"overlay.nodes={16 * sites}",
                     f"scenario.replications={5 if SLOW else 1}")
         copies = runs.mean("site_bytes") / 1e9
