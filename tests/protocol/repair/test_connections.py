@@ -17,7 +17,8 @@ check(Runs(CHURN, SILENT, FEW).mean() < 0.98, "silent crashes are left to the he
 
 # The chain 0-1-2-3 loses node 2, and then node 1, which has adopted node 3.  Each repair takes a one-way delay for the
 # close and a round trip for the request.
-LEAVES = """[scenario]; replications = 1; duration = 30 s; [network]; latency = 10 ms; [overlay]; kind = chain; nodes = 4
+LEAVES = """[scenario]; replications = 1; duration = 30 s; [network]; latency = 10 ms
+[overlay]; kind = chain; nodes = 4
 [protocol]; kind = tree; repair = grandparent; over = connection; [workload w]; kind = publish; publications = 1
 """ + "".join(f"[failure f{node}]; kind = churn; nodes = {node}..{node}; begin = up; session = {at} s; downtime = 1 h\n"
               "graceful = 100 %\n" for node, at in ((2, 10), (1, 20)))

@@ -5,24 +5,29 @@ from collections import Counter
 from cases import Runs, case, check_threads
 from lab import SLOW, check, end, equal, query
 
-for setting in ("repair=grandparent", "repair=root", "repair=backup", "max-degree=4", "over=connection"):
+REPAIRS = "repair=grandparent", "repair=root", "repair=backup", "max-degree=4"
+
+for setting in *REPAIRS, "over=connection":
     runs = Runs(case("site-repair-collapse"), "protocol." + setting, f"scenario.replications={3 if SLOW else 1}")
     check(runs.mean() >= 0.99, f"{setting}: the tree delivers {runs.mean():.2%} despite the outage of a site")
-    check(runs.mean("site_bytes") < 3 * 1875 * 12000, "with at most three copies between the sites", runs.mean("site_bytes"))
+    check(runs.mean("site_bytes") < 3 * 1875 * 12000, "with at most three copies between the sites",
+          runs.mean("site_bytes"))
 
 # One publication is so large that the control messages do not count.
-TREE = """[scenario]; replications = 1; drain = 1 s; [network]; latency = uniform(10 ms, 30 ms); access = 250 us; sites = 4
+TREE = """[scenario]; replications = 1; drain = 1 s
+[network]; latency = uniform(10 ms, 30 ms); access = 250 us; sites = 4
 [overlay]; kind = kary-tree; arity = 4; nodes = 64; by-site = yes; [protocol]; kind = tree; repair = grandparent
 [workload w]; kind = publish; start = 530 s; publications = 1; size = 1000 MB
 """
 CHURN = TREE + """[failure f]; kind = churn; session = exponential(60 s); downtime = exponential(10 s); begin = up
 spare = source; until = 500 s"""
 for sites in 4, 16:
-    for setting in "repair=grandparent", "repair=root", "repair=backup", "max-degree=4", "max-degree=initial", "join=latency":
+    for setting in *REPAIRS, "max-degree=initial", "join=latency":
         runs = Runs(CHURN, "protocol." + setting, f"network.sites={sites}", f"overlay.nodes={16 * sites}",
                     f"scenario.replications={5 if SLOW else 1}")
         copies = runs.mean("site_bytes") / 1e9
-        check(copies <= 2 * (sites - 1) and runs.mean() > 0.99, f"{setting}: {copies:.1f} copies reach {sites} sites after churn",
+        check(copies <= 2 * (sites - 1) and runs.mean() > 0.99,
+              f"{setting}: {copies:.1f} copies reach {sites} sites after churn",
               runs.mean())
 check_threads(CHURN, "protocol.max-degree=4")
 

@@ -24,6 +24,7 @@ for lease in "60 s", "15 s", "1 s":
     check(runs.mean("control_per_node_s") < 2 * 5 * math.log(100) / 10, "an entry costs at most a heartbeat and its answer")
 
 runs = Runs(case("scamp-lease-storm", "[protocol]", """[protocol]; kind = flood
-[workload w]; kind = publish; start = 250 s; publications = 3; [failure f]; kind = partition; at = 20 s; until = 200 s"""))
+[workload w]; kind = publish; start = 250 s; publications = 3
+[failure f]; kind = partition; at = 20 s; until = 200 s"""))
 equal(runs.mean(), 1, "SCAMP reconnects after a partition that outlasts the lease")
 end()

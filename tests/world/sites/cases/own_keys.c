@@ -7,16 +7,18 @@
 BANYAN_PLUGIN
 
 typedef struct {
-    uint32_t sites, by_site;
+    uint32_t sites, by_site, crashed_nodes;
 } Config;
 
 static const Param params[] = { { "sites", PARAM_COUNT, FIELD(sites), "1", 1, 100, "a number", NULL },
                                 { "by-site", PARAM_COUNT, FIELD(by_site), "0", 0, 100, "another number", NULL },
+                                { "crashed-nodes", PARAM_COUNT, FIELD(crashed_nodes), "0", 0, 100, "a third", NULL },
                                 PARAM_END };
 
 static SimTime latency(const void *config, uint32_t a, uint32_t b)
 {
-    return ((const Config *)config)->sites * SIM_MS;
+    const Config *own = config;
+    return (own->sites + own->crashed_nodes) * SIM_MS;
 }
 
 static NodeId parent(const void *data, NodeId node, Random *random)
