@@ -8,7 +8,7 @@
 #   panel  left, top, width, height, first block, last block
 #   text   x, y, anchor (0: the text starts at x, 1: its middle is there, 2: it ends there), colour, small, angle
 #   line   x, y, x, y, colour
-#   mark   x, y, look
+#   mark   x, y, look; -1: a hollow circle
 #   ring   x, y
 #   fill   left, top, width, height, in front of the grid; text: its colour
 #   xaxis, yaxis   low, high, logarithmic, the low end is 0: for the next panels, if the figure has the label `parts`
@@ -83,7 +83,8 @@ do for [i = 1:items] {
     if (kind_[i] eq "mark") {
         k = int(c_[i])
         set label 5000 + i "" at screen across(a_[i]), screen upwards(b_[i]) \
-            point pointtype dot[k] pointsize 0.85*dot_size[k] linecolor rgb tint[k] front
+            point pointtype (k > 0 ? dot[k] : 6) pointsize (k > 0 ? 0.85*dot_size[k] : 0.6) \
+            linecolor rgb (k > 0 ? tint[k] : soft) front
     }
     if (kind_[i] eq "line") {
         k = int(e_[i])

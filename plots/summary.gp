@@ -1,4 +1,4 @@
-# Delivery ratio, latency and cost in three panels, as curves or as rows, with their 95 % confidence intervals.
+# A panel for each metric, as curves or as rows, with their 95 % confidence intervals.
 #
 # usage:  gnuplot -c summary.gp DATA.tsv IMAGE.svg|pdf|png|tex
 # data:   a header, then a block per curve or row of each panel, two blank lines between: name, place (x of a curve,

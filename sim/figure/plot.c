@@ -94,7 +94,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     }
     for (guint i = 0; order->advice && !ask->unlisted && i < sheet->advice->len; i++)
         g_ptr_array_add(order->advice, g_strdup_printf("%s: %s", ask->name, (char *)sheet->advice->pdata[i]));
-    bool has_table = ask->make == plot_summary && *formats && !order->for_page;
+    bool has_table = ask->make == plot_summary && !*ask->y && *formats && !order->for_page;
     if (has_table && !write_summary_table(directory, samples, error)) return false;
     return order->animate || !*formats || write_caption(directory, ask->name, caption, error);
 }

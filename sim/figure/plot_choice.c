@@ -160,7 +160,9 @@ static void read_axis(AxisWish *wish, Samples *samples, const char *section, con
     wish->label = value_of(samples, section, keys[0], NULL);
     wish->scale = g_ascii_strcasecmp(scale, "log") == 0 ? AXIS_LOG
                   : g_ascii_strcasecmp(scale, "linear") == 0 ? AXIS_LINEAR : AXIS_AUTO;
-    if (range && !samples->error && look_range(range, &wish->range, &samples->error)) wish->range_key = keys[1];
+    if (!range || samples->error) return;
+    g_auto(GStrv) ranges = look_ranges(range);
+    if (strcmp(*ranges, "auto") != 0 && look_range(*ranges, &wish->range, &samples->error)) wish->range_key = keys[1];
 }
 
 /* Reads the keys that choose the roles and the look of the figure. */
@@ -177,6 +179,20 @@ static void read_look(PlotAsk *ask, Samples *samples, const char *section)
     if (size) (void)look_size(size, &ask->width, &ask->height, &samples->error);
     read_axis(&ask->x_axis, samples, section, (const char *[]){ "x-label", "x-range", "x-scale" });
     read_axis(&ask->y_axis, samples, section, (const char *[]){ "y-label", "y-range", "y-scale" });
+    const char *range = value_of(samples, section, "y-range", "");
+    g_auto(GStrv) ranges = look_ranges(range);
+    if (ranges[1]) ask->y_ranges = range;
+}
+
+/* Metrics with different units get the layout of the summary.  [plot summary] without `y` edits the summary itself. */
+static void choose_panels(PlotAsk *ask, const Samples *samples, const char *section)
+{
+    if ((ask->make != plot_sweep && ask->make != plot_variants) || ask->bars) return;
+    if (strcmp(ask->name, "summary") == 0 && !value_of(samples, section, "y", NULL) && plot_summary_applies(samples)) {
+        ask->y = "";
+        if (!value_of(samples, section, "x", NULL) && !ask->curves && !ask->panels && !ask->at) ask->x = "";
+    }
+    if (!*ask->y || plot_has_several_axes(ask)) ask->make = plot_summary;
 }
 
 static void add_asked(GPtrArray *requests, Samples *samples, const char *section)
@@ -199,6 +215,7 @@ static void add_asked(GPtrArray *requests, Samples *samples, const char *section
         return;
     }
     if (!choose_maker(ask, samples, section)) return;
+    choose_panels(ask, samples, section);
     g_autofree char *about = comment_above(samples->text, section);
     ask->about = g_intern_string(about);
     if (strcmp(title, "yes") == 0) ask->title = value_of(samples, "scenario", "title", "");

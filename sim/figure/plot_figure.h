@@ -30,6 +30,7 @@ struct PlotAsk {
     guint point;                /* 1 + the sweep point whose values the keys without a role get; 0: the default */
     const char *variants;       /* list of the variants to show; NULL: all */
     AxisWish x_axis, y_axis;
+    const char *y_ranges;       /* a range or "auto" for each metric, with commas; NULL: only that of y_axis */
     const char *marks;          /* NULL: "auto" */
     const PlotLine *lines;      /* further lines, the last one with the metric NULL; NULL: none */
     PlotSheet *above;           /* the figure continues this one; NULL: it is a new one */
@@ -50,7 +51,7 @@ struct PlotAsk {
 };
 
 /* In the comments below, x and y are ask->x and ask->y. */
-PlotMaker plot_summary;         /* draws delivery ratio, latency and cost in three panels */
+PlotMaker plot_summary;         /* draws a panel for each metric; y = "": delivery ratio, latency and cost */
 PlotMaker plot_sweep;           /* draws y against one key of [sweep] */
 PlotMaker plot_heat;            /* draws y over two keys of [sweep]; x = "KEY1, KEY2" */
 PlotMaker plot_variants;        /* draws y of each variant in its own row */

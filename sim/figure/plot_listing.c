@@ -26,7 +26,7 @@ static void list(Listing *listing, Selector *selects)
             g_ptr_array_insert(requests, (gint)listing->listed++, g_ptr_array_steal_index(requests, i));
 }
 
-static bool shows_means(const PlotAsk *ask)
+bool plot_shows_means(const PlotAsk *ask)
 {
     return ask->make == plot_sweep || ask->make == plot_variants || ask->make == plot_sections ||
            ask->make == plot_heat;
@@ -37,7 +37,7 @@ static bool is_informative(Samples *samples, const PlotAsk *ask)
 {
     bool compares = samples->variants->len * samples->points->len > 1;
     bool has_parts = ask->curves || ask->make == plot_sections || strchr(ask->y, ',');
-    return !shows_means(ask) || !compares || has_parts || plot_metric_varies(samples, ask->y);
+    return !plot_shows_means(ask) || !compares || has_parts || plot_metric_varies(samples, ask->y);
 }
 
 static bool is_summary(Samples *samples, const PlotAsk *ask)
@@ -63,7 +63,7 @@ static bool has_several_dimensions(const Samples *samples)
  * points that the summary leaves out. */
 static bool adds_to_summary(Samples *samples, const PlotAsk *ask)
 {
-    if (!shows_means(ask) || ask->alternative || !is_informative(samples, ask))
+    if (!plot_shows_means(ask) || ask->alternative || !is_informative(samples, ask))
         return false;
     if (plot_summary_shows(samples, ask->y) && !ask->curves && ask->make != plot_sections)
         return has_several_dimensions(samples);

@@ -56,7 +56,7 @@ static void add_remark(GString *text, const GPtrArray *pictures, const PlotRoles
 }
 
 /* Returns sentences on what a reader cannot see in the pictures.  Free the text. */
-static char *remarks_of(const GPtrArray *pictures, const PlotRoles *roles, SpreadShade shade)
+static char *remarks_of(const GPtrArray *pictures, const PlotRoles *roles)
 {
     bool source_down = false, differ = false;
     Extent sent = EXTENT_EMPTY;
@@ -70,11 +70,6 @@ static char *remarks_of(const GPtrArray *pictures, const PlotRoles *roles, Sprea
     if (source_down) g_string_append(text, " The source is down in this run, so nothing is published.");
     add_remark(text, pictures, roles, is_partitioned, "The network is partitioned at this time");
     add_remark(text, pictures, roles, is_paused, "Some nodes are paused at this time");
-    if (shade != SPREAD_DEGREE) {
-        add_remark(text, pictures, roles, has_partial_mean, "The mean covers only publications sent during the failure");
-        add_remark(text, pictures, roles, is_atypical,
-                   "This publication is not representative: its delivery ratio is far from the mean");
-    }
     if (differ && sent.most > sent.least) {
         g_autofree char *first = measure_duration(sent.least), *last = measure_duration(sent.most);
         g_string_append_printf(text, " The panels show different moments, from %s to %s, because their runs did not "
@@ -132,7 +127,7 @@ PlotSheet *plot_overlay(Samples *samples, const PlotAsk *ask)
                                    paint_of_variant(samples, plot_cell(roles, i)->variant) };
     }
     const Picture *shown = first_published(pictures);
-    g_autofree char *where = plot_roles_heading(roles), *remarks = remarks_of(pictures, roles, order.shade);
+    g_autofree char *where = plot_roles_heading(roles), *remarks = remarks_of(pictures, roles);
     g_autoptr(GString) key = g_string_new("");
     add_subject(key, samples, shown, order.shade);
     g_string_append_printf(key, "%s%s.", *where ? "; " : "", where);
@@ -146,6 +141,11 @@ PlotSheet *plot_overlay(Samples *samples, const PlotAsk *ask)
     g_autofree char *below = g_strconcat(roles->omitted->str, remarks, NULL);
     bottom = spread_remark(canvas, below, order.width, bottom);
     g_string_append(key, remarks);
+    if (order.shade != SPREAD_DEGREE) {
+        add_remark(key, pictures, roles, has_partial_mean, "The mean covers only publications sent during the failure");
+        add_remark(key, pictures, roles, is_atypical,
+                   "This publication is not representative: its delivery ratio is far from the mean");
+    }
     if (shown && order.shade != SPREAD_DEGREE) add_choice(key, samples, roles, shown);
     PlotSheet *sheet = plot_caption_sheet(canvas, samples, ask, key->str, width, bottom * CANVAS_MM);
     sheet->is_map = is_map;

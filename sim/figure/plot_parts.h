@@ -24,6 +24,7 @@ void plot_choice_default(GPtrArray *requests, Samples *samples);
 
 /* Adds the figure `summary` if the scenario has publications.  An earlier request keeps this name. */
 void plot_choice_summary(GPtrArray *requests, const Samples *samples);
+bool plot_summary_applies(const Samples *samples);
 bool plot_summary_shows(const Samples *samples, const char *metric);
 
 /* Sorts the default figures, and marks those that are not listed. */
@@ -45,7 +46,13 @@ void plot_choice_tune(GPtrArray *requests, Samples *samples);
 /* Sets the ends of an axis that covers the `times` that have data. */
 void plot_time_ends(const Extent *times, double *first, double *last);
 
-/* Makes the sheet of a figure.  Metrics with different units get a part each, below each other. */
+/* True for a figure of one metric, or of several with one unit, by variant, section or swept key. */
+bool plot_shows_means(const PlotAsk *ask);
+
+/* True if the metrics of a figure cannot share an axis. */
+bool plot_has_several_axes(const PlotAsk *ask);
+
+/* Makes the sheet of a figure.  Except for plot_summary(), each axis gets a part, below the previous one. */
 PlotMaker plot_parts;
 
 enum { PLOT_MOST_CURVES = 24, PLOT_MOST_PANELS = 24, PLOT_MOST_PARTS = 288, PLOT_MOST_SETTINGS = 12 };

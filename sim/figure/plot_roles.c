@@ -471,7 +471,8 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
         return NULL;
 
     g_autoptr(PlotRoles) roles = g_new(PlotRoles, 1);
-    *roles = (PlotRoles){ .cells = g_array_new(FALSE, FALSE, sizeof(PlotCell)),
+    *roles = (PlotRoles){ .samples = samples,
+                          .cells = g_array_new(FALSE, FALSE, sizeof(PlotCell)),
                           .first = index_at(variants, 0),
                           .names = g_ptr_array_new_with_free_func(g_free),
                           .omitted = g_string_new(""),

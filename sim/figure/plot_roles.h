@@ -31,6 +31,7 @@ typedef struct {
 } PlotCell;
 
 typedef struct {
+    const Samples *samples;
     GArray *cells;           /* array of PlotCell, sorted by panel, curve and x */
     GPtrArray *names;        /* name of each curve (char *); "" if none is needed */
     GPtrArray *titles;       /* title of each panel (char *); "" if none is needed */

@@ -91,6 +91,16 @@ bool look_range(const char *text, LookRange *range, GError **error)
     return error_set(error, SIM_ERROR_RANGE, "'%s' is empty or too wide; write the smaller number first", text);
 }
 
+char **look_ranges(const char *text)
+{
+    /* The comma of "0 .. 1,000" does not begin another range. */
+    g_auto(GStrv) items = parse_list(text);
+    bool is_list = *items != NULL;
+    for (char **item = items; *item; item++)
+        is_list &= strstr(*item, "..") || strcmp(*item, "auto") == 0;
+    return is_list ? g_steal_pointer(&items) : g_strdupv((char *[]){ (char *)text, NULL });
+}
+
 /* Reads a length in mm.  *unit is the length of the unit if the text has none; it is set if the text has one. */
 static bool read_length(const char *text, double *unit, double *length)
 {

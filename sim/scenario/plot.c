@@ -37,9 +37,11 @@ const Param plot_params[] = {
       "reference lines: auto (failures, the deadline, goals of [expect], limits), no, or labels with values, as in "
       "'auto, goal 400 ms'; a label that ends with 'at' marks the x axis", NULL },
     { "x-label", PARAM_TEXT, FIELD(x_label), "", 0, 0, "label of the x axis", NULL },
-    { "y-label", PARAM_TEXT, FIELD(y_label), "", 0, 0, "label of the y axis, printed above it", NULL },
+    { "y-label", PARAM_TEXT, FIELD(y_label), "", 0, 0,
+      "label of the y axis, printed above it; for metrics with different units, a label or auto for each", NULL },
     { "x-range", PARAM_TEXT, FIELD(x_range), "", 0, 0, "range of the x axis, such as 0 ms .. 500 ms", NULL },
-    { "y-range", PARAM_TEXT, FIELD(y_range), "", 0, 0, "range of the y axis, such as 90 % .. 100 %", NULL },
+    { "y-range", PARAM_TEXT, FIELD(y_range), "", 0, 0,
+      "range of the y axis, such as 90 % .. 100 %; for metrics with different units, a range or auto for each", NULL },
     { "x-scale", PARAM_CHOICE, FIELD(x_scale), "auto", 0, 0, "scale of the x axis", "auto|linear|log" },
     { "y-scale", PARAM_CHOICE, FIELD(y_scale), "auto", 0, 0, "scale of the y axis", "auto|linear|log" },
     { "size", PARAM_TEXT, FIELD(size), "", 0, 0,
@@ -209,12 +211,37 @@ static void check_range(const Keys *keys, const char *key, const char *scale)
         keys_fault(keys, key, "a logarithmic axis cannot show 0; start above 0, or remove '%s'", scale);
 }
 
-static void check_look(const Keys *keys, const Config *plot)
+/* `y-range` is one range, or has an entry for each metric. */
+static void check_y_ranges(const Keys *keys, const Config *plot, const char *name)
+{
+    enum { SUMMARY_METRICS = 3 };
+    g_auto(GStrv) ranges = look_ranges(plot->y_range ? plot->y_range : "");
+    if (!ranges[1]) {
+        check_range(keys, "y-range", "y-scale");
+        return;
+    }
+
+    bool bars;
+    g_auto(GStrv) names = look_metrics(plot->y ? plot->y : "", &bars);
+    guint count = !plot->y && g_strcmp0(name, "summary") == 0 ? SUMMARY_METRICS : MAX(g_strv_length(names), 1);
+    if (g_strv_length(ranges) != count)
+        keys_fault(keys, "y-range", "%u ranges for %u metric%s; write one range, or a range or auto for each metric",
+                   g_strv_length(ranges), count, count > 1 ? "s" : "");
+
+    for (char **text = ranges; *text; text++) {
+        g_autoptr(GError) error = NULL;
+        LookRange range;
+        if (strcmp(*text, "auto") != 0 && !look_range(*text, &range, &error))
+            keys_fault(keys, "y-range", "%s", error->message);
+    }
+}
+
+static void check_look(const Keys *keys, const Config *plot, const char *name)
 {
     g_autoptr(GError) error = NULL;
     double width, height;
     check_range(keys, "x-range", "x-scale");
-    check_range(keys, "y-range", "y-scale");
+    check_y_ranges(keys, plot, name);
     if (plot->size && !look_size(plot->size, &width, &height, &error)) keys_fault(keys, "size", "%s", error->message);
     g_clear_error(&error);
     bool automatic;
@@ -233,7 +260,7 @@ void plot_check(const Section *section, const Plan *plan, Faults *faults)
     check_part(keys, &plot, plan);
     check_roles(keys, &plot, plan);
     check_useless(keys, &plot);
-    check_look(keys, &plot);
+    check_look(keys, &plot, section->name);
     if (plot.format) check_choice(keys, "format", plot.format, formats);
     params_clear(plot_params, &plot);
     keys_free(keys);

@@ -55,7 +55,7 @@ void frame_fill(PlotSheet *sheet, const FrameBox *box, uint32_t rgb);
 void frame_ring(PlotSheet *sheet, double x, double y); /* a black ring around a mark */
 
 void frame_line(PlotSheet *sheet, double x0, double y0, double x1, double y1, int colour);
-void frame_mark(PlotSheet *sheet, double x, double y, int look);
+void frame_mark(PlotSheet *sheet, double x, double y, int look); /* FRAME_SOFT: a hollow circle */
 
 /* Writes the heading of the figure: `left` and `right` in one line if they fit.  Returns the height below them. */
 double frame_head(PlotSheet *sheet, const char *left, const char *right);
@@ -104,7 +104,11 @@ typedef struct {
     int look;
     double end;  /* height at which the curve ends */
     guint panel; /* in which it ends, from 0 */
+    bool hollow; /* the entry of a legend explains hollow marks */
 } FrameName;
+
+/* The width of a legend with line samples in one line, and of the gap after it. */
+double frame_legend_width(const GArray *names);
 
 /* Writes the names (an array of FrameName) as a legend from `top` downwards, and returns its height. */
 double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool lines, bool marks);

@@ -29,12 +29,18 @@ static double widest_of(const GArray *names)
     return widest;
 }
 
+double frame_legend_width(const GArray *names)
+{
+    double width = 0;
+    for (guint i = 0; i < names->len; i++)
+        width += SAMPLE + SAMPLE_GAP + frame_width(name_at(names, i)->text) + ENTRY_GAP;
+    return width;
+}
+
 double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool lines, bool marks)
 {
-    double room = sheet->width - 2 * FRAME_EDGE, sample = lines ? SAMPLE : MARK_SAMPLE, around = sample + SAMPLE_GAP,
-           all = -ENTRY_GAP;
-    for (guint i = 0; i < names->len; i++)
-        all += around + frame_width(name_at(names, i)->text) + ENTRY_GAP;
+    double room = sheet->width - 2 * FRAME_EDGE, sample = lines ? SAMPLE : MARK_SAMPLE, around = sample + SAMPLE_GAP;
+    double all = frame_legend_width(names) - names->len * (SAMPLE - sample) - ENTRY_GAP;
 
     /* Names that need several lines stand in columns. */
     double text = fmin(widest_of(names), room - around), x = 0, y = 0, high = 0;
@@ -51,7 +57,9 @@ double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool line
         high = fmax(high, frame_height(name->text, text) + ROW_GAP);
         x += width + ENTRY_GAP;
 
-        if (lines || name->look <= 0)
+        if (name->hollow)
+            frame_mark(sheet, left + sample - MARK_SAMPLE / 2, middle, FRAME_SOFT);
+        else if (lines || name->look <= 0)
             frame_line(sheet, left, middle, left + sample, middle, name->look);
         if (marks && name->look > 0)
             frame_mark(sheet, left + sample / 2, middle, name->look);

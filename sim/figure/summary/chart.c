@@ -1,24 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The values and the caption of the figure `summary`. */
+/* The values and axes of a figure with a panel for each metric. */
 #include "figure/summary/chart.h"
 
 #include "core/declared.h"
-#include "report/overload.h"
 #include "report/rounding.h"
-#include "report/summary/summary.h"
+#include "report/survivor_bias.h"
 
-enum {
-    MAX_ROWS = 48,  /* more would not fit on a page */
-    MAX_NAMED = 8,  /* a footnote names so many cells, and counts the others */
-    LOG_RATIO = 20, /* on a linear axis, means that differ by more would hide the smaller ones */
-};
+enum { MAX_ROWS = 48 }; /* more would not fit on a page */
 
 static void chart_clear(SummaryChart *chart)
 {
     g_clear_pointer(&chart->roles, plot_roles_free);
     g_clear_pointer(&chart->sheet, plot_sheet_free);
-    for (int p = 0; p < SUMMARY_PANELS; p++)
+    g_array_unref(chart->x_guides);
+    for (guint p = 0; p < chart->panel_count; p++) {
         g_free(chart->panels[p].values);
+        g_array_unref(chart->panels[p].guides);
+    }
+    g_free(chart->panels);
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(SummaryChart, chart_clear)
 
@@ -32,25 +31,30 @@ static int first_varying_key(const Samples *samples)
     return -1;
 }
 
-/* Selects all variants along the first swept key, with the other keys at their last values. */
-static bool select_cells(SummaryChart *chart)
+/* Without `x`, selects the first swept key, with the other keys at their last values. */
+static bool select_cells(SummaryChart *chart, const char *metric)
 {
     Samples *samples = chart->samples;
-    chart->key = first_varying_key(samples);
+    bool is_default = !*chart->ask->x;
+    chart->key = is_default ? first_varying_key(samples) : sweep_find(samples, chart->ask->x);
     bool swept = chart->key >= 0;
     chart->has_curves = swept && !plot_key_is_names(sweep_key(samples, (guint)chart->key));
 
     RoleRules rules = { .x = { swept ? (guint)chart->key : 0 },
                         .x_count = swept,
                         .x_names_rows = swept && !chart->has_curves,
-                        .fix_others = true,
+                        .all = swept && !is_default,
+                        .fix_others = is_default,
+                        .all_nodes = true,
+                        .metric = is_default ? NULL : metric,
                         .most_curves = chart->has_curves ? PLOT_MOST_CURVES : MAX_ROWS,
-                        .most_panels = MAX_ROWS,
-                        .most_parts = MAX_ROWS };
-    PlotAsk at_last_point = *chart->ask;
-    at_last_point.point = samples->points->len;
+                        .most_panels = chart->has_curves ? PLOT_MOST_PANELS : MAX_ROWS,
+                        .most_parts = chart->has_curves ? PLOT_MOST_PARTS : MAX_ROWS };
+    PlotAsk ask = *chart->ask;
+    if (is_default)
+        ask.point = samples->points->len;
 
-    chart->roles = plot_roles(samples, &at_last_point, &rules);
+    chart->roles = plot_roles(samples, &ask, &rules);
     return chart->roles != NULL;
 }
 
@@ -64,24 +68,21 @@ static const char *cost_metric(const Samples *samples)
     return costs[0];
 }
 
-static const char *metric_of_panel(const Samples *samples, int panel)
+static char **default_metrics(const Samples *samples)
 {
-    const char *const metrics[SUMMARY_PANELS] = { "delivery_ratio", "latency_p99_ms", cost_metric(samples) };
-    return metrics[panel];
+    return g_strdupv((char *[]){ "delivery_ratio", "latency_p99_ms", (char *)cost_metric(samples), NULL });
 }
 
 bool plot_summary_shows(const Samples *samples, const char *metric)
 {
-    for (int p = 0; p < SUMMARY_PANELS; p++)
-        if (g_str_equal(metric, metric_of_panel(samples, p)))
-            return true;
-    return false;
+    g_auto(GStrv) shown = default_metrics(samples);
+    return plot_has(shown, metric);
 }
 
 static Estimate mean_of(const SummaryChart *chart, guint i, const char *metric)
 {
     const PlotCell *cell = plot_cell(chart->roles, i);
-    return samples_reported(chart->samples, cell->variant, cell->point, metric);
+    return samples_reported(chart->samples, cell->variant, cell->point, plot_cell_name(cell, metric));
 }
 
 static PanelValue read_value(const SummaryChart *chart, const SummaryPanel *panel, guint i)
@@ -96,13 +97,16 @@ static PanelValue read_value(const SummaryChart *chart, const SummaryPanel *pane
 
     /* An interval around equal runs would suggest that they differ. */
     bool has_interval = isfinite(mean.low) && isfinite(mean.high) && mean.least < mean.most;
-    value.low = has_interval ? fmax(mean.low * factor, 0) : value.mean;
+    value.low = has_interval ? fmax(mean.low * factor, mean.least < 0 ? -INFINITY : 0) : value.mean;
     value.high = has_interval ? mean.high * factor : value.mean;
-    if (panel->axis.is_share)
+    if (panel->axis.is_share && mean.most <= 1)
         value.high = fmin(value.high, 100);
 
     const MetricCases *cases = metric_cases(measure_find(panel->metric));
-    value.hollow = cases && mean_of(chart, i, cases->share).value < cases->enough - 1e-12;
+    const PlotCell *cell = plot_cell(chart->roles, i);
+    int share = caveat_share(chart->samples, plot_cell_name(cell, panel->metric));
+    if (cases && share >= 0)
+        value.hollow = samples_mean(chart->samples, cell->variant, cell->point, (guint)share).value < cases->enough - 1e-12;
     return value;
 }
 
@@ -116,7 +120,13 @@ static void fit_axis(const SummaryChart *chart, SummaryPanel *panel)
         extent_add(&intervals, panel->values[i].high);
     }
 
-    bool logarithmic = !panel->axis.is_share && means.least > 0 && means.most > LOG_RATIO * means.least;
+    marks_add(panel->guides, chart->samples, chart->ask, panel->metric, &panel->axis, !chart->has_curves);
+    if (!panel->axis.wish.range_key)
+        marks_extend(panel->guides, &panel->axis, !chart->has_curves, &intervals);
+
+    const AxisWish *wish = &panel->axis.wish;
+    bool far_apart = !panel->axis.is_share && means.most > VIEW_LOG_SCALE_RATIO * means.least && !wish->range_key;
+    bool logarithmic = means.least > 0 && (wish->scale == AXIS_AUTO ? far_apart : wish->scale == AXIS_LOG);
     if (logarithmic && intervals.least < means.least / 2) {
         intervals.least = intervals.least_positive = means.least / 2;
         plot_sheet_explain(chart->sheet, "An interval that reaches the end of a logarithmic axis extends beyond it.");
@@ -126,172 +136,182 @@ static void fit_axis(const SummaryChart *chart, SummaryPanel *panel)
         axis_fit_marks(&panel->axis, &means, &intervals, logarithmic, chart->sheet, chart->samples);
     else /* there is no difference to magnify */
         axis_fit(&panel->axis, &intervals, false, chart->sheet, chart->samples);
-    if (panel->axis.log)
-        plot_sheet_explain(chart->sheet, "The %s axis is logarithmic.",
-                           panel == &chart->panels[PANEL_LATENCY] ? "latency" : "cost");
 }
 
-static void read_panel(const SummaryChart *chart, SummaryPanel *panel, const char *metric)
+static bool has_unit(const char *metric, Unit unit)
 {
+    PlotAxis axis = axis_of_metric(metric, 1, &(AxisWish){ 0 });
+    return unit != UNIT_NONE && !isnan(axis_value(&axis, 1, unit));
+}
+
+/* A single range with a unit applies to the panels with this unit, and the scale to all but percentages.  The values
+ * of rows are on the horizontal axis, so `x-range` and `x-scale` apply to them too. */
+static AxisWish wish_of_panel(const SummaryChart *chart, guint index)
+{
+    const PlotAsk *ask = chart->ask;
+    const char *metric = chart->panels[index].metric;
+    AxisWish wish = view_y_wish(ask, index, chart->panel_count);
+
+    const AxisWish *scaled = ask->y_axis.scale || chart->has_curves ? &ask->y_axis : &ask->x_axis;
+    wish.scale = measure_is_share(metric) ? AXIS_AUTO : scaled->scale;
+    if (ask->y_ranges)
+        return wish;
+
+    const AxisWish *single = ask->y_axis.range_key || chart->has_curves ? &ask->y_axis : &ask->x_axis;
+    bool by_unit = false;
+    for (guint p = 0; p < chart->panel_count; p++)
+        by_unit |= has_unit(chart->panels[p].metric, single->range.unit);
+
+    bool applies = by_unit ? has_unit(metric, single->range.unit) : index == 0;
+    wish.range_key = applies ? single->range_key : NULL;
+    wish.range = single->range;
+    return wish;
+}
+
+static const char *hollow_meaning(const char *metric)
+{
+    const MetricCases *cases = metric_cases(measure_find(metric));
+    g_autofree char *share = measure_label(cases->share);
+    g_autofree char *text = g_strdup_printf("%s below %.0f\u00a0%%", share, 100 * cases->enough);
+    return g_intern_string(text);
+}
+
+static void read_panel(const SummaryChart *chart, guint index)
+{
+    SummaryPanel *panel = &chart->panels[index];
     guint cells = chart->roles->cells->len;
     Extent means = EXTENT_EMPTY;
     for (guint i = 0; i < cells; i++)
-        extent_add(&means, mean_of(chart, i, metric).value);
+        extent_add(&means, mean_of(chart, i, panel->metric).value);
 
-    double typical = measure_typical(metric, means.least_positive, means.most);
-    panel->metric = metric;
-    if (measure_is_share(metric))
-        panel->axis = view_metric_axis(chart->samples, chart->ask, metric, typical, &chart->ask->y_axis);
+    double typical = measure_typical(panel->metric, means.least_positive, means.most);
+    AxisWish wish = wish_of_panel(chart, index);
+    if (measure_is_share(panel->metric))
+        panel->axis = view_metric_axis(chart->samples, chart->ask, panel->metric, typical, &wish);
     else
-        panel->axis = axis_of_metric(metric, typical, &chart->ask->y_axis);
+        panel->axis = axis_of_metric(panel->metric, typical, &wish);
 
     panel->values = g_new(PanelValue, cells);
-    for (guint i = 0; i < cells; i++)
+    for (guint i = 0; i < cells; i++) {
         panel->values[i] = read_value(chart, panel, i);
+        if (panel->values[i].hollow)
+            panel->hollow_means = hollow_meaning(panel->metric);
+    }
     fit_axis(chart, panel);
+}
+
+/* ---- the x axis and the reference lines ---- */
+
+/* True if all swept keys have the same value at each point, such as the arity of a tree and the degree of a mesh. */
+static bool keys_are_equal(const Samples *samples)
+{
+    for (guint p = 0; p < samples->points->len; p++)
+        for (guint k = 1; k < samples->keys->len; k++)
+            if (!g_str_equal(sweep_value(samples, p, k)->mark, sweep_value(samples, p, 0)->mark))
+                return false;
+    return samples->keys->len > 1;
+}
+
+/* Names all swept keys on the axis, so that no heading has to list the values of the others. */
+static void name_all_keys(SummaryChart *chart)
+{
+    g_autoptr(GString) noun = g_string_new("");
+    for (guint k = 0; k < chart->samples->keys->len; k++)
+        g_string_append_printf(noun, "%s%s", k ? " / " : "", sweep_key(chart->samples, k)->heading);
+    axis_rename(&chart->x, noun->str);
+    *chart->roles->where = '\0';
 }
 
 static void set_x_axis(SummaryChart *chart)
 {
     const SweepKey *key = sweep_key(chart->samples, (guint)chart->key);
+    chart->x = axis_of_key(key, &chart->ask->x_axis);
+    if (keys_are_equal(chart->samples))
+        name_all_keys(chart);
+
     Extent places = EXTENT_EMPTY;
     for (guint i = 0; i < key->count; i++)
-        extent_add(&places, key->values[i].at);
-
-    chart->x = axis_of_key(key, &chart->ask->x_axis);
+        extent_add(&places, key->values[i].at * chart->x.scale.factor);
     axis_fit_key(&chart->x, &places, chart->sheet, chart->samples);
 }
 
-/* ---- caption and footnotes ---- */
+/* The x axis gets the lines of the scenario that no panel has taken. */
+static void finish_guides(SummaryChart *chart)
+{
+    PlotAsk part = *chart->ask;
+    part.stacked = true;
+
+    g_autoptr(GArray) all = marks_new();
+    for (SummaryPanel *panel = chart->panels; panel < chart->panels + chart->panel_count; panel++) {
+        g_array_append_vals(all, panel->guides->data, panel->guides->len);
+        marks_finish(panel->guides, &part, &panel->axis, &panel->axis, chart->sheet);
+    }
+
+    guint taken = all->len;
+    if (chart->has_curves)
+        marks_add(all, chart->samples, chart->ask, "", &chart->x, true);
+    for (guint i = taken; i < all->len; i++)
+        g_array_append_val(chart->x_guides, g_array_index(all, FrameGuide, i));
+    marks_finish(chart->x_guides, &part, &chart->x, NULL, chart->sheet);
+    marks_warn_unused(all, chart->ask, chart->sheet);
+}
+
+/* ---- the whole figure ---- */
 
 /* "size: 1 MB" alone would not tell a reader that other sizes were simulated. */
 static void mention_other_points(const SummaryChart *chart)
 {
     guint points = chart->samples->points->len;
     guint selected = chart->key >= 0 ? sweep_key(chart->samples, (guint)chart->key)->count : points;
-    if (selected == points)
+    if (*chart->ask->x || selected == points)
         return;
 
     g_autofree char *fixed = chart->roles->where;
     chart->roles->where = g_strdup_printf("%s (only %u of the %u sweep points are shown)", fixed, selected, points);
 }
 
-static void describe(const SummaryChart *chart)
-{
-    const SummaryPanel *panels = chart->panels;
-    const char *key = chart->key >= 0 ? sweep_key(chart->samples, (guint)chart->key)->heading : NULL;
-    g_autoptr(GString) what = g_string_new(NULL);
-    g_string_printf(what, "%s, 99th-percentile latency and %s", panels[PANEL_DELIVERY].axis.noun,
-                    panels[PANEL_COST].axis.noun);
-    if (!chart->has_curves && chart->samples->variants->len > 1)
-        g_string_append(what, key ? " for each variant and sweep point" : " for each variant");
-
-    view_describe(chart->sheet, what->str, chart->has_curves ? key : NULL, chart->roles, NULL);
-}
-
-/* Adds a sentence both below the figure and to its caption. */
-static void add_footnote(const SummaryChart *chart, const char *sentence)
-{
-    plot_sheet_remark(chart->sheet, "%s", sentence);
-    plot_sheet_explain(chart->sheet, "%s", sentence);
-}
-
-typedef bool CellTest(const Samples *samples, guint variant, guint point);
-
-static bool is_cut_off(const Samples *samples, guint variant, guint point)
-{
-    return samples_named(samples, variant, point, "latency_p99_ms").cut;
-}
-
-/* Appends a cell to a list such as "tree at size = 1 MB; mesh at size = 100 kB, 1 MB".  `previous` is NULL for the first. */
-static void append_cell(GString *list, const SummaryChart *chart, const PlotCell *cell, const PlotCell *previous)
-{
-    const Samples *samples = chart->samples;
-    const char *value = chart->key >= 0 ? sweep_value(samples, cell->point, (guint)chart->key)->mark : NULL;
-    if (value && previous && previous->variant == cell->variant) {
-        g_string_append_printf(list, ", %s", value);
-        return;
-    }
-
-    if (previous)
-        g_string_append(list, "; ");
-    if (samples->variants->len > 1)
-        g_string_append_printf(list, "%s%s", samples_label(samples, cell->variant), value ? " " : "");
-    if (value)
-        g_string_append_printf(list, "at %s = %s", sweep_key(samples, (guint)chart->key)->heading, value);
-}
-
-/* Adds a footnote if the test applies to any cell.  It names these cells, unless they are all. */
-static void add_caveat(const SummaryChart *chart, CellTest *applies, const char *caveat)
-{
-    g_autoptr(GString) list = g_string_new("");
-    const PlotCell *previous = NULL;
-    guint count = 0;
-    for (guint i = 0; i < chart->roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(chart->roles, i);
-        if (!applies(chart->samples, cell->variant, cell->point) || ++count > MAX_NAMED)
-            continue;
-
-        append_cell(list, chart, cell, previous);
-        previous = cell;
-    }
-    if (!count)
-        return;
-
-    if (count > MAX_NAMED)
-        g_string_append_printf(list, "; and %u more", count - MAX_NAMED);
-    bool is_general = count == chart->roles->cells->len;
-    g_autofree char *sentence =
-        is_general ? g_strdup_printf("%s.", caveat) : g_strdup_printf("%s (%s).", caveat, list->str);
-    add_footnote(chart, sentence);
-}
-
-static void explain_marks(const SummaryChart *chart)
-{
-    bool hollow = false;
-    bool missing = false;
-    bool intervals = false;
-    for (int p = 0; p < SUMMARY_PANELS; p++)
-        for (guint i = 0; i < chart->roles->cells->len; i++) {
-            const PanelValue *value = &chart->panels[p].values[i];
-            hollow |= value->hollow;
-            missing |= isnan(value->mean);
-            intervals |= value->low < value->high;
-        }
-
-    if (hollow)
-        add_footnote(chart, "Latency covers successful deliveries only; hollow marks indicate a delivery ratio below "
-                            "99\u00a0%.");
-    if (missing)
-        add_footnote(chart, "A mark is missing where no run has a value.");
-    add_caveat(chart, overload_of_row, "Overload makes the results depend on the run length");
-    add_caveat(chart, is_cut_off, "Runs ended early, so delivery ratio and latency are lower bounds");
-
-    const char *shape = chart->has_curves ? "bands" : "bars";
-    view_statistics(chart->sheet, chart->samples, chart->panels[PANEL_DELIVERY].metric, intervals ? shape : NULL);
-}
-
 PlotSheet *plot_summary(Samples *samples, const PlotAsk *ask)
 {
-    g_auto(SummaryChart) chart = { .samples = samples, .ask = ask };
-    if (!select_cells(&chart))
+    g_auto(SummaryChart) chart = { .samples = samples, .ask = ask, .x_guides = marks_new() };
+    g_auto(GStrv) shown = *ask->y ? parse_list(ask->y) : default_metrics(samples);
+    if ((*ask->y && !view_has_metrics(samples, ask)) || !select_cells(&chart, *shown))
         return NULL;
 
-    chart.sheet = plot_sheet_new("summary.gp", view_width(ask, true), 0, SUMMARY_DATA_HEADER);
-    for (int p = 0; p < SUMMARY_PANELS; p++)
-        read_panel(&chart, &chart.panels[p], metric_of_panel(samples, p));
+    chart.sheet = plot_sheet_new("summary.gp", view_width(ask, true), ask->height, SUMMARY_DATA_HEADER);
+    chart.panel_count = g_strv_length(shown);
+    chart.panels = g_new(SummaryPanel, chart.panel_count);
+    for (guint p = 0; p < chart.panel_count; p++)
+        chart.panels[p] = (SummaryPanel){ .metric = shown[p], .guides = marks_new() };
+    for (guint p = 0; p < chart.panel_count; p++)
+        read_panel(&chart, p);
     if (chart.has_curves)
         set_x_axis(&chart);
 
+    finish_guides(&chart);
     mention_other_points(&chart);
-    describe(&chart);
-    explain_marks(&chart);
+    summary_chart_describe(&chart);
     summary_chart_place(&chart);
     return g_steal_pointer(&chart.sheet);
 }
 
+bool plot_summary_applies(const Samples *samples)
+{
+    return !isnan(plot_metric_extent(samples, "delivery_ratio").most);
+}
+
 void plot_choice_summary(GPtrArray *requests, const Samples *samples)
 {
-    if (!isnan(plot_metric_extent(samples, metric_of_panel(samples, PANEL_DELIVERY)).most))
-        plot_choice_add(requests, "summary", plot_summary, "", "");
+    if (!plot_summary_applies(samples))
+        return;
+
+    bool is_edited = false;
+    for (guint i = 0; i < requests->len; i++) {
+        const PlotAsk *other = requests->pdata[i];
+        is_edited |= other->make == plot_summary && g_str_equal(other->name, "summary");
+    }
+
+    /* Documents may include the unedited figure as summary-2, so it is still written. */
+    PlotAsk *ask = plot_choice_add(requests, "summary", plot_summary, "", "");
+    ask->marks = "no";
+    ask->unlisted = is_edited;
 }

@@ -1,23 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The figure `summary`: delivery ratio, latency and cost in three panels.  chart.c reads the values and writes the
- * caption, layout.c places them, and plots/summary.gp draws them.
+/* A figure with a panel for each metric: the figure `summary`, and a [plot] of metrics with different units.  chart.c
+ * reads the values, caption.c describes them, layout.c places them, and plots/summary.gp draws them.
  *
- * A cell (PlotCell) is a variant at a sweep point. */
+ * A cell (PlotCell) is a variant at a sweep point.  A group consists of the cells with the same PlotCell.panel. */
 #pragma once
 #include "figure/view/view.h"
-
-enum { PANEL_DELIVERY, PANEL_LATENCY, PANEL_COST, SUMMARY_PANELS };
 
 typedef struct {
     double mean, low, high; /* in the unit of the axis; the mean is NaN if no run has a value */
     const char *text;       /* the mean, rounded as in the table of `banyan run` */
-    bool hollow;            /* the mean covers too few of the expected deliveries */
+    bool hollow;            /* the mean covers too few of the cases */
 } PanelValue;
 
 typedef struct {
     const char *metric;
     PlotAxis axis;
-    PanelValue *values; /* one for each cell of the roles */
+    PanelValue *values;       /* one for each cell of the roles */
+    GArray *guides;           /* the FrameGuide across `axis` */
+    const char *hollow_means; /* interned, such as "delivery ratio below 99 %"; NULL if no mark is hollow */
 } SummaryPanel;
 
 typedef struct {
@@ -28,10 +28,15 @@ typedef struct {
     int key;         /* index of the swept key that the figure shows; -1: none */
     bool has_curves; /* this key is on the axis `x`; otherwise each cell is a row */
     PlotAxis x;
-    SummaryPanel panels[SUMMARY_PANELS];
+    GArray *x_guides; /* the FrameGuide across `x` */
+    SummaryPanel *panels;
+    guint panel_count;
 } SummaryChart;
 
 #define SUMMARY_DATA_HEADER "name\tplace\tmean\tlow\thigh\thollow\trounded\tunit\tmetric\tvariant\tsweep point"
+
+/* Writes the caption into chart->sheet. */
+void summary_chart_describe(const SummaryChart *chart);
 
 /* Writes the data and the layout into chart->sheet. */
 void summary_chart_place(const SummaryChart *chart);

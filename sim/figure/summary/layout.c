@@ -1,13 +1,26 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Places the panels of the figure `summary`: side by side, or stacked in one column.  Lengths are in mm. */
+/* Places a panel for each metric: side by side, or stacked in one column.  Lengths are in mm. */
 #include "figure/summary/chart.h"
 
 #define CURVES_HEIGHT 35.0 /* of a panel with curves */
 #define STACKED_HEIGHT 28.0
-#define ROW_HEIGHT 5.5 /* of a row, if the page has room for it */
-#define GAP 2.5        /* between a panel and a text beside or above it */
+#define MIN_CURVES_HEIGHT 14.0
+#define MIN_PANEL_WIDTH 30.0 /* with its tick labels */
+#define ROW_HEIGHT 5.5       /* of a row, if the page has room for it */
+#define MIN_ROW_PADDING 0.4
+#define GAP 2.5 /* between a panel and a text beside or above it */
 
-static bool is_stacked(const SummaryChart *chart)
+enum { MAX_ACROSS = 3 };
+
+/* The panels of one line of the figure. */
+typedef struct {
+    guint first, end;           /* indices of SummaryChart.panels */
+    guint first_cell, end_cell; /* the cells that they show */
+    double height;              /* of each panel, without its texts */
+    bool has_x_title;
+} PanelLine;
+
+static bool is_narrow(const SummaryChart *chart)
 {
     return chart->sheet->width <= PLOT_ONE_COLUMN;
 }
@@ -19,7 +32,8 @@ static const char *name_of(const SummaryChart *chart, const PlotCell *cell)
 
 static int look_of(const SummaryChart *chart, const PlotCell *cell)
 {
-    Paint paint = paint_of_variant(chart->samples, cell->variant);
+    Paint paint = chart->has_curves ? plot_cell_paint(chart->samples, chart->roles, cell)
+ : paint_of_variant(chart->samples, cell->variant);
     return frame_look(chart->sheet, &paint, 0);
 }
 
@@ -32,16 +46,16 @@ static void write_value(const SummaryChart *chart, const SummaryPanel *panel, gu
     g_autofree char *point = sweep_label(chart->samples, cell->point, G_MAXUINT, G_MAXUINT);
 
     plot_sheet_row(chart->sheet, "snnnnnsssss", *name ? name : "-", place, value->mean, value->low, value->high,
-                   (double)value->hollow, value->text, panel->axis.scale.unit, panel->metric,
+                   (double)value->hollow, value->text, panel->axis.scale.unit, plot_cell_name(cell, panel->metric),
                    samples_variant(chart->samples, cell->variant), point);
 }
 
 /* Writes the title of a panel, and returns the height of the tallest title, so that all panels are aligned. */
-static double write_title(const SummaryChart *chart, const SummaryPanel *panel, const FrameBox *area)
+static double write_title(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel, const FrameBox *area)
 {
     double height =
         frame_text(chart->sheet, area->left, area->top, area->width, FRAME_LEFT, FRAME_INK, panel->axis.title);
-    for (int p = 0; p < SUMMARY_PANELS && !is_stacked(chart); p++)
+    for (guint p = line->first; p < line->end; p++)
         height = fmax(height, frame_height(chart->panels[p].axis.title, area->width));
     return height;
 }
@@ -52,27 +66,30 @@ static double widest_tick(const PlotAxis *axis, double length, bool horizontal)
     return axis_widest(ticks);
 }
 
+static void write_guides(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, const GArray *guides)
+{
+    for (guint i = 0; i < guides->len; i++)
+        frame_guide(sheet, box, axis, &g_array_index(guides, FrameGuide, i));
+}
+
 /* ---- curves ---- */
 
-/* Returns the index after the last cell of the curve that begins with cell `first`. */
-static guint curve_end(const PlotRoles *roles, guint first)
+/* Returns the index after the last cell of the group that has cell `first`. */
+static guint group_end(const PlotRoles *roles, guint first)
 {
     guint end = first;
-    while (end < roles->cells->len && plot_cell(roles, end)->curve == plot_cell(roles, first)->curve)
+    while (end < roles->cells->len && plot_cell(roles, end)->panel == plot_cell(roles, first)->panel)
         end++;
     return end;
 }
 
-static double write_legend(const SummaryChart *chart, double top)
+/* Returns the index after the last cell of the curve that begins with cell `first`. */
+static guint curve_end(const PlotRoles *roles, guint first)
 {
-    g_autoptr(GArray) names = g_array_new(FALSE, FALSE, sizeof(FrameName));
-    for (guint i = 0; i < chart->roles->cells->len; i = curve_end(chart->roles, i)) {
-        const PlotCell *cell = plot_cell(chart->roles, i);
-        FrameName name = { .text = name_of(chart, cell), .look = look_of(chart, cell) };
-        if (*name.text)
-            g_array_append_val(names, name);
-    }
-    return names->len ? frame_legend(chart->sheet, names, top, true, true) + GAP : 0;
+    guint end = first, limit = group_end(roles, first);
+    while (end < limit && plot_cell(roles, end)->curve == plot_cell(roles, first)->curve)
+        end++;
+    return end;
 }
 
 static void write_curve(const SummaryChart *chart, const SummaryPanel *panel, guint first)
@@ -89,19 +106,19 @@ static void write_curve(const SummaryChart *chart, const SummaryPanel *panel, gu
         else if (isnan(panel->values[i - 1].mean))
             g_string_append_c(chart->sheet->data, '\n'); /* interrupts the line */
         started = true;
-        write_value(chart, panel, i, sweep_value(chart->samples, cell->point, (guint)chart->key)->at);
+        write_value(chart, panel, i, sweep_value(chart->samples, cell->point, (guint)chart->key)->at * chart->x.scale.factor);
     }
 }
 
 /* Draws a panel with its texts into `area`, and returns the height that it needs. */
-static double place_curves(const SummaryChart *chart, const SummaryPanel *panel, const FrameBox *area)
+static double place_curves(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel, const FrameBox *area)
 {
     PlotSheet *sheet = chart->sheet;
-    FrameBox box = { .top = area->top + write_title(chart, panel, area) + GAP,
-                     .height = is_stacked(chart) ? STACKED_HEIGHT : CURVES_HEIGHT };
+    FrameBox box = { .top = area->top + write_title(chart, line, panel, area) + GAP,
+                     .height = line->height };
     double overhang = widest_tick(&chart->x, area->width, true) / 2;
     double margin = overhang;
-    for (int p = 0; p < SUMMARY_PANELS; p++)
+    for (guint p = 0; p < chart->panel_count; p++)
         margin = fmax(margin, widest_tick(&chart->panels[p].axis, box.height, false) + GAP / 2 + FRAME_EDGE);
     box.left = area->left + margin;
     box.width = area->width - margin - overhang;
@@ -112,14 +129,16 @@ static double place_curves(const SummaryChart *chart, const SummaryPanel *panel,
     frame_axis(sheet, 'y', &panel->axis, y_ticks);
     frame_x_ticks(sheet, &box, &chart->x, x_ticks);
     frame_y_ticks(sheet, &box, &panel->axis, y_ticks);
+    write_guides(sheet, &box, &panel->axis, panel->guides);
+    write_guides(sheet, &box, &chart->x, chart->x_guides);
 
     guint first_block = sheet->blocks + 1;
-    for (guint i = 0; i < chart->roles->cells->len; i = curve_end(chart->roles, i))
+    for (guint i = line->first_cell; i < line->end_cell; i = curve_end(chart->roles, i))
         write_curve(chart, panel, i);
     frame_panel(sheet, &box, first_block, sheet->blocks);
 
     double bottom = box.top + box.height + FRAME_TICKS;
-    if (!is_stacked(chart) || panel == &chart->panels[SUMMARY_PANELS - 1])
+    if (line->has_x_title)
         bottom +=
             frame_text(sheet, box.left + box.width / 2, bottom, box.width, FRAME_CENTER, FRAME_INK, chart->x.title);
     return bottom - area->top;
@@ -142,15 +161,13 @@ static double names_width(const SummaryChart *chart)
         widest = fmax(widest, frame_width(name_of(chart, plot_cell(chart->roles, i))));
         widest = fmax(widest, frame_width(heading_above(chart->roles, i)));
     }
-    return fmin(widest, chart->sheet->width * (is_stacked(chart) ? 0.42 : 0.25));
+    return fmin(widest, chart->sheet->width * (is_narrow(chart) ? 0.42 : 0.25));
 }
 
-/* Sets the distance from the top of a panel to the middle of each row, and returns the height of the panel. */
-static double measure_rows(const SummaryChart *chart, double *middles)
+/* Returns the height of a panel.  Sets the distance from its top to the middle of each row, unless `middles` is NULL. */
+static double measure_rows(const SummaryChart *chart, double padding, double *middles)
 {
-    enum { SPACIOUS = 6 }; /* more rows stand closer, so that three stacked panels fit on a page */
     const PlotRoles *roles = chart->roles;
-    double padding = roles->cells->len <= SPACIOUS ? ROW_HEIGHT - FRAME_LINE : 0.4;
     double room = names_width(chart);
 
     double height = 0;
@@ -158,7 +175,8 @@ static double measure_rows(const SummaryChart *chart, double *middles)
         double row = fmax(frame_height(name_of(chart, plot_cell(roles, i)), room), FRAME_LINE) + padding;
         if (*heading_above(roles, i))
             height += frame_height(heading_above(roles, i), room) + FRAME_EDGE;
-        middles[i] = height + row / 2;
+        if (middles)
+            middles[i] = height + row / 2;
         height += row;
     }
     return height;
@@ -182,28 +200,30 @@ static void write_names(const SummaryChart *chart, double top, const double *mid
 static double numbers_width(const SummaryChart *chart)
 {
     double widest = 0;
-    for (int p = 0; p < SUMMARY_PANELS; p++)
+    for (guint p = 0; p < chart->panel_count; p++)
         for (guint i = 0; i < chart->roles->cells->len; i++)
             widest = fmax(widest, frame_width(chart->panels[p].values[i].text));
     return widest;
 }
 
 /* Like place_curves(), with a row for each cell. */
-static double place_rows(const SummaryChart *chart, const SummaryPanel *panel, const FrameBox *area)
+static double place_rows(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel, const FrameBox *area)
 {
     PlotSheet *sheet = chart->sheet;
     g_autofree double *middles = g_new0(double, chart->roles->cells->len);
+    double padding = (line->height - measure_rows(chart, 0, NULL)) / chart->roles->cells->len;
     FrameBox box = { .left = area->left,
-                     .top = area->top + write_title(chart, panel, area) + GAP / 2,
+                     .top = area->top + write_title(chart, line, panel, area) + GAP / 2,
                      .width = area->width - numbers_width(chart) - GAP,
-                     .height = measure_rows(chart, middles) };
-    if (is_stacked(chart) || panel == chart->panels)
+                     .height = measure_rows(chart, padding, middles) };
+    if (panel == &chart->panels[line->first])
         write_names(chart, box.top, middles);
 
     g_autoptr(GArray) ticks = axis_ticks(&panel->axis, box.width, true);
     frame_axis(sheet, 'x', &panel->axis, ticks);
     frame_axis(sheet, 'y', &(PlotAxis){ .high = box.height }, NULL);
     frame_x_ticks(sheet, &box, &panel->axis, ticks);
+    write_guides(sheet, &box, &panel->axis, panel->guides);
 
     guint first_block = sheet->blocks + 1;
     for (guint i = 0; i < chart->roles->cells->len; i++) {
@@ -219,24 +239,154 @@ static double place_rows(const SummaryChart *chart, const SummaryPanel *panel, c
     return box.top + box.height + FRAME_TICKS - area->top;
 }
 
-/* ---- the whole figure ---- */
+/* ---- the legend ---- */
 
-/* Writes what stands above the panels, and returns the area of the first panel, without a height. */
-static FrameBox write_head(const SummaryChart *chart, double gap)
+/* Adds an entry unless the legend has it.  Its text is interned. */
+static void add_entry(GArray *entries, FrameName entry)
 {
-    g_autofree char *heading = plot_roles_heading(chart->roles);
-    FrameBox area = { .left = FRAME_EDGE, .top = frame_head(chart->sheet, heading, "") + (*heading ? GAP / 2 : 0) };
-    if (chart->has_curves) {
-        area.top += write_legend(chart, area.top);
-    } else {
-        double overhang = widest_tick(&chart->panels[PANEL_DELIVERY].axis, chart->sheet->width, true) / 2;
-        area.left += fmax(names_width(chart) + GAP, overhang);
+    for (guint i = 0; i < entries->len; i++)
+        if (g_array_index(entries, FrameName, i).text == entry.text)
+            return;
+    g_array_append_val(entries, entry);
+}
+
+static void add_guide_entries(GArray *entries, const GArray *guides)
+{
+    for (guint i = 0; i < guides->len; i++) {
+        const FrameGuide *guide = &g_array_index(guides, FrameGuide, i);
+        add_entry(entries, (FrameName){ .text = guide->text, .look = guide->floor ? FRAME_SOFT : FRAME_DASHED });
+    }
+}
+
+/* Names the panel too if hollow marks mean something else in another. */
+static void add_hollow_entry(GArray *entries, const SummaryChart *chart, const SummaryPanel *panel)
+{
+    bool differs = false;
+    for (guint p = 0; p < chart->panel_count; p++)
+        differs |= chart->panels[p].hollow_means && chart->panels[p].hollow_means != panel->hollow_means;
+
+    g_autofree char *text = differs ? g_strdup_printf("hollow: %s (%s)", panel->hollow_means, panel->axis.noun)
+                                    : g_strconcat("hollow: ", panel->hollow_means, NULL);
+    add_entry(entries, (FrameName){ .text = g_intern_string(text), .look = FRAME_SOFT, .hollow = true });
+}
+
+static double write_legend(const SummaryChart *chart, double top)
+{
+    g_autoptr(GArray) entries = g_array_new(FALSE, FALSE, sizeof(FrameName));
+    g_autoptr(GHashTable) named = g_hash_table_new(NULL, NULL);
+    for (guint i = 0; chart->has_curves && i < chart->roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(chart->roles, i);
+        if (*name_of(chart, cell) && g_hash_table_add(named, GUINT_TO_POINTER(cell->curve)))
+            g_array_append_vals(entries, &(FrameName){ .text = name_of(chart, cell), .look = look_of(chart, cell) }, 1);
     }
 
-    area.width = chart->sheet->width - FRAME_EDGE - area.left;
-    if (!is_stacked(chart))
-        area.width = (area.width + gap) / SUMMARY_PANELS - gap;
-    return area;
+    g_autoptr(GArray) symbols = g_array_new(FALSE, FALSE, sizeof(FrameName));
+    add_guide_entries(symbols, chart->x_guides);
+    for (guint p = 0; p < chart->panel_count; p++)
+        add_guide_entries(symbols, chart->panels[p].guides);
+    for (guint p = 0; p < chart->panel_count; p++)
+        if (chart->panels[p].hollow_means)
+            add_hollow_entry(symbols, chart, &chart->panels[p]);
+
+    /* In a legend of several lines, the long texts of the symbols would widen the columns of all names. */
+    if (frame_legend_width(entries) + frame_legend_width(symbols) <= chart->sheet->width - 2 * FRAME_EDGE) {
+        g_array_append_vals(entries, symbols->data, symbols->len);
+        g_array_set_size(symbols, 0);
+    }
+
+    double height = frame_legend(chart->sheet, entries, top, true, true);
+    height += frame_legend(chart->sheet, symbols, top + height, true, true);
+    return height > 0 ? height + GAP : 0;
+}
+
+/* ---- the whole figure ---- */
+
+/* Where the first panel of a line begins. */
+static double left_margin(const SummaryChart *chart)
+{
+    if (chart->has_curves)
+        return FRAME_EDGE;
+
+    double overhang = widest_tick(&chart->panels->axis, chart->sheet->width, true) / 2;
+    return FRAME_EDGE + fmax(names_width(chart) + GAP, overhang);
+}
+
+static guint panels_across(const SummaryChart *chart)
+{
+    double fitting = floor((chart->sheet->width - left_margin(chart)) / MIN_PANEL_WIDTH);
+    return is_narrow(chart) ? 1 : grid_across(chart->panel_count, fmin(fitting, MAX_ACROSS));
+}
+
+/* Draws a line of panels from `top` downwards, and returns its height. */
+static double place_line(const SummaryChart *chart, const PanelLine *line, double top)
+{
+    double gap = chart->has_curves ? GAP : 2 * GAP;
+    FrameBox area = { .left = left_margin(chart), .top = top };
+    area.width = (chart->sheet->width - FRAME_EDGE - area.left + gap) / panels_across(chart) - gap;
+
+    double height = 0;
+    for (guint p = line->first; p < line->end; p++) {
+        height = fmax(height, (chart->has_curves ? place_curves : place_rows)(chart, line, &chart->panels[p], &area));
+        area.left += area.width + gap;
+    }
+    return height;
+}
+
+/* Writes what stands above the panels, and returns where it ends. */
+static double write_head(const SummaryChart *chart)
+{
+    const char *label = chart->has_curves ? NULL : chart->ask->x_axis.label;
+    g_autofree char *heading = label ? g_strdup(label) : plot_roles_heading(chart->roles);
+    double top = frame_head(chart->sheet, heading, label ? chart->roles->where : "") + (*heading ? GAP / 2 : 0);
+    return top + write_legend(chart, top);
+}
+
+/* Draws all panels with this height; each group of curves gets its own.  Returns where they end, and counts their
+ * lines in *lines. */
+static double place_all(const SummaryChart *chart, double panel_height, guint *lines)
+{
+    const PlotRoles *roles = chart->roles;
+    guint across = panels_across(chart);
+    double top = write_head(chart);
+
+    *lines = 0;
+    for (PanelLine line = { .height = panel_height }; line.end_cell < roles->cells->len;) {
+        line.first_cell = line.end_cell;
+        line.end_cell = chart->has_curves ? group_end(roles, line.first_cell) : roles->cells->len;
+        if (chart->has_curves)
+            top += frame_text(chart->sheet, FRAME_EDGE, top, chart->sheet->width - 2 * FRAME_EDGE, FRAME_LEFT,
+                              FRAME_SOFT, heading_above(roles, line.first_cell));
+
+        for (line.first = 0; line.first < chart->panel_count; line.first = line.end) {
+            line.end = MIN(line.first + across, chart->panel_count);
+            line.has_x_title = across > 1 || line.end == chart->panel_count;
+            top += place_line(chart, &line, top) + GAP / 2;
+            ++*lines;
+        }
+    }
+    return top - GAP / 2;
+}
+
+static double usual_height(const SummaryChart *chart)
+{
+    enum { SPACIOUS = 6 }; /* more rows stand closer, so that three stacked panels fit on a page */
+    if (chart->has_curves)
+        return panels_across(chart) < chart->panel_count || chart->roles->titles->len > 1 ? STACKED_HEIGHT : CURVES_HEIGHT;
+    return measure_rows(chart, chart->roles->cells->len <= SPACIOUS ? ROW_HEIGHT - FRAME_LINE : MIN_ROW_PADDING, NULL);
+}
+
+/* The height of the panels that gives the figure its size.  A draft measures the texts around them. */
+static double fitted_height(const SummaryChart *chart)
+{
+    g_autoptr(PlotSheet) scratch = plot_sheet_new("", chart->sheet->width, 0, "");
+    SummaryChart draft = *chart;
+    draft.sheet = scratch;
+
+    guint lines;
+    double usual = usual_height(chart);
+    double total = place_all(&draft, usual, &lines) + frame_foot_height(chart->sheet, "");
+    double minimum = chart->has_curves ? MIN_CURVES_HEIGHT : measure_rows(chart, MIN_ROW_PADDING, NULL);
+    return frame_share_height(chart->sheet, total - lines * usual, lines, usual, minimum);
 }
 
 void summary_chart_place(const SummaryChart *chart)
@@ -245,19 +395,10 @@ void summary_chart_place(const SummaryChart *chart)
     plot_sheet_number(sheet, "parts", 1);
     plot_sheet_number(sheet, "rows", !chart->has_curves);
 
-    double gap = chart->has_curves ? GAP : 2 * GAP;
-    FrameBox area = write_head(chart, gap);
-    double bottom = 0;
-    for (int p = 0; p < SUMMARY_PANELS; p++) {
-        const SummaryPanel *panel = &chart->panels[p];
-        bottom = area.top + (chart->has_curves ? place_curves(chart, panel, &area) : place_rows(chart, panel, &area));
-        if (is_stacked(chart))
-            area.top = bottom + GAP / 2;
-        else
-            area.left += area.width + gap;
-    }
-
+    guint lines;
+    double bottom = place_all(chart, fitted_height(chart), &lines);
     frame_foot(sheet, "", 0, bottom);
-    if (is_stacked(chart) && bottom > FRAME_HIGHEST)
-        plot_sheet_advise(sheet, "in one column, the figure is taller than a page; use --columns 2");
+    if (bottom > FRAME_HIGHEST && sheet->height == 0)
+        plot_sheet_advise(sheet, "the figure is taller than a page; %s",
+                          is_narrow(chart) ? "use --columns 2" : "select less with 'variants' or 'at' in [plot]");
 }

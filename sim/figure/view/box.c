@@ -98,7 +98,7 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
                        quantity_population(&quantity), all ? "minimum to maximum" : "1st to 99th percentile");
     empirical_explain(rows.sheet, samples, &quantity);
     if (quantity.per == PER_DELIVERY)
-        view_caveat(rows.sheet, samples, quantity_metric(&quantity), true);
+        view_caveat(rows.sheet, samples, quantity_metric(&quantity));
 
     fit_axis(&rows, &quantity);
     if (samples->replications < 2)

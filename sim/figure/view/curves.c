@@ -222,7 +222,7 @@ PlotSheet *curves_of_metrics(PlotCurves *chart)
 
     PlotSheet *sheet = curves_sheet(chart);
     for (char **metric = roles->metrics; *metric; metric++)
-        view_caveat(sheet, chart->samples, *metric, true);
+        view_caveat(sheet, chart->samples, *metric);
     view_statistics(sheet, chart->samples, roles->metrics[0], curves_have_bands(chart) ? "bands" : NULL);
     fit_y(chart, sheet);
     return sheet;

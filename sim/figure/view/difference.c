@@ -113,7 +113,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     g_autofree char *what =
         g_strdup_printf("difference to %s in %s", samples_label(samples, rows.roles->first), rows.frame.axis.noun);
     view_describe(rows.sheet, what, NULL, rows.roles, ask->y);
-    view_caveat(rows.sheet, samples, ask->y, true);
+    view_caveat(rows.sheet, samples, ask->y);
     view_statistics(rows.sheet, samples, ask->y, "lines");
 
     marks_add(rows.frame.guides, samples, ask, "", &rows.frame.axis, true);

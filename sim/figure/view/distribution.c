@@ -234,7 +234,7 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Quantity *
         plot_sheet_explain(sheet, "Shares refer to all expected deliveries, so each curve ends at its delivery ratio.");
     empirical_explain(sheet, chart->samples, quantity);
     if (!reach && quantity->per == PER_DELIVERY)
-        view_caveat(sheet, chart->samples, quantity_metric(quantity), false);
+        view_caveat(sheet, chart->samples, quantity_metric(quantity));
     if (chart->bands)
         plot_sheet_explain(sheet, "Marks: the medians.");
 

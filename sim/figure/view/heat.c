@@ -253,7 +253,7 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
 
     g_autofree char *both = g_strdup_printf("%s and %s", heat.x->heading, heat.y->heading);
     view_describe(sheet, heat.value.noun, both, roles, ask->y);
-    view_caveat(sheet, samples, ask->y, true);
+    view_caveat(sheet, samples, ask->y);
     view_statistics(sheet, samples, ask->y, NULL);
     if (heat.stars)
         g_string_append(sheet->statistics, " A star marks a 95\u00a0% confidence interval wider than ±\u00a05 points.");

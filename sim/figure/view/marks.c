@@ -191,11 +191,11 @@ void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Ext
     }
 }
 
-static void warn_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *sheet)
+void marks_warn_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *sheet)
 {
     bool automatic;
     g_autoptr(GArray) marks = written_marks(ask, &automatic);
-    for (guint m = 0; m < marks->len && !ask->stacked; m++) {
+    for (guint m = 0; m < marks->len; m++) {
         const LookMark *mark = &g_array_index(marks, LookMark, m);
         bool used = false;
         for (guint i = 0; i < guides->len; i++)
@@ -211,7 +211,9 @@ static void warn_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *she
 
 void marks_finish(GArray *guides, const PlotAsk *ask, const PlotAxis *x, const PlotAxis *y, PlotSheet *sheet)
 {
-    warn_unused(guides, ask, sheet);
+    if (!ask->stacked)
+        marks_warn_unused(guides, ask, sheet);
+
     for (guint i = 0; i < guides->len;) {
         const FrameGuide *guide = guide_at(guides, i);
         double share = axis_share(guide->vertical ? x : y, guide->at);

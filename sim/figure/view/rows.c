@@ -163,7 +163,7 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
         extent_add(&values, mean[i].value * axis->scale.factor);
 
     for (char **metric = rows->roles->metrics; *metric; metric++)
-        view_caveat(rows->sheet, rows->samples, *metric, true);
+        view_caveat(rows->sheet, rows->samples, *metric);
     view_statistics(rows->sheet, rows->samples, rows->roles->metrics[0], rows->interval ? "lines" : NULL);
 
     marks_add(rows->frame.guides, rows->samples, rows->ask, rows->ask->y, axis, true);

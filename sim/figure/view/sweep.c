@@ -3,14 +3,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/overload.h"
-#include "report/survivor_bias.h"
-#include "report/validity.h"
 #include "figure/view/curves.h"
 #include "figure/view/front.h"
 #include "figure/view/rows.h"
-
-#define LOOKS_HEALTHY 0.9 /* a lower delivery ratio shows an overload by itself */
 
 static RoleRules rules_along(int key)
 {
@@ -25,32 +20,6 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
     Extent x = curves_extent(chart, EXTENT_X, chart->x.scale.factor);
     marks_add(chart->guides, chart->samples, chart->ask, key->key, &chart->x, true);
     axis_fit_key(&chart->x, &x, sheet, chart->samples);
-}
-
-/* Names the points that look good only because the run is short. */
-static void remark_overloads(const PlotCurves *chart, PlotSheet *sheet)
-{
-    enum { MOST_NAMES = 2 };
-    const Samples *samples = chart->samples;
-    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
-    guint count = 0;
-
-    for (guint i = 0; i < chart->roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(chart->roles, i);
-        const MetricName *metric = measure_find(chart->roles->metrics[cell->y]);
-        if (*cell->set || !metric || !metric_is_reach(metric) ||
-            !overload_of_row(samples, cell->variant, cell->point) ||
-            !(plot_cell_mean(samples, chart->roles, cell).value >= LOOKS_HEALTHY) || count++ >= MOST_NAMES)
-            continue;
-        g_ptr_array_add(names, caveat_setting(samples, cell->variant, cell->point, "for"));
-    }
-    if (!count)
-        return;
-
-    g_ptr_array_add(names, NULL);
-    g_autofree char *list = g_strjoinv(", and", (char **)names->pdata);
-    plot_sheet_remark(sheet, "Nodes are overloaded%s%s, so a longer run may have a lower delivery ratio.", list,
-                      count > MOST_NAMES ? ", and in more settings" : "");
 }
 
 /* The mean for the data file.  Equal runs get no band, but a share still has an interval, which the answer may
@@ -98,7 +67,6 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
 
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
-    remark_overloads(&chart, sheet);
     set_x(&chart, sheet, axis);
 
     view_describe(sheet, chart.y.noun, chart.x.noun, chart.roles,

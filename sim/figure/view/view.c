@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "report/settings.h"
-#include "report/survivor_bias.h"
 
 PlotSheet *view_sheet(const PlotAsk *ask, PlotSheet *fresh)
 {
@@ -80,13 +79,39 @@ static GPtrArray *lists_of(const PlotAsk *ask)
     return lists;
 }
 
-PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
+bool plot_has_several_axes(const PlotAsk *ask)
+{
+    g_autoptr(GPtrArray) lists = lists_of(ask);
+    return lists->len > 1;
+}
+
+AxisWish view_y_wish(const PlotAsk *ask, guint index, guint count)
+{
+    AxisWish wish = index ? (AxisWish){ 0 } : ask->y_axis;
+
+    g_auto(GStrv) labels = parse_list(ask->y_axis.label ? ask->y_axis.label : "");
+    if (g_strv_length(labels) == count)
+        wish.label = strcmp(labels[index], "auto") == 0 ? NULL : g_intern_string(labels[index]);
+
+    g_auto(GStrv) ranges = parse_list(ask->y_ranges ? ask->y_ranges : "");
+    if (index < g_strv_length(ranges) && look_range(ranges[index], &wish.range, NULL))
+        wish.range_key = "y-range";
+    return wish;
+}
+
+/* An axis with several metrics takes the label and range of the first. */
+static AxisWish wish_of_part(const PlotAsk *ask, const char *list)
+{
+    g_auto(GStrv) all = parse_list(ask->y), own = parse_list(list);
+    guint index = 0;
+    while (strcmp(all[index], own[0]) != 0)
+        index++;
+    return view_y_wish(ask, index, g_strv_length(all));
+}
+
+static PlotSheet *stack_parts(Samples *samples, const PlotAsk *ask, const GPtrArray *lists)
 {
     enum { USUAL = 3 }; /* more parts of the usual height would not fit on a page */
-    g_autoptr(GPtrArray) lists = lists_of(ask);
-    if (lists->len < 2)
-        return ask->make(samples, ask);
-
     g_autoptr(PlotSheet) sheet = NULL;
     double default_height = lists->len > USUAL ? FRAME_HIGHEST : 0;
     double height = ask->height > 0 ? ask->height : default_height;
@@ -96,10 +121,9 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
         part.above = sheet;
         part.stacked = true;
         part.height = height * (i + 1) / lists->len;
-        if (i) {
-            part.y_axis = (AxisWish){ 0 };
+        part.y_axis = wish_of_part(ask, part.y);
+        if (i)
             part.width = sheet->width;
-        }
 
         PlotSheet *longer = ask->make(samples, &part);
         g_clear_pointer(&sheet, plot_sheet_free);
@@ -108,6 +132,22 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
             break;
     }
     return g_steal_pointer(&sheet);
+}
+
+PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
+{
+    g_autoptr(GPtrArray) lists = lists_of(ask);
+    bool has_panels = ask->make == plot_summary;
+    PlotSheet *sheet = lists->len < 2 || has_panels ? ask->make(samples, ask) : stack_parts(samples, ask, lists);
+    if (!sheet)
+        return NULL;
+
+    g_auto(GStrv) ranges = parse_list(ask->y_ranges ? ask->y_ranges : "");
+    if (!has_panels && g_strv_length(ranges) > lists->len)
+        plot_sheet_advise(sheet, "y-range: metrics with the same unit share an axis, which has the first of their ranges");
+    if (has_panels || ask->make == plot_tradeoff || plot_shows_means(ask))
+        view_explain_pooling(sheet, samples, ask);
+    return sheet;
 }
 
 /* ---- axes ---- */
@@ -213,18 +253,7 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
         g_string_prepend_c(text, ' ');
     g_string_insert(sheet->key, (gssize)sheet->key_start, text->str);
     plot_roles_tell(roles, sheet);
-}
-
-void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric, bool drawn)
-{
-    int index = samples_find(samples->metrics, metric);
-    const char *caveat = index < 0 ? NULL : caveat_of(samples, metric);
-    if (!caveat)
-        return;
-
-    plot_sheet_explain(sheet, "%s", caveat);
-    if (drawn && !strstr(sheet->omitted->str, caveat))
-        plot_sheet_remark(sheet, "%s", caveat);
+    view_row_caveats(sheet, roles);
 }
 
 void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metric, const char *intervals)

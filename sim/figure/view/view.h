@@ -23,6 +23,10 @@ bool view_has_metrics(Samples *samples, const PlotAsk *ask);
  * and NULL if it varies.  `section` is written as in the file, such as "failure storm".  The text is never freed. */
 const char *plot_shared(Samples *samples, const PlotAsk *ask, const char *section, const char *key);
 
+/* The label and range for number `index` of `count` metrics with axes of their own.  `y-label` and `y-range` either
+ * list an entry for each metric, or apply to the first. */
+AxisWish view_y_wish(const PlotAsk *ask, guint index, guint count);
+
 /* True if some run has missed a node, so that a deadline may have left out late copies. */
 bool view_misses_nodes(const Samples *samples);
 
@@ -43,13 +47,21 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
 /* The metric of the roles if there is only one; else NULL. */
 const char *view_only_metric(const PlotRoles *roles);
 
-/* Adds the caveat of a metric (report/survivor_bias.h) to the caption; with `drawn`, also below the figure. */
-void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric, bool drawn);
-
 /* Sets the last part of the caption, such as "Means of 10 runs; bands show 95 % confidence intervals."  `intervals` is
  * "bands" here, and NULL if the figure shows none.  The runs are those that have a value of `metric`, which may be
  * NULL. */
 void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metric, const char *intervals);
+
+/* ---- caveats.c: sentences of the caption ---- */
+
+/* Says which cases a metric omits (report/survivor_bias.h), if this matters. */
+void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric);
+
+/* Names the variants and sweep points that are overloaded, or whose runs ended early. */
+void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles);
+
+/* Ends the statistics of a finished figure whose values come from samples_reported(). */
+void view_explain_pooling(PlotSheet *sheet, const Samples *samples, const PlotAsk *ask);
 
 /* ---- marks.c: the lines of the key `marks`, as an array of FrameGuide ---- */
 
@@ -65,6 +77,9 @@ void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char 
 
 /* Adds the lines across this axis to `values`, if the scenario names them or the axis grows only a little. */
 void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Extent *values);
+
+/* Tells the user which lines of the scenario are not among `guides`.  marks_finish() does so unless ask->stacked. */
+void marks_warn_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *sheet);
 
 /* Removes the lines that are outside their axes, and names all in the caption.  `y` may be NULL. */
 void marks_finish(GArray *guides, const PlotAsk *ask, const PlotAxis *x, const PlotAxis *y, PlotSheet *sheet);

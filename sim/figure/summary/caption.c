@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The caption of a figure with a panel for each metric. */
+#include "core/declared.h"
+#include "figure/summary/chart.h"
+#include "report/layout.h"
+#include "report/summary/summary.h"
+
+static void describe_subject(const SummaryChart *chart)
+{
+    g_autoptr(GPtrArray) nouns = g_ptr_array_new();
+    for (guint p = 0; p < chart->panel_count; p++)
+        g_ptr_array_add(nouns, (gpointer)chart->panels[p].axis.noun);
+
+    g_autofree char *list = layout_list(nouns);
+    g_autoptr(GString) what = g_string_new(list);
+    if (!chart->has_curves && chart->samples->variants->len > 1 && !chart->ask->variants)
+        g_string_append(what, chart->key >= 0 ? " for each variant and sweep point" : " for each variant");
+    view_describe(chart->sheet, what->str, chart->has_curves ? chart->x.noun : NULL, chart->roles, NULL);
+}
+
+static void explain_panel(const SummaryChart *chart, const SummaryPanel *panel)
+{
+    if (panel->axis.log)
+        plot_sheet_explain(chart->sheet, "The axis of %s is logarithmic.", panel->axis.noun);
+    if (panel->hollow_means)
+        plot_sheet_explain(chart->sheet, "%s Hollow marks: %s.", metric_cases(measure_find(panel->metric))->caveat,
+                           panel->hollow_means);
+
+    for (guint i = 0; i < chart->roles->cells->len; i++)
+        if (isnan(panel->values[i].mean))
+            plot_sheet_explain(chart->sheet, "A mark is missing where no run has a value.");
+}
+
+static bool has_intervals(const SummaryChart *chart)
+{
+    for (guint p = 0; p < chart->panel_count; p++)
+        for (guint i = 0; i < chart->roles->cells->len; i++)
+            if (chart->panels[p].values[i].low < chart->panels[p].values[i].high)
+                return true;
+    return false;
+}
+
+void summary_chart_describe(const SummaryChart *chart)
+{
+    describe_subject(chart);
+    for (guint p = 0; p < chart->panel_count; p++)
+        explain_panel(chart, &chart->panels[p]);
+
+    const char *shape = chart->has_curves ? "bands" : "bars";
+    view_statistics(chart->sheet, chart->samples, chart->panels->metric, has_intervals(chart) ? shape : NULL);
+    if (!*chart->ask->y && plot_summary_shows(chart->samples, "bytes_per_byte"))
+        g_string_append(chart->sheet->statistics, " " SUMMARY_METHOD);
+}
