@@ -20,7 +20,7 @@ enum {
 
 typedef struct {
     GPtrArray *requests;
-    GPtrArray *earlier;         /* the figures of plot_choice_earlier() */
+    GPtrArray *baseline;        /* the figures of plot_choice_baseline() */
     Samples *samples;
     guint point;                /* of the answer */
     guint cells;                /* number of variants times number of sweep points */
@@ -43,11 +43,11 @@ static PlotAsk *add(const Choice *choice, const char *name, PlotMaker *make, con
     return ask;
 }
 
-/* Takes over the figures of the earlier release that `make` draws, or the one with this name. */
+/* Takes over the figures of the baseline that `make` draws, or the one with this name. */
 static void take(const Choice *choice, PlotMaker *make, const char *name)
 {
-    for (guint i = 0; i < choice->earlier->len; i++) {
-        const PlotAsk *ask = ask_at(choice->earlier, i);
+    for (guint i = 0; i < choice->baseline->len; i++) {
+        const PlotAsk *ask = ask_at(choice->baseline, i);
         if (ask->make == make && (!name || strcmp(ask->name, name) == 0) && !find(choice->requests, ask->name))
             add(choice, ask->name, make, ask->y, ask->x)->of = ask->of;
     }
@@ -324,7 +324,7 @@ static void add_spread(const Choice *choice)
 {
     const Samples *samples = choice->samples;
     Extent medians = EXTENT_EMPTY;
-    if (!find(choice->earlier, "spread")) return;
+    if (!find(choice->baseline, "spread")) return;
     for (guint v = 0; v < samples->variants->len; v++)
         extent_add(&medians, samples_named(samples, v, choice->point, "latency_p50_ms").value);
     if (medians.most > BOX_FACTOR * medians.least)
@@ -334,16 +334,16 @@ static void add_spread(const Choice *choice)
 
 void plot_choice_default(GPtrArray *requests, Samples *samples)
 {
-    g_autoptr(GPtrArray) earlier = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) baseline = g_ptr_array_new_with_free_func(g_free);
     g_auto(GStrv) series = plot_names(samples, "series");
-    Choice choice = { requests, earlier, samples, 0, samples->variants->len * samples->points->len, series };
-    plot_choice_earlier(earlier, samples);
+    Choice choice = { requests, baseline, samples, 0, samples->variants->len * samples->points->len, series };
+    plot_choice_baseline(baseline, samples);
     add_answer(&choice);
     add_subject(&choice);
     take(&choice, plot_sequence, NULL);
     add_spread(&choice);
     take(&choice, plot_overlay, NULL);
-    for (guint i = 0; i < earlier->len; i++)
-        if (!find(requests, ask_at(earlier, i)->name))
-            g_ptr_array_add(requests, g_memdup2(ask_at(earlier, i), sizeof(PlotAsk)));
+    for (guint i = 0; i < baseline->len; i++)
+        if (!find(requests, ask_at(baseline, i)->name))
+            g_ptr_array_add(requests, g_memdup2(ask_at(baseline, i), sizeof(PlotAsk)));
 }

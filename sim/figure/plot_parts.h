@@ -34,8 +34,8 @@ void plot_choice_list(GPtrArray *requests, Samples *samples);
 Extent plot_metric_extent(const Samples *samples, const char *metric);
 bool plot_metric_varies(const Samples *samples, const char *metric);
 
-/* Adds the default figures of release 0.4.0. */
-void plot_choice_earlier(GPtrArray *requests, Samples *samples);
+/* Adds the figures whose files are written even if no other rule selects them. */
+void plot_choice_baseline(GPtrArray *requests, Samples *samples);
 
 /* Returns the name of the files of a figure of `metric`, such as "nodes-reached".  Free it. */
 char *plot_file_name(const Samples *samples, const char *metric, const char *suffix);

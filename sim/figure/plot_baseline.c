@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The default figures of release 0.4.0.  Documents include their files, so `plot` still writes them. */
+/* The baseline: the figures that `plot` always writes, listed or not, and the names of their files.  Documents
+ * include these files, so their selection must not change. */
 #include <string.h>
 
 #include "core/metric_text.h"
@@ -171,7 +172,7 @@ static void add_sections(GPtrArray *requests, const Samples *samples, char **nam
     }
 }
 
-void plot_choice_earlier(GPtrArray *requests, Samples *samples)
+void plot_choice_baseline(GPtrArray *requests, Samples *samples)
 {
     g_auto(GStrv) names = plot_names(samples, "metric"), histograms = plot_names(samples, "histogram");
     g_auto(GStrv) series = plot_names(samples, "series");
