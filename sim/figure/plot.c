@@ -9,6 +9,7 @@
 #include "figure/plot_parts.h"
 #include "figure/plot_gnuplot.h"
 #include "report/answer/answer.h"
+#include "report/latex.h"
 #include "report/summary/document.h"
 #include "report/table.h"
 
@@ -54,12 +55,13 @@ static PlotSheet *sheet_of(Samples *samples, const PlotAsk *ask, GError **error)
 }
 
 /* Writes NAME.caption.md and NAME.caption.tex. */
-static bool write_caption(const char *directory, const char *name, const char *caption, GError **error)
+static bool write_caption(const char *directory, const char *stem, const char *name, const char *caption, GError **error)
 {
     g_autofree char *markdown = table_escape(caption, TABLE_MARKDOWN), *latex = table_escape(caption, TABLE_LATEX);
     g_autofree char *md_name = g_strconcat(name, ".caption.md", NULL), *md = g_strconcat(markdown, "\n", NULL);
     g_autofree char *tex_name = g_strconcat(name, ".caption.tex", NULL);
-    g_autofree char *tex = g_strdup_printf("\\caption{%s}\\label{fig:%s}\n", latex, name);
+    g_autofree char *labels = latex_figure_labels(stem, name);
+    g_autofree char *tex = g_strdup_printf("\\caption{%s}%s\n", latex, labels);
     return plot_gnuplot_beside(directory, md_name, md, error) && plot_gnuplot_beside(directory, tex_name, tex, error);
 }
 
@@ -96,7 +98,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
         g_ptr_array_add(order->advice, g_strdup_printf("%s: %s", ask->name, (char *)sheet->advice->pdata[i]));
     bool has_table = ask->make == plot_summary && !*ask->y && *formats && !order->for_page;
     if (has_table && !write_summary_table(directory, samples, error)) return false;
-    return order->animate || !*formats || write_caption(directory, ask->name, caption, error);
+    return order->animate || !*formats || write_caption(directory, samples->stem, ask->name, caption, error);
 }
 
 bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error)

@@ -9,6 +9,7 @@
 #include "core/error.h"
 #include "experiment/outputs.h"
 #include "figure/glyphs.h"
+#include "report/latex.h"
 
 const char *plot_script_text(const char *name)
 {
@@ -142,15 +143,35 @@ static bool run(const PlotSheet *sheet, const char *directory, const char *image
     return true;
 }
 
+/* Returns the text of an image as it is published; NULL if it needs no change.  Free it. */
+static char *finished_text(const char *image, const char *text)
+{
+    /* Browsers show the titles of an SVG as tooltips, and gnuplot fills them with its commands. */
+    if (g_str_has_suffix(image, ".svg")) {
+        g_autoptr(GRegex) titles = g_regex_new("<title>.*</title>$", G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
+        return g_regex_replace_literal(titles, text, -1, 0, "", 0, NULL);
+    }
+    if (!g_str_has_suffix(image, ".tex")) return NULL;
+
+    g_autofree char *graphic = g_strdup_printf("{./%.*s}", (int)(strlen(image) - strlen(".tex")), image);
+    g_autofree char *beside = g_strconcat("{\\banyandir ", graphic + strlen("{./"), NULL);
+    GString *tex = g_string_new(text);
+    g_string_replace(tex, graphic, beside, 0);
+    g_string_replace(tex, "\\begingroup\n", "\\begingroup\n" LATEX_DEFINE_DIRECTORY, 1);
+    return g_string_free(tex, FALSE);
+}
+
 /* Copies the file `image` from the directory `from`, with the new name `name`. */
 static bool publish(const char *from, const char *image, Target to, const char *name, GError **error)
 {
     g_autofree char *path = g_build_filename(from, image, NULL), *bytes = NULL;
     gsize length = 0;
     g_autoptr(GError) why = NULL;
-    if (g_file_get_contents(path, &bytes, &length, &why))
-        return save(to, name, OUTPUT_DRAWING, bytes, (gssize)length, error);
-    return error_set(error, SIM_ERROR_MACHINE, "gnuplot drew nothing: %s", why->message);
+    if (!g_file_get_contents(path, &bytes, &length, &why))
+        return error_set(error, SIM_ERROR_MACHINE, "gnuplot drew nothing: %s", why->message);
+
+    g_autofree char *text = finished_text(image, bytes);
+    return save(to, name, OUTPUT_DRAWING, text ? text : bytes, text ? -1 : (gssize)length, error);
 }
 
 void plot_gnuplot_remove(const char *path)

@@ -135,7 +135,29 @@ void latex_append(GString *out, const char *text)
     }
 }
 
-char *latex_label(const char *name)
+static char *safe_in_label(const char *name)
 {
     return g_strcanon(g_strdup(name), G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS, '-');
+}
+
+static char *label_once(const char *label)
+{
+    return g_strdup_printf("\\ifcsname banyan %s\\endcsname\\else\\label{%s}"
+                           "\\expandafter\\gdef\\csname banyan %s\\endcsname{}\\fi",
+                           label, label, label);
+}
+
+char *latex_figure_labels(const char *stem, const char *name)
+{
+    g_autofree char *study = safe_in_label(stem);
+    g_autofree char *full = g_strdup_printf("fig:%s-%s", study, name), *brief = g_strconcat("fig:", name, NULL);
+    g_autofree char *first = label_once(full), *second = label_once(brief);
+    return g_strconcat(first, "\n", second, NULL);
+}
+
+char *latex_table_label(const char *stem, guint number)
+{
+    g_autofree char *study = safe_in_label(stem);
+    g_autofree char *label = number ? g_strdup_printf("tab:%s-%u", study, number) : g_strconcat("tab:", study, NULL);
+    return label_once(label);
 }

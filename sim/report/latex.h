@@ -8,5 +8,12 @@
  * character itself. */
 void latex_append(GString *out, const char *text);
 
-/* Returns `name` with only the characters that are safe in \label.  Free it. */
-char *latex_label(const char *name);
+/* Defines \banyandir as the directory of the file that is being read, with its slash.  LaTeX resolves all paths from the
+ * main document; before version 2020-10 it does not know this directory. */
+#define LATEX_DEFINE_DIRECTORY \
+    "\\edef\\banyandir{\\ifdefined\\CurrentFilePath\\ifx\\CurrentFilePath\\empty\\else\\CurrentFilePath/\\fi\\fi}%\n"
+
+/* Returns the commands for the labels fig:STEM-NAME and fig:NAME, or for tab:STEM-NUMBER (0: tab:STEM).  Of several
+ * studies in one document, the first gets a label that they share.  `name` must be safe in LaTeX.  Free the text. */
+char *latex_figure_labels(const char *stem, const char *name);
+char *latex_table_label(const char *stem, guint number);

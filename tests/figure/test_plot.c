@@ -100,7 +100,8 @@ static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unus
     g_assert_nonnull(strstr(md, " at 0 s. Means of 4 runs; bands show 95 % confidence intervals."));
     g_assert_true(g_str_has_prefix(tex, "\\caption{Delivery ratio"));
     g_assert_nonnull(strstr(tex, "tree: One path \\& 1 \\%. Set-up: "));
-    g_assert_true(g_str_has_suffix(tex, "intervals.}\\label{fig:p}\n"));
+    g_assert_nonnull(strstr(tex, "intervals.}"));
+    g_assert_nonnull(strstr(tex, "\\label{fig:p}"));
     made_scenario(made, "# Who survives?\n\n# One path.\n[variant tree]\n" STORM "# Only this figure.\n[plot p]\n"
                         "caption = yes\n");
     g_autofree char *own = drawn_file(made, "p.svg");

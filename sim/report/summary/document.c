@@ -85,13 +85,13 @@ char *summary_latex(const Summary *summary)
     g_autoptr(GPtrArray) pages =
         table_end_pages(summary_document_table(summary, table->columns, 0, table->columns->len));
     g_autofree char *caption = caption_of(summary, TABLE_LATEX);
-    g_autofree char *label = latex_label(summary->samples->stem);
+    g_autofree char *label = latex_table_label(summary->samples->stem, 0);
 
     GString *out = g_string_new("% Include this file with \\input.  With graphicx, a wide table shrinks to fit.\n");
     for (guint i = 0; i < pages->len; i++) {
         g_string_append(out, "\\begin{table}[htbp]\\centering\n");
         if (i == 0)
-            g_string_append_printf(out, "\\caption[%s]{%s}\\label{tab:%s}\n", table->caption, caption, label);
+            g_string_append_printf(out, "\\caption[%s]{%s}%s\n", table->caption, caption, label);
         else
             g_string_append_printf(out, "\\caption{%s (continued)}\n", table->caption);
 

@@ -15,7 +15,7 @@ const char page_latex_begin[] =
     "\\setlength\\textwidth{176mm}\\setlength\\oddsidemargin{-8mm}\\setlength\\textheight{240mm}"
     "\\setlength\\topmargin{-12mm}\n"
     "\\setlength\\parindent{0pt}\\setlength\\parskip{1.5ex}\n"
-    "\\begin{document}\\def\\banyanend{\\end{document}}\\fi\n"
+    "\\begin{document}\\def\\banyanend{\\end{document}}\\fi\n" LATEX_DEFINE_DIRECTORY
     "% Makes a figure or table smaller if it does not fit on the page.\n"
     "\\def\\banyanfit#1{\\sbox0{#1}\\ifdim\\wd0>\\linewidth\\sbox0{\\resizebox{\\linewidth}{!}{\\usebox0}}\\fi\n"
     "\\ifdim\\dimexpr\\ht0+\\dp0>.8\\textheight\\resizebox*{!}{.8\\textheight}{\\usebox0}\\else\\usebox0\\fi}\n\n";
@@ -30,10 +30,11 @@ static void end_float(Page *page, const char *kind)
 void page_latex_figure(Page *page, const char *name, const char *caption)
 {
     g_autofree char *safe = table_escape(caption, TABLE_LATEX);
+    g_autofree char *labels = latex_figure_labels(page->samples->stem, name);
     g_string_append_printf(page->out,
-                           "\\begin{figure}\\centering\n\\banyanfit{\\includegraphics{plots/%s.pdf}}\n"
-                           "\\caption{%s}\\label{fig:%s}\n",
-                           name, safe, name);
+                           "\\begin{figure}\\centering\n\\banyanfit{\\includegraphics{\\banyandir plots/%s.pdf}}\n"
+                           "\\caption{%s}%s\n",
+                           name, safe, labels);
     end_float(page, "figure");
 }
 
@@ -41,15 +42,15 @@ void page_latex_figure(Page *page, const char *name, const char *caption)
 void page_latex_table(Page *page, Table *table, const char *caption)
 {
     g_autoptr(GPtrArray) parts = table_end_pages(table);
-    g_autofree char *stem = latex_label(page->samples->stem);
     g_autofree char *safe = table_escape(caption, TABLE_LATEX);
     *safe = g_ascii_toupper(*safe);
 
     for (guint i = 0; i < parts->len; i++) {
+        g_autofree char *label = latex_table_label(page->samples->stem, ++page->tables);
         g_string_append_printf(page->out,
-                               "\\begin{table}\\centering\n\\caption{%s%s}\\label{tab:%s-%u}\n"
+                               "\\begin{table}\\centering\n\\caption{%s%s}%s\n"
                                "\\smallskip\\banyanfit{%%\n%s}\n",
-                               safe, i ? " (continued)" : "", stem, ++page->tables, (char *)parts->pdata[i]);
+                               safe, i ? " (continued)" : "", label, (char *)parts->pdata[i]);
         end_float(page, "table");
     }
 }
