@@ -109,13 +109,15 @@ bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error)
     return samples && plot_samples(order, samples, drawn, error);
 }
 
-/* Adds a line to the message of *all, unless it has this line already. */
-static void add_failure(GError **all, const GError *one)
+/* Adds a line to the message of *all, which keeps the code of its first line. */
+static void add_failure(GError **all, const char *line, int code)
 {
-    if (!*all) *all = g_error_copy(one);
-    if (strstr((*all)->message, one->message)) return;
+    if (!*all) {
+        g_set_error_literal(all, SIM_ERROR, code, line);
+        return;
+    }
     g_autofree char *before = (*all)->message;
-    (*all)->message = g_strconcat(before, "\n", one->message, NULL);
+    (*all)->message = g_strconcat(before, "\n", line, NULL);
 }
 
 static void choose_figures(GPtrArray *requests, const PlotOrder *order, Samples *samples)
@@ -143,14 +145,21 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
     else choose_figures(requests, order, samples);
     if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
     GError *failures = NULL;
+    guint unwritten = 0;        /* these figures usually share one cause, such as a full disk */
     for (guint i = 0; i < requests->len; i++) {
         PlotAsk *ask = requests->pdata[i];
         g_autoptr(GError) why = NULL;
         bool is_interactive = ask->make == plot_overlay || (ask->make == plot_sequence && choice_of_models(samples));
         if (order->for_page && is_interactive) continue;
         if (order->captions && ask->unlisted) continue;
-        if (!draw(order, samples, ask, drawn, &why)) add_failure(&failures, why);
-        else if (ask->unlisted && order->unlisted) ++*order->unlisted;
+        bool done = draw(order, samples, ask, drawn, &why);
+        if (done && ask->unlisted && order->unlisted) ++*order->unlisted;
+        if (done || (failures && strstr(failures->message, why->message))) continue;
+        if (why->code != SIM_ERROR_FILE || !unwritten++) add_failure(&failures, why->message, why->code);
+    }
+    if (unwritten > 1) {
+        g_autofree char *count = g_strdup_printf("%u figures in all could not be written", unwritten);
+        add_failure(&failures, count, SIM_ERROR_FILE);
     }
     if (failures) g_propagate_error(error, failures);
     return !failures;
