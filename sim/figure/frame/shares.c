@@ -13,7 +13,7 @@
 #define ZERO_ROOM 4.0 /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
 
 /* The shortfall from 100 % is drawn if it is small (%), and varies by a factor that a linear axis would hide. */
-enum { TINY_SHORTFALL = 2, TINY_RATIO = 20, SMALL_SHORTFALL = 11, SMALL_RATIO = 300 };
+enum { TINY_SHORTFALL = 2, TINY_RATIO = 20 };
 
 #define USED_UNROUNDED (USED + 0.2) /* the same as USED, with a reserve for rounding the ends */
 #define LOW_MARGIN 0.02             /* of the range; keeps the lowest mark off the end of the axis */
@@ -39,8 +39,7 @@ bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares)
     }
 
     double ratio = missed.most / missed.least;
-    bool needs_log = (missed.most <= TINY_SHORTFALL && ratio >= TINY_RATIO) ||
-                     (missed.most <= SMALL_SHORTFALL && ratio >= SMALL_RATIO);
+    bool needs_log = missed.most <= TINY_SHORTFALL && ratio >= TINY_RATIO;
     if (none > some || !needs_log)
         return false;
 
