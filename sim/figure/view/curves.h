@@ -79,5 +79,8 @@ void curves_add_failures(PlotCurves *chart, PlotSheet *sheet, double last);
 /* Returns the times at which these failures begin and end, in s (an array of double). */
 GArray *curves_failure_times(const PlotCurves *chart);
 
+/* The same for the failures of one cell. */
+GArray *curves_failure_times_of(const PlotCurves *chart, const PlotCell *cell);
+
 /* Like plot_tradeoff(), with a ring around `best`, which may be NULL, and with the keys in all names (sweep.c). */
 PlotSheet *plot_tuned(Samples *samples, const PlotAsk *ask, const PlotCell *best);

@@ -105,17 +105,25 @@ static GArray *spans_of(const PlotCurves *chart, const PlotCell *cell, double la
     return found;
 }
 
-GArray *curves_failure_times(const PlotCurves *chart)
+GArray *curves_failure_times_of(const PlotCurves *chart, const PlotCell *cell)
 {
     GArray *times = g_array_new(FALSE, FALSE, sizeof(double));
-    for (guint c = 0; c < chart->roles->cells->len && !times->len; c++) {
-        g_autoptr(GArray) own = spans_of(chart, plot_cell(chart->roles, c), INFINITY);
-        for (guint i = 0; i < own->len; i++) {
-            const Span *span = &g_array_index(own, Span, i);
-            g_array_append_vals(times, (double[]){ span->from, span->until }, 2);
-        }
+    g_autoptr(GArray) own = spans_of(chart, cell, INFINITY);
+    for (guint i = 0; i < own->len; i++) {
+        const Span *span = &g_array_index(own, Span, i);
+        g_array_append_vals(times, (double[]){ span->from, span->until }, 2);
     }
     return times;
+}
+
+GArray *curves_failure_times(const PlotCurves *chart)
+{
+    for (guint c = 0; c < chart->roles->cells->len; c++) {
+        g_autoptr(GArray) times = curves_failure_times_of(chart, plot_cell(chart->roles, c));
+        if (times->len)
+            return g_steal_pointer(&times);
+    }
+    return g_array_new(FALSE, FALSE, sizeof(double));
 }
 
 static char *name_of(const PlotCurves *chart, const Span *span)

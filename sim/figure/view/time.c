@@ -42,6 +42,7 @@ typedef struct {
     bool stairs;    /* a value holds from the start of its step to the next value */
     int joined;     /* so many steps are averaged */
     GArray *cuts;   /* times at which averaged steps end, s (double); NULL: none */
+    GArray *changes; /* starts and ends of the failures of a curve by publication time, s (double); else NULL */
     double last;    /* the end of the last step with a value, s */
     Extent lengths; /* of the steps, s */
 } Binning;
@@ -82,6 +83,29 @@ static Estimate mean_of(GArray *readings, bool share)
     return mean;
 }
 
+/* Returns the first start or end of a failure between two times, or else `from`.  The series does not say when in a step
+ * its value changed, and the curve must not show an effect before its cause. */
+static double first_change(const Binning *binning, double from, double to)
+{
+    double first = to;
+    for (guint i = 0; binning->changes && i < binning->changes->len; i++)
+        if (g_array_index(binning->changes, double, i) >= from)
+            first = fmin(first, g_array_index(binning->changes, double, i));
+    return first < to ? first : from;
+}
+
+/* Keeps a line at its last value until a failure starts or ends, if this happens before its next point. */
+static void hold_until_change(PlotCurve *curve, const Binning *binning, double next)
+{
+    PlotCurvePoint held = *curve_at(curve, curve->points->len - 1);
+    double change = first_change(binning, held.x, next);
+    if (change == held.x)
+        return;
+
+    held.x = change;
+    g_array_append_val(curve->points, held);
+}
+
 /* Adds the point of some successive steps, and empties `readings`. */
 static void add_steps(PlotCurve *curve, Binning *binning, GArray *readings)
 {
@@ -100,9 +124,13 @@ static void add_steps(PlotCurve *curve, Binning *binning, GArray *readings)
     extent_add(&binning->lengths, length);
 
     if (binning->stairs) {
-        if (curve->points->len)
+        if (curve->points->len) {
+            start = first_change(binning, start, start + length);
             g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1).x = start;
+        }
         curve_point(curve, start, &mean);
+    } else if (curve->points->len) {
+        hold_until_change(curve, binning, end);
     }
     curve_point(curve, end, &mean);
 }
@@ -143,7 +171,8 @@ static void add_gap(PlotCurve *curve, Binning *binning, GArray *readings, const 
         return;
 
     add_steps(curve, binning, readings);
-    g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1).x = (first - 1) * sending[first];
+    g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1).x =
+        first_change(binning, (first - 1) * sending[first], first * sending[first]);
     curve_point(curve, last * sending[last], &(Estimate){ .value = NAN, .low = NAN, .high = NAN });
     binning->last = fmax(binning->last, last * sending[last]);
 }
@@ -153,8 +182,10 @@ static void add_curve(PlotCurves *chart, Binning *binning, const PlotCell *cell)
     Samples *samples = chart->samples;
     const char *name = plot_cell_metric(chart->roles, cell);
     double sending[STEPS + 1] = { 0 };
-    if (binning->stairs && binning->course.kind == COURSE_BY_SENDING)
+    bool by_sending = binning->course.kind == COURSE_BY_SENDING;
+    if (binning->stairs && by_sending)
         find_sending(samples, cell, name, sending);
+    binning->changes = by_sending ? curves_failure_times_of(chart, cell) : NULL;
 
     g_autoptr(sqlite3_stmt) rows = steps_query(samples, cell, name);
     g_autoptr(GArray) readings = g_array_new(FALSE, FALSE, sizeof(SeriesSample));
@@ -178,6 +209,7 @@ static void add_curve(PlotCurves *chart, Binning *binning, const PlotCell *cell)
     add_gap(curve, binning, readings, sending, STEPS + 1);
     if (readings->len)
         add_steps(curve, binning, readings);
+    g_clear_pointer(&binning->changes, g_array_unref);
 }
 
 /* Returns how many steps to average so that the curves can be read. */
