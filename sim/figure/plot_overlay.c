@@ -132,11 +132,12 @@ PlotSheet *plot_overlay(Samples *samples, const PlotAsk *ask)
     add_subject(key, samples, shown, order.shade);
     g_string_append_printf(key, "%s%s.", *where ? "; " : "", where);
 
+    bool is_map = spread_fits_map(&order);
+    if (is_map && ask->width == 0 && order.count > 1 && spread_has_names(&order)) order.width = PLOT_TWO_COLUMNS;
     double width = order.width * CANVAS_MM;
     g_autoptr(Canvas) canvas = canvas_new(width);
     canvas_paper(canvas, order.width, 0);
     order.top = add_title(canvas, ask, roles->where, width);
-    bool is_map = spread_fits_map(&order);
     double bottom = spread_draw(canvas, &order, key);
     g_autofree char *below = g_strconcat(roles->omitted->str, remarks, NULL);
     bottom = spread_remark(canvas, below, order.width, bottom);

@@ -391,6 +391,18 @@ static bool times_have_room(const Maps *maps)
     return true;
 }
 
+bool spread_has_names(const SpreadOrder *order)
+{
+    for (guint p = 0; p < order->count; p++) {
+        const Picture *picture = order->panels[p].picture;
+        bool has_boxes = map_groups_sites(picture);
+        for (const PictureNode *node = picture->node; node < picture->node + picture->nodes; node++)
+            if ((node->name && picture->nodes <= FEW_NODES) || (has_boxes && !map_site_is_numbered(node->site)))
+                return true;
+    }
+    return false;
+}
+
 /* Decides how large the nodes are, and how many panels stand side by side. */
 static void form_choose(Maps *maps)
 {
@@ -413,7 +425,9 @@ static void form_choose(Maps *maps)
     maps->unit = slowest >= TIME_MAX ? 1 : 1000;
     maps->timed = maps->few && order->shade == SPREAD_STATE && slowest > 0 && slowest < 1000 * TIME_MAX;
 
-    guint fitting = (guint)(order->width / (maps->few || placed ? NARROW_PANEL : WIDE_PANEL));
+    /* More than two rows of wide panels would be too low for names. */
+    bool widened = spread_has_names(order) && order->count <= 2 * floor(order->width / WIDE_PANEL);
+    guint fitting = (guint)(order->width / ((maps->few || placed) && !widened ? NARROW_PANEL : WIDE_PANEL));
     maps->across = order->count == 4 && fitting == 3 ? 2 : CLAMP(fitting, 1, order->count);
 }
 

@@ -17,6 +17,9 @@ enum { DIRECTIONS = 16, SAMPLES = 40 };
 #define COST_DISTANCE 9
 #define COST_INWARDS 3
 #define COST_VERTICAL 3
+#define COST_AMBIGUOUS 40
+
+#define CLEARLY_FARTHER 0.8 /* other nodes should be so much farther from a name than its own, mm */
 
 typedef struct {
     double left, top, right, bottom;
@@ -54,6 +57,20 @@ static double clash_of(const NamedMap *map, const GArray *taken, const Box *box)
     return clash;
 }
 
+static double distance_to(const Box *box, Place at)
+{
+    return hypot(at.x - CLAMP(at.x, box->left, box->right), at.y - CLAMP(at.y, box->top, box->bottom));
+}
+
+/* True if a reader could take the name in the box for that of another node. */
+static bool is_ambiguous(const NamedMap *map, NodeId node, const Box *box)
+{
+    for (NodeId other = 0; other < map->picture->nodes; other++)
+        if (other != node && distance_to(box, map->at[other]) < distance_to(box, map->at[node]) + CLEARLY_FARTHER)
+            return true;
+    return false;
+}
+
 /* Tries 16 directions and 3 distances, and prefers the side of the node that faces away from the middle of the map.
  * Returns false if the name has no free place. */
 static bool best_box(const NamedMap *map, const GArray *taken, NodeId node, double width, Box *best)
@@ -73,7 +90,8 @@ static bool best_box(const NamedMap *map, const GArray *taken, NodeId node, doub
 
             bool inwards = dx * (at.x - middle.x) + dy * (at.y - middle.y) < 0;
             double cost = COST_COVERED * covered(map, &box) + COST_DISTANCE * distances[d] +
-                          (inwards ? COST_INWARDS : 0) + COST_VERTICAL * fabs(dy);
+                          (inwards ? COST_INWARDS : 0) + COST_VERTICAL * fabs(dy) +
+                          (is_ambiguous(map, node, &box) ? COST_AMBIGUOUS : 0);
             if (cost < least) {
                 least = cost;
                 *best = box;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Groups the nodes of a map by site: the sites are boxes in a grid, and the nodes of each form a ring. */
 #include <math.h>
+#include <string.h>
 
 #include "figure/font.h"
 #include "figure/spread/spread_private.h"
@@ -100,14 +101,19 @@ static void box_draw(Pen *pen, Place corner, Place opposite)
         pen_line(pen, STROKE_THIN, BOX_COLOUR, corners[i - 1], corners[i]);
 }
 
+bool map_site_is_numbered(const char *name)
+{
+    return !name[strspn(name, G_CSET_DIGITS)];
+}
+
 static void name_draw(Pen *pen, const char *name, Place corner, Place opposite, bool name_below)
 {
-    g_autofree char *whole = g_strconcat("site ", name, NULL);
+    g_autofree char *whole = g_strconcat(map_site_is_numbered(name) ? "site " : "", name, NULL);
     g_autofree char *printable = font_printable(whole);
     g_autofree char *label = pen_fit(printable, TEXT_TINY, opposite.x - corner.x);
     double offset = NAME_OFFSET;
     Place at = { corner.x, name_below ? opposite.y + offset : corner.y - offset };
-    pen_text(pen, &(PenFont){ .size = TEXT_TINY, .colour = PEN_SOFT }, at, label);
+    pen_text(pen, &(PenFont){ .size = TEXT_TINY, .colour = PEN_SOFT, .halo = true }, at, label);
 }
 
 void map_sites_draw(Pen *pen, const Picture *picture, Place origin, Place size)
@@ -122,9 +128,10 @@ void map_sites_draw(Pen *pen, const Picture *picture, Place origin, Place size)
         Place opposite = { origin.x + (centre.x + half) * cell.x, origin.y + (centre.y + half) * cell.y };
         box_draw(pen, corner, opposite);
 
-        /* Links would cross the names of the inner rows. */
+        /* The name of an inner row needs room between two boxes. */
         guint row = site / grid.columns;
-        if (row == 0 || row == grid.rows - 1)
-            name_draw(pen, grid.names[site], corner, opposite, row > 0);
+        bool is_last = row > 0 && row == grid.rows - 1;
+        if (row == 0 || is_last || 2 * BOX_MARGIN * cell.y >= NAME_OFFSET)
+            name_draw(pen, grid.names[site], corner, opposite, is_last);
     }
 }

@@ -39,5 +39,8 @@ double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key);
 /* True if the panels can be read as maps. */
 bool spread_fits_map(const SpreadOrder *order);
 
+/* True if maps of the panels have names of nodes or sites, for which each needs the width of a column. */
+bool spread_has_names(const SpreadOrder *order);
+
 /* Writes a text in small letters below `top`, in lines that fit into `width`.  Returns where it ends; all in mm. */
 double spread_remark(Canvas *canvas, const char *text, double width, double top);

@@ -68,8 +68,11 @@ MapLayout map_layout(const Drawing *spread, guint panel);
 
 /* ---- maps with a box for each site (map_sites.c) ---- */
 
-/* True if the picture has sites, and few enough sites and nodes for such a map.  The next two functions need this. */
+/* True if the picture has sites, and few enough sites and nodes for such a map.  Layout and boxes need this. */
 bool map_groups_sites(const Picture *picture);
+
+/* True if the name of a site is only a number. */
+bool map_site_is_numbered(const char *name);
 
 /* Sets MapLayout.at, and returns MapLayout.aspect. */
 double map_sites_layout(const Picture *picture, Place *at);
