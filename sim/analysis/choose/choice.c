@@ -37,7 +37,7 @@ static uint32_t confirming_runs(const Choice *choice)
     const Plan *plan = choice->question->base;
     bool all_or_nothing = choice->scale.span_s == 0;
     for (guint i = 0; i < plan->expects->len; i++)
-        all_or_nothing |= tuning_is_exact(plan->expects->pdata[i]);
+        all_or_nothing |= goal_is_exact(plan->expects->pdata[i]);
 
     bool risky = all_or_nothing && (choice->scale.lossy || plan->scenarios[0]->failures->len);
     uint32_t least = risky ? CONFIRMING_RISKY : CONFIRMING;

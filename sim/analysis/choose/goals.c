@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "report/overload.h"
 #include "report/validity.h"
 #include "report/expectation.h"
 
@@ -14,19 +15,6 @@
 #define WITHOUT_VALUE 100.0     /* shortfall of a metric that was not measured */
 
 extern const Metric metric_delivery;
-
-double goal_least(const Expect *goal)
-{
-    bool has = goal->op == EXPECT_GE || goal->op == EXPECT_GT || goal->op == EXPECT_EQ || goal->op == EXPECT_WITHIN;
-    return has ? goal->value : -INFINITY;
-}
-
-double goal_most(const Expect *goal)
-{
-    if (goal->op == EXPECT_WITHIN)
-        return goal->high;
-    return goal->op == EXPECT_LE || goal->op == EXPECT_LT || goal->op == EXPECT_EQ ? goal->value : INFINITY;
-}
 
 bool goal_is_reach(const Expect *goal)
 {
@@ -53,35 +41,35 @@ static double miss_of(const Expect *goal, double value)
     return fmax(log(factor), SMALLEST_SHORTFALL);
 }
 
-static double goal_shortfall(const Expect *goal, guint index, const MeasuredRun *const *runs, guint count, bool surely)
+/* `index` is that of the goal in MeasuredRun.goals. */
+static GoalJudgement judge(const Expect *goal, guint index, const MeasuredRun *const *runs, guint count)
 {
-    g_autofree double *values = g_new(double, count), *denominators = g_new(double, count);
+    g_autoptr(GArray) samples = g_array_new(FALSE, FALSE, sizeof(GoalSample));
     for (guint i = 0; i < count; i++) {
         const MetricRow *row = &runs[i]->goals[index];
-        if (isnan(row->value))
-            return WITHOUT_VALUE;
-        values[i] = goal->pooled ? row->numerator : row->value;
-        denominators[i] = row->denominator;
+        g_array_append_vals(samples, &(GoalSample){ row->value, row->numerator, row->denominator, 0 }, 1);
     }
-
-    Estimate estimate = goal->pooled ? statistics_ratio(values, denominators, count, SAMPLES_CONFIDENCE)
-                                     : statistics_mean(values, count, SAMPLES_CONFIDENCE);
-    if (isnan(estimate.value))
-        return WITHOUT_VALUE;
-    if (!surely)
-        return miss_of(goal, estimate.value);
-    if (measure_is_share(goal->metric) && estimate.most <= 1)
-        estimate.high = fmin(estimate.high, 1);
-    return fmax(miss_of(goal, estimate.low), miss_of(goal, estimate.high));
+    return goal_judge(goal, samples);
 }
 
-/* As in the summary, an overload counts only if most runs have one. */
+static double goal_shortfall(const Expect *goal, guint index, const MeasuredRun *const *runs, guint count, bool surely)
+{
+    GoalJudgement judgement = judge(goal, index, runs, count);
+    const Estimate *estimate = &judgement.estimate;
+    if (estimate->count < count || isnan(estimate->value))
+        return WITHOUT_VALUE;
+
+    if (surely && judgement.verdict == GOAL_UNCERTAIN)
+        return fmax(fmax(miss_of(goal, estimate->low), miss_of(goal, estimate->high)), SMALLEST_SHORTFALL);
+    return miss_of(goal, estimate->value);
+}
+
 bool goals_overloaded(const MeasuredRun *const *runs, guint count)
 {
     guint overloaded = 0;
     for (guint i = 0; i < count; i++)
         overloaded += runs[i]->overloaded;
-    return 2 * overloaded > count;
+    return overload_is_usual(overloaded, count);
 }
 
 double goals_shortfall(const GPtrArray *goals, const MeasuredRun *const *runs, guint count, bool surely)
@@ -99,7 +87,15 @@ double goals_shortfall(const GPtrArray *goals, const MeasuredRun *const *runs, g
     return total;
 }
 
-/* ---- rare failures ---- */
+/* ---- too few runs ---- */
+
+double goals_runs_to_prove(const GPtrArray *goals, const MeasuredRun *const *runs, guint count)
+{
+    double needed = 0;
+    for (guint g = 0; g < goals->len; g++)
+        needed = fmax(needed, judge(goals->pdata[g], g, runs, count).runs_needed);
+    return needed;
+}
 
 static Risks mean_risks(const MeasuredRun *const *runs, guint count)
 {
@@ -129,7 +125,7 @@ double goals_runs_needed(const GPtrArray *goals, const MeasuredRun *const *runs,
 {
     Risks risks = mean_risks(runs, count);
     g_autofree double *values = g_new(double, count);
-    double needed = 0;
+    double needed = goals_runs_to_prove(goals, runs, count);
 
     for (guint g = 0; g < goals->len; g++) {
         if (!goal_is_reach(goals->pdata[g]))

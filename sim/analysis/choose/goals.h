@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* How far some runs are from the goals. */
 #pragma once
-#include "scenario/plan.h"
+#include "analysis/goal.h"
 #include "world/trial.h"
 
 /* One trial of the search, with the values that the search compares. */
@@ -18,16 +18,15 @@ typedef struct {
 /* True if the goal is a minimum delivery ratio. */
 bool goal_is_reach(const Expect *goal);
 
-/* The least and the largest value that a goal allows; infinite if it has no such bound. */
-double goal_least(const Expect *goal);
-double goal_most(const Expect *goal);
-
 /* Returns 0 if the means of the runs meet all goals (const Expect *), without overload.  Otherwise returns the
  * sum of the logarithms of the factors by which they miss; infinity if a run has not ended.  If `surely` is true, the
- * whole 95 % confidence interval must meet each goal. */
+ * whole 95 % confidence interval must meet each goal, unless the runs are too few to prove it. */
 double goals_shortfall(const GPtrArray *goals, const MeasuredRun *const *runs, guint count, bool surely);
 
 bool goals_overloaded(const MeasuredRun *const *runs, guint count);
 
-/* If the runs are too few to include a rare failure that could turn a goal, returns how many are needed; else 0. */
+/* If the runs have too few cases to prove a goal, returns how many runs are needed; else 0. */
+double goals_runs_to_prove(const GPtrArray *goals, const MeasuredRun *const *runs, guint count);
+
+/* The same, also if they are too few to include a rare failure that could turn a goal. */
 double goals_runs_needed(const GPtrArray *goals, const MeasuredRun *const *runs, guint count);

@@ -401,6 +401,8 @@ static void decide(const Descent *search, Standing *standing, bool meets)
 
     const GPtrArray *evidence = standing->further_runs->len ? standing->further_runs : standing->runs;
     standing->too_few_runs = meets && runs_needed(search, evidence) > 0;
+    standing->unproven =
+        meets && goals_runs_to_prove(search->goals, (const MeasuredRun *const *)evidence->pdata, evidence->len) > 0;
 }
 
 static bool has_failed(const Descent *search, const Setup *setup)

@@ -30,6 +30,7 @@ typedef struct {
     GPtrArray *runs;   /* array of MeasuredRun *: its last confirmation or search */
     double shortfall;  /* of these runs */
     bool too_few_runs; /* it meets the goals, but a rare failure could turn this */
+    bool unproven;     /* because its runs have too few deliveries to prove a goal */
 
     bool finalist;           /* set by the caller for a prospective winner, which gets further tests */
     GPtrArray *further_runs; /* array of MeasuredRun *: those in which it held against rare failures */

@@ -49,7 +49,7 @@ static void add_cost(GString *text, const Choice *choice)
     const Standing *best = choice->standings, *second = best + 1;
     double cost = standing_mean(best, choice->metric);
     g_autofree char *label = measure_label(choice->metric), *value = cost_text(choice->metric, cost);
-    g_string_append_printf(text, "  Its cost (%s) is %s.", label, value);
+    g_string_append_printf(text, "  Its mean cost (%s) is %s.", label, value);
     if (choice->meeting < 2)
         return;
 
@@ -78,6 +78,8 @@ static void add_headline(GString *text, const Choice *choice)
     else
         g_string_append_printf(text, "%s is the best of %u protocols that meet %s.", name, choice->meeting, goals);
     add_cost(text, choice);
+    if (choice->standings->unproven)
+        g_string_append(text, "  Its runs have too few deliveries to prove the goal; use more publications.");
 }
 
 /* ---- the table ---- */
@@ -215,7 +217,7 @@ static void add_footnotes(GString *out, const Choice *choice, guint width)
     }
 
     if (doubtful)
-        layout_paragraph(out, "? Too few runs to rule out a rare failure that would miss the goal.", width);
+        layout_paragraph(out, "? Too few runs to rule out a rare loss or failure that would miss the goal.", width);
     if (overloaded)
         layout_paragraph(out,
                          "overloaded: as a continuous stream, the workload exceeds the capacity of a link or "

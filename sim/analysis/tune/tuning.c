@@ -27,61 +27,43 @@ typedef struct {
     uint32_t exact_runs; /* number of runs in which a goal of exactly 0 or 100 % must not be missed */
 } Tuner;
 
-bool tuning_is_exact(const Expect *goal)
-{
-    const MetricName *declared = measure_find(goal->metric);
-    bool share = measure_is_share(goal->metric), all = share && goal->value == 1;
-    if (goal->against || !(share || (declared && declared->better == BETTER_LOWER)))
-        return false;
-
-    if (goal->op == EXPECT_EQ)
-        return goal->value == 0 || all;
-    if (goal->op == EXPECT_WITHIN)
-        return all || goal->high == 0;
-    return (goal->op == EXPECT_GE && all) || (goal->op == EXPECT_LE && goal->value == 0);
-}
-
 /* ---- judging one setting ---- */
 
-/* Returns the estimate of a metric from the replications `from` to setting->runs - 1.  `goal` may be NULL. */
-static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, const char *metric, const Expect *goal,
-                            uint32_t from, double confidence)
+/* Returns a GoalSample for each of the replications `from` to setting->runs - 1 that has the metric of the goal. */
+static GArray *samples_for(const Tuning *tuning, const Candidate *setting, const Expect *goal, uint32_t from)
 {
     const Samples *samples = tuning->samples;
     const Plan *plan = tuning->plan;
     int v = samples_find(samples->variants, plan->variants[setting->variant]);
-    int m = samples_find(samples->metrics, metric);
+    int m = samples_find(samples->metrics, goal->metric);
     int p = samples_find(samples->points, plan->points[setting->point].json);
-    int base = goal && goal->against ? samples_find(samples->variants, goal->against) : -1;
-    guint count = 0, used = 0;
+    int base = goal->against ? samples_find(samples->variants, goal->against) : -1;
+    guint count = 0;
     const Sample *list = v < 0 || p < 0 || m < 0 ? NULL : samples_of(samples, (guint)v, (guint)p, (guint)m, &count);
 
-    g_autofree double *a = g_new(double, count + 1), *b = g_new(double, count + 1);
-    bool pooled = goal && goal->pooled;
-    double trials = 0;
+    GArray *selected = g_array_new(FALSE, FALSE, sizeof(GoalSample));
     for (guint i = 0; i < count; i++) {
         uint32_t number = list[i].replication - plan->first_replication;
-        a[used] = pooled ? list[i].numerator : list[i].value;
-        if (pooled)
-            b[used] = list[i].denominator;
-        else
-            b[used] = base >= 0 ? samples_at(samples, (guint)base, (guint)p, (guint)m, list[i].replication) : 0;
-        if (number < from || number >= setting->runs || isnan(a[used]) || isnan(b[used]))
-            continue;
-        used++;
-        trials += list[i].denominator;
+        GoalSample sample = { list[i].value, list[i].numerator, list[i].denominator, 0 };
+        if (base >= 0)
+            sample.baseline = samples_at(samples, (guint)base, (guint)p, (guint)m, list[i].replication);
+        if (number >= from && number < setting->runs)
+            g_array_append_val(selected, sample);
     }
+    return selected;
+}
 
-    if (base >= 0)
-        return statistics_paired(a, b, used, confidence).difference;
-    Estimate found = pooled ? statistics_ratio(a, b, used, confidence) : statistics_mean(a, used, confidence);
+static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, const Expect *goal, double confidence)
+{
+    g_autoptr(GArray) samples = samples_for(tuning, setting, goal, 0);
+    return goal_estimate(goal, samples, confidence);
+}
 
-    if (!measure_is_share(metric))
-        return found;
-    if (found.low == 1 && found.high == 1 && samples_trials(samples, (guint)v, (guint)p, (guint)m) > 0) {
-        found.low = statistics_without_miss(trials, confidence); /* zero observed losses do not prove 100 % */
-    }
-    return estimate_of_share(found, confidence);
+static Estimate mean_of(const Tuning *tuning, const Candidate *setting, const char *metric, uint32_t from)
+{
+    Expect plain = { .metric = (char *)metric };
+    g_autoptr(GArray) samples = samples_for(tuning, setting, &plain, from);
+    return goal_estimate(&plain, samples, SAMPLES_CONFIDENCE);
 }
 
 /* True if no value from `low` to `high` meets the goal. */
@@ -92,24 +74,22 @@ static bool excludes(const Expect *goal, double low, double high)
     return (goal->op != EXPECT_EQ && goal->op != EXPECT_WITHIN) || goal->value < low || goal->value > high;
 }
 
-static CandidateState judge_goal(const Tuner *tuner, const Candidate *setting, const Expect *goal)
+/* Turns the verdict on a goal into a state of the search, which also needs enough runs. */
+static CandidateState state_for(const Tuner *tuner, const Candidate *setting, const Expect *goal)
 {
-    uint32_t from = setting->unseen, runs = setting->runs - from;
-    Estimate usual = estimate_of(tuner->tuning, setting, goal->metric, goal, from, SAMPLES_CONFIDENCE);
-    if (!usual.count)
+    uint32_t runs = setting->runs - setting->unseen;
+    g_autoptr(GArray) samples = samples_for(tuner->tuning, setting, goal, setting->unseen);
+    GoalJudgement judgement = goal_judge(goal, samples);
+    if (!judgement.estimate.count)
         return runs >= LEAST_RUNS ? CANDIDATE_MISSES : CANDIDATE_OPEN;
 
-    if (tuning_is_exact(goal)) {
-        if (!expectation_holds(goal, usual.value))
-            return CANDIDATE_MISSES;
-        return runs >= tuner->exact_runs ? CANDIDATE_MEETS : CANDIDATE_OPEN;
-    }
+    uint32_t enough = goal_is_exact(goal) ? tuner->exact_runs : MIN(LEAST_RUNS, tuner->most);
+    if (judgement.verdict == GOAL_MET)
+        return runs >= enough ? CANDIDATE_MEETS : CANDIDATE_OPEN;
+    if (goal_is_exact(goal))
+        return CANDIDATE_MISSES;
 
-    bool straddles = goal->op == EXPECT_NE && usual.low <= goal->value && goal->value <= usual.high;
-    if (expectation_holds(goal, usual.low) && expectation_holds(goal, usual.high) && !straddles)
-        return runs >= MIN(LEAST_RUNS, tuner->most) ? CANDIDATE_MEETS : CANDIDATE_OPEN;
-
-    Estimate wide = estimate_of(tuner->tuning, setting, goal->metric, goal, 0, CONFIDENCE_TO_DROP);
+    Estimate wide = estimate_of(tuner->tuning, setting, goal, CONFIDENCE_TO_DROP);
     return excludes(goal, wide.low, wide.high) ? CANDIDATE_MISSES : CANDIDATE_OPEN;
 }
 
@@ -136,8 +116,8 @@ static void judge_cases(const Tuner *tuner, Candidate *setting, const Expect *go
     const Tuning *tuning = tuner->tuning;
     const char *share = expectation_share(goal, tuning->plan, tuning->samples, setting->variant, setting->point);
     Expect enough = { .metric = (char *)share, .op = EXPECT_GE, .value = tuning_cases(tuning, goal) };
-    if (share && decides(setting, goal, judge_goal(tuner, setting, &enough)))
-        setting->cases = estimate_of(tuning, setting, share, NULL, 0, SAMPLES_CONFIDENCE);
+    if (share && decides(setting, goal, state_for(tuner, setting, &enough)))
+        setting->cases = mean_of(tuning, setting, share, 0);
 }
 
 /* Returns the mean number of crashes in the replications from `from` on.  A run without a crash stores no number. */
@@ -161,7 +141,7 @@ static Estimate crashes_of(const Tuning *tuning, const Candidate *setting, uint3
 /* True if `run` would warn of too few crashes in the replications from `from` on. */
 static bool has_few_crashes(const Tuning *tuning, const Candidate *setting, uint32_t from)
 {
-    Estimate reached = estimate_of(tuning, setting, "delivery_ratio", NULL, from, SAMPLES_CONFIDENCE);
+    Estimate reached = mean_of(tuning, setting, "delivery_ratio", from);
     Estimate crashes = crashes_of(tuning, setting, from);
     return too_few_crashes(&reached, round(crashes.value * (double)crashes.count));
 }
@@ -209,7 +189,7 @@ const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *settin
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
 {
     if (!tuning->of_key)
-        return estimate_of(tuning, setting, tuning->metric, NULL, 0, SAMPLES_CONFIDENCE);
+        return mean_of(tuning, setting, tuning->metric, 0);
     double value = tuning_key_value(tuning, setting)->value;
     return (Estimate){ .value = value, .low = value, .high = value, .count = setting->runs };
 }
@@ -246,7 +226,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
         const Expect *goal = plan->expects->pdata[i];
         if (!expectation_applies(goal, plan, setting->variant, setting->point))
             continue;
-        (void)decides(setting, goal, judge_goal(tuner, setting, goal));
+        (void)decides(setting, goal, state_for(tuner, setting, goal));
         judge_cases(tuner, setting, goal);
     }
 
@@ -262,7 +242,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
 
     if (setting->goal)
         setting->value =
-            estimate_of(tuner->tuning, setting, setting->goal->metric, setting->goal, 0, SAMPLES_CONFIDENCE);
+            estimate_of(tuner->tuning, setting, setting->goal, SAMPLES_CONFIDENCE);
 }
 
 /* ---- spending runs ---- */

@@ -9,6 +9,7 @@
  * A setting is a variant at a sweep point.  Cases are the events that a metric could cover; for example, the latency
  * covers only the successful ones of all expected deliveries. */
 #pragma once
+#include "analysis/goal.h"
 #include "experiment/experiment.h"
 #include "report/sweep.h"
 
@@ -64,10 +65,6 @@ double tuning_cases(const Tuning *tuning, const Expect *goal);
 
 /* Returns the note that the best setting has fewer cases than its goal should have, or NULL.  Free it. */
 char *tuning_note(const Tuning *tuning);
-
-/* True if the goal asks for exactly 0 or 100 % of a share, or for none of something bad, such as violations.  No
- * interval can prove it; it is met if no run misses it. */
-bool tuning_is_exact(const Expect *goal);
 
 /* Returns a text such as "delivery ratio ≥ 99 %".  Free it. */
 char *tuning_goal_text(const Expect *goal);

@@ -92,8 +92,8 @@ static void add_headline(GString *text, const Tuning *tuning)
 
     if (best) {
         g_autofree char *name = name_of(tuning, best), *value = cost_text(tuning, best);
-        g_string_append_printf(text, "%s is the cheapest setting that %s %s%s.  Its cost (%s) is %s.", name,
-                               close ? "is known to meet" : "meets", goals, lenient, cost, value);
+        g_string_append_printf(text, "%s is the cheapest setting that %s %s%s.  Its %scost (%s) is %s.", name,
+                               close ? "is known to meet" : "meets", goals, lenient, tuning->of_key ? "" : "mean ", cost, value);
     } else {
         g_string_append_printf(text, "No setting %s %s%s.", close ? "is known to meet" : "meets", goals,
                                count_in(tuning, CANDIDATE_OVERLOADED, NULL) ? " without overload" : "");
@@ -207,7 +207,7 @@ static bool has_exact_goal(const Tuning *tuning, const Candidate *setting)
 {
     for (guint i = 0; i < tuning->plan->expects->len; i++) {
         const Expect *goal = tuning->plan->expects->pdata[i];
-        if (tuning_is_exact(goal) && expectation_applies(goal, tuning->plan, setting->variant, setting->point))
+        if (goal_is_exact(goal) && expectation_applies(goal, tuning->plan, setting->variant, setting->point))
             return true;
     }
     return false;
