@@ -6,11 +6,11 @@
 #include <string.h>
 
 #include "core/error.h"
-#include "core/metric_text.h"
 #include "experiment/resume.h"
 #include "experiment/store.h"
 #include "experiment/trials.h"
 #include "analysis/tune/tuning.h"
+#include "report/overload.h"
 
 enum {
     CONFIRMING = 10,       /* runs of a confirmation, unless the file has more replications */
@@ -209,8 +209,6 @@ static MetricRow row_of(const RunResult *result, const char *metric)
 
 static void measure_load(const Choice *choice, const Findings *findings, MeasuredRun *run)
 {
-    static const char *const others[] = { "download_use_max", "processor_use_max", CHOICE_SITE_UPLOAD,
-                                          CHOICE_SITE_DOWNLOAD };
     const RunResult *result = run->trial.result;
 
     run->upload_use = row_of(result, CHOICE_UPLOAD).value;
@@ -219,15 +217,11 @@ static void measure_load(const Choice *choice, const Findings *findings, Measure
     if (choice->scale.span_s == 0)
         return;
 
-    run->use = fmax(run->upload_use, 0);
-    for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
-        run->use = fmax(run->use, row_of(result, others[i]).value);
+    run->use = fmax(run->upload_use, overload_peak_load(result));
 
     /* A utilization above 100 % decides by itself, unless the run has a verdict that a longer one can check. */
-    double growing = row_of(result, "overloaded_nodes").value;
-    bool overflows = row_of(result, "overflowing_nodes").value > 0;
-    bool may_be_steady = growing == 0 && !overflows && choice->question->longer;
-    run->overloaded = growing > 0 || run->use > (may_be_steady ? PEAK_LOAD_EXCESSIVE : 1);
+    bool can_check = !isnan(row_of(result, "overloaded_nodes").value) && choice->question->longer;
+    run->overloaded = overload_of_result(result) || (run->use > 1 && !can_check);
 }
 
 static void measure(const Choice *choice, MeasuredRun *run)

@@ -9,6 +9,7 @@
 #include "core/error.h"
 #include "experiment/numbering.h"
 #include "failure/metric_names.h"
+#include "report/overload.h"
 #include "report/result_warnings.h"
 #include "report/expectation.h"
 #include "scenario/effect/effects.h"
@@ -194,26 +195,43 @@ static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
     return (Estimate){ .value = value, .low = value, .high = value, .count = setting->runs };
 }
 
-static bool is_overloaded(const Tuning *tuning, const Candidate *setting)
+/* True if a goal allows overloaded or overflowing nodes. */
+static bool accepts_overload(const Plan *plan, const Candidate *setting)
 {
-    static const char metric[] = "overloaded_nodes";
-    const Plan *plan = tuning->plan;
-    const Samples *samples = tuning->samples;
     for (guint i = 0; i < plan->expects->len; i++) {
         const Expect *goal = plan->expects->pdata[i];
-        if (!strcmp(goal->metric, metric) && expectation_applies(goal, plan, setting->variant, setting->point))
-            return false;
+        bool counts_nodes = overload_is_shown_by(goal->metric) && !measure_is_share(goal->metric);
+        bool only_zero = expectation_holds(goal, 0) && !expectation_holds(goal, 1);
+        if (counts_nodes && !only_zero && expectation_applies(goal, plan, setting->variant, setting->point))
+            return true;
     }
+    return false;
+}
 
-    int v = samples_find(samples->variants, plan->variants[setting->variant]);
-    int p = samples_find(samples->points, plan->points[setting->point].json);
-    int m = metric_is_added(metric) ? -1 : samples_find(samples->metrics, metric);
-    guint count = 0, overloaded = 0;
-    const Sample *list = v < 0 || p < 0 || m < 0 ? NULL : samples_of(samples, (guint)v, (guint)p, (guint)m, &count);
+/* True if deliveries fall behind in most runs.  Such a setting is not even the last resort. */
+static bool falls_behind(const Tuning *tuning, const Candidate *setting)
+{
+    Expect nodes = { .metric = "overloaded_nodes" };
+    g_autoptr(GArray) samples = samples_for(tuning, setting, &nodes, 0);
+    guint overloaded = 0;
+    for (guint i = 0; i < samples->len; i++)
+        overloaded += g_array_index(samples, GoalSample, i).value > 0;
+    return !metric_is_added(nodes.metric) && overload_is_usual(overloaded, setting->runs);
+}
 
-    for (guint i = 0; i < count; i++)
-        overloaded += list[i].replication - plan->first_replication < setting->runs && list[i].value > 0;
-    return 2 * overloaded > setting->runs;
+static void judge_load(const Tuning *tuning, Candidate *setting)
+{
+    const Plan *plan = tuning->plan;
+    int v = samples_find(tuning->samples->variants, plan->variants[setting->variant]);
+    int p = samples_find(tuning->samples->points, plan->points[setting->point].json);
+    setting->overloaded =
+        v >= 0 && p >= 0 && overload_of_runs(tuning->samples, (guint)v, (guint)p, plan->first_replication, setting->runs);
+    if (!setting->overloaded || accepts_overload(plan, setting))
+        return;
+
+    bool may_meet = setting->state == CANDIDATE_OPEN || setting->state == CANDIDATE_MEETS;
+    if (falls_behind(tuning, setting) || (may_meet && !tuning->allows_overload))
+        setting->state = CANDIDATE_OVERLOADED;
 }
 
 static void judge(const Tuner *tuner, Candidate *setting)
@@ -237,8 +255,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
         setting->state = CANDIDATE_OPEN;
     if (setting->state == CANDIDATE_OPEN && setting->runs - setting->unseen >= tuner->most)
         setting->state = CANDIDATE_CLOSE;
-    if (is_overloaded(tuner->tuning, setting))
-        setting->state = CANDIDATE_OVERLOADED;
+    judge_load(tuner->tuning, setting);
 
     if (setting->goal)
         setting->value =
@@ -475,21 +492,46 @@ static bool lacks_only_tail(const Tuning *tuning)
     return false;
 }
 
+/* True if a setting was held back only in favour of settings without overload. */
+static bool has_last_resort(const Tuning *tuning)
+{
+    for (const Candidate *s = tuning->settings; s < tuning->settings + tuning->count; s++)
+        if (s->state == CANDIDATE_OVERLOADED && !falls_behind(tuning, s))
+            return true;
+    return false;
+}
+
+/* Lowers the demands after a search without a winner.  Returns false if this cannot help. */
+static bool relax(Tuning *tuning)
+{
+    if (!tuning->allows_overload && has_last_resort(tuning)) {
+        tuning->allows_overload = true;
+        return true;
+    }
+    if (tuning->lenient || !lacks_only_tail(tuning))
+        return false;
+
+    tuning->lenient = true;
+    tuning->allows_overload = false;
+    return true;
+}
+
 bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric, Tuning *out, GError **error)
 {
     uint32_t replications = plan->replications;
     *out = (Tuning){ .plan = plan, .metric = metric, .of_key = is_swept(plan, metric) };
     if (!can_search(plan, metric, error) || !search(experiment, plan, out, error))
         return false;
-    if (out->best || !lacks_only_tail(out))
-        return true;
 
-    tuning_clear(out);
-    *out = (Tuning){ .plan = plan, .metric = metric, .of_key = out->of_key, .lenient = true };
-    plan->replications = replications;
     Experiment again = *experiment;
     again.fresh = false;
-    return search(&again, plan, out, error);
+    while (!out->best && relax(out)) {
+        tuning_clear(out);
+        plan->replications = replications;
+        if (!search(&again, plan, out, error))
+            return false;
+    }
+    return true;
 }
 
 void tuning_clear(Tuning *tuning)

@@ -19,7 +19,7 @@ typedef enum {
     CANDIDATE_MISSES,
     CANDIDATE_CLOSE,        /* too close to a goal to decide within replications-max */
     CANDIDATE_WITHOUT_GOAL, /* no [expect] section applies to it */
-    CANDIDATE_OVERLOADED,   /* more than half of its runs have an overloaded node, and no goal allows this */
+    CANDIDATE_OVERLOADED,   /* it cannot win because of an overload that no goal allows */
 } CandidateState;
 
 typedef struct {
@@ -33,6 +33,7 @@ typedef struct {
     Estimate cases;     /* the share of the cases that the metric of `goal` counts, if that is what decides;
                                  * else its count is 0 */
     bool few_crashes;   /* it meets its goals, but its runs have too few crashes to trust this */
+    bool overloaded;    /* by the rule of report/overload.h, whatever its state */
 } Candidate;
 
 typedef struct {
@@ -45,6 +46,7 @@ typedef struct {
     const Candidate *second; /* the next cheapest that meets them; may be NULL */
     double best_at;          /* the cost of `best`; for a key, in the unit of its axis in a figure */
     bool lenient;            /* no setting had the cases for a goal on a p99 or a maximum, so fewer were accepted */
+    bool allows_overload;    /* no setting met the goals without overload, so overloaded ones could win */
     uint64_t runs;
     Samples *samples;
 } Tuning;

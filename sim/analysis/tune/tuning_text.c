@@ -7,6 +7,7 @@
 #include "report/expectation.h"
 #include "report/json.h"
 #include "report/layout.h"
+#include "report/overload.h"
 #include "analysis/tune/tuning.h"
 #include "report/table.h"
 
@@ -121,8 +122,16 @@ static void add_headline(GString *text, const Tuning *tuning)
 
     uint32_t overloaded = count_in(tuning, CANDIDATE_OVERLOADED, best);
     if (overloaded)
-        g_string_append_printf(text, "  %u %ssetting%s overloaded, and would get worse in a longer run.", overloaded,
+        g_string_append_printf(text, "  %u %ssetting%s overloaded.", overloaded,
                                best ? "cheaper " : "", overloaded > 1 ? "s are" : " is");
+    if (best && best->overloaded && tuning->allows_overload)
+        g_string_append(text, "  Only overloaded settings were found to qualify.");
+}
+
+/* The verdict "overloaded" needs no mark. */
+static bool is_marked(const Candidate *setting)
+{
+    return setting->overloaded && setting->state != CANDIDATE_OVERLOADED;
 }
 
 static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
@@ -176,7 +185,7 @@ static Table *table_of(const Tuning *tuning, uint32_t first, uint32_t shown, boo
             table_estimate(table, &s->cost, scale);
         else
             table_take(table, measure_number(s->cost.value, scale));
-        table_add(table, verdict_of(tuning, s));
+        table_take(table, g_strconcat(verdict_of(tuning, s), is_marked(s) ? " !" : "", NULL));
         add_value(table, s, !one);
         table_take(table, g_strdup_printf("%u", s->runs));
     }
@@ -193,6 +202,12 @@ static void add_table(GString *out, const Tuning *tuning, guint rows, guint widt
     g_autofree char *text =
         table_screen(table_columns_shown(wide, shown, width) == COLUMNS ? wide : narrow, shown, width);
     g_string_append(out, text);
+
+    bool has_mark = false;
+    for (uint32_t i = first; i < first + shown; i++)
+        has_mark |= is_marked(&tuning->settings[i]);
+    if (has_mark)
+        layout_paragraph(out, "! Overloaded: " OVERLOAD_MEANING ".", width);
     if (shown < tuning->count)
         g_string_append_printf(out, "(%u of %u settings; --format json lists all)\n", shown, tuning->count);
 }
@@ -344,6 +359,10 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
         }
         if (setting->few_crashes) {
             json_add(json, "too_few_crashes:");
+            json_builder_add_boolean_value(json, true);
+        }
+        if (setting->overloaded) {
+            json_add(json, "overloaded:");
             json_builder_add_boolean_value(json, true);
         }
     }
