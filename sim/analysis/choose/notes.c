@@ -162,6 +162,10 @@ GPtrArray *choice_assumptions(const Choice *choice)
     const Edited *edited = choice->standings->setup->edited;
     const Scenario *scenario = edited->scenario;
     bool uses_datagrams = scenario->protocol_settings.over == CARRIER_NONE;
+    if (!choice->scale.limited)
+        g_ptr_array_add(list, (gpointer) "unlimited upload bandwidth");
+    else if (choice->scale.partly_unlimited)
+        g_ptr_array_add(list, (gpointer) "unlimited upload bandwidth at some nodes");
     if (!scenario_overlay(scenario)->live)
         g_ptr_array_add(list, (gpointer) "an overlay built at no cost from global knowledge");
     if (spares_sources(edited))

@@ -104,6 +104,7 @@ static void measure_network(QuestionScale *scale, const Survey *survey, const Ne
     for (NodeId v = 0; v < scale->nodes; v++) {
         uploads[v] = survey_upload(survey, v);
         scale->limited |= isfinite(uploads[v]);
+        scale->partly_unlimited |= isinf(uploads[v]);
 
         SurveyedSite site = survey_site(survey, v);
         slowest[v] = fmin(fmin(uploads[v], survey_download(survey, v)), fmin(site.upload, site.download));

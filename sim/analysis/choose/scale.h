@@ -19,6 +19,7 @@ typedef struct {
     double rate;             /* B/s; without a stream, all bytes in the time allowed */
     double upload;           /* median, B/s; INFINITY: unlimited */
     bool limited;            /* some node has a limited upload */
+    bool partly_unlimited;   /* some node has an unlimited one */
     double bottleneck;       /* median of the slowest link of each node and its site, B/s */
     bool bursts;             /* a workload has repeated bursts */
     bool lossy;              /* the network loses messages */
