@@ -91,6 +91,19 @@ static void interrupt(int number)
     _exit(130);
 }
 
+/* The traced run goes on beyond its end, and is not evaluated.  So the notes of `run` need a plain repetition. */
+static bool take_notes_of_run(Why *why, const Scenario *scenario, uint64_t seed, Trials *trials, GError **error)
+{
+    Trial plain = { .scenario = scenario, .seed = seed };
+    bool done = trials_run(trials, &plain, 1, error);
+    if (plain.result) {
+        result_free(why->result);
+        why->result = g_steal_pointer(&plain.result);
+    }
+    trial_clear(&plain);
+    return done;
+}
+
 static Why *ask(const WhyRun *run, Trials *trials, GError **error)
 {
     const Scenario *scenario = run->plan->scenarios[run->variant * run->plan->point_count + run->point];
@@ -103,7 +116,11 @@ static Why *ask(const WhyRun *run, Trials *trials, GError **error)
     (void)signal(SIGINT, interrupt);
     shortage_report_on_failure();
     trials_expect(trials, 1);
-    return replay_why(run, &question, trials, error);
+    g_autoptr(Why) why = replay_why(run, &question, trials, error);
+    uint64_t seed = random_replication_seed(run->plan->seed, run->replication);
+    if (why && why->missed && !take_notes_of_run(why, scenario, seed, trials, error))
+        return NULL;
+    return g_steal_pointer(&why);
 }
 
 /* Returns the mean times of the first variants, with the point and replication of `run`, and sets *count. */

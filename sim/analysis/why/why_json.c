@@ -55,6 +55,16 @@ static void add_low_parameter(JsonBuilder *json, const LowParameter *low)
              (gint64)low->missed);
 }
 
+static void add_miss_causes(JsonBuilder *json, const GArray *causes)
+{
+    json_add(json, "miss_causes: [");
+    for (guint i = 0; i < causes->len; i++) {
+        const LateCause *cause = &g_array_index(causes, LateCause, i);
+        json_add(json, "{ name: %s, changed_to: %s, missed: %t }", cause->name, cause->value, (gint64)cause->missed);
+    }
+    json_add(json, "]");
+}
+
 /* A failure that drops nothing itself gives its kind as the cause. */
 static const char *name_of_cause(int cause, const Suspect *suspect)
 {
@@ -102,6 +112,10 @@ static void add_suspects(JsonBuilder *json, const Why *why)
         json_add(json, "late: %t", (gint64)suspect->late);
         add_count(json, "without", suspect->without, suspect_is_measured(suspect));
         add_count(json, "alone", suspect->alone, suspect_is_measured(suspect));
+        if (why_is_joint_cause(why, suspect)) {
+            json_add(json, "joint:");
+            json_builder_add_boolean_value(json, true);
+        }
         json_add(json, "}");
     }
 
@@ -222,6 +236,8 @@ char *why_json(const Why *why, const WhyRun *run)
     why_late_json(json, why);
     if (why->low_parameter.key)
         add_low_parameter(json, &why->low_parameter);
+    if (why->miss_causes->len)
+        add_miss_causes(json, why->miss_causes);
     json_add(json, "}");
     return json_end(json);
 }

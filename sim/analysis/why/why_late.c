@@ -97,6 +97,17 @@ static void cause_add(GString *out, const Why *why, const LateCause *cause, guin
     layout_paragraph(out, text->str, width);
 }
 
+void why_miss_causes_add(GString *out, const Why *why, guint width)
+{
+    for (guint i = 0; i < why->miss_causes->len; i++) {
+        const LateCause *cause = &g_array_index(why->miss_causes, LateCause, i);
+        g_autofree char *title = cause_title(why, cause), *trial = trial_text(cause);
+        g_autofree char *missing = why_missing_text(cause->missed);
+        g_autofree char *text = g_strdup_printf("Cause: %s.  %s, %s.", title, trial, missing);
+        layout_paragraph(out, text, width);
+    }
+}
+
 static void no_cause_add(GString *out, const Why *why, guint width)
 {
     const Slowest *slowest = &why->late->slowest;

@@ -10,6 +10,7 @@
 char *why_node_name(const Why *why, NodeId node);
 char *why_time_text(SimTime time);
 char *why_count_text(uint64_t count);
+char *why_missing_text(uint64_t count); /* such as "nothing is missing" */
 
 /* Returns, for example, "upload queue". */
 const char *why_part_words(TimePart part);
@@ -22,6 +23,9 @@ char *why_causes_text(const Why *why);
 
 /* Appends the time of the slowest deliveries and its causes, and a table of its `parts` largest parts. */
 void why_late_add(GString *out, const Why *why, guint parts, guint width);
+
+/* Appends a line for each of Why.miss_causes. */
+void why_miss_causes_add(GString *out, const Why *why, guint width);
 
 /* Appends the `most` longest hops of the story. */
 void why_hops_add(GString *out, const Why *why, guint most, guint width);

@@ -43,6 +43,12 @@ char *why_count_text(uint64_t count)
     return g_string_free(text, FALSE);
 }
 
+char *why_missing_text(uint64_t count)
+{
+    g_autofree char *number = count ? why_count_text(count) : g_strdup("nothing");
+    return g_strconcat(number, count > 1 ? " are" : " is", " missing", NULL);
+}
+
 /* For each cause: what happened at a node or link, and what happened at several.  The name or number follows
  * `before`. */
 static const struct {
@@ -277,7 +283,7 @@ static void add_suspects(GString *out, const Why *why, guint most)
 /* Describes the result of the run without any disturbance, and how the runs were repeated. */
 static char *trials_text(const Why *why)
 {
-    g_autofree char *count = why_count_text(why->undisturbed);
+    g_autofree char *missing = why_missing_text(why->undisturbed);
     GString *text = g_string_new("");
     guint together = 0;
     for (int i = 0; i < (int)why->suspects->len; i++)
@@ -286,10 +292,8 @@ static char *trials_text(const Why *why)
     const char *all = why->suspects->len > 1 ? "any of them" : "it";
     if (why->undisturbed == UINT64_MAX)
         g_string_printf(text, "The run without %s is too large.", all);
-    else if (!why->undisturbed)
-        g_string_printf(text, "Without %s, nothing is missing.", all);
     else
-        g_string_printf(text, "Without %s, %s %s missing.", all, count, why->undisturbed == 1 ? "is" : "are");
+        g_string_printf(text, "Without %s, %s.", all, missing);
 
     if (why->causes[CAUSE_RUN_ENDED])
         g_string_append(text, "  The repeated runs wait for what is still in flight.");
@@ -301,10 +305,25 @@ static char *trials_text(const Why *why)
 static void add_low_parameter(GString *out, const LowParameter *low, guint width)
 {
     g_autofree char *value = format_number(low->value), *raised = format_number(low->raised);
-    g_autofree char *missed = low->missed ? why_count_text(low->missed) : g_strdup("nothing");
-    g_autofree char *text = g_strdup_printf("Cause: [protocol] %s = %s is too small.  With %s, %s %s missing.",
-                                            low->key, value, raised, missed, low->missed > 1 ? "are" : "is");
+    g_autofree char *missing = why_missing_text(low->missed);
+    g_autofree char *text =
+        g_strdup_printf("Cause: [protocol] %s = %s is too small.  With %s, %s.", low->key, value, raised, missing);
     layout_paragraph(out, text, width);
+}
+
+static void add_joint_causes(GString *out, const Why *why, guint width)
+{
+    enum { NAMED_MAX = 3 };
+    for (int i = 0, named = 0; i < (int)why->suspects->len; i++) {
+        const Suspect *suspect = why_suspect(why, i);
+        if (!why_is_joint_cause(why, suspect) || named++ >= NAMED_MAX)
+            continue;
+
+        g_autofree char *title = title_of(suspect), *missing = why_missing_text(suspect->without);
+        g_autofree char *text =
+            g_strdup_printf("Joint cause: %s.  Without %s, %s.", title, suspect->capacity ? "this limit" : "it", missing);
+        layout_paragraph(out, text, width);
+    }
 }
 
 static char *untried_item(const Untried *untried)
@@ -573,10 +592,12 @@ char *why_text(const Why *why, const WhyRun *run, guint width)
             g_string_append_c(out, '\n');
             add_suspects(out, why, suspects);
         }
-        if (trials || untried || why->low_parameter.key)
+        if (trials || untried || why->low_parameter.key || why->miss_causes->len)
             g_string_append_c(out, '\n');
         if (trials)
             layout_paragraph(out, trials, width);
+        add_joint_causes(out, why, width);
+        why_miss_causes_add(out, why, width);
         if (why->low_parameter.key)
             add_low_parameter(out, &why->low_parameter, width);
         if (untried)

@@ -243,7 +243,7 @@ static gint by_rank(gconstpointer a, gconstpointer b)
     return (x->gain < y->gain) - (x->gain > y->gain);
 }
 
-static bool is_listed(const GArray *causes, const LateCause *cause)
+bool late_is_listed(const GArray *causes, const LateCause *cause)
 {
     for (guint i = 0; i < causes->len; i++) {
         const LateCause *other = &g_array_index(causes, LateCause, i);
@@ -262,7 +262,7 @@ static void causes_take(const CauseSearch *search)
     for (guint i = 0; i < search->suspects->len; i++) {
         LateSuspect *suspect = suspect_of(search, i);
         bool is_cause = suspect->gain > 0;
-        if (is_listed(late->causes, &suspect->cause) || is_listed(late->rejected, &suspect->cause))
+        if (late_is_listed(late->causes, &suspect->cause) || late_is_listed(late->rejected, &suspect->cause))
             continue;
         if (!is_cause && !suspect->tried)
             continue;
@@ -342,7 +342,7 @@ static bool causes_find(const CauseSearch *search, const SlowestDetails *details
     return true;
 }
 
-static GArray *cause_array_new(void)
+GArray *late_causes_new(void)
 {
     GArray *causes = g_array_new(FALSE, FALSE, sizeof(LateCause));
     g_array_set_clear_func(causes, late_cause_clear);
@@ -359,8 +359,8 @@ bool late_explain(Ablation *ablation, Late **out, GError **error)
     Late *late = *out = g_new(Late, 1);
     *late = (Late){ .slowest = slowest_of(ablation, world, (Selection){ ablation->slow_count, 0 }, &details),
                     .mean = ablation->mean,
-                    .causes = cause_array_new(),
-                    .rejected = cause_array_new() };
+                    .causes = late_causes_new(),
+                    .rejected = late_causes_new() };
     if (late->slowest.latency == 0)
         return true;
 

@@ -34,6 +34,11 @@ void late_prepare(Ablation *ablation);
 bool late_explain(Ablation *ablation, Late **late, GError **error);
 void late_free(Late *late);
 
+GArray *late_causes_new(void); /* an empty array of LateCause */
+
+/* True if such an array has the cause, possibly with another value. */
+bool late_is_listed(const GArray *causes, const LateCause *cause);
+
 /* Repeats the run with these edits, and with new seeds for the protocol and for loss. */
 enum { NEW_SEEDS = 2 };
 bool late_reseed(Ablation *ablation, const GArray *edits, LateTrial trials[NEW_SEEDS], GError **error);
@@ -58,6 +63,8 @@ typedef enum {
 } LateRound;
 
 GArray *late_suspects_new(void); /* an empty array of LateSuspect */
+
+/* Only ROUND_SPECIFIC needs `slowest` and `details`. */
 void late_suspects_add(const Ablation *ablation, LateRound round, const Slowest *slowest, const SlowestDetails *details,
                        GArray *suspects);
 

@@ -8,7 +8,7 @@
 #include "world/settle/origin.h"
 #include "world/why/blame.h"
 #include "world/why/late.h"
-#include "world/why/low_parameter.h"
+#include "world/why/own_misses.h"
 
 /* ---- the story ---- */
 
@@ -166,6 +166,7 @@ static Why *why_new(const World *world)
                   .end = world_duration(world),
                   .deadline = world->scenario->settings.deadline,
                   .several_workloads = world->scenario->workloads->len + world->protocol->publishes > 1,
+                  .miss_causes = late_causes_new(),
                   .culprits = g_array_new(FALSE, FALSE, sizeof(Culprit)) };
 
     why->numbers = g_new(unsigned long, world->nodes);
@@ -251,7 +252,7 @@ Why *why_run(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GE
     uint32_t publication = PUBLICATION_NONE;
     NodeId node = NODE_NONE;
     attribution_count(&attribution, why, &publication, &node);
-    if (!low_parameter_find(ablation, why, error))
+    if (!own_misses_explain(ablation, why, error))
         return NULL;
     why->runs = ablation->trials->len + ablation->more_runs;
 
@@ -271,6 +272,16 @@ Why *why_run(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GE
     return g_steal_pointer(&why);
 }
 
+bool why_is_joint_cause(const Why *why, const Suspect *suspect)
+{
+    if (!suspect->matters || !suspect_is_measured(suspect))
+        return false;
+
+    /* Every trial delivers the copies that were in flight at the end. */
+    double saved = (double)(why->missed - why->causes[CAUSE_RUN_ENDED]) - (double)suspect->without;
+    return 2 * saved > (double)why->missed && saved > 2 * (double)suspect->missed;
+}
+
 void why_free(Why *why)
 {
     if (why->story) {
@@ -284,6 +295,7 @@ void why_free(Why *why)
     g_free(why->story);
     g_array_unref(why->suspects);
     g_array_unref(why->culprits);
+    g_array_unref(why->miss_causes);
     g_array_unref(why->untried);
     result_free(why->result);
     g_strfreev(why->names);

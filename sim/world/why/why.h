@@ -89,6 +89,7 @@ typedef struct {
     TimePart part;     /* the one that shrinks most */
     bool joint;        /* another cause hides it, and `without` is the run without all suspects */
     Slowest without;
+    uint64_t missed; /* only in Why.miss_causes: the misses and late deliveries without it */
 } LateCause;
 
 typedef struct {
@@ -244,6 +245,7 @@ typedef struct {
     uint32_t runs;        /* number of the different runs that were compared */
     GArray *culprits;     /* array of Culprit, the most misses first */
     LowParameter low_parameter;
+    GArray *miss_causes; /* array of LateCause: settings and limits that explain the misses of the protocol */
     Late *late;        /* NULL if there is a deadline and no delivery is late, or if there is none */
     bool untimed;      /* the memory did not suffice to take the times, so `late` is NULL */
     Story *story;      /* NULL if nothing was missed and the question names no node */
@@ -263,6 +265,9 @@ static inline Suspect *why_suspect(const Why *why, int i)
 {
     return &g_array_index(why->suspects, Suspect, i);
 }
+
+/* True if removing a suspect alone prevents most misses, although they are charged to others. */
+bool why_is_joint_cause(const Why *why, const Suspect *suspect);
 
 void why_free(Why *why);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Why, why_free)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/why/low_parameter.h"
+#include "world/why/own_misses.h"
 
 #include <math.h>
 
@@ -8,6 +8,8 @@
 
 #define OWN_SHARE_MIN 0.25 /* with a smaller share of the misses, the disturbances are the answer */
 #define SAVED_MIN 0.5      /* a cause must account for most misses of the protocol */
+
+enum { CAUSES_MAX = 3, CONFIRMATIONS_MAX = 6 };
 
 /* Doubling may not take an epidemic over its threshold, so a second round quadruples. */
 static const double factors[] = { 2, 4 };
@@ -80,9 +82,9 @@ static bool saves(uint64_t before, uint64_t after, double share)
 }
 
 /* Another value changes the random choices of a protocol, so it can save deliveries by chance. */
-static bool confirm(Ablation *ablation, const LowParameter *candidate, double share, bool *confirmed, GError **error)
+static bool confirm(Ablation *ablation, const GArray *edits, double share, bool *confirmed, GError **error)
 {
-    g_autoptr(GArray) no_edits = g_array_new(FALSE, FALSE, sizeof(Edit)), edits = edits_of(candidate);
+    g_autoptr(GArray) no_edits = g_array_new(FALSE, FALSE, sizeof(Edit));
     LateTrial unchanged[NEW_SEEDS], raised[NEW_SEEDS];
     if (!late_reseed(ablation, no_edits, unchanged, error) || !late_reseed(ablation, edits, raised, error))
         return false;
@@ -93,25 +95,93 @@ static bool confirm(Ablation *ablation, const LowParameter *candidate, double sh
     return true;
 }
 
-bool low_parameter_find(Ablation *ablation, Why *why, GError **error)
+static uint64_t real_misses(const Ablation *ablation)
 {
-    uint64_t missed = ablation_asked_misses(ablation, ablation_real_trial(ablation));
-    double own_share = (double)why->own[CAUSE_NEVER_SENT] / (double)MAX(missed, 1);
-    if (!ablation->question->patient || own_share < OWN_SHARE_MIN)
-        return true;
+    return ablation_asked_misses(ablation, ablation_real_trial(ablation));
+}
 
-    for (size_t i = 0; i < G_N_ELEMENTS(factors) && !why->low_parameter.key; i++) {
+/* A cause must save more than `share` of the misses. */
+static bool low_parameter_find(Ablation *ablation, double share, LowParameter *found, GError **error)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(factors) && !found->key; i++) {
         LowParameter best;
         if (!best_find(ablation, factors[i], &best, error))
             return false;
-        if (!saves(missed, best.missed, SAVED_MIN * own_share))
+        if (!saves(real_misses(ablation), best.missed, share))
+            continue;
+
+        g_autoptr(GArray) edits = edits_of(&best);
+        bool confirmed;
+        if (!confirm(ablation, edits, share, &confirmed, error))
+            return false;
+        if (confirmed)
+            *found = best;
+    }
+    return true;
+}
+
+/* ---- the suspects for delays ---- */
+
+/* Of equally good changes, a stated value says more than a return to the default. */
+static gint by_misses(gconstpointer a, gconstpointer b)
+{
+    const LateCause *x = &((const LateSuspect *)a)->cause, *y = &((const LateSuspect *)b)->cause;
+    if (x->missed != y->missed)
+        return x->missed < y->missed ? -1 : 1;
+    return !x->value - !y->value;
+}
+
+/* Repeats the run without each suspect, and sorts them by the misses that remain. */
+static bool suspects_try(Ablation *ablation, GArray *suspects, GError **error)
+{
+    g_autofree LateTrial *trials = g_new(LateTrial, suspects->len + 1);
+    for (guint i = 0; i < suspects->len; i++)
+        trials[i] = (LateTrial){ .edits = g_array_index(suspects, LateSuspect, i).edits,
+                                 .selection.count = ablation->slow_count };
+    if (!ablation_time(ablation, trials, suspects->len, error))
+        return false;
+
+    for (guint i = 0; i < suspects->len; i++)
+        g_array_index(suspects, LateSuspect, i).cause.missed = trials[i].missed;
+    g_array_sort(suspects, by_misses);
+    return true;
+}
+
+static bool causes_find(Ablation *ablation, double share, GArray *causes, GError **error)
+{
+    g_autoptr(GArray) suspects = late_suspects_new();
+    for (LateRound round = ROUND_SETS; round < ROUNDS; round++)
+        late_suspects_add(ablation, round, NULL, NULL, suspects);
+    g_array_set_size(suspects, (guint)fmin(suspects->len, late_round_runs(ablation)));
+    if (!suspects_try(ablation, suspects, error))
+        return false;
+
+    for (guint i = 0; i < MIN(suspects->len, CONFIRMATIONS_MAX) && causes->len < CAUSES_MAX; i++) {
+        LateSuspect *suspect = &g_array_index(suspects, LateSuspect, i);
+        if (!saves(real_misses(ablation), suspect->cause.missed, share) || late_is_listed(causes, &suspect->cause))
             continue;
 
         bool confirmed;
-        if (!confirm(ablation, &best, SAVED_MIN * own_share, &confirmed, error))
+        if (!confirm(ablation, suspect->edits, share, &confirmed, error))
             return false;
-        if (confirmed)
-            why->low_parameter = best;
+        if (confirmed) {
+            g_array_append_val(causes, suspect->cause);
+            suspect->cause = (LateCause){ 0 };
+        }
     }
     return true;
+}
+
+bool own_misses_explain(Ablation *ablation, Why *why, GError **error)
+{
+    double own_share = (double)why->own[CAUSE_NEVER_SENT] / (double)MAX(real_misses(ablation), 1);
+    if (!ablation->question->patient || own_share < OWN_SHARE_MIN)
+        return true;
+    if (!low_parameter_find(ablation, SAVED_MIN * own_share, &why->low_parameter, error))
+        return false;
+
+    /* A protocol that publishes by itself would seem cured by a timer with which it publishes less. */
+    if (why->low_parameter.key || ablation->real->world.protocol->publishes)
+        return true;
+    return causes_find(ablation, SAVED_MIN * own_share, why->miss_causes, error);
 }
