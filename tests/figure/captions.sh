@@ -29,7 +29,8 @@ lacks "$plots/o.caption.md" partitioned "a partition after the message is not to
 
 # After node 4 of the chain has crashed, 3 of the other 8 receivers have a path.  One sample of the series straddles the crash.
 draw since 'kind = chain' "${overlay[@]}" '[failure f]' 'kind = crash' 'nodes = 4' 'at = 5.1 s'
-has "$plots/o.svg" '37\.5 % reached \(mean 37\.5 %\).*mean covers only publications sent during' "a map says what its mean covers"
+has "$plots/o.svg" '37\.5 % reached \(mean 37\.5 %\)' "a map has the mean during the failure"
+has "$plots/o.caption.md" 'mean covers only publications sent during' "as its caption says"
 lacks "$plots/o.caption.md" representative "a typical publication has no warning"
 
 # The only receiver gets a publication or not, so none is near the mean of about 50 %.

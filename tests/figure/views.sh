@@ -32,8 +32,8 @@ equals "$(cells busy '$1 == "star"' '$3, $5')" "0 20" "the box of the load has t
 has busy "and names its numbers" median largest
 equals "$(cells rank '$1 == "all" && $2 <= 2' '$3')" "20 18" "the busiest node has the first rank"
 holds "$(cells stretch '$1 == "chain" && $2 > 2.9 && $2 < 3.1' '$3') == 30" "3 of 10 nodes have a stretch up to 3"
-equals "$(cells list 1 '$1, $3')" "p50 10 p99 10 p50 50 p99 100 p50 10 p99 10 star 1 chain 5.5 all 1" "a list in y"
-equals "$(grep -c '^panel' "$data/list.layout.tsv") $(texts list | grep -c goal)" "2 0" "has a panel per unit"
+equals "$(cells list 1 '$1, $3')" "star 10 chain 50 all 10 star 10 chain 100 all 10 star 1 chain 5.5 all 1" "a list in y"
+equals "$(grep -c '^panel' "$data/list.layout.tsv") $(texts list | grep -c goal)" "3 0" "has a panel per metric"
 grep -q "marks: 'goal: 3 s' is not drawn" said; outcome $? "a mark without an axis has a note"
 says box '^Latency\. Box: .* Set-up: 11 nodes; 2 publications .* protocol flood; link latency 10 ms; publications of 1 kB, one every 1 s\. Each' \
     "a caption has what is shown, the set-up and the statistics"

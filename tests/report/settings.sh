@@ -33,6 +33,20 @@ shows 0 'deadline = 55 ms.*latency = 50 ?ms.*nodes = 21' "the report has the val
 "$BANYAN" report chain > /dev/null
 shows 1 '^0$' "the options of --set are listed apart" grep -c '?network.latency' chain/report.html
 
+# The terminal, the report and all captions have one description.
+printf '%s\n' '[plot p]' '[failure c]' 'kind = churn' 'session = exponential(5 min)' 'downtime = 1 s' >> restart.ini
+study restart
+"$BANYAN" report restart --format md > /dev/null
+heading='20 nodes; 60 publications from 0 s to 29.5 s; crash of node 1 at 10 s, downtime 5 s; churn from 0 s, session 5 min on average, downtime 1 s; run length 39.5 s'
+for file in restart.txt restart/{report,plots/{p.caption,summary.caption,summary.table}}.md; do
+    shows 0 "$heading" "$file has the set-up" words "$file"
+done
+
+{ sed '/^\[failure c/,$d' restart.ini; printf '%s\n' 'x = variant' 'at = 5 s' '[sweep]' 'failure.f.at = 5 s, 9 s'; } > swept.ini
+study swept
+shows 0 'Start time: 5 s.* crash of node 1 at 5 s' "a caption describes the sweep points of its figure" \
+    words swept/plots/p.caption.md
+
 # The same values from each of the four layers.
 values=('network.loss = 2.5 %' 'overlay.kind = kary-tree' 'overlay.arity = 3' 'workload.news.size = 2 kB'
         'failure.c.kind = crash' 'failure.c.at = 1 s' 'failure.c.fraction = 20 %')

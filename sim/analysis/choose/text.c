@@ -79,7 +79,7 @@ static void add_headline(GString *text, const Choice *choice)
         g_string_append_printf(text, "%s is the best of %u protocols that meet %s.", name, choice->meeting, goals);
     add_cost(text, choice);
     if (choice->standings->unproven)
-        g_string_append(text, "  Its runs have too few deliveries to prove the goal; use more publications.");
+        g_string_append(text, "  The winner's runs have too few deliveries to prove the goal; use more publications.");
 }
 
 /* ---- the table ---- */
