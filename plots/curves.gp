@@ -25,7 +25,8 @@ do for [p = 1:panels] {
     if (others && full) { command = command.", for [b = 1:full] data index at_[b] using 2:(lifted($3)) ".line_.\
         " linecolor rgb faint linewidth 0.6" }
     empty = command
-    if (bands) { command = command.", ".each."2:(lifted($4)):(lifted($5)) with filledcurves ".\
+    if (bands) { command = command.", for [b = lowest:highest] band_data index at_[b] using ".\
+        "2:(lifted($4)):(lifted($5)) with filledcurves ".\
         "linecolor rgb tint[pen(b)] fillstyle transparent solid band*pale noborder" }
     if (steps == 1) { command = command.", ".each."2:(lifted($3)) with fillsteps linecolor rgb tint[pen(b)] ".\
         "fillstyle solid 0.35 noborder" }

@@ -19,7 +19,7 @@
 #        texts(on): the command that shows or hides all texts;
 #        lifted(v): where the value v is drawn; the label `zero` is the place of 0 on a logarithmic axis;
 #        first_[p], last_[p]; look_of[block], hollow_[block]; tint[look], dash_[look], bold_[look], dot[look],
-#        dot_size[look]
+#        dot_size[look]; band_data: the data, with the bands cut to the axes if there are the labels `bands` and `clipped`
 layout = data[1:strlen(data)-4].".layout.tsv"
 unset logscale                                 # stats would skip values of 0
 stats [*:*][*:*] layout using 0 nooutput
@@ -28,11 +28,21 @@ array kind_[items]; array words_[items]
 array a_[items]; array b_[items]; array c_[items]; array d_[items]; array e_[items]; array f__[items]
 array tint[items]; array name_tint[items]; array dash_[items]; array dot[items]; array dot_size[items]
 array look_of[items]; array hollow_[items]; array box_[items]; array first_[items]; array last_[items]
-array bold_[items]; array axes_[items]
+array bold_[items]; array axes_[items]; array x_of[items]; array y_of[items]
 n = 0
 take(t) = (n = n + 1, kind_[n] = strcol(1), a_[n] = $2, b_[n] = $3, c_[n] = $4, d_[n] = $5, e_[n] = $6, f__[n] = $7, \
            words_[n] = plain(strcol(t)), 0)
 stats [*:*][*:*] layout using (take(ending eq "tex" ? 9 : 8)) nooutput
+
+cut_bands = count("clipped") && number("bands", 1) == 1
+if (cut_bands) {
+    stats [*:*][*:*] data using 0 nooutput
+    points = STATS_records; n = 0
+    array block_[points]; array piece_[points]; array x_[points]; array low_[points]; array high_[points]
+    stats [*:*][*:*] data using (n = n + 1, block_[n] = int(column(-2)), piece_[n] = column(-1), \
+                                 x_[n] = $2, low_[n] = $4, high_[n] = $5, 0) nooutput
+    points = n
+}
 
 paper = 1.0*number("width", 1); depth = 1.0*number("height", 1)
 across(x) = x/paper
@@ -47,7 +57,7 @@ unset label 98; unset label 99
 if (number("xlog", 1) == 1) { set logscale x }
 if (number("ylog", 1) == 1) { set logscale y }
 set xtics (); set ytics (); unset mxtics; unset mytics; set format xy ""
-looks = 0; blocks = 0; panels = 0; axes = ""; parts = count("parts")
+looks = 0; blocks = 0; panels = 0; axes = ""; xrow = 0; yrow = 0; parts = count("parts")
 do for [i = 1:items] {
     if (kind_[i] eq "look") {
         k = int(a_[i]); looks = looks + 1; s = k % 12; own = words_[i] ne "-"
@@ -62,6 +72,7 @@ do for [i = 1:items] {
     if (kind_[i] eq "panel") {
         panels = panels + 1; box_[panels] = i; first_[panels] = int(e_[i]); last_[panels] = int(f__[i])
         axes_[panels] = axes
+        if (cut_bands) { do for [k = first_[panels]:last_[panels]] { x_of[k] = xrow; y_of[k] = yrow } }
     }
     if (kind_[i] eq "text") {
         set label 5000 + i words_[i] at screen across(a_[i]), screen upwards(b_[i]) textcolor rgb text_tint(d_[i]) front
@@ -94,7 +105,8 @@ do for [i = 1:items] {
             (bold_[k] > 0 ? " linewidth bold_[k]" : "") : \
             "linecolor rgb greys[1 - k] linewidth ".(k == -4 ? "0.5" : k == -5 ? "0.8 dashtype (7, 5)" : "0.8"))
     }
-    if (kind_[i] eq "xaxis") { axes = "; zero_at = 0" }
+    if (kind_[i] eq "xaxis") { axes = "; zero_at = 0"; xrow = i }
+    if (kind_[i] eq "yaxis") { yrow = i }
     if (kind_[i][2:*] eq "axis") {
         s = kind_[i][1:1]
         axes = axes.sprintf("; unset logscale %s; set %srange [%.10e:%.10e]", s, s, a_[i], b_[i]).\
@@ -104,6 +116,24 @@ do for [i = 1:items] {
     if (kind_[i][2:*] eq "tick") { axes = axes.sprintf("; set %stics add ('' %.10e)", kind_[i][1:1], a_[i]) }
     if (kind_[i] eq "xtick") { set xtics add ("" a_[i]) }
     if (kind_[i] eq "ytick") { set ytics add ("" a_[i]) }
+}
+
+# gnuplot 5.4 distorts a band that leaves its panel in PDF and PNG.  So divide it finely, and keep each point inside.
+band_data = cut_bands ? "$bands" : data
+on_axis(v, r) = v < a_[r] ? a_[r] : v > b_[r] ? b_[r] : v
+between(u, v, t, r) = on_axis(c_[r] == 1 && u > 0 && v > 0 ? u*(v/u)**t : u + t*(v - u), r)
+inside_(j, k) = on_axis(x_[j], x_of[k]) == x_[j] && low_[j] >= a_[y_of[k]] && high_[j] <= b_[y_of[k]]
+if (cut_bands) {
+    set print $bands; print "header"
+    do for [i = 2:points] {
+        k = block_[i]; j = block_[i - 1] == k && piece_[i - 1] == piece_[i] ? i - 1 : i
+        if (j == i) { print "" }
+        if (block_[i - 1] != k) { print "" }
+        cuts = j == i || (inside_(i, k) && inside_(j, k)) ? 1 : 100
+        do for [m = 1:cuts] { print sprintf("-\t%.10e\t-\t%.10e\t%.10e", between(x_[j], x_[i], 1.0*m/cuts, x_of[k]), \
+            between(low_[j], low_[i], 1.0*m/cuts, y_of[k]), between(high_[j], high_[i], 1.0*m/cuts, y_of[k])) }
+    }
+    set print
 }
 
 place(p) = (j_ = box_[p], sprintf("set lmargin at screen %f; set rmargin at screen %f; set tmargin at screen %f; ".\

@@ -3,7 +3,7 @@
 # usage:  gnuplot -c summary.gp DATA.tsv IMAGE.svg|pdf|png|tex
 # data:   a header, then a block per curve or row of each panel, two blank lines between: name, place (x of a curve,
 #         height of a row), mean, low, high, hollow.  Further columns are not drawn.
-# labels: rows = 1 draws rows
+# labels: rows = 1 draws rows; curves have bands = 1
 data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
 here = ARG0[1:strlen(ARG0)-strlen("summary.gp")]
 filled_marks = 1                               # hollow marks have a meaning here
@@ -17,7 +17,8 @@ each = ", for [b = first_[p]:last_[p]] data index b using "
 own = " linecolor rgb tint[look_of[b]]"
 low(v) = v < axis_start ? axis_start : v
 bars = each."(low($4)):2:($5 - low($4)):(0) with vectors nohead linewidth 1.2".own
-bands = each."2:(low($4)):5 with filledcurves fillstyle transparent solid band*pale noborder".own
+bands = ", for [b = first_[p]:last_[p]] band_data index b using 2:(low($4)):5 ".\
+    "with filledcurves fillstyle transparent solid band*pale noborder".own
 lines = each."2:3 with lines linestyle dash_[look_of[b]]".own
 
 # Later marks of curves are smaller, so that marks at the same place remain visible.  A hollow mark has a smaller

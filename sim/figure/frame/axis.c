@@ -164,8 +164,10 @@ void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *
     if (axis->log && values->least <= 0)
         plot_sheet_note(sheet, "Values of 0 or less are not drawn, because the axis '%s' is logarithmic.", axis->title);
     double least = axis->log ? values->least_positive : values->least;
-    if (axis->wish.range_key && (least < axis->low - slack || values->most > axis->high + slack))
+    if (axis->wish.range_key && (least < axis->low - slack || values->most > axis->high + slack)) {
+        plot_sheet_number(sheet, "clipped", 1);
         plot_sheet_note(sheet, "Some values or intervals are outside the range of the axis '%s'.", axis->title);
+    }
 }
 
 void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet *sheet, Samples *samples)

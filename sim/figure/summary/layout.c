@@ -394,6 +394,7 @@ void summary_chart_place(const SummaryChart *chart)
     PlotSheet *sheet = chart->sheet;
     plot_sheet_number(sheet, "parts", 1);
     plot_sheet_number(sheet, "rows", !chart->has_curves);
+    plot_sheet_number(sheet, "bands", chart->has_curves);
 
     guint lines;
     double bottom = place_all(chart, fitted_height(chart), &lines);
