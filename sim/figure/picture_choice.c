@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "scenario/metrics.h"
 
 #define TIE 0.005         /* publications whose reach is this near to the best one are equally typical */
 #define FIRST_PENALTY 1.0 /* the handicap of the first publication, from which a protocol may still be learning */
@@ -52,10 +53,14 @@ static double mean_of_runs(Samples *samples, gint64 run, const char *value, cons
 static double mean_reach(Samples *samples, gint64 run, const char *workload, const FailedSpan *span)
 {
     static const char metric[] = "SELECT value FROM metric WHERE run = r.id AND name = ?2";
-    /* A sample has the time of its end, rounded to nanoseconds.  As in the summary, it must lie wholly in the span. */
+    /* For results without phases.  A sample has the time of its end, rounded to ns, and must lie wholly in the span. */
     static const char series[] =
         "SELECT avg(value) FROM series, (SELECT max(time_s) / count(*) AS step FROM series WHERE run = r.id AND "
         "name = 'available') WHERE run = r.id AND name = ?2 AND time_s BETWEEN ?3 + step - 1e-7 AND ?4 + 1e-7";
+    static const char during[] = "delivery_ratio_during";
+    double counted = span && !metric_is_added(during) ? mean_of_runs(samples, run, metric, during, span) : NAN;
+    if (!isnan(counted))
+        return counted;
     if (span)
         return mean_of_runs(samples, run, series, "delivery_ratio", span);
 

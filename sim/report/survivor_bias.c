@@ -26,6 +26,12 @@ int caveat_share(const Samples *samples, const char *metric)
     return found >= 0 ? found : samples_find(samples->metrics, cases->share);
 }
 
+bool caveat_is_partial(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    int share = caveat_share(samples, metric);
+    return share >= 0 && samples_mean(samples, variant, point, (guint)share).value < CAVEAT_FULL_COVERAGE - 1e-12;
+}
+
 /* Finds the variant and sweep point at which a metric covers the smallest share of its cases.  If this share was not
  * measured, uses the share of the runs that have a value. */
 static LowestShare worst_of(const Samples *samples, guint metric)

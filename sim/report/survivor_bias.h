@@ -19,3 +19,8 @@ char **caveat_list(const Samples *samples, const GArray *chosen);
 /* Names a variant and a sweep point after `preposition`: " for tree with 20 % of the nodes crashed".  Leaves out what
  * the results have only one of.  Free the text. */
 char *caveat_setting(const Samples *samples, guint variant, guint point, const char *preposition);
+
+#define CAVEAT_FULL_COVERAGE 0.99 /* with fewer cases, a p99 says nothing about all of them */
+
+/* True if a metric covers fewer of its cases in this row.  Tables and figures mark such a value. */
+bool caveat_is_partial(const Samples *samples, guint variant, guint point, const char *metric);

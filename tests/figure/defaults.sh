@@ -59,8 +59,7 @@ has overlay "a typical publication is not the first" '1.0 copies/node'
 # The source must send 2 copies of 5 kB ten times per second: 800 kbit/s.
 draw short "${base[@]}" 'deadline = 2 s' "${news[@]}" 'publications = 40' 'interval = 100 ms' 'size = 5 kB' "${flood[@]}" \
     '[overlay]' 'kind = star' 'nodes = 3' '[sweep]' 'network.upload = 200 kbit/s, 700 kbit/s, 900 kbit/s'
-texts nodes-reached | xargs | grep -q 'overloaded with upload = 700 kbit/s, so a longer run'
-outcome $? "a point that passes only in a short run is named"
+says nodes-reached 'Overloaded: [^.]*\(at upload = 200 kbit/s, 700 kbit/s\)' "a point that passes only in a short run is named"
 says summary 'Overload.*at upload = 200 kbit/s, 700 kbit/s[)]' "the summary names the overloaded points"
 
 draw sizes "${base[@]}" "${news[@]}" 'publications = 1' '[overlay]' 'kind = ring' '[variant a]' 'protocol.kind = flood' \

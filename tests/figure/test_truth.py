@@ -78,6 +78,7 @@ def agrees(text, value):
 
 class Figure:
     def __init__(self, svg, db):
+        self.caption = svg.with_suffix(".caption.md").read_text()
         self.name, self.db, self.data = svg.stem, db, svg.parent / "data" / svg.stem
         self.texts = [html.unescape(text).replace("\xa0", " ")
                       for text in re.findall(r"<text[^>]*>([^<]*)</text>", svg.read_text())]
@@ -136,21 +137,19 @@ class Figure:
             assert math.isclose(float(mean), true), f"{metric} of {variant} is {true}, not {mean}"
             if not swept:
                 self.explain(rounded, agrees(rounded, true), "summary")
-        self.open = [text for text in self.open if not text.startswith("Latency covers")]
+        self.open = [text for text in self.open if not text.startswith("hollow: ")]
         self.check_early_ends()
 
     def check_early_ends(self):
-        """Each sweep point that the footnote names has a run with the warning that it ended too early."""
-        footnote = re.search(r"Runs ended early.*?\((.*?)\)\.", " ".join(self.texts))
+        """Each sweep point that the caption names has a run with the warning that it ended too early."""
+        footnote = re.search(r"Runs ended early[^.]*\((.*?)\)\.", self.caption)
         if not footnote:
             return
 
         warned = set(self.db.execute("SELECT variant, point FROM remark JOIN run ON id = run WHERE topic = 'end'"))
         named = {(cells.split()[0], self.point_at(loss))
                  for cells in footnote[1].split("; ") for loss in re.findall(r"(\d+) %", cells)}
-        for text in list(self.open):
-            if "%" in text and text[max(text.find("Runs ended"), 0):] in footnote[0]:
-                self.explain(text, named and named <= warned, "early end")
+        assert named <= warned, f"{named - warned} did not end early"
 
     def check_ticks(self):
         """A number beside a panel stands where the axis has this value."""

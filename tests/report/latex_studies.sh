@@ -31,13 +31,13 @@ equals "$(grep -c 'multiply defined' paper.log)" 0 "no label is defined twice"
 equals "$(sed -n 's/^.newlabel{\(fig:[^}]*\)}{{\([0-9]*\).*/\1 \2/p' paper.aux | sort | xargs)" \
     "fig:one-summary 1 fig:summary 1 fig:two-summary 2" "each study has its own"
 
-# pdftohtml gives the sizes of the fonts, here in tenths of a point.
+# pdftohtml gives the sizes of the fonts, here in thirds of a point.
 if command -v pdftohtml > /dev/null; then
     rm -f paper.*
     awk '/^```/ { file = $2 ~ /\./ ? $2 : ""; next } file { print > file }' "$here/../../sim/docs/first-study.md"
     "$BANYAN" run study.ini --replications 3 -j 1 > said 2>&1 && "$BANYAN" plot study.ini --format pdf > said 2>&1
     compile
-    smallest=$(pdftohtml -xml -zoom 10 -i -stdout paper.pdf | sed -n 's/.*<fontspec.* size="\([0-9]*\)".*/\1/p' | sort -n | head -1)
-    holds "${smallest:-0} >= 70" "the text of the first study has at least 7 pt"
+    smallest=$(pdftohtml -xml -zoom 3 -i -stdout paper.pdf | sed -n 's/.*<fontspec.* size="\([0-9]*\)".*/\1/p' | sort -n | head -1)
+    holds "${smallest:-0} >= 3 * 7" "the text of the first study has at least 7 pt"
 fi
 echo "1..$n"

@@ -34,7 +34,8 @@ shows 0 'deadline = 55 ms.*latency = 50 ?ms.*nodes = 21' "the report has the val
 shows 1 '^0$' "the options of --set are listed apart" grep -c '?network.latency' chain/report.html
 
 # The terminal, the report and all captions have one description.
-printf '%s\n' '[plot p]' '[failure c]' 'kind = churn' 'session = exponential(5 min)' 'downtime = 1 s' >> restart.ini
+printf '%s\n' '[plot p]' '[failure c]' 'kind = churn' 'session = exponential(5 min)' 'downtime = 1 s' \
+    'spare = source' >> restart.ini
 study restart
 "$BANYAN" report restart --format md > /dev/null
 heading='20 nodes; 60 publications from 0 s to 29.5 s; crash of node 1 at 10 s, downtime 5 s; churn from 0 s, session 5 min on average, downtime 1 s; run length 39.5 s'

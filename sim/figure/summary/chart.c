@@ -102,11 +102,8 @@ static PanelValue read_value(const SummaryChart *chart, const SummaryPanel *pane
     if (panel->axis.is_share && mean.most <= 1)
         value.high = fmin(value.high, 100);
 
-    const MetricCases *cases = metric_cases(measure_find(panel->metric));
     const PlotCell *cell = plot_cell(chart->roles, i);
-    int share = caveat_share(chart->samples, plot_cell_name(cell, panel->metric));
-    if (cases && share >= 0)
-        value.hollow = samples_mean(chart->samples, cell->variant, cell->point, (guint)share).value < cases->enough - 1e-12;
+    value.hollow = caveat_is_partial(chart->samples, cell->variant, cell->point, plot_cell_name(cell, panel->metric));
     return value;
 }
 
@@ -172,7 +169,7 @@ static const char *hollow_meaning(const char *metric)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
     g_autofree char *share = measure_label(cases->share);
-    g_autofree char *text = g_strdup_printf("%s below %.0f\u00a0%%", share, 100 * cases->enough);
+    g_autofree char *text = g_strdup_printf("%s below %.0f\u00a0%%", share, 100 * CAVEAT_FULL_COVERAGE);
     return g_intern_string(text);
 }
 

@@ -18,7 +18,7 @@ void view_explain_pooling(PlotSheet *sheet, const Samples *samples, const PlotAs
     g_auto(GStrv) shown = parse_list(ask->y);
     bool has_cost = measure_is_pooled(ask->x);
     for (char **metric = shown; *metric; metric++)
-        has_cost |= measure_is_pooled(*metric);
+        has_cost |= measure_is_pooled(*metric) || (ask->bars && metric_parts(*metric) && metric_parts(*metric)->per);
 
     if (has_cost && samples->replications > 1)
         g_string_append(sheet->statistics, " Costs are pooled.");

@@ -9,8 +9,6 @@
 #include "report/validity.h"
 #include "report/summary/summary_private.h"
 
-#define FULL_COVERAGE (0.99 - 1e-12) /* with fewer cases, a p99 says nothing about all of them */
-
 static const struct {
     const char *symbol, *footnote;
 } legend[MARK_COUNT] = {
@@ -67,13 +65,6 @@ guint marks_of_table(const Summary *summary, const GPtrArray *columns)
     return marks;
 }
 
-/* The share of the cases that a metric covers; NaN if it covers all by definition. */
-static double coverage(const Samples *samples, guint variant, guint point, const char *metric)
-{
-    int share = caveat_share(samples, metric);
-    return share < 0 ? NAN : samples_mean(samples, variant, point, (guint)share).value;
-}
-
 static bool covers_deliveries(const char *metric)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
@@ -89,7 +80,7 @@ guint marks_of_cell(const Samples *samples, const SummaryRow *row, const char *m
     guint marks = 0;
     if (mean.cut)
         marks = 1U << (validity_is_unended(samples, row->variant, row->point, metric) ? MARK_UNENDED : MARK_CUT_OFF);
-    if (coverage(samples, row->variant, row->point, metric) < FULL_COVERAGE)
+    if (caveat_is_partial(samples, row->variant, row->point, metric))
         marks |= 1U << (covers_deliveries(metric) ? MARK_DELIVERED_ONLY : MARK_PARTIAL);
     else if (mean.count < runs)
         marks |= 1U << MARK_PARTIAL;
