@@ -75,7 +75,7 @@ const Command command_plot = {
         "y is the metric that is drawn, a list of metrics, or bars(METRIC). `marks` adds lines, as in 'marks = auto, "
         "goal 400 ms'. `curves` and `panels` take 'variant', 'sets' or a key of the sweep, and `at` fixes the other "
         "keys, as in 'at = 20 %'. 'banyan explain plot' lists the keys for labels, ranges and size. The figure "
-        "'summary' shows delivery ratio, latency and cost. Without [plot] sections, the latency CDF and other figures "
+        "'summary' shows delivery ratio, latency and cost; [plot summary] edits it. Without [plot] sections, the latency CDF and other figures "
         "relevant to the scenario are drawn too.\n\n"
         "The caption of a figure is in NAME.caption.md and NAME.caption.tex. It includes the comments above [variant "
         "NAME] or [plot NAME]. The main table of 'banyan run' is in summary.table.md and summary.table.tex.\n\n"
