@@ -124,11 +124,13 @@ on_axis(v, r) = v < a_[r] ? a_[r] : v > b_[r] ? b_[r] : v
 between(u, v, t, r) = on_axis(c_[r] == 1 && u > 0 && v > 0 ? u*(v/u)**t : u + t*(v - u), r)
 inside_(j, k) = on_axis(x_[j], x_of[k]) == x_[j] && low_[j] >= a_[y_of[k]] && high_[j] <= b_[y_of[k]]
 if (cut_bands) {
-    set print $bands; print "header"
-    do for [i = 2:points] {
-        k = block_[i]; j = block_[i - 1] == k && piece_[i - 1] == piece_[i] ? i - 1 : i
-        if (j == i) { print "" }
-        if (block_[i - 1] != k) { print "" }
+    set print $bands; print "header"; written = 0
+    do for [i = 1:points] {
+        k = block_[i]
+        if (k == 0 || !known(x_[i])) { continue }
+        j = written == k && piece_[i - 1] == piece_[i] ? i - 1 : i
+        if (j == i && written == k) { print "" }
+        while (written < k) { written = written + 1; print ""; print ""; if (written < k) { print "NaN" } }
         cuts = j == i || (inside_(i, k) && inside_(j, k)) ? 1 : 100
         do for [m = 1:cuts] { print sprintf("-\t%.10e\t-\t%.10e\t%.10e", between(x_[j], x_[i], 1.0*m/cuts, x_of[k]), \
             between(low_[j], low_[i], 1.0*m/cuts, y_of[k]), between(high_[j], high_[i], 1.0*m/cuts, y_of[k])) }

@@ -49,6 +49,21 @@ for wrong in '0 .. 1, auto|2 ranges for 3 metrics' 'auto, 2 .. 1, auto|smaller n
     shows 2 "wrong.ini:[0-9]+: .*${wrong#*|}" "y-range = ${wrong%|*} is refused" "$BANYAN" check wrong.ini
 done
 
+# "lost" and "last" have no latency, and "half" none at the second point.
+draw cut "${chain[@]:0:9}" '[network]' 'latency = 10 ms' '[variant lost]' 'network.loss = 100 %' '[variant all]' \
+    '[variant half]' 'failure.f.kind = loss' 'failure.f.loss = 100 %' 'failure.f.at = 15 s' 'failure.f.until = 35 s' \
+    '[variant last]' 'network.loss = 100 %' '[sweep]' 'workload.w.start = 0 s, 20 s, 40 s, 60 s' \
+    'network.latency = 900 ms, 700 ms, 10 ms, 800 ms' 'zip = yes' \
+    '[plot one]' 'y = latency_p99_ms' 'y-range = 0 .. 500' 'curves = variant' 'format = pdf' \
+    '[plot log]' "$three" 'y-range = 10 ms .. 500 ms' 'y-scale = log' \
+    '[plot time]' 'x = time' 'y = delivery_ratio, latency_p99_ms' 'at = 0 s' 'y-range = 50 .. 100, 0 .. 9000'
+equals "$? $(grep -c gnuplot said) $(ends time y)" "0 0 50 100 0 9" "ranges cut curves that have gaps or no values"
+# The second curve falls from 2.8 s at 20 s to 0.04 s at 40 s, and enters the range of 0.5 s at 36.7 s.
+echo 'set table "bands"; plot $bands index 2 using 2:5 with table' >> "$data/sweep.gp"
+(cd "$data" && gnuplot -c sweep.gp one.tsv one.pdf)
+read -r entry highest < <(awk '$2 < 0.5 && !x { x = $1 } $2 > y { y = $2 } END { print x, y }' "$data/bands")
+holds "${entry:-0} > 36.6 && $entry < 36.9 && $highest == 0.5" "a band is cut where it leaves the range"
+
 # A node with n neighbors needs n times 80 kbit/s, and has 200.
 draw zipped '[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' 'upload = 200 kbit/s' '[workload w]' \
     'kind = publish' 'interval = 100 ms' 'publications = 40' '[protocol]' 'kind = flood' '[overlay]' 'nodes = 5' \

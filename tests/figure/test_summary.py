@@ -10,6 +10,8 @@ import os
 import pathlib
 import random
 import re
+import sqlite3
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -75,6 +77,18 @@ def expected_rows(text, results):
     return rows
 
 
+def pooled_interval(row, results):
+    """The interval of a ratio of sums, by the delta method."""
+    db = sqlite3.connect(results / "results.db")
+    runs = db.execute("SELECT numerator, denominator FROM run JOIN metric ON run = id WHERE variant = ? AND point = ? "
+                      "AND name = ?", (row["variant"], row["point"], row["metric"])).fetchall()
+    db.close()
+
+    ratio, student = float(row["pooled"]), {2: 12.7062047, 3: 4.3026527}[len(runs)]
+    error = statistics.stdev(a - ratio * b for a, b in runs) * math.sqrt(len(runs)) / sum(b for _, b in runs)
+    return ratio - student * error, ratio + student * error
+
+
 def check_summary(text, results):
     with open(results / "plots/data/summary.tsv", newline="") as file:
         drawn = list(csv.DictReader(file, delimiter="\t"))
@@ -87,7 +101,8 @@ def check_summary(text, results):
 
     for mark, row in zip(sorted(drawn, key=curve), sorted(expected, key=curve)):
         factor, fault = FACTORS[mark["unit"]], f"{mark} differs from {row}"
-        mean = factor * float(row["mean"])
+        is_cost = row["metric"] == METRICS[2]
+        mean = factor * float(row["pooled" if is_cost else "mean"])
         assert curve(mark) == curve(row) and math.isclose(float(mark["mean"]), mean, rel_tol=1e-6), fault
 
         rounded = mark["rounded"].replace(",", "")
@@ -100,8 +115,9 @@ def check_summary(text, results):
             assert len(rounded.replace(".", "").lstrip("0")) >= 3, fault
         assert abs(float(rounded) - mean) <= step * (1 if below_target else 0.5001), fault
         if mark["low"] != mark["high"]:
-            assert math.isclose(float(mark["low"]), max(factor * float(row["ci_low"]), 0), rel_tol=1e-6), fault
-            assert math.isclose(float(mark["high"]), factor * float(row["ci_high"]), rel_tol=1e-6), fault
+            low, high = pooled_interval(row, results) if is_cost else (float(row["ci_low"]), float(row["ci_high"]))
+            assert math.isclose(float(mark["low"]), max(factor * low, 0), rel_tol=1e-6), fault
+            assert math.isclose(float(mark["high"]), factor * high, rel_tol=1e-6), fault
 
         partial = row["metric"] == METRICS[1] and ratios[row["variant"], row["point"]] < 0.99
         assert int(mark["hollow"]) == partial, fault

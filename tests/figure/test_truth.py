@@ -26,6 +26,7 @@ FILES = {
     "time-to-detect-a-crash": "detection_ms", "false-suspicions": "false_suspicions",
     "bytes-sent-per-byte-delivered": "bytes_per_byte", "latency-p50": "latency_p50_ms",
 }
+POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 STUDENT = 3.182446          # the 97.5 % quantile with three degrees of freedom
 seen = collections.Counter()
@@ -106,6 +107,11 @@ class Figure:
             "SELECT value FROM run JOIN metric ON run = id WHERE variant = ? AND point = ? AND name = ? "
             "AND value NOT NULL ORDER BY replication", (variant, point, metric))]
 
+    def pooled(self, variant, point, metric):
+        return self.db.execute(
+            "SELECT 1.0 * sum(numerator) / sum(denominator) FROM run JOIN metric ON run = id "
+            "WHERE variant = ? AND point = ? AND name = ?", (variant, point, metric)).fetchone()[0]
+
     def recorded(self, variant):
         return self.db.execute("SELECT min(id) FROM run WHERE variant = ? AND point = ? AND id IN "
                                "(SELECT run FROM node)", (variant, self.point)).fetchone()[0]
@@ -132,8 +138,8 @@ class Figure:
 
     def check_summary(self):
         for _, place, mean, _, _, _, rounded, unit, metric, variant, swept in self.rows:
-            values = self.runs(variant, self.point_at(place) if swept else self.point, metric)
-            true = UNITS[unit or None] * sum(values) / len(values)
+            cell = variant, self.point_at(place) if swept else self.point, metric
+            true = UNITS[unit or None] * (self.pooled(*cell) if metric in POOLED else statistics.fmean(self.runs(*cell)))
             assert math.isclose(float(mean), true), f"{metric} of {variant} is {true}, not {mean}"
             if not swept:
                 self.explain(rounded, agrees(rounded, true), "summary")
@@ -204,7 +210,8 @@ class Figure:
                 values = [factor * (1 - value if missed else value) for value in self.runs(row[0], point, metric)]
             if not values:
                 continue
-            mean = statistics.fmean(values)
+            is_pooled = metric in POOLED and not difference
+            mean = factor * self.pooled(row[0], point, metric) if is_pooled else statistics.fmean(values)
             assert math.isclose(float(row[2]), mean, abs_tol=1e-6), f"{row} is drawn, but the mean is {mean}"
             seen["mean"] += 1
             shares.append(100 - mean if missed else mean)
@@ -266,8 +273,7 @@ class Figure:
         for row in self.rows:
             total, control, deliveries = (self.runs(row[0], self.point, name)
                                           for name in ("bytes", "control_bytes", "deliveries"))
-            total, control = (factor * statistics.fmean(a / b for a, b in zip(values, deliveries))
-                              for values in (total, control))
+            total, control = (factor * sum(values) / sum(deliveries) for values in (total, control))
             wanted = [total, 1000 * factor, total - control - 1000 * factor, control]
             drawn = [float(text) for text in (row[2], *row[8:])]
             assert all(math.isclose(a, b, abs_tol=1e-6) for a, b in zip(drawn, wanted)), f"{drawn} is not {wanted}"

@@ -224,8 +224,8 @@ static void judge_load(const Tuning *tuning, Candidate *setting)
     const Plan *plan = tuning->plan;
     int v = samples_find(tuning->samples->variants, plan->variants[setting->variant]);
     int p = samples_find(tuning->samples->points, plan->points[setting->point].json);
-    setting->overloaded =
-        v >= 0 && p >= 0 && overload_of_runs(tuning->samples, (guint)v, (guint)p, plan->first_replication, setting->runs);
+    setting->overloaded = v >= 0 && p >= 0 &&
+                          overload_of_runs(tuning->samples, (guint)v, (guint)p, plan->first_replication, setting->runs);
     if (!setting->overloaded || accepts_overload(plan, setting))
         return;
 
@@ -258,8 +258,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
     judge_load(tuner->tuning, setting);
 
     if (setting->goal)
-        setting->value =
-            estimate_of(tuner->tuning, setting, setting->goal, SAMPLES_CONFIDENCE);
+        setting->value = estimate_of(tuner->tuning, setting, setting->goal, SAMPLES_CONFIDENCE);
 }
 
 /* ---- spending runs ---- */

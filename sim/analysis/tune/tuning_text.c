@@ -94,7 +94,8 @@ static void add_headline(GString *text, const Tuning *tuning)
     if (best) {
         g_autofree char *name = name_of(tuning, best), *value = cost_text(tuning, best);
         g_string_append_printf(text, "%s is the cheapest setting that %s %s%s.  Its %scost (%s) is %s.", name,
-                               close ? "is known to meet" : "meets", goals, lenient, tuning->of_key ? "" : "mean ", cost, value);
+                               close ? "is known to meet" : "meets", goals, lenient, tuning->of_key ? "" : "mean ",
+                               cost, value);
     } else {
         g_string_append_printf(text, "No setting %s %s%s.", close ? "is known to meet" : "meets", goals,
                                count_in(tuning, CANDIDATE_OVERLOADED, NULL) ? " without overload" : "");
@@ -122,8 +123,8 @@ static void add_headline(GString *text, const Tuning *tuning)
 
     uint32_t overloaded = count_in(tuning, CANDIDATE_OVERLOADED, best);
     if (overloaded)
-        g_string_append_printf(text, "  %u %ssetting%s overloaded.", overloaded,
-                               best ? "cheaper " : "", overloaded > 1 ? "s are" : " is");
+        g_string_append_printf(text, "  %u %ssetting%s overloaded.", overloaded, best ? "cheaper " : "",
+                               overloaded > 1 ? "s are" : " is");
     if (best && best->overloaded && tuning->allows_overload)
         g_string_append(text, "  Only overloaded settings were found to qualify.");
 }

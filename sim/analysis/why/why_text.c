@@ -320,8 +320,8 @@ static void add_joint_causes(GString *out, const Why *why, guint width)
             continue;
 
         g_autofree char *title = title_of(suspect), *missing = why_missing_text(suspect->without);
-        g_autofree char *text =
-            g_strdup_printf("Joint cause: %s.  Without %s, %s.", title, suspect->capacity ? "this limit" : "it", missing);
+        g_autofree char *text = g_strdup_printf("Joint cause: %s.  Without %s, %s.", title,
+                                                suspect->capacity ? "this limit" : "it", missing);
         layout_paragraph(out, text, width);
     }
 }

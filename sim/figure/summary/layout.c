@@ -33,7 +33,7 @@ static const char *name_of(const SummaryChart *chart, const PlotCell *cell)
 static int look_of(const SummaryChart *chart, const PlotCell *cell)
 {
     Paint paint = chart->has_curves ? plot_cell_paint(chart->samples, chart->roles, cell)
- : paint_of_variant(chart->samples, cell->variant);
+                                    : paint_of_variant(chart->samples, cell->variant);
     return frame_look(chart->sheet, &paint, 0);
 }
 
@@ -51,7 +51,8 @@ static void write_value(const SummaryChart *chart, const SummaryPanel *panel, gu
 }
 
 /* Writes the title of a panel, and returns the height of the tallest title, so that all panels are aligned. */
-static double write_title(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel, const FrameBox *area)
+static double write_title(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel,
+                          const FrameBox *area)
 {
     double height =
         frame_text(chart->sheet, area->left, area->top, area->width, FRAME_LEFT, FRAME_INK, panel->axis.title);
@@ -106,16 +107,17 @@ static void write_curve(const SummaryChart *chart, const SummaryPanel *panel, gu
         else if (isnan(panel->values[i - 1].mean))
             g_string_append_c(chart->sheet->data, '\n'); /* interrupts the line */
         started = true;
-        write_value(chart, panel, i, sweep_value(chart->samples, cell->point, (guint)chart->key)->at * chart->x.scale.factor);
+        write_value(chart, panel, i,
+                    sweep_value(chart->samples, cell->point, (guint)chart->key)->at * chart->x.scale.factor);
     }
 }
 
 /* Draws a panel with its texts into `area`, and returns the height that it needs. */
-static double place_curves(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel, const FrameBox *area)
+static double place_curves(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel,
+                           const FrameBox *area)
 {
     PlotSheet *sheet = chart->sheet;
-    FrameBox box = { .top = area->top + write_title(chart, line, panel, area) + GAP,
-                     .height = line->height };
+    FrameBox box = { .top = area->top + write_title(chart, line, panel, area) + GAP, .height = line->height };
     double overhang = widest_tick(&chart->x, area->width, true) / 2;
     double margin = overhang;
     for (guint p = 0; p < chart->panel_count; p++)
@@ -207,7 +209,8 @@ static double numbers_width(const SummaryChart *chart)
 }
 
 /* Like place_curves(), with a row for each cell. */
-static double place_rows(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel, const FrameBox *area)
+static double place_rows(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel,
+                         const FrameBox *area)
 {
     PlotSheet *sheet = chart->sheet;
     g_autofree double *middles = g_new0(double, chart->roles->cells->len);
@@ -371,7 +374,8 @@ static double usual_height(const SummaryChart *chart)
 {
     enum { SPACIOUS = 6 }; /* more rows stand closer, so that three stacked panels fit on a page */
     if (chart->has_curves)
-        return panels_across(chart) < chart->panel_count || chart->roles->titles->len > 1 ? STACKED_HEIGHT : CURVES_HEIGHT;
+        return panels_across(chart) < chart->panel_count || chart->roles->titles->len > 1 ? STACKED_HEIGHT
+                                                                                          : CURVES_HEIGHT;
     return measure_rows(chart, chart->roles->cells->len <= SPACIOUS ? ROW_HEIGHT - FRAME_LINE : MIN_ROW_PADDING, NULL);
 }
 

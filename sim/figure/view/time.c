@@ -39,12 +39,12 @@ static sqlite3_stmt *steps_query(Samples *samples, const PlotCell *cell, const c
 
 typedef struct {
     Course course;
-    bool stairs;    /* a value holds from the start of its step to the next value */
-    int joined;     /* so many steps are averaged */
-    GArray *cuts;   /* times at which averaged steps end, s (double); NULL: none */
+    bool stairs;     /* a value holds from the start of its step to the next value */
+    int joined;      /* so many steps are averaged */
+    GArray *cuts;    /* times at which averaged steps end, s (double); NULL: none */
     GArray *changes; /* starts and ends of the failures of a curve by publication time, s (double); else NULL */
-    double last;    /* the end of the last step with a value, s */
-    Extent lengths; /* of the steps, s */
+    double last;     /* the end of the last step with a value, s */
+    Extent lengths;  /* of the steps, s */
 } Binning;
 
 /* One value of a series, for the step that ends at `end`. */

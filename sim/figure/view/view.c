@@ -144,7 +144,8 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
 
     g_auto(GStrv) ranges = parse_list(ask->y_ranges ? ask->y_ranges : "");
     if (!has_panels && g_strv_length(ranges) > lists->len)
-        plot_sheet_advise(sheet, "y-range: metrics with the same unit share an axis, which has the first of their ranges");
+        plot_sheet_advise(sheet,
+                          "y-range: metrics with the same unit share an axis, which has the first of their ranges");
     if (has_panels || ask->make == plot_tradeoff || plot_shows_means(ask))
         view_explain_pooling(sheet, samples, ask);
     return sheet;

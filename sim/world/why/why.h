@@ -246,12 +246,12 @@ typedef struct {
     GArray *culprits;     /* array of Culprit, the most misses first */
     LowParameter low_parameter;
     GArray *miss_causes; /* array of LateCause: settings and limits that explain the misses of the protocol */
-    Late *late;        /* NULL if there is a deadline and no delivery is late, or if there is none */
-    bool untimed;      /* the memory did not suffice to take the times, so `late` is NULL */
-    Story *story;      /* NULL if nothing was missed and the question names no node */
-    RunResult *result; /* of the real run; it has no metrics, but the remarks */
-    Blame *blames;     /* for each node; the cause is CAUSES if it missed nothing */
-    NodeId *parents;   /* for each node: from whom it gets its first copy in the trials, or NODE_NONE */
+    Late *late;          /* NULL if there is a deadline and no delivery is late, or if there is none */
+    bool untimed;        /* the memory did not suffice to take the times, so `late` is NULL */
+    Story *story;        /* NULL if nothing was missed and the question names no node */
+    RunResult *result;   /* of the real run; it has no metrics, but the remarks */
+    Blame *blames;       /* for each node; the cause is CAUSES if it missed nothing */
+    NodeId *parents;     /* for each node: from whom it gets its first copy in the trials, or NODE_NONE */
 } Why;
 
 /* Answers the question for one run.  Returns NULL and sets *error if the run is not possible, if it has no such node
