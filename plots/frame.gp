@@ -118,7 +118,7 @@ do for [i = 1:items] {
     if (kind_[i] eq "ytick") { set ytics add ("" a_[i]) }
 }
 
-# gnuplot 5.4 distorts a band that leaves its panel in PDF and PNG.  So divide it finely, and keep each point inside.
+# gnuplot 5.4 distorts a band that leaves its panel in PNG.  So divide it finely, and keep each point inside.
 band_data = cut_bands ? "$bands" : data
 on_axis(v, r) = v < a_[r] ? a_[r] : v > b_[r] ? b_[r] : v
 between(u, v, t, r) = on_axis(c_[r] == 1 && u > 0 && v > 0 ? u*(v/u)**t : u + t*(v - u), r)

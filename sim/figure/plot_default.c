@@ -139,6 +139,7 @@ static void add_phases(const Choice *choice)
         return;
 
     ask->y = g_intern_string(list->str);
+    ask->y_axis.label = is_counted ? "delivery ratio (%)" : NULL;
     ask->curves = choice->samples->variants->len > 1 ? "variant" : NULL;
     if (!has[DURING])
         ask->x_axis.label = "publications before and after the failure began";

@@ -256,11 +256,18 @@ class Figure:
             assert min(stored) - 1e-6 <= float(value) / self.unit() <= max(stored) + 1e-6, f"{variant} {name} over time"
         self.check_failure()
 
+    def phases(self):
+        return [found[1] for text in self.texts if (found := re.fullmatch(r"delivery (\w+) failure", text))]
+
     def check_phases(self):
-        for row in self.rows:
-            stored = self.series(row[0], "delivery_ratio")
-            assert min(stored) - 1e-6 <= float(row[2]) / 100 <= max(stored) + 1e-6, f"{row} is outside the series"
-            self.check_words(row, float(row[2]), [])
+        cells = [self.runs(variant, self.point, f"delivery_ratio_{phase}")
+                 for phase in self.phases() for variant in self.variants]
+        means = [100 * statistics.fmean(values) for values in cells if values]
+        rows = [row for row in self.rows if row[2] != "NaN"]
+        assert len(rows) == len(means), f"{rows} are drawn for {means}"
+        for row, mean in zip(rows, means):
+            assert math.isclose(float(row[2]), mean), f"{row} is drawn, but the mean is {mean}"
+            self.check_words(row, mean, [])
 
     def explain_any(self, values, kind):
         for text in list(self.open):
@@ -342,7 +349,7 @@ class Figure:
             checks = {"time": self.check_time, "spread": self.check_spread, "bytes": self.check_bytes,
                       "latency-over-time": self.check_latency_over_time, "latency-boxes": self.check_boxes,
                       "summary": self.check_summary}
-            (self.check_phases if "before" in self.texts else checks.get(self.name, self.check_means))()
+            (self.check_phases if self.phases() else checks.get(self.name, self.check_means))()
         left = [text for text in self.open if not text.startswith("? excludes 0, but may be chance")]
         assert not left, f"nothing explains {left}"
 
