@@ -18,6 +18,12 @@ size_t live_state_size(const LiveOverlay *live, const void *config)
     return size_round_up(live->state_size + (live->list_size ? live->list_size(config) : 0), CACHE_LINE);
 }
 
+/* True if a node starts with the run, and does not crash at that instant. */
+static bool starts_and_survives(const World *world, NodeId node)
+{
+    return bit_get(world->up, node) && up_at(world, node, 0);
+}
+
 static void live_prepare(World *world)
 {
     const LiveOverlay *live = world->live;
@@ -29,6 +35,9 @@ static void live_prepare(World *world)
     nodes->states = big_new(world->nodes, nodes->state_size);
     nodes->views = big_new(world->nodes, sizeof(View));
     nodes->joined = big_new(world->words + 1, sizeof(uint64_t));
+    while (nodes->first_contact < world->nodes && !starts_and_survives(world, nodes->first_contact))
+        nodes->first_contact++;
+
     uint64_t seed = seed_of(world, world->scenario->overlay_settings.seed);
     nodes->randoms.key = random_key(seed, "overlay/live");
     nodes->shared = g_malloc0(live->shared_size + 1);
@@ -89,13 +98,16 @@ static bool can_contact(const Node *self, NodeId other)
 {
     const World *world = self->world;
     SimTime now = world->now;
-    if (world->starting) return other < self->id && bit_get(world->up, other);
+    if (world->starting) return other < self->id && starts_and_survives(world, other);
     if (other == self->id || (now > 0 && !up_at(world, other, now))) return false;
     return (now > 0 && up_since(world, other, now) < now) || live_has_joined(world, other);
 }
 
 NodeId overlay_contact(Node *self)
 {
+    if (self->world->starting && self->id <= self->world->live_nodes->first_contact)
+        return NODE_NONE;
+
     uint32_t nodes = self->world->nodes;
     Random *random = overlay_random(self), before = *random;
     for (uint32_t tries = 0;; tries++) {
