@@ -103,6 +103,21 @@ static bool is_off(const Part *part, const Param *param)
     return param->type == PARAM_DURATION && *(const SimTime *)field == -1;
 }
 
+/* The end of a run in scenario time, ns.  RunSize.seconds includes settling. */
+static double scenario_end(const Scenario *scenario, const RunSize *run)
+{
+    return run->seconds * SIM_S - (double)scenario->settings.settle;
+}
+
+/* A lower bound for the start of a failure in scenario time, ns.  Churn may run while the nodes settle. */
+static double failure_start(const Scenario *scenario, const Part *part)
+{
+    double at = estimate_value(part, "at");
+    bool may_be_churn =
+        part_has_trait(scenario, part, TRAIT_KEEPS_STRIKING) && !part_has_trait(scenario, part, TRAIT_HITS_LINKS);
+    return at == 0 && may_be_churn ? -(double)scenario->settings.settle : at;
+}
+
 /* Estimates the events of a periodic failure.  Its periods add up to one cycle with two changes, failure and repair.  A
  * rate gives the cycles per second or, if the section has no other period, the messages per node and second. */
 static Cycle failure_cycle(const Scenario *scenario, const Part *part, const RunSize *run)
@@ -120,8 +135,8 @@ static Cycle failure_cycle(const Scenario *scenario, const Part *part, const Run
             *kept = one;
     }
 
-    double until = estimate_value(part, "until"), end = run->seconds * SIM_S;
-    double span = fmax(0, (until > 0 ? fmin(until, end) : end) - estimate_value(part, "at"));
+    double until = estimate_value(part, "until"), end = scenario_end(scenario, run);
+    double span = fmax(0, (until > 0 ? fmin(until, end) : end) - failure_start(scenario, part));
     double count = cycling(scenario, part, run), changes = length > 0 ? 2 * count * span / length : 0;
 
     if (rate.key && longest.key)
@@ -195,7 +210,7 @@ static Cycle detector_cycle(const Scenario *scenario, const RunSize *run)
 /* The timer of a section of a model, which may stop after a number of messages or calls. */
 static Cycle model_cycle(const Scenario *scenario, const Part *part, const RunSize *run)
 {
-    Cycle cycle = timer_cycle(scenario, part, fmax(0, run->seconds * SIM_S - estimate_value(part, "start")));
+    Cycle cycle = timer_cycle(scenario, part, fmax(0, scenario_end(scenario, run) - estimate_value(part, "start")));
     cycle.events = fmin(cycle.events, amount_of(part, 0));
     return cycle;
 }
