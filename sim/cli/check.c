@@ -87,6 +87,13 @@ static void print_plan(const Plan *plan)
     g_print("  runs          %s\n", count);
 }
 
+/* Returns when the nodes start; "" if that is at time 0.  Free the text. */
+static char *settle_text(const Scenario *scenario)
+{
+    g_autofree char *settle = format_duration(scenario->settings.settle);
+    return scenario->settings.settle ? g_strdup_printf("%s before time 0", settle) : g_strdup("");
+}
+
 /* Returns the end of a run as text, for example "at 1.5 s".  Free it. */
 static char *end_text(const Scenario *scenario)
 {
@@ -128,6 +135,7 @@ static void print_of_first_run(const Plan *plan, const char *label, char *(*text
 
 static void print_times(const Plan *plan)
 {
+    print_of_first_run(plan, "nodes start", settle_text);
     print_of_first_run(plan, "publications", publications_text);
     print_of_first_run(plan, "a run ends", end_text);
 }

@@ -9,18 +9,19 @@
 
 /* The ranges of the fields of Timeline. */
 typedef struct {
-    Range runs, nodes, duration, first_publication, last_publication;
+    Range runs, nodes, settle, duration, first_publication, last_publication;
     bool is_estimate;
 } Extents;
 
 static Extents extents_of(const Description *setup, const Timeline *timelines)
 {
-    Extents all = { RANGE_EMPTY, RANGE_EMPTY, RANGE_EMPTY, RANGE_EMPTY, RANGE_EMPTY, false };
+    Extents all = { RANGE_EMPTY, RANGE_EMPTY, RANGE_EMPTY, RANGE_EMPTY, RANGE_EMPTY, RANGE_EMPTY, false };
     for (guint i = 0; i < setup->rows->len; i++) {
         const SummaryRow *row = description_row(setup, i);
         const Timeline *timeline = &timelines[row_index(setup->samples, row->variant, row->point)];
         range_add(&all.runs, timeline->runs);
         range_add(&all.nodes, timeline->nodes);
+        range_add(&all.settle, timeline->settle);
         range_add(&all.duration, timeline->duration);
         range_add(&all.first_publication, timeline->first_publication);
         range_add(&all.last_publication, timeline->last_publication);
@@ -57,6 +58,10 @@ static void add_course(Description *setup)
 {
     Extents all = extents_of(setup, cached_timelines(setup->samples));
     phrase_count(setup, "; ", all.nodes, "node");
+    if (all.settle.max > 0) {
+        phrase_range(setup, ", settled for ", all.settle, "s");
+        g_string_append(setup->text, " before time" NO_BREAK "0");
+    }
     add_publications(setup, &all);
     phrase_key(setup, "; warm-up ", "scenario", "warmup");
     phrase_range(setup, ", on average ", description_means(setup, NULL, "warmup_s"), "s");

@@ -20,6 +20,7 @@ static inline guint row_index(const Samples *samples, guint variant, guint point
 typedef struct {
     guint runs;
     double nodes, duration;
+    double settle; /* NaN if the nodes settled without sending anything */
     double first_publication, last_publication;
     bool is_estimate;                  /* the last is only as precise as the series */
     bool fails_in_stream;              /* a failure has a constant `at` between them */

@@ -7,10 +7,11 @@
 #include "report/settings.h"
 #include "report/summary/summary_private.h"
 #include "scenario/ini.h"
+#include "world/settle/messages.h"
 
 #define TIME_TOLERANCE 1e-7 /* seconds; the times of a series are rounded to nanoseconds */
 
-enum { NODES, STEPS, PUBLICATIONS, RATIOS, QUERIES };
+enum { NODES, STEPS, PUBLICATIONS, RATIOS, SETTLING, QUERIES };
 
 static const char *const query_texts[QUERIES] = {
     [NODES] = ("SELECT coalesce((SELECT max(node) + 1 FROM node WHERE run = ?1), "
@@ -18,6 +19,7 @@ static const char *const query_texts[QUERIES] = {
     [STEPS] = "SELECT max(time_s), count(*) FROM series WHERE run = ?1 AND name = 'available'",
     [PUBLICATIONS] = "SELECT count(*), min(published_s), max(published_s) FROM publication WHERE run = ?1",
     [RATIOS] = "SELECT time_s, value FROM series WHERE run = ?1 AND name = 'delivery_ratio' AND value NOTNULL",
+    [SETTLING] = ("SELECT 1 FROM histogram WHERE run = ?1 AND name = '" HISTOGRAM_SETTLE_MESSAGES "'"),
 };
 
 /* Queries on the views are expensive to prepare, so all runs share them. */
@@ -123,6 +125,12 @@ static void read_first_run(Reader *reader, guint variant, guint point, Timeline 
     if (isnan(timeline->duration))
         timeline->duration = seconds_of(settings, "scenario", "duration");
 
+    double settle = seconds_of(settings, "scenario", "settle");
+    if (!(settle > 0))
+        timeline->settle = 0;
+    else if (first_row(reader, SETTLING))
+        timeline->settle = settle;
+
     Estimate publications = samples_named(reader->samples, variant, point, "publications");
     if (publications.value > 0) {
         read_stream(reader, settings, fmax(publications.least, 1), timeline);
@@ -132,7 +140,7 @@ static void read_first_run(Reader *reader, guint variant, guint point, Timeline 
 
 Timeline *timelines_read(const Samples *samples)
 {
-    static const Timeline unknown = { .nodes = NAN, .duration = NAN, .first_publication = NAN, .last_publication = NAN };
+    static const Timeline unknown = { .nodes = NAN, .duration = NAN, .settle = NAN, .first_publication = NAN, .last_publication = NAN };
     Timeline *timelines = g_new0(Timeline, row_count(samples) + 1);
     for (guint i = 0; i < row_count(samples); i++)
         timelines[i] = unknown;
