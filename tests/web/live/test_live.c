@@ -71,6 +71,29 @@ static void the_reason_is_the_failure_that_did_harm(void)
     live_world_free(world);
 }
 
+static char *spread_after_a_crash(const char *settle)
+{
+    g_autofree char *path = NULL;
+    g_autofree char *text = g_strconcat("[network]\nlatency = 10 ms\n[overlay]\nkind = chain\nnodes = 9\n[protocol]\n"
+                                        "kind = flood\n[workload w]\nkind = publish\n[scenario]\nsettle = ", settle, NULL);
+    g_assert_true(g_close(g_file_open_tmp("live-XXXXXX.ini", &path, NULL), NULL));
+    g_assert_true(g_file_set_contents(path, text, -1, NULL));
+    LiveWorld *world = live_world_open(path, NULL);
+    g_assert_cmpint(g_unlink(path), ==, 0);
+
+    g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"fail\",\"nodes\":[1,5],\"at\":25}");
+    live_world_free(world);
+    return g_strdup(said(answers, "spread"));
+}
+
+static void settling_changes_no_time(void)
+{
+    g_autofree char *plain = spread_after_a_crash("0 s");
+    g_autofree char *settled = spread_after_a_crash("60 s");
+    g_assert_cmpuint(reached(settled), ==, 5); /* node 1 has forwarded the publication before it crashes */
+    g_assert_cmpstr(settled, ==, plain);
+}
+
 typedef struct { double reached, last, messages, copies; } Spread;
 
 /* The means of `times` publications over the tree (0) and the mesh (1). */
@@ -214,5 +237,6 @@ int main(int argc, char **argv)
     g_test_add_func("/live/a_missing_temporary_directory_is_reported", a_missing_temporary_directory_is_reported);
     g_test_add_func("/live/a_process_that_crashes_is_in_the_chart", a_process_that_crashes_is_in_the_chart);
     g_test_add_func("/live/bad_messages_are_answered", bad_messages_are_answered);
+    g_test_add_func("/live/settling-changes-no-time", settling_changes_no_time);
     return g_test_run();
 }
