@@ -22,8 +22,8 @@ typedef struct {
     double nodes, duration;
     double settle; /* NaN if the nodes settled without sending anything */
     double first_publication, last_publication;
-    bool is_estimate;                  /* the last is only as precise as the series */
-    bool fails_in_stream;              /* a failure has a constant `at` between them */
+    bool is_estimate;     /* the last is only as precise as the series */
+    bool fails_in_stream; /* a failure has a constant `at` between them */
 } Timeline;
 
 /* Returns a timeline for each row_index().  Free the array. */

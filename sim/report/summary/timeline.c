@@ -140,7 +140,9 @@ static void read_first_run(Reader *reader, guint variant, guint point, Timeline 
 
 Timeline *timelines_read(const Samples *samples)
 {
-    static const Timeline unknown = { .nodes = NAN, .duration = NAN, .settle = NAN, .first_publication = NAN, .last_publication = NAN };
+    static const Timeline unknown = {
+        .nodes = NAN, .duration = NAN, .settle = NAN, .first_publication = NAN, .last_publication = NAN
+    };
     Timeline *timelines = g_new0(Timeline, row_count(samples) + 1);
     for (guint i = 0; i < row_count(samples); i++)
         timelines[i] = unknown;

@@ -236,7 +236,8 @@ void guarantees_report(World *world)
             g_array_append_val(world->result->metrics, count);
         }
 
-        ViolationRow row = { name, scenario_seconds(world, found->time), found->node, result_text(world->result, found->text) };
+        ViolationRow row = { name, scenario_seconds(world, found->time), found->node,
+                             result_text(world->result, found->text) };
         if (found->text)
             g_array_append_val(world->result->violations, row);
         g_free(found->text);

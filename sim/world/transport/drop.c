@@ -27,8 +27,8 @@ void message_dropped(World *world, const Drop *drop)
     if (!world->trace || !world->recording.trace_drops || world_is_settling(world))
         return;
     const Message *m = drop->message;
-    (void)fprintf(world->trace, "%" G_GINT64_FORMAT "\tdrop\t%u\t%u\t%u\t%u\t%u\t%u", scenario_time(world, world->now), drop->to,
-                  drop->from, m->kind, m->publication, m->hops, m->size);
+    (void)fprintf(world->trace, "%" G_GINT64_FORMAT "\tdrop\t%u\t%u\t%u\t%u\t%u\t%u", scenario_time(world, world->now),
+                  drop->to, drop->from, m->kind, m->publication, m->hops, m->size);
     trace_end_message_line(world, m, cause_name((int)drop->reason));
 }
 
