@@ -122,13 +122,19 @@ void canvas_shape(Canvas *canvas, const double *corners, guint count)
     g_string_append_c(layer->svg, 'Z');
 }
 
+static bool font_equal(const CanvasFont *a, const CanvasFont *b)
+{
+    return a->size == b->size && a->colour == b->colour && a->bold == b->bold && a->halo == b->halo &&
+           a->anchor == b->anchor;
+}
+
 void canvas_text(Canvas *canvas, double x, double y, const CanvasFont *font, const char *text)
 {
     static const char *const anchors[] = { "", " text-anchor=\"middle\"", " text-anchor=\"end\"" };
     Layer *layer = canvas->layers->len ? &g_array_index(canvas->layers, Layer, canvas->layers->len - 1) : NULL;
-    if (!layer || layer->kind != TEXTS || memcmp(&layer->font, font, sizeof *font) != 0) {
+    if (!layer || layer->kind != TEXTS || !font_equal(&layer->font, font)) {
         layer = layer_add(canvas, TEXTS, &(CanvasLook){ 0 });
-        memcpy(&layer->font, font, sizeof *font);
+        layer->font = *font;
     }
     g_autofree char *clean = font_printable(text), *escaped = g_markup_escape_text(clean, -1);
     append(layer->svg, "<text x=\"#\" y=\"#\" font-size=\"#\"", (double[]){ x, y, font->size });
