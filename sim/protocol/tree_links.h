@@ -144,14 +144,13 @@ enum {
 };
 
 /* The rows of MESSAGE_KINDS() for the messages that build and repair a tree. */
+/* clang-format off */
 #define TREE_CONTROL_NAMES \
     { TREE_HEARTBEAT, "heartbeat" }, { TREE_ALIVE, "alive" }, { TREE_ATTACH, "attach" }, { TREE_ACCEPT, "accept" }, \
-        { TREE_REJECT, "reject" }, { TREE_REDIRECT, "redirect" }, { TREE_LEAVE, "leave" }, { TREE_GONE, "gone" }, \
-        { TREE_LOOK, "ask-children" }, { TREE_SHOWN, "children" }, { TREE_PROBE, "probe" }, \
-        { TREE_PROBED, "probe-reply" }, { TREE_FULL, "full" }, \
-    { \
-        TREE_CLAIM, "claim-root" \
-    }
+    { TREE_REJECT, "reject" }, { TREE_REDIRECT, "redirect" }, { TREE_LEAVE, "leave" }, { TREE_GONE, "gone" }, \
+    { TREE_LOOK, "ask-children" }, { TREE_SHOWN, "children" }, { TREE_PROBE, "probe" }, \
+    { TREE_PROBED, "probe-reply" }, { TREE_FULL, "full" }, { TREE_CLAIM, "claim-root" }
+/* clang-format on */
 
 enum { TREE_BITS = 16, TREE_NUMBER_BITS = 24, TREES_MOST = 1 << TREE_BITS };
 enum { TREE_CONTROL_BYTES = 20, TREE_ID_BYTES = 6 };
