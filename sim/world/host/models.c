@@ -72,12 +72,23 @@ static void models_build(World *world)
         sections_build(world);
 }
 
+/* Forgets the messages that have ended.  The others stay in the account. */
+static void accounts_reset(Ipc *ipc)
+{
+    for (unsigned i = 0; i < ipc_account_count(ipc); i++) {
+        Account *account = ipc_account_at(ipc, i);
+        uint64_t pending = (uint64_t)account_balance(account);
+        *account = (Account){ .model = account->model, .object = account->object, .entered = pending };
+    }
+}
+
 void models_origin(World *world)
 {
     if (!world->models)
         return;
 
     world->models->settled = world->models->packets;
+    accounts_reset(world->models->ipc);
     sections_build(world);
     models_settle(world);
 }

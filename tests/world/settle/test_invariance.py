@@ -65,6 +65,7 @@ SETTINGS = [
     "scenario.warmup=auto workload.news.publications=60 workload.news.interval=exponential(200ms)",
     "scenario.drain=50ms record.deliveries=yes workload.news.source=random-up",
     "protocol.over=stream record.sequence=yes",
+    "protocol.over=connection network.crashed-nodes=silent network.connection-timeout=1s",
 ]
 TABLES = """metric histogram series event node link publication delivery packet step remark node_result distribution
             verdict violation arrival side risk neighbor traffic""".split()

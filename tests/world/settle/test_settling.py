@@ -92,6 +92,12 @@ for threads in (1, 2):
     outputs.append((means(rows), rows("SELECT * FROM series"), rows("SELECT * FROM event")))
 equal(outputs[0], outputs[1], "two threads give the results of one")
 
+# 12 links carry 10 publications, and 19 heartbeats each way.  A call has a reply; a queued message passes two queues.
+for carrier, model, each in (("zeromq", "zmq", 1), ("queue", "mq", 2), ("rpc", "rpc", 2)):
+    found = means(run(CHURN, *sets(f"protocol.over={carrier} scenario.settle=10s scenario.replications=1 "
+                                   "overlay.nodes=13 failure.c.begin=up failure.c.session=1h")))
+    equal(found[f"{model}_published"], each * 12 * (10 + 2 * 19), f"{carrier} counts only the messages from time 0 on")
+
 # 5 nodes send 10 heartbeats per second to 2 neighbors.
 SETTLE_MESSAGES = "SELECT low FROM histogram WHERE name = 'settle_messages'"
 rows = run(HEARTBEATS, *sets("scenario.settle=3s record.trace=trace.tsv record.sequence=yes record.messages=yes"))
@@ -110,6 +116,7 @@ text("plot", "shown")
 captions = [path.read_text(encoding="utf-8") for path in pathlib.Path("shown/plots").glob("*.caption.md")]
 check(captions and all("settled for" in " ".join(caption.split()) for caption in captions), "so do captions", captions)
 says(0, "nodes start 1 s before time 0", "so does check", "check", HEARTBEATS)
+says(0, "about 110 per run", "it estimates the 106 messages", "check", HEARTBEATS, "--set=scenario.settle=60s")
 says(0, "no effect", "nodes that join later do not settle", "check", HEARTBEATS, "--set=overlay.join=100ms")
 
 # On a busy machine, timers are late, so that there are fewer heartbeats.
