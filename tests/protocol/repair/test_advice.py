@@ -27,7 +27,8 @@ def follow(finding, text, cures, *advice):
     after = Runs(text, replications, *settings)
     check(finding not in after.notes, f"{settings} ends the note: {finding}", after.notes)
     if cures:
-        check(after.mean() >= before.mean() - before.margin(), f"and delivers {after.mean():.1%} after {before.mean():.1%}")
+        check(after.mean() >= before.mean() - before.margin(),
+              f"and delivers {after.mean():.1%} after {before.mean():.1%}")
     followed.append(finding)
 
 
@@ -55,23 +56,29 @@ follow("more than doubled", flattened, REALISM, "protocol.max-degree")
 follow("would fit", flattened, REALISM, "scenario.defaults")
 follow("more than doubled", flattened, REALISM, "scenario.defaults=2")
 
-wide = stream("star", REPAIR + "; max-degree = upload", "upload = 1 Mbit/s", "size = 5 kB; start = 10 s; [scenario]; deadline = 2 s")
+wide = stream("star", REPAIR + "; max-degree = upload", "upload = 1 Mbit/s",
+              "size = 5 kB; start = 10 s; [scenario]; deadline = 2 s")
 follow("more children than", wide, CURE, "protocol.join")
 follow("more children than", wide, CURE, "overlay.kind=upload-tree")
 
-follow("was down while another", stream(BINARY, REPAIR, more="source = 39; [failure f]; kind = crash; nodes = 0..0; at = 5 s"),
+follow("was down while another",
+       stream(BINARY, REPAIR, more="source = 39; [failure f]; kind = crash; nodes = 0..0; at = 5 s"),
        CURE, "protocol.new-root")
-follow("share one tree", stream("random-regular; degree = 5", "plumtree", more="source = random-up"), CURE, "protocol.trees")
-follow("no parent for a stripe", stream("pastry", "splitstream; out-degree = 16", more="start = 60 s").replace("= 40", "= 100"),
+follow("share one tree", stream("random-regular; degree = 5", "plumtree", more="source = random-up"),
+       CURE, "protocol.trees")
+follow("no parent for a stripe",
+       stream("pastry", "splitstream; out-degree = 16", more="start = 60 s").replace("= 40", "= 100"),
        CURE, "protocol.out-degree=18")
 
 follow("no congestion control", case("stream-without-segments"), REALISM, "protocol.over-congestion")
 for setting in "network.loss=0%", "protocol.over=connection":
-    check("congestion control" not in Runs(case("stream-without-segments"), setting).notes, f"no such note with {setting}")
+    check("congestion control" not in Runs(case("stream-without-segments"), setting).notes,
+          f"no such note with {setting}")
 
 follow("are optimistic", stream(BINARY, "tree", "upload = 20 Mbit/s", "size = 100 kB"), REALISM, "protocol.over")
 for idle in "keep", "restart":
-    follow("kept their windows", stream(BINARY, "tree; over = connection", more="size = 200 kB").replace("250 ms", "5 s"),
+    follow("kept their windows",
+           stream(BINARY, "tree; over = connection", more="size = 200 kB").replace("250 ms", "5 s"),
            REALISM, "protocol.over-idle=" + idle)
 
 write("places.csv", "0,1,2,3\n1,0,1,2\n2,1,0,1\n3,2,1,0\n")

@@ -23,7 +23,8 @@ LEAVES = """[scenario]; replications = 1; duration = 30 s; [network]; latency = 
 """ + "".join(f"[failure f{node}]; kind = churn; nodes = {node}..{node}; begin = up; session = {at} s; downtime = 1 h\n"
               "graceful = 100 %\n" for node, at in ((2, 10), (1, 20)))
 for kind in "tree", "tree-mesh":
-    equal(Runs(LEAVES, f"protocol.kind={kind}").mean("repair_ms"), 30, f"{kind} replaces an initial and an adopted parent")
+    equal(Runs(LEAVES, f"protocol.kind={kind}").mean("repair_ms"), 30,
+          f"{kind} replaces an initial and an adopted parent")
 
 for settings in ["overlay.kind=multi-tree", "overlay.trees=4"], ["protocol.join=latency"]:
     repair = Runs(CHURN, FEW, *settings).mean("repair_ms")
@@ -45,10 +46,12 @@ for what, settings, silent_ms in (("an implied connection", DYNAMIC, 6000),
 
 SITE, SURVIVORS = case("dead-site-answers"), "delivery_ratio[nodes.alive]"
 for over in "datagram", "connection":
-    crashed, isolated = (Runs(SITE, SILENT, "scenario.replications=10", f"protocol.over={over}", f"failure.f.effect={effect}")
+    crashed, isolated = (Runs(SITE, SILENT, "scenario.replications=10", f"protocol.over={over}",
+                              f"failure.f.effect={effect}")
                          for effect in ("crash", "isolate"))
     a, b = crashed.mean(SURVIVORS), isolated.mean(SURVIVORS)
-    check(abs(a - b) <= isolated.margin(SURVIVORS), f"{over}: a silent site leaves {a:.2%}, an isolated one {b:.2%}")
+    check(abs(a - b) <= isolated.margin(SURVIVORS),
+          f"{over}: a silent site leaves {a:.2%}, an isolated one {b:.2%}")
     differences = [abs(x - y) for x, y in zip(crashed.values(SURVIVORS), isolated.values(SURVIVORS))]
     check(median(differences) < 0.01, "most runs agree within one point", differences)
     check_threads(SITE, SILENT, f"protocol.over={over}", "failure.f.until=75s")

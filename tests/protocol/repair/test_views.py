@@ -21,7 +21,8 @@ unleased = entries()
 for lease in "60 s", "15 s", "1 s":
     runs = Runs(LEASES, f"overlay.lease={lease}")
     equal(entries(), unleased, f"a lease of {lease} changes no view without failures")
-    check(runs.mean("control_per_node_s") < 2 * 5 * math.log(100) / 10, "an entry costs at most a heartbeat and its answer")
+    check(runs.mean("control_per_node_s") < 2 * 5 * math.log(100) / 10,
+          "an entry costs at most a heartbeat and its answer")
 
 runs = Runs(case("scamp-lease-storm", "[protocol]", """[protocol]; kind = flood
 [workload w]; kind = publish; start = 250 s; publications = 3
