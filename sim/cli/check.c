@@ -11,6 +11,8 @@
 #include "report/layout.h"
 #include "report/plugins.h"
 #include "report/supplied.h"
+#include "scenario/hint/key_types.h"
+#include "scenario/nodes/selectors.h"
 #include "scenario/plan.h"
 #include "workload/publish.h"
 #include "world/world.h"
@@ -176,6 +178,12 @@ static void print_effort(const Plan *plan, const Effort *effort)
     g_print("  time          %s on %u core%s (a rough estimate)%s\n", time, cores, cores == 1 ? "" : "s", partly);
 }
 
+static void print_selectors(const Plan *plan)
+{
+    g_autoptr(GPtrArray) lines = plan_selector_lines(plan, SELECTORS_ALL);
+    for (guint i = 0; i < lines->len; i++) g_print("  %-12s  %s\n", i ? "" : "selected", (char *)lines->pdata[i]);
+}
+
 static void print_notes(const GPtrArray *notes)
 {
     for (guint i = 0; i < notes->len; i++) g_print("  note          %s\n", (char *)notes->pdata[i]);
@@ -212,15 +220,25 @@ static bool check_question(const char *path, GError **error)
     print_defaults(plan);
     g_autoptr(Question) searched = stream_question_read(path, (const char *const *)overrides, SHORT_IS_STREAM, NULL);
     print_search_effort(searched);
+    print_selectors(plan);
     g_print("  expectations  %u\n", plan->expects->len);
     print_notes(plan->notes);
     print_notes(searched ? searched->notes : question->notes);
     return budget_check(plan, error);
 }
 
+/* For the Python package.  A plug-in may have printed something, so the answer gets a line of its own. */
+static bool print_key_types(const char *path, GError **error)
+{
+    g_autofree char *json = key_types_json(path, (const char *const *)overrides, error);
+    if (json) g_print("\nBANYAN_KEY_TYPES=%s\n", json);
+    return json != NULL;
+}
+
 static bool run(char **arguments, GError **error)
 {
     if (!plugins_load(error)) return false;
+    if (g_getenv("BANYAN_KEY_TYPES")) return print_key_types(arguments[0], error);
     if (question_is_open(arguments[0], (const char *const *)overrides)) return check_question(arguments[0], error);
     g_autoptr(Plan) plan = plan_read(arguments[0], (const char *const *)overrides, error);
     if (!plan || !warnings_of_plan(plan, error)) return false;
@@ -229,6 +247,7 @@ static bool run(char **arguments, GError **error)
     print_defaults(plan);
     Effort effort = estimate(plan);
     print_effort(plan, &effort);
+    print_selectors(plan);
     g_print("  expectations  %u\n", plan->expects->len);
     print_notes(plan->notes);
     return budget_check(plan, error);

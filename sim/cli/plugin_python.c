@@ -11,8 +11,8 @@
 #include "scenario/inputs.h"
 
 /* See python/load.c. */
-typedef const Variant **PythonLoad(const char *path, const gboolean *forced, const char ***sections, char ***files,
-                                   char **problem);
+typedef const Variant **PythonLoad(const char *path, const gboolean *forced, bool (*is_reserved)(const char *key),
+                                   const char ***sections, char ***files, char **problem);
 
 static void *bridge_open(GError **error)
 {
@@ -39,7 +39,7 @@ bool plugin_python_load(const char *path, GError **error)
     g_auto(GStrv) files = NULL;
     g_autofree char *problem = NULL;
     g_autofree const char **sections = NULL;
-    g_autofree const Variant **list = load(path, &budget_forced, &sections, &files, &problem);
+    g_autofree const Variant **list = load(path, &budget_forced, registry_key_is_reserved, &sections, &files, &problem);
     if (!list)
         return error_set(error, SIM_ERROR_SYNTAX, "%s", problem);
 

@@ -17,6 +17,7 @@
 #include "report/plugins.h"
 #include "report/settings.h"
 #include "report/source.h"
+#include "scenario/nodes/selectors.h"
 
 static char **sets, *seed, *replications, *directory, *only, *trace, *jobs, *threads;
 static gboolean trace_drops;
@@ -160,6 +161,8 @@ static bool run(char **arguments, GError **error)
         return false;
     }
     for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
+    g_autoptr(GPtrArray) sites = plan_selector_lines(plan, SELECTORS_SITES_OF_NAMED_NODES);
+    for (guint i = 0; i < sites->len; i++) g_printerr("note: %s\n", (char *)sites->pdata[i]);
     g_auto(Outcome) outcome = { 0 };
     if (!experiment_run(&experiment, &outcome, error)) return false;
     order.results = source_is_default(arguments[0], place) ? arguments[0] : place;

@@ -4,13 +4,17 @@
 #include <string.h>
 
 #include "cli/cli.h"
+#include "cli/topology_nodes.h"
 #include "cli/topology_table.h"
+#include "core/fault.h"
 #include "graph/analyse.h"
 #include "graph/format/load.h"
 #include "graph/format/write.h"
 #include "graph/layout.h"
 #include "graph/numbers.h"
 #include "figure/plot_picture.h"
+#include "scenario/node_names.h"
+#include "scenario/normalize.h"
 #include "scenario/plan.h"
 #include "world/world.h"
 
@@ -28,51 +32,51 @@ static const GOptionEntry options[] = {
 };
 
 /* Returns the text of a scenario with the overlay that `words` describe.  words[0] is a path if `is_file` is true, else
- * a kind of overlay. */
-static char *scenario_text(char *const *words, bool is_file)
+ * a kind of overlay.  Reports repeated keys, and leaves them out. */
+static char *scenario_text(char *const *words, bool is_file, Faults *faults)
 {
-    GString *text = g_string_new("[scenario]\nduration = 1 s\n[network]\nlatency = 1 ms\n[protocol]\nkind = flood\n"
-                                 "[overlay]\n");
-    bool keeps_all = is_file;           /* by default, keep all components of a disconnected graph */
-    g_string_append_printf(text, is_file ? "kind = file\npath = %s\n" : "kind = %s\n", words[0]);
+    g_autoptr(GString) keys = g_string_new(NULL), ends = g_string_new(NULL);
+    g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_hash_table_add(seen, g_strdup("kind"));
+    if (is_file) g_hash_table_add(seen, g_strdup("path"));
+
     for (int i = 1; words[i]; i++) {
-        g_string_append_printf(text, "%s\n", words[i]);
-        keeps_all = keeps_all && !g_str_has_prefix(words[i], "disconnected=");
+        g_autofree char *written = g_strndup(words[i], strcspn(words[i], "=:")), *key = typed_word(written);
+        if (!g_hash_table_add(seen, g_strdup(key))) {
+            faults_add(faults, G_MAXINT, NULL, key, "key is repeated");
+            continue;
+        }
+        bool is_end = is_file && (g_str_has_prefix(words[i], "from=") || g_str_has_prefix(words[i], "to="));
+        g_string_append_printf(is_end ? ends : keys, is_end ? ", %s" : "%s\n", words[i]);
     }
-    if (keeps_all) g_string_append(text, "disconnected = keep\n");
-    return g_string_free(text, FALSE);
+
+    /* By default, keep all components of a disconnected graph. */
+    if (is_file && !g_hash_table_contains(seen, "disconnected")) g_string_append(keys, "disconnected = keep\n");
+    g_autofree char *first = ends->len ? g_strdup_printf("table(%s%s)", words[0], ends->str) : g_strdup(words[0]);
+    return g_strdup_printf("[scenario]\nduration = 1 s\n[network]\nlatency = 1 ms\n[protocol]\nkind = flood\n"
+                           "[overlay]\nkind = %s%s\n%s", is_file ? "file\npath = " : "", first, keys->str);
 }
 
-/* Removes the line numbers and the section from all errors, because they have no meaning on a command line. */
-static bool tell_faults(const GError *faults, GError **error)
+/* words[0] is a kind of overlay or a file.  The other words have the form key=value. */
+static Plan *plan_of(char *const *words, GError **error)
 {
-    g_auto(GStrv) lines = g_strsplit(faults->message, "\n", -1);
-    g_autoptr(GString) all = g_string_new(NULL);
-    for (int i = 0; lines[i]; i++) {
-        const char *key = strstr(lines[i], "[overlay] ");
-        char *other_line = strstr(lines[i], "; line ");
-        if (other_line) *other_line = '\0';
-        g_string_append_printf(all, "%sbanyan: topology: %s", i ? "\n" : "",
-                               key ? key + strlen("[overlay] ") : lines[i]);
-    }
-    return error_set(error, SIM_ERROR_SCENARIO, "%s", all->str);
-}
-
-/* Builds or reads a topology.  words[0] is a kind of overlay or a file.  The other words have the form key=value. */
-static Topology *make(char *const *words, GError **error)
-{
+    g_auto(TableSource) source = { 0 };
+    table_source_parse(&source, words[0]);
     bool is_file = !category_find(category_of("overlay"), words[0], error);
-    if (is_file && !g_file_test(words[0], G_FILE_TEST_EXISTS))
+    if (is_file && !g_file_test(source.path, G_FILE_TEST_EXISTS))
         return g_prefix_error(error, "%s: file not found, and ", words[0]), NULL;
+
     g_clear_error(error);
-    g_autoptr(GError) faults = NULL;
-    g_autofree char *text = scenario_text(words, is_file);
-    g_autoptr(Plan) plan = plan_parse(text, strlen(text), "topology", NULL, &faults);
-    if (!plan) return tell_faults(faults, error), NULL;
-    const Scenario *scenario = plan->scenarios[0];
+    Faults *faults = faults_of_command("banyan: topology");
+    g_autofree char *text = scenario_text(words, is_file, faults);
+    return plan_parse_with(faults, text, strlen(text), "topology", NULL, error);
+}
+
+static Topology *make(const Scenario *scenario, GError **error)
+{
     if (scenario_overlay(scenario)->live)
         return error_set(error, SIM_ERROR_TOPOLOGY, "'%s' has links only during a run; use a static overlay",
-                         words[0]), NULL;
+                         scenario->overlay.variant->name), NULL;
     Topology *made = world_overlay(scenario, 1, error);
     if (!made) return NULL;
     for (uint32_t i = 0; made->graph && i < made->graph->first[made->nodes]; i++) graph_set_latency(made->graph, i, 0);
@@ -157,8 +161,8 @@ static void print_numbers(const Topology *topology)
     row("in [overlay]", "numbers = file");
 }
 
-/* Prints the lines with which a scenario uses the latencies and weights of the file. */
-static void print_advice(const Topology *topology, const char *path, bool connected)
+/* Prints the lines with which a scenario uses the latencies and node attributes of the file. */
+static void print_advice(const Topology *topology, const OverlayFile *file, const char *path, bool connected)
 {
     g_autoptr(Topology) largest = connected ? NULL : topology_largest(topology);
     LinkAdvice advice;
@@ -168,7 +172,8 @@ static void print_advice(const Topology *topology, const char *path, bool connec
         if (advice.guessed) row("", "the file has no unit; if it is not %s, write ns, us, ms, s or km", advice.unit);
         if (!connected) row("in [overlay]", "disconnected = largest");
     }
-    if (connected && strstr(topology->notes->str, "weights = FILE")) topology_show_node_weights(path, topology->nodes);
+    if (connected && file && file->details.has_stakes) topology_show_node_weights(path, topology->nodes);
+    if (file && file->details.nodes) topology_show_node_columns(file->details.nodes);
 }
 
 static bool draw(Topology *topology, const char *name, GError **error)
@@ -181,11 +186,11 @@ static bool draw(Topology *topology, const char *name, GError **error)
 }
 
 /* True if the graph has weights and more than 70 % of all possible links, as a table of latencies has. */
-static bool is_dense(const Topology *topology)
+static bool is_dense(const Topology *topology, const OverlayFile *file)
 {
     double nodes = topology->nodes;
     return topology->columns->len && (2.8 * (double)graph_links(topology->graph) >= nodes * (nodes - 1) ||
-                                      strstr(topology->notes->str, "read as matrix,"));
+                                      (file && file->details.format == FORMAT_MATRIX));
 }
 
 static bool run(char **arguments, GError **error)
@@ -196,7 +201,9 @@ static bool run(char **arguments, GError **error)
     bool also_weights = false;
     if (tables && topology_show_table(path, &also_weights, error)) return true;
     if (*error) return false;
-    g_autoptr(Topology) topology = make(arguments, error);
+    g_autoptr(Plan) plan = plan_of(arguments, error);
+    const OverlayFile *file = plan ? scenario_file(plan->scenarios[0]) : NULL;
+    g_autoptr(Topology) topology = plan ? make(plan->scenarios[0], error) : NULL;
     if (!topology && tables && topology_show_rest(path, error)) return true;
     if (!topology || !topology_analyse(topology, 1, &figures, error)) return false;
     if (output && !topology_write(topology, output, error)) return false;
@@ -204,14 +211,14 @@ static bool run(char **arguments, GError **error)
     print_figures(topology, &figures);
     print_columns(topology);
     if (topology->found.links && !arguments[1] && figures.components == 1) print_numbers(topology);
-    if (topology->found.links) print_advice(topology, path, figures.components == 1);
+    if (topology->found.links) print_advice(topology, file, path, figures.components == 1);
     g_autofree char *meaning = NULL;
     if (output && g_str_has_suffix(output, ".edges")) g_free(topology_edge_weights(topology, &meaning));
     if (meaning) row("written", "the weight in %s is %s", output, meaning);
     g_auto(GStrv) notes = g_strsplit(topology->notes->str, "\n", -1);
     for (char **note = notes; *note; note++)
         if (**note) row("note", "%s", *note);
-    if (tables && is_dense(topology)) topology_show_latencies(path, true);
+    if (tables && is_dense(topology, file)) topology_show_latencies(path, true);
     if (also_weights) topology_show_weights(path);
     return true;
 }
@@ -222,8 +229,10 @@ const Command command_topology = {
     .summary = "build, inspect, convert or draw an overlay; show how a table is parsed",
     .details = "KIND is a static overlay from `banyan list overlays`. Its keys follow, for example `banyan topology "
                "random-regular nodes=100 degree=4 seed=7`. The format of a FILE is detected, unless you add "
-               "format=NAME. To use the latencies of the file, copy the output line `latency` into the section "
-               "[network] of a scenario. For a table of latencies, cities, coordinates, classes, weights or churn, the "
+               "format=NAME; from=COLUMN to=COLUMN select the ends of links. "
+               "To use the latencies of the file, copy the output line `latency` into the section "
+               "[network] of a scenario. For a table of nodes, latencies, cities,"
+               " coordinates, classes, weights or churn, the "
                "output shows how each column is interpreted, and the line to copy into the scenario.\n\n"
                "Diameter and mean path are in hops, over connected pairs of nodes. For large graphs, the diameter is a "
                "lower bound, and the mean path is estimated from 64 random start nodes.",

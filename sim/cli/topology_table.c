@@ -7,6 +7,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "cli/topology_nodes.h"
 #include "core/file.h"
 #include "core/table/from_yaml.h"
 #include "core/table/json.h"
@@ -84,7 +85,10 @@ static bool show_cities(const char *path, bool sure)
 {
     listen_to_loader();
     g_autofree char *source = table_source_text("cities", path, (const char *const[]){ NULL });
-    g_autoptr(GArray) towns = cities_load(source, NULL);
+    g_autoptr(GArray) towns = cities_load(source, COORDINATES_REFUSE, NULL);
+    bool drops = !towns && sure;
+    if (drops)
+        towns = cities_load(source, COORDINATES_DROP, NULL);
     if (!towns || (sure && (!is_titled("latitude") || g_strcmp0(title_of("latitude"), "y") == 0)))
         return false;
 
@@ -93,7 +97,7 @@ static bool show_cities(const char *path, bool sure)
         towns->len == 1 ? "y" : "ies", first->name, *first->name ? " " : "", first->latitude, first->longitude,
         first->weight);
     show_reading();
-    row("in [network]", "latency = cities(%s)", path);
+    row("in [network]", "latency = cities(%s%s)", path, drops ? ", missing = drop" : "");
     return true;
 }
 
@@ -385,7 +389,7 @@ static FileKind guess_kind(const char *path)
     enum { SAMPLE_BYTES = 4000, LARGE_BYTES = 1000000 };
     static const char words[] = "(?<![a-z])(lat|latitude|breite|x|up|down|on|off)(?![a-z])|join|leav|left|line|event|"
                                 "state|status|action|start|stop|end|duration|crash|connect|add|remove|seek|bit|bps|"
-                                "stake|power|tokens|balance";
+                                "stake|power|tokens|balance|host|region|zone|role|upload";
     static const SheetColumn titles[][2] = {
         [LIKE_CITIES] = { { "", "latitude|lat", false, NULL }, { "", "longitude|lon|lng|long", false, NULL } },
         [LIKE_CLASSES] = { { "", "upload", false, NULL }, { "", "download", false, NULL } },
@@ -430,7 +434,7 @@ static void explain_failure(const char *path, FileKind like, GError **error)
     g_autoptr(GArray) places = NULL;
 
     if (like == LIKE_CITIES)
-        places = cities_load(path, &reason);
+        places = cities_load(path, COORDINATES_REFUSE, &reason);
     if (like == LIKE_POINTS)
         places = coordinates_load(path, &reason);
     if (like == LIKE_CLASSES)
@@ -474,6 +478,13 @@ void topology_show_weights(const char *path)
     (void)stop_listening(show_weights(path, true));
 }
 
+/* Classes have shares; a node table with the same bandwidth columns has none. */
+static bool has_shares(const char *path)
+{
+    g_autoptr(NodeTable) table = node_table_read(path, NULL);
+    return table && node_table_column(table, "share", NULL) != SHEET_NONE;
+}
+
 bool topology_show_table(const char *path, bool *also_weights, GError **error)
 {
     FileKind like = guess_kind(path);
@@ -481,9 +492,15 @@ bool topology_show_table(const char *path, bool *also_weights, GError **error)
     if (like == LIKE_GRAPH || *also_weights)
         return false;
 
-    if (stop_listening(show_trace(path, true) || show_places(path) || show_coordinates(path, true) ||
-                       show_classes(path) ||
-                       (like == LIKE_WEIGHTS && (show_values(path) || show_weights(path, false)))))
+    if (stop_listening(show_trace(path, true) || (like != LIKE_CITIES && like != LIKE_POINTS && show_classes(path))))
+        return true;
+    if (stop_listening(show_places(path) || show_coordinates(path, true) ||
+                       (like == LIKE_WEIGHTS && (show_values(path) || show_weights(path, false))))) {
+        (void)topology_show_nodes(path, NODES_AS_WELL);
+        return true;
+    }
+    if ((like == LIKE_ANY || (like == LIKE_CLASSES && !has_shares(path))) &&
+        topology_show_nodes(path, NODES_IF_NO_LINKS))
         return true;
 
     /* The titles of points and weights can also stand above links. */
@@ -497,7 +514,8 @@ bool topology_show_rest(const char *path, GError **error)
 {
     bool shown = topology_show_latencies(path, false) ||
                  stop_listening(show_cities(path, false) || show_values(path) || show_coordinates(path, false) ||
-                                show_classes(path) || show_trace(path, false));
+                                show_classes(path) || show_trace(path, false)) ||
+                 (guess_kind(path) == LIKE_ANY && topology_show_nodes(path, NODES_IF_GROUPED));
     if (shown)
         g_clear_error(error);
     else

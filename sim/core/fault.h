@@ -11,6 +11,9 @@ typedef struct {
     const char *text;    /* the whole message */
 } Fault;
 
+/* Like faults_new(), for keys from a command line.  Messages have the form "COMMAND: key: PROBLEM; FIX". */
+Faults *faults_of_command(const char *command);
+
 /* Returns fault number `i`, in the order of the lines; `i` must be below faults_count(). */
 const Fault *faults_at(const Faults *faults, unsigned i);
 

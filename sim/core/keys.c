@@ -14,6 +14,7 @@ struct Faults {
     GStringChunk *strings;          /* owns the strings in `list` */
     GHashTable *texts;              /* set of all texts in `list`, to find repeated ones */
     unsigned reports;
+    bool of_command;                /* `file` is a command, so lines and sections mean nothing to the user */
     Faults *warnings;               /* NULL until faults_warnings() is called */
     Faults *notes;                  /* NULL until faults_notes() is called */
 };
@@ -30,6 +31,13 @@ Faults *faults_new(const char *file)
     faults->list = g_array_new(FALSE, FALSE, sizeof(Fault));
     faults->strings = g_string_chunk_new(256);
     faults->texts = g_hash_table_new(g_str_hash, g_str_equal);
+    return faults;
+}
+
+Faults *faults_of_command(const char *command)
+{
+    Faults *faults = faults_new(command);
+    faults->of_command = true;
     return faults;
 }
 
@@ -78,10 +86,11 @@ static void add(Faults *faults, int line, const char *section, const char *key, 
     g_autofree char *what = g_strdup_vprintf(format, args);
     g_autoptr(GString) text = g_string_new(NULL);
     faults->reports++;
-    if (line) g_string_printf(text, "%s:%d: ", faults->file, line);
+    if (faults->of_command) g_string_printf(text, "%s: ", faults->file);
+    else if (line) g_string_printf(text, "%s:%d: ", faults->file, line);
     else g_string_assign(text, "--set: ");
     gsize place = text->len;
-    if (section) g_string_append_printf(text, "[%s] ", section);
+    if (section && !faults->of_command) g_string_append_printf(text, "[%s] ", section);
     if (key) g_string_append_printf(text, "%s: ", key);
     g_autofree char *head = g_strdup_printf("%s%.*s", text->str + place, (int)strcspn(what, ";"), what);
     g_string_append(text, what);

@@ -30,7 +30,7 @@ const char *suggest_nearest(const char *name, char *const *names, size_t count)
     /* Edit distance of the best name so far.  It starts at the largest distance that still counts as similar. */
     int least = CLAMP(((int)MIN(length, LONGEST) + 3) / 4, 1, 3);
     for (size_t i = 0; i < count; i++) {
-        if (length > LONGEST || strlen(names[i]) > LONGEST) continue;
+        if (!*names[i] || length > LONGEST || strlen(names[i]) > LONGEST) continue;
         int far = distance(name, names[i]);
         if (far < least || (far == least && !best)) least = far, best = names[i];
     }
@@ -46,9 +46,10 @@ char *suggest_among(const char *name, char *const *names, size_t count)
 {
     const char *best = suggest_nearest(name, names, count);
     if (best) return suggest_name(best);
-    GString *list = g_string_new(count ? "; use one of: " : "");
-    for (size_t i = 0; i < MIN(count, LISTED); i++) g_string_append_printf(list, "%s%s", i ? ", " : "", names[i]);
-    if (count > LISTED) g_string_append(list, ", …");
+    GString *list = g_string_new("");
+    for (size_t i = 0; i < MIN(count, LISTED); i++)
+        if (*names[i]) g_string_append_printf(list, "%s%s", list->len ? ", " : "; use one of: ", names[i]);
+    if (count > LISTED && list->len) g_string_append(list, ", …");
     return g_string_free(list, FALSE);
 }
 

@@ -56,6 +56,10 @@ char *value_hint(const Keys *keys, const Param *params, const Param *param, cons
     if (has_unit_of(param, text))
         return NULL;
 
+    if (g_str_has_prefix(text, "column("))
+        return g_strdup("column() is not supported here; select nodes with where(COLUMN = VALUE), and give them their "
+                        "own keys in a section [nodes NAME]");
+
     if (is_sweep(param, text) && keys_section(keys)) {
         g_autofree char *section = g_strdelimit(g_strdup(keys_section(keys)), " ", '.');
         return g_strdup_printf("'%s' is a list; to compare several values, write '%s.%s = %s' in a section [sweep]",

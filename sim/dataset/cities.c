@@ -71,12 +71,18 @@ static void find_other_names(Sheet *table, guint *at)
         sheet_role(table, "name", at[NAME]);
 }
 
+static bool lacks_coordinates(const Sheet *table, guint row, const guint *at)
+{
+    return cell_is_missing(sheet_cell(table, row, at[LATITUDE])) ||
+           cell_is_missing(sheet_cell(table, row, at[LONGITUDE]));
+}
+
 static void town_clear(gpointer town)
 {
     g_free(((Town *)town)->name);
 }
 
-GArray *cities_load(const char *path, GError **error)
+GArray *cities_load(const char *path, MissingCoordinates missing, GError **error)
 {
     g_auto(Sheet) table = { 0 };
     guint at[COLUMNS];
@@ -104,24 +110,40 @@ GArray *cities_load(const char *path, GError **error)
     g_autoptr(GArray) towns = g_array_new(FALSE, FALSE, sizeof(Town));
     g_array_set_clear_func(towns, town_clear);
     double total = 0;
+    guint dropped = 0;
     for (guint row = 0; row < table.rows; row++) {
         Town town;
         if (table.titles && at[WEIGHT] != SHEET_NONE && cell_is_missing(sheet_cell(&table, row, at[WEIGHT])))
             continue;
-        if (!read_town(&table, row, at, &town, error))
+
+        bool incomplete = lacks_coordinates(&table, row, at);
+        if (incomplete && missing == COORDINATES_DROP) {
+            dropped++;
+            continue;
+        }
+        if (!read_town(&table, row, at, &town, error)) {
+            error_append(error, incomplete ? "to leave such rows out, write cities(FILE, missing = drop)" : NULL);
             return NULL;
+        }
+
         town.name = sheet_name(&table, row, at[NAME]);
         total += town.weight;
         g_array_append_val(towns, town);
     }
 
+    if (dropped == table.rows) {
+        sheet_fault(&table, 0, SIM_ERROR_RANGE, error, "no city has coordinates; add them");
+        return NULL;
+    }
     if (total == 0) {
         sheet_fault(&table, 0, SIM_ERROR_RANGE, error, "no city has a weight above 0; add them, or remove the column");
         return NULL;
     }
 
-    if (towns->len < table.rows)
-        sheet_note(&table, "%u without a weight left out", table.rows - towns->len);
+    if (dropped)
+        sheet_note(&table, "%u without coordinates left out", dropped);
+    if (towns->len + dropped < table.rows)
+        sheet_note(&table, "%u without a weight left out", table.rows - towns->len - dropped);
     if (at[WEIGHT] >= table.width && !table_source_value(&table.source, "weight"))
         sheet_note(&table, "no column 'weight', so all cities have the same weight");
     sheet_tell(&table);

@@ -23,7 +23,7 @@ static void row_clear(gpointer row)
     g_free(((Weighted *)row)->name);
 }
 
-bool weight_read(Sheet *table, guint row, guint column, double *out, GError **error)
+bool weight_parse(Sheet *table, guint row, guint column, double *out, GError **error)
 {
     const char *rest = "", *cell = sheet_cell(table, row, column);
     if (!sheet_numeral(table, row, column, out, &rest, error))
@@ -32,21 +32,27 @@ bool weight_read(Sheet *table, guint row, guint column, double *out, GError **er
     if (number && (*out == 0 || (*out >= MIN_WEIGHT && *out <= MAX_WEIGHT)))
         return true;
 
-    g_autofree char *hint = sheet_choice_hint(table, "weight", "COLUMN");
-    g_autofree char *where =
-        !table->titles || table->width < 2 || column >= table->width
-            ? g_strdup("")
-            : g_strdup_printf("; the weights are read from the column '%s'; to choose another, write %s",
-                              table->titles[column], hint);
-
     if (number)
         return sheet_fault(table, row, SIM_ERROR_RANGE, error,
-                           "the weight %g is out of range; use 0, or 1e-100 to "
-                           "1e100%s",
-                           *out, where);
+                           "the weight %g is out of range; use 0, or 1e-100 to 1e100", *out);
     if (!*cell)
-        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "weight missing; write a number%s", where);
-    return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "weight '%s' is not a finite number%s", cell, where);
+        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "weight missing; write a number");
+    return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "weight '%s' is not a finite number", cell);
+}
+
+bool weight_read(Sheet *table, guint row, guint column, double *out, GError **error)
+{
+    if (weight_parse(table, row, column, out, error))
+        return true;
+    if (!table->titles || table->width < 2 || column >= table->width)
+        return false;
+
+    g_autofree char *hint = sheet_choice_hint(table, "weight", "COLUMN");
+    g_autofree char *remedy = g_strdup_printf("the weights are read from the column '%s'; to choose another, write %s",
+                                              table->titles[column], hint);
+    g_autofree char *shown = error_text(remedy);
+    error_append(error, shown);
+    return false;
 }
 
 /* Lines such as "3,25" without a header are a node and its weight, not one number with a decimal comma. */

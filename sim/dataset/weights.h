@@ -19,4 +19,7 @@ typedef struct {
 GArray *weights_load(const char *path, GError **error);
 
 /* Reads the weight in a cell of any table: 0 or more, also in %. */
+bool weight_parse(Sheet *table, guint row, guint column, double *out, GError **error);
+
+/* Like weight_parse(), but an error also says how to choose another column. */
 bool weight_read(Sheet *table, guint row, guint column, double *out, GError **error);

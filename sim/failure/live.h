@@ -22,5 +22,8 @@ void failure_flap_pairs(FailureScope *scope, const Flapping *flapping);
 /* Returns the name or number of a node's site; NULL if the network has no sites. */
 const char *failure_site(const FailureScope *scope, NodeId node);
 
+/* With a node table, returns the name of a node's place even if the node has a name; else NULL. */
+const char *failure_table_place(const FailureScope *scope, NodeId node);
+
 /* Adds a remark to the result.  `text` continues "the failure 'NAME' ". */
 void failure_remark(FailureScope *scope, const char *text);

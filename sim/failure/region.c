@@ -4,8 +4,10 @@
 
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/pattern.h"
 #include "core/synonym.h"
 #include "failure/live.h"
+#include "failure/region.h"
 
 typedef enum { EFFECT_CRASH, EFFECT_ISOLATE } Effect;
 
@@ -31,7 +33,7 @@ static const Param params[] = {
       "node that fails together with all its descendants; if the overlay is not a tree, a breadth-first search from "
       "the first source determines the descendants (at time `at`, if the overlay is dynamic)", NULL },
     { "place", PARAM_TEXT, FIELD(place), "", 0, 0,
-      "site that fails (its number or node set), or name of a location, as in the overlay file or the network; `*` at "
+      "site that fails (its number or name), or name of a location, as in the overlay file or the network; `*` at "
       "the end matches any text", NULL },
     { "effect", PARAM_CHOICE, FIELD(effect), "crash", 0, 0,
       "crash: the nodes are down; isolate: they are up, but cannot reach other nodes", "crash|isolate" },
@@ -82,11 +84,8 @@ static bool named_by(const Config *config, const FailureScope *scope,
                      const char *(*name_of)(const FailureScope *, NodeId), bool *in)
 {
     bool found = false;
-    size_t length = strlen(config->place);
-    bool open = length && config->place[length - 1] == '*';
     for (NodeId v = 0; v < failure_node_count(scope); v++) {
-        const char *name = name_of(scope, v);
-        in[v] = name && (open ? strncmp(name, config->place, length - 1) == 0 : strcmp(name, config->place) == 0);
+        in[v] |= pattern_matches(config->place, name_of(scope, v));
         found |= in[v];
     }
     return found;
@@ -94,7 +93,14 @@ static bool named_by(const Config *config, const FailureScope *scope,
 
 static void named(const Config *config, const FailureScope *scope, bool *in)
 {
-    if (!named_by(config, scope, failure_site, in)) (void)named_by(config, scope, failure_place, in);
+    if (named_by(config, scope, failure_site, in)) return;
+    (void)named_by(config, scope, failure_place, in);
+    (void)named_by(config, scope, failure_table_place, in);
+}
+
+const char *region_place(const Variant *kind, const void *config)
+{
+    return kind->params == params ? ((const Config *)config)->place : NULL;
 }
 
 static void below(const Config *config, FailureScope *scope, bool *in)

@@ -19,6 +19,7 @@ typedef struct {
     double detour;
     SimTime local;
     char *name, *latitude, *longitude, *weight;     /* the chosen columns */
+    int missing;                                /* a value of MissingCoordinates */
     City *cities;                               /* check() sets `cities`, `count` and `notes` */
     uint32_t count;
     char *notes;
@@ -37,6 +38,8 @@ static const Param params[] = {
     { "name", PARAM_TEXT, FIELD(name), "", 0, 0, "column with the names", NULL },
     { "latitude", PARAM_TEXT, FIELD(latitude), "", 0, 0, "column with the latitudes", NULL },
     { "longitude", PARAM_TEXT, FIELD(longitude), "", 0, 0, "column with the longitudes", NULL },
+    { "missing", PARAM_CHOICE, FIELD(missing), "refuse", 0, 0,
+      "if a row has no coordinates: report an error, or leave the row out", "refuse|drop" },
     PARAM_END
 };
 
@@ -48,7 +51,7 @@ static void check(void *data, const Keys *keys)
     const char *const choices[] = { "weight", config->weight, "name", config->name, "latitude", config->latitude,
                                     "longitude", config->longitude, NULL };
     g_autofree char *source = table_source_text("cities", config->path, choices);
-    g_autoptr(GArray) towns = cities_load(source, &error);
+    g_autoptr(GArray) towns = cities_load(source, (MissingCoordinates)config->missing, &error);
     if (!towns) {
         keys_fault(keys, "latency", "%s", error->message);
         return;

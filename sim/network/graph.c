@@ -3,6 +3,7 @@
  * their routers.  The paths are the same in all runs, so each is computed once and used by all replications. */
 #include <string.h>
 
+#include "core/table/source.h"
 #include "graph/analyse.h"
 #include "graph/format/load.h"
 #include "graph/places.h"
@@ -56,6 +57,7 @@ static void check(void *data, const Keys *keys)
     Config *config = data;
     g_autoptr(GError) error = NULL;
     g_autoptr(Topology) all = topology_load(config->path, (TopologyFormat)config->format, &error);
+    table_source_strip(&config->path);
     if (!all) {
         keys_fault(keys, "latency", "%s", error->message);
         return;

@@ -12,7 +12,8 @@ const Param network_params[] = {
       "one-way delay between two nodes: a duration, a distribution, or a network from `list networks`", NULL },
     { "placement", PARAM_CHOICE, KEY(placement), "random", 0, 0,
       "how nodes are assigned to places (rows of a matrix, routers or cities); random also allows several nodes to "
-      "share a place; by-name: each node is assigned to the place with the same name or id",
+      "share a place; by-name: each node is assigned to the place with the same name or id; column(NAME): to the "
+      "place in this column of the node table",
       "random|distinct|in-order|by-name" },
     { "access", PARAM_DURATION_LAW, KEY(access), "0 s", 0, 0,
       "latency of a node's access link; added at both ends of every path", NULL },
@@ -35,9 +36,11 @@ const Param network_params[] = {
     { "reorder", PARAM_BOOL, KEY(reorder), "no", 0, 0,
       "messages on the same link can overtake each other", NULL },
     { "upload", PARAM_BANDWIDTH_LAW, KEY(upload), "unlimited", 0, 0,
-      "upload bandwidth of a node; a distribution is sampled once per node", NULL },
+      "upload bandwidth of a node; a distribution is sampled once per node; column(NAME, UNIT): from the node table",
+      NULL },
     { "download", PARAM_BANDWIDTH_LAW, KEY(download), "unlimited", 0, 0,
-      "download bandwidth of a node; a distribution is sampled once per node", NULL },
+      "download bandwidth of a node; a distribution is sampled once per node; column(NAME, UNIT): from the node table",
+      NULL },
     { "classes", PARAM_FILE, KEY(classes), "", 0, 0,
       "file with classes of access links; each line is 'SHARE, UPLOAD, DOWNLOAD' or 'node N, UPLOAD, DOWNLOAD'", NULL },
     { "sharing", PARAM_CHOICE, KEY(sharing), "fifo", 0, 0,
@@ -71,7 +74,7 @@ const Param network_params[] = {
     { "sites", PARAM_TEXT, KEY(sites), "off", 0, 0,
       "racks, offices or zones; the nodes of a site share a place, an uplink and a downlink.  A number: that many "
       "equal blocks of consecutive nodes; places: one site per place; nodes(A), nodes(B): one site per set, and every "
-      "other node is a separate site without limits", NULL },
+      "other node is a separate site without limits; column(NAME): one site per value in the node table", NULL },
     { "site-upload", PARAM_BANDWIDTH_LAW, KEY(site_upload), "unlimited", 0, 0,
       "bandwidth that a site's nodes share for messages to other sites; a distribution is sampled once per site",
       NULL },
@@ -163,4 +166,5 @@ KEY_SYNONYMS(network_params,
     { "loss", "drop drops packet-loss loss-rate drop-rate error-rate plr" },
     { "queue", "buffer buffer-size queue-size queue-length" },
     { "processing", "cpu processor cpu-time service-time" },
+    { "sites", "zones zone racks regions datacenters offices" },
     { "header", "header-size" })

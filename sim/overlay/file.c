@@ -21,7 +21,8 @@ typedef struct {
 } Config;
 
 static const Param params[] = {
-    { "path", PARAM_FILE, FIELD(file.path), NULL, 0, 0, "path of the file; gzip is supported", NULL },
+    { "path", PARAM_FILE, FIELD(file.path), NULL, 0, 0,
+      "path of the file; gzip is supported; table(FILE, from = COLUMN, to = COLUMN) selects the ends of links", NULL },
     { "format", PARAM_CHOICE, FIELD(format), "auto", 0, 0,
       "format of the file; auto: detect it from the name and the first lines", TOPOLOGY_FORMATS },
     { "numbers", PARAM_CHOICE, FIELD(numbering), "position", 0, 0,
@@ -91,7 +92,8 @@ static void check(void *config, const Keys *keys)
 {
     Config *c = config;
     g_autoptr(GError) error = NULL;
-    c->topology = topology_load(c->file.path, (TopologyFormat)c->format, &error);
+    c->topology = topology_load_details(c->file.path, (TopologyFormat)c->format, &c->file.details, &error);
+    table_source_strip(&c->file.path);
     if (!c->topology) {
         keys_fault(keys, "path", "%s", error->message);
         return;
@@ -112,6 +114,7 @@ static void clear(void *config)
     names_free(c->file.names);
     names_free(c->file.ids);
     g_free(c->file.numbers);
+    node_table_free(c->file.details.nodes);
     topology_free(c->largest);
     topology_free(c->topology);
     g_free(c->notes);

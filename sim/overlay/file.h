@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What a scenario needs to know about an overlay from a file, to match its nodes with those of other files. */
 #pragma once
+#include "graph/format/nodes.h"
 #include "overlay/overlay.h"
 
 typedef enum { NUMBERS_POSITION, NUMBERS_FILE } Numbering;
@@ -11,6 +12,7 @@ typedef struct {
     const Topology *used; /* the nodes and links that runs use */
     uint64_t *numbers;    /* the file's number of each used node; NULL: the file has no such numbers */
     Names *names, *ids;   /* of the used nodes; NULL if Topology has none */
+    GraphDetails details;
 } OverlayFile;
 
 /* Returns NULL if the overlay is of another kind, or if `config` is NULL. */

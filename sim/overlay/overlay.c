@@ -28,7 +28,8 @@ const Param overlay_params[] = {
       "overlay also depends on latencies, loss and failures", NULL },
     { "weights", PARAM_TEXT, offsetof(OverlaySettings, weights), "", 0, 0,
       "weight of each node, such as its stake: a table with one row per node, or a distribution such as pareto(1, "
-      "1.2); table(FILE, weight = COLUMN) selects a column; adds the metrics weight_…", NULL },
+      "1.2); table(FILE, weight = COLUMN) selects a column, and column(NAME) one of the node table; "
+      "adds the metrics weight_…", NULL },
     { "detector", PARAM_CHOICE, DETECTOR(kind), "connection", 0, 0,
       "how a dynamic overlay detects failed neighbors: broken connections, heartbeats, or SWIM probes; with a static "
       "overlay, detections are only measured", "connection|heartbeat|swim" },
@@ -61,6 +62,9 @@ const Param overlay_params[] = {
     { "by-site", PARAM_BOOL, offsetof(OverlaySettings, by_site), "no", 0, 0,
       "build a static overlay within each site and another one between the sites, so that few links cross site "
       "boundaries; needs [network] sites", NULL },
+    { "node-table", PARAM_FILE, offsetof(OverlaySettings, node_table), "", 0, 0,
+      "table or graph file with one row per node, for column() and where(); the first column has the names, unless you "
+      "write table(FILE, name = COLUMN); default: the node attributes of the overlay's file", NULL },
     PARAM_END
 };
 
@@ -125,6 +129,7 @@ void overlay_after_random(Node *self, SimTime period, uint32_t tag)
 KEY_SYNONYMS(overlay_params,
     { "nodes", "n size count peers hosts servers machines members participants num-nodes node-count" },
     { "weights", "stake stakes" },
+    { "node-table", "table inventory node-list node-file nodes-file host-list attributes" },
     { "detector", "failure-detector detection" })
 
 SHARED_KEY_SYNONYMS(

@@ -22,6 +22,7 @@ typedef struct {
     uint64_t heartbeat_size;    /* bytes */
     SimTime suspicion_time;     /* -1: detector.suspicion decides */
     bool by_site;               /* true if the overlay is built inside each site, and once more over the sites */
+    char *node_table;           /* file with one row per node; NULL: not set */
 } OverlaySettings;
 
 extern const Param overlay_params[];

@@ -4,6 +4,7 @@
 
 #include <math.h>
 
+#include "protocol/columns.h"
 #include "python/watch.h"
 
 enum { MAX_LISTED = 1000 }; /* the neighbors in a larger complete overlay are not copied into a tuple */
@@ -82,6 +83,25 @@ static PyObject *py_measure(FAST_ARGUMENTS)
     Py_RETURN_NONE;
 }
 
+static PyObject *py_column(FAST_ARGUMENTS)
+{
+    PyObject *found[2];
+    NodeId node = ((PyNode *)self)->id;
+    if (!READ_ARGUMENTS("column", 1, found, "name", "node") || !is_turn_of(self) ||
+        (found[1] && !read_node(found[1], &node)))
+        return NULL;
+    if (!PyUnicode_Check(found[0]))
+        return PyErr_Format(PyExc_TypeError, "the name of a column must be a str, not %R", found[0]);
+
+    const char *title = PyUnicode_AsUTF8(found[0]);
+    if (!title)
+        return NULL;
+
+    g_autoptr(GError) error = NULL;
+    const char *cell = node_column(turn.node, title, node, &error);
+    return cell ? PyUnicode_FromString(cell) : PyErr_Format(PyExc_ValueError, "%s", error->message);
+}
+
 static PyObject *found_down(NodeId other)
 {
     turn.run->watch.measured = true;
@@ -139,7 +159,8 @@ static PyGetSetDef attributes[] = {
 };
 
 static PyMethodDef methods[] = {
-    METHOD(after, METH_FASTCALL), METHOD(count, KEYWORDS), METHOD(measure, KEYWORDS), METHOD(found_down, METH_O), { 0 },
+    METHOD(after, METH_FASTCALL), METHOD(count, KEYWORDS),  METHOD(measure, KEYWORDS),
+    METHOD(found_down, METH_O),   METHOD(column, KEYWORDS), { 0 },
 };
 
 PyTypeObject member_type = {

@@ -34,7 +34,7 @@ bool registry_is_added(const Variant *variant)
     return descriptor_is_adopted(variant);
 }
 
-bool registry_key_wins(const Variant *kind, const char *key)
+bool registry_key_is_reserved(const char *key)
 {
     static const char *const shared[] = { "nodes",
                                           "disconnected",
@@ -57,7 +57,12 @@ bool registry_key_wins(const Variant *kind, const char *key)
                                           "over-retry",
                                           "over-persistent",
                                           NULL };
-    return registry_is_added(kind) && params_find(kind->params, key) && !g_strv_contains(shared, key);
+    return g_strv_contains(shared, key);
+}
+
+bool registry_key_wins(const Variant *kind, const char *key)
+{
+    return registry_is_added(kind) && params_find(kind->params, key) && !registry_key_is_reserved(key);
 }
 
 const void *registry_table(const char *symbol)

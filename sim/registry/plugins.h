@@ -18,6 +18,9 @@ bool registry_is_added(const Variant *variant);
  * [protocol].  The key then belongs to the plug-in alone. */
 bool registry_key_wins(const Variant *kind, const char *key);
 
+/* True for the keys of [overlay] and [protocol] that are older than all plug-ins. */
+bool registry_key_is_reserved(const char *key);
+
 /* Returns the address of `symbol`, a table or function, in the first plug-in that exports it; NULL if none does. */
 const void *registry_table(const char *symbol);
 

@@ -8,6 +8,7 @@
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/make.h"
+#include "scenario/nodes/rows.h"
 #include "scenario/sets/sets.h"
 #include "scenario/sites.h"
 
@@ -27,6 +28,12 @@ static uint32_t implied_size(const Part *part)
 {
     const Overlay *overlay = (const Overlay *)part->variant;
     return part->config && overlay->nodes ? overlay->nodes(part->config) : 0;
+}
+
+uint32_t scenario_implied_nodes(const Scenario *scenario)
+{
+    uint32_t own = implied_size(&scenario->overlay);
+    return own ? own : implied_size(&scenario->mesh);
 }
 
 /* Returns the group whose members form the overlay; NULL if the overlay has all nodes. */
@@ -51,8 +58,9 @@ void fits_nodes(Making *making)
     const Overlay *overlay = scenario_overlay(scenario);
     if (!overlay || !scenario->overlay.config || (overlay->from_mesh && !scenario->mesh.config)) return;
     const Keys *keys = overlay_keys(making);
-    uint32_t given = scenario->overlay_settings.nodes, own = implied_size(&scenario->overlay);
-    uint32_t implied = own ? own : implied_size(&scenario->mesh);
+    if (making->table_failed) return;
+    uint32_t given = scenario->overlay_settings.nodes, implied = scenario_implied_nodes(scenario);
+    if (scenario->rows && scenario->rows->defines_nodes) given = scenario->rows->count;
     const Group *group = overlay_group(scenario);
     if (!implied && given == PARAM_NO_COUNT) {
         if (!keys_given(keys, "nodes")) keys_fault(keys, "nodes", "'nodes' is missing; add the number of nodes");
@@ -209,7 +217,7 @@ static void check_link_column(const Making *making, const Keys *keys)
     const Part *overlay = &making->scenario->overlay, *latency = &making->scenario->latency;
     const Network *network = scenario_network(making->scenario);
     g_autoptr(GError) error = NULL;
-    if (!overlay->config || !parts_first(making->parts, overlay->config, latency->config)) return;
+    if (!overlay->config || making->table_failed || !parts_first(making->parts, overlay->config, latency->config)) return;
     OverlayScope shape = { .nodes = making->scenario->nodes, .seed = 1 };
     g_autoptr(Topology) topology = overlay_new(scenario_overlay(making->scenario), overlay->config, &shape, NULL);
     if (!topology) return;

@@ -8,8 +8,9 @@
 #include "core/table/sheet.h"
 #include "failure/churn.h"
 #include "graph/format/load.h"
-#include "scenario/make.h"
 #include "scenario/node_names.h"
+#include "scenario/nodes/make.h"
+#include "scenario/nodes/places.h"
 
 enum { NAMES_SHOWN = 4 };
 
@@ -29,18 +30,6 @@ static void name_sample_add(NameSample *sample, const char *name)
 }
 
 /* ---- places ---- */
-
-/* Returns the name of each place.  A place without a name is called by its number, from 0. */
-static GPtrArray *place_names(const Scenario *scenario)
-{
-    const Network *network = scenario_network(scenario);
-    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
-    for (uint32_t p = 0, count = network->places(scenario->latency.config); p < count; p++) {
-        const char *name = network->place_name ? network->place_name(scenario->latency.config, p) : NULL;
-        g_ptr_array_add(names, name && *name ? g_strdup(name) : g_strdup_printf("%u", p));
-    }
-    return names;
-}
 
 /* Returns the place that has the name or id of a node; NODE_NONE if no place or several have it. */
 static uint32_t place_of(const Scenario *scenario, const Names *places, NodeId node, NameSample *unmatched)
@@ -63,7 +52,7 @@ static uint32_t place_of(const Scenario *scenario, const Names *places, NodeId n
 static uint32_t *places_match(const Scenario *scenario, NameSample *unmatched)
 {
     const OverlayFile *file = scenario_file(scenario);
-    g_autoptr(GPtrArray) list = place_names(scenario);
+    g_autoptr(GPtrArray) list = network_place_names(scenario);
     g_autoptr(Names) places = names_new((char *const *)list->pdata, list->len);
     uint32_t *place = g_new0(uint32_t, scenario->nodes);
     for (NodeId v = 0; v < (file ? file->used->nodes : scenario->nodes); v++)
@@ -152,25 +141,26 @@ static void place_by_name(const Making *making, const Keys *keys)
                unmatched.count == 1 ? " has" : "s have", first->str, called, remedy);
 }
 
-/* Suggests placement = by-name if every node is named after a place, but may be placed elsewhere. */
-static void note_places(const Making *making, const OverlayFile *file)
+/* Suggests placement = by-name if every node is named after a place, but may be placed elsewhere.  `names`
+ * identifies the data that was read from `path`. */
+static void note_places(const Making *making, const char *path, const void *names, uint32_t nodes)
 {
     const Scenario *scenario = making->scenario;
     const Network *network = scenario_network(scenario);
     const char *name = network->place_name ? network->place_name(scenario->latency.config, 0) : NULL;
     bool in_order = scenario->network.placement == PLACEMENT_IN_ORDER;
-    const void *once = in_order ? (const void *)file->used : file;
+    const void *once = in_order ? (const void *)path : names;
     if (!name || !*name || !parts_first(making->parts, scenario->latency.config, once))
         return;
 
     g_autoptr(GString) first = g_string_new(NULL);
     NameSample unmatched = { first, 0 };
     g_autofree uint32_t *place = places_match(scenario, &unmatched);
-    for (NodeId v = 0; v < file->used->nodes; v++)
+    for (NodeId v = 0; v < nodes; v++)
         in_order = in_order && place[v] == v;
 
     if (!unmatched.count && !in_order)
-        file_note(file->path,
+        file_note(path,
                   "each node has the name of a place, but is not put there; to do so, write "
                   "'placement = by-name' in [network]",
                   "");
@@ -255,10 +245,12 @@ void fits_files(Making *making)
     if (file)
         note_delays(making, file);
 
-    if (!scenario_network(scenario)->places)
+    if (!scenario_network(scenario)->places || making_has_column(making, "network", "placement"))
         return;
     if (scenario->network.placement == PLACEMENT_BY_NAME)
         place_by_name(making, making_keys(making, "network", NULL));
     else if (file)
-        note_places(making, file);
+        note_places(making, file->path, file, file->used->nodes);
+    else if (scenario->rows)
+        note_places(making, scenario->rows->table->sheet.text->file, scenario->rows->table, scenario->nodes);
 }

@@ -2,7 +2,8 @@
 /* Reads and checks the key `sites`, the bandwidths of sites, and `by-site`. */
 #include <string.h>
 
-#include "scenario/make.h"
+#include "scenario/nodes/make.h"
+#include "scenario/nodes/places.h"
 #include "scenario/sites.h"
 
 static const char *const bandwidth_keys[] = { "site-upload", "site-download" };
@@ -36,7 +37,8 @@ static bool set_read(const Scenario *scenario, const Keys *keys, const char *ite
     g_autofree char *name = NULL;
     g_autofree char *call = parse_call(item, &name);
     if (g_strcmp0(call, "nodes") != 0) {
-        keys_fault(keys, "sites", "'%s' is not supported; use a number, 'places', or sets such as nodes(a), nodes(b)",
+        keys_fault(keys, "sites",
+                   "'%s' is not supported; use a number, 'places', column(NAME), or sets such as nodes(a), nodes(b)",
                    item);
         return false;
     }
@@ -58,8 +60,21 @@ static bool set_read(const Scenario *scenario, const Keys *keys, const char *ite
     return true;
 }
 
-static bool layout_read(const Scenario *scenario, const Keys *keys, SiteLayout *layout)
+static bool column_read(const NodeRows *rows, SiteLayout *layout)
 {
+    if (!rows || !rows->site_names)
+        return false; /* the error about the column is reported */
+
+    *layout = (SiteLayout){ .kind = SITES_COLUMN, .count = rows->site_names->len };
+    return true;
+}
+
+static bool layout_read(const Making *making, const Keys *keys, SiteLayout *layout)
+{
+    const Scenario *scenario = making->scenario;
+    if (making_has_column(making, "network", "sites"))
+        return column_read(scenario->rows, layout);
+
     const char *text = scenario->network.sites;
     uint64_t count;
     if (parse_count(text, &count, NULL))
@@ -94,13 +109,15 @@ static bool sites_are_placed(const Scenario *scenario)
     if (scenario->sites->kind == SITES_PLACES || network->after_overlay || by_name)
         return false;
 
-    uint32_t named;
-    if (scenario_node_names(scenario, &named))
+    if (!scenario_selects_places(scenario))
         return true; /* place(NAME) then selects nodes by their own names */
 
-    for (uint32_t set = 0; scenario->sets && set < scenario->sets->count; set++)
-        if (scenario->sets->list[set].places && shapes_sites(scenario, set))
+    for (uint32_t set = 0; scenario->sets && set < scenario->sets->count; set++) {
+        const char *const *places = (const char *const *)scenario->sets->list[set].places;
+        if (places && shapes_sites(scenario, set) &&
+            (!scenario_uses_table(scenario) || network_has_place(scenario, places)))
             return false;
+    }
     return true;
 }
 
@@ -111,7 +128,7 @@ uint32_t scenario_placed_count(const Scenario *scenario)
         return scenario->network.sites ? 0 : scenario->nodes;
     if (!layout->placed)
         return scenario->nodes;
-    if (layout->kind == SITES_BLOCKS)
+    if (layout->kind != SITES_SETS)
         return layout->count;
 
     uint32_t outside = scenario->nodes;
@@ -130,8 +147,7 @@ static bool sets_site_bandwidth(const NodeSets *sets, uint32_t set)
     return sets_link_value(sets, bit, LINK_FIELD(site_upload)) || sets_link_value(sets, bit, LINK_FIELD(site_download));
 }
 
-/* Returns SiteAssignment.sets_of for the sets that concern sites; NULL if only a run knows their members. */
-static uint64_t *listed_sets_of(const Scenario *scenario)
+uint64_t *sites_listed_sets(const Scenario *scenario)
 {
     const NodeSets *sets = scenario->sets;
     g_autofree uint64_t *sets_of = g_new0(uint64_t, scenario->nodes);
@@ -185,7 +201,7 @@ static void check_assignment(const Scenario *scenario, const Keys *keys)
     if (scenario->sites->kind == SITES_PLACES || scenario->nodes > NODES_MOST)
         return;
 
-    g_autofree uint64_t *sets_of = listed_sets_of(scenario);
+    g_autofree uint64_t *sets_of = sites_listed_sets(scenario);
     if (!sets_of)
         return;
 
@@ -279,7 +295,7 @@ void fits_sites(Making *making)
         check_by_site(making);
 
     SiteLayout layout = { 0 };
-    if (!scenario->nodes || !scenario->latency.config || !layout_read(scenario, keys, &layout))
+    if (!scenario->nodes || !scenario->latency.config || !layout_read(making, keys, &layout))
         return;
 
     scenario->sites = g_memdup2(&layout, sizeof layout);

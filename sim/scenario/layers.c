@@ -375,6 +375,17 @@ Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, F
     return setting;
 }
 
+Ini *layers_merge_first(const Layers *layers, uint32_t variant)
+{
+    g_autofree char **values = g_new0(char *, layers->swept->sections->len + 1);
+    for (guint i = 0; layers->axes[i].key; i++)
+        values[i] = layers->axes[i].values[0];
+    Faults *ignored = faults_new("");
+    Ini *setting = layers_merge(layers, variant, values, ignored);
+    faults_free(ignored);
+    return setting;
+}
+
 void layers_check_edits(const Layers *layers, Ini *setting, Faults *faults)
 {
     for (guint i = 0; i < setting->sections->len; i++) prune(setting, setting->sections->pdata[i], LAYER_EDIT);

@@ -28,6 +28,9 @@ void layers_free(Layers *layers);
  * for the settings of stored results: a section of an unknown kind then keeps all its keys. */
 Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, Faults *faults);
 
+/* Like layers_merge(), with the first values of the sweep.  Ignores errors, which plan_parse() reports. */
+Ini *layers_merge_first(const Layers *layers, uint32_t variant);
+
 /* Does the same pruning and checking for a merged setting that has got entries of LAYER_EDIT. */
 void layers_check_edits(const Layers *layers, Ini *setting, Faults *faults);
 

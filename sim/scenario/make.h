@@ -44,8 +44,9 @@ typedef struct {
     Faults *faults;
     Keys *none;                 /* an empty set of keys, for absent sections */
     Scenario *scenario;
-    const Names *names;         /* names of the nodes in the overlay's file; NULL if there are none */
     DefaultBasis basis;         /* complete only with defaults = 2 */
+    const Names *names;         /* names of the nodes in the overlay's file or the node table; NULL if there are none */
+    bool table_failed;          /* an error about the node table, or the graph that it needs, has been reported */
 } Making;
 
 /* Fills and checks a scenario.  Never returns NULL, but the scenario is only usable if no error was reported.
@@ -61,6 +62,9 @@ const char *making_last_key(const Keys *keys, const Variant *variant, bool (*acc
 void making_name_nodes(Making *making);
 void making_latency(Making *making);
 void making_weights(Making *making);            /* call it when the number of nodes is known */
+
+/* Returns the number of nodes if it follows from the keys of the kind of overlay or of its mesh; else 0. */
+uint32_t scenario_implied_nodes(const Scenario *scenario);
 
 /* These functions check rules that concern several sections of the scenario. */
 void fits_nodes(Making *making);

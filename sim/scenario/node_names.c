@@ -10,7 +10,7 @@
 #include "core/file.h"
 #include "core/name_list.h"
 #include "core/table/sheet.h"
-#include "scenario/make.h"
+#include "scenario/nodes/make.h"
 
 static const Part *graph_part(const Scenario *scenario)
 {
@@ -24,6 +24,7 @@ const OverlayFile *scenario_file(const Scenario *scenario)
 
 const Names *scenario_names(const Scenario *scenario)
 {
+    if (scenario->rows && scenario->rows->defines_nodes) return scenario->rows->table->index;
     const Part *parts[] = { &scenario->overlay, &scenario->mesh };
     for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
         const Overlay *overlay = (const Overlay *)parts[i]->variant;
@@ -88,19 +89,36 @@ static char *address_replace(const Names *names, const char *value, GError **err
     return number ? g_strconcat("n", number, port, NULL) : NULL;
 }
 
-static void name_key(const Names *names, Keys *keys, const char *key, const Param *param)
+/* Returns the value with numbers in place of names; free it.  NULL after an error. */
+static char *without_names(const Names *names, const Keys *keys, const char *key, const Param *param)
+{
+    const char *value = keys_value(keys, key);
+    Content content = content_of(param);
+    if (!names || (param == nodes_params && !is_list(value))) return g_strdup(value);   /* [nodes NAME] reads a place */
+    g_autoptr(GError) error = NULL;
+    char *numbers = content == MEMBERS ? members_replace(names, value, &error)
+                  : content == ADDRESS ? address_replace(names, value, &error)
+                                       : names_replace(names, value, &error);
+    /* An unknown name of a target can be that of a process. */
+    if (!numbers && (content != TARGETS || error->code == SIM_ERROR_RANGE)) keys_fault(keys, key, "%s", error->message);
+    return numbers;
+}
+
+static void name_key(const Making *making, Keys *keys, const char *key, const Param *param)
 {
     /* After an error, these valid values avoid a second one for the same key. */
     static const char *const valid[] = { [NODES] = "0", [MEMBERS] = "1", [TARGETS] = NULL, [ADDRESS] = "n0:1" };
-    const char *value = keys_value(keys, key);
     Content content = content_of(param);
-    if (content == NO_NODES || (param == nodes_params && !is_list(value))) return;  /* [nodes NAME] reads a place */
-    g_autoptr(GError) error = NULL;
-    g_autofree char *numbers = content == MEMBERS ? members_replace(names, value, &error)
-                             : content == ADDRESS ? address_replace(names, value, &error)
-                                                  : names_replace(names, value, &error);
-    /* An unknown name of a target can be that of a process. */
-    if (!numbers && (content != TARGETS || error->code == SIM_ERROR_RANGE)) keys_fault(keys, key, "%s", error->message);
+    if (content == NO_NODES) return;
+
+    bool names_are_lost = making->table_failed && !making->names && making->scenario->overlay.config;
+    g_autofree char *numbers = names_are_lost ? NULL : without_names(making->names, keys, key, param);
+    bool is_name = numbers && making->names && names_find(making->names, numbers) != NODE_NONE;
+    if (numbers && !is_name && (param->type != PARAM_TEXT || making->scenario->rows)) {
+        g_autofree char *selector = numbers;
+        bool single = param->type != PARAM_NODES && param->type != PARAM_MEMBERS;
+        numbers = where_replace(making, keys, key, selector, content == MEMBERS, single);
+    }
     if (numbers || valid[content]) keys_replace(keys, key, numbers ? numbers : valid[content]);
 }
 
@@ -180,11 +198,11 @@ void making_name_nodes(Making *making)
 {
     note_numbers(making);
     making->names = scenario_names(making->scenario);
-    for (guint s = 0; making->names && s < making->setting->sections->len; s++) {
+    for (guint s = 0; s < making->setting->sections->len; s++) {
         const Section *section = making->setting->sections->pdata[s];
         Vocabulary words = section_vocabulary(section);
         const char *key;
         for (unsigned i = 0; (key = keys_name(section->keys, i)); i++)
-            name_key(making->names, section->keys, key, vocabulary_find(&words, key));
+            name_key(making, section->keys, key, vocabulary_find(&words, key));
     }
 }

@@ -7,7 +7,7 @@
 /* Returns the file of the overlay, or of the mesh below a tree; NULL if there is none. */
 const OverlayFile *scenario_file(const Scenario *scenario);
 
-/* Returns the names in that file, for names_replace(); NULL if there are none. */
+/* Returns the names in that file or in the node table, for names_replace(); NULL if there are none. */
 const Names *scenario_names(const Scenario *scenario);
 
 /* Returns the number of a node in every text for users: with `numbers = file`, that of the file.  Print it with %lu. */

@@ -384,6 +384,8 @@ char *normalize_value(const ValueContext *context, const char *text)
 
     if (param->type == PARAM_TEXT && param->name && strcmp(param->name, "group") == 0)
         return quotes_removed(text);
+    if (param == params_find(network_params, "sites"))
+        return g_steal_pointer(&plain);
     if (param->type == PARAM_TEXT || param->type == PARAM_FILE)
         return g_strdup(text);
     if (param->type == PARAM_BOOL)
@@ -401,7 +403,7 @@ char *normalize_value(const ValueContext *context, const char *text)
 
     if (is_whole(context))
         return normalize_number(context, plain, true);
-    if (g_str_has_prefix(text, "empirical") && g_str_has_suffix(text, ")"))
+    if ((g_str_has_prefix(text, "empirical") || g_str_has_prefix(text, "column")) && g_str_has_suffix(text, ")"))
         return g_strdup(text);
 
     g_autofree char *name = split_call(plain, &inner);

@@ -291,7 +291,12 @@ Plan *plan_parse_stored(const char *text, const char *path, const char *const *o
 
 Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *const *overrides, GError **error)
 {
-    Faults *faults = faults_new(path);
+    return plan_parse_with(faults_new(path), bytes, length, path, overrides, error);
+}
+
+Plan *plan_parse_with(Faults *faults, const char *bytes, gsize length, const char *path, const char *const *overrides,
+                      GError **error)
+{
     g_autoptr(Plan) plan = parse(bytes, length, path, overrides, faults);
     g_autofree char *errors = faults_count(faults) ? faults_text(faults) : NULL;
     g_autofree char *warnings = faults_text(faults_warnings(faults));

@@ -83,6 +83,9 @@ Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *
 /* Like plan_parse(), for a scenario that has run, but whose plug-ins or input files may be missing now.  If they are,
  * `faults` has errors, and the plan serves only to judge the expectations.  Returns NULL if it has no sweep point. */
 Plan *plan_parse_stored(const char *text, const char *path, const char *const *overrides);
+/* Like plan_parse(), but collects the errors in `faults`, which it takes over. */
+Plan *plan_parse_with(Faults *faults, const char *bytes, gsize length, const char *path, const char *const *overrides,
+                      GError **error);
 /* Reads the bytes that plan_read() parses, like file_read(). */
 bool plan_file_read(const char *path, char **bytes, gsize *length, GError **error);
 void plan_free(Plan *plan);

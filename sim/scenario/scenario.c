@@ -10,6 +10,8 @@
 #include "scenario/hint/hint.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
+#include "scenario/node_names.h"
+#include "scenario/nodes/make.h"
 #include "scenario/own/own.h"
 #include "scenario/sets/sets.h"
 
@@ -35,6 +37,7 @@ void scenario_free(Scenario *scenario)
     g_free(scenario->network.links);
     params_clear(overlay_params, &scenario->overlay_settings);
     params_clear(protocol_params, &scenario->protocol_settings);
+    node_rows_free(scenario->rows);
     g_free(scenario->weights);
     g_free(scenario->places);
     g_free(scenario->sites);
@@ -78,9 +81,11 @@ static void fill_beside_kind(const Making *making, const char *section, const Pa
     const Keys *keys = making_keys(making, section, NULL);
     const char *name = keys ? keys_value(keys, "kind") : NULL;
     const Variant *kind = name ? category_find(category_of(section), name, NULL) : NULL;
+    const char *mesh_name = kind && params == overlay_params ? keys_value(keys, "mesh") : NULL;
+    const Variant *mesh = mesh_name ? category_find(category_of(section), mesh_name, NULL) : NULL;
     g_autoptr(GArray) given = g_array_new(TRUE, FALSE, sizeof(Param));
     for (const Param *p = params; p->type; p++) {
-        if (kind && registry_key_wins(kind, p->name))
+        if ((kind && registry_key_wins(kind, p->name)) || (mesh && registry_key_wins(mesh, p->name)))
             params_fill((const Param[]){ *p, PARAM_END }, making->none, config);
         else g_array_append_vals(given, p, 1);
     }
@@ -264,12 +269,23 @@ static void demand(const Making *making, const char *section, const char *exampl
         faults_add(making->faults, 1, section, NULL, "section missing; add [%s] with %s", section, example);
 }
 
+static void demand_network(const Making *making)
+{
+    if (making_keys(making, "network", NULL)) return;
+
+    const OverlayFile *file = making->scenario->mesh.variant ? NULL : scenario_file(making->scenario);
+    LinkAdvice advice;
+    bool measured = file && topology_advise(file->used, &advice);
+    g_autofree char *latency = measured ? link_advice_text(&advice) : g_strdup("50 ms");
+    g_autofree char *example = g_strconcat("latency = ", latency, NULL);
+    demand(making, "network", example);
+}
+
 static void fill(Making *making)
 {
     Scenario *scenario = making->scenario;
     const Section *overlay = ini_section(making->setting, section_kind("overlay"), NULL);
-    demand(making, "network", "latency = 50 ms");
-    demand(making, "overlay", "a kind");
+    columns_defer(making);
     fill_scenario(making);
     fill_record(making);
     fill_beside_kind(making, "protocol", protocol_params, &scenario->protocol_settings);
@@ -280,6 +296,10 @@ static void fill(Making *making)
     making_latency(making);
     /* Fill the overlay first, because its file can contain the names of nodes. */
     if (overlay) fill_overlay(making, overlay);
+    demand_network(making);
+    demand(making, "overlay", "a kind");
+    making_node_rows(making);
+    making_columns(making);
     making_name_nodes(making);
     each_section(making, fill_section);
 }
@@ -335,6 +355,7 @@ Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const 
     fits_measures(&making);
     fits_guarantees(&making);
     fits_sockets(&making);
+    fits_selectors(&making);
     for (guint i = 0; i < sections->len; i++) g_clear_pointer(&((Section *)sections->pdata[i])->keys, keys_free);
     keys_free(making.none);
     return scenario;

@@ -95,8 +95,9 @@ typedef struct {
     Part overlay;               /* overlay.variant points to an Overlay */
     /* Some overlays are a spanning tree of another overlay, the mesh. mesh.variant points to an Overlay. */
     Part mesh;
+    struct NodeRows *rows;      /* the node table (nodes/rows.h); owned; NULL if there is none */
     double *weights;            /* the weight of each node, from a file; owned; may be NULL */
-    uint32_t *places;           /* with placement = by-name: the place of each node; owned; else NULL */
+    uint32_t *places;           /* with placement by name or column: the place of each node; owned; else NULL */
     const Distribution *weight_law;     /* each run draws the weights from this distribution; may be NULL */
     ProtocolSettings protocol_settings;
     Part protocol;              /* protocol.variant points to a Protocol; with sets, one of the configurations */

@@ -9,6 +9,7 @@
 #include "core/facts.h"
 #include "core/suggest.h"
 #include "core/synonym.h"
+#include "registry/plugins.h"
 
 #define LONGEST_TIME 0x1p63         /* limit of SimTime, ns */
 #define LONGEST_SETTLE 1e15         /* ns */
@@ -350,6 +351,7 @@ const Param *vocabulary_find(const Vocabulary *words, const char *key)
 {
     Vocabulary own = *words;
     key = vocabulary_enter(&own, key);
+    if (own.kind->kind && own.variant && registry_key_wins(own.variant, key)) return params_find(own.variant->params, key);
     g_autoptr(GPtrArray) keys = vocabulary_keys(&own);
     for (guint i = 0; i < keys->len; i++)
         if (strcmp(((const Param *)keys->pdata[i])->name, key) == 0) return keys->pdata[i];

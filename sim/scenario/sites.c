@@ -6,6 +6,7 @@
 
 #include "core/error.h"
 #include "scenario/node_names.h"
+#include "scenario/nodes/rows.h"
 
 bool scenario_limits_sites(const Scenario *scenario)
 {
@@ -21,6 +22,27 @@ const char *site_set_name(const Scenario *scenario, uint32_t site)
 
     uint32_t set = layout->sets[site];
     return set < scenario->sets->count ? scenario->sets->list[set].name : SET_OTHERS;
+}
+
+char *site_name_new(const Scenario *scenario, uint32_t site, uint32_t place)
+{
+    if (scenario->sites->kind == SITES_COLUMN)
+        return g_strdup(scenario->rows->site_names->pdata[site]);
+
+    const Network *network = scenario_network(scenario);
+    const char *name = site_set_name(scenario, site);
+    uint32_t number = site;
+    if (scenario->sites->kind == SITES_PLACES) {
+        number = place;
+        name = network->place_name ? network->place_name(scenario->latency.config, place) : NULL;
+    }
+    return name && *name ? g_strdup(name) : g_strdup_printf("%u", number);
+}
+
+static void assign_column(const NodeRows *rows, SiteAssignment *assignment)
+{
+    assignment->count = rows->site_names->len;
+    memcpy(assignment->site_of, rows->site_of, assignment->nodes * sizeof *rows->site_of);
 }
 
 /* Divides the nodes into consecutive blocks of nearly equal size, as the failure `correlated` does. */
@@ -81,6 +103,8 @@ bool sites_assign(const Scenario *scenario, SiteAssignment *assignment, GError *
 
     if (scenario->sites->kind == SITES_PLACES)
         assign_places(scenario, assignment);
+    else if (scenario->sites->kind == SITES_COLUMN)
+        assign_column(scenario->rows, assignment);
     else
         assign_blocks(scenario->sites, assignment);
     return true;

@@ -3,11 +3,11 @@
 #pragma once
 #include "scenario/sets/sets.h"
 
-typedef enum { SITES_BLOCKS, SITES_PLACES, SITES_SETS } SitesKind;
+typedef enum { SITES_BLOCKS, SITES_PLACES, SITES_SETS, SITES_COLUMN } SitesKind;
 
 typedef struct SiteLayout {
     SitesKind kind;
-    uint32_t count;               /* number of blocks or node sets */
+    uint32_t count;               /* number of blocks, node sets or values in the column */
     uint32_t sets[SETS_MOST + 1]; /* SITES_SETS: the result of node_set_index() for each site */
     bool placed;                  /* true if `placement` places sites; false if each node has its own place */
 } SiteLayout;
@@ -41,5 +41,11 @@ bool sites_assign(const Scenario *scenario, SiteAssignment *assignment, GError *
 const Distribution **site_bandwidths(const Scenario *scenario, const SiteAssignment *assignment, const char *key,
                                      GError **error);
 
+/* Returns SiteAssignment.sets_of for the sets that concern sites; NULL if only a run knows their members.  Free it. */
+uint64_t *sites_listed_sets(const Scenario *scenario);
+
 /* The name of the node set that forms a site; NULL if none does. */
 const char *site_set_name(const Scenario *scenario, uint32_t site);
+
+/* Returns the name of a site, or else its number; free it.  Only SITES_PLACES needs its place. */
+char *site_name_new(const Scenario *scenario, uint32_t site, uint32_t place);

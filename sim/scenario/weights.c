@@ -9,8 +9,8 @@
 #include "core/file.h"
 #include "core/name_list.h"
 #include "core/table/sheet.h"
-#include "scenario/make.h"
 #include "scenario/node_names.h"
+#include "scenario/nodes/make.h"
 
 typedef struct {
     char *text;
@@ -169,7 +169,7 @@ void making_weights(Making *making)
 {
     Scenario *scenario = making->scenario;
     const Keys *keys = making_keys(making, "overlay", NULL);
-    if (!scenario->overlay_settings.weights)
+    if (!scenario->overlay_settings.weights || making_has_column(making, "overlay", "weights"))
         return;
 
     Part part;

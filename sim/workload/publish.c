@@ -141,7 +141,7 @@ bool publish_schedule(const Variant *kind, const void *data, PublishSchedule *sc
                                    .continuous = config->duration >= 0 || config->rate.kind != LAW_ABSENT,
                                    .has_duration = config->duration >= 0,
                                    .burst = config->bursts.length == PARAM_NO_COUNT ? 0 : config->bursts.length,
-                                   .period = (double)config->bursts.every };
+                                   .period = (double)config->bursts.every, .sources = &config->source };
     return true;
 }
 

@@ -10,8 +10,9 @@ typedef struct {
     bool random;        /* the intervals are random, so `last` is a mean */
     bool continuous;    /* `rate` or `duration` is set, so the user means a stream */
     bool has_duration;
-    uint32_t burst; /* publications per burst; 0: there are no bursts */
-    double period;  /* from one burst to the next, ns */
+    uint32_t burst;       /* publications per burst; 0: there are no bursts */
+    double period;        /* from one burst to the next, ns */
+    const Nodes *sources; /* they take turns; belongs to the configuration */
 } PublishSchedule;
 
 /* Returns false if the workload is of another kind. */

@@ -8,6 +8,7 @@
 #include "failure/weights.h"
 #include "scenario/effect/effects.h"
 #include "scenario/node_names.h"
+#include "scenario/nodes/rows.h"
 #include "world/changes.h"
 #include "world/failure_scope.h"
 #include "world/host/models.h"
@@ -94,6 +95,13 @@ const char *failure_place(const FailureScope *scope, NodeId node)
     const World *world = scope->world;
     if (world->topology->names) return world->topology->names[node];
     if (!world->network->place_name) return NULL;
+    return world->network->place_name(world->scenario->latency.config, world_place(world, node));
+}
+
+const char *failure_table_place(const FailureScope *scope, NodeId node)
+{
+    const World *world = scope->world;
+    if (!scenario_uses_table(world->scenario) || !world->network->place_name) return NULL;
     return world->network->place_name(world->scenario->latency.config, world_place(world, node));
 }
 

@@ -6,6 +6,7 @@
 #include "core/memory.h"
 #include "graph/analyse.h"
 #include "graph/tree.h"
+#include "scenario/nodes/rows.h"
 #include "world/remarks.h"
 #include "world/sets/sets.h"
 #include "world/sites/sites.h"
@@ -198,6 +199,18 @@ static bool overlay_make(World *world, const Members *members_only, GError **err
     return true;
 }
 
+/* Gives a generated overlay the names that the nodes have with a node table. */
+static void overlay_name_nodes(World *world)
+{
+    uint32_t named;
+    char *const *names = scenario_node_names(world->scenario, &named);
+    Topology *topology = world->topology;
+    if (!scenario_uses_table(world->scenario) || topology->names || named != topology->nodes) return;
+
+    topology->names = g_new(char *, named);
+    for (NodeId v = 0; v < named; v++) topology->names[v] = g_strdup(names[v]);
+}
+
 static void remark_beyond(World *world, const char *section, const char *name, const Nodes *members)
 {
     NodeId largest = nodes_largest(members);
@@ -232,6 +245,7 @@ bool world_build(World *world, GError **error)
     if (members_only) groups_draw(world);
     cost->network_s = world_lap(&since);
     if (!overlay_make(world, members_only ? &world->groups[1] : NULL, error)) return false;
+    overlay_name_nodes(world);
     cost->overlay_s = world_lap(&since);
     if (world->network->after_overlay && !network_build(world, error)) return false;
     bool outdated = (world->sets && world->sets->nodes != world->nodes) ||

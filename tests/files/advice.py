@@ -35,6 +35,8 @@ def scenario(sections, path):
         "protocol": {"kind": "flood" if file else "unicast"},
         "workload w": {"kind": "publish", "publications": "1"},
     }
+    if "node-table" in sections.get("overlay", ()):
+        del whole["overlay"]["nodes"]
     for name in sections.keys() - {"graph"}:
         whole.setdefault(name.replace("failure w", "failure f"), {}).update(sections[name])
     return "".join(f"[{name}]\n" + "".join(f"{k} = {v}\n" for k, v in keys.items()) for name, keys in whole.items())

@@ -114,7 +114,7 @@ static void make_cities(GRand *random, Data *data, GString *said)
 
 static bool load_cities(const char *path, GString *said, GError **error)
 {
-    g_autoptr(GArray) towns = cities_load(path, error);
+    g_autoptr(GArray) towns = cities_load(path, COORDINATES_REFUSE, error);
     for (guint i = 0; towns && i < towns->len; i++) {
         const Town *town = &g_array_index(towns, Town, i);
         SAY("%s %g %g %.0f\n", town->name, town->latitude, town->longitude, town->weight);

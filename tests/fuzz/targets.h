@@ -110,7 +110,7 @@ static void feed_tables(const Input *input)
     GError *errors[5] = { NULL };
     uint32_t count;
     Distribution law;
-    g_autoptr(GArray) towns = cities_load(input->path, &errors[0]);
+    g_autoptr(GArray) towns = cities_load(input->path, COORDINATES_REFUSE, &errors[0]);
     expect_answer(towns, errors[0]);
     g_autoptr(GArray) weights = weights_load(input->path, &errors[4]);
     expect_answer(weights, errors[4]);

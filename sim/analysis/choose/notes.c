@@ -42,7 +42,8 @@ static bool is_free(const Section *section, const Entry *entry)
     if (strcmp(section->kind, "group") == 0)
         return strcmp(entry->key, "overlay") == 0;
     return strcmp(section->kind, "protocol") == 0 ||
-           (strcmp(section->kind, "overlay") == 0 && strcmp(entry->key, "nodes") != 0);
+           (strcmp(section->kind, "overlay") == 0 && strcmp(entry->key, "nodes") != 0 &&
+            strcmp(entry->key, "node-table") != 0);
 }
 
 static void note_other_conditions(GPtrArray *notes, const Standing *standing)

@@ -41,18 +41,6 @@ static const Section *first_section(const Ini *file, const char *kind)
     return NULL;
 }
 
-/* Merges the layers of a variant, with the first values of a sweep.  plan_parse() reports the errors later. */
-static Ini *merged(const Layers *layers, uint32_t variant)
-{
-    g_autofree char **values = g_new0(char *, layers->swept->sections->len + 1);
-    for (guint i = 0; layers->axes[i].key; i++)
-        values[i] = layers->axes[i].values[0];
-    Faults *ignored = faults_new("");
-    Ini *setting = layers_merge(layers, variant, values, ignored);
-    faults_free(ignored);
-    return setting;
-}
-
 static bool draft_read(Draft *draft, const char *path, const char *const *overrides, GError **error)
 {
     if (!plan_file_read(path, &draft->bytes, &draft->length, error))
@@ -65,7 +53,7 @@ static bool draft_read(Draft *draft, const char *path, const char *const *overri
 
     draft->layers = layers_read(file, overrides, draft->faults);
     g_ptr_array_add(draft->layers->of_variants, ini_new());
-    draft->shared = merged(draft->layers, draft->layers->of_variants->len - 1);
+    draft->shared = layers_merge_first(draft->layers, draft->layers->of_variants->len - 1);
     return true;
 }
 
@@ -127,7 +115,7 @@ static void refuse_partial_variants(const Draft *draft)
     static const char *const needed[] = { "protocol", "overlay" };
     const Layers *layers = draft->layers;
     for (uint32_t v = 0; layers->variants[v]; v++) {
-        g_autoptr(Ini) setting = merged(layers, v);
+        g_autoptr(Ini) setting = layers_merge_first(layers, v);
         const Section *variant = ini_section(layers->file, section_kind("variant"), layers->variants[v]);
         for (size_t i = 0; i < G_N_ELEMENTS(needed); i++) {
             if (has_kind(setting, needed[i]))
@@ -165,7 +153,8 @@ static void refuse_other_questions(const Draft *draft)
     if (!first_section(draft->shared, "workload"))
         faults_add(draft->faults, 1, "workload", NULL, "section missing; add [workload NAME] with kind = publish");
     const Section *overlay = first_section(draft->shared, "overlay");
-    if (!overlay || !(section_entry(overlay, "kind") || section_entry(overlay, "nodes")))
+    if (!overlay ||
+        !(section_entry(overlay, "kind") || section_entry(overlay, "nodes") || section_entry(overlay, "node-table")))
         faults_add(draft->faults, overlay ? MAX(overlay->line, 1) : 1, "overlay", NULL,
                    "the number of nodes is missing; add for example nodes = 100 to [overlay]");
 

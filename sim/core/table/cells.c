@@ -5,9 +5,7 @@
 #include <string.h>
 
 #include "core/spelling.h"
-#include "core/table/sheet.h"
-
-enum { DECIMAL = 1, THOUSANDS }; /* values of Sheet.doubts */
+#include "core/table/split.h"
 
 #define MAX_EXACT_INTEGER 0x1p53 /* above it, a double cannot represent every integer */
 
@@ -207,6 +205,12 @@ static double unit_size(Sheet *table, const char *word, Unit unit)
 
 bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *out, GError **error)
 {
+    return sheet_quantity_in(table, row, column, unit, table_source_value(&table->source, "unit"), out, error);
+}
+
+bool sheet_quantity_in(Sheet *table, guint row, guint column, Unit unit, const char *chosen, double *out,
+                       GError **error)
+{
     const char *cell = sheet_cell(table, row, column);
     g_autoptr(GError) reason = NULL;
     Numeral numeral;
@@ -215,8 +219,7 @@ bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *ou
         return false;
 
     bool bare = found && !*numeral.rest && table->titles && column < table->width;
-    const char *default_unit =
-        found && !*numeral.rest && unit != UNIT_SHARE ? table_source_value(&table->source, "unit") : NULL;
+    const char *default_unit = found && !*numeral.rest && unit != UNIT_SHARE ? chosen : NULL;
     if (bare && !default_unit)
         default_unit = title_unit(table->titles[column], unit);
 

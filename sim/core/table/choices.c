@@ -34,11 +34,12 @@ guint sheet_find_title(const Sheet *table, guint row, const char *title)
 {
     enum { EXACT, NORMALIZED, WITHOUT_UNIT };
     g_autofree char *key = title_key(title, false);
+    guint count = row == SHEET_NONE ? table->width : sheet_count(table, row);
     for (int match = EXACT; match <= WITHOUT_UNIT; match++)
-        for (guint c = 0; c < sheet_count(table, row); c++) {
-            g_autofree char *other =
-                match == EXACT ? NULL : title_key(sheet_cell(table, row, c), match == WITHOUT_UNIT);
-            if (other ? *key && strcmp(other, key) == 0 : strcmp(sheet_cell(table, row, c), title) == 0)
+        for (guint c = 0; c < count; c++) {
+            const char *cell = row == SHEET_NONE ? table->titles[c] : sheet_cell(table, row, c);
+            g_autofree char *other = match == EXACT ? NULL : title_key(cell, match == WITHOUT_UNIT);
+            if (other ? *key && strcmp(other, key) == 0 : strcmp(cell, title) == 0)
                 return c;
         }
     return SHEET_NONE;
@@ -86,17 +87,13 @@ bool sheet_check_choices(const Sheet *table, const SheetColumn *wanted, guint co
         g_ptr_array_add(keys, sheet_key(&wanted[i]));
     if (table->takes_unit)
         g_ptr_array_add(keys, g_strdup("unit"));
+    g_ptr_array_add(keys, NULL);
+    if (!table_source_check(source, (const char *const *)keys->pdata, error))
+        return false;
 
-    for (guint i = 0; source->keys && i < source->keys->len; i++) {
-        const char *key = source->keys->pdata[i], *value = source->values->pdata[i];
-        g_autofree char *hint = suggest_from(key, keys);
-        guint role;
-
-        if (!g_ptr_array_find_with_equal_func(keys, key, g_str_equal, &role))
-            return error_set(error, SIM_ERROR_UNKNOWN, "unknown argument '%s'%s", key, hint);
-        if (table_source_value(source, key) != value)
-            return error_set(error, SIM_ERROR_SYNTAX, "argument '%s' is repeated; remove one", key);
-        if (role < count && !sheet_column_is_disabled(table, &wanted[role]) && !check_title(table, value, error))
+    for (guint i = 0; i < count; i++) {
+        const char *title = sheet_chosen(table, &wanted[i]);
+        if (title && !sheet_column_is_disabled(table, &wanted[i]) && !check_title(table, title, error))
             return false;
     }
     return true;

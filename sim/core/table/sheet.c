@@ -85,8 +85,8 @@ static guint count_caption_rows(const Sheet *table)
     while (max_filled > 1 && titles + 1 < count && rows[titles].filled == 1 && !rows[titles].numbers &&
            !(max_filled == 2 && rows[titles].first > rows[titles + 1].first))
         titles++;
-    while (max_filled == 1 && titles + 2 < count && !rows[titles].numbers && !rows[titles + 1].numbers &&
-           !heads_wrong_values(table, rows, titles))
+    while (max_filled == 1 && !table->has_texts && titles + 2 < count && !rows[titles].numbers &&
+           !rows[titles + 1].numbers && !heads_wrong_values(table, rows, titles))
         titles++;
 
     for (guint row = titles; row + 1 < count; row++) {
@@ -157,7 +157,7 @@ static void keep_all(Sheet *table)
     table->top = table->left = 0;
 }
 
-bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
+static void sheet_init(Sheet *table, Text *text)
 {
     table->text = text;
     table->notes = g_string_new(text->converted ? TEXT_CONVERTED : NULL);
@@ -166,6 +166,48 @@ bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
     table->cells = g_array_new(FALSE, FALSE, sizeof(guint32));
     table->written = g_array_new(FALSE, FALSE, sizeof(SheetRow));
     table->kept = g_array_new(FALSE, FALSE, sizeof(SheetRow));
+}
+
+/* Copies the cells into the text of the table.  Cells with the same address, such as defaults, share one copy. */
+static void store_cells(Sheet *table, const GPtrArray *cells)
+{
+    GString *data = g_string_new_len("", 1);
+    g_autoptr(GHashTable) offsets = g_hash_table_new(NULL, NULL);
+    for (guint i = 0; i < cells->len; i++) {
+        char *cell = cells->pdata[i];
+        guint32 offset = GPOINTER_TO_UINT(g_hash_table_lookup(offsets, cell));
+        if (cell && !offset) {
+            offset = (guint32)data->len;
+            g_string_append_len(data, cell, (gssize)strlen(cell) + 1);
+            g_hash_table_insert(offsets, cell, GUINT_TO_POINTER(offset));
+        }
+        g_array_append_val(table->cells, offset);
+    }
+
+    table->own.size = data->len;
+    table->own.data = g_string_free(data, FALSE);
+}
+
+void sheet_of_cells(Sheet *table, const char *file, const GPtrArray *cells, guint width, const unsigned *lines)
+{
+    *table = (Sheet){ .own.file = g_strdup(file), .width = width, .json = !lines, .top = 1, .doubts = { DECIMAL } };
+    sheet_init(table, &table->own);
+    store_cells(table, cells);
+
+    table->rows = cells->len / width - 1;
+    for (guint row = 0; row <= table->rows; row++) {
+        SheetRow span = { row * width, width, row && lines ? MAX(lines[row - 1], 1) : 1 };
+        g_array_append_val(table->kept, span);
+    }
+
+    table->titles = g_new0(char *, width + 1);
+    for (guint c = 0; c < width; c++)
+        table->titles[c] = g_strdup(cells->pdata[c]);
+}
+
+bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
+{
+    sheet_init(table, text);
 
     bool yaml = !json_begins(text->data) && text_is_yaml(text);
     if (yaml && !text_yaml_to_json(text, error))

@@ -39,6 +39,7 @@ typedef struct {
     bool guessed_column;     /* sheet_columns() gave one of several roles a column with an unknown title */
     TableSource source;      /* set by sheet_open(): what the user has chosen */
     bool takes_unit;         /* set it before sheet_columns() if the user may choose the unit of bare numbers */
+    bool has_texts;          /* set it before sheet_open() if a single column can have texts as its data */
     bool json;               /* the file is JSON or YAML */
     /* The other members are private. */
     Text own;
@@ -62,6 +63,10 @@ bool sheet_open(Sheet *table, const char *path, guint least, GError **error);
 bool sheet_read(Sheet *table, Text *text, guint least, GError **error);
 void sheet_clear(Sheet *table);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Sheet, sheet_clear)
+
+/* Makes a table from data that another reader has found in `file`.  `cells` has the titles and then the rows, each with
+ * `width` texts or NULL; they are copied.  `lines` has the line of each row, or is NULL for JSON. */
+void sheet_of_cells(Sheet *table, const char *file, const GPtrArray *cells, guint width, const unsigned *lines);
 
 /* Returns the separator that sheet_read() would find. */
 char sheet_separator(const Text *text, guint least);
@@ -139,7 +144,8 @@ guint sheet_find_header(const Sheet *table, const SheetColumn *wanted, guint cou
  * "" if the header leaves out the column of row names, as R does, and then returns 1: the columns have moved. */
 guint sheet_take_header(Sheet *table, guint row);
 
-/* Returns the cell of a row that has this title; if there is none, one that differs only in case, blanks or unit. */
+/* Returns the cell of a row that has this title; if there is none, one that differs only in case, blanks or unit.
+ * The row SHEET_NONE is the header that has been taken. */
 guint sheet_find_title(const Sheet *table, guint row, const char *title);
 
 /* True if the column has a number in one of the rows that begin with `first`. */
@@ -186,6 +192,10 @@ bool sheet_number(Sheet *table, guint row, guint column, const char *what, doubl
 
 /* Reads a quantity like parse_quantity().  The unit is that of the cell, of the user, or of the title. */
 bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *out, GError **error);
+
+/* Like sheet_quantity(), but `chosen` is the user's unit; it may be NULL. */
+bool sheet_quantity_in(Sheet *table, guint row, guint column, Unit unit, const char *chosen, double *out,
+                       GError **error);
 
 /* Reads a date, a time of day or both, as ns since 1970 or since midnight; UTC unless the cell names an offset.  Sets
  * *out to -1 if the cell is none of these.  Fails if day and month cannot be told apart in the whole column. */

@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "core/error.h"
 #include "core/spelling.h"
+#include "core/suggest.h"
 
 /* Removes the last ", key = value" from `inner` and stores it.  A path can have commas, so this starts at the end. */
 static bool take_choice(TableSource *source, char *inner)
@@ -40,11 +42,32 @@ void table_source_clear(TableSource *source)
     g_clear_pointer(&source->values, g_ptr_array_unref);
 }
 
+void table_source_strip(char **text)
+{
+    g_auto(TableSource) source = { 0 };
+    table_source_parse(&source, *text);
+    g_free(*text);
+    *text = g_steal_pointer(&source.path);
+}
+
 const char *table_source_value(const TableSource *source, const char *key)
 {
     guint at;
     bool found = source->keys && g_ptr_array_find_with_equal_func(source->keys, key, g_str_equal, &at);
     return found ? source->values->pdata[at] : NULL;
+}
+
+bool table_source_check(const TableSource *source, const char *const *known, GError **error)
+{
+    for (guint i = 0; source->keys && i < source->keys->len; i++) {
+        const char *key = source->keys->pdata[i];
+        g_autofree char *hint = suggest(key, known);
+        if (!g_strv_contains(known, key))
+            return error_set(error, SIM_ERROR_UNKNOWN, "unknown argument '%s'%s", key, hint);
+        if (table_source_value(source, key) != source->values->pdata[i])
+            return error_set(error, SIM_ERROR_SYNTAX, "argument '%s' is repeated; remove one", key);
+    }
+    return true;
 }
 
 char *table_source_typed(const char *text, const char *directory)

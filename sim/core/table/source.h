@@ -17,8 +17,14 @@ void table_source_parse(TableSource *source, const char *text);
 void table_source_clear(TableSource *source);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(TableSource, table_source_clear)
 
+/* Replaces *text, which it frees, by its path without the choices. */
+void table_source_strip(char **text);
+
 /* Returns what the user has chosen for this key, or NULL. */
 const char *table_source_value(const TableSource *source, const char *key);
+
+/* Fails if a choice is repeated, or if its key is not among `known`, which ends with NULL. */
+bool table_source_check(const TableSource *source, const char *const *known, GError **error);
 
 /* Like path_typed(), but a text with choices keeps them.  Free the result. */
 char *table_source_typed(const char *text, const char *directory);

@@ -3,6 +3,8 @@
 #pragma once
 #include "core/table/sheet.h"
 
+enum { DECIMAL = 1, THOUSANDS }; /* values of Sheet.doubts */
+
 /* Finds the separator, and fills table->cells and table->written. */
 bool sheet_split(Sheet *table, guint least, GError **error);
 

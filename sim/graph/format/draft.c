@@ -30,6 +30,8 @@ Draft *draft_new(Text *text, GError **error)
     draft->y = g_array_new(FALSE, FALSE, sizeof(double));
     draft->columns = g_ptr_array_new_with_free_func(column_free);
     draft->attributes = g_ptr_array_new_with_free_func(column_free);
+    draft->details = g_ptr_array_new_with_free_func(column_free);
+    draft->lines = g_array_new(FALSE, FALSE, sizeof(unsigned));
     draft->strings = g_string_chunk_new(4096);
     draft->notes = g_string_new(NULL);
     return draft;
@@ -46,6 +48,8 @@ void draft_free(Draft *draft)
     edges_clear(&draft->links);
     g_ptr_array_unref(draft->columns);
     g_ptr_array_unref(draft->attributes);
+    g_ptr_array_unref(draft->details);
+    g_array_unref(draft->lines);
     if (draft->strings) g_string_chunk_free(draft->strings);
     g_string_free(draft->notes, TRUE);
     g_free(draft);
@@ -72,6 +76,7 @@ bool draft_node(Draft *draft, uint64_t id)
     if (draft->ids->len == NODE_NONE - 1)
         return text_fault(draft->text, SIM_ERROR_RANGE, draft->error, "more than 4294967294 nodes");
     g_array_append_val(draft->ids, id);
+    g_array_append_val(draft->lines, draft->text->line);
     if (g_hash_table_insert(draft->by_id, key, (gpointer)(guintptr)draft->ids->len)) return true;
     return text_fault(draft->text, SIM_ERROR_TOPOLOGY, draft->error,
                       "repeated node id %" G_GUINT64_FORMAT "; use a different id for each node", id);
@@ -84,6 +89,7 @@ NodeId draft_mention(Draft *draft, const char *id)
     uint64_t node = draft->ids->len;
     char *name = g_string_chunk_insert(draft->strings, id);
     g_array_append_val(draft->ids, node);
+    g_array_append_val(draft->lines, draft->text->line);
     g_ptr_array_add(draft->names, name);
     g_hash_table_insert(draft->by_name, name, GUINT_TO_POINTER(node + 1));
     return (NodeId)node;
@@ -189,6 +195,12 @@ bool draft_text(Draft *draft, bool node, const char *name, const char *value)
     if (!cell || *cell) return !column;
     *cell = g_string_chunk_insert_const(draft->strings, value);
     return true;
+}
+
+void draft_detail(Draft *draft, const char *name, const char *value)
+{
+    gpointer *cell = value ? find_cell(find_column(draft, draft->details, name), draft->ids->len - 1) : NULL;
+    if (cell) *cell = g_string_chunk_insert_const(draft->strings, value);
 }
 
 void draft_replace_text(Draft *draft, NodeId node, const char *name, const char *value)

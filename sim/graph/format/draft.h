@@ -7,7 +7,9 @@
 #pragma once
 #include "core/text.h"
 #include "graph/edges.h"
-#include "graph/format/load.h"
+#include "graph/format/nodes.h"
+
+#define CHOOSE_ENDS "table(FILE, from = COLUMN, to = COLUMN)"
 
 enum { LINK_VALUES_MOST = 8 };          /* without titles, a longer row is no link */
 
@@ -33,6 +35,9 @@ typedef struct {
     Edges links;
     GPtrArray *columns,         /* array of DraftColumn *: attributes of the links */
               *attributes;      /* array of DraftColumn *: attributes of the nodes */
+    GPtrArray *details;         /* like `attributes`, but they never give names or coordinates */
+    GArray *lines;              /* array of unsigned: the line in which each node was added */
+    const TableSource *source;  /* the columns that the user has chosen; may be NULL */
     bool typed;                 /* the names of the nodes come from a table or list that people edit */
     bool guessed;               /* neither the user nor a word in the file has said what its lines or lists mean */
     const char *rival;          /* for a guess: another reading, and how to choose it; may be NULL */
@@ -88,6 +93,9 @@ void draft_typed_link(Draft *draft, const char *from, const char *to);
  * keeps this value and returns false.  Does nothing if `name` or `value` is NULL. */
 bool draft_text(Draft *draft, bool node, const char *name, const char *value);
 
+/* Sets one of the `details` of the last node.  Does nothing if `value` is NULL. */
+void draft_detail(Draft *draft, const char *name, const char *value);
+
 /* Sets an attribute of `node`.  If the attribute already has a value, replaces it. */
 void draft_replace_text(Draft *draft, NodeId node, const char *name, const char *value);
 
@@ -125,6 +133,13 @@ char *draft_id_text(const Draft *draft, NodeId node);
 
 /* Looks for what the file can hardly mean, and adds notes.  Fails if the reading is a guess and certainly wrong. */
 bool draft_check_sense(Draft *draft);
+
+/* Reads the whole text with the reader of this format. */
+bool draft_read(Draft *draft, TopologyFormat format);
+
+/* Returns the ids and attributes of the nodes as a table whose rows have no names yet.  The ids are its first column. */
+NodeTable *draft_node_table(const Draft *draft, TopologyFormat format);
+static inline bool draft_describes_nodes(const Draft *draft) { return draft->attributes->len || draft->details->len; }
 
 /* Converts the draft to a topology; afterwards only draft_free() is allowed.  Fails and returns NULL if there are no
  * nodes or too many links.  The time is O(links log(degree)). */

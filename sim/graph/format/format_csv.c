@@ -90,10 +90,29 @@ static bool has_weights(const Sheet *table, guint first, guint second)
     return 2 * nodes < rows;
 }
 
+static bool take_chosen_ends(Reader *reader, const char *from, const char *to)
+{
+    static const SheetColumn wanted[] = { { "from", "from|source|src", false, NULL },
+                                          { "to", "to|target|dst|destination", false, NULL } };
+    Sheet *table = &reader->table;
+    g_autofree char *source = table_source_text("table", "FILE", (const char *const[]){ "from", from, "to", to, NULL });
+    table_source_parse(&table->source, source);
+    if (!sheet_columns(table, wanted, G_N_ELEMENTS(wanted), reader->ends, reader->draft->error)) return false;
+    if (!table->titles) make_titles(table);
+
+    reader->named = true;
+    return reader->ends[0] != reader->ends[1] ||
+           draft_fault(reader->draft, "'from' and 'to' are the same column; name two different ones");
+}
+
 /* Takes the header, and finds the two columns with the ends of a link, by titles such as "source" and "target".
  * Without such titles, they are the first two columns, if the table is narrow or they share names. */
 static bool find_ends(Reader *reader)
 {
+    const TableSource *source = reader->draft->source;
+    if (source && source->keys->len)
+        return take_chosen_ends(reader, table_source_value(source, "from"), table_source_value(source, "to"));
+
     Sheet *table = &reader->table;
     guint *ends = reader->ends, header = pair_ends_find(table, ends, false);
     bool sure = header != SHEET_NONE;
@@ -128,7 +147,8 @@ static bool find_ends(Reader *reader)
     if (table->width < 2 || (table->width - ends[0] > 3 && (ends[0] || !starts_with_names(table)))) {
         g_autofree char *names = g_strjoinv(", ", table->titles);
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->draft->error,
-                           "the columns are %s; rename the two with the nodes of a link to source and target", names);
+                           "the columns are %s; rename the two with the nodes of a link to source and target, or "
+                           "write " CHOOSE_ENDS, names);
     }
     if (has_weights(table, ends[0], ends[1]))
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->draft->error, "the column %s has weights, not "

@@ -21,7 +21,8 @@
 static bool refuse(Draft *draft, JsonNode *value, const char *what)
 {
     const char *key = json_text_for_list(value, 2);
-    return key ? draft_fault(draft, TEXT_FOR_LIST, key) : draft_fault(draft, "%s; " JSON_SHAPES, what);
+    if (key) return draft_fault(draft, TEXT_FOR_LIST, key);
+    return draft_fault(draft, "%s; " JSON_SHAPES "; if the ends of links have other keys, write " CHOOSE_ENDS, what);
 }
 
 /* Returns element `i` of a list, or NULL if it is not an object.  If the object has its id or its ends in an inner
@@ -146,7 +147,7 @@ static bool read_neighbors(Draft *draft, NodeId a, JsonNode *neighbors, Naming n
     return true;
 }
 
-/* Keeps the place of the last node.  Its other members say nothing about the graph. */
+/* Keeps the place of the last node.  Its other members are only for the node table. */
 static void set_place(Draft *draft, JsonObject *node)
 {
     static const char *const keys[] = { "longitude", "long", "lon", "lng", "latitude", "lat", "x", "y", "location" };
@@ -155,6 +156,14 @@ static void set_place(Draft *draft, JsonObject *node)
         g_autofree char *text = json_map(value) ? NULL : json_value_text(value);
         if (text && json_list(value)) draft_text(draft, true, "pos", g_strdelimit(text, "\"", ' '));
         else draft_text(draft, true, keys[i], text);
+    }
+
+    g_autoptr(GList) names = node ? json_object_get_members(node) : NULL;
+    for (const GList *name = names; name; name = name->next) {
+        JsonNode *value = json_member(node, name->data);
+        g_autofree char *text = JSON_NODE_HOLDS_VALUE(value) ? json_value_text(value) : NULL;
+        g_autofree char *title = g_utf8_make_valid(name->data, -1);
+        draft_detail(draft, title, text);
     }
 }
 

@@ -41,21 +41,46 @@ static void tell_guess(const Draft *draft, Topology *topology)
     if (draft->rival) g_string_append_printf(topology->notes, "; %s", draft->rival);
 }
 
+bool draft_read(Draft *draft, TopologyFormat format)
+{
+    return formats[format].read(draft);
+}
+
+static GraphDetails details_of(const Draft *draft, TopologyFormat format)
+{
+    NodeTable *nodes = draft_describes_nodes(draft) ? draft_node_table(draft, format) : NULL;
+    if (nodes && !node_table_name_rows(nodes, nodes->sheet.titles[0], NULL)) g_clear_pointer(&nodes, node_table_free);
+    return (GraphDetails){ format, nodes, draft->stakes };
+}
+
 Topology *topology_load(const char *path, TopologyFormat format, GError **error)
 {
+    return topology_load_details(path, format, NULL, error);
+}
+
+Topology *topology_load_details(const char *source, TopologyFormat format, GraphDetails *details, GError **error)
+{
+    g_auto(TableSource) chosen = { 0 };
+    table_source_parse(&chosen, source);
+    if (!table_source_check(&chosen, (const char *const[]){ "from", "to", NULL }, error)) return NULL;
+    if (chosen.keys->len) format = FORMAT_CSV;          /* its reader takes any table, also in JSON and YAML */
+
+    const char *path = chosen.path;
     g_auto(Text) text = { 0 };
     g_autofree char *guess = NULL;
     if (format == FORMAT_AUTO && !topology_guess(path, &format, &guess, error)) return NULL;
     if (!text_open(&text, path, error)) return NULL;
     g_autoptr(Draft) draft = draft_new(&text, error);
+    draft->source = &chosen;
     draft->guessed = guess && is_bare(format);
     if (text.converted && format != FORMAT_CSV && format != FORMAT_MATRIX) draft_note(draft, TEXT_CONVERTED);
-    if (!formats[format].read(draft)) {
+    if (!draft_read(draft, format)) {
         g_autofree char *assumed = g_strdup_printf("the format %s is assumed; if that is wrong, set 'format'",
                                                    formats[format].name);
         return error_append(error, guess && is_bare(format) && format != FORMAT_CSV ? assumed : NULL), NULL;
     }
     Topology *topology = draft_check_sense(draft) ? draft_finish(draft) : NULL;
+    if (topology && details) *details = details_of(draft, format);
     if (!topology || (!guess && !draft->ambiguous)) return topology;
     if (guess) g_string_append(topology->notes, guess);
     else g_string_append_printf(topology->notes, "read as %s", formats[format].name);

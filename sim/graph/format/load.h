@@ -58,7 +58,7 @@ const char *topology_format_name(TopologyFormat format);
 bool topology_guess(const char *path, TopologyFormat *format, char **reason, GError **error);
 
 /* Reads a topology.  Returns NULL and sets *error (SIM_ERROR_FILE, SYNTAX, RANGE, TOPOLOGY, or UNKNOWN if the
- * format cannot be detected). */
+ * format cannot be detected).  For a table of links, `path` can choose `from` and `to` (core/table/source.h). */
 Topology *topology_load(const char *path, TopologyFormat format, GError **error);
 
 /* Sets out_ns[i] to the latency of graph->links[i] in ns, from the column `attribute`.  If `attribute` is

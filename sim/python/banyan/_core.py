@@ -59,6 +59,10 @@ class Member:
         """Add a value to one of the `measures` of the class."""
         raise RuntimeError(_OUTSIDE)
 
+    def column(self, name: str, node: int | None = None) -> str:
+        """Return the text that a node, by default this one, has in a column of the node table."""
+        raise RuntimeError(_OUTSIDE)
+
     def found_down(self, other: int, /) -> None:
         """Report that this node now considers another one failed.  This changes only the metrics of detection."""
         raise RuntimeError(_OUTSIDE)

@@ -15,7 +15,7 @@ _PLAIN = {bool: "bool", int: "whole", float: "number", str: "text"}
 _UNITS = ("duration", "share", "rate", "size")
 _TAKEN = ("id", "nodes", "now", "neighbors", "random", "kind")
 # Methods that are newer than 0.3.0; a class may use these names otherwise.
-LATER = ("measure", "found_down", "new_publication")
+LATER = ("measure", "found_down", "new_publication", "column")
 
 
 class Key(NamedTuple):
@@ -212,6 +212,8 @@ class Description:
             self.hidden.append("found_down")
         if not self.measures and code.sets("measure"):
             self.hidden.append("measure")
+        if self.role != "graph" and not code.calls_ours("column"):
+            self.hidden.append("column")
         if self.role == "protocol" and not self.creates:
             self.hidden.append("new_publication")
 

@@ -142,7 +142,8 @@ static bool has_place_names(const Subject *subject)
     const Part *latency = &subject->scenario->latency;
     const Network *network = scenario_network(subject->scenario);
     bool unnamed = !network->place_name || (network->places && !network->place_name(latency->config, 0));
-    return !unnamed || subject->scenario->sites || overlay_may_describe_nodes(subject->scenario);
+    return !unnamed || subject->scenario->sites || subject->scenario->rows ||
+           overlay_may_describe_nodes(subject->scenario);
 }
 
 static bool routes_over_overlay(const Subject *subject)

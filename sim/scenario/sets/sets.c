@@ -8,15 +8,17 @@
 #include "core/suggest.h"
 #include "core/synonym.h"
 #include "scenario/node_names.h"
+#include "scenario/nodes/make.h"
+#include "scenario/nodes/places.h"
 #include "scenario/sets/sets_private.h"
 
-#define FORMS "use a share, a number, a range, all, heaviest(10 %%) or place(NAME)"
+#define FORMS "use a share, a number, a range, all, heaviest(10 %%), place(NAME) or where(COLUMN = VALUE)"
 
 const Param nodes_params[] = {
     { "members", PARAM_MEMBERS, offsetof(NodeSet, members), NULL, 0, 0,
       "nodes in the set; a larger share selects a superset of a smaller one; heaviest(10 %) or heaviest(5): the nodes "
       "with the largest weights; place(NAME, …): the nodes at these places or sites, where `*` at the end matches any "
-      "text",
+      "text; where(COLUMN = VALUE, …): the nodes with these values in the node table",
       NULL },
     PARAM_END
 };
@@ -81,48 +83,11 @@ uint32_t node_set_size(const NodeSet *set, uint32_t nodes)
     }
 }
 
-static bool place_matches(const char *pattern, const char *place)
-{
-    if (!g_str_has_suffix(pattern, "*"))
-        return strcmp(pattern, place) == 0;
-    return strncmp(pattern, place, strlen(pattern) - 1) == 0;
-}
-
-bool node_set_has_place(const NodeSet *set, const char *place)
-{
-    for (char **pattern = set->places; place && *pattern; pattern++)
-        if (place_matches(*pattern, place))
-            return true;
-    return false;
-}
-
 char *const *scenario_node_names(const Scenario *scenario, uint32_t *count)
 {
     const Names *names = scenario_names(scenario);
     *count = 0;
     return names ? names_list(names, count) : NULL;
-}
-
-/* Returns the names of the places: those in the overlay's file, or else those of the network.  Free the array. */
-static GPtrArray *places_known(const Making *making)
-{
-    const Scenario *scenario = making->scenario;
-    const Network *network = scenario_network(scenario);
-    uint32_t named;
-    char *const *names = scenario_node_names(scenario, &named);
-
-    GPtrArray *known = g_ptr_array_new();
-    for (uint32_t v = 0; v < named; v++)
-        g_ptr_array_add(known, names[v]);
-    if (names || !scenario->latency.config || !network->places || !network->place_name)
-        return known;
-
-    for (uint32_t p = 0, count = network->places(scenario->latency.config); p < count; p++) {
-        const char *name = network->place_name(scenario->latency.config, p);
-        if (name)
-            g_ptr_array_add(known, (gpointer)name);
-    }
-    return known;
 }
 
 /* True if `place` is the number of a site.  The key `sites` is read only later, because it can name sets. */
@@ -157,10 +122,10 @@ static void places_read(const Scenario *scenario, NodeSet *set, const Keys *keys
         *place = quotes_removed(quoted);
 
         guint i = 0;
-        while (i < known->len && !place_matches(*place, known->pdata[i]))
+        while (i < known->len && !pattern_matches(*place, known->pdata[i]))
             i++;
         bool is_site = is_site_number(scenario, *place);
-        set->names_sites |= is_site;
+        set->names_sites |= is_site || (scenario->rows && scenario->rows->site_names);
         if (is_site || i < known->len)
             continue;
 
@@ -193,7 +158,7 @@ static void members_read(const Making *making, NodeSet *set, const Keys *keys)
     if ((word || place) && !making->scenario->latency.config)
         return; /* the error in [network] is reported */
 
-    g_autoptr(GPtrArray) known = word || place ? places_known(making) : NULL;
+    g_autoptr(GPtrArray) known = word || place ? scenario_place_names(making->scenario) : NULL;
     if (place || (word && known->len))
         places_read(making->scenario, set, keys, place ? inner : text, known);
     else if (g_strcmp0(call, "heaviest") == 0)
@@ -287,18 +252,22 @@ double making_set_share(const Making *making, const char *name)
     if (index < 0 || (uint32_t)index == scenario->sets->count || !scenario->sets->list[index].places)
         return 1;
 
-    /* Assume that all sites or places have equally many nodes. */
     const NodeSet *set = &scenario->sets->list[index];
+    const char *const *places = (const char *const *)set->places;
+    if (scenario_uses_table(scenario))
+        return table_share_at_places(scenario, places);
+
+    /* Assume that all sites or places have equally many nodes. */
     uint64_t sites;
     if (set->names_sites && !parse_count(scenario->network.sites, &sites, NULL))
         sites = scenario_network(scenario)->places(scenario->latency.config);
     if (set->names_sites)
         return fmin(g_strv_length(set->places) / (double)sites, 1);
 
-    g_autoptr(GPtrArray) known = places_known(making);
+    g_autoptr(GPtrArray) known = scenario_place_names(making->scenario);
     double matching = 0;
     for (guint i = 0; i < known->len; i++)
-        matching += node_set_has_place(set, known->pdata[i]);
+        matching += patterns_match(places, known->pdata[i]);
     return matching / MAX(known->len, 1);
 }
 

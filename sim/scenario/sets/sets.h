@@ -16,7 +16,7 @@ typedef struct {
     uint32_t size;           /* the result of node_set_size() for all nodes of the scenario */
     bool heaviest;           /* true if the share or count in `members` takes the nodes with the largest weights */
     char **places;           /* the members are the nodes at these places; NULL: `members` selects them */
-    bool names_sites;        /* true if the numbers among `places` are those of sites */
+    bool names_sites;        /* true if `places` can be sites; the numbers among them are only sites */
     NetworkSettings network; /* only the keys in `network_keys` are filled */
     GArray *network_keys;    /* array of Param, with PARAM_END after the last */
 } NodeSet;
@@ -47,9 +47,6 @@ char *node_set_hint(const NodeSets *sets, const char *name);
 
 /* Returns the number of members among `nodes` nodes; SET_SIZE_UNKNOWN if only a run can tell. */
 uint32_t node_set_size(const NodeSet *set, uint32_t nodes);
-
-/* True if `place` is one of the places of the set.  A `*` at the end of one of them matches any text. */
-bool node_set_has_place(const NodeSet *set, const char *place);
 
 /* Returns the names of the nodes in the overlay's file, and sets *count to their number; NULL if there are none. */
 char *const *scenario_node_names(const Scenario *scenario, uint32_t *count);

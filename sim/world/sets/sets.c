@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "scenario/nodes/places.h"
 #include "world/modules.h"
 #include "world/sites/sites.h"
 #include "world/weights.h"
@@ -46,14 +47,9 @@ static void random_choose(Random *random, uint32_t nodes, uint32_t size, uint64_
     }
 }
 
-/* Returns the name of a node, or else of its place; NULL if it has none.  With disconnected = largest, only the
- * remaining nodes have names. */
+/* Returns the name of a node's place; NULL if it has none, or none yet. */
 static const char *place_of(const World *world, NodeId node)
 {
-    uint32_t named;
-    char *const *names = scenario_node_names(world->scenario, &named);
-    if (names)
-        return node < named ? names[node] : NULL;
     if (!world->network->place_name || (world->network->places && !world->place))
         return NULL;
     return world->network->place_name(world->scenario->latency.config, world_place(world, node));
@@ -61,13 +57,12 @@ static const char *place_of(const World *world, NodeId node)
 
 static bool is_at_places(const World *world, const NodeSet *set, NodeId node)
 {
-    const char *place = place_of(world, node);
-    if (!set->names_sites)
-        return node_set_has_place(set, place);
-
-    uint64_t number;
-    return node_set_has_place(set, site_name(world, site_of(world, node))) ||
-           (place && !parse_count(place, &number, NULL) && node_set_has_place(set, place));
+    /* With disconnected = largest, only the remaining nodes have names. */
+    uint32_t named;
+    char *const *names = scenario_node_names(world->scenario, &named);
+    const char *place = scenario_selects_places(world->scenario) ? place_of(world, node) : NULL;
+    const char *site = set->names_sites ? site_name(world, site_of(world, node)) : NULL;
+    return labels_match((const char *const *)set->places, node < named ? names[node] : NULL, place, site);
 }
 
 static void members_draw(const World *world, const NodeSet *set, uint64_t *is_member)

@@ -25,18 +25,6 @@ static void sites_free(World *world)
     g_free(sites);
 }
 
-static char *name_new(const World *world, uint32_t site, NodeId first)
-{
-    const Scenario *scenario = world->scenario;
-    const char *name = site_set_name(scenario, site);
-    uint32_t number = site;
-    if (scenario->sites->kind == SITES_PLACES) {
-        number = world->place[first];
-        name = world->network->place_name ? world->network->place_name(scenario->latency.config, number) : NULL;
-    }
-    return name && *name ? g_strdup(name) : g_strdup_printf("%u", number);
-}
-
 static Sites *sites_new(const World *world, const SiteAssignment *assignment)
 {
     Sites *sites = g_new(Sites, 1);
@@ -51,8 +39,10 @@ static Sites *sites_new(const World *world, const SiteAssignment *assignment)
     for (NodeId v = world->nodes; v-- > 0;)
         sites->list[sites->site_of[v]].first = v;
 
-    for (uint32_t site = 0; site < sites->count; site++)
-        sites->list[site].name = name_new(world, site, sites->list[site].first);
+    for (uint32_t site = 0; site < sites->count; site++) {
+        uint32_t place = world->scenario->sites->kind == SITES_PLACES ? world->place[sites->list[site].first] : 0;
+        sites->list[site].name = site_name_new(world->scenario, site, place);
+    }
     return sites;
 }
 

@@ -71,7 +71,8 @@ static void tables_of_links_are_read(void)
           "a.csv:1: '59.9' in column 2 is not a node id; rename the two columns with the nodes of a link to source "
           "and target" },
         { "a.csv", "p,q,r,s\n1,2,3,4\n",
-          "a.csv:1: the columns are p, q, r, s; rename the two with the nodes of a link to source and target" },
+          "a.csv:1: the columns are p, q, r, s; rename the two with the nodes of a link to source and target, "
+          "or write table(FILE, from = COLUMN, to = COLUMN)" },
         { "a.csv", "a,b,1.5\nb,\"c\",\"2,5\"\n",
             "a.csv:2: this number has a decimal comma, but line 1 has a decimal point; use the same character in the "
             "whole file" },

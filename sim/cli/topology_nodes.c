@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Titles only decide which lines are suggested.  In a scenario, a column has no effect until a key names it. */
+#include "cli/topology_nodes.h"
+
+#include <string.h>
+
+#include "cli/topology_table.h"
+#include "core/name_list.h"
+#include "dataset/weights.h"
+#include "graph/format/load.h"
+
+#define SITE_TITLES "site|region|zone|rack|datacenter|dc|location|city|country|place|office|continent"
+
+enum { COLUMNS_SHOWN = 20, VALUES_SHOWN = 4, MAX_VALUE_BYTES = 60 };
+
+typedef enum { USE_NONE, USE_SET, USE_SITES, USE_UPLOAD, USE_DOWNLOAD, USE_WEIGHTS } ColumnUse;
+
+static bool has_bandwidths(NodeTable *table, guint column, const char *unit)
+{
+    double rate;
+    for (guint row = 0; row < table->sheet.rows; row++)
+        if (!node_table_bandwidth(table, row, column, unit, &rate, NULL))
+            return false;
+    return true;
+}
+
+static bool has_weights(NodeTable *table, guint column)
+{
+    double weight;
+    double total = 0;
+    for (guint row = 0; row < table->sheet.rows; row++) {
+        if (!weight_parse(&table->sheet, row, column, &weight, NULL))
+            return false;
+        total += weight;
+    }
+    return total > 0;
+}
+
+static ColumnUse likely_use(NodeTable *table, guint column)
+{
+    const char *title = table->sheet.titles[column];
+    g_autoptr(GPtrArray) values = node_table_values(table, column);
+    if (column == table->name_column || !*title || !values->len || title_match(title, HOST_TITLES) > TITLE_PART)
+        return USE_NONE;
+    if (strlen(values->pdata[0]) > MAX_VALUE_BYTES || strpbrk(values->pdata[0], "[{\"#;\n"))
+        return USE_NONE; /* nested data or prose */
+    if (title_match(title, SITE_TITLES))
+        return USE_SITES;
+    if (!sheet_has_numbers(&table->sheet, 0, column))
+        return values->len < table->sheet.rows || title_match(title, "role") ? USE_SET : USE_NONE;
+
+    if (title_match(title, "download|downlink|down") && has_bandwidths(table, column, "Mbit/s"))
+        return USE_DOWNLOAD;
+    if (has_bandwidths(table, column, title_match(title, "upload|uplink|up|bandwidth|speed") ? "Mbit/s" : NULL))
+        return USE_UPLOAD;
+    return title_rank_weight(title) > TITLE_PART && has_weights(table, column) ? USE_WEIGHTS : USE_NONE;
+}
+
+static void show_values(const char *title, const GPtrArray *values)
+{
+    g_autoptr(GString) text = g_string_new(NULL);
+    for (guint i = 0; i < MIN(values->len, VALUES_SHOWN); i++)
+        g_string_append_printf(text, "%s%s", i ? ", " : "", (char *)values->pdata[i]);
+    if (values->len > VALUES_SHOWN)
+        g_string_append_printf(text, " and %u more", values->len - VALUES_SHOWN);
+    topology_row("node column", "%s: %s", title, text->str);
+}
+
+static void show_use(NodeTable *table, guint column, ColumnUse use, const char *value)
+{
+    g_autofree char *title = title_as_argument(table->sheet.titles[column]);
+    if (use == USE_SET) {
+        const char *quote = strpbrk(value, ",|=()") ? "\"" : "";
+        topology_row("  in [nodes NAME]", "members = where(%s = %s%s%s)", title, quote, value, quote);
+    } else if (use == USE_SITES) {
+        topology_row("  in [network]", "sites = column(%s)", title);
+        topology_row("  if it has places", "placement = column(%s)", title);
+    } else if (use == USE_WEIGHTS) {
+        topology_row("  in [overlay]", "weights = column(%s)", title);
+    } else {
+        bool has_unit = has_bandwidths(table, column, NULL);
+        topology_row("  in [network]", "%s = column(%s%s)", use == USE_UPLOAD ? "upload" : "download", title,
+                     has_unit ? "" : ", Mbit/s");
+        if (!has_unit)
+            topology_row("", "the file has no unit; if it is not Mbit/s, write bit/s, kbit/s or Gbit/s");
+    }
+}
+
+void topology_show_node_columns(NodeTable *table)
+{
+    for (guint column = 0; column < MIN(table->sheet.width, COLUMNS_SHOWN); column++) {
+        ColumnUse use = likely_use(table, column);
+        if (use == USE_NONE)
+            continue;
+
+        g_autoptr(GPtrArray) values = node_table_values(table, column);
+        show_values(table->sheet.titles[column], values);
+        show_use(table, column, use, values->pdata[0]);
+    }
+}
+
+/* True if most cells of the column are names of other rows, as the parents in a tree are. */
+static bool refers_to_nodes(const NodeTable *table, guint column)
+{
+    guint references = 0;
+    for (guint row = 0; row < table->sheet.rows; row++) {
+        NodeId other = names_find(table->index, sheet_cell(&table->sheet, row, column));
+        references += other != NODE_NONE && other != row;
+    }
+    return 2 * references >= table->sheet.rows;
+}
+
+static bool is_node_table(NodeTable *table, NodeEvidence evidence)
+{
+    const Sheet *sheet = &table->sheet;
+    bool has_groups = false;
+    bool has_rates = false;
+    for (guint column = 0; column < MIN(sheet->width, COLUMNS_SHOWN); column++) {
+        ColumnUse use = likely_use(table, column);
+        bool may_be_end = column < 2 && (use == USE_NONE || use == USE_SET) && column != table->name_column;
+        if (may_be_end &&
+            (refers_to_nodes(table, column) || title_match(sheet->titles[column], "parent|peer|upstream")))
+            return false;
+        has_groups |= (use == USE_SET || use == USE_SITES) &&
+                      (evidence == NODES_IF_NO_LINKS || !node_table_is_key(table, column));
+        has_rates |= use == USE_UPLOAD || use == USE_DOWNLOAD;
+    }
+
+    bool is_titled = title_match(sheet->titles[table->name_column], HOST_TITLES) > TITLE_PART;
+    if (evidence == NODES_IF_GROUPED)
+        return has_groups || (is_titled && sheet->width == 1);
+    return is_titled && (has_groups || has_rates);
+}
+
+/* False for a format such as GML, whose lines can look like the rows of a table. */
+static bool may_be_table(const char *path)
+{
+    TopologyFormat format;
+    g_autofree char *reason = NULL;
+    return !topology_guess(path, &format, &reason, NULL) || format == FORMAT_CSV || format == FORMAT_EDGELIST ||
+           format == FORMAT_ROCKETFUEL || format == FORMAT_JSON || format == FORMAT_YAML;
+}
+
+bool topology_show_nodes(const char *path, NodeEvidence evidence)
+{
+    g_autoptr(NodeTable) table = may_be_table(path) ? node_table_read(path, NULL) : NULL;
+    if (!table || !is_node_table(table, evidence))
+        return false;
+
+    const Sheet *sheet = &table->sheet;
+    if (evidence == NODES_AS_WELL)
+        g_print("\n");
+    topology_row(evidence == NODES_AS_WELL ? "as nodes" : "content",
+                 "%u node%s, named by the column '%s'; the first is %s", sheet->rows, sheet->rows == 1 ? "" : "s",
+                 sheet->titles[table->name_column], table->names[0]);
+    if (sheet->notes->len)
+        topology_row("note", "%s", sheet->notes->str);
+    topology_row("in [overlay]", "node-table = %s", path);
+    topology_show_node_columns(table);
+    return true;
+}

@@ -1,0 +1,251 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "dataset/node_table.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "core/spelling.h"
+#include "core/suggest.h"
+
+enum {
+    HEADER_SEARCH_ROWS = 20,  /* captions and remarks above a header are short */
+    MAX_GUESSED_COLUMNS = 50, /* each guess reads a whole column */
+};
+
+#define DIGITS "0123456789"
+
+void node_table_free(NodeTable *table)
+{
+    if (!table)
+        return;
+
+    names_free(table->index);
+    g_strfreev(table->names);
+    sheet_clear(&table->sheet);
+    g_free(table);
+}
+
+void node_table_tell(NodeTable *table)
+{
+    sheet_tell(&table->sheet);
+    g_string_truncate(table->sheet.notes, 0);
+}
+
+/* ---- columns ---- */
+
+guint node_table_column(const NodeTable *table, const char *title, GError **error)
+{
+    const Sheet *sheet = &table->sheet;
+    guint column = sheet_find_title(sheet, SHEET_NONE, title);
+    if (column == SHEET_NONE) {
+        g_autofree char *hint = suggest_among(title, sheet->titles, sheet->width);
+        sheet_fault(sheet, SHEET_NONE, SIM_ERROR_UNKNOWN, error, "unknown column '%s'%s", title, hint);
+        return SHEET_NONE;
+    }
+
+    if (!g_strv_contains((const char *const *)sheet->titles + column + 1, sheet->titles[column]))
+        return column;
+    sheet_fault(sheet, SHEET_NONE, SIM_ERROR_SYNTAX, error, "several columns are called '%s'; rename one", title);
+    return SHEET_NONE;
+}
+
+GPtrArray *node_table_values(const NodeTable *table, guint column)
+{
+    GPtrArray *values = g_ptr_array_new();
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint row = 0; row < table->sheet.rows; row++) {
+        char *cell = (char *)sheet_cell(&table->sheet, row, column);
+        if (*cell && g_hash_table_add(seen, cell))
+            g_ptr_array_add(values, cell);
+    }
+    return values;
+}
+
+bool node_table_is_key(const NodeTable *table, guint column)
+{
+    g_autoptr(GPtrArray) values = node_table_values(table, column);
+    return values->len == table->sheet.rows;
+}
+
+bool node_table_bandwidth(NodeTable *table, guint row, guint column, const char *unit, double *out, GError **error)
+{
+    Sheet *sheet = &table->sheet;
+    const char *cell = sheet_cell(sheet, row, column);
+    *out = INFINITY;
+    if (cell_is_missing(cell) || g_ascii_strcasecmp(cell, "unlimited") == 0 || g_ascii_strcasecmp(cell, "inf") == 0)
+        return true;
+
+    Numeral numeral;
+    if (!unit && numeral_read(cell, &numeral) && !*numeral.rest && !title_unit(sheet->titles[column], UNIT_BANDWIDTH)) {
+        g_autofree char *title = title_as_argument(sheet->titles[column]);
+        return sheet_fault(sheet, row, SIM_ERROR_SYNTAX, error,
+                           "unit missing in '%s'; write column(%s, Mbit/s), or use bit/s, kbit/s or Gbit/s", cell,
+                           title);
+    }
+
+    if (!sheet_quantity_in(sheet, row, column, UNIT_BANDWIDTH, unit, out, error))
+        return false;
+    return *out >= 1 || sheet_fault(sheet, row, SIM_ERROR_RANGE, error,
+                                    "'%s' is out of range; use 1 bit/s or more, or unlimited", cell);
+}
+
+/* ---- names ---- */
+
+static bool is_host_title(const char *title)
+{
+    return title_match(title, HOST_TITLES) > TITLE_PART;
+}
+
+/* Returns the first column after any row numbers, unless it is unfit for names and another one has such a title. */
+static guint default_name_column(NodeTable *table)
+{
+    Sheet *sheet = &table->sheet;
+    guint first = sheet->width > 1 && sheet_is_index(sheet, 0) &&
+                  (is_host_title(sheet->titles[1]) || node_table_is_key(table, 1));
+    if (is_host_title(sheet->titles[first]) || (node_table_is_key(table, first) && !sheet_has_numbers(sheet, 0, first)))
+        return first;
+
+    for (guint c = first + 1; c < sheet->width; c++)
+        if (is_host_title(sheet->titles[c])) {
+            sheet_note(sheet, "the column '%s' names the nodes; to choose another, write table(FILE, name = COLUMN)",
+                       sheet->titles[c]);
+            return c;
+        }
+    return first;
+}
+
+/* Returns the end of an error about the names: another column that could have them.  Free it. */
+static char *other_names_hint(const NodeTable *table)
+{
+    const Sheet *sheet = &table->sheet;
+    for (guint c = 0; c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++)
+        if (c != table->name_column && *sheet->titles[c] && node_table_is_key(table, c)) {
+            g_autofree char *title = title_as_argument(sheet->titles[c]);
+            return g_strdup_printf(", or write table(FILE, name = %s)", title);
+        }
+    return g_strdup("");
+}
+
+/* `earlier` is the row that has the same name; unused if the name is empty. */
+static bool refuse_name(const NodeTable *table, guint row, guint earlier, GError **error)
+{
+    const Sheet *sheet = &table->sheet;
+    g_autofree char *hint = other_names_hint(table);
+    if (!*table->names[row])
+        return sheet_fault(sheet, row, SIM_ERROR_SYNTAX, error, "name missing in the column '%s'; name each node%s",
+                           sheet->titles[table->name_column], hint);
+
+    return sheet_fault(sheet, row, SIM_ERROR_SYNTAX, error,
+                       "the name '%s' is repeated from %s %u; give each node its own name%s", table->names[row],
+                       sheet->json ? "entry" : "line", sheet->json ? earlier + 1 : sheet_row(sheet, earlier)->line,
+                       hint);
+}
+
+bool node_table_name_rows(NodeTable *table, const char *title, GError **error)
+{
+    const Sheet *sheet = &table->sheet;
+    table->name_column = title ? node_table_column(table, title, error) : default_name_column(table);
+    if (table->name_column == SHEET_NONE)
+        return false;
+
+    g_autoptr(GHashTable) rows = g_hash_table_new(g_str_hash, g_str_equal);
+    table->names = g_new0(char *, sheet->rows + 1);
+    for (guint row = 0; row < sheet->rows; row++) {
+        gpointer earlier = NULL;
+        char *name = table->names[row] = sheet_name(sheet, row, table->name_column);
+        if (!*name || g_hash_table_lookup_extended(rows, name, NULL, &earlier))
+            return refuse_name(table, row, GPOINTER_TO_UINT(earlier), error);
+        g_hash_table_insert(rows, name, GUINT_TO_POINTER(row));
+    }
+
+    table->index = names_new(table->names, sheet->rows);
+    return true;
+}
+
+/* ---- the header ---- */
+
+static guint count_filled(const Sheet *sheet, guint row)
+{
+    guint filled = 0;
+    for (guint c = 0; c < sheet_count(sheet, row); c++)
+        filled += *sheet_cell(sheet, row, c) != '\0';
+    return filled;
+}
+
+static bool has_host_title(const Sheet *sheet, guint row)
+{
+    for (guint c = 0; c < sheet_count(sheet, row); c++)
+        if (is_host_title(sheet_cell(sheet, row, c)))
+            return true;
+    return false;
+}
+
+/* Returns the first row that has a title for names and is wider than all rows above it; else the first row. */
+static guint find_header(const Sheet *sheet)
+{
+    if (!*sheet_cell(sheet, 0, 0) && count_filled(sheet, 0) + 1 == sheet->width)
+        return 0; /* pandas gives its index no title */
+
+    guint widest = 0;
+    for (guint row = 0; row < MIN(sheet->rows, HEADER_SEARCH_ROWS); row++) {
+        if (count_filled(sheet, row) > widest && has_host_title(sheet, row))
+            return row;
+        widest = MAX(widest, count_filled(sheet, row));
+    }
+    return 0;
+}
+
+/* True if a title is like the cells below it: equal to one of them, or numbered like the first, as h0 is above h1. */
+static bool title_is_data(const Sheet *sheet, guint column)
+{
+    const char *title = sheet->titles[column];
+    const char *below = sheet_cell(sheet, 0, column);
+    size_t stem = strcspn(title, DIGITS);
+    if (title[stem] && strncmp(title, below, stem) == 0 && g_ascii_isdigit(below[stem]))
+        return true;
+
+    for (guint row = 0; *title && row < sheet->rows; row++)
+        if (strcmp(title, sheet_cell(sheet, row, column)) == 0)
+            return true;
+    return false;
+}
+
+static bool take_header(Sheet *sheet, GError **error)
+{
+    if (!sheet_check_filled(sheet, error))
+        return false;
+
+    guint header = find_header(sheet);
+    bool certain = has_host_title(sheet, header) || table_source_value(&sheet->source, "name");
+    sheet_take_header(sheet, header);
+    if (!sheet_check_filled(sheet, error))
+        return false;
+
+    for (guint c = 0; !certain && c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++)
+        if (title_is_data(sheet, c))
+            return sheet_fault(sheet, SHEET_NONE, SIM_ERROR_SYNTAX, error,
+                               "header missing, because '%s' looks like data; add a line such as 'host,region', or "
+                               "write table(FILE, name = COLUMN)",
+                               sheet->titles[c]);
+
+    if (!certain && sheet->width == 1)
+        sheet_note(sheet, "'%s' is read as the header, not as a node", sheet->titles[0]);
+    return true;
+}
+
+NodeTable *node_table_read(const char *source, GError **error)
+{
+    g_autoptr(NodeTable) table = g_new0(NodeTable, 1);
+    Sheet *sheet = &table->sheet;
+    sheet->has_texts = true;
+    if (!sheet_open(sheet, source, 2, error) || !take_header(sheet, error))
+        return NULL;
+
+    for (guint row = 0; row < sheet->rows; row++)
+        if (!sheet_check_row(sheet, row, 1, error))
+            return NULL;
+
+    if (!node_table_name_rows(table, table_source_value(&sheet->source, "name"), error))
+        return NULL;
+    return g_steal_pointer(&table);
+}

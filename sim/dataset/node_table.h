@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A table with a header and one row per node.  One column has the names; a scenario gives the others their meaning. */
+#pragma once
+#include "core/names.h"
+#include "core/table/sheet.h"
+
+/* Titles that leave no doubt that a column names nodes, in the form of title_key(). */
+#define HOST_TITLES "host|hostname|name|node|nodename|server|peer|machine|id|nodeid|label"
+
+typedef struct {
+    Sheet sheet;
+    guint name_column;
+    char **names; /* of each row; distinct, and not empty */
+    Names *index; /* finds a row by its name */
+} NodeTable;
+
+/* Reads a table.  `source` can choose the column `name` (core/table/source.h).  Returns NULL on failure. */
+NodeTable *node_table_read(const char *source, GError **error);
+
+/* Names the rows of a new table whose sheet is filled.  `title` is that of the column; NULL: the default. */
+bool node_table_name_rows(NodeTable *table, const char *title, GError **error);
+
+void node_table_free(NodeTable *table);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(NodeTable, node_table_free)
+
+/* Returns the column with this title.  If there is none, or several, sets *error and returns SHEET_NONE. */
+guint node_table_column(const NodeTable *table, const char *title, GError **error);
+
+/* Returns the distinct texts of a column in the order of the rows, without the empty one.  Free the array. */
+GPtrArray *node_table_values(const NodeTable *table, guint column);
+
+/* True if the column has a different text in each row. */
+bool node_table_is_key(const NodeTable *table, guint column);
+
+/* Reads a bandwidth in bit/s; INFINITY if it is missing or unlimited.  `unit` is for bare numbers, and may be NULL. */
+bool node_table_bandwidth(NodeTable *table, guint row, guint column, const char *unit, double *out, GError **error);
+
+/* Passes the notes that the sheet has got since the last call to file_note(). */
+void node_table_tell(NodeTable *table);

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The node attributes of a graph file, as a node table. */
+#pragma once
+#include "dataset/node_table.h"
+#include "graph/format/load.h"
+
+/* What a file has in addition to its Topology. */
+typedef struct {
+    TopologyFormat format;
+    NodeTable *nodes; /* its rows are named by the ids; NULL if the nodes have no attributes.  The caller frees it */
+    bool has_stakes;  /* the file is also a table of weights */
+} GraphDetails;
+
+/* Like topology_load(), but also fills *details unless that is NULL. */
+Topology *topology_load_details(const char *source, TopologyFormat format, GraphDetails *details, GError **error);
+
+/* Like node_table_read(), but also reads the nodes of a graph file.  Their names are their labels, or else their ids. */
+NodeTable *node_table_load(const char *source, GError **error);

@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/hint/key_types.h"
+
+#include <string.h>
+
+#include "core/fault.h"
+#include "scenario/make.h"
+#include "scenario/normalize.h"
+#include "scenario/own/own.h"
+
+typedef struct {
+    const Layers *layers;
+    GPtrArray *settings; /* array of Ini *: each variant at the first sweep point */
+    const char *directory;
+} Draft;
+
+typedef struct {
+    const SectionKind *type;
+    const char *name, *key;
+} KeyPath;
+
+/* Returns the key of the first variant that has it; else that of any kind, or NULL. */
+static const Param *find_param(const Draft *draft, const KeyPath *path)
+{
+    for (guint v = 0; v < draft->settings->len; v++) {
+        const Section *section = ini_section(draft->settings->pdata[v], path->type, path->name);
+        if (!section)
+            continue;
+
+        Vocabulary words = section_vocabulary(section);
+        const Param *param = vocabulary_find(&words, path->key);
+        if (param)
+            return param;
+    }
+    return vocabulary_find(&(Vocabulary){ .kind = path->type }, path->key);
+}
+
+static bool variant_accepts(const Draft *draft, const Ini *setting, const KeyPath *path)
+{
+    const Section *section = ini_section(setting, path->type, path->name);
+    const Entry *entry = section ? section_entry(section, path->key) : NULL;
+    if (!entry || entry->layer != LAYER_SET)
+        return false;
+
+    Vocabulary words = section_vocabulary(section);
+    if (!vocabulary_find(&words, path->key))
+        return false;
+
+    g_autoptr(Faults) faults = faults_new("");
+    Parts *parts = parts_new(faults);
+    scenario_free(scenario_make(setting, parts, faults, draft->directory, false));
+    parts_free(parts);
+
+    for (unsigned i = 0; i < faults_count(faults); i++) {
+        const Fault *fault = faults_at(faults, i);
+        if (g_strcmp0(fault->section, section->title) == 0 && g_strcmp0(fault->key, path->key) == 0)
+            return false;
+    }
+    return true;
+}
+
+typedef struct {
+    Unit unit;
+    bool takes_list;
+} KeyType;
+
+static KeyType type_at(const Draft *draft, const KeyPath *path, const char *value)
+{
+    const Param *param = path->type ? find_param(draft, path) : NULL;
+    if (!param)
+        return (KeyType){ UNIT_NONE, false };
+
+    ValueContext context = { .param = param, .latency = param == params_find(network_params, "latency") };
+    bool is_text = param->type == PARAM_TEXT && !context.latency && param != path->type->kind;
+    KeyType type = { context_unit(&context), is_text || param->type == PARAM_NODES || param->type == PARAM_MEMBERS };
+    for (guint v = 0; type.takes_list && strchr(value, ',') && v < draft->settings->len; v++)
+        type.takes_list = variant_accepts(draft, draft->settings->pdata[v], path);
+    return type;
+}
+
+static KeyType type_of(const Draft *draft, const char *override)
+{
+    g_autoptr(Faults) ignored = faults_new("");
+    g_auto(GStrv) sides = g_strsplit(override, "=", 2);
+    if (g_strv_length(sides) != 2 || !g_utf8_validate(override, -1, NULL))
+        return (KeyType){ UNIT_NONE, false };
+
+    Entry entry = { .key = g_strstrip(sides[0]), .value = sides[1] };
+    typed_override(draft->layers->file, &entry, ignored);
+    const char *first = strchr(entry.key, '.');
+    const char *last = path_key_dot(entry.key);
+    if (!first)
+        return (KeyType){ UNIT_NONE, false };
+
+    g_autofree char *kind = g_strndup(entry.key, (gsize)(first - entry.key));
+    g_autofree char *name = last > first ? g_strndup(first + 1, (gsize)(last - first - 1)) : NULL;
+    return type_at(draft, &(KeyPath){ section_kind(kind), name, last + 1 }, entry.value);
+}
+
+char *key_types_json(const char *path, const char *const *overrides, GError **error)
+{
+    static const char *const units[] = {
+        [UNIT_NONE] = "",           [UNIT_TIME] = "s",  [UNIT_SIZE] = "B",
+        [UNIT_BANDWIDTH] = "bit/s", [UNIT_RATE] = "/s", [UNIT_SHARE] = "",
+    };
+    g_autofree char *bytes = NULL;
+    gsize length;
+    if (!plan_file_read(path, &bytes, &length, error))
+        return NULL;
+
+    g_autoptr(Faults) ignored = faults_new(path); /* the command that follows reports them */
+    Ini *file = ini_parse(bytes, length, ignored);
+    Layers *layers = layers_read(file ? file : ini_new(), overrides, ignored);
+    ratios_declare(layers->file);
+
+    g_autofree char *absolute = g_canonicalize_filename(path, NULL);
+    g_autofree char *directory = g_path_get_dirname(absolute);
+    Draft draft = { layers, g_ptr_array_new_with_free_func((GDestroyNotify)ini_free), directory };
+    for (uint32_t v = 0; layers->variants[v]; v++)
+        g_ptr_array_add(draft.settings, layers_merge_first(layers, v));
+
+    GString *json = g_string_new("[");
+    for (guint i = 0; overrides && overrides[i]; i++) {
+        KeyType type = type_of(&draft, overrides[i]);
+        g_string_append_printf(json, "%s{\"unit\": \"%s\", \"list\": %s}", i ? ", " : "", units[type.unit],
+                               type.takes_list ? "true" : "false");
+    }
+
+    g_ptr_array_unref(draft.settings);
+    layers_free(layers);
+    return g_string_free(g_string_append_c(json, ']'), FALSE);
+}

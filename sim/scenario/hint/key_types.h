@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Tells the Python package what the keys of --set take, so that it can write numbers and lists for them. */
+#pragma once
+#include <glib.h>
+
+/* Returns a JSON list with one object per override; free it.  NULL only if the file cannot be read.
+ *
+ *     "unit"      of a bare number: "s", "B", "bit/s", "/s" or ""
+ *     "list"      true if the type allows a list as one value; if the value has a comma, also that it has no error
+ */
+char *key_types_json(const char *path, const char *const *overrides, GError **error);

@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Notes about selectors that match nothing, or something other than their author may think. */
+#include <string.h>
+
+#include "core/key_note.h"
+#include "scenario/node_names.h"
+#include "scenario/nodes/make.h"
+#include "scenario/nodes/places.h"
+#include "scenario/nodes/selectors.h"
+#include "scenario/sites.h"
+#include "workload/publish.h"
+
+/* Frees the text of the match. */
+static void check_match(const Making *making, const char *section, const char *name, PlaceMatch match)
+{
+    const Keys *keys = making_keys(making, section, name);
+    if (match.is_empty && scenario_uses_table(making->scenario))
+        keys_fault(keys, match.key, "%s; use one that has nodes, or select them with where(COLUMN = VALUE)",
+                   match.text);
+    else if (match.is_empty)
+        keys_note(keys, match.key, "%s", match.text);
+    g_free(match.text);
+}
+
+/* In `members`, 0 and 1 are counts; in other keys, they are nodes.  In a sweep, a count is what users mean. */
+static void note_small_count(const Making *making, const char *kind, const char *name, const Nodes *members)
+{
+    const Section *section = ini_section(making->setting, section_kind(kind), name);
+    const Entry *entry = section_entry(section, "members");
+    uint32_t count = members->count;
+    if (members->kind == NODES_COUNT && count <= 1 && entry && entry->layer != LAYER_SWEEP)
+        keys_note(section->keys, "members", "%s (for node %u, write %u..%u)", count ? "1 random node" : "no node",
+                  count, count, count);
+}
+
+/* Returns the nodes that a key means, after resolving nodes(NAME) and members(GROUP) once. */
+static const Nodes *nodes_meant(const Scenario *scenario, const Nodes *nodes)
+{
+    for (guint i = 0; nodes->kind == NODES_MEMBERS && i < scenario->groups->len; i++) {
+        const Group *group = scenario->groups->pdata[i];
+        if (strcmp(group->name, nodes->group) == 0)
+            nodes = &group->members;
+    }
+
+    int set = nodes->kind == NODES_SET ? node_set_index(scenario->sets, nodes->group) : -1;
+    return set >= 0 && (uint32_t)set < scenario->sets->count ? &scenario->sets->list[set].members : nodes;
+}
+
+static void note_idle_sources(const Making *making, const Part *workload)
+{
+    const Scenario *scenario = making->scenario;
+    PublishSchedule schedule;
+    if (!publish_schedule(workload->variant, workload->config, &schedule) || !schedule.publications)
+        return;
+
+    const Nodes *sources = nodes_meant(scenario, schedule.sources);
+    uint32_t count = node_set_size(&(NodeSet){ .members = *sources }, scenario->nodes);
+    uint32_t busy = schedule.publications;
+    if (count == SET_SIZE_UNKNOWN || count <= busy)
+        return;
+
+    g_autofree char *names = NULL;
+    if (sources->kind == NODES_LISTED) {
+        g_autofree NodeId *list = nodes_resolve(sources, scenario->nodes, NULL, 0, NULL, &count);
+        g_autofree char *idle = node_list_text(scenario, list + busy, count - busy);
+        names = g_strdup_printf(" (%s)", idle);
+    }
+    keys_note(making_keys(making, "workload", workload->name), "source",
+              "%u of the %u sources publish%s nothing%s, because sources take turns and there %s only %u "
+              "publication%s; use %u or more publications",
+              count - busy, count, count - busy == 1 ? "es" : "", names ? names : "", busy == 1 ? "is" : "are", busy,
+              busy == 1 ? "" : "s", count);
+}
+
+static void note_site_names(const Scenario *scenario, const Keys *keys)
+{
+    g_autoptr(GPtrArray) places = network_place_names(scenario);
+    g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint p = 0; p < places->len; p++)
+        g_hash_table_add(names, places->pdata[p]);
+
+    guint distinct = g_hash_table_size(names);
+    if (scenario->sites->kind == SITES_PLACES && distinct < places->len)
+        keys_note(keys, "sites",
+                  "each of the %u places is a separate site, although they have only %u name%s; for one site per "
+                  "name, add 'node-table' to [overlay] and write sites = column(NAME)",
+                  places->len, distinct, distinct == 1 ? "" : "s");
+    if (scenario->sites->kind != SITES_COLUMN || !scenario->sites->placed)
+        return;
+
+    const GPtrArray *sites = scenario->rows->site_names;
+    for (guint site = 0; site < sites->len; site++) {
+        bool is_there = scenario->network.placement == PLACEMENT_IN_ORDER && site < places->len &&
+                        strcmp(sites->pdata[site], places->pdata[site]) == 0;
+        if (is_there || !g_hash_table_contains(names, sites->pdata[site]))
+            continue;
+
+        keys_note(keys, "sites",
+                  "the site '%s' has the name of a place, but is not put there; to do so, write 'placement = %s'",
+                  (char *)sites->pdata[site], scenario->network.sites);
+        return;
+    }
+}
+
+void fits_selectors(const Making *making)
+{
+    const Scenario *scenario = making->scenario;
+    if (faults_count(making->faults) || !scenario->nodes || !scenario->latency.config)
+        return;
+
+    for (uint32_t s = 0; scenario->sets && s < scenario->sets->count; s++) {
+        const NodeSet *set = &scenario->sets->list[s];
+        check_match(making, "nodes", set->name, match_of_set(scenario, set));
+        if (!set->heaviest)
+            note_small_count(making, "nodes", set->name, &set->members);
+    }
+
+    for (guint i = 0; i < scenario->groups->len; i++) {
+        const Group *group = scenario->groups->pdata[i];
+        note_small_count(making, "group", group->name, &group->members);
+    }
+
+    for (guint i = 0; i < scenario->failures->len; i++) {
+        const Part *failure = scenario->failures->pdata[i];
+        check_match(making, "failure", failure->name, match_of_failure(scenario, failure));
+    }
+
+    for (guint i = 0; i < scenario->workloads->len; i++)
+        note_idle_sources(making, scenario->workloads->pdata[i]);
+    if (scenario->sites && (scenario->sites->kind == SITES_PLACES || scenario->sites->kind == SITES_COLUMN))
+        note_site_names(scenario, making_keys(making, "network", NULL));
+}

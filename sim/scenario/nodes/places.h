@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What a scenario knows about the places and sites of its nodes before a run. */
+#pragma once
+#include "core/pattern.h"
+#include "scenario/scenario.h"
+
+/* Returns the name of each place of a network that has places; for one without a name, its number.  Free the array. */
+GPtrArray *network_place_names(const Scenario *scenario);
+
+/* True if the name of some place matches one of the patterns. */
+bool network_has_place(const Scenario *scenario, const char *const *patterns);
+
+/* True if place(NAME) can mean a place of the network.  Without a node table, the names of nodes hide these. */
+bool scenario_selects_places(const Scenario *scenario);
+
+/* Returns the distinct names that place(NAME) can mean: those of the sites in the node table, of places and of nodes.
+ * Free the array, but not the names. */
+GPtrArray *scenario_place_names(const Scenario *scenario);
+
+/* True if a pattern matches the name, place or site of a node; each may be NULL.  With a site, a number is only that. */
+bool labels_match(const char *const *patterns, const char *name, const char *place, const char *site);
+
+/* Estimates the share of the nodes that match, in a scenario with a node table.  Needs no Scenario.sites. */
+double table_share_at_places(const Scenario *scenario, const char *const *patterns);
+
+/* The places and sites that are the same in all runs.  All members are owned. */
+typedef struct {
+    uint32_t nodes;        /* those that a run keeps */
+    uint32_t *place_of;    /* NULL if there are no places, or if only a run can tell */
+    uint32_t *site_of;     /* likewise */
+    GPtrArray *site_names; /* NULL without `site_of` */
+} FixedLayout;
+
+FixedLayout fixed_layout(const Scenario *scenario);
+void fixed_layout_clear(FixedLayout *layout);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(FixedLayout, fixed_layout_clear)
+
+/* Returns the nodes (NodeId) whose name, place or site matches one of the patterns; NULL if only a run can tell.  Free
+ * the array.  SITES_FIRST: if a site matches, names and places do not count. */
+typedef enum { SITES_IGNORED, SITES_TOO, SITES_FIRST } SiteMatching;
+GArray *nodes_at_places(const Scenario *scenario, const char *const *patterns, SiteMatching sites);

@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The selector where(COLUMN = VALUE|VALUE, …).  It becomes a list of node numbers before its key is read. */
+#include <string.h>
+
+#include "core/key_note.h"
+#include "core/pattern.h"
+#include "core/spelling.h"
+#include "core/suggest.h"
+#include "scenario/nodes/make.h"
+
+/* The key whose value is being replaced. */
+typedef struct {
+    const Making *making;
+    const Keys *keys;
+    const char *key;
+} Query;
+
+char **split_unquoted(const char *text, char separator)
+{
+    g_autoptr(GStrvBuilder) items = g_strv_builder_new();
+    unsigned depth = 0;
+    bool quoted = false;
+    for (const char *p = text, *start = text;; p++) {
+        quoted ^= *p == '"';
+        depth += !quoted && *p == '(';
+        depth -= !quoted && *p == ')' && depth;
+        if (*p && (*p != separator || depth || quoted))
+            continue;
+
+        g_autofree char *item = g_strndup(start, (gsize)(p - start));
+        g_strv_builder_add(items, g_strstrip(item));
+        if (!*p)
+            return g_strv_builder_end(items);
+        start = p + 1;
+    }
+}
+
+char *call_arguments(const char *text, const char *function)
+{
+    g_autofree char *inner = NULL;
+    g_autofree char *name = parse_call(text, &inner);
+    return name && g_ascii_strcasecmp(name, function) == 0 ? g_steal_pointer(&inner) : NULL;
+}
+
+/* pandas writes 3 as 3.0 if the column has an empty cell. */
+static bool cell_matches(const char *pattern, const char *cell)
+{
+    uint64_t number;
+    return pattern_matches(pattern, cell) ||
+           (g_str_has_prefix(cell, pattern) && strcmp(cell + strlen(pattern), ".0") == 0 && cell_whole(cell, &number));
+}
+
+/* Marks the nodes that have this value.  Returns false if there is none. */
+static bool mark_value(const NodeRows *rows, guint column, const char *value, bool *marked)
+{
+    g_autofree char *tidy = name_tidy(value);
+    bool found = false;
+    for (NodeId v = 0; v < rows->count; v++) {
+        g_autofree char *cell = node_rows_text(rows, v, column);
+        if (cell_matches(tidy ? tidy : value, cell))
+            marked[v] = found = true;
+    }
+    return found;
+}
+
+/* Notes a value such as "EU" beside "eu", which the selector leaves out. */
+static void note_other_case(const Query *query, guint column, const char *value, const bool *marked)
+{
+    const NodeRows *rows = query->making->scenario->rows;
+    for (NodeId v = 0; v < rows->count; v++) {
+        const char *cell = sheet_cell(&rows->table->sheet, rows->row_of[v], column);
+        if (marked[v] || g_ascii_strcasecmp(cell, value) != 0)
+            continue;
+        keys_note(query->keys, query->key, "'%s' does not select the nodes with '%s'; for both, write %s|%s", value,
+                  cell, value, cell);
+        return;
+    }
+}
+
+/* Marks the nodes that have one of the values.  An unknown value is an error only if no node is marked. */
+static bool mark_values(const Query *query, guint column, const char *text, bool *marked)
+{
+    const NodeRows *rows = query->making->scenario->rows;
+    g_auto(GStrv) values = split_unquoted(text, '|');
+    const char *unknown = NULL;
+    bool found = false;
+    for (char **value = values; *value; value++) {
+        g_autofree char *quoted = *value;
+        *value = strcmp(quoted, "\"\"") == 0 ? g_strdup("") : quotes_removed(quoted);
+        if (mark_value(rows, column, *value, marked))
+            found = true;
+        else
+            unknown = *value;
+    }
+
+    for (char **value = values; *value; value++)
+        note_other_case(query, column, *value, marked);
+    if (!unknown)
+        return true;
+
+    const Sheet *sheet = &rows->table->sheet;
+    g_autoptr(GPtrArray) known = node_table_values(rows->table, column);
+    bool is_surplus = g_ptr_array_find_with_equal_func(known, unknown, g_str_equal, NULL);
+    g_autofree char *hint = is_surplus ? g_strdup("; add such a node to the overlay") : suggest_from(unknown, known);
+    g_autofree char *file = g_path_get_basename(sheet->text->file);
+    (found ? keys_note : keys_fault)(query->keys, query->key, "no node has the %s '%s' in %s%s", sheet->titles[column],
+                                     unknown, file, hint);
+    return found;
+}
+
+/* Returns for each node whether it meets the condition; free it.  NULL after an error. */
+static bool *evaluate_condition(const Query *query, const char *condition)
+{
+    g_auto(GStrv) sides = split_unquoted(condition, '=');
+    if (g_strv_length(sides) != 2 || !*sides[0] || !*sides[1] || strchr("!<>~", sides[0][strlen(sides[0]) - 1])) {
+        keys_fault(query->keys, query->key,
+                   "'%s' is not supported in where(); write COLUMN = VALUE, as in where(role = edge|origin, region = "
+                   "eu*)",
+                   condition);
+        return NULL;
+    }
+
+    g_autofree char *title = quotes_removed(sides[0]);
+    guint column = making_find_column(query->making, query->keys, query->key, title);
+    if (column == SHEET_NONE)
+        return NULL;
+
+    g_autofree bool *marked = g_new0(bool, query->making->scenario->rows->count);
+    return mark_values(query, column, sides[1], marked) ? g_steal_pointer(&marked) : NULL;
+}
+
+/* Like evaluate_condition(), for all conditions of a list. */
+static bool *evaluate(const Query *query, const char *text)
+{
+    g_auto(GStrv) conditions = split_unquoted(text, ',');
+    g_autofree bool *selected = evaluate_condition(query, conditions[0]);
+    for (char **condition = conditions + 1; selected && *condition; condition++) {
+        g_autofree bool *marked = evaluate_condition(query, *condition);
+        if (!marked)
+            return NULL;
+        for (NodeId v = 0; v < query->making->scenario->rows->count; v++)
+            selected[v] &= marked[v];
+    }
+    return g_steal_pointer(&selected);
+}
+
+/* Appends the selected nodes, as in "0..3, 7", and returns their number. */
+static uint32_t append_nodes(GString *out, const bool *selected, uint32_t nodes, bool ranges)
+{
+    uint32_t count = 0;
+    for (NodeId v = 0; v < nodes; v++) {
+        if (!selected[v])
+            continue;
+
+        NodeId first = v;
+        while (v + 1 < nodes && selected[v + 1])
+            v++;
+        g_string_append_printf(out, "%s%u", count ? ", " : "", first);
+        if (ranges || v > first)
+            g_string_append_printf(out, "..%u", v);
+        count += v - first + 1;
+    }
+    return count;
+}
+
+char *where_replace(const Making *making, const Keys *keys, const char *key, const char *text, bool ranges, bool single)
+{
+    g_auto(GStrv) items = split_unquoted(text, ',');
+    bool changed = false;
+    for (char **item = items; *item; item++) {
+        g_autofree char *conditions = call_arguments(*item, "where");
+        if (!conditions)
+            continue;
+
+        g_autofree bool *selected = evaluate(&(Query){ making, keys, key }, conditions);
+        if (!selected)
+            return NULL;
+
+        g_autoptr(GString) numbers = g_string_new(NULL);
+        uint32_t count = append_nodes(numbers, selected, making->scenario->rows->count, ranges);
+        if (!count) {
+            keys_fault(keys, key, "no node meets all conditions of %s; remove one, or separate alternatives with |",
+                       *item);
+            return NULL;
+        }
+        if (single && count > 1) {
+            keys_fault(keys, key, "%s selects %u nodes, but this key takes one; add a condition", *item, count);
+            return NULL;
+        }
+
+        g_free(*item);
+        *item = g_strdup(numbers->str);
+        changed = true;
+    }
+    return changed ? g_strjoinv(", ", items) : g_strdup(text);
+}
