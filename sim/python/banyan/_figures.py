@@ -46,9 +46,13 @@ class Figure:
 
 
 class Figures(List[Figure]):
-    """A list of figures.  The name of a figure also works as an index, also for those that `plot` does not list."""
+    """A list of figures.  The name of a figure also works as an index."""
 
-    _unlisted: tuple[Figure, ...] = ()
+    _appended: tuple[Figure, ...] = ()      # in the list, but not displayed
+    _unlisted: tuple[Figure, ...] = ()      # only available by name
+
+    def _displayed(self) -> list[Figure]:
+        return [figure for figure in self if figure not in self._appended]
 
     def __getitem__(self, index: Any) -> Any:
         if not isinstance(index, str):
@@ -60,13 +64,13 @@ class Figures(List[Figure]):
 
     def _ipython_display_(self) -> None:
         import importlib
-        for figure in self:
+        for figure in self._displayed():
             importlib.import_module("IPython.display").display(figure)
 
     def _repr_html_(self) -> str:
         """For notebooks without IPython.  Each figure is an image, because their ids would collide in one page."""
         import base64
-        images = (base64.b64encode(figure.svg.encode()).decode() for figure in self)
+        images = (base64.b64encode(figure.svg.encode()).decode() for figure in self._displayed())
         return "".join(f'<img src="data:image/svg+xml;base64,{image}">' for image in images)
 
 
@@ -118,9 +122,10 @@ def figures(directory: str | os.PathLike[str]) -> Figures:
             if str(path) in listed:
                 found.append(figure)
             else:
-                found._unlisted += (figure,)
+                found._appended += (figure,)
 
     # With [plot] sections the list has exactly their figures, so that `a, b = figures(…)` works.
     if len(found) > 1 and found[-1].name == "summary" and not _asks_for_summary(os.path.abspath(directory)):
         found._unlisted += (found.pop(),)
+    found.extend(found._appended)
     return found
