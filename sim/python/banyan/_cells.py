@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import ast
 import builtins
+import functools
 import inspect
+import io
 import linecache
 import os
 import pickle
@@ -90,6 +92,25 @@ def is_local(value: Any) -> bool:
         or not getattr(sys.modules.get(value.__module__), "__spec__", None))
 
 
+class _Pickler(pickle.Pickler):
+    """Leaves out the caches of NetworkX graphs, so that reading a graph does not change the plug-in."""
+
+    def reducer_override(self, value: Any) -> Any:
+        kind = type(value)
+        if not any(base.__module__ == "networkx.classes.graph" and base.__name__ == "Graph" for base in kind.__mro__):
+            return NotImplemented
+
+        create, arguments, state, *_ = value.__reduce_ex__(4)
+        return create, arguments, {name: {} if name == "__networkx_cache__" else part for name, part in state.items()
+                                   if not isinstance(inspect.getattr_static(kind, name, None), functools.cached_property)}
+
+
+def _pickled(value: Any) -> bytes:
+    file = io.BytesIO()
+    _Pickler(file, 4).dump(value)
+    return file.getvalue()
+
+
 class _Writer:
     def __init__(self) -> None:
         self.parts: list[str] = []
@@ -115,7 +136,7 @@ class _Writer:
 
     def copy(self, name: str, value: Any) -> None:
         try:
-            data = pickle.dumps(value, 4)
+            data = _pickled(value)
         except Exception:               # a library can raise anything here
             data = None
         if data is None or b"__main__" in data:

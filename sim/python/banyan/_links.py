@@ -3,16 +3,26 @@
 from __future__ import annotations
 
 import array
+import functools
 import operator
 from typing import Any, Iterable
 
+from ._mistakes import note
 from ._source import Mistake
+
+
+@functools.lru_cache(maxsize=None)      # once, and not for each run
+def _note_missing_nodes(where: str, count: int, nodes: int) -> None:
+    note(f"{where} returns a graph of {count} nodes, but the scenario has {nodes}, so {nodes - count} have no links; "
+         f"use self.nodes, or set nodes = {count} in [overlay]")
 
 
 def _pairs_of_graph(graph: Any, nodes: int, where: str) -> Iterable[Any]:
     """Nodes with other names than our numbers, such as those of a grid, get numbers in the order of the graph."""
     numbers = set(range(nodes))
     if all(node in numbers for node in graph.nodes):
+        if len(graph) < nodes:
+            _note_missing_nodes(where, len(graph), nodes)
         return ((int(a), int(b)) for a, b in graph.edges())
     if len(graph) != nodes:
         raise Mistake(f"{where} returns a graph of {len(graph)} nodes, but the scenario has {nodes}; use self.nodes, "
