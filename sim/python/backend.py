@@ -7,19 +7,21 @@ from __future__ import annotations
 
 import base64
 import hashlib
+import io
 import os
 import re
 import shutil
 import subprocess
 import sys
 import sysconfig
+import tarfile
 import tempfile
 import zipfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 SOURCE = HERE.parent.parent
-METADATA = """Metadata-Version: 2.1
+METADATA = """Metadata-Version: 2.2
 Name: banyan-sim
 Version: {}
 Summary: A simulator of multicast over overlay networks: write protocols, run scenarios and read their results
@@ -147,6 +149,23 @@ def build_wheel(wheel_directory: str, config_settings: object = None, metadata_d
         return _build_program(wheel_directory)
     _say(f"installing only the module banyan, without the program, because {obstacle}")
     return _write(wheel_directory, _files(HERE / "banyan", "banyan"))
+
+
+def build_sdist(sdist_directory: str, config_settings: object = None) -> str:
+    """Write the source of the module.  That of the program is outside this directory."""
+    _say("the source distribution has only the module banyan, without the program")
+    version = _version() + WITHOUT_PROGRAM
+    files = {name: (HERE / name).read_bytes() for name in ("backend.py", "pyproject.toml")}
+    files.update(_files(HERE / "banyan", "banyan"))
+    files.update({"VERSION": _version().encode(), "LICENSE": _licence(), "PKG-INFO": METADATA.format(version).encode()})
+
+    stem = f"banyan_sim-{version}"
+    with tarfile.open(Path(sdist_directory, f"{stem}.tar.gz"), "w:gz", format=tarfile.PAX_FORMAT) as archive:
+        for path, data in sorted(files.items()):
+            entry = tarfile.TarInfo(f"{stem}/{path}")
+            entry.size = len(data)
+            archive.addfile(entry, io.BytesIO(data))
+    return f"{stem}.tar.gz"
 
 
 def build_editable(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
