@@ -94,7 +94,7 @@ for ending, start in {"svg": b"<?xml", "pdf": b"%PDF", "png": b"\\x89PNG", "tsv"
     figure.save(f"saved.{ending}")
     assert pathlib.Path(f"saved.{ending}").read_bytes().startswith(start), ending''',
     "a wrong value stays an error":
-        'assert "unit missing" in refused(text, Line, set={"network.upload": 5})',
+        'assert "unit missing" in refused(text, Line, set={"network.upload": "5"})',
 }
 
 notebook = nbformat.read(sys.argv[1], 4)

@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Turns the argument `set` of run() into options and a sweep.
 
-Only the simulator knows what a key takes.  So each value is first given as it stands.  If that is refused, a list
-becomes a sweep, and a number that needs a unit of time gets seconds.
+Only the simulator knows what a key takes.  It is asked for the unit of a number, and whether a list is one value or a
+sweep; see scenario/hint/key_types.h.
 """
 from __future__ import annotations
 
 import numbers
 import re
-from typing import Any, Iterable, Mapping
+from typing import Any, Callable, Iterable, Mapping
 
 
 def _text(value: object, unit: str) -> str:
@@ -18,7 +18,7 @@ def _text(value: object, unit: str) -> str:
         return str(vars(value).get("name", value.__name__.lower()))
     if value is None:
         return "off"
-    return f"{value}{unit}" if isinstance(value, numbers.Real) else f"{value}"
+    return f"{value} {unit}".rstrip() if isinstance(value, numbers.Real) else f"{value}"
 
 
 class _Setting:
@@ -31,22 +31,40 @@ class _Setting:
     def text(self) -> str:
         return ", ".join(_text(value, self.unit) for value in self.values)
 
-    def adapt(self, errors: str) -> bool:
-        """Choose another form if the errors are about this key.  Return False if there is none."""
-        def plain(text: str) -> str:
-            return text.lower().replace("_", "-")
+    def option(self, whole: bool = True) -> str:
+        """Return the option that sets all values, or only the first."""
+        values = self.values if whole else self.values[:1]
+        return f"--set={self.key}={', '.join(_text(value, self.unit) for value in values)}"
 
-        section, _, last = plain(self.key).rpartition(".")
-        names = f"[{section.replace('.', ' ')}] {last}: ", f" {plain(self.key)}: "
-        own = "\n".join(line for line in errors.split("\n") if any(name in plain(line) for name in names))
+    def needs_type(self) -> bool:
+        return self.is_list or any(isinstance(one, numbers.Real) and not isinstance(one, bool) for one in self.values)
 
-        if own and self.is_list and not self.is_swept and len(self.values) > 1:
-            self.is_swept = True
-        elif re.search(r"unit missing.*\bms\b", own) and not self.unit:
-            self.unit = " s"
-        else:
-            return False
-        return True
+
+def _find_section(scenario: str, name: str) -> re.Match[str] | None:
+    return re.search(rf"^[ \t]*\[\s*{name}\s*\].*?(?=^[ \t]*\[|\Z)", scenario, re.M | re.S | re.I)
+
+
+def _key_of(line: str) -> str:
+    return re.split("[=:]", line)[0].strip()
+
+
+def written_keys(scenario: str, section: str) -> set[str]:
+    """Return the keys that a section without a name has, in lower case."""
+    found = _find_section(scenario, section)
+    return {_key_of(line).lower() for line in found[0].split("\n")} if found else set()
+
+
+def with_keys(scenario: str, section: str, keys: Mapping[str, str]) -> str:
+    """Return the scenario with these keys in a section.  They replace the keys that are there already."""
+    lines = [f"{key} = {value}" for key, value in keys.items()]
+    found = _find_section(scenario, section)
+    if not lines:
+        return scenario
+    if not found:
+        return "\n".join([scenario, f"[{section}]", *lines, ""])
+
+    kept = [line for line in found[0].rstrip().split("\n") if _key_of(line) not in keys]
+    return scenario[:found.start()] + "\n".join([*kept, *lines, ""]) + scenario[found.end():]
 
 
 class Settings:
@@ -58,24 +76,31 @@ class Settings:
         else:
             self._lines = [given] if isinstance(given, str) else list(given)
 
+    def keys(self) -> set[str]:
+        return {one.key for one in self._settings} | {_key_of(line) for line in self._lines}
+
     def options(self) -> list[str]:
-        lines = [f"{one.key}={one.text()}" for one in self._settings if not one.is_swept]
-        return [f"--set={line}" for line in lines + self._lines]
+        return [one.option() for one in self._settings if not one.is_swept] + [f"--set={line}" for line in self._lines]
 
-    def has_sweep(self) -> bool:
-        return any(one.is_swept for one in self._settings)
+    def sweep(self) -> dict[str, str]:
+        return {one.key: one.text() for one in self._settings if one.is_swept}
 
-    def add_sweep(self, scenario: str) -> str:
-        """Return the scenario with the swept keys in its [sweep].  They replace the keys that are there already."""
-        lines = [f"{one.key} = {one.text()}" for one in self._settings if one.is_swept]
-        found = re.search(r"^[ \t]*\[\s*sweep\s*\].*?(?=^[ \t]*\[|\Z)", scenario, re.M | re.S | re.I)
-        if not lines or not found:
-            return "\n".join([scenario, "[sweep]", *lines, ""]) if lines else scenario
+    def single_values(self) -> dict[str, object]:
+        """Return the lists of one value.  They need no sweep, but their tables have a column as with longer lists."""
+        return {one.key: one.values[0] if isinstance(one.values[0], numbers.Real) and not one.unit else one.text()
+                for one in self._settings if one.is_list and len(one.values) == 1 and not one.is_swept}
 
-        keys = {one.key for one in self._settings if one.is_swept}
-        kept = [line for line in found[0].rstrip().split("\n") if line.partition("=")[0].strip() not in keys]
-        return scenario[:found.start()] + "\n".join([*kept, *lines, ""]) + scenario[found.end():]
+    def resolve(self, ask: Callable[[list[str]], list[dict[str, Any]]]) -> None:
+        """Give numbers their units, and decide which lists are sweeps.  `ask` returns the type for each option."""
+        def types(whole: _Setting | None = None) -> list[dict[str, Any]]:
+            return ask([one.option(one is whole) for one in self._settings])
 
-    def adapt(self, errors: str) -> bool:
-        """Return True if another attempt is worth it."""
-        return any([one.adapt(errors) for one in self._settings])
+        if not any(one.needs_type() for one in self._settings):
+            return
+
+        found = types()
+        for one, kind in zip(self._settings, found):
+            one.unit = kind["unit"]
+        for i, one in enumerate(self._settings):
+            if len(one.values) > 1 and not one.is_swept:
+                one.is_swept = not (found[i]["list"] and types(whole=one)[i]["list"])

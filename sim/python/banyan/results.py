@@ -13,6 +13,9 @@ if TYPE_CHECKING:
 
     import pandas
 
+    from ._inputs import Inputs
+    from ._settings import Settings
+
 # The simulator imports this file for each protocol, so the functions import what only they need.
 
 # Exit statuses of the program.
@@ -89,8 +92,8 @@ def call(arguments: list[str], **variables: str) -> subprocess.CompletedProcess[
                           encoding="utf-8", errors="replace", check=False)
 
 
-def _plugin_files(plugins: Any, scratch: str) -> list[str]:
-    """Return the paths of the plug-ins.  Classes that have no file of their own are written to one in `scratch`."""
+def _plugin_files(plugins: Any, inputs: Inputs) -> list[str]:
+    """Return the paths of the plug-ins.  Classes that have no file of their own are written to one of `inputs`."""
     from ._cells import is_local, plugin_text
     from ._source import BASES, OURS
 
@@ -107,9 +110,7 @@ def _plugin_files(plugins: Any, scratch: str) -> list[str]:
             files.append(str(sys.modules[one.__module__].__file__))
 
     if classes:
-        files.append(f"{scratch}/notebook.py")
-        with open(files[-1], "w", encoding="utf-8") as file:
-            file.write(plugin_text(classes))
+        files.append(inputs.add("notebook.py", plugin_text(classes)))
     return list({os.path.realpath(path): path for path in files}.values())
 
 
@@ -127,28 +128,38 @@ def run(scenario: str | os.PathLike[str],
         plugins: Iterable[str | os.PathLike[str] | type] | str | os.PathLike[str] | type = (),
         set: Mapping[str, object] | Iterable[str] = (), *, output: str | os.PathLike[str] | None = None,
         table: str = "runs", jobs: int | None = None, fresh: bool = False, force: bool = False,
-        update: bool = False) -> pandas.DataFrame:
+        update: bool = False, graph: Any = None, parameters: bool = False) -> pandas.DataFrame:
     """Run a scenario, which is a file or a text of several lines, and return a table of its results; see load().
 
-    `plugins` are files or classes.  `set` changes keys, as in {"network.loss": "1 %", "protocol.timeout": 0.2}; a time
-    may be a number of seconds, and a list is a sweep.  The results are kept only if `output` names a directory.  A
-    failed [expect] section gives a warning; wrong input and a failed run raise Error.  After a change, `update`
-    reuses the unchanged runs in `output` and archives the previous results; `fresh` deletes them.
+    `plugins` are files or classes.  `set` changes keys, as in {"network.loss": "1 %", "protocol.timeout": 0.2}; a
+    quantity may be a number of seconds, bytes or bit/s, and a list is a sweep.  `graph` is a NetworkX graph for the
+    overlay.  The results are kept only if `output` names a directory.  A failed [expect] section gives a warning; wrong
+    input and a failed run raise Error.  After a change, `update` reuses the unchanged runs in `output` and archives the
+    previous results; `fresh` deletes them.
     """
     import tempfile
+
+    from ._parameters import as_numbers
+    from ._settings import Settings
     _pandas()
+    settings = Settings(set)
     with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
         directory = os.fspath(output) if output is not None else f"{scratch}/results"
         words = ["run", "--format=none", *_options(directory, jobs, fresh, force)] + ["--update"] * update
-        sys.stdout.write(_ask(words, scenario, plugins, set, scratch))
-        return load(directory, table)
+        sys.stdout.write(_ask(words, scenario, plugins, settings, graph, directory, scratch))
+        found = load(directory, table, parameters)
+
+    if table == "runs" or parameters and "variant" in found:
+        for key, value in settings.single_values().items():
+            found[key] = as_numbers([value])[0] if parameters else value
+    return found
 
 
 def choose(scenario: str | os.PathLike[str],
            plugins: Iterable[str | os.PathLike[str] | type] | str | os.PathLike[str] | type = (),
            set: Mapping[str, object] | Iterable[str] = (), *, minimize: str | None = None,
            output: str | os.PathLike[str] | None = None, jobs: int | None = None, fresh: bool = False,
-           force: bool = False) -> pandas.DataFrame:
+           force: bool = False, graph: Any = None) -> pandas.DataFrame:
     """Find the protocols that meet the [expect] sections of a scenario, like `banyan choose`.  See run() for arguments.
 
     Return one row for each family: the best first, then the others that meet the goal by their cost.  The column `keys`
@@ -156,12 +167,14 @@ def choose(scenario: str | os.PathLike[str],
     """
     import json
     import tempfile
+
+    from ._settings import Settings
     pd = _pandas()
     with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
         directory = os.fspath(output) if output is not None else f"{scratch}/results"
         words = ["choose", "--format=json", *_options(directory, jobs, fresh, force)]
         words += [f"--minimize={minimize}"] * (minimize is not None)
-        answer = json.loads(_ask(words, scenario, plugins, set, scratch))
+        answer = json.loads(_ask(words, scenario, plugins, Settings(set), graph, directory, scratch))
 
     rows = sorted(answer.pop("families"), key=lambda row: (row["family"] != answer["best"], row["verdict"] != "meets"))
     table = pd.DataFrame(rows)
@@ -174,33 +187,63 @@ def _options(directory: str, jobs: int | None, fresh: bool, force: bool) -> list
     return [f"--output={directory}", *workers] + ["--fresh"] * fresh + ["--force"] * force
 
 
-def _ask(words: list[str], scenario: str | os.PathLike[str], plugins: Any,
-         changes: Mapping[str, object] | Iterable[str], scratch: str) -> str:
+class _Request:
+    """A scenario with its plug-ins and its graph."""
+
+    def __init__(self, scenario: str | os.PathLike[str], plugins: Any, inputs: Inputs, scratch: str) -> None:
+        import textwrap
+        self.text = textwrap.dedent(scenario) if isinstance(scenario, str) and "\n" in scenario else None
+        self.path = os.fspath(scenario) if self.text is None else "notebook.ini"    # other files are next to it
+        self.options = [f"--plugin={file}" for file in _plugin_files(plugins, inputs)]
+        self.inputs, self.scratch = inputs, scratch
+
+    def add_graph(self, graph: Any, settings: Settings) -> None:
+        from ._graph import graphml, use_graph
+        file = self.inputs.add("graph.graphml", graphml(graph))
+        file = file.removeprefix(f"{os.path.dirname(os.path.abspath(self.path))}/")     # so the project can move
+        self.text, options = use_graph(graph, file, self.text or _scenario_text(self.path), settings.keys())
+        self.options += options
+
+    def send(self, words: list[str], **variables: str) -> subprocess.CompletedProcess[str]:
+        source = "" if self.text is None else f"{self.scratch}/scenario.ini"
+        if self.text is not None:
+            with open(source, "w", encoding="utf-8", errors="surrogateescape") as file:
+                file.write(self.text)
+
+        done = call([*words, *self.options, "--", self.path], BANYAN_SCENARIO_FROM=source, **variables)
+        if done.returncode == _INVALID_INPUT:
+            self.inputs.discard()
+        if done.returncode not in (0, _EXPECTATION_FAILED):
+            sys.stdout.write(done.stdout)
+            raise Error(_for_notebook(done.stderr, self.scratch) or f"banyan ended with status {done.returncode}")
+        return done
+
+    def key_types(self, options: list[str]) -> list[dict[str, Any]]:
+        import json
+        _, found, answer = self.send(["check", *options], BANYAN_KEY_TYPES="1").stdout.rpartition("BANYAN_KEY_TYPES=")
+        if not found:
+            raise Error("the program banyan is older than this module; install both from the same version")
+        return list(json.loads(answer.partition("\n")[0]))
+
+
+def _ask(words: list[str], scenario: str | os.PathLike[str], plugins: Any, settings: Settings, graph: Any,
+         directory: str, scratch: str) -> str:
     """Give a scenario to a command, and return its standard output.  Pass on its notes, warnings and errors."""
-    import textwrap
     import warnings
 
-    from ._settings import Settings
+    from ._inputs import Inputs
+    from ._settings import with_keys
 
-    settings = Settings(changes)
-    text = textwrap.dedent(scenario) if isinstance(scenario, str) and "\n" in scenario else None
-    path = os.fspath(scenario) if text is None else "notebook.ini"      # other files are searched next to it
-    options = [f"--plugin={file}" for file in _plugin_files(plugins, scratch)]
+    request = _Request(scenario, plugins, Inputs(directory), scratch)
+    if graph is not None:
+        request.add_graph(graph, settings)
+    settings.resolve(request.key_types)
+    if settings.sweep():
+        request.text = with_keys(request.text or _scenario_text(request.path), "sweep", settings.sweep())
 
-    while True:
-        source = f"{scratch}/scenario.ini" if text is not None or settings.has_sweep() else ""
-        if source:
-            with open(source, "w", encoding="utf-8", errors="surrogateescape") as file:
-                file.write(settings.add_sweep(text or _scenario_text(path)))
-        done = call([*words, *options, *settings.options(), "--", path], BANYAN_SCENARIO_FROM=source)
-        if done.returncode != _INVALID_INPUT or not settings.adapt(done.stderr):
-            break
-
+    done = request.send([*words, *settings.options()])
     if done.returncode == _EXPECTATION_FAILED:
         warnings.warn(done.stderr.strip(), stacklevel=3)
-    elif done.returncode:
-        sys.stdout.write(done.stdout)
-        raise Error(_for_notebook(done.stderr, scratch) or f"banyan ended with status {done.returncode}")
     else:
         sys.stderr.write(done.stderr)
     return done.stdout
@@ -208,21 +251,42 @@ def _ask(words: list[str], scenario: str | os.PathLike[str], plugins: Any,
 
 def _for_notebook(errors: str, scratch: str) -> str:
     """Name arguments in place of options, and leave out a command that needs files which are gone."""
+    import re
     lines = [line for line in errors.split("\n") if not (line.lstrip().startswith("repeat:") and scratch in line)]
-    text = "\n".join(lines).replace(f"{scratch}/", "")
+    text = re.sub(rf"{re.escape(scratch)}/(results/inputs/\w+/)?", "", "\n".join(lines))
     text = text.replace("--update", "update=True")
     return text.replace("add --force", "add force=True").replace("--fresh", "fresh=True").strip()
 
 
-def _runs(database: Any) -> pandas.DataFrame:
+def _runs(database: Any, parameters: bool) -> pandas.DataFrame:
     import json
+
+    from ._parameters import swept_values
     pd = _pandas()
     runs = pd.read_sql_query("SELECT id, variant, point, replication FROM run WHERE id IN (SELECT run FROM metric) "
                              "ORDER BY id", database, index_col="id")
     points = pd.DataFrame([json.loads(point) for point in runs["point"]], index=runs.index)
     metrics = pd.read_sql_query("SELECT run, name, value FROM metric", database)
     columns = metrics.pivot(index="run", columns="name", values="value")
-    return pd.concat([runs[["variant"]], points, runs[["replication"]], columns], axis=1).reset_index(drop=True)
+    table = pd.concat([runs[["variant"]], points, runs[["replication"]], columns], axis=1)
+    if parameters:
+        table = table.assign(**swept_values(runs["point"], runs["point"].unique()), run=table.get("run", table.index))
+    return table.reset_index(drop=True)
+
+
+def _summary(path: pathlib.Path, parameters: bool) -> pandas.DataFrame:
+    from ._parameters import with_parameters
+    table = _pandas().read_csv(path, keep_default_na=False, na_values=[""])
+    return with_parameters(table, table) if parameters else table
+
+
+def _table(database: Any, name: str, parameters: bool) -> pandas.DataFrame:
+    from ._parameters import with_parameters
+    query = _pandas().read_sql_query
+    table = query('SELECT * FROM "{}"'.format(name.replace('"', '""')), database)
+    if not parameters:
+        return table
+    return with_parameters(table, query("SELECT id AS run, variant, point, replication FROM run", database))
 
 
 def _has_locks(path: pathlib.Path) -> bool:
@@ -255,17 +319,20 @@ def _connect(path: pathlib.Path) -> sqlite3.Connection:
     return database
 
 
-def load(directory: str | os.PathLike[str], table: str = "runs") -> pandas.DataFrame:
+def load(directory: str | os.PathLike[str], table: str = "runs", parameters: bool = False) -> pandas.DataFrame:
     """Return a table of stored results.
 
     "runs" has one row per run, and one column for the variant, each swept key, the replication and each metric.
     "summary" has the mean and the confidence interval of each metric.  Any other name is a table of results.db.
+
+    `parameters` adds the run, variant, replication and swept values, as far as they apply to the table.  Quantities are
+    then numbers, in seconds, bytes and bit/s.
     """
     import contextlib
     import pathlib
     import sqlite3
 
-    pd = _pandas()
+    _pandas()
     path = pathlib.Path(directory).absolute()
     path = path if path.is_file() else path / "results.db"
     if not path.is_file():
@@ -273,16 +340,17 @@ def load(directory: str | os.PathLike[str], table: str = "runs") -> pandas.DataF
 
     try:
         if table == "summary":
-            return pd.read_csv(path.with_name("summary.csv"), keep_default_na=False, na_values=[""])
+            return _summary(path.with_name("summary.csv"), parameters)
         with contextlib.closing(_connect(path)) as database:
+            database.execute("BEGIN")           # all queries see the same runs, even while more are stored
             names = [row[0] for row in database.execute("SELECT name FROM sqlite_master WHERE type IN "
                                                         "('table', 'view') AND name != 'sqlite_stat1' ORDER BY name")]
             if "metric" not in names:
                 raise Error(f"{path} does not contain results of Banyan")
             if table == "runs":
-                return _runs(database)
+                return _runs(database, parameters)
             if table not in names:
                 raise Error(f"unknown table {table!r}; use one of: {', '.join(['runs', 'summary', *names])}")
-            return pd.read_sql_query('SELECT * FROM "{}"'.format(table.replace('"', '""')), database)
+            return _table(database, table, parameters)
     except (sqlite3.Error, OSError) as error:
         raise Error(f"cannot read the results in {directory}: {error}") from None

@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Makes a NetworkX graph the overlay of a scenario."""
+from __future__ import annotations
+
+import numbers
+import re
+import sys
+from typing import Any, Iterable, Mapping
+from xml.etree import ElementTree
+
+from ._settings import with_keys, written_keys
+from .results import Error
+
+_NAME = "LABEL"     # the reader takes the first attribute called label or name, in any case, for the names of the nodes
+
+
+def _is_numbered(graph: Any) -> bool:
+    return all(isinstance(node, numbers.Integral) and str(node).isdigit() for node in graph.nodes)
+
+
+def _cell(value: object) -> str:
+    if isinstance(value, Iterable) and not isinstance(value, (str, bytes, Mapping)):
+        items = [_cell(item) for item in value]
+        return f"({', '.join(sorted(items) if isinstance(value, (set, frozenset)) else items)})"
+    return re.sub(r"[\x00-\x1f]", " ", str(value))        # XML has no control characters
+
+
+def _check(graph: Any) -> None:
+    if not all(hasattr(graph, name) for name in ("nodes", "edges", "is_directed")):
+        raise Error(f"graph: a {type(graph).__name__} is not supported; give a NetworkX graph")
+    if not len(graph):
+        raise Error("graph: no nodes found; add at least one")
+
+    seen: dict[str, object] = {}
+    for node in graph.nodes:
+        if seen.setdefault(_cell(node), node) is not node:
+            raise Error(f"graph: the nodes {seen[_cell(node)]!r} and {node!r} have the same name; rename one")
+    if graph.is_directed() and not all(graph.has_edge(b, a) for a, b in graph.edges()):
+        print("note: the graph is directed, but each link of an overlay works in both directions", file=sys.stderr)
+
+
+def graphml(graph: Any) -> str:
+    """Return the graph as GraphML.  networkx.write_graphml() would refuse attributes such as tuples and None."""
+    _check(graph)
+    root = ElementTree.Element("graphml", xmlns="http://graphml.graphdrawing.org/xmlns")
+    body = ElementTree.Element("graph", edgedefault="directed" if graph.is_directed() else "undirected")
+    keys: dict[tuple[str, str], str] = {}
+
+    def add(tag: str, ids: dict[str, str], data: Mapping[object, object]) -> None:
+        element = ElementTree.SubElement(body, tag, ids)
+        for name, value in data.items():
+            if value is not None and not (isinstance(value, float) and value != value):
+                key = keys.setdefault((tag, _cell(name)), f"d{len(keys)}")
+                ElementTree.SubElement(element, "data", key=key).text = _cell(value)
+
+    has_labels = any(str(name).lower() in ("label", "name") for _, data in graph.nodes(data=True) for name in data)
+    for node in sorted(graph.nodes) if _is_numbered(graph) else graph.nodes:
+        add("node", {"id": _cell(node)}, {_NAME: node if has_labels else None, **graph.nodes[node]})
+    for a, b, data in graph.edges(data=True):
+        add("edge", {"source": _cell(a), "target": _cell(b)}, data)
+
+    for (tag, name), key in keys.items():
+        ElementTree.SubElement(root, "key", {"id": key, "for": tag, "attr.name": name, "attr.type": "string"})
+    root.append(body)
+    ElementTree.indent(root)
+    return ElementTree.tostring(root, "unicode") + "\n"
+
+
+def use_graph(graph: Any, path: str, scenario: str, changed: set[str]) -> tuple[str, list[str]]:
+    """Return the scenario and the options that use the graph in the file `path`.  `changed` has the keys of `set`."""
+    keys = {"kind": "file", "path": path}
+    if _is_numbered(graph) and max(graph.nodes) >= len(graph):
+        keys["numbers"] = "file"
+
+    written = written_keys(scenario, "overlay")
+    has_other_overlays = re.search(r"^\s*overlay\.(kind|mesh)\b", scenario, re.M | re.I)
+    if not (has_other_overlays or "mesh" in written or changed & {"overlay.kind", "overlay.mesh"}):
+        return scenario, [f"--set=overlay.{key}={value}" for key, value in keys.items()]
+
+    # --set would replace these overlays.  They keep their kinds, and get the nodes of the graph.
+    if "mesh" in written:
+        keys["mesh"] = keys.pop("kind")
+    if "node-table" not in written:
+        has_own_ids = any("id" in data for _, data in graph.nodes(data=True))
+        keys["node-table"] = f"table({path}, name = {'file id' if has_own_ids else 'id'})"
+    return with_keys(scenario, "overlay", keys), []

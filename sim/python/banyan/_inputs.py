@@ -1,0 +1,40 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Keeps the files that run() generates with the results, so that commands such as `why` can repeat a run."""
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import os
+from pathlib import Path
+
+from .results import Error
+
+
+class Inputs:
+    """Each file is in a directory named after its content, so it never replaces one that stored runs need."""
+
+    def __init__(self, results: str) -> None:
+        self._directory = Path(os.path.abspath(results), "inputs")
+        self._created: list[Path] = []      # each path before its parent
+
+    def add(self, name: str, text: str) -> str:
+        """Write a file, and return its absolute path."""
+        data = text.encode(errors="replace")
+        path = self._directory / hashlib.sha256(data).hexdigest()[:12] / name
+        if any(part.is_symlink() for part in (path, path.parent, self._directory)):
+            raise Error(f"{path} is behind a symbolic link; remove the link, or use another output directory")
+
+        self._created[:0] = [part for part in (path, *path.parents) if not part.exists()]
+        try:
+            path.parent.mkdir(parents=True, exist_ok=True)
+            if not path.exists() or path.read_bytes() != data:
+                path.write_bytes(data)
+        except OSError as error:
+            raise Error(f"cannot write {path}: {error.strerror}") from None
+        return str(path)
+
+    def discard(self) -> None:
+        """Remove what add() has created, after the scenario was refused."""
+        for path in self._created:
+            with contextlib.suppress(OSError):
+                (path.rmdir if path.is_dir() else path.unlink)()

@@ -1,0 +1,152 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The package: graphs, parameters, types of keys, stored plug-ins, and the names that are new in 0.7.0."""
+import contextlib
+import io
+import os
+import pathlib
+import random
+import shutil
+import subprocess
+import sys
+import tarfile
+
+try:
+    import networkx
+    import pandas
+except ImportError:
+    SYSTEM = subprocess.getoutput("pkg-config --variable=exec_prefix python3-embed") + "/bin/python3"
+    if sys.executable != SYSTEM and os.path.exists(SYSTEM):
+        os.execv(SYSTEM, [SYSTEM, "-B", *sys.argv])
+    print("1..0 # SKIP pandas or networkx is not installed")
+    sys.exit()
+
+import lab
+from lab import check, equal, write
+
+os.environ["BANYAN"] = lab.BANYAN
+sys.path.insert(0, f"{lab.HERE}/../../sim/python")
+import backend  # noqa: E402
+import banyan  # noqa: E402
+
+shutil.copytree(f"{lab.HERE}/cases", ".", dirs_exist_ok=True)
+if "built without Python" in lab.banyan("list", "--plugin", "own-key-by-site.py").stderr:
+    print("1..0 # SKIP libpython3-dev is not installed")
+    sys.exit()
+
+FLOOD = ("[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[protocol]\nkind = flood\n[workload news]\n"
+         "kind = publish\npublications = 1\n[record]\nnodes = yes\n")
+CHAIN = FLOOD + "[overlay]\nkind = chain\nnodes = 4\n"
+
+
+def refused(*arguments, **keywords):
+    try:
+        banyan.run(*arguments, **keywords)
+    except banyan.Error as error:
+        return str(error)
+    return ""
+
+
+# ---- graph ----
+draw = random.Random(1)
+for kind, name_of in {"texts": lambda v: f"h{v} <&é>", "tuples": lambda v: (v, 1), "numbers": lambda v: 500 - 7 * v}.items():
+    G = networkx.relabel_nodes(networkx.connected_watts_strogatz_graph(60, 4, 0.3, seed=draw), name_of)
+    for a, b in G.edges:
+        G.edges[a, b]["delay"] = draw.uniform(1, 50)
+    source = name_of(17)
+    networkx.set_node_attributes(G, {v: {"label": "origin" if v == source else "viewer", "pos": (1, 2), "x": None} for v in G})
+    keys = {"network.latency": "link(delay, ms)", "workload.news.source": source if kind == "numbers" else "where(label = origin)"}
+    nodes = banyan.run(FLOOD, set=keys, graph=G, output=kind, table="node_result")
+    got = nodes.merge(banyan.load(kind, "node"), on=["run", "node"]).set_index("name").latency_mean_ms.fillna(0)
+    wanted = networkx.single_source_dijkstra_path_length(G, source, weight="delay")
+    check(len(got) == 60 and all(abs(got[str(v)] - ms) < 1e-4 for v, ms in wanted.items()), f"Dijkstra, with {kind}", got)
+equal(lab.banyan("why", "texts").returncode, 0, "the graph is stored with the results")
+runs = banyan.run(FLOOD + "[variant mine]\n[variant star]\noverlay.kind = star\n", graph=networkx.path_graph("abcd"),
+                  set={"workload.news.source": "d"})
+equal(list(runs.latency_max_ms), [30, 20], "a variant keeps its overlay, and gets the nodes of the graph")
+check("same name" in refused(FLOOD, graph=networkx.Graph([(1, "1")])), "ambiguous names are refused")
+
+# ---- parameters ----
+runs = banyan.run("base.ini", set={"scenario.drain": [0.9, 2, 10], "record.nodes": True, "scenario.replications": 2},
+                  output="swept", parameters=True)
+equal(sorted(set(runs["scenario.drain"])), [0.9, 2, 10], "seconds return as numbers")
+plain = banyan.load("swept")
+equal((list(runs), plain["scenario.drain"][0]), ([*plain, "run"], "0.9 s"), "the released columns stay")
+nodes = banyan.load("swept", "node_result", parameters=True)
+KEYS = ["run", "variant", "replication", "scenario.drain"]
+sums = nodes.groupby(KEYS).sum(numeric_only=True)
+equal((sums.delivered / sums.expected).to_dict(), runs.set_index(KEYS).delivery_ratio.to_dict(), "nodes add up to their runs")
+equal({name: list(banyan.load("swept", name, parameters=True))[len(banyan.load("swept", name).columns):]
+       for name in ("summary", "run", "paired", "meta")},
+      {"summary": KEYS[3:], "run": KEYS[::3], "paired": KEYS[3:], "meta": []}, "each table gets what applies")
+
+# ---- set ----
+runs = banyan.run(CHAIN, set={"workload.news.size": [1000, "2 KiB"], "network.upload": [8e6, "2 MB/s", "unlimited"],
+                              "network.latency": [0.02]}, parameters=True)
+wanted = 3000 * (runs["network.latency"] + 8 * runs["workload.news.size"] / runs["network.upload"])
+check(len(runs) == 6 and (runs.latency_max_ms - wanted).abs().max() < 1e-6, "sizes and rates as numbers", runs)
+runs = banyan.run(CHAIN, set={"network.sites": [2, 4], "nodes.a.members": [0, 1], "nodes.b.members": [0.25, 0.5]})
+equal((len(runs), set(runs["messages[nodes.a]"])), (4, {2}), "a list is a sweep unless the key takes it")
+
+# ---- generated plug-ins ----
+CLUB = networkx.karate_club_graph()
+
+
+class Mine(banyan.Graph):
+    def links(self):
+        return CLUB
+
+
+MINE = FLOOD + "[overlay]\nkind = mine\nnodes = 100\n"
+with contextlib.redirect_stderr(io.StringIO()) as said:
+    first = banyan.run(MINE, [Mine], output="mine")
+check("66 have no links" in said.getvalue(), "a graph with too few nodes gets a note", said.getvalue())
+assert CLUB.degree[0] == 16
+check(pandas.DataFrame.equals(first, banyan.run(MINE, [Mine], output="mine")), "reading a graph does not change it")
+CLUB.add_edge(0, 50)
+check("notebook.py" in refused(MINE, [Mine], output="mine"), "a new link does")
+stored, = pathlib.Path("mine").rglob("notebook.py")
+equal([lab.banyan("why", "mine", *words).returncode for words in ([], ["--plugin", stored])], [2, 0],
+      "the plug-in is stored, and loaded only on request")
+
+# ---- released names ----
+equal(round(banyan.run("own-key-by-site.ini", "own-key-by-site.py").hops_mean.mean(), 2), 5.30, "an own by_site, as in 0.5.0")
+write("own.py", """import banyan
+class Net(banyan.Graph):
+    node_table: int = 0
+    by_site: int = 0
+    def links(self): return [(0, v) for v in range(1, self.node_table + self.by_site)]
+class Keyed(banyan.Protocol):
+    counters = ["got"]
+    column: int = 0
+    relay: int = 0
+    def publish(self, p): self.count("got", self.column + self.relay + len(self.neighbors))
+    def receive(self, sender, message): pass
+class Lazy(banyan.Protocol):
+    counters = ["got"]
+    def publish(self, p):
+        if not hasattr(self, "column"): self.column = 7
+        self.count("got", self.column)
+    def receive(self, sender, message): pass
+class Asks(banyan.Protocol):
+    def publish(self, p): self.column("rol")
+    def receive(self, sender, message): pass
+""")
+equal(banyan.run(CHAIN, "own.py", {"overlay.kind": "net", "overlay.node-table": 2, "overlay.by-site": 1, "protocol.kind": "keyed",
+                                   "protocol.column": 100, "protocol.relay": 10}).got[0], 112, "own keys win")
+equal(banyan.run(CHAIN, "own.py", {"protocol.kind": "lazy"}).got[0], 7, "an own attribute wins")
+said = refused(CHAIN, "own.py", {"protocol.kind": "asks", "overlay.node-table": write("t.csv", "host,role\na,x\nb,x\nc,x\nd,x\n")})
+check("unknown column 'rol'; did you mean 'role'?" in said, "column() names the candidates", said)
+
+if shutil.which("gnuplot"):
+    banyan.run("figures-list-shrinks.ini", output="drawn")
+    figures = banyan.figures("drawn")
+    names = [figure.name for figure in figures]
+    check(names[:2] == ["summary", "spread"] and {"nodes-reached", "messages-per-node-reached", "overlay"} <= set(names)
+          and figures._repr_html_().count("<img") == 2, "figures() has all figures, and displays the listed ones", names)
+
+with tarfile.open(backend.build_sdist(".")) as archive:
+    archive.extractall("source")
+source, = pathlib.Path("source").iterdir()
+subprocess.run([sys.executable, "-c", "import backend; backend.build_wheel('.')"], cwd=source, check=True)
+equal(len(list(source.glob(f"{source.name}-*.whl"))), 1, "the source distribution builds a wheel of its version")
+lab.end()
