@@ -89,6 +89,7 @@ typedef enum {
     TRAIT_HOLDS_ALL_IT_SENDS, /* it calls node_hold() for all that it sends later, so memory can be freed sooner */
     TRAIT_OWN_LINKS,          /* it links to nodes that are not its neighbors in a static overlay, so it gets
                                * neighbor_down() for every connection that breaks */
+    TRAIT_LEAF,               /* a node with these keys forwards nothing, so it gets no children */
 } Trait;
 
 typedef struct {

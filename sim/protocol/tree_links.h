@@ -14,6 +14,7 @@ typedef enum { REPAIR_NONE, REPAIR_GRANDPARENT, REPAIR_ROOT, REPAIR_BACKUP } Tre
 typedef struct {
     int spanning, use, repair, clock, join;
     bool via_root, recover, new_root;
+    bool relay;              /* only for TRAIT_LEAF of `tree`; nodes read TreeShared.is_leaf */
     bool max_degree_written; /* not a key */
     SimTime heartbeat, timeout, retry, improve;
     uint32_t max_degree, buffer;
@@ -114,6 +115,7 @@ typedef struct {
     NodeId **siblings;       /* siblings[t][v] replaces node v in tree t if v fails; NULL without backups */
     NodeId *heirs;           /* for each tree: the first child of the root; NULL without `new-root` */
     uint32_t initial_degree; /* the largest number of children, counted as `max-degree` counts them */
+    bool *is_leaf;           /* for each node: relay = no; NULL if all nodes relay */
 } TreeShared;
 
 /* Kinds of messages.  The lowest TREE_BITS bits of Message.word are the number of the tree.  With repair or recovery,

@@ -12,6 +12,7 @@
 #include "scenario/hint/hint.h"
 #include "scenario/inputs.h"
 #include "scenario/make.h"
+#include "scenario/nodes/leaves.h"
 #include "scenario/own/own.h"
 #include "scenario/point.h"
 
@@ -309,6 +310,7 @@ Plan *plan_parse_with(Faults *faults, const char *bytes, gsize length, const cha
     take_settings(plan);
     take_notes(plan);
     take_versions(plan);
+    note_unequal_leaves(plan);
     return g_steal_pointer(&plan);
 }
 

@@ -356,6 +356,7 @@ Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const 
     fits_guarantees(&making);
     fits_sockets(&making);
     fits_selectors(&making);
+    fits_leaves(&making);
     for (guint i = 0; i < sections->len; i++) g_clear_pointer(&((Section *)sections->pdata[i])->keys, keys_free);
     keys_free(making.none);
     return scenario;

@@ -28,6 +28,8 @@ static const Param params[] = {
       "nodes store publications, and request missing ones from their neighbors in the tree", NULL },
     { "buffer", PARAM_COUNT, offsetof(TreeConfig, buffer), "64", 1, 65536,
       "number of publications that each node buffers; older ones cannot be recovered", NULL },
+    { "relay", PARAM_BOOL, offsetof(TreeConfig, relay), "yes", 0, 0,
+      "no: the node is a leaf, which gets no children and forwards nothing; set it in a section [nodes NAME]", NULL },
     PARAM_END
 };
 
@@ -40,6 +42,8 @@ KEY_CONDITIONS(params,
     { "buffer", "recover = yes" })
 
 KEY_FACTS(params, { "heartbeat retry", KEY_WAIT, NULL })
+
+KEY_FACTS(params, { "relay", KEY_MAY_DIFFER, NULL }, { "relay", KEY_VARIED_IF_WRITTEN, NULL })
 
 KEY_FACTS(params, { "clock", KEY_ASSUMPTION, NULL })
 
@@ -103,14 +107,14 @@ static void random_tree(const Graph *graph, NodeId root, Random *random, NodeId 
     }
 }
 
-static void tree_of_source(const TreeConfig *config, const ProtocolScope *scope, NodeId source, NodeId *parents)
+static void tree_of_source(const TreeConfig *config, const ProtocolScope *scope, const Graph *graph, NodeId source,
+                           NodeId *parents)
 {
-    const Graph *graph = scope->overlay->graph;
     if (!graph) {                               /* complete overlay: all nodes are children of the source */
         for (NodeId v = 0; v < scope->overlay->nodes; v++) parents[v] = v == source ? NODE_NONE : source;
-    } else if (config->spanning == SPANNING_HOPS) {
+    } else if (config->spanning == SPANNING_HOPS && !scope->is_leaf) {
         graph_bfs_tree(graph, source, parents);
-    } else if (config->spanning == SPANNING_LATENCY) {
+    } else if (config->spanning != SPANNING_RANDOM) {
         graph_shortest_tree(graph, source, parents, NULL);
     } else {
         Random random = random_stream(scope->seed, "protocol/tree", source);
@@ -128,15 +132,22 @@ bool tree_prepare(const void *data, const ProtocolScope *scope, void *data_share
     shared->parents = g_new0(NodeId *, shared->trees + 1);
     shared->links = g_new0(uint64_t *, shared->trees + 1);
     shared->roots = g_new(NodeId, shared->trees + 1);
+    shared->is_leaf = g_memdup2(scope->is_leaf, overlay->nodes * sizeof(bool));
+
+    g_autoptr(Graph) restricted = NULL;
+    if (shared->is_leaf && shared->by_source && overlay->graph)
+        restricted = tree_graph_without_transit(overlay->graph, shared->is_leaf, config->spanning == SPANNING_HOPS);
+    const Graph *graph = restricted ? restricted : overlay->graph;
+
     for (uint32_t t = 0; t < shared->trees; t++) {
         shared->parents[t] = g_new(NodeId, overlay->nodes);
-        if (shared->by_source) tree_of_source(config, scope, scope->sources[t], shared->parents[t]);
+        if (shared->by_source) tree_of_source(config, scope, graph, scope->sources[t], shared->parents[t]);
         else memcpy(shared->parents[t], overlay->parents[t], overlay->nodes * sizeof(NodeId));
         shared->roots[t] =
             shared->by_source ? scope->sources[t] : node_find(shared->parents[t], overlay->nodes, NODE_NONE);
         if (overlay->graph && overlay->trees != 1) shared->links[t] = tree_links(overlay->graph, shared->parents[t]);
     }
-    return true;
+    return !shared->is_leaf || tree_leaves_check(config, shared, scope, error);
 }
 
 void tree_release(void *data)
@@ -148,6 +159,7 @@ void tree_release(void *data)
         if (shared->siblings) g_free(shared->siblings[t]);
     }
     g_free(shared->siblings);
+    g_free(shared->is_leaf);
     g_free(shared->heirs);
     g_free(shared->parents);
     g_free(shared->links);
@@ -264,6 +276,7 @@ MESSAGE_KINDS(protocol_tree,
 
 KIND_TRAITS(protocol_tree,
     { TRAIT_LEARNS_NOTHING, NULL },
+    { TRAIT_LEAF, "relay = no" },
     { TRAIT_OWN_LINKS, "repair != none" },
     { TRAIT_DEGREE_BY_UPLOAD, "max-degree = upload and repair != none" })
 
@@ -295,4 +308,5 @@ SHARED_KEY_SYNONYMS(
 
 KEY_SYNONYMS(params,
     { "recover", "retransmit retransmission retransmissions resend nack arq reliable recovery retries" },
+    { "relay", "leaf receive-only" },
     { "buffer", "history cache" })

@@ -7,6 +7,7 @@
  *     tree_room.c      the limit on children
  *     tree_degree.c    the degree of the initial tree
  *     tree_sites.c     few links between sites
+ *     tree_leaves.c    nodes that do not relay
  *     tree_root.c      a new root
  *     tree_join.c      search for a nearby parent
  *     tree_recover.c   missing publications
@@ -123,6 +124,21 @@ void tree_note_crowded(Node *self);                            /* call it at the
 uint32_t tree_initial_degree(const TreeShared *shared, uint32_t nodes);
 uint32_t tree_child_limit(Node *self, NodeId node, uint32_t max_degree);    /* child_limit(), with the value `initial` */
 void tree_note_degree(Node *self, const TreeView *view);                    /* call it when a child is added */
+
+/* Functions in tree_leaves.c. */
+
+static inline bool tree_is_leaf(Node *self, NodeId node)
+{
+    const bool *is_leaf = ((const TreeShared *)node_shared(self))->is_leaf;
+    return is_leaf && is_leaf[node];
+}
+
+/* Returns a copy of the graph in which all links of a leaf lead back to it, so that no path passes through it.  With
+ * `unit_latency`, shortest paths have the fewest hops. */
+Graph *tree_graph_without_transit(const Graph *graph, const bool *is_leaf, bool unit_latency);
+
+/* Fails if an initial tree needs a leaf as its root, or as a parent. */
+bool tree_leaves_check(const TreeConfig *config, const TreeShared *shared, const ProtocolScope *scope, GError **error);
 
 /* Functions in tree_root.c. */
 

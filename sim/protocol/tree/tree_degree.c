@@ -26,6 +26,8 @@ uint32_t tree_initial_degree(const TreeShared *shared, uint32_t nodes)
 uint32_t tree_child_limit(Node *self, NodeId node, uint32_t max_degree)
 {
     const TreeShared *shared = node_shared(self);
+    if (tree_is_leaf(self, node))
+        return 0;
     return max_degree == MAX_DEGREE_INITIAL ? shared->initial_degree : child_limit(self, node, max_degree);
 }
 

@@ -12,7 +12,7 @@ void tree_push(Node *self, NodeId except, Message message)
     TreeView *view = tree_view(self, tree_of(&message));
     NodeId parent = view->parent;
     tree_keep(self, &view->kept, &message);
-    if (!view->count && parent == except)
+    if (!view->count && (parent == except || (except != NODE_NONE && tree_is_leaf(self, node_id(self)))))
         return;
 
     NodeId few[TREE_FEW_NODES];

@@ -163,7 +163,8 @@ static void show(Node *self, NodeId to, uint32_t tree)
     g_autofree NodeId *ids = g_new(NodeId, view->count + 1);
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++)
-        if (view->children[i].node != to) ids[count++] = view->children[i].node;
+        if (view->children[i].node != to && !tree_is_leaf(self, view->children[i].node))
+            ids[count++] = view->children[i].node;
     Message message = message_list(TREE_SHOWN, tree | (uint64_t)tree_is_tied(self, tree) << TIED_BIT,
                                    TREE_CONTROL_BYTES + TREE_ID_BYTES * count, ids, count * sizeof *ids);
     node_send(self, to, &message);

@@ -261,6 +261,7 @@ static void ask_back(Node *self, NodeId from, const Message *message)
     TreeView *view = tree_view(self, tree);
     const uint32_t *at = message->data, *end = at + message->data_size / sizeof *at;
     for (; at < end; at += STREAM_WORDS + at[3]) {
+        if (tree_is_leaf(self, from) && at[0] != from) continue;
         bool fresh;
         TreeStream *stream = stream_of(view, at[0], at[1], &fresh);
         if (!stream || !stream_reach(config, stream, at[2])) continue;

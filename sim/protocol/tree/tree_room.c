@@ -3,8 +3,9 @@
  *
  * With a number as `max-degree`, every leaf has room, so a full node redirects seekers to its children in turn.
  *
- * With `max-degree = upload`, many nodes have no room at all.  So each node tells its parent how far below it there is
- * room, and a full node redirects the seeker to the nearest room.  If there is none below, it sends the seeker on to
+ * With `max-degree = upload` or `relay = no`, many nodes have no room at all.  So each node tells its parent how far
+ * below it there is room.
+ * A full node redirects the seeker to the nearest room.  If there is none below, it sends the seeker on to
  * its parent.  A full node also gives the place of its weakest child to a seeker that can serve more than twice as many
  * children; this child then asks the seeker.  Without this rule, weak nodes would in time fill the top of the tree.
  *
@@ -22,6 +23,13 @@ static bool is_by_upload(Node *self)
     return config->max_degree == MAX_DEGREE_UPLOAD && config->repair != REPAIR_NONE;
 }
 
+/* True if some nodes can have no room at all, so that seekers need directions. */
+static bool tracks_room(Node *self)
+{
+    return is_by_upload(self) || (((const TreeShared *)node_shared(self))->is_leaf &&
+                                  ((const TreeConfig *)node_config(self))->repair != REPAIR_NONE);
+}
+
 static uint16_t limit_of(Node *self, NodeId node)
 {
     uint32_t limit = tree_child_limit(self, node, ((const TreeConfig *)node_config_of(self, node))->max_degree);
@@ -33,7 +41,7 @@ TreeChild *tree_child_take(Node *self, TreeView *view, NodeId node)
     TreeChild *child = tree_child_add(view, node);
     child->heard = node_now(self);
     tree_note_degree(self, view);
-    if (!is_by_upload(self))
+    if (!tracks_room(self))
         return child;
 
     child->limit = limit_of(self, node);
@@ -68,10 +76,10 @@ static const TreeChild *nearest_room(const TreeView *view)
     return best;
 }
 
-/* The distance to the nearest node with room in this node's subtree, or ROOM_NONE.  0 unless the limit is by upload. */
+/* The distance to the nearest node with room in this node's subtree, or ROOM_NONE.  0 unless nodes track room. */
 static uint16_t hops_to_room(Node *self, uint32_t tree)
 {
-    if (!is_by_upload(self) || has_room(self, tree))
+    if (!tracks_room(self) || has_room(self, tree))
         return 0;
     const TreeChild *child = nearest_room(tree_view(self, tree));
     return child ? child->room + 1 : ROOM_NONE;
@@ -87,7 +95,7 @@ void tree_tell_room(Node *self, NodeId to, uint8_t kind, uint32_t tree)
 {
     TreeView *view = tree_view(self, tree);
     uint16_t room = hops_to_room(self, tree);
-    if (is_by_upload(self))
+    if (tracks_room(self))
         view->room_told = room;
 
     bool any_site = view->parent == NODE_NONE && view->guided_since >= 0 &&
@@ -104,7 +112,7 @@ void tree_hand_over(Node *self, uint32_t tree, NodeId child, NodeId parent)
 void tree_room_changed(Node *self, uint32_t tree)
 {
     const TreeView *view = tree_view(self, tree);
-    if (is_by_upload(self) && view->parent != NODE_NONE && hops_to_room(self, tree) != view->room_told)
+    if (tracks_room(self) && view->parent != NODE_NONE && hops_to_room(self, tree) != view->room_told)
         tree_tell_room(self, view->parent, TREE_ALIVE, tree);
 }
 
@@ -144,7 +152,7 @@ bool tree_make_room(Node *self, uint32_t tree, NodeId seeker, bool any_site)
         return true;
 
     if (next == NODE_NONE && !any_site) {
-        bool can_serve = !is_by_upload(self) || limit_of(self, seeker) > 0;
+        bool can_serve = !tracks_room(self) || limit_of(self, seeker) > 0;
         if (can_serve && tree_sites_displace(self, tree, seeker))
             return true;
         next = tree_sites_local_child(self, tree, seeker);
@@ -154,7 +162,7 @@ bool tree_make_room(Node *self, uint32_t tree, NodeId seeker, bool any_site)
         return false;
     }
 
-    if (is_by_upload(self)) {
+    if (tracks_room(self)) {
         uint32_t limit = limit_of(self, seeker);
         if (displace(self, tree, seeker, limit))
             return true;
@@ -181,6 +189,13 @@ void tree_note_full(Node *self, uint32_t tree)
         return;
 
     state->noted_full = true;
+    if (!is_by_upload(self) && ((const TreeShared *)node_shared(self))->is_leaf) {
+        node_note(self, "full",
+                  "some nodes found no parent, because all relays in the tree had max-degree children.  Use more "
+                  "relays, or a higher max-degree.");
+        return;
+    }
+
     node_note(self, "full",
               "some nodes found no parent, because no node in the tree had the upload bandwidth for "
               "another child.  Use more bandwidth, or a stream with a lower rate.");

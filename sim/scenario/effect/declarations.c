@@ -30,6 +30,7 @@ static const struct {
     { "protocol", TRAIT_DEGREE_BY_UPLOAD, "limits a node's children by its upload bandwidth" },
     { "protocol", TRAIT_HOLDS_ALL_IT_SENDS, "holds every publication that it sends later" },
     { "protocol", TRAIT_OWN_LINKS, "links to nodes that are not its neighbors in the overlay" },
+    { "protocol", TRAIT_LEAF, "makes a node a leaf, which forwards nothing" },
     { "failure", TRAIT_NOT_RANDOM, "targets specific nodes" },
     { "failure", TRAIT_HITS_LINKS, "affects links" },
     { "failure", TRAIT_HITS_ALL_AT_ONCE, "affects all selected nodes at once" },

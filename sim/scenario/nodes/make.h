@@ -21,6 +21,9 @@ char *where_replace(const Making *making, const Keys *keys, const char *key, con
 /* Notes the selectors that match nothing, or may be misunderstood. */
 void fits_selectors(const Making *making);
 
+/* Reports leaves that the overlay needs as parents, if that does not depend on the seed.  Otherwise a run fails. */
+void fits_leaves(const Making *making);
+
 /* ---- for these steps, and for the checks of the keys ---- */
 
 /* True if the scenario writes column(…) for this key. */

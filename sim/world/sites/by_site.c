@@ -175,6 +175,17 @@ static bool level_build(Hierarchy *hierarchy, Level *level, uint64_t seed, GErro
 
 /* ---- kinds that depend on the upload: the first node of a cluster has children on both levels ---- */
 
+/* A leaf, whose upload is 0, cannot be the first node.  Moves the first relay there, and returns the first node. */
+static NodeId put_relay_first(Level *cluster, const double *uploads)
+{
+    for (uint32_t i = 1; i < cluster->count && !uploads[cluster->nodes[0]]; i++) {
+        NodeId leaf = cluster->nodes[0];
+        cluster->nodes[0] = cluster->nodes[i];
+        cluster->nodes[i] = leaf;
+    }
+    return cluster->nodes[0];
+}
+
 static void backbone_uploads_set(Hierarchy *hierarchy, const double *uploads)
 {
     const World *world = hierarchy->world;
@@ -182,10 +193,10 @@ static void backbone_uploads_set(Hierarchy *hierarchy, const double *uploads)
     backbone->uploads = g_new(double, backbone->count);
 
     for (uint32_t c = 0; c < backbone->count; c++) {
-        NodeId first = backbone->nodes[c];
+        NodeId first = backbone->nodes[c] = put_relay_first(&hierarchy->clusters[c], uploads);
         double reserved = hierarchy->clusters[c].count > 1 ? world->scenario->upload_per_child : 0;
         double shared = site_rate(world, SITE_UPLINK, site_of(world, run_node(hierarchy, first)));
-        backbone->uploads[c] = fmax(fmin(uploads[first] - reserved, shared), 1);
+        backbone->uploads[c] = fmax(fmin(uploads[first] - reserved, shared), fmin(uploads[first], 1));
     }
 }
 
@@ -198,7 +209,7 @@ static void cluster_uploads_set(Hierarchy *hierarchy, uint32_t c, const double *
 
     cluster->uploads = g_new(double, cluster->count);
     for (uint32_t i = 0; i < cluster->count; i++)
-        cluster->uploads[i] = fmax(uploads[cluster->nodes[i]] - (i ? 0 : used), 1);
+        cluster->uploads[i] = fmax(uploads[cluster->nodes[i]] - (i ? 0 : used), fmin(uploads[cluster->nodes[i]], 1));
 }
 
 static bool levels_build(Hierarchy *hierarchy, const double *uploads, GError **error)

@@ -21,5 +21,8 @@ void latencies_compute(const World *world, Graph *graph);
 GArray *changes_sorted(GArray *list);
 
 /* uploads.c: returns the uploads of the `count` nodes of the overlay in bit/s; NULL if no degree depends on them.
- * `members_only` may be NULL.  Free the result. */
+ * A leaf has 0.  `members_only` may be NULL.  Free the result. */
 double *uploads_new(World *world, const Members *members_only, uint32_t count);
+
+/* leaves.c: returns for each node whether it has TRAIT_LEAF; NULL if none has.  Free the result. */
+bool *leaves_new(const World *world);

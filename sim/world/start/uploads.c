@@ -14,10 +14,14 @@ double *uploads_new(World *world, const Members *members_only, uint32_t count)
         return NULL;
 
     double *uploads = g_new(double, count);
+    g_autofree bool *is_leaf = leaves_new(world);
     bool limited = false;
     for (uint32_t i = 0; i < count; i++) {
-        uploads[i] = access_upload(world, members_only && members_only->members ? members_only->members[i] : i);
+        NodeId node = members_only && members_only->members ? members_only->members[i] : i;
+        uploads[i] = access_upload(world, node);
         limited |= isfinite(uploads[i]);
+        if (is_leaf && is_leaf[node])
+            uploads[i] = 0;
     }
 
     if (!limited)

@@ -51,7 +51,7 @@ def compare(new, old, what):
     check(len(new) > 30 and not wrong, what, wrong)
 
 
-for pair in ["p1", *["p2"] * HAS_PYTHON, "p8", "all"]:
+for pair in ["p1", *["p2"] * HAS_PYTHON, "p4", "p8", "all"]:
     old = metrics(f"{pair}-today.ini", *["--plugin", "p2_today.py"] * (pair == "p2"))
     plugin = ["--plugin", "p2_new.py"] * (pair == "p2")
     compare(metrics(f"{pair}-new.ini", *plugin), old, f"{pair} with CSV")

@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/nodes/leaves.h"
+
+#include "scenario/effect/effects.h"
+#include "scenario/node_names.h"
+#include "scenario/nodes/make.h"
+#include "scenario/nodes/places.h"
+#include "scenario/sets/sets.h"
+#include "workload/publish.h"
+
+enum { MAX_CHECKED_NODES = 1 << 20 }; /* the check must stay quick at every sweep point */
+
+bool scenario_has_leaves(const Scenario *scenario)
+{
+    const Part *part;
+    for (guint i = 0; (part = scenario_protocol_part(scenario, i)); i++)
+        if (part->config && part_has_trait(scenario, part, TRAIT_LEAF))
+            return true;
+    return false;
+}
+
+bool *scenario_leaves(const Scenario *scenario, const uint64_t *sets_of, uint32_t nodes)
+{
+    g_autoptr(GArray) profiles = g_array_new(FALSE, FALSE, sizeof(bool));
+    for (const Part *part; (part = scenario_protocol_part(scenario, profiles->len));) {
+        bool is_leaf = part_has_trait(scenario, part, TRAIT_LEAF);
+        g_array_append_val(profiles, is_leaf);
+    }
+
+    g_autofree bool *is_leaf = g_new(bool, nodes);
+    bool any = false;
+    for (NodeId v = 0; v < nodes; v++) {
+        is_leaf[v] = g_array_index(profiles, bool, scenario->sets ? profile_index(scenario->sets, sets_of[v]) : 0);
+        any |= is_leaf[v];
+    }
+    return any ? g_steal_pointer(&is_leaf) : NULL;
+}
+
+void note_unequal_leaves(Plan *plan)
+{
+    Scenario *const *with = plan->scenarios;
+    while (*with && !((*with)->sets && scenario_has_leaves(*with)))
+        with++;
+
+    for (Scenario *const *other = plan->scenarios; *with && *other; other++) {
+        const Part *protocol = &(*other)->protocol;
+        if (protocol->variant == (*with)->protocol.variant || scenario_has_leaves(*other) ||
+            part_has_trait(*other, protocol, TRAIT_SOURCE_SENDS_ALL))
+            continue;
+
+        g_ptr_array_add(plan->notes, g_strdup_printf("the leaves of '%s' do forward with '%s'; to prevent this, give "
+                                                     "them a failure with kind = mute in that variant",
+                                                     (*with)->protocol.variant->name, protocol->variant->name));
+        return;
+    }
+}
+
+/* ---- the check before a run ---- */
+
+/* Returns the members of a set; NULL if only a run can tell.  Free them. */
+static NodeId *fixed_members(const Scenario *scenario, const NodeSet *set, uint32_t *count)
+{
+    if (set->members.kind == NODES_LISTED || set->members.kind == NODES_ALL)
+        return nodes_resolve(&set->members, scenario->nodes, NULL, 0, NULL, count);
+    if (!set->places)
+        return NULL;
+
+    GArray *nodes =
+        nodes_at_places(scenario, (const char *const *)set->places, set->names_sites ? SITES_TOO : SITES_IGNORED);
+    if (!nodes)
+        return NULL;
+    *count = nodes->len;
+    return (NodeId *)(void *)g_array_free(nodes, FALSE);
+}
+
+/* Returns NULL if there is no leaf, or if only a run can tell. */
+static bool *fixed_leaves(const Scenario *scenario)
+{
+    g_autofree uint64_t *sets_of = g_new0(uint64_t, scenario->nodes);
+    for (uint32_t s = 0; scenario->sets && s < scenario->sets->count; s++) {
+        uint32_t count;
+        g_autofree NodeId *members = fixed_members(scenario, &scenario->sets->list[s], &count);
+        if (!members)
+            return NULL;
+        for (uint32_t i = 0; i < count; i++)
+            sets_of[members[i]] |= UINT64_C(1) << s;
+    }
+    return scenario_leaves(scenario, sets_of, scenario->nodes);
+}
+
+/* True if overlay_new() gives the overlay of every run; for one that is built by upload, at least its root. */
+static bool overlay_is_fixed(const Scenario *scenario)
+{
+    const Group *group = scenario->groups->len ? scenario->groups->pdata[0] : NULL;
+    if (scenario->mesh.variant || scenario->overlay_settings.by_site ||
+        (group && group->overlay == GROUP_MEMBERS_ONLY) ||
+        scenario->overlay_settings.disconnected == DISCONNECTED_LARGEST)
+        return false;
+    return scenario_overlay(scenario)->build_by_upload ||
+           part_has_trait(scenario, &scenario->overlay, TRAIT_NOT_RANDOM);
+}
+
+/* Returns the first source of the first workload that lists its sources; NULL if there is none. */
+static const NodeId *first_source(const Scenario *scenario)
+{
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *part = scenario->workloads->pdata[i];
+        PublishSchedule schedule;
+        if (publish_schedule(part->variant, part->config, &schedule) && schedule.sources->kind == NODES_LISTED)
+            return &schedule.sources->ranges->first;
+    }
+    return NULL;
+}
+
+static void refuse_leaves(const Making *making, const char *cause)
+{
+    const NodeSets *sets = making->scenario->sets;
+    for (uint32_t s = 0; sets && s < sets->count; s++) {
+        const Keys *keys = making_keys(making, "nodes", sets->list[s].name);
+        if (g_strcmp0(keys_value(keys, "protocol.relay"), "no") == 0) {
+            keys_fault(keys, "protocol.relay", "%s", cause);
+            return;
+        }
+    }
+    keys_fault(making_keys(making, "protocol", NULL), "relay", "%s", cause);
+}
+
+void fits_leaves(const Making *making)
+{
+    const Scenario *scenario = making->scenario;
+    const Protocol *protocol = (const Protocol *)scenario->protocol.variant;
+    if (faults_count(making->faults) || scenario->nodes > MAX_CHECKED_NODES || !scenario_has_leaves(scenario) ||
+        !protocol->prepare || !overlay_is_fixed(scenario))
+        return;
+
+    g_autofree bool *is_leaf = fixed_leaves(scenario);
+    OverlayScope shape = { .nodes = scenario->nodes, .seed = 1 };
+    g_autoptr(Topology) overlay =
+        is_leaf ? overlay_new(scenario_overlay(scenario), scenario->overlay.config, &shape, NULL) : NULL;
+    if (!overlay)
+        return;
+
+    const NodeId *source = first_source(scenario);
+    ProtocolScope scope = { .overlay = overlay,
+                            .sources = source,
+                            .source_count = source != NULL,
+                            .is_leaf = is_leaf,
+                            .names = scenario_names(scenario) };
+    g_autofree void *shared = g_malloc0(protocol->shared_size);
+    g_autoptr(GError) error = NULL;
+    if (!protocol->prepare(scenario->protocol.config, &scope, shared, &error))
+        refuse_leaves(making, error->message);
+    if (protocol->release)
+        protocol->release(shared);
+}

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The nodes whose protocol has TRAIT_LEAF. */
+#pragma once
+#include "scenario/plan.h"
+
+/* True if some node can be a leaf. */
+bool scenario_has_leaves(const Scenario *scenario);
+
+/* Returns for each node whether it is a leaf; NULL if none is.  Free it.  `sets_of` has one bit per node set. */
+bool *scenario_leaves(const Scenario *scenario, const uint64_t *sets_of, uint32_t nodes);
+
+/* Adds a note if one protocol has leaves, and is compared with another in which these nodes forward. */
+void note_unequal_leaves(Plan *plan);

@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Nodes with relay = no send no payload, and repair still finds parents."""
+import random
+import shutil
+
+from lab import HERE, SLOW, check, end, equal, run, says, write
+
+CASE = shutil.copy(f"{HERE}/cases/viewers-become-relays.ini", ".")
+LEAVES = "--set=nodes.viewers.protocol.relay=no"
+
+
+def metrics(*words):
+    return dict(run(*words, "--set=scenario.replications=1")("SELECT name, value FROM metric"))
+
+
+check(metrics(CASE)["payload_messages[nodes.viewers]"] > 0, "max-degree = 0 is no limit")
+equal(metrics(CASE, LEAVES)["payload_messages[nodes.viewers]"], 0, "viewers do not become relays")
+says(0, "all relays in the tree had max-degree children", "a note if one finds no room", "run", CASE, LEAVES, "--format=none")
+says(2, "node 2 has relay = no, but the overlay makes it the parent of node 5", "an inner node", "check", CASE, LEAVES,
+     "--set=nodes.viewers.members=2..6")
+says(2, "node 0 has relay = no, but is the root", "the root", "check", CASE, "--set=protocol.relay=no")
+RING = CASE, LEAVES, "--set=overlay.kind=ring", "--set=failure.edge.at=35 s"
+for spanning in "hops", "latency", "random":
+    found = metrics(*RING, "--set=nodes.viewers.members=1..1", f"--set=protocol.spanning={spanning}")
+    equal((found["delivery_ratio"], found["hops_max"]), (1, 5), f"a ring of 7 is spanned around node 1, by {spanning}")
+says(2, "node 1 has relay = no, but the overlay makes it the parent of node 2", "leaves that cut a mesh", "check", *RING,
+     "--set=nodes.viewers.members=1, 3")
+found = metrics(CASE, LEAVES, "--set=workload.news.source=6", "--set=failure.edge.at=35 s")
+equal((found["delivery_ratio"], found["payload_messages[nodes.viewers]"]), (1, 30), "a leaf sends its own publications")
+
+
+def random_scenario(draw):
+    """The relays have room for all nodes.  Churn ends at 20 s, and the workload `late` begins at 50 s."""
+    nodes = draw.randint(12, 40)
+    relays = nodes // 3 + 1
+    overlay = draw.choice(["kary-tree\narity = 3", "upload-tree", "upload-tree\nby-site = yes", "complete"])
+    others = list(range(1, nodes))
+    if "kary" not in overlay:
+        draw.shuffle(others)
+    write("nodes.csv", "host,zone,role\nh0,0,edge\n" + "".join(
+        f"h{v},{v % 3},{'edge' if v < relays else 'viewer'}\n" for v in others))
+
+    keys = {"repair": "grandparent root backup", "max-degree": "0 4 6 upload", "recover": "yes no", "new-root": "yes no",
+            "join": "given given latency", "over": "datagram connection", "via-root": "yes no"}
+    protocol = "\n".join(f"{key} = {draw.choice(values.split())}" for key, values in keys.items())
+    return f"""[scenario]
+seed = {draw.randrange(10**6)}
+defaults = {draw.choice("12")}
+[network]
+latency = uniform(5 ms, 150 ms)
+upload = 600 kbit/s
+sites = column(zone)
+[overlay]
+kind = {overlay}
+node-table = nodes.csv
+[protocol]
+kind = tree
+{protocol}
+[nodes viewers]
+members = where(role = viewer)
+protocol.relay = no
+[workload early]
+kind = publish
+source = {draw.choice(["h0", "h1", "h0, h2"])}
+interval = 100 ms
+duration = 20 s
+[workload late]
+kind = publish
+start = 50 s
+publications = 2
+[failure churn]
+kind = churn
+session = exponential({draw.randint(5, 20)} s)
+downtime = uniform(1 s, 6 s)
+until = 20 s
+[failure loss]
+kind = loss
+loss = {draw.randint(1, 10)} %
+until = 20 s
+"""
+
+
+COUNT = 100 if SLOW else 20
+results = [metrics(write("random.ini", random_scenario(random.Random(seed)))) for seed in range(COUNT)]
+equal([seed for seed, found in enumerate(results) if found["payload_messages[nodes.viewers]"]], [],
+      f"no leaf sends payload in {COUNT} scenarios with churn")
+equal({seed: found["delivery_ratio[late]"] for seed, found in enumerate(results) if found["delivery_ratio[late]"] < 1}, {},
+      "after the churn, all nodes have a parent")
+end()
