@@ -84,6 +84,6 @@ COUNT = 100 if SLOW else 20
 results = [metrics(write("random.ini", random_scenario(random.Random(seed)))) for seed in range(COUNT)]
 equal([seed for seed, found in enumerate(results) if found["payload_messages[nodes.viewers]"]], [],
       f"no leaf sends payload in {COUNT} scenarios with churn")
-equal({seed: found["delivery_ratio[late]"] for seed, found in enumerate(results) if found["delivery_ratio[late]"] < 1}, {},
+equal({seed: found["delivery_ratio[workload.late]"] for seed, found in enumerate(results) if found["delivery_ratio[workload.late]"] < 1}, {},
       "after the churn, all nodes have a parent")
 end()

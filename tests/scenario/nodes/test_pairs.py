@@ -9,7 +9,8 @@ import shutil
 from lab import HERE, SLOW, banyan, check, end, equal, run, write
 
 shutil.copytree(f"{HERE}/pairs", ".", dirs_exist_ok=True)
-HAS_PYTHON = banyan("list", "protocols", "--plugin", "p2_new.py").returncode == 0
+BRIDGES = f"{HERE}/../../../scenarios/write/bridges.py"
+HAS_PYTHON = banyan("list", "protocols", "--plugin", BRIDGES).returncode == 0
 
 
 def graphml(titles, rows):
@@ -53,7 +54,7 @@ def compare(new, old, what):
 
 for pair in ["p1", *["p2"] * HAS_PYTHON, "p4", "p8", "all"]:
     old = metrics(f"{pair}-today.ini", *["--plugin", "p2_today.py"] * (pair == "p2"))
-    plugin = ["--plugin", "p2_new.py"] * (pair == "p2")
+    plugin = ["--plugin", BRIDGES] * (pair == "p2")
     compare(metrics(f"{pair}-new.ini", *plugin), old, f"{pair} with CSV")
     for ending in FORMATS:
         compare(metrics(converted(f"{pair}-new.ini", ending), *plugin), old, f"{pair} with {ending}")
