@@ -63,6 +63,30 @@ static void sizes_are_those_of_the_paper(void)
         g_assert_cmpstr(params_find(kind_of("hyparview")->variant.params, rows[i].name)->fallback, ==, rows[i].value);
 }
 
+/* Returns the mean size of the active views 20 s after the joins, and checks that none is empty. */
+static double view_after_joins(const char *keys)
+{
+    g_autofree char *text = g_strdup_printf("[scenario]\nduration = 30 s\n[network]\nlatency = 10 us\n"
+                                            "[overlay]\nkind = hyparview\nnodes = 500\njoin = uniform(0 s, 10 s)\n%s\n"
+                                            "[protocol]\nkind = flood\n",
+                                            keys);
+    g_autoptr(RunResult) result = run_text(text, 0);
+    uint64_t counts[16], sum = degrees(result, counts);
+
+    g_assert_cmpuint(counts[0], ==, 0);
+    return (double)sum / 500;
+}
+
+/* The first flood in Fig. 2b of the Plumtree paper has a redundancy of 2, which means 4 neighbors per node. */
+static void without_refill_slots_stay_free_until_a_shuffle(void)
+{
+    double waiting = view_after_joins("refill = no\nshuffle-period = 1000 h");
+
+    g_assert_cmpfloat_with_epsilon(waiting, 4, 0.25);
+    g_assert_cmpfloat(view_after_joins("shuffle-period = 1000 h"), >, waiting);
+    g_assert_cmpfloat(view_after_joins("refill = no\nshuffle-period = 1 s"), >=, 4.95);
+}
+
 static void active_views_are_full_and_symmetric(void)
 {
     g_autofree char *text = thousand("", "");
@@ -167,6 +191,7 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     ADD(sizes_are_those_of_the_paper);
+    ADD(without_refill_slots_stay_free_until_a_shuffle);
     ADD(active_views_are_full_and_symmetric);
     ADD(all_nodes_can_join_at_the_same_time);
     ADD(messages_detect_failed_neighbors_which_are_replaced);
