@@ -55,6 +55,21 @@ static void announcements_per_heartbeat_are_limited(void)
     }
 }
 
+/* Each node announces once, and one requests.  heartbeat-delay gives both runs the same implementation and phases. */
+static void late_announcements_cost_one_heartbeat(void)
+{
+    const char *const keys[] = { "heartbeat-delay = 1 s", "ihave-late = yes" };
+    double latency[2];
+
+    for (int late = 0; late < 2; late++) {
+        g_autoptr(RunResult) result = run("latency = 10 ms", "kind = complete\nnodes = 2", NO_MESH, keys[late], ONE);
+        g_assert_cmpfloat(metric_value(result, "control_messages"), ==, 3);
+        latency[late] = metric_value(result, "latency_mean_ms");
+    }
+
+    g_assert_cmpfloat_with_epsilon(latency[1] - latency[0], 1000, 1e-6);
+}
+
 /* An answer takes two heartbeats, so the node opposite the source asks both its neighbors. */
 static void idontwant_goes_to_those_that_were_asked(void)
 {
@@ -112,6 +127,7 @@ int main(int argc, char **argv)
     ADD(a_source_fills_up_to_d);
     ADD(forwarded_copies_expire);
     ADD(announcements_per_heartbeat_are_limited);
+    ADD(late_announcements_cost_one_heartbeat);
     ADD(idontwant_goes_to_those_that_were_asked);
     ADD(neighbors_below_the_threshold_get_no_gossip);
     ADD(gossip_from_below_the_threshold_is_ignored);

@@ -25,7 +25,7 @@ typedef struct {
     uint32_t d_out, d_score;
     int full_mesh_refuses; /* a value of Refusal */
     int bundle;            /* a value of Bundle */
-    bool prune_at_d_high, graft_at_once, publish_to_d, real_sizes, skip_senders, ihave_counts_control;
+    bool prune_at_d_high, graft_at_once, publish_to_d, real_sizes, skip_senders, ihave_counts_control, ihave_late;
     uint64_t max_size;
     Distribution subscribe, validation;
     uint32_t ihave_messages, ihave_ids, iwant_answers;

@@ -79,6 +79,8 @@ const Param gossipsub_params[] = {
       "maximum number of announcements (IHAVE) per heartbeat that a node accepts from one neighbor", NULL },
     { "ihave-counts-control", PARAM_BOOL, FIELD(ihave_counts_control), "no", 0, 0,
       "IWANT and IDONTWANT also count toward ihave-messages", NULL },
+    { "ihave-late", PARAM_BOOL, FIELD(ihave_late), "no", 0, 0,
+      "announcements (IHAVE) are sent one heartbeat late, as in go-libp2p-pubsub v0.2.7", NULL },
     { "ihave-ids", PARAM_COUNT, FIELD(ihave_ids), "unlimited", 1, 4e9,
       "maximum number of publications per heartbeat that a node requests from one neighbor, or lists in one IHAVE",
       NULL },
@@ -200,6 +202,7 @@ KEY_CONDITIONS(gossipsub_params,
     { "publish-to-d", "flood-publish = no" },
     { "skip-senders", "validation is set" },
     { "ihave-counts-control", "ihave-messages is set" },
+    { "ihave-late", "mcache-gossip is set" },
     { "idontwant-obey idontwant-size idontwant-heartbeats idontwant-publish idontwant-asked idontwant-take-back",
       "idontwant = yes" },
     { "idontwant-heartbeats idontwant-take-back", "idontwant-obey = yes" },
@@ -242,8 +245,8 @@ KEY_FACTS(gossipsub_params,
       "p3b-weight p3b-decay p4-weight p4-decay p6-weight p6-threshold p7-weight p7-decay p7-threshold iwant-followup "
       "forget-after",
       KEY_MAY_DIFFER, NULL },
-    { "heartbeat-delay skip-senders max-size bundle ihave-counts-control iwant-wait idontwant-obey", KEY_MAY_DIFFER,
-      NULL },
+    { "heartbeat-delay skip-senders max-size bundle ihave-counts-control ihave-late iwant-wait idontwant-obey",
+      KEY_MAY_DIFFER, NULL },
     { "sybils invalid-sources same-address", KEY_MAY_NOT_DIFFER, NULL })
 /* clang-format on */
 
@@ -330,7 +333,8 @@ static bool needs_deployed(const Config *c, bool connections)
     bool relay = (c->publish_to_d && !c->flood_publish) || c->validation.kind != LAW_ABSENT || c->idontwant;
     bool limits = c->ihave_messages != PARAM_NO_COUNT || c->ihave_ids != PARAM_NO_COUNT ||
                   c->iwant_answers != PARAM_NO_COUNT || c->forget_after >= 0;
-    bool messages = c->real_sizes || c->iwant_wait || c->max_size != UINT64_MAX || c->bundle == BUNDLE_ALL;
+    bool messages =
+        c->real_sizes || c->ihave_late || c->iwant_wait || c->max_size != UINT64_MAX || c->bundle == BUNDLE_ALL;
     bool queues = c->send_queue != PARAM_NO_COUNT || c->control_first != FIRST_IDONTWANT || c->publish_expiry > 0 ||
                   c->forward_expiry > 0;
     bool attackers = c->sybils.kind != NODES_ABSENT || c->invalid_sources.kind != NODES_ABSENT;
