@@ -70,7 +70,8 @@ const Protocol protocol_scribe = {
         .omits = "access control; measuring delays to choose which child a full node pushes down, and to which node; "
                  "sources that cache the root's address; root paths (loops are instead detected by the root's "
                  "timestamp in heartbeats and, with max-degree, by a probe)",
-        .note = "the nodes near the root get many children, and under churn these nodes change; mean uplink "
+        .note = "compared only with later measurements by others, not with the experiments of its own paper.  "
+                "The nodes near the root get many children, and under churn these nodes change; mean uplink "
                 "utilization then hides the overload of successive nodes, so set max-degree for a stream",
         .params = params, .config_size = sizeof(GroupConfig), .check = check,
     },

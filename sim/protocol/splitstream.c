@@ -54,7 +54,8 @@ const Protocol protocol_splitstream = {
         .source = "M. Castro et al., SOSP 2003",
         .omits = "the group of nodes that can accept more children (spare capacity group); nodes that use only some of "
                  "the trees; an immediate switch to a new root (the old root joins it at its next heartbeat)",
-        .note = "instead of using the spare capacity group, an orphan without a sibling that matches the stripe asks "
+        .note = "compared only with later measurements by others, not with the experiments of its own paper.  "
+                "Instead of using the spare capacity group, an orphan without a sibling that matches the stripe asks "
                 "any other sibling, and then its overlay neighbors; loops are detected by a probe instead of root "
                 "paths; a root keeps its last child; when the root changes, its whole tree rejoins.  FreePastry also "
                 "tries the other siblings last, but it searches the whole tree, can drop a root's last child, and "

@@ -310,6 +310,7 @@ const Overlay overlay_nice = {
         .summary = "a hierarchy of clusters of nearby nodes; the node at the center of a cluster is its leader",
         .source = "S. Banerjee et al., SIGCOMM 2002",
         .omits = "sending publications to a node while it joins",
+        .note = "compared only with later measurements by others, not with the experiments of its own paper",
         .params = params, .config_size = sizeof(NiceConfig), .check = check,
     },
     .live = &live, .degree = degree,
