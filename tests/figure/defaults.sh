@@ -15,7 +15,7 @@ flood=('[protocol]' 'kind = flood')
 draw split "${base[@]}" "${news[@]}" "${flood[@]}" '[overlay]' 'kind = complete' 'nodes = 10' '[failure f]' \
     'kind = partition' 'at = 3.5 s' 'until = 6.5 s' '[variant a]' '[variant b]' 'network.latency = 20 ms'
 equals "$(cells nodes-reached '$1 == "a"' 'int($3)')" "100 44 100" "the delivery ratio has the phases of the failure"
-has nodes-reached "and their names" before during after
+has nodes-reached "and their names" 'delivery '{before,during,after}' failure'
 readable
 
 draw sets "${base[@]}" "${news[@]}" "${flood[@]}" '[overlay]' 'kind = chain' 'nodes = 10' '[nodes home]' 'members = 7..9'

@@ -176,10 +176,11 @@ class Figure:
         middle = top + height - (float(row[1]) - 0.5) * step
         lines = [item[7].lstrip("\u200c") for item in self.layout
                  if item[0] == "text" and item[1] > self.labels["width"] - 1 and abs(item[2] - middle) < step / 2]
-        found = re.fullmatch(r"(\S+)(?: ± (\S+)| \((\S+) to (\S+)\))?( [*?])?", " ".join(lines))
+        found = re.fullmatch(r"(\S+)(?: ± (\S+)| \((\S+) to (\S+)\))?( sig\.)?", " ".join(lines))
         true = agrees(found[1], mean)
         if self.name.endswith("-difference"):
-            true &= bool(found[5]) == (float(row[3]) * float(row[4]) > 0)
+            excludes_zero = float(row[3]) * float(row[4]) > 0
+            true &= bool(found[5]) == excludes_zero or (excludes_zero and "exclude 0 by chance" in self.caption)
         if found[2]:
             half = STUDENT * statistics.stdev(values) / 2 if len(values) == 4 and not self.share else None
             half = half or (float(row[4]) - float(row[3])) / 2
@@ -350,8 +351,7 @@ class Figure:
                       "latency-over-time": self.check_latency_over_time, "latency-boxes": self.check_boxes,
                       "summary": self.check_summary}
             (self.check_phases if self.phases() else checks.get(self.name, self.check_means))()
-        left = [text for text in self.open if not text.startswith("? excludes 0, but may be chance")]
-        assert not left, f"nothing explains {left}"
+        assert not self.open, f"nothing explains {self.open}"
 
 
 def faults_of(text, work):

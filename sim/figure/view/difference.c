@@ -124,7 +124,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
         g_string_append_printf(rows.sheet->statistics,
                                " The test has Holm's correction for %u comparisons; the intervals do not.", tests);
     if (doubtful)
-        plot_sheet_remark(rows.sheet, FINDING_CHANCE_LEGEND);
+        plot_sheet_explain(rows.sheet, FINDING_CHANCE_LEGEND);
 
     double least = fmin(rows.extent.least, 0), most = fmax(rows.extent.most, 0);
     double room = most > least ? AXIS_MARGIN * (most - least) : 1;
