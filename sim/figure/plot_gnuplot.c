@@ -143,16 +143,9 @@ static bool run(const PlotSheet *sheet, const char *directory, const char *image
     return true;
 }
 
-/* Returns the text of an image as it is published; NULL if it needs no change.  Free it. */
-static char *finished_text(const char *image, const char *text)
+/* Returns the LaTeX code of `image`, changed so that it finds its graphic from any directory.  Free it. */
+static char *relocatable_tex(const char *image, const char *text)
 {
-    /* Browsers show the titles of an SVG as tooltips, and gnuplot fills them with its commands. */
-    if (g_str_has_suffix(image, ".svg")) {
-        g_autoptr(GRegex) titles = g_regex_new("<title>.*</title>$", G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
-        return g_regex_replace_literal(titles, text, -1, 0, "", 0, NULL);
-    }
-    if (!g_str_has_suffix(image, ".tex")) return NULL;
-
     g_autofree char *graphic = g_strdup_printf("{./%.*s}", (int)(strlen(image) - strlen(".tex")), image);
     g_autofree char *beside = g_strconcat("{\\banyandir ", graphic + strlen("{./"), NULL);
     GString *tex = g_string_new(text);
@@ -170,7 +163,7 @@ static bool publish(const char *from, const char *image, Target to, const char *
     if (!g_file_get_contents(path, &bytes, &length, &why))
         return error_set(error, SIM_ERROR_MACHINE, "gnuplot drew nothing: %s", why->message);
 
-    g_autofree char *text = finished_text(image, bytes);
+    g_autofree char *text = g_str_has_suffix(image, ".tex") ? relocatable_tex(image, bytes) : NULL;
     return save(to, name, OUTPUT_DRAWING, text ? text : bytes, text ? -1 : (gssize)length, error);
 }
 
