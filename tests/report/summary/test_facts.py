@@ -1,0 +1,110 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The failure table, costs, notes and messaging tables, on scenarios whose results can be derived by hand."""
+import json
+import re
+import shutil
+from pathlib import Path
+
+from lab import HERE, banyan, check, end, equal, query, text, write
+
+ROOT = Path(HERE).parents[2]
+
+
+def screen(scenario, *options):
+    done = banyan("run", scenario, "-o", "out", "--fresh", "-j", 1, *options)
+    return done.stdout + done.stderr
+
+
+def case(name, *options):
+    return screen(f"{HERE}/cases/{name}.ini", "--replications", 2, *options)
+
+
+def has(output, pattern, what):
+    check(re.search(pattern, " ".join(output.split())), what, output)
+
+
+def failure_tables():
+    """Most cases have a ternary tree of 40 nodes with 10 ms per hop, in which node 1 has 12 descendants."""
+    repair = r"[23],\d{3} [23],\d{3} [23],\d{3} "      # both gaps and the repair take a timeout of 2.5 to 3.5 s
+    for name, pattern, what in [
+        ("gap-favours-dead-tree", r"static 100.0 68.4 >2,000 >2,000 – recover 100.0 100.0 " + repair, "26 of 38"),
+        ("outage-erased-by-deadline", r"1 s 100.0 66.7 100.0 4,030 4,030 30 s 100.0 66.7 100.0 4,030 ", "26 of 39"),
+        ("outage-of-two-failures", r" 100.0 66.7 100.0 5,030 5,030 ", "the time between them does not count"),
+        ("outage-with-background-loss", rf"0 % 100.0 9\S+ {repair}0.5 % [\d.? ]+ {repair}", "the same repair"),
+        ("phase-since-drops-the-loss", r" 100.0 91.0 29,920 .* at most 29.6 s apart", "12 nodes miss 4 of 14"),
+        ("phases-short-failure", r"tree 100.0 38.9 100.0 2,040 ", "7 of 18"),
+        ("recovery-threshold", r"chain 100.0 99.5 >4,000 ", "one of 198 is cut off for good"),
+        ("restart-stretches-outage", rf"stays-down \S+ \S+ – ({repair})returns \S+ \S+ \S+ \1", "the same gap"),
+        ("phases-figure-differs", r"tree 100.0 38.9 100.0 2,040 ", "7 of 18"),
+    ]:
+        has(case(name), pattern, f"{name}: {what}")
+
+    if shutil.which("gnuplot"):
+        text("plot", "out")
+        lines = Path("out/plots/data/nodes-reached.tsv").read_text().splitlines()
+        equal([round(float(line.split("\t")[2]), 6) for line in lines if line.startswith("tree")],
+              [100, round(700 / 18, 6), 100], "the figure has the same phases")
+
+    has(case("recovery-threshold", "--metric", "outage_ms", "--metric", "recovery_ms"),
+        r"99 % \(m?s\).* outage_ms .*99 % \(m?s\).* recovery_ms", "the labels name the threshold")
+
+
+def costs():
+    """A tree sends one message to each child of a node that it reaches, and 1 - p of these children are up."""
+    shown = screen(ROOT / "scenarios/tree-vs-mesh.ini")
+    rows = re.findall(r"^(\d+) % +tree .* (\S+) +(\S+)$", shown, re.M)
+    errors = [abs(float(cost) * (1 - int(crashed) / 100) - 1) for crashed, *both in rows for cost in both]
+    check(len(errors) == 12 and max(errors) < 0.05, f"the demo's tree costs 1 / (1 - p), within {max(errors):.1%}", shown)
+    has(text("compare", "out"), "bytes per .* Costs are means", "compare has the bytes, and says that it uses means")
+    has(case("p99-is-mean-of-runs"), "Latencies are means over runs. Costs are pooled", "the table says what it averages")
+
+
+def notes():
+    """The centre of a star sends a stream of 0.8 Mbit/s to each leaf."""
+    equal(case("harmless-overload", "--replications", 1).count("note: overloaded: node 11 needs"), 1, "a harmless overload")
+    check(query("out")("SELECT text FROM remark")[0][0].endswith("has 2.56 Mbit/s."), "predicts nothing")
+
+    star = write("s.ini", "[scenario]\nreplications = 2\ndrain = 100 ms\n[network]\nlatency = 10 ms\n"
+                 "[overlay]\nkind = star\nnodes = 3\n[protocol]\nkind = flood\n[workload w]\nkind = publish\n"
+                 "size = 10 kB\ninterval = 100 ms\npublications = 50\n[variant small]\noverlay.nodes = 2\n"
+                 "[variant drops]\nnetwork.queue = 30 kB\n[variant large]\noverlay.nodes = 6\n"
+                 "[sweep]\nnetwork.upload = 1 Mbit/s, 2 Mbit/s\n")
+    equal(re.findall("^(?:note|warning): .*", screen(star), re.M),
+          ["warning: drops (2 of 4 runs), large: overloaded: with large, upload = 1 Mbit/s, node 0 needs 4 Mbit/s, "
+           "but its uplink has 1 Mbit/s."], "overload, overflow and the early end are one cause")
+    equal(banyan("run", star, "-o", "out", "--strict").returncode, 2, "which still fails --strict")
+
+
+def warnings_in_json():
+    tree = ("[network]\nlatency = 1 ms\n[overlay]\nkind = kary-tree\narity = 3\nnodes = 400\n[protocol]\nkind = tree\n"
+            "[workload w]\nkind = publish\n")
+    for more in ("[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = 99.9999 %\n",
+                 "[failure f]\nkind = crash\nnodes = 40..399\ncount = 1\n"):
+        done = banyan("run", write("s.ini", tree + more), "-o", "out", "--fresh", "--strict", "--format", "json")
+        check(done.returncode == 2 and "too few" in str(json.loads(done.stdout)["warnings"]),
+              "too few runs fail --strict, and are a warning in JSON", done.stderr)
+
+
+def messaging():
+    has(case("all-dropped-not-shown"), "sent received dropped 10 0 10 .*no matching queue.* work 0 ", "all are dropped")
+
+    note = "prefetch has no effect.*mode = push.*ack = manual"
+    push, manual = "--set=consumer.sink.mode=push", "--set=consumer.sink.ack=manual"
+    shown = case("prefetch-without-effect", "--strict")
+    has(shown, r"received \(s\) .* 1,000 1,000 51\.\d 0 ", "1,000 requests of 51 ms give the last receipt")
+    has(shown, "note: .*" + note, "prefetch does not limit get")
+    has(case("prefetch-without-effect", push), note, "nor push without acknowledgements")
+    check("no effect" not in case("prefetch-without-effect", push, manual), "the advice removes the note")
+
+    scenario = Path(HERE, "cases/messaging-as-workload.ini").read_text()
+    for kind, section in ("rpc", "rpc-client"), ("queue", "queue"), ("zeromq", "zmq"):
+        error = banyan("check", write("s.ini", scenario.replace("rpc", kind))).stderr
+        check(f"[{section} NAME]" in error and "[protocol]" not in error, f"kind = {kind} names its sections", error)
+
+
+failure_tables()
+costs()
+notes()
+warnings_in_json()
+messaging()
+end()
