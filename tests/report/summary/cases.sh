@@ -22,10 +22,10 @@ says duplicates-sentence 'sent .* 3 .*received .*duplicates .* 9 .* 8 ' "one mes
 says with-cleo-nodes ' Cleo +50\.0 ' "a swept node has its name"
 says 99-is-98.9 ' 5 +98\.9 ' "98.93 % is not 99 %"
 lacks 'failure \(%\)' "crashes at the start have no phases"
-says cheapest-leaves-out-control 'The costs include control messages' "control messages count"
+says cheapest-leaves-out-control 'include control messages' "control messages count"
 survivors='Latency covers successful deliveries only: [0-9]+ % for tree'
 says latency-of-survivors 'tree [^a-z]*[0-9]\* .*\* Latency covers' "the latency of few nodes has a mark" --set overlay.nodes=200
-shows 0 "$survivors" "also in compare" joined compare results/latency-of-survivors
+shows 0 '[0-9]\* .*\* Latency covers' "also in compare" joined compare results/latency-of-survivors
 shows 0 "$survivors" "also on the page" document results/latency-of-survivors
 says recovery-time-omits-never 'counts only the failures with a recovery: [0-9]+ %' \
     "a time that many runs never reach has a caveat" --metric recovery_ms

@@ -77,7 +77,7 @@ says routers '' "1.6 % of the runs lose an eighth, or 0.2 points on average" --p
 lacks 'oo few' "which is too little for a mark"
 stored routers delivery_ratio 'mean == 1' "although these runs include no such loss"
 write '[overlay]' 'kind = chain' 'nodes = 40' '[protocol]' 'kind = tree' '[failure f]' 'kind = crash' 'nodes = 30'
-shows 0 'crash of 1 node' "a crash of a given node" joined run s.ini --fresh
+shows 0 'crash of node 30' "a crash of a given node" joined run s.ini --fresh
 lacks 'oo few' "is no chance"
 
 # ---- differences ----

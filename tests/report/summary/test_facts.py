@@ -54,7 +54,8 @@ def costs():
     shown = screen(ROOT / "scenarios/tree-vs-mesh.ini")
     rows = re.findall(r"^(\d+) % +tree .* (\S+) +(\S+)$", shown, re.M)
     errors = [abs(float(cost) * (1 - int(crashed) / 100) - 1) for crashed, *both in rows for cost in both]
-    check(len(errors) == 12 and max(errors) < 0.05, f"the demo's tree costs 1 / (1 - p), within {max(errors):.1%}", shown)
+    check(len(errors) == 12 and max(errors) < 0.05, f"the demo's tree costs 1 / (1 - p), within {max(errors, default=1):.1%}",
+          shown)
     has(text("compare", "out"), "bytes per .* Costs are means", "compare has the bytes, and says that it uses means")
     has(case("p99-is-mean-of-runs"), "Latencies are means over runs. Costs are pooled", "the table says what it averages")
 
@@ -76,10 +77,10 @@ def notes():
 
 
 def warnings_in_json():
-    tree = ("[network]\nlatency = 1 ms\n[overlay]\nkind = kary-tree\narity = 3\nnodes = 400\n[protocol]\nkind = tree\n"
+    tree = ("[network]\nlatency = 1 ms\n[overlay]\nkind = kary-tree\narity = 3\nnodes = 2000\n[protocol]\nkind = tree\n"
             "[workload w]\nkind = publish\n")
     for more in ("[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = 99.9999 %\n",
-                 "[failure f]\nkind = crash\nnodes = 40..399\ncount = 1\n"):
+                 "[failure f]\nkind = crash\ncount = 1\nspare = source\n"):
         done = banyan("run", write("s.ini", tree + more), "-o", "out", "--fresh", "--strict", "--format", "json")
         check(done.returncode == 2 and "too few" in str(json.loads(done.stdout)["warnings"]),
               "too few runs fail --strict, and are a warning in JSON", done.stderr)

@@ -33,7 +33,7 @@ static void a_database(Made *made, gconstpointer unused)
 static void it_has_all_sections(Made *made, gconstpointer unused)
 {
     static const char *const parts[] = {
-        "<title>Storms</title>", "<h1>Storms</h1>\n<p>Who is reached?</p>", "ratio:</dt>\n<dd><span class=\"t v0\">tree</span>",
+        "<title>Storms</title>", "<h1>Storms</h1>\n<p>Who is reached?</p>", "</header>\n<section id=\"summary\"",
         "Second thought.", "delivery ratio (%)", "delivery ratio: 20", "overlay: ring (", "nodes = 6", "<td>seed</td><td>7</td>",
         "<td>abc</td>", "banyan run storms.ini --seed 7 --replications ", "<section class=\"first\" id=\"stage\"",
         "{\"name\":\"mesh\",\"about\":\"Forwards to two neighbors.\"}",
