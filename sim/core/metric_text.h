@@ -9,16 +9,16 @@
 #include "core/facts.h"
 
 typedef enum {
-    METRIC_FILE_NAME,    /* the name of its figure files, if that is not its label; released names never change */
-    METRIC_PER,          /* it is a mean per this thing, so it shares no axis with a total of the same unit */
-    METRIC_ALIAS_OF,     /* it has the same value as this metric */
-    METRIC_HEADING,      /* its column heading in the summary, if its label is too long for that */
-    METRIC_SUMMARY,      /* the summary shows it in this group of columns, one of the SUMMARY_ names below */
-    METRIC_ENDED_SHARE,  /* it is the length of a period; this metric is the share of the periods that ended */
-    METRIC_PEAK_LOAD_OF, /* it is the maximum utilization of this resource */
+    METRIC_FILE_NAME,       /* the name of its figure files, if that is not its label; released names never change */
+    METRIC_PER,             /* it is a mean per this thing, so it shares no axis with a total of the same unit */
+    METRIC_ALIAS_OF,        /* it has the same value as this metric */
+    METRIC_HEADING,         /* its column heading in the summary, if its label is too long for that */
+    METRIC_SUMMARY,         /* the summary shows it in this group of columns, one of the SUMMARY_ names below */
+    METRIC_ENDED_SHARE,     /* it is the length of a period; this metric is the share of the periods that ended */
+    METRIC_PEAK_LOAD_OF,    /* it is the maximum utilization of this resource */
     METRIC_COUNTS_OVERLOAD, /* it counts these things, and one of them makes a run overloaded */
-    METRIC_POOLED,       /* it is a cost per this thing, which tables and figures pool over the runs */
-    METRIC_OPEN_SHARE,   /* it is the length of a period; this metric is 1 if the period did not end */
+    METRIC_POOLED,          /* it is a cost per this thing, which tables and figures pool over the runs */
+    METRIC_OPEN_SHARE,      /* it is the length of a period; this metric is 1 if the period did not end */
 } MetricTextKind;
 
 /* A higher utilization leaves a backlog of half the stream, which flow control does not explain.  It counts as overload

@@ -342,7 +342,9 @@ Summary *summary_new(const Samples *samples)
 
     g_autoptr(GHashTable) shown = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GArray) partial = g_array_new(FALSE, FALSE, sizeof(guint));
-    Builder builder = { summary, samples, timelines, shown, g_ptr_array_new_with_free_func(column_free), 0, 0, partial };
+    Builder builder = {
+        summary, samples, timelines, shown, g_ptr_array_new_with_free_func(column_free), 0, 0, partial
+    };
     if (has_value(samples, "delivery_ratio"))
         add_multicast_tables(&builder);
     else if (samples->metrics->len)

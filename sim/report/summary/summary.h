@@ -50,11 +50,11 @@ typedef struct {
 
 typedef struct {
     const Samples *samples;
-    char *runs;          /* such as "10 runs per row" */
-    char *setup;         /* nodes, publications and failures */
-    GArray *rows;        /* the SummaryRow of all tables; of a large sweep, only some */
-    GPtrArray *tables;   /* SummaryTable * */
-    GPtrArray *notices;  /* ResultNotice *: the warnings and notes that no mark replaces */
+    char *runs;         /* such as "10 runs per row" */
+    char *setup;        /* nodes, publications and failures */
+    GArray *rows;       /* the SummaryRow of all tables; of a large sweep, only some */
+    GPtrArray *tables;  /* SummaryTable * */
+    GPtrArray *notices; /* ResultNotice *: the warnings and notes that no mark replaces */
 } Summary;
 
 enum { SUMMARY_MAIN_METRICS = 5 };

@@ -293,7 +293,7 @@ static void write_expectations(GString *out, const Samples *samples, const GArra
 
     g_autofree char *names = table_clean(failed->str);
     g_autofree char *text = g_strdup_printf("Expectations met: %u of %u%s.%s", met, verdicts->len, names,
- has_mean_cost ? " They use mean costs, not pooled ones." : "");
+                                            has_mean_cost ? " They use mean costs, not pooled ones." : "");
     layout_paragraph(out, text, WIDTH);
 }
 

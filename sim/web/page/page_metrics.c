@@ -48,7 +48,8 @@ static GArray *means_of(const View *view, guint metric)
     GArray *means = g_array_new(FALSE, FALSE, sizeof(Estimate));
     for (guint i = 0; i < view->variants->len; i++)
         for (guint p = 0; p < samples->points->len; p++) {
-            Estimate mean = samples_reported(samples, g_array_index(view->variants, guint, i), p, samples_metric(samples, metric));
+            Estimate mean =
+                samples_reported(samples, g_array_index(view->variants, guint, i), p, samples_metric(samples, metric));
             if (view->shown[p] && mean.count)
                 g_array_append_val(means, mean);
         }

@@ -54,14 +54,13 @@ static void the_overloaded_node_is_named(void)
         const char *text, *note;
         double overloaded, overflowing;
     } cases[] = {
-        { TREE("", "") NODE_2("network.upload = 4 Mbit/s"),
-          "node 2 needs 6 Mbit/s, but its uplink has 4 Mbit/s.\n",
-          1, 0 },
+        { TREE("", "") NODE_2("network.upload = 4 Mbit/s"), "node 2 needs 6 Mbit/s, but its uplink has 4 Mbit/s.\n", 1,
+          0 },
         { TREE("", "") NODE_2("network.upload = 4 Mbit/s") "[scenario]\ndeadline = 200 ms\n", "node 2 needs", 1, 0 },
-        { TREE("", "") NODE_2("network.download = 1 Mbit/s"),
-          "node 2 needs 2 Mbit/s, but its downlink has 1 Mbit/s.", 1, 0 },
-        { TREE("", OVER) NODE_2("network.upload = 4 Mbit/s"),
-          "node 2 needs 6.35 Mbit/s, but its uplink has 4 Mbit/s.", 1, 0 },
+        { TREE("", "") NODE_2("network.download = 1 Mbit/s"), "node 2 needs 2 Mbit/s, but its downlink has 1 Mbit/s.",
+          1, 0 },
+        { TREE("", OVER) NODE_2("network.upload = 4 Mbit/s"), "node 2 needs 6.35 Mbit/s, but its uplink has 4 Mbit/s.",
+          1, 0 },
         { TREE("", "") NODE_2("network.processing = 100 ms"),
           "node 2 must process 20 messages/s, but its capacity is 10 messages/s.", 1, 0 },
         { TREE("", "") NODE_2("network.send-processing = 25 ms"),
