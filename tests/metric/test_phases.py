@@ -107,7 +107,7 @@ def random_scenario(seed):
     tree, mesh = "kary-tree;arity = 3", "random-regular;degree = 4"
     overlay, protocol = rng.choice([(tree, "tree"), (tree, f"tree;{REPAIR}"), (tree, f"tree;{REPAIR};recover = yes"),
                                     (mesh, "flood"), (mesh, "mesh-pull"), (mesh, "plumtree")])
-    lines = (f"seed = {seed};replications = 2;{rng.choice(['', '', 'warmup = 2 s', 'deadline = 90 ms'])};"
+    lines = (f"seed = {seed};replications = 2;{rng.choice(['', 'settle = 3 s', 'warmup = 2 s', 'deadline = 90 ms'])};"
              f"[record];deliveries = yes;[network];latency = uniform(10 ms, 50 ms);loss = {rng.choice([0, 2])} %;"
              f"[overlay];nodes = 20;kind = {overlay};[protocol];kind = {protocol}")
 

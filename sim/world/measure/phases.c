@@ -32,7 +32,7 @@ static SimTime upper_limit(const Distribution *law)
 }
 
 /* The latest time that a key of a failure allows; `otherwise` if it has no such key. */
-static SimTime latest_time(const World *world, const Part *failure, const char *key, SimTime otherwise)
+static SimTime latest_time(const Part *failure, const char *key, SimTime otherwise)
 {
     const Param *param = params_find(failure->variant->params, key);
     if (param && param->type == PARAM_DURATION)
@@ -79,9 +79,9 @@ static GHashTable *changes_by_section(const World *world)
 /* `changes` is NULL if the section has made none. */
 static FailureWindow window_of(const World *world, const Part *failure, const SectionChanges *changes)
 {
-    SimTime until = latest_time(world, failure, "until", SIM_NEVER);
+    SimTime until = latest_time(failure, "until", SIM_NEVER);
     if (part_has_trait(world->scenario, failure, TRAIT_KEEPS_STRIKING))
-        return (FailureWindow){ latest_time(world, failure, "at", 0), until };
+        return (FailureWindow){ latest_time(failure, "at", 0), until };
     if (!changes || !changes->failures)
         return (FailureWindow){ SIM_NEVER, SIM_NEVER };
 
@@ -103,7 +103,7 @@ static GArray *windows_new(const World *world, SimTime first_publication)
     g_autoptr(GHashTable) changes = NULL;
     for (guint i = 0; i < world->scenario->failures->len; i++) {
         const Part *failure = world->scenario->failures->pdata[i];
-        if (latest_time(world, failure, "at", 0) <= first_publication)
+        if (latest_time(failure, "at", 0) <= first_publication)
             continue;
 
         if (!changes)
