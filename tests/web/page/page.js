@@ -190,7 +190,7 @@ async function saves() {
         HTMLAnchorElement.prototype.click = async function () {
             if (names.push(this.download) === 3) done(await Promise.all(blobs.map(async (b, i) => names[i] + " " + (await b.text()).slice(0, 400))));
         };
-        for (const button of document.querySelector("#figures figure").querySelectorAll("button")) button.click();` });
+        for (const button of document.querySelector("#summary figure").querySelectorAll("button")) button.click();` });
     const kinds = [/^summary\.svg <svg[^>]* xmlns=/, /^summary\.png .PNG/, /^summary\.tsv name\tplace\tmean[^]*\ntree\t0\t100\t/];
     result(kinds.every((kind) => files.some((file) => kind.test(file))), "a figure can be saved as SVG, as PNG, and as data", files.join("\n"));
 }
