@@ -63,8 +63,19 @@ def runs_without_a_value():
     check(" 100.0 33.3+ " in shown, "and so is the delivery ratio of a phase", shown)
 
 
+def results_without_phases():
+    """As releases before 0.7.0 stored them.  The gap lasts from the publication at 6.5 s to the last, at 9.5 s."""
+    run(write("s.ini", CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"))
+    for metric in "delivery_ratio_before", "delivery_ratio_during", "delivery_gap_open", "publication_interval_max_ms":
+        store(metric, default=[None] * 3)
+
+    shown = summary()
+    check(re.search(r"\(ms\) 3,000 3,000 .* not recorded", shown), "earlier results keep their stored gap", shown)
+
+
 correction_for_all_comparisons()
 overload_is_judged_per_run()
 unit_of_an_interval()
 runs_without_a_value()
+results_without_phases()
 end()

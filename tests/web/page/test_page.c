@@ -65,7 +65,7 @@ static void other_formats_have_the_same_parts(Made *made, gconstpointer unused)
     g_assert_nonnull(strstr(markdown, "![summary.svg](plots/summary.svg)"));
     g_assert_nonnull(strstr(markdown, "    banyan run storms.ini --seed 7 --replications "));
     g_assert_nonnull(strstr(tex, "\\section{Storms}\n\nWho is reached?\n\n\\subsection{Summary}\n\n"));
-    g_assert_nonnull(strstr(tex, "\\includegraphics{plots/summary.pdf}}\n\\caption{Delivery ratio"));
+    g_assert_nonnull(strstr(tex, "\\includegraphics{\\banyandir plots/summary.pdf}}\n\\caption{Delivery ratio"));
 }
 
 static void texts_are_escaped(void)
