@@ -377,7 +377,10 @@ static void build_scenario(VariationBuilder *builder, const Proposal *proposal)
     const Key *key = &proposal->key;
     Variation *variation = proposal->variation;
     VariedScenario *varied = &variation->of[key->variant];
-    if (gives_other_variant(builder, proposal))
+
+    /* A default that the second set replaces is always tried, so that the answer names it. */
+    bool is_poor_default = variation->ideal && !varied->written && key_default(key->param);
+    if (!is_poor_default && gives_other_variant(builder, proposal))
         return;
 
     g_autofree char *problem = NULL;

@@ -91,8 +91,12 @@ for written in "scenario.drain = 10 s", "scenario.defaults = 1":
 
 # Analysis commands
 SMALL = "overlay.nodes = 13; scenario.replications = 3"
-answer = ask("sensitivity", scenario(TREE, CHURN, SMALL, RELEASED), "-o", "first")
-check({"scenario.settle", "protocol.max-degree"} <= set(answer["tried"]), "sensitivity tries both", answer["tried"])
+answer = ask("sensitivity", scenario(TREE, CHURN, SMALL, RELEASED,
+                                     tail="[variant a]\n[variant b]\nprotocol.max-degree = 3\n"),
+             "-o", "first", "--metric", "out_degree_max")
+check("scenario.settle" in answer["tried"], "sensitivity tries settle", answer["tried"])
+check(("protocol.max-degree", "0", "3") in [(key["key"], key["from"], key["to"]) for key in answer["keys"]],
+      "and the arity as max-degree", answer["keys"])
 answer = ask("sensitivity", scenario(SCRIBE, CRASH, SMALL, "failure.f.at = 1 s"), "-o", "second",
              "--metric", "control_messages")
 equal({key["from"] for key in answer["keys"] if key["key"] == "protocol.heartbeat"}, {"1 s"},
