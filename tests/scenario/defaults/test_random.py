@@ -28,7 +28,8 @@ def draw(rng):
                 maybe(f"{name}.interval", "0 s", "20 ms", "exponential(1 s)"), maybe(f"{name}.packets", 2, 15),
                 maybe(f"{name}.source", 7, "0..3", "random", "random-up", "random(1)", "nodes(a)")]
 
-    tree = [f"overlay.kind = {rng.choice(TREES)}", maybe("protocol.repair", "grandparent", "root", "backup", chance=0.9),
+    tree = [f"overlay.kind = {rng.choice(TREES)}",
+            maybe("protocol.repair", "grandparent", "root", "backup", chance=0.9),
             maybe("protocol.join", "latency", chance=0.1), maybe("nodes.a.protocol.max-degree", 0, 2, "upload"),
             *timers("protocol"), *timers("nodes.a.protocol")]
     pull = [PULL, maybe("protocol.announce", "immediate", "periodic"), maybe("protocol.interest", 50, 120),
@@ -37,7 +38,8 @@ def draw(rng):
                         ["protocol.kind = tree-mesh", *tree], pull, [NICE, *timers("overlay")],
                         [SCRIBE, *timers("protocol"), *timers("nodes.a.protocol")],
                         [DYNAMIC, maybe("protocol.kind", "plumtree", "gossipsub", "mesh-pull", chance=0.8)]])
-    failure = rng.choice(["", CRASH, CHURN, CHURN + "; failure.f.begin = up", "failure.f.kind = crash; failure.f.count = 16",
+    failure = rng.choice(["", CRASH, CHURN, CHURN + "; failure.f.begin = up",
+                          "failure.f.kind = crash; failure.f.count = 16",
                           "failure.f.kind = crash; failure.f.probability = 20 %; failure.f.recover-after = 2 s",
                           "failure.f.kind = partition; failure.f.fraction = 50 %; failure.f.until = 3 s"])
     return ["overlay.nodes = 16; scenario.replications = 1", *parts, failure, *workload("workload.w"),

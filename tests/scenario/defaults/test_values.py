@@ -1,7 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The values of defaults = 2, computed by hand, and the commands that show and use them."""
-from lab import ask, banyan, check, end, equal, text, write
+import os
+import subprocess
+
+from lab import HERE, ask, banyan, check, end, equal, text, write
 from scenarios import CHURN, CRASH, DYNAMIC, FILE, NICE, PLAIN, PULL, RELEASED, SCRIBE, STREAM, TREE
 from scenarios import Result, listed, scenario
 
@@ -40,10 +43,12 @@ supplies("the range limits a value", "buffer = 65536", TREE, CHAT, "protocol.rec
 
 SLOW = "nodes.a.network.upload = 10 Mbit/s; nodes.a.members = "
 write("classes.txt", "30 %, 1 Mbit/s, 1 Gbit/s\n30 %, 20 Mbit/s, 1 Gbit/s\n40 %, 1 Gbit/s, 1 Gbit/s\n")
+write("nodes.csv", "node,up\n" + "".join(f"{v},{40 if v % 3 else 2} Mbit/s\n" for v in range(60)))
 for drain, upload in ((800, SLOW + "0..28"), (8000, SLOW + "0..30"), (800, SLOW + "40 %"), (8000, SLOW + "60 %"),
                       (8000, SLOW + "0..15; nodes.b.network.upload = 1 Mbit/s; nodes.b.members = 16..31"),
                       (8000, SLOW + "place(0, 1); network.sites = 3"), (800, SLOW + "place(0); network.sites = 3"),
                       (1600, "network.upload = lognormal(50 Mbit/s, 2)"),
+                      (2000, "overlay.node-table = nodes.csv; network.upload = column(up)"),
                       (4000, "network.upload = -; network.classes = classes.txt")):
     supplies(f"median of {upload}", f"drain = {drain} s", PLAIN, FILE, upload)
 
@@ -62,6 +67,14 @@ check(tenth.runs and "spare" not in tenth.notices, "a supplied value gets no war
 
 output = text("check", scenario(DYNAMIC, tail="[variant a]\n[variant b]\nscenario.run-on = sockets\n"))
 check("settle stays 0 s" in output and "settle = 60" not in output, "no variant settles beside sockets", output)
+with open(f"{HERE}/../facts/pulse.c", encoding="utf-8") as file:
+    write("pulse.c", file.read().replace("tempo", "heartbeat").replace("room", "defaults"))
+glib = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
+subprocess.check_call([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../../sim", *glib, "pulse.c",
+                       "-o", "pulse.so"])
+path = scenario(DYNAMIC, FILE, tail="[variant a]\n[variant b]\nprotocol.kind = pulse\nprotocol.defaults = 7\n")
+equal(listed(path, "--plugin", "./pulse.so"), ["scenario.drain = 800 s"],
+      "nor beside a plug-in, which keeps its keys heartbeat and defaults")
 done = banyan("check", scenario(PLAIN, "scenario.defaults = 3"))
 check(done.returncode == 2 and "use one of: 1, 2" in done.stderr, "an unknown set", done.stderr)
 check("default  no\n           with defaults = 2: yes" in text("explain", "new-root"), "explain gives both defaults")
@@ -80,8 +93,10 @@ with open("out/report.html", encoding="utf-8") as file:
 equal([line for line in lines if line.split("  (")[0] not in report], [], "the report lists the values")
 
 # The suggestion
-for key, parts in (("drain", (PLAIN, FILE)), ("settle", (DYNAMIC,)), ("spare", (PLAIN, CRASH, "failure.f.fraction = 80 %")),
-                   ("availability", (PULL, "workload.w.publications = 1; workload.w.packets = 130; overlay.nodes = 8"))):
+for key, parts in (("drain", (PLAIN, FILE)), ("settle", (DYNAMIC,)),
+                   ("spare", (PLAIN, CRASH, "failure.f.fraction = 80 %")),
+                   ("availability", (PULL, "workload.w.publications = 1; workload.w.packets = 130",
+                                     "overlay.nodes = 8"))):
     notices = Result(scenario(*parts, RELEASED)).notices
     *earlier, last = notices.splitlines() or [""]
     check("defaults = 2" in last and key in last and key in "".join(earlier), f"a note on {key} suggests it", notices)
@@ -91,7 +106,8 @@ for written in "scenario.drain = 10 s", "scenario.defaults = 1":
 
 # Analysis commands
 SMALL = "overlay.nodes = 13; scenario.replications = 3"
-answer = ask("sensitivity", scenario(TREE, CHURN, SMALL, RELEASED,
+answer = ask("sensitivity", scenario(TREE, CHURN, SMALL, RELEASED, "overlay.nodes = 22",
+                                     "failure.f.spare = source; workload.w.start = 60 s",
                                      tail="[variant a]\n[variant b]\nprotocol.max-degree = 3\n"),
              "-o", "first", "--metric", "out_degree_max")
 check("scenario.settle" in answer["tried"], "sensitivity tries settle", answer["tried"])
