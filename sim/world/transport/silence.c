@@ -62,7 +62,7 @@ bool silence_ended_by_restart(const World *world, NodeId sender, NodeId other)
 
 static void silence_prepare(World *world)
 {
-    if (world->scenario->network.crashed_nodes == CRASHED_NODES_SILENT)
+    if (world->scenario->network.crashed_nodes)
         world->silences = big_new(world->nodes, sizeof(Silence));
 }
 
