@@ -72,13 +72,6 @@ typedef struct { uint64_t key; int rank; char word[4096]; } Greeting;
 static Meeting meeting;         /* the address of rank 0, and a secret key */
 static bool cut_off;            /* this rank cannot connect to rank 0 */
 
-/* Ends MPI.  When rank 0 stops listening, the other ranks end, too. */
-static void leave(int status, void *unused)
-{
-    if (listener >= 0) close(listener);
-    MPI_Finalize();
-}
-
 /* Opens the socket on which rank 0 listens, and writes its address to `text`.  The socket accepts other machines only
  * if a rank runs on another machine. */
 static bool listen_for_ranks(char *text, size_t size)
@@ -154,10 +147,13 @@ bool ranks_begin(GError **error)
     }
     bool listens = listen_for_ranks(address, sizeof address);
     MPI_Bcast(address, sizeof address, MPI_BYTE, 0, MPI_COMM_WORLD);
-    on_exit(leave, NULL);
-    if (!listens) return error_set(error, SIM_ERROR_MACHINE, "cannot listen for MPI ranks: %s", g_strerror(errno));
     cut_off = !*address;
-    return cut_off || ranks_connect(address, error);
+    bool ready = listens ? cut_off || ranks_connect(address, error)
+                         : error_set(error, SIM_ERROR_MACHINE, "cannot listen for MPI ranks: %s", g_strerror(errno));
+
+    /* MPI has done its job.  Later, this call could wait for ever for a rank that has died. */
+    MPI_Finalize();
+    return ready;
 }
 
 /* Waits until a worker process ends.  Kills the process if rank 0 has closed the connection. */
