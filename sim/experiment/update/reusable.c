@@ -35,7 +35,7 @@ static char *obstacle_for_all(sqlite3 *db, const Plan *plan)
 {
     g_autofree char *version = database_version(db);
     if (g_strcmp0(version, BANYAN_VERSION) != 0 || !upgrade_is_done(db))
-        return g_strdup_printf("version %s computed them", version ? version : "unknown");
+        return g_strdup_printf("version %s computed the stored runs", version ? version : "unknown");
 
     g_autofree char *inputs = database_meta(db, "inputs");
     g_autofree char *replaced = settings_replaced_files(inputs, plan->inputs);
@@ -68,7 +68,7 @@ static GHashTable *runs_by_fingerprint(ReusableRuns *reusable, sqlite3 *db, char
     while ((code = sqlite3_step(run)) == SQLITE_ROW) {
         uint64_t id = (uint64_t)sqlite3_column_int64(run, 0);
         if (sqlite3_column_int(run, 1)) {
-            set_obstacle(reusable, "an earlier version computed some of them");
+            set_obstacle(reusable, "an earlier version computed some stored runs");
             continue;
         }
 
@@ -109,7 +109,7 @@ bool reusable_find(ReusableRuns *reusable, sqlite3 *db, const char *path, const 
 
     g_autofree char *stored_text = database_meta(db, META_FINGERPRINTS);
     if (!stored_text || !*stored_text)
-        set_obstacle(reusable, "they were recorded for different [plot] sections");
+        set_obstacle(reusable, "the stored runs were recorded for different [plot] sections");
     if (reusable->obstacle)
         return true;
 
