@@ -145,6 +145,21 @@ void inner(void) { world_run(); }
 END
 build inner
 shows 2 'undefined symbol: world_run' "a plug-in sees only the contracts" "$BANYAN" run star.ini --plugin inner.so
+cat > reader.c << 'END'
+#include "protocol/protocol.h"
+BANYAN_PLUGIN
+static const Param params[] = { { "table", PARAM_FILE, 0, NULL, 0, 0, "a file for fopen()", NULL }, PARAM_END };
+static void publish(Node *self, const Message *message) { (void)self, (void)message; }
+static void receive(Node *self, NodeId from, const Message *message) { (void)self, (void)from, (void)message; }
+static const Protocol reader = { .variant = { .name = "reader", .summary = "reads a file", .params = params,
+                                              .config_size = sizeof(char *) }, .publish = publish, .receive = receive };
+const Protocol *const banyan_protocols[] = { &reader, NULL };
+END
+build reader
+two_variants 'replications = 1' > two.ini
+with_table() { echo "$1" > table.txt; "$BANYAN" run two.ini --plugin reader.so --set protocol.kind=reader --set protocol.table=table.txt; }
+with_table 1 > /dev/null 2>&1
+shows 2 'changed: table.txt' "a change is noticed in a file that only the plug-in reads" with_table 2
 echo 'int x;' > empty.c; build empty
 shows 2 'add the line BANYAN_PLUGIN' "a file that is not a plug-in is refused" "$BANYAN" run star.ini --plugin empty.so
 sed 's/^BANYAN_PLUGIN/extern const unsigned banyan_contract; const unsigned banyan_contract = 0;/' echo.c > old.c; build old

@@ -1,17 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a second command does to the runs and files of the first."""
+import importlib.util
 import os
 import re
 import resource
 import shlex
 import signal
 import subprocess
+import sys
 import time
 from pathlib import Path
 
 from lab import BANYAN, SLOW, banyan, check, end, equal, query, text, write
 from stored import BASE, connect, each_in_its_directory, everything, exports, rows_by_run, run, swept
 
+PACKAGE = Path(__file__).resolve().parents[3] / "sim/python"
 ONE_PLOT = "[plot mine]\nx = cdf(latency)\n"
 GOSSIP = BASE.split("[variant")[0].replace("[overlay]", "[overlay]\nkind = random-regular\ndegree = 6") + \
     "[protocol]\nkind = gossip\n"
@@ -209,6 +212,19 @@ def advice_and_set():
     ends(run(BASE, "x", "--set", "failure.other.at=1s"), 2, "no variant has a section", "so is a section of none")
 
 
+def from_python():
+    if not importlib.util.find_spec("pandas"):
+        check(True, "banyan.run() # SKIP pandas is not installed")
+        return
+
+    write("s.ini", COUNTING)
+    write("script.py", COUNTED + "for losses in [0.1, 0.2], [0.1, 0.2, 0.3]:\n"
+          "    print(len(banyan.run('s.ini', Counted, {'network.loss': losses}, output='r', update=True)))\n")
+    done = subprocess.run([sys.executable, "-B", "script.py"], capture_output=True, text=True, check=False,
+                          env={**os.environ, "BANYAN": BANYAN, "PYTHONPATH": str(PACKAGE)})
+    check(done.stdout.split() == ["6", "9"] and "6 of 9 runs reused" in done.stderr, "banyan.run(update=True)", done)
+
+
 def cpu_seconds(*arguments):
     before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
     run(*arguments).check_returncode()
@@ -226,5 +242,5 @@ def cost_of_one_more_value():
 
 each_in_its_directory([sweep_grows, series_on_request, figure_data_of_long_runs, exchanged_files, surplus_runs,
                        edited_files, tune_resets, advice_and_set] + [cost_of_one_more_value] * SLOW,
-                      with_python=[executed_runs, interrupted_fresh, open_reader])
+                      with_python=[executed_runs, interrupted_fresh, open_reader, from_python])
 end()
