@@ -65,6 +65,8 @@ static bool forget(Store *store, const char *table, uint64_t id, GError **error)
 bool drawn_select(Store *store, const Plan *plan, uint32_t drawn, bool *lacking, GError **error)
 {
     uint64_t groups = numbering_groups(plan);
+    g_assert(groups > 0);
+
     for (uint64_t g = 0; g < groups; g++) {
         lacking[g] = false;
         for (const char *const *table = schema_detail_tables; *table && !lacking[g]; table++)

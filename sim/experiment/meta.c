@@ -48,7 +48,7 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
 bool meta_write_fingerprints(sqlite3 *db, const char *path, const Plan *plan, GError **error)
 {
     g_autofree char *fingerprints = reusable_fingerprints(plan);
-    return meta_set(db, path, META_FINGERPRINTS, fingerprints, error);
+    return meta_set(db, path, META_FINGERPRINTS, *fingerprints ? fingerprints : NULL, error);
 }
 
 static bool has_value(sqlite3 *db, const char *key, const char *value)

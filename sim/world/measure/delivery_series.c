@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "world/measure/optional_series.h"
 #include "world/measure/rows.h"
 #include "world/modules.h"
 #include "world/recorder.h"

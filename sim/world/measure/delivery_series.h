@@ -17,6 +17,3 @@ void courses_delivered(World *world, const PublicationState *publication, Delive
 
 /* Adds the series to the result, except those whose names it has already. */
 void courses_report(World *world);
-
-/* Returns those metrics of a value of Record.courses (may be NULL) that not every run has, sorted.  Free the text. */
-char *courses_optional(const char *courses);

@@ -1,0 +1,6 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The part of delivery_series.h that needs no run. */
+#pragma once
+
+/* Returns those metrics of a value of Record.courses (may be NULL) that not every run has, sorted.  Free the text. */
+char *courses_optional(const char *courses);
