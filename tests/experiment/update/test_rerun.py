@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a second command does to the runs and files of the first."""
-import importlib.util
 import os
 import re
 import resource
@@ -119,7 +118,7 @@ def interrupted_fresh():
     process = held_run("--fresh")
     process.send_signal(signal.SIGINT)
     said = process.communicate()[1]
-    check(process.returncode == 130 and "without --fresh to continue" in said, "the advice after Ctrl-C continues", said)
+    check(process.returncode == 130 and "without --fresh to continue" in said, "the advice after Ctrl-C", said)
     equal([*Path("r").glob("plots/*.*"), *Path("r").glob("*.csv")], [], "the outputs of the deleted results are gone")
     ends(banyan("report", "r"), 0, "2 of 3 runs are missing", "other commands say that runs are missing")
 
@@ -151,6 +150,14 @@ def exchanged_files():
     ends(run(scenario, "r", "--update"), 0, "because an input file", "--update says why it repeats all runs")
     equal(query("r")("SELECT variant, mean FROM summary WHERE metric = 'latency_max_ms'"), [("a", 30), ("b", 10)],
           "and has three hops and one")
+
+
+def node_table():
+    scenario = GOSSIP.replace("nodes = 40", "node-table = nodes.csv\nweights = column(stake)")
+    for stake in 1, 2:
+        write("nodes.csv", "name,stake\n" + "".join(f"n{node},{stake + node}\n" for node in range(12)))
+        done = run(scenario, "r", "--update")
+    ends(done, 0, "0 of 3 runs reused, because an input file", "a changed node table is noticed")
 
 
 def surplus_runs():
@@ -192,7 +199,8 @@ def edited_files():
 
 
 def tune_resets():
-    write("s.ini", GOSSIP + "[sweep]\nprotocol.fanout = 4, 5\n[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = 1 %\n")
+    write("s.ini", GOSSIP + "[sweep]\nprotocol.fanout = 4, 5\n"
+          "[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = 1 %\n")
     text("tune", "s.ini", "-o", "r")
     text("plot", "r")
     text("tune", "s.ini", "-o", "r", "--fresh", "--set", "overlay.nodes=50")
@@ -213,14 +221,16 @@ def advice_and_set():
 
 
 def from_python():
-    if not importlib.util.find_spec("pandas"):
+    python = "/usr/bin/python3" if os.path.exists("/usr/bin/python3") else sys.executable
+    probe = "import importlib.util as util; exit(not util.find_spec('pandas'))"
+    if subprocess.run([python, "-c", probe], check=False).returncode:
         check(True, "banyan.run() # SKIP pandas is not installed")
         return
 
     write("s.ini", COUNTING)
     write("script.py", COUNTED + "for losses in [0.1, 0.2], [0.1, 0.2, 0.3]:\n"
           "    print(len(banyan.run('s.ini', Counted, {'network.loss': losses}, output='r', update=True)))\n")
-    done = subprocess.run([sys.executable, "-B", "script.py"], capture_output=True, text=True, check=False,
+    done = subprocess.run([python, "-B", "script.py"], capture_output=True, text=True, check=False,
                           env={**os.environ, "BANYAN": BANYAN, "PYTHONPATH": str(PACKAGE)})
     check(done.stdout.split() == ["6", "9"] and "6 of 9 runs reused" in done.stderr, "banyan.run(update=True)", done)
 
@@ -240,7 +250,7 @@ def cost_of_one_more_value():
     check(updated <= fresh / 4, f"an eleventh sweep value takes {updated:.2f} of {fresh:.2f} CPU seconds")
 
 
-each_in_its_directory([sweep_grows, series_on_request, figure_data_of_long_runs, exchanged_files, surplus_runs,
-                       edited_files, tune_resets, advice_and_set] + [cost_of_one_more_value] * SLOW,
+each_in_its_directory([sweep_grows, series_on_request, figure_data_of_long_runs, exchanged_files, node_table,
+                       surplus_runs, edited_files, tune_resets, advice_and_set] + [cost_of_one_more_value] * SLOW,
                       with_python=[executed_runs, interrupted_fresh, open_reader, from_python])
 end()

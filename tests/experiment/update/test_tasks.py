@@ -32,7 +32,8 @@ def report(directory):
 
 
 def failed_runs():
-    scenario = CALM.replace("= flood", "= shaky") + "[expect e]\nmetric = delivery_ratio\nof = tree\nop = eq\nvalue = 1\n"
+    scenario = CALM.replace("= flood", "= shaky")
+    scenario += "[expect e]\nmetric = delivery_ratio\nof = tree\nop = eq\nvalue = 1\n"
     plugin = "--plugin", write("shaky.py", SHAKY)
     whole = run(scenario, "whole", "--replications", 6, "--strict", *plugin)
     count = re.search(r"\d+ of 12 runs failed", whole.stderr)[0]
@@ -44,7 +45,7 @@ def failed_runs():
     check("Expectations met: 1 of 1" in merged.stdout, "and judges expectations without the plug-in", merged)
     check(count in report("all"), "the report counts them too")
     strict = banyan("merge", *parts, "-o", "strict", "--strict")
-    check(strict.returncode == whole.returncode != 0 and count in strict.stderr, "--strict has the status of run", strict)
+    check(strict.returncode == whole.returncode != 0 and count in strict.stderr, "--strict: the status of run", strict)
 
 
 def expectations():
