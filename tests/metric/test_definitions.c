@@ -55,6 +55,15 @@ static void expected_members_do_not_depend_on_deliveries(void)
     assert_ratios(both, OF(2, 3), OF(1, 1), OF(2, 3));
 }
 
+/* The publication at 1 s reaches all members.  They crash before the deadline of the one at 3 s, and are down at 5 s. */
+static void atomic_ratio_needs_a_member_that_stayed_up(void)
+{
+    g_autoptr(RunResult) result = chain("deadline = 1 s", "publications = 3\ninterval = 2 s",
+                                        "[failure f]\nkind = crash\nnodes = 1..3\nat = 3500 ms\n");
+    g_assert_cmpfloat(metric_value(result, "publications"), ==, 3);
+    assert_ratio(result, "atomic_ratio", 1, 1);
+}
+
 /* Under churn without any losses, every member that is down when the message arrives is a miss of delivery_ratio, and
  * only of it. */
 static void churn_does_not_improve_the_ratio(void)
@@ -257,6 +266,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     CASE(a_node_that_is_down_at_publication_is_not_expected);
     CASE(expected_members_do_not_depend_on_deliveries);
+    CASE(atomic_ratio_needs_a_member_that_stayed_up);
     CASE(churn_does_not_improve_the_ratio);
     CASE(a_failure_happens_before_a_message_at_the_same_time);
     CASE(a_publication_of_a_source_that_is_down_is_not_counted);
