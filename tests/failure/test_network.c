@@ -44,6 +44,13 @@ static void parts_by_share(void)
     assert_fault("kind = partition\nnodes = 10", "unknown node 10");
 }
 
+static void a_link_failure_must_end_after_it_begins(void)
+{
+    assert_fault("kind = link-down\ntarget = 0-1\nat = 2 s\nuntil = 1 s", "until: 1 s is not after 'at' (2 s)");
+    assert_fault("kind = link-loss\ntarget = 0-1\nvalue = 5 %\nat = 2 s\nuntil = 2 s",
+                 "until: 2 s is not after 'at' (2 s)");
+}
+
 /* A file of OverSim: node types 0 and 1 are partitioned from 100 s to 200 s.  It is replayed 20 times as fast. */
 static void a_recorded_partition_is_replayed(void)
 {
@@ -236,6 +243,7 @@ int main(int argc, char **argv)
     CASE(a_partition_starts_and_heals);
     CASE(parts_of_trees_and_meshes);
     CASE(parts_by_share);
+    CASE(a_link_failure_must_end_after_it_begins);
     CASE(a_recorded_partition_is_replayed);
     CASE(a_trace_can_cut_one_direction);
     CASE(errors_in_a_trace);
