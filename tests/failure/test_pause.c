@@ -39,6 +39,12 @@ static void own_publications_wait(void)
     assert_held_at(0, result);
 }
 
+static void paused_nodes_are_counted(void)
+{
+    g_autoptr(RunResult) result = failing(CHAIN, PAUSE "nodes = 1..3");
+    g_assert_cmpfloat(metric_value(result, "failure_f_paused"), ==, 3);
+}
+
 static void overlapping_pauses_add_up(void)
 {
     g_autoptr(RunResult) result = failing(CHAIN, "kind = pause\nnodes = 2\nat = 4500 ms\nuntil = 7 s\n"
@@ -125,6 +131,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     ADD(messages_wait_and_keep_their_order);
     ADD(own_publications_wait);
+    ADD(paused_nodes_are_counted);
     ADD(overlapping_pauses_add_up);
     ADD(a_crash_drops_what_waits);
     ADD(a_detector_finds_only_a_long_pause);
