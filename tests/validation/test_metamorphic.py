@@ -104,7 +104,8 @@ def shift(s):
     """All nodes join at 1 s or at 61 s; nodes that are present at 0 s may start with complete tables."""
     def by(t):
         return changed(s, {"overlay": f"join={t} s", "scenario": f"duration={40 + t} s",
-                           "workload w": f"start={20 + t} s", "failure a": f"at={22 + t} s", "failure b": f"at={23 + t} s"})
+                           "workload w": f"start={20 + t} s", "failure a": f"at={22 + t} s",
+                           "failure b": f"at={23 + t} s"})
     return dict(a=by(1), b=by(61), metrics=OUTCOME + "|messages$|outage_ms|recovery_ms")
 
 
@@ -120,13 +121,16 @@ def scale_size(s):
 
 def huge_bandwidth(s):
     if "upload" not in s["network"]:
-        return dict(a=s, b=changed(s, {"network": "upload=1000000 Gbit/s;download=1000000 Gbit/s"}), metrics=OUTCOME + "|messages$")
+        return dict(a=s, b=changed(s, {"network": "upload=1000000 Gbit/s;download=1000000 Gbit/s"}),
+                    metrics=OUTCOME + "|messages$")
     return dict(a=s, b=changed(s, {"network": "download=1000000 Gbit/s"}), metrics=OUTCOME + "|messages$")
 
 
 def relabel(s):
     """Exact only for protocols that draw no random numbers."""
-    if "upload" in s["network"] or s["overlay"]["kind"] != "random-regular" or s["protocol"]["kind"] not in ("flood", "tree", "plumtree"):
+    if "upload" in s["network"] or s["overlay"]["kind"] != "random-regular":
+        return None
+    if s["protocol"]["kind"] not in ("flood", "tree", "plumtree"):
         return None
     draw = random.Random(SEED)
     links = [(i, (i + d) % NODES, draw.uniform(10, 80)) for i in range(NODES) for d in (1, 5)]
@@ -160,7 +164,8 @@ RELATIONS = {
     "scale-size": scale_size,
     "crash-after-end": first("failure z", "kind=crash;fraction=50 %;at=41 s"),
     "crash-of-0": first("failure z", "kind=crash;fraction=0;at=21 s"),
-    "late-failure": same({"failure z": "kind=churn;session=exponential(9 s);downtime=2 s;begin=up;at=26 s;spare=source"},
+    "late-failure": same({"failure z": "kind=churn;session=exponential(9 s);downtime=2 s;begin=up;at=26 s;"
+                                       "spare=source"},
                          before=26, metrics="$^"),
     "huge-bandwidth": huge_bandwidth,
     "relabel": relabel,
@@ -168,7 +173,8 @@ RELATIONS = {
     "other-variant": same({"variant other": "overlay.nodes=30", "variant own": ""}, where="variant = 'own'"),
     "sweep-point": same({"failure b": "count=-", "sweep": "failure.b.count=5, 3"}, where="point LIKE '%3%'"),
     "longer-run": same({"scenario": "duration=67 s"}, before=40, metrics="$^"),
-    "one-site": same({"network": "sites=1;site-upload=1000 bit/s"}, both={"network": "latency=0 ms;access=uniform(5 ms, 40 ms)"}),
+    "one-site": same({"network": "sites=1;site-upload=1000 bit/s"},
+                     both={"network": "latency=0 ms;access=uniform(5 ms, 40 ms)"}),
     "site-per-node": same({"network": f"sites={NODES}"}),
     "observe": same({"record": "nodes=yes;guarantees=yes;shape=yes", "nodes half": "members=50 %"}),
     "warm-up": same({"scenario": "warmup=10 s"}, metrics=OUTCOME + "|outage_ms|recovery_ms"),
@@ -201,7 +207,8 @@ def main():
             pairs = [random.Random(name).choice(pairs)]
 
         faults = [f"{cell}: {fault}" for cell, pair in pairs if (fault := difference(**pair))]
-        check(pairs and not faults, f"{name}: {len(pairs) - len(faults)} of {len(pairs)} pairs agree", "\n".join(faults))
+        check(pairs and not faults, f"{name}: {len(pairs) - len(faults)} of {len(pairs)} pairs agree",
+              "\n".join(faults))
     end()
 
 

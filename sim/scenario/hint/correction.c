@@ -112,6 +112,8 @@ bool workloads_mean_models(const Ini *setting)
 
 static char *model_as_kind_text(const Category *category, const char *name, const Model *model)
 {
+    g_assert(model->sections[0]);
+
     GString *text = g_string_new("");
     g_string_printf(text, "unknown %s '%s'; replace this section with ", category->section, name);
     for (guint i = 0; model->sections[i]; i++) {

@@ -29,7 +29,8 @@ VARIANTS = {"tree": f"{TREE};protocol.kind = tree", "heals": f"{TREE};protocol.k
             "flood": f"{MESH};protocol.kind = flood", "plum": f"{MESH};protocol.kind = plumtree",
             "gossip": f"{MESH};protocol.kind = gossip;protocol.fanout = 2"}
 FAILURES = ["crash;fraction = 30 %;spare = source", "crash;count = 2;at = 2 s;spare = source",
-            "crash;count = 3;at = uniform(1 s, 2 s);recover-after = 1 s;spare = source", "partition;at = 2 s;until = 3 s",
+            "crash;count = 3;at = uniform(1 s, 2 s);recover-after = 1 s;spare = source",
+            "partition;at = 2 s;until = 3 s",
             "churn;session = exponential(20 s);downtime = 1 s;at = 1 s;spare = source"]
 
 Row = collections.namedtuple("Row", "variant upload marks cells")      # cells: pairs of heading and text

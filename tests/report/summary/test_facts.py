@@ -54,15 +54,16 @@ def costs():
     shown = screen(ROOT / "scenarios/tree-vs-mesh.ini")
     rows = re.findall(r"^(\d+) % +tree .* (\S+) +(\S+)$", shown, re.M)
     errors = [abs(float(cost) * (1 - int(crashed) / 100) - 1) for crashed, *both in rows for cost in both]
-    check(len(errors) == 12 and max(errors) < 0.05, f"the demo's tree costs 1 / (1 - p), within {max(errors, default=1):.1%}",
-          shown)
+    check(len(errors) == 12 and max(errors) < 0.05,
+          f"the demo's tree costs 1 / (1 - p), within {max(errors, default=1):.1%}", shown)
     has(text("compare", "out"), "bytes per .* Costs are means", "compare has the bytes, and says that it uses means")
-    has(case("p99-is-mean-of-runs"), "Latencies are means over runs. Costs are pooled", "the table says what it averages")
+    has(case("p99-is-mean-of-runs"), "Latencies are means over runs. Costs are pooled", "the table names its method")
 
 
 def notes():
     """The centre of a star sends a stream of 0.8 Mbit/s to each leaf."""
-    equal(case("harmless-overload", "--replications", 1).count("note: overloaded: node 11 needs"), 1, "a harmless overload")
+    equal(case("harmless-overload", "--replications", 1).count("note: overloaded: node 11 needs"), 1,
+          "a harmless overload")
     check(query("out")("SELECT text FROM remark")[0][0].endswith("has 2.56 Mbit/s."), "predicts nothing")
 
     star = write("s.ini", "[scenario]\nreplications = 2\ndrain = 100 ms\n[network]\nlatency = 10 ms\n"
