@@ -6,6 +6,7 @@
 
 #include "core/spelling.h"
 #include "core/suggest.h"
+#include "core/table/json.h"
 
 enum {
     HEADER_SEARCH_ROWS = 20,  /* captions and remarks above a header are short */
@@ -214,6 +215,9 @@ static bool take_header(Sheet *sheet, GError **error)
 {
     if (!sheet_check_filled(sheet, error))
         return false;
+
+    if (!sheet->json && json_begins(sheet_cell(sheet, 0, 0)))
+        return sheet_fault(sheet, 0, SIM_ERROR_SYNTAX, error, "JSON below other text; remove the lines around it");
 
     guint header = find_header(sheet);
     bool certain = has_host_title(sheet, header) || table_source_value(&sheet->source, "name");

@@ -63,14 +63,28 @@ static bool mark_value(const NodeRows *rows, guint column, const char *value, bo
     return found;
 }
 
-/* Notes a value such as "EU" beside "eu", which the selector leaves out. */
-static void note_other_case(const Query *query, guint column, const char *value, const bool *marked)
+/* Returns the letters and digits of a text, in lower case and in their usual Unicode form.  Free it. */
+static char *skeleton(const char *text)
+{
+    g_autofree char *normal = g_str_is_ascii(text) ? NULL : g_utf8_normalize(text, -1, G_NORMALIZE_ALL_COMPOSE);
+    g_autofree char *folded = normal ? g_utf8_casefold(normal, -1) : NULL;
+    return title_key(folded ? folded : text, false);
+}
+
+/* Notes a value such as "EU" or "eu." beside "eu", which the selector leaves out. */
+static void note_other_spelling(const Query *query, guint column, const char *value, const bool *marked)
 {
     const NodeRows *rows = query->making->scenario->rows;
+    g_autofree char *wanted = skeleton(value);
+    if (!*wanted || g_ascii_isdigit(*wanted))
+        return; /* in numbers and addresses, punctuation matters */
+
     for (NodeId v = 0; v < rows->count; v++) {
         const char *cell = sheet_cell(&rows->table->sheet, rows->row_of[v], column);
-        if (marked[v] || g_ascii_strcasecmp(cell, value) != 0)
+        g_autofree char *found = marked[v] ? NULL : skeleton(cell);
+        if (g_strcmp0(found, wanted) != 0)
             continue;
+
         keys_note(query->keys, query->key, "'%s' does not select the nodes with '%s'; for both, write %s|%s", value,
                   cell, value, cell);
         return;
@@ -94,7 +108,7 @@ static bool mark_values(const Query *query, guint column, const char *text, bool
     }
 
     for (char **value = values; *value; value++)
-        note_other_case(query, column, *value, marked);
+        note_other_spelling(query, column, *value, marked);
     if (!unknown)
         return true;
 

@@ -68,9 +68,13 @@ says(2, "add [network] with latency = link(delay_ms, ms)", "the hint knows the f
 for selector, nodes in {"where(region = NA)": "b, d", "where(role = edge|origin, region = e*)": "a",
                         'where(upload = "")': "c", "a, where(Role = viewer)": "a, c, d"}.items():
     checks(0, f"nodes x: {nodes}\n", f"nodes.x.members={selector}")
-checks(0, "nodes x: a\n", 'nodes.x.members=where(city = "Washington, D.C.")', table='host,city\na,"Washington, D.C."\nb,x\n')
+checks(0, "nodes x: a\n", 'nodes.x.members=where(city = "Washington, D.C.")',
+       table='host,city\na,"Washington, D.C."\nb,x\n')
 checks(0, "nodes x: d, c\n", "nodes.x.members=where(role = viewer)", *LINKS)
 checks(0, "no node has the role 'guest'", "nodes.x.members=where(role = viewer|guest)")
+for cell in "Edge", "edge.", "ｅｄｇｅ":
+    checks(0, f"does not select the nodes with '{cell}'", "nodes.x.members=where(role = edge)",
+           table=f"{TABLE}e,eu,{cell}\n")
 checks(0, "source: where(x)\n", "workload.news.source=where(x)", table="host\na\nwhere(x)\nc\n")
 equal(metric("latency_max_ms", "workload.news.source=where(role = edge)"), 20, "the source b is two hops from d")
 
@@ -80,8 +84,10 @@ equal(metric("latency_max_ms"), 30, "a column has no effect unless it is named")
 equal(metric("latency_max_ms", UPLOAD), 30 + 1 + 2 + 0, "uploads; an empty cell is unlimited")
 equal(metric("latency_max_ms", UPLOAD, *LINKS), 30 + 4 + 0 + 2, "rows join a graph by name")
 equal(metric("latency_max_ms", "network.download=column(upload, Mbit/s)"), 30 + 2 + 0 + 4, "downloads")
-equal(metric("latency_max_ms", UPLOAD, "nodes.x.members=a", "nodes.x.network.upload=1 Mbit/s"), 30 + 8 + 2, "a set wins")
-equal(metric("latency_max_ms", UPLOAD, "network.sites=column(region)", "overlay.kind=file", "overlay.disconnected=largest",
+equal(metric("latency_max_ms", UPLOAD, "nodes.x.members=a", "nodes.x.network.upload=1 Mbit/s"), 30 + 8 + 2,
+      "a set wins")
+equal(metric("latency_max_ms", UPLOAD, "network.sites=column(region)", "overlay.kind=file",
+             "overlay.disconnected=largest",
              "overlay.path=" + write("parts.csv", "from,to\nx,y\nd,b\nb,a\n")), 10 + 4 + 2,
       "the largest component; d and b share a site")
 equal(metric("latency_max_ms", "network.upload=column(up)", "overlay.kind=file", "overlay.numbers=file",
@@ -94,11 +100,13 @@ for keys in ["network.sites=column(region)"], [MATRIX, "network.placement=column
 
 # ---- errors and notes ----
 checks(2, "t.csv:1: unknown column 'regoin'; did you mean 'region'?", "network.sites=column(regoin)")
-checks(2, "no node has the role 'guest' in t.csv; use one of: origin, edge, viewer", "nodes.x.members=where(role = guest)")
+checks(2, "no node has the role 'guest' in t.csv; use one of: origin, edge, viewer",
+       "nodes.x.members=where(role = guest)")
 checks(2, "no node meets all conditions", "nodes.x.members=where(role = edge, region = eu)")
 checks(2, "'role != edge' is not supported", "nodes.x.members=where(role != edge)")
 checks(2, "selects 2 nodes, but this key takes one", "failure.f.kind=region", "failure.f.below=where(region = eu)")
-checks(2, "t.csv:6: the name 'b' is repeated from line 3", "workload.news.source=b", UPLOAD, table=TABLE + "b,eu,x,1,1\n")
+checks(2, "t.csv:6: the name 'b' is repeated from line 3", "workload.news.source=b", UPLOAD,
+       table=TABLE + "b,eu,x,1,1\n")
 checks(2, "no row for the node 'd'; add one row for each node, or rename a row without a node, such as 'D'", *LINKS,
        table=TABLE.replace("\nd,", "\nD,"))
 checks(2, "write table(FILE, name = host)", *LINKS, table="id,host\n0,a\n1,b\n2,c\n3,d\n")
@@ -106,6 +114,7 @@ checks(2, "t.csv:2: unit missing in '8'; write column(upload, Mbit/s)", "network
 checks(2, "t.csv:2: unknown place 'origin'; use one of: eu, NA, ap", MATRIX, "network.placement=column(role)")
 checks(2, "t.csv:4: weight missing", "overlay.weights=column(upload)")
 checks(2, "t.csv:1: header missing", table=TABLE.partition("\n")[2])
+checks(2, "t.csv:2: JSON below other text", table='```json\n[{"host": "a", "role": "x"}]\n```\n')
 checks(2, "nodes = 5 conflicts with the 4 rows", "overlay.nodes=5")
 checks(2, "not supported with disconnected = largest", "overlay.disconnected=largest")
 checks(2, "'classes' and 'upload' both", UPLOAD, "network.classes=" + write("c.csv", "100 %, 1 Mbit/s, 1 Mbit/s\n"))
@@ -118,16 +127,19 @@ checks(0, "write 'placement = column(region)'", MATRIX, "network.sites=column(re
 checks(0, "the row '1' is node 0", table="id,role\n1,a\n2,b\n")
 
 # ---- cells stay text ----
-CELLS = ["</script><b id=x>", "`touch ran`", "'.system('touch ran').'", "=1+1", r"\input{ran}$x_%s", "a\x1b[31m", "');DROP TABLE run;--"]
+CELLS = ["</script><b id=x>", "`touch ran`", "'.system('touch ran').'", "=1+1", r"\input{ran}$x_%s", "a\x1b[31m",
+         "');DROP TABLE run;--"]
 words = options(["network.sites=column(site)", "record.nodes=yes", "failure.f.kind=crash", "failure.f.nodes=3"],
                 "host,site\n" + "".join(f'"{cell}","{cell}"\n' for cell in CELLS))
 rows = run(BASE, *words)
 equal([row[0] for row in rows("SELECT name FROM node ORDER BY node")], CELLS, "names are stored as they are")
 commands = [["check", BASE, *words], ["topology", "t.csv"], ["why", "out"]]
 if shutil.which("gnuplot"):
-    commands += [["plot", "out", "--format=svg"], *(["report", "out", f"--format={form}"] for form in ("html", "md", "tex"))]
+    commands += [["plot", "out", "--format=svg"],
+                 *(["report", "out", f"--format={form}"] for form in ("html", "md", "tex"))]
 check("\x1b" not in "".join(text(*command) for command in commands), "no control character reaches the terminal")
-ACTIVE = {".html": "<b id=x>", ".md": r"(?<!\\)<b id=x>", ".svg": "<b id=x>", ".tex": r"\\input\{ran", ".csv": '(?m)(^|,)"?=1',
+ACTIVE = {".html": "<b id=x>", ".md": r"(?<!\\)<b id=x>", ".svg": "<b id=x>", ".tex": r"\\input\{ran",
+          ".csv": '(?m)(^|,)"?=1',
           ".tsv": '(?m)(^|\t)"?=1'}
 files = [path for path in pathlib.Path("out").rglob("*") if path.suffix in ACTIVE]
 equal([path for path in files if re.search(ACTIVE[path.suffix], path.read_text())], [], "no output has active content")
@@ -138,11 +150,14 @@ check(all(xml.dom.minidom.parse(str(path)) for path in files if path.suffix == "
 # ---- scale ----
 def cost(count):
     """CPU seconds and kB of a run that uses each column.  The graph has the rows in reverse."""
-    table = TABLE.partition("\n")[0] + "".join(f"\nh{i},{'eu NA ap'.split()[i % 3]},r{i % 2},{1 + i},{i // 10}" for i in range(count))
+    table = TABLE.partition("\n")[0] + "".join(f"\nh{i},{'eu NA ap'.split()[i % 3]},r{i % 2},{1 + i},{i // 10}"
+                                               for i in range(count))
     write("big.csv", "from,to\n" + "".join(f"h{i},h{i // 4}\n" for i in range(count - 1, 0, -1)))
     keys = [MATRIX, UPLOAD, "network.placement=column(region)", "network.sites=column(stake)", "record.stretch=no",
-            "overlay.weights=column(stake)", "nodes.x.members=where(role = r1)", "overlay.kind=file", "overlay.path=big.csv"]
-    child = subprocess.Popen([BANYAN, "run", BASE, "--fresh", "--format=none", *options(keys, table)], stderr=subprocess.DEVNULL)
+            "overlay.weights=column(stake)", "nodes.x.members=where(role = r1)", "overlay.kind=file",
+            "overlay.path=big.csv"]
+    child = subprocess.Popen([BANYAN, "run", BASE, "--fresh", "--format=none", *options(keys, table)],
+                             stderr=subprocess.DEVNULL)
     _, status, usage = os.wait4(child.pid, 0)
     assert status == 0
     return usage.ru_utime + usage.ru_stime, usage.ru_maxrss
@@ -150,5 +165,6 @@ def cost(count):
 
 if SLOW:
     small, large = cost(10**4), cost(10**5)
-    check(all(b <= 15 * a for a, b in zip(small, large)), f"ten times the rows cost at most 15 times as much: {small}, {large}")
+    check(all(b <= 15 * a for a, b in zip(small, large)),
+          f"ten times the rows cost at most 15 times as much: {small}, {large}")
 end()
