@@ -7,6 +7,7 @@
 #include "core/error.h"
 #include "analysis/choose/goals.h"
 #include "scenario/layers.h"
+#include "scenario/nodes/leaves.h"
 
 /* They let a question be checked like any scenario, and need no keys. */
 #define PROTOCOL_STAND_IN "protocol.kind=unicast"
@@ -253,6 +254,9 @@ static bool make_base(Question *question, const Draft *draft, GError **error)
     if (!isnan(question->written->precision))
         g_ptr_array_add(question->notes, g_strdup("[scenario] precision has no effect on the choice; for more runs, "
                                                   "raise replications"));
+    if (plan_first_with_leaves(question->written))
+        g_ptr_array_add(question->notes, g_strdup("only your own variants have leaves; in the protocols that choose "
+                                                  "adds, all nodes forward"));
     add_goals(question, draft->layers->file, draft->shared);
 
     g_autoptr(GString) text = g_string_new("");

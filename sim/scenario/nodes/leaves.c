@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "scenario/nodes/leaves.h"
 
+#include <string.h>
+
 #include "scenario/effect/effects.h"
 #include "scenario/node_names.h"
 #include "scenario/nodes/make.h"
@@ -36,21 +38,26 @@ bool *scenario_leaves(const Scenario *scenario, const uint64_t *sets_of, uint32_
     return any ? g_steal_pointer(&is_leaf) : NULL;
 }
 
-void note_unequal_leaves(Plan *plan)
+const Scenario *plan_first_with_leaves(const Plan *plan)
 {
     Scenario *const *with = plan->scenarios;
     while (*with && !((*with)->sets && scenario_has_leaves(*with)))
         with++;
+    return *with;
+}
 
-    for (Scenario *const *other = plan->scenarios; *with && *other; other++) {
+void note_unequal_leaves(Plan *plan)
+{
+    const Scenario *with = plan_first_with_leaves(plan);
+    for (Scenario *const *other = plan->scenarios; with && *other; other++) {
         const Part *protocol = &(*other)->protocol;
-        if (protocol->variant == (*with)->protocol.variant || scenario_has_leaves(*other) ||
+        if (protocol->variant == with->protocol.variant || scenario_has_leaves(*other) ||
             part_has_trait(*other, protocol, TRAIT_SOURCE_SENDS_ALL))
             continue;
 
         g_ptr_array_add(plan->notes, g_strdup_printf("the leaves of '%s' do forward with '%s'; to prevent this, give "
                                                      "them a failure with kind = mute in that variant",
-                                                     (*with)->protocol.variant->name, protocol->variant->name));
+                                                     with->protocol.variant->name, protocol->variant->name));
         return;
     }
 }
@@ -129,14 +136,21 @@ void fits_leaves(const Making *making)
 {
     const Scenario *scenario = making->scenario;
     const Protocol *protocol = (const Protocol *)scenario->protocol.variant;
-    if (faults_count(making->faults) || scenario->nodes > MAX_CHECKED_NODES || !scenario_has_leaves(scenario) ||
-        !protocol->prepare || !overlay_is_fixed(scenario))
+    if (faults_count(making->faults) || scenario->nodes > MAX_CHECKED_NODES || !scenario_has_leaves(scenario))
         return;
 
     g_autofree bool *is_leaf = fixed_leaves(scenario);
+    if (is_leaf && !memchr(is_leaf, false, scenario->nodes * sizeof *is_leaf)) {
+        refuse_leaves(making,
+                      "no node relays, but a tree needs a root; set protocol.relay = no only for some nodes, in "
+                      "a section [nodes NAME]");
+        return;
+    }
+    if (!is_leaf || !protocol->prepare || !overlay_is_fixed(scenario))
+        return;
+
     OverlayScope shape = { .nodes = scenario->nodes, .seed = 1 };
-    g_autoptr(Topology) overlay =
-        is_leaf ? overlay_new(scenario_overlay(scenario), scenario->overlay.config, &shape, NULL) : NULL;
+    g_autoptr(Topology) overlay = overlay_new(scenario_overlay(scenario), scenario->overlay.config, &shape, NULL);
     if (!overlay)
         return;
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nodes with relay = no send no payload, and repair still finds parents."""
+import pathlib
 import random
 import shutil
 
@@ -15,15 +16,21 @@ def metrics(*words):
 
 check(metrics(CASE)["payload_messages[nodes.viewers]"] > 0, "max-degree = 0 is no limit")
 equal(metrics(CASE, LEAVES)["payload_messages[nodes.viewers]"], 0, "viewers do not become relays")
-says(0, "all relays in the tree had max-degree children", "a note if one finds no room", "run", CASE, LEAVES, "--format=none")
+says(0, "all relays in the tree had max-degree children", "a note if one finds no room", "run", CASE, LEAVES,
+     "--format=none")
 says(2, "node 2 has relay = no, but the overlay makes it the parent of node 5", "an inner node", "check", CASE, LEAVES,
      "--set=nodes.viewers.members=2..6")
-says(2, "node 0 has relay = no, but is the root", "the root", "check", CASE, "--set=protocol.relay=no")
+says(2, "node 0 has relay = no, but is the root", "the root", "check", CASE, LEAVES, "--set=nodes.viewers.members=0..0")
+says(2, "no node relays", "all nodes", "check", CASE, "--set=protocol.relay=no", "--set=overlay.kind=random-tree")
+rivals = "[variant a]\nnodes.viewers.protocol.relay = no\n[variant b]\nprotocol.kind = flood\n"
+says(0, "the leaves of 'tree' do forward with 'flood'", "an unequal comparison", "check",
+     write("rivals.ini", pathlib.Path(CASE).read_text() + rivals))
 RING = CASE, LEAVES, "--set=overlay.kind=ring", "--set=failure.edge.at=35 s"
 for spanning in "hops", "latency", "random":
     found = metrics(*RING, "--set=nodes.viewers.members=1..1", f"--set=protocol.spanning={spanning}")
     equal((found["delivery_ratio"], found["hops_max"]), (1, 5), f"a ring of 7 is spanned around node 1, by {spanning}")
-says(2, "node 1 has relay = no, but the overlay makes it the parent of node 2", "leaves that cut a mesh", "check", *RING,
+says(2, "node 1 has relay = no, but the overlay makes it the parent of node 2", "leaves that cut a mesh", "check",
+     *RING,
      "--set=nodes.viewers.members=1, 3")
 found = metrics(CASE, LEAVES, "--set=workload.news.source=6", "--set=failure.edge.at=35 s")
 equal((found["delivery_ratio"], found["payload_messages[nodes.viewers]"]), (1, 30), "a leaf sends its own publications")
@@ -40,7 +47,8 @@ def random_scenario(draw):
     write("nodes.csv", "host,zone,role\nh0,0,edge\n" + "".join(
         f"h{v},{v % 3},{'edge' if v < relays else 'viewer'}\n" for v in others))
 
-    keys = {"repair": "grandparent root backup", "max-degree": "0 4 6 upload", "recover": "yes no", "new-root": "yes no",
+    keys = {"repair": "grandparent root backup", "max-degree": "0 4 6 upload", "recover": "yes no",
+            "new-root": "yes no",
             "join": "given given latency", "over": "datagram connection", "via-root": "yes no"}
     protocol = "\n".join(f"{key} = {draw.choice(values.split())}" for key, values in keys.items())
     return f"""[scenario]
@@ -84,6 +92,7 @@ COUNT = 100 if SLOW else 20
 results = [metrics(write("random.ini", random_scenario(random.Random(seed)))) for seed in range(COUNT)]
 equal([seed for seed, found in enumerate(results) if found["payload_messages[nodes.viewers]"]], [],
       f"no leaf sends payload in {COUNT} scenarios with churn")
-equal({seed: found["delivery_ratio[workload.late]"] for seed, found in enumerate(results) if found["delivery_ratio[workload.late]"] < 1}, {},
+equal({seed: found["delivery_ratio[workload.late]"] for seed, found in enumerate(results)
+       if found["delivery_ratio[workload.late]"] < 1}, {},
       "after the churn, all nodes have a parent")
 end()
