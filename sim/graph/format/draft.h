@@ -137,7 +137,7 @@ bool draft_check_sense(Draft *draft);
 /* Reads the whole text with the reader of this format. */
 bool draft_read(Draft *draft, TopologyFormat format);
 
-/* Returns the ids and attributes of the nodes as a table whose rows have no names yet.  The ids are its first column. */
+/* Returns the ids and attributes of the nodes as a table whose rows have no names yet.  The ids come first. */
 NodeTable *draft_node_table(const Draft *draft, TopologyFormat format);
 static inline bool draft_describes_nodes(const Draft *draft) { return draft->attributes->len || draft->details->len; }
 

@@ -21,8 +21,7 @@
 static bool refuse(Draft *draft, JsonNode *value, const char *what)
 {
     const char *key = json_text_for_list(value, 2);
-    if (key) return draft_fault(draft, TEXT_FOR_LIST, key);
-    return draft_fault(draft, "%s; " JSON_SHAPES "; if the ends of links have other keys, write " CHOOSE_ENDS, what);
+    return key ? draft_fault(draft, TEXT_FOR_LIST, key) : draft_fault(draft, "%s; " JSON_SHAPES, what);
 }
 
 /* Returns element `i` of a list, or NULL if it is not an object.  If the object has its id or its ends in an inner
@@ -105,7 +104,12 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
     else (void)json_link_ends(object, ends);
     g_autofree char *from = json_node_id(ends[0]), *to = json_node_id(ends[1]);
     NodeId a = 0, b = 0;
-    if ((!from || !to) && !i) return refuse(draft, json_array_get_element(links, 0), "link 0 has no source or target");
+    if ((!from || !to) && !i) {
+        refuse(draft, json_array_get_element(links, 0), "link 0 has no source or target");
+        if (object && json_object_get_size(object) > 1)
+            error_append(draft->error, "if the ends of links have other keys, write " CHOOSE_ENDS);
+        return false;
+    }
     if (!from || !to) return draft_fault(draft, "link %u has no source or target; add \"source\" and \"target\"", i);
     if (!find_end(draft, from, naming, &a) || !find_end(draft, to, naming, &b)) return false;
     draft_link(draft, a, b);

@@ -14,5 +14,5 @@ typedef struct {
 /* Like topology_load(), but also fills *details unless that is NULL. */
 Topology *topology_load_details(const char *source, TopologyFormat format, GraphDetails *details, GError **error);
 
-/* Like node_table_read(), but also reads the nodes of a graph file.  Their names are their labels, or else their ids. */
+/* Like node_table_read(), but also reads the nodes of a graph file.  Their labels name them, or else their ids. */
 NodeTable *node_table_load(const char *source, GError **error);
