@@ -16,7 +16,7 @@ const ValueForm node_set_forms[] = {
     { "members", "members(GROUP)", "the members of [group GROUP]" },
     { "nodes", "nodes(NAME)", "the members of [nodes NAME]; nodes(others): the nodes in no such section" },
     { "where", "where(COLUMN = VALUE, …)",
-      "the nodes whose row in the node table meets all conditions; a|b: either value; `*` at the end matches any text" },
+      "the nodes whose row in the node table meets all conditions; a|b: either value; a final `*` matches any text" },
     { NULL, NULL, NULL },
 };
 

@@ -217,7 +217,8 @@ static void check_link_column(const Making *making, const Keys *keys)
     const Part *overlay = &making->scenario->overlay, *latency = &making->scenario->latency;
     const Network *network = scenario_network(making->scenario);
     g_autoptr(GError) error = NULL;
-    if (!overlay->config || making->table_failed || !parts_first(making->parts, overlay->config, latency->config)) return;
+    if (!overlay->config || making->table_failed || !parts_first(making->parts, overlay->config, latency->config))
+        return;
     OverlayScope shape = { .nodes = making->scenario->nodes, .seed = 1 };
     g_autoptr(Topology) topology = overlay_new(scenario_overlay(making->scenario), overlay->config, &shape, NULL);
     if (!topology) return;

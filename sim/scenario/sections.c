@@ -351,7 +351,8 @@ const Param *vocabulary_find(const Vocabulary *words, const char *key)
 {
     Vocabulary own = *words;
     key = vocabulary_enter(&own, key);
-    if (own.kind->kind && own.variant && registry_key_wins(own.variant, key)) return params_find(own.variant->params, key);
+    if (own.kind->kind && own.variant && registry_key_wins(own.variant, key))
+        return params_find(own.variant->params, key);
     g_autoptr(GPtrArray) keys = vocabulary_keys(&own);
     for (guint i = 0; i < keys->len; i++)
         if (strcmp(((const Param *)keys->pdata[i])->name, key) == 0) return keys->pdata[i];

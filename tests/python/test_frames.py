@@ -48,17 +48,21 @@ def refused(*arguments, **keywords):
 
 # ---- graph ----
 draw = random.Random(1)
-for kind, name_of in {"texts": lambda v: f"h{v} <&é>", "tuples": lambda v: (v, 1), "numbers": lambda v: 500 - 7 * v}.items():
+for kind, name_of in {"texts": lambda v: f"h{v} <&é>", "tuples": lambda v: (v, 1),
+                      "numbers": lambda v: 500 - 7 * v}.items():
     G = networkx.relabel_nodes(networkx.connected_watts_strogatz_graph(60, 4, 0.3, seed=draw), name_of)
     for a, b in G.edges:
         G.edges[a, b]["delay"] = draw.uniform(1, 50)
     source = name_of(17)
-    networkx.set_node_attributes(G, {v: {"label": "origin" if v == source else "viewer", "pos": (1, 2), "x": None} for v in G})
-    keys = {"network.latency": "link(delay, ms)", "workload.news.source": source if kind == "numbers" else "where(label = origin)"}
+    networkx.set_node_attributes(G, {v: {"label": "origin" if v == source else "viewer", "pos": (1, 2), "x": None}
+                                     for v in G})
+    keys = {"network.latency": "link(delay, ms)", "workload.news.source": source
+            if kind == "numbers" else "where(label = origin)"}
     nodes = banyan.run(FLOOD, set=keys, graph=G, output=kind, table="node_result")
     got = nodes.merge(banyan.load(kind, "node"), on=["run", "node"]).set_index("name").latency_mean_ms.fillna(0)
     wanted = networkx.single_source_dijkstra_path_length(G, source, weight="delay")
-    check(len(got) == 60 and all(abs(got[str(v)] - ms) < 1e-4 for v, ms in wanted.items()), f"Dijkstra, with {kind}", got)
+    check(len(got) == 60 and all(abs(got[str(v)] - ms) < 1e-4 for v, ms in wanted.items()), f"Dijkstra, with {kind}",
+          got)
 equal(lab.banyan("why", "texts").returncode, 0, "the graph is stored with the results")
 runs = banyan.run(FLOOD + "[variant mine]\n[variant star]\noverlay.kind = star\n", graph=networkx.path_graph("abcd"),
                   set={"workload.news.source": "d"})
@@ -74,7 +78,8 @@ equal((list(runs), plain["scenario.drain"][0]), ([*plain, "run"], "0.9 s"), "the
 nodes = banyan.load("swept", "node_result", parameters=True)
 KEYS = ["run", "variant", "replication", "scenario.drain"]
 sums = nodes.groupby(KEYS).sum(numeric_only=True)
-equal((sums.delivered / sums.expected).to_dict(), runs.set_index(KEYS).delivery_ratio.to_dict(), "nodes add up to their runs")
+equal((sums.delivered / sums.expected).to_dict(), runs.set_index(KEYS).delivery_ratio.to_dict(),
+      "nodes add up to their runs")
 equal({name: list(banyan.load("swept", name, parameters=True))[len(banyan.load("swept", name).columns):]
        for name in ("summary", "run", "paired", "meta")},
       {"summary": KEYS[3:], "run": KEYS[::3], "paired": KEYS[3:], "meta": []}, "each table gets what applies")
@@ -109,7 +114,8 @@ equal([lab.banyan("why", "mine", *words).returncode for words in ([], ["--plugin
       "the plug-in is stored, and loaded only on request")
 
 # ---- released names ----
-equal(round(banyan.run("own-key-by-site.ini", "own-key-by-site.py").hops_mean.mean(), 2), 5.30, "an own by_site, as in 0.5.0")
+equal(round(banyan.run("own-key-by-site.ini", "own-key-by-site.py").hops_mean.mean(), 2), 5.30,
+      "an own by_site, as in 0.5.0")
 write("own.py", """import banyan
 class Net(banyan.Graph):
     node_table: int = 0
@@ -131,10 +137,12 @@ class Asks(banyan.Protocol):
     def publish(self, p): self.column("rol")
     def receive(self, sender, message): pass
 """)
-equal(banyan.run(CHAIN, "own.py", {"overlay.kind": "net", "overlay.node-table": 2, "overlay.by-site": 1, "protocol.kind": "keyed",
-                                   "protocol.column": 100, "protocol.relay": 10}).got[0], 112, "own keys win")
+equal(banyan.run(CHAIN, "own.py",
+                 {"overlay.kind": "net", "overlay.node-table": 2, "overlay.by-site": 1, "protocol.kind": "keyed",
+                  "protocol.column": 100, "protocol.relay": 10}).got[0], 112, "own keys win")
 equal(banyan.run(CHAIN, "own.py", {"protocol.kind": "lazy"}).got[0], 7, "an own attribute wins")
-said = refused(CHAIN, "own.py", {"protocol.kind": "asks", "overlay.node-table": write("t.csv", "host,role\na,x\nb,x\nc,x\nd,x\n")})
+said = refused(CHAIN, "own.py",
+               {"protocol.kind": "asks", "overlay.node-table": write("t.csv", "host,role\na,x\nb,x\nc,x\nd,x\n")})
 check("unknown column 'rol'; did you mean 'role'?" in said, "column() names the candidates", said)
 
 if shutil.which("gnuplot"):
@@ -142,7 +150,8 @@ if shutil.which("gnuplot"):
     figures = banyan.figures("drawn")
     names = [figure.name for figure in figures]
     check(names[:2] == ["summary", "spread"] and {"nodes-reached", "messages-per-node-reached", "overlay"} <= set(names)
-          and figures._repr_html_().count("<img") == 2, "figures() has all figures, and displays the listed ones", names)
+          and figures._repr_html_().count("<img") == 2, "figures() has all figures, and displays the listed ones",
+          names)
 
 with tarfile.open(backend.build_sdist(".")) as archive:
     archive.extractall("source")

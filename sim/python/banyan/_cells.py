@@ -101,8 +101,9 @@ class _Pickler(pickle.Pickler):
             return NotImplemented
 
         create, arguments, state, *_ = value.__reduce_ex__(4)
-        return create, arguments, {name: {} if name == "__networkx_cache__" else part for name, part in state.items()
-                                   if not isinstance(inspect.getattr_static(kind, name, None), functools.cached_property)}
+        kept = {name: {} if name == "__networkx_cache__" else part for name, part in state.items()
+                if not isinstance(inspect.getattr_static(kind, name, None), functools.cached_property)}
+        return create, arguments, kept
 
 
 def _pickled(value: Any) -> bytes:

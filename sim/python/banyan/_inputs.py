@@ -37,4 +37,7 @@ class Inputs:
         """Remove what add() has created, after the scenario was refused."""
         for path in self._created:
             with contextlib.suppress(OSError):
-                (path.rmdir if path.is_dir() else path.unlink)()
+                if path.is_dir():
+                    path.rmdir()
+                else:
+                    path.unlink()

@@ -20,11 +20,12 @@ _UNITS: dict[str, int | Fraction] = {
     **{prefix + unit: factor * size for prefix, factor in _PREFIXES.items()
        for unit, size in (("B", 1), ("bit/s", 1), ("B/s", 8))},
 }
+_QUANTITY = re.compile(r"([+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d\d?)?) *(\S*)")
 _WORDS = {"unlimited": math.inf, "off": math.nan}
 
 
 def _number(value: object) -> object:
-    found = re.fullmatch(r"([+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d\d?)?) *(\S*)", value) if isinstance(value, str) else None
+    found = _QUANTITY.fullmatch(value) if isinstance(value, str) else None
     return float(Fraction(found[1]) * _UNITS[found[2]]) if found and found[2] in _UNITS else value
 
 

@@ -42,7 +42,7 @@ static const Nodes *nodes_meant(const Scenario *scenario, const Nodes *nodes)
             nodes = &group->members;
     }
 
-    int set = nodes->kind == NODES_SET ? node_set_index(scenario->sets, nodes->group) : -1;
+    int set = scenario->sets && nodes->kind == NODES_SET ? node_set_index(scenario->sets, nodes->group) : -1;
     return set >= 0 && (uint32_t)set < scenario->sets->count ? &scenario->sets->list[set].members : nodes;
 }
 

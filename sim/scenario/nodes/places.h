@@ -17,7 +17,8 @@ bool scenario_selects_places(const Scenario *scenario);
  * Free the array, but not the names. */
 GPtrArray *scenario_place_names(const Scenario *scenario);
 
-/* True if a pattern matches the name, place or site of a node; each may be NULL.  With a site, a number is only that. */
+/* True if a pattern matches the name, place or site of a node; each may be NULL.  If there is a site, numbers
+ * match only the site. */
 bool labels_match(const char *const *patterns, const char *name, const char *place, const char *site);
 
 /* Estimates the share of the nodes that match, in a scenario with a node table.  Needs no Scenario.sites. */

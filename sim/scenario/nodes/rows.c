@@ -43,7 +43,7 @@ static const Variant table_file = {
 static NodeRows *rows_new(NodeTable *table, uint32_t count, uint32_t size)
 {
     NodeRows *rows = g_new(NodeRows, 1);
-    *rows = (NodeRows){ .table = table, .count = count, .size = size, .row_of = g_new(guint, size) };
+    *rows = (NodeRows){ .table = table, .count = count, .size = size, .row_of = g_new0(guint, size) };
     return rows;
 }
 
@@ -76,7 +76,7 @@ static char *join_text(const OverlayFile *file, NodeId node, JoinKey by)
     return g_strdup_printf("%" G_GUINT64_FORMAT, file->numbers[node]);
 }
 
-/* Returns the cells of a column.  With `numeric`, 007 and 7.0 become 7, as they do in a list of links.  Free the list. */
+/* Returns the cells of a column.  With `numeric`, 007 and 7.0 become 7, as in a list of links.  Free the list. */
 static char **row_keys(const Sheet *sheet, guint column, bool numeric)
 {
     char **keys = g_new0(char *, sheet->rows + 1);

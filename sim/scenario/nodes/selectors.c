@@ -32,7 +32,7 @@ char *node_list_text(const Scenario *scenario, const NodeId *nodes, uint32_t cou
         g_string_append(text, count == 1 ? "node " : "nodes ");
     for (uint32_t i = 0; i < MIN(count, NODES_SHOWN); i++) {
         g_string_append(text, i ? ", " : "");
-        if (nodes[i] < named)
+        if (names && nodes[i] < named)
             g_string_append(text, names[nodes[i]]);
         else
             g_string_append_printf(text, "%lu", scenario_node_number(scenario, nodes[i]));

@@ -15,7 +15,8 @@ HAS_PYTHON = banyan("list", "protocols", "--plugin", BRIDGES).returncode == 0
 
 def graphml(titles, rows):
     keys = "".join(f'<key id="{title}" for="node" attr.name="{title}" attr.type="string"/>\n' for title in titles[1:])
-    nodes = "".join(f'<node id="{row[0]}">' + "".join(f'<data key="{t}">{c}</data>' for t, c in zip(titles[1:], row[1:]))
+    nodes = "".join(f'<node id="{row[0]}">' + "".join(f'<data key="{t}">{c}</data>' for t,
+                                                      c in zip(titles[1:], row[1:]))
                     + "</node>\n" for row in rows)
     return f'<graphml>\n{keys}<graph edgedefault="undirected">\n{nodes}</graph></graphml>\n'
 
