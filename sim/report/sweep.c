@@ -21,7 +21,7 @@ static const struct { const char *key; Words words; } terms[] = {
     { "loss", { "messages lost", true, false } },
     { "degree", { "neighbors", false, false } },
     { "arrivals", { "mean time between arrivals", false, false } },
-    { "at", { "start time", false, true } },
+    { "at", { "failure time", false, true } },
     { "until", { "end time", false, true } },
     { "arity", { "children", false, false } },
 };

@@ -45,8 +45,13 @@ done
 
 { sed '/^\[failure c/,$d' restart.ini; printf '%s\n' 'x = variant' 'at = 5 s' '[sweep]' 'failure.f.at = 5 s, 9 s'; } > swept.ini
 study swept
-shows 0 'Start time: 5 s.* crash of node 1 at 5 s' "a caption describes the sweep points of its figure" \
+shows 0 'Failure time: 5 s.* crash of node 1 at 5 s' "a caption describes the sweep points of its figure" \
     words swept/plots/p.caption.md
+
+{ cat chain.ini; printf '%s\n' '[failure l]' 'kind = loss' 'loss = 20 %' 'nodes = 3..4' '[failure a]' 'kind = attack' \
+    '[sweep]' 'failure.a.count = 0, 2'; } > amounts.ini
+"$BANYAN" run amounts.ini > amounts.txt 2>&1
+shows 0 '20 % loss on nodes 3..4 from 0 s; attack of 0-2 nodes at 0 s' "a row without a hit counts" words amounts.txt
 
 # The same values from each of the four layers.
 values=('network.loss = 2.5 %' 'overlay.kind = kary-tree' 'overlay.arity = 3' 'workload.news.size = 2 kB'

@@ -32,7 +32,7 @@ static Extents extents_of(const Description *setup, const Timeline *timelines)
 
 static void add_publications(Description *setup, const Extents *all)
 {
-    Range count = description_means(setup, NULL, "publications");
+    Range count = description_means(setup, "publications");
     if (!(count.max > 0))
         return;
     phrase_count(setup, "; ", count, "publication");
@@ -64,7 +64,7 @@ static void add_course(Description *setup)
     }
     add_publications(setup, &all);
     phrase_key(setup, "; warm-up ", "scenario", "warmup");
-    phrase_range(setup, ", on average ", description_means(setup, NULL, "warmup_s"), "s");
+    phrase_range(setup, ", on average ", description_means(setup, "warmup_s"), "s");
     phrase_key(setup, "; deadline ", "scenario", "deadline");
     phrase_key(setup, "; loss ", "network", "loss");
     setup_add_failures(setup);

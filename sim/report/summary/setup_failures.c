@@ -74,23 +74,48 @@ static bool add_share(Description *setup, const Section *section, const Variant 
     return false;
 }
 
+/* The mean number of nodes that a failure hits in each of its rows.  A run in which it hits none stores no number. */
+static Range nodes_hit(const Description *setup, const Section *section)
+{
+    g_autofree char *metric = g_strdelimit(g_strconcat("failure_", section->name, "_nodes", NULL), "-", '_');
+    Range hit = RANGE_EMPTY;
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const SummaryRow *row = description_row(setup, i);
+        Estimate stored = samples_named(setup->samples, row->variant, row->point, metric);
+        size_t runs = samples_named(setup->samples, row->variant, row->point, "events").count;
+        if (runs && settings_section(settings_of(setup->samples, row->variant, row->point), section->title))
+            range_add(&hit, stored.count ? stored.value * (double)stored.count / (double)runs : 0);
+    }
+    return hit;
+}
+
+/* True for a condition such as loss, which lasts and is "on" its nodes. */
+static bool has_strength(const Variant *kind)
+{
+    return kind && params_find(kind->params, kind->name);
+}
+
 /* Names the nodes that the scenario lists, or else counts those that were hit.  A recurring failure gets no count,
  * because a run can end before it has hit all its nodes. */
 static void add_nodes(Description *setup, const Section *section, const Variant *kind)
 {
-    g_autofree char *metric = g_strdelimit(g_strconcat("failure_", section->name, "_nodes", NULL), "-", '_');
-    Range hit = description_means(setup, section->title, metric);
+    Range hit = nodes_hit(setup, section);
+    const char *preposition = has_strength(kind) ? " on " : " of ";
     bool recurs = always_has(kind, TRAIT_KEEPS_STRIKING);
 
     const char *nodes = description_shared(setup, section->title, "nodes");
     bool is_short = nodes && strlen(nodes) <= MAX_LIST_LENGTH;
     bool is_list = is_short && !strchr(nodes, '(') && strcmp(nodes, "all") != 0 && !g_str_has_prefix(nodes, "random");
-    if (is_list)
-        phrase_value(setup, strchr(nodes, ',') || strstr(nodes, "..") ? " of nodes " : " of node ", nodes);
-    else if (recurs && nodes && strcmp(nodes, "all") != 0)
-        phrase_value(setup, " of ", is_short ? nodes : "some nodes");
-    else if (!recurs && hit.max > 0)
-        phrase_count(setup, " of ", hit, "node");
+    if (is_list) {
+        g_string_append(setup->text, preposition);
+        phrase_value(setup, strchr(nodes, ',') || strstr(nodes, "..") ? "nodes " : "node ", nodes);
+    } else if (recurs && nodes && strcmp(nodes, "all") != 0) {
+        phrase_value(setup, preposition, is_short ? nodes : "some nodes");
+    } else if (!recurs && hit.max >= 1) {
+        phrase_count(setup, preposition, hit, "node");
+    } else if (!recurs && hit.max > 0) {
+        phrase_range(setup, preposition, hit, "nodes on average");
+    }
 }
 
 static void add_times(Description *setup, const Section *section, const Variant *kind)
@@ -100,7 +125,8 @@ static void add_times(Description *setup, const Section *section, const Variant 
     if (at.varies || until.varies) {
         g_string_append(setup->text, " at varying times");
     } else if (at.text || (kind && params_find(kind->params, "at"))) {
-        bool lasts = until.text || always_has(kind, TRAIT_KEEPS_STRIKING) || always_has(kind, TRAIT_DELAYS);
+        bool lasts = until.text || has_strength(kind) || always_has(kind, TRAIT_KEEPS_STRIKING) ||
+                     always_has(kind, TRAIT_DELAYS);
         phrase_value(setup, lasts ? " from " : " at ", at.text ? at.text : "0 s");
         phrase_value(setup, " to ", until.text);
     }

@@ -73,13 +73,13 @@ const char *description_shared(const Description *setup, const char *section, co
     return values.varies ? NULL : values.text;
 }
 
-Range description_means(const Description *setup, const char *section, const char *metric)
+Range description_means(const Description *setup, const char *metric)
 {
     Range means = RANGE_EMPTY;
     for (guint i = 0; i < setup->rows->len; i++) {
         const SummaryRow *row = description_row(setup, i);
         Estimate mean = samples_named(setup->samples, row->variant, row->point, metric);
-        if (mean.count && (!section || settings_section(settings_of_row(setup, i), section)))
+        if (mean.count)
             range_add(&means, mean.value);
     }
     return means;

@@ -51,8 +51,8 @@ KeyValues description_values(const Description *setup, const char *section, cons
 /* The value that all rows with the section give to a key; NULL if it varies or is not set. */
 const char *description_shared(const Description *setup, const char *section, const char *key);
 
-/* The range of the means of a metric in the rows that have `section` (NULL: in all rows). */
-Range description_means(const Description *setup, const char *section, const char *metric);
+/* The range of the means of a metric in the rows. */
+Range description_means(const Description *setup, const char *metric);
 
 /* Each of these appends `words` and a value, or nothing if there is no value.  A phrase begins with "; ". */
 void phrase_value(Description *setup, const char *words, const char *value);
