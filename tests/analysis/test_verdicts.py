@@ -25,12 +25,14 @@ def winner(answer):
 file = case("choose-unproven-goal")
 answer = ask("choose", file)
 best = winner(answer)
-equal((best["verdict"], best["further_runs"], best["too_few_runs"]), ("meets", 400, True), "an unproven winner is marked")
+equal((best["verdict"], best["further_runs"], best["too_few_runs"]), ("meets", 400, True),
+      "an unproven winner is marked")
 keys = [f"--set={key}={value}" for key, value in best["keys"].items()]
 text = Path(file).read_text()
 equal(misses(write("plain.ini", text.partition("[expect")[0]), *keys, "--seed", 77, "--replications", 200), 0,
       "and loses none of 9,000 other deliveries")
-check("unlimited upload bandwidth" in answer["assumptions"], "unlimited bandwidth is an assumption", answer["assumptions"])
+check("unlimited upload bandwidth" in answer["assumptions"], "unlimited bandwidth is an assumption",
+      answer["assumptions"])
 output = " ".join(banyan("choose", file).stdout.split())
 check("too few deliveries to prove" in output and "mean cost" in output, "the text says what is known", output)
 
@@ -45,7 +47,8 @@ equal((winner(answer)["further_runs"], winner(answer)["too_few_runs"], "unlimite
 file = case("tune-overflowing-winner")
 text = Path(file).read_text()
 COST = "--minimize", "network.upload"
-equal(ask("tune", file, *COST)["best"]["point"], {"network.upload": "2 Mbit/s"}, "tune prefers a setting without overload")
+equal(ask("tune", file, *COST)["best"]["point"], {"network.upload": "2 Mbit/s"},
+      "tune prefers a setting without overload")
 
 file = write("marked.ini", text.replace("2 Mbit/s", "1 Mbit/s"))
 equal([(s["verdict"], s.get("overloaded")) for s in ask("tune", file, *COST)["settings"]],
@@ -60,7 +63,8 @@ for limit, upload in (0, "2 Mbit/s"), (1, "1.4 Mbit/s"):
 
 file = case("why-buffer-gets-zero")
 equal(misses(file, "--replications", 1, "--set", "protocol.buffer=1000"), 0, "a large buffer recovers all")
-says(0, "Joint cause: [protocol] buffer. Without this limit, nothing is missing.", "so it is a joint cause", "why", file)
+says(0, "Joint cause: [protocol] buffer. Without this limit, nothing is missing.",
+     "so it is a joint cause", "why", file)
 
 file = case("why-false-suspicion")
 equal(ask("why", file).get("miss_causes", [None])[0],

@@ -139,7 +139,8 @@ class Figure:
     def check_summary(self):
         for _, place, mean, _, _, _, rounded, unit, metric, variant, swept in self.rows:
             cell = variant, self.point_at(place) if swept else self.point, metric
-            true = UNITS[unit or None] * (self.pooled(*cell) if metric in POOLED else statistics.fmean(self.runs(*cell)))
+            value = self.pooled(*cell) if metric in POOLED else statistics.fmean(self.runs(*cell))
+            true = UNITS[unit or None] * value
             assert math.isclose(float(mean), true), f"{metric} of {variant} is {true}, not {mean}"
             if not swept:
                 self.explain(rounded, agrees(rounded, true), "summary")

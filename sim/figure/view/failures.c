@@ -84,6 +84,9 @@ static GArray *spans_of(const PlotCurves *chart, const PlotCell *cell, double la
         Span span = { from, ended ? fmax(sqlite3_column_double(row, 1), from) : from,
                       g_intern_string(query_text(row, 3)), g_intern_string(section), sqlite3_column_int(row, 4) };
 
+        /* Without `at`, a recurring failure lasts from 0 s, whenever it first strikes in this run. */
+        if (g_strcmp0(plot_shared(samples, chart->ask, span.section, "at"), "") == 0)
+            from = 0;
         if (sqlite3_column_int(row, 5) > MOST_BEGINNINGS)
             span = (Span){ time_of(chart, &span, "at", from), time_of(chart, &span, "until", INFINITY), "",
                            span.section, 0 };
