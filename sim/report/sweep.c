@@ -21,7 +21,7 @@ static const struct { const char *key; Words words; } terms[] = {
     { "loss", { "messages lost", true, false } },
     { "degree", { "neighbors", false, false } },
     { "arrivals", { "mean time between arrivals", false, false } },
-    { "at", { "failure time", false, true } },
+    { "at", { "start time", false, true } },
     { "until", { "end time", false, true } },
     { "arity", { "children", false, false } },
 };
@@ -73,6 +73,8 @@ static Words words_of(const Samples *samples, const char *key)
     const Param *param = kind ? params_find(kind->params, short_key(key)) : NULL;
     const char *heading = key_fact_value(param, KEY_HEADING);
     if (heading) return (Words){ heading, param->type == PARAM_SHARE, true };
+    if (strcmp(section, "failure") == 0 && strcmp(short_key(key), "at") == 0)
+        return (Words){ "failure time", false, true };
     for (guint i = 0; i < G_N_ELEMENTS(terms); i++)
         if (strcmp(terms[i].key, short_key(key)) == 0) return terms[i].words;
     return (Words){ 0 };
