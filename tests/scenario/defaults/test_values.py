@@ -118,10 +118,11 @@ answer = ask("sensitivity", scenario(SCRIBE, CRASH, SMALL, "failure.f.at = 1 s")
 equal({key["from"] for key in answer["keys"] if key["key"] == "protocol.heartbeat"}, {"1 s"},
       "sensitivity starts from the supplied value")
 
-parts = (TREE, FILE, CRASH, SMALL, "protocol.recover = yes; scenario.deadline = 100 s")
+parts = (TREE, FILE, SMALL, "protocol.recover = yes; scenario.deadline = 20 s; failure.f.kind = crash",
+         "failure.f.nodes = 1; workload.w.start = 5 s; workload.w.publications = 10; workload.w.interval = 30 s")
 answers = []
 for more in (), (RELEASED, *listed(scenario(*parts))):
     Result(scenario(*parts, *more))
-    answers.append(text("why", "out"))
+    answers.append(ask("why", "out"))
 equal(*answers, "the trials of why keep the supplied values")
 end()
