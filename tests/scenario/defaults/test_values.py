@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The values of defaults = 2, computed by hand, and the commands that show and use them."""
 import os
+import re
 import subprocess
 
 from lab import HERE, ask, banyan, check, end, equal, text, write
@@ -123,6 +124,6 @@ parts = (TREE, FILE, SMALL, "protocol.recover = yes; scenario.deadline = 20 s; f
 answers = []
 for more in (), (RELEASED, *listed(scenario(*parts))):
     Result(scenario(*parts, *more))
-    answers.append(ask("why", "out"))
-equal(*answers, "the trials of why keep the supplied values")
+    answers.append(re.findall(r'"without_ms":([0-9.]+)', text("why", "out", "--format", "json")))
+check(answers[0] and answers[0] == answers[1], "the trials of why keep the supplied values", answers)
 end()
