@@ -37,7 +37,7 @@ char *plan_supplied_json(const Plan *plan)
     g_autoptr(JsonObject) all = json_object_new();
     for (uint32_t s = 0; plan->scenarios[s]; s++) {
         const GArray *supplied = plan->scenarios[s]->supplied;
-        for (guint i = 0; i < supplied->len; i++) {
+        for (guint i = 0; supplied && i < supplied->len; i++) {
             const Supplied *one = &g_array_index(supplied, Supplied, i);
             g_autofree char *title = g_strjoin(" ", one->section, one->name, NULL);
             JsonObject *variant = object_at(all, plan->variants[s / plan->point_count]);
