@@ -17,7 +17,8 @@ static bool shows_first(const Plan *plan)
 
 bool drawn_is_cheap(const Plan *plan)
 {
-    enum { MOST_REPLICATIONS = 16, ROWS_PER_NODE = 8, OTHER_ROWS = 3000 };
+    enum { MOST_REPLICATIONS = 4 }; /* recording makes a flood about a quarter slower */
+    enum { ROWS_PER_NODE = 8, OTHER_ROWS = 3000 };
     enum { MESSAGES_PER_ROW = 20 }; /* storing a row takes as long as simulating so many messages */
     if (plan->replications > MOST_REPLICATIONS || !isnan(plan->precision) || shows_first(plan))
         return false;
