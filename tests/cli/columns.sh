@@ -14,7 +14,7 @@ outcome $? "there are results"
 ask() { sqlite3 out/results.db "$1"; }
 
 for table in $(ask "SELECT name FROM sqlite_master WHERE type IN ('table', 'view')
-                    AND name NOT GLOB '*_block' AND name NOT GLOB '*_row' AND name <> 'layout'"); do
+                    AND name NOT GLOB '*_block' AND name NOT GLOB '*_row' AND name NOT IN ('layout', 'sqlite_stat1')"); do
     row=$(grep -E "^\| \`$table\` \|.*\|.*\|" "$page" | cut -d '|' -f 3-)
     missing=
     for column in $(ask "SELECT name FROM pragma_table_info('$table') WHERE name <> 'run'"); do

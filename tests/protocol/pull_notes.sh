@@ -21,14 +21,14 @@ printf '%s\n' '[network]' 'latency = 1 ms' '[overlay]' 'kind = chain' 'nodes = 2
 packets=workload.file.packets
 noted 0 availability "120 packets fit" file.ini --set $packets=120
 noted 1 'holds 120 packets.*availability' "121 do not; --strict ignores the note" file.ini --set $packets=121 --strict
-noted 1 availability "the note comes with JSON too" file.ini --set $packets=121 --format json
+noted 1 'larger availability' "the note comes with JSON too" file.ini --set $packets=121 --format json
 noted 0 availability "the remedy ends it" file.ini --set $packets=121 --set protocol.availability=121
 noted 0 availability "a code may lose packets" file.ini --set $packets=200 --set workload.file.needed=120
-noted 1 availability "but not too many" file.ini --set $packets=200 --set workload.file.needed=121
+noted 1 'larger availability' "but not too many" file.ini --set $packets=200 --set workload.file.needed=121
 # Of 4 * 32 packets, the first group loses 8.
 noted 0 availability "a group may lose 8" file.ini --set $packets=32 --set workload.file.packet-groups=4 \
     --set workload.file.needed=24
-noted 1 availability "a group may lose only 7" file.ini --set $packets=32 --set workload.file.packet-groups=4 \
+noted 1 'larger availability' "a group may lose only 7" file.ini --set $packets=32 --set workload.file.packet-groups=4 \
     --set workload.file.needed=25
 noted 0 availability "a long stream fits" file.ini --set workload.file.publications=200
 noted 1 'holds 120 publications' "a burst does not" file.ini --set workload.file.publications=200 \

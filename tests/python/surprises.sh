@@ -64,11 +64,11 @@ sed '/^\[metric/,$d' ring.ini > coin.ini
 printf '%s\n' '[variant small]' 'overlay.nodes = 5' '[variant large]' 'network.loss = 30 %' >> coin.ini
 banyan() { "$BANYAN" "$@"; }
 banyan run coin.ini --plugin 'my code/coin.py' > answer 2> /dev/null
-shows 0 "banyan plot results/coin --plugin 'my code/coin.py'$" "the answer names the plug-in" cat answer
-while read -r _ command; do
+shows 0 "banyan plot coin.ini --plugin 'my code/coin.py' " "the answer names the plug-in" cat answer
+while read -r command; do
     [[ $command != *' plot '* ]] || command -v gnuplot > /dev/null || continue
     shows 0 . "it works as printed: $command" eval "$command"
-done < <(grep -E '^\w+: +banyan ' answer)
+done < <(sed -nE 's/^(\w+:)? +banyan /banyan /p' answer)
 same "why prints once" 1 "$(banyan why results/coin --only large:0:0 --plugin 'my code/coin.py' | grep -c PUBLISHED)"
 banyan report results/coin --format md > /dev/null
 shows 0 "coin.ini --plugin 'my code/coin.py' --seed" "the page names no imported module" cat results/coin/report.md
