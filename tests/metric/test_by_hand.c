@@ -64,6 +64,8 @@ static void a_ring_with_a_crash(void)
     static const Expected table[] = {
         { "delivery_ratio", 1 }, { "delivery_ratio_at_send", 1 }, { "delivery_ratio_stayed", 1 }, { "delivery_ratio_all", 7. / 8 },
         { "atomic_ratio", 1 }, { "deliveries", 7 }, { "publications", 2 },
+        { "delivery_ratio_before", 1 }, { "delivery_ratio_during", 1 },
+        { "publication_interval_max_ms", 4000 },
         { "latency_mean_ms", 100. / 7 }, { "latency_p50_ms", 10 }, { "latency_p90_ms", 20 }, { "latency_p99_ms", 20 },
         { "latency_max_ms", 20 }, { "reach_50_ms", 10 }, { "reach_90_ms", 20 }, { "reach_99_ms", 20 },
         { "reach_50_share", 1 }, { "reach_90_share", 1 }, { "reach_99_share", 1 },
@@ -89,6 +91,8 @@ static void a_chain_with_a_restart(void)
     static const Expected table[] = {
         { "delivery_ratio", 1 }, { "delivery_ratio_at_send", 1 }, { "delivery_ratio_stayed", 1 }, { "delivery_ratio_all", 1 },
         { "atomic_ratio", 1 }, { "deliveries", 6 }, { "publications", 2 }, { "publications_skipped", 1 },
+        { "delivery_ratio_before", 1 }, { "delivery_ratio_after", 1 },
+        { "publication_interval_max_ms", 3000 },
         { "latency_mean_ms", (20 + 30 + 10 + 20 + 30) / 5. }, { "latency_p50_ms", 20 }, { "latency_p90_ms", 30 },
         { "latency_p99_ms", 30 }, { "latency_max_ms", 30 }, { "caught_up", 1 }, { "catch_up_mean_ms", 10 },
         { "reach_50_ms", 20 }, { "reach_90_ms", 30 }, { "reach_99_ms", 30 },
@@ -117,6 +121,7 @@ static void a_star_with_a_group_and_a_deadline(void)
     static const Expected table[] = {
         { "delivery_ratio", 10. / 12 }, { "delivery_ratio_at_send", 10. / 12 }, { "delivery_ratio_stayed", 10. / 12 },
         { "delivery_ratio_all", 10. / 12 }, { "atomic_ratio", 2. / 3 }, { "deliveries", 10 }, { "publications", 3 },
+        { "publication_interval_max_ms", 4000 },
         { "latency_mean_ms", 10 }, { "latency_p50_ms", 10 }, { "latency_p90_ms", 10 }, { "latency_p99_ms", 10 }, { "latency_max_ms", 10 },
         { "reach_50_ms", 10 }, { "reach_90_ms", 10 }, { "reach_99_ms", 10 },
         { "reach_50_share", 2. / 3 }, { "reach_90_share", 2. / 3 }, { "reach_99_share", 2. / 3 },
@@ -213,6 +218,8 @@ static void a_tree_with_three_failures(void)
     static const Expected table[] = {
         { "delivery_ratio", 15. / 18 }, { "delivery_ratio_at_send", 15. / 18 }, { "delivery_ratio_stayed", 15. / 18 },
         { "delivery_ratio_all", 15. / 18 }, { "atomic_ratio", 2. / 3 }, { "deliveries", 15 }, { "publications", 3 },
+        { "delivery_ratio_before", 1 }, { "delivery_ratio_during", 3. / 6 }, { "delivery_ratio_after", 1 },
+        { "publication_interval_max_ms", 2000 },
         { "latency_mean_ms", 12 }, { "latency_p50_ms", 10 }, { "latency_p90_ms", 20 }, { "latency_p99_ms", 20 },
         { "latency_max_ms", 20 },
         { "reach_50_ms", (10 + 20 + 10) / 3. }, { "reach_90_ms", 20 }, { "reach_99_ms", 20 },
@@ -248,6 +255,7 @@ static void physical_links_and_an_early_end(void)
     static const Expected table[] = {
         { "delivery_ratio", 3. / 4 }, { "delivery_ratio_at_send", 3. / 4 }, { "delivery_ratio_stayed", 3. / 4 },
         { "delivery_ratio_all", 3. / 4 }, { "atomic_ratio", 1. / 2 }, { "deliveries", 3 }, { "publications", 2 },
+        { "publication_interval_max_ms", 4000 },
         { "latency_mean_ms", 40. / 3 }, { "latency_p50_ms", 10 }, { "latency_p90_ms", 20 },
         { "latency_p99_ms", 20 }, { "latency_max_ms", 20 },
         { "reach_50_ms", 10 }, { "reach_90_ms", 20 }, { "reach_99_ms", 20 },
@@ -277,6 +285,7 @@ static void a_triangle_with_control_messages(void)
     static const Expected table[] = {
         { "delivery_ratio", 1 }, { "delivery_ratio_at_send", 1 }, { "delivery_ratio_stayed", 1 }, { "delivery_ratio_all", 1 },
         { "atomic_ratio", 1 }, { "deliveries", 4 }, { "publications", 2 },
+        { "publication_interval_max_ms", 4000 },
         { "latency_mean_ms", 10 }, { "latency_p50_ms", 10 }, { "latency_p90_ms", 10 }, { "latency_p99_ms", 10 }, { "latency_max_ms", 10 },
         { "reach_50_ms", 10 }, { "reach_90_ms", 10 }, { "reach_99_ms", 10 },
         { "reach_50_share", 1 }, { "reach_90_share", 1 }, { "reach_99_share", 1 },
@@ -315,6 +324,7 @@ static void a_protocol_that_publishes(void)
     static const Expected table[] = {
         { "delivery_ratio", 1 }, { "delivery_ratio_at_send", 1 }, { "delivery_ratio_stayed", 1 }, { "delivery_ratio_all", 1 },
         { "atomic_ratio", 1 }, { "deliveries", 4 }, { "publications", 2 },
+        { "publication_interval_max_ms", 20 },
         { "latency_mean_ms", 15 }, { "latency_p50_ms", 10 }, { "latency_p90_ms", 20 }, { "latency_p99_ms", 20 }, { "latency_max_ms", 20 },
         { "reach_50_ms", 10 }, { "reach_90_ms", 20 }, { "reach_99_ms", 20 },
         { "reach_50_share", 1 }, { "reach_90_share", 1 }, { "reach_99_share", 1 },
