@@ -4,5 +4,5 @@
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/../cli/functions"
 
-shows 0 '^0 cells fail; 0 runs' "all designs heal" python3 "$here/healing/matrix.py" "$BANYAN" 1 1
+shows 0 '^0 cells fail$' "all designs heal" python3 "$here/healing/matrix.py" "$BANYAN" 1 1
 echo "1..$n"
