@@ -87,6 +87,7 @@ void pool_serve(const Pool *pool, int connection)
     shortage_exit_on_failure();
     for (uint64_t done = 0; control_read(connection, &job, sizeof job); done++) {
         if (done == 1) reuse_begin();   /* a worker with only one job needs no memory for copies */
+        headway_forget_overload();
         g_autoptr(GError) failure = NULL;
         g_autoptr(RunResult) result = pool->work(pool->data, job, &failure);
         g_autoptr(GByteArray) bytes = g_byte_array_new();

@@ -53,6 +53,7 @@ int ranks_accept(const char *hash, GError **error)
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/random.h>
 #include <sys/wait.h>
@@ -62,6 +63,7 @@ int ranks_accept(const char *hash, GError **error)
 #include "experiment/out_of_memory.h"
 #include "world/real/control.h"
 #include "world/real/remote.h"
+#include "world/run_progress.h"
 
 enum { LOST_MS = 60000 };       /* if a rank does not answer for this time, another rank gets its job */
 enum { CONNECT_S = 20 };        /* time for the first connection of a rank */
@@ -156,8 +158,8 @@ bool ranks_begin(GError **error)
     return ready;
 }
 
-/* Waits until a worker process ends.  Kills the process if rank 0 has closed the connection. */
-static void wait_for_worker(pid_t process, int connection)
+/* Waits until a worker process ends.  Kills the process if rank 0 has closed the connection.  `headway` may be NULL. */
+static void wait_for_worker(pid_t process, int connection, const Headway *headway)
 {
     int status = 0;
     struct pollfd closed = { connection, POLLRDHUP, 0 };
@@ -167,8 +169,11 @@ static void wait_for_worker(pid_t process, int connection)
         outgrown |= shortage_victim(&shortage, &process, 1, &bytes) == 0;
         if (outgrown || poll(&closed, 1, 50) > 0) kill(process, SIGKILL);
     }
+
+    g_autofree char *advice = shortage_advice(headway ? headway->overload : "");
     if (outgrown || (WIFEXITED(status) && WEXITSTATUS(status) == SHORTAGE_STATUS))
-        g_printerr("banyan: on MPI rank %d, a run was stopped because it outgrew the available memory\n", number);
+        g_printerr("banyan: on MPI rank %d, a run was stopped because it outgrew the available memory; %s\n", number,
+                   advice);
     else if (!closed.revents && WIFSIGNALED(status))
         g_printerr("banyan: on MPI rank %d, a worker process was killed by signal %d (%s)\n", number, WTERMSIG(status),
                    g_strsignal(WTERMSIG(status)));
@@ -180,6 +185,10 @@ void ranks_serve(const Pool *work, const char *hash, const GError *failure)
     g_snprintf(greeting.word, sizeof greeting.word, "%s%s", failure ? "!" : "", failure ? failure->message : hash);
     signal(SIGINT, SIG_IGN);                    /* ignore Ctrl-C: rank 0 decides when other ranks end */
     signal(SIGTERM, SIG_IGN);
+
+    Headway *headway = mmap(NULL, sizeof *headway, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (headway == MAP_FAILED) headway = NULL;
+
     for (int connection; !cut_off && (connection = meeting_connect(&meeting, 1)) >= 0; close(connection)) {
         if (!control_write(connection, &greeting, sizeof greeting)) continue;
         if (failure) {
@@ -189,10 +198,12 @@ void ranks_serve(const Pool *work, const char *hash, const GError *failure)
         pid_t process = process_fork();
         if (process == 0) {
             (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+            headway_report_to(headway);
             pool_serve(work, connection);
         }
-        wait_for_worker(process, connection);
+        wait_for_worker(process, connection, headway);
     }
+    if (headway) munmap(headway, sizeof *headway);
 }
 
 int ranks_accept(const char *hash, GError **error)

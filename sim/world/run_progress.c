@@ -12,6 +12,12 @@ void headway_report_to(Headway *headway)
     reported = headway;
 }
 
+void headway_forget_overload(void)
+{
+    if (reported)
+        reported->overload[0] = '\0';
+}
+
 /* A stop condition that the engine polls; it only reports the progress. */
 static bool report(const void *data)
 {

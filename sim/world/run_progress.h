@@ -16,6 +16,9 @@ typedef struct {
 /* From now on, the runs of this process keep *headway up to date; NULL: they do not. */
 void headway_report_to(Headway *headway);
 
+/* Called before each job of a worker. */
+void headway_forget_overload(void);
+
 /* Called by a run when it is set up. */
 struct World;
 void headway_watch(struct World *world);

@@ -87,6 +87,16 @@ grep -q '16 of 32 runs reused' err && cmp -s one.rows <(rows grown); outcome $? 
 OMPI_COMM_WORLD_SIZE=2 flock grown "$BANYAN" compare two.ini -o grown > out 2> err
 grep -q "in use by another program.*Only 'banyan run' uses MPI" err; outcome $? "other commands say that they do not use MPI"
 
+# A stream of 8 Mbit/s queues at an uplink of 10 kbit/s.  ASan cannot start under a limit on memory.
+if ! ldd "$BANYAN" | grep -q libasan && (ulimit -d 300000 && "$BANYAN" --version) > out 2> err; then
+    printf '%s\n' '[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' 'upload = 10 kbit/s' 'queue = 100 GB' \
+        '[overlay]' 'kind = complete' 'nodes = 1000' '[protocol]' 'kind = unicast' '[record]' 'deliveries = no' \
+        '[workload w]' 'kind = publish' 'interval = 1 ms' 'publications = 50000' > queue.ini
+    (ulimit -d 300000 && ranks 2 run queue.ini -o queue --force) > out 2> err
+    grep -q 'rank 1.*outgrew the available memory.*the uplink of node 0' err
+    outcome $? "a rank names the queue that has filled its memory"
+fi
+
 # The exit status after Ctrl-C is 130, except if the launcher of Open MPI was interrupted: it returns 1.
 for whom in ${slow:+launcher} rank; do
     mpirun $options -n 2 "$BANYAN" run two.ini -o stop$whom --replications 8000 --format none > out 2> err & pid=$!
