@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "experiment/blocks.h"
+#include "experiment/own_object.h"
 #include "experiment/schema.h"
 
 /* How to compute a column that earlier schemas lack.  `stored` is the old row, and TABLE stands for its table. */
@@ -312,18 +313,14 @@ static bool set_aside(sqlite3 *db, const char *path, GError **error)
     return database_exec(db, path, sql->str, error);
 }
 
-/* Frees the names that the present schema adds.  The user's views follow the renamed tables. */
+/* Frees the names that the present schema adds. */
 static bool rename_own_tables(sqlite3 *db, const char *path, GError **error)
 {
     for (const char *const *table = schema_tables; *table; table++) {
-        if (!is_newer_than_file(db, *table) || !has_table(db, *table))
-            continue;
-
-        g_autofree char *sql = g_strdup_printf("ALTER TABLE %s RENAME TO own_%s", *table, *table);
-        if (!database_exec(db, path, sql, error))
+        g_autofree char *index = g_strconcat(*table, "_run", NULL);
+        if (is_newer_than_file(db, *table) &&
+            !(own_object_rename(db, path, *table, error) && own_object_rename(db, path, index, error)))
             return false;
-        g_printerr("note: %s: your table %s is now called own_%s, because Banyan uses its name\n", path, *table,
-                   *table);
     }
     return true;
 }

@@ -81,12 +81,12 @@ def open_connection():
               "and does not keep the next archive from being a complete, plain file")
 
 
-def unpack(scenario):
+def unpack(scenario, own="CREATE TABLE traffic AS SELECT 'mine' AS note"):
     shutil.rmtree("r", ignore_errors=True)
     os.mkdir("r")
     Path("r/results.db").write_bytes(gzip.decompress((scenario.with_suffix("") / "results.db.gz").read_bytes()))
     with connect("r") as db:
-        db.executescript("CREATE TABLE traffic AS SELECT 'mine' AS note; CREATE VIEW mine AS SELECT * FROM traffic")
+        db.executescript(f"{own}; CREATE VIEW mine AS SELECT traffic.note FROM traffic")
 
 
 def releases():
@@ -127,9 +127,20 @@ def other_versions():
           "a difference in the last replication alone prevents mixing", done)
 
 
+def own_names():
+    scenario = RELEASED / "0.5.0/file.ini"
+    table = "CREATE TABLE traffic AS SELECT 'mine' AS note"
+    for own in ("CREATE VIEW [Traffic](note) AS SELECT DISTINCT 'mine' FROM outcome",
+                f"{table}; CREATE INDEX traffic_run ON traffic(note)", f"{table}; CREATE TABLE own_traffic(x)"):
+        unpack(scenario, own)
+        text("compare", "r")
+        done = banyan("run", scenario, "-o", "r", "--replications", 3)
+        check(done.returncode == 0 and query("r")("SELECT * FROM mine") == [("mine",)], f"runs are added: {own}", done)
+
+
 run(swept(1, 5, 9), "before")
 run(swept(0, 1, 2, 3, 4, 5), "after")
 BEFORE, AFTER = everything("before"), rows_by_run("after")
-for test in kills, full_disk, open_connection, releases, other_versions:
+for test in kills, full_disk, open_connection, releases, other_versions, own_names:
     test()
 end()
