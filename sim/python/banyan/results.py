@@ -274,9 +274,22 @@ def _runs(database: Any, parameters: bool) -> pandas.DataFrame:
     return table.reset_index(drop=True)
 
 
+def _note_omitted_runs(summary: pandas.DataFrame, path: pathlib.Path) -> None:
+    import contextlib
+    import sqlite3
+
+    with contextlib.suppress(sqlite3.Error, KeyError), contextlib.closing(_connect(path)) as database:
+        used = summary.groupby(["variant", "point"], dropna=False)["n"].max().sum()
+        stored, = database.execute("SELECT count(*) FROM run WHERE status = 'done'").fetchone()
+        if used < stored:
+            print(f'note: "summary" covers {used} of the {stored} stored runs, and the other tables cover all; to '
+                  "include them, run the scenario with all its replications", file=sys.stderr)
+
+
 def _summary(path: pathlib.Path, parameters: bool) -> pandas.DataFrame:
     from ._parameters import with_parameters
-    table = _pandas().read_csv(path, keep_default_na=False, na_values=[""])
+    table = _pandas().read_csv(path.with_name("summary.csv"), keep_default_na=False, na_values=[""])
+    _note_omitted_runs(table, path)
     return with_parameters(table, table) if parameters else table
 
 
@@ -340,7 +353,7 @@ def load(directory: str | os.PathLike[str], table: str = "runs", parameters: boo
 
     try:
         if table == "summary":
-            return _summary(path.with_name("summary.csv"), parameters)
+            return _summary(path, parameters)
         with contextlib.closing(_connect(path)) as database:
             database.execute("BEGIN")           # all queries see the same runs, even while more are stored
             names = [row[0] for row in database.execute("SELECT name FROM sqlite_master WHERE type IN "
