@@ -145,6 +145,26 @@ said = refused(CHAIN, "own.py",
                {"protocol.kind": "asks", "overlay.node-table": write("t.csv", "host,role\na,x\nb,x\nc,x\nd,x\n")})
 check("unknown column 'rol'; did you mean 'role'?" in said, "column() names the candidates", said)
 
+NEW = "defaults settle crashed_nodes node_table relay messages refill ihave_late column where traffic".split()
+write("names.py", "import banyan\nclass Names(banyan.Protocol):\n    counters = ['got']\n" +
+      "".join(f"    {name}: int = 0\n" for name in NEW) + "    def receive(self, sender, message): pass\n"
+      f"    def publish(self, p): self.count('got', sum(getattr(self, name) for name in {NEW}))\n")
+keys = {f"protocol.{name.replace('_', '-')}": 2**bit for bit, name in enumerate(NEW)}
+equal(banyan.run(CHAIN, "names.py", {"protocol.kind": "names", **keys}).got[0], 2**len(NEW) - 1,
+      "each new name can be a protocol's key")
+
+for replications, partial in (3, False), (2, True):
+    with contextlib.redirect_stderr(io.StringIO()) as notes:
+        banyan.run(CHAIN, set={"scenario.replications": replications}, output="fewer", table="summary")
+    equal(('"summary" covers' in notes.getvalue(), "2 of the 3 stored" in notes.getvalue()), (partial, partial),
+          f"a summary of {replications} of 3 runs has a note only if it omits some")
+
+SPLIT = (FLOOD + "[nodes some]\nmembers = 3\n[variant a]\n"
+         "[variant b]\nprotocol.kind = tree\nnodes.some.protocol.relay = no\n")
+said = refused(SPLIT, graph=networkx.path_graph(4), output="half")
+check("1 of 2 runs failed" in said and any(pathlib.Path("half/inputs").glob("*/graph.graphml")),
+      "the graph stays with the stored runs if another run fails", said)
+
 if shutil.which("gnuplot"):
     banyan.run("figures-list-shrinks.ini", output="drawn")
     figures = banyan.figures("drawn")

@@ -16,6 +16,13 @@ class Inputs:
     def __init__(self, results: str) -> None:
         self._directory = Path(os.path.abspath(results), "inputs")
         self._created: list[Path] = []      # each path before its parent
+        self._stamps = self._result_stamps()
+
+    def _result_stamps(self) -> dict[Path, int]:
+        """Return the time of the last change of each database.  A search has its own in a subdirectory."""
+        results = self._directory.parent
+        found = [*results.glob("results.db"), *results.glob("*/results.db")]
+        return {path: path.lstat().st_mtime_ns for path in found}
 
     def add(self, name: str, text: str) -> str:
         """Write a file, and return its absolute path."""
@@ -34,7 +41,10 @@ class Inputs:
         return str(path)
 
     def discard(self) -> None:
-        """Remove what add() has created, after the scenario was refused."""
+        """Remove what add() has created, unless the command stored runs before it failed."""
+        if self._result_stamps() != self._stamps:
+            return
+
         for path in self._created:
             with contextlib.suppress(OSError):
                 if path.is_dir():
