@@ -111,7 +111,9 @@ static void name_key(const Making *making, Keys *keys, const char *key, const Pa
     Content content = content_of(param);
     if (content == NO_NODES) return;
 
-    bool names_are_lost = making->table_failed && !making->names && making->scenario->overlay.config;
+    const Keys *overlay = making_keys(making, "overlay", NULL);
+    bool names_are_lost = making->table_failed && !making->names &&
+                          (making->scenario->overlay.config || (overlay && keys_given(overlay, "node-table")));
     g_autofree char *numbers = names_are_lost ? NULL : without_names(making->names, keys, key, param);
     bool is_name = numbers && making->names && names_find(making->names, numbers) != NODE_NONE;
     if (numbers && !is_name && (param->type != PARAM_TEXT || making->scenario->rows)) {

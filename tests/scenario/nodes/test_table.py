@@ -99,6 +99,8 @@ for keys in ["network.sites=column(region)"], [MATRIX, "network.placement=column
                  "overlay.kind=star", *keys), 1 / 3, f"a region with {keys[-1]}")
 
 # ---- errors and notes ----
+checks(2, "'arity' is missing", "overlay.kind=kary-tree", "workload.news.source=b")
+says(2, "[overlay]", "no overlay", "check", write("no.ini", "[workload w]\nkind = publish\nsource = 0\n"))
 checks(2, "t.csv:1: unknown column 'regoin'; did you mean 'region'?", "network.sites=column(regoin)")
 checks(2, "no node has the role 'guest' in t.csv; use one of: origin, edge, viewer",
        "nodes.x.members=where(role = guest)")
