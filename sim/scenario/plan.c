@@ -311,6 +311,7 @@ Plan *plan_parse_with(Faults *faults, const char *bytes, gsize length, const cha
     take_notes(plan);
     take_versions(plan);
     note_unequal_leaves(plan);
+    note_unchecked_leaves(plan);
     return g_steal_pointer(&plan);
 }
 

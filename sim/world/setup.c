@@ -245,6 +245,7 @@ bool world_build(World *world, GError **error)
     if (members_only) groups_draw(world);
     cost->network_s = world_lap(&since);
     if (!overlay_make(world, members_only ? &world->groups[1] : NULL, error)) return false;
+    leaves_arrange(world);
     overlay_name_nodes(world);
     cost->overlay_s = world_lap(&since);
     if (world->network->after_overlay && !network_build(world, error)) return false;

@@ -38,6 +38,11 @@ bool *scenario_leaves(const Scenario *scenario, const uint64_t *sets_of, uint32_
     return any ? g_steal_pointer(&is_leaf) : NULL;
 }
 
+bool scenario_arranges_leaves(const Scenario *scenario)
+{
+    return scenario_overlay(scenario)->parent != NULL;
+}
+
 const Scenario *plan_first_with_leaves(const Plan *plan)
 {
     Scenario *const *with = plan->scenarios;
@@ -105,6 +110,31 @@ static bool overlay_is_fixed(const Scenario *scenario)
         return false;
     return scenario_overlay(scenario)->build_by_upload ||
            part_has_trait(scenario, &scenario->overlay, TRAIT_NOT_RANDOM);
+}
+
+static bool leaves_are_checked(const Scenario *scenario)
+{
+    if (scenario->nodes > MAX_CHECKED_NODES || !overlay_is_fixed(scenario))
+        return false;
+
+    g_autofree bool *is_leaf = fixed_leaves(scenario);
+    return is_leaf != NULL;
+}
+
+void note_unchecked_leaves(Plan *plan)
+{
+    for (Scenario *const *each = plan->scenarios; *each; each++) {
+        const Scenario *scenario = *each;
+        if (!scenario->sets || !scenario_has_leaves(scenario) || scenario_arranges_leaves(scenario) ||
+            leaves_are_checked(scenario))
+            continue;
+
+        g_ptr_array_add(plan->notes,
+                        g_strdup_printf("a run fails if its overlay '%s' needs a leaf as a parent or root; "
+                                        "upload-tree and random-tree avoid this",
+                                        scenario->overlay.variant->name));
+        return;
+    }
 }
 
 /* Returns the first source of the first workload that lists its sources; NULL if there is none. */

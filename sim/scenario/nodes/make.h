@@ -21,7 +21,7 @@ char *where_replace(const Making *making, const Keys *keys, const char *key, con
 /* Notes the selectors that match nothing, or may be misunderstood. */
 void fits_selectors(const Making *making);
 
-/* Reports leaves that the overlay needs as parents, if that does not depend on the seed.  Otherwise a run fails. */
+/* Reports leaves that the overlay needs as parents, if both are known before a run. */
 void fits_leaves(const Making *making);
 
 /* ---- for these steps, and for the checks of the keys ---- */

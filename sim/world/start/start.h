@@ -26,3 +26,6 @@ double *uploads_new(World *world, const Members *members_only, uint32_t count);
 
 /* leaves.c: returns for each node whether it has TRAIT_LEAF; NULL if none has.  Free the result. */
 bool *leaves_new(const World *world);
+
+/* leaf_positions.c: replaces a generated tree in which such a node has children. */
+void leaves_arrange(World *world);

@@ -4,7 +4,7 @@ import pathlib
 import random
 import shutil
 
-from lab import HERE, SLOW, check, end, equal, run, says, write
+from lab import HERE, SLOW, banyan, check, end, equal, run, says, write
 
 CASE = shutil.copy(f"{HERE}/cases/viewers-become-relays.ini", ".")
 LEAVES = "--set=nodes.viewers.protocol.relay=no"
@@ -34,13 +34,63 @@ says(2, "node 1 has relay = no, but the overlay makes it the parent of node 2", 
      "--set=nodes.viewers.members=1, 3")
 found = metrics(CASE, LEAVES, "--set=workload.news.source=6", "--set=failure.edge.at=35 s")
 equal((found["delivery_ratio"], found["payload_messages[nodes.viewers]"]), (1, 30), "a leaf sends its own publications")
+says(0, "a run fails if its overlay 'ring' needs a leaf", "check says what only a run can tell", "check", *RING,
+     "--set=nodes.viewers.members=30%")
+
+REGIONS = write("regions.ini", """[scenario]
+replications = 6
+[network]
+latency = 10 ms
+upload = 1 Mbit/s
+sites = column(zone)
+[overlay]
+node-table = regions.csv
+[protocol]
+kind = tree
+[nodes viewers]
+members = where(role = viewer)
+protocol.relay = no
+[workload news]
+kind = publish
+source = h9
+size = 1 kB
+publications = 2
+""")
+BINARY = "overlay.kind=kary-tree", "overlay.arity=2"
+
+
+def regions(edges, *settings):
+    """Runs 3 zones of 10 nodes.  Returns the set of values of each metric."""
+    write("regions.csv", "host,zone,role\n" + "".join(
+        f"h{v},z{v // 10},{'edge' if v in edges else 'viewer'}\n" for v in range(30)))
+    rows = run(REGIONS, *(f"--set={setting}" for setting in settings))
+    return lambda name: {value for value, in rows("SELECT value FROM metric WHERE name = ?", name)}
+
+
+for kind in BINARY, ["overlay.kind=random-tree"], ["overlay.kind=chain"], ["overlay.kind=upload-tree"]:
+    for edges, crossings in ({8, 9, 18, 19, 28, 29}, 2), ({8, 9, 28, 29}, 1 + 10):
+        values = regions(edges, *kind, "overlay.by-site=yes")
+        equal([values(name) for name in ("delivery_ratio", "payload_messages[nodes.viewers]", "site_bytes")],
+              [{1}, {0}, {2000 * crossings}], f"{kind[0]} by site, {len(edges)} relays: {crossings} inter-site links")
+    equal(regions({18}, *kind, "overlay.by-site=yes")("hops_max"), {2}, "a single relay in another site serves all")
+    equal(regions({}, *kind, "nodes.viewers.members=80%")("delivery_ratio"), {1}, "leaves that are drawn at random")
+
+values = regions({9, 10}, *BINARY, "overlay.by-site=yes", "network.sites=1", "nodes.fast.members=10..10",
+                 "nodes.fast.network.upload=100Mbit/s")
+equal(values("payload_messages[nodes.fast]"), {2 * 27}, "a fast relay takes all but the root's two children")
+equal(regions({}, *BINARY, "nodes.viewers.members=15")("payload_messages"), {2 * 29}, "15 relays for 15 inner nodes")
+for leaves, crowded in (15, False), (27, True):
+    said = banyan("run", REGIONS, "--fresh", f"--set=nodes.viewers.members={leaves}", *(f"--set={s}" for s in BINARY))
+    equal(("too few nodes relay" in said.stderr, "up to 10 children instead of 2" in said.stderr), (crowded, crowded),
+          f"{30 - leaves} relays share 29 children evenly, with a note only if they exceed the arity")
 
 
 def random_scenario(draw):
     """The relays have room for all nodes.  Churn ends at 20 s, and the workload `late` begins at 50 s."""
     nodes = draw.randint(12, 40)
     relays = nodes // 3 + 1
-    overlay = draw.choice(["kary-tree\narity = 3", "upload-tree", "upload-tree\nby-site = yes", "complete"])
+    overlay = draw.choice(["kary-tree\narity = 3", "upload-tree", "upload-tree\nby-site = yes", "complete",
+                           "random-tree", "kary-tree\narity = 2\nby-site = yes"])
     others = list(range(1, nodes))
     if "kary" not in overlay:
         draw.shuffle(others)
