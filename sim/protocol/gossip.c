@@ -22,6 +22,7 @@
 #include "protocol/batch.h"
 #include "protocol/family.h"
 #include "protocol/repeat.h"
+#include "protocol/rounds.h"
 #include "protocol/seen.h"
 #include "protocol/window.h"
 
@@ -167,7 +168,8 @@ static void tick_first(Node *self)
     if (state->ticking) return;
     state->ticking = true;
     SimTime delay = until_next(self);
-    if (config->clock == CLOCK_SYNCHRONOUS && node_now(self) % (SimTime)config->interval.a == 0) delay = 0;
+    if (config->clock == CLOCK_SYNCHRONOUS && node_now(self) % (SimTime)config->interval.a == state->phase)
+        delay = 0;
     node_after(self, delay, 0);
 }
 
@@ -179,6 +181,8 @@ static void start(Node *self)
     state->oldest_due = PUBLICATION_NONE;
     if (config->clock == CLOCK_PERIODIC && config->interval.kind == LAW_CONSTANT)
         state->phase = (SimTime)random_below(node_random(self), (uint64_t)config->interval.a);
+    if (config->clock == CLOCK_SYNCHRONOUS)
+        state->phase = node_round_phase(self, (SimTime)config->interval.a);
     if (config->mode != MODE_PUSH) tick_first(self);
 }
 
@@ -190,7 +194,9 @@ static bool in_this_round(const Node *self, const Piece *piece)
 {
     const Config *config = node_config(self);
     if (config->clock != CLOCK_SYNCHRONOUS) return true;
-    SimTime now = node_now(self), round = now - now % (SimTime)config->interval.a;
+
+    SimTime now = node_now(self), interval = (SimTime)config->interval.a;
+    SimTime round = now - (now - node_round_phase(self, interval) + interval) % interval;
     return piece->since < round || (!piece->hops && piece->since == round);
 }
 

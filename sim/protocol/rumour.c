@@ -18,6 +18,7 @@
 #include "core/message_kinds.h"
 #include "core/synonym.h"
 #include "protocol/answers.h"
+#include "protocol/rounds.h"
 
 typedef enum { MODE_PUSH, MODE_PULL } Mode;
 typedef enum { INTEREST_FEEDBACK, INTEREST_BLIND } Interest;
@@ -106,7 +107,8 @@ static void start(Node *self)
 {
     const Config *config = node_config(self);
     State *state = node_state(self);
-    if (!config->synchronous) state->phase = (SimTime)random_below(node_random(self), (uint64_t)config->interval);
+    state->phase = config->synchronous ? node_round_phase(self, config->interval)
+                                       : (SimTime)random_below(node_random(self), (uint64_t)config->interval);
     if (config->mode == MODE_PULL) tick_at_next_round(self);
 }
 

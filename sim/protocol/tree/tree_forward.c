@@ -2,6 +2,7 @@
 /* The protocol `tree` with repair or recovery.  A node forwards a publication over all current links of the tree except
  * the one on which the publication arrived. */
 #include "core/error.h"
+#include "protocol/rounds.h"
 #include "protocol/tree/tree.h"
 
 enum { SINCE_MASK = (1 << TREE_NUMBER_BITS) - 1 };
@@ -155,7 +156,8 @@ static void start(Node *self)
     if (config->repair == REPAIR_NONE) return;
     for (uint32_t t = 0; t < shared->trees; t++) tree_watch_children(self, t);
     bool synchronous = config->clock == TREE_CLOCK_SYNCHRONOUS;
-    SimTime phase = synchronous ? -now % period + period : (SimTime)random_below(node_random(self), (uint64_t)period);
+    SimTime phase = synchronous ? node_round_phase(self, period) - now % period + period
+                                : (SimTime)random_below(node_random(self), (uint64_t)period);
     node_after(self, phase % period, TREE_TICK);
 }
 

@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/settle/origin.h"
 
+#include "protocol/rounds.h"
+
+SimTime node_round_phase(const Node *self, SimTime interval)
+{
+    return world_origin(self->world) % interval;
+}
+
 char *scenario_time_text(const World *world, SimTime time)
 {
     SimTime shown = scenario_time(world, time);
