@@ -157,8 +157,9 @@ static char *event_of_blame(const Why *why, const Blame *blame)
     g_autofree char *event = event_of(why, blame->cause, blame->node, NODE_NONE);
     if (blame->cause != DROP_NODE_DOWN && blame->cause != CAUSE_PAUSE)
         return g_steal_pointer(&event);
-    return blame->time < 0 ? g_strconcat(event, ", because it had not joined yet", NULL)
-                           : g_strconcat(event, " from ", time, NULL);
+    if (blame->time >= 0)
+        return g_strconcat(event, " from ", time, NULL);
+    return g_strconcat(event, ", because it had ", blame->left_early ? "left before time 0" : "not joined yet", NULL);
 }
 
 char *why_reason(const Why *why, const Blame *blame)

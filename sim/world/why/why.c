@@ -5,6 +5,7 @@
 #include "core/error.h"
 #include "scenario/node_names.h"
 #include "world/availability.h"
+#include "world/changes.h"
 #include "world/settle/origin.h"
 #include "world/why/blame.h"
 #include "world/why/late.h"
@@ -185,23 +186,39 @@ static Why *why_new(const World *world)
     return why;
 }
 
-static void blame_to_scenario_time(const World *world, Blame *blame)
+/* Returns one bit per node, which is set if the node left before time 0.  Free it. */
+static uint64_t *early_departures(const World *world)
 {
-    if (blame->node != NODE_NONE && (blame->cause == DROP_NODE_DOWN || blame->cause == CAUSE_PAUSE))
+    uint64_t *departed = g_new0(uint64_t, world->words);
+    const GArray *history = world->changes->history;
+    for (guint i = 0; i < history->len; i++) {
+        const Change *change = &g_array_index(history, Change, i);
+        if (!change->up)
+            bit_set(departed, change->node);
+    }
+    return departed;
+}
+
+static void blame_to_scenario_time(const World *world, const uint64_t *departed, Blame *blame)
+{
+    if (blame->node != NODE_NONE && (blame->cause == DROP_NODE_DOWN || blame->cause == CAUSE_PAUSE)) {
         blame->time = scenario_time_or_none(world, blame->time);
+        blame->left_early = bit_get(departed, blame->node);
+    }
 }
 
 static void answer_to_scenario_time(const World *world, Why *why)
 {
+    g_autofree uint64_t *departed = early_departures(world);
     for (NodeId v = 0; why->blames && v < why->nodes; v++)
-        blame_to_scenario_time(world, &why->blames[v]);
+        blame_to_scenario_time(world, departed, &why->blames[v]);
 
     Story *story = why->story;
     if (!story)
         return;
 
     story->published = scenario_time(world, story->published);
-    blame_to_scenario_time(world, &story->blame);
+    blame_to_scenario_time(world, departed, &story->blame);
     for (guint i = 0; story->copies && i < story->copies->len; i++) {
         Copy *copy = &g_array_index(story->copies, Copy, i);
         copy->sent = scenario_time_or_none(world, copy->sent);

@@ -19,7 +19,7 @@ typedef struct {
 
 /* The first copy that one section or key dropped on its way to a node which lacked the publication. */
 typedef struct {
-    SimTime since; /* since when `node` was down or paused; -1: it had not joined */
+    SimTime since; /* since when `node` was down or paused; -1: since before time 0 */
     NodeId from;
     NodeId node; /* the node that was down, or that dropped the copy; NODE_NONE: it was the link */
     int cause;
