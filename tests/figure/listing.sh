@@ -29,7 +29,8 @@ says summary 'Hollow marks: delivery ratio below 99 %.*10 publications .*publica
 
 draw grid "${chain[@]}" '[sweep]' 'overlay.nodes = 3, 4' 'network.latency = 20 ms, 50 ms, 30 ms'
 equals "$(cells summary '$9 ~ /latency/' '$2, int($3 + 0.5)')" "3 60 4 90" "the first swept key, at the last value of the second"
-says summary 'Latency: 30 ms \(only 2 of the 6 sweep points are shown\)\.' "which the caption names"
+says summary 'Latency: 30 ms\. Only 2 of the 6 sweep points are shown\.' "which the caption names"
+equals "$(grep -c 'sweep points' "$plots/summary.svg")" 0 "the figure itself has no caveat"
 grep -q latency-p99.svg list; outcome $? "another figure has all sweep points"
 
 draw own "${chain[@]}" '[plot summary]' 'y = hops_mean'

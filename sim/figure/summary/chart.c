@@ -260,11 +260,8 @@ static void mention_other_points(const SummaryChart *chart)
 {
     guint points = chart->samples->points->len;
     guint selected = chart->key >= 0 ? sweep_key(chart->samples, (guint)chart->key)->count : points;
-    if (*chart->ask->x || selected == points)
-        return;
-
-    g_autofree char *fixed = chart->roles->where;
-    chart->roles->where = g_strdup_printf("%s (only %u of the %u sweep points are shown)", fixed, selected, points);
+    if (!*chart->ask->x && selected != points)
+        plot_sheet_explain(chart->sheet, "Only %u of the %u sweep points are shown.", selected, points);
 }
 
 PlotSheet *plot_summary(Samples *samples, const PlotAsk *ask)
