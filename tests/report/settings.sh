@@ -53,6 +53,19 @@ shows 0 'Failure time: 5 s.* crash of node 1 at 5 s' "a caption describes the sw
 "$BANYAN" run amounts.ini > amounts.txt 2>&1
 shows 0 '20 % loss on nodes 3..4 from 0 s; attack of 0-2 nodes at 0 s' "a row without a hit counts" words amounts.txt
 
+{ cat chain.ini; printf '%s\n' '[failure l]' 'kind = loss' 'loss = 20 %' 'count = 2' '[failure p]' 'kind = pause' \
+    'until = 1 s' '[sweep]' 'failure.p.count = 1, 3'; } > counts.ini
+"$BANYAN" run counts.ini > counts.txt 2>&1
+shows 0 '20 % loss on 2 nodes from 0 s; pause of 1-3 nodes' "nodes that stay up are counted too" words counts.txt
+
+{ cat chain.ini; printf '%s\n' '[failure c]' 'kind = churn' 'session = exponential(2 s)' 'downtime = 2 s'; } > absent.ini
+"$BANYAN" run absent.ini --replications 8 > absent.txt 2>&1
+shows 0 'publications* on average' "a number that varies between runs is called a mean" words absent.txt
+
+{ cat chain.ini; printf '%s\n' '[failure r]' 'kind = region' 'below = 3' '[sweep]' 'failure.r.effect = crash, isolate'; } > cut.ini
+"$BANYAN" run cut.ini > cut.txt 2>&1
+shows 0 'region at 0 s' "isolated nodes are not counted as 0" words cut.txt
+
 # The same values from each of the four layers.
 values=('network.loss = 2.5 %' 'overlay.kind = kary-tree' 'overlay.arity = 3' 'workload.news.size = 2 kB'
         'failure.c.kind = crash' 'failure.c.at = 1 s' 'failure.c.fraction = 20 %')

@@ -30,12 +30,25 @@ static Extents extents_of(const Description *setup, const Timeline *timelines)
     return all;
 }
 
+static bool varies_between_runs(const Description *setup, const char *metric)
+{
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const SummaryRow *row = description_row(setup, i);
+        Estimate values = samples_named(setup->samples, row->variant, row->point, metric);
+        if (values.count && values.least < values.most)
+            return true;
+    }
+    return false;
+}
+
 static void add_publications(Description *setup, const Extents *all)
 {
     Range count = description_means(setup, "publications");
     if (!(count.max > 0))
         return;
     phrase_count(setup, "; ", count, "publication");
+    if (varies_between_runs(setup, "publications"))
+        g_string_append(setup->text, " on average");
 
     Range first = all->first_publication, last = all->last_publication;
     if (first.min == last.min && first.max == last.max) {

@@ -5,6 +5,7 @@
 #include "core/declared.h"
 #include "registry.h"
 #include "report/summary/setup_private.h"
+#include "scenario/look.h"
 
 enum { MAX_LIST_LENGTH = 24 }; /* the nodes of a longer list are counted */
 
@@ -74,8 +75,22 @@ static bool add_share(Description *setup, const Section *section, const Variant 
     return false;
 }
 
-/* The mean number of nodes that a failure hits in each of its rows.  A run in which it hits none stores no number. */
-static Range nodes_hit(const Description *setup, const Section *section)
+/* The number of nodes that the settings of a row specify; NaN if there is none. */
+static double nodes_specified(const Ini *settings, const Section *section, const Variant *kind)
+{
+    for (const Param *param = kind ? kind->params : NULL; param && param->name; param++) {
+        const char *text = settings_value(settings, section->title, param->name);
+        double count;
+        Unit unit;
+        if (text && param->type == PARAM_COUNT && key_is(param, KEY_AMOUNT) && look_value(text, &count, &unit))
+            return count;
+    }
+    return NAN;
+}
+
+/* The mean number of nodes that a failure hits in each of its rows; empty if it is unknown for one of them.  A run
+ * stores a number only if the failure took nodes down. */
+static Range nodes_hit(const Description *setup, const Section *section, const Variant *kind)
 {
     g_autofree char *metric = g_strdelimit(g_strconcat("failure_", section->name, "_nodes", NULL), "-", '_');
     Range hit = RANGE_EMPTY;
@@ -83,8 +98,15 @@ static Range nodes_hit(const Description *setup, const Section *section)
         const SummaryRow *row = description_row(setup, i);
         Estimate stored = samples_named(setup->samples, row->variant, row->point, metric);
         size_t runs = samples_named(setup->samples, row->variant, row->point, "events").count;
-        if (runs && settings_section(settings_of(setup->samples, row->variant, row->point), section->title))
-            range_add(&hit, stored.count ? stored.value * (double)stored.count / (double)runs : 0);
+        const Ini *settings = settings_of(setup->samples, row->variant, row->point);
+        if (!runs || !settings_section(settings, section->title))
+            continue;
+
+        double nodes = stored.count ? stored.value * (double)stored.count / (double)runs
+                                    : nodes_specified(settings, section, kind);
+        if (isnan(nodes))
+            return RANGE_EMPTY;
+        range_add(&hit, nodes);
     }
     return hit;
 }
@@ -99,7 +121,7 @@ static bool has_strength(const Variant *kind)
  * because a run can end before it has hit all its nodes. */
 static void add_nodes(Description *setup, const Section *section, const Variant *kind)
 {
-    Range hit = nodes_hit(setup, section);
+    Range hit = nodes_hit(setup, section, kind);
     const char *preposition = has_strength(kind) ? " on " : " of ";
     bool recurs = always_has(kind, TRAIT_KEEPS_STRIKING);
 
