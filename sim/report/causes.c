@@ -240,7 +240,7 @@ char *cause_setting_text(const Samples *samples, int variant, int point)
     for (guint i = 0; point >= 0 && samples->points->len > 1 && i < samples->keys->len; i++) {
         const char *key = sweep_key(samples, i)->key, *dot = strrchr(key, '.');
         g_string_append_printf(text, "%s%s = %s", text->len ? ", " : "", dot ? dot + 1 : key,
-                               sweep_value(samples, (guint)point, i)->raw);
+                               sweep_value(samples, (guint)point, i)->mark);
     }
     return error_text(text->str);
 }
@@ -261,11 +261,17 @@ static guint affected_runs(const Samples *samples, const Cause *cause, guint var
  * in only some of its runs. */
 static bool write_scope(GString *out, const Samples *samples, const Cause *cause, const guint *run_counts)
 {
-    guint affected = 0;
-    bool is_partial = false;
+    guint partial_end = 0; /* before it, all variants get a count: "a, b (2 of 5 runs)" would seem to cover both */
     for (guint v = 0; v < samples->variants->len; v++) {
         guint runs = affected_runs(samples, cause, v);
-        is_partial |= runs && runs < run_counts[v];
+        if (runs && runs < run_counts[v])
+            partial_end = v + 1;
+    }
+
+    guint affected = 0;
+    bool is_partial = partial_end > 0;
+    for (guint v = 0; v < samples->variants->len; v++) {
+        guint runs = affected_runs(samples, cause, v);
         if (!runs || ++affected > MAX_VARIANTS_NAMED)
             continue;
 
@@ -274,7 +280,7 @@ static bool write_scope(GString *out, const Samples *samples, const Cause *cause
             continue;
         }
         g_string_append_printf(out, "%s%s", out->len ? ", " : "", samples_variant(samples, v));
-        if (runs < run_counts[v])
+        if (v < partial_end)
             g_string_append_printf(out, " (%u of %u runs)", runs, run_counts[v]);
     }
 

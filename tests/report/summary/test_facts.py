@@ -76,6 +76,15 @@ def notes():
            "but its uplink has 1 Mbit/s."], "overload, overflow and the early end are one cause")
     equal(banyan("run", star, "-o", "out", "--strict").returncode, 2, "which still fails --strict")
 
+    lossy = write("l.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[overlay]\nkind = star\n"
+                  "nodes = 2\n[protocol]\nkind = flood\nover = stream\n[workload w]\nkind = publish\nsize = 100 kB\n"
+                  "[sweep]\nnetwork.loss = 0 %, 1 %\n")
+    has(screen(lossy), "with loss = 1 %, ", "a note writes a swept share as the table does")
+
+    with open(star, "a", encoding="utf-8") as file:
+        file.write("[variant last]\noverlay.nodes = 3\n")
+    has(screen(star), r"large \(4 of 4 runs\), last \(2 of 4 runs\)", "a count belongs to one variant")
+
 
 def warnings_in_json():
     tree = ("[network]\nlatency = 1 ms\n[overlay]\nkind = kary-tree\narity = 3\nnodes = 2000\n[protocol]\nkind = tree\n"
