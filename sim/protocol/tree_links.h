@@ -90,7 +90,7 @@ typedef struct {
     }
 
 #define TREE_REPAIR_DEFAULTS \
-    { "heartbeat", DEFAULT_PERIOD_TEXT, default_heartbeat, NULL }, \
+    { "heartbeat", DEFAULT_PERIOD_TEXT, default_heartbeat, "suspicions" }, \
         { "retry", DEFAULT_PERIOD_TEXT, default_period, NULL }, \
         { "max-degree", "the overlay's `arity`; upload on an upload-tree; otherwise initial", tree_default_degree, \
           "degree crowded" }, \

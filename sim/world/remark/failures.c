@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Remarks about failures that hit nothing or less than the scenario asks for, and about unused [link] sections. */
+/* Remarks about failures that hit nothing or less than the scenario asks for, about failures that nodes only
+ * suspected, and about unused [link] sections. */
 #include "failure/live.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/effect/effects.h"
 #include "world/changes.h"
 #include "world/failure_scope.h"
 #include "world/publications.h"
+#include "world/remark/note.h"
 #include "world/remarks.h"
 #include "world/settle/origin.h"
 #include "world/transport/link_rules.h"
@@ -147,6 +149,24 @@ static void remark_links(World *world)
     }
 }
 
+/* Without failures and drops, only a delay can make the timeout of a protocol expire. */
+static void remark_suspicions(World *world)
+{
+    const Detections *detections = &world->seen.detections;
+    if (world->scenario->failures->len || detections->by != DETECTED_BY_PROTOCOL || !detections->wrong)
+        return;
+    for (int reason = 0; reason < DROP_REASONS; reason++)
+        if (world->counters.dropped[reason])
+            return;
+
+    const Variant *protocol = world->scenario->protocol.variant;
+    if (protocol && world->protocol->detects && params_find(protocol->params, "heartbeat") &&
+        params_find(protocol->params, "timeout"))
+        run_remark(world, REMARK_NOTE "suspicions",
+                   "nothing failed, but nodes gave up their neighbors, because no heartbeat arrived in time.  Set a "
+                   "longer timeout in [protocol].");
+}
+
 void remarks_of_failures(World *world)
 {
     const GPtrArray *sections = world->scenario->failures;
@@ -179,5 +199,6 @@ void remarks_of_failures(World *world)
             remark(world, first->failure, true, "met no publication: it begins at %s, when all had arrived.", begin);
     }
 
+    remark_suspicions(world);
     remark_links(world);
 }
