@@ -272,6 +272,8 @@ PlotSheet *plot_summary(Samples *samples, const PlotAsk *ask)
         return NULL;
 
     chart.sheet = plot_sheet_new("summary.gp", view_width(ask, true), ask->height, SUMMARY_DATA_HEADER);
+    mention_other_points(&chart);
+
     chart.panel_count = g_strv_length(shown);
     chart.panels = g_new(SummaryPanel, chart.panel_count);
     for (guint p = 0; p < chart.panel_count; p++)
@@ -282,7 +284,6 @@ PlotSheet *plot_summary(Samples *samples, const PlotAsk *ask)
         set_x_axis(&chart);
 
     finish_guides(&chart);
-    mention_other_points(&chart);
     summary_chart_describe(&chart);
     summary_chart_place(&chart);
     return g_steal_pointer(&chart.sheet);
