@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/exhausted.h"
+
 /* Chunks are allocated in large pieces, called slabs.  The first slab has SLAB_FIRST chunks.  Each further slab is
  * twice as large, up to SLAB_MOST chunks.  Smaller slabs come from the heap. */
 enum { SLAB_FIRST = 32, SLAB_MOST = 512 };
@@ -26,7 +28,7 @@ static char *slab_new(size_t chunks)
 {
     if (chunks == SLAB_MOST) return big_new(chunks, CHUNK_BYTES);
     char *slab = aligned_alloc(CACHE_LINE, chunks * CHUNK_BYTES);
-    if (!slab) g_error("not enough memory for %zu bytes", chunks * CHUNK_BYTES);
+    if (!slab) memory_exhausted();
     return slab;
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "core/exhausted.h"
 #include "experiment/budget.h"
 #include "experiment/machine.h"
 
@@ -14,28 +15,31 @@ enum {
     RESERVE_MOST = 512 << 20,
 };
 
-/* GLib and core/memory.c report a failed allocation with g_error(). */
-static void fatal(const char *domain, GLogLevelFlags level, const char *message, gpointer data)
+static void exhausted(const char *domain, GLogLevelFlags level, const char *message, gpointer data)
 {
-    static const char *const signs[] = { "failed to allocate", "not enough memory", "not enough address space",
-                                         "overflow allocating", "to array would overflow" };
     static const char text[] = "banyan: not enough memory; use fewer nodes or publications, or a shorter run\n";
     int status = GPOINTER_TO_INT(data);
-    for (size_t i = 0; i < G_N_ELEMENTS(signs); i++) {
-        if (!strstr(message, signs[i]))
-            continue;
-        if (status != SHORTAGE_STATUS)
-            (void)!write(STDERR_FILENO, text, sizeof text - 1);
-        _exit(status);
-    }
+    if (status != SHORTAGE_STATUS)
+        (void)!write(STDERR_FILENO, text, sizeof text - 1);
+    _exit(status);
+}
+
+/* Only its text tells a failed allocation of GLib from its other fatal errors. */
+static void fatal_in_glib(const char *domain, GLogLevelFlags level, const char *message, gpointer data)
+{
+    static const char *const signs[] = { "failed to allocate", "overflow allocating", "to array would overflow" };
+    for (size_t i = 0; i < G_N_ELEMENTS(signs); i++)
+        if (strstr(message, signs[i]))
+            exhausted(domain, level, message, data);
+
     g_log_default_handler(domain, level, message, NULL);
 }
 
 static void exit_on_failure(int status)
 {
     GLogLevelFlags levels = G_LOG_LEVEL_ERROR | G_LOG_FLAG_FATAL | G_LOG_FLAG_RECURSION;
-    g_log_set_handler(NULL, levels, fatal, GINT_TO_POINTER(status));
-    g_log_set_handler("GLib", levels, fatal, GINT_TO_POINTER(status));
+    g_log_set_handler(EXHAUSTED_LOG_DOMAIN, levels, exhausted, GINT_TO_POINTER(status));
+    g_log_set_handler("GLib", levels, fatal_in_glib, GINT_TO_POINTER(status));
 }
 
 void shortage_exit_on_failure(void)

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <sys/mman.h>
 
+#include "core/exhausted.h"
+
 #if defined(__SANITIZE_ADDRESS__)
 #define FIBERS 1
 #elif defined(__has_feature)
@@ -149,7 +151,7 @@ static void chunk_add(CoroutineSlab *slab)
 {
     Chunk *chunk = g_new(Chunk, 1);
     chunk->mapping = mmap(NULL, MAPPING, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-    if (chunk->mapping == MAP_FAILED) g_error("not enough address space for the stack of another process");
+    if (chunk->mapping == MAP_FAILED) memory_exhausted();
     bool guarded = slab->chunks->len * CHUNK < GUARDED;
     (void)madvise(chunk->mapping, MAPPING, MADV_NOHUGEPAGE);    /* huge pages would waste memory */
     g_ptr_array_add(slab->chunks, chunk);
