@@ -119,9 +119,9 @@ static char *value_text(const char *text, const PlotAxis *axis, double value)
     if (number)
         return g_strconcat(number, "\u00a0%", NULL);
 
-    GString *brief = g_string_new(text); /* small figures have no room for "more than" */
-    g_string_replace(brief, "more than ", ">", 1);
-    return g_string_free(brief, FALSE);
+    /* A share just below 100 % is a bound, and small figures have no room to say so in words. */
+    number = measure_number(value, axis->scale);
+    return *number == '>' ? g_strconcat(number, "\u00a0%", NULL) : g_strdup(text);
 }
 
 /* `compared` is this cell's text from compared_texts().  `findings` is NULL unless there are two variants. */

@@ -302,7 +302,7 @@ function compare({ metric, values, verdict }) {
         if (cells[i]) el(values, "span", { class: `t v${line.color}` }, `${name}${cells[i][3]}`);
     });
     const words = variants.length === 2 && cells[1] ? cells[1][4] || cells[0]?.[4] : "", other = variants.at(-1).name;
-    verdict.textContent = !words || words.startsWith(other) || /^(no|only|equal)/.test(words) ? words : `${other}: ${words}`;
+    verdict.textContent = words ? `${other}: ${words}` : "";
 }
 
 const tables = document.querySelectorAll("#details details:first-of-type table");
