@@ -57,13 +57,14 @@ static double crashed_share(const World *world, SimTime until)
 
     const GArray *changes = world->changes->list;
     g_autofree uint64_t *counted = g_new0(uint64_t, world->words + 1);
+    bool leaves_are_noticed = world->live || world->detector || world->connections;
     uint32_t crashed = 0;
     for (guint i = 0; i < changes->len; i++) {
         const Change *change = &g_array_index(changes, Change, i);
         if (!change->drawn || bit_get(counted, change->node))
             continue;
 
-        bool crashes = !change->up && !change->graceful && change->time <= until;
+        bool crashes = !change->up && !(change->graceful && leaves_are_noticed) && change->time <= until;
         const Outage *first = outage_at(world, change->node, world_origin(world));
         if (!crashes && !(first && first->begin < world_origin(world)))
             continue;
