@@ -28,7 +28,7 @@ static char *slab_new(size_t chunks)
 {
     if (chunks == SLAB_MOST) return big_new(chunks, CHUNK_BYTES);
     char *slab = aligned_alloc(CACHE_LINE, chunks * CHUNK_BYTES);
-    if (!slab) memory_exhausted();
+    if (!slab) memory_exhausted(chunks * CHUNK_BYTES);
     return slab;
 }
 

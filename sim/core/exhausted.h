@@ -7,8 +7,8 @@
 /* A handler for this log domain decides how the process ends; without one, it aborts. */
 #define EXHAUSTED_LOG_DOMAIN "memory"
 
-static inline _Noreturn void memory_exhausted(void)
+static inline _Noreturn void memory_exhausted(size_t bytes)
 {
-    g_log(EXHAUSTED_LOG_DOMAIN, G_LOG_LEVEL_ERROR, "not enough memory");
+    g_log(EXHAUSTED_LOG_DOMAIN, G_LOG_LEVEL_ERROR, "not enough memory for %zu bytes", bytes);
     abort();
 }

@@ -19,7 +19,7 @@ void *big_new(size_t count, size_t size)
     /* Items of such a size may have a type that must start at a cache line. */
     if (bytes < BIG) return size % CACHE_LINE == 0 ? own_lines_new(bytes) : g_malloc0(bytes);
     void *memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    if (memory == MAP_FAILED) memory_exhausted();
+    if (memory == MAP_FAILED) memory_exhausted(bytes);
     (void)madvise(memory, bytes, MADV_HUGEPAGE);
     return memory;
 }
@@ -63,6 +63,6 @@ void *own_lines_new(size_t size)
     enum { LINES = 128 };       /* bytes of two cache lines, because processors load lines in pairs */
     size_t whole = size_round_up(size, LINES);
     void *memory = aligned_alloc(LINES, whole);
-    if (!memory) memory_exhausted();
+    if (!memory) memory_exhausted(whole);
     return memset(memory, 0, whole);
 }

@@ -151,7 +151,7 @@ static void chunk_add(CoroutineSlab *slab)
 {
     Chunk *chunk = g_new(Chunk, 1);
     chunk->mapping = mmap(NULL, MAPPING, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-    if (chunk->mapping == MAP_FAILED) memory_exhausted();
+    if (chunk->mapping == MAP_FAILED) memory_exhausted(MAPPING);
     bool guarded = slab->chunks->len * CHUNK < GUARDED;
     (void)madvise(chunk->mapping, MAPPING, MADV_NOHUGEPAGE);    /* huge pages would waste memory */
     g_ptr_array_add(slab->chunks, chunk);
