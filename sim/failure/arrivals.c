@@ -6,6 +6,7 @@
  * times the mean session time, for any distribution of the session time (M/G/infinity).  If all nodes are up, an
  * arriving node is rejected and counted. */
 #include "core/condition.h"
+#include "core/defaults.h"
 #include "core/facts.h"
 #include "core/residual.h"
 #include "core/synonym.h"
@@ -48,6 +49,8 @@ KEY_CONDITIONS(params,
 KEY_FACTS(params, { "pattern begin", KEY_ASSUMPTION, NULL })
 
 KEY_FACTS(params, { "rate session", KEY_PERIOD, NULL })
+
+KEY_DEFAULTS_2(params, { "spare", DEFAULT_SPARE_TEXT, default_spare, DEFAULT_SPARE_NOTE })
 
 static void check(void *data, const Keys *keys)
 {

@@ -44,6 +44,8 @@ within("catch-up: after a partition", DELIVERY, 0.995, 1, PULL, SPLIT)
 within("detection: Scribe", DELIVERY, 0.95, 1, SCRIBE, CRASH, "workload.w.start = 15 s")
 within("root: it is replaced", DELIVERY, 0.99, 1, TREE, ROOT, "workload.w.source = 7; workload.w.start = 20 s")
 within("spare: the source stays up", SKIPPED, 0, 0, PLAIN, CRASH, "scenario.replications = 30")
+within("spare: the source need not arrive", SKIPPED, 0, 0, PLAIN,
+       "failure.a.kind = arrivals; failure.a.rate = 1 /s; failure.a.session = exponential(10 s)")
 within("spare: a listed source crashes", SKIPPED, 5, 5, PLAIN, ROOT)
 within("spare: random sources crash", DELIVERY, 0, 0.7, PLAIN, CRASH,
        "workload.w.source = random; workload.w.duration = 300 s")
