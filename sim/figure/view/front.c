@@ -336,10 +336,10 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
         double reached = samples_named(samples, cell->variant, cell->point, "delivery_ratio").value;
-        points[i] =
-            (FrontPoint){ roles->names->pdata[cell->curve], samples_reported(samples, cell->variant, cell->point, ask->x),
-                          plot_cell_mean(samples, roles, cell), !shows_reach && reached < DELIVERY_RATIO_MIN,
-                          cell == winner };
+        points[i] = (FrontPoint){ roles->names->pdata[cell->curve],
+                                  samples_reported(samples, cell->variant, cell->point, ask->x),
+                                  plot_cell_mean(samples, roles, cell), !shows_reach && reached < DELIVERY_RATIO_MIN,
+                                  cell == winner };
     }
 
     g_autofree char *heading = plot_roles_heading(roles);
