@@ -154,13 +154,6 @@ static char *relocatable_tex(const char *image, const char *text)
     return g_string_free(tex, FALSE);
 }
 
-/* Removes the titles that gnuplot makes from the name in style.gp, which browsers show as tooltips.  Free the result. */
-static char *svg_without_tooltips(const char *text)
-{
-    g_autoptr(GRegex) title = g_regex_new("<title>Figure(_plot_[^<]*)?</title>", G_REGEX_RAW, 0, NULL);
-    return g_regex_replace_literal(title, text, -1, 0, "", 0, NULL);
-}
-
 /* Copies the file `image` from the directory `from`, with the new name `name`. */
 static bool publish(const char *from, const char *image, Target to, const char *name, GError **error)
 {
@@ -170,11 +163,7 @@ static bool publish(const char *from, const char *image, Target to, const char *
     if (!g_file_get_contents(path, &bytes, &length, &why))
         return error_set(error, SIM_ERROR_MACHINE, "gnuplot drew nothing: %s", why->message);
 
-    g_autofree char *text = NULL;
-    if (g_str_has_suffix(image, ".tex"))
-        text = relocatable_tex(image, bytes);
-    else if (g_str_has_suffix(image, ".svg"))
-        text = svg_without_tooltips(bytes);
+    g_autofree char *text = g_str_has_suffix(image, ".tex") ? relocatable_tex(image, bytes) : NULL;
     return save(to, name, OUTPUT_DRAWING, text ? text : bytes, text ? -1 : (gssize)length, error);
 }
 

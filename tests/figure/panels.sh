@@ -34,7 +34,7 @@ equals "$(count same '^near$') $(count same '^hollow: delivery ratio below 99 %$
 equals "$(count same covers) $(count single covers)" "0 0" "no caveat is drawn"
 says single 'Latency covers successful deliveries only' "but the caption has it"
 says same 'Costs are pooled' "and says how costs are computed"
-equals "$(cat "$plots"/*.svg | grep -c '<title>')" 0 "no figure has gnuplot's tooltips"
+equals "$(cat "$plots"/*.svg | sed -n 's/.*<title>\(.*\)<.title>/\1/p' | sed 's/_plot_.*//' | sort -u | xargs)" Figure "no tooltip has code"
 
 has own "each panel has its label" 'Reached (%)' 'Delay (s)' 'bytes sent per byte delivered' 'goal: 300 ms' 'limit: 150 ms'
 equals "$(ends own y) $(cells own 1 '$10' | tr ' ' '\n' | uniq)" "40 60 0.1 1 0.5 3 near" "its range, scale and variants"
