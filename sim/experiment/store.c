@@ -28,6 +28,7 @@ struct Store {
     char *set;                  /* the values of --set, one per line */
     char *earlier;              /* the other version that wrote the results, until store_take_over(); else NULL */
     bool other_fingerprints;    /* new runs record other series than the stored ones */
+    bool has_put;               /* true after the first store_put(); that run is committed at once */
     gint64 commit_due;          /* monotonic time from which new runs are committed, µs */
 };
 
@@ -259,6 +260,10 @@ bool store_put(Store *store, const RunKey *key, const RunResult *result, GError 
 {
     if (store->other_fingerprints && !store_set(store, META_FINGERPRINTS, NULL, error)) return false;
     store->other_fingerprints = false;
+
+    if (!store->has_put)
+        store->commit_due = 0;
+    store->has_put = true;
     return begin(store, error) && rows_put(store->rows, key, result, error) ? store_tick(store, error) : give_up(store);
 }
 
