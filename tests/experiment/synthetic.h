@@ -90,7 +90,7 @@ static inline Plan *synthetic_plan(bool swept)
         plan->points[i].json = g_strdup(swept ? json[i] : "{}");
         plan->points[i].label = g_strdup(swept ? labels[i] : "");
     }
-    plan->scenarios = g_new0(Scenario *, 4);
+    plan->scenarios = g_new0(Scenario *, 4 + 1); /* ends with NULL */
     plan->expects = g_ptr_array_new();
     plan->notes = g_ptr_array_new();
     return plan;
