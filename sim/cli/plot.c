@@ -3,6 +3,7 @@
 
 #include "analysis/sensitivity/sensitivity_picture.h"
 #include "cli/plugin.h"
+#include "experiment/outputs.h"
 #include "figure/plot.h"
 #include "report/source.h"
 #include "report/table.h"
@@ -42,7 +43,7 @@ static bool run(char **arguments, GError **error)
     bool done = plot_results(&order, drawn, error);
     for (guint i = 0; i < drawn->len; i++) puts(drawn->pdata[i]);
     fflush(stdout);             /* it has only paths, for scripts */
-    if (unlisted && drawn->len)
+    if (unlisted && drawn->len && !outputs_are_temporary())
         g_printerr("%u more %s in the same directory.\n", unlisted, unlisted == 1 ? "figure is" : "figures are");
     for (guint i = 0; i < advice->len; i++) {
         g_autofree char *clean = table_clean(advice->pdata[i]);

@@ -6,6 +6,7 @@
 
 #include "core/error.h"
 #include "experiment/budget.h"
+#include "experiment/outputs.h"
 
 uint32_t numbering_replications(const Plan *plan)
 {
@@ -94,7 +95,7 @@ void numbering_explain(const Experiment *experiment, uint64_t run, const char *w
     const char *label = plan->points[point].label;
     g_string_append_printf(text, "\n  %s%s%s, replication %u, seed %" G_GUINT64_FORMAT ": %s", key.variant,
                            *label ? ", " : "", label, key.replication, key.seed, why);
-    if (experiment->adds_variants) return;
+    if (experiment->adds_variants || outputs_are_temporary()) return;
     g_autofree char *only = g_strdup_printf("%s:%u:%u", key.variant, point, key.replication);
     append_option(text, "\n    repeat: banyan run ", plan->path);
     for (const char *const *set = experiment->overrides; set && *set; set++) append_option(text, " --set ", *set);

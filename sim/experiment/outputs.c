@@ -321,3 +321,8 @@ bool outputs_clear(const char *directory, const char *hash, const char *archive,
         g_propagate_error(error, clearing.error);
     return !clearing.error;
 }
+
+bool outputs_are_temporary(void)
+{
+    return g_strcmp0(g_getenv("BANYAN_TEMPORARY"), "1") == 0;
+}

@@ -25,3 +25,7 @@ bool output_remove(const char *directory, const char *name, OutputKind kind, GEr
 /* Removes the exports and figures of the results in `directory`, and the reports that quote their `hash`.  If
  * `archive` is not NULL, moves them into that directory instead.  Other files stay. */
 bool outputs_clear(const char *directory, const char *hash, const char *archive, GError **error);
+
+/* True if the caller deletes the scenario or the output after the command, as the Python package does.  Messages then
+ * do not send the user to these files. */
+bool outputs_are_temporary(void);

@@ -164,10 +164,22 @@ SPLIT = (FLOOD + "[nodes some]\nmembers = 3\n[variant a]\n"
 said = refused(SPLIT, graph=networkx.path_graph(4), output="half")
 check("1 of 2 runs failed" in said and any(pathlib.Path("half/inputs").glob("*/graph.graphml")),
       "the graph stays with the stored runs if another run fails", said)
+check("banyan run" not in said, "no command is offered for a scenario that has no file", said)
+
+write("path.edges", "0 1\n1 2\n2 3\n")
+write("split.ini", SPLIT + "[overlay]\nkind = file\npath = path.edges\n")
+said = refused("split.ini")
+check("1 of 2 runs failed" in said and "banyan run" not in said, "nor for results that are not kept", said)
+said = refused("split.ini", output="kept", force=True)
+check("split.ini' --only 'b:0:0' -o 'kept' --force" in said, "a command keeps its options", said)
+said = refused(CHAIN, output="kept")
+check("fresh=True" in said and "update=True" in said and " --" not in said, "advice names arguments", said)
 
 if shutil.which("gnuplot"):
     banyan.run("figures-list-shrinks.ini", output="drawn")
-    figures = banyan.figures("drawn")
+    with contextlib.redirect_stderr(io.StringIO()) as notes:
+        figures = banyan.figures("drawn")
+    equal(notes.getvalue(), "", "figures() does not mention its temporary directory")
     names = [figure.name for figure in figures]
     check(names[:2] == ["summary", "spread"] and {"nodes-reached", "messages-per-node-reached", "overlay"} <= set(names)
           and figures._repr_html_().count("<img") == 2, "figures() has all figures, and displays the listed ones",

@@ -76,12 +76,10 @@ class Figures(List[Figure]):
 
 def _draw(results: str, directory: str, ending: str) -> tuple[str, str]:
     """Run `banyan plot`, and return its list of files and its notes."""
-    done = call(["plot", f"--output={directory}", f"--format={ending}", "--", results])
+    done = call(["plot", f"--output={directory}", f"--format={ending}", "--", results], BANYAN_TEMPORARY="1")
     if done.returncode:
         raise Error(done.stderr.strip() or f"banyan ended with status {done.returncode}")
-    # The count of unlisted figures refers to the temporary directory.
-    notes = [line for line in done.stderr.splitlines(keepends=True) if line.startswith(("note:", "gnuplot"))]
-    return done.stdout, "".join(notes)
+    return done.stdout, done.stderr
 
 
 def _asks_for_summary(results: str) -> bool:

@@ -210,12 +210,16 @@ class _Request:
             with open(source, "w", encoding="utf-8", errors="surrogateescape") as file:
                 file.write(self.text)
 
+        if source or any(self.scratch in word for word in words):
+            variables["BANYAN_TEMPORARY"] = "1"
+
         done = call([*words, *self.options, "--", self.path], BANYAN_SCENARIO_FROM=source, **variables)
         if done.returncode == _INVALID_INPUT:
             self.inputs.discard()
         if done.returncode not in (0, _EXPECTATION_FAILED):
             sys.stdout.write(done.stdout)
-            raise Error(_for_notebook(done.stderr, self.scratch) or f"banyan ended with status {done.returncode}")
+            errors = _for_notebook(done.stderr, self.scratch, forced="--force" in words)
+            raise Error(errors or f"banyan ended with status {done.returncode}")
         return done
 
     def key_types(self, options: list[str]) -> list[dict[str, Any]]:
@@ -249,13 +253,14 @@ def _ask(words: list[str], scenario: str | os.PathLike[str], plugins: Any, setti
     return done.stdout
 
 
-def _for_notebook(errors: str, scratch: str) -> str:
-    """Name arguments in place of options, and leave out a command that needs files which are gone."""
+def _for_notebook(errors: str, scratch: str, forced: bool) -> str:
+    """Name arguments in place of options, and files without their temporary directory."""
     import re
-    lines = [line for line in errors.split("\n") if not (line.lstrip().startswith("repeat:") and scratch in line)]
-    text = re.sub(rf"{re.escape(scratch)}/(results/inputs/\w+/)?", "", "\n".join(lines))
-    text = text.replace("--update", "update=True")
-    return text.replace("add --force", "add force=True").replace("--fresh", "fresh=True").strip()
+    text = re.sub(rf"{re.escape(scratch)}/(results/inputs/\w+/)?", "", errors)
+
+    # Once it is given, --force appears only in a command for the shell.
+    options = "fresh|update" if forced else "fresh|update|force"
+    return re.sub(rf"(?<!\S)--({options})\b", r"\1=True", text).strip()
 
 
 def _runs(database: Any, parameters: bool) -> pandas.DataFrame:
