@@ -2,7 +2,7 @@
 """A second computation of the phases and gaps of a run, from its stored deliveries.
 
 The results need `[record] deliveries = yes`.  Times are whole nanoseconds, so boundaries are exact.
-Gaps are computed only for scenarios without groups."""
+Gaps are computed only for scenarios without groups, and phases only for those without `host-restart`."""
 import bisect
 import collections
 import json

@@ -126,6 +126,17 @@ def by_hand():
                   for stored, second in runs), name, f"{runs}\nwanted {wanted}")
 
 
+def separate_restarts():
+    """A section that restarts node 1 at 7.5 s gives the phases of the case "restart"."""
+    restart = ";[failure r];kind = host-restart;target = n{};at = 7.5 s"
+    cases = {"a separate restart ends a crash": (crash(1, 4.5) + restart.format(1), 1),
+             "also before its own end": (crash(1, 4.5, "recover-after = 9 s") + restart.format(1), 1),
+             "but not the crash of another node": (crash(1, 4.5) + restart.format(2), None)}
+    for name, (failures, after) in cases.items():
+        stored, _ = next(measure(TREE.format("", "duration = 20 s") + failures))
+        check(all(map(is_close, stored, (1, DOWN, after))), name, stored)
+
+
 def generated():
     seen = collections.Counter()
     for seed in range(100 if SLOW else 12):
@@ -145,6 +156,7 @@ def own_metrics_win():
 
 
 by_hand()
+separate_restarts()
 generated()
 own_metrics_win()
 end()

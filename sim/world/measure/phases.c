@@ -51,10 +51,30 @@ static bool hits_no_node(const World *world, const Change *change)
     return active->nodes && !active->what.count;
 }
 
+/* Returns the section whose crash begins or ends with this change of `own`, or NULL.  A separate restart ends the
+ * oldest crash of its node.  `crashes` maps each node to a GQueue of the sections that keep it down. */
+static SectionChanges *follow_crash(GHashTable *crashes, const Change *change, SectionChanges *own)
+{
+    GQueue *open = g_hash_table_lookup(crashes, &change->node);
+    if (!open) {
+        open = g_queue_new();
+        g_hash_table_insert(crashes, (gpointer)&change->node, open);
+    }
+
+    if (change->ends_other)
+        return g_queue_pop_head(open);
+    if (change->up)
+        return g_queue_remove(open, own) ? own : NULL;
+
+    g_queue_push_tail(open, own);
+    return own;
+}
+
 /* Maps the name of each section that has made a change to its SectionChanges. */
 static GHashTable *changes_by_section(const World *world)
 {
     GHashTable *sections = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);
+    g_autoptr(GHashTable) crashes = g_hash_table_new_full(g_int_hash, g_int_equal, NULL, (GDestroyNotify)g_queue_free);
     for (guint i = 0; i < world->changes->list->len; i++) {
         const Change *change = &g_array_index(world->changes->list, Change, i);
         if (hits_no_node(world, change))
@@ -65,6 +85,11 @@ static GHashTable *changes_by_section(const World *world)
             section = g_new0(SectionChanges, 1);
             g_hash_table_insert(sections, (gpointer)change->failure, section);
         }
+
+        if (change->type == CHANGE_NODE)
+            section = follow_crash(crashes, change, section);
+        if (!section)
+            continue;
 
         if (change->up) {
             section->repairs++;
