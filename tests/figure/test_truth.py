@@ -28,6 +28,7 @@ FILES = {
 }
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
+NAMES = re.compile("p50|p99|back at 99 %")      # the digits in the names of metrics
 STUDENT = 3.182446          # the 97.5 % quantile with three degrees of freedom
 seen = collections.Counter()
 
@@ -83,7 +84,7 @@ class Figure:
         self.name, self.db, self.data = svg.stem, db, svg.parent / "data" / svg.stem
         self.texts = [html.unescape(text).replace("\xa0", " ")
                       for text in re.findall(r"<text[^>]*>([^<]*)</text>", svg.read_text())]
-        self.open = [text for text in self.texts if re.search(r"\d", re.sub("p99|p50", "", text))]
+        self.open = [text for text in self.texts if re.search(r"\d", NAMES.sub("", text))]
         self.points = [row[0] for row in db.execute("SELECT point FROM run GROUP BY 1 ORDER BY min(id)")]
         self.variants = [row[0] for row in db.execute("SELECT variant FROM run GROUP BY 1 ORDER BY min(id)")]
         self.point, self.axes = self.points[0], {}
