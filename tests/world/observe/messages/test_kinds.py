@@ -8,7 +8,7 @@ from collections import Counter
 
 from lab import HERE, SLOW, check, end, equal, query, run, says, text, write
 
-SOURCE = pathlib.Path(HERE, "../../../sim")
+SOURCE = pathlib.Path(HERE, "../../../../sim")
 MESH = "random-regular; overlay.degree = 8"
 TREE = "kary-tree; overlay.arity = 3"
 QUEUES = "; network.upload = 2 Mbit/s; network.download = 5 Mbit/s; network.processing = 100 us"

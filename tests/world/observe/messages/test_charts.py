@@ -45,7 +45,7 @@ equal(["only the first of each" in read(f"out/plots/{name}.caption.md") for name
       [True, False], "the caption says if repeats are omitted")
 equal([label for label in labels("default") if "#0" in label], ["publication #0 (+4)"] * 3,
       "five publications cross three links before the crash")
-equal(labels("tree-repair", f"{HERE}/../../.."), labels("default"), "the manual shows this chart")
+equal(labels("tree-repair", f"{HERE}/../../../.."), labels("default"), "the manual shows this chart")
 text("report", "out")
 page = read("out/report.html")
 check("Messages by kind" in page and "only the first of each" in page, "the report page has the table and the chart")

@@ -106,7 +106,7 @@ def sockets():
 
 def plugin():
     flags = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
-    subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../released/contract-11/include",
+    subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../../released/contract-11/include",
                     *flags, "own_keys.c", "-o", "own.so"], check=True)
     scenario = (f"{BLOCK}[overlay]\nkind = own\nnodes = 31\nsites = 2\nby-site = 3\n[protocol]\nkind = own\nsites = 9\n"
                 "[network]\nlatency = own(sites = 4, crashed-nodes = 3)\n")

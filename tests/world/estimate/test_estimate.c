@@ -4,8 +4,8 @@
 #include <sys/resource.h>
 #include <sys/wait.h>
 
-#include "../experiment/synthetic.h"
-#include "../run_text.h"
+#include "experiment/synthetic.h"
+#include "run_text.h"
 
 #define LIVE(kind, protocol, nodes, more) \
     "[overlay]\nkind = " kind "\nnodes = " nodes "\n" more "[protocol]\nkind = " protocol "\n" \

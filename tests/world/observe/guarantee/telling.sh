@@ -3,7 +3,7 @@
 # What `run` says about guarantees.  On the chain 0 - 1 - 2 - 3 with 10 ms per link, node 0 publishes at 0 s and 1 s.
 set -u
 # shellcheck source=/dev/null
-. "$(dirname "$0")/../../cli/functions"
+. "$(dirname "$0")/../../../cli/functions"
 
 cat > chain.ini <<'END'
 [scenario]

@@ -2,7 +2,7 @@
 /* How nodes get their sites, overlays by site, and the errors of these keys. */
 #include "run_text.h"
 
-#define MATRIX "network.latency=matrix(tests/world/sites/cases/offices.csv, ms, one-way, diagonal = use);"
+#define MATRIX "network.latency=matrix(tests/world/features/sites/cases/offices.csv, ms, one-way, diagonal = use);"
 #define TWO_SETS "nodes.a.members=0..9;nodes.b.members=30..49;network.sites=nodes(b), nodes(a);"
 #define TREE "overlay.kind=kary-tree;overlay.arity=2;"
 #define MESH "overlay.kind=random-regular;overlay.degree="
