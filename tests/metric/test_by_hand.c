@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* All metrics of nine small runs, computed by hand. */
 #include "run_text.h"
+#include "scenario/columns.h"
 #include "scenario/given.h"
+
+/* The tables have all metrics up to this release.  A later metric has a test of its own, and is optional here. */
+#define COMPLETE_UP_TO "0.7.0"
 
 /* A metric and its value.  A metric that is not in the table of a run must be 0, or missing.  Metrics of a
  * workload or protocol, as in messages[workload.news], have the value of the whole run unless the table has another. */
@@ -50,6 +54,8 @@ static void assert_metrics(const char *text, const Expected *table)
     }
     for (guint i = 0; i < result->metrics->len; i++) {
         const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
+        g_autofree char *total = g_strndup(row->name, strcspn(row->name, "["));
+        if (!find(table, total) && column_releases_compare(column_release(total), COMPLETE_UP_TO) > 0) continue;
         double expected = value_of(table, row->name);
         g_test_message("%s is %.17g, expected %.17g", row->name, row->value, expected);
         g_assert_true(fabs(row->value - expected) <= 1e-12 * fabs(expected));

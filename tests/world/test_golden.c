@@ -3,10 +3,12 @@
  * every optimisation level.
  *
  * tests/world/golden.txt has a digest of the sorted result rows of each scenario.  If results change for a
- * good reason, run tests/world/golden and give the reason in the commit message. */
+ * good reason, run tests/world/golden and give the reason in the commit message.  The digests cover the
+ * metrics, histograms and series in tests/world/golden-names.txt, so a new one changes none of them. */
 #include "run_text.h"
 
 #define RECORD "tests/world/golden.txt"
+#define NAMES "tests/world/golden-names.txt"
 
 typedef struct { const char *name, *text; } Golden;
 
@@ -129,14 +131,29 @@ static void line_add(GPtrArray *lines, const char *format, ...)
 #define EACH(Row, array) \
     for (const Row *row = (const Row *)(array)->data, *end = row + (array)->len; row < end; row++)
 
+static char **covered;          /* the lines of NAMES; NULL: print all names instead */
+
+/* A name such as messages[workload.w] counts as its first part. */
+static bool is_covered(const char *table, const char *name)
+{
+    g_autofree char *line = g_strdup_printf("%s %.*s", table, (int)strcspn(name, "["), name);
+    if (!covered)
+        g_print("%s\n", line);
+    return covered && g_strv_contains((const char *const *)covered, line);
+}
+
 static void result_lines(const RunResult *result, GPtrArray *lines)
 {
     EACH(MetricRow, result->metrics)
-        line_add(lines, "metric %s %a %a %a", row->name, row->value, row->numerator, row->denominator);
+        if (is_covered("metric", row->name))
+            line_add(lines, "metric %s %a %a %a", row->name, row->value, row->numerator, row->denominator);
     EACH(HistogramRow, result->histograms)
-        line_add(lines, "histogram %s %" G_GUINT64_FORMAT " %" G_GUINT64_FORMAT " %" G_GUINT64_FORMAT, row->name,
-                 row->low, row->high, row->count);
-    EACH(SeriesRow, result->series) line_add(lines, "series %s %a %a", row->name, row->time_s, row->value);
+        if (is_covered("histogram", row->name))
+            line_add(lines, "histogram %s %" G_GUINT64_FORMAT " %" G_GUINT64_FORMAT " %" G_GUINT64_FORMAT, row->name,
+                     row->low, row->high, row->count);
+    EACH(SeriesRow, result->series)
+        if (is_covered("series", row->name))
+            line_add(lines, "series %s %a %a", row->name, row->time_s, row->value);
     EACH(EventRow, result->events)
         line_add(lines, "event %a %s %s %u %u", row->time_s, row->failure, row->kind, row->node, row->other);
 }
@@ -210,8 +227,22 @@ static int print_all(void)
     return 0;
 }
 
+static int print_names(void)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(goldens); i++)
+        g_free(digest_of(&goldens[i]));
+    return 0;
+}
+
 int main(int argc, char **argv)
 {
+    if (argc > 1 && strcmp(argv[1], "--names") == 0) return print_names();
+
+    g_autofree char *names = NULL;
+    g_assert_true(g_file_get_contents(NAMES, &names, NULL, NULL));
+    g_auto(GStrv) lines = g_strsplit(names, "\n", -1);
+    covered = lines;
+
     if (argc > 1 && strcmp(argv[1], "--print") == 0) return print_all();
     g_test_init(&argc, &argv, NULL);
     for (size_t i = 0; i < G_N_ELEMENTS(goldens); i++) {
