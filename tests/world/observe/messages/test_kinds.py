@@ -6,7 +6,7 @@ import re
 import subprocess
 from collections import Counter
 
-from lab import HERE, SLOW, check, end, equal, query, run, says, text, write
+from lab import HERE, SLOW, banyan, check, end, equal, query, run, says, text, write
 
 SOURCE = pathlib.Path(HERE, "../../../../sim")
 MESH = "random-regular; overlay.degree = 8"
@@ -25,6 +25,24 @@ CASES = [
     ("tree; protocol.repair = grandparent; protocol.recover = yes; protocol.join = latency", TREE),
     ("tree-mesh; protocol.repair = grandparent", TREE), ("turbine", "complete"), ("unicast", "complete"),
 ]
+
+
+def suitable_overlay(protocol):
+    empty = write("empty.ini", "[network]\nlatency = 10 ms\n[overlay]\nnodes = 24\n[workload w]\nkind = publish\n")
+    for overlay in (MESH, "complete", TREE, *sorted(DYNAMIC)):
+        settings = f"protocol.kind = {protocol}; overlay.kind = {overlay}".split("; ")
+        if banyan("check", empty, *[f"--set={setting}" for setting in settings]).returncode == 0:
+            return overlay
+    raise AssertionError(f"{protocol} runs on none of the usual overlays; give it a case")
+
+
+# Kinds without a case run with their defaults.
+DYNAMIC = {path.stem.replace("_", "-") for path in SOURCE.glob("overlay/**/*.c")
+           if ".live = &" in path.read_text(encoding="utf-8")}
+PROTOCOLS = set(re.findall(r"^  ([a-z-]+)", text("list", "protocols"), re.M))
+CASES += [(name, suitable_overlay(name)) for name in sorted(PROTOCOLS - {p.split(";")[0] for p, _ in CASES})]
+CASES += [("flood", overlay) for overlay in sorted(DYNAMIC - {o.split(";")[0] for _, o in CASES})]
+
 ALL = write("all.ini", f"""
 [scenario]
 replications = 1
@@ -59,11 +77,6 @@ nodes = 9
 rate = 2 /s
 """ + "".join(f"[variant v{i}]\nprotocol.kind = {protocol}; overlay.kind = {overlay}\n".replace("; ", "\n")
               for i, (protocol, overlay) in enumerate(CASES)))
-
-dynamic = {path.stem for path in SOURCE.glob("overlay/**/*.c") if ".live = &" in path.read_text(encoding="utf-8")}
-protocols = set(re.findall(r"^  ([a-z-]+)", text("list", "protocols"), re.M))
-equal(({p.split(";")[0] for p, _ in CASES}, dynamic - {o.split(";")[0] for _, o in CASES}), (protocols, set()),
-      "the cases have every protocol and dynamic overlay")
 
 
 def results(name, *settings, threads=1):
