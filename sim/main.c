@@ -7,6 +7,7 @@
 
 #include "cli/print.h"
 #include "cli/words.h"
+#include "core/plain.h"
 #include "core/suggest.h"
 #include "experiment/version.h"
 
@@ -95,6 +96,7 @@ int main(int argc, char **argv)
     /* All texts are UTF-8.  Without this setting, GLib prints '?' for some characters in other locales. */
     g_setenv("CHARSET", "UTF-8", TRUE);
     g_set_prgname("banyan");
+    plain_path = g_strcmp0(g_getenv("BANYAN_PLAIN"), "1") == 0;
     signal(SIGXFSZ, SIG_IGN);           /* if a file reaches its size limit, report a normal write error */
     if (isatty(STDOUT_FILENO)) words_columns = MIN(print_width(), EASY_TO_READ);
     if (argc < 2) {

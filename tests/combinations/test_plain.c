@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Shortcuts, caches and threads change no result: fast runs equal the plain run (core/plain.h).
+ *
+ * For each key of [network], [overlay], [protocol] and the workload, a scenario has two variants that differ in this
+ * key.  The first fills the caches.  The second then runs on the plain path, with one thread, and with two.
+ * `-p /plain/network/loss` tests one key; SCENARIOS=N draws N scenarios for each. */
+#include "combinations/subjects.h"
+#include "core/engine.h"
+#include "core/plain.h"
+#include "scenario/given.h"
+#include "world/setup/reuse.h"
+#include "world/threads.h"
+
+enum { NODES = 66 }; /* a thread gets blocks of 64 nodes */
+
+/* Latencies are a little above 2^24 ns, the time window of the threads, so a lookahead that is too long shows. */
+#define STREAM \
+    "scenario.duration=4 s;network.latency=uniform(17 ms, 25 ms);overlay.nodes=66;workload.w.kind=publish;" \
+    "workload.w.start=1 s;workload.w.publications=3;workload.w.interval=30 ms;workload.w.source=0, 65;"
+#define STATIC_MESH "overlay.kind=random-regular;overlay.degree=4;protocol.kind=flood"
+#define DYNAMIC_HYBRID "overlay.kind=hyparview;protocol.kind=plumtree"
+#define TROUBLE \
+    ";network.loss=5 %;network.upload=2 Mbit/s;failure.t.kind=churn;failure.t.session=exponential(6 s);" \
+    "failure.t.downtime=500 ms;failure.t.spare=source"
+
+/* Each takes other shortcuts.  The keys that all kinds share are tried in all of them, with several values. */
+static const char *const standard_scenarios[] = { STREAM STATIC_MESH, STREAM STATIC_MESH TROUBLE,
+                                                  STREAM DYNAMIC_HYBRID TROUBLE };
+
+/* Values for keys that take a text, which cannot be drawn from their type.  FILE stands for a file with `content`. */
+static const struct {
+    const char *key, *values, *content;
+} texts[] = {
+    { "network.latency", "10 ms|uniform(9 ms, 30 ms)", NULL },
+    { "network.sites", "3|5", NULL },
+    { "network.overrides", "FILE", "0, 1, 3 ms\n0, 65, 2 ms\n1, 64, 90 ms\n" },
+    { "network.classes", "FILE", "50 %, 1 Mbit/s, unlimited, slow\n50 %, 5 Mbit/s, unlimited, fast\n" },
+    { "overlay.mesh", "complete|ring", NULL },
+    { "overlay.weights", "pareto(1, 1.5)", NULL },
+    { "overlay.node-table", NULL, NULL }, /* only supplies values to other keys */
+    { "workload.w.group", NULL, NULL },   /* draw_surroundings() sets it */
+};
+
+static uint32_t drawn_scenarios;
+
+/* Returns the value that the draft gives to a key, or NULL. */
+static const char *draft_value(const Draft *draft, const char *key)
+{
+    g_autofree char *prefix = g_strconcat(key, "=", NULL);
+    for (guint i = draft->sets->len; i-- > 0;)
+        if (g_str_has_prefix(draft->sets->pdata[i], prefix))
+            return (const char *)draft->sets->pdata[i] + strlen(prefix);
+    return NULL;
+}
+
+/* Variants of one plan share the objects of their equal sections, as the caches require.  NULL: it has errors. */
+static Plan *plan_of_variants(const Draft *draft, const char *key, const char *value)
+{
+    g_autofree char *prefix = g_strconcat(key, "=", NULL);
+    g_autoptr(GPtrArray) shared = g_ptr_array_new();
+    for (guint i = 0; i < draft->sets->len; i++)
+        if (!g_str_has_prefix(draft->sets->pdata[i], prefix))
+            g_ptr_array_add(shared, draft->sets->pdata[i]);
+    g_ptr_array_add(shared, NULL);
+
+    g_autoptr(GString) text = g_string_new("[variant first]\n");
+    if (draft_value(draft, key))
+        g_string_append_printf(text, "%s = %s\n", key, draft_value(draft, key));
+    g_string_append_printf(text, "[variant second]\n%s = %s\n", key, value);
+    return plan_parse(text->str, text->len, "plain.ini", (const char *const *)shared->pdata, NULL);
+}
+
+/* Returns all rows of a run of the second variant.  Free the text. */
+static char *rows_of(const Plan *plan, uint32_t threads)
+{
+    Recording recording = { .deliveries = DELIVERIES_ALL, .series = true, .threads = threads };
+    g_autoptr(RunResult) result =
+        world_run(plan->scenarios[1], random_replication_seed(plan->seed, 0), &recording, NULL);
+    return result ? result_rows(result) : g_strdup("refused");
+}
+
+/* Sets up a run of the first variant, without simulating it. */
+static void fill_caches(const Plan *plan)
+{
+    g_autoptr(RunResult) result = result_new();
+    World world = world_prepared(plan->scenarios[0], random_replication_seed(plan->seed, 0), &(Recording){ 0 });
+    world.result = result;
+    (void)world_set_up(&world, NULL);
+    world_clear(&world, false);
+}
+
+static void assert_equal_rows(const char *plain, const char *fast, const char *path)
+{
+    size_t at = 0;
+    while (plain[at] && plain[at] == fast[at])
+        at++;
+    if (plain[at] == fast[at])
+        return;
+
+    while (at && plain[at - 1] != '\n')
+        at--;
+    g_test_message("%s", culprit);
+    g_test_fail_printf("plain: %.*s; %s: %.*s", (int)strcspn(plain + at, "\n"), plain + at, path,
+                       (int)strcspn(fast + at, "\n"), fast + at);
+}
+
+/* Returns false if the scenario is not valid with this value. */
+static bool compare_paths(Draft *draft, const char *key, const char *value)
+{
+    g_autoptr(Plan) plan = plan_of_variants(draft, key, value);
+    if (!plan)
+        return false;
+
+    guint before = draft->sets->len;
+    draft_set(draft, "%s=%s", key, value);
+    culprit_set(draft);
+    draft_undo(draft, before);
+
+    plain_path = true;
+    g_autofree char *plain = rows_of(plan, 1);
+    plain_path = false;
+
+    /* Small runs are not sorted by node unless the test asks for it. */
+    uint32_t usual = engine_node_order_from;
+    engine_node_order_from = 0;
+    g_autofree char *threaded = rows_of(plan, 2);
+    engine_node_order_from = usual;
+    assert_equal_rows(plain, threaded, "two threads");
+
+    reuse_begin();
+    fill_caches(plan);
+    g_autofree char *cached = rows_of(plan, 1);
+    reuse_end();
+    assert_equal_rows(plain, cached, "warm caches");
+    return true;
+}
+
+/* Returns NULL for a text or a file that `texts` lacks.  Free the value. */
+static char *value_of(Draft *draft, const char *key, const Param *param)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        if (strcmp(texts[i].key, key) != 0 || !texts[i].values)
+            continue;
+        return texts[i].content ? given_file(param->name, texts[i].content, -1) : one_of(draft, texts[i].values);
+    }
+
+    bool only_negative = param->min < 0 && param->max <= 0;
+    return only_negative ? one_of(draft, "-2|-60|-20000") : draw_value(draft, param);
+}
+
+static uint32_t compare_in_standard_scenarios(const char *key, const Param *param)
+{
+    enum { DRAWS = 24, VALUES = 4 };
+    uint32_t compared = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(standard_scenarios); i++) {
+        g_auto(Draft) draft = draft_new(g_test_get_path(), i, NODES, 0);
+        draft_set_all(&draft, standard_scenarios[i]);
+        apply_hints(&draft);
+
+        /* The first scenario is the cheapest. */
+        uint32_t wanted = i == 0 || g_test_slow() ? VALUES : 1;
+        g_autoptr(GHashTable) tried = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        for (int draw = 0; draw < DRAWS && g_hash_table_size(tried) < wanted; draw++) {
+            g_autofree char *value = value_of(&draft, key, param);
+            if (g_hash_table_add(tried, g_strdup(value)))
+                compared += compare_paths(&draft, key, value);
+        }
+    }
+    return compared;
+}
+
+/* Keeps the runs short: most of their time would go to the timers of idle nodes. */
+static void shorten(Draft *draft)
+{
+    if (!g_test_slow())
+        draw_step(draft, 1, "scenario.duration=4 s;workload.w.start=2 s");
+}
+
+static void key_keeps_results(gconstpointer data)
+{
+    enum { ATTEMPTS = 200 };
+    const Subject *subject = data;
+    g_autofree char *key = g_strconcat(subject->section, ".", subject->key->name, NULL);
+    uint32_t compared = subject->kind ? 0 : compare_in_standard_scenarios(key, subject->key);
+
+    uint32_t wanted = compared + drawn_scenarios;
+    for (uint32_t attempt = 0; attempt < ATTEMPTS + drawn_scenarios && compared < wanted; attempt++) {
+        g_auto(Draft) draft = draft_new(g_test_get_path(), attempt, NODES, g_test_slow() ? 0.25 : 0.05);
+        if (!draw_context(&draft, subject, attempt))
+            continue;
+
+        shorten(&draft);
+        g_autofree char *value = value_of(&draft, key, subject->key);
+        compared += compare_paths(&draft, key, value);
+    }
+    if (!compared)
+        g_test_fail_printf("no valid scenario has this key; add a hint to subjects.h");
+}
+
+/* The keys of a latency model are the arguments of one value. */
+static void latency_keeps_results(gconstpointer network)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(standard_scenarios); i++) {
+        g_auto(Draft) draft = draft_new(g_test_get_path(), i, NODES, 0);
+        draft_set_all(&draft, standard_scenarios[i]);
+        draw_latency(&draft, network);
+        g_autofree char *value = g_strdup(draft_value(&draft, "network.latency"));
+
+        draw_latency(&draft, network);
+        g_assert_true(compare_paths(&draft, "network.latency", value));
+    }
+}
+
+static void add_key(const char *name, const Subject *subject)
+{
+    if (!is_listed("network overlay protocol workload", subject->type))
+        return;
+
+    g_auto(Draft) draft = draft_new(name, 0, NODES, 0);
+    g_autofree char *key = g_strconcat(subject->section, ".", subject->key->name, NULL);
+    g_autofree char *value = value_of(&draft, key, subject->key);
+    if (!value)
+        return;
+
+    g_autofree char *path = g_strconcat("/plain/", name, NULL);
+    g_test_add_data_func_full(path, g_memdup2(subject, sizeof *subject), key_keeps_results, g_free);
+}
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
+    threads_busy_from = 2;
+
+    const char *asked = g_getenv("SCENARIOS");
+    drawn_scenarios = g_test_slow() ? 5 : 1;
+    if (asked)
+        drawn_scenarios = (uint32_t)g_ascii_strtoull(asked, NULL, 10);
+
+    subjects_visit(add_key);
+    for (guint i = 0; networks[i]; i++) {
+        g_autofree char *path = g_strconcat("/plain/latency/", networks[i]->variant.name, NULL);
+        if (can_draw(category_of("network"), &networks[i]->variant))
+            g_test_add_data_func(path, &networks[i]->variant, latency_keeps_results);
+    }
+
+    int status = g_test_run();
+    given_remove();
+    return status;
+}
