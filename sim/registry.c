@@ -89,9 +89,26 @@ static GPtrArray *kind_names(const Category *category)
 const char *category_suggest(const Category *category, const char *name)
 {
     for (guint i = 0; category->variants[i]; i++)
-        if (kind_has_synonym(category->variants[i], name)) return category->variants[i]->name;
+        if (kind_has_synonym(category->variants[i], name) && !kind_difference(category->variants[i], name))
+            return category->variants[i]->name;
     g_autoptr(GPtrArray) names = kind_names(category);
     return suggest_nearest(name, (char *const *)names->pdata, names->len);
+}
+
+/* Returns the other kinds that a word can mean, as a sentence after a blank; "" if there are none.  Free the text. */
+static char *alternatives_text(const Category *category, const char *word)
+{
+    GString *text = g_string_new("");
+    for (guint i = 0; category->variants[i]; i++) {
+        const char *difference = kind_difference(category->variants[i], word);
+        if (difference)
+            g_string_append_printf(text, "%s '%s' (%s)", text->len ? ", or" : " Or", category->variants[i]->name,
+                                   difference);
+    }
+
+    if (text->len)
+        g_string_append_c(text, '?');
+    return g_string_free(text, FALSE);
 }
 
 const Variant *category_find(const Category *category, const char *name, GError **error)
@@ -102,7 +119,8 @@ const Variant *category_find(const Category *category, const char *name, GError 
     g_autoptr(GPtrArray) names = kind_names(category);
     const char *meant = category_suggest(category, name);
     g_autofree char *hint = meant ? suggest_name(meant) : suggest_from(name, names);
-    return error_set(error, SIM_ERROR_UNKNOWN, "unknown %s '%s'%s", category->section, name, hint), NULL;
+    g_autofree char *others = alternatives_text(category, name);
+    return error_set(error, SIM_ERROR_UNKNOWN, "unknown %s '%s'%s%s", category->section, name, hint, others), NULL;
 }
 
 bool registry_add(const char *section, const Variant *variant, GError **error)

@@ -79,6 +79,12 @@ bool kind_has_synonym(const Variant *kind, const char *word)
     return find_of_owner(SYNONYMS_OF_KIND, kind, word) != NULL;
 }
 
+const char *kind_difference(const Variant *kind, const char *word)
+{
+    const Synonyms *row = find_of_owner(SYNONYMS_OF_KIND, kind, word);
+    return row ? row->meant : NULL;
+}
+
 const char *key_advice(const Param *params, const char *word)
 {
     const Synonyms *row = find_of_owner(SYNONYMS_WITH_ADVICE, params, word);

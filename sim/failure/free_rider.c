@@ -36,3 +36,5 @@ const Failure failure_free_rider = {
 };
 
 KIND_SYNONYMS(failure_free_rider, "selfish leech leecher freeloader")
+
+KIND_ALTERNATIVE(failure_free_rider, "byzantine malicious", "nodes forward only some publications")

@@ -51,3 +51,5 @@ const Failure failure_spammer = {
 };
 
 KIND_SYNONYMS(failure_spammer, "spam dos ddos")
+
+KIND_ALTERNATIVE(failure_spammer, "byzantine malicious", "nodes send spam")

@@ -21,6 +21,8 @@ const Overlay overlay_complete = {
 
 KIND_SYNONYMS(overlay_complete, "full none clique all full-mesh fully-connected all-to-all")
 
+KIND_ALTERNATIVE(overlay_complete, "mesh", "a full mesh")
+
 KIND_TRAITS(overlay_complete, { TRAIT_ALL_LINKED, "overlay.by-site = no" },
     { TRAIT_NOT_RANDOM, NULL },
     { TRAIT_ONE_COMPONENT, NULL },

@@ -65,6 +65,8 @@ const Overlay overlay_erdos_renyi = {
     .fits = fits, .degree = degree, .build = build,
 };
 
-KIND_SYNONYMS(overlay_erdos_renyi, "random random-graph gnp er")
+KIND_SYNONYMS(overlay_erdos_renyi, "gnp er")
+
+KIND_ALTERNATIVE(overlay_erdos_renyi, "random random-graph", "the degree varies, and some nodes can have no neighbors")
 
 KEY_ADVICE(params, { "set 'degree' to the link probability times (nodes - 1)", "p probability density" })

@@ -21,3 +21,5 @@ const Overlay overlay_minimum_spanning_tree = {
 };
 
 KIND_SYNONYMS(overlay_minimum_spanning_tree, "mst")
+
+KIND_ALTERNATIVE(overlay_minimum_spanning_tree, "spanning-tree", "lowest total latency")

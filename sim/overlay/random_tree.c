@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "overlay/overlay.h"
 
 static NodeId parent(const void *config, NodeId node, Random *random) { return (NodeId)random_below(random, node); }
@@ -19,3 +20,5 @@ const Overlay overlay_random_tree = {
 };
 
 KIND_TRAITS(overlay_random_tree, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL })
+
+KIND_ALTERNATIVE(overlay_random_tree, "tree", "each node has a random parent")

@@ -24,6 +24,7 @@
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/message_kinds.h"
+#include "core/synonym.h"
 #include "overlay/overlay.h"
 
 typedef struct {
@@ -328,3 +329,5 @@ MESSAGE_KINDS(overlay_scamp,
     { HEARTBEAT, "heartbeat" },
     { RENEW, "renewal" },
     { REPLACE, "replace" })
+
+KIND_ALTERNATIVE(overlay_scamp, "partial-view dynamic peer-sampling", "the views grow with the number of nodes")

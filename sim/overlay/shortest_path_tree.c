@@ -20,3 +20,5 @@ const Overlay overlay_shortest_path_tree = {
 };
 
 KIND_SYNONYMS(overlay_shortest_path_tree, "spt spanning-tree dijkstra")
+
+KIND_ALTERNATIVE(overlay_shortest_path_tree, "tree", "lowest latency from the root")

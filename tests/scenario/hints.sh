@@ -12,6 +12,9 @@ check() { printf '%s\n' "${base[@]}" "$@" > s.ini && "$BANYAN" check s.ini; }
 for pair in full:complete none:complete line:chain small-world:watts-strogatz; do
     shows 2 "did you mean '${pair#*:}'" "${pair%:*} is ${pair#*:}" check '[overlay]' "kind = ${pair%:*}" 'nodes = 8'
 done
+shows 2 "did you mean 'random-regular'\? Or 'erdos-renyi' \(.*no neighbors\)\?$" "a family lists its usual kind first" \
+    check '[overlay]' 'kind = random' 'nodes = 8' 'degree = 4'
+shows 2 "did you mean 'kademlia'\? Or 'chord' \(.*\), or 'pastry'" "and all others" check '[overlay]' 'kind = dht' 'nodes = 8'
 grid=('overlay.kind = grid' 'overlay.width = 3' 'overlay.height = 3')
 lacking="dimensions: unknown key of 'grid'; use one of: width, height, kind"
 shows 2 "$lacking" "a key of a variant gets no hint from another kind" check '[variant g]' "${grid[@]}" 'overlay.dimensions = 3'

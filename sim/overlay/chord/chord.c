@@ -25,6 +25,7 @@
 
 #include "core/facts.h"
 #include "core/message_kinds.h"
+#include "core/synonym.h"
 #include "overlay/chord/chord_table.h"
 
 enum { FIND, FOUND, ASK, LIST, NOTIFY, HINT, PROBE };               /* kinds of message */
@@ -353,3 +354,5 @@ MESSAGE_KINDS(overlay_chord,
     { NOTIFY, "notify" },
     { HINT, "hint" },
     { PROBE, "probe" })
+
+KIND_ALTERNATIVE(overlay_chord, "dht", "a ring with fingers")

@@ -32,6 +32,7 @@
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/message_kinds.h"
+#include "core/synonym.h"
 #include "overlay/pastry/pastry_table.h"
 
 enum { JOIN, ROWS, ASK_LEAVES, LEAVES, ARRIVED, PROBE, ASK_ENTRY, ENTRY, ASK_ROW };     /* messages */
@@ -341,3 +342,5 @@ MESSAGE_KINDS(overlay_pastry,
     { ASK_ENTRY, "ask-entry" },
     { ENTRY, "entry" },
     { ASK_ROW, "ask-row" })
+
+KIND_ALTERNATIVE(overlay_pastry, "dht", "prefix routing")
