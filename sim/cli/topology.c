@@ -8,6 +8,7 @@
 #include "cli/topology_table.h"
 #include "core/fault.h"
 #include "graph/analyse.h"
+#include "graph/arrows.h"
 #include "graph/format/load.h"
 #include "graph/format/write.h"
 #include "graph/layout.h"
@@ -119,6 +120,8 @@ static void print_figures(const Topology *topology, const Figures *figures)
     g_autofree char *path = rounded(figures->mean_path);
     row("nodes", "%u", topology->nodes);
     row("links", "%" G_GUINT64_FORMAT, figures->links);
+    if (topology->against)
+        row("one-way links", "%u; the other lines count them in both directions", topology_one_way_links(topology));
     row("degree", "%u to %u, mean %s", figures->degree_least, figures->degree_most, degree);
     if (figures->components == 1) row("components", "1");
     else row("components", "%u, the largest has %u node%s", figures->components, figures->largest,

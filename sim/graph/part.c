@@ -42,6 +42,9 @@ Topology *topology_part(const Topology *topology, const NodeId *number, uint32_t
     g_autoptr(GArray) places = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     Topology *part = topology_new(nodes, graph_part(topology->graph, number, nodes, places));
     columns_part(topology, places, part);
+    if (topology->against) part->against = g_new(bool, places->len + 1);
+    for (guint i = 0; part->against && i < places->len; i++)
+        part->against[i] = topology->against[g_array_index(places, uint32_t, i)];
     if (topology->names) part->names = g_new0(char *, nodes);
     if (topology->x) part->x = g_new(double, nodes), part->y = g_new(double, nodes);
     if (topology->ids) g_ptr_array_set_size(part->ids = g_ptr_array_new_with_free_func(g_free), (gint)nodes);

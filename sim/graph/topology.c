@@ -31,6 +31,7 @@ void topology_free(Topology *topology)
     for (uint32_t i = 0; topology->names && i < topology->nodes; i++) g_free(topology->names[i]);
     g_free(topology->parents);
     g_free(topology->names);
+    g_free(topology->against);
     g_free(topology->x);
     g_free(topology->y);
     graph_free(topology->graph);
@@ -56,6 +57,7 @@ Topology *topology_copy(const Topology *topology)
     g_string_append(copy->notes, topology->notes->str);
     if (topology->ids) copy->ids = g_ptr_array_ref(topology->ids);
     copy->found = topology->found;
+    if (topology->against) copy->against = g_memdup2(topology->against, copy->graph->first[nodes] * sizeof(bool));
     return copy;
 }
 

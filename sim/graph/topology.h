@@ -36,6 +36,8 @@ typedef struct {
     LinksFound found;           /* all zeroes if the topology is not from a file */
     GPtrArray *ids;             /* array of char *: the id of each node in the file, if labels give the nodes other
                                  * names; else NULL.  Copies share it */
+    bool *against;              /* element i: the file has graph->links[i] only in the other direction; NULL: no link is
+                                 * one-way.  In a run, it is NULL unless the overlay is directed */
 } Topology;
 
 /* Creates a topology that owns `graph`.  If `graph` is NULL, creates a complete topology of `nodes` nodes. */

@@ -8,6 +8,7 @@
 #include "core/synonym.h"
 #include "core/warning.h"
 #include "graph/analyse.h"
+#include "graph/arrows.h"
 #include "graph/format/load.h"
 #include "graph/numbers.h"
 
@@ -29,10 +30,13 @@ static const Param params[] = {
       "meaning of node numbers in the scenario, its other files and the output; position: nodes are numbered from 0; "
       "file: nodes keep their numbers from the file, and the lowest is the default source",
       "position|file" },
+    { "directed", PARAM_BOOL, FIELD(file.directed), "no", 0, 0,
+      "publications follow the arrows, from the first node of a link to its second; control messages go both ways",
+      NULL },
     PARAM_END
 };
 
-KEY_FACTS(params, { "format numbers", KEY_NEVER_VARIED, NULL })
+KEY_FACTS(params, { "format numbers directed", KEY_NEVER_VARIED, NULL })
 
 /* Reports an error if the graph has several components, unless the scenario allows this.  Without this check,
  * every run would report the error. */
@@ -88,6 +92,24 @@ static void index_nodes(Config *c)
     if (file->numbers && c->numbering == NUMBERS_FILE) names_use_numbers(file->names, file->numbers);
 }
 
+/* Keeps the directions only if the scenario asks for them.  Otherwise adds a note if they seem to be meant: the file
+ * declares arrows, or lists only some links both ways. */
+static void check_arrows(Config *c, const Keys *keys)
+{
+    Topology *topology = c->topology;
+    uint32_t one_way = topology_one_way_links(topology);
+    if (c->file.directed) {
+        if (!one_way)
+            keys_warn(keys, "directed", "has no effect, because the file has no one-way links; remove this key");
+        return;
+    }
+
+    if (one_way && !keys_given(keys, "directed") && (c->file.details.arrows || topology->found.opposite))
+        g_string_append_printf(topology->notes, "%u one-way link%s used in both directions (to follow the arrows, set "
+                               "directed = yes in [overlay])\n", one_way, one_way == 1 ? " is" : "s are");
+    g_clear_pointer(&topology->against, g_free);
+}
+
 static void check(void *config, const Keys *keys)
 {
     Config *c = config;
@@ -99,6 +121,7 @@ static void check(void *config, const Keys *keys)
         return;
     }
     check_components(c->topology, keys);
+    check_arrows(c, keys);
     if (c->numbering == NUMBERS_FILE) sort_nodes(c, keys);
     if (g_strcmp0(keys_value(keys, "disconnected"), "largest") == 0) c->largest = topology_largest(c->topology);
     index_nodes(c);
@@ -161,4 +184,5 @@ const OverlayFile *overlay_file_of(const Variant *kind, const void *config)
 KIND_SYNONYMS(overlay_file,
     "edges edge-list links csv graphml gml graph custom import from-file topology adjacency")
 
-KEY_SYNONYMS(params, { "path", "file filename edges links input source graph topology" })
+KEY_SYNONYMS(params, { "path", "file filename edges links input source graph topology" },
+    { "directed", "one-way arrows digraph unidirectional" })

@@ -13,6 +13,7 @@ typedef struct {
     uint64_t *numbers;    /* the file's number of each used node; NULL: the file has no such numbers */
     Names *names, *ids;   /* of the used nodes; NULL if Topology has none */
     GraphDetails details;
+    bool directed; /* publications follow the arrows */
 } OverlayFile;
 
 /* Returns NULL if the overlay is of another kind, or if `config` is NULL. */

@@ -11,6 +11,7 @@
  * Source: Y. Dalal, R. Metcalfe, "Reverse path forwarding of broadcast packets", CACM 21(12), 1978; as in Y. Chu, S.
  * Rao, S. Seshan, H. Zhang, "A case for end system multicast", IEEE JSAC 20(8), 2002; after DVMRP (D. Waitzman et al.,
  * RFC 1075, 1988). */
+#include "core/facts.h"
 #include "core/message_kinds.h"
 #include "core/synonym.h"
 #include "protocol/protocol.h"
@@ -54,5 +55,7 @@ const Protocol protocol_reverse_path = {
 };
 
 MESSAGE_KINDS(protocol_reverse_path, { 0, "publication" })
+
+KIND_TRAITS(protocol_reverse_path, { TRAIT_KEEPS_TO_LINKS, NULL })
 
 KIND_SYNONYMS(protocol_reverse_path, "rpf dvmrp narada")

@@ -308,4 +308,6 @@ MESSAGE_KINDS(protocol_rumour,
     { ANSWER_NEEDED, "needed" },
     { ANSWER_KNOWN, "known" })
 
+KIND_TRAITS(protocol_rumour, { TRAIT_KEEPS_TO_LINKS, NULL })
+
 KIND_SYNONYMS(protocol_rumour, "rumor-mongering")

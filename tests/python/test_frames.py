@@ -67,6 +67,13 @@ equal(lab.banyan("why", "texts").returncode, 0, "the graph is stored with the re
 runs = banyan.run(FLOOD + "[variant mine]\n[variant star]\noverlay.kind = star\n", graph=networkx.path_graph("abcd"),
                   set={"workload.news.source": "d"})
 equal(list(runs.latency_max_ms), [30, 20], "a variant keeps its overlay, and gets the nodes of the graph")
+FEEDS = networkx.DiGraph([(0, 1), (2, 1)])
+with contextlib.redirect_stderr(io.StringIO()) as notes:
+    runs = banyan.run(FLOOD, graph=FEEDS, output="both-ways")
+check(list(runs.delivery_ratio) == [1] and "directed = yes" in notes.getvalue(),
+      "a directed graph is used in both directions, and a note names the key", notes.getvalue())
+runs = banyan.run(FLOOD, graph=FEEDS, set={"overlay.directed": "yes"}, output="arrows")
+equal(list(runs.delivery_ratio), [0.5], "with the key, publications follow its arrows")
 check("same name" in refused(FLOOD, graph=networkx.Graph([(1, "1")])), "ambiguous names are refused")
 
 # ---- parameters ----

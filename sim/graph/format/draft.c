@@ -46,6 +46,7 @@ void draft_free(Draft *draft)
     g_array_unref(draft->x);
     g_array_unref(draft->y);
     edges_clear(&draft->links);
+    g_clear_pointer(&draft->ways, g_byte_array_unref);
     g_ptr_array_unref(draft->columns);
     g_ptr_array_unref(draft->attributes);
     g_ptr_array_unref(draft->details);

@@ -32,6 +32,8 @@ typedef struct {
     GArray *x, *y;              /* arrays of double: the coordinates of each node, or NaN; empty if there are none */
     bool geographic;            /* x is the longitude, y the latitude, in degrees */
     bool directed;              /* links have a direction, from a to b */
+    bool arrows;                /* the file says so itself; a table only has a first and a second column */
+    GByteArray *ways;           /* a LinkWay for each link; missing elements, or all if it is NULL, are WAY_OF_FILE */
     Edges links;
     GPtrArray *columns,         /* array of DraftColumn *: attributes of the links */
               *attributes;      /* array of DraftColumn *: attributes of the nodes */
@@ -51,6 +53,15 @@ typedef struct {
 /* One function per format, such as format_gml().  It reads the whole text into the draft. */
 #define FORMAT_FUNCTION(constant, function, name) bool format_##function(Draft *draft);
 TOPOLOGY_FORMAT_LIST(FORMAT_FUNCTION)
+
+/* The direction in which a link from a to b leads.  WAY_OF_FILE: forward if Draft.directed is true, else both. */
+typedef enum { WAY_OF_FILE, WAY_FORWARD, WAY_BACK, WAY_BOTH } LinkWay;
+
+/* For formats in which each link can have its own direction. */
+void draft_link_way(Draft *draft, size_t link, LinkWay way);
+
+/* Returns Topology.against for the graph of the draft. */
+bool *draft_against(const Draft *draft, const Graph *graph);
 
 Draft *draft_new(Text *text, GError **error);
 void draft_free(Draft *draft);

@@ -293,6 +293,7 @@ Topology *draft_finish(Draft *draft)
     note_count(draft, topology->found.loops, "link", "from a node to itself removed");
     note_count(draft, topology->found.parallel, "parallel link", "merged; the lowest values are used");
     note_count(draft, topology->found.opposite, "link", "listed in both directions; each direction has its own values");
+    topology->against = draft_against(draft, topology->graph);
     topology->names = make_names(draft);
     topology->ids = make_ids(draft, topology->names);
     if (draft->x->len) take_places(draft, topology);

@@ -188,6 +188,17 @@ static bool take_ends(Dot *dot, GArray *nodes, unsigned depth)
     return true;
 }
 
+/* Graphviz draws the arrows of a link as its attribute `dir` says. */
+static void set_way(Dot *dot, guint link, const char *dir)
+{
+    if (g_strcmp0(dir, "forward") == 0)
+        draft_link_way(dot->draft, link, WAY_FORWARD);
+    else if (g_strcmp0(dir, "back") == 0)
+        draft_link_way(dot->draft, link, WAY_BACK);
+    else if (g_strcmp0(dir, "both") == 0 || g_strcmp0(dir, "none") == 0)
+        draft_link_way(dot->draft, link, WAY_BOTH);
+}
+
 /* Adds a link with the default attributes and with its own.  In a strict graph, a repeated link changes the first. */
 static void add_link(Dot *dot, NodeId a, NodeId b, GHashTable *attributes)
 {
@@ -203,6 +214,7 @@ static void add_link(Dot *dot, NodeId a, NodeId b, GHashTable *attributes)
     }
     attributes_add(all, attributes);
     set_attributes(dot, all, NODE_NONE, link - 1);
+    set_way(dot, link - 1, g_hash_table_lookup(all, "dir"));
 }
 
 /* Reads the rest of a statement such as "a -- b -- {c d} [latency=5]".  `from` contains its first nodes. */
@@ -283,7 +295,7 @@ bool format_dot(Draft *draft)
     if (!take_word(&dot)) return false;
     if (g_ascii_strcasecmp(word->str, "strict") == 0) dot.links = links;
     if (dot.links && !take_word(&dot)) return false;
-    draft->directed = g_ascii_strcasecmp(word->str, "digraph") == 0;
+    draft->arrows = draft->directed = g_ascii_strcasecmp(word->str, "digraph") == 0;
     if (!draft->directed && g_ascii_strcasecmp(word->str, "graph") != 0)
         return draft_fault(draft, "no 'graph { … }' or 'digraph { … }' found; use a DOT file");
     skip(&dot);

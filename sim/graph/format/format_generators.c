@@ -136,7 +136,7 @@ static bool brite_link(Reader *reader, char *line)
         return draft_fault(draft, "unknown mark '%s'; use U (undirected) or D (directed)", fields[9]);
     if (draft->links.count && directed != draft->directed)
         return draft_fault(draft, "the file mixes undirected (U) and directed (D) links; use only one kind");
-    draft->directed = directed;
+    draft->arrows = draft->directed = directed;
     return add_link(draft, fields + 1);
 }
 

@@ -68,18 +68,21 @@ static bool read_nodes(Draft *draft, const Declared *declared, const XmlElement 
     return true;
 }
 
-static bool read_edges(Draft *draft, const Declared *declared, const XmlElement *parent)
+static bool read_edges(Draft *draft, const Declared *declared, const XmlElement *parent, const char *default_type)
 {
     for (const XmlElement *list = xml_child(parent, "edges"); list; list = xml_named(list->next, "edges"))
         for (const XmlElement *e = xml_child(list, "edge"); e; e = xml_named(e->next, "edge")) {
             draft->text->line = e->line;
             if (!draft_named_link(draft, xml_attribute(e, "source"), xml_attribute(e, "target"))) return false;
-            if (g_strcmp0(xml_attribute(e, "type"), "directed") == 0) draft->directed = true;
+            const char *type = xml_attribute(e, "type");
+            bool one_way = g_strcmp0(type ? type : default_type, "directed") == 0;
+            draft->directed |= one_way;
+            draft_link_way(draft, draft->links.count - 1, one_way ? WAY_FORWARD : WAY_BOTH);
             read_values(draft, declared, e, false);
         }
     for (const XmlElement *list = xml_child(parent, "nodes"); list; list = xml_named(list->next, "nodes"))
         for (const XmlElement *e = xml_child(list, "node"); e; e = xml_named(e->next, "node"))
-            if (!read_edges(draft, declared, e)) return false;
+            if (!read_edges(draft, declared, e, default_type)) return false;
     return true;
 }
 
@@ -100,9 +103,10 @@ bool format_gexf(Draft *draft)
     const XmlElement *graph = strcmp(xml.root->name, "gexf") == 0 ? xml_child(xml.root, "graph") : NULL;
     draft->text->line = xml.root->line;
     if (!graph) return draft_fault(draft, "no <gexf> with a <graph> found; use a GEXF file");
-    draft->directed = g_strcmp0(xml_attribute(graph, "defaultedgetype"), "directed") == 0;
+    const char *default_type = xml_attribute(graph, "defaultedgetype");
+    draft->directed = g_strcmp0(default_type, "directed") == 0;
     g_auto(Declared) of_nodes = read_declared(graph, true), of_edges = read_declared(graph, false);
-    if (!read_nodes(draft, &of_nodes, graph, 0) || !read_edges(draft, &of_edges, graph)) return false;
+    if (!read_nodes(draft, &of_nodes, graph, 0) || !read_edges(draft, &of_edges, graph, default_type)) return false;
     add_default_weights(draft);
     return true;
 }

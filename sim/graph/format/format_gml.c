@@ -175,7 +175,7 @@ static bool read_graph(Gml *gml, const Item *graph)
         } else if (i->value && strcmp(i->key, "directed") == 0) {
             if (strcmp(i->value, "0") != 0 && strcmp(i->value, "1") != 0)
                 return draft_fault(draft, "directed '%.40s' is out of range; use 0 or 1", i->value);
-            draft->directed = *i->value == '1';
+            draft->arrows = draft->directed = *i->value == '1';
         }
     }
     for (const Item *i = graph->first; i; i = i->next) {

@@ -26,6 +26,7 @@ typedef struct {
     unsigned groups;                /* number of nodes that contain a graph */
     GPtrArray *defaults;            /* array of Key *: the keys with a default value */
     unsigned unknown;               /* number of values whose key is not declared */
+    bool one_way;               /* the default direction of a link */
 } Reader;
 
 static bool read_key(Reader *reader, const XmlElement *element)
@@ -151,14 +152,16 @@ static bool read_node(Reader *reader, const XmlElement *node)
 static bool read_edge(Reader *reader, const XmlElement *edge)
 {
     const char *directed = xml_attribute(edge, "directed");
-    if (g_strcmp0(directed, "true") == 0 || g_strcmp0(directed, "1") == 0) reader->draft->directed = true;
+    bool one_way = directed ? g_str_equal(directed, "true") || g_str_equal(directed, "1") : reader->one_way;
+    reader->draft->directed |= one_way;
+    draft_link_way(reader->draft, reader->draft->links.count, one_way ? WAY_FORWARD : WAY_BOTH);
     return draft_named_link(reader->draft, xml_attribute(edge, "source"), xml_attribute(edge, "target")) &&
            read_data(reader, edge, false);
 }
 
 static bool read_graph(Reader *reader, const XmlElement *graph)
 {
-    reader->draft->directed = g_strcmp0(xml_attribute(graph, "edgedefault"), "directed") == 0;
+    reader->one_way = reader->draft->directed = g_strcmp0(xml_attribute(graph, "edgedefault"), "directed") == 0;
     if (!walk(reader, graph, "hyperedge", refuse_hyperedge, 0) || !walk(reader, graph, "node", count_group, 0) ||
         (reader->groups && !walk(reader, graph, "edge", note_ends, 0))) return false;
     if (reader->groups)

@@ -301,7 +301,7 @@ static bool read_node_link(Draft *draft, JsonObject *object, JsonNode *nodes, Js
     if (!links && !neighbors)
         return json_has_peers(nodes) ? read_crawl(draft, nodes)
                                      : refuse(draft, nodes, "no list 'links' or 'edges' found");
-    draft->directed = g_strcmp0(directed, "true") == 0 || g_strcmp0(type, "directed") == 0;
+    draft->arrows = draft->directed = g_strcmp0(directed, "true") == 0 || g_strcmp0(type, "directed") == 0;
     if (!nodes) return read_links(draft, links, WITHOUT_LIST);
     if (!read_nodes(draft, nodes)) return false;
     for (NodeId a = 0; !links && a < MIN(draft->ids->len, json_array_get_length(neighbors)); a++)

@@ -130,7 +130,7 @@ static bool read_vertex(Pajek *pajek, char *line)
 
 static void add_link(Pajek *pajek, NodeId a, NodeId b, bool arc, double weight)
 {
-    if (arc) pajek->draft->directed = true;
+    if (arc) pajek->draft->arrows = pajek->draft->directed = true;
     else g_array_append_val(pajek->edges, pajek->draft->links.count);
     draft_link(pajek->draft, a, b);
     draft_value(pajek->weights, weight);

@@ -9,6 +9,7 @@ typedef struct {
     TopologyFormat format;
     NodeTable *nodes; /* its rows are named by the ids; NULL if the nodes have no attributes.  The caller frees it */
     bool has_stakes;  /* the file is also a table of weights */
+    bool arrows;      /* the file says that its links have directions */
 } GraphDetails;
 
 /* Like topology_load(), but also fills *details unless that is NULL. */

@@ -21,7 +21,7 @@ typedef struct {
     const Topology *topology;
     const Graph *graph;
     FILE *file;
-    bool directed;              /* true if both directions of each link are written, because their values differ */
+    bool directed;              /* true if each direction of a link is written: their values differ, or one is missing */
     bool latencies;             /* at least one link has a latency */
     const double *weights;      /* for each link, if the form has no attributes; NULL: none */
     GHashTable *labels;         /* set of the labels written so far; only if the form needs labels */
@@ -294,10 +294,11 @@ static void write_all(Out *out)
 {
     const Graph *graph = out->graph;
     if (out->form->head) out->form->head(out);
+    const bool *against = out->topology->against;
     for (NodeId v = 0; out->form->node && v < graph->nodes; v++) put_node(out, v);
     for (NodeId v = 0; v < graph->nodes; v++)
         for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
-            if (out->directed || graph->links[i].to > v) put_link(out, v, i);
+            if (out->directed ? !against || !against[i] : graph->links[i].to > v) put_link(out, v, i);
     fputs(out->form->tail, out->file);
 }
 
@@ -349,7 +350,7 @@ bool topology_write(const Topology *topology, const char *path, GError **error)
         out.latencies = out.graph->links[i].latency != 0;
     g_autoptr(GHashTable) labels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     if (form->needs_labels) out.labels = labels;
-    out.directed = directions_differ(&out);
+    out.directed = topology->against || directions_differ(&out);
     g_autofree double *weights = form->attribute || out.latencies ? NULL : topology_edge_weights(topology, NULL);
     out.weights = weights;
     return write_or_nothing(&out, path, error);

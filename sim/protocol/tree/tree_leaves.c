@@ -7,12 +7,12 @@
 #include "core/name_list.h"
 #include "protocol/tree/tree.h"
 
-Graph *tree_graph_without_transit(const Graph *graph, const bool *is_leaf, bool unit_latency)
+Graph *tree_graph_without_transit(const Topology *overlay, const bool *is_leaf, bool unit_latency)
 {
-    Graph *copy = graph_copy(graph);
+    Graph *copy = graph_copy(overlay->graph);
     for (NodeId v = 0; v < copy->nodes; v++)
         for (uint32_t i = copy->first[v]; i < copy->first[v + 1]; i++) {
-            if (is_leaf[v])
+            if ((is_leaf && is_leaf[v]) || (overlay->against && overlay->against[i]))
                 copy->links[i].to = v;
             if (unit_latency)
                 graph_set_latency(copy, i, 1);
@@ -28,8 +28,9 @@ static char *node_text(const ProtocolScope *scope, NodeId node)
 }
 
 /* Returns the leaf through which a node would have to receive; NODE_NONE if there is none. */
-static NodeId leaf_above(const TreeShared *shared, const Graph *graph, uint32_t tree, NodeId node)
+static NodeId leaf_above(const TreeShared *shared, const Topology *overlay, uint32_t tree, NodeId node)
 {
+    const Graph *graph = overlay->graph;
     const NodeId *parents = shared->parents[tree];
     if (parents[node] != NODE_NONE)
         return shared->is_leaf[parents[node]] ? parents[node] : NODE_NONE;
@@ -38,7 +39,8 @@ static NodeId leaf_above(const TreeShared *shared, const Graph *graph, uint32_t 
 
     /* The spanning tree has stopped at a neighbor. */
     for (uint32_t i = graph->first[node]; i < graph->first[node + 1]; i++)
-        if (parents[graph->links[i].to] != NODE_NONE)
+        if (parents[graph->links[i].to] != NODE_NONE &&
+            !(overlay->against && overlay->against[graph_reverse(graph, node, i)]))
             return graph->links[i].to;
     return NODE_NONE;
 }
@@ -52,7 +54,7 @@ bool tree_leaves_check(const TreeConfig *config, const TreeShared *shared, const
                              shared->by_source ? "the tree for its own publications" : "the tree");
 
         for (NodeId v = 0; config->join == TREE_JOIN_GIVEN && v < scope->overlay->nodes; v++) {
-            NodeId above = leaf_above(shared, scope->overlay->graph, tree, v);
+            NodeId above = leaf_above(shared, scope->overlay, tree, v);
             if (above == NODE_NONE)
                 continue;
 

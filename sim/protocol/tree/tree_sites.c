@@ -85,7 +85,7 @@ bool tree_sites_displace(Node *self, uint32_t tree, NodeId seeker)
 
 void tree_sites_regroup(Node *self, uint32_t tree)
 {
-    if (!node_overlay_is_by_site(self))
+    if (!node_overlay_is_by_site(self) || tree_keeps_to_links(self))
         return;
 
     const NodeId *parents = ((const TreeShared *)node_shared(self))->parents[tree];

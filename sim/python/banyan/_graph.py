@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import numbers
 import re
-import sys
 from typing import Any, Iterable, Mapping
 from xml.etree import ElementTree
 
@@ -35,8 +34,6 @@ def _check(graph: Any) -> None:
     for node in graph.nodes:
         if seen.setdefault(_cell(node), node) is not node:
             raise Error(f"graph: the nodes {seen[_cell(node)]!r} and {node!r} have the same name; rename one")
-    if graph.is_directed() and not all(graph.has_edge(b, a) for a, b in graph.edges()):
-        print("note: the graph is directed, but each link of an overlay works in both directions", file=sys.stderr)
 
 
 def graphml(graph: Any) -> str:

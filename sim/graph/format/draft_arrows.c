@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The directions of the links of a file. */
+#include <string.h>
+
+#include "graph/format/draft.h"
+
+void draft_link_way(Draft *draft, size_t link, LinkWay way)
+{
+    if (!draft->ways)
+        draft->ways = g_byte_array_new();
+    while (draft->ways->len <= link)
+        g_byte_array_append(draft->ways, &(guint8){ WAY_OF_FILE }, 1);
+
+    draft->ways->data[link] = (guint8)way;
+    draft->arrows |= way == WAY_FORWARD || way == WAY_BACK;
+}
+
+static LinkWay way_of(const Draft *draft, size_t link)
+{
+    if (draft->ways && link < draft->ways->len && draft->ways->data[link] != WAY_OF_FILE)
+        return (LinkWay)draft->ways->data[link];
+    return draft->directed ? WAY_FORWARD : WAY_BOTH;
+}
+
+bool *draft_against(const Draft *draft, const Graph *graph)
+{
+    uint32_t count = graph->first[graph->nodes];
+    if (!count || (!draft->directed && !draft->arrows))
+        return NULL;
+
+    g_autofree bool *against = g_new(bool, count);
+    memset(against, true, count);
+    for (size_t i = 0; i < draft->links.count; i++) {
+        NodeId a = draft->links.a[i];
+        NodeId b = draft->links.b[i];
+        if (a != b && way_of(draft, i) != WAY_BACK)
+            against[graph_find(graph, a, b)] = false;
+        if (a != b && way_of(draft, i) != WAY_FORWARD)
+            against[graph_find(graph, b, a)] = false;
+    }
+    return memchr(against, true, count) ? g_steal_pointer(&against) : NULL;
+}

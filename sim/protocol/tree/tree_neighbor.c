@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Repair along the links of the overlay (`repair = neighbor`).
+ *
+ * A node without a path to the root asks all its neighbors at once, every `retry`, and takes the first acceptance.
+ * An orphan starts immediately.  Its descendants start after `retry`, and keep their parents until they are accepted.
+ * So a subtree stays whole if its top finds a parent, and turns around if only a descendant finds one.
+ *
+ * A neighbor without a path to the root stays silent.  A full one refuses, but does not redirect, since its children
+ * need not be neighbors of the seeker.  Loops are prevented and broken as in tree_repair.c. */
+#include "protocol/note.h"
+#include "protocol/tree/tree.h"
+
+static void note_no_spare_links(Node *self)
+{
+    const TreeShared *shared = node_shared(self);
+    TreeState *state = node_state(self);
+    if (shared->has_spare_links || state->noted_spare)
+        return;
+
+    state->noted_spare = true;
+    node_note(self, "spare-links",
+              "the overlay is a tree, so repair = neighbor has no spare links, and an orphan can only return to its "
+              "parent.  Use a mesh such as random-regular, or repair = grandparent, which adds links.");
+}
+
+void tree_ask_neighbors(Node *self, uint32_t tree)
+{
+    const TreeView *view = tree_view(self, tree);
+    note_no_spare_links(self);
+    tree_ask(self, tree, NODE_NONE);
+
+    for (uint32_t i = 0; i < node_degree(self); i++) {
+        NodeId other = node_neighbor(self, i);
+        if (other != view->parent && !tree_child(view, other) && node_link_leads(self, other, node_id(self)))
+            tree_tell_room(self, other, TREE_ATTACH, tree);
+    }
+}
+
+void tree_neighbor_refuse(Node *self, uint32_t tree, NodeId seeker)
+{
+    if (!tree_is_leaf(self, node_id(self)))
+        tree_tell(self, seeker, TREE_FULL, tree);
+}

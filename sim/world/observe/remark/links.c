@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Notes on the links that the user has given: publications have left them, or cannot reach a node along their arrows. */
+#include "core/error.h"
+#include "core/name_list.h"
+#include "graph/arrows.h"
+#include "protocol/note.h"
+#include "scenario/effect/protocol_list.h"
+#include "scenario/node_names.h"
+#include "world/modules.h"
+#include "world/observe/remark/remarks.h"
+#include "world/publications.h"
+
+/* The first publication that passed between two nodes without a link. */
+typedef struct Unlinked {
+    const Graph *links; /* the links that count */
+    SimTime time;       /* SIM_NEVER: none has */
+    NodeId from, to;
+} Unlinked;
+
+/* A generated tree is only where a protocol starts.  A file or a mesh may list all possible links. */
+static const Graph *given_links(const World *world)
+{
+    if (!world->graph)
+        return NULL;
+    if (!world->topology->trees)
+        return world->graph;
+
+    const OverlayFile *file = scenario_file(world->scenario);
+    return file && file->used->nodes == world->nodes ? file->used->graph : NULL;
+}
+
+static void unlinked_prepare(World *world)
+{
+    const Graph *links = given_links(world);
+    if (!links)
+        return;
+
+    world->observers.unlinked = g_new(Unlinked, 1);
+    *world->observers.unlinked = (Unlinked){ .links = links, .time = SIM_NEVER };
+    world->watched.unlinked = true;
+}
+
+/* Ties are broken by the node numbers, so that the order of events and the number of threads do not matter. */
+static bool is_earlier(const Unlinked *a, const Unlinked *b)
+{
+    if (a->time != b->time)
+        return a->time < b->time;
+    if (a->from != b->from)
+        return a->from < b->from;
+    return a->to < b->to;
+}
+
+void unlinked_sent(World *world, NodeId from, NodeId to)
+{
+    Unlinked *first = world->observers.unlinked;
+    Unlinked sent = { first->links, world->now, from, to };
+    if (is_earlier(&sent, first) && graph_find(first->links, from, to) == UINT32_MAX)
+        *first = sent;
+}
+
+static void unlinked_divide(World *whole, World *shard)
+{
+    shard->observers.unlinked = g_memdup2(whole->observers.unlinked, sizeof(Unlinked));
+}
+
+static void unlinked_add(World *whole, const World *shard)
+{
+    if (whole->observers.unlinked && is_earlier(shard->observers.unlinked, whole->observers.unlinked))
+        *whole->observers.unlinked = *shard->observers.unlinked;
+}
+
+static void unlinked_free(World *world)
+{
+    g_clear_pointer(&world->observers.unlinked, g_free);
+}
+
+const Module module_unlinked = {
+    .prepare = unlinked_prepare,
+    .divide = unlinked_divide,
+    .add_last = unlinked_add,
+    .free_shard = unlinked_free,
+    .free = unlinked_free,
+};
+
+/* Returns the name of a node in quotes, or else its number.  Free the text. */
+static char *node_text(const World *world, NodeId node)
+{
+    if (!world->topology->names && !scenario_names(world->scenario))
+        return g_strdup_printf("%lu", scenario_node_number(world->scenario, node));
+
+    uint32_t count = world->nodes;
+    char *const *names = world->topology->names;
+    if (!names)
+        names = names_list(scenario_names(world->scenario), &count);
+    if (node >= count)
+        return g_strdup_printf("%u", node);
+
+    g_autofree char *shown = error_text(names[node]);
+    return g_strdup_printf("'%s'", shown);
+}
+
+static void note_unlinked(World *world)
+{
+    const Unlinked *first = world->observers.unlinked;
+    if (!first || first->time == SIM_NEVER)
+        return;
+
+    bool is_derived = first->links != world->graph;
+    g_autofree char *from = node_text(world, first->from);
+    g_autofree char *to = node_text(world, first->to);
+    g_autofree char *keeping = protocols_with_trait(TRAIT_KEEPS_TO_LINKS);
+    node_note(&world->self, "new-links",
+              "publications passed between nodes that the %s does not link, such as %s and %s.  To keep to its links, "
+              "use %s%s.",
+              is_derived ? "file" : "overlay", from, to, is_derived ? "kind = file in [overlay], and " : "", keeping);
+}
+
+/* Names the first source from which the arrows do not lead to all nodes. */
+static void note_unreachable(World *world)
+{
+    if (!world->topology->against)
+        return;
+
+    g_autofree bool *reached = g_new(bool, world->nodes);
+    for (uint32_t i = 0; i < world->publishing->source_count; i++) {
+        NodeId source = world->publishing->source_nodes[i];
+        uint32_t missing = world->nodes - topology_follow_arrows(world->topology, source, reached);
+        if (!missing)
+            continue;
+
+        NodeId example = 0;
+        while (reached[example])
+            example++;
+
+        g_autofree char *from = node_text(world, source);
+        g_autofree char *to = node_text(world, example);
+        node_note(&world->self, "arrows",
+                  "no path along the arrows leads from the source %s to %u of the %u nodes, such as %s.  No protocol "
+                  "can reach them; add links to the file, or use another source.",
+                  from, missing, world->nodes, to);
+        return;
+    }
+}
+
+void remarks_of_links(World *world)
+{
+    note_unlinked(world);
+    note_unreachable(world);
+}
