@@ -173,7 +173,7 @@ static uint32_t compare_in_standard_scenarios(const char *key, const Param *para
 static void shorten(Draft *draft)
 {
     if (!g_test_slow())
-        draw_step(draft, 1, "scenario.duration=4 s;workload.w.start=2 s");
+        draw_step(draft, 1, "scenario.duration=4 s;workload.w.start=2 s;workload.w.publications=3");
 }
 
 static void key_keeps_results(gconstpointer data)
@@ -211,6 +211,36 @@ static void latency_keeps_results(gconstpointer network)
     }
 }
 
+/* Uplinks without events also make retransmissions in advance.  Slow links and short timeouts mix the two. */
+static void retransmissions_keep_results(gconstpointer overlay)
+{
+    for (uint32_t i = 0; i < 4 * drawn_scenarios; i++) {
+        g_auto(Draft) draft = draft_new(g_test_get_path(), i, NODES, 0);
+        g_assert_true(draw_core(&draft, overlay, NULL));
+        shorten(&draft);
+        draw_step(&draft, 1, "network.upload=200 kbit/s|network.upload=2 Mbit/s;workload.w.size=20 kB");
+        draw_step(&draft, 0.6, "network.connection-timeout=300 ms|network.connection-timeout=1 s");
+        draw_step(&draft, 0.4, "network.jitter=exponential(20 ms)|scenario.warmup=2500 ms|scenario.settle=1 s");
+        draw_step(&draft, 0.6,
+                  "failure.t.kind=churn;failure.t.session=exponential(5 s);failure.t.downtime=300 ms|"
+                  "failure.t.kind=crash;failure.t.fraction=30 %;failure.t.at=2500 ms");
+
+        g_autofree char *loss = one_of(&draft, "5 %|40 %|gilbert-elliott(0.1, 0.3)");
+        g_assert_true(compare_paths(&draft, "network.loss", loss));
+    }
+}
+
+/* With one latency for all, many events have equal times.  The sender learns of a broken connection after these. */
+static void broken_connections_keep_their_order(void)
+{
+    g_auto(Draft) draft = draft_new(g_test_get_path(), 0, NODES, 0);
+    draft_set_all(&draft, "scenario.duration=12 s;scenario.warmup=2500 ms;network.latency=20 ms;"
+                          "network.upload=200 kbit/s;network.connection-timeout=300 ms;overlay.kind=chord;"
+                          "overlay.nodes=66;protocol.kind=flood;workload.w.kind=publish;workload.w.start=2 s;"
+                          "workload.w.publications=12;workload.w.interval=600 ms");
+    g_assert_true(compare_paths(&draft, "network.loss", "40 %"));
+}
+
 static void add_key(const char *name, const Subject *subject)
 {
     if (!is_listed("network overlay protocol workload", subject->type))
@@ -243,6 +273,13 @@ int main(int argc, char **argv)
         if (can_draw(category_of("network"), &networks[i]->variant))
             g_test_add_data_func(path, &networks[i]->variant, latency_keeps_results);
     }
+
+    for (guint i = 0; overlays[i]; i++) {
+        g_autofree char *path = g_strconcat("/plain/retransmissions/", overlays[i]->variant.name, NULL);
+        if (overlays[i]->live)
+            g_test_add_data_func(path, &overlays[i]->variant, retransmissions_keep_results);
+    }
+    g_test_add_func("/plain/retransmissions/equal-times", broken_connections_keep_their_order);
 
     int status = g_test_run();
     given_remove();

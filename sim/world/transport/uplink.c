@@ -2,7 +2,7 @@
 #include "world/transport/uplink.h"
 
 #include "world/availability.h"
-#include "world/transport/channel.h"
+#include "world/transport/resend.h"
 
 /* Makes the uplink idle. */
 static void uplink_reset(World *world, NodeId node)
@@ -16,8 +16,9 @@ bool uplinks_foresee(World *world, bool steady)
     Access *access = world->access;
     const StageSetting *upload = &access->stages[STAGE_UPLOAD];
     bool plain = upload->stations && !upload->shared && upload->queue == UINT64_MAX;
-    /* A connection that repairs losses draws random numbers at its timers, between those of the queue. */
-    access->foresees = plain && steady && world->shortcuts.any_order && !world->connections && !world->resends;
+    /* Retransmissions are made in advance too, which is wrong if a pause can delay their timers. */
+    bool timers_wait = world->resends && world->pauses;
+    access->foresees = plain && steady && world->shortcuts.any_order && !world->connections && !timers_wait;
     if (!access->foresees)
         return false;
 
@@ -40,7 +41,10 @@ void uplink_node_down(World *world, NodeId node)
 static G_GNUC_NO_INLINE void uplink_keep(World *world, const Station *station, const Hop *hop, uint32_t body)
 {
     if (station->event_time == world->now && !station->head) { /* sent in zero time by a node that leaves */
-        channel_foresee(world, hop, body, world->now);
+        if (world->resends)
+            resend_foresee(world, hop, body, world->now);
+        else
+            channel_foresee(world, hop, body, world->now);
         return;
     }
 
@@ -90,6 +94,8 @@ void uplink_send(World *world, NodeId from, NodeId to, uint32_t link, SimTime la
 
     if (G_UNLIKELY(leaves > station->last)) {
         uplink_keep(world, station, &(Hop){ from, to, link, latency }, body);
+    } else if (world->resends) {
+        resend_foresee(world, &(Hop){ from, to, link, latency }, body, leaves);
     } else if (world->channel->only_loss) {
         plain_copy_foresee(world, plain_copies(world, from, body), to, leaves, latency);
     } else {
