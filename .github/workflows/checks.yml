@@ -17,4 +17,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates make
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0   # .ci/lint compares its list of exempt files with an old commit
+      - run: git config --global --add safe.directory "$PWD"   # the checkout belongs to another user than the container's
       - run: .ci/run
