@@ -20,7 +20,7 @@ has_all_rows() {
     local table columns only sql=
     for table in $(old "SELECT name FROM sqlite_master WHERE type IN ('table', 'view')
                         AND name NOT IN ('meta', 'summary')"); do
-        case $table in *_block | *_row | layout | origin) continue ;; esac
+        case $table in *_block | *_row | layout | origin | sqlite_*) continue ;; esac
         columns=$(old "SELECT group_concat(name) FROM pragma_table_info('$table')")
         only="run IN (SELECT id FROM old.run)"
         [[ $columns != *replication* ]] || only="replication IN (SELECT replication FROM old.run)"

@@ -81,12 +81,13 @@ def open_connection():
               "and does not keep the next archive from being a complete, plain file")
 
 
-def unpack(scenario, own="CREATE TABLE traffic AS SELECT 'mine' AS note"):
+def unpack(scenario, own=None, name="traffic"):
     shutil.rmtree("r", ignore_errors=True)
     os.mkdir("r")
     Path("r/results.db").write_bytes(gzip.decompress((scenario.with_suffix("") / "results.db.gz").read_bytes()))
     with connect("r") as db:
-        db.executescript(f"{own}; CREATE VIEW mine AS SELECT traffic.note FROM traffic")
+        db.executescript(own or f"CREATE TABLE {name} AS SELECT 'mine' AS note")
+        db.executescript(f"CREATE VIEW mine AS SELECT {name}.note FROM {name}")
 
 
 def releases():
@@ -96,7 +97,7 @@ def releases():
         if version == present:
             continue
 
-        unpack(scenario)
+        unpack(scenario, name="traffic" if version < "0.7" else "notes")
         before = everything("r"), text("compare", "r", "--all", "--format", "csv")
         done = banyan("run", scenario, "-o", "r", "--update")
         text("run", scenario, "-o", "f", "--fresh")
