@@ -46,6 +46,24 @@ Finding *comparison_findings(const Samples *samples, guint against, guint metric
     return findings;
 }
 
+char *findings_pairs_text(const Samples *samples, guint against, const GPtrArray *findings)
+{
+    guint points = samples->points->len;
+    size_t fewest = SIZE_MAX, most = 0;
+    for (guint metric = 0; metric < findings->len; metric++) {
+        for (guint i = 0; i < samples->variants->len * points; i++) {
+            size_t pairs = ((const Finding *)findings->pdata[metric])[i].paired.difference.count;
+            if (i / points == against || !pairs) continue;
+            fewest = MIN(fewest, pairs);
+            most = MAX(most, pairs);
+        }
+    }
+
+    if (most < 2) return NULL;
+    if (fewest == most) return g_strdup_printf("%zu pairs of runs", most);
+    return g_strdup_printf("%zu to %zu pairs of runs", fewest, most);
+}
+
 static const Finding *finding_at(const Comparison *comparison, guint i, guint point)
 {
     const Finding *findings = comparison->findings->pdata[i];
@@ -115,18 +133,20 @@ static void write_tables(const Comparison *comparison)
     }
 }
 
-static void write_foot(const Samples *samples, const GArray *chosen, bool doubtful, TableStyle style, GString *out)
+static void write_foot(const Samples *samples, const GArray *chosen, const char *pairs, bool doubtful, TableStyle style,
+                       GString *out)
 {
     guint comparisons = (samples->variants->len - 1) * samples->points->len;
     g_auto(GStrv) caveats = caveat_list(samples, chosen);
     for (char **caveat = caveats; *caveat; caveat++) listing_paragraph(*caveat, style, out);
-    if (samples->replications < 2) {
+    if (!pairs) {
         listing_paragraph("With one replication a difference may be chance; add replications.", style, out);
         return;
     }
-    g_autoptr(GString) text = g_string_new(
-        "Difference: mean of the paired differences with its 95 % confidence interval; for shares in percentage "
-        "points.  Variance: how it changes if runs are compared in pairs, not independently.");
+    g_autoptr(GString) text = g_string_new("");
+    g_string_printf(text, "Difference: mean difference in %s, with its 95 %% confidence interval; for shares in "
+                    "percentage points.  Variance: how it changes if runs are compared in pairs, not independently.",
+                    pairs);
     if (comparisons > 1)
         g_string_append_printf(text, "  Significant: at the 5 %% level, with Holm's correction for %u comparisons.",
                                comparisons);
@@ -158,7 +178,8 @@ char *comparison_text(const Samples *samples, guint against, const GArray *chose
         listing_paragraph(both, style, out);
         write_tables(&(Comparison){ samples, chosen, v, against, findings, scales, style, out });
     }
-    write_foot(samples, chosen, doubtful, style, out);
+    g_autofree char *pairs = findings_pairs_text(samples, against, findings);
+    write_foot(samples, chosen, pairs, doubtful, style, out);
     listing_end(style, out);
     return g_string_free(out, FALSE);
 }

@@ -177,6 +177,17 @@ def surplus_runs():
     check(done.returncode and stored() == 60, "a failure of --only keeps the stored run", done)
 
 
+def unequal_numbers_of_runs() -> None:
+    run(swept(1, 2), "r", "--replications", 6)
+    run(swept(1, 2).replace("degree = 6", "degree = 4"), "r", "--replications", 2, "--update")
+    for words in (), ("--format", "markdown"):
+        check("in 2 pairs of runs" in text("compare", "r", *words), f"compare counts the pairs, not the runs {words}")
+
+    run(swept(1, 2), "s", "--replications", 6)
+    run(swept(1, 3), "s", "--replications", 2, "--update")
+    check("in 2 to 6 pairs of runs" in text("compare", "s"), "and gives their range")
+
+
 def edited_files():
     def draw():
         return banyan("plot", "r").stderr + banyan("report", "r", "--format", "md").stderr
@@ -251,6 +262,7 @@ def cost_of_one_more_value():
 
 
 each_in_its_directory([sweep_grows, series_on_request, figure_data_of_long_runs, exchanged_files, node_table,
-                       surplus_runs, edited_files, tune_resets, advice_and_set] + [cost_of_one_more_value] * SLOW,
+                       surplus_runs, unequal_numbers_of_runs, edited_files, tune_resets, advice_and_set] +
+                      [cost_of_one_more_value] * SLOW,
                       with_python=[executed_runs, interrupted_fresh, open_reader, from_python])
 end()
