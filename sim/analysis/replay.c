@@ -8,7 +8,6 @@
 #include "experiment/machine.h"
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
-#include "experiment/settings.h"
 #include "report/plugins.h"
 #include "report/query.h"
 
@@ -35,7 +34,7 @@ Plan *replay_plan(Samples *samples, GError **error)
         return NULL;
     }
 
-    g_autofree char *changed = settings_changed_files(inputs, plan->inputs);
+    g_autofree char *changed = meta_changed_files(samples->db, plan);
     if (!*changed || meta_matches(samples->db, plan))
         return g_steal_pointer(&plan);
 

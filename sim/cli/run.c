@@ -39,7 +39,7 @@ static const GOptionEntry options[] = {
     { "update", 0, 0, G_OPTION_ARG_NONE, &update,
       "after an edit, simulate only what has changed; the previous results move to earlier/ in this directory", NULL },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh,
-      "delete the stored results, and their unedited figures and reports", NULL },
+      "delete the stored results, and their traces and unedited figures and reports", NULL },
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "repeat one run; points and replications are numbered from 0",
       "VARIANT:POINT:REPLICATION" },
     STRICT_OPTION,
@@ -180,7 +180,8 @@ const Command command_run = {
                "Runs that are already stored are not repeated, so the same command resumes after Ctrl-C or a crash, "
                "and you can add replications later.  If the directory contains results for different settings, the "
                "command fails.  --update then reuses the runs of all unchanged variants and sweep points, and keeps the "
-               "previous results in earlier/1, earlier/2 and so on.  Only --fresh deletes runs.\n\n"
+               "previous results in earlier/1, earlier/2 and so on.  Figures and reports move there too, also when runs "
+               "are only added.  Only --fresh deletes runs.\n\n"
                "Each worker process (-j) executes one run at a time.  --threads N divides each run among N threads, "
                "with exactly the same results.  Threads help only in large runs.  Only one thread is used with "
                "--trace, communication models, runs on sockets, erasure codes, failure detectors on dynamic overlays, "

@@ -12,11 +12,13 @@
 #include "experiment/inventory.h"
 #include "experiment/machine.h"
 #include "experiment/numbering.h"
+#include "experiment/outputs.h"
 #include "experiment/pack.h"
 #include "experiment/progress.h"
 #include "experiment/ranks.h"
 #include "experiment/resume.h"
 #include "experiment/statistics.h"
+#include "experiment/traces.h"
 #include "registry/quiet.h"
 #include "scenario/metrics.h"
 
@@ -62,20 +64,10 @@ typedef struct {
 
 static bool adaptive(const Course *course) { return !isnan(course->plan->precision) && course->only == UINT64_MAX; }
 
-/* Returns the path of the trace file of a run, and creates its directories.  Follows no symbolic link, because it could
- * lead out of the results: an existing file is deleted, and a link to a directory is an error. */
-static char *trace_file(const Course *course, uint64_t run, const char *name, GError **error)
+/* Returns the name of a run's trace in the results directory, or NULL.  Free it. */
+static char *trace_of(const Course *course, uint64_t run)
 {
-    g_autofree char *own = course->total > 1 ? numbering_file(course->plan, run, name) : g_strdup(name);
-    for (const char *slash = strchr(own, '/'); slash; slash = strchr(slash + 1, '/')) {
-        g_autofree char *below = g_strdup_printf("%s/%.*s", course->experiment->directory, (int)(slash - own), own);
-        (void)g_mkdir(below, 0777);                     /* after a failure, the run cannot open the file, and says so */
-        if (g_file_test(below, G_FILE_TEST_IS_SYMLINK))
-            return error_set(error, SIM_ERROR_FILE, "%s is a symbolic link; remove it, or change `trace`", below), NULL;
-    }
-    char *path = g_build_filename(course->experiment->directory, own, NULL);
-    g_unlink(path);
-    return path;
+    return course->experiment->trace ? NULL : trace_name(course->plan, numbering_key(course->plan, run).id);
 }
 
 static RunResult *work(void *data, uint64_t job, GError **error)
@@ -88,7 +80,8 @@ static RunResult *work(void *data, uint64_t job, GError **error)
     Recording recording = world_recording(scenario, key.replication, job & FOR_FIGURES);
     g_autofree char *trace = NULL;
     if (!(job & JOB_REPEAT) && (experiment->trace || recording.trace)) {
-        trace = experiment->trace ? g_strdup(experiment->trace) : trace_file(course, run, recording.trace, error);
+        g_autofree char *name = trace_of(course, run);
+        trace = name ? trace_prepare(experiment->directory, name, error) : g_strdup(experiment->trace);
         if (!trace) return NULL;
     }
     recording.trace = trace;
@@ -119,6 +112,9 @@ static bool next(void *data, uint64_t *job)
 {
     Course *course = data;
     if (!skip_to_needed(course)) return false;
+
+    g_autofree char *trace = trace_of(course, course->next);
+    if (trace) output_record_in(course->experiment->directory, trace, OUTPUT_TRACE);
     *job = course->next++ | course->details;
     return true;
 }
@@ -182,6 +178,16 @@ static bool trim(Course *course, uint64_t group, GError **error)
         if (!store_forget(course->store, numbering_key(course->plan, run).id, error)) return false;
     }
     return true;
+}
+
+/* Deletes the traces of the surplus runs that this command has started. */
+static void trim_traces(const Course *course)
+{
+    for (uint64_t run = 0; run < course->next; run++) {
+        bool deleted = is_surplus(course, run) && course->runs[run].state == TO_DO;
+        g_autofree char *trace = deleted ? trace_of(course, run) : NULL;
+        if (trace) g_free(trace_prepare(course->experiment->directory, trace, NULL));
+    }
 }
 
 static char *surplus_ids(const Course *course)
@@ -259,6 +265,34 @@ static Course course_of(const Experiment *experiment)
                      .only = UINT64_MAX };
 }
 
+static bool adds_runs(const Course *course)
+{
+    for (uint64_t run = course->next; run < course->end; run++)
+        if (course->runs[run].state == TO_DO && is_needed(course, run)) return true;
+    return false;
+}
+
+/* Returns the set of the traces of the stored runs that the plan asks for. */
+static GHashTable *current_traces(const Course *course)
+{
+    GHashTable *names = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (uint64_t run = 0; run < course->total; run++) {
+        char *trace = course->runs[run].state == RESUMED && !is_surplus(course, run) ? trace_of(course, run) : NULL;
+        if (trace) g_hash_table_add(names, trace);
+    }
+    return names;
+}
+
+/* Figures and reports go out of date with each added run, and with --update also with a label or a comment. */
+static bool archive_outputs(const Course *course, GError **error)
+{
+    bool edited = course->experiment->update && store_is_edited(course->store);
+    if (!edited && (!course->found || !adds_runs(course))) return true;
+
+    g_autoptr(GHashTable) traces = edited ? current_traces(course) : NULL;
+    return store_archive_outputs(course->store, traces, error);
+}
+
 static bool prepare(Course *course, const Experiment *experiment, GError **error)
 {
     const Plan *plan = experiment->plan;
@@ -273,10 +307,17 @@ static bool prepare(Course *course, const Experiment *experiment, GError **error
     /* With only one replication, record the data for figures now, so that no run must be repeated for it. */
     if (course->end - course->next <= course->group_count) course->details = FOR_FIGURES;
     StoreOptions options = { .overrides = experiment->overrides, .fresh = experiment->fresh,
-                             .update = experiment->update, .update_hint = experiment->update_hint };
+                             .update = experiment->update, .update_hint = experiment->update_hint, .pauses = true };
     course->store = store_open_with(experiment->directory, plan, &options, error);
     if (course->store && experiment->fresh) resume_without_fresh();
-    return course->store && store_finished(course->store, plan->precision_metric, add_finished, course, error);
+    if (!course->store || !store_finished(course->store, plan->precision_metric, add_finished, course, error))
+        return false;
+
+    for (uint64_t g = 0; adaptive(course) && g < course->group_count; g++) judge_group(course, g);
+    if (!store_earlier(course->store) && !archive_outputs(course, error)) return false;
+    outputs_describe(experiment->directory);
+    if (experiment->trace) output_record(experiment->trace, OUTPUT_TRACE);
+    return store_resume(course->store, error);
 }
 
 static uint64_t count_states(const Course *course, State state)
@@ -375,11 +416,13 @@ static bool run_all(Course *course, GError **error)
     for (uint64_t g = 0; g < course->group_count; g++) verdict = judge(course, g);
     if (store_earlier(course->store)) {
         if (verdict == POOL_ENOUGH || !skip_to_needed(course)) return true;
-        if (!agreement_check(course->store, course->plan, &pool, error) || !store_take_over(course->store, error))
+        if (!agreement_check(course->store, course->plan, &pool, error) || !archive_outputs(course, error) ||
+            !store_take_over(course->store, error))
             return false;
     }
     if (records_figures_at_once(course)) course->details = FOR_FIGURES;
     if (!record_plan(course, error) || (verdict != POOL_ENOUGH && !run_jobs(course, &pool, error))) return false;
+    trim_traces(course);
     return (course->experiment->wanted || record_drawn(course, &pool, error)) && store_commit(course->store, error);
 }
 

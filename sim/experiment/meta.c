@@ -3,6 +3,7 @@
 
 #include "experiment/settings.h"
 #include "experiment/update/reusable.h"
+#include "experiment/update/text_inputs.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/inputs.h"
 
@@ -77,10 +78,35 @@ bool meta_is_complete(sqlite3 *db)
     return !records_inputs(db) || !has_value(db, "inputs", NULL);
 }
 
-bool meta_matches(sqlite3 *db, const Plan *plan)
+static char *with_text_inputs(const char *files, sqlite3 *db, const Plan *plan)
+{
+    g_autofree char *stored = database_meta(db, META_TEXT_INPUTS);
+    g_autofree char *replaced = text_inputs_replaced(stored, plan);
+    return g_strconcat(files, replaced, NULL);
+}
+
+char *meta_replaced_files(sqlite3 *db, const Plan *plan)
 {
     g_autofree char *inputs = database_meta(db, "inputs");
-    g_autofree char *replaced = settings_replaced_files(inputs, plan->inputs);
+    g_autofree char *files = settings_replaced_files(inputs, plan->inputs);
+    return with_text_inputs(files, db, plan);
+}
+
+char *meta_changed_files(sqlite3 *db, const Plan *plan)
+{
+    g_autofree char *inputs = database_meta(db, "inputs"); /* 0.1.0 did not record them */
+    g_autofree char *files = settings_changed_files(inputs ? inputs : plan->inputs, plan->inputs);
+    return with_text_inputs(files, db, plan);
+}
+
+bool meta_has_text(sqlite3 *db, const Plan *plan, const char *overrides)
+{
+    return has_value(db, "scenario", plan->text) && has_value(db, "overrides", overrides);
+}
+
+bool meta_matches(sqlite3 *db, const Plan *plan)
+{
+    g_autofree char *replaced = meta_replaced_files(db, plan);
     return !*replaced && has_value(db, "hash", records_inputs(db) ? plan->hash : plan->hash_of_keys);
 }
 
@@ -88,10 +114,9 @@ char *meta_difference(sqlite3 *db, const Plan *plan, const char *overrides)
 {
     g_autofree char *text = database_meta(db, "scenario");
     g_autofree char *stored_overrides = database_meta(db, "overrides");
-    g_autofree char *inputs = database_meta(db, "inputs");
 
     g_autofree char *settings = settings_difference(text, stored_overrides, plan->text, overrides);
-    g_autofree char *files = settings_changed_files(inputs ? inputs : plan->inputs, plan->inputs);
+    g_autofree char *files = meta_changed_files(db, plan);
     if (!*settings && !*files)
         return g_strdup("has results of other sections, plug-ins or another order of variants\n");
     return g_strdup_printf("has results of other %s:\n%s%s", *settings ? "settings (- earlier, + now)" : "input files",

@@ -18,6 +18,15 @@ bool meta_has_fingerprints(sqlite3 *db, const Plan *plan);
 /* False if a key is missing that the version of the results has written. */
 bool meta_is_complete(sqlite3 *db);
 
+/* Lists the stored input files whose content the plan has replaced (settings_replaced_files()).  Free the text. */
+char *meta_replaced_files(sqlite3 *db, const Plan *plan);
+
+/* Also lists the plan's new input files (settings_changed_files()).  Free the text. */
+char *meta_changed_files(sqlite3 *db, const Plan *plan);
+
+/* True if the results were last written for the same text of the scenario, and the same values of --set. */
+bool meta_has_text(sqlite3 *db, const Plan *plan, const char *overrides);
+
 /* True if the stored runs have the settings and input files of the plan. */
 bool meta_matches(sqlite3 *db, const Plan *plan);
 

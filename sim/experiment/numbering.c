@@ -72,15 +72,6 @@ bool numbering_find(const Plan *plan, const char *text, uint64_t *run, GError **
     return true;
 }
 
-char *numbering_file(const Plan *plan, uint64_t run, const char *file)
-{
-    RunKey key = numbering_key(plan, run);
-    const char *dot = strrchr(file, '.'), *slash = strrchr(file, '/');
-    if (!dot || (slash && dot < slash)) dot = file + strlen(file);
-    return g_strdup_printf("%.*s-%s-%u-%u%s", (int)(dot - file), file, key.variant,
-                           (uint32_t)(run % plan->point_count), key.replication, dot);
-}
-
 static void append_option(GString *text, const char *option, const char *value)
 {
     g_autofree char *quoted = g_shell_quote(value);

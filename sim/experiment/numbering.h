@@ -31,8 +31,5 @@ bool numbering_run(const Plan *plan, uint64_t id, uint64_t *run);
  * there is no such run, returns false and sets *error. */
 bool numbering_find(const Plan *plan, const char *text, uint64_t *run, GError **error);
 
-/* Returns a file name for one run, for example "trace-mesh-0-3.tsv" if `file` is "trace.tsv".  Free it. */
-char *numbering_file(const Plan *plan, uint64_t run, const char *file);
-
 /* Appends to `text` why a run failed, the seed of the run, and the command that repeats the run. */
 void numbering_explain(const Experiment *experiment, uint64_t run, const char *why, GString *text);

@@ -4,13 +4,15 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <glib/gstdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "core/error.h"
 
 /* Has a line "SHA-256 NAME" for each content that was written.  A line is appended before its file is replaced, so
- * neither a crash nor a second command makes an output look edited. */
+ * neither a crash nor a second command makes an output look edited.  A line "KIND NAME" says that the file describes
+ * the results next to it. */
 #define CHECKSUMS ".outputs"
 #define CAPTION ".caption.md"
 
@@ -18,9 +20,16 @@ typedef struct {
     char *path;
     char *checksums; /* path of the hidden file */
     char *key;       /* the name of the output in that file */
+    bool recorded;   /* it describes the results next to that file */
 } Output;
 
 typedef enum { ABSENT, UNEDITED, EDITED, UNKNOWN } OutputState;
+
+static const char *const kind_words[] = {
+    [OUTPUT_TEXT] = "text", [OUTPUT_DRAWING] = "drawing", [OUTPUT_TRACE] = "trace", [OUTPUT_EXPORT] = "export"
+};
+
+static char *described; /* the directory of outputs_describe(), without symbolic links; NULL: none */
 
 static void output_clear(Output *output)
 {
@@ -42,6 +51,33 @@ static Output output_at(const char *directory, const char *name)
     return (Output){ .path = g_build_filename(directory, name, NULL),
                      .checksums = g_build_filename(in_plots ? parent : directory, CHECKSUMS, NULL),
                      .key = g_strconcat(in_plots ? "plots/" : "", escaped, NULL) };
+}
+
+/* Returns the name of a file relative to the described results; NULL if it is outside their directory.  Free it. */
+static char *described_name(const char *path)
+{
+    g_autofree char *parent = g_path_get_dirname(path);
+    g_autofree char *base = g_path_get_basename(path);
+    g_autofree char *real_parent = described ? realpath(parent, NULL) : NULL;
+    if (!real_parent)
+        return NULL;
+
+    g_autofree char *real = g_build_filename(real_parent, base, NULL);
+    g_autofree char *prefix = g_strconcat(described, "/", NULL);
+    return g_str_has_prefix(real, prefix) ? g_strdup(real + strlen(prefix)) : NULL;
+}
+
+static Output output_to_write(const char *directory, const char *name)
+{
+    g_autofree char *path = g_build_filename(directory, name, NULL);
+    g_autofree char *inside = described_name(path);
+    if (!inside)
+        return output_at(directory, name);
+
+    return (Output){ .path = g_steal_pointer(&path),
+                     .checksums = g_build_filename(described, CHECKSUMS, NULL),
+                     .key = g_strescape(inside, NULL),
+                     .recorded = true };
 }
 
 static bool exists(const char *path)
@@ -73,54 +109,142 @@ static char *checksum_line(const Output *output, const char *bytes, gsize length
     return g_strdup_printf("%s %s\n", sum, output->key);
 }
 
-/* A failure is harmless: the output then has no checksum. */
-static void checksum_add(const Output *output, const char *bytes, gsize length)
+/* A failure is harmless: the output then has no checksum, or stays where it is. */
+static void line_add(const Output *output, const char *line)
 {
     int file = open(output->checksums, O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0666);
     if (file < 0)
         return;
 
-    g_autofree char *line = checksum_line(output, bytes, length);
     if (write(file, line, strlen(line)) < 0)
         g_debug("%s: %s", output->checksums, g_strerror(errno));
     close(file);
 }
 
-/* Drops the lines of files that are gone. */
-static void checksums_compact(const char *directory)
+static void checksum_add(const Output *output, const char *bytes, gsize length)
+{
+    g_autofree char *line = checksum_line(output, bytes, length);
+    line_add(output, line);
+}
+
+static char *kind_line(const Output *output, OutputKind kind)
+{
+    return g_strdup_printf("%s %s\n", kind_words[kind], output->key);
+}
+
+static void kind_add(const Output *output, OutputKind kind)
+{
+    g_autofree char *line = kind_line(output, kind);
+    line_add(output, line);
+}
+
+static bool has_kind(const Output *output, OutputKind kind)
+{
+    g_autofree char *known = content_of(output->checksums, NULL);
+    g_autofree char *line = kind_line(output, kind);
+    return known && strstr(known, line);
+}
+
+static char **lines_of(const char *directory)
 {
     g_autofree char *path = g_build_filename(directory, CHECKSUMS, NULL);
     g_autofree char *text = content_of(path, NULL);
-    if (!text)
+    return g_strsplit(text ? text : "", "\n", -1);
+}
+
+/* Returns NULL for a damaged line.  Free the name. */
+static char *name_in_line(const char *line)
+{
+    const char *space = strchr(line, ' ');
+    return space && !g_str_has_suffix(space, "\\") ? g_strcompress(space + 1) : NULL;
+}
+
+/* Returns false for a line with a checksum. */
+static bool kind_in_line(const char *line, OutputKind *kind)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(kind_words); i++) {
+        if (g_str_has_prefix(line, kind_words[i])) {
+            *kind = (OutputKind)i;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Drops repeated lines, and those of files that are gone. */
+static void checksums_compact(const char *directory)
+{
+    g_auto(GStrv) lines = lines_of(directory);
+    if (!*lines)
         return;
 
-    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GString) kept = g_string_new("");
     for (char **line = lines; *line; line++) {
-        const char *space = strchr(*line, ' ');
-        if (!space || g_str_has_suffix(space, "\\"))
-            continue;
-
-        g_autofree char *name = g_strcompress(space + 1);
-        g_autofree char *file = g_build_filename(directory, name, NULL);
-        if (exists(file))
+        g_autofree char *name = name_in_line(*line);
+        g_autofree char *file = name ? g_build_filename(directory, name, NULL) : NULL;
+        if (file && exists(file) && g_hash_table_add(seen, *line))
             g_string_append_printf(kept, "%s\n", *line);
     }
+
+    g_autofree char *path = g_build_filename(directory, CHECKSUMS, NULL);
     (void)g_file_set_contents(path, kept->str, -1, NULL);
 }
 
-static OutputState state_of(const Output *output)
+static OutputState state_of(const Output *output, OutputKind kind)
 {
+    if (!is_regular(output->path))
+        return ABSENT;
+    if (kind == OUTPUT_TRACE) /* it can be huge, and has no checksum */
+        return UNKNOWN;
+
     gsize length = 0;
     g_autofree char *bytes = content_of(output->path, &length);
-    if (!bytes)
-        return is_regular(output->path) ? UNKNOWN : ABSENT;
-
     g_autofree char *known = content_of(output->checksums, NULL);
-    g_autofree char *line = checksum_line(output, bytes, length);
-    if (!known || !strstr(known, strchr(line, ' ')))
+    if (!bytes || !known)
         return UNKNOWN;
-    return strstr(known, line) ? UNEDITED : EDITED;
+
+    g_autofree char *line = checksum_line(output, bytes, length);
+    if (strstr(known, line))
+        return UNEDITED;
+
+    const char *ending = strchr(line, ' ');
+    for (const char *at = strstr(known, ending); at; at = strstr(at + 1, ending)) {
+        const char *start = at;
+        while (start > known && start[-1] != '\n')
+            start--;
+        if (at - start == ending - line) /* a checksum, not a kind */
+            return EDITED;
+    }
+    return UNKNOWN;
+}
+
+/* ---- the record of the files that describe results ---- */
+
+void outputs_describe(const char *results)
+{
+    bool is_directory = g_file_test(results, G_FILE_TEST_IS_DIR);
+    g_autofree char *directory = is_directory ? g_strdup(results) : g_path_get_dirname(results);
+    g_autofree char *database = g_build_filename(directory, "results.db", NULL);
+
+    /* A copy such as old.db is not the owner of its directory. */
+    g_autofree char *base = g_path_get_basename(results);
+    bool owns = exists(database) && (is_directory || strcmp(base, "results.db") == 0);
+    free(described);
+    described = owns ? realpath(directory, NULL) : NULL;
+}
+
+void output_record_in(const char *results, const char *name, OutputKind kind)
+{
+    g_auto(Output) output = output_at(results, name);
+    kind_add(&output, kind);
+}
+
+void output_record(const char *path, OutputKind kind)
+{
+    g_autofree char *name = described_name(path);
+    if (name)
+        output_record_in(described, name, kind);
 }
 
 /* ---- one file ---- */
@@ -161,7 +285,7 @@ static bool move(const char *path, const char *target, GError **error)
 
 static bool keep_if_edited(const Output *output, OutputKind kind, GError **error)
 {
-    OutputState state = state_of(output);
+    OutputState state = state_of(output, kind);
     if (state != EDITED && (state != UNKNOWN || kind != OUTPUT_TEXT))
         return true;
 
@@ -179,7 +303,7 @@ static bool keep_if_edited(const Output *output, OutputKind kind, GError **error
 bool output_write(const char *directory, const char *name, OutputKind kind, const char *bytes, gssize length,
                   GError **error)
 {
-    g_auto(Output) output = output_at(directory, name);
+    g_auto(Output) output = output_to_write(directory, name);
     gsize size = length < 0 ? strlen(bytes) : (gsize)length;
     gsize old_size = 0;
     g_autofree char *old = content_of(output.path, &old_size);
@@ -190,6 +314,8 @@ bool output_write(const char *directory, const char *name, OutputKind kind, cons
             return false;
         checksum_add(&output, bytes, size);
     }
+    if (output.recorded && !has_kind(&output, kind))
+        kind_add(&output, kind);
 
     g_autoptr(GError) why = NULL;
     return g_file_set_contents_full(output.path, bytes, (gssize)size, G_FILE_SET_CONTENTS_CONSISTENT, 0666, &why) ||
@@ -209,9 +335,9 @@ bool output_remove(const char *directory, const char *name, OutputKind kind, GEr
 
 typedef struct {
     const char *directory;
-    const char *archive; /* NULL: remove the files */
-    GError *error;       /* the first failure, after which nothing more is done */
-} Clearing;
+    GArray *outputs;   /* of StoredOutput */
+    GHashTable *names; /* set of their names */
+} Search;
 
 /* True if a directory on the way from `base` to the file `name` is a symbolic link. */
 static bool is_behind_link(const char *base, const char *name)
@@ -224,32 +350,29 @@ static bool is_behind_link(const char *base, const char *name)
     return false;
 }
 
-static void clear_file(Clearing *clearing, const char *name, OutputKind kind)
+/* Results can come from other people, so the record may name any path. */
+static bool may_be_output(const char *directory, const char *name)
 {
-    g_auto(Output) output = output_at(clearing->directory, name);
-    if (clearing->error || !is_regular(output.path) || is_behind_link(clearing->directory, name))
-        return;
+    g_autofree char *absolute = g_canonicalize_filename(name, "/");
+    if (strcmp(absolute + 1, name) != 0 || g_str_has_prefix(name, "results.db") || g_str_has_prefix(name, "earlier/"))
+        return false;
 
-    g_auto(Output) target = clearing->archive ? output_at(clearing->archive, name) : (Output){ 0 };
-    if (!target.path || exists(target.path) || is_behind_link(clearing->archive, name)) {
-        (void)output_remove(clearing->directory, name, kind, &clearing->error);
-        return;
-    }
-
-    OutputState state = state_of(&output);
-    gsize length = 0;
-    g_autofree char *unedited = state == UNEDITED ? content_of(output.path, &length) : NULL;
-    if (unedited)
-        checksum_add(&target, unedited, length);
-
-    g_autofree char *parent = g_path_get_dirname(target.path);
-    (void)g_mkdir_with_parents(parent, 0777);
-    if (move(output.path, target.path, &clearing->error) && state == EDITED)
-        note_kept(output.path, target.path, state);
+    g_autofree char *path = g_build_filename(directory, name, NULL);
+    return is_regular(path) && !is_behind_link(directory, name);
 }
 
-/* The caption comes last, because it identifies the figure if this is interrupted. */
-static void clear_figure(Clearing *clearing, const char *figure)
+static void add_file(Search *search, const char *name, OutputKind kind)
+{
+    if (g_hash_table_contains(search->names, name) || !may_be_output(search->directory, name))
+        return;
+
+    StoredOutput output = { g_strdup(name), kind };
+    g_array_append_val(search->outputs, output);
+    g_hash_table_add(search->names, output.name);
+}
+
+/* The caption comes last, because it identifies the figure if moving is interrupted. */
+static void add_figure(Search *search, const char *figure)
 {
     static const struct {
         const char *directory, *ending;
@@ -271,55 +394,129 @@ static void clear_figure(Clearing *clearing, const char *figure)
 
     for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {
         g_autofree char *name = g_strconcat(files[i].directory, figure, files[i].ending, NULL);
-        clear_file(clearing, name, files[i].kind);
+        add_file(search, name, files[i].kind);
     }
 }
 
-/* Clears the files that have a checksum.  The figures of earlier releases have none, and are found by their captions. */
-static void clear_figures(Clearing *clearing, const char *subdirectory)
+/* Adds the files that have a checksum.  The figures of earlier releases have none, and are found by their captions. */
+static void add_figures(Search *search, const char *subdirectory)
 {
-    g_autofree char *path = g_build_filename(clearing->directory, subdirectory, NULL);
+    g_autofree char *path = g_build_filename(search->directory, subdirectory, NULL);
     g_autoptr(GDir) listing = g_dir_open(path, 0, NULL);
     if (!listing)
         return;
 
     for (const char *file = g_dir_read_name(listing); file; file = g_dir_read_name(listing)) {
         g_autofree char *name = g_build_filename(subdirectory, file, NULL);
-        g_auto(Output) output = output_at(clearing->directory, name);
+        g_auto(Output) output = output_at(search->directory, name);
 
         if (g_str_has_suffix(file, CAPTION)) {
             g_autofree char *figure = g_strndup(file, strlen(file) - strlen(CAPTION));
-            clear_figure(clearing, figure);
-        } else if (state_of(&output) != UNKNOWN) {
-            clear_file(clearing, name, OUTPUT_TEXT);
+            add_figure(search, figure);
+        } else if (!g_hash_table_contains(search->names, name) && state_of(&output, OUTPUT_TEXT) != UNKNOWN) {
+            add_file(search, name, OUTPUT_TEXT);
         }
     }
 }
 
-bool outputs_clear(const char *directory, const char *hash, const char *archive, GError **error)
+/* With `-o .`, report.tex can be the user's own document. */
+static void add_report(Search *search, const char *name, const char *hash)
+{
+    if (!hash || !*hash || g_hash_table_contains(search->names, name) || !may_be_output(search->directory, name))
+        return;
+
+    g_autofree char *path = g_build_filename(search->directory, name, NULL);
+    g_autofree char *text = content_of(path, NULL);
+    if (text && strstr(text, hash))
+        add_file(search, name, OUTPUT_TEXT);
+}
+
+static void add_recorded(Search *search, char *const *lines)
+{
+    for (char *const *line = lines; *line; line++) {
+        g_autofree char *name = name_in_line(*line);
+        OutputKind kind;
+        if (name && kind_in_line(*line, &kind))
+            add_file(search, name, kind);
+    }
+}
+
+/* Earlier releases recorded at most the checksums. */
+static void add_unrecorded(Search *search, char *const *lines, const char *hash)
 {
     static const char *const reports[] = { "report.html", "report.md", "report.tex" };
-    static const char *const derived[] = { "summary.csv",   "summary.json",    "runs.csv",
-                                           "quantiles.csv", "sensitivity.svg", "plots/why.svg" };
-    Clearing clearing = { .directory = directory, .archive = archive };
-
-    /* With `-o .`, report.tex can be the user's own document. */
-    for (size_t i = 0; hash && *hash && i < G_N_ELEMENTS(reports); i++) {
-        g_autofree char *path = g_build_filename(directory, reports[i], NULL);
-        g_autofree char *text = content_of(path, NULL);
-        if (text && strstr(text, hash))
-            clear_file(&clearing, reports[i], OUTPUT_TEXT);
+    for (size_t i = 0; i < G_N_ELEMENTS(reports); i++)
+        add_report(search, reports[i], hash);
+    for (char *const *line = lines; *line; line++) {
+        g_autofree char *name = name_in_line(*line);
+        if (name)
+            add_report(search, name, hash);
     }
 
-    for (size_t i = 0; i < G_N_ELEMENTS(derived); i++)
-        clear_file(&clearing, derived[i], OUTPUT_DRAWING);
-    clear_figures(&clearing, "plots");
-    clear_figures(&clearing, "plots/data");
-    checksums_compact(directory);
+    add_file(search, "sensitivity.svg", OUTPUT_DRAWING);
+    add_file(search, "plots/why.svg", OUTPUT_DRAWING);
+    add_figures(search, "plots");
+    add_figures(search, "plots/data");
+}
 
-    if (clearing.error)
-        g_propagate_error(error, clearing.error);
-    return !clearing.error;
+static void stored_output_clear(gpointer output)
+{
+    g_free(((StoredOutput *)output)->name);
+}
+
+GArray *outputs_find(const char *directory, const char *hash)
+{
+    static const char *const exports[] = { "summary.csv", "summary.json", "runs.csv", "quantiles.csv" };
+    g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
+    Search search = { directory, g_array_new(FALSE, FALSE, sizeof(StoredOutput)), names };
+    g_array_set_clear_func(search.outputs, stored_output_clear);
+
+    g_auto(GStrv) lines = lines_of(directory);
+    add_recorded(&search, lines);
+    add_unrecorded(&search, lines, hash);
+    for (size_t i = 0; i < G_N_ELEMENTS(exports); i++)
+        add_file(&search, exports[i], OUTPUT_EXPORT);
+    return search.outputs;
+}
+
+static bool move_output(const char *directory, const StoredOutput *stored, const char *archive, GError **error)
+{
+    g_auto(Output) target = archive ? output_at(archive, stored->name) : (Output){ 0 };
+    if (!target.path || exists(target.path) || is_behind_link(archive, stored->name))
+        return output_remove(directory, stored->name, stored->kind, error);
+
+    g_auto(Output) output = output_at(directory, stored->name);
+    OutputState state = state_of(&output, stored->kind);
+    gsize length = 0;
+    g_autofree char *unedited = state == UNEDITED ? content_of(output.path, &length) : NULL;
+    if (unedited)
+        checksum_add(&target, unedited, length);
+    if (stored->kind != OUTPUT_EXPORT)
+        kind_add(&target, stored->kind);
+
+    g_autofree char *parent = g_path_get_dirname(target.path);
+    (void)g_mkdir_with_parents(parent, 0777);
+    if (!move(output.path, target.path, error))
+        return false;
+    if (state == EDITED)
+        note_kept(output.path, target.path, state);
+    return true;
+}
+
+bool outputs_move(const char *directory, const GArray *outputs, const char *archive, GError **error)
+{
+    bool done = true;
+    for (guint i = 0; done && i < outputs->len; i++)
+        done = move_output(directory, &g_array_index(outputs, StoredOutput, i), archive, error);
+
+    checksums_compact(directory);
+    return done;
+}
+
+bool outputs_clear(const char *directory, const char *hash, const char *archive, GError **error)
+{
+    g_autoptr(GArray) outputs = outputs_find(directory, hash);
+    return outputs_move(directory, outputs, archive, error);
 }
 
 bool outputs_are_temporary(void)

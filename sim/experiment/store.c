@@ -10,7 +10,9 @@
 #include "experiment/outputs.h"
 #include "experiment/rows.h"
 #include "experiment/schema.h"
+#include "experiment/traces.h"
 #include "experiment/update/reusable.h"
+#include "experiment/update/text_inputs.h"
 #include "experiment/update/update.h"
 #include "experiment/upgrade.h"
 #include "experiment/writer.h"
@@ -27,6 +29,8 @@ struct Store {
     StoreOptions options;
     char *set;                  /* the values of --set, one per line */
     char *earlier;              /* the other version that wrote the results, until store_take_over(); else NULL */
+    TextInputs *text_inputs;
+    bool paused;                /* store_resume() has yet to take the results over */
     bool other_fingerprints;    /* new runs record other series than the stored ones */
     bool has_put;               /* true after the first store_put(); that run is committed at once */
     gint64 commit_due;          /* monotonic time from which new runs are committed, µs */
@@ -60,6 +64,7 @@ void store_free(Store *store)
     if (store->rows) store_commit(store, NULL);
     rows_free(store->rows);
     writer_close(&store->writer);
+    text_inputs_free(store->text_inputs);
     g_free(store->set);
     g_free(store->earlier);
     g_free(store);
@@ -129,6 +134,8 @@ static bool end_preparing(Store *store, bool resumes, GError **error)
 
 static bool create(Store *store, bool has_tables, GError **error)
 {
+    g_autofree char *directory = g_path_get_dirname(store->writer.path);
+    if (!has_tables && !store->options.keeps_outputs && !update_orphaned_outputs(directory, error)) return false;
     if (!has_tables) exec(store, NULL, "PRAGMA synchronous = NORMAL;" AUTO_VACUUM);
     return writer_start(&store->writer, error) && (!has_tables || reset(store, error)) &&
            exec(store, error, "BEGIN IMMEDIATE") && schema_create(store->writer.db, store->writer.path, error) &&
@@ -155,7 +162,10 @@ static bool prepare(Store *store, GError **error)
         return false;
     if (!meta_matches(store->writer.db, plan)) return refuse_other_results(store, error);
     store->earlier = database_version(store->writer.db);
-    if (strcmp(store->earlier, BANYAN_VERSION) == 0) return store_take_over(store, error);
+    if (strcmp(store->earlier, BANYAN_VERSION) == 0) {
+        store->paused = true;
+        return store->options.pauses || store_resume(store, error);
+    }
     /* The file keeps its version.  Only [plot], [expect] or the like can have changed. */
     g_autofree char *text = database_meta(store->writer.db, "scenario");
     return strcmp(text, plan->text) == 0 ||
@@ -175,15 +185,32 @@ Store *store_open_with(const char *directory, const Plan *plan, const StoreOptio
     store->plan = plan;
     store->options = *options;
     store->set = options->overrides ? g_strjoinv("\n", (char **)options->overrides) : g_strdup("");
+    store->text_inputs = text_inputs_new(plan);
     if (!writer_open(&store->writer, directory, error) || !prepare(store, error)) return NULL;
     return g_steal_pointer(&store);
 }
 
-const char *store_earlier(const Store *store) { return store->earlier; }
+const char *store_earlier(const Store *store) { return store->paused ? NULL : store->earlier; }
+
+bool store_resume(Store *store, GError **error)
+{
+    bool paused = store->paused;
+    store->paused = false;
+    return !paused || store_take_over(store, error);
+}
+
+bool store_is_edited(const Store *store) { return !meta_has_text(store->writer.db, store->plan, store->set); }
+
+bool store_archive_outputs(Store *store, GHashTable *current_traces, GError **error)
+{
+    return update_outputs(&store->writer, current_traces, error);
+}
 
 bool store_take_over(Store *store, GError **error)
 {
     g_autofree char *earlier = g_steal_pointer(&store->earlier);
+    g_autofree char *directory = g_path_get_dirname(store->writer.path);
+    if (strcmp(earlier, BANYAN_VERSION) != 0) traces_adopt(store->writer.db, directory);
     bool converts = !upgrade_is_done(store->writer.db);
     if (!writer_start(&store->writer, error) || !exec(store, error, "BEGIN IMMEDIATE")) return false;
     if (converts && !upgrade_file(store->writer.db, store->writer.path, error)) return false;
@@ -234,9 +261,20 @@ static bool give_up(Store *store)
     return false;
 }
 
+/* Only runs show which of the files are inputs.  This is part of each commit, so that a killed command can resume. */
+static bool record_text_inputs(Store *store, GError **error)
+{
+    if (!store->has_put || !store->rows) return true;
+
+    g_autofree char *inputs = text_inputs_unchanged(store->text_inputs);
+    g_autofree char *stored = database_meta(store->writer.db, META_TEXT_INPUTS);
+    return g_strcmp0(inputs, stored) == 0 || store_set(store, META_TEXT_INPUTS, inputs, error);
+}
+
 bool store_commit(Store *store, GError **error)
 {
     enum { PAUSE = 10 };        /* on a slow disk, pause this many times as long as a commit takes */
+    if (!record_text_inputs(store, error)) return false;
     if (sqlite3_get_autocommit(store->writer.db)) return true;
     gint64 start = g_get_monotonic_time();
     if (!exec(store, error, "COMMIT")) return give_up(store);

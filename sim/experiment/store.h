@@ -27,6 +27,7 @@ typedef struct {
     bool update;                        /* archive them if they differ from the plan, and keep the runs that it has */
     const char *update_hint;            /* what a refusal tells the user to type for `update`; NULL: nothing */
     bool keeps_outputs;                 /* leave the figures and reports of deleted results to the caller */
+    bool pauses;                        /* change no matching results before store_resume() */
 } StoreOptions;
 
 /* Opens or creates DIRECTORY/results.db and locks it.  Earlier results are deleted if all their runs failed.  Others
@@ -34,6 +35,15 @@ typedef struct {
  * NULL and sets *error, with the codes of database_fail(). */
 Store *store_open_with(const char *directory, const Plan *plan, const StoreOptions *options, GError **error);
 Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error);
+
+/* With StoreOptions.pauses: records the present text of the scenario, and allows runs to be stored. */
+bool store_resume(Store *store, GError **error);
+
+/* True if the scenario or --set differ in any way from those of the last command.  Call it before store_resume(). */
+bool store_is_edited(const Store *store);
+
+/* Calls update_outputs() (update/update.h). */
+bool store_archive_outputs(Store *store, GHashTable *current_traces, GError **error);
 
 /* Returns what the user can do about results that do not fit the plan.  Free the text. */
 char *store_remedies(const Store *store);

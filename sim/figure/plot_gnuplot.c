@@ -237,5 +237,6 @@ bool plot_gnuplot_save(const PlotSheet *sheet, const char *file, GError **error)
 {
     g_autofree char *directory = g_path_get_dirname(file), *base = g_path_get_basename(file);
     g_autofree char *image = g_strconcat("drawing", strrchr(base, '.'), NULL);
+    output_record(file, OUTPUT_DRAWING);
     return draw(sheet, NULL, image, (Target){ directory, "", false }, base, error);
 }

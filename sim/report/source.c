@@ -7,6 +7,7 @@
 #include "core/error.h"
 #include "experiment/database.h"
 #include "experiment/meta.h"
+#include "experiment/outputs.h"
 #include "experiment/settings.h"
 #include "report/layout.h"
 #include "report/plugins.h"
@@ -87,12 +88,11 @@ static char *sections_of(const char *text)
 static char *changes_of(sqlite3 *db, const Plan *plan, const char *set)
 {
     g_autofree char *text = meta_text(db, "scenario");
-    g_autofree char *inputs = database_meta(db, "inputs"); /* version 0.1.0 did not record them */
     if (meta_matches(db, plan))
         return g_strdup("");
 
     g_autofree char *settings = settings_difference(text, set, plan->text, set);
-    g_autofree char *files = settings_changed_files(inputs ? inputs : plan->inputs, plan->inputs);
+    g_autofree char *files = meta_changed_files(db, plan);
     g_autofree char *then = sections_of(text), *now = sections_of(plan->text);
     if (*settings || *files || strcmp(then, now) == 0)
         return g_strconcat(settings, files, NULL);
@@ -112,11 +112,13 @@ bool source_find(ResultsSource *source, const char *argument, const char *result
     *source = (ResultsSource){ 0 };
     if (!is_scenario(argument)) {
         source->results = g_strdup(argument);
+        outputs_describe(source->results);
         return !results ||
                error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option", argument);
     }
 
     source->results = results ? g_strdup(results) : source_default_results(argument);
+    outputs_describe(source->results);
     g_autofree char *file = layout_shell(argument), *place = layout_shell(source->results);
     g_autofree char *plugins = plugin_options_here(NULL);
     if (!g_file_test(source->results, G_FILE_TEST_EXISTS)) {

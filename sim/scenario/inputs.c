@@ -11,14 +11,18 @@ static GPtrArray *notes;
 
 const char *const *inputs_plugins;
 
-static void add(GHashTable **table, const char *path, const char *data, gsize size)
+static char *checksum_of(const char *data, gsize size)
 {
-    if (!*table) *table = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    g_hash_table_replace(*table, g_canonicalize_filename(path, NULL),
-                         g_compute_checksum_for_data(G_CHECKSUM_SHA256, (const guchar *)data, size));
+    return g_compute_checksum_for_data(G_CHECKSUM_SHA256, (const guchar *)data, size);
 }
 
-static void add_file(const char *path, const char *data, gsize size) { add(&files, path, data, size); }
+static void add(GHashTable **table, const char *path, char *checksum)
+{
+    if (!*table) *table = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_hash_table_replace(*table, g_canonicalize_filename(path, NULL), checksum);
+}
+
+static void add_file(const char *path, const char *data, gsize size) { add(&files, path, checksum_of(data, size)); }
 
 static void add_note(const char *path, const char *text, const char *roles)
 {
@@ -29,10 +33,22 @@ static void add_note(const char *path, const char *text, const char *roles)
 
 static void add_named(const char *path) { g_hash_table_add(named, g_canonicalize_filename(path, NULL)); }
 
-static void add_from_disk(GHashTable **table, const char *path)
+char *inputs_checksum(const char *path)
 {
     g_autoptr(GMappedFile) file = g_file_test(path, G_FILE_TEST_IS_REGULAR) ? g_mapped_file_new(path, FALSE, NULL) : NULL;
-    if (file) add(table, path, g_mapped_file_get_contents(file), g_mapped_file_get_length(file));
+    return file ? checksum_of(g_mapped_file_get_contents(file), g_mapped_file_get_length(file)) : NULL;
+}
+
+static void add_from_disk(GHashTable **table, const char *path)
+{
+    char *checksum = inputs_checksum(path);
+    if (checksum) add(table, path, checksum);
+}
+
+const char *inputs_name(const char *path, const char *directory)
+{
+    size_t length = strlen(directory);
+    return strncmp(path, directory, length) == 0 && path[length] == '/' ? path + length + 1 : path;
 }
 
 void inputs_begin(GPtrArray *list)
@@ -55,17 +71,13 @@ static char *lines_of(GHashTable *one, GHashTable *other, const char *directory)
 {
     g_autoptr(GPtrArray) list = g_ptr_array_new_with_free_func(g_free);
     GHashTable *const tables[] = { one, other };
-    size_t length = directory ? strlen(directory) : 0;
     for (size_t t = 0; t < G_N_ELEMENTS(tables); t++) {
         GHashTableIter iter;
         gpointer path, sum;
         if (!tables[t]) continue;
         g_hash_table_iter_init(&iter, tables[t]);
-        while (g_hash_table_iter_next(&iter, &path, &sum)) {
-            bool inside = directory && strncmp(path, directory, length) == 0 && ((char *)path)[length] == '/';
-            const char *name = (char *)path + (inside ? length + 1 : 0);
-            g_ptr_array_add(list, directory ? g_strconcat(sum, " ", name, NULL) : g_strdup(sum));
-        }
+        while (g_hash_table_iter_next(&iter, &path, &sum))
+            g_ptr_array_add(list, directory ? g_strconcat(sum, " ", inputs_name(path, directory), NULL) : g_strdup(sum));
     }
     g_ptr_array_sort(list, by_text);
     g_ptr_array_add(list, NULL);

@@ -15,6 +15,17 @@ char *inputs_end(const char *directory);
  * plug-in can read them in its own way. */
 void inputs_append_unread(char **inputs, const char *directory);
 
+/* Returns the name that such a line has for an absolute path. */
+const char *inputs_name(const char *path, const char *directory);
+
+/* Returns the SHA-256 of a regular file; NULL if it cannot be read.  Free it. */
+char *inputs_checksum(const char *path);
+
+/* Returns the values of the text keys of all kinds from plug-ins.  They belong to `parts`, which may be NULL; free the
+ * array. */
+struct Parts;
+GPtrArray *parts_plugin_texts(const struct Parts *parts);
+
 void inputs_add_plugin(const char *path);           /* a plug-in, or a file that it imports */
 
 /* The files of the option --plugin as the user has written them, ended by NULL; NULL if there are none. */

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <string.h>
 
+#include "registry/plugins.h"
 #include "scenario/defaults/supply.h"
+#include "scenario/inputs.h"
 
 struct Parts {
     GHashTable *made;           /* cache: maps the result of identity() to a Part; its config is NULL after an error */
@@ -100,6 +102,28 @@ void part_fill(Part *part, Parts *parts, const PartSource *source)
     }
     part->variant = made->variant;
     part->config = made->config;
+}
+
+GPtrArray *parts_plugin_texts(const Parts *parts)
+{
+    GPtrArray *texts = g_ptr_array_new();
+    if (!parts)
+        return texts;
+
+    GHashTableIter iter;
+    g_hash_table_iter_init(&iter, parts->made);
+    for (gpointer value; g_hash_table_iter_next(&iter, NULL, &value);) {
+        const Part *part = value;
+        if (!part->config || !registry_is_added(part->variant))
+            continue;
+
+        for (const Param *p = part->variant->params; p && p->type; p++) {
+            char *text = p->type == PARAM_TEXT ? *(char **)((char *)part->config + p->offset) : NULL;
+            if (text)
+                g_ptr_array_add(texts, text);
+        }
+    }
+    return texts;
 }
 
 bool parts_first(Parts *parts, const void *one, const void *other)

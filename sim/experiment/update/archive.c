@@ -104,6 +104,13 @@ bool archive_finish(Archive *archive, GError **error)
     return true;
 }
 
+bool archive_without_results(Archive *archive, const char *results, GError **error)
+{
+    *archive = (Archive){ .parent = g_build_filename(results, "earlier", NULL) };
+    archive->directory = g_strdup_printf("%s/%" G_GUINT64_FORMAT, archive->parent, last_number(archive->parent) + 1);
+    return make_directory(archive->parent, error) && make_directory(archive->directory, error);
+}
+
 void archive_clear(Archive *archive)
 {
     if (archive->unfinished) {

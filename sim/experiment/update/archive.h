@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Keeps a copy of results.db in earlier/N/, with N counting from 1.  A numbered directory is always complete. */
+/* Keeps a copy of results.db in earlier/N/, with N counting from 1.  The copy is always complete. */
 #pragma once
 #include "experiment/writer.h"
 
@@ -15,6 +15,9 @@ bool archive_begin(Archive *archive, const Writer *writer, GError **error);
 
 /* Gives the copy its number.  If an interrupted command has already archived the same content, uses that directory. */
 bool archive_finish(Archive *archive, GError **error);
+
+/* Creates the next numbered directory without a copy, for the outputs of a results.db that the user has removed. */
+bool archive_without_results(Archive *archive, const char *results, GError **error);
 
 /* Also removes an unfinished copy. */
 void archive_clear(Archive *archive);

@@ -7,6 +7,7 @@
 #include "experiment/meta.h"
 #include "experiment/outputs.h"
 #include "experiment/schema.h"
+#include "experiment/traces.h"
 #include "experiment/update/archive.h"
 #include "experiment/update/reusable.h"
 
@@ -46,6 +47,9 @@ static bool replace(Writer *writer, sqlite3 *draft, Archive *archive, GError **e
 {
     g_autofree char *directory = g_path_get_dirname(writer->path);
     g_autofree char *hash = database_meta(writer->db, "hash");
+    g_autofree char *version = database_version(writer->db);
+    if (g_strcmp0(version, BANYAN_VERSION) != 0)
+        traces_adopt(writer->db, directory);
 
     return archive_finish(archive, error) && outputs_clear(directory, hash, archive->directory, error) &&
            database_copy(draft, writer->db, writer->path, error);
@@ -71,4 +75,58 @@ bool update_results(Writer *writer, const Plan *plan, const char *overrides, GEr
     g_printerr("note: %s reused%s%s; the previous results are in %s\n", count, reusable.obstacle ? ", because " : "",
                reusable.obstacle ? reusable.obstacle : "", place);
     return true;
+}
+
+/* ---- outputs that go out of date although no run does ---- */
+
+static bool has_only_exports(const GArray *outputs)
+{
+    for (guint i = 0; i < outputs->len; i++)
+        if (g_array_index(outputs, StoredOutput, i).kind != OUTPUT_EXPORT)
+            return false;
+    return true;
+}
+
+static bool move_with_note(const char *directory, const GArray *outputs, const Archive *archive, GError **error)
+{
+    if (!outputs_move(directory, outputs, archive->directory, error))
+        return false;
+
+    g_autofree char *place = error_text(archive->directory);
+    g_printerr("note: the figures, reports and traces that are out of date have moved to %s\n", place);
+    return true;
+}
+
+static GArray *outdated_outputs(const char *directory, const char *hash, GHashTable *current_traces)
+{
+    GArray *outputs = outputs_find(directory, hash);
+    for (guint i = outputs->len; i-- > 0;) {
+        const StoredOutput *output = &g_array_index(outputs, StoredOutput, i);
+        if (output->kind == OUTPUT_TRACE && (!current_traces || g_hash_table_contains(current_traces, output->name)))
+            g_array_remove_index_fast(outputs, i);
+    }
+    return outputs;
+}
+
+bool update_outputs(const Writer *writer, GHashTable *current_traces, GError **error)
+{
+    g_autofree char *directory = g_path_get_dirname(writer->path);
+    g_autofree char *hash = database_meta(writer->db, "hash");
+    g_autoptr(GArray) outputs = outdated_outputs(directory, hash, current_traces);
+    if (has_only_exports(outputs))
+        return outputs_move(directory, outputs, NULL, error);
+
+    g_auto(Archive) archive = { 0 };
+    return archive_begin(&archive, writer, error) && archive_finish(&archive, error) &&
+           move_with_note(directory, outputs, &archive, error);
+}
+
+bool update_orphaned_outputs(const char *directory, GError **error)
+{
+    g_autoptr(GArray) outputs = outputs_find(directory, NULL);
+    if (has_only_exports(outputs))
+        return true;
+
+    g_auto(Archive) archive = { 0 };
+    return archive_without_results(&archive, directory, error) && move_with_note(directory, outputs, &archive, error);
 }

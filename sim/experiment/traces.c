@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "experiment/traces.h"
+
+#include <glib/gstdio.h>
+#include <string.h>
+
+#include "core/error.h"
+#include "experiment/numbering.h"
+#include "experiment/outputs.h"
+
+static char *numbered_name(const Plan *plan, uint64_t id)
+{
+    const Scenario *scenario = plan->scenarios[(id - 1) % numbering_groups(plan)];
+    const char *file = scenario ? scenario->record.trace : NULL;
+    if (!file || numbering_groups(plan) * numbering_replications(plan) == 1)
+        return g_strdup(file);
+
+    const char *dot = strrchr(file, '.');
+    if (!dot || strchr(dot, '/'))
+        dot = file + strlen(file);
+
+    RunKey key = numbering_key_of_id(plan, id);
+    return g_strdup_printf("%.*s-%s-%u-%u%s", (int)(dot - file), file, key.variant,
+                           (uint32_t)((id - 1) % plan->point_count), key.replication, dot);
+}
+
+char *trace_name(const Plan *plan, uint64_t id)
+{
+    g_autofree char *name = numbered_name(plan, id);
+    if (!name)
+        return NULL;
+
+    g_autofree char *absolute = g_canonicalize_filename(name, "/"); /* without "./" */
+    return g_strdup(absolute + 1);
+}
+
+char *trace_prepare(const char *directory, const char *name, GError **error)
+{
+    for (const char *slash = strchr(name, '/'); slash; slash = strchr(slash + 1, '/')) {
+        g_autofree char *below = g_strdup_printf("%s/%.*s", directory, (int)(slash - name), name);
+        (void)g_mkdir(below, 0777); /* after a failure, the run cannot open the file, and says so */
+        if (g_file_test(below, G_FILE_TEST_IS_SYMLINK)) {
+            error_set(error, SIM_ERROR_FILE, "%s is a symbolic link; remove it, or change `trace`", below);
+            return NULL;
+        }
+    }
+
+    char *path = g_build_filename(directory, name, NULL);
+    (void)g_unlink(path);
+    return path;
+}
+
+/* Returns NULL if the scenario certainly has no trace, because parsing it reads all its input files. */
+static Plan *stored_plan(sqlite3 *db)
+{
+    g_autofree char *text = database_meta(db, "scenario");
+    g_autofree char *path = database_meta(db, "path");
+    g_autofree char *set = database_meta(db, "overrides");
+    if (!text || !set || !(strstr(text, "trace") || strstr(set, "trace")))
+        return NULL;
+
+    g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
+    return plan_parse_stored(text, path ? path : "scenario.ini", (const char *const *)overrides);
+}
+
+void traces_adopt(sqlite3 *db, const char *directory)
+{
+    g_autoptr(Plan) plan = stored_plan(db);
+    if (!plan || !plan->scenarios)
+        return;
+
+    g_autoptr(sqlite3_stmt) run = NULL;
+    sqlite3_prepare_v2(db, "SELECT id FROM run WHERE id > 0", -1, &run, NULL);
+    while (sqlite3_step(run) == SQLITE_ROW) {
+        g_autofree char *name = trace_name(plan, (uint64_t)sqlite3_column_int64(run, 0));
+        g_autofree char *path = name ? g_build_filename(directory, name, NULL) : NULL;
+        if (path && g_file_test(path, G_FILE_TEST_IS_REGULAR))
+            output_record_in(directory, name, OUTPUT_TRACE);
+    }
+}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The files that `[record] trace` writes into a results directory.  Runs are given by their ids (numbering.h). */
+#pragma once
+#include "experiment/database.h"
+#include "scenario/plan.h"
+
+/* Returns the path of a run's trace relative to the results, such as "trace-mesh-0-3.tsv" for "trace.tsv"; NULL if the
+ * run has no trace.  Free it. */
+char *trace_name(const Plan *plan, uint64_t id);
+
+/* Returns the path to which a run writes the trace `name`, and creates its directories.  Follows no symbolic link,
+ * because it could lead out of the results: an existing file is deleted, and a link to a directory is an error. */
+char *trace_prepare(const char *directory, const char *name, GError **error);
+
+/* Records the traces of the runs in `db` as outputs (outputs.h), which releases before 0.8.0 did not. */
+void traces_adopt(sqlite3 *db, const char *directory);

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The files that text keys of plug-ins name.
+ *
+ * A plug-in opens such a file itself, to read data or to write a log.  The file is an input if it exists before the
+ * runs and they leave it unchanged.  It is looked for in the working directory, next to the scenario and next to each
+ * plug-in.  Lists of inputs have the format of Plan.inputs. */
+#pragma once
+#include "scenario/plan.h"
+
+#define META_TEXT_INPUTS "text_inputs" /* the key in `meta`; missing if there are none, and before 0.8.0 */
+
+typedef struct TextInputs TextInputs;
+
+/* Notes the state of the files.  Call it before the runs. */
+TextInputs *text_inputs_new(const Plan *plan);
+void text_inputs_free(TextInputs *inputs);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(TextInputs, text_inputs_free)
+
+/* Lists the files that have not been written to since text_inputs_new(); NULL if there are none.  Free the text. */
+char *text_inputs_unchanged(const TextInputs *inputs);
+
+/* Like settings_replaced_files(), and also lists deleted files.  `stored` may be NULL.  Free the text. */
+char *text_inputs_replaced(const char *stored, const Plan *plan);

@@ -1,0 +1,218 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The files that plug-ins read are inputs, and the files that Banyan writes move with their results."""
+import gzip
+import os
+import random
+import shutil
+from pathlib import Path
+from typing import Any
+
+from lab import SLOW, banyan, check, end, equal, query, text, write
+from stored import TIMINGS, connect, each_in_its_directory, run
+
+RELEASED = Path(__file__).resolve().parents[2] / "released"
+RING = """[scenario]
+replications = 2
+[network]
+latency = uniform(5 ms, 50 ms)
+[overlay]
+kind = ring
+nodes = 8
+[workload news]
+kind = publish
+publications = 1
+[protocol]
+kind = flood
+"""
+TRACED = RING + "[record]\ntrace = ./traces/t.tsv\n[variant a]\n[variant gone]\noverlay.kind = chain\n"
+
+# Each relay waits for the time in the file `table`.
+LATE = """import os, banyan
+class Late(banyan.Protocol):
+    table: str = "wait.txt"
+    journal: str = "journal.txt"
+    def publish(self, publication):
+        with open(self.journal, "w") as journal:
+            journal.write("published")
+        for neighbor in self.neighbors:
+            self.send(neighbor, publication)
+    def receive(self, sender, publication):
+        if self.deliver(publication):
+            with open(self.table) as table:
+                self.after(float(table.read()), self.publish, publication)
+"""
+WAITING = RING.replace("uniform(5 ms, 50 ms)", "10 ms").replace("flood", "late")
+PLUGIN = "--plugin", "late.py"
+
+
+def ends(done: Any, status: int, part: str, what: str) -> None:
+    check(done.returncode == status and part in done.stderr, what, done)
+
+
+def slowest(directory: str) -> list[Any]:
+    return list(query(directory)("SELECT DISTINCT round(mean) FROM summary WHERE metric = 'latency_max_ms'"))
+
+
+def data_of_a_plugin() -> None:
+    """The farthest node of the ring is four links and three relays away."""
+    write("late.py", LATE)
+    write("wait.txt", "0.01")
+    run(WAITING, "r", *PLUGIN)
+    run(WAITING + "[sweep]\noverlay.nodes = 8, 9\n", "r", *PLUGIN, "--update")
+    ends(run(WAITING, "r", *PLUGIN, "--update"), 0, "2 of 2 runs reused", "unchanged data keeps the runs")
+    equal(slowest("r"), [(4 * 10 + 3 * 10,)], "with the latency of that data")
+
+    write("wait.txt", "1")
+    ends(run(WAITING, "r", *PLUGIN), 2, "changed: wait.txt", "run notices edited data")
+    ends(banyan("plot", "s.ini", "--results", "r", *PLUGIN), 2, "changed: wait.txt", "so does plot")
+    ends(banyan("why", "r", *PLUGIN), 2, "changed: wait.txt", "so does why")
+    run(WAITING, "later", *PLUGIN, "--set", "scenario.first-replication=2")
+    ends(banyan("merge", "r", "later", "-o", "both"), 2, "input file", "so does merge")
+    ends(run(WAITING, "r", *PLUGIN, "--update"), 0, "0 of 2 runs reused", "--update repeats all runs")
+    equal(slowest("r"), [(4 * 10 + 3 * 1000,)], "and has the new latency")
+
+    os.rename("wait.txt", "away.txt")
+    ends(run(WAITING, "r", *PLUGIN), 2, "deleted: wait.txt", "deleted data is noticed")
+    write("wait.txt", "2")
+    with connect("r") as db:
+        db.executescript("DELETE FROM meta WHERE key = 'text_inputs'")
+    ends(run(WAITING, "r", *PLUGIN), 0, "", "results without the checksum resume")
+
+
+def log_of_a_plugin() -> None:
+    write("late.py", LATE)
+    write("wait.txt", "0.01")
+    statuses = []
+    for replications, journal in (2, "published"), (2, "one"), (2, "two"), (3, "three"), (3, "four"):
+        write("journal.txt", journal)
+        statuses.append(run(WAITING, "r", *PLUGIN, "--replications", replications).returncode)
+    equal(statuses, [0] * 5, "a file that the runs write is no input, also if they write the same text")
+
+
+def files(directory: str, archives: bool = False) -> dict[str, bytes]:
+    found = {str(path.relative_to(directory)): path for path in Path(directory).rglob("*") if path.is_file()}
+    return {name: path.read_bytes() for name, path in found.items()
+            if path.name not in ("results.db", ".outputs") and (archives or not name.startswith("earlier/"))}
+
+
+def draw(directory: str) -> None:
+    text("report", directory, "-o", f"{directory}/paper.md")
+    os.makedirs(f"{directory}/notes", exist_ok=True)
+    text("report", directory, "-o", f"{directory}/notes/page.html")
+
+
+def all_outputs_move() -> None:
+    run(TRACED, "r", "--only", "a:0:0", "--trace", "r/one.tsv")
+    run(TRACED, "r")
+    draw("r")
+    text("plot", "r", "-o", "r/figures")
+    for command in ("why", "r"), ("worst", "s.ini", "--crash", 1, "--runs", 10):
+        text(*command, "-o", "r")
+    before = files("r")
+
+    run(RING, "other")
+    text("report", "other", "-o", "r/other.html")
+    write("r/mine.md", "mine")
+    run(TRACED.replace("50 ms", "90 ms").replace("gone", "new"), "r", "--update")
+    check(files("r/earlier/1") == before and {"one.tsv", "traces/t-gone-0-1.tsv", "worst.svg"} <= {*before},
+          "traces, named reports and figures move", {*before} ^ {*files("r/earlier/1")})
+
+    run(RING, "r", "--fresh")
+    equal(sorted(files("r")), ["mine.md", "other.html", "quantiles.csv", "runs.csv", "summary.csv", "summary.json"],
+          "--fresh removes traces; the user's file and a report on other results stay")
+
+
+def added_replications() -> None:
+    run(TRACED, "r")
+    for number, words in enumerate([(), ("--update",)], 1):
+        text("plot", "r")
+        before = files("r")
+        run(TRACED, "r", "--replications", number + 1)
+        check("plots/summary.svg" in files("r"), "a command that adds no run leaves the figures")
+
+        ends(run(TRACED, "r", "--replications", number + 2, *words), 0, f"r/earlier/{number}", "a note on added runs")
+        check({**files(f"r/earlier/{number}"), **{name: data for name, data in files("r").items() if name in before
+                                                  and name.startswith("traces/")}} == before and
+              not [*Path("r").glob("plots/*.*")], "the figures move, and the traces stay")
+        equal(query(f"r/earlier/{number}")("SELECT count(*) FROM run"), [(2 * (number + 1),)],
+              "next to the figures are the runs that they show")
+
+    text("plot", "r")
+    os.remove("r/results.db")
+    ends(run(RING, "r"), 0, "r/earlier/3", "the outputs of a removed database move too")
+
+
+def damaged_record() -> None:
+    run(RING, "r")
+    os.mkdir("beside")
+    os.symlink("../beside", "r/link")
+    names = ["../beside/mine", os.path.abspath(write("beside/mine", "mine")), "link/mine", "results.db", "", ".", "\\"]
+    write("r/.outputs", "".join(f"trace {name}\n" for name in names) + "trace")
+    done = run(RING, "r", "--fresh")
+    check(not done.returncode and os.path.exists("beside/mine") and os.path.exists("r/results.db"),
+          "a damaged record removes nothing", done)
+
+
+def traces_of_a_release() -> None:
+    os.mkdir("r")
+    Path("r/results.db").write_bytes(gzip.decompress((RELEASED / "0.7.0/file/results.db.gz").read_bytes()))
+    with connect("r") as db:
+        db.executescript("UPDATE meta SET value = 'record.trace=t.tsv' WHERE key = 'overrides'")
+        variant = db.execute("SELECT variant FROM run WHERE id = 1").fetchone()[0]
+    write(f"r/t-{variant}-0-0.tsv", "old")
+    run(RING, "r", "--update")
+    equal(files("r/earlier/1"), {f"t-{variant}-0-0.tsv": b"old"}, "a trace that 0.7.0 did not record moves")
+
+
+EDITS: dict[str, list[Any]] = {
+    "comment": ["", "# Which is faster?\n"], "title": ["One", "Two"], "replications": [2, 1, 3, 4],
+    "first": [0, 0, 1], "precision": ["off", "off", "40 %\nreplications-max = 5"], "latency": [50, 50, 90],
+    "trace": ["t.tsv", "t.tsv", "deep/u", "off"], "label": ["A", "First"], "plot": ["cdf", "ccdf"],
+    "variant": ["", "[variant b]\noverlay.kind = chain\n", "[variant c]\noverlay.nodes = 5\n"],
+}
+DRAFT = """{comment}[scenario]
+title = {title}
+replications = {replications}
+first-replication = {first}
+precision = {precision}
+""" + RING.split("\n", 2)[2].replace("50", "{latency}") + """[record]
+trace = {trace}
+[plot p]
+x = {plot}(latency)
+[variant a]
+label = {label}
+{variant}"""
+
+
+def without_timings(content: bytes) -> list[bytes]:
+    return [line for line in content.splitlines() if not any(timing.encode() in line for timing in TIMINGS)]
+
+
+def random_edits() -> None:
+    """Figures and reports are drawn before the edit.  Any that remain are compared with new ones."""
+    choice = random.Random(1).choice
+    values = {key: options[0] for key, options in EDITS.items()}
+    run(DRAFT.format(**values), "r")
+    for step in range(50 if SLOW else 5):
+        draw("r")
+        before, previous = files("r"), dict(values)
+        while values == previous:
+            key = choice(list(EDITS))
+            values[key] = choice(EDITS[key])
+
+        shutil.rmtree("f", ignore_errors=True)
+        for directory in "r", "f":
+            run(DRAFT.format(**values), directory, "--update").check_returncode()
+        if "paper.md" in files("r"):
+            draw("f")
+
+        fresh, kept = files("f"), {*files("r", archives=True).values()}
+        stale = [name for name, content in files("r").items()
+                 if name not in fresh or without_timings(content) != without_timings(fresh[name])]
+        lost = [name for name, content in before.items() if content not in kept]
+        check(not stale and not lost, f"edit {step}, of {key}", f"stale {stale}\nlost {lost}")
+
+
+each_in_its_directory([all_outputs_move, added_replications, damaged_record, traces_of_a_release, random_edits],
+                      with_python=[data_of_a_plugin, log_of_a_plugin])
+end()
