@@ -122,7 +122,8 @@ const Command command_merge = {
                "  banyan run SCENARIO --set scenario.first-replication=100 --replications 100\n"
                "The merged results are the same as if one machine had done all runs.  Results of different scenarios, "
                "and results that contain the same run, are rejected.  `banyan run SCENARIO -o DIR` adds replications "
-               "to the merged results.\n\n"
+               "to the merged results.  If the scenario sets `precision`, give each machine --set scenario.precision=off, "
+               "or it runs into the replications of the next.\n\n"
                "Prints what `run` prints, with the expectations, failed runs and missing replications.  These change "
                "the exit status only with --strict.",
     .options = options, .least = 1, .most = -1, .run = run,

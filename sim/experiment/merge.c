@@ -6,15 +6,18 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "experiment/directory_lock.h"
 #include "experiment/inventory.h"
 #include "experiment/meta.h"
 #include "experiment/schema.h"
 #include "experiment/settings.h"
 #include "experiment/update/reusable.h"
+#include "experiment/update/text_inputs.h"
+#include "experiment/update/update.h"
 #include "experiment/upgrade.h"
 
 /* origin_read() returns an array with these texts: the path of a database, and values from its table `meta`.
- * The last one is NULL in results of 0.1.0. */
+ * INPUTS is NULL in results of 0.1.0, and includes the files that text keys name. */
 enum { PATH, HASH, VERSION, SCENARIO, OVERRIDES, INPUTS, FACTS };
 
 static char **origin_read(const char *source, GError **error)
@@ -27,6 +30,11 @@ static char **origin_read(const char *source, GError **error)
     origin[PATH] = database_path(source);
     while (known < FACTS && (origin[known] = known == VERSION ? database_version(db) : database_meta(db, keys[known])))
         known++;
+    g_autofree char *named = database_meta(db, META_TEXT_INPUTS);
+    if (named && known == FACTS) {
+        g_autofree char *others = origin[INPUTS];
+        origin[INPUTS] = g_strjoin("\n", others, named, NULL);
+    }
     sqlite3_close(db);
     if (known >= INPUTS) return g_steal_pointer(&origin);
     return error_set(error, SIM_ERROR_RESULT, "%s: damaged: rows missing in table meta", origin[PATH]), NULL;
@@ -48,6 +56,13 @@ static bool same_origin(char *const *first, char *const *other, GError **error)
                      difference);
 }
 
+/* True if `precision` has decided the number of runs. */
+static bool is_adaptive(sqlite3 *db)
+{
+    g_autofree char *runs = database_meta(db, META_PRECISE_RUNS);
+    return runs != NULL;
+}
+
 /* Checks that no run of `source` is in `db`. */
 static bool has_new_runs(sqlite3 *db, sqlite3 *source, const char *file, GError **error)
 {
@@ -63,8 +78,12 @@ static bool has_new_runs(sqlite3 *db, sqlite3 *source, const char *file, GError 
         if (sqlite3_step(stored) == SQLITE_ROW && !count++) example = g_strdup((char *)sqlite3_column_text(runs, 1));
     }
     if (code != SQLITE_DONE) return database_fail(source, file, error);
-    return !count || error_set(error, SIM_ERROR_RESULT, "%s: %d runs are also in an earlier file, for example %s; "
-                               "use a different first-replication on each machine", file, count, example);
+    const char *remedy = is_adaptive(db) || is_adaptive(source)
+        ? "`precision` lets a task run beyond its replications, so run the tasks in new directories with "
+          "--set scenario.precision=off"
+        : "use a different first-replication on each machine";
+    return !count || error_set(error, SIM_ERROR_RESULT, "%s: %d runs are also in an earlier file, for example %s; %s",
+                               file, count, example, remedy);
 }
 
 /* Extends `planned` by the replications of a source, and updates the keys of `meta` that describe all runs. */
@@ -120,22 +139,46 @@ static bool fill(sqlite3 *db, const char *const *sources, const char *target, GE
                          "REPLACE INTO meta VALUES('schema', '" G_STRINGIFY(BANYAN_SCHEMA) "'); COMMIT", error);
 }
 
-bool merge_results(const char *const *sources, const char *directory, GError **error)
+/* A killed program leaves the log of its database, and SQLite would apply it to the next file of that name. */
+static bool remove_logs(const char *database, GError **error)
 {
-    g_autofree char *path = g_build_filename(directory, "results.db", NULL);
+    static const char *const endings[] = { "-wal", "-shm", "-journal" };
+    for (size_t i = 0; i < G_N_ELEMENTS(endings); i++) {
+        g_autofree char *path = g_strconcat(database, endings[i], NULL);
+        if (g_unlink(path) != 0 && errno != ENOENT)
+            return error_set(error, SIM_ERROR_MACHINE, "cannot remove %s: %s", path, g_strerror(errno));
+    }
+    return true;
+}
+
+static bool merge_locked(const char *const *sources, const char *directory, const char *path, GError **error)
+{
     if (g_file_test(path, G_FILE_TEST_EXISTS))
         return error_set(error, SIM_ERROR_RESULT, "%s: exists already; choose another directory with -o", path);
-    if (!database_make_directory(directory, error)) return false;
     /* Write to a temporary file and rename it at the end, so that results.db is always complete. */
     g_autofree char *unfinished = g_strconcat(path, ".part", NULL);
     sqlite3 *db = NULL;
     g_unlink(unfinished);
+    if (!remove_logs(unfinished, error)) return false;
     /* No other program knows this file, so it needs no locks, which some file systems lack. */
     bool opened = database_open(unfinished, "mode=rwc&vfs=unix-none", &db) == SQLITE_OK;
     bool ok = opened ? fill(db, sources, unfinished, error) : database_fail(db, unfinished, error);
     sqlite3_close(db);
+    ok = ok && remove_logs(path, error) && update_orphaned_outputs(directory, error);
     if (ok && g_rename(unfinished, path) < 0)
         ok = error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", path, g_strerror(errno));
     if (!ok) g_unlink(unfinished);
     return ok;
+}
+
+bool merge_results(const char *const *sources, const char *directory, GError **error)
+{
+    if (!database_make_directory(directory, error)) return false;
+
+    g_autofree char *path = g_build_filename(directory, "results.db", NULL);
+    DirectoryLock lock;
+    bool done = directory_lock(&lock, directory) ? merge_locked(sources, directory, path, error)
+                                                 : database_in_use(path, error);
+    directory_unlock(&lock);
+    return done;
 }

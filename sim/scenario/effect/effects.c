@@ -148,6 +148,13 @@ static bool check_key_of_sets(Findings *findings, const Subject *subject, const 
     return true;
 }
 
+/* The tasks of a job array switch `precision` off with --set, which cannot remove the keys that go with it. */
+static bool is_switched_off(const Section *section, const Param *param)
+{
+    const Entry *precision = strcmp(section->kind, "scenario") == 0 ? section_entry(section, "precision") : NULL;
+    return precision && precision->layer == LAYER_SET && g_strcmp0(key_condition(param, 0), "precision is set") == 0;
+}
+
 static void check_keys(Findings *findings, const Subject *subject)
 {
     const Section *section = subject->section;
@@ -159,7 +166,8 @@ static void check_keys(Findings *findings, const Subject *subject)
         Setting setting = subject_setting(subject, entry->key);
         bool begins = setting.param && strcmp(section->kind, "failure") == 0 && strcmp(entry->key, "at") == 0;
         Finding line = { entry->line, section->title, entry->key, NULL };
-        if ((!begins && !key_condition(setting.param, 0)) || has_effect(findings, &line))
+        if ((!begins && !key_condition(setting.param, 0)) || has_effect(findings, &line) ||
+            is_switched_off(section, setting.param))
             continue;
 
         line.why = begins ? late_start_reason(subject, setting) : unmet_condition(subject, setting.param);

@@ -3,11 +3,12 @@
 import os
 import re
 import shlex
+import shutil
 import subprocess
 from pathlib import Path
 
 from lab import BANYAN, banyan, check, end, equal, text, write
-from stored import BASE, each_in_its_directory, exports, run
+from stored import BASE, connect, each_in_its_directory, exports, rows_by_run, run
 
 MANUAL = Path(__file__).resolve().parents[3] / "sim/docs/large-runs.md"
 CALM = BASE.replace("30 %", "0 %")
@@ -79,6 +80,33 @@ def replications():
     check("12 stored runs are left out" in done.stderr, "run says that it uses only some merged runs", done)
 
 
+def log_of_a_killed_run() -> None:
+    parts = tasks(CALM, [0, 3])
+    run(BASE, "killed")
+    os.mkdir("out")
+    with connect("killed") as db:
+        db.executescript("PRAGMA journal_mode = WAL; DELETE FROM run; VACUUM")
+        for ending in "wal", "shm":
+            shutil.copy(f"killed/results.db-{ending}", "out")
+    write("out/results.db-journal", "left over")
+
+    merged = banyan("merge", *parts, "-o", "out")
+    run(CALM, "whole", "--replications", 6)
+    check(merged.returncode == 0 and rows_by_run("out").keys() == rows_by_run("whole").keys() and
+          exports("out") == exports("whole"), "merge ignores the logs of another database", merged)
+
+
+def precision() -> None:
+    scenario = BASE.replace("[scenario]", "[scenario]\nprecision = 0.01 %\nreplications-max = 5")
+    merged = banyan("merge", *tasks(scenario, [0, 3]), "-o", "all")
+    advice = re.search(r"--set (scenario.precision=off)", merged.stderr)
+    check(merged.returncode == 2 and advice, "merge names precision as the cause of repeated runs", merged)
+
+    merged = banyan("merge", *tasks(scenario, [0, 3], "--fresh", "--set", "scenario.precision=off"), "-o", "all",
+                    "--strict")
+    check(merged.returncode == 0, "and its advice helps", merged)
+
+
 def job_array():
     script = re.search(r"```sh[^\n]*\n(#!/bin/bash\n#SBATCH --array=0-(\d+).*?)```", MANUAL.read_text(), re.S)
     write("array.sh", script[1])
@@ -102,5 +130,6 @@ def job_array():
           "the job array gives the results of one machine")
 
 
-each_in_its_directory([expectations, replications, job_array], with_python=[failed_runs])
+each_in_its_directory([expectations, replications, log_of_a_killed_run, precision, job_array],
+                      with_python=[failed_runs])
 end()
