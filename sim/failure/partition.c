@@ -5,6 +5,7 @@
 #include "core/synonym.h"
 #include "failure/failure.h"
 #include "dataset/trace.h"
+#include "failure/metric_names.h"
 
 typedef enum { BY_RANDOM, BY_NUMBER } By;
 
@@ -95,6 +96,25 @@ static double links_between(const Topology *overlay, const uint32_t *part)
     return (double)between / graph->first[graph->nodes];
 }
 
+/* Returns the share of the sources whose part has fewer than `largest` nodes; NaN if there is no source. */
+static double sources_apart(const FailureScope *scope, const uint32_t *part, uint32_t largest)
+{
+    uint32_t nodes = failure_node_count(scope), parts = 0;
+    for (NodeId v = 0; largest > 1 && v < nodes; v++)
+        parts = MAX(parts, part[v] + 1);
+
+    /* If each node is alone, the parts can have huge numbers, but none is smaller than another. */
+    g_autofree uint32_t *sizes = g_new0(uint32_t, parts + 1);
+    for (NodeId v = 0; parts && v < nodes; v++)
+        sizes[part[v]]++;
+
+    uint32_t count, apart = 0;
+    const NodeId *sources = failure_sources(scope, &count);
+    for (uint32_t i = 0; parts && i < count; i++)
+        apart += sizes[part[sources[i]]] < largest;
+    return count ? (double)apart / count : NAN;
+}
+
 /* Plans the partitions of the trace.  Each of them drops the messages between two parts in only one direction. */
 static void follow(const Config *config, FailureScope *scope, const uint32_t *part)
 {
@@ -122,6 +142,8 @@ static void plan(const void *data, FailureScope *scope)
     if (nodes) failure_note(scope, "largest_part", (double)largest / nodes, asked);
     double between = links_between(failure_overlay(scope), part);
     if (!isnan(between)) failure_note(scope, "links_between", between, NAN);
+    double apart = sources_apart(scope, part, largest);
+    if (!isnan(apart)) failure_note(scope, FAILURE_METRIC_SOURCES_APART, apart, NAN);
 }
 
 const Failure failure_partition = {

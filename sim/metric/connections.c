@@ -18,6 +18,9 @@ static const MetricName names[] = {
       "retransmissions of lost segments on connections; each also counts as one message dropped and one more sent" },
     { "connections_broken", "1", "connections that timed out", BETTER_LOWER, 0,
       "connections that the sender aborted because nothing got through for [network] connection-timeout" },
+    { "connection_share", "%", "payload messages on connections", BETTER_NEITHER, 0,
+      "share of payload_messages that were sent on connections, which resend losses; the others were datagrams; not "
+      "measured on sockets, or if a communication model carries the protocol" },
     METRIC_END
 };
 
@@ -31,6 +34,12 @@ static void report(const Observation *seen, Report *out)
         report_value(out, "queue_longest", (double)seen->queue_longest);
         report_value(out, "queue_longest_bytes", (double)seen->queue_longest_bytes);
         report_value(out, "copies_taken_back", (double)seen->taken_back);
+    }
+
+    if (seen->connected_payload.measured) {
+        uint64_t sent = seen->all.sent[1];
+        uint64_t connected = seen->connected_payload.all ? sent : seen->connected_payload.count;
+        report_ratio(out, "connection_share", (double)connected, (double)sent);
     }
 
     if (!seen->resends)
