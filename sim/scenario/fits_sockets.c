@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reports settings that a run on sockets does not support. */
+#include "core/key_note.h"
 #include "scenario/make.h"
 #include "scenario/sets/sets.h"
 
@@ -58,6 +59,9 @@ void fits_sockets(const Making *making)
         refuse(making, making_keys(making, "record", NULL), "shape", "measuring the shape of the overlay");
     if (scenario->record.messages)
         refuse(making, making_keys(making, "record", NULL), "messages", "counts by message kind");
+    if (scenario->record.sequence == RECORD_ALWAYS)
+        keys_note(making_keys(making, "record", NULL), "sequence",
+                  "has no effect with run-on = sockets; use run-on = simulator for a sequence chart");
     if (scenario->sets)
         keys_fault(making_keys(making, "nodes", scenario->sets->list[0].name), NULL,
                    "run-on = sockets does not support sets of nodes; remove this section or use run-on = simulator");
