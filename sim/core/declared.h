@@ -36,11 +36,16 @@ typedef enum {
     DECLARED_TRAIT,
     DECLARED_MESSAGE_KIND,
     DECLARED_DEFAULT,
+    DECLARED_PHRASE,
+    DECLARED_CONTRAST,
     DECLARED_SORTS
 } DeclarationKind;
 
 /* True if a key of this type can have the fact. */
 bool key_fact_suits(KeyFactKind fact, ParamType type);
+
+/* Gives `row` to a Param, MetricName or Variant. */
+void declared_add(DeclarationKind sort, const void *owner, const void *row);
 
 /* Gives `row` to each of `keys`, whose names are separated by blanks. */
 void declared_for_keys(DeclarationKind sort, const Param *params, const char *keys, const void *row);

@@ -5,6 +5,7 @@
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
 #include "scenario/defaults/defaults.h"
+#include "scenario/effect/phrases.h"
 #include "scenario/inputs.h"
 
 bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value, GError **error)
@@ -22,6 +23,7 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
     g_autofree char *libraries = version_libraries();
     g_autofree char *plugins = inputs_plugin_paths();
     g_autofree char *supplied = plan_supplied_json(plan);
+    g_autofree char *phrases = phrases_json(plan);
     const char *const rows[][2] = {
         { "scenario", plan->text },
         { "hash", plan->hash },
@@ -38,6 +40,7 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
         { "libraries", libraries },
         { "unlike", plan->unlike },
         { "defaults", supplied },
+        { META_PHRASES, phrases },
     };
 
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)

@@ -247,6 +247,8 @@ const Failure failure_arrivals = {
     .plan = plan,
 };
 
+KIND_TRAITS(failure_arrivals, { TRAIT_RESTARTS_NODES, NULL })
+
 KIND_TRAITS(failure_arrivals, { TRAIT_KEEPS_STRIKING, NULL })
 
 KIND_SYNONYMS(failure_arrivals, "join joins flash-crowd")

@@ -163,6 +163,8 @@ const Failure failure_attack = {
     .plan = plan, .up = up,
 };
 
+KIND_TRAITS(failure_attack, { TRAIT_RESTARTS_NODES, "recover-after is set" })
+
 KIND_TRAITS(failure_attack, { TRAIT_NOT_RANDOM, NULL })
 
 KIND_SYNONYMS(failure_attack, "targeted targeted-attack hubs")

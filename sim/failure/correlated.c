@@ -112,4 +112,6 @@ const Failure failure_correlated = {
     .plan = plan,
 };
 
+KIND_TRAITS(failure_correlated, { TRAIT_RESTARTS_NODES, NULL })
+
 KIND_TRAITS(failure_correlated, { TRAIT_KEEPS_STRIKING, NULL })

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Failures of hosts and of links between hosts, for the communication models.  They share most of their
  * keys and code, so they are in one file. */
+#include "core/facts.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -113,6 +114,8 @@ const Failure failure_host_crash = {
     .target = FAILURE_HOST, .plan = plan_crash,
 };
 
+KIND_TRAITS(failure_host_crash, { TRAIT_RESTARTS_NODES, "until is set" })
+
 const Failure failure_host_restart = {
     .variant = {
         .name = "host-restart", .summary = "a crashed host restarts; only stored data survives",
@@ -120,6 +123,8 @@ const Failure failure_host_restart = {
     },
     .target = FAILURE_HOST, .plan = plan_restart,
 };
+
+KIND_TRAITS(failure_host_restart, { TRAIT_RESTARTS_NODES, NULL })
 
 const Failure failure_link_broken = {
     .variant = {

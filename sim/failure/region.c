@@ -149,6 +149,8 @@ const Failure failure_region = {
     .target = FAILURE_HOST, .plan = plan,
 };
 
+KIND_TRAITS(failure_region, { TRAIT_RESTARTS_NODES, "until is set and effect = crash" })
+
 KIND_TRAITS(failure_region, { TRAIT_NOT_RANDOM, NULL })
 
 KIND_SYNONYMS(failure_region, "outage regional datacenter zone disaster")

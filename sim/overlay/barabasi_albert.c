@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
@@ -93,6 +94,8 @@ const Overlay overlay_barabasi_albert = {
     },
     .fits = fits, .degree = degree, .build = build,
 };
+
+KIND_PHRASE(overlay_barabasi_albert, "preferential attachment with {edges} links per new node")
 
 KIND_SYNONYMS(overlay_barabasi_albert, "scale-free power-law ba")
 

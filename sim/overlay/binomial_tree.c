@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "core/facts.h"
+#include "core/phrase.h"
 #include "overlay/overlay.h"
 
 typedef struct { uint32_t order; } Config;
@@ -31,6 +32,8 @@ const Overlay overlay_binomial_tree = {
     },
     .nodes = nodes, .depth = depth, .parent = parent,
 };
+
+KIND_PHRASE(overlay_binomial_tree, "binomial tree of order {order}")
 
 KIND_TRAITS(overlay_binomial_tree,
     { TRAIT_NOT_RANDOM, NULL },

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/facts.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "overlay/overlay.h"
 
@@ -15,6 +16,8 @@ const Overlay overlay_chain = {
     },
     .depth = depth, .parent = parent,
 };
+
+KIND_PHRASE(overlay_chain, "chain")
 
 KIND_SYNONYMS(overlay_chain, "line path linear list")
 

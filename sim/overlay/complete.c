@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/facts.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "overlay/overlay.h"
 
@@ -18,6 +19,8 @@ const Overlay overlay_complete = {
     },
     .degree = degree, .build = build,
 };
+
+KIND_PHRASE(overlay_complete, "all nodes linked")
 
 KIND_SYNONYMS(overlay_complete, "full none clique all full-mesh fully-connected all-to-all")
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/memory.h"
+#include "core/phrase.h"
 #include "graph/analyse.h"
 #include "graph/heap.h"
 #include "graph/tree.h"
@@ -126,3 +127,5 @@ const Overlay overlay_degree_bounded_tree = {
     },
     .from_mesh = true, .build = build,
 };
+
+KIND_PHRASE(overlay_degree_bounded_tree, "nearest-parent tree of degree {degree}")

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <math.h>
 
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
@@ -68,5 +69,7 @@ const Overlay overlay_erdos_renyi = {
 KIND_SYNONYMS(overlay_erdos_renyi, "gnp er")
 
 KIND_ALTERNATIVE(overlay_erdos_renyi, "random random-graph", "the degree varies, and some nodes can have no neighbors")
+
+KIND_PHRASE(overlay_erdos_renyi, "random graph of mean degree {degree}")
 
 KEY_ADVICE(params, { "set 'degree' to the link probability times (nodes - 1)", "p probability density" })

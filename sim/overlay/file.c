@@ -5,6 +5,7 @@
 
 #include "core/facts.h"
 #include "core/name_list.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "core/warning.h"
 #include "graph/analyse.h"
@@ -173,6 +174,10 @@ const Overlay overlay_file = {
     },
     .from_file = true, .nodes = nodes, .names = names, .degree = degree, .build = build, .notes = notes,
 };
+
+KIND_PHRASE(overlay_file, "graph {path}")
+
+KEY_PHRASES(params, { "directed", "directed links", "directed = yes" })
 
 KIND_TRAITS(overlay_file, { TRAIT_NOT_RANDOM, NULL })
 

@@ -3,6 +3,7 @@
 
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
@@ -138,6 +139,8 @@ const Overlay overlay_geometric = {
     },
     .fits = fits, .degree = degree, .build = build,
 };
+
+KIND_PHRASE(overlay_geometric, "geometric graph of mean degree {degree}")
 
 KIND_TRAITS(overlay_geometric, { TRAIT_COORDINATES, NULL })
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/facts.h"
+#include "core/phrase.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -35,5 +36,7 @@ const Overlay overlay_hypercube = {
     },
     .nodes = nodes, .degree = degree, .build = build,
 };
+
+KIND_PHRASE(overlay_hypercube, "hypercube of dimension {dimension}")
 
 KIND_TRAITS(overlay_hypercube, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL })

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Rows and columns of nodes: the overlays `grid` and `torus`. */
 #include "core/facts.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
@@ -65,6 +66,8 @@ const Overlay overlay_grid = {
     .nodes = nodes, .degree = degree, .build = grid,
 };
 
+KIND_PHRASE(overlay_grid, "{width} x {height} grid")
+
 KIND_SYNONYMS(overlay_grid, "lattice 2d 2d-grid")
 
 const Overlay overlay_torus = {
@@ -76,6 +79,8 @@ const Overlay overlay_torus = {
     },
     .nodes = nodes, .degree = degree, .build = torus,
 };
+
+KIND_PHRASE(overlay_torus, "{width} x {height} torus")
 
 KIND_TRAITS(overlay_grid, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })
 KIND_TRAITS(overlay_torus, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })

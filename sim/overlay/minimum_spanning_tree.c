@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "graph/tree.h"
 #include "overlay/overlay.h"
@@ -19,6 +20,8 @@ const Overlay overlay_minimum_spanning_tree = {
     },
     .from_mesh = true, .build = build,
 };
+
+KIND_PHRASE(overlay_minimum_spanning_tree, "minimum spanning tree")
 
 KIND_SYNONYMS(overlay_minimum_spanning_tree, "mst")
 

@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "core/facts.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "graph/tree.h"
 #include "overlay/overlay.h"
@@ -81,6 +82,8 @@ const Overlay overlay_multi_tree = {
     },
     .fits = fits, .degree = degree, .depth = depth, .build = build,
 };
+
+KIND_PHRASE(overlay_multi_tree, "{trees} trees of arity {arity}")
 
 KIND_TRAITS(overlay_multi_tree,
     { TRAIT_ONE_COMPONENT, NULL },

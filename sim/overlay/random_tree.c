@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "core/facts.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "overlay/overlay.h"
 
@@ -18,6 +19,8 @@ const Overlay overlay_random_tree = {
     },
     .depth = depth, .parent = parent,
 };
+
+KIND_PHRASE(overlay_random_tree, "random tree")
 
 KIND_TRAITS(overlay_random_tree, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL })
 

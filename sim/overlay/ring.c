@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "core/facts.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
@@ -34,6 +35,8 @@ const Overlay overlay_ring = {
     },
     .fits = fits, .build = build,
 };
+
+KIND_PHRASE(overlay_ring, "ring")
 
 KIND_SYNONYMS(overlay_ring, "cycle circle")
 

@@ -24,6 +24,7 @@
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/message_kinds.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "overlay/overlay.h"
 
@@ -322,6 +323,8 @@ const Overlay overlay_scamp = {
     },
     .live = &live,
 };
+
+KIND_PHRASE(overlay_scamp, "SCAMP with c = {c}")
 
 MESSAGE_KINDS(overlay_scamp,
     { SUBSCRIBE, "subscription" },

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "graph/tree.h"
 #include "overlay/overlay.h"
@@ -18,6 +19,8 @@ const Overlay overlay_shortest_path_tree = {
     },
     .from_mesh = true, .build = build,
 };
+
+KIND_PHRASE(overlay_shortest_path_tree, "shortest-path tree")
 
 KIND_SYNONYMS(overlay_shortest_path_tree, "spt spanning-tree dijkstra")
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/facts.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "overlay/overlay.h"
 
@@ -15,6 +16,8 @@ const Overlay overlay_star = {
     },
     .depth = depth, .parent = parent,
 };
+
+KIND_PHRASE(overlay_star, "star")
 
 KIND_SYNONYMS(overlay_star, "hub")
 

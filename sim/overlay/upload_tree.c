@@ -7,6 +7,7 @@
 #include "core/children.h"
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/phrase.h"
 #include "graph/heap.h"
 #include "graph/tree.h"
 #include "overlay/overlay.h"
@@ -122,5 +123,7 @@ const Overlay overlay_upload_tree = {
     .depth = depth, .parent = parent_in_star,
     .upload_per_child = upload_per_child, .build_by_upload = build_by_upload,
 };
+
+KIND_PHRASE(overlay_upload_tree, "tree by upload bandwidth")
 
 KIND_TRAITS(overlay_upload_tree, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL })

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
@@ -82,6 +83,10 @@ const Overlay overlay_watts_strogatz = {
     },
     .fits = fits, .degree = degree, .build = build,
 };
+
+KIND_PHRASE(overlay_watts_strogatz, "small world of degree {degree}")
+
+KEY_PHRASES(params, { "rewiring", "rewiring {rewiring}", NULL })
 
 KIND_SYNONYMS(overlay_watts_strogatz, "small-world ws")
 

@@ -21,6 +21,7 @@
  * "Evaluation of the broadcast operation in Kademlia", HPCC 2012.
  */
 #include "core/message_kinds.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "protocol/family.h"
 #include "protocol/protocol.h"
@@ -88,6 +89,10 @@ const Protocol protocol_bucket_broadcast = {
     .once = true, .routed = true, .copies = copies,
     .publish = publish, .receive = receive,
 };
+
+KIND_PHRASE(protocol_bucket_broadcast, "bucket broadcast")
+
+KEY_PHRASES(params, { "redundancy", "{redundancy} per bucket", NULL })
 
 MESSAGE_KINDS(protocol_bucket_broadcast, { 0, "publication" })
 

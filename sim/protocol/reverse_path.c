@@ -13,6 +13,7 @@
  * RFC 1075, 1988). */
 #include "core/facts.h"
 #include "core/message_kinds.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "protocol/protocol.h"
 
@@ -53,6 +54,8 @@ const Protocol protocol_reverse_path = {
     .state_size = sizeof(State), .paths = true,
     .publish = publish, .receive = receive,
 };
+
+KIND_PHRASE(protocol_reverse_path, "reverse-path forwarding")
 
 MESSAGE_KINDS(protocol_reverse_path, { 0, "publication" })
 

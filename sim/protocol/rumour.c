@@ -16,6 +16,7 @@
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/message_kinds.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "protocol/answers.h"
 #include "protocol/rounds.h"
@@ -301,6 +302,10 @@ const Protocol protocol_rumour = {
     .copies = copies, .idle = idle, .state_size = sizeof(State),
     .start = start, .publish = learn, .receive = receive, .timer = timer, .stop = stop,
 };
+
+KIND_PHRASE(protocol_rumour, "{mode} rumours every {interval}")
+
+KEY_PHRASES(params, { "k", "k = {k}", NULL })
 
 MESSAGE_KINDS(protocol_rumour,
     { RUMOUR, "rumour" },

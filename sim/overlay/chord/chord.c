@@ -25,6 +25,7 @@
 
 #include "core/facts.h"
 #include "core/message_kinds.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "overlay/chord/chord_table.h"
 
@@ -345,6 +346,8 @@ const Overlay overlay_chord = {
     },
     .live = &live, .degree = degree, .fits = fits,
 };
+
+KIND_PHRASE(overlay_chord, "Chord")
 
 MESSAGE_KINDS(overlay_chord,
     { FIND, "find-successor" },

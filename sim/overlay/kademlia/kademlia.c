@@ -25,6 +25,7 @@
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/message_kinds.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "overlay/kademlia/kademlia_table.h"
 
@@ -274,6 +275,8 @@ const Overlay overlay_kademlia = {
     },
     .live = &live, .degree = degree,
 };
+
+KIND_PHRASE(overlay_kademlia, "Kademlia with buckets of {k}")
 
 MESSAGE_KINDS(overlay_kademlia, { FIND, "FIND_NODE" }, { NODES, "NODES" })
 

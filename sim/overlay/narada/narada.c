@@ -26,6 +26,7 @@
  * 2000). */
 #include "core/facts.h"
 #include "core/message_kinds.h"
+#include "core/phrase.h"
 #include "overlay/narada/narada_table.h"
 #include "overlay/note.h"
 #include "overlay/overlay.h"
@@ -421,6 +422,8 @@ const Overlay overlay_narada = {
     },
     .live = &live, .degree = degree, .fits = fits,
 };
+
+KIND_PHRASE(overlay_narada, "Narada of degree {min-degree} to {max-degree}")
 
 MESSAGE_KINDS(overlay_narada,
     { ADD, "add-link" },

@@ -32,6 +32,7 @@
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/message_kinds.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "overlay/pastry/pastry_table.h"
 
@@ -331,6 +332,8 @@ const Overlay overlay_pastry = {
     },
     .live = &live, .degree = degree,
 };
+
+KIND_PHRASE(overlay_pastry, "Pastry")
 
 MESSAGE_KINDS(overlay_pastry,
     { JOIN, "join" },

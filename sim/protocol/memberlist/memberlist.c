@@ -13,6 +13,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/message_kinds.h"
+#include "core/phrase.h"
 #include "core/preset.h"
 #include "core/synonym.h"
 #include "protocol/membership.h"
@@ -337,6 +338,8 @@ const Protocol protocol_memberlist = {
     .idle = idle, .copies = copies, .heap = heap, .start = start, .publish = publish, .receive = receive,
     .timer = timer, .stop = stop, .value = value, .at_end = at_end,
 };
+
+KIND_PHRASE(protocol_memberlist, "memberlist gossip to {gossip-nodes} nodes every {gossip-interval}")
 
 MESSAGE_KINDS(protocol_memberlist, { PACKET_GOSSIP, "gossip" }, { PACKET_PING, "ping" },
               { PACKET_ASK, "indirect-ping" }, { PACKET_ACK, "ack" }, { PACKET_NACK, "nack" },

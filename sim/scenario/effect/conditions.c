@@ -129,6 +129,40 @@ static char *word_of(Setting setting)
     return g_strndup(choice, strcspn(choice, "("));
 }
 
+static char *duration_text(double nanoseconds)
+{
+    const SimTime minute = 60 * SIM_S, hour = 60 * minute;
+    SimTime time = (SimTime)fmin(nanoseconds, 0x1p62);
+    if (time > 0 && time % hour == 0)
+        return g_strdup_printf("%" G_GINT64_FORMAT " h", time / hour);
+    if (time > minute && time % minute == 0)
+        return g_strdup_printf("%" G_GINT64_FORMAT " min", time / minute);
+    return format_duration(time);
+}
+
+char *setting_text(Setting setting)
+{
+    if (!setting.param)
+        return NULL;
+
+    ParamType type = setting.param->type;
+    if (type == PARAM_FILE)
+        return is_set(setting) ? g_path_get_basename(*(char *const *)setting.field) : NULL;
+    if (type == PARAM_DURATION_LAW && is_random(setting)) {
+        g_autofree char *mean = duration_text(distribution_mean(setting.field));
+        return g_strconcat(mean, " on average", NULL);
+    }
+
+    double number = number_of(setting);
+    if (!isnan(number) && (type == PARAM_DURATION || type == PARAM_DURATION_LAW))
+        return duration_text(number);
+    if (!isnan(number) && type == PARAM_SHARE) {
+        char percent[G_ASCII_DTOSTR_BUF_SIZE];
+        return g_strconcat(g_ascii_formatd(percent, sizeof percent, "%g", 100 * number), " %", NULL);
+    }
+    return word_of(setting);
+}
+
 static bool setting_meets(const Subject *subject, Setting setting, const char *key, const char *test)
 {
     if (strcmp(test, "is set") == 0)
@@ -236,7 +270,7 @@ bool setting_applies(const Subject *subject, const Param *param)
 bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait)
 {
     Subject subject = { .scenario = scenario, .part = part };
-    if (part == &scenario->protocol)
+    if (part->variant == scenario->protocol.variant) /* also the configuration of a node set */
         subject_unnamed(scenario, "protocol", &subject);
     if (part == &scenario->overlay || part == &scenario->mesh)
         subject_unnamed(scenario, "overlay", &subject);

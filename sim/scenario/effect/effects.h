@@ -27,6 +27,9 @@ typedef struct {
  * and for [overlay] those of its mesh.  A plug-in's key can shadow a common one (registry_key_wins()). */
 Setting subject_setting(const Subject *subject, const char *key);
 
+/* Returns a value for readers, such as "3.5 s"; of a file, only its name.  NULL if the key has no value.  Free it. */
+char *setting_text(Setting setting);
+
 /* Evaluates a condition such as "repair != none or recover = yes".  Its syntax must be valid. */
 bool condition_holds(const Subject *subject, const char *when);
 

@@ -4,6 +4,7 @@
 
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
+#include "scenario/sites.h"
 
 static bool is_live(const Subject *subject)
 {
@@ -86,6 +87,25 @@ static bool failures_delay(const Subject *subject)
         if (may_have_trait(subject->scenario, parts->pdata[i], TRAIT_DELAYS))
             return true;
     return false;
+}
+
+static bool has_failures(const Subject *subject)
+{
+    return subject->scenario->failures->len > 0;
+}
+
+static bool nodes_restart(const Subject *subject)
+{
+    const GPtrArray *parts = subject->scenario->failures;
+    for (guint i = 0; i < parts->len; i++)
+        if (may_have_trait(subject->scenario, parts->pdata[i], TRAIT_RESTARTS_NODES))
+            return true;
+    return false;
+}
+
+static bool sites_are_placed(const Subject *subject)
+{
+    return subject->scenario->sites && subject->scenario->sites->placed;
 }
 
 /* The overlay, or the mesh that it is made from. */
@@ -225,6 +245,9 @@ static const struct {
     { "the latency is a random distribution", NULL, latency_is_drawn, { NULL } },
     { "the nodes have coordinates", NULL, has_coordinates, { NULL } },
     { "the places of the nodes have names", NULL, has_place_names, { NULL } },
+    { "the nodes of a site share a place", NULL, sites_are_placed, { NULL } },
+    { "the scenario has failures", NULL, has_failures, { NULL } },
+    { "nodes restart", NULL, nodes_restart, { NULL } },
     { "a failure delays messages", NULL, failures_delay, { NULL } },
     { "a section routes through the overlay", NULL, routes_over_overlay, { NULL } },
     { "a section has route = overlay", NULL, routes_over_overlay, { NULL } }, /* the spelling in released plug-ins */

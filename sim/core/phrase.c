@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/phrase.h"
+
+#include "core/declared.h"
+
+void kind_phrase_add(const Variant *kind, const char *const *texts, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        declared_add(DECLARED_PHRASE, kind, texts[i]);
+}
+
+void key_phrases_add(const Param *params, const KeyPhrase *rows, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        declared_for_keys(DECLARED_PHRASE, params, rows[i].keys, &rows[i]);
+}
+
+void key_contrasts_add(const Param *params, const KeyPhrase *rows, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        declared_for_keys(DECLARED_CONTRAST, params, rows[i].keys, &rows[i]);
+}
+
+const char *kind_phrase(const Variant *kind)
+{
+    return declared_row(DECLARED_PHRASE, kind, 0);
+}
+
+const KeyPhrase *key_phrase(const Param *param, unsigned i)
+{
+    return declared_row(DECLARED_PHRASE, param, i);
+}
+
+const KeyPhrase *key_contrast(const Param *param, unsigned i)
+{
+    return declared_row(DECLARED_CONTRAST, param, i);
+}
+
+char **phrase_split(const char *text)
+{
+    return g_strsplit_set(text, "{}", -1);
+}

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The words with which tables and captions describe a variant, such as "4-ary tree, grandparent repair, timeout 3.5 s".
+ * They stand below the kind or the table of keys that they describe:
+ *
+ *     KIND_PHRASE(overlay_kary_tree, "{arity}-ary tree")
+ *     KEY_PHRASES(params,
+ *         { "repair", "no repair", "repair = none" },
+ *         { "repair", "{repair} repair", NULL },
+ *         { "timeout", "timeout {timeout}", NULL })
+ *
+ * {KEY} stands for the effective value of a key.  Each built-in overlay and protocol needs a KIND_PHRASE; "" says that
+ * the phrases of its keys are enough.  A key gets the first of its phrases whose condition holds, and none if it has no
+ * effect (core/condition.h).  A phrase has no comma, and those of a section are in the order of its table.
+ *
+ * scenario/effect/phrases.h evaluates them.  They are not part of the contract for plug-ins. */
+#pragma once
+#include "core/facts.h"
+
+typedef struct {
+    const char *keys; /* names of keys, separated by blanks */
+    const char *text;
+    const char *when; /* a condition as in core/condition.h; NULL: always */
+} KeyPhrase;
+
+#define KIND_PHRASE(kind, text) FACTS_DECLARE(char *const, kind_phrase_add, &(kind).variant, text)
+#define KEY_PHRASES(params, ...) FACTS_DECLARE(KeyPhrase, key_phrases_add, params, __VA_ARGS__)
+
+/* Like KEY_PHRASES, but printed only if the variants in which a key of this name has an effect differ in its phrase.
+ * Give each value a row. */
+#define KEY_CONTRASTS(params, ...) FACTS_DECLARE(KeyPhrase, key_contrasts_add, params, __VA_ARGS__)
+
+/* Called by the macros. */
+void kind_phrase_add(const Variant *kind, const char *const *texts, size_t count);
+void key_phrases_add(const Param *params, const KeyPhrase *rows, size_t count);
+void key_contrasts_add(const Param *params, const KeyPhrase *rows, size_t count);
+
+/* Returns NULL if the kind declares no phrase. */
+const char *kind_phrase(const Variant *kind);
+
+/* Return row number i of a key; NULL after the last. */
+const KeyPhrase *key_phrase(const Param *param, unsigned i);
+const KeyPhrase *key_contrast(const Param *param, unsigned i);
+
+/* Splits the text of a phrase.  The elements with an odd index are the names of keys.  Free it with g_strfreev(). */
+char **phrase_split(const char *text);

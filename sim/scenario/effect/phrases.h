@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Evaluates the phrases (core/phrase.h) of the variants of a plan.  The results store them as JSON, so that they keep
+ * their description when a later release has other defaults. */
+#pragma once
+#include "scenario/plan.h"
+
+#define META_PHRASES "phrases" /* their key in the table `meta` */
+
+/* All texts are interned. */
+typedef struct {
+    const char *section;  /* "overlay", "protocol" or "network" */
+    const char *text;     /* may be "" */
+    const char *keys;     /* the keys whose values it tells, separated by blanks: "kind arity" */
+    const char *contrast; /* the key, if it is from KEY_CONTRASTS; else "" */
+} Phrase;
+
+/* What is true of all nodes of a variant at all sweep points. */
+typedef struct {
+    GArray *phrases;      /* Phrase */
+    bool catches_up;      /* nodes restart, and then fetch earlier publications */
+    const char *catch_up; /* if they restart and do not: the line of [protocol] that changes this, or else "" */
+} VariantPhrases;
+
+void variant_phrases_free(gpointer phrases);
+
+/* Returns {VARIANT: {"phrases": […], "catches_up": …, "catch_up": …}}.  The plan must have no errors.  Free it. */
+char *phrases_json(const Plan *plan);
+
+/* Reads that text, and maps the name of each variant to its VariantPhrases.  The table is empty if `json` is NULL or
+ * damaged.  Free it. */
+GHashTable *phrases_parse(const char *json);
