@@ -27,11 +27,9 @@ typedef enum {
 
 /* With publications: */
 #define SUMMARY_IF_MEASURED "measured" /* it has a value only if the scenario asks for it */
-#define SUMMARY_CHURN "churn"          /* nodes fail throughout the run */
-#define SUMMARY_RECOVERY "recovery"    /* a failure starts within the stream */
 
 /* Without publications: */
-#define SUMMARY_TRAFFIC "traffic" /* sent, received and dropped; shown even if it is 0 */
+#define SUMMARY_TRAFFIC "traffic" /* sent, received and dropped */
 
 /* Without publications and without `answer`: */
 #define SUMMARY_APPLICATION "application" /* results of the applications */

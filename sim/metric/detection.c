@@ -35,9 +35,7 @@ static const MetricName names[] = {
     METRIC_END
 };
 
-METRIC_TEXTS(names,
-    { "repair_ms", METRIC_SUMMARY, SUMMARY_RECOVERY },
-    { "detection_ms false_suspicions", METRIC_SUMMARY, SUMMARY_FALLBACK })
+METRIC_TEXTS(names, { "detection_ms false_suspicions", METRIC_SUMMARY, SUMMARY_FALLBACK })
 
 METRIC_TEXTS(names,
     { "false_suspicions", METRIC_FILE_NAME, "false-suspicions" },

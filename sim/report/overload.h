@@ -7,7 +7,7 @@
 #include "report/samples.h"
 #include "world/result.h"
 
-#define OVERLOAD_MEANING "a link or processor is at or above capacity"
+#define OVERLOAD_MEANING "a link or processor is full, so messages wait or are dropped"
 
 /* True if the rule reads this metric. */
 bool overload_is_shown_by(const char *metric);

@@ -72,6 +72,7 @@ void samples_free(Samples *samples)
     g_free(samples->order);
     g_free(samples->doubts);
     g_free(samples->timelines);
+    g_clear_pointer(&samples->descriptions, g_hash_table_unref);
     g_clear_pointer(&samples->recorded, g_hash_table_unref);
     sqlite3_close(samples->db);
     g_clear_error(&samples->error);

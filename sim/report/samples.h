@@ -48,6 +48,7 @@ typedef struct {
     guint *order;                       /* indices of the sweep points, sorted by the values of their keys */
     GHashTable *recorded;               /* the answers of plot_recorded_run(); NULL before its first call */
     void *timelines;                    /* cache of report/summary/setup.c; NULL before its first use */
+    GHashTable *descriptions;           /* cache of report/summary/variants.c; NULL before its first use */
 } Samples;
 
 /* Reads runs from `path`, which is results.db or its directory.  On failure returns NULL and sets *error. */

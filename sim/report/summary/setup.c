@@ -6,6 +6,9 @@
 
 #include "report/layout.h"
 #include "report/summary/setup_private.h"
+#include "report/table.h"
+
+enum { MAX_CAPTION_VARIANTS = 24 };
 
 /* The ranges of the fields of Timeline. */
 typedef struct {
@@ -49,6 +52,7 @@ static void add_publications(Description *setup, const Extents *all)
     phrase_count(setup, "; ", count, "publication");
     if (varies_between_runs(setup, "publications"))
         g_string_append(setup->text, " on average");
+    setup_add_payload(setup);
 
     Range first = all->first_publication, last = all->last_publication;
     if (first.min == last.min && first.max == last.max) {
@@ -57,6 +61,7 @@ static void add_publications(Description *setup, const Extents *all)
         phrase_range(setup, " from ", first, "s");
         phrase_range(setup, all->is_estimate ? " to about " : " to ", last, "s");
     }
+    setup_add_pace(setup);
 }
 
 /* Each caption needs the timelines, so they are read only once. */
@@ -67,47 +72,100 @@ static const Timeline *cached_timelines(const Samples *samples)
     return samples->timelines;
 }
 
-static void add_course(Description *setup)
+static bool writes_settle(const Description *setup)
+{
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const SummaryRow *row = description_row(setup, i);
+        const Entry *entry =
+            settings_entry(settings_of(setup->samples, row->variant, row->point), "scenario", "settle");
+        if (entry && entry->layer != LAYER_SUPPLIED)
+            return true;
+    }
+    return false;
+}
+
+/* `shared` has the phrases that the lines of all variants have in common. */
+static void add_course(Description *setup, const char *shared)
 {
     Extents all = extents_of(setup, cached_timelines(setup->samples));
     phrase_count(setup, "; ", all.nodes, "node");
-    if (all.settle.max > 0) {
+    if (all.settle.max > 0 && (setup->is_caption || writes_settle(setup)))
         phrase_range(setup, ", settled for ", all.settle, "s");
-        g_string_append(setup->text, " before time" NO_BREAK "0");
-    }
+    g_string_append(setup->text, shared);
+    setup_add_network(setup);
     add_publications(setup, &all);
     phrase_key(setup, "; warm-up ", "scenario", "warmup");
     phrase_range(setup, ", on average ", description_means(setup, "warmup_s"), "s");
     phrase_key(setup, "; deadline ", "scenario", "deadline");
-    phrase_key(setup, "; loss ", "network", "loss");
+    (void)phrase_known(setup, "; loss ", "network", "loss");
     setup_add_failures(setup);
     phrase_range(setup, "; run" NO_BREAK "length" NO_BREAK, all.duration, "s");
 }
 
-/* Removes the phrases from the description and returns them; NULL if there are none. */
-static char *take_phrases(Description *setup)
+/* The phrases without the separator of the first. */
+static const char *phrases_of(const Description *setup)
 {
-    char *phrases = setup->text->len ? g_strdup(setup->text->str + strlen("; ")) : NULL;
-    g_string_truncate(setup->text, 0);
-    return phrases;
+    return setup->text->str + MIN(setup->text->len, strlen("; "));
 }
 
-char *setup_text(const Samples *samples)
+void setup_describe(Summary *summary)
 {
-    g_auto(Description) setup = description_new(samples, NULL, NULL);
-    add_course(&setup);
-    return take_phrases(&setup);
+    g_auto(Description) setup = description_new(summary->samples, NULL, NULL);
+    g_auto(VariantLines) lines = variant_lines_new(&setup);
+    summary->lines = g_ptr_array_ref(lines.own);
+    if (!summary->samples->metrics->len) {
+        summary->setup = g_strdup("No run has a result.");
+        return;
+    }
+
+    add_course(&setup, lines.shared);
+    summary->setup = g_strdup(phrases_of(&setup));
+}
+
+/* Appends the warnings that mark rows of a variant.  `place` is the index of its first row. */
+static void append_warnings(GString *out, const Description *setup, guint place)
+{
+    guint in_any = 0, in_all = G_MAXUINT;
+    for (guint i = place; i < setup->rows->len; i += setup->variants) {
+        guint marks =
+            marks_of_row(setup->samples, description_row(setup, i)->variant, description_row(setup, i)->point);
+        in_any |= marks;
+        in_all &= marks;
+    }
+
+    g_autofree char *label = table_clean(samples_label(setup->samples, description_row(setup, place)->variant));
+    for (SummaryMark mark = 0; mark < MARK_COUNT; mark++) {
+        if (!(in_any & 1U << mark) || !mark_warning(mark))
+            continue;
+
+        g_string_append(out, " Warning");
+        if (setup->variants > 1)
+            g_string_append_printf(out, " for %s", label);
+        g_string_append_printf(out, "%s: %s", in_all & 1U << mark ? "" : " at some sweep points", mark_warning(mark));
+    }
 }
 
 char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points)
 {
     g_auto(Description) setup = description_new(samples, variants, points);
-    add_course(&setup);
-    g_autofree char *course = take_phrases(&setup);
+    setup.is_caption = true;
+    g_auto(VariantLines) lines = variant_lines_new(&setup);
+    add_course(&setup, lines.shared);
 
-    setup_add_model(&setup);
-    g_autofree char *model = take_phrases(&setup);
-    return model ? g_strdup_printf("Set-up: %s. Model: %s.", course, model) : g_strdup_printf("Set-up: %s.", course);
+    GString *out = g_string_new("");
+    for (guint i = 0; i < MIN(lines.own->len, MAX_CAPTION_VARIANTS); i++) {
+        g_autofree char *label = table_clean(samples_label(samples, description_row(&setup, i)->variant));
+        g_string_append_printf(out, "%s: %s. ", label, (char *)lines.own->pdata[i]);
+    }
+    if (lines.own->len > MAX_CAPTION_VARIANTS)
+        g_string_append_printf(out, "The report describes all %u variants. ", lines.own->len);
+    if (transports_differ(&setup) && setup.variants > 1)
+        g_string_append(out, "Variants without connections send datagrams. ");
+
+    g_string_append_printf(out, "Set-up: %s.", phrases_of(&setup));
+    for (guint i = 0; i < MIN(setup.variants, MAX_CAPTION_VARIANTS); i++)
+        append_warnings(out, &setup, i);
+    return g_string_free(out, FALSE);
 }
 
 char *setup_runs(const Samples *samples, const Timeline *timelines)

@@ -3,11 +3,10 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "failure/metric_names.h"
 #include "registry.h"
 #include "report/summary/setup_private.h"
 #include "scenario/look.h"
-
-enum { MAX_LIST_LENGTH = 24 }; /* the nodes of a longer list are counted */
 
 static const Variant *failure_kind(const char *name)
 {
@@ -23,21 +22,10 @@ static bool always_has(const Variant *kind, Trait wanted)
     return false;
 }
 
-bool setup_has_churn(const Samples *samples)
+/* The name of a metric that a section reports.  Free it. */
+static char *metric_of(const Section *section, const char *what)
 {
-    for (guint v = 0; v < samples->variants->len; v++) {
-        const Ini *settings = settings_of_variant(samples, v);
-        for (guint i = 0; i < settings->sections->len; i++) {
-            const Section *section = settings->sections->pdata[i];
-            if (strcmp(section->kind, "failure") != 0)
-                continue;
-
-            const Variant *kind = failure_kind(settings_value(settings, section->title, "kind"));
-            if (always_has(kind, TRAIT_KEEPS_STRIKING) && !always_has(kind, TRAIT_HITS_LINKS))
-                return true;
-        }
-    }
-    return false;
+    return g_strdelimit(g_strconcat(FAILURE_METRIC_PREFIX, section->name, "_", what, NULL), "-", '_');
 }
 
 /* A key that is named like the kind gives its strength, as in `kind = loss` with `loss = 15 %`. */
@@ -92,7 +80,7 @@ static double nodes_specified(const Ini *settings, const Section *section, const
  * stores a number only if the failure took nodes down. */
 static Range nodes_hit(const Description *setup, const Section *section, const Variant *kind)
 {
-    g_autofree char *metric = g_strdelimit(g_strconcat("failure_", section->name, "_nodes", NULL), "-", '_');
+    g_autofree char *metric = metric_of(section, "nodes");
     Range hit = RANGE_EMPTY;
     for (guint i = 0; i < setup->rows->len; i++) {
         const SummaryRow *row = description_row(setup, i);
@@ -140,6 +128,62 @@ static void add_nodes(Description *setup, const Section *section, const Variant 
     }
 }
 
+/* A time that could have been random, but is the same for all nodes, makes a failure repeat in a fixed rhythm. */
+static void add_period(Description *setup, const Section *section, const Param *param)
+{
+    KeyValues values = description_values(setup, section->title, param->name);
+    const char *text = values.varies ? values.base : values.text;
+    bool is_exact = param->type == PARAM_DURATION_LAW && text && parse_duration(text, &(SimTime){ 0 }, NULL);
+
+    g_autofree char *words = g_strconcat(", ", param->name, is_exact ? " exactly " : " ", NULL);
+    phrase_key(setup, words, section->title, param->name);
+}
+
+/* True if a section can restart the nodes that another has crashed: it restarts nodes, but takes none down. */
+static bool has_restart_section(const Description *setup)
+{
+    for (guint i = 0; i < setup->sections->len; i++) {
+        const Section *section = setup->sections->pdata[i];
+        if (strcmp(section->kind, "failure") != 0)
+            continue;
+
+        const Variant *kind = failure_kind(description_shared(setup, section->title, "kind"));
+        if (!kind || (always_has(kind, TRAIT_RESTARTS_NODES) && !always_has(kind, TRAIT_KEEPS_STRIKING)))
+            return true;
+    }
+    return false;
+}
+
+static void add_restart(Description *setup, const Section *section, const Variant *kind)
+{
+    if (description_values(setup, section->title, "recover-after").text)
+        phrase_key(setup, ", downtime ", section->title, "recover-after");
+    else if (kind && params_find(kind->params, "recover-after") && !has_restart_section(setup))
+        g_string_append(setup->text, ", no restart");
+}
+
+static void add_sources_apart(Description *setup, const Section *section)
+{
+    g_autofree char *name = metric_of(section, FAILURE_METRIC_SOURCES_APART);
+    int metric = samples_find(setup->samples->metrics, name);
+    Range apart = RANGE_EMPTY, runs = RANGE_EMPTY;
+    for (guint i = 0; metric >= 0 && i < setup->rows->len; i++) {
+        const SummaryRow *row = description_row(setup, i);
+        guint count, above_zero = 0;
+        const Sample *list = samples_of(setup->samples, row->variant, row->point, (guint)metric, &count);
+        for (guint r = 0; r < count; r++)
+            above_zero += list[r].value > 0;
+
+        range_add(&apart, count ? (double)above_zero : NAN);
+        range_add(&runs, count ? (double)count : NAN);
+    }
+    if (!(apart.max > 0))
+        return;
+
+    phrase_range(setup, ", with a source on the smaller side in ", apart, "of");
+    phrase_count(setup, " ", runs, "run");
+}
+
 static void add_times(Description *setup, const Section *section, const Variant *kind)
 {
     KeyValues at = description_values(setup, section->title, "at");
@@ -153,12 +197,9 @@ static void add_times(Description *setup, const Section *section, const Variant 
         phrase_value(setup, " to ", until.text);
     }
 
-    for (const Param *param = kind ? kind->params : NULL; param && param->name; param++) {
-        g_autofree char *words = g_strconcat(", ", param->name, " ", NULL);
+    for (const Param *param = kind ? kind->params : NULL; param && param->name; param++)
         if (key_is(param, KEY_PERIOD))
-            phrase_key(setup, words, section->title, param->name);
-    }
-    phrase_key(setup, ", downtime ", section->title, "recover-after");
+            add_period(setup, section, param);
 }
 
 static void add_failure(Description *setup, const Section *section)
@@ -175,10 +216,42 @@ static void add_failure(Description *setup, const Section *section)
     if (!add_share(setup, section, kind))
         add_nodes(setup, section, kind);
     add_times(setup, section, kind);
+    add_restart(setup, section, kind);
+    add_sources_apart(setup, section);
+}
+
+/* Says whether the failures that took nodes down spare the sources.  Says nothing if that depends on the row, or on
+ * nodes that the scenario names. */
+static void add_sources(Description *setup)
+{
+    guint sections = 0, sparing = 0, exposing = 0;
+    for (guint i = 0; i < setup->sections->len; i++) {
+        const Section *section = setup->sections->pdata[i];
+        g_autofree char *downs = strcmp(section->kind, "failure") == 0 ? metric_of(section, "downs") : NULL;
+        if (!downs || !(description_means(setup, downs).max > 0))
+            continue;
+
+        const Variant *kind = failure_kind(description_shared(setup, section->title, "kind"));
+        KeyValues spare = description_values(setup, section->title, "spare");
+        bool spares = g_strcmp0(spare.text, "source") == 0;
+        bool draws_nodes = kind && params_find(kind->params, "spare") && !always_has(kind, TRAIT_NOT_RANDOM) &&
+                           !description_values(setup, section->title, "nodes").text;
+        sections++;
+        sparing += spares && !spare.varies;
+        exposing += !spares && !spare.varies && draws_nodes;
+    }
+
+    if (!sections || !(description_means(setup, "publications").max > 0))
+        return;
+    if (sparing == sections)
+        g_string_append(setup->text, "; sources stay up");
+    else if (exposing)
+        g_string_append(setup->text, "; sources can fail");
 }
 
 void setup_add_failures(Description *setup)
 {
     if (!phrase_sections(setup, "failure", "failures", add_failure))
         g_string_append(setup->text, "; no failures");
+    add_sources(setup);
 }

@@ -24,7 +24,11 @@ Description description_new(const Samples *samples, const GArray *variants, cons
     }
 
     const Ini *shared = settings_shared(samples, all_variants ? NULL : variants);
-    return (Description){ samples, rows, shared->sections, g_string_new("") };
+    Description setup = { .samples = samples, .rows = rows, .sections = shared->sections, .text = g_string_new("") };
+    if (rows->len)
+        setup.variants = all_variants ? samples->variants->len : variants->len;
+    setup.transports = description_transports(&setup);
+    return setup;
 }
 
 void description_clear(Description *setup)
@@ -38,6 +42,21 @@ void description_clear(Description *setup)
 static const Ini *settings_of_row(const Description *setup, guint i)
 {
     return settings_of(setup->samples, description_row(setup, i)->variant, description_row(setup, i)->point);
+}
+
+/* The value that the rows have unless their variants set another; NULL if there is none, or several. */
+static const char *base_value(const Description *setup, const char *section, const char *key)
+{
+    const char *base = NULL;
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const Entry *entry = settings_entry(settings_of_row(setup, i), section, key);
+        if (!entry || entry->layer == LAYER_VARIANT || strcmp(entry->value, "off") == 0)
+            continue;
+        if (entry->layer == LAYER_SWEEP || (base && strcmp(base, entry->value) != 0))
+            return NULL;
+        base = entry->value;
+    }
+    return base;
 }
 
 KeyValues description_values(const Description *setup, const char *section, const char *key)
@@ -64,6 +83,9 @@ KeyValues description_values(const Description *setup, const char *section, cons
         if (look_value(text, &number, &unit))
             range_add(&values.percent, 100 * number);
     }
+
+    if (values.varies)
+        values.base = base_value(setup, section, key);
     return values;
 }
 
@@ -87,27 +109,31 @@ Range description_means(const Description *setup, const char *metric)
 
 /* ---- writing ---- */
 
-void phrase_value(Description *setup, const char *words, const char *value)
+char *phrase_unbroken(const char *text)
 {
-    if (!value)
-        return;
-
-    /* No line breaks between a number and its unit. */
-    g_autofree char *clean = table_clean(value);
-    g_string_append(setup->text, words);
+    g_autofree char *clean = table_clean(text);
+    GString *out = g_string_new("");
     for (const char *c = clean; *c; c++) {
-        if (*c == ' ' && c > clean && g_ascii_isdigit(c[-1]))
-            g_string_append(setup->text, NO_BREAK);
+        if (*c == ' ' && c > clean && (g_ascii_isdigit(c[-1]) || c[-1] == '=' || c[1] == '='))
+            g_string_append(out, NO_BREAK);
         else
-            g_string_append_c(setup->text, *c);
+            g_string_append_c(out, *c);
     }
+    return g_string_free(out, FALSE);
 }
 
-static char *interval_text(const char *low, const char *high)
+void phrase_value(Description *setup, const char *words, const char *value)
+{
+    g_autofree char *unbroken = value ? phrase_unbroken(value) : NULL;
+    if (unbroken)
+        g_string_append_printf(setup->text, "%s%s", words, unbroken);
+}
+
+static char *interval_text(const char *low, const char *dash, const char *high)
 {
     const char *unit = strchr(low, ' ');
     if (unit && g_strcmp0(unit, strchr(high, ' ')) == 0)
-        return g_strdup_printf("%.*s–%s", (int)(unit - low), low, high);
+        return g_strdup_printf("%.*s%s%s", (int)(unit - low), low, dash, high);
     return g_strdup_printf("%s to %s", low, high);
 }
 
@@ -119,16 +145,26 @@ void phrase_distribution(Description *setup, const char *words, const char *valu
 
     g_autofree char *text = NULL;
     if (g_strcmp0(function, "uniform") == 0 && g_strv_length(arguments) == 2)
-        text = interval_text(arguments[0], arguments[1]);
+        text = interval_text(arguments[0], setup->is_caption ? "–" : "-", arguments[1]);
     else if (g_strcmp0(function, "exponential") == 0 && g_strv_length(arguments) == 1)
         text = g_strconcat(inner, " on average", NULL);
     phrase_value(setup, words, text ? text : value);
 }
 
-void phrase_key(Description *setup, const char *words, const char *section, const char *key)
+bool phrase_known(Description *setup, const char *words, const char *section, const char *key)
 {
     KeyValues values = description_values(setup, section, key);
-    phrase_distribution(setup, words, values.varies ? "varies" : values.text);
+    const char *text = values.varies ? values.base : values.text;
+    phrase_distribution(setup, words, text);
+    if (values.base)
+        g_string_append(setup->text, " (some variants)");
+    return text != NULL;
+}
+
+void phrase_key(Description *setup, const char *words, const char *section, const char *key)
+{
+    if (!phrase_known(setup, words, section, key) && description_values(setup, section, key).varies)
+        phrase_value(setup, words, "varies");
 }
 
 static char *number_text(double value)

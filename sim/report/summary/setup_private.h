@@ -6,13 +6,19 @@
 #include "report/settings.h"
 #include "report/summary/setup.h"
 #include "report/summary/summary_private.h"
+#include "scenario/effect/phrases.h"
 #include "scenario/ini.h"
+
+enum { MAX_LIST_LENGTH = 24 }; /* a longer list of nodes is not quoted */
 
 typedef struct {
     const Samples *samples;
-    GArray *rows;              /* the SummaryRow that are described */
+    GArray *rows;              /* the SummaryRow that are described, by sweep point */
+    guint variants;            /* the number of rows of each sweep point */
+    guint transports;          /* the result of description_transports() */
     const GPtrArray *sections; /* the Section * that any of their variants has */
     GString *text;
+    bool is_caption; /* it has room for more than the terminal */
 } Description;
 
 typedef struct {
@@ -31,7 +37,8 @@ static inline void range_add(Range *range, double value)
 typedef struct {
     const char *text; /* as written; NULL if no row sets it, or only to "off" */
     bool varies;
-    Range percent; /* of the values that are numbers */
+    const char *base; /* if it varies: the one value of the rows whose variants do not set it, or NULL */
+    Range percent;    /* of the values that are numbers */
 } KeyValues;
 
 /* ---- setup_phrase.c ---- */
@@ -54,12 +61,18 @@ const char *description_shared(const Description *setup, const char *section, co
 /* The range of the means of a metric in the rows. */
 Range description_means(const Description *setup, const char *metric);
 
+/* Returns a printable copy in which no line breaks within "3 s" or "key = value".  Free it. */
+char *phrase_unbroken(const char *text);
+
 /* Each of these appends `words` and a value, or nothing if there is no value.  A phrase begins with "; ". */
 void phrase_value(Description *setup, const char *words, const char *value);
 void phrase_distribution(Description *setup, const char *words, const char *value); /* "10–100 ms" for uniform() */
 void phrase_key(Description *setup, const char *words, const char *section, const char *key); /* may say "varies" */
 void phrase_range(Description *setup, const char *words, Range range, const char *unit);      /* "2-16 s" */
 void phrase_count(Description *setup, const char *words, Range range, const char *noun);      /* "1 node", "2 nodes" */
+
+/* Like phrase_key(), but without "varies".  Returns true if it has appended a value. */
+bool phrase_known(Description *setup, const char *words, const char *section, const char *key);
 
 /* Describes the first few sections of a kind, such as "failure", and returns the number of all. */
 guint phrase_sections(Description *setup, const char *kind, const char *plural,
@@ -68,4 +81,29 @@ guint phrase_sections(Description *setup, const char *kind, const char *plural,
 /* ---- setup_failures.c, setup_model.c ---- */
 
 void setup_add_failures(Description *setup);
-void setup_add_model(Description *setup);
+void setup_add_network(Description *setup); /* with its sites and node sets */
+void setup_add_payload(Description *setup); /* continues "60 publications": " of 1 kB to 10 members" */
+void setup_add_pace(Description *setup);
+
+/* ---- variants.c ---- */
+
+typedef struct {
+    char *shared;   /* phrases for the set-up; may be "" */
+    GPtrArray *own; /* the line (char *) of each described variant; empty if there is only one */
+} VariantLines;
+
+VariantLines variant_lines_new(const Description *setup);
+void variant_lines_clear(VariantLines *lines);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(VariantLines, variant_lines_clear)
+
+/* Returns NULL if the results have stored none. */
+const VariantPhrases *variant_phrases(const Samples *samples, guint variant);
+
+/* ---- rules.c ---- */
+
+/* The set of the transports that the rows have used. */
+guint description_transports(const Description *setup);
+bool transports_differ(const Description *setup);
+
+/* Names the transport of the variant of row number `place` in its line; NULL if there is nothing to say.  Free it. */
+char *transport_text(const Description *setup, guint place);

@@ -55,7 +55,7 @@ void page_latex_table(Page *page, Table *table, const char *caption);       /* a
 
 /* ---- sections of the report, in the order of the page ---- */
 
-void page_setup(Page *page, const Summary *summary);            /* its set-up and number of runs */
+void page_setup(Page *page, const Summary *summary);            /* its set-up, number of runs and variants */
 void page_summary_tables(Page *page, const Summary *summary);   /* its tables with their footnotes */
 void page_notices(Page *page, const GPtrArray *notices);        /* a paragraph for each ResultNotice */
 void page_failed(Page *page);           /* a sentence about expectations that fail, if there are any */

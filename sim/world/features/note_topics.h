@@ -30,5 +30,11 @@ static inline const char *remark_subject(const char *topic)
 /* The topic of the remark that the first publication coincides with a crash. */
 #define REMARK_START "start"
 
+/* The topic of the remark that the first publication precedes the overlay. */
+#define REMARK_FORMING "forming"
+
+/* The topic of the note that all deliveries were over before the first repair. */
+#define REMARK_LATE_REPAIR REMARK_NOTE "late repair"
+
 /* The topics of the notes that a stream was too short for a check of the load begin like this. */
 #define REMARK_UNCHECKED REMARK_NOTE "unchecked"

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The columns of the failure table that show the course of the delivery ratio. */
+#include <math.h>
+
+#include "report/layout.h"
+#include "report/rounding.h"
+#include "report/summary/course.h"
+
+#define RATIO_GROUP "delivery (%) by publication time"
+
+enum { BEFORE, LOWEST, AT_END, DROP, COLUMNS };
+
+/* Times come from the steps of a series, so more digits would mean nothing. */
+static char *seconds_text(double seconds)
+{
+    const double min_decimal = 0.095, max_decimal = 99.95;
+    if (seconds > 0 && seconds < min_decimal) {
+        double unit = pow(10, floor(log10(seconds)) - 1);
+        return measure_duration(round(seconds / unit) * unit);
+    }
+
+    g_autofree char *number = seconds < max_decimal ? digits_fixed(seconds, 1) : measure_count(round(seconds));
+    return g_strconcat(number, NO_BREAK "s", NULL);
+}
+
+static char *drop_text(const DeliveryCourse *course)
+{
+    if (course->kind == DROP_ABSENT)
+        return g_strdup("none");
+    if (course->kind == DROP_TO_THE_END)
+        return g_strdup("to the end");
+
+    g_autofree char *length = seconds_text(course->drop);
+    return g_strconcat(course->kind == DROP_SHORTER ? "< " : "", length, NULL);
+}
+
+static void add_ratio(SummaryColumn *column, double ratio, guint marks)
+{
+    g_autofree char *text = rounded_percentage(ratio);
+    column_add_cell(column, text, marks, NULL);
+}
+
+static void add_row(SummaryColumn *const *columns, const DeliveryCourse *course, bool is_cut_off)
+{
+    if (!course->is_known) {
+        for (guint c = 0; c < COLUMNS; c++)
+            column_add_cell(columns[c], NULL, 1U << MARK_NO_VALUE, NULL);
+        return;
+    }
+
+    add_ratio(columns[BEFORE], course->before, 0);
+    add_ratio(columns[LOWEST], course->lowest, course->is_diluted ? 1U << MARK_DILUTED : 0);
+    add_ratio(columns[AT_END], course->at_end, is_cut_off ? 1U << MARK_CUT_OFF : 0);
+
+    g_autofree char *drop = drop_text(course);
+    column_add_cell(columns[DROP], drop, course->kind == DROP_UNENDED ? 1U << MARK_UNENDED : 0, NULL);
+}
+
+char *course_columns_add(const Summary *summary, const Timeline *timelines, GPtrArray *table)
+{
+    g_autofree DeliveryCourse *courses = courses_read(summary, timelines);
+    bool is_known = false;
+    double step = 0;
+    for (guint i = 0; i < summary->rows->len; i++) {
+        is_known |= courses[i].is_known;
+        step = fmax(step, courses[i].step);
+    }
+    if (!is_known)
+        return NULL;
+
+    SummaryColumn *columns[COLUMNS] = {
+        [BEFORE] = column_with_heading(RATIO_GROUP, "before failure"),
+        [LOWEST] = column_with_heading(RATIO_GROUP, "lowest"),
+        [AT_END] = column_with_heading(RATIO_GROUP, "at the end"),
+        [DROP] = column_with_heading(NULL, "longest drop"),
+    };
+    for (guint i = 0; i < summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(summary, i);
+        add_row(columns, &courses[i], samples_named(summary->samples, row->variant, row->point, "delivery_ratio").cut);
+    }
+    for (guint c = 0; c < COLUMNS; c++)
+        g_ptr_array_add(table, columns[c]);
+
+    g_autofree char *resolution = seconds_text(step);
+    return g_strdup_printf("Drop: over 1 point below 'before' (±%s). Failures also hit copies in flight.", resolution);
+}

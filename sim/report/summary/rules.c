@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The rules under which rows compete, and which can differ although no key says so: the transport, and whether a
+ * restarted node catches up. */
+#include <string.h>
+
+#include "report/layout.h"
+#include "report/summary/setup_private.h"
+
+enum { MAX_NAMED = 3 }; /* variants or sweep values in one sentence */
+
+/* A set has the bit of each. */
+typedef enum { BY_DATAGRAMS = 1, BY_BOTH = 2, BY_CONNECTIONS = 4 } Transport;
+
+/* It is measured, because some overlays use connections only for some messages.  Returns 0 if it was not. */
+static guint transport_of(const Description *setup, guint i)
+{
+    const SummaryRow *row = description_row(setup, i);
+    Estimate share = samples_named(setup->samples, row->variant, row->point, "connection_share");
+    if (!share.count || !measure_is_built_in("connection_share"))
+        return 0;
+    if (share.most == 0)
+        return BY_DATAGRAMS;
+    return share.least == 1 ? BY_CONNECTIONS : BY_BOTH;
+}
+
+/* The transports of every `stride`th row from `first` on. */
+static guint transports_of(const Description *setup, guint first, guint stride)
+{
+    guint all = 0;
+    for (guint i = first; i < setup->rows->len; i += stride)
+        all |= transport_of(setup, i);
+    return all;
+}
+
+guint description_transports(const Description *setup)
+{
+    return transports_of(setup, 0, 1);
+}
+
+/* Lists the values of a swept key at which a variant uses connections; NULL if this key does not decide it. */
+static char *values_with_connections(const Description *setup, guint place, guint k)
+{
+    const SweepKey *key = sweep_key(setup->samples, k);
+    g_autofree guint *at_value = g_new0(guint, key->count);
+    for (guint i = place; i < setup->rows->len; i += setup->variants)
+        at_value[key->places[description_row(setup, i)->point]] |= transport_of(setup, i);
+
+    g_autoptr(GPtrArray) values = g_ptr_array_new();
+    for (guint i = 0; i < key->count; i++) {
+        if (at_value[i] > BY_DATAGRAMS && at_value[i] & BY_DATAGRAMS)
+            return NULL;
+        if (at_value[i] > BY_DATAGRAMS)
+            g_ptr_array_add(values, key->values[i].text);
+    }
+    return values->len <= MAX_NAMED ? layout_list(values) : NULL;
+}
+
+static char *swept_transport_text(const Description *setup, guint place)
+{
+    if (sweep_find(setup->samples, "protocol.over") >= 0)
+        return NULL;
+
+    for (guint k = 0; k < setup->samples->keys->len; k++) {
+        g_autofree char *values = values_with_connections(setup, place, k);
+        if (values)
+            return g_strdup_printf("connections only with %s = %s", sweep_key(setup->samples, k)->key, values);
+    }
+    return g_strdup("connections at some sweep points");
+}
+
+char *transport_text(const Description *setup, guint place)
+{
+    guint own = transports_of(setup, place, setup->variants);
+    if (own == BY_DATAGRAMS) {
+        /* Beside rows with connections, the footnote says it. */
+        const Ini *settings = settings_of_variant(setup->samples, description_row(setup, place)->variant);
+        const Entry *over = settings_entry(settings, "protocol", "over");
+        bool is_own_key = over && over->layer == LAYER_VARIANT;
+        return setup->transports == BY_DATAGRAMS || is_own_key ? g_strdup("datagrams") : NULL;
+    }
+
+    if (own & BY_DATAGRAMS)
+        return swept_transport_text(setup, place);
+    if (own == BY_CONNECTIONS)
+        return g_strdup("connections");
+    return own ? g_strdup("partly connections") : NULL;
+}
+
+bool transports_differ(const Description *setup)
+{
+    return (setup->transports & (setup->transports - 1)) != 0;
+}
+
+static void explain_transport(const Description *setup, GPtrArray *footnotes)
+{
+    if (setup->transports <= BY_DATAGRAMS)
+        return;
+
+    g_autoptr(GString) text = g_string_new("Connections resend losses, report crashes, and add 80 B per segment.");
+    if (transports_differ(setup)) {
+        bool has_datagram_rows = setup->transports & BY_DATAGRAMS;
+        g_string_append(text, has_datagram_rows ? " The other rows send datagrams" : " Other messages are datagrams");
+        g_string_append(text,
+                        "; [protocol]" NO_BREAK "over" NO_BREAK "=" NO_BREAK "connection gives connections to all.");
+    }
+    notices_add(footnotes, NOTICE_FOOTNOTE, "%s", text->str);
+}
+
+static void explain_catch_up(const Description *setup, GPtrArray *footnotes)
+{
+    const char *line = NULL;
+    bool some_catch_up = false;
+    for (guint i = 0; i < setup->variants; i++) {
+        const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, i)->variant);
+        some_catch_up |= phrases && phrases->catches_up;
+        if (phrases && *phrases->catch_up)
+            line = phrases->catch_up;
+    }
+    if (!some_catch_up || !line)
+        return;
+
+    /* A [protocol] with a kind accepts only the keys of that kind. */
+    bool has_kind = settings_value(settings_file(setup->samples), "protocol", "kind") != NULL;
+    g_autofree char *unbroken = phrase_unbroken(line);
+    notices_add(footnotes, NOTICE_FOOTNOTE,
+                "Restarted nodes fetch earlier publications only in some rows; %s%s lets the rows with \"no catch-up\" "
+                "do so too.",
+                has_kind ? "protocol." : "[protocol]" NO_BREAK, unbroken);
+}
+
+void notes_on_rules(const Samples *samples, GPtrArray *footnotes)
+{
+    g_auto(Description) setup = description_new(samples, NULL, NULL);
+    explain_transport(&setup, footnotes);
+    explain_catch_up(&setup, footnotes);
+}
