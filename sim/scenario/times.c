@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds the end of a run, and checks that publications and warm-up end before it. */
+#include "scenario/effect/effects.h"
 #include "scenario/make.h"
 
 static bool is_timing(const Param *param)
@@ -78,4 +79,9 @@ void fits_times(Making *making)
     const Distribution *join = &scenario->overlay_settings.join;
     if (join->kind != LAW_CONSTANT || join->a != 0)
         scenario->settings.settle = 0;
+
+    const Keys *overlay = making_keys(making, "overlay", NULL);
+    bool has_join = overlay && keys_given(overlay, "join");
+    scenario->joins_in_turn = scenario->settings.settle > 0 && !has_join && scenario->overlay.config &&
+                              part_has_trait(scenario, &scenario->overlay, TRAIT_JOINS_IN_TURN);
 }

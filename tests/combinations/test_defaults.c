@@ -156,6 +156,16 @@ static char *rows_of(const Draft *draft)
     return result_rows(result);
 }
 
+/* A written `join` keeps its meaning, also 0 s; overlay/test_start.py tests this. */
+static bool ends_spread_start(const Draft *draft, const Subject *subject, const Param *key)
+{
+    if (!is_type(subject, "overlay") || strcmp(key->name, "join") != 0)
+        return false;
+
+    g_autoptr(Plan) plan = draft_plan(draft);
+    return plan && plan->scenarios[0]->joins_in_turn;
+}
+
 /* False if the draft has the key already, or is invalid with it. */
 static bool write_default(Draft *draft, const Subject *subject, const char *section, const Param *key)
 {
@@ -169,7 +179,7 @@ static bool write_default(Draft *draft, const Subject *subject, const char *sect
         else
             draft_set(draft, "network.latency=%.*s, %s = %s)", (int)strlen(call) - 1, call, key->name, key->fallback);
     } else {
-        if (value_in(draft, section, key->name))
+        if (value_in(draft, section, key->name) || ends_spread_start(draft, subject, key))
             return false;
         draft_set(draft, "%s.%s=%s", section, key->name, key->fallback);
     }

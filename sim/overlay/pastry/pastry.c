@@ -346,4 +346,7 @@ MESSAGE_KINDS(overlay_pastry,
     { ENTRY, "entry" },
     { ASK_ROW, "ask-row" })
 
+/* If all nodes join at one instant, a flood is still slower a minute later. */
+KIND_TRAITS(overlay_pastry, { TRAIT_JOINS_IN_TURN, "begin = join" })
+
 KIND_ALTERNATIVE(overlay_pastry, "dht", "prefix routing")
