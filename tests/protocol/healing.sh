@@ -43,7 +43,9 @@ heals splitstream-orphan overlay.nodes=200 'overlay.join=uniform(0 s, 50 s)' fai
 needs kademlia-dead-contacts overlay refresh '10 s'
 needs memberlist-split protocol rejoin-interval '30 s'
 needs narada-route-change overlay ways told
-needs overlay-split overlay rejoin '30 s' overlay.contact=0
+needs overlay-split overlay rejoin '30 s'
+run overlay-split && ! grep -q contact notes
+outcome $? "it does not suggest a contact, which can split the overlay at the start"
 needs tree-no-limit protocol max-degree upload
 
 # Gossip over SCAMP misses some nodes even without a failure.

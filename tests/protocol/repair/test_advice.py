@@ -46,7 +46,7 @@ BINARY, REPAIR = "kary-tree; arity = 2", "tree; repair = grandparent"
 
 follow("after the last failure", healing("scamp-no-lease"), CURE, "overlay.lease")
 follow("after the last failure", healing("kademlia-dead-contacts"), CURE, "overlay.refresh")
-follow("after the last failure", healing("overlay-split"), CURE, "overlay.contact", "overlay.rejoin")
+follow("after the last failure", healing("overlay-split"), CURE, "overlay.rejoin")
 follow("after the last failure", healing("memberlist-split"), CURE, "protocol.rejoin-interval")
 follow("used a new route", healing("narada-route-change"), CURE, "overlay.ways")
 follow("has adopted children", healing("tree-no-limit"), CURE, "protocol.max-degree")
@@ -73,6 +73,15 @@ follow("share one tree", stream("random-regular; degree = 5", "plumtree", more="
 follow("no parent for a stripe",
        stream("pastry", "splitstream; out-degree = 16", more="start = 60 s").replace("= 40", "= 100"),
        CURE, "protocol.out-degree=18")
+
+MESH, CRASHES = "random-regular; degree = 4", "[failure f]; kind = crash; nodes = 1..5; at = 5 s"
+follow("does not link", stream(MESH, REPAIR, more=CRASHES), REALISM, "protocol.repair=neighbor")
+follow("neighbor has no spare links", stream(BINARY, "tree; repair = neighbor", more=CRASHES), CURE, "protocol.repair")
+follow("plumtree has no spare links", stream(BINARY, "plumtree", "loss = 5 %"), CURE, "protocol.kind=tree",
+       "protocol.recover")
+follow("split without any failure",
+       stream("hyparview; contact = 0; shuffle-period = 1 h", "flood", more="start = 2 s").replace("= 40", "= 300"),
+       CURE, "scenario.settle")
 
 follow("no congestion control", case("stream-without-segments"), REALISM, "protocol.over-congestion")
 for setting in "network.loss=0%", "protocol.over=connection":
