@@ -263,6 +263,14 @@ def _for_notebook(errors: str, scratch: str, forced: bool) -> str:
     return re.sub(rf"(?<!\S)--({options})\b", r"\1=True", text).strip()
 
 
+def _column_place(metric: str) -> tuple[int, str]:
+    """0.7.0 sorted the metrics by name.  Those of later releases follow, so that no column moves."""
+    import fnmatch
+
+    later = ("connection_share", "failure_*_sources_apart")        # a release appends its patterns
+    return next((i + 1 for i, pattern in enumerate(later) if fnmatch.fnmatchcase(metric, pattern)), 0), metric
+
+
 def _runs(database: Any, parameters: bool) -> pandas.DataFrame:
     import json
 
@@ -273,6 +281,7 @@ def _runs(database: Any, parameters: bool) -> pandas.DataFrame:
     points = pd.DataFrame([json.loads(point) for point in runs["point"]], index=runs.index)
     metrics = pd.read_sql_query("SELECT run, name, value FROM metric", database)
     columns = metrics.pivot(index="run", columns="name", values="value")
+    columns = columns[sorted(columns.columns, key=_column_place)]
     table = pd.concat([runs[["variant"]], points, runs[["replication"]], columns], axis=1)
     if parameters:
         table = table.assign(**swept_values(runs["point"], runs["point"].unique()), run=table.get("run", table.index))
