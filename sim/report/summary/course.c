@@ -8,6 +8,7 @@
 #define TOLERANCE 1e-7   /* for times in seconds, which a series rounds to nanoseconds, and for ratios */
 #define VISIBLE 0.0005   /* a smaller difference does not show in a percentage with one decimal */
 #define BIN_MARGIN 0.001 /* in steps; keeps a sample at the end of a bin inside it */
+#define PAUSE_STEPS 1.5  /* a longer time without a publication is a pause */
 
 enum { MAX_DILUTED_STEPS = 2, TAIL_FRACTION = 10 };
 
@@ -135,6 +136,12 @@ static bool is_in_drop(const DeliveryCourse *course, double ratio)
     return ratio < course->before - DROP_DEPTH - TOLERANCE;
 }
 
+/* If the stream pauses before the first good point, the drop can have ended at any time in the pause. */
+static DropKind kind_of_ended(const DeliveryCourse *course, const CurvePoint *good)
+{
+    return good[0].time - good[-1].time > PAUSE_STEPS * course->step ? DROP_SHORTER : DROP_ENDED;
+}
+
 /* Sets the kind and the length of the longest drop of the curve.  Returns the number of steps of the deepest one. */
 static guint find_drops(const GArray *curve, DeliveryCourse *course)
 {
@@ -153,7 +160,7 @@ static guint find_drops(const GArray *curve, DeliveryCourse *course)
         double length = points[MIN(end, curve->len - 1)].time - points[first].time;
         if (length >= course->drop) {
             course->drop = length;
-            course->kind = end < curve->len ? DROP_ENDED : DROP_UNENDED;
+            course->kind = end < curve->len ? kind_of_ended(course, &points[end]) : DROP_UNENDED;
         }
         if (end == curve->len && end - first >= tail)
             course->kind = DROP_TO_THE_END;

@@ -49,9 +49,8 @@ static void add_publications(Description *setup, const Extents *all)
     Range count = description_means(setup, "publications");
     if (!(count.max > 0))
         return;
-    phrase_count(setup, "; ", count, "publication");
-    if (varies_between_runs(setup, "publications"))
-        g_string_append(setup->text, " on average");
+
+    phrase_count(setup, varies_between_runs(setup, "publications") ? "; on average " : "; ", count, "publication");
     setup_add_payload(setup);
 
     Range first = all->first_publication, last = all->last_publication;
