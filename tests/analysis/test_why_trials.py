@@ -181,7 +181,7 @@ equal(ask("why", file, "--plugin", "p.py")["causes"], {"not_delivered": 3}, "cop
 RUN = "run", "s.ini", "--plugin", "p.py", "--fresh", "--strict"
 says(0, "note: copies arrived, but no node delivered one", "and `run` says so", *RUN)
 scenario(*STAR, "slow", "publications = 1\nstart = 0 s", failure("one", "crash", "nodes = 1\nat = 50 ms"))
-says(0, "A node counts if it was up at the publication", "`run` says when the nodes were up", *RUN)
+says(0, "counts nodes that were up at the publication", "`run` says when the nodes were up", *RUN)
 
 # ---- parameters that are too small, and places ----
 

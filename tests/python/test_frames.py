@@ -91,6 +91,16 @@ equal({name: list(banyan.load("swept", name, parameters=True))[len(banyan.load("
        for name in ("summary", "run", "paired", "meta")},
       {"summary": KEYS[3:], "run": KEYS[::3], "paired": KEYS[3:], "meta": []}, "each table gets what applies")
 
+# ---- the order of the columns: 0.7.0 sorted the metrics by name, and later ones follow ----
+NAMES = (pathlib.Path(lab.HERE).parent / "released/names.tsv").read_text().splitlines()
+RELEASED = {name for release, sort, name, *_ in (line.split("\t") for line in NAMES if line.count("\t") > 1)
+            if sort == "metric" and release <= "0.7.0"} | {"failure_f_largest_part", "failure_f_links_between"}
+runs = banyan.run(CHAIN, set={"failure.f.kind": "partition", "failure.f.nodes": "2", "failure.f.at": "0.5 s"})
+METRICS = list(runs)[list(runs).index("replication") + 1:]
+OLD = sorted(RELEASED.intersection(METRICS))
+equal((METRICS[:len(OLD)], METRICS[len(OLD):][:2]), (OLD, ["connection_share", "failure_f_sources_apart"]),
+      "new metrics come last")
+
 # ---- set ----
 runs = banyan.run(CHAIN, set={"workload.news.size": [1000, "2 KiB"], "network.upload": [8e6, "2 MB/s", "unlimited"],
                               "network.latency": [0.02]}, parameters=True)

@@ -17,7 +17,7 @@ report_setup() {
 }
 
 study caption-of-variant
-shows 0 'chain overlay; ' "a variant's overlay loses the keys of the file's overlay" setup caption-of-variant
+shows 0 '20 nodes; chain, flooding, fail' "a variant's overlay loses the keys of the file's overlay" setup caption-of-variant
 shows 0 'crash of 30 % of the nodes' "a failure that only the variant has is described" setup caption-of-variant
 shows 0 'bursts of 2 every 5 s' "bursts are described" setup caption-of-variant
 shows 0 'variant mesh: overlay.kind = random-regular; overlay.degree = 8 . variant line: overlay.kind = chain; failure' \
@@ -25,7 +25,7 @@ shows 0 'variant mesh: overlay.kind = random-regular; overlay.degree = 8 . varia
 
 study deadline-on-downtime
 shows 1 '^0$' "a figure of downtimes has the deadline only in its set-up" \
-    grep -ci 'deadline\|later copies' <(sed 's/Set-up: .* Model://' deadline-on-downtime/plots/down.caption.md)
+    grep -ci 'deadline\|later copies' <(sed 's/Set-up: .* run.length//' deadline-on-downtime/plots/down.caption.md)
 
 study chain --set 'scenario.deadline = 55 ms' --set network.latency=50ms --set overlay.nodes=21
 shows 0 'deadline (of )?55 ms' "the terminal reads --set with spaces" words chain.txt
@@ -38,7 +38,7 @@ printf '%s\n' '[plot p]' '[failure c]' 'kind = churn' 'session = exponential(5 m
     'spare = source' >> restart.ini
 study restart
 "$BANYAN" report restart --format md > /dev/null
-heading='20 nodes; 60 publications from 0 s to 29.5 s; crash of node 1 at 10 s, downtime 5 s; churn from 0 s, session 5 min on average, downtime 1 s; run length 39.5 s'
+heading='20 nodes; datagrams; link latency 10 ms; 60 publications of 1 kB from 0 s to 29.5 s(, one every 500 ms)?; crash of node 1 at 10 s, downtime 5 s; churn from 0 s, session 5 min on average, downtime exactly 1 s; run length 39.5 s'
 for file in restart.txt restart/{report,plots/{p.caption,summary.caption,summary.table}}.md; do
     shows 0 "$heading" "$file has the set-up" words "$file"
 done
@@ -60,7 +60,7 @@ shows 0 '20 % loss on 2 nodes from 0 s; pause of 1-3 nodes' "nodes that stay up 
 
 { cat chain.ini; printf '%s\n' '[failure c]' 'kind = churn' 'session = exponential(2 s)' 'downtime = 2 s'; } > absent.ini
 "$BANYAN" run absent.ini --replications 8 > absent.txt 2>&1
-shows 0 'publications* on average' "a number that varies between runs is called a mean" words absent.txt
+shows 0 'on average [0-9]+ publication' "a number that varies between runs is called a mean" words absent.txt
 
 { cat chain.ini; printf '%s\n' '[failure r]' 'kind = region' 'below = 3' '[sweep]' 'failure.r.effect = crash, isolate'; } > cut.ini
 "$BANYAN" run cut.ini > cut.txt 2>&1
@@ -79,7 +79,7 @@ study file
 study variant
 study sweep
 study set "${values[@]/#/--set=}"
-shows 0 '2.5 %.*crash of 20 % of the nodes at 1 s.*kary-tree.* arity 3.*2 kB' "the file's values are described" setup file
+shows 0 '3-ary tree.*2 kB.*2.5 %.*crash of 20 % of the nodes at 1 s' "the file's values are described" setup file
 for layer in variant sweep set; do
     diff <(setup file) <(setup $layer) >&2
     outcome $? "the caption is the same with values from the layer '$layer'"

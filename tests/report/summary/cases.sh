@@ -14,15 +14,15 @@ document() { "$BANYAN" report "$1" -o page.html > /dev/null && cat page.html; }
 says() { shows 0 "$2" "$3" joined run "$cases/$1.ini" -j 1 "${@:4}"; }
 lacks() { ! grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
 
-says after-is-during 'before +(during|since) ' "two failures at different times are described together"
-says all-nodes-again ' after .* 99\.2 ' "8 of 999 nodes are deaf after a partition"
+says after-is-during 'before failure .* 100\.0 .* to the end' "two failures at different times are described together"
+says all-nodes-again 'at the end .* 99\.2 +[0-9.]+ +99\.2 ' "8 of 999 nodes are deaf after a partition"
 says at-least-rounds-up ' 98\.6 ' "14 of 1,000 nodes are deaf"
 says number-as-percent 'fanout .* 0\.5 +\?? +[0-9].* 1 +\?? +[0-9]' "a number below 1 is no share"
 says duplicates-sentence 'sent .* 3 .*received .*duplicates .* 9 .* 8 ' "one message comes nine times"
 says with-cleo-nodes ' Cleo +50\.0 ' "a swept node has its name"
 says 99-is-98.9 ' 5 +98\.9 ' "98.93 % is not 99 %"
-lacks 'failure \(%\)' "crashes at the start have no phases"
-says cheapest-leaves-out-control 'include control messages' "control messages count"
+lacks 'before failure' "crashes at the start have no phases"
+says cheapest-leaves-out-control 'all.* messages' "control messages count"
 survivors='Latency covers successful deliveries only: [0-9]+ % for tree'
 says latency-of-survivors 'tree [^a-z]*[0-9]\* .*\* Latency covers' "the latency of few nodes has a mark" --set overlay.nodes=200
 shows 0 '[0-9]\* .*\* Latency covers' "also in compare" joined compare results/latency-of-survivors

@@ -26,13 +26,13 @@ write '[scenario]' 'replications = 2' '[overlay]' 'kind = chain' 'nodes = 11' '[
     '[variant b]' 'overlay.kind = complete' '[sweep]' 'network.loss = 0 % .. 40 % step 1 %'
 shows 0 ' 0 % a .* 40 % a .* 60 of 82 rows shown' "a long sweep is thinned, and keeps both ends" joined run s.ini -j 1 --fresh
 says five-metrics 'delivered .*maximum .*duplicates' "the metrics of answer follow the main table"
-says runs-without-value '[0-9]\+ .*\+ Covers only the cases and runs that have a value' "runs without a value are marked"
+says runs-without-value '[0-9]\+ .*\+ Runs without a value are left out' "runs without a value are marked"
 
 # ---- marks ----
 says deadline 'stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*only deliveries within the deadline' "a p99 says which deliveries it covers"
 has 'far: .* healthy 100\.0 .* stalled( [0-9.]+)* 0\.0 ' "a node set that the mean hides has a column"
 shows 0 'deadline 500ms' "the set-up follows --set" joined run "$cases/deadline.ini" --fresh --set scenario.deadline=500ms
-says cut-off '> Cut off by the end of the run.* >9,6[0-9]{2}\*' "a latency that the end has cut is a lower bound"
+says cut-off '> Lower bound: deliveries still pending.* >9,6[0-9]{2}\*' "a latency that the end has cut is a lower bound"
 shows 0 ',latency_max_ms,512[0-9]{2}[,.]' "which a longer run exceeds: 63 uploads and a download of 0.8 s" \
     joined run "$cases/cut-off.ini" --fresh --set scenario.drain=60s --format csv
 says held 'note: the run may have ended too early.* longer drain' "a plug-in may still hold a publication" \
@@ -81,7 +81,7 @@ shows 0 'crash of node 30' "a crash of a given node" joined run s.ini --fresh
 lacks 'oo few' "is no chance"
 
 # ---- differences ----
-says steady-winner 'banyan compare results/steady-winner' "the summary leaves 16 wins to 0 to compare"
+says steady-winner '# or report, why, compare' "the summary leaves 16 wins to 0 to compare"
 shows 0 '\+1\.9 \(0\.3 to 4\.0\) sig\.' "and their interval excludes 0" joined compare results/steady-winner --metric delivery_ratio
 says chance ' 0 % .* 40 % ' "all loss rates are shown"
 shows 0 '−41 ± 35 [^ ]+ % no .* an interval can exclude 0 by chance' "an interval without 0 that is not significant is explained" \

@@ -17,13 +17,10 @@ from lab import SLOW, banyan, check, end, query, text, write
 
 MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
 COLUMNS = {"delivery ratio (%)": (MAIN[0], "mean"), "latency p50 (ms)": (MAIN[1], "mean"),
-           "latency p99 (ms)": (MAIN[2], "mean"), "messages per delivery": (MAIN[3], "pooled"),
-           "bytes per byte delivered": (MAIN[4], "pooled"), "time to repair (ms)": ("repair_ms", "mean"),
-           "delivery ratio, nodes that stayed up (%)": ("delivery_ratio_stayed", "mean"),
-           "longest gap, mean (ms)": ("delivery_gap_max_ms", "mean"),
-           "in the worst run (ms)": ("delivery_gap_max_ms", "max"),
-           **{f"delivery {phase} failure (%)": (f"delivery_ratio_{phase}", "mean")
-              for phase in ("before", "during", "after")}}
+           "latency p99 (ms)": (MAIN[2], "mean"), "all messages per delivery": (MAIN[3], "pooled"),
+           "bytes per byte delivered": (MAIN[4], "pooled"), "maximum latency (ms)": ("latency_max_ms", "mean"),
+           "delivery ratio, nodes that stayed up (%)": ("delivery_ratio_stayed", "mean")}
+NO_METRICS = ["95 % CI", "delivery (%) by publication time: before failure", "lowest", "at the end", "longest drop"]
 TREE, MESH = "overlay.kind = kary-tree;overlay.arity = 3", "overlay.kind = random-regular;overlay.degree = 4"
 VARIANTS = {"tree": f"{TREE};protocol.kind = tree", "heals": f"{TREE};protocol.kind = tree;protocol.repair = root",
             "flood": f"{MESH};protocol.kind = flood", "plum": f"{MESH};protocol.kind = plumtree",
@@ -72,7 +69,8 @@ def page_rows():
 
 def terminal_rows(output, count):
     """Returns the variant, marks and all cells of each of `count` rows."""
-    lines = re.findall(rf"^(?:\d+ kbit/s)? *({'|'.join(VARIANTS)}) +([!?~]*) *([-+−>–\d].*)", output, re.M)
+    lines = re.findall(rf"^(?:\d+ kbit/s)? *({'|'.join(VARIANTS)}) +([!?~#]*) *([-+−>–\d].*)",
+                       output.partition("\n\n")[2], re.M)
     return [(*lines[i][:2], " ".join(line[2] for line in lines[i::count]).split()) for i in range(count)]
 
 
@@ -82,7 +80,7 @@ def is_at(row, entry):
 
 def check_json(row, metrics):
     for heading, cell in row.cells:
-        if heading == "95 % CI":
+        if heading in NO_METRICS:
             continue
         name, field = COLUMNS[heading]
         if cell == "–":
@@ -93,9 +91,7 @@ def check_json(row, metrics):
         is_share = "%" in heading       # a share may be rounded down
         error = metrics[name][field] * (100 if is_share else 1) - float(digits)
         assert -0.501 <= error * 10 ** len(digits.partition(".")[2]) <= (1 if is_share else 0.501), (row, metrics[name])
-        assert ("*" in cell) == (name in MAIN[1:3] and metrics[MAIN[0]]["mean"] < 0.99), (row, name)
-        if name == "delivery_gap_max_ms":
-            assert (">" in cell) == (metrics["delivery_gap_open"]["max"] == 1), row
+        assert ("*" in cell) == (name.startswith("latency") and metrics[MAIN[0]]["mean"] < 0.99), (row, name)
         seen.update(set(cell) & set(">*+"))
 
 

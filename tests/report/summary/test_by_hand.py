@@ -54,7 +54,8 @@ def unit_of_an_interval():
 
 def runs_without_a_value():
     """After the crash of node 4, 3 of the other 9 receivers have a path."""
-    run(write("s.ini", CHAIN + "answer = messages\n[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"))
+    run(write("s.ini", CHAIN + "answer = messages\n[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
+                               "[record]\nseries = no\n"))
     store("messages", default=[700, None, 800])
     store("delivery_ratio_during", default=[None])
 
@@ -64,13 +65,13 @@ def runs_without_a_value():
 
 
 def results_without_phases():
-    """As releases before 0.7.0 stored them.  The gap lasts from the publication at 6.5 s to the last, at 9.5 s."""
+    """As releases before 0.7.0 stored them.  Their series give the same table."""
     run(write("s.ini", CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"))
     for metric in "delivery_ratio_before", "delivery_ratio_during", "delivery_gap_open", "publication_interval_max_ms":
         store(metric, default=[None] * 3)
 
     shown = summary()
-    check(re.search(r"\(ms\) 3,000 3,000 .* not recorded", shown), "earlier results keep their stored gap", shown)
+    check(" 100.0 33.3 33.3 to the end " in shown, "earlier results have the failure table", shown)
 
 
 correction_for_all_comparisons()

@@ -25,17 +25,17 @@ def has(output, pattern, what):
 
 def failure_tables():
     """Most cases have a ternary tree of 40 nodes with 10 ms per hop, in which node 1 has 12 descendants."""
-    repair = r"[23],\d{3} [23],\d{3} [23],\d{3} "      # both gaps and the repair take a timeout of 2.5 to 3.5 s
+    repair = r"[34]\.\d s "      # the timeout of 2.5 to 3.5 s, and up to a step of the series
     for name, pattern, what in [
-        ("gap-favours-dead-tree", r"static 100.0 68.4 >2,000 >2,000 – recover 100.0 100.0 " + repair, "26 of 38"),
-        ("outage-erased-by-deadline", r"1 s 100.0 66.7 100.0 4,030 4,030 30 s 100.0 66.7 100.0 4,030 ", "26 of 39"),
-        ("outage-of-two-failures", r" 100.0 66.7 100.0 5,030 5,030 ", "the time between them does not count"),
-        ("outage-with-background-loss", rf"0 % 100.0 9\S+ {repair}0.5 % [\d.? ]+ {repair}", "the same repair"),
-        ("phase-since-drops-the-loss", r" 100.0 91.0 29,920 .* at most 29.6 s apart", "12 nodes miss 4 of 14"),
-        ("phases-short-failure", r"tree 100.0 38.9 100.0 2,040 ", "7 of 18"),
-        ("recovery-threshold", r"chain 100.0 99.5 >4,000 ", "one of 198 is cut off for good"),
-        ("restart-stretches-outage", rf"stays-down \S+ \S+ – ({repair})returns \S+ \S+ \S+ \1", "the same gap"),
-        ("phases-figure-differs", r"tree 100.0 38.9 100.0 2,040 ", "7 of 18"),
+        ("gap-favours-dead-tree", r"static 100.0 68.4 68.4 to the end .* recover (100.0 ){3}none [23],\d{3}", "26 of 38"),
+        ("outage-erased-by-deadline", r"1 s 100.0 66.7 100.0 4.0 s \S+ 30 s 100.0 66.7 100.0 4.0 s", "26 of 39"),
+        ("outage-of-two-failures", r" 100.0 66.7 100.0 (4.[5-9]|5.[0-5]) s", "the time between them does not count"),
+        ("outage-with-background-loss", rf"0 % 100.0 68.4 100.0 {repair}\S+ 0.5 % [\d.? ]+ {repair}", "the same repair"),
+        ("phase-since-drops-the-loss", r" 100.0 ≤7\d.\d 100.0 < (29|30).\d s", "the next burst comes after 30 s"),
+        ("phases-short-failure", r"tree 100.0 38.9 100.0 < 6.1 s", "7 of 18"),
+        ("recovery-threshold", r"chain 100.0 99.5 99.5 none", "one of 198 is cut off for good"),
+        ("restart-stretches-outage", rf"stays-down (\S+ \S+ 100.0 {repair})\S+ returns \1", "the same drop"),
+        ("phases-figure-differs", r"tree 100.0 38.9 100.0 2.[0-4] s", "7 of 18"),
     ]:
         has(case(name), pattern, f"{name}: {what}")
 
@@ -45,6 +45,8 @@ def failure_tables():
         equal([round(float(line.split("\t")[2]), 6) for line in lines if line.startswith("tree")],
               [100, round(700 / 18, 6), 100], "the figure has the same phases")
 
+    has(case("gap-favours-dead-tree", "--set", "scenario.answer=delivery_gap_max_ms, repair_ms"),
+        r"static >2,000 – recover [23],\d{3} (±\S+ )?[23],\d{3} ", "answer shows the gap and the time to repair")
     has(case("recovery-threshold", "--metric", "outage_ms", "--metric", "recovery_ms"),
         r"99 % \(m?s\).* outage_ms .*99 % \(m?s\).* recovery_ms", "the labels name the threshold")
 
@@ -57,7 +59,9 @@ def costs():
     check(len(errors) == 12 and max(errors) < 0.05,
           f"the demo's tree costs 1 / (1 - p), within {max(errors, default=1):.1%}", shown)
     has(text("compare", "out"), "bytes per .* Costs are means", "compare has the bytes, and says that it uses means")
-    has(case("p99-is-mean-of-runs"), "Latencies are means over runs. Costs are pooled", "the table names its method")
+    case("p99-is-mean-of-runs")
+    has(Path(text("report", "out").strip()).read_text(), "Latencies are means over runs. Costs are pooled",
+        "the report names its method")
 
 
 def notes():
@@ -97,12 +101,13 @@ def warnings_in_json():
 
 
 def messaging():
-    has(case("all-dropped-not-shown"), "sent received dropped 10 0 10 .*no matching queue.* work 0 ", "all are dropped")
+    has(case("all-dropped-not-shown"), "sent dropped 10 10 Zero in all runs: received.*no matching queue.* work 0 ",
+        "all are dropped")
 
     note = "prefetch has no effect.*mode = push.*ack = manual"
     push, manual = "--set=consumer.sink.mode=push", "--set=consumer.sink.ack=manual"
     shown = case("prefetch-without-effect", "--strict")
-    has(shown, r"received \(s\) .* 1,000 1,000 51\.\d 0 ", "1,000 requests of 51 ms give the last receipt")
+    has(shown, r"received \(s\) .* 1,000 1,000 51\.\d ", "1,000 requests of 51 ms give the last receipt")
     has(shown, "note: .*" + note, "prefetch does not limit get")
     has(case("prefetch-without-effect", push), note, "nor push without acknowledgements")
     check("no effect" not in case("prefetch-without-effect", push, manual), "the advice removes the note")

@@ -19,7 +19,7 @@ GENERATOR = runpy.run_path(str(HERE.parents[1] / "figure/test_summary.py"))
 MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
 TARGETS = [50, 90, 95, 99, 100]         # a percentage is never rounded up to these
 CELL = r" +(>?[\d,.]+[*+]?|–)"
-ROW = re.compile(CELL + r"(?: +(?:([\d.]+)-([\d.]+)|runs equal))?" + 4 * CELL + "$")
+ROW = re.compile(CELL + r"(?: +(?:([\d.]+)-([\d.]+)|runs equal))?" + 2 * CELL + r"(?: +±([\d,.]+))?" + 2 * CELL + "$")
 CAN_PLOT = shutil.which("gnuplot")
 CHAIN = """[network]
 latency = 1 ms
@@ -75,9 +75,12 @@ def check_main_table(text):
     stored = stored_rows()
     assert len(printed) == len(stored) > 0, text
 
-    for (ratio, low, high, *others), row in zip(printed, stored):
-        for name, cell in zip(MAIN, [ratio, *others]):
+    for (ratio, low, high, p50, p99, spread, *costs), row in zip(printed, stored):
+        for name, cell in zip(MAIN, [ratio, p50, p99, *costs]):
             check_cell(cell, name, row)
+        if spread:      # it has two digits
+            width = float(row[MAIN[2]]["ci_high"]) - float(row[MAIN[2]]["ci_low"])
+            assert abs(2 * float(spread.replace(",", "")) / width - 1) <= 0.05, text
 
         ends = [100 * float(row[MAIN[0]][end] or 0) for end in ("ci_low", "ci_high")]
         assert bool(low) == (ends[1] - ends[0] > 1e-6), text
@@ -99,7 +102,7 @@ def check_exported_tables():
 def run(scenario, *options):
     """Checks the summary, and returns the output as one line."""
     text = banyan("run", scenario, "-o", "r", "-j", 1, "--fresh", *options)
-    assert max(map(len, text.partition("Next:")[0].partition(" per row)")[2].split("\n"))) <= 80, text
+    assert max(map(len, text.partition("Next:")[0].partition(" per row):")[2].split("\n"))) <= 80, text
     if MAIN[0] in stored_rows()[0]:
         check_main_table(text)
     return " ".join(text.split())
@@ -120,17 +123,18 @@ def means(metric):
 
 def churn_has_the_mean_of_all_runs():
     text = case("churn-headline-from-one-run", "--seed", 8)
-    assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "failure (%)" not in text and "stayed up" in text, text
+    assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "before failure" not in text, text
+    assert ("stayed up" in text) == (means("delivery_ratio_stayed")[0] - means(MAIN[0])[0] >= 0.01), text
 
     banyan("report", "r")
     assert "ratio during the failure" not in Path("r/report.html").read_text()
 
 
-def control_traffic_has_a_footnote():
+def control_traffic_counts():
     for drain in (10, 60):
         text = case("cost-grows-with-drain", "--set", f"scenario.drain={drain}s", "--replications", 2)
         assert abs(means(MAIN[3])[0] - (1 + 2 * (9 + drain) / 10)) < 0.05
-        assert "include control messages" in text and f"run length {9 + drain} s" in text, text
+        assert "all messages" in text and f"run length {9 + drain} s" in text, text
 
 
 def retransmitted_loss_needs_no_more_runs():
@@ -155,7 +159,7 @@ def a_point_without_deliveries_has_dashes():
 
 def a_crash_sweep_shows_the_latency():
     text = case("latency-missing-in-sweep", "--set", "overlay.nodes=200")
-    assert "10 publications from 0 s to 9 s; crash of 0-50 % of the nodes at 0 s; run length 19 s" in text, text
+    assert "10 publications of 1 kB from 0 s to 9 s; crash of 0-50 % of the nodes at 0 s, no restart;" in text, text
     if CAN_PLOT:
         assert "summary.svg" in banyan("plot", "r")
         assert Path("r/plots/summary.table.tex").read_text().count(r"\begin{table}") == 1
@@ -204,10 +208,10 @@ def there_is_one_number_of_replications():
 def phases_follow_the_scenario():
     """While node 4 of the chain is down, 3 of the other 9 receivers have a path."""
     crash = CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
-    assert re.search(r"before during .* 100\.0 33\.3 >13,000 ", text := written(crash)), text
+    assert re.search(r"before failure .* 100\.0 33\.3 33\.3 to the end ", text := written(crash)), text
     text = written(crash + "recover-after = 6 s")
-    assert re.search(r"before during after .* 100\.0 33\.3 100\.0 ", text), text
-    assert "failure (%)" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
+    assert re.search(r"before failure .* 100\.0 33\.3 100\.0 [56]\.\d s ", text), text
+    assert "before failure" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
 
 
 def sites_have_their_traffic():
@@ -219,7 +223,7 @@ def sites_have_their_traffic():
 def a_short_run_also_lowers_the_delivery_ratio():
     """With 3 s for a hop, 3 of the 10 receivers are within the 10 s of the run."""
     text = written(CHAIN.replace("1 ms", "3 s").replace("publications = 20", "publications = 1"))
-    assert " 30.0 " in text and "pending deliveries count as missed" in text, text
+    assert " 30.0 " in text and "pending at the end of the run count as missed" in text, text
     if CAN_PLOT:
         check_exported_tables()
     assert "pending" not in written(CHAIN)
@@ -236,7 +240,7 @@ def random_scenario(number):
 
 def main():
     tests = {test.__name__.replace("_", " "): test for test in (
-        churn_has_the_mean_of_all_runs, control_traffic_has_a_footnote, retransmitted_loss_needs_no_more_runs,
+        churn_has_the_mean_of_all_runs, control_traffic_counts, retransmitted_loss_needs_no_more_runs,
         a_small_risk_matters_only_to_an_expectation, a_point_without_deliveries_has_dashes,
         a_crash_sweep_shows_the_latency, retransmissions_cost_latency, documents_have_the_same_table,
         the_faster_variant_changes_with_size, all_sweep_points_are_shown, a_messaging_sweep_shows_the_latency,

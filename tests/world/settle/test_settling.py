@@ -111,7 +111,7 @@ lines = pathlib.Path(glob.glob("out/trace*")[0]).read_text(encoding="utf-8").spl
 times = [int(line.split("\t")[0]) for line in lines if "\tmessage\t" in line]
 check(len(times) == 106 and 0 <= min(times) and max(times) <= 10**9, "so does the trace", times)
 
-says(0, "settled for 1 s before time 0", "the set-up line mentions settling", "run", HEARTBEATS, "-o", "shown")
+says(0, "settled for 1 s;", "the set-up line mentions settling", "run", HEARTBEATS, "-o", "shown")
 text("plot", "shown")
 captions = [path.read_text(encoding="utf-8") for path in pathlib.Path("shown/plots").glob("*.caption.md")]
 check(captions and all("settled for" in " ".join(caption.split()) for caption in captions), "so do captions", captions)

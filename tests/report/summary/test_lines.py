@@ -1,0 +1,217 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The screen, captions and reports say what was compared, and under which rules."""
+import contextlib
+import gzip
+import json
+import re
+import shutil
+import sqlite3
+from pathlib import Path
+
+from lab import HERE, banyan, check, end, equal, query, text, write
+
+CAN_PLOT = shutil.which("gnuplot")
+BASE = "[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\n"
+FLOOD = "[protocol]\nkind = flood\n"
+RING = "[overlay]\nkind = ring\nnodes = 8\n"
+TREE = "[overlay]\nkind = kary-tree\narity = 3\nnodes = 13\n[protocol]\nkind = tree\n"
+CRASH = "[failure f]\nkind = crash\nnodes = 1\nat = 2.5 s\n"
+EQUALIZER = "[protocol] over = connection gives connections to all"
+
+
+def joined(output: str) -> str:
+    return " ".join(output.replace("\\", "").split())
+
+
+def screen(scenario: object, *options: object) -> str:
+    done = banyan("run", scenario, "-o", "out", "--fresh", "-j", 1, *options)
+    assert done.returncode == 0, done.stderr
+    assert max(map(len, done.stdout.partition("Next:")[0].splitlines())) <= 80, done.stdout
+    return done.stdout + done.stderr
+
+
+def case(name: str, *options: object) -> str:
+    return screen(f"{HERE}/screens/{name}.ini", *options)
+
+
+def written(scenario: str, *options: object) -> str:
+    return screen(write("s.ini", scenario), *options)
+
+
+def lines_of(output: str) -> dict[str, str]:
+    head = re.sub(r"\n {3,}", " ", output.partition("\n\n")[0])
+    return dict(re.findall(r"^  (\S.*?)  +(.*)", head, re.M))
+
+
+def has(output: str, pattern: str, what: str) -> None:
+    check(re.search(pattern, joined(output)), what, output)
+
+
+def lacks(output: str, pattern: str, what: str) -> None:
+    check(not re.search(pattern, joined(output)), what, output)
+
+
+def means(metric: str) -> dict[str, float]:
+    return dict(query("out")("SELECT variant, avg(value) FROM metric JOIN run ON id = run WHERE name = ? GROUP BY 1",
+                             metric))
+
+
+def caption_has(figure: str, pattern: str, what: str) -> None:
+    if CAN_PLOT:
+        text("plot", "out")
+        has(Path(f"out/plots/{figure}.caption.md").read_text(), pattern, what)
+
+
+def variant_lines() -> None:
+    shown = case("caption-and-colours", "--replications", 2)
+    equal(lines_of(shown), {"tree": "4-ary tree, no repair", "mesh": "6 random neighbors, flooding"}, "two lines")
+    has(shown, "100 nodes; datagrams; link latency 10-100 ms; 10 publications of 1 kB from 0 s to 1.8 s; crash of 30 % "
+        "of the nodes at 0 s, no restart; sources stay up; run length", "the set-up is complete")
+    both = "tree: 4-ary tree, no repair.*mesh: 6 random neighbors, flooding"
+    caption_has("summary", both + r"\. Set-up: 100 nodes; datagrams", "so is the caption")
+    page = Path(text("report", "out").strip()).read_text()
+    has(re.search("<header>.*?</header>", page, re.S)[0], both, "the report begins with the lines")
+
+    shown = written(BASE + TREE + "repair = root\n[variant a]\nlabel = The usual\n[variant b]\n"
+                    "protocol.heartbeat = 2 s\n[variant c]\nprotocol.timeout = 9 s\nworkload.w.size = 2 kB\n")
+    equal(lines_of(shown), {"The usual": "timeout 3.5 s", "b": "timeout 7 s, protocol.heartbeat = 2 s",
+                            "c": "timeout 9 s, workload.w.size = 2 kB"}, "effective values, labels and other keys")
+    has(shown, "13 nodes; 3-ary tree, root repair; datagrams", "shared phrases are in the set-up")
+
+    shown = written(BASE + TREE + "repair = root\n[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
+    has(shown, "13 nodes; kary-tree overlay, root repair; datagrams", "phrases with swept values are left out")
+    lacks(written(BASE + TREE + "timeout = 9 s\n"), "timeout 9", "and so are keys without an effect")
+    lacks(written(BASE + TREE + "repair = root\n[nodes a]\nmembers = 1\nprotocol.timeout = 9 s\n"), "repair, timeout",
+          "and values that only some nodes have")
+
+    write("g.edges", "0 1\n1 2\n2 0\n")
+    shown = written(BASE + "[variant a]\noverlay.kind = file\noverlay.path = g.edges\noverlay.directed = yes\n"
+                    "protocol.kind = flood\n[variant b]\noverlay.kind = file\noverlay.path = g.edges\n"
+                    "protocol.kind = tree\nprotocol.repair = neighbor\n[variant c]\noverlay.kind = hyparview\n"
+                    "overlay.nodes = 3\noverlay.search = iroh\nprotocol.kind = flood\n")
+    has(shown, "a graph g.edges, directed links, flooding b .* neighbor repair.* c HyParView of degree 5, search of iroh",
+        "directed, neighbor and search have phrases")
+
+
+def lines_without_phrases() -> None:
+    shown = written(BASE + RING + FLOOD + "[variant a]\n[variant b]\nprotocol.kind = hold\n",
+                    "--plugin", f"{HERE}/claims/held.py")
+    equal(lines_of(shown), {"a": "flooding", "b": "protocol hold"}, "a plug-in shows its name")
+
+    for release in sorted(Path(HERE).parents[1].glob("released/0.*/sweep")):
+        shutil.rmtree("old", ignore_errors=True)
+        Path("old").mkdir()
+        Path("old/results.db").write_bytes(gzip.decompress((release / "results.db.gz").read_bytes()))
+        equal(lines_of(text("run", f"{release}.ini", "-o", "old"))["tree"],
+              "kary-tree overlay, protocol tree, overlay.arity = 3", f"{release.parent.name} shows names and keys")
+
+    written(BASE + TREE)
+    stored = {"default": {"phrases": [{"section": "overlay", "text": "as it ran \x1b[2J", "keys": "kind"}, 7]}}
+    for value, wanted in (json.dumps(stored), r"as it ran \?\[2J"), ("[1", "kary-tree overlay"):
+        with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
+            db.execute("UPDATE meta SET value = ? WHERE key = 'phrases'", [value])
+        has(text("run", "s.ini", "-o", "out"), wanted, "the stored phrases count, and damaged ones do no harm")
+
+
+def transport() -> None:
+    shown = case("hidden-transport", "--replications", 2)
+    equal([name for name, line in lines_of(shown).items() if line.endswith(", connections")], ["plumtree"],
+          "one variant has connections")
+    check(EQUALIZER in joined(shown) and means("delivery_ratio")["tree"] < 0.9, "a footnote names the remedy", shown)
+    caption_has("summary", "connections. Variants without connections send datagrams", "the caption has the difference")
+    shown = case("hidden-transport", "--replications", 2, "--set", "protocol.over=connection")
+    check(set(means("delivery_ratio").values()) == {1} and EQUALIZER not in joined(shown), "which works", shown)
+    has(shown, "50 nodes; connections; link", "a shared transport is in the set-up")
+
+    has(case("headers-for-one-variant", "--replications", 1), "HyParView of degree 5, connections .* 80 B per segment",
+        "the headers of segments are named")
+    has(case("headers-for-one-variant", "--replications", 1, "--set", "protocol.over=datagram", "--strict"),
+        "note: .*'datagram' has no effect on hyparview", "over = datagram cannot remove connections")
+    lacks(written(BASE + RING + FLOOD + "over = datagram\n"), "no effect|Connections", "but is right on a ring")
+
+    has(written(BASE + RING + FLOOD + "[sweep]\noverlay.kind = ring, hyparview\n"),
+        "connections only with overlay.kind = hyparview; .*" + re.escape(EQUALIZER), "a sweep can change the transport")
+    equal(lines_of(written(BASE + RING + FLOOD + "[variant a]\n[variant b]\nprotocol.over = stream\n")),
+          {"a": "datagrams", "b": "over TCP streams"}, "a communication model is named")
+
+
+def catching_up() -> None:
+    shown = case("restart-backlog", "--replications", 1)
+    has(shown, r"fetches misses pull .* no catch-up on restart pull-backlog .* catch-up of 10 min .* "
+        r"\[protocol\] backlog = 1 h", "the rules for restarted nodes differ")
+    check(means("delivery_ratio")["pull"] < 0.9, "and so do the results")
+    shown = case("restart-backlog", "--replications", 1, "--set", "protocol.backlog=1h")
+    check(set(means("delivery_ratio").values()) == {1} and "backlog = 1 h" not in joined(shown), "the remedy works", shown)
+
+    pull = BASE + RING + "[protocol]\nkind = mesh-pull\n" + CRASH
+    lacks(written(pull), "catch-up", "without restarts, the rule has no effect")
+    has(written(pull + "recover-after = 4 s\n[variant a]\n[variant b]\nprotocol.kind = gossip\nprotocol.mode = pull\n"),
+        r"protocol\.backlog = 1 h", "pull gossip catches up")
+    equal(means("caught_up"), {"a": 0, "b": 4}, "with the four publications of the downtime")
+
+
+def setup() -> None:
+    shown = case("constant-churn", "--replications", 1, "--set", "overlay.nodes=20")
+    has(shown, r"session exactly 30 s \(some variants\).* failure.churn.session = exponential\(30 s\)", "constant churn")
+    equal(lines_of(case("sites-remove-latency")),
+          {"plain": "no changes", "zones": "network.sites = nodes(a), nodes(b), latency 0 inside a site"}, "sites")
+    lacks(case("sites-remove-latency", "--set", "network.access=1ms"), "latency 0", "unless access is set")
+
+    shown = case("partition-source-side", "--set", "overlay.nodes=50")
+    low, = query("out")("SELECT count(*) FROM metric WHERE name = 'delivery_ratio_during' AND value < 0.4")[0]
+    has(shown, f"with a source on the smaller side in {low} of 10 runs", "the side of the source")
+
+    has(written(BASE + "size = 2 kB\ngroup = g\nsource = 3\n[group g]\nmembers = 4\n" + RING + FLOOD +
+                "[failure f]\nkind = crash\ncount = 1\n", "--set", "network.upload=1Mbit/s"),
+        "upload 1 ?Mbit/s; .*10 publications of 2 kB by node 3 to 4 members .* sources can fail", "bandwidth and group")
+    lacks(written(BASE + TREE + CRASH + "[failure g]\nkind = host-restart\ntarget = n1\nat = 5 s\n"), "no restart",
+          "another section can restart the nodes")
+
+
+def noise() -> None:
+    shown = case("sweep-is-second-class", "--replications", 1, "--set", "overlay.nodes=10")
+    main = shown.split("\n\n")[1]
+    equal(len(re.findall(r"^.*\d m?s +[?]? +\d.* \d\.\d\d$", main, re.M)), 16, "a row has its swept value")
+    check(main.count("\n-- ") <= 4, "only the outer key is a subheading", main)
+
+    case("messages-per-delivery", "--replications", 1, "--set", "overlay.nodes=30")
+    page = Path(text("report", "out").strip()).read_text()
+    cells = re.findall(r"<t[dh][^>]*>(.*?)</t[dh]>", re.search("<table.*?</table>", page, re.S)[0])
+    plumtree = float(cells[-len(cells) // 5 + cells.index("all messages per delivery")])
+    check(abs(plumtree / means("all_messages_per_delivery")["plumtree"] - 1) < 0.01, "a heading spells its metric", cells)
+
+    shown = written(BASE + RING + FLOOD + "[record]\nguarantees = yes\n")
+    check(shown.count("\n\n") == 1 and "Zero in all runs: " in shown, "no table of zeros", shown)
+    has(written(BASE + RING + FLOOD, "--set", "scenario.answer=control_messages"), r"control messages 0 ",
+        "unless answer asks for it")
+
+
+def marks() -> None:
+    has(case("overload", "--replications", 1, "--set", "overlay.nodes=30"),
+        "> Lower bound: deliveries still pending at the end of the run count as missed. "
+        "! Overloaded: a link or processor is full, so messages wait or are dropped. Next", "overload")
+
+    has(case("p99-contradicts-cdf", "--replications", 4, "--set", "overlay.nodes=60"),
+        r"mesh 100.0 \S+ \d+ \d+ ±\d+", "the p99 has an interval")
+    caption_has("spread", "pooled delivery ratio.* Curves pool all 4 runs, but tables average", "the CDF says why it differs")
+
+    shown = case("readme-plus-repair", "--replications", 2)
+    has(shown, r"tree \?? ?\d.* repaired \??# .* # Nodes crash at the first publication", "a warning marks its row")
+    caption_has("summary", "Warning for repaired: Nodes crash at the first publication", "and the caption")
+    shown = case("readme-plus-repair", "--replications", 2, "--set", "failure.crashes.at=0.5s", "--strict")
+    has(shown, r"repaired \??# .* # Repair cannot act.* note: repaired: ", "so does a repair that comes too late")
+    check(len(set(means("delivery_ratio").values())) == 1, "which has changed nothing")
+    lacks(case("readme-plus-repair", "--replications", 2, "--set", "failure.crashes.at=0.5s", "--set",
+               "workload.news.publications=30"), "cannot act", "a longer stream has no mark")
+
+
+def sockets() -> None:
+    scenario = write("s.ini", BASE.replace("= 2", "= 1\nrun-on = sockets\ndrain = 200 ms") + "publications = 1\n" +
+                     RING + FLOOD + "[record]\nsequence = yes\n")
+    shown = screen(scenario)
+    has(shown, "# or report note: .*sequence: has no effect with run-on = sockets", "sockets offer neither why nor a chart")
+
+
+for part in variant_lines, lines_without_phrases, transport, catching_up, setup, noise, marks, sockets:
+    part()
+end()
