@@ -2,6 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # All shipped scenarios pass `banyan check`.  Those of the communication models are also run, and
 # their expectations must hold; with "-m slow" all scenarios are run.
+#
+# A scenario keeps the few expectations that state its lesson.  Those that only guard against regressions are in
+# expectations/NAME.ini, and are appended here.
 set -u
 cd "$(dirname "$0")/../.."
 program=${BANYAN:-./banyan}
@@ -17,10 +20,19 @@ slow=
 [[ "$*" != *slow* ]] || slow=yes
 for scenario in scenarios/*.ini scenarios/*/*.ini; do
     case $scenario in scenarios/write/*|scenarios/plug-ins/*) continue ;; esac     # their own tests load their plug-ins
+    if [[ $scenario != scenarios/papers/* ]]; then
+        grep -qx 'defaults = 2' "$scenario"
+        outcome $? "$scenario has the recommended defaults"
+    fi
+    further=tests/cli/expectations/${scenario##*/}
+    if [ -e "$further" ]; then
+        cat "$scenario" "$further" > "$scratch/${scenario##*/}"
+        scenario=$scratch/${scenario##*/}
+    fi
     "$program" check "$scenario" > "$scratch/out" 2>&1
     status=$?
     [ $status = 0 ] || sed 's/^/# /' "$scratch/out"
-    outcome $status "check $scenario"
+    outcome $status "check ${scenario#"$scratch"/}"
     [ -n "$slow" ] || [[ "$scenario" == scenarios/ipc/* ]] || continue
     [[ "$scenario" != scenarios/papers/* ]] || continue                             # tests/validation/test_papers.py
     ! grep -q 'a question for choose' "$scratch/out" || continue                    # tests/analysis/test_choose.py asks them
@@ -32,6 +44,6 @@ for scenario in scenarios/*.ini scenarios/*/*.ini; do
     shipped "$scenario" && grep -qx 0 "$ran/status"
     status=$?
     sed 's/^/# /' "$ran/out" "$ran/err"
-    outcome $status "run $scenario"
+    outcome $status "run ${scenario#"$scratch"/}"
 done
 echo "1..$n"
