@@ -4,7 +4,7 @@
 # hold the packed rows are described together.
 set -u
 command -v sqlite3 > /dev/null || { echo "1..0 # SKIP no sqlite3 to look into results.db with"; exit 0; }
-page=$(cd "$(dirname "$0")/../.." && pwd)/sim/docs/results.md
+page=$(cd "$(dirname "$0")/../.." && pwd)/sim/docs/details/database.md
 # shellcheck source=tests/cli/functions
 . "$(dirname "$0")/functions"
 

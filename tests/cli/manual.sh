@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Executes every page of the manual, each in an empty directory.  PAGES="results figures" selects pages.
+# Executes every page of the manual, each in an empty directory.  PAGES="results details/database" selects pages.
+# With REWRITE=1, as in `make manual`, outdated pictures and quoted outputs are replaced.
 set -u
 # shellcheck source=tests/cli/document
 . "$(dirname "$0")/document"
@@ -10,13 +11,14 @@ export HOME=$scratch/home
 make install "PREFIX=$HOME/.local"
 outcome $? "the program is installed"
 
-for document in "$tree"/sim/docs/*.md; do
-    name=$(basename "$document" .md)
+for document in "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md; do
+    name=${document#"$tree"/sim/docs/}
+    name=${name%.md}
     [[ " ${PAGES:-$name} " == *" $name "* ]] || continue
-    mkdir "$scratch/$name" && cd "$scratch/$name" || exit 1
+    mkdir -p "$scratch/$name" && cd "$scratch/$name" || exit 1
     ln -s "$tree/scenarios" "$tree/topologies" .
     # shellcheck disable=SC2016  # the backquotes are Markdown
-    sed -n '/^```ini crashes.ini$/,/^```$/ { /^```/!p }' "$tree/sim/docs/scenarios.md" > crashes.ini
+    sed -n '/^```ini first.ini$/,/^```$/ { /^```/!p }' "$tree/README.md" > first.ini
     path=$PATH
     export PATH=$HOME/.local/bin:$PATH PKG_CONFIG_PATH=$HOME/.local/share/pkgconfig
     execute "$document"
@@ -25,5 +27,12 @@ for document in "$tree"/sim/docs/*.md; do
     awk '/^ *```/ { open = !open } !open && last == "" && /^    / { print "# " FILENAME ":" FNR; found = 1 }
          { last = $0 } END { exit found }' "$document"
     outcome $? "$name: all examples are in blocks with \`\`\`"
+done
+
+! grep -E '^!\[' "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md | grep -v '")$'
+outcome $? "each picture names the figure that it shows"
+for picture in "$tree"/sim/docs/pictures/*; do
+    grep -qF "(pictures/${picture##*/} " "$tree"/sim/docs/*.md
+    outcome $? "a page shows ${picture##*/}"
 done
 echo "1..$n"

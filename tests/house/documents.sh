@@ -14,10 +14,10 @@ find .ci .github plots scenarios sim tests topologies ./*.* -type f | sed 's|^|/
 # Prints the files that DOCUMENT names, except NAME.c and the like, and those that the reader writes ("```c shout.c").
 named_in() {
     grep -oE '`[A-Za-z0-9_./*-]+\.(c|h|sh|ini|md|txt|gp)`' "$1" | tr -d '`' | grep -v NAME | sort -u |
-        grep -vxFf <(sed -n 's/^```[a-z]* \(.\)/\1/p' "$1" sim/docs/scenarios.md; echo)
+        grep -vxFf <(sed -n 's/^```[a-z]* \(.\)/\1/p' "$1" README.md; echo)
 }
 prose_of() { awk '/^ *```/ { open = !open; next } !open' "$1"; }
-links_in() { prose_of "$1" | grep -oE '\]\([^)]+' | sed 's/^](//' | grep -v '^http'; }
+links_in() { prose_of "$1" | grep -oE '\]\([^) ]+' | sed 's/^](//' | grep -v '^http'; }
 anchors_in() { prose_of "$1" | sed -n 's/^#\+ //p' | tr 'A-Z ' 'a-z-' | tr -cd 'a-z0-9_\n-'; }
 
 # Prints the links of DOCUMENT that lead nowhere.
@@ -45,12 +45,23 @@ for document in README.md .github/*.md $(find scenarios sim tests topologies -na
     outcome $? "$document: all files and functions exist"
 done
 
-for page in sim/docs/*.md; do
-    [ "$page" = sim/docs/README.md ] || grep -qE "^\| .*\]\(${page##*/}\)" sim/docs/README.md
+for page in sim/docs/*.md sim/docs/details/*.md; do
+    [ "$page" = sim/docs/README.md ] || grep -qE "^\| .*\]\(${page#sim/docs/}\)" sim/docs/README.md
     outcome $? "$page is in the index of the manual"
 done
 
-find sim -mindepth 1 -type d ! -name __pycache__ | while read -r directory; do
+[ "$(cat sim/docs/*.md | wc -w)" -le 28000 ]
+outcome $? "the manual has at most 28,000 words; material for look-up belongs in sim/docs/details/"
+
+# Comments and messages name pages as docs/NAME.md.
+grep -rhoE --include='*.[ch]' --include='*.py' 'docs/[a-z/-]+\.md' sim scenarios | sort -u | while read -r page; do
+    [ -e "sim/$page" ] || echo "# no page $page"
+done > "$scratch/missing"
+cat "$scratch/missing"
+[ ! -s "$scratch/missing" ]
+outcome $? "the pages that the source names exist"
+
+find sim -mindepth 1 -type d ! -name __pycache__ ! -path 'sim/docs/*' | while read -r directory; do
     grep -qE "[\`/]${directory##*/}/" sim/README.md || echo "# sim/README.md does not name $directory/"
 done > "$scratch/missing"
 cat "$scratch/missing"

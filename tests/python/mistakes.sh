@@ -43,7 +43,7 @@ def step(self, done):
     if done < 1500000: self.after(0, self.step, done + 1)
 END
 shows 2 'stands still' "a long chain of timers without a delay" ring
-shows 0 ',delivery_ratio,' "--force runs it to its end, as promises.md says" ring --force
+shows 0 ',delivery_ratio,' "--force runs it to its end, as the manual says" ring --force
 mine <<< $'def start(self):\n    while self.now < 1: pass'
 shows 2 'self.now does not change while a method runs' "a loop that waits for the time" ring
 mine <<< $'def publish(self, p): self.send(1, p)\ndef receive(self, sender, p): self.send(sender, p)'

@@ -34,8 +34,9 @@ equals "$(sed -n 's/^.newlabel{\(fig:[^}]*\)}{{\([0-9]*\).*/\1 \2/p' paper.aux |
 # pdftohtml gives the sizes of the fonts, here in thirds of a point.
 if command -v pdftohtml > /dev/null; then
     rm -f paper.*
-    awk '/^```/ { file = $2 ~ /\./ ? $2 : ""; next } file { print > file }' "$here/../../sim/docs/first-study.md"
-    "$BANYAN" run study.ini --replications 3 -j 1 > said 2>&1 && "$BANYAN" plot study.ini --format pdf > said 2>&1
+    awk '/^```/ { file = $2 ~ /\./ ? $2 : ""; next } file { print > file }' "$here/../../README.md" \
+        "$here/../../sim/docs/first-study.md"
+    "$BANYAN" run first.ini --replications 3 -j 1 > said 2>&1 && "$BANYAN" plot first.ini --format pdf > said 2>&1
     compile
     smallest=$(pdftohtml -xml -zoom 3 -i -stdout paper.pdf | sed -n 's/.*<fontspec.* size="\([0-9]*\)".*/\1/p' | sort -n | head -1)
     holds "${smallest:-0} >= 3 * 7" "the text of the first study has at least 7 pt"

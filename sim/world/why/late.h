@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds what makes the slowest deliveries of a run slow.  The times on their paths suggest the suspects, and a run
- * without each of them decides.  sim/docs/methods.md has the whole rule. */
+ * without each of them decides.  docs/details/why.md has the whole rule. */
 #pragma once
 #include "scenario/effect/effects.h"
 #include "world/why/slowest.h"
