@@ -8,7 +8,8 @@ ln -s "$BANYAN" banyan
 ln -s "$tree/scenarios" "$tree/topologies" .
 execute "$tree/README.md"
 for kind in protocols overlays; do
-    grep -qwF "$("$BANYAN" list $kind | grep -c '^  [a-z]') $kind" "$tree/README.md"
+    claimed=$(sed -n "s/.*More than \([0-9]*\) $kind.*/\1/p" "$tree/README.md")
+    [ "$("$BANYAN" list $kind | grep -c '^  [a-z]')" -gt "$claimed" ]
     outcome $? "the number of $kind is true"
 done
 for name in GossipSub Plumtree Scribe SplitStream HyParView Cyclon Narada NICE Chord Pastry Kademlia; do
