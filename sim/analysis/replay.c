@@ -79,12 +79,32 @@ static double stored_latency(const Samples *samples, const WhyRun *run)
     return v < 0 || p < 0 || m < 0 ? NAN : samples_mean(samples, (guint)v, (guint)p, (guint)m).value;
 }
 
-WhyRun replay_choose_stored(Samples *samples, const Plan *plan)
+char *replay_table_differs(const Samples *samples, const MissTable *table)
 {
-    WhyRun chosen = { plan, 0, 0, plan->first_replication };
+    for (guint i = 0; i < table->columns->len; i++) {
+        const MissColumn *column = miss_column(table, i);
+        for (uint32_t r = 0; r < column->count; r++) {
+            WhyRun run = { table->plan, column->variant, table->point, column->runs[r].replication };
+            double stored = replay_stored_misses(samples, &run);
+            double repeated = (double)mechanisms_missed(&column->runs[r].mechanisms);
+            if (!isnan(stored) && stored != repeated)
+                return g_strdup_printf("run %u of %s has %.0f missing deliveries in the results, but %.0f with this "
+                                       "version of banyan",
+                                       run.replication, table->plan->variants[run.variant], stored, repeated);
+        }
+    }
+    return NULL;
+}
+
+WhyRun replay_choose_stored(Samples *samples, const Plan *plan, uint32_t variant)
+{
+    WhyRun chosen = { plan, variant == VARIANT_ALL ? 0 : variant, 0, plan->first_replication };
     double lowest = INFINITY;
     for (uint64_t g = 0; g < numbering_groups(plan); g++) {
         WhyRun run = { plan, (uint32_t)(g / plan->point_count), (uint32_t)(g % plan->point_count), 0 };
+        if (variant != VARIANT_ALL && run.variant != variant)
+            continue;
+
         guint count, least = 0;
         const Sample *list = ratios_of(samples, &run, &count);
 
@@ -128,16 +148,19 @@ static RunResult *ratio_run(const Trial *trial, GError **error)
     return result;
 }
 
-bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error)
+bool replay_choose(const Plan *plan, uint32_t variant, Trials *trials, WhyRun *out, GError **error)
 {
-    uint32_t count = (uint32_t)numbering_groups(plan), chosen = 0;
-    *out = (WhyRun){ plan, 0, 0, plan->first_replication };
+    uint32_t first = variant == VARIANT_ALL ? 0 : variant * plan->point_count, chosen = first;
+    uint32_t count = variant == VARIANT_ALL ? (uint32_t)numbering_groups(plan) : plan->point_count;
+    *out = (WhyRun){ plan, first / plan->point_count, 0, plan->first_replication };
     if (count == 1)
         return true;
 
     g_autofree Trial *list = g_new(Trial, count);
     for (uint32_t i = 0; i < count; i++)
-        list[i] = (Trial){ .scenario = plan->scenarios[i], .seed = numbering_key(plan, i).seed, .work = ratio_run };
+        list[i] = (Trial){ .scenario = plan->scenarios[first + i],
+                           .seed = numbering_key(plan, first + i).seed,
+                           .work = ratio_run };
     bool done = trials_run(trials, list, count, error);
 
     double lowest = INFINITY;
@@ -149,7 +172,7 @@ bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error
         double merit = done ? result_metric(list[i].result, "merit") : NAN;
         if (merit < lowest) {
             lowest = merit;
-            chosen = i;
+            chosen = first + i;
         }
         trial_clear(&list[i]);
     }
@@ -174,11 +197,45 @@ Why *replay_why(const WhyRun *run, const WhyQuestion *question, Trials *trials, 
     return why_run(run, &asked, machine_free_memory(), error);
 }
 
-Slowest replay_mean_times(const WhyRun *run, const WhyQuestion *question)
+/* ---- the mean times of several variants ---- */
+
+typedef struct {
+    WhyRun run;
+    const WhyQuestion *question;
+} TimeJob;
+
+static RunResult *time_run(const Trial *trial, GError **error)
 {
-    Slowest mean = { 0 };
-    WhyQuestion asked = *question;
-    asked.node = NODE_NONE;
-    (void)why_mean_times(run, &asked, machine_free_memory(), &mean, NULL);
-    return mean;
+    const TimeJob *job = trial->data;
+    Slowest mean;
+    if (!why_mean_times(&job->run, job->question, machine_free_memory(), &mean, error))
+        return NULL;
+
+    RunResult *result = result_new();
+    result->findings = g_byte_array_append(g_byte_array_new(), (const guint8 *)&mean, sizeof mean);
+    return result;
+}
+
+void replay_mean_times(const WhyRun *run, const WhyQuestion *question, Trials *trials, Slowest *means, guint count)
+{
+    const Plan *plan = run->plan;
+    g_autofree TimeJob *jobs = g_new(TimeJob, count + 1);
+    g_autofree Trial *list = g_new(Trial, count + 1);
+    guint job_count = 0;
+    for (uint32_t v = 0; v < count; v++) {
+        const Scenario *scenario = plan->scenarios[v * plan->point_count + run->point];
+        if (v == run->variant || scenario->settings.run_on == RUN_ON_SOCKETS)
+            continue;
+
+        jobs[job_count] = (TimeJob){ { plan, v, run->point, run->replication }, question };
+        list[job_count] = (Trial){ .scenario = scenario, .work = time_run, .data = &jobs[job_count] };
+        job_count++;
+    }
+
+    (void)trials_run(trials, list, job_count, NULL);
+    for (guint i = 0; i < job_count; i++) {
+        if (list[i].result)
+            memcpy(&means[jobs[i].run.variant], list[i].result->findings->data, sizeof *means);
+        trial_clear(&list[i]);
+    }
 }

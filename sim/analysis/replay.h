@@ -10,18 +10,23 @@
 Plan *replay_plan(Samples *samples, GError **error);
 
 /* Chooses a stored run: of the variant and sweep point with the lowest delivery ratio, the replication that figures
- * show; if that one has no miss, the one with the most.  If all reach every node, the largest p99 decides. */
-WhyRun replay_choose_stored(Samples *samples, const Plan *plan);
+ * show; if that one has no miss, the one with the most.  If all reach every node, the largest p99 decides.
+ * `variant` restricts the choice, or is VARIANT_ALL. */
+WhyRun replay_choose_stored(Samples *samples, const Plan *plan, uint32_t variant);
 
 /* Runs the first replication of all variants and points, and chooses the lowest delivery ratio; if all reach every
  * node, the largest p99 of the latency. */
-bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error);
+bool replay_choose(const Plan *plan, uint32_t variant, Trials *trials, WhyRun *out, GError **error);
 
 /* Answers the question for a run.  If `trials` is NULL, this process does all runs itself. */
 Why *replay_why(const WhyRun *run, const WhyQuestion *question, Trials *trials, GError **error);
 
-/* Splits the mean latency of a run into its components (TimePart).  `all` is 0 if that is not possible. */
-Slowest replay_mean_times(const WhyRun *run, const WhyQuestion *question);
+/* Splits the mean latency into its components (TimePart), for the first `count` variants at the point and replication
+ * of `run`.  `all` is 0 where that is not possible.  The variant of `run` itself is left as it is in `means`. */
+void replay_mean_times(const WhyRun *run, const WhyQuestion *question, Trials *trials, Slowest *means, guint count);
+
+/* Returns the first run of the table whose misses are not those that are stored, as a text; else NULL.  Free it. */
+char *replay_table_differs(const Samples *samples, const MissTable *table);
 
 /* Returns the number of missing deliveries that is stored for a run; NaN if there is none. */
 double replay_stored_misses(const Samples *samples, const WhyRun *run);

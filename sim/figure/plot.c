@@ -46,7 +46,7 @@ static PlotSheet *sheet_of(Samples *samples, const PlotAsk *ask, GError **error)
         g_propagate_prefixed_error(error, g_steal_pointer(&samples->error), "%s: ", ask->name);
         return NULL;
     }
-    if (sheet->svg) return g_steal_pointer(&sheet);     /* this drawing already contains title and caption */
+    if (!sheet || sheet->svg) return g_steal_pointer(&sheet);     /* this drawing already contains title and caption */
     g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", sheet->width - 3, PLOT_FONT, false);
     g_auto(GStrv) caption = plot_caption_lines(samples, ask, sheet, sheet->width - 3, 2.469);
     for (guint i = 0; title[i]; i++) plot_sheet_text(sheet, "title", title[i]);
@@ -84,7 +84,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     if (order->captions) ask->caption = false;          /* a report prints the caption itself */
     ask->brief = order->captions && order->captions->len;
     g_autoptr(PlotSheet) sheet = sheet_of(samples, ask, error);
-    if (!sheet) return false;
+    if (!sheet) return !*error;
     ask->unlisted |= ask->listed_if_map && !sheet->is_map;
     if (ask->unlisted && order->captions) return true;
     g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet);
@@ -133,6 +133,7 @@ static void choose_figures(GPtrArray *requests, const PlotOrder *order, Samples 
     if (!asked) plot_choice_default(requests, samples);
     plot_choice_summary(requests, samples);
     if (!asked) plot_choice_list(requests, samples);
+    if (order->draw_why) plot_choice_add(requests, "why", order->draw_why, "", "");
 }
 
 bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GError **error)

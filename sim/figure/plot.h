@@ -8,6 +8,7 @@
 #include <glib.h>
 #include <stdbool.h>
 
+#include "figure/plot_figure.h"
 #include "report/samples.h"
 
 typedef struct {
@@ -25,6 +26,8 @@ typedef struct {
     bool for_page;              /* leave out overlays and sequence charts, which the page draws itself */
     /* If not NULL: requests the figures of a higher layer, with plot_choice_add(). */
     void (*add_figures)(GPtrArray *requests, Samples *samples);
+    /* If not NULL: makes the last figure, `why`.  It may return NULL without an error, and is then left out. */
+    PlotMaker *draw_why;
 } PlotOrder;
 
 /* Draws the figures and adds the path of each listed image to `drawn` (an array of char *).  If some cannot be

@@ -13,6 +13,8 @@ static const Param params[] = {
     PARAM_END
 };
 
+KEY_FACTS(params, { "edges", KEY_REDUNDANCY, NULL })
+
 static void fits(const void *config, uint32_t nodes, const Keys *keys)
 {
     const Config *c = config;

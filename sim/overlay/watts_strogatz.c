@@ -17,6 +17,8 @@ static const Param params[] = {
     PARAM_END
 };
 
+KEY_FACTS(params, { "degree", KEY_REDUNDANCY, NULL })
+
 static void check(void *config, const Keys *keys)
 {
     const Config *c = config;

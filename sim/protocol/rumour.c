@@ -54,7 +54,7 @@ static const Param params[] = {
 };
 
 /* The receiver of a copy answers by its own value. */
-KEY_FACTS(params, { "interval", KEY_WAIT, NULL })
+KEY_FACTS(params, { "interval", KEY_WAIT, NULL }, { "k", KEY_REDUNDANCY, NULL })
 
 KEY_FACTS(params, { "interest", KEY_MAY_NOT_DIFFER, NULL })
 

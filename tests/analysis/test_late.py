@@ -156,7 +156,7 @@ equal((place["node"], place["part"], place["missed"], place["nodes_hit"]), (1, "
 says(0, "0 → 1: 1.98 s in the pause of node 1, 20 ms propagation 1 → 4: 20 ms propagation", "each hop is told",
      "why", "s.ini", "--node", 13, "--publication", 20)
 says(0, "copies waited in the upload queue of node 2: this hit 12 nodes", "a slow relay is named like a crashed one",
-     "why", scenario(DEADLINE + UPLINK))
+     "why", scenario(DEADLINE + UPLINK), "--only", "default:0:0")
 with open("results/s-why/why.svg", encoding="utf-8") as figure:
     check({"where the time goes", "upload queue", "without cause"} <= set(re.findall(r">([^<>]+)<", figure.read())),
           "the picture has the parts")

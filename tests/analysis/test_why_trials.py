@@ -5,6 +5,8 @@ import subprocess
 
 from lab import HERE, ask, check, end, equal, run, says, text, write
 
+DETAILS = "--variant", "default"
+
 VARYING = "latency = uniform(10 ms, 100 ms)\n"
 
 
@@ -40,7 +42,7 @@ equal(got["causes"], {"partition": real}, "a mesh survives loss and crashes, but
 equal(table(got)["failure.split"][:2], (real, misses(file, "failure.split.at=1000s")), "the run without the partition")
 equal(table(got)["network.loss"][:2], (0, misses(file, "network.loss=0")), "the run without loss")
 equal(got["runs"], 8, "three disturbances need eight runs")
-check("where" not in text("why", file), "no link is named for a partition")
+check("where" not in text("why", file, *DETAILS), "no link is named for a partition")
 
 REPAIRED = "tree\nrepair = grandparent", "publications = 100\nstart = 60 s\ninterval = 100 ms"
 file = scenario(VARYING + "loss = 1 %", "kary-tree\nnodes = 200\narity = 3", *REPAIRED,
@@ -198,7 +200,7 @@ equal((got["causes"], got.get("low_parameter")), ({"never_sent": misses(file, "p
 
 file = scenario(VARYING, "kary-tree\nnodes = 40\narity = 3", "tree", "",
                 failure("crash", "crash", "nodes = 1") + failure("split", "partition", "fraction = 20 %\nat = 5 s"))
-places = text("why", file).split("where\n")[1].split("\n\n")[0].splitlines()
+places = text("why", file, *DETAILS).split("where\n")[1].split("\n\n")[0].splitlines()
 equal(sum(int(line.split()[0]) for line in places), misses(file), "the places add up to all misses")
 
 # The source sends 10 copies of 1 Mbit/s from site 0 to site 1.
@@ -207,5 +209,6 @@ for key, site, direction in ("site-upload", "0", "uplink"), ("site-download", "1
                     "rate = 1 Mbit/s\npublications = 50")
     equal([(c.get("site"), c.get("direction"), c["missed"]) for c in ask("why", file)["culprits"]],
           [(site, direction, misses(file))], f"the drops at the {direction} of a site have one place")
-    says(0, f"the {direction} queue of site {site} was full", "which the answer names", "why", file)
+    says(0, f"the {direction} queue of site {site} was full", "which the answer names", "why", file,
+         *DETAILS)
 end()

@@ -203,7 +203,7 @@ static void add_story(JsonBuilder *json, const Why *why, const Story *story)
     json_add(json, story->copies ? "]}" : "}");
 }
 
-char *why_json(const Why *why, const WhyRun *run)
+char *why_json(const Why *why, const WhyRun *run, const MissTable *table)
 {
     JsonBuilder *json = json_builder_new();
     json_add(json, "{ variant: %s, point:", run->plan->variants[run->variant]);
@@ -238,6 +238,7 @@ char *why_json(const Why *why, const WhyRun *run)
         add_low_parameter(json, &why->low_parameter);
     if (why->miss_causes->len)
         add_miss_causes(json, why->miss_causes);
+    miss_table_json(json, table);
     json_add(json, "}");
     return json_end(json);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What `why` says about the time of deliveries: as text, as JSON and as a picture.
+/* What `why` says about the time of deliveries: as text and as JSON.
  *
  * A part is a component of the latency (TimePart), such as propagation.  The story describes one publication at one
  * node. */
@@ -33,8 +33,3 @@ void why_hops_add(GString *out, const Why *why, guint most, guint width);
 /* Add the member "late", and the members of the story that tell its time. */
 void why_late_json(JsonBuilder *json, const Why *why);
 void why_hops_json(JsonBuilder *json, const Why *why);
-
-/* why_picture.c: draws where the time goes.  `variants` has the means over all deliveries for each of the first `count`
- * variants of the plan, or `count` is 0.  Why.late must not be NULL. */
-bool why_draw(const Why *why, const WhyRun *run, const Slowest *variants, guint count, const char *file,
-              GError **error);

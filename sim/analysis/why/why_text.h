@@ -5,13 +5,21 @@
  * cause that is tested by repeating the run without it.  A culprit is a node or link to which misses are attributed.
  * The story describes one publication at one node. */
 #pragma once
-#include <json-glib/json-glib.h>
+#include "analysis/why/miss_table.h"
 
-#include "world/why/why.h"
+enum { WHY_LINES = 22 };
 
-/* The answer for a terminal of this width, in at most 22 lines, with the marks of report/layout.h.  Free it. */
-char *why_text(const Why *why, const WhyRun *run, guint width);
-char *why_json(const Why *why, const WhyRun *run);
+typedef struct {
+    guint width, lines; /* of the terminal; the text is shortened to fit these lines if that is possible */
+    bool detailed;      /* the user has chosen the run, so the text lists its nodes and links, and all causes */
+} WhyLayout;
+
+/* Explains one run, with the marks of report/layout.h.  Free the text. */
+char *why_text(const Why *why, const WhyRun *run, const WhyLayout *layout);
+char *why_json(const Why *why, const WhyRun *run, const MissTable *table);
+
+/* True if the slowest deliveries are the subject of the answer: no node is asked about, and delay explains enough. */
+bool why_is_about_latency(const Why *why);
 
 /* Returns the indexes of the suspects, the one with the most misses first.  Free it. */
 int *why_suspects_order(const Why *why);

@@ -6,6 +6,7 @@
 #include "figure/plot.h"
 #include "figure/plot_gnuplot.h"
 #include "web/page/page_private.h"
+#include "web/page/page_why.h"
 #include "report/paint.h"
 
 /* Returns the name of a figure, such as "spread" for "plots/spread.svg".  Free it. */
@@ -45,7 +46,8 @@ static void draw_for_html(const Page *page, PageFigures *figures)
                         .format = "svg",
                         .captions = figures->captions,
                         .for_page = true,
-                        .add_figures = plot_choice_sensitivity };
+                        .add_figures = plot_choice_sensitivity,
+                        .draw_why = page_why_figure };
 
     if (figures->temporary)
         (void)plot_samples(&order, page->samples, figures->files, &figures->missing);
@@ -58,7 +60,8 @@ static bool draw_for_document(const Page *page, const PageOrder *report, PageFig
                         .beside = report->directory,
                         .format = page->format == TABLE_LATEX ? "pdf" : "svg",
                         .captions = figures->captions,
-                        .add_figures = plot_choice_sensitivity };
+                        .add_figures = plot_choice_sensitivity,
+                        .draw_why = page_why_figure };
 
     if (!plot_results(&order, figures->files, &figures->missing) && !figures->files->len) {
         g_propagate_error(error, g_steal_pointer(&figures->missing));

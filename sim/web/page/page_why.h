@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Adds to a picture of the page why its nodes were missed.  The results do not hold this, so the run is repeated. */
 #pragma once
+#include "figure/plot_figure.h"
 #include "figure/plot_picture.h"
 #include "analysis/replay.h"
 
@@ -16,3 +17,7 @@ typedef struct {
  * missed, if the run cannot be repeated here, or if that would take long. */
 void page_why(JsonBuilder *json, PageWhy *state, Samples *samples, gint64 id, const Picture *picture);
 void page_why_clear(PageWhy *why);
+
+/* Draws the misses by mechanism, as `banyan why` does.  Returns NULL without an error if the results have no miss, or if
+ * their runs cannot be repeated here, or are too large for that. */
+PlotMaker page_why_figure;

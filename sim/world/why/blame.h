@@ -7,6 +7,7 @@
 #include "world/why/ablation.h"
 
 typedef struct Clue Clue;
+typedef struct LastRoute LastRoute;
 
 typedef struct {
     Ablation *ablation;
@@ -17,6 +18,9 @@ typedef struct {
     uint32_t *known[ABLATION_REFERENCES];
     NodeId *stack;
     uint64_t *own; /* like WhyTrial.missed: the misses that are charged to the protocol */
+    Mechanisms mechanisms;
+    uint64_t *no_path;      /* as in mechanisms_classify() */
+    LastRoute *last_routes; /* for each node: the last result of the search for an earlier route */
 } Attribution;
 
 Attribution attribution_new(Ablation *ablation);
@@ -34,6 +38,10 @@ void attribution_find_own(Attribution *attribution);
 
 /* Returns the cause of a miss.  Sets *about to the publication, or to the packet whose path decided. */
 Blame attribution_blame(Attribution *attribution, uint32_t publication, NodeId node, uint32_t *about);
+
+/* Where routes change, no trial has the real ones.  Returns the receptions of the last earlier publication or packet
+ * that reached the node; else NULL.  Sets *has_clue if the miss was found on this route. */
+const Reception *attribution_last_route(Attribution *attribution, uint32_t about, NodeId node, bool *has_clue);
 
 /* Returns the nodes from the source to `node` along the first copies, as an array of NodeId; empty if there is no
  * path. */

@@ -112,6 +112,7 @@ static void blame_count(Why *why, const Blame *blame)
     why->causes[blame->cause]++;
     if (blame->suspect == SUSPECT_NONE) {
         why->own[blame->cause]++;
+        why->own_no_path += blame->no_path;
         return;
     }
 

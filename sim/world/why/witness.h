@@ -36,6 +36,9 @@ typedef struct {
     bool cut_off;          /* real run: a node still waited for a copy when the budget was used up */
     uint64_t *got;         /* trial: one bit per node, set if it has delivered; NULL for a packet */
     uint64_t *late;        /* trial: the same for deliveries after the deadline */
+    /* Real run on a dynamic overlay: its links at the time of publication; else NULL.  The neighbors of node v are the
+     * elements from links[v] to before links[v + 1]. */
+    const uint32_t *links;
 } PublicationTrace;
 
 typedef struct Witness {
@@ -65,6 +68,8 @@ typedef struct Witness {
     uint32_t disturbance;  /* Attempt.disturbance of the last datagram that was lost */
     GHashTable *disturbed; /* the same for each pair of nodes with a connection */
     SiteLinkName dropping; /* set while the queue of a site link drops a copy */
+    GPtrArray *snapshots;  /* owns the different values of PublicationTrace.links */
+    uint64_t link_changes; /* World.link_changes at the last of them */
 } Witness;
 
 typedef struct {
@@ -92,6 +97,7 @@ bool witness_run(World *world, GError **error);
 
 /* The world calls these functions if World.witness is not NULL. */
 void witness_sources(World *world); /* call it before random sources are drawn */
+void witness_begun(World *world);   /* the last publication of Publications.due is being made */
 void witness_sent(World *world, NodeId from, NodeId to, const Message *message);
 void witness_attempt(World *world, const Hop *hop, const Message *message, const Attempt *attempt);
 /* `reason` is a DropReason, or CAUSE_NEVER_SENT for a copy that its sender takes back. */

@@ -1,0 +1,143 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The screen, the figure and the advice with which `banyan why` begins."""
+import re
+from pathlib import Path
+from typing import Any
+
+from lab import HERE, NETWORK, ask, check, end, equal, run, says, text, write
+
+CRASH = "[failure c]\nkind = crash\nfraction = 25 %\nat = 2 s\n"
+RIDERS = "[failure r]\nkind = free-rider\nfraction = 30 %\nspare = source\n"
+SPLIT = "[failure p]\nkind = partition\nfraction = 30 %\nat = 2 s\nuntil = 4 s\n"
+TREE = "kary-tree\narity = 3"
+MESH = "random-regular\ndegree = 3"
+REPAIRED = "tree\nrepair = grandparent"
+
+
+def case(name: str) -> str:
+    return f"{HERE}/why/{name}.ini"
+
+
+def scenario(overlay: str, protocol: str, more: str = "", network: str = "", settings: str = "") -> str:
+    return write("s.ini", f"[scenario]\ndefaults = 2\nsettle = 5 s\n{settings}\n[network]\n"
+                 f"latency = uniform(10 ms, 100 ms)\n{network}\n[overlay]\nnodes = 40\nkind = {overlay}\n"
+                 f"[protocol]\nkind = {protocol}\n[workload w]\nkind = publish\npublications = 30\n"
+                 f"interval = 500 ms\nsize = 1 kB\n{more}")
+
+
+def labels(svg: str) -> set[str]:
+    return set(re.findall(r">([^<>]+)<", svg))
+
+
+def first_screen() -> None:
+    lines = text("why", case("student"), "-o", "figure").splitlines()
+    ratios = dict(run(case("student"))("SELECT variant, avg(value) FROM outcome WHERE metric = 'delivery_ratio' "
+                                       "GROUP BY 1"))
+    missed = 100 * (1 - ratios["tree"])
+    equal([line.split() for line in lines[1:3]],
+          [["tree", "mesh"], f"{missed:.2f} – no path of live nodes: set repair = grandparent".split()],
+          "the table comes first, and has the mean of `run`")
+    check("mean of 10 runs" in lines[0] and len(lines) <= 9 and "this hit" not in str(lines), "it lists no nodes", lines)
+
+    wanted = {"tree", "mesh", "no path of live nodes", f"{missed:.1f}"}
+    check(wanted <= labels(Path("figure/why.svg").read_text()), "the figure has a bar for each variant")
+    equal(text("why", "out").splitlines()[:3], lines[:3], "stored results give the same table")
+    text("report", "out")
+    figure = Path("out/report.html").read_text().partition('data-name="why"')[2].partition("</figure>")[0]
+    check(wanted <= labels(figure), "the report includes the figure")
+
+    run(case("student"), "--set", "failure.crashes.fraction=0", "--replications", 2)
+    text("report", "out")
+    check('data-name="why"' not in Path("out/report.html").read_text(), "but not without a miss")
+    says(0, "No delivery is missed in 10 runs of each variant.", "ten runs are repeated, stored or not", "why", "out")
+
+    for name, most in ("crashes", 15), ("partition-and-loss", 22), ("overload", 20), ("dynamic-overlays", 24):
+        lines = text("why", case(name), "-o", "figure").splitlines()
+        check(len(lines) <= most and max(map(len, lines)) <= 80, f"{name} fits into {most} lines", "\n".join(lines))
+
+
+def chosen_variant() -> None:
+    says(0, "was down: this hit", "--variant lists the nodes of one run", "why", case("student"), "--variant", "tree")
+    answer = ask("why", case("crashes"), "--variant", "mesh")
+    equal((answer["variant"], [column["variant"] for column in answer["mechanisms"]], answer["missed"] > 0),
+          ("mesh", ["mesh"], True), "and takes a run of this variant that has misses")
+    says(2, "did you mean 'mesh'", "an unknown variant", "why", case("student"), "--variant", "mesk")
+    says(2, "remove one of them", "--variant with --only", "why", case("student"), "--variant", "mesh", "--only", "mesh:0:0")
+
+    runs = ask("why", case("crashes"), "--only", "gossip:0:3")["mechanisms"][0]["runs"]
+    equal(runs, ask("why", case("crashes"))["mechanisms"][4]["runs"][3:4], "--only classifies just its run")
+
+
+def large_runs() -> None:
+    """A flood of one publication over 1,001 complete nodes has 1,000,000 messages."""
+    file = write("large.ini", f"{NETWORK}[overlay]\nkind = complete\nnodes = 1001\n[protocol]\nkind = flood\n"
+                 "[workload w]\nkind = publish\npublications = 3\n[failure c]\nkind = partition\nnodes = 1\n")
+    says(0, "Missed deliveries (% of all; run 0)", "runs with many events are not repeated ten times", "why", file)
+
+
+def stories() -> None:
+    says(0, "the overlay: no path leads to it from the source", "a disconnected overlay is not blamed on the protocol",
+         "why", case("overlay-disconnected"), "--variant", "default")
+
+    answer = ask("why", case("settled-churn"))
+    placed = sum(culprit["missed"] for culprit in answer["culprits"])
+    check(placed >= 0.95 * answer["missed"] > 0, "after settling, misses are placed at nodes that were down", answer)
+
+    story = answer["story"]
+    rows = run(case("settled-churn"), "--replications", 1, "--set", "record.deliveries=yes")
+    (last,), = rows("SELECT max(publication) FROM delivery WHERE node = ? AND publication < ?", story["node"],
+                    story["publication"])
+    senders = dict(rows("SELECT node, sender FROM delivery WHERE publication = ?", last))
+    equal([senders.get(node) for node in story["path"][1:]], story["path"][:-1],
+          "the story follows the path of the node's last delivery")
+
+
+def column(file: str, *words: str) -> Any:
+    return ask("why", file, "-j", 1, *words)["mechanisms"][0]
+
+
+def follow(kind: str, wanted: list[str], file: str) -> None:
+    before = column(file)
+    remedies = [remedy for remedy in before["remedies"] if remedy["mechanism"] == kind]
+    check(before["shares"][kind] > 0 and [remedy["advice"] for remedy in remedies] == wanted,
+          f"{kind}: the advice is {wanted}", before)
+    for remedy in remedies:
+        after = column(file, "--set", remedy["set"])["shares"]
+        check(after[kind] < 0.75 * before["shares"][kind] and sum(after.values()) < sum(before["shares"].values()),
+              f"{remedy['set']} shrinks it, and the sum", f"{before['shares']}\n{after}")
+
+
+def advice() -> None:
+    repair, recover, degree = "set repair = grandparent", "set recover = yes", "raise degree"
+    follow("no_path", [repair], scenario(TREE, "tree", CRASH))
+    follow("no_path", [degree], scenario(MESH, "flood", CRASH))
+    follow("no_path", [degree], scenario("erdos-renyi\ndegree = 2", "tree"))
+    follow("no_path", ["raise edges"], scenario("barabasi-albert\nedges = 1", "flood", CRASH))
+    follow("no_path", ["shorten timeout", recover], scenario(TREE, REPAIRED, CRASH.replace("2 s", "12 s")))
+    follow("repairing", ["shorten timeout", recover], scenario(TREE, REPAIRED, CRASH))
+    follow("repairing", ["shorten timeout", recover], scenario(MESH, "tree\nrepair = neighbor", CRASH))
+    follow("no_path", [degree], scenario(MESH, "tree\nrepair = neighbor", CRASH))
+    follow("repairing", ["shorten timeout"], scenario("pastry", "scribe", CRASH))
+    follow("never_sent", ["set repair = neighbor"], scenario("random-regular\ndegree = 6", "tree", CRASH))
+    follow("never_sent", ["raise fanout"], scenario("complete", "gossip\nfanout = 2"))
+    follow("never_sent", ["raise k"], scenario("complete", "rumour\nk = 1"))
+    follow("lost", [recover], scenario(TREE, "tree", network="loss = 5 %"))
+    follow("lost", [degree], scenario(MESH, "flood", network="loss = 30 %"))
+    follow("lost", ["raise fanout"], scenario("complete", "gossip\nfanout = 4", network="loss = 30 %"))
+    follow("held_back", [degree], scenario(MESH, "flood", RIDERS))
+    follow("dropped", ["raise upload"], scenario(TREE, "tree", network="upload = 30 kbit/s\nqueue = 3 kB"))
+    follow("partition", [recover], scenario(TREE, REPAIRED, SPLIT))
+    follow("run_ended", ["raise drain"], scenario(TREE, "tree", settings="drain = 100 ms"))
+    follow("run_ended", ["raise duration"], scenario(TREE, "tree", settings="duration = 14.6 s"))
+
+    follow("partition", [], scenario(TREE, REPAIRED, SPLIT.replace("until = 4 s\n", "")))
+    follow("partition", [], scenario(MESH, "flood", SPLIT))
+    follow("held_back", [], scenario("random-regular\ndegree = 6", "tree", RIDERS))
+
+
+first_screen()
+chosen_variant()
+large_runs()
+stories()
+advice()
+end()
