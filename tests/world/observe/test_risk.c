@@ -49,6 +49,17 @@ static void a_mesh_depends_on_the_neighbors_of_the_source(void)
     g_assert_cmpuint(risk_of(result)->tries, ==, 1);
 }
 
+/* The 3 children of the root have 12 nodes behind them, and their 9 children 3.  The run itself has no crash. */
+static void a_tree_has_nodes_behind_its_relays(void)
+{
+    g_autoptr(RunResult) result =
+        run_text(NETWORK "[overlay]\nkind = kary-tree\narity = 3\nnodes = 40\n[protocol]\nkind = tree\n" NEWS
+                         "[failure f]\nkind = crash\nprobability = 0.0001 %\n",
+                 0);
+    g_assert_cmpfloat(risk_of(result)->behind, ==, (3 * 12 + 9 * 3) / 12.0);
+    g_assert_cmpuint(risk_of(result)->tries, ==, 0);
+}
+
 static void only_chance_is_a_risk(void)
 {
     static const char *const texts[] = {
@@ -81,6 +92,7 @@ int main(int argc, char **argv)
     g_test_add_func("/risk/a_loss_costs_one_publication", a_loss_costs_one_publication);
     g_test_add_func("/risk/a_mesh_depends_on_the_neighbors_of_the_source",
                     a_mesh_depends_on_the_neighbors_of_the_source);
+    g_test_add_func("/risk/a_tree_has_nodes_behind_its_relays", a_tree_has_nodes_behind_its_relays);
     g_test_add_func("/risk/only_chance_is_a_risk", only_chance_is_a_risk);
     g_test_add_func("/risk/threads_give_the_same_row", threads_give_the_same_row);
     return g_test_run();
