@@ -12,6 +12,7 @@ import tarfile
 
 try:
     import networkx
+    import numpy
     import pandas
 except ImportError:
     SYSTEM = subprocess.getoutput("pkg-config --variable=exec_prefix python3-embed") + "/bin/python3"
@@ -47,6 +48,19 @@ def refused(*arguments, **keywords):
 
 
 # ---- graph ----
+UPLOADS = {"network.upload": "column(upload, Mbit/s)", "network.latency": "link(delay, ms)"}
+G = networkx.Graph([("a", "b"), ("b", "c")], node_default={"upload": 1}, edge_default={"delay": 10})
+G.nodes["b"]["upload"] = numpy.array(8.0)
+G.edges["b", "c"]["delay"] = numpy.array(2.5)
+equal(banyan.run(FLOOD, graph=G, set=UPLOADS).latency_max_ms[0], 8 + 10 + 1 + 2.5,
+      "the defaults of NetworkX, and arrays without dimensions")
+for kind in str, int:
+    G = networkx.parse_edgelist(["0 2", "2 3", "3 1"], nodetype=kind)
+    equal(banyan.run(FLOOD, graph=G, set={"workload.news.source": 1}).latency_max_ms[0], 30,
+          f"node 1 is at the end of the path, as {kind.__name__}")
+banyan.run(CHAIN + "[variant 1]\n[variant 007]\n", output="digits")
+equal(set(banyan.load("digits", "summary").variant), {"1", "007"}, "the names of variants stay texts")
+
 draw = random.Random(1)
 for kind, name_of in {"texts": lambda v: f"h{v} <&é>", "tuples": lambda v: (v, 1),
                       "numbers": lambda v: 500 - 7 * v}.items():

@@ -14,10 +14,26 @@ _NAME = "LABEL"     # the reader takes the first attribute called label or name,
 
 
 def _is_numbered(graph: Any) -> bool:
-    return all(isinstance(node, numbers.Integral) and str(node).isdigit() for node in graph.nodes)
+    """NetworkX reads the numbers in a file as texts, so these count too."""
+    return all(isinstance(node, (numbers.Integral, str)) and re.fullmatch(r"0|[1-9][0-9]*", str(node))
+               for node in graph.nodes)
+
+
+def _scalar(value: Any) -> object:
+    """Return the value in a NumPy array without dimensions, which cannot be iterated."""
+    return value[()] if isinstance(value, Iterable) and getattr(value, "ndim", None) == 0 else value
+
+
+def _with_defaults(graph: Any, kind: str, data: Mapping[object, object]) -> dict[object, object]:
+    """NetworkX keeps the defaults of GraphML and GEXF apart from the nodes and edges."""
+    defaults = getattr(graph, "graph", {}).get(f"{kind}_default")
+    if not isinstance(defaults, Mapping):
+        return dict(data)
+    return {**data, **{name: value for name, value in defaults.items() if name not in data}}
 
 
 def _cell(value: object) -> str:
+    value = _scalar(value)
     if isinstance(value, Iterable) and not isinstance(value, (str, bytes, Mapping)):
         items = [_cell(item) for item in value]
         return f"({', '.join(sorted(items) if isinstance(value, (set, frozenset)) else items)})"
@@ -50,11 +66,12 @@ def graphml(graph: Any) -> str:
                 key = keys.setdefault((tag, _cell(name)), f"d{len(keys)}")
                 ElementTree.SubElement(element, "data", key=key).text = _cell(value)
 
-    has_labels = any(str(name).lower() in ("label", "name") for _, data in graph.nodes(data=True) for name in data)
-    for node in sorted(graph.nodes) if _is_numbered(graph) else graph.nodes:
-        add("node", {"id": _cell(node)}, {_NAME: node if has_labels else None, **graph.nodes[node]})
+    nodes = {node: _with_defaults(graph, "node", data) for node, data in graph.nodes(data=True)}
+    has_labels = any(str(name).lower() in ("label", "name") for data in nodes.values() for name in data)
+    for node in sorted(nodes, key=int) if _is_numbered(graph) else nodes:
+        add("node", {"id": _cell(node)}, {_NAME: node if has_labels else None, **nodes[node]})
     for a, b, data in graph.edges(data=True):
-        add("edge", {"source": _cell(a), "target": _cell(b)}, data)
+        add("edge", {"source": _cell(a), "target": _cell(b)}, _with_defaults(graph, "edge", data))
 
     for (tag, name), key in keys.items():
         ElementTree.SubElement(root, "key", {"id": key, "for": tag, "attr.name": name, "attr.type": "string"})
@@ -66,7 +83,7 @@ def graphml(graph: Any) -> str:
 def use_graph(graph: Any, path: str, scenario: str, changed: set[str]) -> tuple[str, list[str]]:
     """Return the scenario and the options that use the graph in the file `path`.  `changed` has the keys of `set`."""
     keys = {"kind": "file", "path": path}
-    if _is_numbered(graph) and max(graph.nodes) >= len(graph):
+    if _is_numbered(graph) and max(map(int, graph.nodes)) >= len(graph):
         keys["numbers"] = "file"
 
     written = written_keys(scenario, "overlay")
@@ -78,6 +95,6 @@ def use_graph(graph: Any, path: str, scenario: str, changed: set[str]) -> tuple[
     if "mesh" in written:
         keys["mesh"] = keys.pop("kind")
     if "node-table" not in written:
-        has_own_ids = any("id" in data for _, data in graph.nodes(data=True))
+        has_own_ids = any("id" in _with_defaults(graph, "node", data) for _, data in graph.nodes(data=True))
         keys["node-table"] = f"table({path}, name = {'file id' if has_own_ids else 'id'})"
     return with_keys(scenario, "overlay", keys), []

@@ -302,7 +302,8 @@ def _note_omitted_runs(summary: pandas.DataFrame, path: pathlib.Path) -> None:
 
 def _summary(path: pathlib.Path, parameters: bool) -> pandas.DataFrame:
     from ._parameters import with_parameters
-    table = _pandas().read_csv(path.with_name("summary.csv"), keep_default_na=False, na_values=[""])
+    table = _pandas().read_csv(path.with_name("summary.csv"), keep_default_na=False, na_values=[""],
+                               dtype={"variant": str})
     _note_omitted_runs(table, path)
     return with_parameters(table, table) if parameters else table
 
