@@ -7,6 +7,12 @@
 
 enum { DEPTH_MOST = 64, LINKS_MOST = 100000000 };
 
+/* The defaults that a graph or subgraph sets itself.  They apply again when it is reopened. */
+typedef struct {
+    GHashTable *of_nodes, *of_edges;
+    GHashTable *inner;              /* maps the name of a subgraph in it to its Defaults */
+} Defaults;
+
 typedef struct {
     Draft *draft;
     const char *p;
@@ -14,6 +20,7 @@ typedef struct {
     GHashTable *of_nodes, *of_edges;    /* default attributes of nodes and edges */
     GHashTable *subgraphs;          /* maps the name of a subgraph to its nodes, an array of NodeId */
     GHashTable *links;              /* only in a strict graph: maps a pair of nodes to (the number of its link + 1) */
+    Defaults *own;
 } Dot;
 
 /* Skips blanks and comments.  A line that starts with # is also a comment. */
@@ -136,7 +143,32 @@ static GHashTable *attributes_new(GHashTable *from)
     return to;
 }
 
-static bool statements(Dot *dot, GArray *nodes, unsigned depth);
+static void defaults_free(void *data)
+{
+    Defaults *defaults = data;
+    g_hash_table_unref(defaults->of_nodes);
+    g_hash_table_unref(defaults->of_edges);
+    g_hash_table_unref(defaults->inner);
+    g_free(defaults);
+}
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Defaults, defaults_free)
+
+static Defaults *defaults_new(void)
+{
+    Defaults *defaults = g_new(Defaults, 1);
+    *defaults = (Defaults){ attributes_new(NULL), attributes_new(NULL),
+                            g_hash_table_new_full(g_str_hash, g_str_equal, g_free, defaults_free) };
+    return defaults;
+}
+
+static Defaults *defaults_of_subgraph(Defaults *outer, const char *name)
+{
+    if (!g_hash_table_contains(outer->inner, name)) g_hash_table_insert(outer->inner, g_strdup(name), defaults_new());
+    return g_hash_table_lookup(outer->inner, name);
+}
+
+static bool statements(Dot *dot, Defaults *own, GArray *nodes, unsigned depth);
 
 /* Keeps only the first occurrence of each node. */
 static void remove_repeats(GArray *nodes)
@@ -160,7 +192,9 @@ static bool take_subgraph(Dot *dot, GArray *nodes, unsigned depth)
     g_autoptr(GArray) all = known ? g_array_ref(known) : g_array_new(FALSE, FALSE, sizeof(NodeId));
     g_autoptr(GArray) inside = g_array_new(FALSE, FALSE, sizeof(NodeId));
     if (named && !known) g_hash_table_insert(dot->subgraphs, g_strdup(dot->word->str), g_array_ref(all));
-    if (take(dot, "{") ? !statements(dot, inside, depth + 1)
+    g_autoptr(Defaults) unnamed = named ? NULL : defaults_new();
+    Defaults *own = named ? defaults_of_subgraph(dot->own, dot->word->str) : unnamed;
+    if (take(dot, "{") ? !statements(dot, own, inside, depth + 1)
                        : !known && !draft_fault(dot->draft, "'{' missing after subgraph")) return false;
     g_array_append_vals(all, inside->data, inside->len);
     remove_repeats(all);
@@ -250,9 +284,13 @@ static bool statement(Dot *dot, GArray *nodes, unsigned depth)
         if (take(dot, "=")) return take_word(dot);          /* skip an attribute of the graph */
         g_string_ascii_down(dot->word);
         if (*start != '"' && g_strv_contains(defaults, dot->word->str) && (skip(dot), *dot->p == '[')) {
-            g_autoptr(GHashTable) unused = attributes_new(NULL);
+            g_autoptr(GHashTable) given = attributes_new(NULL);
             char kind = *dot->word->str;
-            return take_attributes(dot, kind == 'g' ? unused : kind == 'n' ? dot->of_nodes : dot->of_edges);
+            if (!take_attributes(dot, given)) return false;
+            if (kind == 'g') return true;
+            attributes_add(kind == 'n' ? dot->of_nodes : dot->of_edges, given);
+            attributes_add(kind == 'n' ? dot->own->of_nodes : dot->own->of_edges, given);
+            return true;
         }
         dot->p = start;
         dot->draft->text->line = line;
@@ -270,11 +308,13 @@ static bool statement(Dot *dot, GArray *nodes, unsigned depth)
 
 /* Reads statements up to the closing bracket, and appends their nodes to `nodes`.  Default attributes that are set
  * inside the brackets do not apply outside. */
-static bool statements(Dot *dot, GArray *nodes, unsigned depth)
+static bool statements(Dot *dot, Defaults *own, GArray *nodes, unsigned depth)
 {
     if (depth > DEPTH_MOST) return draft_fault(dot->draft, "more than 64 nested subgraphs");
     g_autoptr(GHashTable) of_nodes = attributes_new(dot->of_nodes), of_edges = attributes_new(dot->of_edges);
-    Dot inner = { dot->draft, dot->p, dot->word, of_nodes, of_edges, dot->subgraphs, dot->links };
+    attributes_add(of_nodes, own->of_nodes);
+    attributes_add(of_edges, own->of_edges);
+    Dot inner = { dot->draft, dot->p, dot->word, of_nodes, of_edges, dot->subgraphs, dot->links, own };
     while (!take(&inner, "}")) {
         if (!*inner.p) return draft_fault(dot->draft, "'}' missing at the end of the file");
         if (!take(&inner, ";") && !take(&inner, ",") && !statement(&inner, nodes, depth)) return false;
@@ -301,7 +341,8 @@ bool format_dot(Draft *draft)
     skip(&dot);
     if (*dot.p != '{' && !take_word(&dot)) return false;
     if (!take(&dot, "{")) return draft_fault(draft, "'{' missing after the name of the graph");
-    if (!statements(&dot, nodes, 1)) return false;
+    g_autoptr(Defaults) defaults = defaults_new();
+    if (!statements(&dot, defaults, nodes, 1)) return false;
     (void)take(&dot, ";");
     skip(&dot);
     if (*dot.p)
