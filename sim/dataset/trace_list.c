@@ -11,6 +11,8 @@
 
 enum { SAMPLE = 20, DAYS_TO_1970 = 25569 };             /* spreadsheets count days from the end of 1899 */
 
+#define BEFORE_TRACE ((SimTime)-1)                      /* the start of a session that has none */
+
 static const char *const ups[] = {
     "join", "up", "online", "on", "start", "connect", "connected", "arrive", "arrival", "enter", "recover", "repair",
     "login", "alive", "1", "true", "add", "born", "restart", "joined", "joins", "arrived", "started", "recovered",
@@ -116,8 +118,10 @@ static void find_unit(List *list)
     parse_quantity(one, UNIT_TIME, &list->unit, NULL);
     if (!unit) list->assumed = "seconds";
     if (list->draft->unit) list->unit = list->draft->unit, list->assumed = NULL;
-    if (!list->assumed || !table->rows || !sheet_numeral(table, 0, list->at[TIME], &first, &rest, NULL) || *rest)
-        return;
+    guint row = 0, column = list->at[TIME];
+    while (row < table->rows && cell_is_missing(sheet_cell(table, row, column))) row++;
+    if (row == table->rows) row = 0, column = list->at[END];    /* all sessions have begun before the trace */
+    if (!list->assumed || !table->rows || !sheet_numeral(table, row, column, &first, &rest, NULL) || *rest) return;
     if (first >= 1e11 && first < 9e18) {
         list->unit = first < 1e14 ? 1e6 : first < 1e17 ? 1e3 : 1;
         list->assumed = first < 1e14 ? "ms" : first < 1e17 ? "us" : "ns";
@@ -258,8 +262,10 @@ static bool read_session(List *list, guint row, bool span, bool faults, TraceInt
 {
     Sheet *table = &list->table;
     session->end = SIM_NEVER;
+    session->start = BEFORE_TRACE;
+    bool has_start = span || !cell_is_missing(sheet_cell(table, row, list->at[START]));
     if (!sheet_check_row(table, row, 0, list->draft->error) || !read_node(list, row, faults, &session->node) ||
-        !read_time(list, row, list->at[START], false, &session->start)) return false;
+        (has_start && !read_time(list, row, list->at[START], false, &session->start))) return false;
     if (cell_is_missing(sheet_cell(table, row, list->at[END]))) return true;
     if (!read_time(list, row, list->at[END], span, &session->end)) return false;
     if (span) session->end += MIN(session->start, SIM_NEVER - session->end);
@@ -267,7 +273,8 @@ static bool read_session(List *list, guint row, bool span, bool faults, TraceInt
            sheet_fault(table, row, SIM_ERROR_RANGE, list->draft->error, "the end is before the start; exchange them");
 }
 
-/* A node is up during each of its sessions, or down during each of its faults.  One without an end lasts. */
+/* A node is up during each of its sessions, or down during each of its faults.  One without an end lasts, and one
+ * without a start has begun before the trace. */
 static bool read_sessions(List *list)
 {
     bool span = title_says(list->table.titles[list->at[END]], "duration|length");
@@ -279,7 +286,12 @@ static bool read_sessions(List *list)
     for (guint row = 0; row < list->table.rows; row++) {
         TraceInterval session;
         if (!read_session(list, row, span, faults, &session)) return false;
-        trace_line(list->draft, session.start, session.end == SIM_NEVER ? session.start : session.end);
+        SimTime first = session.start == BEFORE_TRACE ? session.end : session.start;
+        if (first != SIM_NEVER) trace_line(list->draft, first, session.end == SIM_NEVER ? first : session.end);
+        if (session.start == BEFORE_TRACE) {
+            g_array_index(list->draft->up_first, bool, session.node) = !faults;
+            session.start = 0;
+        }
         g_array_append_val(sessions, session);
     }
     list->draft->reading = faults ? "rows are read as outages" : "rows are read as uptimes";
