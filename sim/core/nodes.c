@@ -7,7 +7,7 @@
 #include "core/compare.h"
 #include "core/error.h"
 
-#define FORMS "use 3, 10..19, all, random(5), members(GROUP) or nodes(NAME)"
+#define FORMS "use 3, 10..19, all, random(5), members(GROUP), nodes(NAME) or where(COLUMN = VALUE)"
 
 static bool node_parse(const char *text, NodeId *out, GError **error)
 {

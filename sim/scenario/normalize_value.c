@@ -369,6 +369,11 @@ static char *normalize_nodes(const ValueContext *context, const char *text, cons
         return g_steal_pointer(&canonical);
     }
 
+    /* where() is resolved later, when the node table is known. */
+    g_autofree char *lower = g_ascii_strdown(plain, -1);
+    if (*text != *plain && strstr(lower, "where(") && strchr(plain, '='))
+        return g_strdup(plain);
+
     const char *comment = strstr(text, " ; ");
     return comment && *text != '"' ? g_strndup(text, (gsize)(comment - text)) : g_strdup(text);
 }

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "core/key_note.h"
-#include "core/pattern.h"
 #include "core/spelling.h"
 #include "core/suggest.h"
 #include "scenario/nodes/make.h"
@@ -42,25 +41,84 @@ char *call_arguments(const char *text, const char *function)
     return name && g_ascii_strcasecmp(name, function) == 0 ? g_steal_pointer(&inner) : NULL;
 }
 
-/* pandas writes 3 as 3.0 if the column has an empty cell. */
-static bool cell_matches(const char *pattern, const char *cell)
+/* The values of a condition, so that the time for a cell does not depend on their number. */
+typedef struct {
+    GHashTable *texts;    /* maps a value to whether some cell has it */
+    GHashTable *prefixes; /* the same for values that end with a star, without it */
+    size_t longest_prefix;
+} ValueIndex;
+
+static void value_index_clear(ValueIndex *index)
 {
-    uint64_t number;
-    return pattern_matches(pattern, cell) ||
-           (g_str_has_prefix(cell, pattern) && strcmp(cell + strlen(pattern), ".0") == 0 && cell_whole(cell, &number));
+    g_hash_table_unref(index->texts);
+    g_hash_table_unref(index->prefixes);
 }
 
-/* Marks the nodes that have this value.  Returns false if there is none. */
-static bool mark_value(const NodeRows *rows, guint column, const char *value, bool *marked)
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ValueIndex, value_index_clear)
+
+/* Returns the flag of a value, which it adds if it is new. */
+static bool *value_index_add(ValueIndex *index, const char *value)
 {
     g_autofree char *tidy = name_tidy(value);
-    bool found = false;
+    g_autofree char *key = g_strdup(tidy ? tidy : value);
+    GHashTable *table = index->texts;
+    if (g_str_has_suffix(key, "*")) {
+        key[strlen(key) - 1] = '\0';
+        index->longest_prefix = MAX(index->longest_prefix, strlen(key));
+        table = index->prefixes;
+    }
+
+    if (!g_hash_table_contains(table, key))
+        g_hash_table_insert(table, g_strdup(key), g_new0(bool, 1));
+    return g_hash_table_lookup(table, key);
+}
+
+static bool flag_value(GHashTable *table, const char *text)
+{
+    bool *is_found = g_hash_table_lookup(table, text);
+    if (is_found)
+        *is_found = true;
+    return is_found != NULL;
+}
+
+/* Flags all values that the cell matches.  Changes `cell`. */
+static bool value_index_match(ValueIndex *index, char *cell)
+{
+    size_t length = strlen(cell);
+    bool matches = flag_value(index->texts, cell);
+
+    /* pandas writes 3 as 3.0 if the column has an empty cell. */
+    uint64_t number;
+    if (g_str_has_suffix(cell, ".0") && cell_whole(cell, &number)) {
+        g_autofree char *whole = g_strndup(cell, length - strlen(".0"));
+        matches |= flag_value(index->texts, whole);
+    }
+
+    for (size_t end = MIN(length, index->longest_prefix) + 1; g_hash_table_size(index->prefixes) && end-- > 0;) {
+        cell[end] = '\0';
+        matches |= flag_value(index->prefixes, cell);
+    }
+    return matches;
+}
+
+/* Marks the nodes that have one of the values.  Returns the last value that no node has, or NULL. */
+static const char *mark_nodes(const NodeRows *rows, guint column, char **values, bool *marked)
+{
+    g_auto(ValueIndex) index = { g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
+                                 g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free), 0 };
+    for (char **value = values; *value; value++)
+        (void)value_index_add(&index, *value);
+
     for (NodeId v = 0; v < rows->count; v++) {
         g_autofree char *cell = node_rows_text(rows, v, column);
-        if (cell_matches(tidy ? tidy : value, cell))
-            marked[v] = found = true;
+        marked[v] = value_index_match(&index, cell);
     }
-    return found;
+
+    const char *unknown = NULL;
+    for (char **value = values; *value; value++)
+        if (!*value_index_add(&index, *value))
+            unknown = *value;
+    return unknown;
 }
 
 /* Returns the letters and digits of a text, in lower case and in their usual Unicode form.  Free it. */
@@ -71,23 +129,30 @@ static char *skeleton(const char *text)
     return title_key(folded ? folded : text, false);
 }
 
-/* Notes a value such as "EU" or "eu." beside "eu", which the selector leaves out. */
-static void note_other_spelling(const Query *query, guint column, const char *value, const bool *marked)
+/* Notes values such as "EU" or "eu." beside "eu", which the selector leaves out. */
+static void note_other_spellings(const Query *query, guint column, char **values, const bool *marked)
 {
-    const NodeRows *rows = query->making->scenario->rows;
-    g_autofree char *wanted = skeleton(value);
-    if (!*wanted || g_ascii_isdigit(*wanted))
-        return; /* in numbers and addresses, punctuation matters */
+    enum { MAX_NOTES = 5 };
+    g_autoptr(GHashTable) wanted = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (char **value = values; *value; value++) {
+        g_autofree char *key = skeleton(*value);
+        if (*key && !g_ascii_isdigit(*key)) /* in numbers and addresses, punctuation matters */
+            g_hash_table_insert(wanted, g_steal_pointer(&key), *value);
+    }
 
-    for (NodeId v = 0; v < rows->count; v++) {
+    const NodeRows *rows = query->making->scenario->rows;
+    guint notes = 0;
+    for (NodeId v = 0; v < rows->count && g_hash_table_size(wanted) && notes < MAX_NOTES; v++) {
         const char *cell = sheet_cell(&rows->table->sheet, rows->row_of[v], column);
-        g_autofree char *found = marked[v] ? NULL : skeleton(cell);
-        if (g_strcmp0(found, wanted) != 0)
+        g_autofree char *key = marked[v] ? NULL : skeleton(cell);
+        const char *value = key ? g_hash_table_lookup(wanted, key) : NULL;
+        if (!value)
             continue;
 
         keys_note(query->keys, query->key, "'%s' does not select the nodes with '%s'; for both, write %s|%s", value,
                   cell, value, cell);
-        return;
+        g_hash_table_remove(wanted, key);
+        notes++;
     }
 }
 
@@ -96,22 +161,17 @@ static bool mark_values(const Query *query, guint column, const char *text, bool
 {
     const NodeRows *rows = query->making->scenario->rows;
     g_auto(GStrv) values = split_unquoted(text, '|');
-    const char *unknown = NULL;
-    bool found = false;
     for (char **value = values; *value; value++) {
         g_autofree char *quoted = *value;
         *value = strcmp(quoted, "\"\"") == 0 ? g_strdup("") : quotes_removed(quoted);
-        if (mark_value(rows, column, *value, marked))
-            found = true;
-        else
-            unknown = *value;
     }
 
-    for (char **value = values; *value; value++)
-        note_other_spelling(query, column, *value, marked);
+    const char *unknown = mark_nodes(rows, column, values, marked);
+    note_other_spellings(query, column, values, marked);
     if (!unknown)
         return true;
 
+    bool found = memchr(marked, true, rows->count) != NULL;
     const Sheet *sheet = &rows->table->sheet;
     g_autoptr(GPtrArray) known = node_table_values(rows->table, column);
     bool is_surplus = g_ptr_array_find_with_equal_func(known, unknown, g_str_equal, NULL);
