@@ -9,6 +9,7 @@
 #include "cli/words.h"
 #include "core/plain.h"
 #include "core/suggest.h"
+#include "experiment/out_of_memory.h"
 #include "experiment/version.h"
 
 enum { EASY_TO_READ = 100 };            /* maximum characters per line of a help text */
@@ -97,6 +98,7 @@ int main(int argc, char **argv)
     g_setenv("CHARSET", "UTF-8", TRUE);
     g_set_prgname("banyan");
     plain_path = g_strcmp0(g_getenv("BANYAN_PLAIN"), "1") == 0;
+    shortage_report_on_failure();
     signal(SIGXFSZ, SIG_IGN);           /* if a file reaches its size limit, report a normal write error */
     if (isatty(STDOUT_FILENO)) words_columns = MIN(print_width(), EASY_TO_READ);
     if (argc < 2) {

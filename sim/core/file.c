@@ -156,8 +156,16 @@ void file_note(const char *path, const char *notes, const char *roles)
     if (file_listener) file_listener(path, notes, roles);
 }
 
+static _Thread_local char last[256];
+
+const char *file_last(void) { return last; }
+void file_forget_last(void) { *last = '\0'; }
+
 bool file_read(const char *path, char **data, gsize *size, GError **error)
 {
+    g_autofree char *name = g_path_get_basename(path), *shown = error_text(name);
+    g_strlcpy(last, shown, sizeof last);
+
     GByteArray *bytes = read_file(path, error);
     if (bytes && is_gzip(bytes->data, bytes->len)) bytes = unpack(bytes, path, error);
     if (bytes) bytes = to_utf8(bytes, path, error);

@@ -23,3 +23,8 @@ extern void (*file_named)(const char *path);
  * be empty.  They go to `file_listener`, if that is not NULL. */
 void file_note(const char *path, const char *notes, const char *roles);
 extern void (*file_listener)(const char *path, const char *notes, const char *roles);
+
+/* Returns the name of the file that this thread has read last, for the message about exhausted memory; "" after
+ * file_forget_last(). */
+const char *file_last(void);
+void file_forget_last(void);

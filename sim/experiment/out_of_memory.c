@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "experiment/out_of_memory.h"
 
+#include <errno.h>
+#include <signal.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "core/exhausted.h"
+#include "core/file.h"
 #include "experiment/budget.h"
 #include "experiment/machine.h"
 
@@ -15,13 +18,43 @@ enum {
     RESERVE_MOST = 512 << 20,
 };
 
+static int exit_status;
+
+static void say(const char *text)
+{
+    (void)!write(STDERR_FILENO, text, strlen(text));
+}
+
+/* Allocates nothing, and is safe in a signal handler. */
+static _Noreturn void give_up(void)
+{
+    if (exit_status == SHORTAGE_STATUS)
+        _exit(exit_status);
+
+    say("banyan: not enough memory");
+    if (*file_last()) {
+        say(" for ");
+        say(file_last());
+        say("; use a smaller file, or raise the memory limit\n");
+    } else {
+        say("; use fewer nodes or publications, or a shorter run\n");
+    }
+    _exit(exit_status);
+}
+
 static void exhausted(const char *domain, GLogLevelFlags level, const char *message, gpointer data)
 {
-    static const char text[] = "banyan: not enough memory; use fewer nodes or publications, or a shorter run\n";
-    int status = GPOINTER_TO_INT(data);
-    if (status != SHORTAGE_STATUS)
-        (void)!write(STDERR_FILENO, text, sizeof text - 1);
-    _exit(status);
+    give_up();
+}
+
+/* If even small allocations fail, GLib cannot call the log handler, and aborts. */
+static void aborted(int signal_number)
+{
+    if (errno == ENOMEM)
+        give_up();
+
+    (void)signal(signal_number, SIG_DFL);
+    (void)raise(signal_number);
 }
 
 /* Only its text tells a failed allocation of GLib from its other fatal errors. */
@@ -30,7 +63,7 @@ static void fatal_in_glib(const char *domain, GLogLevelFlags level, const char *
     static const char *const signs[] = { "failed to allocate", "overflow allocating", "to array would overflow" };
     for (size_t i = 0; i < G_N_ELEMENTS(signs); i++)
         if (strstr(message, signs[i]))
-            exhausted(domain, level, message, data);
+            give_up();
 
     g_log_default_handler(domain, level, message, NULL);
 }
@@ -38,8 +71,12 @@ static void fatal_in_glib(const char *domain, GLogLevelFlags level, const char *
 static void exit_on_failure(int status)
 {
     GLogLevelFlags levels = G_LOG_LEVEL_ERROR | G_LOG_FLAG_FATAL | G_LOG_FLAG_RECURSION;
-    g_log_set_handler(EXHAUSTED_LOG_DOMAIN, levels, exhausted, GINT_TO_POINTER(status));
-    g_log_set_handler("GLib", levels, fatal_in_glib, GINT_TO_POINTER(status));
+    g_log_set_handler(EXHAUSTED_LOG_DOMAIN, levels, exhausted, NULL);
+    g_log_set_handler("GLib", levels, fatal_in_glib, NULL);
+
+    exit_status = status;
+    (void)signal(SIGABRT, aborted);
+    (void)signal(SIGTRAP, aborted);
 }
 
 void shortage_exit_on_failure(void)

@@ -11,7 +11,7 @@ enum { SHORTAGE_STATUS = 99 };
 /* Called in a worker process: if an allocation fails, the process ends quietly with SHORTAGE_STATUS. */
 void shortage_exit_on_failure(void);
 
-/* For a command that does a run itself: if an allocation fails, it says so and ends with status 1. */
+/* For the main process: if an allocation fails, it says so and ends with status 1. */
 void shortage_report_on_failure(void);
 
 /* Returns the cause and remedy for a run that has outgrown the memory; free it.  `overload` is from its Headway. */

@@ -5,7 +5,8 @@
 
 #include "core/file.h"
 
-static GHashTable *files, *plugins;     /* map the path of a file to its SHA-256 */
+static GHashTable *plugins;             /* maps the path of a file to its SHA-256 */
+static GHashTable *loaded;              /* set of the paths that file_read() has read */
 static GHashTable *named;               /* set of the paths that keys name */
 static GPtrArray *notes;
 
@@ -22,7 +23,10 @@ static void add(GHashTable **table, const char *path, char *checksum)
     g_hash_table_replace(*table, g_canonicalize_filename(path, NULL), checksum);
 }
 
-static void add_file(const char *path, const char *data, gsize size) { add(&files, path, checksum_of(data, size)); }
+static void add_file(const char *path, const char *data, gsize size)
+{
+    g_hash_table_add(loaded, g_canonicalize_filename(path, NULL));
+}
 
 static void add_note(const char *path, const char *text, const char *roles)
 {
@@ -55,6 +59,8 @@ void inputs_begin(GPtrArray *list)
 {
     g_clear_pointer(&named, g_hash_table_unref);
     named = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_clear_pointer(&loaded, g_hash_table_unref);
+    loaded = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     file_named = add_named;
     notes = list;
     file_listener = add_note;
@@ -84,21 +90,28 @@ static char *lines_of(GHashTable *one, GHashTable *other, const char *directory)
     return g_strjoinv("\n", (char **)list->pdata);
 }
 
-static gboolean was_read(gpointer path, gpointer value, gpointer unused)
-{
-    return files && g_hash_table_contains(files, path);
-}
-
-char *inputs_end(const char *directory)
+char *inputs_end(const char *directory, bool accepted)
 {
     file_observer = NULL;
     file_listener = NULL;
     file_named = NULL;
-    g_hash_table_foreach_remove(named, was_read, NULL);
+    if (!accepted) {
+        g_hash_table_remove_all(loaded);
+        g_hash_table_remove_all(named);
+    }
 
-    char *lines = lines_of(files, plugins, directory);
-    g_clear_pointer(&files, g_hash_table_unref);
-    return lines;
+    g_autoptr(GHashTable) files = NULL;
+    g_autofree gpointer *paths = g_hash_table_get_keys_as_array(loaded, NULL);
+    for (gpointer *path = paths; *path; path++) {
+        g_autofree char *data = NULL;
+        gsize size;
+        if (!file_read(*path, &data, &size, NULL)) continue;
+        add(&files, *path, checksum_of(data, size));
+        g_hash_table_remove(named, *path);
+    }
+
+    file_forget_last();
+    return lines_of(files, plugins, directory);
 }
 
 void inputs_append_unread(char **inputs, const char *directory)

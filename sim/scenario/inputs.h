@@ -2,14 +2,16 @@
 /* Lists the files that a scenario reads, with a hash of their content, to detect changes later. */
 #pragma once
 #include <glib.h>
+#include <stdbool.h>
 
 /* Starts a list of all files that file_read() reads from now on.  The notes of loaders (file_note()) are
  * appended to `notes`, an array of char *. */
 void inputs_begin(GPtrArray *notes);
 
 /* Ends the list that inputs_begin() has started.  Returns a line "SHA-256 NAME" for each file and plug-in, sorted.
- * Names of files in `directory` are relative to this directory.  Free the result. */
-char *inputs_end(const char *directory);
+ * Names of files in `directory` are relative to this directory.  Free the result.  Unless the loaders have
+ * `accepted` the files, none is hashed: it may be far too large. */
+char *inputs_end(const char *directory, bool accepted);
 
 /* After inputs_end(): adds such lines to *inputs for the files that a key has named but file_read() has not read.  A
  * plug-in can read them in its own way. */
