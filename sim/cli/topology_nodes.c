@@ -8,6 +8,7 @@
 #include "core/name_list.h"
 #include "dataset/weights.h"
 #include "graph/format/load.h"
+#include "graph/format/nodes.h"
 
 #define SITE_TITLES "site|region|zone|rack|datacenter|dc|location|city|country|place|office|continent"
 
@@ -110,17 +111,34 @@ static bool refers_to_nodes(const NodeTable *table, guint column)
     return 2 * references >= table->sheet.rows;
 }
 
+/* True if the first two columns could be the ends of links.  Numbers can equal names by chance, so if a later column
+ * has the names, both must refer to them. */
+static bool has_link_ends(NodeTable *table)
+{
+    guint references = 0;
+    for (guint column = 0; column < MIN(table->sheet.width, 2); column++) {
+        ColumnUse use = likely_use(table, column);
+        if ((use != USE_NONE && use != USE_SET) || column == table->name_column)
+            continue;
+        if (title_match(table->sheet.titles[column], "parent|peer|upstream"))
+            return true;
+        references += refers_to_nodes(table, column);
+    }
+    return references > (table->name_column >= 2);
+}
+
 static bool is_node_table(NodeTable *table, NodeEvidence evidence)
 {
     const Sheet *sheet = &table->sheet;
+    if (has_link_ends(table))
+        return false;
+    if (table->origin.key && evidence != NODES_AS_WELL)
+        return true;
+
     bool has_groups = false;
     bool has_rates = false;
     for (guint column = 0; column < MIN(sheet->width, COLUMNS_SHOWN); column++) {
         ColumnUse use = likely_use(table, column);
-        bool may_be_end = column < 2 && (use == USE_NONE || use == USE_SET) && column != table->name_column;
-        if (may_be_end &&
-            (refers_to_nodes(table, column) || title_match(sheet->titles[column], "parent|peer|upstream")))
-            return false;
         has_groups |= (use == USE_SET || use == USE_SITES) &&
                       (evidence == NODES_IF_NO_LINKS || !node_table_is_key(table, column));
         has_rates |= use == USE_UPLOAD || use == USE_DOWNLOAD;
@@ -128,7 +146,7 @@ static bool is_node_table(NodeTable *table, NodeEvidence evidence)
 
     bool is_titled = title_match(sheet->titles[table->name_column], HOST_TITLES) > TITLE_PART;
     if (evidence == NODES_IF_GROUPED)
-        return has_groups || (is_titled && sheet->width == 1);
+        return has_groups || (is_titled && (sheet->width == 1 || (table->origin.paths && !table->origin.is_labelled)));
     return is_titled && (has_groups || has_rates);
 }
 
@@ -141,21 +159,55 @@ static bool may_be_table(const char *path)
            format == FORMAT_ROCKETFUEL || format == FORMAT_JSON || format == FORMAT_YAML;
 }
 
+static void show_table(NodeTable *table, const char *path, const char *heading)
+{
+    g_autofree char *found = node_table_describe(table);
+    topology_row(heading, "%s", found);
+    if (table->sheet.notes->len)
+        topology_row("note", "%s", table->sheet.notes->str);
+    topology_row("in [overlay]", "node-table = %s", path);
+    topology_show_node_columns(table);
+}
+
 bool topology_show_nodes(const char *path, NodeEvidence evidence)
 {
     g_autoptr(NodeTable) table = may_be_table(path) ? node_table_read(path, NULL) : NULL;
     if (!table || !is_node_table(table, evidence))
         return false;
 
-    const Sheet *sheet = &table->sheet;
     if (evidence == NODES_AS_WELL)
         g_print("\n");
-    topology_row(evidence == NODES_AS_WELL ? "as nodes" : "content",
-                 "%u node%s, named by the column '%s'; the first is %s", sheet->rows, sheet->rows == 1 ? "" : "s",
-                 sheet->titles[table->name_column], table->names[0]);
-    if (sheet->notes->len)
-        topology_row("note", "%s", sheet->notes->str);
-    topology_row("in [overlay]", "node-table = %s", path);
-    topology_show_node_columns(table);
+    show_table(table, path, evidence == NODES_AS_WELL ? "as nodes" : "content");
     return true;
+}
+
+bool topology_is_inventory(const char *path)
+{
+    g_auto(TableSource) source = { 0 };
+    table_source_parse(&source, path);
+    return table_source_value(&source, "rows") || table_source_value(&source, "name") || inventory_is_of_ansible(path);
+}
+
+bool topology_show_inventory(const char *path, GError **error)
+{
+    g_autoptr(NodeTable) table = node_table_load(path, error);
+    if (table)
+        show_table(table, path, "content");
+    return table != NULL;
+}
+
+void topology_explain_nodes(const char *path, GError **error)
+{
+    TopologyFormat format;
+    g_autofree char *guess = NULL;
+    if (!topology_guess(path, &format, &guess, NULL) || (format != FORMAT_JSON && format != FORMAT_YAML))
+        return;
+
+    g_autoptr(GError) reason = NULL;
+    g_autoptr(NodeTable) table = node_table_read(path, &reason);
+    if (table || !g_error_matches(reason, SIM_ERROR, SIM_ERROR_UNKNOWN))
+        return;
+
+    g_autofree char *before = (*error)->message;
+    (*error)->message = g_strdup_printf("%s\nas a node table: %s", before, reason->message);
 }

@@ -15,3 +15,10 @@ bool topology_show_nodes(const char *path, NodeEvidence evidence);
 
 /* Prints the columns of the table, and the lines that use them. */
 void topology_show_node_columns(NodeTable *table);
+
+/* True if the file can only be a node table: it is an inventory of Ansible, or `path` chooses `rows` or `name`. */
+bool topology_is_inventory(const char *path);
+bool topology_show_inventory(const char *path, GError **error);
+
+/* Adds the candidates to *error if the file is JSON or YAML in which several collections could be the nodes. */
+void topology_explain_nodes(const char *path, GError **error);

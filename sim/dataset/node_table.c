@@ -6,7 +6,6 @@
 
 #include "core/spelling.h"
 #include "core/suggest.h"
-#include "core/table/json.h"
 
 enum {
     HEADER_SEARCH_ROWS = 20,  /* captions and remarks above a header are short */
@@ -23,6 +22,7 @@ void node_table_free(NodeTable *table)
     names_free(table->index);
     g_strfreev(table->names);
     sheet_clear(&table->sheet);
+    row_origin_clear(&table->origin);
     g_free(table);
 }
 
@@ -32,12 +32,25 @@ void node_table_tell(NodeTable *table)
     g_string_truncate(table->sheet.notes, 0);
 }
 
+char *node_table_describe(const NodeTable *table)
+{
+    const Sheet *sheet = &table->sheet;
+    const char *place = table->origin.place;
+    g_autofree char *column = g_strdup_printf(", named by the column '%s'", sheet->titles[table->name_column]);
+    bool has_labels = table->origin.is_labelled && table->name_column == 0;
+    return g_strdup_printf("%u node%s%s%s%s; the first is %s", sheet->rows, sheet->rows == 1 ? "" : "s",
+                           place ? " " : "", place ? place : "", has_labels ? "" : column, table->names[0]);
+}
+
 /* ---- columns ---- */
 
 guint node_table_column(const NodeTable *table, const char *title, GError **error)
 {
     const Sheet *sheet = &table->sheet;
     guint column = sheet_find_title(sheet, SHEET_NONE, title);
+    for (guint c = 0; column == SHEET_NONE && table->origin.paths && c < sheet->width; c++)
+        if (strcmp(table->origin.paths[c], title) == 0)
+            column = c;
     if (column == SHEET_NONE) {
         g_autofree char *hint = suggest_among(title, sheet->titles, sheet->width);
         sheet_fault(sheet, SHEET_NONE, SIM_ERROR_UNKNOWN, error, "unknown column '%s'%s", title, hint);
@@ -73,7 +86,7 @@ bool node_table_bandwidth(NodeTable *table, guint row, guint column, const char 
     Sheet *sheet = &table->sheet;
     const char *cell = sheet_cell(sheet, row, column);
     *out = INFINITY;
-    if (cell_is_missing(cell) || g_ascii_strcasecmp(cell, "unlimited") == 0 || g_ascii_strcasecmp(cell, "inf") == 0)
+    if (cell_is_missing(cell) || cell_is_unlimited(cell))
         return true;
 
     Numeral numeral;
@@ -97,22 +110,89 @@ static bool is_host_title(const char *title)
     return title_match(title, HOST_TITLES) > TITLE_PART;
 }
 
-/* Returns the first column after any row numbers, unless it is unfit for names and another one has such a title. */
-static guint default_name_column(NodeTable *table)
+/* True if the cells are whole objects or lists of JSON. */
+static bool is_nested(const NodeTable *table, guint column)
 {
-    Sheet *sheet = &table->sheet;
-    guint first = sheet->width > 1 && sheet_is_index(sheet, 0) &&
-                  (is_host_title(sheet->titles[1]) || node_table_is_key(table, 1));
-    if (is_host_title(sheet->titles[first]) || (node_table_is_key(table, first) && !sheet_has_numbers(sheet, 0, first)))
+    const char *cell = sheet_cell(&table->sheet, 0, column);
+    bool is_label = table->origin.is_labelled && column == 0;
+    return table->origin.paths && !is_label && (*cell == '{' || (*cell == '[' && g_str_has_suffix(cell, "]")));
+}
+
+static bool can_name(const NodeTable *table, guint column)
+{
+    return !is_nested(table, column) && node_table_is_key(table, column);
+}
+
+/* Returns the first column after any row numbers, unless it is unfit for names and another of the first `width` has
+ * such a title. */
+static guint first_name_column(const NodeTable *table, guint width, bool *is_guess)
+{
+    const Sheet *sheet = &table->sheet;
+    guint first =
+        width > 1 && sheet_is_index(sheet, 0) && (is_host_title(sheet->titles[1]) || node_table_is_key(table, 1));
+    bool is_titled = is_host_title(sheet->titles[first]) && !is_nested(table, first);
+    if (is_titled || (can_name(table, first) && !sheet_has_numbers(sheet, 0, first)))
         return first;
 
-    for (guint c = first + 1; c < sheet->width; c++)
-        if (is_host_title(sheet->titles[c])) {
-            sheet_note(sheet, "the column '%s' names the nodes; to choose another, write table(FILE, name = COLUMN)",
-                       sheet->titles[c]);
+    for (guint c = first + 1; c < width; c++)
+        if (is_host_title(sheet->titles[c]) && !is_nested(table, c)) {
+            *is_guess = true;
             return c;
         }
     return first;
+}
+
+/* Returns a column such as InstanceId for the rows under Instances; or SHEET_NONE. */
+static guint column_named_after_key(const NodeTable *table)
+{
+    const char *key = table->origin.key;
+    if (!key || !g_str_has_suffix(key, "s"))
+        return SHEET_NONE;
+
+    for (const char *const *ending = (const char *const[]){ "name", "id", NULL }; *ending; ending++) {
+        g_autofree char *title = g_strdup_printf("%.*s %s", (int)strlen(key) - 1, key, *ending);
+        guint column = sheet_find_title(&table->sheet, SHEET_NONE, title);
+        if (column != SHEET_NONE && can_name(table, column))
+            return column;
+    }
+    return SHEET_NONE;
+}
+
+/* The members of the rows come first, then nested values such as metadata.name. */
+static guint inventory_name_column(const NodeTable *table, bool *is_guess)
+{
+    const Sheet *sheet = &table->sheet;
+    if (table->origin.is_labelled)
+        return 0;
+
+    guint own = first_name_column(table, table->origin.own_columns, is_guess);
+    if (is_host_title(sheet->titles[own]) && !is_nested(table, own))
+        return own;
+
+    guint other = column_named_after_key(table);
+    if (other == SHEET_NONE && can_name(table, own))
+        return own;
+
+    for (guint c = table->origin.own_columns; other == SHEET_NONE && c < sheet->width; c++) {
+        const char *dot = strrchr(sheet->titles[c], '.');
+        if (is_host_title(dot ? dot + 1 : sheet->titles[c]) && can_name(table, c))
+            other = c;
+    }
+
+    *is_guess = other != SHEET_NONE;
+    return *is_guess ? other : own;
+}
+
+static guint default_name_column(NodeTable *table)
+{
+    Sheet *sheet = &table->sheet;
+    bool is_guess = false;
+    guint column = table->origin.paths ? inventory_name_column(table, &is_guess)
+                                       : first_name_column(table, sheet->width, &is_guess);
+    if (is_guess)
+        sheet_note(sheet, "the column '%s' names the nodes; to choose another, write table(FILE, name = COLUMN)",
+                   sheet->titles[column]);
+    return column;
 }
 
 /* Returns the end of an error about the names: another column that could have them.  Free it. */
@@ -120,7 +200,7 @@ static char *other_names_hint(const NodeTable *table)
 {
     const Sheet *sheet = &table->sheet;
     for (guint c = 0; c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++)
-        if (c != table->name_column && *sheet->titles[c] && node_table_is_key(table, c)) {
+        if (c != table->name_column && *sheet->titles[c] && can_name(table, c)) {
             g_autofree char *title = title_as_argument(sheet->titles[c]);
             return g_strdup_printf(", or write table(FILE, name = %s)", title);
         }
@@ -148,6 +228,11 @@ bool node_table_name_rows(NodeTable *table, const char *title, GError **error)
     table->name_column = title ? node_table_column(table, title, error) : default_name_column(table);
     if (table->name_column == SHEET_NONE)
         return false;
+    if (!title && is_nested(table, table->name_column)) {
+        g_autofree char *hint = other_names_hint(table);
+        return sheet_fault(sheet, SHEET_NONE, SIM_ERROR_SYNTAX, error, "names missing; add 'name' to each node%s",
+                           hint);
+    }
 
     g_autoptr(GHashTable) rows = g_hash_table_new(g_str_hash, g_str_equal);
     table->names = g_new0(char *, sheet->rows + 1);
@@ -216,9 +301,6 @@ static bool take_header(Sheet *sheet, GError **error)
     if (!sheet_check_filled(sheet, error))
         return false;
 
-    if (!sheet->json && json_begins(sheet_cell(sheet, 0, 0)))
-        return sheet_fault(sheet, 0, SIM_ERROR_SYNTAX, error, "JSON below other text; remove the lines around it");
-
     guint header = find_header(sheet);
     bool certain = has_host_title(sheet, header) || table_source_value(&sheet->source, "name");
     sheet_take_header(sheet, header);
@@ -242,14 +324,21 @@ NodeTable *node_table_read(const char *source, GError **error)
     g_autoptr(NodeTable) table = g_new0(NodeTable, 1);
     Sheet *sheet = &table->sheet;
     sheet->has_texts = true;
-    if (!sheet_open(sheet, source, 2, error) || !take_header(sheet, error))
+    table_source_parse(&sheet->source, source);
+    if (!inventory_read_nodes(sheet, &table->origin, error) || (!table->origin.paths && !take_header(sheet, error)))
         return NULL;
 
     for (guint row = 0; row < sheet->rows; row++)
         if (!sheet_check_row(sheet, row, 1, error))
             return NULL;
 
-    if (!node_table_name_rows(table, table_source_value(&sheet->source, "name"), error))
+    if (!node_table_name_rows(table, table_source_value(&sheet->source, "name"), error)) {
+        g_autofree char *others = table->origin.others ? error_text(table->origin.others) : NULL;
+        error_append(error, others);
         return NULL;
+    }
+
+    if (table->origin.others)
+        sheet_note(sheet, "%s", table->origin.others);
     return g_steal_pointer(&table);
 }

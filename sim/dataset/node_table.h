@@ -3,18 +3,17 @@
 #pragma once
 #include "core/names.h"
 #include "core/table/sheet.h"
-
-/* Titles that leave no doubt that a column names nodes, in the form of title_key(). */
-#define HOST_TITLES "host|hostname|name|node|nodename|server|peer|machine|id|nodeid|label"
+#include "dataset/inventory/inventory.h"
 
 typedef struct {
     Sheet sheet;
+    RowOrigin origin;
     guint name_column;
     char **names; /* of each row; distinct, and not empty */
     Names *index; /* finds a row by its name */
 } NodeTable;
 
-/* Reads a table.  `source` can choose the column `name` (core/table/source.h).  Returns NULL on failure. */
+/* Reads a table.  `source` can choose `name` and `rows` (core/table/source.h).  Returns NULL on failure. */
 NodeTable *node_table_read(const char *source, GError **error);
 
 /* Names the rows of a new table whose sheet is filled.  `title` is that of the column; NULL: the default. */
@@ -23,7 +22,10 @@ bool node_table_name_rows(NodeTable *table, const char *title, GError **error);
 void node_table_free(NodeTable *table);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(NodeTable, node_table_free)
 
-/* Returns the column with this title.  If there is none, or several, sets *error and returns SHEET_NONE. */
+/* Returns a text such as "5 nodes under 'hosts', named by the column 'name'; the first is oak".  Free it. */
+char *node_table_describe(const NodeTable *table);
+
+/* Returns the column with this title or path.  If none or several match, sets *error and returns SHEET_NONE. */
 guint node_table_column(const NodeTable *table, const char *title, GError **error);
 
 /* Returns the distinct texts of a column in the order of the rows, without the empty one.  Free the array. */

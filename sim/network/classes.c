@@ -19,7 +19,7 @@ static bool read_rate(Sheet *table, guint row, guint column, double *rate, GErro
 {
     const char *cell = sheet_cell(table, row, column);
     *rate = INFINITY;
-    if (g_ascii_strcasecmp(cell, "unlimited") == 0 || g_ascii_strcasecmp(cell, "inf") == 0) return true;
+    if (cell_is_unlimited(cell)) return true;
     return sheet_quantity(table, row, column, UNIT_BANDWIDTH, rate, error) &&
            (*rate >= 1 ||
             sheet_fault(table, row, SIM_ERROR_RANGE, error, "'%s' is out of range; use 1 bit/s or more", cell));

@@ -23,6 +23,15 @@ bool cell_is_missing(const char *cell)
     return !*cell;
 }
 
+bool cell_is_unlimited(const char *cell)
+{
+    static const char *const words[] = { "unlimited", "inf", ".inf", "infinity", "∞" };
+    for (size_t i = 0; i < G_N_ELEMENTS(words); i++)
+        if (g_ascii_strcasecmp(cell + (*cell == '+'), words[i]) == 0)
+            return true;
+    return false;
+}
+
 bool cell_is_quantity(const char *cell)
 {
     Numeral numeral;

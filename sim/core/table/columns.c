@@ -28,6 +28,26 @@ static char *last_part(const char *title, size_t *before)
     return part;
 }
 
+/* Returns the unit of bandwidth that a word is, also if it is written like KBPS; or NULL. */
+static const char *bandwidth_unit(const char *word)
+{
+    const char *name = unit_spelled(word, UNIT_BANDWIDTH);
+    g_autofree char *lower = g_ascii_strdown(word, -1);
+    if (!name && g_str_has_suffix(lower, "bps") && !strstr(word, "Bps"))
+        name = unit_spelled(lower, UNIT_BANDWIDTH);
+    return name;
+}
+
+/* Returns the last word of a text in camel case, such as the Mbps of capacityMbps. */
+static const char *last_camel_word(const char *text)
+{
+    const char *word = text;
+    for (const char *p = text; *p; p++)
+        if (g_ascii_islower(*p) && g_ascii_isupper(p[1]))
+            word = p + 1;
+    return word;
+}
+
 const char *title_unit(const char *title, Unit unit)
 {
     size_t before;
@@ -45,11 +65,13 @@ const char *title_unit(const char *title, Unit unit)
 
     if (!name && unit == UNIT_TIME && strlen(title) > 2 && g_str_has_suffix(title, "Ms"))
         return "ms";
-    if (!name && unit == UNIT_BANDWIDTH) {
-        g_autofree char *lower = g_ascii_strdown(part, -1);
-        if (g_str_has_suffix(lower, "bps") && !strstr(part, "Bps"))
-            name = unit_spelled(lower, unit);
-    }
+    if (!name && unit == UNIT_BANDWIDTH)
+        name = bandwidth_unit(part);
+
+    /* The Bps of uploadMiBps and uploadkBps is not the whole unit. */
+    const char *word = last_camel_word(part);
+    if (!name && unit == UNIT_BANDWIDTH && *word != 'B')
+        name = bandwidth_unit(word);
     return name;
 }
 

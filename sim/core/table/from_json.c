@@ -14,13 +14,21 @@
 
 enum { SIZE_BASE = 1 << 24, SIZE_RATIO = 20 }; /* limit of the table, compared with the size of the JSON */
 
-/* Appends a quoted CSV cell: `text`, or `value` if that is NULL.  Of an object with statistics, takes the mean. */
-static void add_cell(GString *out, const char *text, JsonNode *value)
+#define TITLES_KEYS "columns|labels|names|regions|cities|locations|nodes"
+#define ROWS_KEYS "data|matrix|values|latencies|latency|rtt|rows"
+
+char *json_cell_text(JsonNode *value)
 {
     JsonNode *mean = json_member_among(json_map(value), "avg|mean|average|median|p50|p_50|latency|rtt|value");
+    return json_value_text(mean ? mean : value);
+}
+
+/* Appends a quoted CSV cell: `text`, or `value` if that is NULL. */
+static void add_cell(GString *out, const char *text, JsonNode *value)
+{
     g_autofree char *own = NULL;
     if (!text) {
-        own = json_value_text(mean ? mean : value);
+        own = json_cell_text(value);
         text = own ? own : "";
     }
 
@@ -125,8 +133,14 @@ static void add_rows(GString *out, JsonArray *rows, JsonArray *labels)
     }
 }
 
-/* Returns the member that has the table, if the object only wraps it; else NULL. */
-static JsonNode *wrapped_table(JsonObject *object)
+bool json_has_titled_rows(JsonObject *object)
+{
+    JsonArray *rows = json_list(json_member_among(object, ROWS_KEYS));
+    return json_list(json_member_among(object, TITLES_KEYS)) && rows && json_array_get_length(rows) &&
+           json_list(json_array_get_element(rows, 0));
+}
+
+JsonNode *json_wrapped_table(JsonObject *object)
 {
     JsonNode *found = json_member_among(object, "data|pingData|latencies|matrix|results|rows|events|items|records");
     if (!found && json_map(json_member(object, "nodes")))
@@ -166,20 +180,18 @@ static bool add_table(GString *out, JsonNode *root, gsize max_bytes)
     if (!object)
         return false;
 
-    JsonArray *titles = json_list(json_member_among(object, "columns|labels|names|regions|cities|locations|nodes"));
-    JsonArray *rows = json_list(json_member_among(object, "data|matrix|values|latencies|latency|rtt|rows"));
-    if (titles && rows && json_array_get_length(rows) && json_list(json_array_get_element(rows, 0))) {
+    if (json_has_titled_rows(object)) {
         JsonArray *labels = json_list(json_member(object, "index"));
         if (labels)
             add_cell(out, "", NULL);
-        add_list(out, titles);
+        add_list(out, json_list(json_member_among(object, TITLES_KEYS)));
         end_row(out);
-        add_rows(out, rows, labels);
+        add_rows(out, json_list(json_member_among(object, ROWS_KEYS)), labels);
         return true;
     }
 
-    if (wrapped_table(object))
-        return add_table(out, wrapped_table(object), max_bytes);
+    if (json_wrapped_table(object))
+        return add_table(out, json_wrapped_table(object), max_bytes);
 
     g_autoptr(GList) names = json_object_get_members(object), values = json_object_get_values(object);
     if (!values)
@@ -199,12 +211,8 @@ static bool add_table(GString *out, JsonNode *root, gsize max_bytes)
     return true;
 }
 
-bool sheet_from_json(Text *text, GError **error)
+bool sheet_from_json(Text *text, JsonNode *root, GError **error)
 {
-    g_autoptr(JsonNode) root = json_load(text, error);
-    if (!root)
-        return false;
-
     g_autoptr(GString) out = g_string_new("sep=;\n");
     gsize max_bytes = MIN(SIZE_BASE + SIZE_RATIO * text->size, (gsize)G_MAXINT32);
     if (!add_table(out, root, max_bytes))

@@ -4,7 +4,6 @@
 
 #include "core/file.h"
 #include "core/spelling.h"
-#include "core/table/from_yaml.h"
 #include "core/table/json.h"
 #include "core/table/split.h"
 
@@ -205,15 +204,10 @@ void sheet_of_cells(Sheet *table, const char *file, const GPtrArray *cells, guin
         table->titles[c] = g_strdup(cells->pdata[c]);
 }
 
-bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
+/* Splits the text of the table, and leaves out what surrounds the table. */
+static bool find_table(Sheet *table, guint least, GError **error)
 {
-    sheet_init(table, text);
-
-    bool yaml = !json_begins(text->data) && text_is_yaml(text);
-    if (yaml && !text_yaml_to_json(text, error))
-        return false;
-    table->json = yaml || json_begins(text->data);
-    if ((table->json && !sheet_from_json(text, error)) || !sheet_split(table, least, error))
+    if (!sheet_split(table, least, error))
         return false;
 
     keep_all(table);
@@ -232,6 +226,25 @@ bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
 
     trim_empty_columns(table);
     return true;
+}
+
+bool sheet_read_json(Sheet *table, Text *text, JsonNode *value, guint least, GError **error)
+{
+    sheet_init(table, text);
+    table->json = true;
+    return sheet_from_json(text, value, error) && find_table(table, least, error);
+}
+
+bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
+{
+    g_autoptr(JsonNode) root = NULL;
+    if (!document_load(text, &root, error))
+        return false;
+    if (root)
+        return sheet_read_json(table, text, root, least, error);
+
+    sheet_init(table, text);
+    return find_table(table, least, error);
 }
 
 bool sheet_open(Sheet *table, const char *path, guint least, GError **error)

@@ -177,6 +177,9 @@ const char *title_unit(const char *title, Unit unit);
 /* True for an empty cell, N/A, NaN, a dash and the like. */
 bool cell_is_missing(const char *cell);
 
+/* True for "unlimited", and for infinity as programs write it: inf, +INF, .inf, Infinity. */
+bool cell_is_unlimited(const char *cell);
+
 /* True if the cell is a number, in any notation, with or without a unit. */
 bool cell_is_quantity(const char *cell);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The steps of sheet_read() and sheet_columns(). */
 #pragma once
+#include "core/table/json.h"
 #include "core/table/sheet.h"
 
 enum { DECIMAL = 1, THOUSANDS }; /* values of Sheet.doubts */
@@ -8,8 +9,8 @@ enum { DECIMAL = 1, THOUSANDS }; /* values of Sheet.doubts */
 /* Finds the separator, and fills table->cells and table->written. */
 bool sheet_split(Sheet *table, guint least, GError **error);
 
-/* Replaces a text in JSON by the same table as CSV. */
-bool sheet_from_json(Text *text, GError **error);
+/* Replaces the text by the table in `root`, as CSV. */
+bool sheet_from_json(Text *text, JsonNode *root, GError **error);
 
 /* True if the row has a value: a number, a date, or the bandwidth "unlimited". */
 bool sheet_has_value(const Sheet *table, guint row);

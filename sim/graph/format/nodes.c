@@ -64,12 +64,15 @@ static NodeTable *read_graph_nodes(const TableSource *source, GError **error)
     bool may_be_table = format == FORMAT_JSON || format == FORMAT_YAML;
     bool is_graph = format == FORMAT_GRAPHML || format == FORMAT_GML || format == FORMAT_GEXF || format == FORMAT_DOT ||
                     format == FORMAT_SNDLIB;
-    if ((!is_graph && !may_be_table) || !text_open(&text, source->path, error))
+    bool has_rows = table_source_value(source, "rows") != NULL;
+    if (has_rows || (!is_graph && !may_be_table) || (may_be_table && inventory_is_of_ansible(source->path)))
+        return NULL;
+    if (!text_open(&text, source->path, error))
         return NULL;
 
     g_autoptr(Draft) draft = draft_new(&text, error);
     bool read = draft_read(draft, format);
-    if (may_be_table && !draft_describes_nodes(draft)) {
+    if (may_be_table && (!read || !draft_describes_nodes(draft))) {
         g_clear_error(error);
         return NULL;
     }
@@ -77,6 +80,7 @@ static NodeTable *read_graph_nodes(const TableSource *source, GError **error)
         return NULL;
 
     g_autoptr(NodeTable) table = draft_node_table(draft, format);
+    table->origin.place = g_strdup("of the graph");
     const char *chosen = table_source_value(source, "name");
     if (!sheet_check_filled(&table->sheet, error) ||
         !node_table_name_rows(table, chosen ? chosen : title_of_names(table), error))
@@ -88,7 +92,7 @@ NodeTable *node_table_load(const char *source, GError **error)
 {
     g_auto(TableSource) parsed = { 0 };
     table_source_parse(&parsed, source);
-    if (!table_source_check(&parsed, (const char *const[]){ "name", NULL }, error))
+    if (!table_source_check(&parsed, (const char *const[]){ "name", "rows", NULL }, error))
         return NULL;
 
     GError *reason = NULL;

@@ -1,0 +1,570 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Makes the table of an inventory: one row per host, with its own, nested and inherited values, and its groups. */
+#include <string.h>
+
+#include "core/spelling.h"
+#include "dataset/inventory/inventory_private.h"
+
+/* The table is dense, so these limits keep its size proportional to that of the file. */
+enum { MAX_ADDED_COLUMNS = 300, MAX_GROUP_COLUMNS = 100, CELLS_BASE = 1 << 23, CELLS_PER_BYTE = 7 };
+
+/* A path of keys, such as metadata.name.  The paths form a trie. */
+typedef struct Field {
+    const struct Field *parent;
+    const char *key;
+    GHashTable *children; /* maps a key to its Field; may be NULL */
+    guint depth;
+    bool is_own;    /* some row has it as a member */
+    bool has_cells; /* else it only leads to others */
+    guint column;   /* SHEET_NONE: it is left out */
+} Field;
+
+typedef struct {
+    Field *field;
+    const char *text;
+} Cell;
+
+typedef struct {
+    const char *name; /* may be NULL */
+    bool is_element;  /* it is an object in a list */
+    unsigned line;
+    GArray *cells;     /* Cell; a later one wins */
+    GPtrArray *scopes; /* those that list it */
+} Row;
+
+/* Groups with the same title, such as the regions. */
+typedef struct {
+    const char *title;
+    GHashTable *groups; /* maps a name to its Group */
+    bool is_ambiguous;  /* some host is listed in several of them */
+    bool overlaps;      /* some host belongs to several of them, not counting those that have all hosts */
+    guint column;
+} Family;
+
+typedef struct {
+    Family *family;
+    const char *name;
+    guint size, last_row; /* rows count from 1 here */
+    guint column;
+} Group;
+
+typedef struct {
+    GArray *cells; /* Cell; NULL until a row needs them */
+    Group *group;  /* may be NULL */
+    guint visit;
+} ScopeState;
+
+typedef struct {
+    HostInventory *inventory;
+    GArray *rows;
+    GPtrArray *fields, *families, *groups; /* own their elements; the first field is the root */
+    ScopeState *states;                    /* by Scope.index */
+    GPtrArray *reached;                    /* the result of find_scopes() */
+    guint visit;
+    guint64 budget;            /* cells, or steps of the searches for scopes */
+    GPtrArray *titles, *paths; /* of the columns */
+    GHashTable *taken;         /* the titles in the form of title_key() */
+    guint omitted;             /* columns beyond the limits */
+} Builder;
+
+/* ---- cells ---- */
+
+static const char *keep(Builder *builder, const char *text)
+{
+    g_autofree char *valid = g_utf8_make_valid(text ? text : "", -1);
+    return g_string_chunk_insert(builder->inventory->strings, blanks_trim(valid));
+}
+
+static Field *field_below(Builder *builder, Field *parent, const char *key)
+{
+    if (!parent->children)
+        parent->children = g_hash_table_new(g_str_hash, g_str_equal);
+
+    Field *field = g_hash_table_lookup(parent->children, key);
+    if (!field) {
+        field = g_new(Field, 1);
+        *field = (Field){ .parent = parent, .key = key, .depth = parent->depth + 1, .column = SHEET_NONE };
+        g_hash_table_insert(parent->children, (char *)key, field);
+        g_ptr_array_add(builder->fields, field);
+    }
+    return field;
+}
+
+/* An object or list is a cell only at the top; further down, only the scalars are. */
+static void add_cells(Builder *builder, GArray *cells, Field *field, JsonNode *value)
+{
+    if (field->depth == 1 || (!json_map(value) && !json_list(value))) {
+        g_autofree char *text = json_cell_text(value);
+        field->has_cells = true;
+        g_array_append_vals(cells, &(Cell){ field, keep(builder, text) }, 1);
+    }
+    if (!json_map(value))
+        return;
+
+    g_auto(JsonMembers) members = members_of(value);
+    for (guint i = 0; i < members.count; i++)
+        add_cells(builder, cells, field_below(builder, field, members.at[i].key), members.at[i].value);
+}
+
+static void add_own(Builder *builder, Row *row, const char *key, JsonNode *value)
+{
+    Field *field = field_below(builder, builder->fields->pdata[0], key);
+    field->is_own = true;
+    add_cells(builder, row->cells, field, value);
+}
+
+/* ---- rows ---- */
+
+static bool check_label(HostInventory *inventory, const Listing *listing)
+{
+    if (!strchr(listing->label, '[') ||
+        !g_regex_match_simple("\\[\\w*:\\w+(:\\d+)?\\]", listing->label, G_REGEX_RAW, 0))
+        return true;
+
+    inventory->text->line = MAX(listing->line, 1);
+    return inventory_fault(inventory, "'%s' is a range; list each node, as 'ansible-inventory --list' does",
+                           listing->label);
+}
+
+/* Listings with the same name are one host, unless both are objects in lists. */
+static Row *row_of(Builder *builder, const Listing *listing, GHashTable *known)
+{
+    const char *name = listing->label;
+    if (!name && builder->inventory->origin->is_labelled)
+        name = inventory_own_name(builder->inventory, json_map(listing->value));
+
+    guint number = name ? GPOINTER_TO_UINT(g_hash_table_lookup(known, name)) : 0;
+    if (!number || (!listing->label && g_array_index(builder->rows, Row, number - 1).is_element)) {
+        Row row = { name, false, listing->line, g_array_new(FALSE, FALSE, sizeof(Cell)), g_ptr_array_new() };
+        number = g_array_append_val(builder->rows, row)->len;
+        if (name)
+            g_hash_table_insert(known, (char *)name, GUINT_TO_POINTER(number));
+    }
+
+    Row *row = &g_array_index(builder->rows, Row, number - 1);
+    row->is_element |= !listing->label;
+    return row;
+}
+
+static bool make_rows(Builder *builder)
+{
+    const GArray *listings = builder->inventory->listings;
+    for (guint i = 0; i < listings->len; i++)
+        builder->inventory->origin->is_labelled |= g_array_index(listings, Listing, i).label != NULL;
+
+    g_autoptr(GHashTable) known = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < listings->len; i++) {
+        const Listing *listing = &g_array_index(listings, Listing, i);
+        if (listing->label && !check_label(builder->inventory, listing))
+            return false;
+
+        Row *row = row_of(builder, listing, known);
+        if (listing->scope)
+            g_ptr_array_add(row->scopes, listing->scope);
+        if (is_scalar(listing->value))
+            add_own(builder, row, "value", listing->value);
+
+        g_auto(JsonMembers) members = members_of_object(json_map(listing->value));
+        for (guint m = 0; m < members.count; m++)
+            add_own(builder, row, members.at[m].key, members.at[m].value);
+    }
+    return true;
+}
+
+/* ---- scopes and groups ---- */
+
+static Group *group_of(Builder *builder, const Scope *scope, GHashTable *families)
+{
+    Family *family = g_hash_table_lookup(families, scope->title);
+    if (!family) {
+        family = g_new(Family, 1);
+        *family = (Family){ scope->title, g_hash_table_new(g_str_hash, g_str_equal), .column = SHEET_NONE };
+        g_hash_table_insert(families, (char *)scope->title, family);
+        g_ptr_array_add(builder->families, family);
+    }
+
+    Group *group = g_hash_table_lookup(family->groups, scope->name);
+    if (!group) {
+        group = g_new(Group, 1);
+        *group = (Group){ family, keep(builder, scope->name), .column = SHEET_NONE };
+        g_hash_table_insert(family->groups, (char *)scope->name, group);
+        g_ptr_array_add(builder->groups, group);
+    }
+    return group;
+}
+
+static void prepare_scope(Builder *builder, const Scope *scope, GHashTable *families)
+{
+    ScopeState *state = &builder->states[scope->index];
+    Field *root = builder->fields->pdata[0];
+    state->cells = g_array_new(FALSE, FALSE, sizeof(Cell));
+    state->group = scope->title ? group_of(builder, scope, families) : NULL;
+
+    g_auto(JsonMembers) own = members_of_object(scope->object);
+    for (guint i = 0; i < own.count; i++)
+        if (is_scalar(own.at[i].value) && !key_is_among(own.at[i].key, HOST_TITLES))
+            add_cells(builder, state->cells, field_below(builder, root, own.at[i].key), own.at[i].value);
+
+    for (guint d = 0; d < scope->defaults->len; d++) {
+        g_auto(JsonMembers) shared = members_of_object(scope->defaults->pdata[d]);
+        for (guint i = 0; i < shared.count; i++)
+            add_cells(builder, state->cells, field_below(builder, root, shared.at[i].key), shared.at[i].value);
+    }
+}
+
+static void reach(Builder *builder, const GPtrArray *scopes)
+{
+    builder->budget -= MIN(builder->budget, scopes->len);
+    for (guint i = 0; i < scopes->len; i++) {
+        Scope *scope = scopes->pdata[i];
+        if (builder->states[scope->index].visit == builder->visit)
+            continue;
+        builder->states[scope->index].visit = builder->visit;
+        g_ptr_array_add(builder->reached, scope);
+    }
+}
+
+static int by_precedence(gconstpointer a, gconstpointer b)
+{
+    const Scope *x = *(Scope *const *)a;
+    const Scope *y = *(Scope *const *)b;
+    if (x->depth != y->depth)
+        return x->depth < y->depth ? -1 : 1;
+    if (x->priority != y->priority)
+        return x->priority < y->priority ? -1 : 1;
+    return g_strcmp0(x->name, y->name);
+}
+
+/* A breadth-first search for all scopes of a row.  The one whose values win comes last. */
+static void find_scopes(Builder *builder, const Row *row)
+{
+    builder->visit++;
+    g_ptr_array_set_size(builder->reached, 0);
+    reach(builder, row->scopes);
+    for (guint i = 0; i < builder->reached->len; i++)
+        reach(builder, ((Scope *)builder->reached->pdata[i])->parents);
+    g_ptr_array_sort(builder->reached, by_precedence);
+}
+
+static Group *group_at(const Builder *builder, const GPtrArray *scopes, guint i)
+{
+    return builder->states[((Scope *)scopes->pdata[i])->index].group;
+}
+
+/* Records the family of a group in `seen`.  True if another group of that family was there. */
+static bool has_rival(GHashTable *seen, Group *group)
+{
+    const Group *other = g_hash_table_lookup(seen, group->family);
+    g_hash_table_insert(seen, group->family, group);
+    return other && other != group;
+}
+
+static bool count_members(Builder *builder)
+{
+    g_autoptr(GHashTable) families = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint r = 0; r < builder->rows->len && builder->budget; r++) {
+        find_scopes(builder, &g_array_index(builder->rows, Row, r));
+        for (guint i = 0; i < builder->reached->len; i++) {
+            const Scope *scope = builder->reached->pdata[i];
+            if (!builder->states[scope->index].cells)
+                prepare_scope(builder, scope, families);
+
+            Group *group = group_at(builder, builder->reached, i);
+            if (group && group->last_row != r + 1) {
+                group->last_row = r + 1;
+                group->size++;
+            }
+        }
+    }
+    return builder->budget ||
+           inventory_fault(builder->inventory, "the hosts belong to too many groups; write a table with one row each");
+}
+
+static void find_overlaps(Builder *builder)
+{
+    g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
+    for (guint r = 0; builder->groups->len && r < builder->rows->len; r++) {
+        const Row *row = &g_array_index(builder->rows, Row, r);
+        for (guint i = 0; i < row->scopes->len; i++) {
+            Group *group = group_at(builder, row->scopes, i);
+            if (group && group->size < builder->rows->len && has_rival(seen, group))
+                group->family->is_ambiguous = true;
+        }
+        g_hash_table_remove_all(seen);
+
+        find_scopes(builder, row);
+        for (guint i = 0; i < builder->reached->len; i++) {
+            Group *group = group_at(builder, builder->reached, i);
+            if (group && group->size < builder->rows->len && has_rival(seen, group))
+                group->family->overlaps = true;
+        }
+        g_hash_table_remove_all(seen);
+    }
+}
+
+/* ---- columns ---- */
+
+static guint add_column(Builder *builder, const char *title, const char *path)
+{
+    g_ptr_array_add(builder->titles, (char *)keep(builder, title));
+    g_ptr_array_add(builder->paths, g_utf8_make_valid(path, -1));
+    g_hash_table_add(builder->taken, title_key(title, true));
+    g_hash_table_add(builder->taken, title_key(title, false));
+    return builder->titles->len - 1;
+}
+
+static bool is_taken(const Builder *builder, const char *title)
+{
+    g_autofree char *key = title_key(title, false);
+    return g_hash_table_contains(builder->taken, key);
+}
+
+/* Adds a column that is no member of the rows, unless the table is full.  Its title is `path` if `title` is taken. */
+static guint add_derived(Builder *builder, const char *title, const char *path, guint max_width)
+{
+    if (builder->titles->len < max_width)
+        return add_column(builder, is_taken(builder, title) ? path : title, path);
+
+    builder->omitted++;
+    return SHEET_NONE;
+}
+
+static char *path_of(const Field *field)
+{
+    GString *path = g_string_new(field->key);
+    for (const Field *outer = field->parent; outer->depth; outer = outer->parent)
+        g_string_prepend(g_string_prepend_c(path, '.'), outer->key);
+    if (field->depth == 1)
+        g_string_prepend(path, "shared.");
+    return g_string_free(path, FALSE);
+}
+
+static int by_depth(gconstpointer a, gconstpointer b)
+{
+    return (int)(*(Field *const *)a)->depth - (int)(*(Field *const *)b)->depth;
+}
+
+static int by_size(gconstpointer a, gconstpointer b)
+{
+    guint x = (*(Group *const *)a)->size;
+    guint y = (*(Group *const *)b)->size;
+    return (x < y) - (x > y);
+}
+
+static void add_own_columns(Builder *builder)
+{
+    RowOrigin *origin = builder->inventory->origin;
+    if (origin->is_labelled)
+        add_column(builder, "name", "name");
+
+    for (guint i = 0; i < builder->fields->len; i++) {
+        Field *field = builder->fields->pdata[i];
+        if (!field->is_own)
+            continue;
+        const char *title = origin->is_labelled && strcmp(field->key, "name") == 0 ? "own name" : field->key;
+        field->column = add_column(builder, title, title);
+    }
+    origin->own_columns = builder->titles->len;
+}
+
+static void add_group_columns(Builder *builder, guint max_width)
+{
+    for (guint i = 0; i < builder->families->len; i++) {
+        Family *family = builder->families->pdata[i];
+        g_autofree char *path = g_strconcat("outer.", family->title, NULL);
+        if (!family->is_ambiguous)
+            family->column = add_derived(builder, family->title, path, max_width);
+    }
+
+    g_ptr_array_sort(builder->groups, by_size);
+    for (guint i = 0; i < builder->groups->len; i++) {
+        Group *group = builder->groups->pdata[i];
+        if (!group->family->overlaps)
+            continue;
+        g_autofree char *path = g_strconcat(group->family->title, ".", group->name, NULL);
+        group->column = add_derived(builder, group->name, path, max_width);
+    }
+}
+
+/* A nested field has its last key as its title, unless a field that is no deeper has the same. */
+static void add_field_columns(Builder *builder, guint max_width)
+{
+    g_autoptr(GPtrArray) fields = g_ptr_array_new();
+    g_autoptr(GHashTable) first = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) tied = g_hash_table_new(g_str_hash, g_str_equal);
+    g_ptr_array_sort(builder->fields, by_depth);
+    for (guint i = 0; i < builder->fields->len; i++) {
+        Field *field = builder->fields->pdata[i];
+        if (!field->has_cells || field->is_own)
+            continue;
+
+        const Field *rival = g_hash_table_lookup(first, field->key);
+        if (!rival)
+            g_hash_table_insert(first, (char *)field->key, field);
+        else if (rival->depth == field->depth)
+            g_hash_table_add(tied, (char *)field->key);
+        g_ptr_array_add(fields, field);
+    }
+
+    for (guint i = 0; i < fields->len; i++) {
+        Field *field = fields->pdata[i];
+        g_autofree char *path = builder->titles->len < max_width ? path_of(field) : NULL;
+        field->column =
+            add_derived(builder, g_hash_table_contains(tied, field->key) ? path : field->key, path, max_width);
+    }
+}
+
+/* ---- the table ---- */
+
+static void drop_omitted(GArray *cells)
+{
+    guint kept = 0;
+    for (guint i = 0; i < cells->len; i++)
+        if (g_array_index(cells, Cell, i).field->column != SHEET_NONE)
+            g_array_index(cells, Cell, kept++) = g_array_index(cells, Cell, i);
+    g_array_set_size(cells, kept);
+}
+
+static void put(const char **out, guint column, const char *text)
+{
+    if (column != SHEET_NONE)
+        out[column] = text;
+}
+
+static void put_cells(const char **out, const GArray *cells)
+{
+    for (guint i = 0; i < cells->len; i++)
+        put(out, g_array_index(cells, Cell, i).field->column, g_array_index(cells, Cell, i).text);
+}
+
+static void fill_row(Builder *builder, const Row *row, const char **out)
+{
+    find_scopes(builder, row);
+    for (guint i = 0; i < builder->reached->len; i++) {
+        const ScopeState *state = &builder->states[((Scope *)builder->reached->pdata[i])->index];
+        put_cells(out, state->cells);
+        if (state->group) {
+            put(out, state->group->column, "yes");
+            put(out, state->group->family->column, state->group->name);
+        }
+    }
+
+    /* The group that lists the host names it best, unless it has all hosts. */
+    for (guint i = 0; i < row->scopes->len; i++) {
+        const Group *group = group_at(builder, row->scopes, i);
+        if (group && group->size < builder->rows->len)
+            put(out, group->family->column, group->name);
+    }
+
+    put_cells(out, row->cells);
+    if (builder->inventory->origin->is_labelled)
+        out[0] = keep(builder, row->name);
+}
+
+static void fill_sheet(Builder *builder, Sheet *sheet)
+{
+    guint width = builder->titles->len;
+    guint rows = builder->rows->len;
+    g_autofree const char **blank = g_new0(const char *, width);
+    for (guint i = 0; i < builder->groups->len; i++)
+        put(blank, ((Group *)builder->groups->pdata[i])->column, "no");
+    for (guint i = 0; i < builder->inventory->scopes->len; i++)
+        if (builder->states[i].cells)
+            drop_omitted(builder->states[i].cells);
+
+    g_autoptr(GPtrArray) cells = g_ptr_array_copy(builder->titles, NULL, NULL);
+    g_autofree unsigned *lines = g_new0(unsigned, rows + 1);
+    g_ptr_array_set_size(cells, (gint)((rows + 1) * width));
+    for (guint r = 0; r < rows; r++) {
+        const char **out = (const char **)cells->pdata + (gsize)(r + 1) * width;
+        memcpy(out, blank, width * sizeof *out);
+        fill_row(builder, &g_array_index(builder->rows, Row, r), out);
+        lines[r] = g_array_index(builder->rows, Row, r).line;
+    }
+
+    Text text = sheet->own;
+    TableSource source = sheet->source;
+    sheet_of_cells(sheet, text.file, cells, width, lines[0] ? lines : NULL);
+    sheet->source = source;
+    sheet->doubts[0] = 0; /* people write these files, so 1.200 can be a thousand and more */
+    if (text.converted)
+        sheet_note(sheet, TEXT_CONVERTED);
+    text_clear(&text);
+}
+
+static void field_free(void *data)
+{
+    g_clear_pointer(&((Field *)data)->children, g_hash_table_unref);
+    g_free(data);
+}
+
+static void family_free(void *data)
+{
+    g_hash_table_unref(((Family *)data)->groups);
+    g_free(data);
+}
+
+static void builder_clear(Builder *builder)
+{
+    for (guint r = 0; r < builder->rows->len; r++) {
+        g_array_unref(g_array_index(builder->rows, Row, r).cells);
+        g_ptr_array_unref(g_array_index(builder->rows, Row, r).scopes);
+    }
+    for (guint i = 0; i < builder->inventory->scopes->len; i++)
+        g_clear_pointer(&builder->states[i].cells, g_array_unref);
+
+    g_array_unref(builder->rows);
+    g_ptr_array_unref(builder->fields);
+    g_ptr_array_unref(builder->families);
+    g_ptr_array_unref(builder->groups);
+    g_free(builder->states);
+    g_ptr_array_unref(builder->reached);
+    g_ptr_array_unref(builder->titles);
+    g_ptr_array_unref(builder->paths);
+    g_hash_table_unref(builder->taken);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Builder, builder_clear)
+
+bool inventory_fill(HostInventory *inventory, Sheet *sheet)
+{
+    guint64 max_cells = MIN(CELLS_BASE + CELLS_PER_BYTE * (guint64)inventory->text->size, G_MAXINT32);
+    g_auto(Builder) builder = {
+        .inventory = inventory,
+        .rows = g_array_new(FALSE, FALSE, sizeof(Row)),
+        .fields = g_ptr_array_new_with_free_func(field_free),
+        .families = g_ptr_array_new_with_free_func(family_free),
+        .groups = g_ptr_array_new_with_free_func(g_free),
+        .states = g_new0(ScopeState, inventory->scopes->len + 1),
+        .reached = g_ptr_array_new(),
+        .budget = max_cells,
+        .titles = g_ptr_array_new(),
+        .paths = g_ptr_array_new_with_free_func(g_free),
+        .taken = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+    };
+    g_ptr_array_add(builder.fields, g_new0(Field, 1));
+    if (!make_rows(&builder) || !count_members(&builder))
+        return false;
+
+    guint max_width = (guint)(max_cells / (builder.rows->len + 1));
+    add_own_columns(&builder);
+    if (!builder.titles->len)
+        return inventory_fault(inventory, "no nodes found; write a list of objects with a name each");
+    if (builder.titles->len > max_width)
+        return text_fault(inventory->text, SIM_ERROR_RANGE, inventory->error,
+                          "the objects have too many different keys; write a list of objects with the same keys");
+
+    find_overlaps(&builder);
+    add_group_columns(&builder, MIN(max_width, builder.titles->len + MAX_GROUP_COLUMNS));
+    add_field_columns(&builder, MIN(max_width, builder.titles->len + MAX_ADDED_COLUMNS));
+    fill_sheet(&builder, sheet);
+    if (builder.omitted)
+        sheet_note(sheet,
+                   "%u of the smallest groups and most deeply nested values have no column, because the table "
+                   "would be too wide",
+                   builder.omitted);
+
+    g_ptr_array_add(builder.paths, NULL);
+    inventory->origin->paths = g_strdupv((char **)builder.paths->pdata);
+    return true;
+}

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Chooses the reader for a file of nodes, and has what the readers share. */
+#include <string.h>
+
+#include "dataset/inventory/inventory_private.h"
+
+/* ---- JSON ---- */
+
+JsonMembers members_of_object(JsonObject *object)
+{
+    g_autoptr(GList) keys = object ? json_object_get_members(object) : NULL;
+    JsonMembers members = { g_new0(JsonMember, g_list_length(keys) + 1), 0 };
+    for (const GList *key = keys; key; key = key->next)
+        members.at[members.count++] = (JsonMember){ key->data, json_member(object, key->data) };
+    return members;
+}
+
+JsonMembers members_of(JsonNode *node)
+{
+    JsonArray *list = json_list(node);
+    if (!list)
+        return members_of_object(json_map(node));
+
+    guint count = json_array_get_length(list);
+    JsonMembers members = { g_new0(JsonMember, count + 1), count };
+    for (guint i = 0; i < count; i++)
+        members.at[i].value = json_array_get_element(list, i);
+    return members;
+}
+
+bool key_is_among(const char *key, const char *words)
+{
+    char plain[16];
+    size_t length = 0;
+    for (const char *p = key; p && *p; p++) {
+        if (length == sizeof plain || (guchar)*p >= 0x80)
+            return false;
+        if (g_ascii_isalnum(*p))
+            plain[length++] = g_ascii_tolower(*p);
+    }
+
+    for (const char *word = words; length && *word; word += *word == '|') {
+        size_t size = strcspn(word, "|");
+        if (size == length && memcmp(word, plain, length) == 0)
+            return true;
+        word += size;
+    }
+    return false;
+}
+
+/* ---- the inventory ---- */
+
+void row_origin_clear(RowOrigin *origin)
+{
+    g_free(origin->place);
+    g_free(origin->key);
+    g_free(origin->others);
+    g_strfreev(origin->paths);
+    *origin = (RowOrigin){ 0 };
+}
+
+static void scope_free(void *data)
+{
+    Scope *scope = data;
+    g_ptr_array_unref(scope->parents);
+    g_ptr_array_unref(scope->defaults);
+    g_free(scope);
+}
+
+static void inventory_clear(HostInventory *inventory)
+{
+    g_array_unref(inventory->listings);
+    g_ptr_array_unref(inventory->scopes);
+    g_ptr_array_unref(inventory->nodes);
+    g_string_chunk_free(inventory->strings);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(HostInventory, inventory_clear)
+
+Scope *inventory_scope(HostInventory *inventory)
+{
+    Scope *scope = g_new0(Scope, 1);
+    scope->parents = g_ptr_array_new();
+    scope->defaults = g_ptr_array_new();
+    scope->index = inventory->scopes->len;
+    g_ptr_array_add(inventory->scopes, scope);
+    return scope;
+}
+
+void inventory_list(HostInventory *inventory, Listing listing)
+{
+    g_array_append_val(inventory->listings, listing);
+}
+
+const char *inventory_text(HostInventory *inventory, JsonNode *value)
+{
+    g_autofree char *text = is_scalar(value) ? json_value_text(value) : NULL;
+    return text ? g_string_chunk_insert(inventory->strings, text) : NULL;
+}
+
+const char *inventory_own_name(HostInventory *inventory, JsonObject *object)
+{
+    g_auto(JsonMembers) members = members_of_object(object);
+    for (guint i = 0; i < members.count; i++)
+        if (is_scalar(members.at[i].value) && key_is_among(members.at[i].key, HOST_TITLES))
+            return inventory_text(inventory, members.at[i].value);
+    return NULL;
+}
+
+/* ---- files ---- */
+
+/* Like document_load(), but also for a list of names in JSON. */
+static bool load_document(Text *text, JsonNode **root, GError **error)
+{
+    if (!document_load(text, root, error))
+        return false;
+    if (*root)
+        return true;
+
+    /* Such a list begins like some lines of a table, so only the parser can tell. */
+    const char *start = text->data + strspn(text->data, " \t\r\n");
+    bool may_be_list = *start == '[' && start[1 + strspn(start + 1, " \t\r\n")] == '"';
+    *root = may_be_list ? json_load(text, NULL) : NULL;
+    text->line = *root != NULL;
+    return true;
+}
+
+bool inventory_is_of_ansible(const char *path)
+{
+    g_auto(Text) text = { 0 };
+    g_autoptr(JsonNode) root = NULL;
+    if (!text_open(&text, path, NULL))
+        return false;
+    if (ansible_is_ini(&text))
+        return true;
+
+    /* The first test saves parsing a large graph once more. */
+    return strstr(text.data, "hosts") && load_document(&text, &root, NULL) && ansible_is_document(root);
+}
+
+static bool read_document(HostInventory *inventory, JsonNode *root, Sheet *sheet)
+{
+    g_ptr_array_add(inventory->nodes, root);
+    if (ansible_is_document(root) && !ansible_read_document(inventory, root))
+        return false;
+
+    JsonNode *table = NULL;
+    if (!inventory->listings->len && !inventory_find_rows(inventory, root, &table))
+        return false;
+    if (table)
+        return sheet_read_json(sheet, inventory->text, table, 2, inventory->error);
+    return inventory_fill(inventory, sheet);
+}
+
+/* Fails if JSON begins in one of the first lines, as it does below a remark or in a block of Markdown. */
+static bool check_no_json(Text *text, GError **error)
+{
+    enum { SEARCH_LINES = 20 };
+    const char *line = text->data;
+    for (unsigned number = 1; line && number <= SEARCH_LINES; number++) {
+        if ((*line == '{' || *line == '[') && json_begins(line)) {
+            text->line = number;
+            return text_fault(text, SIM_ERROR_SYNTAX, error, "JSON below other text; remove the lines around it");
+        }
+
+        line = strchr(line, '\n');
+        line = line ? line + 1 : NULL;
+    }
+    return true;
+}
+
+bool inventory_read_nodes(Sheet *sheet, RowOrigin *origin, GError **error)
+{
+    Text *text = &sheet->own;
+    if (!text_open(text, sheet->source.path, error))
+        return false;
+
+    g_auto(HostInventory) inventory = {
+        .text = text,
+        .error = error,
+        .origin = origin,
+        .chosen = table_source_value(&sheet->source, "rows"),
+        .listings = g_array_new(FALSE, FALSE, sizeof(Listing)),
+        .scopes = g_ptr_array_new_with_free_func(scope_free),
+        .nodes = g_ptr_array_new_with_free_func((GDestroyNotify)json_node_unref),
+        .strings = g_string_chunk_new(4096),
+    };
+    if (ansible_is_ini(text))
+        return ansible_read_ini(&inventory) && inventory_fill(&inventory, sheet);
+
+    JsonNode *root = NULL;
+    if (!load_document(text, &root, error))
+        return false;
+    if (root)
+        return read_document(&inventory, root, sheet);
+
+    if (inventory.chosen)
+        return error_set(error, SIM_ERROR_SYNTAX,
+                         "'rows' is supported only with JSON, YAML and the inventories of Ansible; remove it");
+    return check_no_json(text, error) && sheet_read(sheet, text, 2, error);
+}

@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What the readers of inventories share. */
+#pragma once
+#include "core/table/json.h"
+#include "dataset/inventory/inventory.h"
+
+#define GROUP_TITLE "group"
+
+/* Something that encloses hosts and passes values on to them: an object of the file, or a group of Ansible. */
+typedef struct {
+    const char *title;   /* the column that tells such groups apart; NULL if the scope is no group */
+    const char *name;    /* of the group */
+    GPtrArray *parents;  /* Scope */
+    GPtrArray *defaults; /* JsonObject; all their members are inherited */
+    JsonObject *object;  /* its scalars are inherited, except for its name; may be NULL */
+    guint index;         /* in HostInventory.scopes */
+    guint depth;         /* the value of the deepest scope wins, */
+    gint64 priority;     /* then that with the highest priority, then that with the last name */
+} Scope;
+
+/* One mention of a host. */
+typedef struct {
+    const char *label; /* its key or name; NULL for an object in a list */
+    JsonNode *value;   /* its object, a scalar, or NULL */
+    Scope *scope;      /* may be NULL */
+    unsigned line;     /* 0 in JSON and YAML */
+} Listing;
+
+typedef struct {
+    Text *text;
+    GError **error;
+    RowOrigin *origin;
+    const char *chosen; /* the argument `rows`; may be NULL */
+    GArray *listings;   /* Listing */
+    GPtrArray *scopes;  /* owns them */
+    GPtrArray *nodes;   /* owns each JsonNode that a listing or scope refers to */
+    GStringChunk *strings;
+} HostInventory;
+
+#define inventory_fault(inventory, ...) text_fault((inventory)->text, SIM_ERROR_SYNTAX, (inventory)->error, __VA_ARGS__)
+
+Scope *inventory_scope(HostInventory *inventory);
+void inventory_list(HostInventory *inventory, Listing listing);
+
+/* Returns a scalar as a text that lives as long as the inventory; NULL for other values. */
+const char *inventory_text(HostInventory *inventory, JsonNode *value);
+
+/* Returns the name that an object gives itself in a member such as "host" or "id"; or NULL. */
+const char *inventory_own_name(HostInventory *inventory, JsonObject *object);
+
+/* Adds the listings of a document.  If it has columns or lists as rows, adds none and sets *table to them. */
+bool inventory_find_rows(HostInventory *inventory, JsonNode *root, JsonNode **table);
+
+bool ansible_is_document(JsonNode *root);
+bool ansible_is_ini(const Text *text);
+
+/* These functions add the listings.  The first adds none if `rows` chooses something other than groups. */
+bool ansible_read_document(HostInventory *inventory, JsonNode *root);
+bool ansible_read_ini(HostInventory *inventory);
+
+/* Makes the table of the listings. */
+bool inventory_fill(HostInventory *inventory, Sheet *sheet);
+
+/* ---- JSON ---- */
+
+typedef struct {
+    const char *key; /* NULL in a list */
+    JsonNode *value;
+} JsonMember;
+
+typedef struct {
+    JsonMember *at;
+    guint count;
+} JsonMembers;
+
+/* These functions return the members of an object or the elements of a list, in order; none for other values. */
+JsonMembers members_of(JsonNode *node);
+JsonMembers members_of_object(JsonObject *object);
+
+static inline void members_clear(JsonMembers *members)
+{
+    g_free(members->at);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(JsonMembers, members_clear)
+
+static inline bool is_scalar(JsonNode *node)
+{
+    return node && JSON_NODE_HOLDS_VALUE(node);
+}
+
+/* True if the key is one of the words, which are separated by |.  Case and punctuation do not count. */
+bool key_is_among(const char *key, const char *words);

@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The objects and lists of a document in preorder, each with what it could be a collection of. */
+#pragma once
+#include "dataset/inventory/inventory_private.h"
+
+#define TOP_KEY "." /* stands for the whole document in the argument `rows` */
+
+typedef enum {
+    FORM_OTHER,
+    FORM_OBJECTS,   /* a list of objects, or keys with an object or null each */
+    FORM_NAMES,     /* a list with scalars, and perhaps objects */
+    FORM_ADDRESSES, /* keys with an IP address each */
+    FORM_SCALARS,   /* keys with other scalars */
+    FORM_MIXED,     /* keys with objects, and others with scalars */
+} Form;
+
+typedef struct JsonPlace {
+    JsonNode *node;
+    const char *key;          /* NULL for the document, and in a list */
+    struct JsonPlace *parent; /* NULL for the document */
+    struct JsonPlace *end;    /* the place after all that this one contains */
+    guint depth;
+    Form form;
+    guint count;  /* of its entries */
+    Scope *scope; /* NULL until an entry needs it */
+} JsonPlace;
+
+/* Returns the place of the document, which the others follow; free it.  Leaves out `vars` and `defaults`. */
+JsonPlace *outline_new(JsonNode *root);
+
+/* True for a member such as `vars`, which has values for the entries around it. */
+bool member_is_shared(const JsonMember *member);
+
+/* Returns the entries of a collection.  Their keys are their labels; a name in a list has no value. */
+JsonMembers place_entries(HostInventory *inventory, const JsonPlace *place);
+
+/* Adds a listing for each entry.  With `is_group`, the key of the collection is a group of its own. */
+void place_list(HostInventory *inventory, JsonPlace *place, bool is_group);
+
+/* Returns the nearest key at or above a place; TOP_KEY if there is none. */
+const char *place_key(const JsonPlace *place);
+
+/* True if `path` is the key of the place, or the end of its path, as in spec.hosts.  Case does not count. */
+bool place_has_path(const JsonPlace *place, const char *path);

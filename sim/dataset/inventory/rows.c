@@ -1,0 +1,594 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds the rows of a node table in JSON or YAML.
+ *
+ * 1. The argument `rows` chooses them.
+ * 2. Otherwise they are the entries under the outermost of the keys hosts, nodes, servers and machines, unless the
+ *    objects around these are evidently hosts themselves.
+ * 3. Otherwise they are the table that the document is or wraps, unless its rows look like groups.
+ *
+ * Any other document is refused, and the message lists the candidates. */
+#include <string.h>
+
+#include "dataset/inventory/outline.h"
+
+#define HOST_KEYS "hosts|nodes|servers|machines"
+#define MEMBER_KEYS "instances|targets|members|vms" /* these mean hosts only inside objects without a name */
+
+enum { CANDIDATES_SHOWN = 6 };
+
+typedef struct {
+    HostInventory *inventory;
+    JsonPlace *top;
+    JsonPlace *table; /* what the document is or wraps */
+} Search;
+
+static bool is_collection(const JsonPlace *place)
+{
+    return place->form == FORM_OBJECTS || place->form == FORM_NAMES || place->form == FORM_ADDRESSES;
+}
+
+static bool contains(const JsonPlace *outer, const JsonPlace *inner)
+{
+    return outer <= inner && inner < outer->end;
+}
+
+/* True for an object with a collection of hosts, even if it is itself called `nodes` or `servers`. */
+static bool is_group(const JsonPlace *place)
+{
+    for (const JsonPlace *child = place + 1; child < place->end; child = child->end)
+        if (key_is_among(child->key, HOST_KEYS "|children") && is_collection(child))
+            return true;
+    return false;
+}
+
+/* Returns the outermost collections inside `outer` that have one of these keys.  Free the array. */
+static GPtrArray *find_under(JsonPlace *outer, const char *keys)
+{
+    GPtrArray *found = g_ptr_array_new();
+    for (JsonPlace *place = outer + 1; place < outer->end;) {
+        bool matches = is_collection(place) && key_is_among(place->key, keys) && !is_group(place);
+        if (matches)
+            g_ptr_array_add(found, place);
+        place = matches ? place->end : place + 1;
+    }
+    return found;
+}
+
+/* ---- candidates ---- */
+
+/* Returns "a (2), b (5); choose with …"; free it.  The numbers are entries. */
+static char *offer(const GPtrArray *places)
+{
+    g_autoptr(GPtrArray) keys = g_ptr_array_new();
+    g_autoptr(GHashTable) counts = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < places->len; i++) {
+        const JsonPlace *place = places->pdata[i];
+        char *key = (char *)place_key(place);
+        guint count = GPOINTER_TO_UINT(g_hash_table_lookup(counts, key));
+        if (g_hash_table_insert(counts, key, GUINT_TO_POINTER(count + place->count)))
+            g_ptr_array_add(keys, key);
+    }
+
+    GString *text = g_string_new(NULL);
+    for (guint i = 0; i < MIN(keys->len, CANDIDATES_SHOWN); i++) {
+        const char *key = keys->pdata[i];
+        g_string_append_printf(text, "%s'%s' (%s%u)", i ? ", " : "", key, strcmp(key, TOP_KEY) ? "" : "the top level, ",
+                               GPOINTER_TO_UINT(g_hash_table_lookup(counts, key)));
+    }
+    if (keys->len > CANDIDATES_SHOWN)
+        g_string_append_printf(text, " and %u more", keys->len - CANDIDATES_SHOWN);
+
+    if (keys->len == 1)
+        g_string_append_printf(text, "; to choose it, write table(FILE, rows = %s)", (char *)keys->pdata[0]);
+    else
+        g_string_append(text, "; choose one or more with table(FILE, rows = KEY KEY)");
+    return g_string_free(text, FALSE);
+}
+
+static bool refuse(const Search *search, const char *cause, const GPtrArray *candidates)
+{
+    if (!candidates->len)
+        return inventory_fault(search->inventory, "no nodes found; write a list of objects, or names under 'hosts'");
+
+    g_autofree char *choices = offer(candidates);
+    return text_fault(search->inventory->text, SIM_ERROR_UNKNOWN, search->inventory->error,
+                      "%s; the nodes could be under %s", cause, choices);
+}
+
+/* Offers each collection that is not inside the entries of another, and all with a key for hosts. */
+static bool refuse_with_all(const Search *search, const char *cause)
+{
+    g_autoptr(GPtrArray) candidates = find_under(search->top, HOST_KEYS "|" MEMBER_KEYS);
+    for (JsonPlace *place = search->top + 1; place < search->top->end;) {
+        bool is_listed = is_collection(place) && key_is_among(place->key, HOST_KEYS "|" MEMBER_KEYS);
+        bool may_be_hosts = place->form != FORM_OTHER && key_is_among(place->key, HOST_KEYS);
+        if (!is_listed && (is_collection(place) || may_be_hosts))
+            g_ptr_array_add(candidates, place);
+        place = is_collection(place) ? place->end : place + 1;
+    }
+
+    if (search->top->form != FORM_OTHER && search->top->count > 1)
+        g_ptr_array_add(candidates, search->top);
+    return refuse(search, cause, candidates);
+}
+
+/* Returns the label or name of an entry, also from a member such as InstanceId; or NULL. */
+static const char *name_of(HostInventory *inventory, const JsonMember *entry)
+{
+    if (entry->key)
+        return entry->key;
+
+    const char *name = inventory_own_name(inventory, json_map(entry->value));
+    g_auto(JsonMembers) members = members_of(name ? NULL : entry->value);
+    for (guint i = 0; !name && i < members.count; i++) {
+        g_autofree char *key = g_ascii_strdown(members.at[i].key, -1);
+        if (g_str_has_suffix(key, "name") || g_str_has_suffix(key, "host") || g_str_has_suffix(key, "id"))
+            name = inventory_text(inventory, members.at[i].value);
+    }
+    return name;
+}
+
+/* Adds the names of the entries to a set.  False if one is missing, or is already in `names` or `outer`. */
+static bool add_new_names(HostInventory *inventory, const JsonPlace *place, GHashTable *names, GHashTable *outer)
+{
+    bool are_new = true;
+    g_auto(JsonMembers) entries = place_entries(inventory, place);
+    for (guint i = 0; i < entries.count; i++) {
+        const char *name = name_of(inventory, &entries.at[i]);
+        are_new &= name && g_hash_table_add(names, (char *)name) && !(outer && g_hash_table_contains(outer, name));
+    }
+    return are_new;
+}
+
+/* Returns the collections in the rows of `table` that could be the nodes instead; free the array.  They have a key for
+ * hosts, or all collections with their key have distinct names that no row has. */
+static GPtrArray *inner_candidates(HostInventory *inventory, JsonPlace *table)
+{
+    g_autoptr(GPtrArray) found = g_ptr_array_new();
+    for (JsonPlace *place = table + 1; place < table->end;) {
+        bool is_keyed = key_is_among(place->key, HOST_KEYS "|" MEMBER_KEYS);
+        bool has_entries = place->form == FORM_OBJECTS || (place->form == FORM_ADDRESSES && place->parent == table);
+        bool matches = place->key && (has_entries || (is_keyed && is_collection(place))) && !is_group(place);
+        if (matches)
+            g_ptr_array_add(found, place);
+        place = matches ? place->end : place + 1;
+    }
+
+    g_autoptr(GHashTable) outer = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) names =
+        g_hash_table_new_full(g_str_hash, g_str_equal, NULL, (GDestroyNotify)g_hash_table_unref);
+    g_autoptr(GHashTable) failed = g_hash_table_new(g_str_hash, g_str_equal);
+    if (found->len)
+        (void)add_new_names(inventory, table, outer, NULL);
+    for (guint i = 0; i < found->len; i++) {
+        const JsonPlace *place = found->pdata[i];
+        char *key = place->parent == table ? "" : (char *)place->key;
+        if (!g_hash_table_contains(names, key))
+            g_hash_table_insert(names, key, g_hash_table_new(g_str_hash, g_str_equal));
+        if (!add_new_names(inventory, place, g_hash_table_lookup(names, key), outer))
+            g_hash_table_add(failed, key);
+    }
+
+    GPtrArray *candidates = g_ptr_array_new();
+    for (guint i = 0; i < found->len; i++) {
+        JsonPlace *place = found->pdata[i];
+        if (key_is_among(place->key, HOST_KEYS) ||
+            !g_hash_table_contains(failed, place->parent == table ? "" : place->key))
+            g_ptr_array_add(candidates, place);
+    }
+    return candidates;
+}
+
+/* ---- what the rows of a table are like ---- */
+
+typedef struct {
+    guint rows;
+    guint named;     /* have a member such as `name` or `id` */
+    guint hostnames; /* have `host` or `hostname` */
+    guint valued;    /* have a scalar */
+    guint holders;   /* contain a key for hosts */
+    guint groups;    /* are one of the candidates, or hold nothing but collections and one of the candidates */
+} Census;
+
+static bool holds_key(const JsonPlace *row, const char *keys)
+{
+    for (const JsonPlace *place = row + 1; place < row->end; place++)
+        if (key_is_among(place->key, keys))
+            return true;
+    return false;
+}
+
+static bool looks_like_group(const JsonPlace *row, GHashTable *candidates)
+{
+    bool has_candidate = false;
+    guint collections = 0;
+    for (const JsonPlace *child = row + 1; child < row->end; child = child->end) {
+        has_candidate |= g_hash_table_contains(candidates, child);
+        collections += child->form == FORM_OBJECTS || g_hash_table_contains(candidates, child);
+    }
+
+    JsonObject *object = json_map(row->node);
+    guint shared = (json_member(object, "vars") != NULL) + (json_member(object, "defaults") != NULL);
+    return g_hash_table_contains(candidates, row) ||
+           (has_candidate && collections + shared == json_object_get_size(object));
+}
+
+static Census census_of(const JsonPlace *table, const GPtrArray *inner)
+{
+    g_autoptr(GHashTable) candidates = g_hash_table_new(NULL, NULL);
+    for (guint i = 0; i < inner->len; i++)
+        g_hash_table_add(candidates, inner->pdata[i]);
+
+    Census census = { 0 };
+    for (const JsonPlace *row = table + 1; row < table->end; row = row->end) {
+        bool is_named = false;
+        bool has_hostname = false;
+        bool has_value = false;
+        g_auto(JsonMembers) members = members_of(row->node);
+        for (guint i = 0; i < members.count; i++) {
+            if (!is_scalar(members.at[i].value))
+                continue;
+            is_named |= key_is_among(members.at[i].key, HOST_TITLES);
+            has_hostname |= key_is_among(members.at[i].key, "host|hostname");
+            has_value = true;
+        }
+
+        census.rows++;
+        census.named += is_named;
+        census.hostnames += has_hostname;
+        census.valued += has_value;
+        census.holders += holds_key(row, HOST_KEYS) || key_is_among(row->key, HOST_KEYS);
+        census.groups += looks_like_group(row, candidates);
+    }
+    return census;
+}
+
+/* True if a name occurs in several of the lists of names, as a time server does. */
+static bool share_names(HostInventory *inventory, const GPtrArray *places)
+{
+    g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < places->len; i++) {
+        const JsonPlace *place = places->pdata[i];
+        if (place->form == FORM_NAMES && !add_new_names(inventory, place, names, NULL))
+            return true;
+    }
+    return false;
+}
+
+/* True if the rows of the table are the hosts, whatever keys they contain. */
+static bool are_hosts(const Search *search, const Census *census)
+{
+    JsonPlace *table = search->table;
+    if (!census->rows || !census->holders)
+        return census->rows && census->hostnames == census->rows;
+    if (census->hostnames == census->rows ||
+        (!table->parent && json_list(table->node) && census->named == census->rows))
+        return true;
+
+    g_autoptr(GPtrArray) inner = find_under(table, HOST_KEYS);
+    for (guint i = 0; i < inner->len; i++)
+        if (((JsonPlace *)inner->pdata[i])->parent == table)
+            return false;
+    return census->valued == census->rows &&
+           (2 * census->holders < census->rows || share_names(search->inventory, inner));
+}
+
+/* ---- tables whose rows are not objects ---- */
+
+static bool has_only_scalars(JsonNode *list)
+{
+    g_auto(JsonMembers) elements = members_of(list);
+    for (guint i = 0; i < elements.count; i++)
+        if (json_map(elements.at[i].value) || json_list(elements.at[i].value))
+            return false;
+    return true;
+}
+
+/* Sets *is_titled if a column has a title for names. */
+static bool has_columns(JsonNode *node, bool *is_titled)
+{
+    g_auto(JsonMembers) columns = members_of_object(json_map(node));
+    JsonNode *first = columns.at[0].value;
+    if (!json_list(first) || !has_only_scalars(first))
+        return false;
+
+    bool are_even = true;
+    bool has_names = false;
+    for (guint i = 0; i < columns.count; i++) {
+        JsonNode *column = columns.at[i].value;
+        bool is_even =
+            json_list(column) && json_array_get_length(json_list(column)) == json_array_get_length(json_list(first));
+        has_names |= is_even && key_is_among(columns.at[i].key, HOST_TITLES "|" NAME_TITLES);
+        are_even &= is_scalar(column) || (is_even && has_only_scalars(column));
+    }
+
+    *is_titled = has_names || columns.count == 1;
+    return are_even || has_names;
+}
+
+/* True for lists as rows, for names below a title, and for columns, also in the form of pandas. */
+static bool is_plain_table(HostInventory *inventory, JsonPlace *place)
+{
+    JsonObject *object = json_map(place->node);
+    g_auto(JsonMembers) members = members_of(place->node);
+    JsonNode *first = members.at[0].value;
+    if (!object)
+        return !first || json_list(first) ||
+               key_is_among(inventory_text(inventory, first), HOST_TITLES "|" NAME_TITLES);
+    if (json_has_titled_rows(object) || (json_member(json_map(first), "0") && !json_member(object, "0") &&
+                                         place[1].node == first && !holds_key(place, HOST_KEYS)))
+        return true;
+
+    bool is_titled = false;
+    if (!has_columns(place->node, &is_titled))
+        return false;
+    if (!is_titled)
+        inventory->origin->others =
+            g_strdup("the lists are read as columns; if they are groups of nodes, choose one or "
+                     "more with table(FILE, rows = KEY KEY)");
+    return true;
+}
+
+/* ---- the document ---- */
+
+/* Returns the outputs of Terraform, each {sensitive, type, value}, as an object of their values; else NULL. */
+static JsonNode *output_values(JsonNode *root)
+{
+    g_auto(JsonMembers) outputs = members_of_object(json_map(root));
+    g_autoptr(JsonObject) values = json_object_new();
+    for (guint i = 0; i < outputs.count; i++) {
+        JsonObject *output = json_map(outputs.at[i].value);
+        JsonNode *value = json_member(output, "value");
+        if (!value || !json_member(output, "type") || !json_member(output, "sensitive") ||
+            json_object_get_size(output) != 3)
+            return NULL;
+        json_object_set_member(values, outputs.at[i].key, json_node_copy(value));
+    }
+    return outputs.count ? json_node_init_object(json_node_alloc(), values) : NULL;
+}
+
+/* Returns the place that has the table, if this one only wraps it; else NULL. */
+static JsonPlace *wrapped(JsonPlace *place)
+{
+    JsonObject *object = json_map(place->node);
+    if (!object || json_has_titled_rows(object))
+        return NULL;
+
+    JsonNode *table = json_wrapped_table(object);
+    for (JsonPlace *child = place + 1; child < place->end; child = child->end)
+        if (child->node == table)
+            return child;
+
+    /* The same beside `vars` and `defaults`, which are no places. */
+    JsonPlace *only = place + 1;
+    return only < place->end && only->end == place->end && only->form == FORM_OBJECTS && only + 1 < only->end ? only
+                                                                                                              : NULL;
+}
+
+static void set_place(HostInventory *inventory, const char *key)
+{
+    bool is_top = strcmp(key, TOP_KEY) == 0;
+    inventory->origin->place = is_top ? g_strdup("at the top level") : g_strdup_printf("under '%s'", key);
+}
+
+static void set_others(HostInventory *inventory, const GPtrArray *others)
+{
+    g_autofree char *choices = others->len ? offer(others) : NULL;
+    if (choices)
+        inventory->origin->others =
+            g_strdup_printf("the nodes are read %s, but could also be under %s", inventory->origin->place, choices);
+}
+
+static bool take_table(const Search *search, const GPtrArray *others)
+{
+    place_list(search->inventory, search->table, false);
+    set_place(search->inventory, place_key(search->table));
+    set_others(search->inventory, others);
+    return true;
+}
+
+/* ---- 1: the user's choice ---- */
+
+/* Adds the outermost places with this path to a set; for a group, its hosts.  False if there is none. */
+static bool add_chosen(JsonPlace *top, const char *path, GHashTable *chosen)
+{
+    bool found = false;
+    for (JsonPlace *place = top; place < top->end;) {
+        if (!place_has_path(place, path) || (place->form == FORM_OTHER && place + 1 == place->end)) {
+            place++;
+            continue;
+        }
+
+        g_autoptr(GPtrArray) hosts = place->key && is_group(place) ? find_under(place, HOST_KEYS) : g_ptr_array_new();
+        if (!hosts->len)
+            g_ptr_array_add(hosts, place);
+        for (guint i = 0; i < hosts->len; i++)
+            g_hash_table_add(chosen, hosts->pdata[i]);
+        found = true;
+        place = place->end;
+    }
+    return found;
+}
+
+static bool take_chosen(const Search *search, JsonNode **table)
+{
+    HostInventory *inventory = search->inventory;
+    g_autoptr(GHashTable) chosen = g_hash_table_new(NULL, NULL);
+    bool is_one_key = add_chosen(search->top, inventory->chosen, chosen); /* a key can have blanks */
+    g_auto(GStrv) paths = g_strsplit_set(inventory->chosen, " \t", -1);
+    for (char **path = paths; !is_one_key && *path; path++) {
+        if (!**path || add_chosen(search->top, *path, chosen))
+            continue;
+        g_autofree char *cause = g_strdup_printf("no objects or names under '%s'", *path);
+        return refuse_with_all(search, cause);
+    }
+
+    for (JsonPlace *place = search->top; place < search->top->end; place++) {
+        if (!g_hash_table_contains(chosen, place))
+            continue;
+        if (g_hash_table_size(chosen) == 1 && place->form != FORM_NAMES && is_plain_table(inventory, place))
+            *table = place->node;
+        else if (place->form != FORM_OTHER)
+            place_list(inventory, place, !is_one_key && !key_is_among(place->key, HOST_KEYS));
+        else
+            return refuse_with_all(search, "'rows' chooses neither objects nor names");
+    }
+
+    set_place(inventory, inventory->chosen);
+    inventory->origin->key = g_strdup(inventory->chosen);
+    return g_hash_table_size(chosen) || refuse_with_all(search, "'rows' is empty");
+}
+
+/* ---- 2: a key for hosts ---- */
+
+static JsonPlace *shallowest(const GPtrArray *places)
+{
+    JsonPlace *first = places->pdata[0];
+    for (guint i = 1; i < places->len; i++)
+        if (((JsonPlace *)places->pdata[i])->depth < first->depth)
+            first = places->pdata[i];
+    return first;
+}
+
+/* Returns a list of objects that lies beside mere lists of names and is less deep, as hosts lie beside the settings of
+ * their time servers; or NULL. */
+static JsonPlace *shallower_list(const Search *search, const GPtrArray *found)
+{
+    for (guint i = 0; i < found->len; i++)
+        if (((JsonPlace *)found->pdata[i])->form != FORM_NAMES)
+            return NULL;
+
+    const JsonPlace *first = shallowest(found);
+    for (JsonPlace *place = search->top + 1; place < search->top->end; place++) {
+        bool is_rival = place == search->table ? place->depth <= first->depth : place->depth < first->depth;
+        if (is_rival && json_list(place->node) && place->form == FORM_OBJECTS && !holds_key(place, HOST_KEYS))
+            return place;
+    }
+    return NULL;
+}
+
+/* Adds the other candidates in a collection of hosts.  False if all its entries look like groups. */
+static bool check_entries(HostInventory *inventory, JsonPlace *place, GPtrArray *others)
+{
+    if (place->form != FORM_OBJECTS)
+        return true;
+
+    g_autoptr(GPtrArray) inner = inner_candidates(inventory, place);
+    Census census = census_of(place, inner);
+    bool are_groups = census.groups == place->count && !key_is_among(place->key, "hosts");
+    for (guint i = 0; i < inner->len; i++) {
+        JsonPlace *candidate = inner->pdata[i];
+        if (are_groups || census.groups == place->count || key_is_among(candidate->key, HOST_KEYS "|" MEMBER_KEYS))
+            g_ptr_array_add(others, candidate);
+    }
+    return !are_groups || (place->count == 1 && ((JsonPlace *)inner->pdata[0])->parent != place + 1);
+}
+
+static bool take_keyed(const Search *search, GPtrArray *found)
+{
+    HostInventory *inventory = search->inventory;
+    JsonPlace *first = shallowest(found);
+    JsonPlace *rival = shallower_list(search, found);
+    if (rival && rival == search->table)
+        return take_table(search, found);
+    if (rival) {
+        g_ptr_array_insert(found, 0, rival);
+        return refuse(search, "several lists found", found);
+    }
+
+    g_autoptr(GPtrArray) others = g_ptr_array_new();
+    for (guint i = 0; i < found->len; i++) {
+        JsonPlace *place = found->pdata[i];
+        bool is_same = g_ascii_strcasecmp(place->key, first->key) == 0;
+        if (!is_same && place->depth == first->depth)
+            return refuse(search, "several lists found", found);
+
+        if (!is_same) {
+            g_ptr_array_add(others, place);
+        } else if (check_entries(inventory, place, others) || found->len > 1) {
+            place_list(inventory, place, false);
+        } else {
+            g_ptr_array_add(others, place);
+            return refuse(search, "the outer objects look like groups", others);
+        }
+    }
+
+    JsonPlace *table = search->table;
+    if (table->form == FORM_OBJECTS && contains(table, first) && first->depth > table->depth + 1 && table->count > 1)
+        g_ptr_array_add(others, table);
+    set_place(inventory, first->key);
+    set_others(inventory, others);
+    inventory->origin->key = g_strdup(first->key);
+    return true;
+}
+
+/* ---- 3: the table that the document is or wraps ---- */
+
+static bool has_key_for_hosts(const JsonPlace *table)
+{
+    for (const JsonPlace *row = table + 1; row < table->end; row = row->end)
+        if (key_is_among(row->key, HOST_KEYS))
+            return true;
+    return false;
+}
+
+/* `are_outputs`: the members of the document are no rows. */
+static bool take_objects(Search *search, bool are_outputs)
+{
+    HostInventory *inventory = search->inventory;
+    JsonPlace *table = search->table;
+    bool has_rows = table->form == FORM_OBJECTS && !(are_outputs && table == search->top);
+    g_autoptr(GPtrArray) inner = has_rows ? inner_candidates(inventory, table) : g_ptr_array_new();
+    Census census = has_rows ? census_of(table, inner) : (Census){ 0 };
+    bool is_keyed = key_is_among(table->key, HOST_KEYS);
+    if (!is_keyed && are_hosts(search, &census))
+        return take_table(search, inner);
+
+    g_autoptr(GPtrArray) found = find_under(search->top, HOST_KEYS);
+    if (found->len)
+        return take_keyed(search, found);
+
+    g_autoptr(GPtrArray) members = find_under(table, MEMBER_KEYS);
+    if (members->len && has_rows && json_list(table->node) && !census.named &&
+        shallowest(members)->depth == table->depth + 2 && !(census.valued && shallowest(members)->form == FORM_NAMES))
+        return take_keyed(search, members);
+
+    if (has_rows && census.groups) {
+        g_ptr_array_add(inner, table);
+        return refuse(search, "the outer objects look like groups", inner);
+    }
+    if ((has_rows && !has_key_for_hosts(table)) || table->form == FORM_NAMES || table->form == FORM_ADDRESSES)
+        return take_table(search, inner);
+
+    /* A file with one object per line can have only one line. */
+    if (table == search->top && table->form == FORM_SCALARS && inventory_own_name(inventory, json_map(table->node))) {
+        inventory_list(inventory, (Listing){ .value = table->node });
+        set_place(inventory, TOP_KEY);
+        return true;
+    }
+    return refuse_with_all(search, "no key such as 'hosts' or 'nodes' has a list of nodes");
+}
+
+bool inventory_find_rows(HostInventory *inventory, JsonNode *root, JsonNode **table)
+{
+    JsonNode *outputs = output_values(root);
+    if (outputs)
+        g_ptr_array_add(inventory->nodes, outputs);
+
+    g_autofree JsonPlace *top = outline_new(outputs ? outputs : root);
+    Search search = { inventory, top, top };
+    if (inventory->chosen)
+        return take_chosen(&search, table);
+
+    for (JsonPlace *inner; (inner = wrapped(search.table));)
+        search.table = inner;
+    if (outputs && search.table == top && top + 1 < top->end && top[1].end == top->end && is_collection(top + 1))
+        search.table = top + 1;
+    if (!is_plain_table(inventory, search.table))
+        return take_objects(&search, outputs != NULL);
+
+    *table = search.table->node;
+    if (search.table != top)
+        set_place(inventory, place_key(search.table));
+    return true;
+}
