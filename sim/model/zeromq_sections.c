@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/key_note.h"
 #include "model/tcp_keys.h"
 
 const Param zmq_params[] = {
@@ -33,7 +34,7 @@ const Param zmq_params[] = {
     { "linger", PARAM_DURATION, offsetof(ZmqConfig, options.linger), "off", 0, 0x1p62,
       "maximum time that a closed socket keeps sending its queued messages; off: no limit", NULL },
     { "immediate", PARAM_BOOL, offsetof(ZmqConfig, options.immediate), "no", 0, 0,
-      "queue messages only for established connections", NULL },
+      "queue messages only for established connections; a disconnection also drops the unread ones", NULL },
     { "conflate", PARAM_BOOL, offsetof(ZmqConfig, options.conflate), "no", 0, 0, "keep only the newest message", NULL },
     { "nodrop", PARAM_BOOL, offsetof(ZmqConfig, options.nodrop), "no", 0, 0,
       "PUB, XPUB: wait for the slowest subscriber instead of dropping messages", NULL },
@@ -54,13 +55,14 @@ const Param zmq_params[] = {
     { "reply-size", PARAM_SIZE, offsetof(ZmqConfig, reply), "", 0, 0x1p31,
       "REP, ROUTER: size of each reply; default: size of the request", NULL },
     { "reconnect-ivl", PARAM_DURATION, offsetof(ZmqConfig, options.reconnect_ivl), "100 ms", 0, 0x1p62,
-      "delay before a reconnection attempt; off: do not reconnect", NULL },
+      "delay before a reconnection attempt; 0 s or off: do not reconnect", NULL },
     { "reconnect-ivl-max", PARAM_DURATION, offsetof(ZmqConfig, options.reconnect_ivl_max), "0 s", 0, 0x1p62,
       "double the reconnection delay up to this value; 0 s: constant delay", NULL },
     { "heartbeat", PARAM_TEXT, offsetof(ZmqConfig, heartbeat), "", 0, 0,
-      "INTERVAL/TIMEOUT of heartbeats, for example 1 s/3 s; default: no heartbeats", NULL },
+      "INTERVAL/TIMEOUT of heartbeats, for example 1 s/3 s; a timeout of 0 s never expires; default: no heartbeats", NULL },
     { "heartbeat-ttl", PARAM_DURATION, offsetof(ZmqConfig, options.heartbeat_ttl), "0 s", 0, 0x1p62,
-      "tell the peer to disconnect if it receives nothing for this long; 0 s: never", NULL },
+      "tell the peer to disconnect if it receives nothing for this long, rounded down to tenths of a second; 0 s: "
+      "never", NULL },
     { "subscribe", PARAM_TEXT, offsetof(ZmqConfig, subscribe), "", 0, 0,
       "SUB, XSUB: topic prefixes to subscribe to; *: all topics (default for SUB)", NULL },
     { "strict-rfc", PARAM_BOOL, offsetof(ZmqConfig, options.strict_rfc), "no", 0, 0,
@@ -161,6 +163,9 @@ void zmq_check_keys(void *data, const Keys *keys)
     if (!right)
         keys_fault(keys, "heartbeat", "invalid value '%s'%s%s; write INTERVAL/TIMEOUT, for example '1 s/3 s'",
                    config->heartbeat, error ? ": " : "", error ? error->message : "");
+    if (options->heartbeat_ttl > 0 && options->heartbeat_ttl < ZEROMQ_TTL_STEP)
+        keys_note(keys, "heartbeat-ttl", "has no effect, because libzmq rounds it down to tenths of a second; use at "
+                  "least 100 ms");
 }
 
 static void check_form(ModelCheck *check, const char *key, const char *text)

@@ -9,7 +9,7 @@ const char *const zeromq_type_names[] = {
 
 const ZeromqOptions zeromq_defaults = {
     .sndhwm = 1000, .rcvhwm = 1000, .linger = -1, .sndtimeo = -1, .rcvtimeo = -1,
-    .reconnect_ivl = 100 * SIM_MS,
+    .reconnect_ivl = 100 * SIM_MS, .heartbeat_timeout = -1,
 };
 
 static const Pattern *const patterns[] = {
@@ -112,7 +112,8 @@ ZeromqSocket *zeromq_open(Process *owner, ZeromqType type, const char *name, con
     for (unsigned i = 0; i < ROTATIONS; i++) socket->rotations[i].which = i;
     TAILQ_INSERT_TAIL(&all->sockets, socket, entry);
     socket->options.routing_id = g_intern_string(socket->options.routing_id);
-    if (!socket->options.heartbeat_timeout) socket->options.heartbeat_timeout = socket->options.heartbeat_ivl;
+    if (socket->options.heartbeat_timeout < 0) socket->options.heartbeat_timeout = socket->options.heartbeat_ivl;
+    socket->options.heartbeat_ttl -= socket->options.heartbeat_ttl % ZEROMQ_TTL_STEP;
     process_owns(owner, &socket->resource);
     return socket;
 }

@@ -12,7 +12,10 @@
  * sndhwm + rcvhwm messages (unlimited if one of the two values is 0).
  *
  * The RFCs and libzmq differ in some points.  This library follows libzmq:
- *   - messages received from a peer that disconnected stay readable, unless `strict_rfc` is set
+ *   - messages received from a peer that disconnected stay readable, unless `strict_rfc` is set, or the
+ *     connecting side has `immediate` or does not reconnect
+ *   - a ping or pong waits until the previous message is in the send buffer; the timeout starts only then
+ *   - a PAIR reconnects like any other socket
  *   - a subscriber with a full queue stops reading, and the publisher drops messages
  *   - high-water marks are exact; over tcp, `sndbuf` and `rcvbuf` hold additional messages
  *   - a REQ accepts a reply only from the peer that received its last request
@@ -39,15 +42,16 @@ typedef struct {
     uint32_t sndhwm, rcvhwm;            /* maximum messages in each send and receive queue; 0: unlimited */
     SimTime linger;                     /* time to send queued messages after close; -1: unlimited */
     SimTime sndtimeo, rcvtimeo;         /* timeout of blocking calls; -1: none */
-    SimTime reconnect_ivl;              /* delay before a reconnection; -1: do not reconnect */
+    SimTime reconnect_ivl;              /* delay before a reconnection; 0 or -1: do not reconnect */
     SimTime reconnect_ivl_max;          /* the delay doubles at each attempt up to this maximum; 0: constant delay */
     SimTime heartbeat_ivl;              /* interval between pings; 0: no pings */
-    SimTime heartbeat_timeout;          /* maximum time without traffic after a ping; 0: the same as heartbeat_ivl */
-    SimTime heartbeat_ttl;              /* the peer disconnects after this time without traffic; 0: never */
+    SimTime heartbeat_timeout;          /* maximum time without traffic after a ping; 0: none; -1: heartbeat_ivl */
+    SimTime heartbeat_ttl;              /* the peer disconnects after this time without traffic, rounded down to a
+                                         * multiple of ZEROMQ_TTL_STEP; 0: never */
     uint64_t sndbuf, rcvbuf;            /* buffers of the connection, as in StreamOptions */
     StreamTuning tuning;
     int overlay;                        /* 1: route packets hop by hop along the overlay */
-    bool immediate;                     /* queue messages only for established connections */
+    bool immediate;                     /* keep messages only for established connections */
     bool conflate;                      /* keep only the newest message */
     bool nodrop;                        /* PUB, XPUB: return EAGAIN instead of dropping messages */
     bool verbose;                       /* XPUB: report repeated subscriptions too */
@@ -58,6 +62,8 @@ typedef struct {
     bool strict_rfc;                    /* drop unread messages when their sender disconnects */
     const char *routing_id;             /* name of this socket at a ROUTER; the string is copied; NULL: none */
 } ZeromqOptions;
+
+#define ZEROMQ_TTL_STEP (100 * SIM_MS)  /* a ping carries the time to live in tenths of a second */
 
 extern const ZeromqOptions zeromq_defaults;
 

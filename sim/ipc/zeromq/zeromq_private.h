@@ -80,7 +80,9 @@ struct Pipe {
     Pipe *peer;                 /* in-process: pipe of the peer; NULL: no peer has bound the endpoint, or it has left */
 
     Connection *connection;     /* only for tcp; NULL: disconnected */
+    bool established;           /* the transport has connected */
     bool handshake_done;
+    ZmtpKind heartbeat;         /* a PING or PONG that waits for room in the send buffer; else MESSAGE */
     bool paused;                /* receiving is paused because `in` is full */
     SimTime interval;           /* delay before the next reconnection */
     IpcTimer flush, retry, limit, ping, silence, ttl, linger;

@@ -7,11 +7,27 @@
 
 #define HANDSHAKE_LIMIT (30 * SIM_S)    /* maximum duration of the handshake, as in libzmq */
 
+static void lost(void *subject);
+
+/* Sends the waiting ping or pong, unless the previous message is not wholly in the send buffer yet. */
+static void send_heartbeat(Pipe *pipe)
+{
+    if (pipe->heartbeat == ZMTP_MESSAGE || connection_room(pipe->connection) == 0) return;
+
+    const ZeromqSocket *socket = pipe->socket;
+    SimTime timeout = socket->options.heartbeat_timeout;
+    zmtp_command(pipe, pipe->heartbeat);
+    if (pipe->heartbeat == ZMTP_PING && timeout > 0 && !pipe->silence)
+        pipe->silence = ipc_after(socket->all->ipc, socket->host, timeout, lost, pipe);
+    pipe->heartbeat = ZMTP_MESSAGE;
+}
+
 void session_pump(Pipe *pipe)
 {
     Parcel parcel;
     bool credit = false, room = false;
     if (!pipe->handshake_done) return;
+    send_heartbeat(pipe);
     while (pipe->out.parcels.length && connection_room(pipe->connection) > 0) {
         (void)parcels_pop(&pipe->out, &parcel, &credit);
         zmtp_send(pipe, parcel);
@@ -51,7 +67,8 @@ void session_close(Pipe *pipe)
     Connection *connection = g_steal_pointer(&pipe->connection);
     if (connection && !pipe->socket->all->stopped) connection_free(connection);
     if (pipe->handshake_done) zeromq_attached(pipe->socket, false);
-    pipe->handshake_done = pipe->paused = false;
+    pipe->established = pipe->handshake_done = pipe->paused = false;
+    pipe->heartbeat = ZMTP_MESSAGE;
 }
 
 /* Called when the connection is lost, when the handshake takes too long, or when the peer is silent for too long. */
@@ -60,10 +77,17 @@ static void lost(void *subject)
     Pipe *pipe = subject;
     ZeromqSocket *socket = pipe->socket;
     const ZeromqOptions *options = &socket->options;
-    bool was_connected = pipe->handshake_done;
+    bool established = pipe->established, reconnects = options->reconnect_ivl > 0;
     session_close(pipe);
-    if (!pipe->outgoing || options->reconnect_ivl < 0 || (socket->type == ZEROMQ_PAIR && was_connected)) {
+    if (!pipe->outgoing) {
         pipe_end(pipe);
+        return;
+    }
+
+    /* libzmq terminates the pipe, with its unread messages.  After a failed attempt to connect, it keeps the pipe. */
+    if (options->immediate || (established && !reconnects)) pipe_empty(pipe, &pipe->in, IPC_DROP_PEER_GONE);
+    if (!reconnects) {
+        if (established) pipe_end(pipe);
         return;
     }
     if (options->immediate && !pipe->leaving) {
@@ -81,9 +105,9 @@ static void beat(void *subject)
     Ipc *ipc = pipe->socket->all->ipc;
     NodeId host = pipe->socket->host;
     const ZeromqOptions *options = &pipe->socket->options;
-    zmtp_command(pipe, ZMTP_PING);
     pipe->ping = ipc_after(ipc, host, options->heartbeat_ivl, beat, pipe);
-    if (!pipe->silence) pipe->silence = ipc_after(ipc, host, options->heartbeat_timeout, lost, pipe);
+    pipe->heartbeat = ZMTP_PING;
+    send_heartbeat(pipe);
 }
 
 /* ---- the handshake ---- */
@@ -91,6 +115,7 @@ static void beat(void *subject)
 static void shake(Pipe *pipe)
 {
     ZeromqSocket *socket = pipe->socket;
+    pipe->established = true;
     ipc_cancel(socket->all->ipc, &pipe->limit);
     pipe->limit = ipc_after(socket->all->ipc, socket->host, HANDSHAKE_LIMIT, lost, pipe);
     zmtp_command(pipe, ZMTP_GREETING);
@@ -124,7 +149,8 @@ static void heard(Pipe *pipe, const ZmtpRecord *record)
     ipc_cancel(ipc, &pipe->silence);
     ipc_cancel(ipc, &pipe->ttl);
     if (record->parcel.kind != ZMTP_PING) return;
-    zmtp_command(pipe, ZMTP_PONG);
+    pipe->heartbeat = ZMTP_PONG;
+    send_heartbeat(pipe);
     SimTime ttl = record->from->options.heartbeat_ttl;
     if (ttl > 0) pipe->ttl = ipc_after(ipc, socket->host, ttl, lost, pipe);
 }

@@ -155,10 +155,12 @@ static void some_never_reconnect(void)
     ZeromqOptions never = zeromq_defaults;
     never.reconnect_ivl = -1;
     zlab_bound(lab, 0, ZEROMQ_PULL, "a", TCP, NULL);
-    zlab_bound(lab, 0, ZEROMQ_PAIR, "b", "tcp://n0:5001", NULL);
+    ZeromqOptions zero = zeromq_defaults;
+    zero.reconnect_ivl = 0;
+    zlab_bound(lab, 0, ZEROMQ_PULL, "b", "tcp://n0:5001", NULL);
     zlab_bound(lab, 0, ZEROMQ_PULL, "c", IN, NULL);
     ZeromqSocket *sockets[3] = { zlab_connected(lab, 1, ZEROMQ_PUSH, "push", TCP, &never),
-                                 zlab_connected(lab, 1, ZEROMQ_PAIR, "pair", "tcp://n0:5001", NULL),
+                                 zlab_connected(lab, 1, ZEROMQ_PUSH, "zero", "tcp://n0:5001", &zero),
                                  zlab_connected(lab, 0, ZEROMQ_PUSH, "local", IN, NULL) };
     zlab_wait(lab, 50 * MS);
     zlab_kill(lab, "a"), zlab_kill(lab, "b"), zlab_kill(lab, "c");
@@ -192,13 +194,13 @@ static void a_peer_keeps_to_the_time_to_live_it_was_told(void)
     Lab *lab = lab_new(2, MS);
     ZeromqOptions options = zeromq_defaults;
     options.heartbeat_ivl = 10 * MS;
-    options.heartbeat_ttl = 40 * MS;
+    options.heartbeat_ttl = 140 * MS;    /* counts as 100 ms; the last ping arrives shortly before the cut */
     zlab_bound(lab, 0, ZEROMQ_PULL, "pull", TCP, NULL);
     zlab_connected(lab, 1, ZEROMQ_PUSH, "push", TCP, &options);
     lab_at(lab, 100 * MS, zlab_cut, NULL);
-    lab_run(lab, 130 * MS);
+    lab_run(lab, 190 * MS);
     g_assert_cmpuint(zlab_peers(lab, "pull"), ==, 1);
-    lab_run(lab, 145 * MS);
+    lab_run(lab, 205 * MS);
     g_assert_cmpuint(zlab_peers(lab, "pull"), ==, 0);
     lab_free(lab);
 }
@@ -226,7 +228,7 @@ int main(int argc, char **argv)
     ROW("ZMQ-GEN-03 one socket binds and connects several times", bind_and_connect_any_number);
     ROW("ZMQ-GEN-04 errors for addresses in use, invalid or unknown", addresses);
     ROW("ZMQ-GEN-05 reconnection intervals are 100, 200, 400, 800, 800 ms", reconnection_backs_off);
-    ROW("ZMQ-GEN-05 PAIR, in-process and -1 do not reconnect", some_never_reconnect);
+    ROW("ZMQ-GEN-05 in-process, 0 and -1 do not reconnect", some_never_reconnect);
     ROW("ZMQ-GEN-16 heartbeats detect a failed link", heartbeats_find_a_dead_link);
     ROW("ZMQ-GEN-16 the peer disconnects after heartbeat-ttl", a_peer_keeps_to_the_time_to_live_it_was_told);
     ROW("incompatible socket types cannot connect", types_that_do_not_fit_are_refused);

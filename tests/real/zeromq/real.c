@@ -2,6 +2,7 @@
 /* Runs the test cases of rows.c with libzmq, in-process or over the loopback interface. */
 #include <errno.h>
 #include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,7 +13,7 @@
 
 enum { SOCKS = 64, ROUND = 20 };
 
-struct Sock { void *socket; char name[16]; bool quiet; };
+struct Sock { void *socket, *monitor; char name[16]; bool quiet; unsigned connections, disconnections; };
 
 static void *context;
 static Sock socks[SOCKS];
@@ -34,8 +35,11 @@ static void say(const Sock *s, const char *op, const char *object, const char *w
 
 static void end_row(void)
 {
-    for (int i = 0; i < count; i++)
+    for (int i = 0; i < count; i++) {
+        if (socks[i].monitor) zmq_socket_monitor(socks[i].socket, NULL, 0);
+        if (socks[i].monitor) zmq_close(socks[i].monitor);
         if (socks[i].socket) zmq_close(socks[i].socket);
+    }
     count = 0;
     if (context) zmq_ctx_term(context);
 }
@@ -65,12 +69,19 @@ static void set(void *socket, const char *option)
         { "sndhwm", ZMQ_SNDHWM }, { "rcvhwm", ZMQ_RCVHWM }, { "linger", ZMQ_LINGER }, { "immediate", ZMQ_IMMEDIATE },
         { "relaxed", ZMQ_REQ_RELAXED }, { "correlate", ZMQ_REQ_CORRELATE }, { "conflate", ZMQ_CONFLATE },
         { "nodrop", ZMQ_XPUB_NODROP }, { "verbose", ZMQ_XPUB_VERBOSE }, { "mandatory", ZMQ_ROUTER_MANDATORY }, { "handover", ZMQ_ROUTER_HANDOVER },
+        { "reconnect", ZMQ_RECONNECT_IVL }, { "ping", ZMQ_HEARTBEAT_IVL }, { "timeout", ZMQ_HEARTBEAT_TIMEOUT },
+        { "ttl", ZMQ_HEARTBEAT_TTL },
     };
     const char *equals = strchr(option, '=');
     size_t length = equals ? (size_t)(equals - option) : strlen(option);
     int value = equals ? atoi(equals + 1) : 1;
     if (strncmp(option, "id=", 3) == 0) {
         if (zmq_setsockopt(socket, ZMQ_ROUTING_ID, option + 3, strlen(option + 3))) abort();
+        return;
+    }
+    if (strncmp(option, "buffers=", 8) == 0) {
+        if (zmq_setsockopt(socket, ZMQ_SNDBUF, &value, sizeof value)) abort();
+        if (zmq_setsockopt(socket, ZMQ_RCVBUF, &value, sizeof value)) abort();
         return;
     }
     if (strcmp(option, "once") == 0) {
@@ -86,6 +97,15 @@ static void set(void *socket, const char *option)
     abort();
 }
 
+static void watch(Sock *s)
+{
+    char endpoint[64];
+    snprintf(endpoint, sizeof endpoint, "inproc://monitor-%s", s->name);
+    if (zmq_socket_monitor(s->socket, endpoint, ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_DISCONNECTED)) abort();
+    s->monitor = zmq_socket(context, ZMQ_PAIR);
+    if (zmq_connect(s->monitor, endpoint)) abort();
+}
+
 Sock *sock(const char *name, const char *type, const char *options)
 {
     Sock *s = &socks[count++];
@@ -94,7 +114,10 @@ Sock *sock(const char *name, const char *type, const char *options)
     snprintf(s->name, sizeof s->name, "%s", name);
     set(s->socket, "linger=0");
     snprintf(copy, sizeof copy, "%s", options);
-    for (char *option = strtok(copy, " "); option; option = strtok(NULL, " ")) set(s->socket, option);
+    for (char *option = strtok(copy, " "); option; option = strtok(NULL, " ")) {
+        if (strcmp(option, "watched") == 0) watch(s);
+        else set(s->socket, option);
+    }
     s->quiet = strcmp(type, "SUB") == 0;            /* polling a SUB removes a message from its queue */
     return s;
 }
@@ -205,6 +228,68 @@ void settle(void)
         }
         usleep(15000);
     }
+}
+
+/* ---- waiting ---- */
+
+void waits(unsigned ms)
+{
+    usleep(ms * 1000);
+    settle();
+}
+
+/* Counts the next event of the monitor.  Returns false if none comes in time. */
+static bool read_event(Sock *s, int ms)
+{
+    if (zmq_poll(&(zmq_pollitem_t){ .socket = s->monitor, .events = ZMQ_POLLIN }, 1, ms) != 1) return false;
+
+    uint16_t event;
+    char endpoint[64];
+    if (zmq_recv(s->monitor, &event, sizeof event, 0) < 0) abort();
+    if (zmq_recv(s->monitor, endpoint, sizeof endpoint, 0) < 0) abort();
+    s->connections += event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED;
+    s->disconnections += event == ZMQ_EVENT_DISCONNECTED;
+    return true;
+}
+
+void awaits_connections(Sock *s, unsigned wanted)
+{
+    while (s->connections < wanted && read_event(s, PATIENCE_MS)) continue;
+    say(s, "connected", "-", s->connections >= wanted ? "yes" : "no");
+}
+
+void awaits_disconnections(Sock *s, unsigned wanted)
+{
+    while (s->disconnections < wanted && read_event(s, PATIENCE_MS)) continue;
+    say(s, "disconnected", "-", s->disconnections >= wanted ? "yes" : "no");
+}
+
+void counts_disconnections(Sock *s)
+{
+    while (read_event(s, 0)) continue;
+    printf("%s disconnections - %u\n", s->name, s->disconnections);
+}
+
+void awaits_message(Sock *s)
+{
+    zmq_poll(&(zmq_pollitem_t){ .socket = s->socket, .events = ZMQ_POLLIN }, 1, PATIENCE_MS);
+    receives(s);
+}
+
+void awaits_room(Sock *s) { zmq_poll(&(zmq_pollitem_t){ .socket = s->socket, .events = ZMQ_POLLOUT }, 1, PATIENCE_MS); }
+
+void rebinds(Sock *s, const char *endpoint)
+{
+    int rc;
+    for (int ms = 0; (rc = zmq_bind(s->socket, address(endpoint))) != 0 && ms < PATIENCE_MS; ms += 10) usleep(10000);
+    say(s, "bind", endpoint, result(rc));
+}
+
+void sends_zeros(Sock *s, unsigned bytes)
+{
+    char *zeros = calloc(bytes, 1);
+    say(s, "send", "zeros", result(zmq_send(s->socket, zeros, bytes, ZMQ_DONTWAIT)));
+    free(zeros);
 }
 
 int main(int argc, char **argv)

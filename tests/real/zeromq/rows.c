@@ -472,6 +472,7 @@ static void lingers(void)
         connects(push, endpoint);
         sends(push, "x");
         closes(push);
+        settle();       /* libzmq closes in the background */
         binds(pull, endpoint);
         settle();
         receives_all(pull);
@@ -502,4 +503,5 @@ void rows(void)
     routers(), names_taken(), envelopes(), asks_in_turn(), relaxed(), server_replaced(), requester_gone();
     peers_that_go(), lingers(), pairs();
     rows_connections();
+    rows_timers();
 }

@@ -43,6 +43,12 @@ static void set(ZeromqOptions *options, const char *option)
     else if (g_str_has_prefix(option, "rcvhwm=")) options->rcvhwm = (uint32_t)value;
     else if (g_str_has_prefix(option, "linger=")) options->linger = value < 0 ? -1 : value * MS;
     else if (g_str_has_prefix(option, "id=")) options->routing_id = option + 3;
+    else if (g_str_has_prefix(option, "reconnect=")) options->reconnect_ivl = value * MS;
+    else if (g_str_has_prefix(option, "ping=")) options->heartbeat_ivl = value * MS;
+    else if (g_str_has_prefix(option, "timeout=")) options->heartbeat_timeout = value * MS;
+    else if (g_str_has_prefix(option, "ttl=")) options->heartbeat_ttl = value * MS;
+    else if (g_str_has_prefix(option, "buffers=")) options->sndbuf = options->rcvbuf = (uint64_t)value;
+    else if (strcmp(option, "watched") == 0) return;
     else if (strcmp(option, "once") == 0) options->reconnect_ivl = -1;
     else if (strcmp(option, "immediate") == 0) options->immediate = true;
     else if (strcmp(option, "relaxed") == 0) options->relaxed = true;
@@ -132,6 +138,55 @@ void settle(void)
         }
         zlab_wait(lab, 500 * MS);
     }
+}
+
+/* ---- waiting ---- */
+
+void waits(unsigned ms)
+{
+    zlab_wait(lab, ms * MS);
+    settle();
+}
+
+static bool reaches(const uint64_t *counter, unsigned wanted)
+{
+    for (unsigned ms = 0; *counter < wanted && ms < PATIENCE_MS; ms++) zlab_wait(lab, MS);
+    return *counter >= wanted;
+}
+
+void awaits_connections(Sock *s, unsigned wanted)
+{
+    say(s, "connected", "-", reaches(&zeromq_counts(lab->ipc, s->name)->attached, wanted) ? "yes" : "no");
+}
+
+void awaits_disconnections(Sock *s, unsigned wanted)
+{
+    say(s, "disconnected", "-", reaches(&zeromq_counts(lab->ipc, s->name)->detached, wanted) ? "yes" : "no");
+}
+
+void counts_disconnections(Sock *s)
+{
+    printf("%s disconnections - %u\n", s->name, (unsigned)zeromq_counts(lab->ipc, s->name)->detached);
+}
+
+static void await(Sock *s, unsigned events)
+{
+    ZeromqPoll item = { s->socket, events, 0 };
+    for (unsigned ms = 0; !zeromq_poll(&item, 1, 0) && ms < PATIENCE_MS; ms++) zlab_wait(lab, MS);
+}
+
+void awaits_message(Sock *s)
+{
+    await(s, ZEROMQ_IN);
+    receives(s);
+}
+
+void awaits_room(Sock *s) { await(s, ZEROMQ_OUT); }
+void rebinds(Sock *s, const char *endpoint) { binds(s, endpoint); }
+
+void sends_zeros(Sock *s, unsigned bytes)
+{
+    say(s, "send", "zeros", result(zeromq_send(s->socket, ipc_message_new(NULL, bytes), ZEROMQ_DONTWAIT)));
 }
 
 int main(int argc, char **argv)

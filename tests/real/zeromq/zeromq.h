@@ -8,7 +8,8 @@ typedef struct Sock Sock;
 /* Starts a test case. */
 void fresh(const char *row);
 /* Options: sndhwm=N rcvhwm=N linger=MS id=X immediate relaxed correlate conflate nodrop verbose mandatory
- * handover once.  once: do not reconnect.  The default of linger is 0. */
+ * handover once reconnect=MS ping=MS timeout=MS ttl=MS buffers=BYTES watched.  once: do not reconnect.  watched: count
+ * connections and disconnections.  The default of linger is 0. */
 Sock *sock(const char *name, const char *type, const char *options);
 
 /* Endpoints: "inproc://a", or "tcp://1" for the first port of this test case. */
@@ -29,8 +30,22 @@ void receives_all(Sock *sock);
 void closes(Sock *sock);
 
 void settle(void);                                  /* waits until all messages have arrived */
+void waits(unsigned ms);
+
+/* These wait for an event, for at most PATIENCE_MS.  Connections are counted since the socket was opened. */
+enum { PATIENCE_MS = 30000 };
+void awaits_connections(Sock *sock, unsigned wanted);
+void awaits_disconnections(Sock *sock, unsigned wanted);
+void awaits_message(Sock *sock);                    /* and receives it */
+void awaits_room(Sock *sock);                       /* until the socket can send */
+void rebinds(Sock *sock, const char *endpoint);     /* binds as soon as the endpoint is free */
+
+void counts_disconnections(Sock *sock);
+void sends_zeros(Sock *sock, unsigned bytes);
+
 void rows(void);
 void rows_connections(void);
+void rows_timers(void);
 void row_random(unsigned row);
 
 /* Runs the random rows FIRST to LAST, if given as arguments; else all other rows. */
