@@ -30,6 +30,9 @@ static const struct {
     { "0.5.0", "bytes_per_byte",
       "had another definition of bytes_per_byte: it left out the 80 B per segment on the connections that an overlay "
       "implies, such as those of HyParView and Pastry." },
+    { "0.7.0", "zmq_received",
+      "differed from libzmq with heartbeats behind large messages, a heartbeat timeout of 0, heartbeat-ttl, PAIR, "
+      "immediate, and without reconnection.  It counted messages on a closed connection as in flight." },
 };
 
 static bool has_metric(sqlite3 *db, const char *name)

@@ -7,7 +7,7 @@ static const MetricName names[] = {
       "packets sent by the communication models, counted on each hop" },
     { "packet_bytes", "B", "packet bytes", BETTER_LOWER, 0, "bytes of the packets sent by the communication models" },
     { "packets_lost", "packets", "packets lost", BETTER_LOWER, 0,
-      "packets of the communication models that did not arrive" },
+      "packets of the communication models that did not arrive, including those for which the overlay had no route" },
     METRIC_END
 };
 

@@ -26,6 +26,7 @@ static void finish(void *state)
 {
     Amqp *amqp = state;
     const AmqpFrame *frame;
+    stream_release_abandoned(amqp->ipc);
     for (guint i = 0; i < amqp->brokers->len; i++) broker_count(amqp->brokers->pdata[i]);
     LIST_FOREACH(frame, &amqp->flying, entry) {
         frame->account->entered += frame->fresh;

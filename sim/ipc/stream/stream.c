@@ -245,9 +245,24 @@ static void host_down(void *state, NodeId number)
     LIST_INIT(&host->listeners);
 }
 
+void stream_release_abandoned(Ipc *ipc)
+{
+    Streams *all = ipc_library(ipc, &stream_library);
+    for (guint i = 0; i < all->ends->len; i++) {
+        Connection *end = all->ends->pdata[i];
+        if (end->state != END_OPEN || !end->orphan || !end->suspect) continue;
+
+        Connection *peer = end_find(all, end->peer_id);
+        if (peer) segments_free(&peer->early, all);
+        segments_free(&end->lost, all);
+        segments_free(&end->queued, all);
+    }
+}
+
 void stream_each(Ipc *ipc, void (*release)(void *content), void (*call)(void *content, void *data), void *data)
 {
     Streams *all = ipc_library(ipc, &stream_library);
+    stream_release_abandoned(ipc);
     for (guint i = 0; i < all->segments.items->len; i++) {
         const Segment *segment = all->segments.items->pdata[i];
         if (segment->content && segment->release == release) call(segment->content, data);

@@ -150,6 +150,10 @@ void connection_abort(Connection *connection);      /* resets and frees the conn
  * followed by a normal shutdown.  The user is not notified any more. */
 void connection_free(Connection *connection);
 
+/* At the end of the run: releases the records of the connections that their users have freed, and that retransmit
+ * without an answer.  So these count as dropped, not as in flight.  stream_each() does this first. */
+void stream_release_abandoned(Ipc *ipc);
+
 /* Runs call(content, data) for undelivered records, so that a library can count them at the end of the run.  Selects
  * the records for which the same function `release` was passed to connection_send(). */
 void stream_each(Ipc *ipc, void (*release)(void *content), void (*call)(void *content, void *data), void *data);

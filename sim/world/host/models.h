@@ -8,6 +8,7 @@ typedef struct Models {
     Ipc *ipc;
     Carrier *carrier;           /* transports the protocol's messages, such as RPC; NULL: plain datagrams */
     PacketCounts packets;       /* World.counters does not include them */
+    uint64_t unroutable;        /* packets without a next hop since the origin; no link has carried or lost them */
     PacketCounts settled;       /* `packets` at the origin */
     PacketCounts measured;      /* the result of models_measured_packets() */
     struct Sequence *sequence;  /* NULL: no events are recorded for sequence charts or a trace */
