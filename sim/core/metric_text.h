@@ -29,11 +29,14 @@ typedef enum {
 #define SUMMARY_IF_MEASURED "measured" /* it has a value only if the scenario asks for it */
 
 /* Without publications: */
-#define SUMMARY_TRAFFIC "traffic" /* sent, received and dropped */
+#define SUMMARY_TRAFFIC "traffic"         /* sent, received and dropped; shown even if it is 0 */
+#define SUMMARY_UNDELIVERED "undelivered" /* the fate of the other messages or calls; shown unless it is 0 */
+#define SUMMARY_UNADDRESSED "unaddressed" /* messages that were never meant for a subscriber; likewise */
+#define SUMMARY_LAST "last"               /* the time of the last receipt; follows the counts */
+#define SUMMARY_LATENCY "latency"         /* shown unless the tables of the sections have it */
 
 /* Without publications and without `answer`: */
 #define SUMMARY_APPLICATION "application" /* results of the applications */
-#define SUMMARY_UNDELIVERED "undelivered" /* the fate of their other messages */
 #define SUMMARY_FALLBACK "fallback"       /* there is no application either */
 
 typedef struct {

@@ -203,6 +203,13 @@ static const MetricName metrics[] = {
 };
 
 METRIC_TEXTS(metrics, { "rpc_calls rpc_ok", METRIC_SUMMARY, SUMMARY_TRAFFIC },
+             { "rpc_deadline_exceeded rpc_unavailable rpc_resource_exhausted", METRIC_SUMMARY, SUMMARY_UNDELIVERED },
+             { "rpc_failed_precondition rpc_pending", METRIC_SUMMARY, SUMMARY_UNDELIVERED },
+             { "rpc_deadline_exceeded", METRIC_HEADING, "failed calls, deadline exceeded" },
+             { "rpc_unavailable", METRIC_HEADING, "failed calls, server unavailable" },
+             { "rpc_resource_exhausted", METRIC_HEADING, "failed calls, server full" },
+             { "rpc_failed_precondition", METRIC_HEADING, "failed calls, server restarted" },
+             { "rpc_latency_mean_ms", METRIC_SUMMARY, SUMMARY_LATENCY },
              { "rpc_success_ratio rpc_latency_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
 
 METRIC_TEXTS(metrics,

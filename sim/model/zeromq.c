@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "core/metric_text.h"
+
 /* ---- sockets ---- */
 
 /* The sockets of one [zmq NAME] section. */
@@ -245,6 +247,8 @@ static const MetricName metrics[] = {
       "messages dropped because the queue to the subscriber was full" },
     METRIC_END
 };
+
+METRIC_TEXTS(metrics, { "zmq_missed_early zmq_missed_filtered", METRIC_SUMMARY, SUMMARY_UNADDRESSED })
 
 static void report(void *built, ModelScope *scope)
 {

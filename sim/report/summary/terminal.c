@@ -38,6 +38,19 @@ static void write_section_tables(GString *out, const Samples *samples)
         g_string_append(out, "Some rows or columns are omitted; --all prints them.\n");
 }
 
+static void write_without_repetitions(GString *out, const Summary *summary, const SummaryTable *table)
+{
+    g_autoptr(GPtrArray) columns = g_ptr_array_new();
+    for (guint i = 0; i < table->columns->len; i++)
+        if (!((const SummaryColumn *)table->columns->pdata[i])->in_sections)
+            g_ptr_array_add(columns, table->columns->pdata[i]);
+
+    SummaryTable shorter = *table;
+    shorter.columns = columns;
+    if (columns->len)
+        summary_write_table(out, summary, &shorter);
+}
+
 /* ---- the lines around the tables ---- */
 
 static void write_expectations(GString *out, const Samples *samples, const GArray *verdicts)
@@ -118,7 +131,7 @@ char *summary_text(const Summary *summary, const GArray *verdicts, const char *r
 
     write_variants(out, summary);
     for (guint i = 0; i < summary->tables->len; i++)
-        summary_write_table(out, summary, summary->tables->pdata[i]);
+        write_without_repetitions(out, summary, summary->tables->pdata[i]);
     if (exchange_applies(samples))
         write_section_tables(out, samples);
     summary_write_footnotes(out, summary->footnotes);
