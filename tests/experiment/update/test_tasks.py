@@ -110,7 +110,8 @@ def precision() -> None:
 def job_array():
     script = re.search(r"```sh[^\n]*\n(#!/bin/bash\n#SBATCH --array=0-(\d+).*?)```", MANUAL.read_text(), re.S)
     write("array.sh", script[1])
-    write("scenario.ini", CALM)
+    write("scenario.ini", CALM.replace("[scenario]", "[scenario]\nprecision = 0.01 %\nreplications-max = 30\n"
+                                       "precision-metric = latency_mean_ms"))
     os.mkdir("bin")
     os.symlink(BANYAN, "bin/banyan")
 
@@ -125,11 +126,21 @@ def job_array():
     equal(job(0, "merge"), 2, "the merge job fails while the last task is missing")
     equal({*statuses, job(last), job(0, "merge")}, {0}, "the tasks and the merge job succeed")
 
-    text("run", "scenario.ini", "--replications", 100, "-o", "whole")
+    text("run", "scenario.ini", "--replications", 100, "--set", "scenario.precision=off", "-o", "whole")
     check(os.path.exists("results/scenario/runs.csv") and exports("results/scenario") == exports("whole"),
           "the job array gives the results of one machine")
 
 
-each_in_its_directory([expectations, replications, log_of_a_killed_run, precision, job_array],
+def submission() -> None:
+    """A shell function stands in for sbatch, and prints its arguments on standard error."""
+    script = re.findall(r"```sh[^\n]*\n([^`]*sbatch --parsable[^`]*)```", MANUAL.read_text())[0]
+    for answer, wanted in ("17", ""), ("17;north", "--clusters=north "):
+        mock = f"sbatch() {{ echo \"$*\" >&2; echo '{answer}'; }}\n"
+        done = subprocess.run(["bash", "-c", mock + script], capture_output=True, text=True, check=False)
+        equal(done.stderr.splitlines()[-1], f"{wanted}--array=0 --dependency=afterany:17 array.sh merge",
+              f"the merge job follows job {answer}")
+
+
+each_in_its_directory([expectations, replications, log_of_a_killed_run, precision, job_array, submission],
                       with_python=[failed_runs])
 end()
