@@ -65,15 +65,18 @@ static void attach_copies(DeliveryTree *tree)
     }
 }
 
-/* Breadth-first search from the nodes with a copy; DeliveryTree.order is its queue. */
-static void attach_others(DeliveryTree *tree)
+/* Breadth-first search from the nodes with a copy; DeliveryTree.order is its queue.  With `through_down`, a path must
+ * begin with a node that is down. */
+static void attach_others(DeliveryTree *tree, const Graph *graph, bool through_down)
 {
-    g_autoptr(Graph) graph = plot_picture_graph(tree->picture);
     for (guint i = 0; i < tree->count; i++) {
         NodeId v = tree->order[i];
-        for (uint32_t k = graph->first[v]; k < graph->first[v + 1]; k++)
-            if (!is_attached(tree, graph->links[k].to))
-                attach(tree, graph->links[k].to, v);
+        for (uint32_t k = graph->first[v]; k < graph->first[v + 1]; k++) {
+            NodeId next = graph->links[k].to;
+            bool allowed = !through_down || i >= tree->with_copy || tree->picture->node[next].state == PICTURE_DOWN;
+            if (allowed && !is_attached(tree, next))
+                attach(tree, next, v);
+        }
     }
 }
 
@@ -92,7 +95,11 @@ DeliveryTree *delivery_tree_new(const Picture *picture)
     attach(tree, picture->source, NODE_NONE);
     attach_copies(tree);
     tree->with_copy = tree->count;
-    attach_others(tree);
+
+    /* A missed node belongs below the crashed node that cut it off, not below a reached neighbor. */
+    g_autoptr(Graph) graph = plot_picture_graph(picture);
+    attach_others(tree, graph, true);
+    attach_others(tree, graph, false);
     return tree;
 }
 

@@ -25,6 +25,17 @@ static bool share_graph(const Picture *a, const Picture *b)
     return same;
 }
 
+/* True if the rows of `model` would move a node that `own` has missed away from the place where its path broke. */
+static bool moves_missed_node(const DeliveryTree *own, const DeliveryTree *model)
+{
+    for (guint i = own->with_copy; i < own->count; i++) {
+        NodeId v = own->order[i];
+        if (own->picture->node[v].state == PICTURE_CUT_OFF && own->depth[v] != model->depth[v])
+            return true;
+    }
+    return false;
+}
+
 /* Returns the delivery tree that determines the rows of a panel: of the panels with the same graph and source, the
  * first in which the most nodes have a copy. */
 static const DeliveryTree *model_of(const Drawing *spread, guint panel)
@@ -35,7 +46,7 @@ static const DeliveryTree *model_of(const Drawing *spread, guint panel)
         if ((!model || other->with_copy > model->with_copy) && share_graph(own->picture, other->picture))
             model = other;
     }
-    return model ? model : own;
+    return model && !moves_missed_node(own, model) ? model : own;
 }
 
 bool map_fits_rows(const Drawing *spread, guint panel)

@@ -36,14 +36,11 @@ static double common_area(const Box *a, const Box *b)
 static guint covered(const NamedMap *map, const Box *box)
 {
     guint hits = 0;
-    for (guint i = 0; i < map->picture->links->len; i++) {
-        const PictureLink *link = &g_array_index(map->picture->links, PictureLink, i);
-        Place a = map->at[link->a], b = map->at[link->b];
+    for (guint i = 0; i < map->picture->links->len; i++)
         for (int k = 1; k < SAMPLES; k++) {
-            double x = a.x + (b.x - a.x) * k / SAMPLES, y = a.y + (b.y - a.y) * k / SAMPLES;
-            hits += x > box->left && x < box->right && y > box->top && y < box->bottom;
+            Place at = route_point(&map->routes[i], (double)k / SAMPLES);
+            hits += at.x > box->left && at.x < box->right && at.y > box->top && at.y < box->bottom;
         }
-    }
     return hits;
 }
 

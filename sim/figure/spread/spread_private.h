@@ -63,7 +63,7 @@ typedef struct {
     const DeliveryTree *rows; /* the tree that has a row for each hop; NULL: the nodes are at their coordinates */
 } MapLayout;
 
-/* Panels that share a graph and a source get the same layout. */
+/* Panels that share a graph and a source get the same layout, unless it would hide where their paths broke. */
 MapLayout map_layout(const Drawing *spread, guint panel);
 
 /* ---- maps with a box for each site (map_sites.c) ---- */
@@ -80,11 +80,36 @@ double map_sites_layout(const Picture *picture, Place *at);
 /* Draws the boxes and their names.  The layout was scaled to `size`, and begins at `origin`. */
 void map_sites_draw(Pen *pen, const Picture *picture, Place origin, Place size);
 
+/* ---- the links of a map (map_links.c) ---- */
+
+/* A panel whose nodes have their places on the paper. */
+typedef struct {
+    const Picture *picture;
+    const Place *at;
+    double radius;          /* of the largest mark of a node */
+    Place corner, opposite; /* the links stay in this box */
+} PlacedMap;
+
+/* A cubic Bézier curve.  Its control points lie so far beside the thirds of the straight line; 0 and 0 is straight. */
+typedef struct {
+    Place from, to;
+    double bends[2];
+} Route;
+
+/* Returns a Route for each link of the picture, bent so that it passes through no other node if possible.  Free it. */
+Route *map_routes(const PlacedMap *map);
+
+/* The point of a route at `t`, from 0 to 1. */
+Place route_point(const Route *route, double t);
+
+void route_draw(Pen *pen, Stroke stroke, const char *colour, const Route *route);
+
 /* ---- the names of the nodes on a map (map_names.c) ---- */
 
 typedef struct {
     const Picture *picture;
     const Place *at;
+    const Route *routes;
     double radius;          /* of the largest mark of a node */
     Place corner, opposite; /* the names stay in this box */
     TextSize size;
