@@ -1,31 +1,39 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Selects the nodes for the chart of a protocol.
  *
- * The first is the hub: the busiest node that the failure hits, or else the source.  The others should show the repair.
- * A repair consists of flows (sender, receiver and kind) that did not exist before the failure, so a greedy search adds
- * the nodes with the most new flows.  A flow weighs 1 / sqrt(messages of its kind), so that a GRAFT outweighs routine
- * traffic.  Without new flows, the search adds the busiest peers of the hub. */
+ * The first is the hub: a busy node that the failure hits, or else the source.  The others should show the repair.
+ * A repair consists of flows (sender, receiver and kind) that did not exist before the failure.  So a greedy search adds
+ * the nodes whose new flows have the most kinds of the protocol that the chart still lacks, and then those with the
+ * most new flows.  A flow weighs 1 / sqrt(messages of its kind), so that rare messages outweigh routine traffic.
+ * Without new flows, the search adds the busiest peers of the hub.  Of several hubs, that with the most kinds wins. */
 #include <math.h>
 #include <stdlib.h>
 
 #include "core/compare.h"
 #include "figure/sequence/chart.h"
+#include "world/observe/messages/layer.h"
 
 enum {
     LIFELINES = 4,
+    MAX_HUBS = 32,
+    MAX_KINDS = 64,        /* the bits of a KindSet */
     CASUAL_PEER_RATIO = 10 /* a peer with this many times fewer messages than the busiest does not depend on the hub */
 };
+
+typedef uint64_t KindSet; /* a bit for each message kind of the protocol */
 
 /* The messages between two nodes, in both directions. */
 typedef struct {
     guint ends[2];
     double messages;
     double novelty; /* sum of the weights of the new flows */
+    KindSet kinds;  /* of the new flows */
 } NodePair;
 
 /* The criteria for a lifeline, the most important first. */
 typedef struct {
     guint node;
+    KindSet kinds;      /* that it would add to the selection */
     double novelty;     /* of its pairs with the selected nodes */
     double with_hub;    /* messages */
     double with_others; /* messages to and from the other selected nodes */
@@ -34,34 +42,55 @@ typedef struct {
 typedef struct {
     guint nodes[LIFELINES]; /* the first is the hub */
     guint count;
+    KindSet kinds; /* of the new flows between them */
 } Selection;
+
+static int kind_count(KindSet kinds)
+{
+    return __builtin_popcountll(kinds);
+}
 
 /* ---- reading ---- */
 
-static bool read_hub(Samples *samples, gint64 run, SimTime failure, guint *hub)
+/* Returns the possible hubs (guint), the busiest first. */
+static GArray *read_hubs(Samples *samples, gint64 run, SimTime failure)
 {
-    static const char sql[] =
+    static const char failed[] =
         "WITH failed AS (SELECT node FROM event WHERE run = ?1 AND abs(time_s - ?2) < 1e-9 AND " CHART_IS_FAILURE ") "
+        "SELECT node FROM (SELECT sender AS node FROM packet WHERE run = ?1 UNION ALL SELECT receiver FROM packet "
+        "  WHERE run = ?1) WHERE node IN failed GROUP BY node ORDER BY count(*) DESC, node";
+    static const char other[] =
         "SELECT coalesce("
-        "(SELECT node FROM (SELECT sender AS node FROM packet WHERE run = ?1 UNION ALL SELECT receiver FROM packet "
-        "  WHERE run = ?1) WHERE node IN failed GROUP BY node ORDER BY count(*) DESC, node), "
         "(SELECT receiver FROM packet WHERE run = ?1 AND ?2 >= 0 AND sent_s >= ?2 AND fate = 'lost' ORDER BY number), "
         "(SELECT sender FROM packet WHERE run = ?1 ORDER BY label IS NULL, number))";
-    g_autoptr(sqlite3_stmt) row = query_new(samples, sql, "id", run, failure < 0 ? -1.0 : (double)failure / SIM_S);
-    return query_next(samples, row) && query_index(row, 0, G_MAXINT32, hub);
+    const char *const queries[] = { failed, other };
+
+    GArray *hubs = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (size_t i = 0; i < G_N_ELEMENTS(queries) && !hubs->len; i++) {
+        g_autoptr(sqlite3_stmt) row =
+            query_new(samples, queries[i], "id", run, failure < 0 ? -1.0 : (double)failure / SIM_S);
+        for (guint hub; hubs->len < MAX_HUBS && query_next(samples, row);)
+            if (query_index(row, 0, G_MAXINT32, &hub))
+                g_array_append_val(hubs, hub);
+    }
+    return hubs;
 }
 
-/* Returns an array of NodePair, sorted by their ends. */
+/* Returns an array of NodePair, sorted by their ends.  The overlay's messages count only if the protocol has a single
+ * kind, and so no repair of its own. */
 static GArray *read_pairs(Samples *samples, gint64 run, SimTime failure)
 {
     static const char sql[] =
         "SELECT min(sender, receiver), max(sender, receiver), count(*), min(sent_s), max(fate = 'arrived'), "
-        "sum(count(*)) OVER (PARTITION BY model, kind) FROM packet WHERE run = ? "
+        "sum(count(*)) OVER (PARTITION BY model, kind), model = ?2, dense_rank() OVER (ORDER BY model <> ?2, kind) "
+        "FROM packet WHERE run = ?1 AND (model <> ?3 OR "
+        "  (SELECT count(DISTINCT kind) < 2 FROM packet WHERE run = ?1 AND model = ?2)) "
         "GROUP BY sender, receiver, model, kind ORDER BY 1, 2, 6";
     GArray *pairs = g_array_new(FALSE, FALSE, sizeof(NodePair));
     NodePair *pair = NULL;
 
-    g_autoptr(sqlite3_stmt) flow = query_new(samples, sql, "i", run);
+    g_autoptr(sqlite3_stmt) flow =
+        query_new(samples, sql, "iss", run, message_layer_names[LAYER_PROTOCOL], message_layer_names[LAYER_OVERLAY]);
     while (query_next(samples, flow)) {
         NodePair next = { 0 };
         if (!query_index(flow, 0, G_MAXINT32, &next.ends[0]) || !query_index(flow, 1, G_MAXINT32, &next.ends[1]))
@@ -75,6 +104,10 @@ static GArray *read_pairs(Samples *samples, gint64 run, SimTime failure)
         bool is_new = failure >= 0 && query_time(flow, 3) >= failure && sqlite3_column_int(flow, 4);
         if (is_new)
             pair->novelty += 1 / sqrt(query_number(flow, 5));
+
+        guint kind;
+        if (is_new && sqlite3_column_int(flow, 6) && query_index(flow, 7, MAX_KINDS, &kind))
+            pair->kinds |= (KindSet)1 << kind;
     }
     return pairs;
 }
@@ -106,6 +139,7 @@ static GHashTable *candidates_of(const GArray *pairs, const Selection *selection
             g_hash_table_insert(candidates, GUINT_TO_POINTER(node), candidate);
         }
 
+        candidate->kinds |= pair->kinds & ~selection->kinds;
         candidate->novelty += pair->novelty;
         if (peer == selection->nodes[0])
             candidate->with_hub += pair->messages;
@@ -115,7 +149,7 @@ static GHashTable *candidates_of(const GArray *pairs, const Selection *selection
     return candidates;
 }
 
-/* The first peer has no partner yet.  So each regular peer of the hub gets the novelty of its best pair. */
+/* The first peer has no partner yet.  So each regular peer of the hub gets the kinds and the novelty of its best pair. */
 static void look_ahead(GHashTable *candidates, const GArray *pairs, guint hub)
 {
     double busiest = 0;
@@ -128,13 +162,19 @@ static void look_ahead(GHashTable *candidates, const GArray *pairs, guint hub)
     for (guint i = 0; i < 2 * pairs->len; i++) {
         const NodePair *pair = &g_array_index(pairs, NodePair, i / 2);
         Candidate *candidate = g_hash_table_lookup(candidates, GUINT_TO_POINTER(pair->ends[i % 2]));
-        if (candidate && candidate->with_hub * CASUAL_PEER_RATIO >= busiest)
-            candidate->novelty = fmax(candidate->novelty, pair->novelty);
+        if (!candidate || candidate->with_hub * CASUAL_PEER_RATIO < busiest)
+            continue;
+
+        candidate->novelty = fmax(candidate->novelty, pair->novelty);
+        if (kind_count(pair->kinds) > kind_count(candidate->kinds))
+            candidate->kinds = pair->kinds;
     }
 }
 
 static bool is_better(const Candidate *a, const Candidate *b)
 {
+    if (kind_count(a->kinds) != kind_count(b->kinds))
+        return kind_count(a->kinds) > kind_count(b->kinds);
     if (a->novelty != b->novelty)
         return a->novelty > b->novelty;
     if (a->with_hub != b->with_hub)
@@ -157,21 +197,36 @@ static bool select_next(Selection *selection, const GArray *pairs)
         if (!best || is_better(item->data, best))
             best = item->data;
 
-    if (best)
-        selection->nodes[selection->count++] = best->node;
-    return best != NULL;
+    if (!best)
+        return false;
+
+    selection->nodes[selection->count++] = best->node;
+    for (guint i = 0; i < pairs->len; i++) {
+        const NodePair *pair = &g_array_index(pairs, NodePair, i);
+        if (is_selected(selection, pair->ends[0]) && is_selected(selection, pair->ends[1]))
+            selection->kinds |= pair->kinds;
+    }
+    return true;
+}
+
+static Selection select_around(guint hub, const GArray *pairs)
+{
+    Selection selection = { .nodes = { hub }, .count = 1 };
+    while (selection.count < LIFELINES)
+        if (!select_next(&selection, pairs))
+            break;
+    return selection;
 }
 
 void chart_add_lifelines(Chart *chart, Samples *samples, gint64 run, SimTime failure)
 {
-    Selection selection = { .count = 1 };
-    if (!read_hub(samples, run, failure, &selection.nodes[0]))
-        return;
-
-    g_autoptr(GArray) pairs = read_pairs(samples, run, failure);
-    while (selection.count < LIFELINES)
-        if (!select_next(&selection, pairs))
-            break;
+    g_autoptr(GArray) hubs = read_hubs(samples, run, failure), pairs = read_pairs(samples, run, failure);
+    Selection selection = { 0 };
+    for (guint i = 0; i < hubs->len; i++) {
+        Selection other = select_around(g_array_index(hubs, guint, i), pairs);
+        if (!i || kind_count(other.kinds) > kind_count(selection.kinds))
+            selection = other;
+    }
 
     qsort(selection.nodes, selection.count, sizeof *selection.nodes, compare_u32);
     for (guint i = 0; i < selection.count; i++)
