@@ -190,7 +190,8 @@ function change(message) {
 /* ---- the publication over time ---- */
 
 function refresh() {
-    const down = openFailures().filter((f) => f[1] < 0).length, end = Math.max(1, ...live.panels.map(({ spread }) => Math.max(0, ...spread.at)));
+    const down = openFailures().filter((f) => f[1] < 0).length;
+    const end = Math.max(0, ...live.panels.map(({ spread }) => Math.max(0, ...spread.at))) || EMPTY_AXIS_MS;
     timeline.set(live.panels.map(({ overlay, name }, color) => ({ name, color, of: Math.max(1, overlay.up),
         times: overlay.order.filter((n) => n !== live.world.source).map((n) => overlay.at[n]) })), end);
     if (document.activeElement !== slider) slider.value = down / live.world.nodes;

@@ -220,7 +220,7 @@ function showOverlays() {
     showPanel(panels[0], lines[0]);
     if (panels[1]) showPanel(panels[1], lines[state.picked || 1]);
     const shown = panels.filter((p) => p.overlay);
-    const end = Math.max(...shown.map((p) => p.overlay.over)) * 1.06 || 1;
+    const end = Math.max(...shown.map((p) => p.overlay.over)) * 1.06 || EMPTY_AXIS_MS;
     const world = shown[0] && data.worlds[shown[0].world];
     timeline.set(shown.map(({ overlay, line }) => ({ name: line.name, color: line.color, of: overlay.up,
         times: overlay.order.filter((n) => n !== overlay.source).map((n) => overlay.at[n]) })), end);

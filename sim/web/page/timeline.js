@@ -1,10 +1,11 @@
 /* Shows how many nodes a publication has reached over time, as curves with a slider.  The replay takes `seconds`,
  * whatever the real duration was. */
 "use strict";
+const EMPTY_AXIS_MS = 500;      /* the length of the axis while no node has been reached */
 class Timeline {
     /* spec.seconds: duration of the replay; spec.go(time, is_end): called whenever the time changes. */
     constructor(box, button, spec) {
-        Object.assign(this, { box, button, spec, end: 1, time: 1, playing: 0, curves: [] });
+        Object.assign(this, { box, button, spec, end: EMPTY_AXIS_MS, time: EMPTY_AXIS_MS, playing: 0, curves: [] });
         this.plot = el(box, "div", { class: "plot" });
         this.input = el(box, "input", { type: "range", min: 0, max: 1000, step: "any", value: 1000,
             "aria-label": "time since the publication" });
