@@ -3,10 +3,30 @@
 # data:   a header, then a block per curve, two blank lines between: curve, x, mean, low, high, panel.  One blank line
 #         interrupts a curve.  Further columns have the numbers of the answer, and are not drawn.
 # labels: marked = 1 marks the points; bands = 1 fills from low to high; steps = 1 draws a histogram, 2 a curve in steps
-# before: `others`: draw the curves of the other panels in grey
+# before: `others`: draw the curves of the other panels in grey; the only curve of a panel is then solid
 if (!exists("others")) { others = 0 }
 steps = number("steps", 1); marked = number("marked", 1) == 1; bands = number("bands", 1) == 1
-line_ = "with ".(steps > 0 ? "steps" : "lines")
+line_ = "with ".(steps == 1 ? "steps" : "lines")
+# gnuplot 5 restarts the dashes at each step of a curve "with steps".  So draw one line through the corners of the
+# steps that are wide enough to be seen.
+xlog = number("xlog", 1) == 1
+is_wide(u, v) = xlog ? log(1.0*v/u) > 0.012*log(1.0*xmax/xmin) : v - u > 0.012*(xmax - xmin)
+line_data = steps == 2 ? "$stairs" : data
+if (steps == 2) {
+    stats [*:*][*:*] data using 0 nooutput
+    array step_block[STATS_records]; array step_x[STATS_records]; array step_y[STATS_records]; n = 0
+    stats [*:*][*:*] data using (n = n + 1, step_block[n] = int(column(-2)), step_x[n] = $2, step_y[n] = $3, 0) nooutput
+    set print $stairs; print "header"; written = 0
+    do for [i = 1:n] {
+        if (step_block[i] == 0 || !known(step_x[i])) { continue }
+        if (written == step_block[i] && is_wide(step_x[i - 1], step_x[i])) {
+            print sprintf("-\t%.10e\t%.10e", step_x[i], step_y[i - 1])
+        }
+        while (written < step_block[i]) { written = written + 1; print ""; print ""; if (written < step_block[i]) { print "NaN" } }
+        print sprintf("-\t%.10e\t%.10e", step_x[i], step_y[i])
+    }
+    set print
+}
 # A hollow block has no point.  Block number b of the others is block at_[b] of the data.
 array at_[blocks + 1]; full = 0
 do for [b = 1:blocks] { if (!hollow_[b]) { full = full + 1; at_[full] = b } }
@@ -22,7 +42,7 @@ do for [p = 1:panels] {
     each = "for [b = lowest:highest] data index at_[b] using "
     pale = last_[p] > first_[p] + 2 ? 3.0/(last_[p] - first_[p] + 1) : 1       # many bands must not hide the curves
     command = "plot NaN"
-    if (others && full) { command = command.", for [b = 1:full] data index at_[b] using 2:(lifted($3)) ".line_.\
+    if (others && full) { command = command.", for [b = 1:full] line_data index at_[b] using 2:(lifted($3)) ".line_.\
         " linecolor rgb faint linewidth 0.6" }
     empty = command
     if (bands) { command = command.", for [b = lowest:highest] band_data index at_[b] using ".\
@@ -30,7 +50,8 @@ do for [p = 1:panels] {
         "linecolor rgb tint[pen(b)] fillstyle transparent solid band*pale noborder" }
     if (steps == 1) { command = command.", ".each."2:(lifted($3)) with fillsteps linecolor rgb tint[pen(b)] ".\
         "fillstyle solid 0.35 noborder" }
-    command = command.", ".each."2:(lifted($3)) ".line_.(steps == 1 ? " linewidth 1" : " linestyle dash_[pen(b)]".\
+    command = command.", for [b = lowest:highest] line_data index at_[b] using 2:(lifted($3)) ".line_.\
+        (steps == 1 ? " linewidth 1" : (others ? " linestyle 1" : " linestyle dash_[pen(b)]").\
         (lowest <= highest && bold_[pen(lowest)] > 0 ? " linewidth bold_[pen(b)]" : ""))." linecolor rgb tint[pen(b)]"
     if (marked) { command = command.", ".each."2:(lifted($3)) with points pointtype 7 linecolor rgb '#ffffff' ".\
         "pointsize shrink(b, p)*dot_size[pen(b)] + 0.15, ".each."2:(lifted($3)) with points ".\

@@ -8,6 +8,7 @@
 #   panel  left, top, width, height, first block, last block
 #   text   x, y, anchor (0: the text starts at x, 1: its middle is there, 2: it ends there), colour, small, angle
 #   line   x, y, x, y, colour
+#   arrow  x, y, x, y, colour
 #   mark   x, y, look; -1: a hollow circle
 #   ring   x, y
 #   fill   left, top, width, height, in front of the grid; text: its colour
@@ -104,6 +105,11 @@ do for [i = 1:items] {
         eval "set arrow 5000 + i ".ends.(k > 0 ? "linestyle dash_[k] linecolor rgb tint[k]".\
             (bold_[k] > 0 ? " linewidth bold_[k]" : "") : \
             "linecolor rgb greys[1 - k] linewidth ".(k == -4 ? "0.5" : k == -5 ? "0.8 dashtype (7, 5)" : "0.8"))
+    }
+    if (kind_[i] eq "arrow") {
+        set arrow 5000 + i from screen across(a_[i]), screen upwards(b_[i]) to screen across(c_[i]), screen upwards(d_[i]) \
+            head filled size screen across(1.1), 24 fixed front linewidth 0.8 \
+            linecolor rgb (e_[i] > 0 ? tint[int(e_[i])] : text_tint(e_[i]))
     }
     if (kind_[i] eq "xaxis") { axes = "; zero_at = 0"; xrow = i }
     if (kind_[i] eq "yaxis") { yrow = i }

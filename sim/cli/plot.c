@@ -40,6 +40,7 @@ static bool run(char **arguments, GError **error)
     PlotOrder order = { .results = source.results, .scenario = source.scenario, .directory = directory,
                         .format = format, .style = style, .animate = animate, .columns = (unsigned)columns,
                         .advice = advice, .unlisted = &unlisted, .add_figures = plot_choice_sensitivity };
+    order.all_defaults = !outputs_are_temporary();      /* Python programs unpack the list of the figures */
     bool done = plot_results(&order, drawn, error);
     for (guint i = 0; i < drawn->len; i++) puts(drawn->pdata[i]);
     fflush(stdout);             /* it has only paths, for scripts */
@@ -76,8 +77,9 @@ const Command command_plot = {
         "y is the metric that is drawn, a list of metrics, or bars(METRIC). `marks` adds lines, as in 'marks = auto, "
         "goal 400 ms'. `curves` and `panels` take 'variant', 'sets' or a key of the sweep, and `at` fixes the other "
         "keys, as in 'at = 20 %'. 'banyan explain plot' lists the keys for labels, ranges and size. The figure "
-        "'summary' shows delivery ratio, latency and cost; [plot summary] edits it. Without [plot] sections, the latency CDF and other figures "
-        "relevant to the scenario are drawn too.\n\n"
+        "'summary' shows delivery ratio, latency and cost; [plot summary] edits it. The latency CDF and other "
+        "default figures are drawn too. [plot NAME] replaces the default figure of that name; the others are then "
+        "written but not listed.\n\n"
         "The caption of a figure is in NAME.caption.md and NAME.caption.tex. It includes the comments above [variant "
         "NAME] or [plot NAME]. The main table of 'banyan run' is in summary.table.md and summary.table.tex.\n\n"
         "The directory data/ next to the figures contains their data and scripts. To redraw a figure after a change:\n"

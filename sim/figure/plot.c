@@ -120,6 +120,24 @@ static void add_failure(GError **all, const char *line, int code)
     (*all)->message = g_strconcat(before, "\n", line, NULL);
 }
 
+/* A [plot] section replaces only the default figure of its own name.  Some file systems ignore the case of names. */
+static void add_other_defaults(GPtrArray *requests, Samples *samples)
+{
+    g_autoptr(GPtrArray) defaults = g_ptr_array_new_with_free_func(g_free);
+    plot_choice_default(defaults, samples);
+
+    for (guint i = 0, own = requests->len; i < defaults->len; i++) {
+        PlotAsk *ask = defaults->pdata[i];
+        bool replaced = false;
+        for (guint k = 0; k < own; k++)
+            replaced |= g_ascii_strcasecmp(((PlotAsk *)requests->pdata[k])->name, ask->name) == 0;
+
+        ask->unlisted = ask->optional = true;
+        if (!replaced)
+            g_ptr_array_add(requests, g_memdup2(ask, sizeof *ask));
+    }
+}
+
 static void choose_figures(GPtrArray *requests, const PlotOrder *order, Samples *samples)
 {
     plot_choice_asked(requests, samples);
@@ -133,6 +151,7 @@ static void choose_figures(GPtrArray *requests, const PlotOrder *order, Samples 
     if (!asked) plot_choice_default(requests, samples);
     plot_choice_summary(requests, samples);
     if (!asked) plot_choice_list(requests, samples);
+    else if (order->all_defaults) add_other_defaults(requests, samples);
     if (order->draw_why) plot_choice_add(requests, "why", order->draw_why, "", "");
 }
 
@@ -146,6 +165,7 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
     else choose_figures(requests, order, samples);
     if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
     GError *failures = NULL;
+    guint skipped = 0;
     guint unwritten = 0;        /* these figures usually share one cause, such as a full disk */
     for (guint i = 0; i < requests->len; i++) {
         PlotAsk *ask = requests->pdata[i];
@@ -156,6 +176,11 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
         bool done = draw(order, samples, ask, drawn, &why);
         if (done && ask->unlisted && order->unlisted) ++*order->unlisted;
         if (done || (failures && strstr(failures->message, why->message))) continue;
+        if (ask->optional && why->code != SIM_ERROR_FILE) {
+            if (order->advice && !skipped++)
+                g_ptr_array_add(order->advice, g_strconcat("a default figure was left out: ", why->message, NULL));
+            continue;
+        }
         if (why->code != SIM_ERROR_FILE || !unwritten++) add_failure(&failures, why->message, why->code);
     }
     if (unwritten > 1) {

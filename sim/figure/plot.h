@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Draws the figures of an experiment: one for each [plot] section of its scenario, or a default set if there is none.
+/* Draws the figures of an experiment: one for each [plot] section of its scenario, and a default set.
  *
  * The key x of [plot] selects the kind of figure; plot_figure.h lists the kinds, and plot_roles.h says how variants and
  * swept keys become curves and panels.  The caption of each figure is written next to it.
@@ -23,6 +23,7 @@ typedef struct {
     GPtrArray *advice;          /* if not NULL: gets a line (char *) for each thing that a figure cannot show */
     GPtrArray *captions;        /* if not NULL: gets the caption (char *) of each image */
     guint *unlisted;            /* if not NULL: counts the figures that are written, but not listed */
+    bool all_defaults;          /* also write the default figures, unlisted, if the scenario has [plot] sections */
     bool for_page;              /* leave out overlays and sequence charts, which the page draws itself */
     /* If not NULL: requests the figures of a higher layer, with plot_choice_add(). */
     void (*add_figures)(GPtrArray *requests, Samples *samples);

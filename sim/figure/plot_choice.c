@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/spelling.h"
 #include "core/suggest.h"
 #include "report/comment.h"
 #include "figure/view/empirical.h"
@@ -179,6 +180,9 @@ static void read_look(PlotAsk *ask, Samples *samples, const char *section)
     if (size) (void)look_size(size, &ask->width, &ask->height, &samples->error);
     read_axis(&ask->x_axis, samples, section, (const char *[]){ "x-label", "x-range", "x-scale" });
     read_axis(&ask->y_axis, samples, section, (const char *[]){ "y-label", "y-range", "y-scale" });
+    ask->y_labels = ask->y_axis.label;
+    g_autofree char *whole = ask->y_labels ? quotes_removed(ask->y_labels) : NULL;
+    ask->y_axis.label = g_intern_string(whole);
     const char *range = value_of(samples, section, "y-range", "");
     g_auto(GStrv) ranges = look_ranges(range);
     if (ranges[1]) ask->y_ranges = range;

@@ -31,11 +31,13 @@ struct PlotAsk {
     const char *variants;       /* list of the variants to show; NULL: all */
     AxisWish x_axis, y_axis;
     const char *y_ranges;       /* a range or "auto" for each metric, with commas; NULL: only that of y_axis */
+    const char *y_labels;       /* `y-label` as written, which may have a label for each metric; NULL: none */
     const char *marks;          /* NULL: "auto" */
     const PlotLine *lines;      /* further lines, the last one with the metric NULL; NULL: none */
     PlotSheet *above;           /* the figure continues this one; NULL: it is a new one */
     bool stacked;               /* it is one of several such parts */
     bool unlisted;              /* it is written, but neither listed nor shown in reports */
+    bool optional;              /* a failure to draw it is only a note */
     bool listed_if_map;         /* it becomes unlisted if the overlay is too large for a map */
     bool alternative;           /* another default figure shows the same results, so it is never listed */
     const char *of;             /* variant to show in a sequence chart; NULL or "": the first */

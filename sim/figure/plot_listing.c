@@ -50,15 +50,6 @@ static bool is_latency_cdf(Samples *samples, const PlotAsk *ask)
     return ask->make == plot_distribution && strcmp(ask->x, "latency") == 0 && !ask->curves;
 }
 
-/* True if the summary shows only some of the sweep points. */
-static bool has_several_dimensions(const Samples *samples)
-{
-    for (guint k = 0; k < samples->keys->len; k++)
-        if (sweep_key(samples, k)->count == samples->points->len)
-            return false;
-    return samples->keys->len > 1;
-}
-
 /* True for a figure of a metric in `answer`, unless the summary shows all its values; and for a figure of the sweep
  * points that the summary leaves out. */
 static bool adds_to_summary(Samples *samples, const PlotAsk *ask)
@@ -66,7 +57,7 @@ static bool adds_to_summary(Samples *samples, const PlotAsk *ask)
     if (!plot_shows_means(ask) || ask->alternative || !is_informative(samples, ask))
         return false;
     if (plot_summary_shows(samples, ask->y) && !ask->curves && ask->make != plot_sections)
-        return has_several_dimensions(samples);
+        return plot_summary_points(samples) < samples->points->len;
 
     const char *answer = settings_of_experiment(samples, "answer");
     g_auto(GStrv) asked = parse_list(answer ? answer : "");

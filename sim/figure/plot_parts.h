@@ -26,6 +26,7 @@ void plot_choice_default(GPtrArray *requests, Samples *samples);
 void plot_choice_summary(GPtrArray *requests, const Samples *samples);
 bool plot_summary_applies(const Samples *samples);
 bool plot_summary_shows(const Samples *samples, const char *metric);
+guint plot_summary_points(const Samples *samples); /* the number of sweep points that the default summary shows */
 
 /* Sorts the default figures, and marks those that are not listed. */
 void plot_choice_list(GPtrArray *requests, Samples *samples);

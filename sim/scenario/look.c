@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/spelling.h"
 
 enum { MIN_WIDTH = 50, MIN_HEIGHT = 30, MAX_SIDE = 1000 }; /* limits of the size of a figure, mm */
 enum { ONE_COLUMN_WIDTH = 85, TWO_COLUMN_WIDTH = 175 };    /* usual in a two-column paper, mm */
@@ -99,6 +100,43 @@ char **look_ranges(const char *text)
     for (char **item = items; *item; item++)
         is_list &= strstr(*item, "..") || strcmp(*item, "auto") == 0;
     return is_list ? g_steal_pointer(&items) : g_strdupv((char *[]){ (char *)text, NULL });
+}
+
+/* Returns the label in quotes with which `text` begins, and sets *end to the comma or NUL after it; else NULL. */
+static char *quoted_label(const char *text, const char **end)
+{
+    for (const char *at = text;; at++) {
+        at += strcspn(at, ",");
+        g_autofree char *item = g_strstrip(g_strndup(text, (gsize)(at - text)));
+        g_autofree char *bare = quotes_removed(item);
+        if (strcmp(bare, item) != 0) {
+            *end = at;
+            return g_steal_pointer(&bare);
+        }
+        if (!*at)
+            return NULL;
+    }
+}
+
+char **look_labels(const char *text)
+{
+    GPtrArray *labels = g_ptr_array_new();
+    while (*text) {
+        const char *end = NULL;
+        char *label = quoted_label(text, &end);
+        if (!label) {
+            g_auto(GStrv) items = parse_list(text);
+            label = g_strdup(*items ? *items : "");
+            end = strstr(text, label) + strlen(label);
+            end += strcspn(end, ",");
+        }
+
+        g_ptr_array_add(labels, label);
+        text = *end ? end + 1 : end;
+    }
+
+    g_ptr_array_add(labels, NULL);
+    return (char **)g_ptr_array_free(labels, FALSE);
 }
 
 /* Reads a length in mm.  *unit is the length of the unit if the text has none; it is set if the text has one. */

@@ -17,6 +17,9 @@ bool look_range(const char *text, LookRange *range, GError **error);
 /* Splits a list of ranges, and returns at least one item.  Free them with g_strfreev(). */
 char **look_ranges(const char *text);
 
+/* Splits a list of labels.  A label in quotes may contain commas, and loses its quotes.  Free with g_strfreev(). */
+char **look_labels(const char *text);
+
 /* Reads a size such as "120 x 60 mm", "12 cm x 6 cm", "3.3 in" or "2 columns", in mm.  Without a height, *height is 0. */
 bool look_size(const char *text, double *width, double *height, GError **error);
 

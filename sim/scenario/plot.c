@@ -38,7 +38,8 @@ const Param plot_params[] = {
       "'auto, goal 400 ms'; a label that ends with 'at' marks the x axis", NULL },
     { "x-label", PARAM_TEXT, FIELD(x_label), "", 0, 0, "label of the x axis", NULL },
     { "y-label", PARAM_TEXT, FIELD(y_label), "", 0, 0,
-      "label of the y axis, printed above it; for metrics with different units, a label or auto for each", NULL },
+      "label of the y axis, printed above it; for metrics with different units, a label or auto for each; put a label "
+      "that contains a comma in quotes", NULL },
     { "x-range", PARAM_TEXT, FIELD(x_range), "", 0, 0, "range of the x axis, such as 0 ms .. 500 ms", NULL },
     { "y-range", PARAM_TEXT, FIELD(y_range), "", 0, 0,
       "range of the y axis, such as 90 % .. 100 %; for metrics with different units, a range or auto for each", NULL },

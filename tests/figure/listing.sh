@@ -34,7 +34,7 @@ equals "$(grep -c 'sweep points' "$plots/summary.svg")" 0 "the figure itself has
 grep -q latency-p99.svg list; outcome $? "another figure has all sweep points"
 
 draw own "${chain[@]}" '[plot summary]' 'y = hops_mean'
-equals "$(listed)" "summary summary-2" "a figure of the user keeps its name"
+equals "$(listed) $(test -s "$plots/summary-2.svg"; echo $?)" "summary 0" "a figure of the user replaces the summary"
 has summary "and its content" hops
 
 draw empty-point

@@ -150,6 +150,8 @@ void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *
         bool any = values->least_positive > 0;
         low = any ? pow(10, floor(log10(values->least_positive))) : 1;
         high = any ? pow(10, ceil(log10(values->most))) : 10;
+        if (high > 100 * low && values->most <= high / 5) /* the last decade would be nearly empty */
+            high /= 5;
     }
 
     axis->low = isfinite(low) ? low : 0;
@@ -272,7 +274,7 @@ static bool key_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
 }
 
 /* Labels the high end of a logarithmic axis that extends far beyond its last tick.  Without room for both, the new tick
- * replaces that one. */
+ * replaces that one, unless the two ends would be the only ticks. */
 static void add_top_tick(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
     const double far = 3; /* half a decade */
@@ -284,32 +286,76 @@ static void add_top_tick(GArray *ticks, const PlotAxis *axis, double length, boo
     add_tick(ticks, axis, top);
     guint last = ticks->len - 1;
     if (last > 1 && !are_apart(tick_at(ticks, last - 1), tick_at(ticks, last), axis, length, horizontal))
-        g_array_remove_index(ticks, last - 1);
+        g_array_remove_index(ticks, last > 2 ? last - 1 : last);
 }
 
-/* Tries ticks at 1, 2 and 5 in each decade (stride 0, for up to two decades), then at each decade, each second, and so
- * on. */
+/* Writes the ticks from 1000 on as 1k, 10k, 1M and so on. */
+static void abbreviate(GArray *ticks)
+{
+    static const char prefixes[] = "kMGT";
+    for (guint i = 0; i < ticks->len; i++) {
+        AxisTick *tick = tick_at(ticks, i);
+        double value = tick->at;
+        for (const char *prefix = prefixes; *prefix && round(value) >= 1000; prefix++) {
+            value /= 1000;
+            g_snprintf(tick->text, sizeof tick->text, "%.0f%c", value, *prefix);
+        }
+    }
+}
+
+/* Gives the decades between the labelled ticks a grid line, so that the axis still looks logarithmic. */
+static void add_unlabelled_decades(GArray *ticks, const PlotAxis *axis, double length)
+{
+    const double min_spacing = 2; /* mm */
+    if (length / log10(axis->high / axis->low) < min_spacing)
+        return;
+
+    guint i = 0;
+    for (int power = (int)ceil(log10(axis->low) - 1e-9) + axis->zero; power <= log10(axis->high) + 1e-9; power++) {
+        AxisTick decade = { .at = pow(10, power) };
+        while (i < ticks->len && tick_at(ticks, i)->at < decade.at)
+            i++;
+        if (i == ticks->len || tick_at(ticks, i)->at > decade.at)
+            g_array_insert_val(ticks, i, decade);
+    }
+}
+
+/* Adds a tick at every `stride` decades; with stride 0, at 1, 2 and 5 in each decade. */
+static void add_decades(GArray *ticks, const PlotAxis *axis, int stride)
+{
+    if (axis->zero)
+        g_array_append_vals(ticks, &(AxisTick){ axis->low, "0" }, 1);
+
+    int first = (int)floor(log10(axis->low)), last = (int)ceil(log10(axis->high));
+    for (int power = first + axis->zero; power <= last; power += MAX(stride, 1)) {
+        add_tick(ticks, axis, pow(10, power));
+        if (!stride) {
+            add_tick(ticks, axis, 2 * pow(10, power));
+            add_tick(ticks, axis, 5 * pow(10, power));
+        }
+    }
+}
+
+/* Tries ticks at 1, 2 and 5 in each decade (for up to two decades), then at each decade, each second, and so on.  Large
+ * numbers are abbreviated before a decade loses its label. */
 static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
     if (!axis->log || axis->high < 5 * axis->low)
         return false;
 
-    int first = (int)floor(log10(axis->low)), last = (int)ceil(log10(axis->high));
-    for (int stride = axis->high <= 101 * axis->low && !axis->zero ? 0 : 1; stride <= last - first; stride++) {
-        if (axis->zero)
-            g_array_append_vals(ticks, &(AxisTick){ axis->low, "0" }, 1);
-        for (int power = first + axis->zero; power <= last; power += MAX(stride, 1)) {
-            add_tick(ticks, axis, pow(10, power));
-            if (!stride) {
-                add_tick(ticks, axis, 2 * pow(10, power));
-                add_tick(ticks, axis, 5 * pow(10, power));
-            }
-        }
+    int decades = (int)(ceil(log10(axis->high)) - floor(log10(axis->low)));
+    for (int stride = axis->high <= 101 * axis->low && !axis->zero ? 0 : 1; stride <= decades; stride++)
+        for (int brief = 0; brief <= (stride && horizontal && !axis->zero); brief++) {
+            add_decades(ticks, axis, stride);
+            add_top_tick(ticks, axis, length, horizontal);
+            if (brief)
+                abbreviate(ticks);
+            if (!ticks_accept(ticks, axis, length, horizontal))
+                continue;
 
-        add_top_tick(ticks, axis, length, horizontal);
-        if (ticks_accept(ticks, axis, length, horizontal))
+            add_unlabelled_decades(ticks, axis, length);
             return true;
-    }
+        }
     return false;
 }
 
@@ -323,6 +369,17 @@ static bool step_ticks(GArray *ticks, const PlotAxis *axis, double length, bool 
             return true;
     }
     return false;
+}
+
+/* Rounds an end of a logarithmic axis to three digits, towards the other end. */
+static double rounded_end(const PlotAxis *axis, bool high)
+{
+    double end = high ? axis->high : axis->low;
+    if (!axis->log)
+        return end;
+
+    double digit = pow(10, floor(log10(end)) - 2);
+    return digit * (high ? floor(end / digit + 1e-9) : ceil(end / digit - 1e-9));
 }
 
 GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal)
@@ -349,8 +406,9 @@ GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal)
 
     g_autoptr(GArray) single = ticks;
     GArray *ends = g_array_new(FALSE, FALSE, sizeof(AxisTick)); /* one tick alone would show no scale */
-    add_tick(ends, axis, axis->key && !axis->wish.range_key ? axis->key->values[0].at * axis->scale.factor : axis->low);
-    add_tick(ends, axis, axis->high);
+    bool starts_at_key = axis->key && !axis->wish.range_key;
+    add_tick(ends, axis, starts_at_key ? axis->key->values[0].at * axis->scale.factor : rounded_end(axis, false));
+    add_tick(ends, axis, rounded_end(axis, true));
     if (!ticks_accept(ends, axis, length, horizontal))
         g_array_append_vals(ends, single->data, single->len);
     return ends;

@@ -47,7 +47,7 @@ void axis_rename(PlotAxis *axis, const char *noun);
 double axis_value(const PlotAxis *axis, double value, Unit unit);
 
 /* Sets round ends that include 0 and all `values`, which have the unit of the axis.  If `prefers_log` is true and the
- * values are positive, the ends are powers of ten.  What the scenario says about the axis comes first.  If a value is
+ * values are positive, the ends are powers of ten, or twice that.  What the scenario says about the axis comes first.  If a value is
  * then outside the axis, adds a note to the sheet.  If the scenario's range does not suit the axis, sets
  * samples->error.  `sheet` may be NULL. */
 void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet *sheet, Samples *samples);

@@ -159,6 +159,16 @@ void frame_ring(PlotSheet *sheet, double x, double y)
     put(sheet, "ring", (double[6]){ x, y }, "");
 }
 
+void frame_bound(PlotSheet *sheet, double x, double y, bool upwards, int colour)
+{
+    const double gap = 0.7; /* the radius of the mark, which may be hollow */
+    if (upwards)
+        put(sheet, "arrow", (double[6]){ x, y - gap, x, y - FRAME_BOUND, colour }, "");
+    else
+        put(sheet, "arrow", (double[6]){ x + gap, y, x + FRAME_BOUND, y, colour }, "");
+    plot_sheet_explain(sheet, "A mark with an arrow is a lower bound.");
+}
+
 void frame_fill(PlotSheet *sheet, const FrameBox *box, uint32_t rgb)
 {
     g_autofree char *colour = g_strdup_printf("0x%06x", rgb);

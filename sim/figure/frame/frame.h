@@ -18,6 +18,8 @@
 #define FRAME_TICK_GAP 1.5   /* from the y axis to its tick labels */
 #define FRAME_LONG_AXIS 1000 /* an axis of this length has room for all its ticks */
 #define FRAME_SMALL 0.875    /* size of the letters of frame_small(), as a share of the usual size */
+#define FRAME_BOUND 3.4      /* length of the arrow of a lower bound, from the middle of its mark */
+#define FRAME_BOUND_ROOM 1.1 /* an axis extends to this multiple of a lower bound, to have room for its arrow */
 #define FRAME_HIGHEST 209.0  /* greatest height of a figure in one column, unless the scenario sets its size */
 
 /* Colours of texts and lines.  Positive numbers come from frame_look(). */
@@ -53,6 +55,9 @@ int frame_look(PlotSheet *sheet, const Paint *paint, double width);
 void frame_fill(PlotSheet *sheet, const FrameBox *box, uint32_t rgb);
 
 void frame_ring(PlotSheet *sheet, double x, double y); /* a black ring around a mark */
+
+/* Draws an arrow from the mark of a lower bound towards greater values, which lie above it or to its right. */
+void frame_bound(PlotSheet *sheet, double x, double y, bool upwards, int colour);
 
 void frame_line(PlotSheet *sheet, double x0, double y0, double x1, double y1, int colour);
 void frame_mark(PlotSheet *sheet, double x, double y, int look); /* FRAME_SOFT: a hollow circle */
@@ -104,7 +109,6 @@ typedef struct {
     int look;
     double end;  /* height at which the curve ends */
     guint panel; /* in which it ends, from 0 */
-    bool hollow; /* the entry of a legend explains hollow marks */
 } FrameName;
 
 /* The width of a legend with line samples in one line, and of the gap after it. */

@@ -111,7 +111,7 @@ static void choose_ends(GridLayout *layout)
         g_array_append_vals(layout->ends, grid->names->data, grid->names->len);
     for (guint i = 0; layout->guides_at_ends && i < guide_count(grid); i++)
         for (guint panel = grid->column ? 0 : last; panel <= last && !guide_at(grid, i)->vertical; panel++) {
-            FrameName name = { guide_at(grid, i)->word, FRAME_INK, guide_at(grid, i)->at, panel, false };
+            FrameName name = { guide_at(grid, i)->word, FRAME_INK, guide_at(grid, i)->at, panel };
             g_array_append_val(layout->ends, name);
         }
 }

@@ -19,10 +19,11 @@ typedef struct {
     double x, y;      /* in the units of the axes */
     const char *text; /* its name; NULL: it has neither a name nor a mark */
     guint block;
-    bool joined; /* a line leads to it from the point before */
-    bool ring;   /* draw a ring around it */
-    int mark;    /* draw a mark with this look; 0: none */
-    int colour;  /* of the name */
+    bool joined;          /* a line leads to it from the point before */
+    bool ring;            /* draw a ring around it */
+    int mark;             /* draw a mark with this look; 0: none */
+    int colour;           /* of the name */
+    int x_bound, y_bound; /* the coordinate is a lower bound, whose arrow has this look; 0: it is exact */
 } GridPoint;
 
 enum { GRID_COLUMNS = 5 };

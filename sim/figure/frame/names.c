@@ -57,9 +57,7 @@ double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool line
         high = fmax(high, frame_height(name->text, text) + ROW_GAP);
         x += width + ENTRY_GAP;
 
-        if (name->hollow)
-            frame_mark(sheet, left + sample - MARK_SAMPLE / 2, middle, FRAME_SOFT);
-        else if (lines || name->look <= 0)
+        if (lines || name->look <= 0)
             frame_line(sheet, left, middle, left + sample, middle, name->look);
         if (marks && name->look > 0)
             frame_mark(sheet, left + sample / 2, middle, name->look);

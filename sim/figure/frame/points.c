@@ -62,6 +62,22 @@ static void join_names(GArray *spots)
     }
 }
 
+static void draw_bounds(LabelPlacer *placer, PlotSheet *sheet, const FrameBox *box, const PlacedPoint *spot)
+{
+    const double slack = 0.01;
+    bool inside = spot->x > box->left - slack && spot->x < box->left + box->width + slack &&
+                  spot->y > box->top - slack && spot->y < box->top + box->height + slack;
+
+    if (inside && spot->point->x_bound) {
+        frame_bound(sheet, spot->x, spot->y, false, spot->point->x_bound);
+        placer_add_line(placer, spot->x, spot->y, spot->x + FRAME_BOUND, spot->y);
+    }
+    if (inside && spot->point->y_bound) {
+        frame_bound(sheet, spot->x, spot->y, true, spot->point->y_bound);
+        placer_add_line(placer, spot->x, spot->y, spot->x, spot->y - FRAME_BOUND);
+    }
+}
+
 /* Registers the lines of the panel as obstacles, and draws its rings and extra marks.  Returns the points that have a
  * name (an array of PlacedPoint). */
 static GArray *spots_of(LabelPlacer *placer, PlotSheet *sheet, const Grid *grid, const GridPanel *panel,
@@ -81,6 +97,7 @@ static GArray *spots_of(LabelPlacer *placer, PlotSheet *sheet, const Grid *grid,
             frame_ring(sheet, spot.x, spot.y);
         if (point->mark)
             frame_mark(sheet, spot.x, spot.y, point->mark);
+        draw_bounds(placer, sheet, box, &spot);
         if (point->text)
             g_array_append_val(spots, spot);
         last = spot;

@@ -140,6 +140,10 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
     frame_block(sheet, look, row->hollow);
     write_data(sheet, rows, i);
 
+    double share = axis_share(&rows->axis, row->value);
+    if (row->bound && share >= 0 && share <= 1)
+        frame_bound(sheet, x_of(rows, box, row->value), top + step / 2, false, look);
+
     frame_text(sheet, box->left - PANEL_GAP, top + (step - frame_height(row->name, room->names)) / 2, room->names,
                FRAME_RIGHT, look, row->name);
     frame_text(sheet, right, top + (step - frame_height(row->words, room->words)) / 2, room->words, FRAME_RIGHT,

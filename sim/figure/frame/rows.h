@@ -14,6 +14,7 @@ typedef struct {
     double stored;                                  /* the value itself if the axis shows the share missed */
     double parts[ROWS_PARTS];                       /* the lengths of the parts of a bar */
     bool hollow;
+    bool bound; /* the value is a lower bound */
 } FrameRow;
 
 typedef struct {

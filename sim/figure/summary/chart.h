@@ -10,6 +10,7 @@ typedef struct {
     double mean, low, high; /* in the unit of the axis; the mean is NaN if no run has a value */
     const char *text;       /* the mean, rounded as in the table of `banyan run` */
     bool hollow;            /* the mean covers too few of the cases */
+    bool bound;             /* it is a lower bound */
 } PanelValue;
 
 typedef struct {

@@ -73,6 +73,46 @@ static void write_guides(PlotSheet *sheet, const FrameBox *box, const PlotAxis *
         frame_guide(sheet, box, axis, &g_array_index(guides, FrameGuide, i));
 }
 
+static bool is_on_axis(const PlotAxis *axis, double value)
+{
+    return axis_share(axis, value) >= 0 && axis_share(axis, value) <= 1;
+}
+
+/* Writes the text beside a symbol, and returns its height. */
+static double write_explanation(PlotSheet *sheet, const FrameBox *area, double top, const char *text)
+{
+    const double indent = 3.5;
+    if (FRAME_SMALL * frame_width(text) > area->width - indent)
+        return frame_text(sheet, area->left + indent, top, area->width - indent, FRAME_LEFT, FRAME_SOFT, text);
+
+    frame_small(sheet, area->left + indent, top + FRAME_LINE / 2, FRAME_LEFT, FRAME_SOFT, text);
+    return FRAME_LINE;
+}
+
+/* Explains hollow marks and arrows below the panel that has them.  Returns the height of these lines. */
+static double write_symbols(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel,
+                            const FrameBox *area, double top)
+{
+    const double radius = 0.7;
+    bool has_hollow = false, has_bound = false;
+    for (guint i = line->first_cell; i < line->end_cell; i++) {
+        has_hollow |= panel->values[i].hollow;
+        has_bound |= panel->values[i].bound;
+    }
+
+    double height = 0;
+    if (has_hollow) {
+        g_autofree char *text = g_strconcat("hollow: ", panel->hollow_means, NULL);
+        frame_mark(chart->sheet, area->left + 2 * radius, top + FRAME_LINE / 2, FRAME_SOFT);
+        height += write_explanation(chart->sheet, area, top, text);
+    }
+    if (has_bound) {
+        frame_bound(chart->sheet, area->left - radius, top + height + FRAME_LINE / 2, false, FRAME_SOFT);
+        height += write_explanation(chart->sheet, area, top + height, "lower bound");
+    }
+    return height;
+}
+
 /* ---- curves ---- */
 
 /* Returns the index after the last cell of the group that has cell `first`. */
@@ -93,22 +133,28 @@ static guint curve_end(const PlotRoles *roles, guint first)
     return end;
 }
 
-static void write_curve(const SummaryChart *chart, const SummaryPanel *panel, guint first)
+static void write_curve(const SummaryChart *chart, const SummaryPanel *panel, const FrameBox *box, guint first)
 {
     guint end = curve_end(chart->roles, first);
-    bool started = false;
+    int look = 0;
     for (guint i = first; i < end; i++) {
         const PlotCell *cell = plot_cell(chart->roles, i);
         if (isnan(panel->values[i].mean))
             continue;
 
-        if (!started)
-            frame_block(chart->sheet, look_of(chart, cell), false);
-        else if (isnan(panel->values[i - 1].mean))
+        if (!look) {
+            look = look_of(chart, cell);
+            frame_block(chart->sheet, look, false);
+        } else if (isnan(panel->values[i - 1].mean)) {
             g_string_append_c(chart->sheet->data, '\n'); /* interrupts the line */
-        started = true;
-        write_value(chart, panel, i,
-                    sweep_value(chart->samples, cell->point, (guint)chart->key)->at * chart->x.scale.factor);
+        }
+
+        double x = sweep_value(chart->samples, cell->point, (guint)chart->key)->at * chart->x.scale.factor;
+        double y = panel->values[i].mean;
+        write_value(chart, panel, i, x);
+        if (panel->values[i].bound && is_on_axis(&chart->x, x) && is_on_axis(&panel->axis, y))
+            frame_bound(chart->sheet, box->left + box->width * axis_share(&chart->x, x),
+                        box->top + box->height * (1 - axis_share(&panel->axis, y)), true, look);
     }
 }
 
@@ -136,14 +182,14 @@ static double place_curves(const SummaryChart *chart, const PanelLine *line, con
 
     guint first_block = sheet->blocks + 1;
     for (guint i = line->first_cell; i < line->end_cell; i = curve_end(chart->roles, i))
-        write_curve(chart, panel, i);
+        write_curve(chart, panel, &box, i);
     frame_panel(sheet, &box, first_block, sheet->blocks);
 
     double bottom = box.top + box.height + FRAME_TICKS;
     if (line->has_x_title)
         bottom +=
             frame_text(sheet, box.left + box.width / 2, bottom, box.width, FRAME_CENTER, FRAME_INK, chart->x.title);
-    return bottom - area->top;
+    return bottom + write_symbols(chart, line, panel, area, bottom) - area->top;
 }
 
 /* ---- rows ---- */
@@ -198,13 +244,20 @@ static void write_names(const SummaryChart *chart, double top, const double *mid
     }
 }
 
+/* The number to the right of a row.  It is interned. */
+static const char *number_of(const PanelValue *value)
+{
+    g_autofree char *text = g_strconcat(value->bound ? ">" : "", value->text, NULL);
+    return g_intern_string(text);
+}
+
 /* The width of the numbers right of a panel.  It is the same for all panels. */
 static double numbers_width(const SummaryChart *chart)
 {
     double widest = 0;
     for (guint p = 0; p < chart->panel_count; p++)
         for (guint i = 0; i < chart->roles->cells->len; i++)
-            widest = fmax(widest, frame_width(chart->panels[p].values[i].text));
+            widest = fmax(widest, frame_width(number_of(&chart->panels[p].values[i])));
     return widest;
 }
 
@@ -231,15 +284,21 @@ static double place_rows(const SummaryChart *chart, const PanelLine *line, const
     guint first_block = sheet->blocks + 1;
     for (guint i = 0; i < chart->roles->cells->len; i++) {
         frame_word(sheet, area->left + area->width, box.top + middles[i], FRAME_RIGHT, FRAME_INK,
-                   panel->values[i].text);
+                   number_of(&panel->values[i]));
         if (isnan(panel->values[i].mean))
             continue;
 
-        frame_block(sheet, look_of(chart, plot_cell(chart->roles, i)), false);
+        int look = look_of(chart, plot_cell(chart->roles, i));
+        frame_block(sheet, look, false);
         write_value(chart, panel, i, box.height - middles[i]);
+        if (panel->values[i].bound && is_on_axis(&panel->axis, panel->values[i].mean))
+            frame_bound(sheet, box.left + box.width * axis_share(&panel->axis, panel->values[i].mean),
+                        box.top + middles[i], false, look);
     }
     frame_panel(sheet, &box, first_block, sheet->blocks);
-    return box.top + box.height + FRAME_TICKS - area->top;
+
+    double bottom = box.top + box.height + FRAME_TICKS;
+    return bottom + write_symbols(chart, line, panel, area, bottom) - area->top;
 }
 
 /* ---- the legend ---- */
@@ -261,18 +320,6 @@ static void add_guide_entries(GArray *entries, const GArray *guides)
     }
 }
 
-/* Names the panel too if hollow marks mean something else in another. */
-static void add_hollow_entry(GArray *entries, const SummaryChart *chart, const SummaryPanel *panel)
-{
-    bool differs = false;
-    for (guint p = 0; p < chart->panel_count; p++)
-        differs |= chart->panels[p].hollow_means && chart->panels[p].hollow_means != panel->hollow_means;
-
-    g_autofree char *text = differs ? g_strdup_printf("hollow: %s (%s)", panel->hollow_means, panel->axis.noun)
-                                    : g_strconcat("hollow: ", panel->hollow_means, NULL);
-    add_entry(entries, (FrameName){ .text = g_intern_string(text), .look = FRAME_SOFT, .hollow = true });
-}
-
 static double write_legend(const SummaryChart *chart, double top)
 {
     g_autoptr(GArray) entries = g_array_new(FALSE, FALSE, sizeof(FrameName));
@@ -287,9 +334,6 @@ static double write_legend(const SummaryChart *chart, double top)
     add_guide_entries(symbols, chart->x_guides);
     for (guint p = 0; p < chart->panel_count; p++)
         add_guide_entries(symbols, chart->panels[p].guides);
-    for (guint p = 0; p < chart->panel_count; p++)
-        if (chart->panels[p].hollow_means)
-            add_hollow_entry(symbols, chart, &chart->panels[p]);
 
     /* In a legend of several lines, the long texts of the symbols would widen the columns of all names. */
     if (frame_legend_width(entries) + frame_legend_width(symbols) <= chart->sheet->width - 2 * FRAME_EDGE) {

@@ -78,8 +78,10 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < spreads->len; i++) {
         const double *value = &values[(size_t)i * QUANTILES];
         FrameRow row = rows_start(&rows, i);
-        row.more = rows_keep(&rows, measure_number(value[MEDIAN], scale));
-        row.words = rows_keep(&rows, measure_number(value[HIGH], scale));
+        const char *sign = view_is_bound(samples, plot_cell(rows.roles, i), quantity.p99) ? ">" : "";
+        g_autofree char *median = measure_number(value[MEDIAN], scale), *high = measure_number(value[HIGH], scale);
+        row.more = rows_keep(&rows, g_strconcat(sign, median, NULL));
+        row.words = rows_keep(&rows, g_strconcat(sign, high, NULL));
 
         row.value = scale.factor * value[MEDIAN];
         row.low = scale.factor * fmin(value[LOW], value[MEDIAN]); /* bins are rounded up, and metrics are not */

@@ -13,6 +13,11 @@ void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric)
         plot_sheet_explain(sheet, "%s", caveat);
 }
 
+bool view_is_bound(const Samples *samples, const PlotCell *cell, const char *metric)
+{
+    return metric && samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, metric)).cut;
+}
+
 void view_explain_pooling(PlotSheet *sheet, const Samples *samples, const PlotAsk *ask)
 {
     g_auto(GStrv) shown = parse_list(ask->y);

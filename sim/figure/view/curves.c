@@ -63,7 +63,8 @@ PlotCurvePoint *curve_point(PlotCurve *curve, double x, const Estimate *mean)
     PlotCurvePoint point = { .x = x,
                              .value = mean->value,
                              .low = isfinite(mean->low) && !equal ? mean->low : mean->value,
-                             .high = isfinite(mean->high) && !equal ? mean->high : mean->value };
+                             .high = isfinite(mean->high) && !equal ? mean->high : mean->value,
+                             .y_bound = mean->cut };
     if (point.value >= 0 && !(mean->least < 0))
         point.low = fmax(point.low, 0); /* no run is below 0 */
 
@@ -83,6 +84,8 @@ Extent curves_extent(const PlotCurves *chart, ExtentOf what, double factor)
             if (what == EXTENT_BANDS) {
                 extent_add(&extent, factor * point->low);
                 extent_add(&extent, factor * point->high);
+                if (point->y_bound)
+                    extent_add(&extent, factor * point->value * FRAME_BOUND_ROOM);
             }
         }
     }

@@ -8,9 +8,10 @@
 /* The values have the unit of the database.  If `value` is NaN, the curve has a gap. */
 typedef struct {
     double x, value, low, high;
-    const char *name;    /* NULL: none */
-    const char *printed; /* the formatted mean, for the data file; NULL: none */
-    bool ring, mark;     /* it is the best point; it has a mark although the other points have none */
+    const char *name;      /* NULL: none */
+    const char *printed;   /* the formatted mean, for the data file; NULL: none */
+    bool ring, mark;       /* it is the best point; it has a mark although the other points have none */
+    bool x_bound, y_bound; /* the coordinate is a lower bound */
 } PlotCurvePoint;
 
 enum { CURVE_NUMBERS = 3 };

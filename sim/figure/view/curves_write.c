@@ -93,7 +93,7 @@ static double write_points(CurveWriter *writer, const PlotCurve *curve, int look
         write_row(writer, curve, point);
 
         drawn.x = point->x * chart->x.scale.factor;
-        drawn.mark = 0;
+        drawn.mark = drawn.x_bound = drawn.y_bound = 0;
         if (writer->stairs && drawn.joined)
             g_array_append_val(writer->grid.points, drawn);
 
@@ -102,6 +102,8 @@ static double write_points(CurveWriter *writer, const PlotCurve *curve, int look
         drawn.ring = point->ring;
         drawn.colour = point->ring ? FRAME_INK : FRAME_SOFT;
         drawn.mark = point->mark ? look : 0;
+        drawn.x_bound = point->x_bound ? look : 0;
+        drawn.y_bound = point->y_bound ? look : 0;
         g_array_append_val(writer->grid.points, drawn);
         writer->grid.lines |= drawn.joined;
         drawn.joined = true;
@@ -155,7 +157,7 @@ static void write_curve(CurveWriter *writer, guint c)
         g_array_index(chart->table, GridRow, c + 1).look = look;
 
     bool ends = writer->grid.column || (cell->panel + 1 == roles->titles->len && chart->kind != CURVES_TRADEOFF);
-    FrameName name = { roles->names->pdata[cell->curve], look, ends ? last : NAN, cell->panel, false };
+    FrameName name = { roles->names->pdata[cell->curve], look, ends ? last : NAN, cell->panel };
     if (roles->curves_are_metrics && roles->panels_are_variants && !writer->grid.column) {
         Paint grey = { .own = true, .line = "#59626d", .name = "#59626d" };
         name.look = frame_look(writer->sheet, &grey, width_of(roles, cell));

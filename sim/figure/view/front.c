@@ -23,6 +23,7 @@ typedef struct {
     Estimate x, y; /* in the units of the database */
     bool hollow;   /* it fails in another way, and is on the front only if all are hollow */
     bool winner;
+    Paint paint;
 } FrontPoint;
 
 typedef struct {
@@ -157,11 +158,11 @@ static void add_line(Front *front, double x0, double y0, double x1, double y1)
 static void ends_of(const PlotAxis *axis, const Estimate *mean, double ends[2])
 {
     double f = axis->scale.factor, value = mean->value * f;
-    ends[0] = isnan(mean->low) ? value : fmin(fmax(mean->low * f, axis->low), value);
-    ends[1] = isnan(mean->high) ? value : fmax(fmin(mean->high * f, axis->high), value);
+    ends[0] = isnan(mean->low) || mean->cut ? value : fmin(fmax(mean->low * f, axis->low), value);
+    ends[1] = isnan(mean->high) || mean->cut ? value : fmax(fmin(mean->high * f, axis->high), value);
 }
 
-static void write_point(Front *front, const FrontPoint *point, int look, double ceiling)
+static void write_point(Front *front, const FrontPoint *point, double ceiling)
 {
     double x = point->x.value * front->x.scale.factor, y = point->y.value * front->y.scale.factor, across[2], up[2];
     bool best = is_on_front(front, point), beyond = point->y.value > ceiling;
@@ -175,8 +176,9 @@ static void write_point(Front *front, const FrontPoint *point, int look, double 
     if (!(x_share >= 0 && x_share <= 1 + EQUAL && y_share >= 0 && y_share <= 1 + EQUAL))
         return;
 
-    plot_sheet_row(front->sheet, "snnnnnnnn", point->name, x, y, up[0], up[1], across[0], across[1], (double)best,
-                   (double)point->hollow);
+    int look = frame_look(front->sheet, &point->paint, 0);
+    plot_sheet_row(front->sheet, "snnnnnnnnn", point->name, x, y, up[0], up[1], across[0], across[1], (double)best,
+                   (double)point->hollow, (double)look);
 
     g_autofree char *value = measure_value(front->ask->y, point->y.value);
     g_autofree char *name = beyond ? g_strconcat(point->name, ": ", value, " ↑", NULL) : g_strdup(point->name);
@@ -188,9 +190,14 @@ static void write_point(Front *front, const FrontPoint *point, int look, double 
 
     if (point->winner)
         plot_front_explain_winner(front->sheet, point->name);
-    GridPoint mark = {
-        x, shown, g_intern_string(name), .block = 1, .ring = point->winner, .colour = best ? look : FRAME_SOFT
-    };
+    GridPoint mark = { x,
+                       shown,
+                       g_intern_string(name),
+                       .block = 1,
+                       .ring = point->winner,
+                       .colour = look,
+                       .x_bound = point->x.cut ? look : 0,
+                       .y_bound = point->y.cut && !beyond ? look : 0 };
     g_array_append_val(front->drawn, mark);
 }
 
@@ -223,30 +230,31 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
 {
     PlotSheet *sheet = front->sheet;
     double ceiling = ceiling_of(front);
-    Paint paint = paint_of(0);
     fit_axis(front, true, ceiling);
     fit_axis(front, false, INFINITY);
 
     g_autofree char *first =
-        g_strdup_printf("%c%s versus %s%s%s. Blue: the Pareto front.%s", g_ascii_toupper(*front->y.noun),
+        g_strdup_printf("%c%s versus %s%s%s. The grey steps are the Pareto front.%s", g_ascii_toupper(*front->y.noun),
                         front->y.noun + 1, front->x.noun, *where ? "; " : "", where, sheet->key->len ? " " : "");
     g_string_prepend(sheet->key, first);
 
-    int look = frame_look(sheet, &paint, 0);
-    bool hollow = false;
-    frame_block(sheet, look, false);
+    bool hollow = false, bound = false;
+    frame_block(sheet, FRAME_SOFT, false);
     for (guint i = 0; i < front->points->len; i++) {
-        write_point(front, point_at(front, i), look, ceiling);
+        write_point(front, point_at(front, i), ceiling);
         hollow |= point_at(front, i)->hollow;
+        bound |= point_at(front, i)->x.cut || point_at(front, i)->y.cut;
     }
 
-    frame_block(sheet, look, false);
+    frame_block(sheet, FRAME_SOFT, false);
     write_stairs(front);
 
     if (hollow) {
         plot_sheet_explain(sheet, "Hollow: %s.", hollow_means);
         plot_sheet_remark(sheet, "Hollow: %s.", hollow_means);
     }
+    if (bound)
+        plot_sheet_remark(sheet, "Arrow: lower bound.");
 
     marks_finish(front->guides, front->ask, &front->x, &front->y, sheet);
     view_statistics(sheet, front->samples, front->ask->y, "lines");
@@ -299,7 +307,7 @@ static PlotSheet *front_of(Samples *samples, const PlotAsk *ask, const FrontPoin
 
     g_array_sort_with_data(known, by_x, front.sign);
     front.sheet = plot_sheet_new("front.gp", view_width(ask, false), ask->height,
-                                 "name\tx\ty\tlow\thigh\tlow x\thigh x\ton the front\thollow");
+                                 "name\tx\ty\tlow\thigh\tlow x\thigh x\ton the front\thollow\tlook");
     if (missing->len)
         plot_sheet_note(front.sheet, "Without a value: %s.", missing->str);
     return draw(&front, where, hollow_means, named);
@@ -338,14 +346,19 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
         double reached = samples_named(samples, cell->variant, cell->point, "delivery_ratio").value;
         points[i] = (FrontPoint){ roles->names->pdata[cell->curve],
                                   samples_reported(samples, cell->variant, cell->point, ask->x),
-                                  plot_cell_mean(samples, roles, cell), !shows_reach && reached < DELIVERY_RATIO_MIN,
-                                  cell == winner };
+                                  plot_cell_mean(samples, roles, cell),
+                                  !shows_reach && reached < DELIVERY_RATIO_MIN,
+                                  cell == winner,
+                                  plot_cell_paint(samples, roles, cell) };
     }
 
     g_autofree char *heading = plot_roles_heading(roles);
     PlotSheet *sheet =
         front_of(samples, ask, points, roles->cells->len, heading, "delivery ratio below 99\u00a0%", named);
-    if (sheet)
-        plot_roles_tell(roles, sheet);
+    if (!sheet)
+        return NULL;
+
+    plot_roles_tell(roles, sheet);
+    view_row_caveats(sheet, roles);
     return sheet;
 }

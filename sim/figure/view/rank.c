@@ -75,6 +75,8 @@ static char *explain_above_limit(const PlotCurves *chart, PlotSheet *sheet, cons
         return NULL;
 
     plot_sheet_explain(sheet, "Nodes above the limit: %s.", text->str);
+    if (chart->samples->replications > 1)
+        plot_sheet_explain(sheet, "These numbers are means over the runs.");
     if (spreads->len == 1 && !*heading)
         return g_strconcat("nodes above the limit: ", text->str, NULL);
     if (told <= MOST_TOLD)

@@ -125,7 +125,7 @@ char *rows_text(const PlotAxis *axis, const Estimate *mean, int places)
 }
 
 /* Adds a row with the mean of a metric.  Its confidence interval is not drawn below 0, unless a run is negative.
- * An interval of length 0 is not drawn at all. */
+ * An interval of length 0, or around a lower bound, is not drawn at all. */
 static void add_mean(Rows *rows, FrameRow row, const Estimate *mean)
 {
     double f = rows->frame.axis.scale.factor;
@@ -133,8 +133,11 @@ static void add_mean(Rows *rows, FrameRow row, const Estimate *mean)
     row.stored = 100 - row.value;
     row.low = mean->low < 0 && mean->value >= 0 && !(mean->least < 0) ? 0 : mean->low * f;
     row.high = rows->frame.axis.is_share && mean->value <= 1 && mean->high > 1 ? 100 : mean->high * f;
-    if (row.low == row.high)
+    row.bound = mean->cut;
+    if (row.low == row.high || row.bound)
         row.low = row.high = NAN;
+    if (row.bound)
+        extent_add(&rows->extent, FRAME_BOUND_ROOM * row.value);
 
     row.words = "";
     rows_add(rows, row);
@@ -183,7 +186,8 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
         if (!row->words)
             continue;
 
-        Estimate alone = { .value = mean++->value, .low = NAN, .high = NAN }; /* the line shows the interval */
+        /* The line shows the interval. */
+        Estimate alone = { .value = mean++->value, .low = NAN, .high = NAN, .cut = row->bound };
         row->words = rows_keep(rows, rows_text(axis, &alone, places));
     }
 }

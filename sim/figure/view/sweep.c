@@ -122,6 +122,7 @@ static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool 
         const char *value = key ? plot_value_name(key, sweep_value(samples, cell->point, (guint)along)) : NULL;
         g_autofree char *name = key && with_keys ? g_strconcat(short_name(key), " ", value, NULL) : g_strdup(value);
         point->name = g_intern_string(name);
+        point->x_bound = view_is_bound(samples, cell, chart->ask->x);
         point->ring = best && best->variant == cell->variant && best->point == cell->point;
     }
 }

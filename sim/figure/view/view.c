@@ -89,7 +89,7 @@ AxisWish view_y_wish(const PlotAsk *ask, guint index, guint count)
 {
     AxisWish wish = index ? (AxisWish){ 0 } : ask->y_axis;
 
-    g_auto(GStrv) labels = parse_list(ask->y_axis.label ? ask->y_axis.label : "");
+    g_auto(GStrv) labels = look_labels(ask->y_labels ? ask->y_labels : "");
     if (g_strv_length(labels) == count)
         wish.label = strcmp(labels[index], "auto") == 0 ? NULL : g_intern_string(labels[index]);
 

@@ -57,6 +57,9 @@ void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metri
 /* Says which cases a metric omits (report/survivor_bias.h), if this matters. */
 void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric);
 
+/* True if the mean of a metric, which may be NULL, is only a lower bound in this cell. */
+bool view_is_bound(const Samples *samples, const PlotCell *cell, const char *metric);
+
 /* Names the variants and sweep points that are overloaded, or whose runs ended early. */
 void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles);
 
