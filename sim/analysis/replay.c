@@ -10,6 +10,36 @@
 #include "experiment/numbering.h"
 #include "report/plugins.h"
 #include "report/query.h"
+#include "scenario/defaults/stored.h"
+
+/* Tells the plan which drains `auto` has chosen, so that no run has to search again. */
+static void drains_read(Samples *samples, Plan *plan)
+{
+    g_autoptr(sqlite3_stmt) row = NULL;
+    sqlite3_prepare_v2(samples->db,
+                       "SELECT run - 1, drain_s FROM run_length WHERE run > 0 AND drain_s BETWEEN 0 AND 1e8", -1, &row,
+                       NULL);
+    while (sqlite3_step(row) == SQLITE_ROW) {
+        uint64_t index = (uint64_t)sqlite3_column_int64(row, 0);
+        SimTime drain = llround(sqlite3_column_double(row, 1) * 1000) * SIM_MS; /* drains are whole milliseconds */
+        plan_remember_drain(plan, (uint32_t)(index % numbering_groups(plan)),
+                            (uint32_t)(index / numbering_groups(plan)), drain);
+    }
+}
+
+/* The rules of defaults = 2 are corrected from time to time, so the runs of another version need their own values. */
+static bool choices_read(Samples *samples, Plan *plan, GError **error)
+{
+    drains_read(samples, plan);
+
+    g_autofree char *version = database_version(samples->db);
+    if (g_strcmp0(version, BANYAN_VERSION) == 0)
+        return true;
+
+    g_autofree char *supplied = database_meta(samples->db, "defaults");
+    bool joined_at_once = !version || strverscmp(version, "0.7.0") <= 0;
+    return plan_use_stored_defaults(plan, supplied, joined_at_once ? "0 s" : NULL, error);
+}
 
 Plan *replay_plan(Samples *samples, GError **error)
 {
@@ -36,7 +66,7 @@ Plan *replay_plan(Samples *samples, GError **error)
 
     g_autofree char *changed = meta_changed_files(samples->db, plan);
     if (!*changed || meta_matches(samples->db, plan))
-        return g_steal_pointer(&plan);
+        return choices_read(samples, plan, error) ? g_steal_pointer(&plan) : NULL;
 
     error_set(error, SIM_ERROR_RESULT,
               "%s: the input files or plug-ins are not those of these results:\n%s"

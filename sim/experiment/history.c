@@ -55,6 +55,11 @@ static void add(GPtrArray *notes, char *note)
 
 static void add_changes(GPtrArray *notes, sqlite3 *db, const char *version)
 {
+    g_autofree char *supplied = database_meta(db, "defaults");
+    if (supplied && strverscmp(version, "0.7.0") == 0)
+        add(notes, g_strdup("Version 0.7.0 supplied other values with defaults = 2: a fixed drain, suspect-busy = yes "
+                            "and requests = 5.  The release notes have the lines that restore them."));
+
     for (size_t i = 0; i < G_N_ELEMENTS(changes); i++)
         if (strverscmp(version, changes[i].until) <= 0 && (!changes[i].metric || has_metric(db, changes[i].metric)))
             add(notes, g_strdup_printf("Version %s %s", version, changes[i].note));

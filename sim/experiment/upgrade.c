@@ -36,6 +36,7 @@ static const struct {
     int schema;
 } introduced[] = {
     { "traffic", 9 },
+    { "run_length", 10 },
 };
 
 static bool is_newer_than_file(sqlite3 *db, const char *table)

@@ -19,7 +19,7 @@ static const MetricName names[] = {
     { "dropped_carrier", "messages", "messages lost by the communication model", BETTER_LOWER, 0,
       "messages lost by the communication model that carries them (set with [protocol] over)" },
     { "arrived", "messages", "messages that arrived", BETTER_NEITHER, 0,
-      "messages that reached a node that was up, since the start of the run" },
+      "messages that reached a node that was up, since time 0; less as many as were in flight then" },
     { "in_flight", "messages", "messages in flight at the end", BETTER_NEITHER, 0,
       "messages still in flight at the end of the run" },
     METRIC_END

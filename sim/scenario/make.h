@@ -37,6 +37,13 @@ void part_fill(Part *part, Parts *parts, const PartSource *source);
 /* Returns true if this pair of configurations is passed for the first time.  Use it to run a slow check only once. */
 bool parts_first(Parts *parts, const void *one, const void *other);
 
+/* What the second defaults need to know besides the sections. */
+typedef struct {
+    bool may_settle;            /* DefaultBasis.may_settle */
+    const Ini *unedited;        /* the sections before the edits of edit.h; NULL: there are no edits */
+    const Ini *stored;          /* the values that another version has supplied, in place of the rules; may be NULL */
+} DefaultsContext;
+
 /* The data that is needed while a Scenario is created and checked. */
 typedef struct {
     const Ini *setting;
@@ -44,14 +51,14 @@ typedef struct {
     Faults *faults;
     Keys *none;                 /* an empty set of keys, for absent sections */
     Scenario *scenario;
+    DefaultsContext context;
     DefaultBasis basis;         /* complete only with defaults = 2 */
     const Names *names;         /* names of the nodes in the overlay's file or the node table; NULL if there are none */
     bool table_failed;          /* an error about the node table, or the graph that it needs, has been reported */
 } Making;
 
-/* Fills and checks a scenario.  Never returns NULL, but the scenario is only usable if no error was reported.
- * `may_settle` is DefaultBasis.may_settle. */
-Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const char *directory, bool may_settle);
+/* Fills and checks a scenario.  Never returns NULL, but the scenario is only usable if no error was reported. */
+Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const char *directory, DefaultsContext context);
 
 /* Returns the keys of [section] or [section name]; NULL if the scenario has no such section. */
 const Keys *making_keys(const Making *making, const char *section, const char *name);

@@ -64,11 +64,25 @@ static void check_warmup(const Making *making, const Part *latest)
                   "the run ends at %s, before the warm-up (%s) is over; use a shorter warmup", end, warmup);
 }
 
+/* Replaces drain = auto by the drain of its first try. */
+static void resolve_drain(const Making *making)
+{
+    Settings *settings = &making->scenario->settings;
+    if (settings->drain >= 0) return;
+
+    if (settings->run_on == RUN_ON_SOCKETS)
+        keys_fault(making_keys(making, "scenario", NULL), "drain",
+                   "'auto' is not supported with run-on = sockets, because it repeats runs; use a duration");
+    settings->drain_is_auto = settings->duration < 0;
+    settings->drain = settings->defaults == DEFAULTS_2 ? default_drain(&making->basis) : USUAL_DRAIN;
+}
+
 void fits_times(Making *making)
 {
     Scenario *scenario = making->scenario;
     const Keys *keys = making_keys(making, "scenario", NULL);
     const Part *latest = NULL;
+    resolve_drain(making);
     scenario->end = end_of(making, &latest);
     if (!scenario->workloads->len && scenario->settings.duration < 0 && !(keys && keys_given(keys, "duration")))
         faults_add(making->faults, keys ? keys_line(keys, "duration") : 1, "scenario", "duration",

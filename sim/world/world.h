@@ -26,6 +26,7 @@ typedef struct {
      * failures stay those of the run's seed. */
     uint64_t luck;
     RunBudget budget;           /* a run that exceeds it fails with SIM_ERROR_TOO_LARGE; only with one thread */
+    uint64_t event_limit;       /* the same for all events, settling included, and also with threads; 0: no limit */
 } Recording;
 
 /* Returns which data a replication records, according to the section [record].  If `drawn` is true, the replication

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "analysis/choose/goals.h"
+#include "core/defaults.h"
+#include "scenario/defaults/defaults.h"
 
 static void measured_free(gpointer data)
 {
@@ -109,6 +111,16 @@ static Ini *own_keys(const Contender *contender, const Ini *setting)
     return keys;
 }
 
+/* Timers that are only tried do not change suspect-busy, but written ones do.  So the keys of a setup name its value. */
+static void pin_suspect_busy(Ini *keys, const Scenario *scenario)
+{
+    for (guint i = 0; i < scenario->supplied->len; i++) {
+        const Supplied *one = &g_array_index(scenario->supplied, Supplied, i);
+        if (key_default(one->param)->derive == default_suspect_busy)
+            sections_set(keys, one->section, one->name, one->param->name, one->value);
+    }
+}
+
 static Setup *setup_new(const Contender *contender, const Picks *picks)
 {
     Setup *setup = g_new0(Setup, 1);
@@ -124,6 +136,9 @@ static Setup *setup_new(const Contender *contender, const Picks *picks)
         edited_free(setup->edited);
         setup->edited = edited_with(contender, setup->keys, NULL);
     }
+
+    if (contender->family && setup->edited->scenario)
+        pin_suspect_busy(setup->keys, setup->edited->scenario);
 
     GString *text = g_string_new("");
     sections_write_keys(text, setup->keys, NULL);

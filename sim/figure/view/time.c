@@ -16,18 +16,39 @@ enum { STEPS = 100, SMOOTHED_STEPS = 24 }; /* of a series; of an averaged curve 
 
 #define START_MARGIN 0.02 /* of the range; keeps the first point off the y axis */
 
-/* Selects the values of a series and the length of their run, sorted by their step on the time axis. */
+/* Selects the values of a series, sorted by their step on the time axis, with the span that these steps divide and the
+ * time that a value covers.  The span is the length of the run, unless drain = auto has chosen this length. */
 static const char in_steps[] =
-    "SELECT round(100 * s.time_s / e.last) AS step, s.time_s, s.value, e.last, s.run "
+    "SELECT round(100 * s.time_s / e.span) AS step, s.time_s, s.value, e.span, s.run, e.span / 100 "
     "FROM run r CROSS JOIN temp.run_end e ON e.run = r.id CROSS JOIN series s ON s.run = r.id "
     "WHERE r.variant = ?1 AND r.point = ?2 AND s.name = ?3 AND step BETWEEN 0 AND 100 ORDER BY step, s.run, s.rowid";
 
-/* The length of a run is found only once, because that unpacks all its series. */
+/* The same for a series over time in runs with drain = auto.  They have different steps, and all use the coarsest.  The
+ * last step of a run can be cut short.  Times are rounded to nanoseconds, hence the small subtrahends. */
+static const char in_coarsest_steps[] =
+    "WITH own AS (SELECT l.* FROM run r CROSS JOIN run_length l ON l.run = r.id WHERE variant = ?1 AND point = ?2), "
+    "stretch AS (SELECT max(100 * step_s / first_length_s) AS factor FROM own) "
+    "SELECT CAST(100 * s.time_s / (first_length_s * factor) - 1e-6 AS INTEGER) + 1 AS step, s.time_s, s.value, "
+    "first_length_s * factor, s.run, s.time_s - step_s * CAST(s.time_s / step_s - 1e-6 AS INTEGER) "
+    "FROM stretch CROSS JOIN own CROSS JOIN series s ON s.run = own.run "
+    "WHERE s.name = ?3 AND step BETWEEN 0 AND 100 ORDER BY step, s.run, s.rowid";
+
+/* True if drain = auto has given some run of the cell another length than that of its first try. */
+static bool has_repeated_runs(Samples *samples, const PlotCell *cell)
+{
+    static const char sql[] = "SELECT 1 FROM run r CROSS JOIN run_length l ON l.run = r.id "
+                              "WHERE variant = ?1 AND point = ?2 AND length_s <> first_length_s LIMIT 1";
+    g_autoptr(sqlite3_stmt) row = plot_cell_query(samples, cell->variant, cell->point, sql, "");
+    return query_next(samples, row);
+}
+
+/* The span of a run is found only once, because that can unpack all its series. */
 static sqlite3_stmt *steps_query(Samples *samples, const PlotCell *cell, const char *name)
 {
     static const char *const before[] = {
-        "CREATE TEMP TABLE IF NOT EXISTS run_end(run INTEGER PRIMARY KEY, last REAL)",
-        "INSERT INTO temp.run_end SELECT id, (SELECT max(time_s) FROM series WHERE run = r.id) FROM run r "
+        "CREATE TEMP TABLE IF NOT EXISTS run_end(run INTEGER PRIMARY KEY, span REAL)",
+        "INSERT INTO temp.run_end SELECT id, coalesce((SELECT first_length_s FROM run_length WHERE run = r.id), "
+        "(SELECT max(time_s) FROM series WHERE run = r.id)) FROM run r "
         "WHERE variant = ?1 AND point = ?2 AND id NOT IN (SELECT run FROM temp.run_end)",
     };
     for (guint i = 0; i < G_N_ELEMENTS(before); i++) {
@@ -40,6 +61,7 @@ static sqlite3_stmt *steps_query(Samples *samples, const PlotCell *cell, const c
 typedef struct {
     Course course;
     bool stairs;     /* a value holds from the start of its step to the next value */
+    bool uneven;     /* the runs of a curve can end at different steps */
     int joined;      /* so many steps are averaged */
     GArray *cuts;    /* times at which averaged steps end, s (double); NULL: none */
     GArray *changes; /* starts and ends of the failures of a curve by publication time, s (double); else NULL */
@@ -187,7 +209,11 @@ static void add_curve(PlotCurves *chart, Binning *binning, const PlotCell *cell)
         find_sending(samples, cell, name, sending);
     binning->changes = by_sending ? curves_failure_times_of(chart, cell) : NULL;
 
-    g_autoptr(sqlite3_stmt) rows = steps_query(samples, cell, name);
+    bool uneven = !by_sending && has_repeated_runs(samples, cell);
+    binning->uneven |= uneven;
+    g_autoptr(sqlite3_stmt) rows = uneven
+                                       ? plot_cell_query(samples, cell->variant, cell->point, in_coarsest_steps, name)
+                                       : steps_query(samples, cell, name);
     g_autoptr(GArray) readings = g_array_new(FALSE, FALSE, sizeof(SeriesSample));
     PlotCurve *curve = curves_of(chart, cell);
 
@@ -196,7 +222,7 @@ static void add_curve(PlotCurves *chart, Binning *binning, const PlotCell *cell)
                               sqlite3_column_double(rows, 1), sqlite3_column_double(rows, 3) / STEPS,
                               query_number(rows, 2) };
         if (binning->course.kind == COURSE_COUNTED)
-            next.value /= next.length;
+            next.value /= sqlite3_column_double(rows, 5);
         if (!isfinite(next.value))
             continue;
 
@@ -288,6 +314,8 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
     if (binning->joined > 1)
         g_string_append_printf(steps, ", averaged in groups of up to %d", binning->joined);
     g_string_append_c(steps, '.');
+    if (binning->uneven && chart->samples->replications > 1)
+        g_string_append(steps, " A run counts only until it ends.");
 
     if (curves_have_bands(chart) && chart->samples->replications > 1)
         g_string_append(sheet->statistics, " A band ends at the lowest and the highest run.");

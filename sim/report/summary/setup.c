@@ -26,6 +26,7 @@ static Extents extents_of(const Description *setup, const Timeline *timelines)
         range_add(&all.nodes, timeline->nodes);
         range_add(&all.settle, timeline->settle);
         range_add(&all.duration, timeline->duration);
+        range_add(&all.duration, timeline->longest);
         range_add(&all.first_publication, timeline->first_publication);
         range_add(&all.last_publication, timeline->last_publication);
         all.is_estimate |= timeline->is_estimate;

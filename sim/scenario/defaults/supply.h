@@ -14,11 +14,16 @@ SuppliedValues defaults_of_protocol(const Scenario *scenario);
 /* Stores the values in `config`, except for the keys that `keys` has. */
 void defaults_apply(SuppliedValues values, const Keys *keys, void *config);
 
-/* Says why `settle` keeps its first default in experiments with these merged sections; NULL if nothing prevents it. */
+/* Gives [overlay] the `join` of stored results (stored.h), as if it were written.  Call it before the section is read. */
+void defaults_restore_join(const Making *making);
+
+/* Says why `settle` keeps its first default in experiments with these merged sections; NULL if nothing prevents it.
+ * These experiments also get a fixed drain, because a second try of a run would repeat their side effects. */
 const char *defaults_settle_obstacle(const Ini *setting);
 
 /* basis.c: fills Making.basis.  Call it when the nodes, their sets and the workloads are known. */
 void defaults_find_basis(Making *making);
+void defaults_find_forming_period(Making *making); /* the rest of it, when the overlay has its supplied values */
 
 /* upload.c: estimates the median of the nodes' upload bandwidths, bit/s; INFINITY: unlimited. */
 double defaults_median_upload(const Making *making);

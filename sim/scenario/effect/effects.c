@@ -83,6 +83,10 @@ static char *late_start_reason(const Subject *subject, Setting at)
         return NULL;
 
     g_autofree char *end = format_duration(subject->scenario->end);
+    if (subject->scenario->settings.drain_is_auto)
+        return g_strdup_printf("the failure has no effect, because it begins after the run ends (%s), unless "
+                               "deliveries are still pending then; use an earlier time or set a duration",
+                               end);
     return g_strdup_printf("the failure has no effect, because it begins after the run ends (%s); use an earlier time "
                            "or a longer duration",
                            end);

@@ -48,7 +48,7 @@ static bool variant_accepts(const Draft *draft, const Ini *setting, const KeyPat
 
     g_autoptr(Faults) faults = faults_new("");
     Parts *parts = parts_new(faults);
-    scenario_free(scenario_make(setting, parts, faults, draft->directory, false));
+    scenario_free(scenario_make(setting, parts, faults, draft->directory, (DefaultsContext){ 0 }));
     parts_free(parts);
 
     for (unsigned i = 0; i < faults_count(faults); i++) {

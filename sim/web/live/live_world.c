@@ -7,6 +7,7 @@
 #include "core/name_list.h"
 #include "experiment/budget.h"
 #include "web/live/live_private.h"
+#include "scenario/defaults/stored.h"
 #include "scenario/effect/effects.h"
 #include "scenario/node_names.h"
 
@@ -175,6 +176,8 @@ static bool spread(const Request *request)
     for (guint i = 0; i < results->len; i++) {
         WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, .each = true };
         bool missed = result_metric(results->pdata[i], "delivery_ratio") < 1;
+        const GArray *lengths = ((const RunResult *)results->pdata[i])->run_lengths;
+        if (lengths->len) plan_remember_drain(plan, i, 0, g_array_index(lengths, RunLengthRow, 0).drain);
         g_autoptr(Why) why = missed ? replay_why(&(WhyRun){ plan, i, 0, 0 }, &question, NULL, NULL) : NULL;
         g_ptr_array_add(request->answers, live_answer_spread(request->world, results->pdata[i], why, i));
     }

@@ -1,10 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Stops a run that exceeds Recording.budget. */
+/* Stops a run that exceeds Recording.budget or Recording.event_limit. */
 #pragma once
 #include "world/world_private.h"
 
 /* Returns what the run has needed so far.  It does not depend on the machine. */
 RunBudget budget_used(const World *world);
+
+/* The events that this World has counted.  With threads, that of the whole run and those of the threads add up. */
+uint64_t budget_events(const World *world);
+
+static inline bool exceeds_event_limit(const World *world, uint64_t events)
+{
+    return world->recording.event_limit && events > world->recording.event_limit;
+}
 
 bool budget_is_exceeded(const World *world);
 

@@ -35,8 +35,9 @@ typedef struct {
 typedef struct {
     WhyRun run;
     const WhyQuestion *question;
-    WhyQuestion watched; /* for the witnesses; it may have more publications than `question` */
-    const Scenario *scenario;
+    WhyQuestion watched;      /* for the witnesses; it may have more publications than `question` */
+    const Scenario *scenario; /* its drain is never auto */
+    Scenario fixed;           /* with drain = auto, `scenario` points here: the drain is that of the real run */
     SimTime warmup;
     uint64_t memory;      /* bytes for each witness */
     uint64_t path_memory; /* bytes that are left for paths which may never be needed */

@@ -56,9 +56,10 @@ follow("more than doubled", flattened, REALISM, "protocol.max-degree")
 follow("would fit", flattened, REALISM, "scenario.defaults")
 follow("more than doubled", flattened, REALISM, "scenario.defaults=2")
 
-behind_file = stream(BINARY, REPAIR, "upload = 10 Mbit/s",
+behind_file = stream(BINARY, REPAIR + "; suspect-busy = yes", "upload = 10 Mbit/s",
                      "[workload file]; kind = publish; publications = 1; size = 5 MB; [scenario]; defaults = 2")
 follow("no heartbeat arrived", behind_file, CURE, "protocol.timeout=14s")
+follow("no heartbeat arrived", behind_file, CURE, "protocol.suspect-busy")
 
 wide = stream("star", REPAIR + "; max-degree = upload", "upload = 1 Mbit/s",
               "size = 5 kB; start = 10 s; [scenario]; deadline = 2 s")

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""In random scenarios, defaults = 2 causes no error, and equals writing out the values that `check` lists."""
+"""In random scenarios, defaults = 2 causes no error, and equals writing out the listed values and the drain."""
 import itertools
 import random
 
-from lab import SLOW, check, end
+from lab import SLOW, check, end, query
 from scenarios import CHURN, CRASH, DYNAMIC, NICE, PULL, RELEASED, SCRIBE, Result, listed, scenario
 
 COUNT = 200 if SLOW else 25
@@ -56,7 +56,8 @@ valid = (one for one in drawn if Result(scenario(*one[1], RELEASED)).runs)
 tried = 0
 for seed, parts in itertools.islice(valid, COUNT):
     supplied = Result(scenario(*parts))
-    written = Result(scenario(*parts, RELEASED, *listed("s.ini")))
+    drains = [f"scenario.drain = {drain} s" for drain, in query("out")("SELECT drain_s FROM run_length")]
+    written = Result(scenario(*parts, RELEASED, *listed("s.ini"), *drains))
     check(supplied.runs and supplied.runs == written.runs, f"scenario {seed}",
           "\n".join([*filter(None, parts), supplied.notices, written.notices]))
     tried += 1

@@ -10,22 +10,34 @@ from scenarios import CHURN, CRASH, DYNAMIC, FILE, NICE, PLAIN, PULL, RELEASED, 
 from scenarios import Result, listed, scenario
 
 
+def first_drain():
+    """The drain with which `auto` begins."""
+    output = text("check", "s.ini")
+    last = max(float(time) for time in re.findall(r"\[workload \w+\], .*?(\S+) s$", output, re.M))
+    return f"{float(re.search(r'the first try ends at (.*) s', output)[1]) - last:g} s"
+
+
 def supplies(what, wanted, *parts):
     """`wanted` has keys without their section; the value - means that the first default stays."""
     got = {line.split(" = ")[0].split(".")[-1]: line.split(" = ")[1] for line in listed(scenario(*parts))}
+    if got.get("drain") == "auto":
+        got["drain"] = first_drain()
     wanted = dict(one.split(" = ") for one in wanted.split("; "))
     equal({key: got.get(key, "-") for key in wanted}, wanted, what)
 
 
 # FILE takes 8 s to upload.
-equal(listed(scenario(PLAIN)), ["scenario.settle = 60 s"], "keys without an effect or a change are not listed")
+equal(listed(scenario(PLAIN)), ["scenario.drain = auto", "scenario.settle = 60 s"],
+      "keys without an effect or a change are not listed")
 supplies("tree", "drain = 800 s; heartbeat = 32 s; retry = 32 s; max-degree = 3; new-root = yes", TREE, FILE)
 supplies("pull", "timeout = 64 s; announce = both; period = 5 s; availability = -", PULL, FILE)
 supplies("periodic pull keeps its period", "period = -", PULL, "protocol.announce = periodic")
 supplies("Scribe", "heartbeat = 1 s; timeout = 3.5 s; max-degree = upload", SCRIBE, STREAM)
 supplies("Scribe without a stream", "heartbeat = 32 s; timeout = 112 s; max-degree = -", SCRIBE, FILE)
 supplies("Scribe with too little upload", "max-degree = -", SCRIBE, STREAM, "network.upload = 550 kbit/s")
-supplies("NICE", "heartbeat = 32 s; timeout = 112 s", NICE, FILE)
+supplies("NICE", "heartbeat = 32 s; timeout = 112 s; settle = 960 s", NICE, FILE)
+supplies("Cyclon", "settle = 120 s", DYNAMIC, "overlay.kind = cyclon; overlay.period = 4 s")
+supplies("Plumtree", "timeout1 = 128 s; keep = 1280 s", DYNAMIC, FILE, "protocol.kind = plumtree")
 supplies("a written heartbeat", "heartbeat = -; timeout = 140 s", NICE, "overlay.heartbeat = 40 s")
 supplies("a timeout that suits only the second set", "heartbeat = 1 s", SCRIBE, "protocol.timeout = 2 s")
 supplies("a short timeout keeps the heartbeat", "heartbeat = -; retry = 32 s", TREE, FILE, "protocol.timeout = 5 s")
@@ -83,7 +95,8 @@ check("default  no\n           with defaults = 2: yes" in text("explain", "new-r
 # A sweep, and the report
 path = scenario(PLAIN, FILE, "scenario.replications = 1; overlay.nodes = 7",
                 tail="[variant a]\n[variant b]\nprotocol.repair = root\n[sweep]\nworkload.w.size = 1 kB, 100 MB\n")
-lines = ["scenario.settle = 60 s", "scenario.drain = 800 s  (at size = 100 MB)", "protocol.max-degree = 3  (variant b)",
+lines = ["scenario.drain = auto", "scenario.settle = 60 s", "protocol.suspect-busy = no  (variant b)",
+         "protocol.max-degree = 3  (variant b)",
          "protocol.new-root = yes  (variant b)", "protocol.heartbeat = 32 s  (variant b at size = 100 MB)",
          "protocol.retry = 32 s  (variant b at size = 100 MB)"]
 equal(listed(path), lines, "check names variants and sweep points")
@@ -122,7 +135,7 @@ equal({key["from"] for key in answer["keys"] if key["key"] == "protocol.heartbea
 parts = (TREE, FILE, SMALL, "protocol.recover = yes; scenario.deadline = 20 s; failure.f.kind = crash",
          "failure.f.nodes = 1; workload.w.start = 5 s; workload.w.publications = 10; workload.w.interval = 30 s")
 answers = []
-for more in (), (RELEASED, *listed(scenario(*parts))):
+for more in (), (RELEASED, *listed(scenario(*parts)), "scenario.drain = 800 s"):
     Result(scenario(*parts, *more))
     answers.append(re.findall(r'"without_ms":([0-9.]+)', text("why", "out", "--format", "json")))
 check(answers[0] and answers[0] == answers[1], "the trials of why keep the supplied values", answers)

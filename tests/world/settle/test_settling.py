@@ -105,7 +105,7 @@ equal(rows(SETTLE_MESSAGES), [(300,)], "the messages before time 0 are stored")
 equal(rows("SELECT sum(value) FROM series WHERE name = 'control_messages'"), [(100,)], "the series omits them")
 equal(rows("SELECT sum(messages) FROM traffic WHERE layer = 'detector'"), [(100,)], "so does the table traffic")
 equal(rows("SELECT count(*), max(sent_s) <= 1 FROM packet"), [(106, 1)], "so does the chart; the flood has 6 messages")
-equal(means(rows)["arrived"], 106, "so does the count of arrivals")
+equal(means(rows)["arrived"] + means(rows)["in_flight"], 106, "so does the count of arrivals")
 
 lines = pathlib.Path(glob.glob("out/trace*")[0]).read_text(encoding="utf-8").splitlines()
 times = [int(line.split("\t")[0]) for line in lines if "\tmessage\t" in line]
