@@ -93,7 +93,12 @@ static void cause_add(GString *out, const Why *why, const LateCause *cause, guin
     g_string_append(text, title);
     if (load)
         g_string_append_printf(text, " (%s)", load);
-    g_string_append_printf(text, ".  %s, the slowest take %s.", trial, after);
+    g_string_append_printf(text, ".  %s, the slowest take %s", trial, after);
+    if (cause->handles_failure && cause->missed > why->missed) {
+        g_autofree char *missing = why_missing_text(cause->missed);
+        g_string_append_printf(text, ", but %s", missing);
+    }
+    g_string_append_c(text, '.');
     layout_paragraph(out, text->str, width);
 }
 
@@ -200,9 +205,14 @@ void why_late_add(GString *out, const Why *why, guint parts, guint width)
     if (late->slowest.latency == 0)
         return;
 
-    guint shown = MIN(late->causes->len, parts ? CAUSES_MOST : 1);
-    for (guint i = 0; i < shown; i++)
-        cause_add(out, why, &g_array_index(late->causes, LateCause, i), width);
+    guint shown = 0;
+    for (guint i = 0; i < late->causes->len; i++) {
+        const LateCause *cause = &g_array_index(late->causes, LateCause, i);
+        if (i >= (parts ? CAUSES_MOST : 1) && !cause->handles_failure)
+            continue;
+        cause_add(out, why, cause, width);
+        shown++;
+    }
     if (shown < late->causes->len)
         g_string_append_printf(out, "(%u of %u causes; --format json lists all)\n", shown, late->causes->len);
     if (!shown)

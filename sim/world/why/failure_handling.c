@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/why/failure_handling.h"
+
+#include <math.h>
+
+#include "core/declared.h"
+#include "world/why/late.h"
+
+#define REMAINING_MAX (2.0 / 3) /* the share of the misses, or of the latency, that a remedy may leave */
+#define CONFIRMED_MAX 0.75      /* the same, summed over other overlays */
+
+enum { OTHER_OVERLAYS = 4 };
+
+/* Returns the next parameter with a remedy, from number `*index` on; NULL after the last. */
+static const Param *remedy_next(const Scenario *scenario, guint *index)
+{
+    Subject subject;
+    if (!scenario->failures->len || !subject_unnamed(scenario, "overlay", &subject))
+        return NULL;
+
+    const Param *params = subject.part->variant->params;
+    while (params && params[*index].type) {
+        const Param *param = &params[(*index)++];
+        if (key_is(param, KEY_REMEDY) && setting_applies(&subject, param))
+            return param;
+    }
+    return NULL;
+}
+
+bool why_tries_remedies(const Scenario *scenario)
+{
+    guint index = 0;
+    return remedy_next(scenario, &index) != NULL;
+}
+
+/* What some runs have added up to. */
+typedef struct {
+    double missed, latency;
+} Harm;
+
+/* A remedy can change the random choices of the overlay, and another overlay can be better by chance.  So this sums the
+ * harm over other overlay seeds.  `remedy` may be NULL.  The sums are NaN if a run was not possible. */
+static bool harm_elsewhere(Ablation *ablation, const Edit *remedy, Harm *sum, GError **error)
+{
+    g_autoptr(GPtrArray) all = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
+    LateTrial trials[OTHER_OVERLAYS];
+    for (guint i = 0; i < OTHER_OVERLAYS; i++) {
+        g_autofree char *seed = g_strdup_printf("%u", (uint32_t)random_hash(ablation->real->world.seed + i));
+        GArray *edits = g_array_new(FALSE, FALSE, sizeof(Edit));
+        g_ptr_array_add(all, edits);
+        g_array_append_vals(edits, &(Edit){ "overlay", NULL, "seed", g_intern_string(seed), false }, 1);
+        if (remedy)
+            g_array_append_vals(edits, remedy, 1);
+        trials[i] = (LateTrial){ .edits = edits, .selection.count = ablation->slow_count };
+    }
+    if (!ablation_time(ablation, trials, OTHER_OVERLAYS, error))
+        return false;
+
+    *sum = (Harm){ 0 };
+    for (guint i = 0; i < OTHER_OVERLAYS; i++) {
+        sum->missed += trials[i].missed == UINT64_MAX ? NAN : (double)trials[i].missed;
+        sum->latency += trials[i].slowest.all ? trials[i].slowest.latency : NAN;
+    }
+    return true;
+}
+
+static void cause_add(GArray *causes, const Edit *remedy, const LateTrial *trial, TimePart part)
+{
+    LateCause cause = { .name = suspect_name(remedy),
+                        .title = suspect_title(remedy),
+                        .value = remedy->value,
+                        .sort = LATE_SETTING,
+                        .node = NODE_NONE,
+                        .part = part,
+                        .handles_failure = true,
+                        .without = trial->slowest,
+                        .missed = trial->missed };
+    if (late_is_listed(causes, &cause))
+        late_cause_clear(&cause);
+    else
+        g_array_append_val(causes, cause);
+}
+
+/* Returns the part of the latency that shrinks most. */
+static TimePart part_saved(const Slowest *before, const Slowest *after)
+{
+    TimePart best = 0;
+    for (TimePart part = 0; part < TIME_PARTS; part++)
+        if (before->parts[part] - after->parts[part] > before->parts[best] - after->parts[best])
+            best = part;
+    return best;
+}
+
+static bool remedy_try(Ablation *ablation, Why *why, const Param *param, GError **error)
+{
+    Edit remedy = { "overlay", NULL, param->name, key_fact_value(param, KEY_REMEDY), false };
+    g_autoptr(GArray) edits = g_array_append_val(g_array_new(FALSE, FALSE, sizeof remedy), remedy);
+    LateTrial trial = { .edits = edits, .selection.count = ablation->slow_count };
+    if (!ablation_time(ablation, &trial, 1, error))
+        return false;
+
+    double missed = (double)ablation_asked_misses(ablation, ablation_real_trial(ablation));
+    bool saves = (double)trial.missed < REMAINING_MAX * missed;
+    bool hastens = why->late && trial.slowest.all && trial.slowest.latency < REMAINING_MAX * why->late->slowest.latency;
+    if (!saves && !hastens)
+        return true;
+
+    Harm unchanged;
+    Harm changed;
+    if (!harm_elsewhere(ablation, NULL, &unchanged, error) || !harm_elsewhere(ablation, &remedy, &changed, error))
+        return false;
+
+    if (saves && changed.missed < CONFIRMED_MAX * unchanged.missed)
+        cause_add(why->miss_causes, &remedy, &trial, 0);
+    if (hastens && changed.latency < CONFIRMED_MAX * unchanged.latency)
+        cause_add(why->late->causes, &remedy, &trial, part_saved(&why->late->slowest, &trial.slowest));
+    return true;
+}
+
+bool failure_handling_explain(Ablation *ablation, Why *why, GError **error)
+{
+    bool is_delayed = why->late && why->late->causes->len;
+    if (!ablation->question->patient || (!why->missed && !is_delayed))
+        return true;
+
+    guint index = 0;
+    const Param *param;
+    while ((param = remedy_next(ablation->scenario, &index)))
+        if (!remedy_try(ablation, why, param, error))
+            return false;
+    return true;
+}

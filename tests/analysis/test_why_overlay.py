@@ -1,0 +1,59 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`why` finds the parameters of HyParView that prolong the harm of a crash, and separate runs confirm them."""
+from __future__ import annotations
+
+from lab import check, end, run, text, write
+
+SILENT = "--set=network.crashed-nodes=silent"
+KEEP_ALIVE = "--set=overlay.keep-alive=5 s"
+NO_RESEND = "--set=overlay.resend=no"
+
+write("s.ini", """[scenario]
+defaults = 2
+replications = 4
+[network]
+latency = uniform(10 ms, 100 ms)
+[overlay]
+kind = hyparview
+nodes = 300
+shuffle-period = 60 s
+[protocol]
+kind = plumtree
+timeout1 = 80 ms
+timeout2 = 40 ms
+[workload news]
+kind = publish
+publications = 70
+[failure storm]
+kind = crash
+at = 5.5 s
+fraction = 50 %
+""")
+
+
+def why(*words: str) -> str:
+    return " ".join(text("why", "s.ini", "-j1", *words).split())
+
+
+def mean(metric: str, *words: str) -> float:
+    return float(run("s.ini", "-j1", "--seed=5", *words)("SELECT avg(value) FROM metric WHERE name = ?", metric)[0][0])
+
+
+said = why(SILENT)
+check("Cause: [overlay] resend. With the value no" in said, "copies that are resent after a timeout", said)
+check(", but " in said.split("With the value no")[-1][:50], "it adds that they are then missing", said)
+check(mean("latency_max_ms", SILENT) > 25000 > 10 * mean("latency_max_ms", SILENT, NO_RESEND),
+      "without `resend`, no copy waits for the timeout of 30 s")
+
+said = why()
+check("set keep-alive = 5 s" in said, "idle connections hide the crashes, and the table names the remedy", said)
+worst = run("s.ini", "-j1")("SELECT replication FROM metric JOIN run ON run = id WHERE name = 'delivery_ratio' "
+                            "ORDER BY value LIMIT 1")[0][0]
+said = why(f"--only=default:0:{worst}")
+check("Cause: [overlay] keep-alive. With the value 5 s" in said, "a rerun of the worst run confirms it", said)
+check("resend" not in said, "`resend` is not blamed if connections close at once", said)
+check(1 - mean("delivery_ratio") > 2 * (1 - mean("delivery_ratio", KEEP_ALIVE)), "`keep-alive` halves the misses")
+
+said = why(SILENT, KEEP_ALIVE, NO_RESEND)
+check("Cause: [overlay]" not in said and "set keep-alive" not in said, "neither is named once it is set", said)
+end()
