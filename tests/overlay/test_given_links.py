@@ -138,9 +138,9 @@ equal(outcome(scenario("copy.graphml", "origin", "directed = yes"))[0], 0.6667, 
 for protocol in ("plumtree", "unicast", "gossip\nmode = pull", "tree\nrepair = grandparent"):
     refused(scenario("feeds.dot", "origin", "directed = yes", protocol), "against the arrows; use flood",
             " with ".join(protocol.split("\n")) + " refuses arrows")
-refused(scenario("feeds.dot", "origin", "directed = yes", "gossip", "[nodes n]\nmembers = late\nprotocol.mode = pull\n"),
-        "against the arrows", "also in a node set")
-refused(scenario("feeds.dot", "origin", "directed = yes").replace("kind = file", "kind = shortest-path-tree\nmesh = file"),
+DIRECTED = scenario("feeds.dot", "origin", "directed = yes", "gossip")
+refused(DIRECTED + "[nodes n]\nmembers = late\nprotocol.mode = pull\n", "against the arrows", "also in a node set")
+refused(DIRECTED.replace("kind = file", "kind = shortest-path-tree\nmesh = file"),
         "in both directions", "and so does a tree that is computed from the file")
 
 QUESTION = scenario("feeds.dot", "origin", "directed = yes").replace("[protocol]\nkind = flood\n", "")

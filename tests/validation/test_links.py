@@ -56,7 +56,8 @@ def random_graph(draw: random.Random, directed: bool) -> nx.Graph:
 def head(graph: nx.Graph, draw: random.Random, settings: str = "") -> str:
     return (f"[scenario]\nreplications = 1\nseed = {draw.randrange(10**6)}\n{settings}"
             "[network]\nlatency = link(delay, ms)\n"
-            "[overlay]\nkind = file\npath = g.graphml\ndisconnected = keep\n" + "directed = yes\n" * graph.is_directed())
+            "[overlay]\nkind = file\npath = g.graphml\ndisconnected = keep\n" +
+            "directed = yes\n" * graph.is_directed())
 
 
 def trace_of(graph: nx.Graph, scenario: str) -> Trace:
