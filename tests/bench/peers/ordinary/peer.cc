@@ -1,25 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A flood of 1 Mbit/s over uplinks of 20 Mbit/s with 1 % loss, without churn or metrics.  Every message is an event, in
-// exact order of time.  With -DNS3 it runs on the event engine of ns-3, otherwise on a calendar queue.
+// A stream of 1 Mbit/s over uplinks of 20 Mbit/s with 1 % loss, without churn or metrics: flooded over a random graph of
+// degree 8, or sent down a 4-ary tree without repair.  Every message is an event, in exact order of time.  With -DNS3 it
+// runs on the event engine of ns-3, otherwise on a calendar queue.
 //
-// usage: PROGRAM NODES PUBLICATIONS     prints the messages, the deliveries and the sum of their latencies
+// usage: PROGRAM flood|tree NODES PUBLICATIONS
+//
+// Prints the messages, the deliveries to other nodes than the source, and the sum of their latencies in ns.
 #include <algorithm>
 #include <cassert>
 #include <cinttypes>
 #include <cstdio>
 #include <cstdlib>
+#include <cstring>
 #include <vector>
 #ifdef NS3
 #include <ns3/object-factory.h>
 #include <ns3/simulator.h>
 #endif
 
-constexpr int DEGREE = 8;
+constexpr int DEGREE = 8, ARITY = 4;
 constexpr int64_t MS = 1000000, TRANSMISSION = 4 * MS, INTERVAL = 80 * MS; // for publications of 10 kB
 
 struct Node {
     int64_t uplink_free;
-    uint32_t neighbor[DEGREE], latency[DEGREE];
+    uint32_t degree, neighbor[DEGREE], latency[DEGREE];
 };
 
 static std::vector<Node> nodes;
@@ -42,7 +46,7 @@ static void receive(int64_t now, uint32_t v, uint32_t from, uint32_t publication
     if (seen[bit / 64] >> bit % 64 & 1)
         return;
     seen[bit / 64] |= 1ull << bit % 64;
-    deliveries++;
+    deliveries += v != from;
     latencies += now - publication * INTERVAL;
 
     if (v == from && publication + 1 < publications)
@@ -50,7 +54,7 @@ static void receive(int64_t now, uint32_t v, uint32_t from, uint32_t publication
 
     Node &node = nodes[v];
     node.uplink_free = std::max(node.uplink_free, now);
-    for (int i = 0; i < DEGREE; i++) {
+    for (uint32_t i = 0; i < node.degree; i++) {
         if (node.neighbor[i] == from)
             continue;
         messages++;
@@ -131,8 +135,17 @@ static void simulate()
 }
 #endif
 
-// Uses the neighbors `slot` and `slot` + 1 of each node.
-static void add_random_cycle(int slot)
+static void add_link(uint32_t a, uint32_t b)
+{
+    uint32_t latency = 10 * MS + draw() % (90 * MS);
+    for (auto [from, to] : { std::pair(a, b), std::pair(b, a) }) {
+        Node &node = nodes[from];
+        node.neighbor[node.degree] = to;
+        node.latency[node.degree++] = latency;
+    }
+}
+
+static void add_random_cycle()
 {
     std::vector<uint32_t> order(node_count);
     for (uint32_t i = 0; i < node_count; i++) {
@@ -140,25 +153,26 @@ static void add_random_cycle(int slot)
         std::swap(order[i], order[draw() % (i + 1)]);
     }
 
-    for (uint32_t i = 0; i < node_count; i++) {
-        uint32_t a = order[i], b = order[(i + 1) % node_count];
-        nodes[a].neighbor[slot] = b;
-        nodes[b].neighbor[slot + 1] = a;
-        nodes[a].latency[slot] = nodes[b].latency[slot + 1] = 10 * MS + draw() % (90 * MS);
-    }
+    for (uint32_t i = 0; i < node_count; i++)
+        add_link(order[i], order[(i + 1) % node_count]);
 }
 
 int main(int argc, char **argv)
 {
-    if (argc != 3)
+    if (argc != 4)
         return 2;
 
-    node_count = atoi(argv[1]);
-    publications = atoi(argv[2]);
+    node_count = atoi(argv[2]);
+    publications = atoi(argv[3]);
     nodes.resize(node_count);
     seen.resize((uint64_t)node_count * publications / 64 + 1);
-    for (int slot = 0; slot < DEGREE; slot += 2)
-        add_random_cycle(slot);
+    if (strcmp(argv[1], "tree") == 0) {
+        for (uint32_t v = 1; v < node_count; v++)
+            add_link((v - 1) / ARITY, v);
+    } else {
+        for (int cycle = 0; cycle < DEGREE / 2; cycle++)
+            add_random_cycle();
+    }
 
     simulate();
     printf("%" PRIu64 " %" PRIu64 " %" PRIu64 "\n", messages, deliveries, latencies);
