@@ -38,6 +38,7 @@ typedef enum {
     DECLARED_DEFAULT,
     DECLARED_PHRASE,
     DECLARED_CONTRAST,
+    DECLARED_COST,
     DECLARED_SORTS
 } DeclarationKind;
 

@@ -24,6 +24,7 @@
 #include "core/phrase.h"
 #include "core/synonym.h"
 #include "protocol/family.h"
+#include "protocol/message_cost.h"
 #include "protocol/protocol.h"
 
 enum { BITS = 64, REDUNDANCY_MOST = 8 };
@@ -90,6 +91,7 @@ const Protocol protocol_bucket_broadcast = {
     .publish = publish, .receive = receive,
 };
 
+MESSAGE_COSTS(protocol_bucket_broadcast, { 1300, 1300, NULL })
 KIND_PHRASE(protocol_bucket_broadcast, "bucket broadcast")
 
 KEY_PHRASES(params, { "redundancy", "{redundancy} per bucket", NULL })

@@ -15,6 +15,7 @@
 #include "core/message_kinds.h"
 #include "core/phrase.h"
 #include "core/synonym.h"
+#include "protocol/message_cost.h"
 #include "protocol/protocol.h"
 
 /* A node remembers the last KEPT publications that it has forwarded, to stop routing loops.  passed[] contains their
@@ -55,6 +56,7 @@ const Protocol protocol_reverse_path = {
     .publish = publish, .receive = receive,
 };
 
+MESSAGE_COSTS(protocol_reverse_path, { 400, 500, NULL })
 KIND_PHRASE(protocol_reverse_path, "reverse-path forwarding")
 
 MESSAGE_KINDS(protocol_reverse_path, { 0, "publication" })

@@ -19,6 +19,7 @@
 #include "core/phrase.h"
 #include "core/synonym.h"
 #include "protocol/answers.h"
+#include "protocol/message_cost.h"
 #include "protocol/rounds.h"
 
 typedef enum { MODE_PUSH, MODE_PULL } Mode;
@@ -303,6 +304,7 @@ const Protocol protocol_rumour = {
     .start = start, .publish = learn, .receive = receive, .timer = timer, .stop = stop,
 };
 
+MESSAGE_COSTS(protocol_rumour, { 180, 180, NULL })
 KIND_PHRASE(protocol_rumour, "{mode} rumours every {interval}")
 
 KEY_PHRASES(params, { "k", "k = {k}", NULL })

@@ -17,6 +17,7 @@
 #include "core/preset.h"
 #include "core/synonym.h"
 #include "protocol/membership.h"
+#include "protocol/message_cost.h"
 #include "protocol/note.h"
 
 typedef MemberlistConfig Config;
@@ -339,6 +340,7 @@ const Protocol protocol_memberlist = {
     .timer = timer, .stop = stop, .value = value, .at_end = at_end,
 };
 
+MESSAGE_COSTS(protocol_memberlist, { 1300, 1300, NULL })
 KIND_PHRASE(protocol_memberlist, "memberlist gossip to {gossip-nodes} nodes every {gossip-interval}")
 
 MESSAGE_KINDS(protocol_memberlist, { PACKET_GOSSIP, "gossip" }, { PACKET_PING, "ping" },

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "protocol/message_cost.h"
+
+#include "core/declared.h"
+
+void message_costs_add(const Variant *kind, const MessageCost *rows, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        declared_add(DECLARED_COST, kind, &rows[i]);
+}
+
+const MessageCost *message_cost(const Variant *kind, const void *config)
+{
+    static const MessageCost typical = { 55, 130, NULL };
+    const MessageCost *row;
+    for (unsigned i = 0; (row = declared_row(DECLARED_COST, kind, i)); i++)
+        if (!row->applies || row->applies(config))
+            return row;
+    return &typical;
+}

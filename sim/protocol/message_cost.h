@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The CPU time of a protocol, from which `check` estimates the time of a run.  It stands below the protocol:
+ *
+ *     MESSAGE_COSTS(protocol_tree, { 40, 200, is_repaired }, { 25, 90, NULL })
+ *
+ * The first row that applies counts.  The figures are for each message that Protocol.copies() predicts, with the timers
+ * that it causes and without its delivery.  `tests/bench/waits/run` compares estimates with runs.
+ *
+ * This is not part of the contract for plug-ins. */
+#pragma once
+#include "core/facts.h"
+
+typedef struct {
+    double ideal_ns;                     /* without loss, and with unlimited bandwidth */
+    double impaired_ns;                  /* with loss or limited bandwidth */
+    bool (*applies)(const void *config); /* NULL: always */
+} MessageCost;
+
+#define MESSAGE_COSTS(kind, ...) FACTS_DECLARE(MessageCost, message_costs_add, &(kind).variant, __VA_ARGS__)
+
+/* Called by the macro. */
+void message_costs_add(const Variant *kind, const MessageCost *rows, size_t count);
+
+/* Returns the cost of a protocol with these keys; a typical one if it declares none. */
+const MessageCost *message_cost(const Variant *kind, const void *config);

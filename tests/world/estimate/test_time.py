@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The time that `check` predicts, against recorded measurements.  tests/bench/waits/run measures on this machine."""
+from __future__ import annotations
+
+import os
+import re
+
+from lab import check, end, text, write
+
+os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
+STREAM = ("[scenario]\nreplications = 1\n[network]\nlatency = uniform(10 ms, 100 ms)\nupload = 20 Mbit/s\nloss = 1 %\n"
+          "[workload video]\nkind = publish\nrate = 1 Mbit/s\nsize = 10 kB\nduration = 60 s\n"
+          "[failure churn]\nkind = churn\nsession = 5 min\ndowntime = 1 min\nspare = source\n[overlay]\nnodes = 2000\n")
+MESH = "kind = random-regular\ndegree = 8\n[protocol]\n"
+TREE = "kind = kary-tree\narity = 4\n[protocol]\nkind = tree\nrepair = grandparent\n"
+
+
+def seconds(scenario: str, *words: str) -> float:
+    found = re.search(r"time +about ([\d.]+) s on 1 core", text("check", write("s.ini", scenario), *words))
+    assert found
+    return float(found[1])
+
+
+# CPU seconds of tests/bench/peers/ordinary/run, on the machine of sim/docs/speed.md.
+for name, keys, measured in [("repaired tree", TREE, 0.33), ("flood", MESH + "kind = flood\n", 0.47),
+                             ("mesh-pull", MESH + "kind = mesh-pull\n", 2.5),
+                             ("Plumtree", "kind = hyparview\n[protocol]\nkind = plumtree\n", 2.8)]:
+    estimate = seconds(STREAM + keys)
+    check(measured / 2 <= estimate <= 2 * measured, f"{name}: within a factor of two", estimate)
+
+# 1,000 nodes need 0.03 s for the heartbeats of 100 s.
+settling = seconds(STREAM + TREE, "--set=scenario.settle=5000 s") - seconds(STREAM + TREE)
+check(1.5 <= settling <= 6, "the heartbeats while the nodes settle count", settling)
+end()
