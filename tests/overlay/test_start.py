@@ -2,10 +2,12 @@
 """The nodes of some dynamic overlays join one after another, in the first half of `settle`."""
 from __future__ import annotations
 
+import pathlib
 import re
+import sqlite3
 from typing import Any, Callable
 
-from lab import SLOW, banyan, check, end, equal, run, text, write
+from lab import SLOW, ask, banyan, check, end, equal, run, text, write
 
 AT_ONCE = "--set=overlay.join=0 s"
 SPREAD = ("--set=overlay.join=uniform(0 s, 30 s)", "--set=workload.news.start=60 s")
@@ -38,8 +40,8 @@ for nodes in (1000, 5000) if SLOW else (1000,):
           f"{nodes} nodes: a flood has a p99 of {default:.0f} ms, and {written:.0f} ms with joins over 30 s")
     check(means(path, AT_ONCE)["latency_p99_ms"] > 1.3 * written, "a written join = 0 s keeps the clustered start")
 
-for overlay, nodes, metric in (("cyclon", 300, "clustering"), ("pastry\nbegin = join", 400, "latency_p99_ms")):
-    path = scenario(overlay, nodes)
+for overlay, nodes, metric in (("cyclon", 500, "clustering"), ("pastry\nbegin = join", 400, "latency_p99_ms")):
+    path = scenario(overlay, nodes, settings="settle = 60 s")
     default_means, old_means = means(path), means(path, AT_ONCE)
     check(default_means[metric] < old_means[metric] and default_means["delivery_ratio"] >= old_means["delivery_ratio"],
           f"{overlay.split()[0]}: lower {metric}, and no lower delivery ratio",
@@ -74,4 +76,15 @@ done = banyan("run", scenario("hyparview\njoin = 0 s", 100), "-o", "updated", "-
 equal(done.stdout.splitlines()[1].split(",")[:12],
       text("run", "s.ini", "-o", "new", "--format=csv").splitlines()[1].split(",")[:12],
       "--update does not take one start for the other")
+
+# Version 0.7.0 had the start of join = 0 s.  A hop limit makes the misses depend on the overlay.
+path = scenario("hyparview\njoin = 0 s", 300, "[variant default]\nprotocol.hop-limit = 5\n", "settle = 60 s")
+rows = run(path, "--replications=1")
+missed = 5 * 299 - rows("SELECT value FROM metric WHERE name = 'deliveries'")[0][0]
+without_join = pathlib.Path(path).read_text(encoding="utf-8").replace("join = 0 s\n", "")
+with sqlite3.connect("out/results.db") as db:
+    db.executemany("REPLACE INTO meta VALUES(?, ?)", [("version", "0.7.0"), ("scenario", without_join)])
+db.close()
+missed_now = ask("why", write("new.ini", without_join), "--only=default:0:0")["missed"]
+check(ask("why", "out")["missed"] == missed > missed_now, "why repeats results of 0.7.0 with the old start")
 end()
