@@ -111,7 +111,7 @@ RELEASED = {name for release, sort, name, *_ in (line.split("\t") for line in NA
             if sort == "metric" and release <= "0.7.0"} | {"failure_f_largest_part", "failure_f_links_between"}
 runs = banyan.run(CHAIN, set={"failure.f.kind": "partition", "failure.f.nodes": "2", "failure.f.at": "0.5 s"})
 METRICS = list(runs)[list(runs).index("replication") + 1:]
-OLD = sorted(RELEASED.intersection(METRICS))
+OLD = sorted(name for name in METRICS if name.partition("[")[0] in RELEASED)
 equal((METRICS[:len(OLD)], METRICS[len(OLD):][:2]), (OLD, ["connection_share", "failure_f_sources_apart"]),
       "new metrics come last")
 

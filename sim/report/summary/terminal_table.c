@@ -313,7 +313,9 @@ static bool is_better(const Draft *draft, const Draft *other)
 {
     if (draft->is_too_wide != other->is_too_wide)
         return other->is_too_wide;
-    return layout_lines(draft->out->str) < layout_lines(other->out->str);
+
+    guint lines = layout_lines(draft->out->str), other_lines = layout_lines(other->out->str);
+    return lines != other_lines ? lines < other_lines : other->is_stacked && !draft->is_stacked;
 }
 
 bool summary_table_fits(const Summary *summary, const SummaryTable *table)
