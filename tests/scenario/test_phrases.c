@@ -21,7 +21,8 @@ static void append_keys(GString *text, const Overlay *overlay)
 
 static Plan *plan_of(const Overlay *overlay, const Protocol *protocol)
 {
-    g_autoptr(GString) text = g_string_new("[network]\nlatency = 10 ms\nupload = 1 Gbit/s\n[workload w]\nkind = publish\n");
+    g_autoptr(GString) text =
+        g_string_new("[network]\nlatency = 10 ms\nupload = 1 Gbit/s\n[workload w]\nkind = publish\n");
     g_string_append_printf(text, "[protocol]\nkind = %s\n[overlay]\nkind = %s\n", protocol->variant.name,
                            overlay->variant.name);
     append_keys(text, overlay);
