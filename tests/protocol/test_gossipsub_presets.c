@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The rules in which the libraries of GossipSub differ; sim/docs/gossipsub.md has their sources.  Each test builds a
- * network in which one rule decides the result, and runs all presets in it. */
+/* The rules in which the libraries of GossipSub differ; docs/details/gossipsub.md has their sources.  Each test builds
+ * a network in which one rule decides the result, and runs all presets in it. */
 #include "run_text.h"
 
 #define PUBLISH "[workload w]\nkind = publish\nstart = 10 s\n"
