@@ -17,7 +17,7 @@ for name in GossipSub Plumtree Scribe SplitStream HyParView Cyclon Narada NICE C
     outcome $? "$name exists"
 done
 drawn=results/tree-vs-mesh/plots/summary.svg
-"$BANYAN" run scenarios/tree-vs-mesh.ini --format none && "$BANYAN" plot results/tree-vs-mesh > /dev/null
+"$BANYAN" run scenarios/tree-vs-mesh.ini --format none && "$BANYAN" plot results/tree-vs-mesh > /dev/null 2>&1
 compare_picture "$tree/plots/tree-vs-mesh.svg" "$drawn"
 cmp "$drawn" results/first/plots/summary.svg
 outcome $? "the example draws the same picture"
