@@ -221,6 +221,9 @@ static bool run(char **arguments, GError **error)
     g_auto(GStrv) notes = g_strsplit(topology->notes->str, "\n", -1);
     for (char **note = notes; *note; note++)
         if (**note) row("note", "%s", *note);
+    /* Groups with their members look like a graph with one component per group. */
+    g_autofree char *candidates = tables && figures.components > 1 ? topology_node_candidates(path) : NULL;
+    if (candidates) row("note", "%s", candidates);
     if (tables && is_dense(topology, file)) topology_show_latencies(path, true);
     if (also_weights) topology_show_weights(path);
     return true;

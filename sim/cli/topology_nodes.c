@@ -196,18 +196,16 @@ bool topology_show_inventory(const char *path, GError **error)
     return table != NULL;
 }
 
-void topology_explain_nodes(const char *path, GError **error)
+char *topology_node_candidates(const char *path)
 {
     TopologyFormat format;
     g_autofree char *guess = NULL;
     if (!topology_guess(path, &format, &guess, NULL) || (format != FORMAT_JSON && format != FORMAT_YAML))
-        return;
+        return NULL;
 
     g_autoptr(GError) reason = NULL;
     g_autoptr(NodeTable) table = node_table_read(path, &reason);
     if (table || !g_error_matches(reason, SIM_ERROR, SIM_ERROR_UNKNOWN))
-        return;
-
-    g_autofree char *before = (*error)->message;
-    (*error)->message = g_strdup_printf("%s\nas a node table: %s", before, reason->message);
+        return NULL;
+    return g_strconcat("as a node table: ", reason->message, NULL);
 }

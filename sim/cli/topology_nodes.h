@@ -20,5 +20,5 @@ void topology_show_node_columns(NodeTable *table);
 bool topology_is_inventory(const char *path);
 bool topology_show_inventory(const char *path, GError **error);
 
-/* Adds the candidates to *error if the file is JSON or YAML in which several collections could be the nodes. */
-void topology_explain_nodes(const char *path, GError **error);
+/* Lists the collections of a JSON or YAML file that could be the nodes, if the choice is open; else NULL.  Free it. */
+char *topology_node_candidates(const char *path);

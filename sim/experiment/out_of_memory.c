@@ -31,10 +31,12 @@ static _Noreturn void give_up(void)
     if (exit_status == SHORTAGE_STATUS)
         _exit(exit_status);
 
+    // NOLINTNEXTLINE(bugprone-signal-handler,cert-sig30-c): it only returns the address of a buffer
+    const char *file = file_last();
     say("banyan: not enough memory");
-    if (*file_last()) {
+    if (*file) {
         say(" for ");
-        say(file_last());
+        say(file);
         say("; use a smaller file, or raise the memory limit\n");
     } else {
         say("; use fewer nodes or publications, or a shorter run\n");
@@ -50,6 +52,7 @@ static void exhausted(const char *domain, GLogLevelFlags level, const char *mess
 /* If even small allocations fail, GLib cannot call the log handler, and aborts. */
 static void aborted(int signal_number)
 {
+    // NOLINTNEXTLINE(bugprone-signal-handler,cert-sig30-c): POSIX allows a handler to read errno
     if (errno == ENOMEM)
         give_up();
 

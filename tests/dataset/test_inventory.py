@@ -53,6 +53,7 @@ for name, count, first in [("groups.yml", 5, "oak.example"), ("overlapping-group
     check(re.match(rf"content +{count} nodes .*the first is {first}\n", shown.stdout) is not None, f"topology {name}",
           shown)
 refuses("two lists", "two-lists.yml", "'senders' (1), 'listeners' (2); choose one or more with table(FILE, rows =")
+check("'senders' (1)" in banyan("topology", "two-lists.yml").stdout, "topology names them beside its guess")
 refuses("a range", "range.yml", "'edge[01:08].example' is a range")
 check("is a range" in banyan("topology", "range.yml").stderr, "topology refuses the range too")
 
@@ -84,6 +85,8 @@ for what, value, first, note in [
     ("names", ["a", "b", "c"], "a", ""),
     ("names below a title", ["host", "a", "b", "c"], "a", ""),
     ("addresses", {"hosts": {"a": "192.0.2.1", "b": "192.0.2.2", "c": "2001:db8::1"}}, "a", ""),
+    ("a host with only an address", {"a": {"ip": "192.0.2.1"}, "b": {"zone": "z"}, "c": None}, "a", ""),
+    ("a host with only a null", {"a": {"zone": None}, "b": {"zone": "z"}, "c": {}}, "a", ""),
     ("one key per element", {"hosts": [{"a": {"zone": "z"}}, {"b": None}, "c"]}, "a", ""),
     ("a group called nodes", {"nodes": {"hosts": {"a": None, "b": None}}, "etcd": {"hosts": ["a", "c"]}}, "a", ""),
     ("the same with objects", {"servers": {"hosts": [A, B]}, "agents": {"hosts": [C]}}, "a", ""),
@@ -120,6 +123,7 @@ for what, value, offered, rows in [
     ("two keys for hosts", {"nodes": ABC, "servers": [A]}, "'nodes' (3), 'servers' (1)", "nodes"),
     ("groups without a key", {"x": {"a": {}, "b": {}}, "y": {"c": {}}}, "'x' (2), 'y' (1)", "x y"),
     ("the same under a key", {"servers": {"x": {"a": {}, "b": {}}, "y": {"c": {}}}}, "'x' (2), 'y' (1)", "x y"),
+    ("groups of addresses", {"x": {"a": "192.0.2.1", "b": "192.0.2.2"}, "y": {"c": "::1"}}, "'x' (2), 'y' (1)", "x y"),
     ("lists of names", {"web": ["a", "b"], "db": ["c"]}, "'web' (2), 'db' (1)", "web db"),
     ("members", {"web": {"members": ["a", "b"]}, "db": {"members": ["c"]}}, "'members' (3)", "members"),
     ("a list beside settings", {"fleet": ABC, "ntp": {"servers": ["t"]}}, "'fleet' (3), 'servers' (1)", "fleet"),
@@ -142,8 +146,9 @@ refuses("repeated objects", document({"x": {"hosts": [A]}, "y": {"hosts": [A]}})
 refuses("no hosts", document({"all": {"hosts": {}}}), "no hosts in the inventory")
 
 # ---- INI ----
-for text, part in {"[a]\nx\ny zone\n": "t.ini:3: 'zone' is not a variable", "[a]\nx\ny z='\n": "t.ini:3: closing quote",
-                   "[a]\nx\n[b:vars]\nv=1\n": "t.ini:3: unknown group 'b'", "[a]\nx\nw[1:3]\n": "t.ini:3: 'w[1:3]' is a",
+for text, part in {"[a]\nx\ny zone\n": "t.ini:3: 'zone' is not a variable", "[a]\nx\ny z='\n": "t.ini:3: closing",
+                   "[a]\nx\n[b:vars]\nv=1\n": "t.ini:3: unknown group 'b'",
+                   "[a]\nx\nw[1:3]\n": "t.ini:3: 'w[1:3]' is a range",
                    "[a]\nx\n[a:var]\n": "t.ini:3: unknown section",
                    "[a:children]\nb\n[b:children]\na\n": "contains itself"}.items():
     refuses(part, write("t.ini", text), part)

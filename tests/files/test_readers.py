@@ -91,8 +91,8 @@ def measured(*words: str, memory: int = resource.RLIM_INFINITY) -> tuple[int, st
 # A process that touches the pages of the sparse file has them in its resident set.
 os.truncate(write("big.csv", ""), 1100 << 20)
 status, errors, _ = measured("check", BASE, "--set=overlay.node-table=big.csv")
-check(status == 2 and "larger than 1 GiB" in errors and resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss < 1 << 19,
-      "a file beyond the limit is not read", errors)
+megabytes = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss >> 10
+check(status == 2 and "larger than 1 GiB" in errors and megabytes < 500, "a file beyond the limit is not read", errors)
 
 LITTLE = 30 << 20
 if measured("check", BASE, HOSTS, memory=LITTLE)[0] < 2 and measured("--version", memory=LITTLE)[0] == 0:
@@ -115,5 +115,5 @@ def cost_of_where(count: int) -> float:
 
 if SLOW:
     small, large = cost_of_where(2 * 10**4), cost_of_where(2 * 10**5)
-    check(large <= 15 * small, f"ten times the values and rows cost at most 15 times as much: {small:.2f} s, {large:.2f} s")
+    check(large <= 15 * small, f"ten times the input costs at most 15 times as much: {small:.2f} s, {large:.2f} s")
 end()

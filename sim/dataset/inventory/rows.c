@@ -140,15 +140,40 @@ static bool add_new_names(HostInventory *inventory, const JsonPlace *place, GHas
     return are_new;
 }
 
+/* True if the keys of a row are probably attributes, although it has only objects, nulls or addresses: a row with other
+ * values has one of them too, or it has addresses and some row has other values. */
+static bool has_attributes(const JsonPlace *row, GHashTable *attributes)
+{
+    g_auto(JsonMembers) members = members_of_object(json_map(row->node));
+    for (guint i = 0; i < members.count; i++)
+        if (g_hash_table_contains(attributes, members.at[i].key))
+            return true;
+    return row->form == FORM_ADDRESSES && g_hash_table_size(attributes) > 0;
+}
+
+/* Returns the set of the keys of those rows that are no collections. */
+static GHashTable *attributes_of(const JsonPlace *table)
+{
+    GHashTable *attributes = g_hash_table_new(g_str_hash, g_str_equal);
+    for (const JsonPlace *row = table + 1; row < table->end; row = row->end) {
+        g_auto(JsonMembers) members = members_of_object(is_collection(row) ? NULL : json_map(row->node));
+        for (guint i = 0; i < members.count; i++)
+            g_hash_table_add(attributes, (char *)members.at[i].key);
+    }
+    return attributes;
+}
+
 /* Returns the collections in the rows of `table` that could be the nodes instead; free the array.  They have a key for
  * hosts, or all collections with their key have distinct names that no row has. */
 static GPtrArray *inner_candidates(HostInventory *inventory, JsonPlace *table)
 {
     g_autoptr(GPtrArray) found = g_ptr_array_new();
+    g_autoptr(GHashTable) attributes = attributes_of(table);
     for (JsonPlace *place = table + 1; place < table->end;) {
         bool is_keyed = key_is_among(place->key, HOST_KEYS "|" MEMBER_KEYS);
         bool has_entries = place->form == FORM_OBJECTS || (place->form == FORM_ADDRESSES && place->parent == table);
         bool matches = place->key && (has_entries || (is_keyed && is_collection(place))) && !is_group(place);
+        matches &= place->parent != table || !has_attributes(place, attributes);
         if (matches)
             g_ptr_array_add(found, place);
         place = matches ? place->end : place + 1;

@@ -21,7 +21,8 @@ def _is_numbered(graph: Any) -> bool:
 
 def _scalar(value: Any) -> object:
     """Return the value in a NumPy array without dimensions, which cannot be iterated."""
-    return value[()] if isinstance(value, Iterable) and getattr(value, "ndim", None) == 0 else value
+    is_array = getattr(value, "ndim", None) == 0 and hasattr(value, "__iter__")
+    return value[()] if is_array else value
 
 
 def _with_defaults(graph: Any, kind: str, data: Mapping[object, object]) -> dict[object, object]:
