@@ -27,6 +27,9 @@ void node_sign_heartbeat(Node *self, NodeId to, SimTime slack, bool suspect_busy
 /* Call it when a heartbeat is overdue.  Returns the time of the last sign of life, which is at least `heard`. */
 SimTime node_sign_last(Node *self, NodeId from, SimTime heard, bool suspect_busy);
 
+/* Call it before a request is sent.  Returns how much later its timeout expires, because it waits on its way. */
+SimTime node_request_delay(Node *self, NodeId to, SimTime timeout);
+
 /* Call it after an answer is sent.  The sign lasts until the answer has left, or its sender crashes. */
 void node_sign_answer(Node *self, NodeId to, SimTime timeout);
 

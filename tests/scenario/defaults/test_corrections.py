@@ -43,6 +43,10 @@ for name, protocol in ("Scribe", SCRIBE), ("NICE", NICE), ("pull", PULL):
 near(mixed.mean("payload_messages"), 11 * 23, 0, "pull requests each of them once")
 check("timed out" not in mixed.notices, "and no note says otherwise", mixed.notices)
 
+shared = Result(scenario(PULL, "overlay.nodes = 24; overlay.degree = 4; scenario.replications = 4; network.sites = 4",
+                         "network.site-download = 20 Mbit/s; workload.w.publications = 1; workload.w.size = 20 MB"))
+near(shared.mean("payload_messages"), 23, 1, "also if requests wait at the downlink of another site")
+
 # The parent of 3 and 4 stops at 3 s, while it sends the file.  Its last sign is at most one heartbeat old.
 for failure in "kind = crash", "kind = partition":
     found = Result(scenario(TREE, MIXED, "overlay.arity = 2; workload.f.source = 1; workload.w.publications = 30",
