@@ -23,6 +23,9 @@ for over in "datagram", "connection":
     busy = case("heartbeat-behind-file", f"protocol.over={over}", "scenario.replications=1")
     equal([busy.mean(DELIVERY, "repaired"), busy.mean(SUSPICIONS, "repaired")], [1, 0], f"{over}: busy is not dead")
     near(busy.mean("payload_messages", "repaired"), 61 * 29, 0, "each node gets each publication once")
+    threaded = Result(f"{HERE}/laws/heartbeat-behind-file.ini", f"--set=protocol.over={over}", "--replications=1",
+                      "--threads=2")
+    check(threaded.runs == busy.runs and "one thread" not in threaded.notices, "two threads give the same result")
 
 for failure in (), ("failure.f.kind=crash", "failure.f.nodes=29", "failure.f.at=1s"):
     late = case("heartbeat-behind-file", "protocol.suspect-busy=yes", "scenario.replications=1", *failure)

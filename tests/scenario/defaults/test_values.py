@@ -88,6 +88,8 @@ subprocess.check_call([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE
 path = scenario(DYNAMIC, FILE, tail="[variant a]\n[variant b]\nprotocol.kind = pulse\nprotocol.defaults = 7\n")
 equal(listed(path, "--plugin", "./pulse.so"), ["scenario.drain = 800 s"],
       "nor beside a plug-in, which keeps its keys heartbeat and defaults")
+check("first try" in text("check", path, "--plugin", "./pulse.so", "--set", "scenario.drain=auto"),
+      "a written auto also applies to a plug-in")
 done = banyan("check", scenario(PLAIN, "scenario.defaults = 3"))
 check(done.returncode == 2 and "use one of: 1, 2" in done.stderr, "an unknown set", done.stderr)
 check("default  no\n           with defaults = 2: yes" in text("explain", "new-root"), "explain gives both defaults")
