@@ -73,7 +73,7 @@ def delivers(least, what, scenario, settings):
 WHOLE_RUN = ("connected_", "arrived", "failure_c_down_share")
 for settings in ("protocol.kind=plumtree overlay.detector=swim", "overlay.kind=pastry protocol.kind=scribe",
                  "overlay.kind=cyclon network.loss=2% network.upload=1Mbit/s"):
-    rows = run(DYNAMIC, *sets(settings + " record.nodes=yes scenario.settle=20s failure.c.at=2s"))
+    rows = run(DYNAMIC, *sets(settings + " record.nodes=yes scenario.settle=20s overlay.join=0s failure.c.at=2s"))
     settled, verdicts = means(rows), rows("SELECT round(time_s, 6), node FROM verdict")
     rows = run(DYNAMIC, *sets(settings + " record.nodes=yes scenario.warmup=20s workload.w.start=20s failure.c.at=22s"))
     equal([item for item in settled.items() ^ means(rows).items() if not item[0].startswith(WHOLE_RUN)], [],
