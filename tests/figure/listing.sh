@@ -25,7 +25,7 @@ draw limited "${chain[@]}" 'answer = delivery_ratio, hops_mean, publications' '[
     'protocol.hop-limit = 2'
 equals "$(listed)" "summary spread hops overlay" "the metrics of answer that differ, and the map of a small overlay"
 equals "$(cells summary 1 'int($3 + 0.5) ($6 ? "*" : "")')" "100 50 40 20* 1 1" "only the latency of a partial delivery is hollow"
-says summary 'Hollow marks: delivery ratio below 99 %.*10 publications .*publications of 1 kB' "and the caption explains it"
+says summary 'Hollow marks: delivery ratio below 99 %.*10 publications of 1 kB' "and the caption explains it"
 
 draw grid "${chain[@]}" '[sweep]' 'overlay.nodes = 3, 4' 'network.latency = 20 ms, 50 ms, 30 ms'
 equals "$(cells summary '$9 ~ /latency/' '$2, int($3 + 0.5)')" "3 60 4 90" "the first swept key, at the last value of the second"

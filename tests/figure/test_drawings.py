@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import os
 import pathlib
 import re
 import shutil
@@ -10,7 +11,7 @@ import subprocess
 import sys
 from xml.etree import ElementTree
 
-from lab import check, end, equal, run, text, write
+from lab import BANYAN, check, end, equal, run, text, write
 
 if not shutil.which("gnuplot"):
     print("1..0 # SKIP gnuplot is not installed")
@@ -65,9 +66,15 @@ own = ["summary", "spread", "whole", "each", "split", "one"]
 equal(listed, own, "the figures of the sections are listed")
 check({"time", "spread", "sequence"} <= defaults and written() == defaults | {*own, "summary-2"},
       "all default figures are still written", (defaults, written()))
-check("hops" in labels("spread") and "latency (ms)" not in labels("spread"), "a section replaces the default of its name")
+check("hops" in labels("spread") and "latency (ms)" not in labels("spread"), "a section replaces its namesake")
 
-for name, titles in {"whole": {"hops, mean per delivery", "latency p99 (ms)"}, "each": {"hops, mean", "delay (p99, ms)"},
+subprocess.run([BANYAN, "plot", "out", "-o", "python"], env={**os.environ, "BANYAN_TEMPORARY": "1"},
+               capture_output=True, check=True)
+equal({path.stem for path in pathlib.Path("python").glob("*.svg")}, {*own, "summary-2"},
+      "banyan.figures() gets no further figures, so that its list can be unpacked")
+
+for name, titles in {"whole": {"hops, mean per delivery", "latency p99 (ms)"},
+                     "each": {"hops, mean", "delay (p99, ms)"},
                      "split": {"hops", "delay"}, "one": {"hops, mean"}}.items():
     check(titles <= set(labels(name)), f"y-label: {name}", labels(name))
 
@@ -143,7 +150,8 @@ for x0, y0, x1, y1 in pieces:
 
 crossed = [(x, y) for x, y, radius in discs for line in lines
            if min(abs(line[0] - complex(x, y)), abs(line[-1] - complex(x, y))) > 2 * radius
-           and any(abs(a + (b - a) * k / 50 - complex(x, y)) < radius for a, b in zip(line, line[1:]) for k in range(50))
+           and any(abs(a + (b - a) * k / 50 - complex(x, y)) < radius
+                   for a, b in zip(line, line[1:]) for k in range(50))
            and radius > 4]
 check(len(lines) >= 30 and not crossed, "no link passes through another node", crossed)
 
@@ -163,5 +171,6 @@ for seed in 1, 2, 3:
     arrows = [label.split(" (")[0] for label in labels("sequence")]
     grafted = [label.split()[1] for label in arrows if label.startswith("GRAFT #")]
     check(any({f"IHAVE {number}", f"GOSSIP {number}"} <= set(arrows) for number in grafted)
-          and not {"SHUFFLE", "KEEPALIVE"} & set(arrows), f"seed {seed}: the chart shows IHAVE, GRAFT and GOSSIP", arrows)
+          and not {"SHUFFLE", "KEEPALIVE"} & set(arrows),
+          f"seed {seed}: the chart shows IHAVE, GRAFT and GOSSIP", arrows)
 end()
