@@ -2,6 +2,7 @@
 /* `report`: writes results as one page. */
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "cli/plugin.h"
 #include "experiment/outputs.h"
@@ -40,7 +41,8 @@ static bool run(char **arguments, GError **error)
                                                                                 : g_path_get_dirname(source.results);
     if (file && !g_file_test(beside, G_FILE_TEST_IS_DIR))
         return error_set(error, SIM_ERROR_FILE, "%s: the directory %s does not exist; create it", file, beside);
-    g_autofree char *text = page_report(&(PageOrder){ source.results, source.scenario, beside, chosen }, error);
+    PageOrder order = { source.results, source.scenario, beside, chosen, .progress = isatty(STDERR_FILENO) };
+    g_autofree char *text = page_report(&order, error);
     if (!text) return false;
     g_autofree char *path = file ? g_strdup(file) : g_build_filename(beside, name, NULL);
     g_autofree char *base = g_path_get_basename(path);

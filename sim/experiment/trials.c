@@ -53,6 +53,11 @@ void trials_expect(Trials *trials, uint64_t count)
     progress_draw(&trials->progress);
 }
 
+void trials_wipe(Trials *trials)
+{
+    progress_wipe(&trials->progress);
+}
+
 /* ---- one trial ---- */
 
 /* Empties the tables that are not cached, so that a new result has the same content as a cached one. */
@@ -139,9 +144,13 @@ static bool run_open(Trials *trials, GError **error)
                   .work = work,
                   .next = next,
                   .done = done,
-                  .tick = tick };
+                  .tick = tick,
+                  .under_way = trials->progress.shown ? &trials->progress.under_way : NULL };
 
     trials->next = 0;
+    trials->progress.under_way = 0;
+    if (trials->open->len)
+        progress_draw(&trials->progress);
     if (pool.workers)
         return pool_run(&pool, error);
 

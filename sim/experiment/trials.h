@@ -24,3 +24,6 @@ bool trials_run(Trials *trials, Trial *list, size_t count, GError **error);
 
 /* For the progress: about this many trials will follow.  Otherwise it counts only those of the present list. */
 void trials_expect(Trials *trials, uint64_t count);
+
+/* Removes the progress from the terminal until the next trial, so that a message can be printed. */
+void trials_wipe(Trials *trials);

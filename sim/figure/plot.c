@@ -152,7 +152,7 @@ static void choose_figures(GPtrArray *requests, const PlotOrder *order, Samples 
     plot_choice_summary(requests, samples);
     if (!asked) plot_choice_list(requests, samples);
     else if (order->all_defaults) add_other_defaults(requests, samples);
-    if (order->draw_why) plot_choice_add(requests, "why", order->draw_why, "", "");
+    if (order->draw_why) plot_choice_add(requests, "why", order->draw_why, "", "")->data = order->why_data;
 }
 
 bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GError **error)

@@ -29,6 +29,7 @@ typedef struct {
     void (*add_figures)(GPtrArray *requests, Samples *samples);
     /* If not NULL: makes the last figure, `why`.  It may return NULL without an error, and is then left out. */
     PlotMaker *draw_why;
+    void *why_data;             /* becomes its PlotAsk.data */
 } PlotOrder;
 
 /* Draws the figures and adds the path of each listed image to `drawn` (an array of char *).  If some cannot be

@@ -19,6 +19,7 @@ typedef struct { const char *metric; double value; const char *name; bool floor;
 struct PlotAsk {
     const char *name;           /* name of the image files, without extension: letters, digits, - and _ */
     PlotMaker *make;
+    void *data;                 /* for a maker of a higher layer */
     const char *fault;          /* why the [plot] section cannot be drawn; NULL: no reason is known */
     SimError fault_code;
     const char *format;         /* image formats, such as "svg, pdf"; NULL: the default */

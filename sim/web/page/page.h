@@ -15,6 +15,7 @@ typedef struct {
     const char *scenario;       /* text of the scenario as it is now (report/source.h); NULL: the stored text */
     const char *directory;      /* where the report will stand; NULL: next to the results */
     TableStyle format;
+    bool progress;              /* show the progress of the runs that are repeated */
 } PageOrder;
 
 /* Returns a report.  Markdown and LaTeX refer to figures, which are written into plots/ next to the report; without

@@ -47,7 +47,8 @@ static void draw_for_html(const Page *page, PageFigures *figures)
                         .captions = figures->captions,
                         .for_page = true,
                         .add_figures = plot_choice_sensitivity,
-                        .draw_why = page_why_figure };
+                        .draw_why = page_why_figure,
+                        .why_data = page->trials };
 
     if (figures->temporary)
         (void)plot_samples(&order, page->samples, figures->files, &figures->missing);
@@ -61,7 +62,8 @@ static bool draw_for_document(const Page *page, const PageOrder *report, PageFig
                         .format = page->format == TABLE_LATEX ? "pdf" : "svg",
                         .captions = figures->captions,
                         .add_figures = plot_choice_sensitivity,
-                        .draw_why = page_why_figure };
+                        .draw_why = page_why_figure,
+                        .why_data = page->trials };
 
     if (!plot_results(&order, figures->files, &figures->missing) && !figures->files->len) {
         g_propagate_error(error, g_steal_pointer(&figures->missing));

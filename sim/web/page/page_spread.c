@@ -166,7 +166,7 @@ void page_spreads(JsonBuilder *json, const Page *page)
     g_autofree Picture **typical = g_new0(Picture *, points + 1);
     for (guint p = 0; p < points; p++) typical[p] = typical_at(page->samples, p);
     Spreads spreads = { .page = page, .most = CLAMP(ALL_NODES / MAX(cells, 1), LEAST_NODES, MOST_NODES),
-                        .worlds = worlds, .drawn = drawn, .typical = typical };
+                        .worlds = worlds, .drawn = drawn, .typical = typical, .why.trials = page->trials };
     json_add(json, "spreads: [");
     for (guint cell = 0; cell < cells; cell++) add_result(json, &spreads, cell / points, cell % points);
     page_why_clear(&spreads.why);

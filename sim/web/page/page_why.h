@@ -5,8 +5,9 @@
 #include "figure/plot_picture.h"
 #include "analysis/replay.h"
 
-/* What page_why() keeps between the pictures of a page.  All zero at first. */
+/* What page_why() keeps between the pictures of a page.  All but `trials` are zero at first. */
 typedef struct {
+    Trials *trials;
     Plan *plan;     /* the plan of the results; NULL if it cannot be run here */
     bool tried;     /* `plan` is set */
     double seconds; /* estimated time of the runs so far */
@@ -19,5 +20,5 @@ void page_why(JsonBuilder *json, PageWhy *state, Samples *samples, gint64 id, co
 void page_why_clear(PageWhy *why);
 
 /* Draws the misses by mechanism, as `banyan why` does.  Returns NULL without an error if the results have no miss, or if
- * their runs cannot be repeated here, or are too large for that. */
+ * their runs cannot be repeated here, or are too large for that.  PlotAsk.data is the Trials. */
 PlotMaker page_why_figure;
