@@ -129,6 +129,22 @@ alone = ask("sensitivity", *both, "--metric", "delivery_ratio")
 equal((alone["keys"], alone["latency"]), (answer["keys"], None), "the first answer is that of --metric")
 says(0, "now faster than mesh", "both fit on one screen", "sensitivity", *both)
 
+# ---- runs that a change leaves alone ----
+
+# Restarting slow start delays the large publications.  The small ones fit into the first window.
+uneven = write("uneven.ini", "[scenario]\nanswer = latency_p50_ms\n" + read(idle) +
+               "[variant large]\n[variant small]\nworkload.blocks.size = 1 kB\n")
+SEEDS = "SELECT variant, count(*) FROM changed_run WHERE key = 'protocol.over-idle' GROUP BY 1"
+answer = ask("sensitivity", uneven, "-o", "reused")
+os.environ["BANYAN_PLAIN"] = "1"
+plain_answer = ask("sensitivity", uneven, "-o", "plain")
+del os.environ["BANYAN_PLAIN"]
+equal((query("reused")(SEEDS), query("plain")(SEEDS)), ([("large", 6), ("small", 3)], [("large", 6), ("small", 6)]),
+      "a variant that three seeds show to be unchanged is not run again")
+equal({**answer, "runs": 0}, {**plain_answer, "runs": 0}, "and the findings are the same")
+equal(query("results/shapes-sensitivity")("SELECT count(*) FROM changed_run WHERE key = 'workload.news.source' AND "
+                                          "variant = 'ring'"), [(6,)], "unless an order is claimed to change")
+
 # ---- links and sites ----
 
 # Node 1 gets a stream of 2 Mbit/s over 3.  Half of that bandwidth misses the deadline.

@@ -294,6 +294,18 @@ void effect_clear(Effect *effect)
     g_clear_pointer(&effect->shifts, g_array_unref);
 }
 
+/* A statement on the order of two variants must rest on changed runs of both.  Returns true if some may be missing. */
+static bool require_gaps(Runs *runs, const Effect *effect)
+{
+    bool is_new = false;
+    for (guint i = 0; i < effect->gaps->len; i++) {
+        Gap gap = g_array_index(effect->gaps, Gap, i);
+        is_new |= runs_require(runs, effect->variation, gap.lower);
+        is_new |= runs_require(runs, effect->variation, gap.higher);
+    }
+    return is_new;
+}
+
 bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect, Screening *verdict)
 {
     for (effect->seeds = NEW_SEEDS_FEW;; effect->seeds = NEW_SEEDS_MOST) {
@@ -311,16 +323,20 @@ bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *ga
         if (!shown)
             continue;
 
-        if (!ask_all(sensitivity, runs, effect->variation, effect->seeds))
-            return false;
+        bool decided;
+        do {
+            if (!ask_all(sensitivity, runs, effect->variation, effect->seeds))
+                return false;
 
-        effect_clear(effect);
-        effect->size = fabs(test.mean);
-        effect->gaps = g_array_new(FALSE, FALSE, sizeof(Gap));
-        effect->shifts = g_array_append_val(g_array_new(FALSE, FALSE, sizeof(Shift)), shift);
-        if (!judge_order(measure_is_share(sensitivity->metrics[0]), runs, gaps, effect) && !last)
+            effect_clear(effect);
+            effect->gaps = g_array_new(FALSE, FALSE, sizeof(Gap));
+            decided = judge_order(measure_is_share(sensitivity->metrics[0]), runs, gaps, effect);
+        } while (require_gaps(runs, effect));
+        if (!decided && !last)
             continue;
 
+        effect->size = fabs(test.mean);
+        effect->shifts = g_array_append_val(g_array_new(FALSE, FALSE, sizeof(Shift)), shift);
         add_other_shifts(sensitivity, runs, effect);
         bool plain = effect->order == ORDER_KEPT && !shift.lacking &&
                      is_proportional(effect->variation, effect->variant,

@@ -2,16 +2,24 @@
 #include "analysis/sensitivity/sensitivity_runs.h"
 
 #include <math.h>
+#include <string.h>
 
+#include "core/plain.h"
 #include "experiment/trials.h"
+#include "report/measure.h"
+#include "scenario/quantity.h"
+
+enum { PROBE_SEEDS = 2 }; /* with the screening run, these show that a variation leaves a variant unchanged */
 
 typedef struct {
     ChangedRuns values;
     const Variation *variation; /* NULL: as written */
     uint32_t variant;
     const Scenario *scenario;
-    uint32_t asked, missing; /* numbers of runs */
-    uint32_t counted;        /* the maximum of `asked`, also for earlier metrics */
+    uint32_t asked, missing;           /* numbers of runs */
+    uint32_t counted;                  /* the maximum of `asked`, also for earlier metrics */
+    uint64_t digests[1 + PROBE_SEEDS]; /* of the outcomes of the first runs */
+    bool required;                     /* the runs as written may not stand in for these */
 } Series;
 
 /* Run number 0 of a series screens; the others confirm. */
@@ -28,7 +36,7 @@ struct Runs {
     GHashTable *series;        /* maps a Scenario to its Series */
     GArray *written, *changed; /* arrays of RunRequest: the missing runs without and with a variation */
     RunBudget *budgets;        /* for each variant: that of its changed runs */
-    uint64_t count;
+    uint64_t count, expected;
 };
 
 static void series_free(gpointer series)
@@ -65,6 +73,11 @@ void runs_close(Runs *runs)
     g_free(runs);
 }
 
+void runs_expect(Runs *runs, uint64_t count)
+{
+    runs->expected = count;
+}
+
 void runs_watch(Runs *runs, const char *const *watched)
 {
     g_assert(!runs->written->len && !runs->changed->len);
@@ -76,10 +89,8 @@ void runs_watch(Runs *runs, const char *const *watched)
         ((Series *)series)->asked = 0;
 }
 
-const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t variant, uint32_t seeds)
+static Series *series_of(Runs *runs, const Variation *variation, uint32_t variant)
 {
-    g_assert(seeds <= NEW_SEEDS_MOST);
-
     if (variation && !variation->of[variant].scenario)
         variation = NULL;
     const Scenario *scenario = variation ? variation->of[variant].scenario
@@ -91,10 +102,15 @@ const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t var
         *series = (Series){ .variation = variation, .variant = variant, .scenario = scenario };
         g_hash_table_insert(runs->series, (gpointer)scenario, series);
     }
+    return series;
+}
 
+/* Orders the missing runs of a series, and returns true if there are none. */
+static bool series_ask(Runs *runs, Series *series, uint32_t seeds)
+{
     for (; series->asked <= seeds; series->asked++) {
         RunRequest request = { series, series->asked };
-        g_array_append_val(variation ? runs->changed : runs->written, request);
+        g_array_append_val(series->variation ? runs->changed : runs->written, request);
         series->missing++;
     }
 
@@ -102,7 +118,39 @@ const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t var
         runs->count += series->asked - series->counted;
         series->counted = series->asked;
     }
-    return series->missing ? NULL : &series->values;
+    return !series->missing;
+}
+
+/* True unless one of the first runs, up to number `last`, has another outcome.  These runs must be done. */
+static bool begins_alike(const Series *a, const Series *b, uint32_t last)
+{
+    return !a->values.problem && memcmp(a->digests, b->digests, (last + 1) * sizeof *a->digests) == 0;
+}
+
+const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t variant, uint32_t seeds)
+{
+    g_assert(seeds <= NEW_SEEDS_MOST);
+
+    Series *series = series_of(runs, variation, variant), *written = series_of(runs, NULL, variant);
+    bool reuses = series != written && seeds > PROBE_SEEDS && !series->required && !plain_path;
+    for (uint32_t last = 0; reuses && last <= PROBE_SEEDS; last += PROBE_SEEDS) {
+        bool done = series_ask(runs, series, last);
+        if (!series_ask(runs, written, seeds) || !done)
+            return NULL;
+        reuses = begins_alike(series, written, last);
+    }
+
+    if (reuses)
+        return &written->values;
+    return series_ask(runs, series, seeds) ? &series->values : NULL;
+}
+
+bool runs_require(Runs *runs, const Variation *variation, uint32_t variant)
+{
+    Series *series = series_of(runs, variation, variant);
+    bool is_new = !series->required;
+    series->required = true;
+    return is_new;
 }
 
 uint64_t runs_count(const Runs *runs)
@@ -136,6 +184,25 @@ static Trial trial_of(const Runs *runs, RunRequest request)
     return trial;
 }
 
+/* A hash of the watched metrics, the delivery ratios and the latencies.  One delivery at another time changes it. */
+static uint64_t digest_of(const Runs *runs, const RunResult *result)
+{
+    uint64_t digest = 0;
+    for (guint i = 0; result && i < result->metrics->len; i++) {
+        const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
+        const MetricName *declared = measure_find(row->name);
+        bool counts = metric_is_reach(declared) || metric_is_delivery_latency(declared) ||
+                      g_strv_contains(runs->metrics, row->name);
+        if (!counts || isnan(row->value))
+            continue;
+
+        uint64_t bits;
+        memcpy(&bits, &row->value, sizeof bits);
+        digest = (digest ^ digest >> 29 ^ bits) * G_GUINT64_CONSTANT(0x9e3779b97f4a7c15);
+    }
+    return digest;
+}
+
 static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
 {
     Series *series = request.series;
@@ -149,6 +216,8 @@ static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
             values->screened[m] = value;
     }
 
+    if (request.number <= PROBE_SEEDS)
+        series->digests[request.number] = digest_of(runs, trial->result);
     if (trial->problem && !values->problem)
         values->problem = g_utf8_make_valid(trial->problem->message, -1);
     if (!series->variation && !request.number)
@@ -181,6 +250,7 @@ static bool requests_run(Runs *runs, GArray *requests, GError **error)
 
 bool runs_work(Runs *runs, GError **error)
 {
-    trials_expect(runs->trials, runs->written->len + runs->changed->len);
+    uint64_t later = runs->expected - MIN(runs->count, runs->expected);
+    trials_expect(runs->trials, runs->written->len + runs->changed->len + later);
     return requests_run(runs, runs->written, error) && requests_run(runs, runs->changed, error);
 }

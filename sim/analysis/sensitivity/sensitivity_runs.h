@@ -26,12 +26,20 @@ Runs *runs_open(const Experiment *experiment, uint32_t point, const char *const 
 void runs_close(Runs *runs);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Runs, runs_close)
 
+/* For the progress: about this many runs will be needed in all. */
+void runs_expect(Runs *runs, uint64_t count);
+
 /* Switches to other metrics.  Runs that are asked for again are read from the results. */
 void runs_watch(Runs *runs, const char *const *watched);
 
 /* Returns the runs of a variant: the first replication, and `seeds` new ones.  If `variation` is NULL or does not apply
- * to the variant, these are the runs as written.  If some are missing, orders them and returns NULL. */
+ * to the variant, these are the runs as written.  So they are if the variation has changed no
+ * delivery and no watched metric with the first three seeds.  If some are missing, orders them and returns NULL. */
 const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t variant, uint32_t seeds);
+
+/* From now on, runs_ask() runs this variation with all seeds, even if it seems to change nothing.  Returns false if
+ * that was required before. */
+bool runs_require(Runs *runs, const Variation *variation, uint32_t variant);
 
 /* Does the ordered runs on all workers, and stores them, also after Ctrl-C. */
 bool runs_work(Runs *runs, GError **error);
