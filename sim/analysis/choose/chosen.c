@@ -161,7 +161,7 @@ static bool clear_file(const char *directory, const char *name, const char *targ
     return error_set(error, SIM_ERROR_FILE, "cannot %s %s: %s", target ? "move" : "remove", path, g_strerror(errno));
 }
 
-static bool clear_results(const char *directory, bool keep, GPtrArray *notes, GError **error)
+static bool clear_results(const char *directory, const char *hash, bool keep, GPtrArray *notes, GError **error)
 {
     g_autofree char *kept = keep ? unused_path(directory) : NULL;
     if (kept && g_mkdir(kept, 0777) != 0)
@@ -170,6 +170,8 @@ static bool clear_results(const char *directory, bool keep, GPtrArray *notes, GE
         g_autofree char *note = g_strconcat("the results with the runs that you added are kept in ", kept, NULL);
         g_ptr_array_add(notes, error_text(note));
     }
+    if (kept && !outputs_clear(directory, hash, kept, error))
+        return false;
 
     for (size_t i = 0; i < G_N_ELEMENTS(result_files); i++) {
         g_autofree char *target = kept ? g_build_filename(kept, result_files[i], NULL) : NULL;
@@ -188,7 +190,7 @@ static bool clear_earlier(const Experiment *experiment, const char *text, GPtrAr
 
     /* Otherwise store_open() replaces the results, and checks that they are not in use. */
     bool keep = earlier.added_runs && !experiment->fresh;
-    if ((keep || !text) && !clear_results(directory, keep, notes, error))
+    if ((keep || !text) && !clear_results(directory, hash, keep, notes, error))
         return false;
 
     bool outdated = hash && (earlier.added_runs || experiment->fresh || g_strcmp0(written, text) != 0);

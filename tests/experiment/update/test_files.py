@@ -42,6 +42,16 @@ class Late(banyan.Protocol):
                 self.after(float(table.read()), self.publish, publication)
 """
 WAITING = RING.replace("uniform(5 ms, 50 ms)", "10 ms").replace("flood", "late")
+SHAPE = """import banyan
+class Shape(banyan.Graph):
+    file: str = "shape.txt"
+    def links(self):
+        with open(self.file) as file:
+            star = file.read() == "star"
+        return [(0 if star else node - 1, node) for node in range(1, self.nodes)]
+"""
+QUESTION = "[network]\nlatency = 10 ms\n[overlay]\nkind = shape\nnodes = 5\n[workload news]\nkind = publish\n" \
+           "source = 0\n[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = 90 %\n"
 PLUGIN = "--plugin", "late.py"
 
 
@@ -87,6 +97,18 @@ def log_of_a_plugin() -> None:
         write("journal.txt", journal)
         statuses.append(run(WAITING, "r", *PLUGIN, "--replications", replications).returncode)
     equal(statuses, [0] * 5, "a file that the runs write is no input, also if they write the same text")
+
+
+def data_of_a_search() -> None:
+    """The source is the end of a chain of five nodes, or the centre of a star."""
+    write("shape.py", SHAPE)
+    write("q.ini", QUESTION)
+    slowest_ms = []
+    for shape in "chain", "star":
+        write("shape.txt", shape)
+        text("choose", "q.ini", "-o", "r", "-j", 1, "--plugin", "shape.py")
+        slowest_ms += query("r")("SELECT mean FROM summary WHERE variant = 'flood' AND metric = 'latency_max_ms'")
+    equal(slowest_ms, [(40,), (10,)], "choose repeats its search after an edit of the data")
 
 
 def files(directory: str, archives: bool = False) -> dict[str, bytes]:
@@ -214,5 +236,5 @@ def random_edits() -> None:
 
 
 each_in_its_directory([all_outputs_move, added_replications, damaged_record, traces_of_a_release, random_edits],
-                      with_python=[data_of_a_plugin, log_of_a_plugin])
+                      with_python=[data_of_a_plugin, log_of_a_plugin, data_of_a_search])
 end()
