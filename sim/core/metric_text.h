@@ -33,7 +33,7 @@ typedef enum {
 #define SUMMARY_UNDELIVERED "undelivered" /* the fate of the other messages or calls; shown unless it is 0 */
 #define SUMMARY_UNADDRESSED "unaddressed" /* messages that were never meant for a subscriber; likewise */
 #define SUMMARY_LAST "last"               /* the time of the last receipt; follows the counts */
-#define SUMMARY_LATENCY "latency"         /* shown unless the tables of the sections have it */
+#define SUMMARY_LATENCY "latency"         /* shown if SUMMARY_APPLICATION and the tables of the sections are not */
 
 /* Without publications and without `answer`: */
 #define SUMMARY_APPLICATION "application" /* results of the applications */

@@ -39,7 +39,8 @@ def columns(screen: str, rows: int) -> dict[str, list[float]]:
             words = [phrase[0] for line in lines[:first] for phrase in re.finditer(r"\S+(?: \S+)*", line)
                      if phrase.end() == edge]
             *heading, last = " ".join(words).split() or [""]
-            name = re.sub(r"^(zmq: |amqp: |mq: |queue: )?(bytes )?", "", " ".join(heading + [last] * (last not in UNITS)))
+            heading += [] if last in UNITS else [last]
+            name = re.sub(r"^(zmq: |amqp: |mq: |queue: )?(bytes )?", "", " ".join(heading))
             found[name] = [float(row[edge].replace(",", "").replace("–", "nan")) * UNITS.get(last, 1) for row in cells]
     return found
 
@@ -96,7 +97,7 @@ def crashed_hosts() -> None:
     check(dropped == sent - taken > 0 and not in_flight, "messages on a closed connection are dropped")
 
     direct, routed = case("rpc-crashed-host", "packets_lost", "rpc_transmissions", "rpc_ok")
-    check(direct[0] == routed[0] == routed[1] - routed[2] > 0, "each unanswered call is a lost packet", (direct, routed))
+    check(direct[0] == routed[0] == routed[1] - routed[2] > 0, "an unanswered call is a lost packet", (direct, routed))
 
 
 def shipped() -> None:
@@ -133,8 +134,8 @@ def random_scenario(draw: random.Random, family: int) -> str:
     crashes = "".join(f"[failure f{node}]\nkind = crash\nnodes = {node}\nat = {draw.randint(600, 9000)} ms\n" +
                       draw.choice(["", "recover-after = 2 s\n"]) for node in draw.sample(range(4), draw.randint(1, 2)))
     return f"[scenario]\nduration = 10 s\nseed = {draw.randint(1, 999)}\n[network]\nlatency = 20 ms\n" \
-           f"loss = {draw.choice([0, 5])} %\n[overlay]\nkind = ring\nnodes = 4\n[process a]\nnode = 0\nrestart = 0 s\n" \
-           "[process b]\nnode = 1..2\ncount = 2\nrestart = 0 s\n" + model + crashes
+           f"loss = {draw.choice([0, 5])} %\n[overlay]\nkind = ring\nnodes = 4\n" \
+           "[process a]\nnode = 0\nrestart = 0 s\n[process b]\nnode = 1..2\ncount = 2\nrestart = 0 s\n" + model + crashes
 
 
 def random_scenarios() -> None:
