@@ -103,6 +103,17 @@ static char *content_of(const char *path, gsize *length)
 
 /* ---- checksums ---- */
 
+/* Returns NULL if the hidden file is missing.  Version control may have changed its line ends. */
+static char *checksums_read(const char *path)
+{
+    g_autofree char *text = content_of(path, NULL);
+    if (!text)
+        return NULL;
+
+    g_auto(GStrv) pieces = g_strsplit(text, "\r", -1);
+    return g_strjoinv("", pieces);
+}
+
 static char *checksum_line(const Output *output, const char *bytes, gsize length)
 {
     g_autofree char *sum = g_compute_checksum_for_data(G_CHECKSUM_SHA256, (const guchar *)bytes, length);
@@ -140,7 +151,7 @@ static void kind_add(const Output *output, OutputKind kind)
 
 static bool has_kind(const Output *output, OutputKind kind)
 {
-    g_autofree char *known = content_of(output->checksums, NULL);
+    g_autofree char *known = checksums_read(output->checksums);
     g_autofree char *line = kind_line(output, kind);
     return known && strstr(known, line);
 }
@@ -148,7 +159,7 @@ static bool has_kind(const Output *output, OutputKind kind)
 static char **lines_of(const char *directory)
 {
     g_autofree char *path = g_build_filename(directory, CHECKSUMS, NULL);
-    g_autofree char *text = content_of(path, NULL);
+    g_autofree char *text = checksums_read(path);
     return g_strsplit(text ? text : "", "\n", -1);
 }
 
@@ -200,7 +211,7 @@ static OutputState state_of(const Output *output, OutputKind kind)
 
     gsize length = 0;
     g_autofree char *bytes = content_of(output->path, &length);
-    g_autofree char *known = content_of(output->checksums, NULL);
+    g_autofree char *known = checksums_read(output->checksums);
     if (!bytes || !known)
         return UNKNOWN;
 

@@ -131,8 +131,9 @@ def random_scenario(draw: random.Random, family: int) -> str:
         "[rpc r]\nserver = a\n[rpc-client c]\nprocesses = b\nrpc = r\ncalls = 100\narrivals = 100 ms\nloop = open\n"
         "deadline = 1 s\n",
     ][family]
+    nodes = draw.sample(range(4), draw.randint(1, 2))
     crashes = "".join(f"[failure f{node}]\nkind = crash\nnodes = {node}\nat = {draw.randint(600, 9000)} ms\n" +
-                      draw.choice(["", "recover-after = 2 s\n"]) for node in draw.sample(range(4), draw.randint(1, 2)))
+                      draw.choice(["", "recover-after = 2 s\n"]) for node in nodes)
     return f"[scenario]\nduration = 10 s\nseed = {draw.randint(1, 999)}\n[network]\nlatency = 20 ms\n" \
            f"loss = {draw.choice([0, 5])} %\n[overlay]\nkind = ring\nnodes = 4\n" \
            "[process a]\nnode = 0\nrestart = 0 s\n[process b]\nnode = 1..2\ncount = 2\nrestart = 0 s\n" + model + crashes

@@ -135,6 +135,7 @@ def all_outputs_move() -> None:
     run(RING, "other")
     text("report", "other", "-o", "r/other.html")
     write("r/mine.md", "mine")
+    Path("r/.outputs").write_bytes(Path("r/.outputs").read_bytes().replace(b"\n", b"\r\n"))
     run(TRACED.replace("50 ms", "90 ms").replace("gone", "new"), "r", "--update")
     check(files("r/earlier/1") == before and {"one.tsv", "traces/t-gone-0-1.tsv", "worst.svg"} <= {*before},
           "traces, named reports and figures move", {*before} ^ {*files("r/earlier/1")})
