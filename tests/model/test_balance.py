@@ -136,7 +136,8 @@ def random_scenario(draw: random.Random, family: int) -> str:
                       draw.choice(["", "recover-after = 2 s\n"]) for node in nodes)
     return f"[scenario]\nduration = 10 s\nseed = {draw.randint(1, 999)}\n[network]\nlatency = 20 ms\n" \
            f"loss = {draw.choice([0, 5])} %\n[overlay]\nkind = ring\nnodes = 4\n" \
-           "[process a]\nnode = 0\nrestart = 0 s\n[process b]\nnode = 1..2\ncount = 2\nrestart = 0 s\n" + model + crashes
+           "[process a]\nnode = 0\nrestart = 0 s\n[process b]\nnode = 1..2\ncount = 2\nrestart = 0 s\n" + \
+           model + crashes
 
 
 def random_scenarios() -> None:
