@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Judges whether some runs meet a goal, which is an [expect] section.  `tune` and `choose` share this rule. */
 #pragma once
+#include "report/delivery_interval.h"
 #include "report/samples.h"
 #include "scenario/plan.h"
 
@@ -13,21 +14,29 @@ typedef struct {
 typedef enum {
     GOAL_MISSED,    /* by the mean, or no run has a value */
     GOAL_UNCERTAIN, /* the mean meets it, but a part of its 95 % confidence interval does not */
-    GOAL_UNPROVEN,  /* the same, and so few cases could not prove it even without a miss */
+    GOAL_UNPROVEN,  /* the same, but only because the runs are too few to rule out an event that none has shown */
     GOAL_MET,
 } GoalVerdict;
 
 typedef struct {
     GoalVerdict verdict;
     Estimate estimate;
-    double runs_needed; /* for GOAL_UNPROVEN: the runs without a miss that would prove the goal; else 0 */
+
+    /* Only for a minimum share of trials that is not met; else 0. */
+    double least;       /* this minimum */
+    double runs_least;  /* the runs that would prove it if none had a miss */
+    double runs_needed; /* the same for runs like the present ones; may be infinite */
 } GoalJudgement;
 
-/* `samples` is an array of GoalSample.  Those without a value are left out. */
-GoalJudgement goal_judge(const Expect *goal, const GArray *samples);
+/* `samples` is an array of GoalSample.  Those without a value are left out.  Only a delivery ratio uses `exposure`. */
+GoalJudgement goal_judge(const Expect *goal, const GArray *samples, const Exposure *exposure);
 
-/* The mean, pooled ratio or paired difference that the goal is about. */
-Estimate goal_estimate(const Expect *goal, const GArray *samples, double confidence);
+/* The mean, pooled ratio or paired difference that the goal is about.  If `exposure` is NULL, the interval has only the
+ * variation between the runs. */
+Estimate goal_estimate(const Expect *goal, const GArray *samples, const Exposure *exposure, double confidence);
+
+/* Returns "Not proven: 18 runs support …", for a judgement with `runs_needed`.  Free it. */
+char *goal_unproven_text(const GoalJudgement *judgement);
 
 /* True if the goal asks for exactly 0 or 100 % of a share, or for none of something bad, such as violations.  No
  * interval can prove it; it is met if no run misses it. */

@@ -157,8 +157,7 @@ static char *nines_text(double share)
  * it. */
 static char *too_many_nines(const Expect *expect, const Samples *samples, guint variant, guint point, guint metric)
 {
-    Estimate found = expect->pooled ? samples_pooled(samples, variant, point, metric)
-                                    : samples_mean(samples, variant, point, metric);
+    Estimate found = samples_observed(samples, variant, point, metric, expect->pooled);
     double trials = samples_trials(samples, variant, point, metric);
     double bound = found.value == 1 ? statistics_without_miss(trials, SAMPLES_CONFIDENCE) : found.low;
     if (!(trials > 0) || !(found.value >= expect->value) || !(bound < expect->value))
@@ -182,7 +181,26 @@ static char *too_many_nines(const Expect *expect, const Samples *samples, guint 
                            *setting ? " for " : "", setting, what, advice);
 }
 
-char *expectation_warning(const Expect *expect, const Plan *plan, const Samples *samples)
+/* The same for a goal that only the allowance for an unseen event leaves in doubt. */
+static char *not_proven(const Expect *expect, const Samples *samples, guint variant, guint point, guint metric)
+{
+    Estimate found = (expect->pooled ? samples_pooled : samples_mean)(samples, variant, point, metric);
+    if (!is_delivery_ratio(expect->metric) || expect->value < TWO_NINES ||
+        !(found.low < expect->value && expect->value <= found.value))
+        return NULL;
+
+    Exposure exposure = samples_exposure(samples, variant, point, expect->metric);
+    double runs =
+        delivery_runs_needed(&found, samples_trials(samples, variant, point, metric), &exposure, expect->value);
+    g_autofree char *support = delivery_support_text(&found, expect->value, fmax(runs, (double)found.count + 1));
+    g_autofree char *setting = cause_setting_text(samples, (int)variant, (int)point);
+    return g_strdup_printf("is met, but not proven%s%s: %s", *setting ? " for " : "", setting, support);
+}
+
+typedef char *DoubtText(const Expect *expect, const Samples *samples, guint variant, guint point, guint metric);
+
+/* Returns the text for the first setting that has one, if the goal is a minimum of at least 90 %. */
+static char *first_doubt(const Expect *expect, const Plan *plan, const Samples *samples, DoubtText *doubt)
 {
     int metric = samples_find(samples->metrics, expect->metric);
     bool at_least = expect->op == EXPECT_GE || expect->op == EXPECT_GT || expect->op == EXPECT_WITHIN;
@@ -198,12 +216,28 @@ char *expectation_warning(const Expect *expect, const Plan *plan, const Samples 
             int point = in_order ? (int)p : samples_find(samples->points, plan->points[p].json);
             if (point < 0)
                 continue;
-            char *warning = too_many_nines(expect, samples, (guint)variant, (guint)point, (guint)metric);
+            char *warning = doubt(expect, samples, (guint)variant, (guint)point, (guint)metric);
             if (warning)
                 return warning;
         }
     }
     return NULL;
+}
+
+char *expectation_warning(const Expect *expect, const Plan *plan, const Samples *samples)
+{
+    return first_doubt(expect, plan, samples, too_many_nines);
+}
+
+char *expectation_unproven_note(const Expect *expect, const Plan *plan, const Samples *samples)
+{
+    g_autofree char *warning = expectation_warning(expect, plan, samples);
+    g_autofree char *doubt = warning ? NULL : first_doubt(expect, plan, samples, not_proven);
+    if (!doubt)
+        return NULL;
+
+    g_autofree char *line = g_strdup_printf("%s:%d: [expect %s] %s", plan->path, expect->line, expect->name, doubt);
+    return error_text(line);
 }
 
 GPtrArray *expectation_warnings(const Plan *plan, const Samples *samples)

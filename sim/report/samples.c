@@ -301,23 +301,85 @@ double samples_trials(const Samples *samples, guint variant, guint point, guint 
     return trials;
 }
 
-/* If no run had a miss, the values do not vary, but the share is not certain. */
-static Estimate with_bound(const Samples *samples, guint variant, guint point, guint metric, Estimate estimate)
+Estimate samples_widened(const char *metric, Estimate observed, double trials, const Exposure *exposure,
+                         double confidence)
 {
-    double trials = estimate.low == 1 && estimate.high == 1 ? samples_trials(samples, variant, point, metric) : 0;
-    if (!(trials > 0)) return estimate;
-    estimate.low = statistics_without_miss(trials, SAMPLES_CONFIDENCE);
-    return estimate;
+    if (!(trials > 0))
+        return observed;
+    if (is_delivery_ratio(metric))
+        return delivery_interval(observed, trials, exposure, confidence);
+
+    /* If no run had a miss, the values do not vary, but the share is not certain. */
+    if (observed.low == 1 && observed.high == 1)
+        observed.low = statistics_without_miss(trials, confidence);
+    return observed;
+}
+
+/* Returns the index of `base` for the same workload, group or set as `metric`, or else for the whole run; or -1. */
+static int find_for_part(const Samples *samples, const char *base, const char *metric)
+{
+    g_autofree char *name = g_strconcat(base, strchr(metric, '['), NULL);
+    int found = samples_find(samples->metrics, name);
+    return found < 0 ? samples_find(samples->metrics, base) : found;
+}
+
+Exposure samples_exposure(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    Exposure exposure = validity_of(samples, variant, point)->exposure;
+    int ratio = find_for_part(samples, "delivery_ratio", metric), made = find_for_part(samples, "publications", metric);
+    if (ratio < 0 || made < 0)
+        return exposure;
+
+    guint count;
+    const Sample *list = samples_of(samples, variant, point, (guint)made, &count);
+    double publications = 0;
+    for (guint i = 0; i < count; i++)
+        publications += list[i].value;
+    exposure.receivers = samples_trials(samples, variant, point, (guint)ratio) / fmax(publications, 1);
+    return exposure;
+}
+
+static Estimate widened(const Samples *samples, guint variant, guint point, guint metric, Estimate observed)
+{
+    const char *name = samples_metric(samples, metric);
+    double trials = samples_trials(samples, variant, point, metric);
+    if (!(trials > 0))
+        return observed;
+
+    Exposure exposure = samples_exposure(samples, variant, point, name);
+    return samples_widened(name, observed, trials, &exposure, SAMPLES_CONFIDENCE);
+}
+
+static Estimate observed_ratio(const Samples *samples, guint variant, guint point, guint metric)
+{
+    guint count, known = 0;
+    const Sample *list = samples_of(samples, variant, point, metric, &count);
+    g_autofree double *above = g_new(double, count + 1), *below = g_new(double, count + 1);
+    for (guint i = 0; i < count; i++) {
+        if (isnan(list[i].numerator) || isnan(list[i].denominator)) continue;
+        above[known] = list[i].numerator;
+        below[known++] = list[i].denominator;
+    }
+    Estimate ratio = statistics_ratio(above, below, known, SAMPLES_CONFIDENCE);
+    return measure_is_share(samples_metric(samples, metric)) ? estimate_of_share(ratio, SAMPLES_CONFIDENCE) : ratio;
+}
+
+Estimate samples_observed(const Samples *samples, guint variant, guint point, guint metric, bool pooled)
+{
+    if (pooled)
+        return observed_ratio(samples, variant, point, metric);
+
+    guint count;
+    g_autofree double *values = values_of(samples, variant, point, metric, &count);
+    bool share = measure_is_share(samples_metric(samples, metric));
+    return (share ? statistics_share : statistics_mean)(values, count, SAMPLES_CONFIDENCE);
 }
 
 Estimate samples_mean(const Samples *samples, guint variant, guint point, guint metric)
 {
-    guint count;
-    g_autofree double *values = values_of(samples, variant, point, metric, &count);
-    bool share = measure_is_share(samples_metric(samples, metric));
-    Estimate mean = (share ? statistics_share : statistics_mean)(values, count, SAMPLES_CONFIDENCE);
+    Estimate mean = samples_observed(samples, variant, point, metric, false);
     doubt_mark(samples, variant, point, metric, &mean);
-    return share ? with_bound(samples, variant, point, metric, mean) : mean;
+    return widened(samples, variant, point, metric, mean);
 }
 
 Estimate samples_named(const Samples *samples, guint variant, guint point, const char *metric)
@@ -376,17 +438,7 @@ double samples_spread(const Samples *samples, guint point, guint metric)
 
 Estimate samples_pooled(const Samples *samples, guint variant, guint point, guint metric)
 {
-    guint count, known = 0;
-    const Sample *list = samples_of(samples, variant, point, metric, &count);
-    g_autofree double *above = g_new(double, count + 1), *below = g_new(double, count + 1);
-    for (guint i = 0; i < count; i++) {
-        if (isnan(list[i].numerator) || isnan(list[i].denominator)) continue;
-        above[known] = list[i].numerator;
-        below[known++] = list[i].denominator;
-    }
-    Estimate ratio = statistics_ratio(above, below, known, SAMPLES_CONFIDENCE);
-    if (!measure_is_share(samples_metric(samples, metric))) return ratio;
-    return with_bound(samples, variant, point, metric, estimate_of_share(ratio, SAMPLES_CONFIDENCE));
+    return widened(samples, variant, point, metric, observed_ratio(samples, variant, point, metric));
 }
 
 Estimate samples_reported(const Samples *samples, guint variant, guint point, const char *metric)

@@ -9,6 +9,8 @@
 
 #define SAMPLES_CONFIDENCE 0.95
 
+typedef struct Exposure Exposure;       /* report/delivery_interval.h */
+
 typedef struct {
     uint32_t replication;                       /* must be the first member, because compare_u32() reads it */
     double value, numerator, denominator;       /* numerator, denominator: NaN if the metric is not a ratio */
@@ -91,6 +93,17 @@ double *samples_sorted(const Samples *samples, guint variant, guint point, guint
 
 /* Returns the mean of a metric over all replications, with its confidence interval. */
 Estimate samples_mean(const Samples *samples, guint variant, guint point, guint metric);
+
+/* The same for samples_pooled() if `pooled` is true, but the interval has only the variation between the runs. */
+Estimate samples_observed(const Samples *samples, guint variant, guint point, guint metric, bool pooled);
+
+/* Widens such an interval for what `trials` cases cannot show, if the metric is a share of trials.  Only a delivery
+ * ratio uses `exposure`. */
+Estimate samples_widened(const char *metric, Estimate observed, double trials, const Exposure *exposure,
+                         double confidence);
+
+/* Returns what one unseen event can cost a delivery ratio. */
+Exposure samples_exposure(const Samples *samples, guint variant, guint point, const char *metric);
 
 /* For a share that counts successes, such as delivery_ratio: returns the number of cases in all runs.  Else 0. */
 double samples_trials(const Samples *samples, guint variant, guint point, guint metric);

@@ -69,9 +69,9 @@ exact = ask("tune", shapes)
 equal((exact["best"]["variant"], exact["runner_up"]["variant"]), ("ring", "all"), "a goal of exactly 100 %")
 check(abs((1 - exact["miss_bound"]) ** 60 - 0.05) < 1e-9, "its bound is that of 60 runs without a miss", exact)
 says(0, "none of its 60 runs missed, so at most 4.9 % of all runs would", "and is printed", "tune", shapes)
-# No miss in n deliveries supports 0.025 ** (1 / n); a run of the ring has 60, so 99.9 % needs 62 runs.
+# No miss allows for -ln(0.025) = 3.69 more cut-off nodes; the ring has 6 receivers, so 99 % needs 62 runs.
 with open(shapes, encoding="utf-8") as file:
-    nines = ask("tune", write("nines.ini", file.read().replace("100 %", "99.9 %")))
+    nines = ask("tune", write("nines.ini", file.read().replace("100 %", "99 %")))
 check(min(s["confirming_runs"] for s in nines["settings"] if s["variant"] == "ring") >= 62, "no miss is no proof",
       nines)
 with open(shapes, "a", encoding="utf-8") as longer:
@@ -135,14 +135,7 @@ if SLOW:
                  "scenario.replications-max=5000")
     equal(answer["best"]["point"], {"overlay.arity": 4}, "rare crashes decide if there are enough runs")
 done = banyan("tune", write("two.ini", RARE.replace("2, 4, 16", "2")), "--seed", 8, "--set",
-              "scenario.replications-max=60")
-check(done.returncode == 3, "six runs whose crashes hit only leaves confirm nothing", done.stdout)
+              "scenario.replications-max=60", "--format", "json")
+check('"proven":false' in done.stdout, "six runs whose crashes hit only leaves confirm nothing", done.stdout)
 check("no effect" not in done.stderr, "replications-max has an effect here", done.stderr)
-EASY = RARE.replace("2, 4, 16", "4").replace("99.3", "80").replace("255", "51").replace("0.2 %", "5 %")
-best = ask("tune", write("easy.ini", EASY), "-o", "easy")["settings"][0]
-crashes = query("easy")("SELECT sum(value) FROM metric JOIN run ON run.id = metric.run WHERE replication >= ? "
-                        "AND name = 'failure_crashes_downs'", best["runs"] - best["confirming_runs"])[0][0]
-check(crashes >= 100, "a winner is confirmed on 100 crashes", crashes)
-says(3, "too few crashes", "and not if replications-max forbids them", "tune",
-     write("few.ini", EASY), "--set", "scenario.replications-max=20")
 end()

@@ -68,7 +68,7 @@ static void csv_quotes_what_rfc_4180_asks_for(Results *results, gconstpointer un
     g_autoptr(Samples) samples = results_make(results, fill);
     g_autofree char *csv = export_csv(samples);
     g_assert_nonnull(strstr(csv, "\n\"a,\"\"b\"\"\nc\",{},delivery_ratio,"));
-    g_assert_nonnull(strstr(csv, "\n\" blank\",{},delivery_ratio,1,0.884296691"));      /* 0.025^(1/30) */
+    g_assert_nonnull(strstr(csv, "\n\" blank\",{},delivery_ratio,1,0.877037351"));      /* 1 + ln(0.025) / 30 */
     g_assert_nonnull(strstr(csv, ",1,3,1,1,1\n"));
 }
 

@@ -289,9 +289,9 @@ static bool confirm(Descent *search, Standing *standing, uint32_t attempt, uint3
     return !search->waits && shortfall_of(search, standing->runs, false) == 0;
 }
 
-static double runs_needed(const Descent *search, const GPtrArray *runs)
+static bool are_too_few(const Descent *search, const GPtrArray *runs)
 {
-    return goals_runs_needed(search->goals, (const MeasuredRun *const *)runs->pdata, runs->len);
+    return goals_need_more_runs(search->goals, (const MeasuredRun *const *)runs->pdata, runs->len);
 }
 
 /* Makes these runs the evidence against a setting.  Returns false. */
@@ -339,10 +339,8 @@ static bool sustains_load(Descent *search, Standing *standing, const GPtrArray *
 
 static bool holds_against_rare_failures(Descent *search, Standing *standing, uint32_t attempt)
 {
-    double needed = runs_needed(search, standing->runs);
-    if (has_failures(search) && standing->runs->len < FURTHER_RUNS_FAILURES)
-        needed = fmax(needed, FURTHER_RUNS_FAILURES);
-    if (needed == 0)
+    uint32_t least = has_failures(search) && standing->runs->len < FURTHER_RUNS_FAILURES ? FURTHER_RUNS_FAILURES : 0;
+    if (!least && !are_too_few(search, standing->runs))
         return true;
 
     uint32_t first = search->seeds[SEARCH_SEEDS - 1] + 1 + attempt * FURTHER_RUNS_MAX;
@@ -352,7 +350,7 @@ static bool holds_against_rare_failures(Descent *search, Standing *standing, uin
         if (search->waits || shortfall_of(search, runs, false) > 0)
             break;
 
-        bool enough = count == FURTHER_RUNS_MAX || (count >= needed && runs_needed(search, runs) == 0);
+        bool enough = count == FURTHER_RUNS_MAX || (count >= least && !are_too_few(search, runs));
         if (enough && shortfall_of(search, runs, true) == 0) {
             if (!sustains_load(search, standing, runs))
                 return false;
@@ -400,9 +398,10 @@ static void decide(const Descent *search, Standing *standing, bool meets)
         standing->verdict = VERDICT_OVERLOADED;
 
     const GPtrArray *evidence = standing->further_runs->len ? standing->further_runs : standing->runs;
-    standing->too_few_runs = meets && runs_needed(search, evidence) > 0;
-    standing->unproven =
-        meets && goals_runs_to_prove(search->goals, (const MeasuredRun *const *)evidence->pdata, evidence->len) > 0;
+    standing->too_few_runs = meets && are_too_few(search, evidence);
+    standing->unproven = (GoalJudgement){ 0 };
+    if (meets)
+        standing->unproven = goals_unproven(search->goals, (const MeasuredRun *const *)evidence->pdata, evidence->len);
 }
 
 static bool has_failed(const Descent *search, const Setup *setup)

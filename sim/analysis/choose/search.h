@@ -26,11 +26,11 @@ typedef struct {
     Contender *contender;
     bool decided;
     ChoiceVerdict verdict;
-    Setup *setup;      /* its best setting */
-    GPtrArray *runs;   /* array of MeasuredRun *: its last confirmation or search */
-    double shortfall;  /* of these runs */
-    bool too_few_runs; /* it meets the goals, but a rare failure could turn this */
-    bool unproven;     /* because its runs have too few deliveries to prove a goal */
+    Setup *setup;           /* its best setting */
+    GPtrArray *runs;        /* array of MeasuredRun *: its last confirmation or search */
+    double shortfall;       /* of these runs */
+    bool too_few_runs;      /* it meets the goals, but a rare failure could turn this */
+    GoalJudgement unproven; /* then the result of goals_unproven() */
 
     bool finalist;           /* set by the caller for a prospective winner, which gets further tests */
     GPtrArray *further_runs; /* array of MeasuredRun *: those in which it held against rare failures */

@@ -78,8 +78,10 @@ static void add_headline(GString *text, const Choice *choice)
     else
         g_string_append_printf(text, "%s is the best of %u protocols that meet %s.", name, choice->meeting, goals);
     add_cost(text, choice);
-    if (choice->standings->unproven)
-        g_string_append(text, "  The winner's runs have too few deliveries to prove the goal; use more publications.");
+    if (choice->standings->unproven.runs_needed > 0) {
+        g_autofree char *doubt = goal_unproven_text(&choice->standings->unproven);
+        g_string_append_printf(text, "  %s", doubt);
+    }
 }
 
 /* ---- the table ---- */
@@ -342,6 +344,8 @@ static void add_standing(JsonBuilder *json, const Choice *choice, const Standing
         add_member(json, CHOICE_SITE_UPLOAD, standing_mean(standing, CHOICE_SITE_UPLOAD));
         add_member(json, CHOICE_SITE_DOWNLOAD, standing_mean(standing, CHOICE_SITE_DOWNLOAD));
     }
+    if (standing->unproven.runs_needed > 0)
+        add_member(json, "runs_needed", standing->unproven.runs_needed);
     json_add(json, "}");
 }
 

@@ -5,14 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/declared.h"
 #include "core/error.h"
 #include "experiment/numbering.h"
-#include "failure/metric_names.h"
 #include "report/overload.h"
-#include "report/result_warnings.h"
 #include "report/expectation.h"
-#include "scenario/effect/effects.h"
 #include "scenario/metrics.h"
 
 enum { FIRST_RUNS = 3, LEAST_RUNS = 6, EXACT_RUNS = 30 };
@@ -54,17 +50,23 @@ static GArray *samples_for(const Tuning *tuning, const Candidate *setting, const
     return selected;
 }
 
+static Exposure exposure_of(const Tuning *tuning, const Candidate *setting, const Expect *goal)
+{
+    int v = samples_find(tuning->samples->variants, tuning->plan->variants[setting->variant]);
+    int p = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
+    return v < 0 || p < 0 ? (Exposure){ 0 } : samples_exposure(tuning->samples, (guint)v, (guint)p, goal->metric);
+}
+
 static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, const Expect *goal, double confidence)
 {
     g_autoptr(GArray) samples = samples_for(tuning, setting, goal, 0);
-    return goal_estimate(goal, samples, confidence);
+    Exposure exposure = exposure_of(tuning, setting, goal);
+    return goal_estimate(goal, samples, &exposure, confidence);
 }
 
-static Estimate mean_of(const Tuning *tuning, const Candidate *setting, const char *metric, uint32_t from)
+static Estimate mean_of(const Tuning *tuning, const Candidate *setting, const char *metric)
 {
-    Expect plain = { .metric = (char *)metric };
-    g_autoptr(GArray) samples = samples_for(tuning, setting, &plain, from);
-    return goal_estimate(&plain, samples, SAMPLES_CONFIDENCE);
+    return estimate_of(tuning, setting, &(Expect){ .metric = (char *)metric }, SAMPLES_CONFIDENCE);
 }
 
 /* True if no value from `low` to `high` meets the goal. */
@@ -75,34 +77,59 @@ static bool excludes(const Expect *goal, double low, double high)
     return (goal->op != EXPECT_EQ && goal->op != EXPECT_WITHIN) || goal->value < low || goal->value > high;
 }
 
+static bool is_unprovable(const Tuner *tuner, const Expect *goal, const GoalJudgement *judgement)
+{
+    return is_delivery_ratio(goal->metric) && judgement->runs_least > tuner->most;
+}
+
 /* Turns the verdict on a goal into a state of the search, which also needs enough runs. */
-static CandidateState state_for(const Tuner *tuner, const Candidate *setting, const Expect *goal)
+static CandidateState state_for(const Tuner *tuner, const Candidate *setting, const Expect *goal,
+                                const GoalJudgement *judgement)
 {
     uint32_t runs = setting->runs - setting->unseen;
-    g_autoptr(GArray) samples = samples_for(tuner->tuning, setting, goal, setting->unseen);
-    GoalJudgement judgement = goal_judge(goal, samples);
-    if (!judgement.estimate.count)
+    if (!judgement->estimate.count)
         return runs >= LEAST_RUNS ? CANDIDATE_MISSES : CANDIDATE_OPEN;
 
     uint32_t enough = goal_is_exact(goal) ? tuner->exact_runs : MIN(LEAST_RUNS, tuner->most);
-    if (judgement.verdict == GOAL_MET)
+    if (judgement->verdict == GOAL_MET)
         return runs >= enough ? CANDIDATE_MEETS : CANDIDATE_OPEN;
     if (goal_is_exact(goal))
         return CANDIDATE_MISSES;
 
     Estimate wide = estimate_of(tuner->tuning, setting, goal, CONFIDENCE_TO_DROP);
-    return excludes(goal, wide.low, wide.high) ? CANDIDATE_MISSES : CANDIDATE_OPEN;
+    bool equal_by_chance = wide.low == wide.high && runs < enough;
+    if (excludes(goal, wide.low, wide.high) && !equal_by_chance)
+        return CANDIDATE_MISSES;
+
+    /* A goal that cannot be proven gets as many runs as one of exactly 100 %. */
+    if (runs < (is_unprovable(tuner, goal, judgement) ? tuner->exact_runs : tuner->most))
+        return CANDIDATE_OPEN;
+    bool mean_meets = judgement->verdict != GOAL_MISSED && judgement->runs_needed > 0;
+    return mean_meets && is_delivery_ratio(goal->metric) ? CANDIDATE_UNPROVEN : CANDIDATE_CLOSE;
 }
 
-/* Makes `state` and `goal` those of the setting if this verdict is the first or the worst so far.  Returns true if
- * so. */
-static bool decides(Candidate *setting, const Expect *goal, CandidateState state)
+static bool is_worse(CandidateState state, CandidateState than)
 {
-    if (state == setting->state || setting->state == CANDIDATE_MISSES ||
-        (state == CANDIDATE_MEETS && setting->state == CANDIDATE_OPEN))
+    static const int ranks[] = { [CANDIDATE_WITHOUT_GOAL] = 0, [CANDIDATE_MEETS] = 1, [CANDIDATE_UNPROVEN] = 2,
+                                 [CANDIDATE_OPEN] = 3,         [CANDIDATE_CLOSE] = 4, [CANDIDATE_MISSES] = 5 };
+    return ranks[state] > ranks[than];
+}
+
+/* Judges `tested`, which is `goal` or its share of cases.  If this verdict is the first or the worst so far, makes it
+ * that of the setting, and returns true. */
+static bool decides(const Tuner *tuner, Candidate *setting, const Expect *goal, const Expect *tested)
+{
+    g_autoptr(GArray) samples = samples_for(tuner->tuning, setting, tested, setting->unseen);
+    Exposure exposure = exposure_of(tuner->tuning, setting, tested);
+    GoalJudgement judgement = goal_judge(tested, samples, &exposure);
+    CandidateState state = state_for(tuner, setting, tested, &judgement);
+    setting->unprovable |= is_unprovable(tuner, tested, &judgement);
+    if (!is_worse(state, setting->state))
         return false;
+
     setting->state = state;
     setting->goal = goal;
+    setting->judgement = judgement;
     setting->cases = (Estimate){ 0 };
     return true;
 }
@@ -117,62 +144,8 @@ static void judge_cases(const Tuner *tuner, Candidate *setting, const Expect *go
     const Tuning *tuning = tuner->tuning;
     const char *share = expectation_share(goal, tuning->plan, tuning->samples, setting->variant, setting->point);
     Expect enough = { .metric = (char *)share, .op = EXPECT_GE, .value = tuning_cases(tuning, goal) };
-    if (share && decides(setting, goal, state_for(tuner, setting, &enough)))
-        setting->cases = mean_of(tuning, setting, share, 0);
-}
-
-/* Returns the mean number of crashes in the replications from `from` on.  A run without a crash stores no number. */
-static Estimate crashes_of(const Tuning *tuning, const Candidate *setting, uint32_t from)
-{
-    const Samples *samples = tuning->samples;
-    int v = samples_find(samples->variants, tuning->plan->variants[setting->variant]);
-    int p = samples_find(samples->points, tuning->plan->points[setting->point].json);
-
-    g_autofree double *crashes = g_new0(double, setting->runs + 1);
-    for (guint m = 0, count; v >= 0 && p >= 0 && m < samples->metrics->len; m++) {
-        if (!failure_metric_counts_crashes(samples_metric(samples, m)))
-            continue;
-        const Sample *list = samples_of(samples, (guint)v, (guint)p, m, &count);
-        for (guint i = 0; i < count; i++)
-            crashes[MIN(list[i].replication - tuning->plan->first_replication, setting->runs)] += list[i].value;
-    }
-    return statistics_mean(crashes + from, setting->runs - from, SAMPLES_CONFIDENCE);
-}
-
-/* True if `run` would warn of too few crashes in the replications from `from` on. */
-static bool has_few_crashes(const Tuning *tuning, const Candidate *setting, uint32_t from)
-{
-    Estimate reached = mean_of(tuning, setting, "delivery_ratio", from);
-    Estimate crashes = crashes_of(tuning, setting, from);
-    return too_few_crashes(&reached, round(crashes.value * (double)crashes.count));
-}
-
-/* True if the number of nodes or links that a failure hits varies between runs. */
-static bool may_hit_rarely(const Plan *plan, const Candidate *setting)
-{
-    const Scenario *scenario = plan->scenarios[setting->variant * plan->point_count + setting->point];
-    for (guint i = 0; i < scenario->failures->len; i++) {
-        Subject subject = { .scenario = scenario, .part = scenario->failures->pdata[i] };
-        for (const Param *param = subject.part->variant->params; param && param->type; param++) {
-            g_autofree char *is_set = g_strconcat(param->name, " is set", NULL);
-            if (key_is(param, KEY_ROUGH_AMOUNT) && condition_holds(&subject, is_set))
-                return true;
-        }
-    }
-    return false;
-}
-
-/* True if a setting needs more runs because they have sampled too few random crashes.  has_few_crashes() cannot detect
- * this while the crashes have caused no loss. */
-static bool awaits_crashes(const Tuner *tuner, const Candidate *setting)
-{
-    Estimate crashes = crashes_of(tuner->tuning, setting, setting->unseen);
-    uint32_t runs = setting->runs - setting->unseen;
-    if (runs >= tuner->most)
-        return false;
-    if (crashes.most == 0)
-        return runs < tuner->exact_runs && may_hit_rarely(tuner->tuning->plan, setting);
-    return crashes.least < crashes.most && crashes.value * (double)crashes.count < ENOUGH_CRASHES;
+    if (share && decides(tuner, setting, goal, &enough))
+        setting->cases = mean_of(tuning, setting, share);
 }
 
 const SweepKey *tuning_key(const Tuning *tuning)
@@ -190,7 +163,7 @@ const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *settin
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
 {
     if (!tuning->of_key)
-        return mean_of(tuning, setting, tuning->metric, 0);
+        return mean_of(tuning, setting, tuning->metric);
     double value = tuning_key_value(tuning, setting)->value;
     return (Estimate){ .value = value, .low = value, .high = value, .count = setting->runs };
 }
@@ -229,7 +202,8 @@ static void judge_load(const Tuning *tuning, Candidate *setting)
     if (!setting->overloaded || accepts_overload(plan, setting))
         return;
 
-    bool may_meet = setting->state == CANDIDATE_OPEN || setting->state == CANDIDATE_MEETS;
+    bool may_meet =
+        setting->state == CANDIDATE_OPEN || setting->state == CANDIDATE_MEETS || setting->state == CANDIDATE_UNPROVEN;
     if (falls_behind(tuning, setting) || (may_meet && !tuning->allows_overload))
         setting->state = CANDIDATE_OVERLOADED;
 }
@@ -239,20 +213,16 @@ static void judge(const Tuner *tuner, Candidate *setting)
     const Plan *plan = tuner->tuning->plan;
     setting->cost = cost_of(tuner->tuning, setting);
     setting->state = CANDIDATE_WITHOUT_GOAL;
+    setting->unprovable = false;
 
     for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++) {
         const Expect *goal = plan->expects->pdata[i];
         if (!expectation_applies(goal, plan, setting->variant, setting->point))
             continue;
-        (void)decides(setting, goal, state_for(tuner, setting, goal));
+        (void)decides(tuner, setting, goal, goal);
         judge_cases(tuner, setting, goal);
     }
 
-    bool meets = setting->state == CANDIDATE_MEETS;
-    setting->few_crashes = meets && (has_few_crashes(tuner->tuning, setting, setting->unseen) ||
-                                     has_few_crashes(tuner->tuning, setting, 0));
-    if (setting->few_crashes || (meets && awaits_crashes(tuner, setting)))
-        setting->state = CANDIDATE_OPEN;
     if (setting->state == CANDIDATE_OPEN && setting->runs - setting->unseen >= tuner->most)
         setting->state = CANDIDATE_CLOSE;
     judge_load(tuner->tuning, setting);
@@ -326,11 +296,14 @@ static bool plan_round(Tuner *tuner)
     Tuning *tuning = tuner->tuning;
     uint32_t open = 0, at_once = 2 + tuning->count / 16;
     Candidate *meeting[2] = { NULL, NULL };
+    tuning->unproven = NULL;
 
     for (Candidate *s = tuning->settings; s < tuning->settings + tuning->count && !meeting[1]; s++) {
         if (open + (meeting[0] != NULL) == at_once)
             break;
-        if (!can_win(s))
+        if (s->state == CANDIDATE_UNPROVEN && !isnan(s->cost.value) && !tuning->unproven && !meeting[0])
+            tuning->unproven = s;
+        if (!can_win(s) || (s->unprovable && (tuning->unproven || meeting[0])))
             continue;
         if (s->state == CANDIDATE_MEETS) {
             meeting[meeting[0] != NULL] = s;
@@ -340,7 +313,7 @@ static bool plan_round(Tuner *tuner)
         }
     }
 
-    tuning->best = meeting[0];
+    tuning->best = meeting[0] ? meeting[0] : tuning->unproven;
     tuning->second = meeting[1];
     if (open || !meeting[0])
         return open;

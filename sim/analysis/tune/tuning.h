@@ -20,6 +20,7 @@ typedef enum {
     CANDIDATE_CLOSE,        /* too close to a goal to decide within replications-max */
     CANDIDATE_WITHOUT_GOAL, /* no [expect] section applies to it */
     CANDIDATE_OVERLOADED,   /* it cannot win because of an overload that no goal allows */
+    CANDIDATE_UNPROVEN,     /* its means meet the goals, but replications-max runs cannot prove a delivery ratio */
 } CandidateState;
 
 typedef struct {
@@ -28,12 +29,13 @@ typedef struct {
     uint32_t runs;   /* its replications 0 to runs - 1 are judged, counted from first-replication */
     uint32_t unseen; /* the replications from this one on confirm it; 0: it is not being confirmed */
     Estimate cost;
-    const Expect *goal; /* the goal that it misses; else one that is undecided; else its first; may be NULL */
-    Estimate value;     /* its value for that goal, in all its runs */
-    Estimate cases;     /* the share of the cases that the metric of `goal` counts, if that is what decides;
+    const Expect *goal;      /* the goal that it misses; else one that is undecided; else its first; may be NULL */
+    Estimate value;          /* its value for that goal, in all its runs */
+    Estimate cases;          /* the share of the cases that the metric of `goal` counts, if that is what decides;
                                  * else its count is 0 */
-    bool few_crashes;   /* it meets its goals, but its runs have too few crashes to trust this */
-    bool overloaded;    /* by the rule of report/overload.h, whatever its state */
+    GoalJudgement judgement; /* of `goal` or `cases`, in the runs that decide */
+    bool unprovable;         /* not even replications-max runs without a miss could prove one of its goals */
+    bool overloaded;         /* by the rule of report/overload.h, whatever its state */
 } Candidate;
 
 typedef struct {
@@ -42,11 +44,12 @@ typedef struct {
     bool of_key;         /* it is a swept key; its values are in the units of core/units.h */
     Candidate *settings; /* the cheapest first */
     uint32_t count;
-    const Candidate *best;   /* NULL: no setting meets the goals */
-    const Candidate *second; /* the next cheapest that meets them; may be NULL */
-    double best_at;          /* the cost of `best`; for a key, in the unit of its axis in a figure */
-    bool lenient;            /* no setting had the cases for a goal on a p99 or a maximum, so fewer were accepted */
-    bool allows_overload;    /* no setting met the goals without overload, so overloaded ones could win */
+    const Candidate *best;     /* unproven only if none is proven; NULL: no setting meets the goals */
+    const Candidate *second;   /* the next cheapest that meets them; may be NULL */
+    const Candidate *unproven; /* the cheapest such setting, unless a cheaper one is proven; may be NULL */
+    double best_at;            /* the cost of `best`; for a key, in the unit of its axis in a figure */
+    bool lenient;              /* no setting had the cases for a goal on a p99 or a maximum, so fewer were accepted */
+    bool allows_overload;      /* no setting met the goals without overload, so overloaded ones could win */
     uint64_t runs;
     Samples *samples;
 } Tuning;

@@ -81,6 +81,27 @@ static char *cost_text(const Tuning *tuning, const Candidate *setting)
                           : measure_text(tuning->metric, &setting->cost);
 }
 
+static void add_unproven(GString *text, const Tuning *tuning)
+{
+    const Candidate *unproven = tuning->unproven;
+    if (unproven != tuning->best) {
+        g_autofree char *name = name_of(tuning, unproven);
+        g_string_append_printf(text, "  %s is cheaper, and its mean is good enough.", name);
+    }
+
+    g_autofree char *doubt = goal_unproven_text(&unproven->judgement);
+    g_string_append_printf(text, "  %s", doubt);
+    if (!count_in(tuning, CANDIDATE_CLOSE, tuning->best)) /* else the next sentence names this key */
+        g_string_append(text, "  A proof needs a larger replications-max.");
+}
+
+static const char *winning_words(const Tuning *tuning)
+{
+    if (tuning->best == tuning->unproven)
+        return "whose mean meets";
+    return tuning->unproven || count_in(tuning, CANDIDATE_CLOSE, tuning->best) ? "that is known to meet" : "that meets";
+}
+
 static void add_headline(GString *text, const Tuning *tuning)
 {
     const Candidate *best = tuning->best, *second = tuning->second;
@@ -93,9 +114,8 @@ static void add_headline(GString *text, const Tuning *tuning)
 
     if (best) {
         g_autofree char *name = name_of(tuning, best), *value = cost_text(tuning, best);
-        g_string_append_printf(text, "%s is the cheapest setting that %s %s%s.  Its %scost (%s) is %s.", name,
-                               close ? "is known to meet" : "meets", goals, lenient, tuning->of_key ? "" : "mean ",
-                               cost, value);
+        g_string_append_printf(text, "%s is the cheapest setting %s %s%s.  Its %scost (%s) is %s.", name,
+                               winning_words(tuning), goals, lenient, tuning->of_key ? "" : "mean ", cost, value);
     } else {
         g_string_append_printf(text, "No setting %s %s%s.", close ? "is known to meet" : "meets", goals,
                                count_in(tuning, CANDIDATE_OVERLOADED, NULL) ? " without overload" : "");
@@ -111,9 +131,11 @@ static void add_headline(GString *text, const Tuning *tuning)
         else if (alike)
             remark = "; the intervals of the two costs overlap";
         g_string_append_printf(text, "  The runner-up is %s, with %s%s.", name, value, remark);
-    } else if (best) {
+    } else if (best != tuning->unproven) {
         g_string_append(text, "  There is no runner-up.");
     }
+    if (tuning->unproven)
+        add_unproven(text, tuning);
 
     if (close)
         g_string_append_printf(text,
@@ -137,14 +159,13 @@ static bool is_marked(const Candidate *setting)
 
 static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
 {
-    static const char *const words[] = { "not needed", "meets", "misses", "too close", "has no goal", "overloaded" };
+    static const char *const words[] = { "not needed",  "meets",      "misses",    "too close",
+                                         "has no goal", "overloaded", "not proven" };
     if (isnan(setting->cost.value))
         return "cost unknown";
-    if (setting->state == CANDIDATE_CLOSE && setting->few_crashes)
-        return "too few crashes";
     if (setting->state == CANDIDATE_MISSES && setting->cases.count)
         return "too few cases";
-    if (setting == tuning->best)
+    if (setting == tuning->best && setting != tuning->unproven)
         return "best";
     return setting == tuning->second ? "runner-up" : words[setting->state];
 }
@@ -272,7 +293,7 @@ static void add_method(GString *text, const Tuning *tuning)
                            "%% confidence interval meets it.",
                            tuning->runs);
     add_cases(text, tuning);
-    if (!best)
+    if (!best || best == tuning->unproven)
         return;
 
     g_string_append_printf(text, "  The best setting was confirmed in %u runs with new seeds.",
@@ -338,7 +359,9 @@ static void add_estimate(JsonBuilder *json, const Estimate *estimate)
 
 static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate *setting, bool details)
 {
-    static const char *const states[] = { "open", "meets", "misses", "close", "without_goal", "overloaded" };
+    static const char *const states[] = {
+        "open", "meets", "misses", "close", "without_goal", "overloaded", "not_proven"
+    };
     if (!setting) {
         json_builder_add_null_value(json);
         return;
@@ -358,9 +381,9 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
             json_add(json, "cases:");
             add_estimate(json, &setting->cases);
         }
-        if (setting->few_crashes) {
-            json_add(json, "too_few_crashes:");
-            json_builder_add_boolean_value(json, true);
+        if (setting->state == CANDIDATE_UNPROVEN) {
+            json_add(json, "runs_needed:");
+            json_add_number(json, setting->judgement.runs_needed);
         }
         if (setting->overloaded) {
             json_add(json, "overloaded:");
@@ -383,6 +406,8 @@ char *tuning_json(const Tuning *tuning)
     json_add(json, "settings: [");
     for (uint32_t i = 0; i < tuning->count; i++)
         add_setting(json, tuning, &tuning->settings[i], true);
-    json_add(json, "]}");
+    json_add(json, "], proven:");
+    json_builder_add_boolean_value(json, tuning->best && tuning->best != tuning->unproven);
+    json_add(json, "}");
     return json_end(json);
 }

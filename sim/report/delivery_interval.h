@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The confidence interval of a delivery ratio, for `run`, figures, `tune` and `choose` (docs/statistics.md).
+ *
+ * Misses are not independent: a node that is cut off misses all publications, and a relay takes its subtree along.  So
+ * the interval allows for one more costly event than the runs have shown.  The method is the gamma interval of M. P.
+ * Fay and E. J. Feuer, Statistics in Medicine 16, 1997. */
+#pragma once
+#include "experiment/statistics.h"
+#include "world/result.h"
+
+typedef struct Ini Ini; /* scenario/ini.h */
+
+/* Means of the table `risk` (world/observe/risk.h) over the runs of a setting. */
+typedef struct {
+    double runs, trees; /* numbers of the runs with loss or crashes, and of those among them without redundant paths */
+    double second, third; /* trees: the mean second and third moments of the share of deliveries lost */
+    double cut_off;       /* meshes: the probability that all copies from the source are lost */
+    double cuts;          /* the expected number of such events per run */
+    double rows, shapes;  /* numbers of all rows, and of those with `behind` */
+    double behind;
+} Risks;
+
+enum { FEWEST_EVENTS = 4 }; /* runs that can expect fewer costly failures may well have none */
+
+void risks_add(Risks *risks, const RiskRow *row);
+
+static inline bool risks_see_tree(const Risks *risks)
+{
+    return 2 * risks->trees > risks->runs;
+}
+
+/* What one unseen event can cost in the runs of a setting. */
+typedef struct Exposure {
+    Risks risks;
+    double receivers; /* mean number per publication */
+    bool has_failures;
+} Exposure;
+
+/* True if the merged sections of a scenario have a [failure] whose amount is not 0. */
+bool exposure_has_failures(const Ini *setting);
+
+/* True for the metrics that get this interval. */
+bool is_delivery_ratio(const char *metric);
+
+/* Widens the usual interval of a mean or pooled ratio.  `deliveries` is the number that all runs together expect. */
+Estimate delivery_interval(Estimate usual, double deliveries, const Exposure *exposure, double confidence);
+
+/* Returns the number of runs with which the 95 % interval would stay above `goal`, if their mean and variance were
+ * those of `ratio`; infinity if no number suffices. */
+double delivery_runs_needed(const Estimate *ratio, double deliveries, const Exposure *exposure, double goal);
+
+/* Returns, for example, "18 runs support 99.18 %; 99.99 % needs at least 1,273 runs".  Free it. */
+char *delivery_support_text(const Estimate *ratio, double goal, double runs_needed);

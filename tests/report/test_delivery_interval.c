@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The interval of a delivery ratio, against a second computation, and against models whose true mean is known. */
+#include <math.h>
+
+#include "report/delivery_interval.h"
+
+enum { RUNS_MAX = 100 };
+
+typedef struct {
+    const char *name;
+    size_t runs;
+    double missed[RUNS_MAX];
+    double deliveries, receivers; /* of one run; `receivers` is 0 without failures */
+    double behind, second, third, cut_off, tries;
+    double least, most; /* the limits of the missed share, from SciPy's gammaincinv() */
+} Example;
+
+static const Example examples[] = {
+    { "no miss, independent", 10, { 0 }, 1000, 0, NAN, NAN, NAN, 0, 1, 0, 0.000368887945 },
+    { "no miss, failures", 18, { 0 }, 5800, 29, NAN, NAN, NAN, 0.0011, 1, 0, 0.00816681888 },
+    { "equal runs",
+      3,
+      { 1 / 980.0, 1 / 980.0, 1 / 980.0 },
+      980,
+      0,
+      NAN,
+      NAN,
+      NAN,
+      0,
+      1,
+      0.000210666996,
+      0.00298134927 },
+    { "one costly run",
+      10,
+      { 0, 0, 0, 0, 0, 0, 0, 0, 0, 0.2 },
+      2000,
+      100,
+      6.5,
+      0.0004,
+      0.0001,
+      0,
+      1,
+      0.00050635616,
+      0.205734288 },
+    { "a well-sampled tree",
+      6,
+      { 0.31, 0.42, 0.28, 0.55, 0.36, 0.47 },
+      700,
+      70,
+      6.5,
+      0.2,
+      0.03,
+      0,
+      1,
+      0.298417365,
+      0.509461004 },
+    { "a lossy mesh",
+      4,
+      { 0.001, 0.0015, 0.0005, 0.001 },
+      2000,
+      0,
+      NAN,
+      NAN,
+      NAN,
+      0.02,
+      100,
+      0.000431948577,
+      0.00196997764 },
+    { "many deliveries", 3, { 0.05, 0.05001, 0.04999 }, 1e+07, 0, NAN, NAN, NAN, 0, 1, 0.0499220408, 0.0500780525 },
+    { "nothing delivered", 3, { 1, 1, 1 }, 100, 10, NAN, NAN, NAN, 0, 1, 1, 1 },
+};
+
+static Estimate interval_of(const double *missed, size_t runs, double deliveries, const Exposure *exposure)
+{
+    double ratios[RUNS_MAX];
+    for (size_t i = 0; i < runs; i++)
+        ratios[i] = 1 - missed[i];
+    return delivery_interval(statistics_share(ratios, runs, 0.95), deliveries * (double)runs, exposure, 0.95);
+}
+
+static void limits_equal_a_second_computation(void)
+{
+    for (const Example *example = examples; example < examples + G_N_ELEMENTS(examples); example++) {
+        Exposure exposure = { .receivers = example->receivers, .has_failures = example->receivers > 0 };
+        RiskRow row = { example->second, example->third, example->cut_off, (uint64_t)example->tries, example->behind };
+        risks_add(&exposure.risks, &row);
+
+        Estimate got = interval_of(example->missed, example->runs, example->deliveries, &exposure);
+        g_test_message("%s", example->name);
+        g_assert_cmpfloat_with_epsilon(1 - got.high, example->least, 1e-7 * example->least + 1e-12);
+        g_assert_cmpfloat_with_epsilon(1 - got.low, example->most, 1e-7 * example->most);
+    }
+}
+
+/* The limits of k misses among many deliveries are close to those of a normal distribution, shifted by 1. */
+static void every_count_has_limits(void)
+{
+    const double deliveries = 1e12;
+    for (int i = 0; i < 5000; i++) {
+        double misses = pow(1.003, i), ratio = 1 - misses / deliveries;
+        Estimate usual = { .count = 2, .value = ratio, .low = ratio, .high = ratio };
+        Estimate got = delivery_interval(usual, deliveries, &(Exposure){ 0 }, 0.95);
+        g_assert_cmpfloat_with_epsilon((1 - got.high) * deliveries, misses - 1.96 * sqrt(misses) + 1, 0.1);
+        g_assert_cmpfloat_with_epsilon((1 - got.low) * deliveries, misses + 1.96 * sqrt(misses + 1) + 2, 0.3);
+    }
+}
+
+/* Without a miss, the limit is -ln(0.025) events. */
+static void runs_without_a_miss(void)
+{
+    const Estimate perfect = { .count = 5, .value = 1 };
+    Exposure mesh = { .receivers = 99, .has_failures = true };
+    g_assert_cmpfloat(delivery_runs_needed(&perfect, 5 * 1000, &(Exposure){ 0 }, 0.9999), ==, 37);
+    g_assert_cmpfloat(delivery_runs_needed(&perfect, 5 * 990, &mesh, 0.999), ==, 38);
+    g_assert_cmpfloat(delivery_runs_needed(&perfect, 5 * 990, &mesh, 0.9999), ==, 373);
+
+    /* The source is cut off more often than the goal allows, so the runs must expect four such events. */
+    risks_add(&mesh.risks, &(RiskRow){ NAN, NAN, 1 / 1024.0, 1, NAN });
+    g_assert_cmpfloat(delivery_runs_needed(&perfect, 5 * 990, &mesh, 0.9999), ==, 4096);
+    g_assert_true(isinf(delivery_runs_needed(&(Estimate){ .count = 5, .value = 0.99 }, 5 * 990, &mesh, 0.999)));
+}
+
+static void support_is_rounded_down(void)
+{
+    g_autofree char *text = delivery_support_text(&(Estimate){ .count = 18, .low = 0.991899 }, 0.9999, 1273);
+    g_assert_cmpstr(text, ==, "18 runs support 99.18 %; 99.99 % needs at least 1,273 runs");
+}
+
+/* ---- coverage ---- */
+
+enum { ARITY = 3, DEPTH = 3, RECEIVERS = 3 + 9 + 27, PUBLICATIONS = 20, EXPERIMENTS = 1000 };
+
+/* Each node of a complete tree crashes with this chance, and cuts off its descendants. */
+static double tree_run(GRand *random, double chance)
+{
+    int forwarding = 1, reached = 0;
+    for (int depth = 0; depth < DEPTH; depth++) {
+        int children = forwarding * ARITY;
+        reached += children;
+        forwarding = 0;
+        for (int i = 0; i < children; i++)
+            forwarding += g_rand_double(random) >= chance;
+    }
+    return 1 - (double)reached / RECEIVERS;
+}
+
+/* Returns the share of the experiments whose lower end lies above the truth.  Sets *independent to the same for
+ * an interval that takes the misses for independent. */
+static double share_too_high(GRand *random, double chance, size_t runs, double *independent)
+{
+    double truth = (3 + 9 * (1 - chance) + 27 * pow(1 - chance, 2)) / RECEIVERS;
+    double large = 12.0 / RECEIVERS, small = 3.0 / RECEIVERS;
+    Exposure exposure = { .receivers = RECEIVERS, .has_failures = true };
+    risks_add(&exposure.risks, &(RiskRow){ chance * (3 * pow(large, 2) + 9 * pow(small, 2)),
+                                           chance * (3 * pow(large, 3) + 9 * pow(small, 3)), 0, 1, 63 / 12.0 });
+
+    int wrong = 0, independent_wrong = 0;
+    for (int i = 0; i < EXPERIMENTS; i++) {
+        double missed[RUNS_MAX];
+        for (size_t r = 0; r < runs; r++)
+            missed[r] = tree_run(random, chance);
+        wrong += interval_of(missed, runs, RECEIVERS * PUBLICATIONS, &exposure).low > truth;
+        independent_wrong += interval_of(missed, runs, RECEIVERS * PUBLICATIONS, &(Exposure){ 0 }).low > truth;
+    }
+
+    *independent = (double)independent_wrong / EXPERIMENTS;
+    return (double)wrong / EXPERIMENTS;
+}
+
+static void crashes_in_a_tree_are_covered(void)
+{
+    static const double chances[] = { 1e-4, 1e-3, 1e-2 };
+    static const size_t sizes[] = { 3, 10, 30, 100 };
+    g_autoptr(GRand) random = g_rand_new_with_seed(1);
+    double sum = 0, cells = 0, worst_independent = 0;
+
+    for (size_t c = 0; c < G_N_ELEMENTS(chances); c++)
+        for (size_t s = 0; s < G_N_ELEMENTS(sizes); s++) {
+            double independent, wrong = share_too_high(random, chances[c], sizes[s], &independent);
+            g_assert_cmpfloat(wrong, <, 0.1);
+            worst_independent = fmax(worst_independent, independent);
+            sum += wrong;
+            cells++;
+        }
+
+    g_assert_cmpfloat(sum / cells, <, 0.025);
+    g_assert_cmpfloat(worst_independent, >, 0.5); /* so the model needs the allowance */
+}
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_add_func("/interval/second_computation", limits_equal_a_second_computation);
+    g_test_add_func("/interval/every_count", every_count_has_limits);
+    g_test_add_func("/interval/runs_without_a_miss", runs_without_a_miss);
+    g_test_add_func("/interval/support", support_is_rounded_down);
+    g_test_add_func("/interval/coverage", crashes_in_a_tree_are_covered);
+    return g_test_run();
+}
