@@ -31,8 +31,9 @@ def rare_crash():
     keys = [f"--set={key}={value}" for key, value in winner["keys"].items()]
     done = banyan("run", case("rare-crash"), "--seed", 77, "--replications", 200, *keys)
     equal(done.returncode, 0, "the winner against a single crash holds in 200 new runs")
-    check(rows["plumtree"].get("too_few_runs") and not winner["too_few_runs"] and not rows["flood"]["too_few_runs"],
-          "only trees without further runs are doubtful", rows)
+    # Even for a mesh, 99.9 % of 79 receivers needs 47 runs.
+    check(rows["plumtree"]["too_few_runs"] and rows["flood"]["too_few_runs"] and not winner["too_few_runs"],
+          "only the winner has the further runs that prove the goal", rows)
     equal(len(answer.get("assumptions", [])), 3, "a static overlay, a spared source and no headers are assumptions")
 
     done = banyan("choose", case("dying-nodes"))

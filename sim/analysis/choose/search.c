@@ -10,7 +10,8 @@ enum { PASSES = 3, TRAIL_MOST = 32, SEEDS_MOST = SEARCH_SEEDS + SEARCH_CONFIRMAT
 enum {
     FURTHER_RUNS_FIRST = 25,
     FURTHER_RUNS_FAILURES = 100, /* minimum with any failure: the risk table knows neither cut links nor packets */
-    FURTHER_RUNS_MAX = 400,
+    FURTHER_RUNS_USUAL = 400,
+    FURTHER_RUNS_MAX = 1600, /* with failures, if so many can prove the goals */
     LONGER_RUNS = 2, /* overload depends little on the seed */
 };
 
@@ -337,6 +338,19 @@ static bool sustains_load(Descent *search, Standing *standing, const GPtrArray *
     return !failed->len || reject(standing, failed);
 }
 
+/* Returns how many further runs should follow these; 0: no more. */
+static uint32_t further_count(const Descent *search, const GPtrArray *runs)
+{
+    const double margin = 1.1; /* the estimate changes a little with the new runs */
+    if (runs->len < FURTHER_RUNS_USUAL)
+        return 2 * runs->len;
+
+    double needed = goals_unproven(search->goals, (const MeasuredRun *const *)runs->pdata, runs->len).runs_needed;
+    if (!has_failures(search) || needed <= runs->len || needed > FURTHER_RUNS_MAX)
+        return 0;
+    return (uint32_t)fmin(ceil(margin * needed), FURTHER_RUNS_MAX);
+}
+
 static bool holds_against_rare_failures(Descent *search, Standing *standing, uint32_t attempt)
 {
     uint32_t least = has_failures(search) && standing->runs->len < FURTHER_RUNS_FAILURES ? FURTHER_RUNS_FAILURES : 0;
@@ -345,12 +359,13 @@ static bool holds_against_rare_failures(Descent *search, Standing *standing, uin
 
     uint32_t first = search->seeds[SEARCH_SEEDS - 1] + 1 + attempt * FURTHER_RUNS_MAX;
     g_autoptr(GPtrArray) runs = g_ptr_array_new();
-    for (uint32_t count = FURTHER_RUNS_FIRST; count <= FURTHER_RUNS_MAX; count *= 2) {
+    for (uint32_t count = FURTHER_RUNS_FIRST; count > 0;) {
         list_block(search, standing->setup, first, count, runs);
         if (search->waits || shortfall_of(search, runs, false) > 0)
             break;
 
-        bool enough = count == FURTHER_RUNS_MAX || (count >= least && !are_too_few(search, runs));
+        count = further_count(search, runs);
+        bool enough = count == 0 || (runs->len >= least && !are_too_few(search, runs));
         if (enough && shortfall_of(search, runs, true) == 0) {
             if (!sustains_load(search, standing, runs))
                 return false;
