@@ -172,7 +172,7 @@ static uint32_t compare_in_standard_scenarios(const char *key, const Param *para
 /* Keeps the runs short: most of their time would go to the timers of idle nodes. */
 static void shorten(Draft *draft)
 {
-    if (!g_test_slow())
+    if (!g_test_slow() && draft_value(draft, "workload.w.publications"))
         draw_step(draft, 1, "scenario.duration=4 s;workload.w.start=2 s;workload.w.publications=3");
 }
 
@@ -185,7 +185,9 @@ static void key_keeps_results(gconstpointer data)
 
     uint32_t wanted = compared + drawn_scenarios;
     for (uint32_t attempt = 0; attempt < ATTEMPTS + drawn_scenarios && compared < wanted; attempt++) {
-        g_auto(Draft) draft = draft_new(g_test_get_path(), attempt, NODES, g_test_slow() ? 0.25 : 0.05);
+        /* Few other keys make the drawing quick.  But some values are valid only if another key is set too. */
+        double density = g_test_slow() || attempt >= 10 ? 0.3 : 0.05;
+        g_auto(Draft) draft = draft_new(g_test_get_path(), attempt, NODES, density);
         if (!draw_context(&draft, subject, attempt))
             continue;
 
