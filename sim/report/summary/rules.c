@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The rules under which rows compete, and which can differ although no key says so: the transport, and whether a
  * restarted node catches up. */
-#include <string.h>
-
 #include "report/layout.h"
 #include "report/summary/setup_private.h"
 
-enum { MAX_NAMED = 3 }; /* variants or sweep values in one sentence */
+enum { MAX_NAMED = 3 }; /* sweep values in one line */
 
 /* A set has the bit of each. */
 typedef enum { BY_DATAGRAMS = 1, BY_BOTH = 2, BY_CONNECTIONS = 4 } Transport;
@@ -106,7 +104,8 @@ static void explain_transport(const Description *setup, GPtrArray *footnotes)
     notices_add(footnotes, NOTICE_FOOTNOTE, "%s", text->str);
 }
 
-static void explain_catch_up(const Description *setup, GPtrArray *footnotes)
+/* If only some variants catch up, returns the line of [protocol] with which another one would; else NULL. */
+static const char *catch_up_line(const Description *setup)
 {
     const char *line = NULL;
     bool some_catch_up = false;
@@ -116,7 +115,13 @@ static void explain_catch_up(const Description *setup, GPtrArray *footnotes)
         if (phrases && *phrases->catch_up)
             line = phrases->catch_up;
     }
-    if (!some_catch_up || !line)
+    return some_catch_up ? line : NULL;
+}
+
+static void explain_catch_up(const Description *setup, GPtrArray *footnotes)
+{
+    const char *line = catch_up_line(setup);
+    if (!line)
         return;
 
     /* A [protocol] with a kind accepts only the keys of that kind. */
@@ -133,4 +138,10 @@ void notes_on_rules(const Samples *samples, GPtrArray *footnotes)
     g_auto(Description) setup = description_new(samples, NULL, NULL);
     explain_transport(&setup, footnotes);
     explain_catch_up(&setup, footnotes);
+}
+
+bool rules_differ(const Samples *samples)
+{
+    g_auto(Description) setup = description_new(samples, NULL, NULL);
+    return transports_differ(&setup) || catch_up_line(&setup);
 }

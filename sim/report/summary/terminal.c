@@ -98,23 +98,23 @@ static void write_next_commands(GString *out, const Samples *samples, const char
     g_string_append_printf(out, "%s%s%s\n", command, fits ? "" : "\n   ", comment);
 }
 
-static void write_variants(GString *out, const Summary *summary)
+void summary_write_variants(GString *out, const Samples *samples, const GPtrArray *lines)
 {
     g_autoptr(GPtrArray) labels = g_ptr_array_new_with_free_func(g_free);
     guint width = 0;
-    for (guint v = 0; v < summary->lines->len; v++) {
-        g_ptr_array_add(labels, layout_variant(samples_label(summary->samples, v), v));
+    for (guint v = 0; v < lines->len; v++) {
+        g_ptr_array_add(labels, layout_variant(samples_label(samples, v), v));
         if (layout_width(labels->pdata[v]) <= MAX_LABEL_WIDTH)
             width = MAX(width, layout_width(labels->pdata[v]));
     }
 
     const guint margin = strlen("  ");
-    for (guint v = 0; v < summary->lines->len; v++) {
+    for (guint v = 0; v < lines->len; v++) {
         bool fits = layout_width(labels->pdata[v]) <= width;
         g_autofree char *lead = g_strconcat("  ", fits ? labels->pdata[v] : "", NULL);
         if (!fits)
             layout_hanging(out, "", margin, labels->pdata[v], WIDTH);
-        layout_hanging(out, lead, margin + width + margin, summary->lines->pdata[v], WIDTH);
+        layout_hanging(out, lead, margin + width + margin, lines->pdata[v], WIDTH);
     }
 }
 
@@ -129,7 +129,7 @@ char *summary_text(const Summary *summary, const GArray *verdicts, const char *r
     if (!samples->metrics->len)
         return layout_print(out->str, colored);
 
-    write_variants(out, summary);
+    summary_write_variants(out, samples, summary->lines);
     for (guint i = 0; i < summary->tables->len; i++)
         write_without_repetitions(out, summary, summary->tables->pdata[i]);
     if (exchange_applies(samples))

@@ -62,6 +62,13 @@ def other_streams() -> None:
     equal(rows["tree"], ("100.0", "68.4", "68.4", "to the end"), "runs of different lengths")
     check(rows["repaired"][2] == "100.0" and 2.5 < float(rows["repaired"][3][:-2]) < 6, "have one curve", rows)
 
+    # With drain = auto, the runs of 12 hops of 3 s are repeated with a longer drain.
+    rows = written("[scenario]\ndefaults = 2\nreplications = 2\n[network]\nlatency = 3 s\n[overlay]\nkind = chain\n"
+                   "nodes = 13\n[protocol]\nkind = flood\n[variant a]\n[variant b]\nscenario.drain = 60 s\n[workload w]\n"
+                   "kind = publish\nduration = 60 s\n[failure f]\nkind = partition\nnodes = 1..12\nat = 20 s\nuntil = 30 s\n")
+    check(all(row[:3] == ("100.0", "0.0", "100.0") and 9 <= float(row[3][:-2]) <= 11 for row in rows.values()) and
+          len(rows) == 2, "the length of the drain does not change the table", rows)
+
 
 def generated_scenario(seed: int) -> str:
     rng = random.Random(seed)

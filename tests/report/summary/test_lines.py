@@ -92,6 +92,10 @@ def variant_lines() -> None:
     has(shown, "a graph g.edges, directed links, flooding b .* neighbor repair.* c HyParView of degree 5, search of iroh",
         "directed, neighbor and search have phrases")
 
+    busy = BASE + TREE + "repair = root\n[variant a]\n[variant b]\nprotocol.suspect-busy = no\n"
+    equal(lines_of(written(busy)), {"a": "suspects busy neighbors", "b": "tolerates busy neighbors"}, "a contrast")
+    lacks(written(busy + "protocol.repair = none\n"), "(suspects|tolerates) busy", "needs two variants that have it")
+
 
 def lines_without_phrases() -> None:
     shown = written(BASE + RING + FLOOD + "[variant a]\n[variant b]\nprotocol.kind = hold\n",
@@ -118,6 +122,7 @@ def transport() -> None:
     equal([name for name, line in lines_of(shown).items() if line.endswith(", connections")], ["plumtree"],
           "one variant has connections")
     check(EQUALIZER in joined(shown) and means("delivery_ratio")["tree"] < 0.9, "a footnote names the remedy", shown)
+    has(text("compare", "out"), "graft after 1 s, connections .*" + re.escape(EQUALIZER), "so does compare")
     caption_has("summary", "connections. Variants without connections send datagrams", "the caption has the difference")
     shown = case("hidden-transport", "--replications", 2, "--set", "protocol.over=connection")
     check(set(means("delivery_ratio").values()) == {1} and EQUALIZER not in joined(shown), "which works", shown)
