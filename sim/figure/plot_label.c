@@ -10,13 +10,36 @@
 #define SMALL 9.333             /* font size in px: 7 pt */
 #define LEAD 12.0               /* distance between two lines of text, px */
 
+static char *with_full_stop(const char *text)
+{
+    return g_strconcat(text, *text && !strchr(".?!", text[strlen(text) - 1]) ? "." : "", NULL);
+}
+
 /* Adds a paragraph, with a full stop at the end if it is missing. */
 static void add(GStrvBuilder *paragraphs, const char *text)
 {
     if (!*text) return;
-    g_autofree char *ended = g_strconcat(text, strchr(".?!", text[strlen(text) - 1]) ? "" : ".", NULL);
+    g_autofree char *ended = with_full_stop(text);
     g_autofree char *clean = font_printable(ended);
     g_strv_builder_add(paragraphs, clean);
+}
+
+/* Returns the comment above the section of each variant; NULL for those that the caption does not quote. */
+static GPtrArray *variant_comments(Samples *samples, const PlotAsk *ask)
+{
+    GPtrArray *comments = g_ptr_array_new_with_free_func(g_free);
+    g_ptr_array_set_size(comments, (gint)samples->variants->len);
+    if ((ask->about && *ask->about) || (ask->brief && !ask->of)) return comments;
+
+    g_autoptr(GArray) variants = plot_variants_of(samples, ask);
+    for (guint i = 0; variants && i < variants->len && (ask->of || i < PLOT_MOST_CURVES); i++) {
+        guint v = g_array_index(variants, guint, i);
+        if (comments->pdata[v] || (ask->of && strcmp(ask->of, samples_variant(samples, v)) != 0)) continue;
+        g_autofree char *section = g_strconcat("variant ", samples_variant(samples, v), NULL);
+        g_autofree char *about = comment_above(samples->text, section);
+        if (*about) comments->pdata[v] = with_full_stop(about);
+    }
+    return comments;
 }
 
 char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet)
@@ -24,19 +47,10 @@ char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet
     g_autoptr(GStrvBuilder) paragraphs = g_strv_builder_new();
     PlotAsk selection = { .variants = ask->of && *ask->of ? ask->of : ask->variants };
     g_autoptr(GArray) shown = plot_variants_of(samples, &selection);
-    g_autofree char *setup = setup_caption(samples, shown, sheet->points);
-    bool has_own = ask->about && *ask->about;
-    add(paragraphs, has_own ? ask->about : "");
+    g_autoptr(GPtrArray) comments = variant_comments(samples, ask);
+    g_autofree char *setup = setup_caption(samples, shown, sheet->points, comments);
+    add(paragraphs, ask->about ? ask->about : "");
     add(paragraphs, sheet->key->str);
-    g_autoptr(GArray) variants = has_own || (ask->brief && !ask->of) ? NULL : plot_variants_of(samples, ask);
-    for (guint i = 0; variants && i < variants->len && (ask->of || i < PLOT_MOST_CURVES); i++) {
-        guint v = g_array_index(variants, guint, i);
-        if (ask->of && strcmp(ask->of, samples_variant(samples, v)) != 0) continue;
-        g_autofree char *section = g_strconcat("variant ", samples_variant(samples, v), NULL);
-        g_autofree char *about = comment_above(samples->text, section);
-        g_autofree char *text = g_strdup_printf("%s: %s", samples_label(samples, v), about);
-        if (*about) add(paragraphs, text);
-    }
     add(paragraphs, setup);
     add(paragraphs, sheet->statistics->str);
     return g_strv_builder_end(paragraphs);

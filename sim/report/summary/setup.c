@@ -152,7 +152,26 @@ static void append_warnings(GString *out, const Description *setup, guint place)
     }
 }
 
-char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points)
+/* The phrases of a single variant are in the set-up, so it may have only a comment. */
+static void append_variants(GString *out, const Description *setup, const GPtrArray *lines, const GPtrArray *comments)
+{
+    for (guint i = 0; i < MIN(setup->variants, MAX_CAPTION_VARIANTS); i++) {
+        guint variant = description_row(setup, i)->variant;
+        const char *comment = comments ? comments->pdata[variant] : NULL;
+        g_autofree char *label = table_clean(samples_label(setup->samples, variant));
+        if (lines->len || comment)
+            g_string_append_printf(out, "%s: ", label);
+        if (lines->len)
+            g_string_append_printf(out, "%s. ", (char *)lines->pdata[i]);
+        if (comment)
+            g_string_append_printf(out, "%s ", comment);
+    }
+
+    if (setup->variants > MAX_CAPTION_VARIANTS)
+        g_string_append_printf(out, "The report describes all %u variants. ", setup->variants);
+}
+
+char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points, const GPtrArray *comments)
 {
     g_auto(Description) setup = description_new(samples, variants, points);
     setup.is_caption = true;
@@ -160,12 +179,7 @@ char *setup_caption(const Samples *samples, const GArray *variants, const GArray
     add_course(&setup, lines.shared);
 
     GString *out = g_string_new("");
-    for (guint i = 0; i < MIN(lines.own->len, MAX_CAPTION_VARIANTS); i++) {
-        g_autofree char *label = table_clean(samples_label(samples, description_row(&setup, i)->variant));
-        g_string_append_printf(out, "%s: %s. ", label, (char *)lines.own->pdata[i]);
-    }
-    if (lines.own->len > MAX_CAPTION_VARIANTS)
-        g_string_append_printf(out, "The report describes all %u variants. ", lines.own->len);
+    append_variants(out, &setup, lines.own, comments);
     if (transports_differ(&setup) && setup.variants > 1)
         g_string_append(out, "Variants without connections send datagrams. ");
 

@@ -4,8 +4,9 @@
 #include "report/samples.h"
 
 /* Returns "tree: ….  mesh: ….  Set-up: …." for a reader who lacks the scenario.  It covers only these variants and
- * sweep points (arrays of guint; NULL or empty: all). */
-char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points);
+ * sweep points (arrays of guint; NULL or empty: all).  `comments` may be NULL, or has for each variant of the
+ * results NULL or sentences that follow its line. */
+char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points, const GPtrArray *comments);
 
 /* Names the failure of a section in a few words, such as "15 % loss" or "churn"; NULL if its kind varies. */
 char *setup_failure_name(const Samples *samples, const GArray *variants, const char *section);
