@@ -64,7 +64,7 @@ sed '/^\[metric/,$d' ring.ini > coin.ini
 printf '%s\n' '[variant small]' 'overlay.nodes = 5' '[variant large]' 'network.loss = 30 %' >> coin.ini
 banyan() { "$BANYAN" "$@"; }
 banyan run coin.ini --plugin 'my code/coin.py' > answer 2> /dev/null
-shows 0 "banyan plot coin.ini --plugin 'my code/coin.py' " "the answer names the plug-in" cat answer
+shows 0 "banyan plot coin.ini --plugin 'my code/coin.py'( |$)" "the answer names the plug-in" cat answer
 while read -r command; do
     [[ $command != *' plot '* ]] || command -v gnuplot > /dev/null || continue
     shows 0 . "it works as printed: $command" eval "$command"

@@ -7,7 +7,8 @@ import re
 
 from lab import HERE, SLOW, check, end, equal, query, text, write
 
-ROW = re.compile(r"^(\S+) +[!?~#]* +([\d.]+) +(≤?[\d.]+) +>?([\d.]+) +(none|to the end|[<>]? ?[\d.]+ m?s) +\S+$", re.M)
+ROW = re.compile(r"^(\S+) +[!?~#]* +([\d.]+) +(≤?[\d.]+) +>?([\d.]+) +"
+                 r"(none|to the end|[<>]? ?[\d.]+ m?s) +\S+$", re.M)
 TREE = "overlay.kind = kary-tree\noverlay.arity = {}\nprotocol.kind = tree\n"
 
 # Node 1 of a ternary tree of 40 nodes has 12 descendants.
@@ -64,8 +65,9 @@ def other_streams() -> None:
 
     # With drain = auto, the runs of 12 hops of 3 s are repeated with a longer drain.
     rows = written("[scenario]\ndefaults = 2\nreplications = 2\n[network]\nlatency = 3 s\n[overlay]\nkind = chain\n"
-                   "nodes = 13\n[protocol]\nkind = flood\n[variant a]\n[variant b]\nscenario.drain = 60 s\n[workload w]\n"
-                   "kind = publish\nduration = 60 s\n[failure f]\nkind = partition\nnodes = 1..12\nat = 20 s\nuntil = 30 s\n")
+                   "nodes = 13\n[protocol]\nkind = flood\n[variant a]\n[variant b]\nscenario.drain = 60 s\n"
+                   "[workload w]\nkind = publish\nduration = 60 s\n"
+                   "[failure f]\nkind = partition\nnodes = 1..12\nat = 20 s\nuntil = 30 s\n")
     check(all(row[:3] == ("100.0", "0.0", "100.0") and 9 <= float(row[3][:-2]) <= 11 for row in rows.values()) and
           len(rows) == 2, "the length of the drain does not change the table", rows)
 
@@ -78,7 +80,8 @@ def generated_scenario(seed: int) -> str:
     return (f"[scenario]\ndefaults = 2\nseed = {seed}\nreplications = 10\n[network]\nlatency = uniform(10 ms, 100 ms)\n"
             f"loss = {rng.choice([0, 0.5, 1, 2, 5])} %\n[overlay]\nnodes = {rng.choice([40, 60, 80])}\n"
             f"[workload w]\nkind = publish\npublications = {rng.choice([100, 150])}\ninterval = 400 ms\n"
-            f"[failure f]\nkind = crash\nfraction = {rng.choice([10, 20, 30])} %\nat = {rng.choice([5, 10])} s\n{restart}"
+            f"[failure f]\nkind = crash\nfraction = {rng.choice([10, 20, 30])} %\n"
+            f"at = {rng.choice([5, 10])} s\n{restart}"
             f"[variant tree]\n{tree}[variant repaired]\n{tree}protocol.repair = grandparent\n[variant mesh]\n{mesh}")
 
 
@@ -114,7 +117,8 @@ def new_metrics(threads: int) -> None:
 
     split = flood.format(12) + "[failure f]\nkind = partition\nfraction = 40 %\nat = 3 s\n"
     apart = [value for _, value in values(split, "failure_f_sources_apart")]
-    during = [value for value, in query("out")("SELECT value FROM metric WHERE name = 'delivery_ratio_during' ORDER BY run")]
+    rows = query("out")("SELECT value FROM metric WHERE name = 'delivery_ratio_during' ORDER BY run")
+    during = [value for value, in rows]
     check(apart == [value < 0.5 for value in during] and 0 < sum(apart) < 12,
           f"on {threads} threads, a flood reaches less than half of the nodes if its source is apart", (apart, during))
 
@@ -126,7 +130,7 @@ def own_metric_wins() -> None:
     scenario = SMALL + "[metric connection_share]\nof = messages\nper = deliveries\n"
     shown = text("run", write("s.ini", scenario), "-o", "out", "--fresh")
     stored = query("out")("SELECT min(value), count(*) FROM metric WHERE name = 'connection_share'")
-    check(stored == [(1, 4)] and "connections" not in shown, "a user's connection_share is no transport", (stored, shown))
+    check(stored == [(1, 4)] and "connections" not in shown, "a user's connection_share is no transport", shown)
 
 
 three_fates()

@@ -27,10 +27,12 @@ def failure_tables():
     """Most cases have a ternary tree of 40 nodes with 10 ms per hop, in which node 1 has 12 descendants."""
     repair = r"[34]\.\d s "      # the timeout of 2.5 to 3.5 s, and up to a step of the series
     for name, pattern, what in [
-        ("gap-favours-dead-tree", r"static 100.0 68.4 68.4 to the end .* recover (100.0 ){3}none [23],\d{3}", "26 of 38"),
+        ("gap-favours-dead-tree", r"static 100.0 68.4 68.4 to the end .* recover (100.0 ){3}none [23],\d{3}",
+         "26 of 38"),
         ("outage-erased-by-deadline", r"1 s 100.0 66.7 100.0 4.0 s \S+ 30 s 100.0 66.7 100.0 4.0 s", "26 of 39"),
         ("outage-of-two-failures", r" 100.0 66.7 100.0 (4.[5-9]|5.[0-5]) s", "the time between them does not count"),
-        ("outage-with-background-loss", rf"0 % 100.0 68.4 100.0 {repair}\S+ 0.5 % [\d.? ]+ {repair}", "the same repair"),
+        ("outage-with-background-loss", rf"0 % 100.0 68.4 100.0 {repair}\S+ 0.5 % [\d.? ]+ {repair}",
+         "the same repair"),
         ("phase-since-drops-the-loss", r" 100.0 ≤7\d.\d 100.0 < (29|30).\d s", "the next burst comes after 30 s"),
         ("phases-short-failure", r"tree 100.0 38.9 100.0 < 6.1 s", "7 of 18"),
         ("recovery-threshold", r"chain 100.0 99.5 99.5 none", "one of 198 is cut off for good"),

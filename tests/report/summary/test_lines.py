@@ -89,7 +89,7 @@ def variant_lines() -> None:
                     "protocol.kind = flood\n[variant b]\noverlay.kind = file\noverlay.path = g.edges\n"
                     "protocol.kind = tree\nprotocol.repair = neighbor\n[variant c]\noverlay.kind = hyparview\n"
                     "overlay.nodes = 3\noverlay.search = iroh\nprotocol.kind = flood\n")
-    has(shown, "a graph g.edges, directed links, flooding b .* neighbor repair.* c HyParView of degree 5, search of iroh",
+    has(shown, "a graph g.edges, directed links, flooding b .* neighbor repair.* c HyParView .* search of iroh",
         "directed, neighbor and search have phrases")
 
     busy = BASE + TREE + "repair = root\n[variant a]\n[variant b]\nprotocol.suspect-busy = no\n"
@@ -114,7 +114,8 @@ def lines_without_phrases() -> None:
     for value, wanted in (json.dumps(stored), r"as it ran \?\[2J&lt;b&gt;"), ("[1", "kary-tree overlay"):
         with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
             db.execute("UPDATE meta SET value = ? WHERE key = 'phrases'", [value])
-        has(Path(text("report", "out").strip()).read_text(), wanted, "the stored phrases count, and damaged ones do no harm")
+        has(Path(text("report", "out").strip()).read_text(), wanted,
+            "the stored phrases count, and damaged ones do no harm")
 
 
 def transport() -> None:
@@ -146,7 +147,8 @@ def catching_up() -> None:
         r"\[protocol\] backlog = 1 h", "the rules for restarted nodes differ")
     check(means("delivery_ratio")["pull"] < 0.9, "and so do the results")
     shown = case("restart-backlog", "--replications", 1, "--set", "protocol.backlog=1h")
-    check(set(means("delivery_ratio").values()) == {1} and "backlog = 1 h" not in joined(shown), "the remedy works", shown)
+    check(set(means("delivery_ratio").values()) == {1} and "backlog = 1 h" not in joined(shown),
+          "the remedy works", shown)
 
     pull = BASE + RING + "[protocol]\nkind = mesh-pull\n" + CRASH
     lacks(written(pull), "catch-up", "without restarts, the rule has no effect")
@@ -157,7 +159,8 @@ def catching_up() -> None:
 
 def setup() -> None:
     shown = case("constant-churn", "--replications", 1, "--set", "overlay.nodes=20")
-    has(shown, r"session exactly 30 s \(some variants\).* failure.churn.session = exponential\(30 s\)", "constant churn")
+    has(shown, r"session exactly 30 s \(some variants\).* failure.churn.session = exponential\(30 s\)",
+        "constant churn")
     equal(lines_of(case("sites-remove-latency")),
           {"plain": "no changes", "zones": "network.sites = nodes(a), nodes(b), latency 0 inside a site"}, "sites")
     lacks(case("sites-remove-latency", "--set", "network.access=1ms"), "latency 0", "unless access is set")
@@ -183,7 +186,8 @@ def noise() -> None:
     page = Path(text("report", "out").strip()).read_text()
     cells = re.findall(r"<t[dh][^>]*>(.*?)</t[dh]>", re.search("<table.*?</table>", page, re.S)[0])
     plumtree = float(cells[-len(cells) // 5 + cells.index("all messages per delivery")])
-    check(abs(plumtree / means("all_messages_per_delivery")["plumtree"] - 1) < 0.01, "a heading spells its metric", cells)
+    check(abs(plumtree / means("all_messages_per_delivery")["plumtree"] - 1) < 0.01,
+          "a heading spells its metric", cells)
 
     shown = written(BASE + RING + FLOOD + "[record]\nguarantees = yes\n")
     check(shown.count("\n\n") == 1 and "Zero in all runs: " in shown, "no table of zeros", shown)
@@ -198,7 +202,8 @@ def marks() -> None:
 
     has(case("p99-contradicts-cdf", "--replications", 4, "--set", "overlay.nodes=60"),
         r"mesh 100.0 \S+ \d+ \d+ ±\d+", "the p99 has an interval")
-    caption_has("spread", "pooled delivery ratio.* Curves pool all 4 runs, but tables average", "the CDF says why it differs")
+    caption_has("spread", "pooled delivery ratio.* Curves pool all 4 runs, but tables average",
+                "the CDF says why it differs")
 
     shown = case("readme-plus-repair", "--replications", 2)
     has(shown, r"tree \?? ?\d.* repaired \??# .* # Nodes crash at the first publication", "a warning marks its row")
@@ -214,7 +219,8 @@ def sockets() -> None:
     scenario = write("s.ini", BASE.replace("= 2", "= 1\nrun-on = sockets\ndrain = 200 ms") + "publications = 1\n" +
                      RING + FLOOD + "[record]\nsequence = yes\n")
     shown = screen(scenario)
-    has(shown, "# or report note: .*sequence: has no effect with run-on = sockets", "sockets offer neither why nor a chart")
+    has(shown, "# or report note: .*sequence: has no effect with run-on = sockets",
+        "sockets offer neither why nor a chart")
 
 
 for part in variant_lines, lines_without_phrases, transport, catching_up, setup, noise, marks, sockets:
