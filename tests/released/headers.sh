@@ -13,12 +13,12 @@ keeps() {
         "${CC:-cc}" -std=gnu11 -w -fsyntax-only -I"$2" "${glib[@]}" compare.c && echo kept
 }
 
-# notices WHAT PATTERN HEADER SCRIPT: the comparison finds the damage that the sed script does to a header
+# notices WHAT PATTERN HEADER SCRIPT [CONTRACT]: the comparison finds the damage that the sed script does to a header
 notices() {
     rm -rf damaged
     cp -r present/include damaged
     sed -i "$4" "damaged/$3"
-    shows 1 "$2" "the comparison notices $1" keeps "$tree/tests/released/contract-9/include" damaged
+    shows 1 "$2" "the comparison notices $1" keeps "$tree/tests/released/contract-${5:-9}/include" damaged
 }
 
 "$tree/.ci/contract" freeze present
@@ -49,6 +49,8 @@ shows 0 '^complete$' "the installed headers include only installed headers" alon
 notices 'a member in the middle' 'Protocol.shared_size has moved' protocol/protocol.h 's/size_t state_size;/& long x;/'
 notices 'a member in padding' 'Protocol has a new member' protocol/protocol.h 's/bool fixed_overlay;/& bool x;/'
 notices 'a member in an inner struct' 'weights.reached has moved' metric/metric.h 's/uint64_t reached; *\/. those/long x[2]; &/'
+notices 'swapped inner structs' 'after.expected has moved' metric/metric.h \
+    's/before, during, after;/after, during, before;/' 13
 notices 'a frozen struct that grows' 'Variant is frozen' core/variant.h 's/^} Variant;/long x; &/'
 notices 'a new reason for drops' 'DROP_REASONS has changed' metric/metric.h 's/DROP_CARRIER,/& DROP_X,/'
 notices 'a changed function' 'conflicting types' core/node.h 's/^SimTime node_now/double node_now/'
