@@ -6,6 +6,9 @@
 
 enum { MAX_NAMED = 3 }; /* sweep values in one line */
 
+/* Under churn, a few copies go to former neighbors, and so as datagrams.  That is no other rule. */
+#define SHARE_OF_ALL 0.99
+
 /* A set has the bit of each. */
 typedef enum { BY_DATAGRAMS = 1, BY_BOTH = 2, BY_CONNECTIONS = 4 } Transport;
 
@@ -14,11 +17,12 @@ static guint transport_of(const Description *setup, guint i)
 {
     const SummaryRow *row = description_row(setup, i);
     Estimate share = samples_named(setup->samples, row->variant, row->point, "connection_share");
-    if (!share.count || !measure_is_built_in("connection_share"))
+    /* Results without phrases are older than this metric, so there it is a plug-in's, even if that is not loaded. */
+    if (!share.count || !measure_is_built_in("connection_share") || !variant_phrases(setup->samples, row->variant))
         return 0;
     if (share.most == 0)
         return BY_DATAGRAMS;
-    return share.least == 1 ? BY_CONNECTIONS : BY_BOTH;
+    return share.value >= SHARE_OF_ALL ? BY_CONNECTIONS : BY_BOTH;
 }
 
 /* The transports of every `stride`th row from `first` on. */

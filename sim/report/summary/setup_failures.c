@@ -5,6 +5,7 @@
 #include "core/declared.h"
 #include "failure/metric_names.h"
 #include "registry.h"
+#include "registry/plugins.h"
 #include "report/summary/setup_private.h"
 #include "scenario/look.h"
 
@@ -44,6 +45,22 @@ char *setup_failure_name(const Samples *samples, const GArray *variants, const c
 {
     g_auto(Description) setup = description_new(samples, variants, NULL);
     return failure_name(&setup, section);
+}
+
+char *setup_failure_words(const Description *setup, const Section *section)
+{
+    g_autofree char *words = failure_name(setup, section->title);
+    guint sections = 0, namesakes = 0;
+    for (guint i = 0; words && i < setup->sections->len; i++) {
+        const Section *other = setup->sections->pdata[i];
+        if (strcmp(other->kind, "failure") != 0)
+            continue;
+
+        g_autofree char *name = failure_name(setup, other->title);
+        sections++;
+        namesakes += g_strcmp0(name, words) == 0;
+    }
+    return namesakes == 1 && sections <= MAX_SECTIONS ? g_steal_pointer(&words) : NULL;
 }
 
 /* Appends the share that the scenario specifies; returns false if there is none. */
@@ -217,7 +234,8 @@ static void add_failure(Description *setup, const Section *section)
         add_nodes(setup, section, kind);
     add_times(setup, section, kind);
     add_restart(setup, section, kind);
-    add_sources_apart(setup, section);
+    if (kind && !registry_is_added(kind)) /* a plug-in can have its own metric of that name */
+        add_sources_apart(setup, section);
 }
 
 /* Says whether the failures that took nodes down spare the sources.  Says nothing if that depends on the row, or on

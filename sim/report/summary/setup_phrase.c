@@ -7,8 +7,6 @@
 #include "report/table.h"
 #include "scenario/look.h"
 
-enum { MAX_SECTIONS = 6 }; /* further sections of a kind are only counted */
-
 Description description_new(const Samples *samples, const GArray *variants, const GArray *points)
 {
     bool all_variants = !variants || !variants->len;
@@ -192,7 +190,7 @@ void phrase_count(Description *setup, const char *words, Range range, const char
     phrase_range(setup, words, whole, unit);
 }
 
-static bool all_rows_have(const Description *setup, const Section *section)
+bool description_all_have(const Description *setup, const Section *section)
 {
     for (guint i = 0; i < setup->rows->len; i++)
         if (!settings_section(settings_of_row(setup, i), section->title))
@@ -211,7 +209,7 @@ guint phrase_sections(Description *setup, const char *kind, const char *plural,
 
         gsize before = setup->text->len;
         describe(setup, section);
-        if (setup->text->len > before && !all_rows_have(setup, section))
+        if (setup->text->len > before && !description_all_have(setup, section))
             g_string_append(setup->text, " (some variants)");
     }
 

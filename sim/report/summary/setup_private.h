@@ -10,6 +10,7 @@
 #include "scenario/ini.h"
 
 enum { MAX_LIST_LENGTH = 24 }; /* a longer list of nodes is not quoted */
+enum { MAX_SECTIONS = 6 };     /* further sections of a kind are only counted */
 
 typedef struct {
     const Samples *samples;
@@ -58,6 +59,9 @@ KeyValues description_values(const Description *setup, const char *section, cons
 /* The value that all rows with the section give to a key; NULL if it varies or is not set. */
 const char *description_shared(const Description *setup, const char *section, const char *key);
 
+/* True if each of the rows has the section. */
+bool description_all_have(const Description *setup, const Section *section);
+
 /* The range of the means of a metric in the rows. */
 Range description_means(const Description *setup, const char *metric);
 
@@ -81,6 +85,11 @@ guint phrase_sections(Description *setup, const char *kind, const char *plural,
 /* ---- setup_failures.c, setup_model.c ---- */
 
 void setup_add_failures(Description *setup);
+
+/* The words by which the set-up introduces a section [failure NAME], such as "crash"; NULL if it does not describe the
+ * section, or if they fit another one too.  Free them. */
+char *setup_failure_words(const Description *setup, const Section *section);
+
 void setup_add_network(Description *setup); /* with its sites and node sets */
 void setup_add_payload(Description *setup); /* continues "60 publications": " of 1 kB to 10 members" */
 void setup_add_pace(Description *setup);

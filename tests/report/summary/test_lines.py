@@ -176,6 +176,23 @@ def setup() -> None:
           "another section can restart the nodes")
 
 
+def own_failures() -> None:
+    crash = "failure.f.kind = crash\nfailure.f.nodes = 1\n"
+    variants = f"{BASE}{RING}{FLOOD}[variant calm]\n[variant a]\n{crash}failure.f.at = 2 s\n[variant b]\n"
+    shown = written(variants + "failure.g.kind = link-cut\nfailure.g.fraction = 25 %\n")
+    equal(lines_of(shown), {"calm": "no changes", "a": "with crash", "b": "with link cut"}, "a line names its failure")
+    has(shown, r"crash of node 1 at 2 s, no restart \(some variants\)", "which the set-up describes")
+    equal(lines_of(written(f"{variants}{crash}failure.f.at = 3 s\n"))["b"], "with crash, failure.f.at = 3 s",
+          "and the keys in which it differs")
+    has(written(variants + crash.replace(".f.", ".g.")), "b failure.g.kind = crash", "two crashes need their keys")
+
+    shown = written(BASE + "publications = 100\nstart = 5 s\n[overlay]\nkind = hyparview\nnodes = 50\n[protocol]\n"
+                    "kind = plumtree\ntimeout1 = 80 ms\n[failure f]\nkind = churn\nsession = exponential(30 s)\n"
+                    "downtime = 5 s\n", "--set", "network.latency=uniform(10 ms, 100 ms)")
+    check(0.99 < means("connection_share")["default"] < 1, "under churn, a few copies go to former neighbors")
+    lacks(shown, "partly|datagrams", "they do not count as another transport")
+
+
 def noise() -> None:
     shown = case("sweep-is-second-class", "--replications", 1, "--set", "overlay.nodes=10")
     main = shown.split("\n\n")[1]
@@ -223,6 +240,6 @@ def sockets() -> None:
         "sockets offer neither why nor a chart")
 
 
-for part in variant_lines, lines_without_phrases, transport, catching_up, setup, noise, marks, sockets:
+for part in variant_lines, lines_without_phrases, transport, catching_up, setup, own_failures, noise, marks, sockets:
     part()
 end()
