@@ -9,6 +9,7 @@
 #include "cli/cli.h"
 #include "cli/words.h"
 #include "registry.h"
+#include "registry/plugins.h"
 #include "scenario/columns.h"
 #include "scenario/metrics.h"
 #include "scenario/sections.h"
@@ -217,6 +218,34 @@ static void columns_follow_the_releases(void)
     }
 }
 
+/* A key that a kind gains after 0.7.0 must not take the values of a plug-in that has had such a key before. */
+static void later_keys_yield(void)
+{
+    g_auto(GStrv) lines = released_lines();
+    g_autoptr(GHashTable) early = g_hash_table_new(g_str_hash, g_str_equal);
+    for (char **line = lines; *line; line++) {
+        char *fact = strchr(*line, '\t');
+        *fact++ = '\0';
+        if (g_str_has_prefix(fact, "key\t"))
+            *strrchr(fact, '\t') = '\0';
+        if (strverscmp(*line, "0.8.0") < 0)
+            g_hash_table_add(early, fact);
+    }
+
+    for (const Category *category = categories; category->name; category++) {
+        for (const Variant *const *kind = category->variants; *kind; kind++) {
+            g_autofree char *released = g_strdup_printf("kind\t%s %s", category->section, (*kind)->name);
+            for (const Param *p = (*kind)->params; g_hash_table_contains(early, released) && p && p->type; p++) {
+                g_autofree char *key = g_strdup_printf("key\t%s %s\t%s", category->section, (*kind)->name, p->name);
+                if (g_hash_table_contains(early, key) != registry_key_yields(p->name))
+                    continue;
+                g_test_message("registry_key_yields() is wrong about '%s' of %s", p->name, (*kind)->name);
+                g_test_fail();
+            }
+        }
+    }
+}
+
 int main(int argc, char **argv)
 {
     if (argc == 2 && strcmp(argv[1], "--print") == 0) {
@@ -226,5 +255,6 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/released/names", released_names_still_exist);
     g_test_add_func("/released/columns", columns_follow_the_releases);
+    g_test_add_func("/released/later-keys", later_keys_yield);
     return g_test_run();
 }
