@@ -41,9 +41,10 @@ def own_keys() -> None:
 
     write("arrows.dot", "digraph { 0 -> 1 -> 2 -> 3 -> 4 -> 5 }")
     for value in 1, 2:
-        run(f"{BASE}{FLOOD}[overlay]\nkind = own-spanning\nmesh = file\npath = arrows.dot\ndirected = {value}\n",
-            *PLUGIN)
+        said = run(f"{BASE}{FLOOD}[overlay]\nkind = own-spanning\nmesh = file\npath = arrows.dot\n"
+                   f"directed = {value}\n", *PLUGIN)
         equal(values("hops_max"), [5 - value], f"the file of its mesh does not read directed = {value}")
+    check("directed = yes" not in said, "and no note advises this key", said)
 
 
 def beside_built_in_kinds() -> None:
@@ -110,7 +111,7 @@ def unpack(change: str) -> None:
 
 
 def stored_results() -> None:
-    unpack("INSERT INTO metric SELECT id, 'connection_share', 1 FROM run")
+    unpack("INSERT INTO metric(run, name, value) SELECT id, 'connection_share', 1 FROM run")
     said = text("merge", "old", "-o", "merged")
     check("connections" not in said, "a stored metric is not taken for the transport, also without its plug-in", said)
 
