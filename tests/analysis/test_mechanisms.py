@@ -52,6 +52,17 @@ def classes_add_up() -> None:
     equal(len(seen), 10, "these scenarios have all ten classes")
 
 
+def longer_drain() -> None:
+    """The last of 30 nodes in a chain is reached after 29 s, long after the first drain of `auto`."""
+    file = write("slow.ini", "[scenario]\ndefaults = 2\ndrain = auto\n[network]\nlatency = 1 s\n[overlay]\nkind = chain\n"
+                 "nodes = 30\n[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 1\n"
+                 "[failure c]\nkind = crash\nnodes = 27\n")
+    check(run(file)("SELECT min(tries) FROM run_length")[0][0] > 1, "drain = auto repeats a slow chain")
+    for source in file, "out":
+        missed = column(source)["runs"][0]["missed"]
+        equal({kind: count for kind, count in missed.items() if count}, {"no_path": 2}, f"{source}: so does the table")
+
+
 def unreachable(graph: Any, events: list[tuple[str, int, int]], far: set[int]) -> tuple[int, int]:
     """Returns the numbers of the live nodes that have no path from node 0, and of those beyond the partition."""
     left = graph.copy()
@@ -144,6 +155,7 @@ def timeouts() -> None:
 
 
 classes_add_up()
+longer_drain()
 paths()
 gossip()
 lossy_trees()

@@ -67,6 +67,10 @@ AblationRun *ablation_run(Ablation *ablation, const Scenario *scenario, const Re
                           GError **error);
 void ablation_run_free(AblationRun *run);
 
+/* For drain = auto: the drain that the plan remembers, or -1; and that of a plain run, or -1 after an error. */
+SimTime ablation_known_drain(const WhyRun *run);
+SimTime ablation_search_drain(const WhyRun *run, GError **error);
+
 /* Does the real run. */
 Ablation *ablation_new(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GError **error);
 void ablation_free(Ablation *ablation);

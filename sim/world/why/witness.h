@@ -68,6 +68,7 @@ typedef struct Witness {
     uint32_t disturbance;  /* Attempt.disturbance of the last datagram that was lost */
     GHashTable *disturbed; /* the same for each pair of nodes with a connection */
     SiteLinkName dropping; /* set while the queue of a site link drops a copy */
+    bool may_go_on;        /* at the end, drain = auto might have asked for a longer run */
     GPtrArray *snapshots;  /* owns the different values of PublicationTrace.links */
     uint64_t link_changes; /* World.link_changes at the last of them */
 } Witness;
