@@ -154,6 +154,11 @@ OWN = scenario("", "0", "nodes = 5\ndirected = 2\nsearch = 1", "plumtree").repla
 ratio, said = outcome(OWN, "--plugin", "own.py")
 check(ratio == 0.5 or "built without Python" in said, "a plug-in keeps its own keys of these names", said)
 
+write("chain.dot", "digraph { a -> b -> c }")
+CRASH_B = "[failure b]\nkind = crash\nnodes = b\n"
+_, said = outcome(scenario("chain.dot", "a", "directed = yes", "tree\nrepair = neighbor") + CRASH_B)
+check("no spare links" in said and "grandparent" not in said, "a note advises no repair that arrows forbid", said)
+
 write("plain.dot", "graph { a -- b }")
 done = banyan("check", write("s.ini", scenario("plain.dot", "a", "directed = yes")))
 check("the file has no one-way links" in done.stderr, "a warning if there are no arrows to follow", done.stderr)

@@ -18,9 +18,13 @@ static void note_no_spare_links(Node *self)
         return;
 
     state->noted_spare = true;
+    const char *remedy = "Use a mesh such as random-regular, or repair = grandparent, which adds links";
+    if (node_against(self)) /* no other repair follows arrows */
+        remedy = "Add links to the file";
     node_note(self, "spare-links",
               "the overlay is a tree, so repair = neighbor has no spare links, and an orphan can only return to its "
-              "parent.  Use a mesh such as random-regular, or repair = grandparent, which adds links.");
+              "parent.  %s.",
+              remedy);
 }
 
 void tree_ask_neighbors(Node *self, uint32_t tree)
