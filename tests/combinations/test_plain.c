@@ -243,6 +243,26 @@ static void broken_connections_keep_their_order(void)
     g_assert_true(compare_paths(&draft, "network.loss", "40 %"));
 }
 
+/* Many publications are in transit together, so the choice of the one that figures show changes during each. */
+static void figures_show_the_same_deliveries(gconstpointer scenario)
+{
+    g_auto(Draft) draft = draft_new(g_test_get_path(), 0, NODES, 0);
+    draft_set_all(&draft, scenario);
+    draft_set_all(&draft, "workload.w.publications=40;workload.w.interval=10 ms");
+    g_autoptr(Plan) plan = plan_of_variants(&draft, "network.loss", "20 %");
+    g_assert_nonnull(plan);
+
+    g_auto(GStrv) rows = g_new0(char *, 3);
+    for (int fast = 0; fast < 2; fast++) {
+        Recording recording = { .deliveries = DELIVERIES_LAST, .sample = 3, .threads = 1 };
+        plain_path = !fast;
+        g_autoptr(RunResult) result = world_run(plan->scenarios[1], plan->seed, &recording, NULL);
+        g_assert_cmpuint(result->deliveries->len, >, NODES);
+        rows[fast] = result_rows(result);
+    }
+    assert_equal_rows(rows[0], rows[1], "one thread");
+}
+
 static void add_key(const char *name, const Subject *subject)
 {
     if (!is_listed("network overlay protocol workload", subject->type))
@@ -270,6 +290,8 @@ int main(int argc, char **argv)
         drawn_scenarios = (uint32_t)g_ascii_strtoull(asked, NULL, 10);
 
     subjects_visit(add_key);
+    g_test_add_data_func("/plain/figures/steady", STREAM STATIC_MESH, figures_show_the_same_deliveries);
+    g_test_add_data_func("/plain/figures/churn", STREAM STATIC_MESH TROUBLE, figures_show_the_same_deliveries);
     for (guint i = 0; networks[i]; i++) {
         g_autofree char *path = g_strconcat("/plain/latency/", networks[i]->variant.name, NULL);
         if (can_draw(category_of("network"), &networks[i]->variant))
