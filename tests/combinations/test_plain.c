@@ -249,7 +249,7 @@ static void figures_show_the_same_deliveries(gconstpointer scenario)
     g_auto(Draft) draft = draft_new(g_test_get_path(), 0, NODES, 0);
     draft_set_all(&draft, scenario);
     draft_set_all(&draft, "workload.w.publications=40;workload.w.interval=10 ms");
-    g_autoptr(Plan) plan = plan_of_variants(&draft, "network.loss", "20 %");
+    g_autoptr(Plan) plan = plan_of_variants(&draft, "network.loss", "30 %");
     g_assert_nonnull(plan);
 
     g_auto(GStrv) rows = g_new0(char *, 3);
