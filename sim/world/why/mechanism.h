@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Classifies the misses of one watched run by mechanism.  It needs no trial, and looks only at copies, links and
- * failures, so it works for every protocol.  sim/docs/methods.md has the whole rule. */
+ * failures, so it works for every protocol.  docs/details/why.md has the whole rule. */
 #pragma once
 #include "world/why/ablation.h"
 
