@@ -14,7 +14,7 @@ void shortage_exit_on_failure(void);
 /* For the main process: if an allocation fails, it says so and ends with status 1. */
 void shortage_report_on_failure(void);
 
-/* Returns the cause and remedy for a run that has outgrown the memory; free it.  `overload` is from its Headway. */
+/* Returns the cause and remedy for a run that has outgrown the memory; free it.  `overload` is from its RunProgress. */
 char *shortage_advice(const char *overload);
 
 /* Watches the memory of the machine while workers are running. */

@@ -54,8 +54,8 @@ char **plot_metric_names(char **metrics, char **subject)
     guint count = g_strv_length(metrics);
     g_auto(GStrv) labels = g_new0(char *, count + 1), rests = g_new0(char *, count + 1);
     for (guint i = 0; i < count; i++) {
-        Course course = quantity_course(metrics[i]);
-        labels[i] = quantity_is_only_course(metrics[i]) ? g_strdup(course.label) : measure_noun(metrics[i]);
+        TimeSeries series = quantity_series(metrics[i]);
+        labels[i] = quantity_is_only_series(metrics[i]) ? g_strdup(series.label) : measure_noun(metrics[i]);
     }
 
     *subject = words_shared(labels, labels[0], true);

@@ -105,16 +105,16 @@ static bool lacks(Samples *samples, const char *section, const char *metric, cha
 {
     g_autofree char *base = measure_base(metric), *hint = suggest(metric, (const char *const *)known);
     const Quantity *quantity = quantity_of_metric(base);
-    const char *needs = quantity ? quantity->needs : quantity_course(metric).needs;
+    const char *needs = quantity ? quantity->needs : quantity_series(metric).needs;
     if (!measured && needs)
         return query_fail(samples, SIM_ERROR_RESULT, "[%s] y: no run has a value of '%s'; it needs %s", section, metric,
                           needs);
     if (!measured) return unknown(samples, section, "y", metric, known);
-    CourseKind kind = quantity_course(base).kind;
+    SeriesKind kind = quantity_series(base).kind;
     return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,
                       metric,
-                      kind == COURSE_COUNTED      ? "; if it is a counter, run the scenario again with this section"
-                      : kind == COURSE_BY_SENDING ? "; run the scenario again with this section and --update"
+                      kind == SERIES_COUNTED      ? "; if it is a counter, run the scenario again with this section"
+                      : kind == SERIES_BY_SENDING ? "; run the scenario again with this section and --update"
                                                   : hint);
 }
 

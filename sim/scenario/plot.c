@@ -95,7 +95,7 @@ static void check_y(const Keys *keys, const Config *plot)
     g_auto(GStrv) names = look_metrics(plot->y, &bars);
     guint count = g_strv_length(names);
     for (guint i = 0; i < count; i++) {
-        if (!in_time || !quantity_is_only_course(names[i])) metric_check(keys, "y", names[i]);
+        if (!in_time || !quantity_is_only_series(names[i])) metric_check(keys, "y", names[i]);
         if (g_strv_contains((const char *const *)names + i + 1, names[i]))
             keys_fault(keys, "y", "'%s' is listed twice; remove one", names[i]);
     }

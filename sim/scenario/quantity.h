@@ -51,24 +51,24 @@ const char *quantity_population(const Quantity *quantity);
 /* ---- quantities over time ---- */
 
 typedef enum {
-    COURSE_SAMPLED,    /* the value at the end of each step, or the mean in it */
-    COURSE_COUNTED,    /* how much was added in each step */
-    COURSE_BY_SENDING, /* the value for the publications that were made in each step */
-} CourseKind;
+    SERIES_SAMPLED,    /* the value at the end of each step, or the mean in it */
+    SERIES_COUNTED,    /* how much was added in each step */
+    SERIES_BY_SENDING, /* the value for the publications that were made in each step */
+} SeriesKind;
 
 typedef struct {
-    CourseKind kind;
+    SeriesKind kind;
     const char *like;  /* a metric with its unit */
     const char *label; /* NULL: that of the metric */
     const char *about; /* a sentence for the caption in place of the definition of the metric, or NULL */
     const char *needs; /* what a run needs to have this series, or NULL */
-} Course;
+} TimeSeries;
 
 /* Describes the series `name`, which has no brackets. */
-Course quantity_course(const char *name);
+TimeSeries quantity_series(const char *name);
 
 /* True for a series that no metric has, such as `available`. */
-bool quantity_is_only_course(const char *name);
+bool quantity_is_only_series(const char *name);
 
 /* ---- metrics ---- */
 

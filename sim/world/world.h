@@ -24,7 +24,7 @@ typedef struct {
     uint32_t threads;           /* number of threads to use if possible; 0 means one */
     /* If not 0, the protocol and the loss and jitter of messages draw from this seed.  Overlay, network, sources and
      * failures stay those of the run's seed. */
-    uint64_t luck;
+    uint64_t protocol_seed;
     RunBudget budget;           /* a run that exceeds it fails with SIM_ERROR_TOO_LARGE; only with one thread */
     uint64_t event_limit;       /* the same for all events, settling included, and also with threads; 0: no limit */
 } Recording;

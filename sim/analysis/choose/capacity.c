@@ -24,29 +24,30 @@ static void demand_add(Demand *demand, double bytes, uint32_t deliveries)
     demand->saving = fmax(demand->saving, bytes / deliveries);
 }
 
-static void set_rates(Demands *demands, const Survey *survey)
+static void set_rates(Demands *demands, const Preview *preview)
 {
-    for (NodeId v = 0; v < survey_nodes(survey); v++) {
-        SurveyedSite site = survey_site(survey, v);
-        demands->links[CUT_SOURCE][v].rate = survey_upload(survey, v);
-        demands->links[CUT_ALL_UPLINKS][0].rate += survey_upload(survey, v);
-        demands->links[CUT_DOWNLINK][v].rate = survey_download(survey, v);
+    for (NodeId v = 0; v < preview_nodes(preview); v++) {
+        PreviewedSite site = preview_site(preview, v);
+        demands->links[CUT_SOURCE][v].rate = preview_upload(preview, v);
+        demands->links[CUT_ALL_UPLINKS][0].rate += preview_upload(preview, v);
+        demands->links[CUT_DOWNLINK][v].rate = preview_download(preview, v);
         demands->links[CUT_SITE_UPLINK][site.index].rate = site.upload;
         demands->links[CUT_SITE_DOWNLINK][site.index].rate = site.download;
     }
 }
 
-static void add_publication(Demands *demands, const Survey *survey, const SurveyedPublication *publication)
+static void add_publication(Demands *demands, const Preview *preview, const PreviewedPublication *publication)
 {
     double bytes = (double)publication->bytes;
-    uint32_t sites = survey_site_count(survey), home = survey_site(survey, publication->source).index, receivers = 0;
+    uint32_t sites = preview_site_count(preview), home = preview_site(preview, publication->source).index,
+             receivers = 0;
 
     memset(demands->receivers, 0, sites * sizeof *demands->receivers);
-    for (NodeId v = 0; v < survey_nodes(survey); v++) {
-        if (v == publication->source || !survey_is_member(survey, publication->group, v))
+    for (NodeId v = 0; v < preview_nodes(preview); v++) {
+        if (v == publication->source || !preview_is_member(preview, publication->group, v))
             continue;
         demand_add(&demands->links[CUT_DOWNLINK][v], bytes, 1);
-        demands->receivers[survey_site(survey, v).index]++;
+        demands->receivers[preview_site(preview, v).index]++;
         receivers++;
     }
 
@@ -58,21 +59,21 @@ static void add_publication(Demands *demands, const Survey *survey, const Survey
             demand_add(&demands->links[CUT_SITE_DOWNLINK][site], bytes, demands->receivers[site]);
 }
 
-CutBounds capacity_bounds(const Survey *survey, const bool *selected, double seconds)
+CutBounds capacity_bounds(const Preview *preview, const bool *selected, double seconds)
 {
-    size_t count = MAX(survey_nodes(survey), survey_site_count(survey));
+    size_t count = MAX(preview_nodes(preview), preview_site_count(preview));
     g_autofree Demand *links = g_new0(Demand, count * CUT_KINDS);
     g_autofree uint32_t *receivers = g_new(uint32_t, count);
     Demands demands = { .receivers = receivers };
     for (size_t kind = 0; kind < CUT_KINDS; kind++)
         demands.links[kind] = links + kind * count;
-    set_rates(&demands, survey);
+    set_rates(&demands, preview);
 
-    const GArray *publications = survey_publications(survey);
+    const GArray *publications = preview_publications(preview);
     for (guint i = 0; i < publications->len; i++) {
-        const SurveyedPublication *publication = &g_array_index(publications, SurveyedPublication, i);
+        const PreviewedPublication *publication = &g_array_index(publications, PreviewedPublication, i);
         if (!selected || selected[publication->workload])
-            add_publication(&demands, survey, publication);
+            add_publication(&demands, preview, publication);
     }
 
     CutBounds bounds = { { 0 }, { 0 } };

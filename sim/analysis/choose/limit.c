@@ -22,9 +22,9 @@ typedef struct {
     double timely;   /* the number of those that can be in time */
 } Bounds;
 
-void limit_paths(const Survey *survey, NodeId source, SimTime *times)
+void limit_paths(const Preview *preview, NodeId source, SimTime *times)
 {
-    uint32_t open = survey_nodes(survey);
+    uint32_t open = preview_nodes(preview);
     g_autofree NodeId *waiting = g_new(NodeId, open);
     for (NodeId v = 0; v < open; v++) {
         waiting[v] = v;
@@ -37,7 +37,7 @@ void limit_paths(const Survey *survey, NodeId source, SimTime *times)
         nearest = 0;
         for (uint32_t i = 0; i < open; i++) {
             NodeId to = waiting[i];
-            SimTime latency = survey_latency(survey, from, to);
+            SimTime latency = preview_latency(preview, from, to);
             if (latency < times[to] - times[from])
                 times[to] = times[from] + latency;
             if (times[to] < times[waiting[nearest]])
@@ -46,74 +46,74 @@ void limit_paths(const Survey *survey, NodeId source, SimTime *times)
     }
 }
 
-double limit_all_uploads(const Survey *survey)
+double limit_all_uploads(const Preview *preview)
 {
     double sum = 0;
-    for (NodeId v = 0; v < survey_nodes(survey); v++)
-        sum += survey_upload(survey, v);
+    for (NodeId v = 0; v < preview_nodes(preview); v++)
+        sum += preview_upload(preview, v);
     return sum;
 }
 
-SimTime limit_arrival(const Survey *survey, const SurveyedPublication *publication, NodeId receiver, SimTime path)
+SimTime limit_arrival(const Preview *preview, const PreviewedPublication *publication, NodeId receiver, SimTime path)
 {
     double byte_ns = (double)publication->bytes * SIM_S;
-    double rate = fmin(survey_upload(survey, publication->source), survey_download(survey, receiver));
+    double rate = fmin(preview_upload(preview, publication->source), preview_download(preview, receiver));
     double time = byte_ns / rate + (double)path;
 
-    SurveyedSite from = survey_site(survey, publication->source), to = survey_site(survey, receiver);
+    PreviewedSite from = preview_site(preview, publication->source), to = preview_site(preview, receiver);
     if (from.index != to.index)
         time = fmax(time, byte_ns / fmin(from.upload, to.download));
     return (SimTime)fmin(time, 0x1p62);
 }
 
-SimTime limit_copies(const SurveyedPublication *publication, uint32_t m, double all_uploads)
+SimTime limit_copies(const PreviewedPublication *publication, uint32_t m, double all_uploads)
 {
     return (SimTime)fmin(m * (double)publication->bytes * SIM_S / all_uploads, 0x1p62);
 }
 
 static int by_source(const void *a, const void *b)
 {
-    const SurveyedPublication *x = a, *y = b;
+    const PreviewedPublication *x = a, *y = b;
     if (x->source != y->source)
         return x->source < y->source ? -1 : 1;
     return (x->group > y->group) - (x->group < y->group);
 }
 
 /* Fills `sorted` with bound 1 for the receivers of a publication, in ascending order.  Returns their number. */
-static uint32_t receivers_sort(const Survey *survey, const SurveyedPublication *publication, const SimTime *paths,
+static uint32_t receivers_sort(const Preview *preview, const PreviewedPublication *publication, const SimTime *paths,
                                uint64_t *sorted)
 {
     uint32_t count = 0;
-    for (NodeId v = 0; v < survey_nodes(survey); v++)
-        if (v != publication->source && survey_is_member(survey, publication->group, v))
-            sorted[count++] = (uint64_t)limit_arrival(survey, publication, v, paths[v]);
+    for (NodeId v = 0; v < preview_nodes(preview); v++)
+        if (v != publication->source && preview_is_member(preview, publication->group, v))
+            sorted[count++] = (uint64_t)limit_arrival(preview, publication, v, paths[v]);
     qsort(sorted, count, sizeof *sorted, compare_u64);
     return count;
 }
 
 /* Applies bounds 1 and 2 to all deliveries of a run.  `pairs` is this run's share of PAIRS_MOST. */
-static void bounds_find(Bounds *bounds, const Survey *survey, SimTime deadline, double pairs)
+static void bounds_find(Bounds *bounds, const Preview *preview, SimTime deadline, double pairs)
 {
-    uint32_t nodes = survey_nodes(survey), receivers = 0;
-    g_autoptr(GArray) list = g_array_copy((GArray *)survey_publications(survey));
+    uint32_t nodes = preview_nodes(preview), receivers = 0;
+    g_autoptr(GArray) list = g_array_copy((GArray *)preview_publications(preview));
     g_array_sort(list, by_source);
     g_autofree SimTime *paths = g_new0(SimTime, nodes);
     g_autofree uint64_t *sorted = g_new(uint64_t, nodes);
-    double all_uploads = limit_all_uploads(survey);
+    double all_uploads = limit_all_uploads(preview);
 
     for (guint i = 0; i < list->len; i++) {
-        const SurveyedPublication *one = &g_array_index(list, SurveyedPublication, i);
+        const PreviewedPublication *one = &g_array_index(list, PreviewedPublication, i);
         if (!i || one[-1].source != one->source) {
             pairs -= (double)nodes * nodes / 2;
             if (pairs >= 0)
-                limit_paths(survey, one->source, paths);
+                limit_paths(preview, one->source, paths);
             else
                 memset(paths, 0, nodes * sizeof *paths);
         }
         if (!i || by_source(one - 1, one) || one[-1].bytes != one->bytes)
-            receivers = receivers_sort(survey, one, paths, sorted);
+            receivers = receivers_sort(preview, one, paths, sorted);
 
-        SimTime allowed = MIN(survey_end(survey) - one->at, deadline >= 0 ? deadline : SIM_NEVER);
+        SimTime allowed = MIN(preview_end(preview) - one->at, deadline >= 0 ? deadline : SIM_NEVER);
         for (uint32_t m = 1; m <= receivers; m++) {
             SimTime time = MAX((SimTime)sorted[m - 1], limit_copies(one, m, all_uploads));
             histogram_add(&bounds->times, (uint64_t)time);
@@ -123,30 +123,30 @@ static void bounds_find(Bounds *bounds, const Survey *survey, SimTime deadline, 
 }
 
 /* Applies bound 3 to the time from the first publication to the last deadline. */
-static void bound_volume(Bounds *bounds, const Survey *survey, SimTime deadline)
+static void bound_volume(Bounds *bounds, const Preview *preview, SimTime deadline)
 {
     if (!bounds->times.count)
         return;
 
-    SimTime first = g_array_index(survey_publications(survey), SurveyedPublication, 0).at;
-    double seconds = (double)(survey_end(survey) - first) / SIM_S;
+    SimTime first = g_array_index(preview_publications(preview), PreviewedPublication, 0).at;
+    double seconds = (double)(preview_end(preview) - first) / SIM_S;
     if (deadline >= 0)
-        seconds = fmin(seconds, stream_span(survey) + (double)deadline / SIM_S);
+        seconds = fmin(seconds, stream_span(preview) + (double)deadline / SIM_S);
 
-    CutBounds cuts = capacity_bounds(survey, NULL, seconds);
+    CutBounds cuts = capacity_bounds(preview, NULL, seconds);
     double fitting = (double)bounds->times.count - cuts.lost[capacity_bottleneck(&cuts)];
     bounds->timely = CLAMP(fitting, 0, bounds->timely);
 }
 
 /* Adds bound 3 for the streams of one of `runs` runs to the means. */
-static void bound_streams(Limit *limit, const Question *question, const Survey *survey, double deliveries,
+static void bound_streams(Limit *limit, const Question *question, const Preview *preview, double deliveries,
                           uint32_t runs)
 {
-    double length_s = stream_length(question->base->scenarios[0], survey);
+    double length_s = stream_length(question->base->scenarios[0], preview);
     if (length_s == 0 || deliveries == 0)
         return;
 
-    CutBounds cuts = capacity_bounds(survey, question->is_stream, length_s * BEYOND);
+    CutBounds cuts = capacity_bounds(preview, question->is_stream, length_s * BEYOND);
     for (int kind = 0; kind < CUT_KINDS; kind++) {
         limit->stream.utilization[kind] += cuts.utilization[kind] * BEYOND / runs;
         limit->stream.lost[kind] += cuts.lost[kind] / deliveries / runs;
@@ -254,14 +254,14 @@ bool limit_find(Limit *limit, const Question *question, const QuestionScale *sca
 
     for (; done < runs; done++) {
         uint64_t seed = random_replication_seed(plan->seed, (uint64_t)plan->first_replication + done);
-        g_autoptr(Survey) survey = survey_new(scenario, seed, error);
-        if (!survey)
+        g_autoptr(Preview) preview = preview_new(scenario, seed, error);
+        if (!preview)
             break;
         Bounds *one = &bounds[done];
-        bounds_find(one, survey, scenario->settings.deadline, PAIRS_MOST / runs);
-        bound_volume(one, survey, scenario->settings.deadline);
+        bounds_find(one, preview, scenario->settings.deadline, PAIRS_MOST / runs);
+        bound_volume(one, preview, scenario->settings.deadline);
         if (scale->span_s > 0)
-            bound_streams(limit, question, survey, (double)one->times.count, runs);
+            bound_streams(limit, question, preview, (double)one->times.count, runs);
 
         limit->reach += one->times.count ? one->timely / (double)one->times.count : 1;
         for (size_t i = 0; i < SCALE_LATENCIES; i++)

@@ -29,13 +29,13 @@ bool limit_find(Limit *limit, const Question *question, const QuestionScale *sca
 double limit_of(const Limit *limit, const char *metric);
 
 /* Sets times[w] to the least latency from `source` to each node w over any path, in ns. */
-void limit_paths(const Survey *survey, NodeId source, SimTime *times);
+void limit_paths(const Preview *preview, NodeId source, SimTime *times);
 
 /* Returns bound 1 for a receiver with this shortest path, in ns. */
-SimTime limit_arrival(const Survey *survey, const SurveyedPublication *publication, NodeId receiver, SimTime path);
+SimTime limit_arrival(const Preview *preview, const PreviewedPublication *publication, NodeId receiver, SimTime path);
 
 /* Returns bound 2, in ns. */
-SimTime limit_copies(const SurveyedPublication *publication, uint32_t m, double all_uploads);
+SimTime limit_copies(const PreviewedPublication *publication, uint32_t m, double all_uploads);
 
 /* Returns the sum of all uploads, B/s. */
-double limit_all_uploads(const Survey *survey);
+double limit_all_uploads(const Preview *preview);

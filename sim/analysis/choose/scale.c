@@ -27,11 +27,11 @@ const LatencyMetric *scale_latency_of(const Expect *goal)
     return NULL;
 }
 
-static double time_allowed(const Question *question, const Survey *survey)
+static double time_allowed(const Question *question, const Preview *preview)
 {
-    const GArray *publications = survey_publications(survey);
+    const GArray *publications = preview_publications(preview);
     SimTime deadline = question->base->scenarios[0]->settings.deadline;
-    SimTime drain = survey_end(survey) - g_array_index(publications, SurveyedPublication, publications->len - 1).at;
+    SimTime drain = preview_end(preview) - g_array_index(publications, PreviewedPublication, publications->len - 1).at;
     double allowed = (double)(deadline >= 0 ? deadline : drain) / SIM_S;
     for (guint i = 0; i < question->base->expects->len; i++) {
         const Expect *goal = question->base->expects->pdata[i];
@@ -42,12 +42,12 @@ static double time_allowed(const Question *question, const Survey *survey)
 }
 
 /* A utilization does not tell workloads apart, so it is judged only if it is mainly due to streams. */
-static bool streams_dominate(const Question *question, const Survey *survey)
+static bool streams_dominate(const Question *question, const Preview *preview)
 {
-    const GArray *publications = survey_publications(survey);
+    const GArray *publications = preview_publications(preview);
     double of_streams = 0, of_batches = 0;
     for (guint i = 0; i < publications->len; i++) {
-        const SurveyedPublication *one = &g_array_index(publications, SurveyedPublication, i);
+        const PreviewedPublication *one = &g_array_index(publications, PreviewedPublication, i);
         if (question->is_stream[one->workload])
             of_streams += (double)one->bytes + 1; /* empty publications load processors */
         else
@@ -61,15 +61,15 @@ bool scale_needs_node_rows(const QuestionScale *scale)
     return scale->limited && scale->span_s > 0 && (scale->span_s < STREAM_LENGTHENED_S || scale->bursts);
 }
 
-static void measure_workloads(QuestionScale *scale, const Survey *survey, guint count)
+static void measure_workloads(QuestionScale *scale, const Preview *preview, guint count)
 {
-    const GArray *publications = survey_publications(survey);
+    const GArray *publications = preview_publications(preview);
     g_autofree uint32_t *counts = g_new0(uint32_t, count);
     double total = 0;
     scale->workloads = g_new0(WorkloadSize, count);
 
     for (guint i = 0; i < publications->len; i++) {
-        const SurveyedPublication *one = &g_array_index(publications, SurveyedPublication, i);
+        const PreviewedPublication *one = &g_array_index(publications, PreviewedPublication, i);
         scale->workloads[one->workload].bytes += (double)one->bytes;
         scale->workloads[one->workload].needed = one->needed;
         counts[one->workload]++;
@@ -84,30 +84,30 @@ static void measure_workloads(QuestionScale *scale, const Survey *survey, guint 
     scale->rate = fmax(total, 1) / (scale->span_s > 0 ? scale->span_s : scale->allowed_s);
 }
 
-static double median_round_trip(const Survey *survey)
+static double median_round_trip(const Preview *preview)
 {
-    uint32_t nodes = survey_nodes(survey), sampled = MIN(nodes, SAMPLED_NODES);
+    uint32_t nodes = preview_nodes(preview), sampled = MIN(nodes, SAMPLED_NODES);
     g_autofree double *times = g_new(double, (size_t)sampled *sampled);
     size_t count = 0;
     for (uint64_t a = 0; a < sampled; a++) {
         for (uint64_t b = 0; b < a; b++) {
             NodeId v = (NodeId)(a * nodes / sampled), w = (NodeId)(b * nodes / sampled);
-            times[count++] = (double)(survey_latency(survey, v, w) + survey_latency(survey, w, v)) / SIM_S;
+            times[count++] = (double)(preview_latency(preview, v, w) + preview_latency(preview, w, v)) / SIM_S;
         }
     }
     return gsl_stats_median(times, 1, count);
 }
 
-static void measure_network(QuestionScale *scale, const Survey *survey, const NetworkSettings *network)
+static void measure_network(QuestionScale *scale, const Preview *preview, const NetworkSettings *network)
 {
     g_autofree double *uploads = g_new(double, scale->nodes), *slowest = g_new(double, scale->nodes);
     for (NodeId v = 0; v < scale->nodes; v++) {
-        uploads[v] = survey_upload(survey, v);
+        uploads[v] = preview_upload(preview, v);
         scale->limited |= isfinite(uploads[v]);
         scale->partly_unlimited |= isinf(uploads[v]);
 
-        SurveyedSite site = survey_site(survey, v);
-        slowest[v] = fmin(fmin(uploads[v], survey_download(survey, v)), fmin(site.upload, site.download));
+        PreviewedSite site = preview_site(preview, v);
+        slowest[v] = fmin(fmin(uploads[v], preview_download(preview, v)), fmin(site.upload, site.download));
     }
     scale->bottleneck = gsl_stats_select(slowest, 1, scale->nodes, scale->nodes / 2);
     scale->upload = gsl_stats_select(uploads, 1, scale->nodes, scale->nodes / 2);
@@ -117,34 +117,34 @@ static void measure_network(QuestionScale *scale, const Survey *survey, const Ne
 
     /* A random delay of messages lengthens a round trip, and timers that ignore it fire too early. */
     double delays = (distribution_quantile(&network->jitter, 0.5) + distribution_quantile(&network->processing, 0.5));
-    double handover = median_round_trip(survey) + 2 * delays / SIM_S + scale->bytes / scale->bottleneck;
+    double handover = median_round_trip(preview) + 2 * delays / SIM_S + scale->bytes / scale->bottleneck;
     scale->handover_s = fmax(handover, fmax(scale->allowed_s / 1e4, 1e-6));
 }
 
 bool scale_measure(QuestionScale *scale, const Question *question, uint64_t seed, GError **error)
 {
     const Scenario *scenario = question->base->scenarios[0];
-    g_autoptr(Survey) survey = survey_new(scenario, seed, error);
-    if (!survey)
+    g_autoptr(Preview) preview = preview_new(scenario, seed, error);
+    if (!preview)
         return false;
 
-    const GArray *publications = survey_publications(survey);
-    if (!publications->len || survey_nodes(survey) < 2)
+    const GArray *publications = preview_publications(preview);
+    if (!publications->len || preview_nodes(preview) < 2)
         return error_set(error, SIM_ERROR_RESULT,
                          "%s: there is nothing to deliver; use two or more nodes, and publish "
                          "between the warm-up and the end of the run",
                          question->base->path);
 
-    *scale = (QuestionScale){ .nodes = survey_nodes(survey),
+    *scale = (QuestionScale){ .nodes = preview_nodes(preview),
                               .publications = publications->len,
-                              .first = g_array_index(publications, SurveyedPublication, 0).at,
-                              .allowed_s = time_allowed(question, survey) };
-    scale->span_s = streams_dominate(question, survey) ? stream_length(scenario, survey) : 0;
+                              .first = g_array_index(publications, PreviewedPublication, 0).at,
+                              .allowed_s = time_allowed(question, preview) };
+    scale->span_s = streams_dominate(question, preview) ? stream_length(scenario, preview) : 0;
     scale->bursts = stream_has_bursts(scenario);
-    measure_workloads(scale, survey, scenario->workloads->len);
-    measure_network(scale, survey, &scenario->network);
+    measure_workloads(scale, preview, scenario->workloads->len);
+    measure_network(scale, preview, &scenario->network);
 
     double periods = IDLE_PERIODS + (double)PERIODS_PER_PUBLICATION * scale->publications;
-    scale->period_s = fmax(scale->handover_s, (double)survey_end(survey) / SIM_S / periods);
+    scale->period_s = fmax(scale->handover_s, (double)preview_end(preview) / SIM_S / periods);
     return true;
 }

@@ -28,24 +28,24 @@ static double time_for(const PublishSchedule *schedule, double count)
     return schedule->burst ? ceil(count / schedule->burst) * schedule->period : count * schedule->interval;
 }
 
-double stream_span(const Survey *survey)
+double stream_span(const Preview *preview)
 {
-    const GArray *list = survey_publications(survey);
+    const GArray *list = preview_publications(preview);
     if (!list->len)
         return 0;
-    return (double)(g_array_index(list, SurveyedPublication, list->len - 1).at -
-                    g_array_index(list, SurveyedPublication, 0).at) /
+    return (double)(g_array_index(list, PreviewedPublication, list->len - 1).at -
+                    g_array_index(list, PreviewedPublication, 0).at) /
            SIM_S;
 }
 
-double stream_length(const Scenario *scenario, const Survey *survey)
+double stream_length(const Scenario *scenario, const Preview *preview)
 {
-    const GArray *list = survey_publications(survey);
+    const GArray *list = preview_publications(preview);
     if (list->len < 2)
         return 0;
 
-    double first = (double)g_array_index(list, SurveyedPublication, 0).at;
-    double length_s = stream_span(survey) * list->len / (list->len - 1);
+    double first = (double)g_array_index(list, PreviewedPublication, 0).at;
+    double length_s = stream_span(preview) * list->len / (list->len - 1);
     for (guint w = 0; w < scenario->workloads->len; w++) {
         PublishSchedule schedule;
         if (schedule_of(scenario, w, &schedule) && schedule.burst)
@@ -66,12 +66,12 @@ bool stream_has_bursts(const Scenario *scenario)
 /* ---- classification ---- */
 
 /* The schedule of a plug-in's workload.  It has no interval, and cannot be lengthened. */
-static PublishSchedule observed_schedule(const Survey *survey, guint workload)
+static PublishSchedule observed_schedule(const Preview *preview, guint workload)
 {
-    const GArray *list = survey_publications(survey);
+    const GArray *list = preview_publications(preview);
     PublishSchedule schedule = { 0 };
     for (guint i = 0; i < list->len; i++) {
-        const SurveyedPublication *one = &g_array_index(list, SurveyedPublication, i);
+        const PreviewedPublication *one = &g_array_index(list, PreviewedPublication, i);
         if (one->workload != workload)
             continue;
         if (!schedule.publications)
@@ -84,7 +84,7 @@ static PublishSchedule observed_schedule(const Survey *survey, guint workload)
 
 static bool is_short(const PublishSchedule *schedule)
 {
-    return survey_is_short_for_load(schedule->last - schedule->first);
+    return preview_is_short_for_load(schedule->last - schedule->first);
 }
 
 static bool is_stream(const PublishSchedule *schedule, SimTime deadline, ShortWorkload reading)
@@ -163,18 +163,18 @@ static bool classify(Question *question, ShortWorkload reading, Extension *searc
 {
     const Plan *plan = question->base;
     const Scenario *scenario = plan->scenarios[0];
-    g_autoptr(Survey) survey =
-        survey_new(scenario, random_replication_seed(plan->seed, plan->first_replication), error);
-    if (!survey)
+    g_autoptr(Preview) preview =
+        preview_new(scenario, random_replication_seed(plan->seed, plan->first_replication), error);
+    if (!preview)
         return false;
 
-    bool limited = survey_is_limited(survey);
+    bool limited = preview_is_limited(preview);
     question->is_stream = g_new0(bool, scenario->workloads->len);
     for (guint w = 0; w < scenario->workloads->len; w++) {
         PublishSchedule schedule;
         bool adjustable = schedule_of(scenario, w, &schedule);
         if (!adjustable)
-            schedule = observed_schedule(survey, w);
+            schedule = observed_schedule(preview, w);
 
         question->is_stream[w] = is_stream(&schedule, scenario->settings.deadline, limited ? reading : SHORT_IS_BURST);
         if (!question->is_stream[w] || !limited)

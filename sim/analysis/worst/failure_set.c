@@ -216,7 +216,7 @@ static bool batch_run(SearchSpace *target, FailureSet *list, uint32_t count, GEr
     for (uint32_t i = 0; i < count; i++) {
         jobs[i] = (FailureSetJob){ target, list[i].spots };
         trials[i] = trial_of(&jobs[i]);
-        trials[i].recording.luck = list[i].luck;
+        trials[i].recording.protocol_seed = list[i].protocol_seed;
     }
 
     bool done = trials_run(target->trials, trials, count, error);

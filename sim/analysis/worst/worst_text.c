@@ -100,7 +100,7 @@ static Table *table_of(const WorstAnswer *answer)
 
 /* Names the variants whose worst case the new seeds did not confirm.  Returns "" if there are none, or if the variants
  * are so few that add_sentence() reports it. */
-static char *luck_text(const WorstAnswer *answer)
+static char *other_seeds_text(const WorstAnswer *answer)
 {
     const Plan *plan = answer->plan;
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
@@ -132,10 +132,10 @@ static char *method_text(const WorstAnswer *answer)
     g_string_replace(unbroken, " %", NO_BREAK "%", 0);
     const char *point = unbroken->str;
 
-    g_autofree char *luck = luck_text(answer);
+    g_autofree char *other_seeds = other_seeds_text(answer);
     g_autofree char *untried = g_strdup_printf("Not tried: %u run%s too large without --force.  ", too_large,
                                                too_large == 1 ? " that is" : "s that are");
-    return g_strdup_printf("%s%s%s  Replication %u%s%s%s%s.", luck, too_large ? untried : "",
+    return g_strdup_printf("%s%s%s  Replication %u%s%s%s%s.", other_seeds, too_large ? untried : "",
                            complete == plan->variant_count ? "All choices were tried."
                                                            : "This is the worst that was found; worse may exist.",
                            answer->replication, *point ? ", " : "", point, answer->links ? "" : "; sources are spared",

@@ -59,7 +59,7 @@ static sqlite3_stmt *steps_query(Samples *samples, const PlotCell *cell, const c
 }
 
 typedef struct {
-    Course course;
+    TimeSeries series;
     bool stairs;     /* a value holds from the start of its step to the next value */
     bool uneven;     /* the runs of a curve can end at different steps */
     int joined;      /* so many steps are averaged */
@@ -139,7 +139,7 @@ static void add_steps(PlotCurve *curve, Binning *binning, GArray *readings)
         length += reading[i].length / readings->len;
     double start = fmax(reading[0].step - 1, 0) * length, end = reading[readings->len - 1].step * length;
 
-    Estimate mean = mean_of(readings, measure_is_share(binning->course.like));
+    Estimate mean = mean_of(readings, measure_is_share(binning->series.like));
     g_array_set_size(readings, 0);
 
     binning->last = fmax(binning->last, end);
@@ -204,7 +204,7 @@ static void add_curve(PlotCurves *chart, Binning *binning, const PlotCell *cell)
     Samples *samples = chart->samples;
     const char *name = plot_cell_metric(chart->roles, cell);
     double sending[STEPS + 1] = { 0 };
-    bool by_sending = binning->course.kind == COURSE_BY_SENDING;
+    bool by_sending = binning->series.kind == SERIES_BY_SENDING;
     if (binning->stairs && by_sending)
         find_sending(samples, cell, name, sending);
     binning->changes = by_sending ? curves_failure_times_of(chart, cell) : NULL;
@@ -221,7 +221,7 @@ static void add_curve(PlotCurves *chart, Binning *binning, const PlotCell *cell)
         SeriesSample next = { sqlite3_column_int64(rows, 4), sqlite3_column_int(rows, 0),
                               sqlite3_column_double(rows, 1), sqlite3_column_double(rows, 3) / STEPS,
                               query_number(rows, 2) };
-        if (binning->course.kind == COURSE_COUNTED)
+        if (binning->series.kind == SERIES_COUNTED)
             next.value /= sqlite3_column_double(rows, 5);
         if (!isfinite(next.value))
             continue;
@@ -242,7 +242,7 @@ static void add_curve(PlotCurves *chart, Binning *binning, const PlotCell *cell)
 static int steps_to_join(const PlotCurves *chart, const Binning *binning)
 {
     Extent means = curves_extent(chart, EXTENT_MEANS, 1), times = curves_extent(chart, EXTENT_X, 1);
-    double height = means.most - (measure_is_share(binning->course.like) ? means.least : fmin(means.least, 0)),
+    double height = means.most - (measure_is_share(binning->series.like) ? means.least : fmin(means.least, 0)),
            total_variation = 0;
     guint points = 0;
     for (guint c = 0; c < chart->curves->len; c++) {
@@ -254,7 +254,7 @@ static int steps_to_join(const PlotCurves *chart, const Binning *binning)
         points = MAX(points, curve->points->len / (binning->stairs ? 2 : 1));
     }
 
-    bool noisy = total_variation > NOISY * height && points > SMOOTHED_STEPS && binning->course.kind != COURSE_SAMPLED;
+    bool noisy = total_variation > NOISY * height && points > SMOOTHED_STEPS && binning->series.kind != SERIES_SAMPLED;
     return noisy ? (int)fmin(ceil((times.most - times.least) / binning->lengths.most / SMOOTHED_STEPS), STEPS) : 1;
 }
 
@@ -284,27 +284,27 @@ void plot_time_ends(const Extent *times, double *first, double *last)
     *last = after - times->most <= ROUNDING * range ? after : times->most;
 }
 
-static void set_y(PlotCurves *chart, const Course *course)
+static void set_y(PlotCurves *chart, const TimeSeries *series)
 {
     const PlotAsk *ask = chart->ask;
     chart->y = view_axis(chart->samples, ask, chart->roles, curves_most(chart), &ask->y_axis);
 
     g_autofree char *object = measure_object(chart->roles->metrics[0]);
-    g_autofree char *noun = course->label && !chart->roles->subject ? g_strjoin(", ", course->label, object, NULL)
+    g_autofree char *noun = series->label && !chart->roles->subject ? g_strjoin(", ", series->label, object, NULL)
                                                                     : g_strdup(chart->y.noun);
-    g_autofree char *rate = g_strconcat(noun, course->kind == COURSE_COUNTED ? " per second" : NULL, NULL);
-    chart->y = axis_new(rate, measure_scale(course->like, curves_most(chart)), &ask->y_axis);
+    g_autofree char *rate = g_strconcat(noun, series->kind == SERIES_COUNTED ? " per second" : NULL, NULL);
+    chart->y = axis_new(rate, measure_scale(series->like, curves_most(chart)), &ask->y_axis);
 }
 
 static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *binning)
 {
-    const Course *course = &binning->course;
-    const char *metric = course->label || course->kind == COURSE_COUNTED ? NULL : view_only_metric(chart->roles);
-    g_autofree char *what = g_strconcat(chart->y.noun, course->kind == COURSE_BY_SENDING ? NULL : " over time", NULL);
-    view_describe(sheet, what, course->kind == COURSE_BY_SENDING ? "publication time" : NULL, chart->roles,
-                  course->kind == COURSE_BY_SENDING ? metric : NULL);
-    if (course->about)
-        plot_sheet_explain(sheet, "%s", course->about);
+    const TimeSeries *series = &binning->series;
+    const char *metric = series->label || series->kind == SERIES_COUNTED ? NULL : view_only_metric(chart->roles);
+    g_autofree char *what = g_strconcat(chart->y.noun, series->kind == SERIES_BY_SENDING ? NULL : " over time", NULL);
+    view_describe(sheet, what, series->kind == SERIES_BY_SENDING ? "publication time" : NULL, chart->roles,
+                  series->kind == SERIES_BY_SENDING ? metric : NULL);
+    if (series->about)
+        plot_sheet_explain(sheet, "%s", series->about);
 
     g_autofree char *shortest = measure_duration(binning->lengths.least),
                     *longest = measure_duration(binning->lengths.most);
@@ -331,8 +331,8 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
         return NULL;
 
     g_autofree char *base = measure_base(*chart.roles->metrics ? chart.roles->metrics[0] : "");
-    Binning binning = { .course = quantity_course(base), .joined = 1, .lengths = EXTENT_EMPTY };
-    bool by_sending = binning.course.kind == COURSE_BY_SENDING;
+    Binning binning = { .series = quantity_series(base), .joined = 1, .lengths = EXTENT_EMPTY };
+    bool by_sending = binning.series.kind == SERIES_BY_SENDING;
     binning.stairs = by_sending && !measure_is_share(base);
     if (*base)
         add_curves(&chart, &binning);
@@ -342,7 +342,7 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
         return NULL;
     }
 
-    set_y(&chart, &binning.course);
+    set_y(&chart, &binning.series);
     PlotSheet *sheet = curves_of_metrics(&chart);
 
     chart.x = axis_new(by_sending ? "publication time" : "time", (Scale){ .factor = 1, .unit = "s" }, &ask->x_axis);

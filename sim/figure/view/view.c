@@ -45,8 +45,8 @@ const char *plot_shared(Samples *samples, const PlotAsk *ask, const char *sectio
 static const char *unit_of(const PlotAsk *ask, const char *metric)
 {
     g_autofree char *base = measure_base(metric);
-    Course course = quantity_course(base);
-    const MetricName *known = measure_find(ask->make == plot_time ? course.like : metric);
+    TimeSeries series = quantity_series(base);
+    const MetricName *known = measure_find(ask->make == plot_time ? series.like : metric);
     bool alone = !known || ask->make == plot_heat || ask->make == plot_tradeoff || ask->make == plot_sections ||
                  ask->make == plot_differences || (ask->bars && metric_parts(metric));
     if (alone)
@@ -55,7 +55,7 @@ static const char *unit_of(const PlotAsk *ask, const char *metric)
     /* A count and a count per node have the same unit, but not the same size. */
     const char *per = metric_per(known);
     g_autofree char *unit =
-        g_strdup_printf("%s/%s %d", known->unit, per ? per : "", ask->make == plot_time ? (int)course.kind : 0);
+        g_strdup_printf("%s/%s %d", known->unit, per ? per : "", ask->make == plot_time ? (int)series.kind : 0);
     return g_intern_string(unit);
 }
 

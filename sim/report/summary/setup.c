@@ -85,7 +85,7 @@ static bool writes_settle(const Description *setup)
 }
 
 /* `shared` has the phrases that the lines of all variants have in common. */
-static void add_course(Description *setup, const char *shared)
+static void add_timeline(Description *setup, const char *shared)
 {
     Extents all = extents_of(setup, cached_timelines(setup->samples));
     phrase_count(setup, "; ", all.nodes, "node");
@@ -118,7 +118,7 @@ void setup_describe(Summary *summary)
         return;
     }
 
-    add_course(&setup, lines.shared);
+    add_timeline(&setup, lines.shared);
     summary->setup = g_strdup(phrases_of(&setup));
 }
 
@@ -176,7 +176,7 @@ char *setup_caption(const Samples *samples, const GArray *variants, const GArray
     g_auto(Description) setup = description_new(samples, variants, points);
     setup.is_caption = true;
     g_auto(VariantLines) lines = variant_lines_new(&setup);
-    add_course(&setup, lines.shared);
+    add_timeline(&setup, lines.shared);
 
     GString *out = g_string_new("");
     append_variants(out, &setup, lines.own, comments);

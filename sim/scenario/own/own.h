@@ -45,7 +45,7 @@ void ratios_list(GPtrArray *declared);
 /* Checks a section [metric NAME], and adds it to the scenario. */
 void ratio_fill(const Making *making, const Section *section);
 
-/* Sets Record.courses, and Record.counters where a section [plot] draws a counter of a built-in protocol over time,
+/* Sets Record.series_metrics, and Record.counters where a section [plot] draws a counter of a built-in protocol over time,
  * also in a [metric]. */
 void counters_follow_plots(const Plan *plan);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reads the sections [metric NAME], each of which divides one metric by another.  Also selects the time series
- * (courses) that runs record for [plot].  A "part" is the subset in brackets, as in bytes[nodes.slow]. */
+ * that runs record for [plot].  A "part" is the subset in brackets, as in bytes[nodes.slow]. */
 #include <string.h>
 
 #include "core/facts.h"
@@ -218,7 +218,7 @@ static void drawn_add(GHashTable *drawn, const char *name)
 }
 
 /* Returns the metrics that sections [plot] draw over time, without brackets, as one list; NULL if there are none. */
-static const char *courses_of(const Plan *plan)
+static const char *series_metrics_of(const Plan *plan)
 {
     const GPtrArray *sections = plan->layers->file->sections;
     g_autoptr(GString) list = g_string_new("");
@@ -236,12 +236,12 @@ static const char *courses_of(const Plan *plan)
 
 void counters_follow_plots(const Plan *plan)
 {
-    const char *courses = courses_of(plan);
-    g_auto(GStrv) names = parse_list(courses ? courses : "");
+    const char *over_time = series_metrics_of(plan);
+    g_auto(GStrv) names = parse_list(over_time ? over_time : "");
     for (Scenario **s = plan->scenarios; *s; s++) {
         Scenario *scenario = *s;
         const Protocol *protocol = scenario_protocol(scenario);
-        scenario->record.courses = courses;
+        scenario->record.series_metrics = over_time;
         if (!protocol || !protocol->counters || registry_is_added(scenario->protocol.variant))
             continue;
 

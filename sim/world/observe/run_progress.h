@@ -5,23 +5,24 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 
-enum { HEADWAY_TEXT_BYTES = 240 };
+enum { RUN_PROGRESS_TEXT_BYTES = 240 };
 
 typedef struct {
     bool wants_share;
-    _Atomic float share;               /* of the simulated time that has passed, from 0 to 1 */
-    char overload[HEADWAY_TEXT_BYTES]; /* names the queue that fills the memory, or is empty; read it after the run */
-} Headway;
+    _Atomic float share; /* of the simulated time that has passed, from 0 to 1 */
+    char overload
+        [RUN_PROGRESS_TEXT_BYTES]; /* names the queue that fills the memory, or is empty; read it after the run */
+} RunProgress;
 
-/* From now on, the runs of this process keep *headway up to date; NULL: they do not. */
-void headway_report_to(Headway *headway);
+/* From now on, the runs of this process keep *progress up to date; NULL: they do not. */
+void run_progress_report_to(RunProgress *progress);
 
 /* Called before each job of a worker. */
-void headway_forget_overload(void);
+void run_progress_forget_overload(void);
 
 /* Called by a run when it is set up. */
 struct World;
-void headway_watch(struct World *world);
+void run_progress_watch(struct World *world);
 
 /* Called from time to time with the World of the whole run, while its threads wait. */
-void headway_check_queues(struct World *world);
+void run_progress_check_queues(struct World *world);

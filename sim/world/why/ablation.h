@@ -7,7 +7,7 @@
  * The real run is the unchanged one, and a trial is a repetition without some suspects (possible causes; see why.h).  A
  * miss is an expected delivery that does not happen.  A row is the bit set of nodes for one watched publication. */
 #pragma once
-#include "world/why/witness.h"
+#include "world/why/tracer.h"
 
 enum { ABLATION_REFERENCES = 2 };
 
@@ -35,11 +35,11 @@ typedef struct {
 typedef struct {
     WhyRun run;
     const WhyQuestion *question;
-    WhyQuestion watched;      /* for the witnesses; it may have more publications than `question` */
+    WhyQuestion watched;      /* for the tracers; it may have more publications than `question` */
     const Scenario *scenario; /* its drain is never auto */
     Scenario fixed;           /* with drain = auto, `scenario` points here: the drain is that of the real run */
     SimTime warmup;
-    uint64_t memory;      /* bytes for each witness */
+    uint64_t memory;      /* bytes for each tracer */
     uint64_t path_memory; /* bytes that are left for paths which may never be needed */
     AblationRun *real;
     uint32_t *rows; /* for each publication of the real run: its row + 1; 0: it is not watched */
@@ -54,7 +54,7 @@ typedef struct {
     uint32_t more_runs;  /* number of the runs for these deliveries that are not in `trials` */
 
     /* The results of ablation_try(). */
-    int *judged;   /* for each suspect of the witness: index in `suspects`, or SUSPECT_NONE */
+    int *judged;   /* for each suspect of the tracer: index in `suspects`, or SUSPECT_NONE */
     GArray *order; /* array of int: the suspects that matter, the strongest first */
     /* The trials without the major suspects, and without all that matter; NULL if none matters. */
     const WhyTrial *references[ABLATION_REFERENCES];
@@ -62,8 +62,8 @@ typedef struct {
     uint64_t undisturbed;
 } Ablation;
 
-/* Runs a scenario with a witness.  Free the result, and then the witness. */
-AblationRun *ablation_run(Ablation *ablation, const Scenario *scenario, const Recording *recording, Witness *witness,
+/* Runs a scenario with a tracer.  Free the result, and then the tracer. */
+AblationRun *ablation_run(Ablation *ablation, const Scenario *scenario, const Recording *recording, Tracer *tracer,
                           GError **error);
 void ablation_run_free(AblationRun *run);
 
@@ -143,7 +143,7 @@ void ablation_list_suspects(Ablation *ablation);
 bool ablation_try(Ablation *ablation, GError **error);
 
 /* Returns the suspect for an index in Suspects.list, or SUSPECT_NONE. */
-int ablation_suspect_of(const Ablation *ablation, int witnessed);
+int ablation_suspect_of(const Ablation *ablation, int traced);
 
 /* Returns Suspect.place; PLACE_HARMLESS for SUSPECT_NONE. */
 uint32_t ablation_place(const Ablation *ablation, int suspect);

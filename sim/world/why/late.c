@@ -184,7 +184,7 @@ bool late_reseed(Ablation *ablation, const GArray *edits, LateTrial trials[NEW_S
     for (guint i = 0; i < NEW_SEEDS; i++)
         trials[i] = (LateTrial){ .edits = edits,
                                  .selection.count = ablation->slow_count,
-                                 .luck = random_hash(ablation->real->world.seed + i) | 1 };
+                                 .protocol_seed = random_hash(ablation->real->world.seed + i) | 1 };
     return ablation_time(ablation, trials, NEW_SEEDS, error);
 }
 

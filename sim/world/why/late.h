@@ -21,8 +21,8 @@ typedef struct {
     SuspectSet removed;
     const GArray *edits; /* array of Edit: further changes */
     Selection selection;
-    uint64_t luck;   /* as in Recording */
-    Slowest slowest; /* the result; `all` is 0 if the run was not possible */
+    uint64_t protocol_seed; /* as in Recording */
+    Slowest slowest;        /* the result; `all` is 0 if the run was not possible */
     bool too_large;
     uint64_t missed; /* the misses and late deliveries; UINT64_MAX if the run was not possible */
 } LateTrial;

@@ -138,19 +138,19 @@ typedef struct {
     uint64_t deliveries, near;
 } Tally; /* `near`: those within 10 % of their bound */
 
-static void check_publication(const Survey *survey, const SurveyedPublication *one, const RunResult *result,
+static void check_publication(const Preview *preview, const PreviewedPublication *one, const RunResult *result,
                               Tally *tally)
 {
-    g_autofree SimTime *paths = g_new(SimTime, survey_nodes(survey));
+    g_autofree SimTime *paths = g_new(SimTime, preview_nodes(preview));
     g_autoptr(GArray) times = g_array_new(FALSE, FALSE, sizeof(uint64_t));
-    double all_uploads = limit_all_uploads(survey);
-    limit_paths(survey, one->source, paths);
+    double all_uploads = limit_all_uploads(preview);
+    limit_paths(preview, one->source, paths);
     for (guint i = 0; i < result->deliveries->len; i++) {
         const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
         if (row->publication != one->number || row->node == one->source)
             continue;
         SimTime time = row->delivered - row->published;
-        SimTime bound = limit_arrival(survey, one, row->node, paths[row->node]);
+        SimTime bound = limit_arrival(preview, one, row->node, paths[row->node]);
         g_assert_cmpint(time + SIM_US, >=, bound);
         tally->near += time < bound + bound / 10;
         g_array_append_val(times, time);
@@ -188,11 +188,11 @@ static void no_delivery_beats_the_bounds(void)
         g_autoptr(RunResult) result = world_run(scenario, n, &(Recording){ .deliveries = DELIVERIES_ALL }, &error);
         g_assert_no_error(error);
         g_assert_false(result_metric(result, CHOICE_COST) < 1);
-        g_autoptr(Survey) survey = survey_new(question->base->scenarios[0], n, &error);
+        g_autoptr(Preview) preview = preview_new(question->base->scenarios[0], n, &error);
         g_assert_no_error(error);
-        const GArray *publications = survey_publications(survey);
+        const GArray *publications = preview_publications(preview);
         for (guint i = 0; i < publications->len; i++)
-            check_publication(survey, &g_array_index(publications, SurveyedPublication, i), result, &tally);
+            check_publication(preview, &g_array_index(publications, PreviewedPublication, i), result, &tally);
     }
     g_test_message("%" G_GUINT64_FORMAT " deliveries, %" G_GUINT64_FORMAT " near the bound", tally.deliveries,
                    tally.near);

@@ -2,5 +2,5 @@
 /* The part of delivery_series.h that needs no run. */
 #pragma once
 
-/* Returns those metrics of a value of Record.courses (may be NULL) that not every run has, sorted.  Free the text. */
-char *courses_optional(const char *courses);
+/* Returns those metrics of a value of Record.series_metrics (may be NULL) that not every run has, sorted.  Free the text. */
+char *series_optional(const char *drawn);

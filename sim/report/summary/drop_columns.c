@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The columns of the failure table that show the course of the delivery ratio. */
+/* The columns of the failure table that show the drop of the delivery ratio. */
 #include <math.h>
 
 #include "report/layout.h"
 #include "report/rounding.h"
-#include "report/summary/course.h"
+#include "report/summary/delivery_drop.h"
 
 #define RATIO_GROUP "delivery (%) by publication time"
 
@@ -23,15 +23,15 @@ static char *seconds_text(double seconds)
     return g_strconcat(number, NO_BREAK "s", NULL);
 }
 
-static char *drop_text(const DeliveryCourse *course)
+static char *drop_text(const DeliveryDrop *drop)
 {
-    if (course->kind == DROP_ABSENT)
+    if (drop->kind == DROP_ABSENT)
         return g_strdup("none");
-    if (course->kind == DROP_TO_THE_END)
+    if (drop->kind == DROP_TO_THE_END)
         return g_strdup("to the end");
 
-    g_autofree char *length = seconds_text(course->drop);
-    return g_strconcat(course->kind == DROP_SHORTER ? "< " : "", length, NULL);
+    g_autofree char *length = seconds_text(drop->length);
+    return g_strconcat(drop->kind == DROP_SHORTER ? "< " : "", length, NULL);
 }
 
 static void add_ratio(SummaryColumn *column, double ratio, guint marks)
@@ -40,30 +40,30 @@ static void add_ratio(SummaryColumn *column, double ratio, guint marks)
     column_add_cell(column, text, marks, NULL);
 }
 
-static void add_row(SummaryColumn *const *columns, const DeliveryCourse *course, bool is_cut_off)
+static void add_row(SummaryColumn *const *columns, const DeliveryDrop *drop, bool is_cut_off)
 {
-    if (!course->is_known) {
+    if (!drop->is_known) {
         for (guint c = 0; c < COLUMNS; c++)
             column_add_cell(columns[c], NULL, 1U << MARK_NO_VALUE, NULL);
         return;
     }
 
-    add_ratio(columns[BEFORE], course->before, 0);
-    add_ratio(columns[LOWEST], course->lowest, course->is_diluted ? 1U << MARK_DILUTED : 0);
-    add_ratio(columns[AT_END], course->at_end, is_cut_off ? 1U << MARK_CUT_OFF : 0);
+    add_ratio(columns[BEFORE], drop->before, 0);
+    add_ratio(columns[LOWEST], drop->lowest, drop->is_diluted ? 1U << MARK_DILUTED : 0);
+    add_ratio(columns[AT_END], drop->at_end, is_cut_off ? 1U << MARK_CUT_OFF : 0);
 
-    g_autofree char *drop = drop_text(course);
-    column_add_cell(columns[DROP], drop, course->kind == DROP_UNENDED ? 1U << MARK_UNENDED : 0, NULL);
+    g_autofree char *text = drop_text(drop);
+    column_add_cell(columns[DROP], text, drop->kind == DROP_UNENDED ? 1U << MARK_UNENDED : 0, NULL);
 }
 
-char *course_columns_add(const Summary *summary, const Timeline *timelines, GPtrArray *table)
+char *drop_columns_add(const Summary *summary, const Timeline *timelines, GPtrArray *table)
 {
-    g_autofree DeliveryCourse *courses = courses_read(summary, timelines);
+    g_autofree DeliveryDrop *drops = delivery_drops_read(summary, timelines);
     bool is_known = false;
     double step = 0;
     for (guint i = 0; i < summary->rows->len; i++) {
-        is_known |= courses[i].is_known;
-        step = fmax(step, courses[i].step);
+        is_known |= drops[i].is_known;
+        step = fmax(step, drops[i].step);
     }
     if (!is_known)
         return NULL;
@@ -76,7 +76,7 @@ char *course_columns_add(const Summary *summary, const Timeline *timelines, GPtr
     };
     for (guint i = 0; i < summary->rows->len; i++) {
         const SummaryRow *row = summary_row(summary, i);
-        add_row(columns, &courses[i], samples_named(summary->samples, row->variant, row->point, "delivery_ratio").cut);
+        add_row(columns, &drops[i], samples_named(summary->samples, row->variant, row->point, "delivery_ratio").cut);
     }
     for (guint c = 0; c < COLUMNS; c++)
         g_ptr_array_add(table, columns[c]);

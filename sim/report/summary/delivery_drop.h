@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The course of the delivery ratio around a failure, from its series by time of publication, averaged over the runs. */
+/* How far and how long the delivery ratio drops after a failure.  It reads the series by time of publication, averaged
+ * over the runs. */
 #pragma once
 #include "report/summary/summary_private.h"
 
@@ -7,7 +8,7 @@
 
 typedef enum {
     DROP_ABSENT,
-    DROP_SHORTER, /* than `drop` */
+    DROP_SHORTER, /* than `length` */
     DROP_ENDED,
     DROP_UNENDED,    /* it lasted until the last publication, but began too late for DROP_TO_THE_END */
     DROP_TO_THE_END, /* it covers the last tenth of the stream */
@@ -20,8 +21,8 @@ typedef struct {
     double at_end;   /* the mean of the last tenth */
     bool is_diluted; /* `lowest` is a mean over a time that is longer than the drop */
     DropKind kind;
-    double drop, step; /* the longest drop, and the resolution of the series, in seconds */
-} DeliveryCourse;
+    double length, step; /* of the longest drop, and of a step of the series, in seconds */
+} DeliveryDrop;
 
-/* Returns a course for each row of the summary.  Free the array. */
-DeliveryCourse *courses_read(const Summary *summary, const Timeline *timelines);
+/* Returns the drop of each row of the summary.  Free the array. */
+DeliveryDrop *delivery_drops_read(const Summary *summary, const Timeline *timelines);

@@ -4,10 +4,10 @@
 #include "world/world_private.h"
 
 /* Returns the text of the failure, with node and time; NULL if the run has not failed. */
-const char *halt_text(const World *world);
+const char *run_abort_text(const World *world);
 
-/* Records a failure that has happened in another process; `text` is from halt_text(). */
-void halt_adopt(World *world, const char *text);
+/* Records a failure that has happened in another process; `text` is from run_abort_text(). */
+void run_abort_adopt(World *world, const char *text);
 
 /* Returns false and sets *error if the run has failed. */
-bool halt_check(World *world, GError **error);
+bool run_abort_check(World *world, GError **error);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/live/rehearsal.h"
+#include "world/live/pilot_run.h"
 
 #include "registry/quiet.h"
 #include "world/host/models.h"
@@ -16,10 +16,10 @@ static void snapshot_free(gpointer snapshot)
     g_free(snapshot);
 }
 
-GPtrArray *rehearsal_snapshots(const World *world)
+GPtrArray *pilot_run_snapshots(const World *world)
 {
-    if (world->rehearsal)
-        return g_ptr_array_ref(world->rehearsal->snapshots);
+    if (world->pilot_run)
+        return g_ptr_array_ref(world->pilot_run->snapshots);
     return g_ptr_array_new_with_free_func(snapshot_free);
 }
 
@@ -42,7 +42,7 @@ static Topology *overlay_now(const World *world)
                         graph_new(world->nodes, (NodeId *)(void *)a->data, (NodeId *)(void *)b->data, a->len));
 }
 
-static Topology *rehearse(const World *real, Rehearsal *rehearsal)
+static Topology *pilot_run_simulate(const World *real, PilotRun *pilot_run)
 {
     g_autoptr(RunResult) result = result_new();
     g_autofree World *world = g_new(World, 1);
@@ -51,14 +51,14 @@ static Topology *rehearse(const World *real, Rehearsal *rehearsal)
 
     *world = world_prepared(real->scenario, real->seed, &(Recording){ 0 });
     world->result = result;
-    world->rehearsal = rehearsal;
+    world->pilot_run = pilot_run;
 
     bool ready = world_set_up(world, NULL);
     if (ready) {
         world_start_all(world);
         models_settle(world);
-        if (rehearsal->stop > 0)
-            world_advance(world, rehearsal->stop - 1);
+        if (pilot_run->stop > 0)
+            world_advance(world, pilot_run->stop - 1);
         overlay = overlay_now(world);
     }
 
@@ -66,16 +66,16 @@ static Topology *rehearse(const World *real, Rehearsal *rehearsal)
     return overlay;
 }
 
-const Topology *rehearsal_overlay(const World *world, GPtrArray *snapshots, SimTime at)
+const Topology *pilot_run_overlay(const World *world, GPtrArray *snapshots, SimTime at)
 {
-    if (at > world->end || (world->rehearsal && at >= world->rehearsal->stop))
+    if (at > world->end || (world->pilot_run && at >= world->pilot_run->stop))
         return NULL;
 
     for (guint i = 0; i < snapshots->len; i++)
         if (((const Snapshot *)snapshots->pdata[i])->at == at)
             return ((const Snapshot *)snapshots->pdata[i])->overlay;
 
-    Snapshot snapshot = { at, rehearse(world, &(Rehearsal){ at, snapshots }) };
+    Snapshot snapshot = { at, pilot_run_simulate(world, &(PilotRun){ at, snapshots }) };
     g_ptr_array_add(snapshots, g_memdup2(&snapshot, sizeof snapshot));
     return snapshot.overlay;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/summary/course.h"
+#include "report/summary/delivery_drop.h"
 
 #include <math.h>
 
@@ -131,39 +131,39 @@ static double ratio_before(const GArray *curve, double failure, const Counts *co
     return isnan(counts->before) ? g_array_index(curve, CurvePoint, 0).ratio : counts->before;
 }
 
-static bool is_in_drop(const DeliveryCourse *course, double ratio)
+static bool is_in_drop(const DeliveryDrop *drop, double ratio)
 {
-    return ratio < course->before - DROP_DEPTH - TOLERANCE;
+    return ratio < drop->before - DROP_DEPTH - TOLERANCE;
 }
 
 /* If the stream pauses before the first good point, the drop can have ended at any time in the pause. */
-static DropKind kind_of_ended(const DeliveryCourse *course, const CurvePoint *good)
+static DropKind kind_of_ended(const DeliveryDrop *drop, const CurvePoint *good)
 {
-    return good[0].time - good[-1].time > PAUSE_STEPS * course->step ? DROP_SHORTER : DROP_ENDED;
+    return good[0].time - good[-1].time > PAUSE_STEPS * drop->step ? DROP_SHORTER : DROP_ENDED;
 }
 
 /* Sets the kind and the length of the longest drop of the curve.  Returns the number of steps of the deepest one. */
-static guint find_drops(const GArray *curve, DeliveryCourse *course)
+static guint find_drops(const GArray *curve, DeliveryDrop *drop)
 {
     const CurvePoint *points = (const CurvePoint *)(void *)curve->data;
     guint tail = (curve->len + TAIL_FRACTION - 1) / TAIL_FRACTION, deepest = 0;
     for (guint first = 0; first < curve->len; first++) {
         guint end = first;
         bool has_lowest = false;
-        for (; end < curve->len && is_in_drop(course, points[end].ratio); end++)
-            has_lowest |= points[end].ratio <= course->lowest + TOLERANCE;
+        for (; end < curve->len && is_in_drop(drop, points[end].ratio); end++)
+            has_lowest |= points[end].ratio <= drop->lowest + TOLERANCE;
         if (end == first)
             continue;
 
         if (has_lowest)
             deepest = MAX(deepest, end - first);
         double length = points[MIN(end, curve->len - 1)].time - points[first].time;
-        if (length >= course->drop) {
-            course->drop = length;
-            course->kind = end < curve->len ? kind_of_ended(course, &points[end]) : DROP_UNENDED;
+        if (length >= drop->length) {
+            drop->length = length;
+            drop->kind = end < curve->len ? kind_of_ended(drop, &points[end]) : DROP_UNENDED;
         }
         if (end == curve->len && end - first >= tail)
-            course->kind = DROP_TO_THE_END;
+            drop->kind = DROP_TO_THE_END;
         first = end;
     }
     return deepest;
@@ -171,51 +171,51 @@ static guint find_drops(const GArray *curve, DeliveryCourse *course)
 
 /* A step averages its publications, so it dilutes a short drop.  The delivery ratio during the failure does not, unless
  * a repair has ended the drop before the failure was over. */
-static void correct_dilution(DeliveryCourse *course, const Counts *counts, guint drop_steps, double per_step)
+static void correct_dilution(DeliveryDrop *drop, const Counts *counts, guint drop_steps, double per_step)
 {
-    bool during_is_higher = !(counts->during <= course->lowest + VISIBLE);
-    bool during_is_lower = counts->during < course->lowest - DROP_DEPTH;
-    bool is_short = drop_steps <= MAX_DILUTED_STEPS && course->kind != DROP_TO_THE_END;
-    course->lowest = fmin(course->lowest, counts->during);
+    bool during_is_higher = !(counts->during <= drop->lowest + VISIBLE);
+    bool during_is_lower = counts->during < drop->lowest - DROP_DEPTH;
+    bool is_short = drop_steps <= MAX_DILUTED_STEPS && drop->kind != DROP_TO_THE_END;
+    drop->lowest = fmin(drop->lowest, counts->during);
 
-    if (course->kind == DROP_ABSENT && is_in_drop(course, course->lowest)) {
-        course->kind = DROP_SHORTER;
-        course->drop = course->step;
-    } else if (course->kind == DROP_ENDED && is_short && during_is_lower) {
-        course->kind = DROP_SHORTER;
+    if (drop->kind == DROP_ABSENT && is_in_drop(drop, drop->lowest)) {
+        drop->kind = DROP_SHORTER;
+        drop->length = drop->step;
+    } else if (drop->kind == DROP_ENDED && is_short && during_is_lower) {
+        drop->kind = DROP_SHORTER;
     }
 
-    bool may_hide_drop = (course->before - course->lowest) * per_step > DROP_DEPTH;
+    bool may_hide_drop = (drop->before - drop->lowest) * per_step > DROP_DEPTH;
     bool during_is_diluted = during_is_higher || (counts->repairs > 0 && per_step > 1);
-    course->is_diluted = is_short && during_is_diluted && (drop_steps > 0 || may_hide_drop);
+    drop->is_diluted = is_short && during_is_diluted && (drop_steps > 0 || may_hide_drop);
 }
 
-static DeliveryCourse course_of(const GArray *curve, const Timeline *timeline, const Counts *counts)
+static DeliveryDrop delivery_drop_of(const GArray *curve, const Timeline *timeline, const Counts *counts)
 {
     if (!curve->len || (isnan(timeline->first_failure) && isnan(counts->before)))
-        return (DeliveryCourse){ .is_known = false };
+        return (DeliveryDrop){ .is_known = false };
 
     const CurvePoint *points = (const CurvePoint *)(void *)curve->data;
-    DeliveryCourse course = { .is_known = true,
-                              .before = ratio_before(curve, timeline->first_failure, counts),
-                              .lowest = INFINITY,
-                              .step = timeline->last_publication - timeline->first_publication };
+    DeliveryDrop drop = { .is_known = true,
+                          .before = ratio_before(curve, timeline->first_failure, counts),
+                          .lowest = INFINITY,
+                          .step = timeline->last_publication - timeline->first_publication };
     if (curve->len > 1)
-        course.step = (points[curve->len - 1].time - points[0].time) / (curve->len - 1);
+        drop.step = (points[curve->len - 1].time - points[0].time) / (curve->len - 1);
 
     guint tail = (curve->len + TAIL_FRACTION - 1) / TAIL_FRACTION;
     for (guint i = 0; i < curve->len; i++)
-        course.lowest = fmin(course.lowest, points[i].ratio);
+        drop.lowest = fmin(drop.lowest, points[i].ratio);
     for (guint i = curve->len - tail; i < curve->len; i++)
-        course.at_end += points[i].ratio;
-    course.at_end /= tail;
+        drop.at_end += points[i].ratio;
+    drop.at_end /= tail;
 
-    guint drop_steps = find_drops(curve, &course);
-    correct_dilution(&course, counts, drop_steps, counts->publications / curve->len);
-    return course;
+    guint drop_steps = find_drops(curve, &drop);
+    correct_dilution(&drop, counts, drop_steps, counts->publications / curve->len);
+    return drop;
 }
 
-DeliveryCourse *courses_read(const Summary *summary, const Timeline *timelines)
+DeliveryDrop *delivery_drops_read(const Summary *summary, const Timeline *timelines)
 {
     const Samples *samples = summary->samples;
     g_autofree RowSeries *series = g_new(RowSeries, summary->rows->len);
@@ -224,17 +224,17 @@ DeliveryCourse *courses_read(const Summary *summary, const Timeline *timelines)
             (RowSeries){ g_array_new(FALSE, FALSE, sizeof(CurvePoint)), g_array_new(FALSE, FALSE, sizeof(double)) };
     read_rows(summary, series);
 
-    DeliveryCourse *courses = g_new(DeliveryCourse, summary->rows->len);
+    DeliveryDrop *drops = g_new(DeliveryDrop, summary->rows->len);
     for (guint i = 0; i < summary->rows->len; i++) {
         const SummaryRow *row = summary_row(summary, i);
         Counts counts = { mean_of(samples, row, "delivery_ratio_before"),
                           mean_of(samples, row, "delivery_ratio_during"), mean_of(samples, row, "publications"),
                           mean_of(samples, row, "repairs") };
         g_autoptr(GArray) curve = mean_curve(&series[i]);
-        courses[i] = course_of(curve, &timelines[row_index(samples, row->variant, row->point)], &counts);
+        drops[i] = delivery_drop_of(curve, &timelines[row_index(samples, row->variant, row->point)], &counts);
 
         g_array_unref(series[i].points);
         g_array_unref(series[i].steps);
     }
-    return courses;
+    return drops;
 }

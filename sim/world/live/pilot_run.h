@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A pilot run is a first pass of a run, which stops at some time and records the links of the live overlay.  Failures
+ * are planned before the run, so this is how they can aim at the overlay.  The real run has the same seed, and is the
+ * same up to this time. */
+#pragma once
+#include "world/world_private.h"
+
+typedef struct PilotRun {
+    SimTime stop; /* the pilot run handles the events before this time */
+    GPtrArray *snapshots;
+} PilotRun;
+
+/* Returns the list in which a run and its pilot runs keep the recorded overlays.  Free it with g_ptr_array_unref(). */
+GPtrArray *pilot_run_snapshots(const World *world);
+
+/* Returns the links between the nodes that are up just before `at`; `snapshots` owns the result.  Returns NULL if this
+ * run ends before, or cannot start. */
+const Topology *pilot_run_overlay(const World *world, GPtrArray *snapshots, SimTime at);
