@@ -110,6 +110,9 @@ def shipped() -> None:
             words = " ".join(screen.split())
             check(screen.count(" 543") == 1 and "news-reader 0 1,000 0 late-reader 557 0 0" in words,
                   "each count is printed once, and late and filtered messages apart", screen)
+        if path.stem == "zeromq-pipeline":
+            check(len(re.findall(r"  dropped\b", screen)) == 1 and "sockets = delivered + dropped." in screen,
+                  "the balance repeats no column, and names its terms", screen)
         if path.stem == "rpc-against-queues":
             check({"call latency (ms)", "message latency (ms)"} <= {*columns(screen, 2)}, "both latencies", screen)
 

@@ -94,8 +94,11 @@ static bool is_zero(const Summary *summary, const char *metric)
     return true;
 }
 
-static void add_counter(const Summary *summary, const char *metric, GPtrArray *columns)
+static void add_outcome(const Summary *summary, const char *metric, GHashTable *shown, GPtrArray *columns)
 {
+    if (!g_hash_table_add(shown, g_strdup(metric)))
+        return;
+
     g_autofree double *values = g_new0(double, summary->rows->len + 1);
     for (guint row = 0; row < summary->rows->len; row++)
         values[row] = mean_of(summary, row, metric);
@@ -106,8 +109,8 @@ void balance_add_remainder(const Summary *summary, const Model *model, GHashTabl
 {
     for (const MetricName *counter = accounting_metrics(model); counter->name; counter++) {
         g_autofree char *metric = counter_name(model, counter->name);
-        if (is_remainder(counter) && !is_zero(summary, metric) && !(shown && g_hash_table_contains(shown, metric)))
-            add_counter(summary, metric, columns);
+        if (is_remainder(counter) && !is_zero(summary, metric))
+            add_outcome(summary, metric, shown, columns);
     }
 }
 
@@ -125,21 +128,37 @@ static void add_total(const Summary *summary, const Model *model, GPtrArray *col
     g_ptr_array_add(columns, column);
 }
 
-void balance_add_all(const Summary *summary, const Model *model, GPtrArray *columns)
+void balance_add_all(const Summary *summary, const Model *model, GHashTable *shown, GPtrArray *columns)
 {
     g_autofree char *delivered = counter_name(model, "delivered");
     g_autofree char *dropped = counter_name(model, "dropped");
     add_total(summary, model, columns);
-    add_counter(summary, delivered, columns);
+    add_outcome(summary, delivered, shown, columns);
     if (!is_zero(summary, dropped))
-        add_counter(summary, dropped, columns);
-    balance_add_remainder(summary, model, NULL, columns);
+        add_outcome(summary, dropped, shown, columns);
+    balance_add_remainder(summary, model, shown, columns);
 }
 
-const char *balance_legend(const Model *model)
+static void add_term(GString *sum, const Summary *summary, const Model *model, const char *counter)
 {
+    g_autofree char *metric = counter_name(model, counter);
+    if (sum->len && is_zero(summary, metric))
+        return;
+
+    g_autofree char *heading = column_heading(summary->samples, metric);
+    g_string_append_printf(sum, "%s%s", sum->len ? " + " : "", heading);
+}
+
+char *balance_legend(const Summary *summary, const Model *model)
+{
+    g_autoptr(GString) sum = g_string_new("");
+    add_term(sum, summary, model, "delivered");
+    add_term(sum, summary, model, "dropped");
+    for (const MetricName *counter = accounting_metrics(model); counter->name; counter++)
+        if (is_remainder(counter))
+            add_term(sum, summary, model, counter->name);
+
     if (model->counts_bytes)
-        return "The total covers clients and servers, and is the sum of the other columns.";
-    return "The copies are the sum of the other columns. A message or reply has one for each queue that it enters "
-           "and each socket that it is sent to.";
+        return g_strdup_printf("Total of clients and servers = %s.", sum->str);
+    return g_strdup_printf("Copies to queues and sockets = %s.", sum->str);
 }

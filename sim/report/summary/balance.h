@@ -11,11 +11,11 @@ bool balance_applies(const Summary *summary, const Model *model);
 bool balance_is_direct(const Summary *summary, const Model *model);
 
 /* Appends a SummaryColumn for each outcome other than delivery and drop, unless it is 0 in all rows, or its metric is
- * in the set `shown`. */
+ * in the set `shown`.  Adds the metrics to that set. */
 void balance_add_remainder(const Summary *summary, const Model *model, GHashTable *shown, GPtrArray *columns);
 
-/* Appends the columns of a table of its own: the total, and the outcomes that add up to it. */
-void balance_add_all(const Summary *summary, const Model *model, GPtrArray *columns);
+/* Appends the total, and the outcomes that add up to it, unless they are in the set `shown`. */
+void balance_add_all(const Summary *summary, const Model *model, GHashTable *shown, GPtrArray *columns);
 
-/* Returns the footnote of that table. */
-const char *balance_legend(const Model *model);
+/* Returns the footnote that names the terms of that sum.  Free it. */
+char *balance_legend(const Summary *summary, const Model *model);
