@@ -5,6 +5,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/pattern.h"
+#include "core/phrase.h"
 #include "core/synonym.h"
 #include "failure/live.h"
 #include "failure/region.h"
@@ -152,5 +153,7 @@ const Failure failure_region = {
 KIND_TRAITS(failure_region, { TRAIT_RESTARTS_NODES, "until is set and effect = crash" })
 
 KIND_TRAITS(failure_region, { TRAIT_NOT_RANDOM, NULL })
+
+KIND_PHRASE(failure_region, "regional outage")
 
 KIND_SYNONYMS(failure_region, "outage regional datacenter zone disaster")

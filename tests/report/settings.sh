@@ -64,7 +64,7 @@ shows 0 'on average [0-9]+ publication' "a number that varies between runs is ca
 
 { cat chain.ini; printf '%s\n' '[failure r]' 'kind = region' 'below = 3' '[sweep]' 'failure.r.effect = crash, isolate'; } > cut.ini
 "$BANYAN" run cut.ini > cut.txt 2>&1
-shows 0 'region at 0 s' "isolated nodes are not counted as 0" words cut.txt
+shows 0 'regional outage at 0 s' "isolated nodes are not counted as 0" words cut.txt
 
 # The same values from each of the four layers.
 values=('network.loss = 2.5 %' 'overlay.kind = kary-tree' 'overlay.arity = 3' 'workload.news.size = 2 kB'

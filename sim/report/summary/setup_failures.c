@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "core/phrase.h"
 #include "failure/metric_names.h"
 #include "registry.h"
 #include "registry/plugins.h"
@@ -37,7 +38,9 @@ static char *failure_name(const Description *setup, const char *section)
         return NULL;
 
     const char *strength = description_shared(setup, section, kind);
-    g_autofree char *words = g_strdelimit(g_strdup(kind), "-", ' ');
+    const Variant *declared = failure_kind(kind);
+    const char *phrase = declared ? kind_phrase(declared) : NULL;
+    g_autofree char *words = phrase ? g_strdup(phrase) : g_strdelimit(g_strdup(kind), "-", ' ');
     return strength ? g_strconcat(strength, " ", words, NULL) : g_steal_pointer(&words);
 }
 

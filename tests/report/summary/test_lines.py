@@ -175,6 +175,11 @@ def setup() -> None:
     lacks(written(BASE + TREE + CRASH + "[failure g]\nkind = host-restart\ntarget = n1\nat = 5 s\n"), "no restart",
           "another section can restart the nodes")
 
+    shown = written(BASE + "source = all\npublications = 2\n" + RING + FLOOD +
+                    "[failure f]\nkind = region\naround = 3\nradius = 1 us\nat = 5 s\n")
+    has(shown, "2 publications of 1 kB by the nodes in turn", "not every source publishes")
+    has(shown, "regional outage of 1 node at 5 s", "what happens to a region")
+
 
 def own_failures() -> None:
     crash = "failure.f.kind = crash\nfailure.f.nodes = 1\n"
