@@ -54,9 +54,9 @@ def classes_add_up() -> None:
 
 def longer_drain() -> None:
     """The last of 30 nodes in a chain is reached after 29 s, long after the first drain of `auto`."""
-    file = write("slow.ini", "[scenario]\ndefaults = 2\ndrain = auto\n[network]\nlatency = 1 s\n[overlay]\nkind = chain\n"
-                 "nodes = 30\n[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 1\n"
-                 "[failure c]\nkind = crash\nnodes = 27\n")
+    file = write("slow.ini", "[scenario]\ndefaults = 2\ndrain = auto\n[network]\nlatency = 1 s\n"
+                 "[overlay]\nkind = chain\nnodes = 30\n[protocol]\nkind = flood\n"
+                 "[workload w]\nkind = publish\npublications = 1\n[failure c]\nkind = crash\nnodes = 27\n")
     check(run(file)("SELECT min(tries) FROM run_length")[0][0] > 1, "drain = auto repeats a slow chain")
     for source in file, "out":
         missed = column(source)["runs"][0]["missed"]
@@ -131,7 +131,8 @@ def lossy_trees() -> None:
     near(ternary["runs"], "lost", sum(3 ** d * (1 - 0.98 ** d) for d in range(1, 5)) / 120, "a lossy tree")
     equal([kind for kind, share in ternary["shares"].items() if share], ["lost"], "and it has no other class")
 
-    shares = column(scenario("multi-tree\ntrees = 2\narity = 4\nnodes = 121", "tree", "", "loss = 2 %", stream))["shares"]
+    two_trees = scenario("multi-tree\ntrees = 2\narity = 4\nnodes = 121", "tree", "", "loss = 2 %", stream)
+    shares = column(two_trees)["shares"]
     check(shares["lost"] > 0.85 * sum(shares.values()), "two trees that take turns also miss by loss", shares)
 
 

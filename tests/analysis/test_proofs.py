@@ -27,7 +27,7 @@ def intervals_of_run() -> None:
     mesh = TREE.replace("kary-tree\narity = 3", "complete").replace("kind = tree", "kind = flood")
     for what, scenario, cost in (
             ("without failures, an event costs one delivery", mesh, 1 / (39 * 20)),
-            ("so it does if the failure hits nothing", mesh + "[failure c]\nkind = crash\nfraction = 0 %\n", 1 / (39 * 20)),
+            ("also if the failure hits nothing", mesh + RARE.replace("0.00001", "0"), 1 / (39 * 20)),
             ("with failures, it costs one receiver", mesh + RARE, 1 / 39),
             ("and in a tree, the nodes behind a relay", TREE + RARE, (1 + 63 / 12) / 39)):
         got = lower_end(scenario)
@@ -35,8 +35,8 @@ def intervals_of_run() -> None:
 
     file = write("goal.ini", mesh + "[failure c]\nkind = crash\nnodes = 1\n" + GOAL)
     says(0, f"is met, but not proven: 10 runs support 99.02 %; 99.9 % needs at least {math.ceil(EVENTS / 0.038)} runs",
-         "a doubt about an [expect] is a note, also with --strict", "run", file, "--strict", "--format", "csv", "--metric",
-         "delivery_ratio")
+         "a doubt about an [expect] is a note, also with --strict", "run", file, "--strict",
+         "--format", "csv", "--metric", "delivery_ratio")
 
 
 def correlated_misses() -> None:
@@ -68,7 +68,8 @@ def settling() -> None:
         done = banyan("choose", file, "--fresh", f"--set=scenario.settle={settle}", *small)
         equal((done.returncode, "still forming" in done.stderr), (0, noted), f"choose knows that settle is {settle}")
 
-    check("Not proven" not in done.stdout and "meets ?" in done.stdout, "it proves its winner, and marks the others", done.stdout)
+    check("Not proven" not in done.stdout and "meets ?" in done.stdout,
+          "it proves its winner, and marks the others", done.stdout)
 
 
 intervals_of_run()

@@ -37,7 +37,8 @@ def first_screen() -> None:
     equal([line.split() for line in lines[1:3]],
           [["tree", "mesh"], f"{missed:.2f} – no path of live nodes: set repair = grandparent".split()],
           "the table comes first, and has the mean of `run`")
-    check("mean of 10 runs" in lines[0] and len(lines) <= 9 and "this hit" not in str(lines), "it lists no nodes", lines)
+    check("mean of 10 runs" in lines[0] and len(lines) <= 9 and "this hit" not in str(lines),
+          "it lists no nodes", lines)
 
     wanted = {"tree", "mesh", "no path of live nodes", f"{missed:.1f}"}
     check(wanted <= labels(Path("figure/why.svg").read_text()), "the figure has a bar for each variant")
@@ -62,7 +63,8 @@ def chosen_variant() -> None:
     equal((answer["variant"], [column["variant"] for column in answer["mechanisms"]], answer["missed"] > 0),
           ("mesh", ["mesh"], True), "and takes a run of this variant that has misses")
     says(2, "did you mean 'mesh'", "an unknown variant", "why", case("student"), "--variant", "mesk")
-    says(2, "remove one of them", "--variant with --only", "why", case("student"), "--variant", "mesh", "--only", "mesh:0:0")
+    says(2, "remove one of them", "--variant with --only", "why", case("student"),
+         "--variant", "mesh", "--only", "mesh:0:0")
 
     runs = ask("why", case("crashes"), "--only", "gossip:0:3")["mechanisms"][0]["runs"]
     equal(runs, ask("why", case("crashes"))["mechanisms"][4]["runs"][3:4], "--only classifies just its run")

@@ -12,7 +12,7 @@ enum {
     FURTHER_RUNS_FAILURES = 100, /* minimum with any failure: the risk table knows neither cut links nor packets */
     FURTHER_RUNS_USUAL = 400,
     FURTHER_RUNS_MAX = 1600, /* with failures, if so many can prove the goals */
-    LONGER_RUNS = 2, /* overload depends little on the seed */
+    LONGER_RUNS = 2,         /* overload depends little on the seed */
 };
 
 #define HOPELESS 2.0  /* a search ends if its shortfall is larger after a pass */
@@ -338,6 +338,11 @@ static bool sustains_load(Descent *search, Standing *standing, const GPtrArray *
     return !failed->len || reject(standing, failed);
 }
 
+static uint32_t further_limit(const Descent *search)
+{
+    return has_failures(search) ? FURTHER_RUNS_MAX : FURTHER_RUNS_USUAL;
+}
+
 /* Returns how many further runs should follow these; 0: no more. */
 static uint32_t further_count(const Descent *search, const GPtrArray *runs)
 {
@@ -346,9 +351,9 @@ static uint32_t further_count(const Descent *search, const GPtrArray *runs)
         return 2 * runs->len;
 
     double needed = goals_unproven(search->goals, (const MeasuredRun *const *)runs->pdata, runs->len).runs_needed;
-    if (!has_failures(search) || needed <= runs->len || needed > FURTHER_RUNS_MAX)
+    if (needed <= runs->len || needed > further_limit(search))
         return 0;
-    return (uint32_t)fmin(ceil(margin * needed), FURTHER_RUNS_MAX);
+    return (uint32_t)fmin(ceil(margin * needed), further_limit(search));
 }
 
 static bool holds_against_rare_failures(Descent *search, Standing *standing, uint32_t attempt)
@@ -357,7 +362,7 @@ static bool holds_against_rare_failures(Descent *search, Standing *standing, uin
     if (!least && !are_too_few(search, standing->runs))
         return true;
 
-    uint32_t first = search->seeds[SEARCH_SEEDS - 1] + 1 + attempt * FURTHER_RUNS_MAX;
+    uint32_t first = search->seeds[SEARCH_SEEDS - 1] + 1 + attempt * further_limit(search);
     g_autoptr(GPtrArray) runs = g_ptr_array_new();
     for (uint32_t count = FURTHER_RUNS_FIRST; count > 0;) {
         list_block(search, standing->setup, first, count, runs);
