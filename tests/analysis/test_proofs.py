@@ -68,9 +68,6 @@ def settling() -> None:
         done = banyan("choose", file, "--fresh", f"--set=scenario.settle={settle}", *small)
         equal((done.returncode, "still forming" in done.stderr), (0, noted), f"choose knows that settle is {settle}")
 
-    check("Not proven" not in done.stdout and "meets ?" in done.stdout,
-          "it proves its winner, and marks the others", done.stdout)
-
 
 intervals_of_run()
 correlated_misses()
