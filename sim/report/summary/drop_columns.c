@@ -82,5 +82,5 @@ char *drop_columns_add(const Summary *summary, const Timeline *timelines, GPtrAr
         g_ptr_array_add(table, columns[c]);
 
     g_autofree char *resolution = seconds_text(step);
-    return g_strdup_printf("Drop: over 1 point below 'before' (±%s). Failures also hit copies in flight.", resolution);
+    return g_strdup_printf("A drop lasts while delivery is over 1 point below 'before failure' (±%s).", resolution);
 }
