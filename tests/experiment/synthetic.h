@@ -57,6 +57,14 @@ static inline RunResult *synthetic_result(uint64_t seed)
     return result;
 }
 
+/* Has one valid scenario.  The store describes the scenarios of a plan, so a synthetic plan can use copies of it. */
+static inline Plan *synthetic_template(void)
+{
+    const char *text = "[network]\nlatency = 1 ms\n[overlay]\nkind = chain\nnodes = 4\n[protocol]\nkind = flood\n"
+                       "[workload w]\nkind = publish\n";
+    return plan_parse(text, strlen(text), "chain.ini", NULL, NULL);
+}
+
 /* A plan with two variants; with `swept` also with two points. */
 static inline Plan *synthetic_plan(bool swept)
 {

@@ -10,18 +10,18 @@
 #include "experiment/progress.h"
 #include "../experiment/synthetic.h"
 
-typedef struct { Plan *plan; char *directory; Scenario *scenarios; GPtrArray *models; } Place;
+typedef struct { Plan *plan; char *directory; Scenario *scenarios; Plan *real; } Place;
 
 static void set_up(Place *place, gconstpointer swept)
 {
     place->plan = synthetic_plan(swept != NULL);
     place->directory = synthetic_directory();
-    place->models = g_ptr_array_new();
+    place->real = synthetic_template();
     uint32_t groups = place->plan->variant_count * place->plan->point_count;
     place->scenarios = g_new0(Scenario, groups);
     for (uint32_t i = 0; i < groups; i++) {
         place->plan->scenarios[i] = &place->scenarios[i];
-        place->scenarios[i].models = place->models;
+        place->scenarios[i] = *place->real->scenarios[0];
         place->scenarios[i].record.deliveries = RECORD_NONE;
         place->scenarios[i].nodes = i + 1;          /* identifies the setting in work() */
     }
@@ -32,7 +32,7 @@ static void tear_down(Place *place, gconstpointer unused)
     (void)unused;
     synthetic_plan_free(place->plan);
     synthetic_remove(place->directory);
-    g_ptr_array_unref(place->models);
+    plan_free(place->real);
     g_free(place->scenarios);
 }
 

@@ -75,9 +75,7 @@ static void kills_lose_no_finished_run(void)
 {
     Plan *plan = synthetic_plan(true);
     Scenario scenarios[4] = { 0 };
-    const char *text = "[network]\nlatency = 1 ms\n[overlay]\nkind = chain\nnodes = 4\n[protocol]\nkind = flood\n"
-                       "[workload w]\nkind = publish\n";
-    g_autoptr(Plan) real = plan_parse(text, strlen(text), "chain.ini", NULL, NULL);     /* the store describes its scenario */
+    g_autoptr(Plan) real = synthetic_template();
     for (uint32_t i = 0; i < 4; i++) {
         scenarios[i] = *real->scenarios[0];
         scenarios[i].nodes = i + 1;
