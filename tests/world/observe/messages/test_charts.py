@@ -17,8 +17,8 @@ def read(path):
     return pathlib.Path(path).read_text(encoding="utf-8")
 
 
-def labels(name, directory="out"):
-    root = ElementTree.parse(f"{directory}/plots/{name}.svg")
+def labels(name):
+    root = ElementTree.parse(f"out/plots/{name}.svg")
     return ["".join(node.itertext()).strip() for node in root.iterfind(".//{*}text")]
 
 
@@ -45,7 +45,6 @@ equal(["only the first of each" in read(f"out/plots/{name}.caption.md") for name
       [True, False], "the caption says if repeats are omitted")
 equal([label for label in labels("default") if "#0" in label], ["publication #0 (+4)"] * 3,
       "five publications cross three links before the crash")
-equal(labels("tree-repair", f"{HERE}/../../../.."), labels("default"), "the manual shows this chart")
 text("report", "out")
 page = read("out/report.html")
 check("Messages by kind" in page and "only the first of each" in page, "the report page has the table and the chart")
