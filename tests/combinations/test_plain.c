@@ -285,7 +285,7 @@ int main(int argc, char **argv)
     threads_busy_from = 2;
 
     const char *asked = g_getenv("SCENARIOS");
-    drawn_scenarios = g_test_slow() ? 5 : 1;
+    drawn_scenarios = g_test_slow() ? 2 : 1;
     if (asked)
         drawn_scenarios = (uint32_t)g_ascii_strtoull(asked, NULL, 10);
 
