@@ -145,6 +145,13 @@ equal({**answer, "runs": 0}, {**plain_answer, "runs": 0}, "and the findings are 
 equal(query("results/shapes-sensitivity")("SELECT count(*) FROM changed_run WHERE key = 'workload.news.source' AND "
                                           "variant = 'ring'"), [(6,)], "unless an order is claimed to change")
 
+# Only a source that has not joined its group keeps a fanout.  Only a subscription that is a message causes a graft.
+topic = write("topic.ini", NETWORK + "[overlay]\nkind = complete\nnodes = 8\n[protocol]\nkind = gossipsub\n" + NEWS)
+OF_JOINING = {"protocol.fanout-ttl", "protocol.graft-at-once"}
+equal(OF_JOINING & set(ask("sensitivity", topic)["tried"]), set(), "keys that cannot act are not screened")
+answer = ask("sensitivity", topic, "--fresh", "--set", "protocol.subscribe=1 s")
+equal(OF_JOINING & set(answer["tried"]), OF_JOINING, "but they are if nodes subscribe late")
+
 # ---- links and sites ----
 
 # Node 1 gets a stream of 2 Mbit/s over 3.  Half of that bandwidth misses the deadline.

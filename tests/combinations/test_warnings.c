@@ -8,6 +8,7 @@
 #define MESH "[overlay]\nkind = random-regular\ndegree = 4\nnodes = 40\n[protocol]\n"
 #define LIVE "[overlay]\nkind = hyparview\nnodes = 40\n[protocol]\nkind = flood\n"
 #define SCRIBE "[overlay]\nkind = pastry\nnodes = 40\n[protocol]\nkind = scribe\n"
+#define GOSSIPSUB NETWORK "[overlay]\nkind = complete\nnodes = 40\n[protocol]\nkind = gossipsub\n"
 #define BASE NETWORK TREE WORK
 #define CRASH "[failure f]\nkind = crash\n"
 #define ON_NOBODY "[nodes few]\nmembers = 0 %\n[failure f]\nnodes = nodes(few)\n"
@@ -32,6 +33,13 @@ static const Case warnings[] = {
     { BASE "[sweep]\nprotocol.max-degree = 2, 3\n", ":12: [protocol] max-degree" },
     { NETWORK WORK MESH "kind = gossip\ninterval = 2 s\n", "only if mode is not push, or infect is forever" },
     { NETWORK WORK MESH "kind = gossip\ninterval = 2 s\nmode = pull\n", NULL },
+    { GOSSIPSUB "fanout-ttl = 1 s\n" WORK, "fanout-ttl: has no effect; it applies only if the scenario has groups" },
+    { GOSSIPSUB "fanout-ttl = 1 s\n" WORK "group = g\n[group g]\nmembers = 5\n", NULL },
+    { GOSSIPSUB "fanout-ttl = 1 s\nsubscribe = 5 s\n" WORK, NULL },
+    { GOSSIPSUB "graft-at-once = yes\n" WORK, "graft-at-once: has no effect; it applies only if subscribe" },
+    { GOSSIPSUB "graft-at-once = yes\nsubscribe = 0 s\n" WORK, NULL },
+    { GOSSIPSUB "graft-at-once = yes\nsubscribe = uniform(0 s, 1 s)\n" WORK, NULL },
+    { GOSSIPSUB "graft-at-once = yes\n" WORK "[variant a]\n[variant b]\nprotocol.preset = go\n", NULL },
     { NETWORK WORK TREE "over-congestion = reno\n", "only if over is stream" },
     { BASE "[group g]\nmembers = 5\n", "[group g] has no effect, because nothing is published" },
     { BASE "group = g\n[group g]\nmembers = 5\n", NULL },

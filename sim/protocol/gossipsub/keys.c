@@ -199,6 +199,8 @@ const Param gossipsub_params[] = {
 
 /* clang-format off */
 KEY_CONDITIONS(gossipsub_params,
+    { "fanout-ttl", "the scenario has groups or subscribe is set" },
+    { "graft-at-once", "subscribe is set or subscribe = 0" },
     { "publish-to-d", "flood-publish = no" },
     { "skip-senders", "validation is set" },
     { "ihave-counts-control", "ihave-messages is set" },
@@ -368,9 +370,6 @@ void gossipsub_check(void *data, const Keys *keys)
     check_order(keys, "d-out", config->d_out, "d", config->d);
     check_order(keys, "publish-threshold", config->publish_threshold, "gossip-threshold", config->gossip_threshold);
     check_order(keys, "graylist-threshold", config->graylist_threshold, "publish-threshold", config->publish_threshold);
-
-    if (keys_given(keys, "graft-at-once") && config->subscribe.kind == LAW_ABSENT)
-        keys_warn(keys, "graft-at-once", "has no effect, because subscriptions are not messages; add 'subscribe'");
 
     check_listed(keys, "sybils", &config->sybils);
     check_listed(keys, "invalid-sources", &config->invalid_sources);
