@@ -57,6 +57,10 @@ outcome $? "different bytes with another seed"
 for other in ${OTHER_BUILDS:-}; do
     run "build-$n" "$other" -j 2 --seed 42 && same "build-$n"
     outcome $? "the same bytes with $other"
+
+    pages=$scratch/pages-$n
+    "$program" help --reference "$pages-own" && "$other" help --reference "$pages" && diff -rq "$pages-own" "$pages" >&2
+    outcome $? "and the same pages of the reference"
 done
 [ -n "${OTHER_BUILDS:-}" ] || skip "the same bytes with other compilers" "OTHER_BUILDS names no other program"
 echo "1..$n"

@@ -73,14 +73,32 @@ static void add_origin(GString *page, const Variant *kind)
     reference_item(page, "Note", kind->note);
 }
 
+static gint by_trait(gconstpointer a, gconstpointer b)
+{
+    return (gint)((const KindTrait *)a)->trait - (gint)((const KindTrait *)b)->trait;
+}
+
+/* Returns an array of KindTrait.  It is sorted, because the order of several KIND_TRAITS depends on the compiler. */
+static GArray *sorted_traits(const Variant *kind)
+{
+    GArray *rows = g_array_new(FALSE, FALSE, sizeof(KindTrait));
+    const KindTrait *row;
+    for (unsigned i = 0; (row = kind_trait(kind, i)); i++)
+        g_array_append_vals(rows, row, 1);
+
+    g_array_sort(rows, by_trait);
+    return rows;
+}
+
 static void add_traits(GString *page, const char *section, const Variant *kind)
 {
     g_autoptr(GString) all = g_string_new(NULL);
     if (strcmp(section, "overlay") == 0)
         g_string_append(all, ((const Overlay *)kind)->live ? "is dynamic" : "is static");
 
-    const KindTrait *row;
-    for (unsigned i = 0; (row = kind_trait(kind, i)); i++) {
+    g_autoptr(GArray) rows = sorted_traits(kind);
+    for (guint i = 0; i < rows->len; i++) {
+        const KindTrait *row = &g_array_index(rows, KindTrait, i);
         g_autofree char *when = row->when ? key_condition_text(row->when) : NULL;
         g_string_append_printf(all, "%s%s", all->len ? "; " : "", trait_text(section, row->trait));
         if (when)
