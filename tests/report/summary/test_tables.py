@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The main table must have every row and number of summary.csv, in 80 columns.  This is checked for the cases below,
-and for the random scenarios of figure/test_summary.py: 12 of them, or 200 with "-m slow"."""
+and for the random scenarios of figure/test_summary.py: 13 of them, or 200 with "-m slow"."""
 import csv
 import functools
 import os
@@ -93,7 +93,7 @@ def check_exported_tables():
     for ending, is_row in (("tex", r" \\\\$"), ("md", r"^\|")):
         text = Path(f"r/plots/summary.table.{ending}").read_text()
         rows = [line for line in text.splitlines() if re.search(is_row, line)]
-        rows = [row.replace(r"\textgreater", ">").replace("--", "–") for row in rows]
+        rows = [row.replace(r"\textgreater", ">").replace(r"\ensuremath{\pm}", "±").replace("--", "–") for row in rows]
         rows = [" " + re.sub(r"\\rlap|[\\{}|&]", "", row).rstrip() for row in rows]
         check_main_table("\n\n" + "\n".join(rows))
         assert ("* Latency covers" in text) == any("*" in row for row in rows), text
@@ -246,7 +246,7 @@ def main():
         the_faster_variant_changes_with_size, all_sweep_points_are_shown, a_messaging_sweep_shows_the_latency,
         there_is_one_number_of_replications, phases_follow_the_scenario, sites_have_their_traffic,
         a_short_run_also_lowers_the_delivery_ratio)}
-    for number in range(200 if "slow" in sys.argv else 12):
+    for number in range(200) if "slow" in sys.argv else [*range(12), 42]:       # 42 exports an interval with ±
         tests[f"random scenario {number}"] = functools.partial(random_scenario, number)
 
     for number, (name, test) in enumerate(tests.items(), 1):
