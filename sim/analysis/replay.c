@@ -27,7 +27,7 @@ static void drains_read(Samples *samples, Plan *plan)
     }
 }
 
-/* The rules of defaults = 2 are corrected from time to time, so the runs of another version need their own values. */
+/* The rules of `defaults` are corrected from time to time, so the runs of another version need their own values. */
 static bool choices_read(Samples *samples, Plan *plan, GError **error)
 {
     drains_read(samples, plan);

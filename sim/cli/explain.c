@@ -58,7 +58,8 @@ static void print_key(Search *search, const char *where, const Param *param)
     if (range) g_print("  range    %s\n", range);
     const char *fallback = param->fallback;
     g_print("  default  %s\n", !fallback ? "none; this key is required" : *fallback ? fallback : "none");
-    if (key_default(param)) words_print(11, "           with defaults = 2: %s", key_default(param)->text);
+    g_autofree char *rules = key_defaults_text(param);
+    if (rules) words_print(11, "           %s", rules);
     g_autofree char *when = words_condition(param);
     if (when) words_print(11, "  applies  only if %s", when);
 }

@@ -20,7 +20,7 @@ void warnings_of_results(const Samples *samples);
 /* Prints the notices that a summary does not show as marks.  With --strict, too few crashes are still a warning. */
 void warnings_of_summary(Summary *summary);
 
-/* Prints the warnings about the [expect] sections, and last the suggestion of defaults = 2. */
+/* Prints the warnings about the [expect] sections, and last the suggestion of the newest defaults. */
 void warnings_of_expectations(const Plan *plan, const Samples *samples);
 
 /* With --strict, returns false and sets *error (SIM_ERROR_SCENARIO) if there was a warning about results. */

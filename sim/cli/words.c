@@ -46,7 +46,8 @@ char *words_value(const Param *param)
     if (range) g_string_append_printf(text, ", %s", range);
     if (!param->fallback) g_string_append(text, "; required");
     else if (*param->fallback) g_string_append_printf(text, "; default %s", param->fallback);
-    if (key_default(param)) g_string_append_printf(text, " (with defaults = 2: %s)", key_default(param)->text);
+    g_autofree char *rules = key_defaults_text(param);
+    if (rules) g_string_append_printf(text, " (%s)", rules);
     return g_string_free(text, FALSE);
 }
 

@@ -2,7 +2,7 @@
 /* The effective settings of stored results: the file, the variant, the sweep point and --set, merged as for the runs.
  *
  * Only the stored text is read, so neither plug-ins nor data files are needed.  Values are spelt as the user wrote
- * them, and of the defaults, only those that defaults = 2 supplied are filled in.
+ * them, and of the defaults, only those that `defaults` supplied are filled in.
  * Everything that is returned as const belongs to the Samples. */
 #pragma once
 #include "report/samples.h"

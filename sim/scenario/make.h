@@ -13,7 +13,7 @@ void parts_forget_faults(Parts *parts);         /* what had an error is checked 
 /* Returns a line number that no other key has.  So a section with such a key gets a configuration of its own. */
 int parts_new_line(Parts *parts);
 
-/* The values that defaults = 2 supplies for one section (defaults/supply.h). */
+/* The values that `defaults` supplies for one section (defaults/supply.h). */
 typedef struct {
     const struct Supplied *list;
     guint count;
@@ -37,7 +37,7 @@ void part_fill(Part *part, Parts *parts, const PartSource *source);
 /* Returns true if this pair of configurations is passed for the first time.  Use it to run a slow check only once. */
 bool parts_first(Parts *parts, const void *one, const void *other);
 
-/* What the second defaults need to know besides the sections. */
+/* What the supplied defaults need to know besides the sections. */
 typedef struct {
     bool may_settle;            /* DefaultBasis.may_settle */
     const Ini *unedited;        /* the sections before the edits of edit.h; NULL: there are no edits */
@@ -52,7 +52,7 @@ typedef struct {
     Keys *none;                 /* an empty set of keys, for absent sections */
     Scenario *scenario;
     DefaultsContext context;
-    DefaultBasis basis;         /* complete only with defaults = 2 */
+    DefaultBasis basis;         /* incomplete with defaults = 1 */
     const Names *names;         /* names of the nodes in the overlay's file or the node table; NULL if there are none */
     bool table_failed;          /* an error about the node table, or the graph that it needs, has been reported */
 } Making;

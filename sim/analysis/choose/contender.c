@@ -116,7 +116,7 @@ static void pin_suspect_busy(Ini *keys, const Scenario *scenario)
 {
     for (guint i = 0; i < scenario->supplied->len; i++) {
         const Supplied *one = &g_array_index(scenario->supplied, Supplied, i);
-        if (key_default(one->param)->derive == default_suspect_busy)
+        if (key_default(one->param, settings_defaults(&scenario->settings))->derive == default_suspect_busy)
             sections_set(keys, one->section, one->name, one->param->name, one->value);
     }
 }

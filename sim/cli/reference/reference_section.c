@@ -33,9 +33,10 @@ static void add_key(GString *page, const Param *param)
 
     g_string_append(page, " | ");
     reference_text(page, param->fallback ? param->fallback : "required");
-    if (key_default(param)) {
-        g_string_append(page, "; with `defaults = 2`: ");
-        reference_text(page, key_default(param)->text);
+    g_autofree char *rules = key_defaults_text(param);
+    if (rules) {
+        g_string_append(page, "; ");
+        reference_text(page, rules);
     }
     g_string_append(page, " | ");
     reference_text(page, param->help);

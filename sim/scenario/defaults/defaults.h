@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The values that [scenario] defaults = 2 has supplied (core/defaults.h). */
+/* The values that [scenario] defaults has supplied (core/defaults.h). */
 #pragma once
+#include "core/defaults.h"
 #include "scenario/plan.h"
 
 /* An element of Scenario.supplied: a value that differs from the first default.  All texts are interned. */
@@ -19,5 +20,5 @@ char *scenario_supplied_text(const Scenario *scenario);
 /* Returns the values of a plan as JSON, {VARIANT: {POINT: {SECTION: {KEY: VALUE}}}}; NULL if it has none.  Free it. */
 char *plan_supplied_json(const Plan *plan);
 
-/* The Edit (scenario/edit.h) that shows what the second set would supply. */
-#define EDIT_DEFAULTS_2 ((Edit){ "scenario", NULL, "defaults", "2", false })
+/* The Edit (scenario/edit.h) that shows what the newest set would supply. */
+#define EDIT_NEWEST_DEFAULTS ((Edit){ "scenario", NULL, "defaults", G_STRINGIFY(DEFAULTS_NEWEST), false })

@@ -3,7 +3,7 @@
 #pragma once
 #include "scenario/ini.h"
 
-/* Replaces the rules of defaults = 2 by the values in `json`, which is a plan_supplied_json() or NULL.  This also holds
+/* Replaces the rules of `defaults` by the values in `json`, which is a plan_supplied_json() or NULL.  This also holds
  * for later edits (edit.h).  `join` is the default of [overlay] join at that time; NULL: the present one.  Fails if a
  * scenario is not valid with these values. */
 bool plan_use_stored_defaults(Plan *plan, const char *json, const char *join, GError **error);

@@ -222,14 +222,14 @@ static bool propose_scaled(VariationBuilder *builder, const Key *key, const char
     return any;
 }
 
-/* Returns the value that defaults = 2 would supply, or else `declared`. */
+/* Returns the value that the newest defaults would supply, or else `declared`. */
 static const char *fitted_value(const VariationBuilder *builder, const Key *key, const char *declared)
 {
-    if (!key_default(key->param))
+    if (!key_default(key->param, DEFAULTS_NEWEST))
         return declared;
 
     const Section *section = key->section;
-    const Edit edits[] = { EDIT_DEFAULTS_2, { section->kind, section->name, key->name, NULL, false } };
+    const Edit edits[] = { EDIT_NEWEST_DEFAULTS, { section->kind, section->name, key->name, NULL, false } };
     g_autoptr(Edited) edited = plan_edit(builder->all->plan, key->variant, builder->point, edits, G_N_ELEMENTS(edits));
     const char *value =
         edited->scenario ? scenario_supplied(edited->scenario, section->kind, section->name, key->name) : NULL;
@@ -378,8 +378,8 @@ static void build_scenario(VariationBuilder *builder, const Proposal *proposal)
     Variation *variation = proposal->variation;
     VariedScenario *varied = &variation->of[key->variant];
 
-    /* A default that the second set replaces is always tried, so that the answer names it. */
-    bool is_poor_default = variation->ideal && !varied->written && key_default(key->param);
+    /* A default that a later set replaces is always tried, so that the answer names it. */
+    bool is_poor_default = variation->ideal && !varied->written && key_default(key->param, DEFAULTS_NEWEST);
     if (!is_poor_default && gives_other_variant(builder, proposal))
         return;
 

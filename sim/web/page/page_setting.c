@@ -93,7 +93,9 @@ void page_setting(Page *page)
 
     g_autoptr(GPtrArray) supplied = supplied_lines_of_results(samples);
     if (supplied->len) {
-        page_paragraph(page, "Values supplied by defaults = 2:");
+        const char *set = settings_value(settings_shared(samples, NULL), "scenario", "defaults");
+        g_autofree char *heading = set ? g_strdup_printf("Values supplied by defaults = %s:", set) : NULL;
+        page_paragraph(page, heading ? heading : "Values supplied by the key defaults:");
         page_list(page, supplied);
     }
 }
