@@ -6,6 +6,7 @@
  * stands for the packet that would have slipped through.  A sign skips all queues, is never lost and is counted nowhere;
  * partitions and cut links stop it.  Nodes read signs only when a timeout expires, so other runs stay as they are. */
 #pragma once
+#include "core/facts.h"
 #include "core/node.h"
 #include "core/phrase.h"
 
@@ -16,6 +17,8 @@
             "signs of life, which cost nothing", \
             NULL \
     }
+
+#define SUSPECT_BUSY_FACTS(params) KEY_FACTS(params, { "suspect-busy", KEY_SINCE, "0.8.0" })
 
 #define SUSPECT_BUSY_CONTRASTS(params) \
     KEY_CONTRASTS(params, { "suspect-busy", "suspects busy neighbors", "suspect-busy = yes" }, \

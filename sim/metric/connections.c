@@ -24,6 +24,8 @@ static const MetricName names[] = {
     METRIC_END
 };
 
+METRIC_FACTS(names, { "connection_share", METRIC_SINCE_0_8 })
+
 METRIC_TEXTS(names, { "copies_taken_back", METRIC_FILE_NAME, "copies-taken-back" })
 
 static void report(const Observation *seen, Report *out)

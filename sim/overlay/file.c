@@ -37,7 +37,7 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_FACTS(params, { "format numbers directed", KEY_NEVER_VARIED, NULL })
+KEY_FACTS(params, { "format numbers directed", KEY_NEVER_VARIED, NULL }, { "directed", KEY_SINCE, "0.8.0" })
 
 /* Reports an error if the graph has several components, unless the scenario allows this.  Without this check,
  * every run would report the error. */

@@ -18,9 +18,6 @@ bool registry_is_added(const Variant *variant);
  * [protocol].  The key then belongs to the plug-in alone. */
 bool registry_key_wins(const Variant *kind, const char *key);
 
-/* True for the keys that built-in kinds have got since 0.8.0.  They yield to a plug-in's key (scenario/own/keys.h). */
-bool registry_key_yields(const char *key);
-
 /* True for the keys of [overlay] and [protocol] that are older than all plug-ins. */
 bool registry_key_is_reserved(const char *key);
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The order of the columns of runs.csv.  A column keeps the place that it had in a release, so the columns are sorted
- * by the release that has added their metric, and those of one release by their first appearance in the runs.  A new
- * metric needs no declaration: it comes last. */
+ * by the release that has added their metric, and those of one release by their first appearance in the runs.  A metric
+ * declares its release with METRIC_FACTS; without that, it comes last. */
 #pragma once
 #include "protocol/protocol.h"
 
 #define COLUMNS_FIRST "0.3.0" /* the first release that has promised the places of its columns */
 
-/* Returns the release that has added a metric, at least COLUMNS_FIRST; NULL for a built-in metric that no release has.
+/* Returns the release that has added a metric, at least COLUMNS_FIRST; NULL for a built-in metric that declares none.
  * The user's metrics, and those that are named after a section, count as the first ones. */
 const char *column_release(const char *name);
 

@@ -8,6 +8,8 @@
 
 #include "cli/cli.h"
 #include "cli/words.h"
+#include "core/declared.h"
+#include "experiment/version.h"
 #include "registry.h"
 #include "registry/plugins.h"
 #include "scenario/columns.h"
@@ -202,7 +204,7 @@ static char *first_release(char **lines, const char *metric)
     return NULL;
 }
 
-/* A released metric that the list of columns lacks would be moved by the next new one. */
+/* A metric that does not declare its release would be moved by the next new one. */
 static void columns_follow_the_releases(void)
 {
     g_auto(GStrv) lines = released_lines();
@@ -210,10 +212,12 @@ static void columns_follow_the_releases(void)
     for (guint i = 0; i < declared->len; i++) {
         const char *name = ((const MetricName *)declared->pdata[i])->name;
         g_autofree char *release = first_release(lines, name);
-        const char *expected = release && strverscmp(release, COLUMNS_FIRST) < 0 ? COLUMNS_FIRST : release;
+        const char *expected = release ? release : BANYAN_VERSION;
+        if (strverscmp(expected, COLUMNS_FIRST) < 0)
+            expected = COLUMNS_FIRST;
         if (g_strcmp0(column_release(name), expected) == 0 || (!release && metric_is_added(name)))
             continue;
-        g_test_message("%s was released in %s, but columns.c does not say so", name, release ? release : "no version");
+        g_test_message("%s is from %s, but its METRIC_FACTS do not say so", name, expected);
         g_test_fail();
     }
 }
@@ -237,9 +241,9 @@ static void later_keys_yield(void)
             g_autofree char *released = g_strdup_printf("kind\t%s %s", category->section, (*kind)->name);
             for (const Param *p = (*kind)->params; g_hash_table_contains(early, released) && p && p->type; p++) {
                 g_autofree char *key = g_strdup_printf("key\t%s %s\t%s", category->section, (*kind)->name, p->name);
-                if (g_hash_table_contains(early, key) != registry_key_yields(p->name))
+                if (g_hash_table_contains(early, key) != key_is(p, KEY_SINCE))
                     continue;
-                g_test_message("registry_key_yields() is wrong about '%s' of %s", p->name, (*kind)->name);
+                g_test_message("KEY_SINCE is missing or wrong for '%s' of %s", p->name, (*kind)->name);
                 g_test_fail();
             }
         }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A plug-in can be older than a key of a built-in kind, and have a key of the same name (registry_key_yields()).  A
+/* A plug-in can be older than a key of a built-in kind, and have a key of the same name (KEY_SINCE).  A
  * value that both could read is then for the plug-in alone, as it was before the built-in kind got the key. */
 #pragma once
 #include "scenario/layers.h"
