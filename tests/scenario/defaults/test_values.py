@@ -90,9 +90,9 @@ equal(listed(path, "--plugin", "./pulse.so"), ["scenario.drain = 800 s"],
       "nor beside a plug-in, which keeps its keys heartbeat and defaults")
 check("first try" in text("check", path, "--plugin", "./pulse.so", "--set", "scenario.drain=auto"),
       "a written auto also applies to a plug-in")
-done = banyan("check", scenario(PLAIN, "scenario.defaults = 3"))
-check(done.returncode == 2 and "use one of: 1, 2" in done.stderr, "an unknown set", done.stderr)
-check("default  no\n           with defaults = 2: yes" in text("explain", "new-root"), "explain gives both defaults")
+done = banyan("check", scenario(PLAIN, "scenario.defaults = 4"))
+check(done.returncode == 2 and "use one of: 1, 2, 3" in done.stderr, "an unknown set", done.stderr)
+check("default  no\n           with defaults = 2 or 3: yes" in text("explain", "new-root"), "explain gives both defaults")
 
 # A sweep, and the report
 path = scenario(PLAIN, FILE, "scenario.replications = 1; overlay.nodes = 7",
@@ -115,7 +115,7 @@ for key, parts in (("drain", (PLAIN, FILE)), ("settle", (DYNAMIC,)),
                                      "overlay.nodes = 8"))):
     notices = Result(scenario(*parts, RELEASED)).notices
     *earlier, last = notices.splitlines() or [""]
-    check("defaults = 2" in last and key in last and key in "".join(earlier), f"a note on {key} suggests it", notices)
+    check("defaults = 3" in last and key in last and key in "".join(earlier), f"a note on {key} suggests it", notices)
 for written in "scenario.drain = 10 s", "scenario.defaults = 1":
     notices = Result(scenario(PLAIN, FILE, RELEASED, written)).notices
     check("drain" in notices and "defaults" not in notices, f"no suggestion with {written}", notices)
