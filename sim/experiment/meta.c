@@ -4,6 +4,7 @@
 #include "experiment/settings.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
+#include "scenario/columns.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/effect/phrases.h"
 #include "scenario/inputs.h"
@@ -24,6 +25,7 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
     g_autofree char *plugins = inputs_plugin_paths();
     g_autofree char *supplied = plan_supplied_json(plan);
     g_autofree char *phrases = phrases_json(plan);
+    g_autofree char *later_metrics = columns_later_json();
     const char *const rows[][2] = {
         { "scenario", plan->text },
         { "hash", plan->hash },
@@ -41,6 +43,7 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
         { "unlike", plan->unlike },
         { "defaults", supplied },
         { META_PHRASES, phrases },
+        { "later_metrics", later_metrics },
     };
 
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)

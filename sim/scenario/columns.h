@@ -11,6 +11,10 @@
  * The user's metrics, and those that are named after a section, count as the first ones. */
 const char *column_release(const char *name);
 
+/* Returns the built-in metrics after 0.7.0 as JSON, with an array of patterns for each release, the earliest first.  The
+ * Python package orders its columns by it.  Free the text. */
+char *columns_later_json(void);
+
 /* Compares two results of column_release(), like strcmp(). */
 int column_releases_compare(const char *a, const char *b);
 

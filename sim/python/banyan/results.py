@@ -263,12 +263,20 @@ def _for_notebook(errors: str, scratch: str, forced: bool) -> str:
     return re.sub(rf"(?<!\S)--({options})\b", r"\1=True", text).strip()
 
 
-def _column_place(metric: str) -> tuple[int, str]:
+def _in_column_order(database: Any, metrics: list[str]) -> list[str]:
     """0.7.0 sorted the metrics by name.  Those of later releases follow, so that no column moves."""
     import fnmatch
+    import json
 
-    later = ("connection_share", "failure_*_sources_apart")        # a release appends its patterns
-    return next((i + 1 for i, pattern in enumerate(later) if fnmatch.fnmatchcase(metric, pattern)), 0), metric
+    stored = database.execute("SELECT value FROM meta WHERE key = 'later_metrics'").fetchone()
+    releases = json.loads(stored[0]) if stored else [["connection_share", "failure_*_sources_apart"]]  # up to 0.8.0
+
+    def release_of(metric: str) -> int:
+        name = metric.partition("[")[0]
+        return next((i + 1 for i, patterns in enumerate(releases)
+                     if any(fnmatch.fnmatchcase(name, pattern) for pattern in patterns)), 0)
+
+    return sorted(metrics, key=lambda metric: (release_of(metric), metric))
 
 
 def _runs(database: Any, parameters: bool) -> pandas.DataFrame:
@@ -281,7 +289,7 @@ def _runs(database: Any, parameters: bool) -> pandas.DataFrame:
     points = pd.DataFrame([json.loads(point) for point in runs["point"]], index=runs.index)
     metrics = pd.read_sql_query("SELECT run, name, value FROM metric", database)
     columns = metrics.pivot(index="run", columns="name", values="value")
-    columns = columns[sorted(columns.columns, key=_column_place)]
+    columns = columns[_in_column_order(database, list(columns.columns))]
     table = pd.concat([runs[["variant"]], points, runs[["replication"]], columns], axis=1)
     if parameters:
         table = table.assign(**swept_values(runs["point"], runs["point"].unique()), run=table.get("run", table.index))
