@@ -249,6 +249,6 @@ const Failure failure_arrivals = {
 
 KIND_TRAITS(failure_arrivals, { TRAIT_RESTARTS_NODES, NULL })
 
-KIND_TRAITS(failure_arrivals, { TRAIT_KEEPS_STRIKING, NULL })
+KIND_TRAITS(failure_arrivals, { TRAIT_KEEPS_STRIKING, NULL }, { TRAIT_HAS_HISTORY, NULL })
 
 KIND_SYNONYMS(failure_arrivals, "join joins flash-crowd")

@@ -52,7 +52,7 @@ typedef struct {
     Keys *none;                 /* an empty set of keys, for absent sections */
     Scenario *scenario;
     DefaultsContext context;
-    DefaultBasis basis;         /* incomplete with defaults = 1 */
+    DefaultBasis basis;         /* with defaults = 1, only may_settle is set */
     const Names *names;         /* names of the nodes in the overlay's file or the node table; NULL if there are none */
     bool table_failed;          /* an error about the node table, or the graph that it needs, has been reported */
 } Making;

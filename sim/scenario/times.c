@@ -74,7 +74,7 @@ static void resolve_drain(const Making *making)
         keys_fault(making_keys(making, "scenario", NULL), "drain",
                    "'auto' is not supported with run-on = sockets, because it repeats runs; use a duration");
     settings->drain_is_auto = settings->duration < 0;
-    settings->drain = settings_defaults(settings) > 1 ? default_drain(&making->basis) : USUAL_DRAIN;
+    settings->drain = default_first_try(&making->basis);
 }
 
 void fits_times(Making *making)

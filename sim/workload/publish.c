@@ -163,7 +163,9 @@ bool publish_load(const Variant *kind, const void *data, SimTime span, PublishLo
     double needed = MIN(config->needed, config->packets);
     double largest = largest_size(&config->size);
     double in_span = fmin(config->publications, bursts_count_within(&config->bursts, mean_gap(config), span));
+    double at_once = mean_gap(config) > 0 ? 1 : MIN(config->publications, config->bursts.length);
     *load = (PublishLoad){
+        .burst_size = at_once * fmin(distribution_mean(&config->size), largest) * config->packets / needed,
         .sources = &config->source,
         .publications = config->publications,
         .largest_size = largest * config->packets / needed,

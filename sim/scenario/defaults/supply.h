@@ -23,7 +23,8 @@ const char *defaults_settle_obstacle(const Ini *setting);
 
 /* basis.c: fills Making.basis.  Call it when the nodes, their sets and the workloads are known. */
 void defaults_find_basis(Making *making);
-void defaults_find_forming_period(Making *making); /* the rest of it, when the overlay has its supplied values */
+void defaults_find_forming_period(Making *making); /* when the overlay has its supplied values */
+void defaults_find_formed_timeout(Making *making); /* when the failures and the protocol of each node set are known */
 
 /* upload.c: estimates the median of the nodes' upload bandwidths, bit/s; INFINITY: unlimited. */
 double defaults_median_upload(const Making *making);
