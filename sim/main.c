@@ -10,6 +10,7 @@
 #include "core/plain.h"
 #include "core/suggest.h"
 #include "experiment/out_of_memory.h"
+#include "experiment/sql.h"
 #include "experiment/version.h"
 
 enum { EASY_TO_READ = 100 };            /* maximum characters per line of a help text */
@@ -84,7 +85,8 @@ static int run(const Command *command, char **argv)
                   missing ? "argument missing" : "too many arguments", usage);
     else if (help) words_command("help", NULL)->run((char *[]){ (char *)command->name, NULL }, &error);
     else command->run(rest, &error);
-    if (error) return fail(error);
+    if (sql_failed()) g_clear_error(&error);        /* such as rows that only seemed to be missing */
+    if (error || !sql_check(NULL, &error)) return fail(error);
     if (fflush(stdout) == 0 && !ferror(stdout)) return 0;
     g_printerr("banyan: cannot write to standard output\n");
     return 1;

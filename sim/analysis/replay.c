@@ -15,11 +15,9 @@
 /* Tells the plan which drains `auto` has chosen, so that no run has to search again. */
 static void drains_read(Samples *samples, Plan *plan)
 {
-    g_autoptr(sqlite3_stmt) row = NULL;
-    sqlite3_prepare_v2(samples->db,
-                       "SELECT run - 1, drain_s FROM run_length WHERE run > 0 AND drain_s BETWEEN 0 AND 1e8", -1, &row,
-                       NULL);
-    while (sqlite3_step(row) == SQLITE_ROW) {
+    g_autoptr(sqlite3_stmt) row =
+        sql_prepare(samples->db, "SELECT run - 1, drain_s FROM run_length WHERE run > 0 AND drain_s BETWEEN 0 AND 1e8");
+    while (sql_next(row)) {
         uint64_t index = (uint64_t)sqlite3_column_int64(row, 0);
         SimTime drain = llround(sqlite3_column_double(row, 1) * 1000) * SIM_MS; /* drains are whole milliseconds */
         plan_remember_drain(plan, (uint32_t)(index % numbering_groups(plan)),

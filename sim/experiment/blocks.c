@@ -187,9 +187,10 @@ Blocks *blocks_new(sqlite3 *db)
     blocks->tables = g_array_new(FALSE, TRUE, sizeof(BlockTable));
     blocks->layouts = g_hash_table_new_full(layout_hash, layouts_equal, g_free, NULL);
 
-    if (!database_number(db, "", "SELECT max(id) FROM layout", &blocks->last_layout, NULL) ||
-        sqlite3_prepare_v2(db, "INSERT INTO layout VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", -1, &blocks->add_place,
-                           NULL) != SQLITE_OK)
+    if (!database_number(db, "", "SELECT max(id) FROM layout", &blocks->last_layout, NULL))
+        return NULL;
+    blocks->add_place = sql_prepare(db, "INSERT INTO layout VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
+    if (!blocks->add_place)
         return NULL;
     blocks->last_layout = MIN(blocks->last_layout, INT64_MAX / 2);
 
@@ -201,7 +202,8 @@ Blocks *blocks_new(sqlite3 *db)
             g_string_append(sql, ", ?");
         g_string_append_c(sql, ')');
 
-        if (pack_is_packed(table) && sqlite3_prepare_v2(db, sql->str, -1, &own.insert, NULL) != SQLITE_OK)
+        own.insert = pack_is_packed(table) ? sql_prepare(db, sql->str) : NULL;
+        if (pack_is_packed(table) && !own.insert)
             return NULL;
         g_array_append_val(blocks->tables, own);
     }
@@ -241,8 +243,7 @@ typedef enum { PUT, DAMAGED, REFUSED } PutResult;
 
 static PutResult execute(sqlite3_stmt *statement)
 {
-    sqlite3_step(statement);
-    return sqlite3_reset(statement) == SQLITE_OK ? PUT : REFUSED;
+    return sql_execute(statement) ? PUT : REFUSED;
 }
 
 /* Assigns layout->id, inserts one row into the table `layout` per row of the block (its place), and caches a copy. */

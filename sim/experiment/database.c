@@ -18,11 +18,22 @@ bool database_in_use(const char *path, GError **error)
                      once_per_rank ? ".  Only 'banyan run' uses MPI; start other commands without the launcher" : "");
 }
 
+DatabaseFault database_fault(sqlite3 *db)
+{
+    return (DatabaseFault){ sqlite3_errcode(db) & 0xff, sqlite3_system_errno(db), sqlite3_errmsg(db) };
+}
+
 bool database_fail(sqlite3 *db, const char *path, GError **error)
 {
-    g_autofree char *reason = error_text(sqlite3_errmsg(db));           /* it can quote a damaged file */
-    int cause = sqlite3_system_errno(db);
-    switch (sqlite3_errcode(db) & 0xff) {
+    sql_forget();
+    return database_report(database_fault(db), path, error);
+}
+
+bool database_report(DatabaseFault fault, const char *path, GError **error)
+{
+    g_autofree char *reason = error_text(fault.reason);           /* it can quote a damaged file */
+    int cause = fault.cause;
+    switch (fault.code) {
     case SQLITE_BUSY: case SQLITE_LOCKED:
         return database_in_use(path, error);
     case SQLITE_NOTADB: case SQLITE_CORRUPT:
@@ -50,8 +61,8 @@ bool database_exec(sqlite3 *db, const char *path, const char *sql, GError **erro
 
 bool database_number(sqlite3 *db, const char *path, const char *sql, int64_t *out, GError **error)
 {
-    g_autoptr(sqlite3_stmt) row = NULL;
-    if (sqlite3_prepare_v2(db, sql, -1, &row, NULL) != SQLITE_OK || sqlite3_step(row) != SQLITE_ROW)
+    g_autoptr(sqlite3_stmt) row = sql_prepare(db, sql);
+    if (!sql_next(row))
         return database_fail(db, path, error);
     *out = sqlite3_column_int64(row, 0);
     return true;
@@ -59,10 +70,9 @@ bool database_number(sqlite3 *db, const char *path, const char *sql, int64_t *ou
 
 char *database_meta(sqlite3 *db, const char *key)
 {
-    g_autoptr(sqlite3_stmt) row = NULL;
-    if (sqlite3_prepare_v2(db, "SELECT value FROM meta WHERE key = ?", -1, &row, NULL) != SQLITE_OK) return NULL;
+    g_autoptr(sqlite3_stmt) row = sql_prepare_optional(db, "SELECT value FROM meta WHERE key = ?");
     sqlite3_bind_text(row, 1, key, -1, SQLITE_STATIC);
-    return sqlite3_step(row) == SQLITE_ROW ? g_strdup((const char *)sqlite3_column_text(row, 0)) : NULL;
+    return sql_next(row) ? g_strdup((const char *)sqlite3_column_text(row, 0)) : NULL;
 }
 
 char *database_version(sqlite3 *db)

@@ -6,15 +6,27 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "experiment/sql.h"
 #include "experiment/version.h"
-
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
 
 /* The application id that marks an SQLite file as results of banyan: the letters "BANY". */
 #define DATABASE_APPLICATION 0x42414e59
 
 /* The longest time that a reader waits for a lock, ms. */
 enum { DATABASE_WAIT_MS = 10000 };
+
+/* An error of SQLite. */
+typedef struct {
+    int code;           /* its primary result code */
+    int cause;          /* errno */
+    const char *reason;
+} DatabaseFault;
+
+/* Returns the last error of `db`.  Its reason is valid until the next use of `db`. */
+DatabaseFault database_fault(sqlite3 *db);
+
+/* Like database_fail(), for an earlier error. */
+bool database_report(DatabaseFault fault, const char *path, GError **error);
 
 /* Sets *error to the last error of `db`, and returns false.  The code is SIM_ERROR_MACHINE (disk or memory),
  * SIM_ERROR_FILE (no permission) or SIM_ERROR_RESULT (all others). */

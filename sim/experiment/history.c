@@ -37,10 +37,9 @@ static const struct {
 
 static bool has_metric(sqlite3 *db, const char *name)
 {
-    g_autoptr(sqlite3_stmt) row = NULL;
-    sqlite3_prepare_v2(db, "SELECT 1 FROM metric WHERE name = ? LIMIT 1", -1, &row, NULL);
+    g_autoptr(sqlite3_stmt) row = sql_prepare(db, "SELECT 1 FROM metric WHERE name = ? LIMIT 1");
     sqlite3_bind_text(row, 1, name, -1, SQLITE_STATIC);
-    return sqlite3_step(row) == SQLITE_ROW;
+    return sql_next(row);
 }
 
 static void add(GPtrArray *notes, char *note)
@@ -71,9 +70,8 @@ static void add_new_metrics(GPtrArray *notes, sqlite3 *db, int64_t runs)
     static const char sql[] =
         "SELECT group_concat(name, ', '), max(runs) FROM (SELECT name, count(*) AS runs FROM metric GROUP BY name "
         "HAVING NOT max(run IN (SELECT run FROM origin)) AND name NOT LIKE '%]')";
-    g_autoptr(sqlite3_stmt) row = NULL;
-    sqlite3_prepare_v2(db, sql, -1, &row, NULL);
-    if (sqlite3_step(row) != SQLITE_ROW || !sqlite3_column_text(row, 0))
+    g_autoptr(sqlite3_stmt) row = sql_prepare(db, sql);
+    if (!sql_next(row) || !sqlite3_column_text(row, 0))
         return;
 
     add(notes, g_strdup_printf("Only %d of the %d runs have the new metrics %s.  The column n of summary.csv has the "
@@ -88,13 +86,12 @@ char **history_notes(sqlite3 *db)
         "FROM run LEFT JOIN origin ON origin.run = run.id WHERE status = 'done' GROUP BY 1 ORDER BY 1 LIMIT 20";
     GPtrArray *notes = g_ptr_array_new();
     g_autofree char *last = database_meta(db, "version");
-    g_autoptr(sqlite3_stmt) row = NULL;
+    g_autoptr(sqlite3_stmt) row = sql_prepare(db, sql);
     int64_t mixed = 0;
 
-    sqlite3_prepare_v2(db, sql, -1, &row, NULL);
     sqlite3_bind_text(row, 1, last ? last : BANYAN_VERSION, -1, SQLITE_STATIC);
 
-    while (sqlite3_step(row) == SQLITE_ROW) {
+    while (sql_next(row)) {
         g_autofree char *stored = g_strndup((const char *)sqlite3_column_text(row, 0), 20);
         g_autofree char *version = stored ? error_text(stored) : NULL;
         if (sqlite3_column_int(row, 3) > 1)

@@ -69,10 +69,9 @@ Inventory inventory_read(sqlite3 *db)
     bool is_search = read_plan(&inventory, db);
     uint64_t next = inventory.planned_end ? inventory.planned_first : UINT64_MAX;
 
-    g_autoptr(sqlite3_stmt) row = NULL;
-    sqlite3_prepare_v2(db, "SELECT replication, count(*), total(status = 'done') FROM main.run GROUP BY 1 ORDER BY 1",
-                       -1, &row, NULL);
-    while (sqlite3_step(row) == SQLITE_ROW) {
+    g_autoptr(sqlite3_stmt) row =
+        sql_prepare(db, "SELECT replication, count(*), total(status = 'done') FROM main.run GROUP BY 1 ORDER BY 1");
+    while (sql_next(row)) {
         uint64_t replication = (uint32_t)sqlite3_column_int64(row, 0);
         uint64_t runs = (uint64_t)sqlite3_column_int64(row, 1);
         uint64_t finished = (uint64_t)sqlite3_column_int64(row, 2);

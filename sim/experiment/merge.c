@@ -66,18 +66,17 @@ static bool is_adaptive(sqlite3 *db)
 /* Checks that no run of `source` is in `db`. */
 static bool has_new_runs(sqlite3 *db, sqlite3 *source, const char *file, GError **error)
 {
-    g_autoptr(sqlite3_stmt) runs = NULL, stored = NULL;
+    g_autoptr(sqlite3_stmt) runs =
+        sql_prepare(source, "SELECT id, printf('%s %s, replication %d', variant, point, replication) FROM run ORDER BY id");
+    g_autoptr(sqlite3_stmt) stored = sql_prepare(db, "SELECT 1 FROM run WHERE id = ?");
     g_autofree char *example = NULL;
-    int count = 0, code;
-    sqlite3_prepare_v2(source, "SELECT id, printf('%s %s, replication %d', variant, point, replication) FROM run "
-                       "ORDER BY id", -1, &runs, NULL);
-    sqlite3_prepare_v2(db, "SELECT 1 FROM run WHERE id = ?", -1, &stored, NULL);
-    while ((code = sqlite3_step(runs)) == SQLITE_ROW) {
+    int count = 0;
+    while (sql_next(runs)) {
         sqlite3_reset(stored);
         sqlite3_bind_int64(stored, 1, sqlite3_column_int64(runs, 0));
-        if (sqlite3_step(stored) == SQLITE_ROW && !count++) example = g_strdup((char *)sqlite3_column_text(runs, 1));
+        if (sql_next(stored) && !count++) example = g_strdup((char *)sqlite3_column_text(runs, 1));
     }
-    if (code != SQLITE_DONE) return database_fail(source, file, error);
+    if (!sql_check(NULL, error)) return false;
     const char *remedy = is_adaptive(db) || is_adaptive(source)
         ? "`precision` lets a task run beyond its replications, so run the tasks in new directories with "
           "--set scenario.precision=off"

@@ -10,10 +10,9 @@ static char *object_fact(sqlite3 *db, const char *name, const char *column)
 {
     g_autofree char *sql =
         g_strdup_printf("SELECT %s FROM sqlite_master WHERE lower(name) = ? AND type != 'trigger'", column);
-    g_autoptr(sqlite3_stmt) row = NULL;
-    sqlite3_prepare_v2(db, sql, -1, &row, NULL);
+    g_autoptr(sqlite3_stmt) row = sql_prepare(db, sql);
     sqlite3_bind_text(row, 1, name, -1, SQLITE_STATIC);
-    return sqlite3_step(row) == SQLITE_ROW ? g_strdup((const char *)sqlite3_column_text(row, 0)) : NULL;
+    return sql_next(row) ? g_strdup((const char *)sqlite3_column_text(row, 0)) : NULL;
 }
 
 static char *unused_name(sqlite3 *db, const char *name)
@@ -33,9 +32,8 @@ static bool create_as(sqlite3 *db, const char *path, const char *definition, con
         return error_set(error, SIM_ERROR_RESULT, "%s: cannot rename %s; rename it, or use -o DIR", path, name);
 
     g_autofree char *sql = g_strdup_printf("%.*s%s%s", (int)(at - definition), definition, new_name, at + strlen(name));
-    g_autoptr(sqlite3_stmt) create = NULL;
-    return (sqlite3_prepare_v2(db, sql, -1, &create, NULL) == SQLITE_OK && sqlite3_step(create) == SQLITE_DONE) ||
-           database_fail(db, path, error);
+    g_autoptr(sqlite3_stmt) create = sql_prepare(db, sql);
+    return sql_execute(create) || database_fail(db, path, error);
 }
 
 /* SQLite renames only tables.  So an empty table stands in for the view while the references to it are changed. */

@@ -23,8 +23,8 @@ static void finalize(gpointer statement)
 /* Appends the prepared statement to `list`, or a NULL placeholder if `sql` is NULL. */
 static bool prepare(const Rows *rows, GPtrArray *list, const char *sql)
 {
-    sqlite3_stmt *statement = NULL;
-    if (sql && sqlite3_prepare_v2(rows->db, sql, -1, &statement, NULL) != SQLITE_OK)
+    sqlite3_stmt *statement = sql ? sql_prepare(rows->db, sql) : NULL;
+    if (sql && !statement)
         return false;
     g_ptr_array_add(list, statement);
     return true;
@@ -56,9 +56,11 @@ static bool prepare_all(Rows *rows)
     }
 
     rows->blocks = blocks_new(rows->db);
-    return rows->blocks && prepare(rows, rows->forget, "DELETE FROM run WHERE id = ?") &&
-           sqlite3_prepare_v2(rows->db, "INSERT INTO run VALUES(?, ?, ?, ?, ?, ?, ?, ?)", -1, &rows->add_run, NULL) ==
-               SQLITE_OK;
+    if (!rows->blocks || !prepare(rows, rows->forget, "DELETE FROM run WHERE id = ?"))
+        return false;
+
+    rows->add_run = sql_prepare(rows->db, "INSERT INTO run VALUES(?, ?, ?, ?, ?, ?, ?, ?)");
+    return rows->add_run != NULL;
 }
 
 Rows *rows_new(sqlite3 *db, const char *path, GError **error)
@@ -89,17 +91,11 @@ void rows_free(Rows *rows)
     g_free(rows);
 }
 
-static int execute(sqlite3_stmt *statement)
-{
-    sqlite3_step(statement);
-    return sqlite3_reset(statement);
-}
-
 static bool forget(const Rows *rows, int64_t id)
 {
     for (guint i = 0; i < rows->forget->len; i++) {
         sqlite3_bind_int64(rows->forget->pdata[i], 1, id);
-        if (execute(rows->forget->pdata[i]) != SQLITE_OK)
+        if (!sql_execute(rows->forget->pdata[i]))
             return false;
     }
     return true;
@@ -120,10 +116,14 @@ static bool put_run(const Rows *rows, const RunKey *key, const RunResult *result
         sqlite3_bind_double(insert, 8, result->wall_s);
     }
 
-    int code = execute(insert);
-    if (code == SQLITE_CONSTRAINT && forget(rows, (int64_t)key->id))
-        code = execute(insert); /* replaces a stored run with this id */
-    return code == SQLITE_OK;
+    if (sql_execute(insert))
+        return true;
+    if (database_fault(rows->db).code != SQLITE_CONSTRAINT)
+        return false;
+
+    /* Replace the stored run with this id. */
+    sql_forget();
+    return forget(rows, (int64_t)key->id) && sql_execute(insert);
 }
 
 static bool put_table(const Rows *rows, guint index, int64_t run, const GArray *array)
@@ -144,7 +144,7 @@ static bool put_table(const Rows *rows, guint index, int64_t run, const GArray *
                 sqlite3_bind_int64(insert, position++, (int64_t)r + 1);
         }
 
-        if (execute(insert) != SQLITE_OK)
+        if (!sql_execute(insert))
             return false;
     }
     return true;

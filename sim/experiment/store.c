@@ -36,11 +36,6 @@ struct Store {
     gint64 commit_due;          /* monotonic time from which new runs are committed, µs */
 };
 
-static bool fail(const Store *store, GError **error)
-{
-    return database_fail(store->writer.db, store->writer.path, error);
-}
-
 static bool number(const Store *store, const char *sql, int64_t *out, GError **error)
 {
     return database_number(store->writer.db, store->writer.path, sql, out, error);
@@ -232,18 +227,16 @@ bool store_is_mixed(const Store *store)
 
 RunResult *store_metrics(Store *store, uint64_t id, GError **error)
 {
-    g_autoptr(sqlite3_stmt) row = NULL;
+    g_autoptr(sqlite3_stmt) row =
+        sql_prepare(store->writer.db, "SELECT name, value FROM metric WHERE run = ? AND name NOT NULL");
     g_autoptr(RunResult) result = result_new();
-    sqlite3_prepare_v2(store->writer.db, "SELECT name, value FROM metric WHERE run = ? AND name NOT NULL", -1, &row,
-                       NULL);
     sqlite3_bind_int64(row, 1, (int64_t)id);
-    int code;
-    while ((code = sqlite3_step(row)) == SQLITE_ROW) {
+    while (sql_next(row)) {
         MetricRow metric = { result_text(result, (const char *)sqlite3_column_text(row, 0)), NAN, NAN, NAN };
         if (sqlite3_column_type(row, 1) != SQLITE_NULL) metric.value = sqlite3_column_double(row, 1);
         g_array_append_val(result->metrics, metric);
     }
-    return code == SQLITE_DONE ? g_steal_pointer(&result) : (fail(store, error), NULL);
+    return sql_check(store->writer.path, error) ? g_steal_pointer(&result) : NULL;
 }
 
 /* Begins a transaction, unless the last one is still open. */
@@ -321,15 +314,13 @@ GArray *store_runs_in(Store *store, const char *table, GError **error)
 {
     g_autofree char *sql = g_strdup_printf("SELECT DISTINCT run FROM %s", table);
     g_autoptr(GArray) ids = g_array_new(FALSE, FALSE, sizeof(uint64_t));
-    g_autoptr(sqlite3_stmt) row = NULL;
-    sqlite3_prepare_v2(store->writer.db, sql, -1, &row, NULL);
+    g_autoptr(sqlite3_stmt) row = sql_prepare(store->writer.db, sql);
 
-    int code;
-    while ((code = sqlite3_step(row)) == SQLITE_ROW) {
+    while (sql_next(row)) {
         uint64_t id = (uint64_t)sqlite3_column_int64(row, 0);
         g_array_append_val(ids, id);
     }
-    return code == SQLITE_DONE ? g_steal_pointer(&ids) : (fail(store, error), NULL);
+    return sql_check(store->writer.path, error) ? g_steal_pointer(&ids) : NULL;
 }
 
 bool store_forget_rows(Store *store, const char *table, uint64_t id, GError **error)
@@ -353,15 +344,13 @@ bool store_finished(Store *store, const char *metric, void (*visit)(void *data, 
 {
     static const char sql[] = "SELECT id, (SELECT value FROM metric WHERE metric.run = run.id AND name = ?) FROM run "
                               "WHERE status = 'done' ORDER BY id";
-    g_autoptr(sqlite3_stmt) row = NULL;
-    if (sqlite3_prepare_v2(store->writer.db, sql, -1, &row, NULL) != SQLITE_OK) return fail(store, error);
+    g_autoptr(sqlite3_stmt) row = sql_prepare(store->writer.db, sql);
     sqlite3_bind_text(row, 1, metric, -1, SQLITE_STATIC);
-    int code;
-    while ((code = sqlite3_step(row)) == SQLITE_ROW) {
+    while (sql_next(row)) {
         bool known = sqlite3_column_type(row, 1) != SQLITE_NULL;
         visit(data, (uint64_t)sqlite3_column_int64(row, 0), known ? sqlite3_column_double(row, 1) : NAN);
     }
-    return code == SQLITE_DONE || fail(store, error);
+    return sql_check(store->writer.path, error);
 }
 
 bool store_typical(Store *store, uint64_t replications, const char *surplus, uint32_t *found, GError **error)

@@ -69,9 +69,8 @@ void traces_adopt(sqlite3 *db, const char *directory)
     if (!plan || !plan->scenarios)
         return;
 
-    g_autoptr(sqlite3_stmt) run = NULL;
-    sqlite3_prepare_v2(db, "SELECT id FROM run WHERE id > 0", -1, &run, NULL);
-    while (sqlite3_step(run) == SQLITE_ROW) {
+    g_autoptr(sqlite3_stmt) run = sql_prepare(db, "SELECT id FROM run WHERE id > 0");
+    while (sql_next(run)) {
         g_autofree char *name = trace_name(plan, (uint64_t)sqlite3_column_int64(run, 0));
         g_autofree char *path = name ? g_build_filename(directory, name, NULL) : NULL;
         if (path && g_file_test(path, G_FILE_TEST_IS_REGULAR))

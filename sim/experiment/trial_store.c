@@ -42,11 +42,16 @@ static const char *const statements[STATEMENTS] = {
 /* Returns false, and remembers the error, unless `code` is a success. */
 static bool succeeds(TrialStore *store, int code)
 {
-    if (code == SQLITE_OK || code == SQLITE_ROW || code == SQLITE_DONE)
+    if (code == SQLITE_OK)
         return true;
     if (!store->error)
         database_fail(store->writer.db, store->in_file ? store->writer.path : "memory", &store->error);
     return false;
+}
+
+static bool check(TrialStore *store)
+{
+    return sql_check(store->in_file ? store->writer.path : "memory", store->error ? NULL : &store->error);
 }
 
 static bool execute(TrialStore *store, const char *sql)
@@ -56,8 +61,8 @@ static bool execute(TrialStore *store, const char *sql)
 
 static void insert(TrialStore *store, sqlite3_stmt *statement)
 {
-    (void)succeeds(store, sqlite3_step(statement));
-    sqlite3_reset(statement);
+    if (!sql_execute(statement))
+        (void)check(store);
 }
 
 TrialStore *trial_store_open(const char *directory, GError **error)
@@ -68,8 +73,10 @@ TrialStore *trial_store_open(const char *directory, GError **error)
         directory ? writer_open(&store->writer, directory, &store->error) && writer_start(&store->writer, &store->error)
                   : succeeds(store, sqlite3_open(":memory:", &store->writer.db));
     open = open && execute(store, tables);
-    for (int i = 0; open && i < STATEMENTS; i++)
-        open = succeeds(store, sqlite3_prepare_v2(store->writer.db, statements[i], -1, &store->statements[i], NULL));
+    for (int i = 0; open && i < STATEMENTS; i++) {
+        store->statements[i] = sql_prepare(store->writer.db, statements[i]);
+        open = check(store);
+    }
 
     if (open)
         return store;
@@ -124,8 +131,8 @@ bool trial_store_load(TrialStore *store, Trial *trial)
 {
     sqlite3_stmt *find = bind_name(store->statements[FIND], &trial->name);
     bind_budget(find, NAME_COLUMNS + 1, trial->recording.budget);
-    int code = sqlite3_step(find);
-    const guint8 *bytes = succeeds(store, code) && code == SQLITE_ROW ? sqlite3_column_blob(find, 0) : NULL;
+    const guint8 *bytes = sql_next(find) ? sqlite3_column_blob(find, 0) : NULL;
+    (void)check(store);
     if (bytes)
         trial->result = wire_read(bytes, (gsize)sqlite3_column_bytes(find, 0), &trial->problem);
     sqlite3_reset(find);

@@ -31,16 +31,17 @@ Unpacker *unpacker_new(sqlite3 *db)
     unpacker->metrics = g_array_new(FALSE, FALSE, sizeof(MetricRow));
 
     bool plain = sqlite3_table_column_metadata(db, "main", "metric", NULL, NULL, NULL, NULL, NULL, NULL) == SQLITE_OK;
-    if (plain)
-        sqlite3_prepare_v2(db,
-                           "SELECT name, value, numerator, denominator FROM metric WHERE run = ? AND name NOT NULL "
-                           "ORDER BY rowid",
-                           -1, &unpacker->rows, NULL);
-    else if (sqlite3_prepare_v2(db,
-                                "SELECT name, place, at1, at2, at3 FROM layout WHERE id = ? AND +name NOT NULL "
-                                "ORDER BY place",
-                                -1, &unpacker->layout, NULL) == SQLITE_OK)
-        sqlite3_prepare_v2(db, "SELECT * FROM metric_block WHERE run = ? ORDER BY id", -1, &unpacker->rows, NULL);
+    if (plain) {
+        unpacker->rows = sql_prepare(
+            db,
+            "SELECT name, value, numerator, denominator FROM metric WHERE run = ? AND name NOT NULL ORDER BY rowid");
+        return unpacker;
+    }
+
+    unpacker->layout =
+        sql_prepare(db, "SELECT name, place, at1, at2, at3 FROM layout WHERE id = ? AND +name NOT NULL ORDER BY place");
+    if (unpacker->layout)
+        unpacker->rows = sql_prepare(db, "SELECT * FROM metric_block WHERE run = ? ORDER BY id");
     return unpacker;
 }
 
@@ -88,7 +89,7 @@ static const GArray *layout_of(const Unpacker *unpacker, int64_t id)
 
     sqlite3_stmt *row = unpacker->layout;
     sqlite3_bind_int64(row, 1, id);
-    while (layout->len < BLOCK_CELLS && sqlite3_step(row) == SQLITE_ROW) {
+    while (layout->len < BLOCK_CELLS && sql_next(row)) {
         LayoutRow own = { .name = name_of(unpacker, row), .place = index_of(row, 1) };
         for (int i = 0; i < VALUES; i++)
             own.cells[i] = index_of(row, 2 + i);
@@ -125,8 +126,7 @@ const GArray *unpacker_metrics(Unpacker *unpacker, int64_t run)
     sqlite3_reset(row);
     sqlite3_bind_int64(row, 1, run);
 
-    int code;
-    while ((code = sqlite3_step(row)) == SQLITE_ROW) {
+    while (sql_next(row)) {
         if (unpacker->layout) {
             if (!add_block(unpacker, row))
                 return NULL;
@@ -135,5 +135,5 @@ const GArray *unpacker_metrics(Unpacker *unpacker, int64_t run)
             g_array_append_val(unpacker->metrics, metric);
         }
     }
-    return code == SQLITE_DONE ? unpacker->metrics : NULL;
+    return sqlite3_reset(row) == SQLITE_OK ? unpacker->metrics : NULL;
 }

@@ -65,12 +65,11 @@ static char *views_digest(sqlite3 *db)
     }
     g_string_append(sql, ") AND lower(type) IN ('view', 'table') AND sql NOT LIKE 'CREATE TABLE %' ORDER BY name");
 
-    g_autoptr(sqlite3_stmt) row = NULL;
+    g_autoptr(sqlite3_stmt) row = sql_prepare(db, sql->str);
     g_autoptr(GString) all = g_string_new("");
-    int code = sqlite3_prepare_v2(db, sql->str, -1, &row, NULL);
-    while (row && (code = sqlite3_step(row)) == SQLITE_ROW)
+    while (sql_next(row))
         g_string_append_printf(all, "%s;", (const char *)sqlite3_column_text(row, 0));
-    if (code != SQLITE_DONE)
+    if (sql_failed())
         return NULL;
     return all->len ? g_compute_checksum_for_string(G_CHECKSUM_SHA256, all->str, -1) : g_strdup("");
 }
@@ -104,7 +103,7 @@ bool upgrade_check(sqlite3 *db, const char *path, GError **error)
 
     g_autofree char *digest = views_digest(db);
     if (!digest)
-        return database_fail(db, path, error);
+        return sql_check(path, error);
     if (views_are_known(digest, schema))
         return true;
 
@@ -150,9 +149,7 @@ static char *query_of(sqlite3 *db, const char *prefix, const char *table, bool *
     g_autofree char *place = packed ? g_strconcat("main.", table, "_row", NULL) : g_strconcat("main.", name, NULL);
 
     g_autofree char *probe = g_strconcat("SELECT * FROM ", place, NULL);
-    g_autoptr(sqlite3_stmt) all = NULL;
-    if (!is_newer_than_file(db, table))
-        sqlite3_prepare_v2(db, probe, -1, &all, NULL);
+    g_autoptr(sqlite3_stmt) all = is_newer_than_file(db, table) ? NULL : sql_prepare_optional(db, probe);
 
     g_auto(GStrv) columns = schema_columns(table);
     GString *sql = g_string_new("SELECT ");
@@ -197,23 +194,22 @@ typedef struct {
 
 static bool copy_plain(const RowCopy *copy, const char *name, GError **error)
 {
-    int columns = sqlite3_column_count(copy->rows) - 1, code;
+    int columns = sqlite3_column_count(copy->rows) - 1;
     g_autoptr(GString) sql = g_string_new("");
     g_string_printf(sql, "INSERT INTO main.%s VALUES(?", name);
     for (int c = 1; c < columns; c++)
         g_string_append(sql, ", ?");
-    g_autoptr(sqlite3_stmt) insert = NULL;
-    if (sqlite3_prepare_v2(copy->to, g_string_append_c(sql, ')')->str, -1, &insert, NULL) != SQLITE_OK)
+    g_autoptr(sqlite3_stmt) insert = sql_prepare(copy->to, g_string_append_c(sql, ')')->str);
+    if (!insert)
         return database_fail(copy->to, copy->to_path, error);
 
-    while ((code = sqlite3_step(copy->rows)) == SQLITE_ROW) {
+    while (sql_next(copy->rows)) {
         for (int c = 0; c < columns; c++)
             sqlite3_bind_value(insert, c + 1, sqlite3_column_value(copy->rows, c));
-        sqlite3_step(insert);
-        if (sqlite3_reset(insert) != SQLITE_OK)
+        if (!sql_execute(insert))
             return database_fail(copy->to, copy->to_path, error);
     }
-    return code == SQLITE_DONE || database_fail(sqlite3_db_handle(copy->rows), copy->from_path, error);
+    return sql_check(copy->from_path, error);
 }
 
 static Cell cell_of(sqlite3_stmt *row, int column, GStringChunk *texts)
@@ -238,13 +234,13 @@ static bool copy_packed(const RowCopy *copy, const ResultTable *table, GError **
 
     g_autoptr(GStringChunk) texts = g_string_chunk_new(1024);
     guint columns = pack_columns(table);
-    int code = sqlite3_step(copy->rows);
-    while (code == SQLITE_ROW) {
+    bool has_row = sql_next(copy->rows);
+    while (has_row) {
         int64_t run = sqlite3_column_int64(copy->rows, 0);
         g_autoptr(GArray) cells = g_array_new(FALSE, FALSE, sizeof(Cell));
         g_autoptr(GByteArray) bytes = g_byte_array_new();
         guint count = 0;
-        for (; code == SQLITE_ROW && sqlite3_column_int64(copy->rows, 0) == run; code = sqlite3_step(copy->rows)) {
+        for (; has_row && sqlite3_column_int64(copy->rows, 0) == run; has_row = sql_next(copy->rows)) {
             for (guint c = 0; c < columns; c++) {
                 Cell cell = cell_of(copy->rows, (int)c + 1, texts);
                 g_array_append_val(cells, cell);
@@ -256,7 +252,7 @@ static bool copy_packed(const RowCopy *copy, const ResultTable *table, GError **
         if (!blocks_put(blocks, run, bytes, copy->to_path, error))
             return false;
     }
-    return code == SQLITE_DONE || database_fail(sqlite3_db_handle(copy->rows), copy->from_path, error);
+    return sql_check(copy->from_path, error);
 }
 
 static bool copy_table(sqlite3 *from, RowCopy copy, const char *prefix, const char *name, GError **error)
@@ -264,8 +260,8 @@ static bool copy_table(sqlite3 *from, RowCopy copy, const char *prefix, const ch
     bool same;
     /* A scan gives the rows in the order in which they were stored, also from blocks. */
     g_autofree char *sql = query_of(from, prefix, name, &same);
-    g_autoptr(sqlite3_stmt) rows = NULL;
-    if (sqlite3_prepare_v2(from, sql, -1, &rows, NULL) != SQLITE_OK)
+    g_autoptr(sqlite3_stmt) rows = sql_prepare(from, sql);
+    if (!rows)
         return database_fail(from, copy.from_path, error);
 
     copy.rows = rows;

@@ -9,13 +9,16 @@
 
 static void fail(Samples *samples)
 {
-    if (!samples->error) database_fail(samples->db, sqlite3_db_filename(samples->db, "main"), &samples->error);
+    /* Damage stays pending, because a page leaves out a figure that fails, and goes on. */
+    DatabaseFault fault = database_fault(samples->db);
+    if (fault.code == SQLITE_ERROR) sql_forget();
+    if (!samples->error) database_report(fault, sqlite3_db_filename(samples->db, "main"), &samples->error);
 }
 
 sqlite3_stmt *query_new(Samples *samples, const char *sql, const char *types, ...)
 {
-    sqlite3_stmt *query = NULL;
-    if (sqlite3_prepare_v2(samples->db, sql, -1, &query, NULL) != SQLITE_OK) fail(samples);
+    sqlite3_stmt *query = sql_prepare(samples->db, sql);
+    if (!query) fail(samples);
     va_list values;
     va_start(values, types);
     for (int i = 1; *types; types++, i++)
@@ -28,9 +31,10 @@ sqlite3_stmt *query_new(Samples *samples, const char *sql, const char *types, ..
 
 bool query_next(Samples *samples, sqlite3_stmt *row)
 {
-    int code = samples->error ? SQLITE_DONE : sqlite3_step(row);
-    if (code != SQLITE_ROW && code != SQLITE_DONE) fail(samples);
-    return code == SQLITE_ROW;
+    if (samples->error) return false;
+    if (sql_next(row)) return true;
+    if (sqlite3_reset(row) != SQLITE_OK) fail(samples);
+    return false;
 }
 
 bool query_fail(Samples *samples, SimError code, const char *format, ...)
@@ -78,8 +82,8 @@ SimTime query_time(sqlite3_stmt *row, int column)
 
 sqlite3_stmt *query_of_runs(const Samples *samples, const char *sql, const char *text)
 {
-    sqlite3_stmt *query = NULL;
-    if (sqlite3_prepare_v2(samples->db, sql, -1, &query, NULL) != SQLITE_OK) return NULL;
+    sqlite3_stmt *query = sql_prepare_optional(samples->db, sql);
+    if (!query) return NULL;
     sqlite3_bind_int64(query, 1, samples->range.first);
     sqlite3_bind_int64(query, 2, samples->range.last);
     sqlite3_bind_int64(query, 3, (int64_t)samples->range.run);

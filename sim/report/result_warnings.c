@@ -22,7 +22,7 @@ bool remarks_have_topic(const Samples *samples, const char *topic)
         samples,
         "SELECT 1 FROM remark JOIN run ON run.id = remark.run WHERE topic = coalesce(?4, topic) AND " QUERY_RUNS,
         topic);
-    return row && sqlite3_step(row) == SQLITE_ROW;
+    return sql_next(row);
 }
 
 bool too_few_crashes(const Estimate *reached, double crashes)

@@ -37,7 +37,7 @@ static GPtrArray *read_cells(const Samples *samples)
     g_ptr_array_set_size(cells, (gint)(samples->points->len * samples->variants->len));
 
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, sql, NULL);
-    while (row && sqlite3_step(row) == SQLITE_ROW) {
+    while (sql_next(row)) {
         int variant = samples_find(samples->variants, query_text(row, 0));
         int point = samples_find(samples->points, query_text(row, 1));
         if (variant < 0 || point < 0)

@@ -215,7 +215,8 @@ static void columns_follow_the_releases(void)
         const char *expected = release ? release : BANYAN_VERSION;
         if (strverscmp(expected, COLUMNS_FIRST) < 0)
             expected = COLUMNS_FIRST;
-        if (g_strcmp0(column_release(name), expected) == 0 || (!release && (metric_is_added(name) || !column_release(name))))
+        if (g_strcmp0(column_release(name), expected) == 0 ||
+            (!release && (metric_is_added(name) || !column_release(name))))
             continue;
         g_test_message("%s is from %s, but its METRIC_FACTS do not say so", name, expected);
         g_test_fail();

@@ -121,9 +121,8 @@ static bool has_added_runs(sqlite3 *db, const char *text)
         if (strcmp(((const Section *)file->sections->pdata[i])->kind, "variant") == 0)
             written += g_ascii_strtoll(replications->value, NULL, 10);
 
-    g_autoptr(sqlite3_stmt) row = NULL;
-    return sqlite3_prepare_v2(db, "SELECT count(*) FROM run", -1, &row, NULL) != SQLITE_OK ||
-           sqlite3_step(row) != SQLITE_ROW || sqlite3_column_int64(row, 0) != written;
+    g_autoptr(sqlite3_stmt) row = sql_prepare(db, "SELECT count(*) FROM run");
+    return !sql_next(row) || sqlite3_column_int64(row, 0) != written;
 }
 
 static EarlierAnswer earlier_answer(const char *directory)
