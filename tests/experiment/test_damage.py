@@ -30,7 +30,8 @@ protocol.kind = tree
 protocol.kind = flood
 """)
 COMMANDS = [["run", SCENARIO, "-o", "hurt", "-j", 1], ["compare", "hurt"], ["why", "hurt", "-j", 1],
-            ["merge", "hurt", "-o", "merged"], ["run", SCENARIO, "-o", "hurt", "-j", 1, "--update", "--replications", 3]]
+            ["merge", "hurt", "-o", "merged"],
+            ["run", SCENARIO, "-o", "hurt", "-j", 1, "--update", "--replications", 3]]
 if SLOW:
     COMMANDS += [["plot", "hurt"], ["report", "hurt"]]
 QUICK_TABLES = ("meta", "run", "remark", "run_length", "traffic", "event_block")
