@@ -187,8 +187,8 @@ typedef struct {
     const char *(*notes)(const void *config);
 
     /* (optional, both or none) For an overlay that depends on the uploads of the nodes.  upload_per_child() returns the
-     * bit/s that one child needs; `rate` is that of all workloads, or 0.  If it returns 0, the user is asked for the
-     * key `rate`.  Runs then call build_by_upload() in place of build(), with each node's bit/s or INFINITY. */
+     * bit/s that one child needs; `rate` is the peak rate of the workloads, or 0.  If it returns 0, the user is asked
+     * for the key `rate`.  Runs then call build_by_upload() in place of build(), with each node's bit/s or INFINITY. */
     double (*upload_per_child)(const void *config, double rate);
     Topology *(*build_by_upload)(const void *config, const OverlayScope *scope, const double *uploads,
                                  double per_child);

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Computes the upload bandwidth per child, for overlays and protocols that choose a node's degree by its upload. */
-#include <math.h>
-
 #include "core/children.h"
 #include "scenario/effect/effects.h"
 #include "scenario/make.h"
@@ -20,20 +18,6 @@ uint32_t workload_topics_each(const Scenario *scenario, const Part *workload)
             return group->topics;
     }
     return 1;
-}
-
-double workloads_rate(const Scenario *scenario)
-{
-    double sum = 0;
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *part = scenario->workloads->pdata[i];
-        const Workload *workload = (const Workload *)part->variant;
-        if (!part->config)
-            return NAN;
-        if (workload->rate)
-            sum += workload->rate(part->config) * workload_topics_each(scenario, part);
-    }
-    return sum;
 }
 
 /* Returns the overlay or its mesh, if one of them is built by upload; else NULL. */

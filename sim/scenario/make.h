@@ -90,8 +90,11 @@ void fits_protocol_nodes(const Making *making, const Part *protocol, const Keys 
 void fits_sockets(const Making *making);
 void fits_target(const Making *making, const Part *failure);    /* checks that the target of the failure exists */
 
-/* Returns the sum of the rates of the workloads in bit/s; NaN after an error in one of them. */
+/* Returns the highest simultaneous rate of the workloads in bit/s; NaN after an error in one of them. */
 double workloads_rate(const Scenario *scenario);
+
+/* Returns the most packets that the workloads of the kind `publish` make within `span` ns. */
+double workloads_packets_within(const Scenario *scenario, SimTime span);
 
 /* Returns in how many topics a workload makes each of its publications. */
 uint32_t workload_topics_each(const Scenario *scenario, const Part *workload);

@@ -170,6 +170,7 @@ bool publish_load(const Variant *kind, const void *data, SimTime span, PublishLo
         .publications = config->publications,
         .largest_size = largest * config->packets / needed,
         .packet_size = fmin(distribution_mean(&config->size), largest) / needed / config->packet_groups,
+        .packets = (double)config->publications * config->packets * config->packet_groups,
         .packets_in_span = fmax(in_span, 1) * config->packets * config->packet_groups,
     };
     return true;

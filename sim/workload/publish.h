@@ -24,6 +24,7 @@ typedef struct {
     uint32_t publications;
     double largest_size; /* bytes of all packets of a publication; of an unbounded distribution, the 99th percentile */
     double packet_size;  /* mean, bytes */
+    double packets;      /* of all publications */
     double packets_in_span; /* at the mean interval */
     double burst_size;      /* mean bytes of the publications that are made at one instant */
 } PublishLoad;
