@@ -100,6 +100,15 @@ static bool *fixed_leaves(const Scenario *scenario)
     return scenario_leaves(scenario, sets_of, scenario->nodes);
 }
 
+bool scenario_may_be_leaf(const Scenario *scenario, NodeId node)
+{
+    if (!scenario_has_leaves(scenario))
+        return false;
+
+    g_autofree bool *is_leaf = fixed_leaves(scenario);
+    return !is_leaf || node >= scenario->nodes || is_leaf[node];
+}
+
 /* True if overlay_new() gives the overlay of every run; for one that is built by upload, at least its root. */
 static bool overlay_is_fixed(const Scenario *scenario)
 {

@@ -9,6 +9,9 @@ bool scenario_has_leaves(const Scenario *scenario);
 /* Returns for each node whether it is a leaf; NULL if none is.  Free it.  `sets_of` has one bit per node set. */
 bool *scenario_leaves(const Scenario *scenario, const uint64_t *sets_of, uint32_t nodes);
 
+/* False if the node relays in every run.  NODE_NONE stands for any node. */
+bool scenario_may_be_leaf(const Scenario *scenario, NodeId node);
+
 /* True if the overlay is a tree that may link any two nodes, so that a run can rearrange it around the leaves. */
 bool scenario_arranges_leaves(const Scenario *scenario);
 
