@@ -193,6 +193,7 @@ Graph *graph_copy(const Graph *graph)
     memcpy(copy->first, graph->first, ((size_t)copy->nodes + 1) * sizeof *copy->first);
     memcpy(copy->links, graph->links, (size_t)copy->room * sizeof *copy->links);
     copy->long_latencies = g_memdup2(graph->long_latencies, copy->room * sizeof(SimTime));
+    copy->ties = graph->ties;
     return copy;
 }
 

@@ -2,6 +2,7 @@
 #include "graph/tree.h"
 
 #include "core/memory.h"
+#include "core/ties.h"
 #include "graph/heap.h"
 #include "graph/edges.h"
 
@@ -15,6 +16,10 @@ uint32_t graph_bfs_tree(const Graph *graph, NodeId source, NodeId *parents)
         uint32_t i = graph->first[v];
         while (hops[graph->links[i].to] + 1 != hops[v]) i++;
         parents[v] = graph->links[i].to;
+        while (graph->ties != TIES_BY_NUMBER && ++i < graph->first[v + 1]) {
+            NodeId u = graph->links[i].to;
+            if (hops[u] + 1 == hops[v] && ties_before(graph->ties, u, parents[v])) parents[v] = u;
+        }
     }
     big_free(hops, graph->nodes, sizeof *hops);
     return reached;
@@ -43,8 +48,9 @@ uint32_t graph_shortest_tree(const Graph *graph, NodeId source, NodeId *parents,
             NodeId u = graph->links[i].to;
             SimTime way = distance[v] + graph_latency(graph, i);
             if (settled[u] || way > distance[u]) continue;
-            if (way < distance[u]) heap_push(&heap, (HeapItem){ .key = way, .low = u, .node = u });
-            parents[u] = way < distance[u] ? v : MIN(parents[u], v);
+            bool shorter = way < distance[u];
+            if (shorter) heap_push(&heap, (HeapItem){ .key = way, .low = ties_rank(graph->ties, u), .node = u });
+            if (shorter || ties_before(graph->ties, v, parents[u])) parents[u] = v;
             distance[u] = way;
         }
     }
@@ -72,7 +78,8 @@ uint32_t graph_spanning_tree(const Graph *graph, NodeId source, NodeId *parents)
             NodeId u = graph->links[i].to;
             if (joined[u]) continue;
             SimTime both = graph_latency(graph, i) + graph_latency(graph, graph_reverse(graph, v, i));
-            heap_push(&heap, (HeapItem){ .key = both, .low = MIN(u, v), .high = MAX(u, v), .node = u, .from = v });
+            uint32_t a = ties_rank(graph->ties, u), b = ties_rank(graph->ties, v);
+            heap_push(&heap, (HeapItem){ .key = both, .low = MIN(a, b), .high = MAX(a, b), .node = u, .from = v });
         }
     } while (heap_pop(&heap, &item));
     heap_clear(&heap);

@@ -6,6 +6,8 @@
  *     graph_shortest_tree     lowest latency            O(links log nodes)
  *     graph_spanning_tree     lowest total latency      O(links log nodes)
  *
+ * Ties go to the node with the lowest rank in Graph.ties (core/ties.h).
+ *
  * Source: E. W. Dijkstra, "A note on two problems in connexion with graphs",
  * Numerische Mathematik 1, 1959 (shortest paths and minimum spanning trees).
  */
@@ -13,7 +15,7 @@
 #include "graph/topology.h"
 
 /* Sets parents[0..nodes-1] to the breadth-first tree.  A node's parent is the neighbor
- * with the lowest number that is one hop closer to the source.  Returns the number of
+ * with the lowest rank that is one hop closer to the source.  Returns the number of
  * reached nodes, including the source. */
 uint32_t graph_bfs_tree(const Graph *graph, NodeId source, NodeId *parents);
 
@@ -26,12 +28,12 @@ uint32_t graph_hops(const Graph *graph, NodeId source, uint32_t *hops, NodeId *q
 uint32_t graph_distances(const Graph *graph, NodeId source, uint32_t *hops);
 
 /* Sets `parents` to the tree with the lowest latency from the source to each node.  If several parents are
- * equally good, uses the one with the lowest number.  Sets distances[i] to the latency in ns (SIM_NEVER if not
+ * equally good, uses the one with the lowest rank.  Sets distances[i] to the latency in ns (SIM_NEVER if not
  * reached), unless `distances` is NULL.  Returns the number of reached nodes. */
 uint32_t graph_shortest_tree(const Graph *graph, NodeId source, NodeId *parents, SimTime *distances);
 
 /* Sets `parents` to the minimum spanning tree of the source's component.  The weight of a link is the sum of
- * the latencies of its two directions.  If weights are equal, compares the lower node number of each
+ * the latencies of its two directions.  If weights are equal, compares the lower rank of each
  * link, then the higher one, so the tree is unique.  Returns the number of reached nodes. */
 uint32_t graph_spanning_tree(const Graph *graph, NodeId source, NodeId *parents);
 

@@ -101,6 +101,6 @@ KIND_PHRASE(overlay_barabasi_albert, "preferential attachment with {edges} links
 
 KIND_SYNONYMS(overlay_barabasi_albert, "scale-free power-law ba")
 
-KIND_TRAITS(overlay_barabasi_albert, { TRAIT_ONE_COMPONENT, NULL })
+KIND_TRAITS(overlay_barabasi_albert, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_GROWS_BY_NUMBER, NULL })
 
 KEY_SYNONYMS(params, { "edges", "m degree links" })

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/memory.h"
 #include "core/phrase.h"
+#include "core/ties.h"
 #include "graph/analyse.h"
 #include "graph/heap.h"
 #include "graph/tree.h"
@@ -14,16 +15,16 @@ static const Param params[] = {
     PARAM_END
 };
 
-/* Nodes attach to the tree in rounds.  In each round, nodes with lower numbers come first.  Each node chooses the
+/* Nodes attach to the tree in rounds.  In each round, nodes with lower ranks come first.  Each node chooses the
  * nearest neighbor that is in the tree and has a free link.  If there is none, the node waits for a later round.  If no
- * waiting node has such a neighbor, the waiting node with the lowest number attaches to a node that is not its
+ * waiting node has such a neighbor, the waiting node with the lowest rank attaches to a node that is not its
  * neighbor: of all nodes with a free link, it chooses the one with the shortest path over the mesh. */
 typedef struct {
     const Graph *mesh;
     NodeId *parents;
     uint32_t *links;            /* number of tree links of each node; 0: not attached */
     uint32_t degree;
-    Heap turns;                 /* nodes that may attach, ordered by round, then by node number */
+    Heap turns;                 /* nodes that may attach, ordered by round, then by rank (core/ties.h) */
     NodeId *visited_for;        /* visited_for[u]: last node whose search in nearest_by_path() has visited u */
 } Tree;
 
@@ -38,7 +39,8 @@ static NodeId nearest_neighbor(const Tree *tree, NodeId v)
     NodeId best = NODE_NONE;
     SimTime least = SIM_NEVER;
     for (uint32_t i = mesh->first[v]; i < mesh->first[v + 1]; i++) {
-        if (!has_free_link(tree, mesh->links[i].to) || graph_latency(mesh, i) >= least) continue;
+        if (!has_free_link(tree, mesh->links[i].to) || graph_latency(mesh, i) > least) continue;
+        if (graph_latency(mesh, i) == least && ties_before(mesh->ties, best, mesh->links[i].to)) continue;
         least = graph_latency(mesh, i);
         best = mesh->links[i].to;
     }
@@ -57,7 +59,8 @@ static NodeId nearest_by_path(Tree *tree, NodeId v)
         for (uint32_t i = mesh->first[item.node]; i < mesh->first[item.node + 1]; i++) {
             NodeId u = mesh->links[i].to;
             if (tree->visited_for[u] == v) continue;
-            heap_push(&heap, (HeapItem){ .key = item.key + graph_latency(mesh, i), .low = u, .node = u });
+            SimTime way = item.key + graph_latency(mesh, i);
+            heap_push(&heap, (HeapItem){ .key = way, .low = ties_rank(mesh->ties, u), .node = u });
         }
         while (tree->visited_for[item.node] == v)
             if (!heap_pop(&heap, &item)) g_assert_not_reached();
@@ -77,7 +80,8 @@ static void attach(Tree *tree, NodeId v, NodeId parent, SimTime round)
     for (uint32_t i = mesh->first[v]; i < mesh->first[v + 1]; i++) {
         NodeId u = mesh->links[i].to;
         if (tree->links[u]) continue;
-        heap_push(&tree->turns, (HeapItem){ .key = round + (u < v), .low = u, .node = u });
+        bool had_turn = parent != NODE_NONE && ties_before(mesh->ties, u, v);
+        heap_push(&tree->turns, (HeapItem){ .key = round + had_turn, .low = ties_rank(mesh->ties, u), .node = u });
     }
 }
 
@@ -105,7 +109,9 @@ static Topology *build(const void *config, const OverlayScope *scope, GError **e
     take_turns(&tree, &round);
     uint32_t *component = big_new(nodes, sizeof *component);
     graph_components(scope->mesh, component);
-    for (uint32_t v = 1; v < nodes; v++) {
+    g_autofree NodeId *order = ties_order(scope->mesh->ties, nodes);
+    for (uint32_t i = 0; i < nodes; i++) {
+        NodeId v = order[i];
         if (tree.links[v] || component[v] != component[0]) continue;
         attach(&tree, v, nearest_by_path(&tree, v), ++round);
         take_turns(&tree, &round);

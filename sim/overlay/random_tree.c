@@ -22,6 +22,9 @@ const Overlay overlay_random_tree = {
 
 KIND_PHRASE(overlay_random_tree, "random tree")
 
-KIND_TRAITS(overlay_random_tree, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL })
+KIND_TRAITS(overlay_random_tree,
+    { TRAIT_ONE_COMPONENT, NULL },
+    { TRAIT_NO_CHOICE_OF_TREE, NULL },
+    { TRAIT_GROWS_BY_NUMBER, NULL })
 
 KIND_ALTERNATIVE(overlay_random_tree, "tree", "each node has a random parent")

@@ -23,7 +23,7 @@ static const Param params[] = {
       "rounded down",
       NULL },
     { "rate", PARAM_BANDWIDTH_LAW, FIELD(rate), "", 0, 0,
-      "bandwidth that one child needs; default: the total rate of all workloads", "constant" },
+      "bandwidth that one child needs; default: the highest simultaneous rate of the workloads", "constant" },
     PARAM_END
 };
 
@@ -38,7 +38,7 @@ static void check(void *data, const Keys *keys)
         keys_fault(keys, "rate", "'%s' is out of range; use 1 bit/s or more", keys_value(keys, "rate"));
 }
 
-/* Returns the upload bandwidth that a node needs for each child, bit/s.  `rate` is the total rate of the workloads. */
+/* Returns the upload bandwidth that a node needs for each child, bit/s.  `rate` is the peak rate of the workloads. */
 static double upload_per_child(const void *data, double rate)
 {
     const Config *config = data;
@@ -126,4 +126,5 @@ const Overlay overlay_upload_tree = {
 
 KIND_PHRASE(overlay_upload_tree, "tree by upload bandwidth")
 
-KIND_TRAITS(overlay_upload_tree, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL })
+KIND_TRAITS(overlay_upload_tree, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL },
+            { TRAIT_GROWS_BY_NUMBER, NULL })

@@ -14,6 +14,7 @@
 #include "core/facts.h"
 #include "core/message_kinds.h"
 #include "core/phrase.h"
+#include "core/send_order.h"
 #include "core/synonym.h"
 #include "protocol/message_cost.h"
 #include "protocol/protocol.h"
@@ -29,7 +30,9 @@ static void pass_on(Node *self, NodeId from, const Message *message)
     NodeId source = node_publication(self, message->publication)->source;
     if (node_find(state->passed, KEPT, message->publication + 1) < KEPT) return;
     state->passed[state->next++ % KEPT] = message->publication + 1;
-    for (uint32_t i = 0; i < node_degree(self); i++) {
+    const uint32_t *order = node_send_order(self);
+    for (uint32_t turn = 0; turn < node_degree(self); turn++) {
+        uint32_t i = send_order_at(order, turn);
         NodeId neighbor = node_neighbor(self, i);
         if (neighbor != from && node_next_hop(self, neighbor, source) == node_id(self))
             node_send_neighbor(self, i, message);

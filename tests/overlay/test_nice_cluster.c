@@ -53,12 +53,12 @@ static void the_centre_has_the_smallest_radius(void)
 {
     static const uint32_t at[] = { 0, 100, 40, 55, 90 };
     NiceCluster cluster = on_a_line(at, 5);
-    g_assert_cmpuint(nice_cluster_centre(&cluster, 5), ==, 3);
+    g_assert_cmpuint(nice_cluster_centre(&cluster, 5, TIES_BY_NUMBER), ==, 3);
     g_assert_cmpuint(nice_cluster_radius(&cluster, 3), ==, 55);
-    g_assert_cmpuint(nice_cluster_centre(&cluster, 3), ==, 2);         /* without it */
-    g_assert_cmpuint(nice_cluster_centre(&cluster, 0), ==, 3);         /* radius 45 without node 0, instead of 55 */
+    g_assert_cmpuint(nice_cluster_centre(&cluster, 3, TIES_BY_NUMBER), ==, 2);         /* without it */
+    g_assert_cmpuint(nice_cluster_centre(&cluster, 0, TIES_BY_NUMBER), ==, 3);         /* radius 45 without node 0, instead of 55 */
     g_assert_true(nice_cluster_add(&cluster, 50, 0));                   /* now every radius is unknown */
-    g_assert_cmpuint(nice_cluster_centre(&cluster, 6), ==, 5);
+    g_assert_cmpuint(nice_cluster_centre(&cluster, 6, TIES_BY_NUMBER), ==, 5);
     nice_cluster_clear(&cluster);
 }
 

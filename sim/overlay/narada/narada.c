@@ -265,6 +265,7 @@ static void start(Node *self)
     State *state = overlay_state(self);
     narada_table_init(&state->table, node_id(self), node_count(self));
     state->table.as_told = config->ways;
+    state->table.ties = node_ties(self);
     state->candidate = NODE_NONE;
     plan_update(self, (SimTime)random_below(overlay_random(self), (uint64_t)config->refresh));
     overlay_after_random(self, config->ping, TICK_PING);

@@ -96,11 +96,12 @@ static void super_drop(NiceState *state, NodeId node)
     if (state->super_leader == node) state->super_leader = state->super_count ? state->super[0] : NODE_NONE;
 }
 
-static uint32_t lowest(const NiceCluster *cluster, uint32_t except)
+static uint32_t lowest(const NiceCluster *cluster, uint32_t except, Ties ties)
 {
     uint32_t best = cluster->count;
     for (uint32_t i = 0; i < cluster->count; i++)
-        if (i != except && (best == cluster->count || cluster->members[i] < cluster->members[best])) best = i;
+        if (i != except && (best == cluster->count || ties_before(ties, cluster->members[i], cluster->members[best])))
+            best = i;
     return best;
 }
 
@@ -110,7 +111,8 @@ void nice_elect(Node *self, uint32_t layer, NodeId gone, bool by_centre)
     NiceState *state = overlay_state(self);
     NiceLayer *there = nice_at(state, layer);
     uint32_t except = nice_cluster_find(&there->cluster, gone);
-    uint32_t chosen = by_centre ? nice_cluster_centre(&there->cluster, except) : lowest(&there->cluster, except);
+    uint32_t chosen = by_centre ? nice_cluster_centre(&there->cluster, except, node_ties(self))
+                                : lowest(&there->cluster, except, node_ties(self));
     there->leader = there->cluster.members[chosen];
     /* If the new leader sends no heartbeat within two periods, replace it before the normal timeout. */
     there->claimed = node_now(self) - config->timeout + 2 * config->heartbeat;
@@ -249,7 +251,7 @@ static void split(Node *self, uint32_t layer)
     if (layer + 1 == NICE_LAYERS) return;
     nice_cluster_split(cluster, nice_cluster_find(cluster, node_id(self)), 3 * config->k / 2, away);
     NiceCluster other = nice_cluster_part(cluster, away, true), own = nice_cluster_part(cluster, away, false);
-    NodeId leader = other.members[nice_cluster_centre(&other, other.count)];
+    NodeId leader = other.members[nice_cluster_centre(&other, other.count, node_ties(self))];
     if (layer + 1 == state->count) {
         nice_push(self, node_id(self));
         nice_settled(self);
@@ -319,7 +321,8 @@ static NodeId better_centre(Node *self, const NiceCluster *cluster)
 {
     const NiceConfig *config = overlay_config(self);
     uint32_t own = nice_cluster_radius(cluster, nice_cluster_find(cluster, node_id(self)));
-    uint32_t best = nice_cluster_centre(cluster, cluster->count), radius = nice_cluster_radius(cluster, best);
+    uint32_t best = nice_cluster_centre(cluster, cluster->count, node_ties(self));
+    uint32_t radius = nice_cluster_radius(cluster, best);
     bool better = own != NICE_UNKNOWN && radius < own * (1 - config->hysteresis);
     return better ? cluster->members[best] : node_id(self);
 }

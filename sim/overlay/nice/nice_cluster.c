@@ -128,14 +128,14 @@ static uint32_t radius_without(const NiceCluster *cluster, uint32_t i, uint32_t 
 
 uint32_t nice_cluster_radius(const NiceCluster *cluster, uint32_t i) { return radius_without(cluster, i, i); }
 
-uint32_t nice_cluster_centre(const NiceCluster *cluster, uint32_t except)
+uint32_t nice_cluster_centre(const NiceCluster *cluster, uint32_t except, Ties ties)
 {
     uint32_t best = cluster->count, best_radius = 0;
     for (uint32_t i = 0; i < cluster->count; i++) {
         if (i == except) continue;
         uint32_t radius = radius_without(cluster, i, except);
         bool lower = best == cluster->count || radius < best_radius ||
-                     (radius == best_radius && cluster->members[i] < cluster->members[best]);
+                     (radius == best_radius && ties_before(ties, cluster->members[i], cluster->members[best]));
         if (lower) best = i, best_radius = radius;
     }
     return best;

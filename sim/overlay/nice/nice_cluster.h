@@ -6,7 +6,7 @@
  * sends no messages.
  */
 #pragma once
-#include "core/node.h"
+#include "core/ties.h"
 
 enum { NICE_MOST = 64 };                        /* maximum members per cluster */
 #define NICE_UNKNOWN UINT32_MAX
@@ -69,10 +69,10 @@ uint32_t nice_cluster_distance(const NiceCluster *cluster, uint32_t i, uint32_t 
 /* Returns the distance from member i to the most distant other member; NICE_UNKNOWN if one distance is unknown. */
 uint32_t nice_cluster_radius(const NiceCluster *cluster, uint32_t i);
 
-/* Returns the index of the centre: the member with the smallest radius, and among equal ones the lowest id.  Ignores
+/* Returns the index of the centre: the member with the smallest radius, and among equal ones the lowest rank.  Ignores
  * the member with the index `except`; pass cluster->count to ignore none.  Returns cluster->count if no member is
  * left. */
-uint32_t nice_cluster_centre(const NiceCluster *cluster, uint32_t except);
+uint32_t nice_cluster_centre(const NiceCluster *cluster, uint32_t except, Ties ties);
 
 /* Splits the cluster into two halves with at least `least` members each and the smallest possible radius.  Sets away[i]
  * to true if member i is not in the half of the leader, which has the index `hub`.  An unknown distance is replaced by

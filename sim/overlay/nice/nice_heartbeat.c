@@ -54,7 +54,7 @@ static void contest(Node *self, NodeId from, const NiceList *list)
     NiceState *state = overlay_state(self);
     uint32_t layer = list->head.layer;
     bool attached = layer + 1 < state->count, other = list->head.super_count > 0;
-    if (attached != other ? attached : node_id(self) < from) {
+    if (attached != other ? attached : ties_before(node_ties(self), node_id(self), from)) {
         nice_beat(self, layer);
         return;
     }

@@ -162,7 +162,8 @@ void nice_receive_echo(Node *self, NodeId from, uint32_t serial)
     NiceSeek *seek = seek_of(self);
     if (seek->stage != SEEK_PROBE || seek->serial != serial) return;
     SimTime away = overlay_measure(self, from);
-    bool nearer = seek->best == NODE_NONE || away < seek->best_away || (away == seek->best_away && from < seek->best);
+    bool nearer = seek->best == NODE_NONE || away < seek->best_away ||
+                  (away == seek->best_away && ties_before(node_ties(self), from, seek->best));
     if (nearer) seek->best = from, seek->best_away = away;
     if (--seek->waiting == 0) probed(self);
 }
@@ -194,7 +195,7 @@ static bool outranks(Node *self, NodeId from, const NiceList *list)
     uint32_t height = state->count - 1;
     if (height != list->head.layer) return height > list->head.layer;
     bool single = height == 0 && nice_at(state, 0)->cluster.count == 1, other = height == 0 && list->head.count == 1;
-    return single != other ? other : node_id(self) < from;
+    return single != other ? other : ties_before(node_ties(self), node_id(self), from);
 }
 
 /* Called if this node searched for the leader of the highest layer, and the request came back to this node.  So the

@@ -33,6 +33,7 @@
 #include "core/memory.h"
 #include "core/message_kinds.h"
 #include "core/phrase.h"
+#include "core/send_order.h"
 #include "core/synonym.h"
 #include "overlay/pastry/pastry_table.h"
 
@@ -161,7 +162,9 @@ static void join_end(Node *self)
     const PastryConfig *config = overlay_config(self);
     PastryTable *table = overlay_state(self);
     table->joined = true;
-    for (uint32_t i = 0; i < overlay_degree(self); i++) send_leaves(self, overlay_neighbor(self, i), ARRIVED);
+    const uint32_t *order = node_send_order(self);
+    for (uint32_t i = 0; i < overlay_degree(self); i++)
+        send_leaves(self, overlay_neighbor(self, send_order_at(order, i)), ARRIVED);
     for (uint32_t i = 0; i < table->rows << config->digit_bits; i++)
         if (table->entries[i] != NODE_NONE) send(self, table->entries[i], ASK_ROW, i >> config->digit_bits);
 }
@@ -194,6 +197,14 @@ static void receive(Node *self, NodeId from, const Message *message)
     }
 }
 
+static NodeId first_neighbor(const Node *self)
+{
+    NodeId first = overlay_neighbor(self, 0);
+    for (uint32_t i = 1; i < overlay_degree(self); i++)
+        if (ties_before(node_ties(self), overlay_neighbor(self, i), first)) first = overlay_neighbor(self, i);
+    return first;
+}
+
 /* Asks the most distant remaining leaf on `side` for its leaf set.  If no leaf remains there, asks the most distant
  * one on the other side. */
 static void repair_leaves(Node *self, int side)
@@ -201,7 +212,7 @@ static void repair_leaves(Node *self, int side)
     PastryTable *table = overlay_state(self);
     const PastrySide *left = table->sides[side].count ? &table->sides[side] : &table->sides[!side];
     if (left->count) send(self, left->list[left->count - 1], ASK_LEAVES, 0);
-    else if (table->joined && overlay_degree(self)) send(self, overlay_neighbor(self, 0), ASK_LEAVES, 0);
+    else if (table->joined && overlay_degree(self)) send(self, first_neighbor(self), ASK_LEAVES, 0);
     else if (table->joined) join(self);
 }
 

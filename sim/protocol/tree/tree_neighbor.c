@@ -7,6 +7,7 @@
  *
  * A neighbor without a path to the root stays silent.  A full one refuses, but does not redirect, since its children
  * need not be neighbors of the seeker.  Loops are prevented and broken as in tree_repair.c. */
+#include "core/send_order.h"
 #include "protocol/note.h"
 #include "protocol/tree/tree.h"
 
@@ -33,7 +34,9 @@ void tree_ask_neighbors(Node *self, uint32_t tree)
     note_no_spare_links(self);
     tree_ask(self, tree, NODE_NONE);
 
-    for (uint32_t i = 0; i < node_degree(self); i++) {
+    const uint32_t *order = node_send_order(self);
+    for (uint32_t turn = 0; turn < node_degree(self); turn++) {
+        uint32_t i = send_order_at(order, turn);
         NodeId other = node_neighbor(self, i);
         if (other != view->parent && !tree_child(view, other) && node_link_leads(self, other, node_id(self)))
             tree_tell_room(self, other, TREE_ATTACH, tree);

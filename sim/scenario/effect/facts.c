@@ -127,7 +127,9 @@ static bool graph_has_trait(const Subject *subject, Trait trait)
 
 static bool overlay_is_random(const Subject *subject)
 {
-    return !graph_has_trait(subject, TRAIT_NOT_RANDOM);
+    const Scenario *scenario = subject->scenario;
+    bool breaks_ties = scenario->mesh.variant || scenario->overlay_settings.by_site;
+    return !graph_has_trait(subject, TRAIT_NOT_RANDOM) || (breaks_ties && scenario->settings.ties == TIE_RULE_RANDOM);
 }
 
 static bool may_be_disconnected(const Subject *subject)

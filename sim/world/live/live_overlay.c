@@ -24,6 +24,14 @@ static bool starts_and_survives(const World *world, NodeId node)
     return bit_get(world->up, node) && up_at(world, node, 0);
 }
 
+static NodeId first_contact_find(const World *world)
+{
+    NodeId first = NODE_NONE;
+    for (NodeId v = 0; v < world->nodes; v++)
+        if ((first == NODE_NONE || ties_before(world->ties, v, first)) && starts_and_survives(world, v)) first = v;
+    return first;
+}
+
 static void live_prepare(World *world)
 {
     const LiveOverlay *live = world->live;
@@ -35,8 +43,7 @@ static void live_prepare(World *world)
     nodes->states = big_new(world->nodes, nodes->state_size);
     nodes->views = big_new(world->nodes, sizeof(View));
     nodes->joined = big_new(world->words + 1, sizeof(uint64_t));
-    while (nodes->first_contact < world->nodes && !starts_and_survives(world, nodes->first_contact))
-        nodes->first_contact++;
+    nodes->first_contact = first_contact_find(world);
 
     uint64_t seed = seed_of(world, world->scenario->overlay_settings.seed);
     nodes->randoms.key = random_key(seed, "overlay/live");
@@ -91,21 +98,25 @@ Random *overlay_random(Node *self)
     return node_stream(self->world, &self->world->live_nodes->randoms, self->id);
 }
 
-/* Returns true if the node `other` has joined the overlay and is up.  At the start of the run, only nodes with lower
- * numbers have joined.  Later, the answer comes from the planned failures where possible, because another thread may be
+/* Returns true if the node `other` has joined the overlay and is up.  Of the nodes that start at the same time, those
+ * with lower ranks have joined.  The answer comes from the planned failures where possible, because another thread may be
  * changing the bit array `joined`. */
 static bool can_contact(const Node *self, NodeId other)
 {
     const World *world = self->world;
     SimTime now = world->now;
-    if (world->starting) return other < self->id && starts_and_survives(world, other);
-    if (other == self->id || (now > 0 && !up_at(world, other, now))) return false;
+    if (world->starting) return ties_before(world->ties, other, self->id) && starts_and_survives(world, other);
+    if (other == self->id) return false;
+    if (world->ties != TIES_BY_NUMBER && !live_has_joined(world, self->id))
+        return up_during(world, other, ties_before(world->ties, other, self->id) ? now : now - 1, now);
+    if (now > 0 && !up_at(world, other, now)) return false;
     return (now > 0 && up_since(world, other, now) < now) || live_has_joined(world, other);
 }
 
 NodeId overlay_contact(Node *self)
 {
-    if (self->world->starting && self->id <= self->world->live_nodes->first_contact)
+    NodeId first = self->world->live_nodes->first_contact;
+    if (self->world->starting && (first == NODE_NONE || !ties_before(self->world->ties, first, self->id)))
         return NODE_NONE;
 
     uint32_t nodes = self->world->nodes;
