@@ -12,8 +12,8 @@
 /* The permutation that orders receivers. */
 Ties node_send_ties(const Node *self);
 
-/* Returns the indices of the node's neighbors in that order, for send_order_at(); NULL if it is ascending.  The array is
- * valid until the neighbors change, or the node returns to the simulator. */
+/* Returns the indices of the node's neighbors in that order, for send_order_at(); NULL if it is ascending.  The array
+ * is valid until the neighbors change, or the node returns to the simulator. */
 const uint32_t *node_send_order(const Node *self);
 
 /* Returns the index of the neighbor that gets copy number `turn`. */

@@ -122,7 +122,7 @@ double workloads_packets_within(const Scenario *scenario, SimTime span)
         total += activity.amount;
     }
 
-    /* Short workloads that follow each other can fall into one span.  The fullest span begins or ends with a workload. */
+    /* Consecutive workloads can fall into one span.  The fullest span begins or ends with a workload. */
     double most = simultaneous_peak(activities);
     for (guint i = 0; i < activities->len && most < total; i++) {
         const Activity *one = &g_array_index(activities, Activity, i);

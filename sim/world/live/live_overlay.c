@@ -99,8 +99,8 @@ Random *overlay_random(Node *self)
 }
 
 /* Returns true if the node `other` has joined the overlay and is up.  Of the nodes that start at the same time, those
- * with lower ranks have joined.  The answer comes from the planned failures where possible, because another thread may be
- * changing the bit array `joined`. */
+ * with lower ranks have joined.  The answer comes from the planned failures where possible, because another thread may
+ * be changing the bit array `joined`. */
 static bool can_contact(const Node *self, NodeId other)
 {
     const World *world = self->world;

@@ -20,7 +20,7 @@ typedef struct LiveNodes {
     void *shared;               /* state of the overlay that all nodes share */
     NodeStreams randoms;
     uint64_t *joined;           /* one bit per node: set if the node is up and its overlay has started */
-    NodeId first_contact;       /* the node of the lowest rank that is up after the failures at the start, or NODE_NONE */
+    NodeId first_contact;       /* the first by rank that is up after the failures at the start, or NODE_NONE */
 } LiveNodes;
 
 /* Returns the links from a node to its neighbors, or NULL if all nodes are neighbors.  Sets *count to the number of
