@@ -33,6 +33,9 @@ static const struct {
     { "0.7.0", "zmq_received",
       "differed from libzmq with heartbeats behind large messages, a heartbeat timeout of 0, heartbeat-ttl, PAIR, "
       "immediate, and without reconnection.  It counted messages on a closed connection as in flight." },
+    { "0.8.0", "queue_longest_bytes",
+      "with over = connection noticed a killed process only when sending, counted copies to neighbors known to be "
+      "down, and left the connection of a tree open after a timeout.  This matters only if nodes or links fail." },
 };
 
 static bool has_metric(sqlite3 *db, const char *name)

@@ -5,7 +5,7 @@
 static const MetricName names[] = {
     { "dropped_loss", "messages", "messages lost", BETTER_LOWER, 0, "messages lost by the network" },
     { "dropped_node_down", "messages", "messages to nodes that were down", BETTER_LOWER, 0,
-      "messages that arrived at a node that was down" },
+      "messages that arrived at a node that was down, or whose connection was closed after a verdict" },
     { "dropped_link_cut", "messages", "messages over cut links", BETTER_LOWER, 0,
       "messages sent over a link that was cut" },
     { "dropped_no_route", "messages", "messages without a route", BETTER_LOWER, 0,
