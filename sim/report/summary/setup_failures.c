@@ -4,6 +4,7 @@
 
 #include "core/declared.h"
 #include "core/phrase.h"
+#include "failure/keep_state.h"
 #include "failure/metric_names.h"
 #include "registry.h"
 #include "registry/plugins.h"
@@ -182,6 +183,19 @@ static void add_restart(Description *setup, const Section *section, const Varian
         g_string_append(setup->text, ", no restart");
 }
 
+static void add_kept_state(Description *setup, const Section *section, const Variant *kind)
+{
+    if (!kind || registry_is_added(kind))
+        return;
+
+    KeyValues values = description_values(setup, section->title, KEEP_STATE_KEY);
+    bool keeps = false;
+    if (values.varies)
+        g_string_append(setup->text, ", " KEEP_STATE_KEY " varies");
+    else if (values.text && parse_bool(values.text, &keeps, NULL) && keeps)
+        g_string_append(setup->text, ", state kept");
+}
+
 static void add_sources_apart(Description *setup, const Section *section)
 {
     g_autofree char *name = metric_of(section, FAILURE_METRIC_SOURCES_APART);
@@ -237,6 +251,7 @@ static void add_failure(Description *setup, const Section *section)
         add_nodes(setup, section, kind);
     add_times(setup, section, kind);
     add_restart(setup, section, kind);
+    add_kept_state(setup, section, kind);
     if (kind && !registry_is_added(kind)) /* a plug-in can have its own metric of that name */
         add_sources_apart(setup, section);
 }

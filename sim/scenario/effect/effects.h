@@ -45,6 +45,9 @@ bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait);
 /* Describes a section of the type `section`, such as "network", that has no name.  False if there is no such type. */
 bool subject_unnamed(const Scenario *scenario, const char *section, Subject *subject);
 
+/* facts.c: true for a built-in failure with `keep-state = yes`. */
+bool failure_keeps_state(const Part *failure);
+
 /* facts.c: sets *holds for a phrase such as "the overlay is live".  Returns false if the phrase is unknown. */
 bool fact_test(const Subject *subject, const char *phrase, bool *holds);
 

@@ -2,6 +2,7 @@
 /* The phrases that a condition of a key (core/condition.h) may contain, besides comparisons of keys. */
 #include <string.h>
 
+#include "failure/keep_state.h"
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sites.h"
@@ -104,6 +105,23 @@ static bool nodes_restart(const Subject *subject)
     const GPtrArray *parts = subject->scenario->failures;
     for (guint i = 0; i < parts->len; i++)
         if (may_have_trait(subject->scenario, parts->pdata[i], TRAIT_RESTARTS_NODES))
+            return true;
+    return false;
+}
+
+bool failure_keeps_state(const Part *failure)
+{
+    const Param *key = params_find(failure->variant->params, KEEP_STATE_KEY);
+    if (!key || !failure->config || registry_is_added(failure->variant))
+        return false;
+    return *(const bool *)((const char *)failure->config + key->offset);
+}
+
+static bool nodes_keep_state(const Subject *subject)
+{
+    const GPtrArray *parts = subject->scenario->failures;
+    for (guint i = 0; i < parts->len; i++)
+        if (failure_keeps_state(parts->pdata[i]))
             return true;
     return false;
 }
@@ -256,6 +274,7 @@ static const struct {
     { "the nodes of a site share a place", NULL, sites_are_placed, { NULL } },
     { "the scenario has failures", NULL, has_failures, { NULL } },
     { "nodes restart", NULL, nodes_restart, { NULL } },
+    { "some nodes keep their state", "no node keeps its state", nodes_keep_state, { NULL } },
     { "a failure delays messages", NULL, failures_delay, { NULL } },
     { "a section routes through the overlay", NULL, routes_over_overlay, { NULL } },
     { "a section has route = overlay", NULL, routes_over_overlay, { NULL } }, /* the spelling in released plug-ins */
