@@ -85,7 +85,7 @@ static void end_open(World *world, NodeId node, NodeId other)
 static void open_send(World *world, NodeId node, LinkPeer *peer)
 {
     peer->undialed = false;
-    tell(world, node, peer->node, 0, SIGNAL_OPEN, 0);
+    tell(world, node, peer->node, 0, SIGNAL_OPEN, peer->closed ? peer->cause : DROP_NODE_DOWN);
 }
 
 static void dial_later(World *world, NodeId node, NodeId other, bool started)
@@ -176,9 +176,9 @@ static void close_receive(World *world, NodeId node, NodeId other, EndCause caus
 }
 
 /* The old connection has ended, even if this node has not noticed. */
-static void open_receive(World *world, NodeId node, NodeId other)
+static void open_receive(World *world, NodeId node, NodeId other, EndCause cause)
 {
-    end_close(world, node, other, DROP_NODE_DOWN);
+    end_close(world, node, other, cause);
     tell(world, node, other, 0, SIGNAL_OPENED, 0);
 
     LinkPeer *peer = peer_get(world, node, other);
@@ -190,18 +190,13 @@ static void open_receive(World *world, NodeId node, NodeId other)
     end_open(world, node, other);
 }
 
+/* If the connection has ended again since this node dialed, the answer is outdated, and the node dials once more. */
 static void opened_receive(World *world, NodeId node, NodeId other)
 {
-    const LinkPeer *peer = peer_get(world, node, other);
-    bool closed_meanwhile = peer->discards && peer->undialed;
-    if (closed_meanwhile) {
+    if (peer_get(world, node, other)->undialed)
         dial(world, node, other, false);
-        return;
-    }
-
-    if (peer->down)
-        peer_get(world, node, other)->undialed = false;
-    end_open(world, node, other);
+    else
+        end_open(world, node, other);
 }
 
 void connection_signal_handle(World *world, NodeId node, NodeId from, uint32_t content)
@@ -217,7 +212,7 @@ void connection_signal_handle(World *world, NodeId node, NodeId from, uint32_t c
             dial(world, node, from, detail);
         break;
     case SIGNAL_OPEN:
-        open_receive(world, node, from);
+        open_receive(world, node, from, detail);
         break;
     case SIGNAL_OPENED:
         opened_receive(world, node, from);
@@ -230,12 +225,11 @@ void connection_signal_handle(World *world, NodeId node, NodeId from, uint32_t c
 /* The kernel of a paused process ends a connection at once.  The process learns of it when it wakes. */
 static void kernel_handle(World *world, NodeId node, NodeId from, const Signal *signal)
 {
-    if (signal_kind(signal) == SIGNAL_CLOSE) {
+    SignalKind kind = signal_kind(signal);
+    if (kind == SIGNAL_CLOSE || kind == SIGNAL_OPEN)
         end_close(world, node, from, signal_detail(signal));
-    } else if (signal_kind(signal) == SIGNAL_OPEN) {
-        end_close(world, node, from, DROP_NODE_DOWN);
+    if (kind == SIGNAL_OPEN)
         peer_get(world, node, from)->discards = false;
-    }
 }
 
 /* SIGNAL_OPEN has reached a node that is down. */
