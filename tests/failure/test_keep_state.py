@@ -1,0 +1,162 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""keep-state: a node restarts with what it had, and fetches only the gap.
+
+tests/world/transport/test_connection_end.c has the calls that a protocol in C gets."""
+import os
+import subprocess
+
+from lab import HERE, banyan, check, end, equal, run, says, text, write
+
+# Node 2 is the end of a chain.  It has the publications of 0 to 4 s, and is down during those of 5 to 9 s.
+CHAIN = """[scenario]
+replications = 1
+duration = 30 s
+[network]
+latency = 10 ms
+[overlay]
+kind = chain
+nodes = 3
+[workload w]
+kind = publish
+publications = 10
+interval = 1 s
+[failure f]
+kind = crash
+nodes = 2
+at = 4500 ms
+recover-after = 10 s
+[protocol]
+"""
+KEEP = "--set=failure.f.keep-state=yes"
+
+FETCH = '''import banyan
+
+
+class Fetch(banyan.Protocol):
+    """Every 4 s, a node tells the node before it in the chain which publications it has."""
+
+    def start(self):
+        self.have = {}
+        self.after(4, self.ask)
+
+    def ask(self):
+        if self.id:
+            self.send(self.id - 1, ("have", list(self.have)), size=20)
+        self.after(4, self.ask)
+
+    def publish(self, publication):
+        self.have[publication.id] = publication
+
+    def receive(self, sender, message):
+        if isinstance(message, banyan.Publication):
+            self.deliver(message)
+            self.have[message.id] = message
+            return
+        for number, publication in self.have.items():
+            if number not in message[1]:
+                self.send(sender, publication)
+'''
+
+
+def values(scenario, names, *options):
+    rows = run(write("s.ini", scenario), "-j", 1, *options)
+    return [rows("SELECT value FROM metric WHERE name = ?", name)[0][0] for name in names.split()]
+
+
+def screen(scenario, *options):
+    return " ".join(text("run", write("s.ini", scenario), "-o", "out", "--fresh", "-j", 1, *options).split())
+
+
+def only_the_gap():
+    """Two nodes need 10 copies each.  An empty node fetches 5 of them again."""
+    for protocol in "tree\nrecover = yes", "tree\nrecover = yes\nrepair = grandparent", "mesh-pull\nbacklog = 1 h":
+        for over in "datagram", "connection":
+            scenario = f"{CHAIN}kind = {protocol}\nover = {over}\n"
+            [empty], [kept] = values(scenario, "payload_messages"), values(scenario, "payload_messages", KEEP)
+            pushes_to_dead = over == "datagram" and protocol.startswith("tree")
+            check(empty - kept == 5 and (kept == 20 or pushes_to_dead),
+                  f"{' '.join(protocol.split())}, {over}: 5 copies fewer", (empty, kept))
+
+    pull = f"{CHAIN}kind = mesh-pull\n"
+    equal((values(pull, "payload_messages"), values(pull, "payload_messages", KEEP)), ([15], [20]),
+          "mesh-pull without backlog catches up only with its state")
+    equal(values(f"{CHAIN}kind = flood\n", "deliveries failure_f_downs", KEEP), [15, 1], "a flood fetches nothing")
+
+    relay = f"{CHAIN}kind = tree\nrecover = yes\nrepair = grandparent\n".replace("nodes = 2", "nodes = 1")
+    equal(values(relay, "false_victims", KEEP), [0], "a tree does not blame its neighbors for its own downtime")
+
+
+def python_protocol():
+    """At 8 s, node 2 gets the 4 publications that node 1 got at 4 s.  Then it crashes."""
+    scenario = f"{CHAIN}kind = fetch\n".replace("4500 ms", "9 s")
+    scenario = scenario.replace("[workload w]", "[workload w]\nstart = 500 ms")
+    plugin = "--plugin", write("fetch.py", FETCH)
+    for over in "datagram", "connection":
+        options = *plugin, f"--set=protocol.over={over}"
+        equal((values(scenario, "payload_messages", *options), values(scenario, "payload_messages", *options, KEEP)),
+              ([24], [20]), f"a protocol in Python keeps its attributes and its timer, over = {over}")
+
+
+def dynamic_overlays():
+    """The protocol must learn of its old and new neighbors.  Then the last publication reaches all nodes."""
+    scenario = ("[scenario]\nreplications = 1\nsettle = 20 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = hyparview\n"
+                "nodes = 30\n[workload w]\nkind = publish\nstart = 30 s\npublications = 1\n[failure f]\nkind = churn\n"
+                "session = exponential(20 s)\ndowntime = 2 s\nuntil = 10 s\nkeep-state = yes\n[protocol]\n")
+    for protocol in "plumtree", "gossipsub", "mesh-pull":
+        for over in "datagram", "connection":
+            equal(values(f"{scenario}kind = {protocol}\nover = {over}\n", "deliveries"), [29],
+                  f"{protocol} on HyParView, over = {over}")
+
+
+def screens():
+    pull = f"{CHAIN}kind = mesh-pull\n"
+    empty, kept = screen(pull), screen(pull, KEEP)
+    check("no catch-up on restart" in empty and "state kept" not in empty, "without the key, no catch-up", empty)
+    check("downtime 10 s, state kept" in kept and "catch-up" not in kept, "the set-up names the kept state", kept)
+
+    both = screen(f"{pull}[variant empty]\n[variant kept]\nfailure.f.keep-state = yes\n")
+    check(both.count("no catch-up on restart") == 1 and "failure.f.keep-state = yes" in both, "so do variants", both)
+
+    flood = write("flood.ini", f"{CHAIN}kind = flood\n")
+    says(2, "run-on = sockets does not support restarts with state", "sockets refuse the key",
+         "check", flood, KEEP, "--set=scenario.run-on=sockets")
+    never = write("never.ini", f"{CHAIN}kind = flood\n".replace("recover-after = 10 s", "keep-state = yes"))
+    said = banyan("check", never).stderr
+    check("keep-state" in said and "no effect" in said, "without a restart, the key gets a warning", said)
+
+
+def own_key():
+    """A plug-in of an earlier release has a key of the same name, and reports its value."""
+    write("own.c", '''#include "failure/failure.h"
+BANYAN_PLUGIN;
+typedef struct { uint32_t value; } Config;
+static const Param params[] = { { "keep-state", PARAM_COUNT, 0, "0", 0, 9, "a number", NULL }, PARAM_END };
+static void plan(const void *config, FailureScope *scope)
+{
+    failure_node_down(scope, 2, SIM_S, 2 * SIM_S);
+    failure_note(scope, "value", ((const Config *)config)->value, 0);
+}
+static const Failure own = { .variant = { .name = "own", .summary = "a test", .source = "a test", .params = params,
+                                          .config_size = sizeof(Config) }, .plan = plan };
+const Failure *const banyan_failures[] = { &own, NULL };
+''')
+    glib = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
+    subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../released/contract-13/include", *glib,
+                    "own.c", "-o", "own.so"], check=True)
+
+    base = CHAIN[:CHAIN.index("[failure f]")] + "[protocol]\nkind = mesh-pull\n[failure f]\nkeep-state = 1\n"
+    plugin = "--plugin", "./own.so"
+    equal(values(f"{base}kind = own\n", "failure_f_value", *plugin), [1], "a plug-in keeps its own key keep-state")
+    said = screen(f"{base}kind = own\n", *plugin)
+    check("state kept" not in said, "which is not taken for the built-in one", said)
+
+    variants = ("[variant own]\nfailure.f.kind = own\n[variant crash]\nfailure.f.kind = crash\nfailure.f.nodes = 2\n"
+                "failure.f.at = 4500 ms\nfailure.f.recover-after = 10 s\n")
+    rows = run(write("s.ini", base + variants), "-j", 1, *plugin)
+    equal(rows("SELECT value FROM metric JOIN run ON id = run WHERE name = 'payload_messages' AND variant = 'crash'"),
+          [(15,)], "nor does its value reach a crash in another variant")
+
+
+for test in only_the_gap, python_protocol, dynamic_overlays, screens, own_key:
+    test()
+end()
