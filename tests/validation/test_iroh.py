@@ -68,5 +68,5 @@ for experiment, nodes, metric in outside:
 
 equal(len(theirs), 122 if SLOW else 21, "the number of comparisons")
 agreed = len(theirs) - len(outside)
-check(agreed >= (110 if SLOW else 19), f"{agreed} of them are within their tolerance")
+check(agreed >= (113 if SLOW else 19), f"{agreed} of them are within their tolerance")
 end()
