@@ -4,6 +4,7 @@
  * A node then has one queue for each node that it sends to.  Messages of the same priority arrive in the order in which
  * they were sent.  When a connection breaks, its waiting messages are dropped.  On a static overlay the simulator then
  * calls neighbor_down(), and neighbor_up() when the neighbor is back; node_degree() and node_neighbor() do not change.
+ * Between the two calls, messages to this neighbor are neither sent nor counted.
  * A live overlay decides itself whether it keeps the neighbor.
  *
  * All functions also work without connections: then nothing waits, and priorities have no effect. */
