@@ -143,7 +143,7 @@ def transport() -> None:
 
 def catching_up() -> None:
     shown = case("restart-backlog", "--replications", 1)
-    has(shown, r"fetches misses pull .* no catch-up on restart, .* pull-backlog .* catch-up of 10 min .* "
+    has(shown, r"fetches misses pull .* no catch-up on restart, .* pull-backlog .* catch-up of 10 min, .* "
         r"\[protocol\] backlog = 1 h", "the rules for restarted nodes differ")
     check(means("delivery_ratio")["pull"] < 0.9, "and so do the results")
     shown = case("restart-backlog", "--replications", 1, "--set", "protocol.backlog=1h")
