@@ -38,6 +38,8 @@ static const struct {
 } introduced[] = {
     { "traffic", 9 },
     { "run_length", 10 },
+    { "member", 11 },
+    { "outsider", 11 },
 };
 
 static bool is_newer_than_file(sqlite3 *db, const char *table)

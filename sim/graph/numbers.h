@@ -10,6 +10,9 @@ uint64_t *topology_numbers(const Topology *topology);
 /* Returns a copy whose nodes are in the order of their `numbers`.  Its nodes have names. */
 Topology *topology_sorted(const Topology *topology, const uint64_t *numbers);
 
-/* Returns a copy with `nodes` nodes.  number[v] is the new number of node v, or NODE_NONE to leave out its whole
- * component. */
+/* Returns a copy with `nodes` nodes.  number[v] is the new number of node v, or NODE_NONE to leave it out. */
 Topology *topology_part(const Topology *topology, const NodeId *number, uint32_t nodes);
+
+/* Returns a copy in which only the nodes of `kept` (one bit per node) have links and parents.  All nodes keep their
+ * numbers.  A node whose parent is not kept becomes a root. */
+Topology *topology_induced(const Topology *topology, const uint64_t *kept);

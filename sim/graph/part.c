@@ -10,12 +10,14 @@ static Graph *graph_part(const Graph *graph, const NodeId *number, uint32_t node
     Edges edges = { 0 };
     for (NodeId v = 0; v < graph->nodes; v++)
         for (uint32_t i = graph->first[v]; number[v] != NODE_NONE && i < graph->first[v + 1]; i++)
-            if (graph->links[i].to > v) edges_add(&edges, number[v], number[graph->links[i].to]);
+            if (graph->links[i].to > v && number[graph->links[i].to] != NODE_NONE)
+                edges_add(&edges, number[v], number[graph->links[i].to]);
     Graph *part = edges_graph(&edges, nodes);
     g_array_set_size(places, part->first[nodes]);
     for (NodeId v = 0; v < graph->nodes; v++)
         for (uint32_t i = graph->first[v]; number[v] != NODE_NONE && i < graph->first[v + 1]; i++)
-            g_array_index(places, uint32_t, graph_find(part, number[v], number[graph->links[i].to])) = i;
+            if (number[graph->links[i].to] != NODE_NONE)
+                g_array_index(places, uint32_t, graph_find(part, number[v], number[graph->links[i].to])) = i;
     return part;
 }
 
@@ -62,6 +64,23 @@ Topology *topology_part(const Topology *topology, const NodeId *number, uint32_t
     }
     g_string_assign(part->notes, topology->notes->str);
     part->found = topology->found;
+    return part;
+}
+
+Topology *topology_induced(const Topology *topology, const uint64_t *kept)
+{
+    g_autofree NodeId *number = g_new(NodeId, topology->nodes);
+    for (NodeId v = 0; v < topology->nodes; v++)
+        number[v] = kept[v / 64] >> v % 64 & 1 ? v : NODE_NONE;
+    Topology *part = topology_part(topology, number, topology->nodes);
+
+    for (NodeId v = 0; v < topology->nodes; v++) {
+        if (number[v] != NODE_NONE) continue;
+        if (part->names) part->names[v] = g_strdup(topology->names[v]);
+        if (part->ids) part->ids->pdata[v] = g_strdup(topology->ids->pdata[v]);
+        if (part->x) part->x[v] = topology->x[v], part->y[v] = topology->y[v];
+        for (uint32_t t = 0; t < part->trees; t++) part->parents[t][v] = NODE_NONE;
+    }
     return part;
 }
 

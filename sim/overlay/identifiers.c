@@ -41,14 +41,16 @@ void identifiers_prepare(const void *data, const LiveScope *scope, void *shared)
     uint32_t each = MAX(config->each, 1), spots = scope->nodes * each;
     identifiers->each = each;
     identifiers->salt = random_hash(scope->seed);
-    if (each > 1 || config->kind == IDS_EVEN) identifiers->of = g_new(uint64_t, spots);
+    if (each > 1 || config->kind == IDS_EVEN) identifiers->of = g_new0(uint64_t, spots);
     g_autofree Entry *entries = g_new(Entry, spots);
-    for (Spot p = 0; p < spots; p++) {
-        NodeId node = p / each;
+    uint32_t nodes = scope->participants ? scope->participant_count : scope->nodes;
+    for (uint32_t i = 0; i < nodes * each; i++) {
+        NodeId node = scope->participants ? scope->participants[i / each] : i / each;
+        Spot p = node * each + i % each;
         /* This numbering puts the first identifiers of all nodes before all second ones, and so on.  With `ids = even`,
          * the identifiers of one node are then far apart on the ring. */
-        uint64_t number = (uint64_t)(p % each) * scope->nodes + node;
-        uint64_t even = (uint64_t)(((unsigned __int128)number << 64) / spots);
+        uint64_t number = (uint64_t)(p % each) * scope->nodes + node, place = (uint64_t)(p % each) * nodes + i / each;
+        uint64_t even = (uint64_t)(((unsigned __int128)place << 64) / ((uint64_t)nodes * each));
         uint64_t id = config->kind == IDS_EVEN ? even : random_hash(number ^ identifiers->salt);
         if (identifiers->of) identifiers->of[p] = id;
         if (scope->up[node >> 6] >> (node & 63) & 1) entries[identifiers->count++] = (Entry){ id, p };

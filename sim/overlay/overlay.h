@@ -39,6 +39,8 @@ typedef struct {
     uint32_t nodes;
     uint64_t seed;
     const uint64_t *up;         /* one bit per node: 1 if the node is up from the start */
+    const NodeId *participants; /* the nodes in the overlay of a group, ascending; NULL: all nodes */
+    uint32_t participant_count;
 } LiveScope;
 
 /* Kind of the message that unreachable() receives when a failure detector declares a

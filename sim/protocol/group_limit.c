@@ -12,6 +12,7 @@
  * A seeker is a node that requests a parent.  A node is weaker than another if it may have fewer children. */
 #include <string.h>
 
+#include "core/participants.h"
 #include "protocol/child_limit.h"
 #include "protocol/group_tree.h"
 
@@ -116,7 +117,7 @@ static void adopt(Node *self, GroupTree *tree, const GroupRequest *request)
 static void check_on(Node *self, GroupTree *tree, const GroupRequest *request, uint16_t hops)
 {
     bool is_loop = request->seeker == node_id(self) || request->seeker == tree->parent ||
-                   hops >= MIN(node_count(self), UINT16_MAX);
+                   hops >= MIN(node_participant_count(self), UINT16_MAX);
     if (!is_loop && tree->root) {
         request_send(self, request->asked, CHECKED, tree, request, 0);
     } else if (!is_loop && tree->parent != NODE_NONE) {

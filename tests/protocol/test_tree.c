@@ -489,13 +489,14 @@ static void impossible_repairs_are_refused(void)
     }
 }
 
-/* A complete overlay cannot be limited to a group, so the tree spans all 14 nodes. */
-static void a_complete_overlay_of_members_has_all_nodes(void)
+/* The source has the 7 other members as its children. */
+static void a_complete_overlay_of_members_is_their_star(void)
 {
     g_autoptr(RunResult) result = run_text(
         "[network]\nlatency = 1 ms\n[overlay]\nkind = complete\nnodes = 14\n[protocol]\nkind = tree\n[group g]\n"
         "members = 0, 7..13\noverlay = members\n[workload w]\nkind = publish\ngroup = g\n", 0);
     g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
+    g_assert_cmpfloat(metric_value(result, "payload_messages"), ==, 7 * 10);
 }
 
 int main(int argc, char **argv)
@@ -522,6 +523,6 @@ int main(int argc, char **argv)
     ADD(the_nearest_parent_is_found);
     ADD(searches_shorten_the_hops);
     ADD(impossible_repairs_are_refused);
-    ADD(a_complete_overlay_of_members_has_all_nodes);
+    ADD(a_complete_overlay_of_members_is_their_star);
     return g_test_run();
 }

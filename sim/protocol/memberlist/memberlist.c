@@ -13,6 +13,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/message_kinds.h"
+#include "core/participants.h"
 #include "core/phrase.h"
 #include "core/preset.h"
 #include "core/synonym.h"
@@ -141,7 +142,7 @@ static bool packet_send(Node *self, NodeId to, uint8_t kind, uint64_t word, uint
         broadcasts_take(self, &state->news, &packet, PART_BYTES, transmit_limit(config, state->members.listed));
     if (state->publications.count)
         broadcasts_take(self, &state->publications, &packet, PART_BYTES + USER_BYTES,
-                        transmit_limit(config, node_count(self)));
+                        transmit_limit(config, node_participant_count(self)));
 
     uint32_t parts = packet.news_count + packet.item_count + (size > 0);
     if (!parts)

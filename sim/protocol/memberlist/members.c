@@ -7,6 +7,7 @@
  * Source of the time for a suspicion: A. Dadgar, J. Phillips, J. Currey, "Lifeguard", DSN Workshops 2018. */
 #include <math.h>
 
+#include "core/participants.h"
 #include "protocol/cluster.h"
 #include "protocol/memberlist/memberlist.h"
 
@@ -232,11 +233,11 @@ void members_reap(Node *self)
 uint32_t members_draw(Node *self, uint32_t wanted, NodeId except, bool to_gossip, NodeId *out)
 {
     Random *random = node_random(self);
-    uint32_t count = 0, nodes = node_count(self);
+    uint32_t count = 0, nodes = node_participant_count(self);
     wanted = MIN(wanted, (to_gossip ? table_of(self)->listed : members_alive(self)) - 1);
 
     for (uint64_t draws = 0; count < wanted && draws < UINT64_C(3) * nodes; draws++) {
-        NodeId node = (NodeId)random_below(random, nodes);
+        NodeId node = node_participant(self, (uint32_t)random_below(random, nodes));
         if (node == node_id(self) || node == except)
             continue;
 

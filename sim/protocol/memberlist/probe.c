@@ -5,6 +5,7 @@
  * A node that was asked sends a NACK if its own ping is not answered.  If the NACKs are missing too, the prober doubts
  * its own health (Lifeguard), and gives its next probes more time. */
 #include "core/memory.h"
+#include "core/participants.h"
 #include "protocol/memberlist/memberlist.h"
 
 static Prober *prober_of(Node *self)
@@ -27,7 +28,7 @@ void probe_awareness_add(Node *self, int64_t points)
 
 static unsigned half_bits(const Node *self)
 {
-    return MAX((g_bit_storage(node_count(self) - 1) + 1) / 2, 2);
+    return MAX((g_bit_storage(node_participant_count(self) - 1) + 1) / 2, 2);
 }
 
 static uint64_t permuted(uint64_t key, uint64_t position, unsigned half)
@@ -59,12 +60,14 @@ static NodeId next_in_turn(Node *self)
             prober->position = 0;
         }
 
-        uint64_t node = permuted(prober->order, prober->position++, half);
-        if (node >= node_count(self) || node == node_id(self))
+        uint64_t index = permuted(prober->order, prober->position++, half);
+        if (index >= node_participant_count(self))
             continue;
-        uint32_t status = members_get(self, (NodeId)node).status;
-        if (status == STATUS_ALIVE || status == STATUS_SUSPECT)
-            return (NodeId)node;
+
+        NodeId node = node_participant(self, (uint32_t)index);
+        uint32_t status = members_get(self, node).status;
+        if (node != node_id(self) && (status == STATUS_ALIVE || status == STATUS_SUSPECT))
+            return node;
     }
 }
 

@@ -8,6 +8,7 @@
 #include "core/compare.h"
 #include "core/memory.h"
 #include "world/availability.h"
+#include "world/features/participants.h"
 #include "world/modules.h"
 #include "world/timers.h"
 
@@ -49,7 +50,9 @@ static void live_prepare(World *world)
     nodes->randoms.key = random_key(seed, "overlay/live");
     nodes->shared = g_malloc0(live->shared_size + 1);
     if (!live->prepare) return;
-    live->prepare(config, &(LiveScope){ .nodes = world->nodes, .seed = seed, .up = world->up }, nodes->shared);
+    LiveScope scope = { .nodes = world->nodes, .seed = seed, .up = world->up,
+                        .participants = world->participants.members, .participant_count = world->participants.count };
+    live->prepare(config, &scope, nodes->shared);
 }
 
 static void live_free(World *world)
@@ -119,14 +122,14 @@ NodeId overlay_contact(Node *self)
     if (self->world->starting && (first == NODE_NONE || !ties_before(self->world->ties, first, self->id)))
         return NODE_NONE;
 
-    uint32_t nodes = self->world->nodes;
+    uint32_t nodes = self->world->participants.count;
     Random *random = overlay_random(self), before = *random;
     for (uint32_t tries = 0;; tries++) {
-        NodeId pick = (NodeId)random_below(random, nodes);
+        NodeId pick = participant_at(self->world, (uint32_t)random_below(random, nodes));
         if (can_contact(self, pick)) return pick;
         if (tries != nodes) continue;
         NodeId any = 0;
-        while (any < nodes && !can_contact(self, any)) any++;
+        while (any < nodes && !can_contact(self, participant_at(self->world, any))) any++;
         if (any < nodes) continue;
         *random = before;
         return NODE_NONE;

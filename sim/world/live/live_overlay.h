@@ -23,7 +23,7 @@ typedef struct LiveNodes {
     NodeId first_contact;       /* the first by rank that is up after the failures at the start, or NODE_NONE */
 } LiveNodes;
 
-/* Returns the links from a node to its neighbors, or NULL if all nodes are neighbors.  Sets *count to the number of
+/* Returns the links from a node to its neighbors, or NULL if the overlay is complete.  Sets *count to the number of
  * neighbors.  Sets *first to the index of the first link in the graph, or to LINK_NONE if the overlay has no graph. */
 static inline Link *links_of(const World *world, NodeId node, uint32_t *count, uint32_t *first)
 {
@@ -33,7 +33,7 @@ static inline Link *links_of(const World *world, NodeId node, uint32_t *count, u
         *count = world->graph->first[node + 1] - *first;
         return &world->graph->links[*first];
     }
-    *count = world->live ? world->live_nodes->views[node].count : world->nodes - 1;
+    *count = world->live ? world->live_nodes->views[node].count : world->participants.count - 1;
     return world->live ? world->live_nodes->views[node].links : NULL;
 }
 

@@ -6,6 +6,7 @@
 #include "protocol/note.h"
 #include "scenario/effect/protocol_list.h"
 #include "scenario/node_names.h"
+#include "world/features/participants.h"
 #include "world/modules.h"
 #include "world/observe/remark/remarks.h"
 #include "world/publications.h"
@@ -124,12 +125,12 @@ static void note_unreachable(World *world)
     g_autofree bool *reached = g_new(bool, world->nodes);
     for (uint32_t i = 0; i < world->publishing->source_count; i++) {
         NodeId source = world->publishing->source_nodes[i];
-        uint32_t missing = world->nodes - topology_follow_arrows(world->topology, source, reached);
+        uint32_t missing = world->participants.count - topology_follow_arrows(world->topology, source, reached);
         if (!missing)
             continue;
 
         NodeId example = 0;
-        while (reached[example])
+        while (reached[example] || !takes_part(world, example))
             example++;
 
         g_autofree char *from = node_text(world, source);
@@ -137,7 +138,7 @@ static void note_unreachable(World *world)
         node_note(&world->self, "arrows",
                   "no path along the arrows leads from the source %s to %u of the %u nodes, such as %s.  No protocol "
                   "can reach them; add links to the file, or use another source.",
-                  from, missing, world->nodes, to);
+                  from, missing, world->participants.count, to);
         return;
     }
 }

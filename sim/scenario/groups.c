@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/groups.h"
+
+#include "core/phrase.h"
+#include "scenario/effect/effects.h"
+#include "scenario/make.h"
+
+const Group *workload_group(const Scenario *scenario, const Part *workload)
+{
+    const Param *key = params_find(workload->variant->params, "group");
+    if (!key || key->type != PARAM_TEXT)
+        return NULL;
+
+    const char *name = G_STRUCT_MEMBER(char *, workload->config, key->offset);
+    for (guint i = 0; name && i < scenario->groups->len; i++) {
+        const Group *group = scenario->groups->pdata[i];
+        if (g_str_equal(group->name, name))
+            return group;
+    }
+    return NULL;
+}
+
+GroupOverlay scenario_group_overlay(const Scenario *scenario)
+{
+    if (scenario->groups->len != 1)
+        return GROUP_ALL_FORWARD;
+    return (GroupOverlay)((const Group *)scenario->groups->pdata[0])->overlay;
+}
+
+const Group *group_without_own_links(const Scenario *scenario)
+{
+    if (scenario->groups->len != 1 || scenario_implied_nodes(scenario) ||
+        !part_has_trait(scenario, &scenario->protocol, TRAIT_MEMBERS_RELAY) ||
+        !part_has_trait(scenario, &scenario->protocol, TRAIT_KEEPS_TO_LINKS))
+        return NULL;
+
+    const Group *group = scenario->groups->pdata[0];
+    for (guint i = 0; i < scenario->workloads->len; i++)
+        if (workload_group(scenario, scenario->workloads->pdata[i]) != group)
+            return NULL;
+
+    bool is_part =
+        group->members.kind != NODES_ALL && !(group->members.kind == NODES_SHARE && group->members.share == 1);
+    return is_part && group->overlay != GROUP_MEMBERS_ONLY && group->topics == PARAM_NO_COUNT ? group : NULL;
+}
+
+const char *relays_phrase(const Scenario *scenario, const Part *protocol)
+{
+    guint to_groups = 0;
+    for (guint i = 0; scenario->groups->len && i < scenario->workloads->len; i++)
+        to_groups += workload_group(scenario, scenario->workloads->pdata[i]) != NULL;
+
+    /* Otherwise the other nodes still take part, and a note of the run says so. */
+    bool only_for_group = to_groups == scenario->workloads->len && !scenario->models->len;
+    GroupOverlay overlay = scenario_group_overlay(scenario);
+    if (overlay != GROUP_ALL_FORWARD && !only_for_group)
+        return NULL;
+
+    if (overlay == GROUP_MEMBERS_ONLY)
+        return "members-only overlay";
+    if (!to_groups)
+        return NULL;
+    if (part_has_trait(scenario, protocol, TRAIT_SOURCE_SENDS_ALL))
+        return "no relays";
+    if (part_has_trait(scenario, protocol, TRAIT_MEMBERS_RELAY))
+        return overlay == GROUP_PRUNED ? "only members relay in a pruned overlay" : "only members relay";
+    if (overlay == GROUP_PRUNED || part_has_trait(scenario, protocol, TRAIT_RELAYS_ON_PATHS))
+        return "relays only on paths to members";
+    return kind_phrase(protocol->variant) ? "all nodes relay" : NULL;
+}

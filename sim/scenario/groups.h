@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What a scenario says about its groups: who receives a workload, and which nodes form the overlay. */
+#pragma once
+#include "scenario/scenario.h"
+
+/* Returns the group that the key `group` of a workload names; NULL: it publishes to all nodes. */
+const Group *workload_group(const Scenario *scenario, const Part *workload);
+
+/* Returns the value of `overlay` in [group].  Only a single group can have another one than GROUP_ALL_FORWARD. */
+GroupOverlay scenario_group_overlay(const Scenario *scenario);
+
+/* Returns the only group, if the protocol lets only its members relay, over the links of an overlay that also has other
+ * nodes.  `overlay = members` then connects them.  Otherwise returns NULL. */
+const Group *group_without_own_links(const Scenario *scenario);
+
+/* Says which nodes relay the publications to a group, as in core/phrase.h.  Returns NULL if nothing is published to a
+ * group, or if the protocol of a plug-in does not declare it. */
+const char *relays_phrase(const Scenario *scenario, const Part *protocol);
