@@ -50,6 +50,14 @@ Graph *plot_picture_graph(const Picture *picture)
     return graph_new(picture->nodes, a, b, count);
 }
 
+bool picture_aside_are_non_members(const Picture *picture)
+{
+    for (const PictureNode *node = picture->node; node < picture->node + picture->nodes; node++)
+        if (node->state == PICTURE_ASIDE && (node->absent || !picture->grouped || picture->members_unknown))
+            return false;
+    return true;
+}
+
 /* ---- positions of the nodes ---- */
 
 void plot_picture_place(Picture *picture)
@@ -107,13 +115,11 @@ static NodeId *nearest_first(const Picture *picture)
     return order;
 }
 
-void plot_picture_sample(Picture *picture, guint most)
+void plot_picture_remove(Picture *picture, const bool *removed)
 {
-    if (picture->nodes <= most) return;
-    g_autofree NodeId *order = nearest_first(picture);
+    guint kept = 0;
     g_autofree NodeId *number = g_new(NodeId, picture->nodes);        /* new number of each node; NODE_NONE: removed */
-    qsort(order, most, sizeof *order, compare_u32);
-    for (guint i = 0; i < picture->nodes; i++) number[order[i]] = i < most ? i : NODE_NONE;
+    for (guint i = 0; i < picture->nodes; i++) number[i] = removed[i] ? NODE_NONE : kept++;
     for (NodeId i = 0; i < picture->nodes; i++) {
         PictureNode *node = &picture->node[i];
         if (node->sender != NODE_NONE) node->sender = number[node->sender];
@@ -129,5 +135,14 @@ void plot_picture_sample(Picture *picture, guint most)
     }
     g_array_set_size(picture->links, links);
     if (picture->source != NODE_NONE) picture->source = number[picture->source];
-    picture->nodes = most;
+    picture->nodes = kept;
+}
+
+void plot_picture_sample(Picture *picture, guint most)
+{
+    if (picture->nodes <= most) return;
+    g_autofree NodeId *order = nearest_first(picture);
+    g_autofree bool *removed = g_new0(bool, picture->nodes);
+    for (guint i = most; i < picture->nodes; i++) removed[order[i]] = true;
+    plot_picture_remove(picture, removed);
 }

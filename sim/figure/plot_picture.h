@@ -37,6 +37,7 @@ typedef struct {
     gint64 number;              /* number of the publication in its workload; -1: no publication was made */
     double published;           /* time of the publication, s */
     guint expected;             /* number of the members that were up then, without the source */
+    guint members_down;         /* number of the members of a group that were down then; 0 if they are not listed */
     double copies;              /* number of copies that were sent; NaN: not known */
     double reach;               /* its delivery ratio */
     double mean;                /* mean delivery ratio of such publications in all runs; NaN: not known */
@@ -79,6 +80,12 @@ void plot_picture_place(Picture *picture);
 /* Sets x[i] and y[i] to the place of each node in a frame from 0 to 1, y downwards.  Returns the height of the frame
  * divided by its width.  The picture must be placed. */
 double plot_picture_frame(const Picture *picture, double *x, double *y);
+
+/* True if all nodes in the state PICTURE_ASIDE are known not to be members. */
+bool picture_aside_are_non_members(const Picture *picture);
+
+/* Removes the nodes for which `removed` is true, and their links.  The others keep their order and their `id`. */
+void plot_picture_remove(Picture *picture, const bool *removed);
 
 /* Removes all but the `most` nodes that are nearest to the source, and the links of the removed nodes. */
 void plot_picture_sample(Picture *picture, guint most);

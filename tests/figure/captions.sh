@@ -63,7 +63,7 @@ has "$plots/overlay.caption.md" 'of the workload [vw];' "of several workloads, t
 lacks "$plots/FIFO-violations.caption.md" record "a caption has no advice for the scenario"
 
 draw relay 'kind = chain' '[group g]' 'members = 0, 5, 9' "${overlay[@]}" '[variant v]' 'workload.w.group = g'
-has "$plots/o.svg" 'not taking part' "relays outside a group are explained"
+has "$plots/o.svg" 'not a member' "relays outside a group are explained"
 
 draw absent 'kind = ring' '[nodes a]' 'members = 3' '[metric m]' 'of = deliveries[group.unknown]' 'per = messages' \
     '[metric fine]' 'of = bytes' 'per = messages' '[expect e]' 'metric = events[nodes.a]' 'op = gt' 'value = 0'

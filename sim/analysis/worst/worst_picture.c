@@ -111,6 +111,12 @@ static Picture *picture_of(const WorstAnswer *answer, const Worst *worst)
         g_array_append_val(picture->links, link);
     }
     g_array_sort(picture->links, picture_links_compare);
+
+    picture->grouped = result->members->len > 0;
+    g_autofree bool *outside = g_new0(bool, picture->nodes);
+    for (guint i = 0; i < result->outsiders->len; i++)
+        outside[g_array_index(result->outsiders, OutsiderRow, i).node] = true;
+    plot_picture_remove(picture, outside);
     return picture;
 }
 

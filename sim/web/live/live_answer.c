@@ -12,6 +12,8 @@ char *live_answer_text(const char *say, const char *text)
     return json_end(json);
 }
 
+static bool is_relayed(const ArrivalRow *row) { return g_str_equal(row->reason, ARRIVAL_RELAY); }
+
 /* Adds for each node the node from which it first received the publication. */
 static void add_senders(JsonBuilder *json, const LiveWorld *world, const RunResult *result)
 {
@@ -20,6 +22,10 @@ static void add_senders(JsonBuilder *json, const LiveWorld *world, const RunResu
     for (guint i = 0; i < result->deliveries->len; i++) {
         const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
         by[row->node] = row->sender == NODE_NONE ? -1 : (int)row->sender;
+    }
+    for (guint i = 0; i < result->arrivals->len; i++) {
+        const ArrivalRow *row = &g_array_index(result->arrivals, ArrivalRow, i);
+        if (is_relayed(row) && row->sender != NODE_NONE) by[row->node] = (int)row->sender;
     }
     json_add(json, "by: [");
     for (uint32_t i = 0; i < world->nodes; i++) json_add(json, "%d", by[i]);
@@ -70,13 +76,28 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
     return json_end(json);
 }
 
-char *live_answer_spread(const LiveWorld *world, const RunResult *result, const Why *why, guint variant)
+/* Adds the nodes that are neither members of the variant's group nor the source. */
+static void add_non_members(JsonBuilder *json, const LiveWorld *world, const RunResult *result, const char *variant)
+{
+    g_autofree bool *is_member = live_members(world, result, variant);
+    json_add(json, "aside: [");
+    for (NodeId v = 0; is_member && v < world->nodes; v++)
+        if (!is_member[v] && v != world->source) json_add(json, "%d", v);
+    json_add(json, "]");
+}
+
+char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant, const RunResult *result,
+                         const Why *why)
 {
     g_autofree double *at = g_new(double, world->nodes);
     for (uint32_t i = 0; i < world->nodes; i++) at[i] = -1;
     for (guint i = 0; i < result->deliveries->len; i++) {
         const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
         at[row->node] = (double)(row->delivered - row->published) / SIM_MS;
+    }
+    for (guint i = 0; i < result->arrivals->len; i++) {
+        const ArrivalRow *row = &g_array_index(result->arrivals, ArrivalRow, i);
+        if (is_relayed(row)) at[row->node] = (double)(row->delivered - row->published) / SIM_MS;
     }
     at[world->source] = 0;
     JsonBuilder *json = json_builder_new();
@@ -85,6 +106,7 @@ char *live_answer_spread(const LiveWorld *world, const RunResult *result, const 
     for (uint32_t i = 0; i < world->nodes; i++) json_add(json, "%f", at[i]);
     json_add(json, "]");
     add_senders(json, world, result);
+    add_non_members(json, world, result, plan->variants[variant]);
     double median = result_metric(result, "latency_p50_ms");
     if (!isnan(median))
         json_add(json, "latency: { p50: %f, p99: %f }", median, result_metric(result, "latency_p99_ms"));

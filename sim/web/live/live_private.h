@@ -48,12 +48,28 @@ bool live_choice_is_offered(const char *section, const char *key, const char *va
 GArray *live_choice_set(Ini *text, const GArray *entries, const char *section, const char *key, const char *value);
 void live_choices_write(JsonBuilder *json);     /* writes a JSON object with everything that viewers can choose */
 
+/* ---- groups (live_groups.c) ---- */
+
+/* The key of a [variant] that names the group to which the page publishes. */
+#define LIVE_GROUP_KEY "workload.news.group"
+
+/* Lets each variant publish to the group that its first workload has in `original`, the user's scenario.  Returns
+ * false if no variant has such a group. */
+bool live_groups_adopt(LiveWorld *world, const Plan *original);
+
+/* Replaces members that each run draws by those of `results`, so that they stay while the page publishes. */
+void live_groups_fix(LiveWorld *world, const Plan *plan, const GPtrArray *results);
+
+/* Returns for each node whether it is a member of the variant's group; NULL if it has none.  Free the array. */
+bool *live_members(const LiveWorld *world, const RunResult *result, const char *variant);
+
 /* ---- answers in JSON (live_answer.c); free them ---- */
 
 char *live_answer_text(const char *say, const char *text);
 /* `results` has one RunResult for each variant. */
 char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results);
-char *live_answer_spread(const LiveWorld *world, const RunResult *result, const Why *why, guint variant);
+char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant, const RunResult *result,
+                         const Why *why);
 char *live_answer_dots(const GPtrArray *results, double share);
 
 /* ---- writing the state of the page as a scenario file (live_text.c) ---- */

@@ -179,7 +179,7 @@ static bool spread(const Request *request)
         const GArray *lengths = ((const RunResult *)results->pdata[i])->run_lengths;
         if (lengths->len) plan_remember_drain(plan, i, 0, g_array_index(lengths, RunLengthRow, 0).drain);
         g_autoptr(Why) why = missed ? replay_why(&(WhyRun){ plan, i, 0, 0 }, &question, NULL, NULL) : NULL;
-        g_ptr_array_add(request->answers, live_answer_spread(request->world, results->pdata[i], why, i));
+        g_ptr_array_add(request->answers, live_answer_spread(request->world, plan, i, results->pdata[i], why));
     }
     return true;
 }
@@ -371,12 +371,15 @@ void live_world_handle(LiveWorld *world, const char *line, GPtrArray *answers)
 
 /* ---- opening ---- */
 
-/* Sets the time of the publication, and a random order in which nodes crash.  Returns false and sets *error if the
- * scenario is invalid or too large. */
-static bool prepare_publications(LiveWorld *world, GError **error)
+/* Sets the time and the receivers of the publication, and a random order in which nodes crash.  Returns false and sets
+ * *error if the scenario is invalid or too large. */
+static bool prepare_publications(LiveWorld *world, const Plan *original, GError **error)
 {
+    bool grouped = live_groups_adopt(world, original);
     g_autoptr(Plan) plan = plan_of(world, NAN, world->seed, error);
     if (!plan) return false;
+    g_autoptr(GPtrArray) results = grouped ? run_all(plan, true, NULL) : NULL;      /* the page shows an error later */
+    if (results) live_groups_fix(world, plan, results);
     set_start(world, plan);
     world->order = g_new(NodeId, world->nodes);
     for (uint32_t i = 0; i < world->nodes; i++) world->order[i] = i;
@@ -407,7 +410,7 @@ LiveWorld *live_world_open(const char *path, GError **error)
         world->numbers[v] = scenario_node_number(plan->scenarios[0], v);
     world->left_out = live_text_reduce(world->text, has_models);
     if (!path) *world->left_out = '\0';
-    if (has_models || prepare_publications(world, error)) return world;
+    if (has_models || prepare_publications(world, plan, error)) return world;
     live_world_free(world);
     return NULL;
 }

@@ -24,7 +24,7 @@ const said = {
         panel.messages = message.messages, panel.copies = message.copies;
         panel.latency = message.latency;
         panel.spread = { at: live.published ? message.at : none, by: live.published ? message.by : none.map(() => -1),
-            why: message.why,
+            why: message.why, aside: message.aside,
             down: openFailures().filter((f) => f[1] < 0).map((f) => f[0]), cuts: openFailures().filter((f) => f[1] >= 0).flatMap((f) => [f[0], f[1]]) };
         panel.overlay.show(panel.spread);
         if (!live.published) panel.overlay.over = Infinity;
@@ -159,6 +159,7 @@ function hover(node, from) {
     const at = from.at[node], down = from.down.has(node);
     from.tell(node, [node === live.world.source ? "the source; it stays up" : down ? "down: click to repair it"
         : live.published && at >= 0 && at <= from.time ? `reached after ${duration(at)}, ${from.path(node).length - 1} hops` : "up: click to crash it",
+    ...from.aside.has(node) ? [from.asideWords] : [],
     ...live.published && !down && from.time >= from.over ? from.story(node) : []]);
 }
 function toggle(node) {
@@ -193,7 +194,7 @@ function refresh() {
     const down = openFailures().filter((f) => f[1] < 0).length;
     const end = Math.max(0, ...live.panels.map(({ spread }) => Math.max(0, ...spread.at))) || EMPTY_AXIS_MS;
     timeline.set(live.panels.map(({ overlay, name }, color) => ({ name, color, of: Math.max(1, overlay.up),
-        times: overlay.order.filter((n) => n !== live.world.source).map((n) => overlay.at[n]) })), end);
+        times: overlay.receivers.map((n) => overlay.at[n]) })), end);
     if (document.activeElement !== slider) slider.value = down / live.world.nodes;
     for (const [v, label] of labels) label.classList.toggle("on", Math.abs(v - slider.value) < .005);
     if (live.running && !timeline.playing) timeline.go(0), timeline.play();
@@ -212,10 +213,9 @@ function moment(time, end) {
     else $("#answer").textContent = "The publication spreads. Click a node to crash it on the way.";
 }
 /* Counts as the legends do: the nodes that are up at the end.  `late` of the `down` nodes crashed on the way. */
-function outcome({ spread }) {
-    const down = new Set(spread.down), late = openFailures().filter((f) => f[1] < 0 && f[2] > 0).length;
-    const reached = spread.at.filter((t, n) => t >= 0 && n !== live.world.source && !down.has(n)).length;
-    return { down: down.size, late, others: live.world.nodes - 1 - down.size, reached };
+function outcome({ overlay }) {
+    const late = openFailures().filter((f) => f[1] < 0 && f[2] > 0).length, { reached, up } = overlay.counts(Infinity);
+    return { down: overlay.down.size, late, others: up, reached };
 }
 
 const counted = (count, one, many) => `${group(count)} ${count === 1 ? one : many}`;
@@ -223,8 +223,8 @@ const counted = (count, one, many) => `${group(count)} ${count === 1 ? one : man
 const latencyOf = ({ latency }) => latency ? `latency p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}` : "latency: no deliveries";
 
 /* For example "120 copies (1.0 per delivery), 481 control". */
-function costOf({ spread, messages, copies }) {
-    const reached = spread.at.filter((t) => t >= 0).length - 1, each = reached ? ` (${(copies / reached).toFixed(1)} per delivery)` : "";
+function costOf({ overlay, messages, copies }) {
+    const reached = overlay.receivers.length, each = reached ? ` (${(copies / reached).toFixed(1)} per delivery)` : "";
     return `${counted(copies, "copy", "copies")}${each}${messages > copies ? `, ${group(messages - copies)} control` : ""}`;
 }
 
@@ -239,16 +239,17 @@ function say() {
     const box = $("#answer");
     if (!live.panels.length) return;
     if (!live.published) { box.textContent = "Crash some nodes, then publish: how do delivery ratio, latency and cost change?"; return; }
-    const { down, late, others } = outcome(live.panels[0]), before = down - late;
+    const { down, late } = outcome(live.panels[0]), before = down - late;
     const crashed = `${counted(late, "node", "nodes")} crashed on the way`;
     box.replaceChildren(!late ? `${before ? `${group(before)} of ${group(live.world.nodes)} nodes ${before > 1 ? "are" : "is"}` : "No node is"} down: `
         : before ? `${counted(before, "node was", "nodes were")} down, and ${crashed}: ` : `${crashed}: `);
     live.panels.forEach((panel, i) => {
-        const { reached } = outcome(panel), { copies, messages } = panel, small = messages - copies;
+        const { reached, others } = outcome(panel), { copies, messages } = panel, small = messages - copies;
         const cost = small ? `${counted(copies, "copy", "copies")} and ${counted(small, "control message", "control messages")}`
             : counted(messages, "message", "messages");
         el(box, "span", { class: `t v${i % 12}` }, panel.name);
-        box.append(` reaches ${reached === others ? "all" : `${group(reached)} of the`} ${group(others)} others with ${cost}`,
+        const who = panel.spread.aside.length ? "members" : "others";
+        box.append(` reaches ${reached === others ? "all" : `${group(reached)} of the`} ${group(others)} ${who} with ${cost}`,
             i === live.panels.length - 1 ? "." : "; ");
     });
 }

@@ -151,19 +151,28 @@ class Overlay {
     }
     /* Shows a publication.  at[n]: when node n received it, ms (-1: never); by[n]: the sender.  down: crashed nodes;
      * aside: nodes that are not members; cuts: failed links. */
-    show({ at, by, down, later = 0, unsure = 0, aside = [], cuts = [], why = null }) {
-        Object.assign(this, { at, by, cuts, why, later, unsure, down: new Set(down), aside: new Set(aside), over: Math.max(...at), back: null });
+    show({ at, by, down, later = 0, unsure = 0, joining = 0, aside = [], cuts = [], why = null }) {
+        Object.assign(this, { at, by, cuts, why, later, down: new Set(down), over: Math.max(...at), back: null });
+        this.aside = new Set(aside.filter((n) => !this.down.has(n)));
+        this.asideWords = unsure ? "cut off or not taking part" : joining ? "not taking part" : "not a member";
         this.order = at.map((_, n) => n).filter((n) => at[n] >= 0).sort((a, b) => at[a] - at[b]);
-        this.up = this.nodes - down.length - aside.length - (this.down.has(this.source) ? 0 : 1);
+        const others = new Set([this.source, ...aside]);
+        this.receivers = this.order.filter((n) => !others.has(n));
+        this.up = this.nodes - down.length - this.aside.size - (this.down.has(this.source) ? 0 : 1);
         const touched = (n) => this.order.length < 2 || this.near[n].some((m) => at[m] >= 0);
         this.blame = down.filter(touched), this.idle = down.filter((n) => !touched(n));
         this.draw();
     }
     name(n) { return this.names ? this.names[n] : `n${n}`; }
+    /* Returns the index here of a node of another overlay, which may show other nodes; -1 if it is not shown. */
+    same(node, other) {
+        if (node < 0 || (other.names?.[node] ?? null) === (this.names?.[node] ?? null)) return node < this.nodes ? node : -1;
+        return this.x.findIndex((_, n) => this.name(n) === other.name(node));
+    }
     /* Returns how many nodes are reached, cut off, down or waiting at this time, without the source. */
     counts(time = this.time) {
         let reached = 0;
-        for (const n of this.order) if (n !== this.source && this.at[n] <= time && !this.down.has(n)) reached++;
+        for (const n of this.receivers) if (this.at[n] <= time && !this.down.has(n)) reached++;
         const rest = this.up - reached, over = time >= this.over;
         return { reached, cut: over ? rest : 0, waiting: over ? 0 : rest, down: this.down.size - this.later,
             aside: this.aside.size, up: this.up };
@@ -174,7 +183,7 @@ class Overlay {
         list.replaceChildren();
         for (const [fate, n, word] of [["got", c.reached, "reached"], ["cut", c.cut, "cut off"], ["wait", c.waiting, "waiting"],
             ["down", c.down, "down"], ["down", this.later, "crashed meanwhile"],
-            ["wait", c.aside, this.unsure ? "cut off or not taking part" : "not taking part"]]) {
+            ["wait", c.aside, this.asideWords]]) {
             if (!n && fate !== "got") continue;
             const li = el(list, "li");
             mark(li, fate, fate === "got" ? this.color : fate), el(li, "b", {}, group(n)), li.append(` ${word}`);

@@ -3,12 +3,14 @@
  *
  * "worlds":  [{ "nodes": N, "source", "links": [a, b, a, b, …], "names": [text or null, …] or null, "of": N }]
  * "spreads": [null or { "world", "at": [µs, …], "by": [node, …], "down": [node, …], "aside": [node, …],
- *                       "later": N, "unsure": 0 or 1, "cuts": [a, b, …], "why": see page_why() }]
+ *                       "later": N, "unsure": 0 or 1, "joining": 0 or 1, "cuts": [a, b, …], "why": see page_why() }]
  * "drawn":   [index of the drawn run among the replications, …]
  *
  * Nodes are indices from 0.  `at` (time of the delivery) and `by` (sender) are -1 for a node that was not reached.
  * `later` of the nodes in `down` crashed after the publication was made.
- * `aside` lists the nodes that are not members; with `unsure`, some of them are members that were cut off.
+ * `aside` lists the nodes that are not members; with `unsure`, some of them are members that were cut off, and
+ * with `joining`, some have not joined yet.  Those that relay the publication have `at` and `by`, too.
+ * The nodes outside the overlay of a group are left out.
  * A large overlay shows only the `nodes` nodes nearest to the source; `of` is its full size.
  */
 #include <math.h>
@@ -93,24 +95,31 @@ static void add_state(JsonBuilder *json, const Picture *picture, PictureState st
         if (picture->node[i].state == state) json_add(json, "%d", i);
 }
 
+/* The time of a node's delivery, or of the first copy at a relay that is not a member, ms; NaN: there is none. */
+static double time_of(const PictureNode *node)
+{
+    if (node->state == PICTURE_ASIDE) return node->arrival;
+    return node->state == PICTURE_REACHED ? node->latency : NAN;
+}
+
 static void add_spread(JsonBuilder *json, const Picture *picture, guint world)
 {
     json_add(json, "{ world: %d, at: [", world);
     for (guint i = 0; i < picture->nodes; i++) {
-        bool reached = picture->node[i].state == PICTURE_REACHED && picture->node[i].latency < 1e12;
-        json_add(json, "%t",
-                 i == picture->source ? 0 : reached ? (gint64)llround(1000 * picture->node[i].latency) : -1);
+        double time = time_of(&picture->node[i]);
+        json_add(json, "%t", i == picture->source ? 0 : time < 1e12 ? (gint64)llround(1000 * time) : -1);
     }
     json_add(json, "], by: [");
     for (guint i = 0; i < picture->nodes; i++) {
-        bool known = picture->node[i].state == PICTURE_REACHED && picture->node[i].sender != NODE_NONE;
+        bool known = !isnan(time_of(&picture->node[i])) && picture->node[i].sender != NODE_NONE;
         json_add(json, "%d", known ? (int)picture->node[i].sender : -1);
     }
     json_add(json, "], down: [");
     add_state(json, picture, PICTURE_DOWN);
     guint later = 0;
     for (guint i = 0; i < picture->nodes; i++) later += picture->node[i].crashed_later;
-    json_add(json, "], later: %d, unsure: %d, aside: [", later, picture->members_unknown);
+    json_add(json, "], later: %d, unsure: %d, joining: %d, aside: [", later, picture->members_unknown,
+             !picture_aside_are_non_members(picture));
     add_state(json, picture, PICTURE_ASIDE);
     json_add(json, "], cuts: [");
     for (guint i = 0; i < picture->links->len; i++) {

@@ -223,7 +223,7 @@ function showOverlays() {
     const end = Math.max(...shown.map((p) => p.overlay.over)) * 1.06 || EMPTY_AXIS_MS;
     const world = shown[0] && data.worlds[shown[0].world];
     timeline.set(shown.map(({ overlay, line }) => ({ name: line.name, color: line.color, of: overlay.up,
-        times: overlay.order.filter((n) => n !== overlay.source).map((n) => overlay.at[n]) })), end);
+        times: overlay.receivers.map((n) => overlay.at[n]) })), end);
     timeline.go(end);
     const ringed = kind !== "facts" && data.runs > 1 && data.drawn[indexOf(lines[0], state.place)] >= 0;
     $("#run-note").textContent = (axis && kind === "sweep" ? `${axis.heading}: ${axis.texts[state.place]}. ` : "")
@@ -242,18 +242,18 @@ function moment(time, over) {
 }
 /* Shows details about a node: its path in every overlay, and a tooltip. */
 function ask(node, from) {
-    for (const { overlay } of panels) if (overlay && overlay.hover !== node) {
-        overlay.hover = node < overlay.nodes ? node : -1;
+    for (const { overlay } of panels) if (overlay && overlay.hover !== overlay.same(node, from)) {
+        overlay.hover = overlay.same(node, from);
         overlay.draw();
     }
     if (node < 0) return tip.hide();
     const { at, by, down, source } = from;
     const path = from.path(node);
     const words = [];
-    const when = (o) => o.at[node] < 0 ? "not reached" : `after ${duration(o.at[node])}`;
+    const when = (o) => o.at[o.hover] < 0 ? "not reached" : `after ${duration(o.at[o.hover])}`;
     if (node === source) words.push("publishes");
     else if (down.has(node)) words.push("down");
-    else if (from.aside.has(node)) words.push(from.unsure ? "is cut off or does not take part" : "does not take part");
+    else if (from.aside.has(node)) words.push(from.asideWords, ...at[node] < 0 ? [] : [`gets a copy ${when(from)}`]);
     else if (at[node] < 0) words.push("up, but not reached", ...from.why ? from.story(node) : ["banyan why tells the reason"]);
     else {
         words.push(`reached after ${duration(at[node])}${by[node] >= 0 ? ` by ${from.name(by[node])}` : ""}`);
@@ -261,7 +261,7 @@ function ask(node, from) {
         if (path[0] === source && path.length < 12) words.push(`${path.length - 1} ${path.length > 2 ? "hops" : "hop"}: ${way}`);
     }
     for (const { overlay, line } of panels)
-        if (overlay && overlay !== from && node !== source && node < overlay.nodes && !overlay.down.has(node))
+        if (overlay && overlay !== from && node !== source && overlay.hover >= 0 && !overlay.down.has(overlay.hover))
             words.push(`${line.name}: ${when(overlay)}`);
     from.tell(node, words);
 }

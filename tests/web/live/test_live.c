@@ -71,6 +71,35 @@ static void the_reason_is_the_failure_that_did_harm(void)
     live_world_free(world);
 }
 
+/* Returns a list of an answer as text.  Free it. */
+static char *list_of(const char *answer, const char *name)
+{
+    g_autoptr(JsonNode) root = json_from_string(answer, NULL);
+    return json_to_string(json_object_get_member(json_node_get_object(root), name), FALSE);
+}
+
+/* The source and 5 random members of 40 nodes form the overlay.  Plumtree learns from earlier publications. */
+static void the_page_publishes_to_a_fixed_group(void)
+{
+    g_autofree char *path = NULL;
+    g_assert_true(g_close(g_file_open_tmp("live-XXXXXX.ini", &path, NULL), NULL));
+    g_assert_true(g_file_set_contents(path, "[network]\nlatency = 10 ms\n[overlay]\nkind = ring\nnodes = 40\n"
+                                      "[protocol]\nkind = plumtree\n[group g]\nmembers = 5\noverlay = members\n"
+                                      "[workload video]\nkind = publish\ngroup = g\n", -1, NULL));
+    LiveWorld *world = live_world_open(path, NULL);
+    g_assert_cmpint(g_unlink(path), ==, 0);
+
+    g_autoptr(GPtrArray) first = ask(world, "{\"do\":\"publish\"}");
+    g_autoptr(GPtrArray) second = ask(world, "{\"do\":\"publish\"}");
+    g_autofree char *others = list_of(said(first, "spread"), "aside");
+    g_autofree char *later = list_of(said(second, "spread"), "aside");
+    g_auto(GStrv) nodes = g_strsplit(others, ",", -1);
+    g_assert_cmpstr(later, ==, others);
+    g_assert_cmpuint(g_strv_length(nodes), >=, 40 - 6);
+    g_assert_cmpuint(reached(said(second, "spread")) + g_strv_length(nodes), ==, 40);
+    live_world_free(world);
+}
+
 static char *spread_after_a_crash(const char *settle)
 {
     g_autofree char *path = NULL;
@@ -231,6 +260,7 @@ int main(int argc, char **argv)
     g_test_add_func("/live/a_crash_cuts_a_branch_of_the_tree", a_crash_cuts_a_branch_of_the_tree);
     g_test_add_func("/live/a_crash_during_the_replay_keeps_the_past", a_crash_during_the_replay_keeps_the_past);
     g_test_add_func("/live/the_reason_is_the_failure_that_did_harm", the_reason_is_the_failure_that_did_harm);
+    g_test_add_func("/live/group", the_page_publishes_to_a_fixed_group);
     g_test_add_func("/live/the_lesson_shows_what_it_says", the_lesson_shows_what_it_says);
     g_test_add_func("/live/choices_are_checked", choices_are_checked);
     g_test_add_func("/live/a_scenario_without_variants_has_choices", a_scenario_without_variants_has_choices);

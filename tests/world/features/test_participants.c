@@ -193,7 +193,8 @@ static const char *const pairs[] = {
 };
 
 #define SMALL_WORLD \
-    "[scenario]\nduration = 20 s\n[network]\nlatency = 20 ms\nupload = 10 Mbit/s\n[overlay]\nnodes = %u\n%s" \
+    "[scenario]\nduration = 20 s\nties = random\n[network]\nlatency = 20 ms\nupload = 10 Mbit/s\n" \
+    "[overlay]\nnodes = %u\n%s" \
     "[group g]\nmembers = %s\noverlay = %s\n" TO_GROUP "source = %u\nstart = 5 s\nsize = 500 B\n" \
     "[failure f]\nkind = crash\nnodes = %u\nat = 8 s\n"
 
@@ -265,6 +266,23 @@ static void a_pruned_ring_is_the_shorter_arcs(void)
     g_autoptr(Plan) plan = group_plan(20, "kind = ring\n[protocol]\nkind = flood\n", "3, 15", "pruned", "");
     g_assert_cmpfloat(copies(plan), ==, 3 + 5);
     g_assert_cmpfloat(metric_of(plan, 0, "load_mean"), ==, PUBLICATIONS * 8.0 / 9);
+}
+
+/* The tree breaks ties as the pruning does, so each of its branches ends at a member. */
+static void a_tree_on_a_pruned_mesh_has_no_idle_branch(void)
+{
+    g_autoptr(Plan) plan =
+        group_plan(200, MESH "kind = tree\n", "30", "pruned", "publications = 1\n[scenario]\nties = random\n");
+    g_autoptr(RunResult) result = run_plan(plan, 0, true);
+    bool forwards[200] = { false };
+    for (guint i = 0; i < result->deliveries->len; i++)
+        forwards[g_array_index(result->deliveries, DeliveryRow, i).sender] = true;
+    for (guint i = 0; i < result->arrivals->len; i++)
+        forwards[g_array_index(result->arrivals, ArrivalRow, i).sender] = true;
+
+    g_assert_cmpuint(result->arrivals->len, >, 10);
+    for (guint i = 0; i < result->arrivals->len; i++)
+        g_assert_true(forwards[g_array_index(result->arrivals, ArrivalRow, i).node]);
 }
 
 static void pruning_avoids_leaves(void)
@@ -373,6 +391,7 @@ int main(int argc, char **argv)
     CASE(any_nodes_are_a_small_world);
     CASE(pruning_drops_the_nodes_above_the_source);
     CASE(a_pruned_ring_is_the_shorter_arcs);
+    CASE(a_tree_on_a_pruned_mesh_has_no_idle_branch);
     CASE(pruning_avoids_leaves);
     CASE(every_static_overlay_can_be_pruned);
     CASE(duplicates_count_at_non_members);

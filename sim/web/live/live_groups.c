@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The live page publishes to the group of the user's scenario.  Each variant names its group with LIVE_GROUP_KEY. */
+#include <string.h>
+
+#include "scenario/groups.h"
+#include "web/live/live_private.h"
+
+/* The page shows one publication, so it leaves out a group with topics. */
+static const Group *group_of(const Plan *plan, uint32_t variant)
+{
+    const Scenario *scenario = plan->scenarios[(size_t)variant * plan->point_count];
+    const Group *group = NULL;
+    if (scenario->workloads->len)
+        group = workload_group(scenario, scenario->workloads->pdata[0]);
+    else if (scenario->groups->len == 1)
+        group = scenario->groups->pdata[0];
+    return group && group->topics == PARAM_NO_COUNT ? group : NULL;
+}
+
+static Section *variant_section(const LiveWorld *world, const char *name)
+{
+    return ini_section(world->text, section_kind("variant"), name);
+}
+
+static const char *group_name(const LiveWorld *world, const char *variant)
+{
+    const Section *section = variant_section(world, variant);
+    const Entry *entry = section ? section_entry(section, LIVE_GROUP_KEY) : NULL;
+    return entry ? entry->value : NULL;
+}
+
+bool live_groups_adopt(LiveWorld *world, const Plan *original)
+{
+    bool any = false;
+    for (uint32_t v = 0; v < original->variant_count; v++) {
+        const Group *group = group_of(original, v);
+        if (!group)
+            continue;
+
+        Section *section = variant_section(world, original->variants[v]);
+        if (!section) {
+            const Section added = ini_describe(world->text, "variant", original->variants[v], 0);
+            section = ini_add(world->text, &added);
+        }
+        live_text_add(world->text, section->entries, LIVE_GROUP_KEY, group->name);
+        any = true;
+    }
+    return any;
+}
+
+bool *live_members(const LiveWorld *world, const RunResult *result, const char *variant)
+{
+    const char *group = group_name(world, variant);
+    bool *is_member = group ? g_new0(bool, world->nodes) : NULL;
+    for (guint i = 0; group && i < result->members->len; i++) {
+        const MemberRow *row = &g_array_index(result->members, MemberRow, i);
+        if (row->node < world->nodes && g_str_equal(row->name, group))
+            is_member[row->node] = true;
+    }
+    return is_member;
+}
+
+/* A single member becomes a range, because one number would be a count.  Free the text. */
+static char *members_text(const LiveWorld *world, const bool *is_member)
+{
+    GString *text = g_string_new("");
+    for (NodeId v = 0; v < world->nodes; v++) {
+        unsigned long number = world->numbers ? world->numbers[v] : v;
+        if (is_member[v])
+            g_string_append_printf(text, "%s%lu", text->len ? ", " : "", number);
+    }
+
+    if (!strchr(text->str, ',')) {
+        g_autofree char *only = g_strdup(text->str);
+        g_string_append_printf(text, "..%s", only);
+    }
+    return g_string_free(text, FALSE);
+}
+
+void live_groups_fix(LiveWorld *world, const Plan *plan, const GPtrArray *results)
+{
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        g_autofree bool *is_member = live_members(world, results->pdata[v], plan->variants[v]);
+        if (!is_member)
+            continue;
+
+        Section *section = variant_section(world, plan->variants[v]);
+        g_autofree char *key = g_strdup_printf("group.%s.members", group_name(world, plan->variants[v]));
+        g_autofree char *list = members_text(world, is_member);
+        Entry *written = section_entry(section, key);
+        if (written)
+            written->value = g_string_chunk_insert_const(world->text->strings, list);
+        else
+            live_text_add(world->text, section->entries, key, list);
+    }
+}
