@@ -149,7 +149,8 @@ def judge(screen, row, cell, members, source, mode, failure):
         cost = float(row.get('messages_per_delivery') or 0) * int(row['deliveries'])
         law('6 deliveries and cost equal those of the trace',
             (passing or reached == int(row['deliveries'])) and
-            (not reached or -0.01 < cost - len(copies) < lost + 0.01), cell, (reached, row['deliveries'], cost, len(copies)))
+            (not reached or -0.01 < cost - len(copies) < lost + 0.01), cell,
+            (reached, row['deliveries'], cost, len(copies)))
 
 
 def grid():
