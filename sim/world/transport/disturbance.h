@@ -35,5 +35,8 @@ void disturbance_change(World *world, const Change *change);
 /* Sends one spam message and plans the next one.  `index` is the position of `change` in the list of changes. */
 void spam_send(World *world, const Change *change, uint32_t index);
 
+/* True if an active disturbance loses or withholds every such message. */
+bool disturbances_block(const World *world, const Hop *hop, const Message *message);
+
 /* Applies the active disturbances to an attempt.  Returns false if no segment comes through. */
 bool disturbances_pass(World *world, const Hop *hop, const Message *message, Attempt *attempt);
