@@ -40,6 +40,7 @@ static const struct {
     { "run_length", 10 },
     { "member", 11 },
     { "outsider", 11 },
+    { "outside_window", 11 },
 };
 
 static bool is_newer_than_file(sqlite3 *db, const char *table)

@@ -12,6 +12,7 @@
  * one of them needed it.
  *
  * Source: A. Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987, section 1.4. */
+#include "core/about.h"
 #include "core/container/map.h"
 #include "core/facts.h"
 #include "core/memory.h"
@@ -312,8 +313,8 @@ KEY_PHRASES(params, { "k", "k = {k}", NULL })
 MESSAGE_KINDS(protocol_rumour,
     { RUMOUR, "rumour" },
     { QUESTION, "request" },
-    { ANSWER_NEEDED, "needed" },
-    { ANSWER_KNOWN, "known" })
+    { ANSWER_NEEDED | ABOUT_PUBLICATIONS, "needed" },
+    { ANSWER_KNOWN | ABOUT_PUBLICATIONS, "known" })
 
 KIND_TRAITS(protocol_rumour, { TRAIT_KEEPS_TO_LINKS, NULL })
 

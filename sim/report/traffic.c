@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "report/layout.h"
+#include "report/outside_window.h"
 #include "report/query.h"
 #include "report/sweep.h"
 
@@ -77,8 +78,13 @@ static double mean_segment_bytes(const Samples *samples, guint variant, guint po
     guint count;
     double sum = 0;
     const Sample *runs = samples_of(samples, variant, point, (guint)ratio, &count);
-    for (guint i = 0; i < count; i++)
-        sum += runs[i].numerator - samples_at(samples, variant, point, (guint)bytes, runs[i].replication);
+    g_autoptr(OutsideWindow) outside = outside_window_read(samples, variant, point);
+    for (guint i = 0; i < count; i++) {
+        uint32_t replication = runs[i].replication;
+        sum += runs[i].numerator + outside_window_amount(outside, replication, "bytes") +
+               outside_window_amount(outside, replication, "segment_bytes");
+        sum -= samples_at(samples, variant, point, (guint)bytes, replication);
+    }
     return count ? sum / count : 0;
 }
 

@@ -83,6 +83,7 @@ typedef struct {
         const char *name, *upto;
     } parts[METRIC_PARTS];
     const char *about;
+    bool is_cost; /* it is per delivery or per byte, so only the cost window counts */
 } MetricParts;
 
 const MetricParts *metric_parts(const char *metric); /* NULL: the metric has no parts */

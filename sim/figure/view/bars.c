@@ -5,11 +5,14 @@
 
 #include "core/compare.h"
 #include "figure/view/rows.h"
+#include "report/outside_window.h"
 
 #define NEARLY_COMPLETE 0.99 /* a higher delivery ratio does not shorten a bar visibly */
 
-/* The numerator of a metric in one run, or its value if it is no ratio; NaN if the run does not have it. */
-static double amount_of(const Samples *samples, const PlotCell *cell, const char *name, uint32_t replication)
+/* The numerator of a metric in one run, or its value if it is no ratio; NaN if the run does not have it.  It leaves out
+ * the amount in `outside`, which may be NULL. */
+static double amount_of(const Samples *samples, const PlotCell *cell, const OutsideWindow *outside, const char *name,
+                        uint32_t replication)
 {
     int metric = samples_find(samples->metrics, name);
     guint count = 0;
@@ -17,7 +20,8 @@ static double amount_of(const Samples *samples, const PlotCell *cell, const char
     const Sample *found = count ? bsearch(&replication, list, count, sizeof *list, compare_u32) : NULL;
     if (!found)
         return NAN;
-    return isnan(found->numerator) ? found->value : found->numerator;
+    double amount = isnan(found->numerator) ? found->value : found->numerator;
+    return amount - outside_window_amount(outside, replication, name);
 }
 
 /* Returns the total, and sets its parts.  A total per delivery is pooled; any other is the mean of the runs. */
@@ -28,11 +32,13 @@ static Estimate total_of(const Samples *samples, const PlotCell *cell, const Met
         samples_of(samples, cell->variant, cell->point, (guint)samples_find(samples->metrics, total->metric), &count);
     g_autofree double *amounts = g_new(double, count + 1);
     g_autofree double *divisors = g_new(double, count + 1);
+    g_autoptr(OutsideWindow) outside = total->is_cost ? outside_window_read(samples, cell->variant, cell->point) : NULL;
     double sum = 0;
 
     for (const Sample *run = runs; runs && run < runs + count; run++) {
-        double all = amount_of(samples, cell, total->parts[METRIC_PARTS - 1].upto, run->replication), end = all;
-        double divisor = total->per ? amount_of(samples, cell, total->per, run->replication) : 1;
+        double all = amount_of(samples, cell, outside, total->parts[METRIC_PARTS - 1].upto, run->replication),
+               end = all;
+        double divisor = total->per ? amount_of(samples, cell, outside, total->per, run->replication) : 1;
         if (!(divisor > 0) || !isfinite(all))
             continue;
 
@@ -40,7 +46,8 @@ static Estimate total_of(const Samples *samples, const PlotCell *cell, const Met
         divisors[known++] = divisor;
         sum += all;
         for (int k = METRIC_PARTS - 1; k >= 0; k--) {
-            double start = k ? fmin(amount_of(samples, cell, total->parts[k - 1].upto, run->replication), end) : 0;
+            double start =
+                k ? fmin(amount_of(samples, cell, outside, total->parts[k - 1].upto, run->replication), end) : 0;
             parts[k] += end - start;
             end = start;
         }

@@ -27,6 +27,11 @@ static bool has_publications(const Subject *subject)
     return subject->scenario->workloads->len || scenario_protocol(subject->scenario)->publishes;
 }
 
+static bool has_workloads(const Subject *subject)
+{
+    return subject->scenario->workloads->len > 0;
+}
+
 static bool has_groups(const Subject *subject)
 {
     return subject->scenario->groups->len > 0;
@@ -260,6 +265,7 @@ static const struct {
     { "the overlay has several trees", NULL, has_several_trees, { NULL } },
     { "the overlay has several spanning trees", NULL, is_mesh, { NULL } },
     { "the scenario has publications", NULL, has_publications, { NULL } },
+    { "the scenario has workloads", NULL, has_workloads, { NULL } },
     { "the scenario has groups", NULL, has_groups, { NULL } },
     { "the scenario has a [zmq] section", NULL, has_zeromq, { NULL } },
     { "the scenario sends datagrams", NULL, sends_datagrams, { NULL } },

@@ -4,10 +4,16 @@
 #pragma once
 #include "world/world_private.h"
 
+/* Copies are counted in whole numbers of this part of a copy, so the order of the additions does not matter. */
+#define COPY_PARTS 0x1p20
+
+/* Returns the parts of copies that a payload message carries. */
+int64_t copies_in_message(const World *world, const Message *message);
+
 /* Call them in addition to count_sent(): for `count` copies of a batch, and for `bytes` of a message that are sent
- * again.  `count` may be negative. */
+ * again.  `count` may be negative.  The second returns the parts that it has added, which are at most 0. */
 void copies_count_batch(World *world, const Message *batch, int count);
-void copies_count_resent(World *world, const Message *message, uint64_t bytes);
+int64_t copies_count_resent(World *world, const Message *message, uint64_t bytes);
 
 /* Returns the number of copies of the publications that count.  Call it before deliveries_end(). */
 double copies_sent(const World *world);

@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/observe/patience.h"
+
+#include <math.h>
+
+#include "scenario/effect/effects.h"
+#include "scenario/sets/sets.h"
+
+typedef bool IsTimer(const Param *param);
+
+static bool is_wait(const Param *param)
+{
+    return key_is(param, KEY_WAIT) || key_is(param, KEY_DETECTS);
+}
+
+static bool is_wait_or_period(const Param *param)
+{
+    return is_wait(param) || key_is(param, KEY_PERIOD);
+}
+
+/* Returns the longest of the timers in a table that have an effect, ns. */
+static double slowest_of(const Subject *subject, const Param *params, const void *config, IsTimer *is_timer)
+{
+    double slowest = 0;
+    for (const Param *param = params; param && param->type; param++) {
+        if (!is_timer(param) || !setting_applies(subject, param))
+            continue;
+
+        const void *field = (const char *)config + param->offset;
+        if (param->type == PARAM_DURATION)
+            slowest = fmax(slowest, (double)*(const SimTime *)field);
+        else if (param->type == PARAM_DURATION_LAW && ((const Distribution *)field)->kind != LAW_ABSENT)
+            slowest = fmax(slowest, distribution_mean(field));
+    }
+    return slowest;
+}
+
+/* Sets of nodes can have their own timers. */
+static double slowest_of_protocol(const Scenario *scenario, IsTimer *is_timer)
+{
+    Subject subject;
+    (void)subject_unnamed(scenario, "protocol", &subject);
+
+    double slowest = 0;
+    for (guint i = 0; (subject.part = scenario_protocol_part(scenario, i)); i++)
+        slowest = fmax(slowest, slowest_of(&subject, subject.part->variant->params, subject.part->config, is_timer));
+    return slowest;
+}
+
+static double slowest_of_overlay(const Scenario *scenario)
+{
+    Subject subject;
+    (void)subject_unnamed(scenario, "overlay", &subject);
+    return fmax(slowest_of(&subject, subject.params, subject.config, is_wait_or_period),
+                slowest_of(&subject, subject.part->variant->params, subject.part->config, is_wait_or_period));
+}
+
+static SimTime patience_for(double slowest)
+{
+    return (SimTime)fmin(PATIENCE_TIMERS * fmax(slowest, SIM_S), PATIENCE_MAX);
+}
+
+SimTime protocol_patience(const World *world)
+{
+    double slowest = slowest_of_protocol(world->scenario, is_wait);
+    if (world->connections)
+        slowest = fmax(slowest, (double)world->scenario->network.connection_timeout);
+    return patience_for(slowest);
+}
+
+SimTime repair_patience(const World *world)
+{
+    const Scenario *scenario = world->scenario;
+    double slowest = fmax(slowest_of_protocol(scenario, is_wait_or_period), slowest_of_overlay(scenario));
+    if (world->connections || world->connected)
+        slowest = fmax(slowest, (double)scenario->network.connection_timeout);
+    return patience_for(slowest);
+}

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* How long nodes can pause and then go on spreading a publication.  This follows from the timers that the kinds declare
+ * (core/facts.h), and is at least PATIENCE_TIMERS seconds. */
+#pragma once
+#include "world/world_private.h"
+
+enum { PATIENCE_TIMERS = 8 }; /* the patience is so many times the slowest timer */
+
+#define PATIENCE_MAX (SIM_S * 365 * 86400)
+
+/* From the timers for which the protocol's messages wait. */
+SimTime protocol_patience(const World *world);
+
+/* From all timers of the protocol, the overlay and the connections, because a repair can wait for any of them. */
+SimTime repair_patience(const World *world);
