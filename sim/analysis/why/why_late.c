@@ -202,6 +202,12 @@ void why_late_add(GString *out, const Why *why, guint parts, guint width)
             ? g_strdup_printf("The slowest of %s %s takes %s.", all, noun, time)
             : g_strdup_printf("The %s slowest of %s deliveries take %s on average.", count, all, time);
     layout_paragraph(out, head, width);
+    if (late->slowest.after_end) {
+        g_autofree char *after_end = why_count_text(late->slowest.after_end);
+        g_autofree char *text =
+            g_strdup_printf("These times are from a longer run, which delivers %s more.", after_end);
+        layout_paragraph(out, text, width);
+    }
     if (late->slowest.latency == 0)
         return;
 
