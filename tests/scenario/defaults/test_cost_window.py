@@ -4,7 +4,7 @@
 import csv
 import math
 
-from lab import HERE, banyan, check, end, equal, query, text
+from lab import HERE, banyan, check, end, equal, query, text, write
 from scenarios import Result, listed, scenario
 
 MESSAGES, BYTES = "all_messages_per_delivery", "bytes_per_byte"
@@ -132,6 +132,18 @@ def what_is_said() -> None:
         equal("cost-window = stream" in str(listed(scenario(small, keys))), supplied, f"supplied with {keys}")
     said = banyan("check", scenario(small, "scenario.run-on = sockets; scenario.cost-window = stream")).stderr
     check("cost-window" in said and "no effect" in said, "on sockets, the key has no effect", said)
+
+    write("reply.py", """from banyan import Protocol
+class Reply(Protocol):
+    def publish(self, publication):
+        if self.id == 0:
+            self.send(1, publication)
+    def receive(self, sender, publication):
+        self.deliver(publication)
+        self.new_publication()
+""")
+    result = Result(scenario(MESH, "protocol.kind = reply"), "--plugin", "reply.py")
+    check("the costs cover the whole run" in result.notices, "nor if the protocol publishes", result.notices)
 
 
 for test in by_hand, silent_protocols, restarts, cases, what_is_said:
