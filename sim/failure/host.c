@@ -57,7 +57,7 @@ static void check_link(void *data, const Keys *keys)
     failure_check_span(keys, config->at, config->until);
 }
 
-/* Restarts the processes of a host at time `at`, except those that have their own key `restart`. */
+/* Restarts the crashed processes of a host even if the host is up, except those that have their own key `restart`. */
 static void processes_start(FailureScope *scope, NodeId node, SimTime at)
 {
     g_autofree char *name = g_strdup_printf("n%u", node);
@@ -69,10 +69,7 @@ static void plan_crash(const void *data, FailureScope *scope)
     const Config *config = data;
     uint32_t count;
     g_autofree NodeId *nodes = failure_hosts(scope, config->target, &count);
-    for (uint32_t i = 0; i < count; i++) {
-        failure_node_down(scope, nodes[i], config->at, failure_until(config->until));
-        if (config->until >= 0) processes_start(scope, nodes[i], config->until);
-    }
+    for (uint32_t i = 0; i < count; i++) failure_node_down(scope, nodes[i], config->at, failure_until(config->until));
 }
 
 static void plan_restart(const void *data, FailureScope *scope)

@@ -57,6 +57,7 @@ static void restart_read(void *data, const Keys *keys)
 
 static void restart_clear(void *config) { distribution_clear(&((Config *)config)->repair); }
 
+static void host_restarted(void *subject, const char *value) { program_host_restarted(subject); }
 static void crash(void *subject, const char *value) { program_crash(subject); }
 static void restart(void *subject, const char *value) { program_restart(subject); }
 
@@ -75,8 +76,10 @@ static void *build(const ModelSection *section, ModelScope *scope)
             program_restarts(program, &config->repair, model_process_random(scope, i));
         model_control(scope, "process-crash", name, crash, program);
         model_control(scope, "process-restart", name, restart, program);
+        if (config->restart) continue;
         g_autofree char *host = g_strdup_printf("n%u", nodes[i % places]);
-        if (!config->restart) model_control(scope, "host-restart", host, restart, program);
+        program_restarts_with_host(program);
+        model_control(scope, "host-restart", host, host_restarted, program);
     }
     return programs;
 }

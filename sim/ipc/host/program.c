@@ -11,6 +11,8 @@ struct Program {
     GPtrArray *threads;             /* elements: Process * */
     const Distribution *repair;     /* delay before a restart; NULL: no restart */
     Random random;
+    bool with_host;                 /* without `repair`: it starts again when its host does */
+    SimTime start;                  /* time of the first start */
     IpcTimer restart;
     GList link;                     /* links all programs of the run */
 };
@@ -43,7 +45,7 @@ Program *program_new(Ipc *ipc, NodeId host, const char *name, SimTime start)
 {
     Program *program = ipc_new0(ipc, Program, 1);
     *program = (Program){ .main = process_new(ipc, host, name, run, program), .setups = ipc_list(ipc, g_free),
-                          .threads = ipc_list(ipc, NULL), .link.data = program };
+                          .threads = ipc_list(ipc, NULL), .start = ipc_now(ipc) + start, .link.data = program };
     g_queue_push_tail_link(ipc_library(ipc, &programs_library), &program->link);
     (void)ipc_after(ipc, host, start, begin, program);
     return program;
@@ -66,6 +68,9 @@ void program_restarts(Program *program, const Distribution *repair, Random rando
     program->random = random;
 }
 
+void program_restarts_with_host(Program *program) { program->with_host = true; }
+
+SimTime program_start(const Program *program) { return program->start; }
 const char *program_name(const Program *program) { return process_name(program->main); }
 NodeId program_host(const Program *program) { return process_host(program->main); }
 Ipc *program_ipc(const Program *program) { return process_ipc(program->main); }
@@ -92,10 +97,27 @@ void program_restart(Program *program)
     process_restart(program->main);
 }
 
+void program_host_restarted(Program *program)
+{
+    Ipc *ipc = program_ipc(program);
+    if (process_is_up(program->main) || !ipc_is_up(ipc, program_host(program))) return;
+
+    /* The crash has cancelled the timer of a first start that is still to come. */
+    SimTime until_start = program->start - ipc_now(ipc);
+    if (until_start <= 0 && !program->with_host) {
+        restart_later(program);
+        return;
+    }
+
+    /* Even without a delay, a timer lets the other hosts that restart now come up first. */
+    ipc_cancel(ipc, &program->restart);
+    program->restart = ipc_after(ipc, program_host(program), MAX(until_start, 0), begin, program);
+}
+
 static void host_up(void *programs, NodeId host)
 {
     for (GList *link = ((GQueue *)programs)->head; link; link = link->next)
-        if (program_host(link->data) == host) restart_later(link->data);
+        if (program_host(link->data) == host) program_host_restarted(link->data);
 }
 
 static const Library programs_library = { .name = "program", .size = sizeof(GQueue), .host_up = host_up };

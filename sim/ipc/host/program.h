@@ -22,6 +22,13 @@ void program_thread(Program *program, const char *role, ProcessBody body, void *
  * the distribution `repair`, which must stay valid. */
 void program_restarts(Program *program, const Distribution *repair, Random random);
 
+/* Lets a program without such a distribution start again when its host restarts. */
+void program_restarts_with_host(Program *program);
+
+/* Plans the start that follows a restart of the host; no effect if the program is up or its host is down. */
+void program_host_restarted(Program *program);
+
+SimTime program_start(const Program *program);      /* the planned time of the first start, on the clock of ipc_now() */
 const char *program_name(const Program *program);
 NodeId program_host(const Program *program);
 Ipc *program_ipc(const Program *program);
