@@ -36,6 +36,12 @@ static const struct {
     { "0.8.0", "queue_longest_bytes",
       "with over = connection noticed a killed process only when sending, counted copies to neighbors known to be "
       "down, and left the connection of a tree open after a timeout.  This matters only if nodes or links fail." },
+    { "0.8.0", "packets",
+      "did not restart a process with its host, unless the process had the key restart.  This matters only if a host "
+      "returns." },
+    { "0.8.0", "zmq_received",
+      "reconnected without libzmq's random delay.  For a restarted subscriber, zmq_missed_early counted all earlier "
+      "messages again." },
 };
 
 static bool has_metric(sqlite3 *db, const char *name)

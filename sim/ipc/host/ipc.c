@@ -134,6 +134,8 @@ SimTime ipc_now(const Ipc *ipc) { return *ipc->fabric.now; }
 uint32_t ipc_hosts(const Ipc *ipc) { return ipc->fabric.hosts; }
 bool ipc_is_up(const Ipc *ipc, NodeId host) { return ipc->fabric.is_up(ipc->fabric.user, host); }
 
+Random ipc_stream(const Ipc *ipc, const char *name, uint64_t index) { return random_stream(ipc->fabric.seed, name, index); }
+
 Random *ipc_random(Ipc *ipc, NodeId host)
 {
     if (!ipc->randoms) ipc->randoms = ipc_new0(ipc, Random, ipc->fabric.hosts);

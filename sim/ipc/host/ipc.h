@@ -49,6 +49,7 @@ SimTime ipc_now(const Ipc *ipc);
 uint32_t ipc_hosts(const Ipc *ipc);
 bool ipc_is_up(const Ipc *ipc, NodeId host);
 Random *ipc_random(Ipc *ipc, NodeId host);          /* the random number generator of this host */
+Random ipc_stream(const Ipc *ipc, const char *name, uint64_t index);    /* a stream that does not depend on a host */
 
 /* Makes `ipc` the owner of `object`, and returns `object`.  ipc_free() calls destroy(object) after it has stopped all
  * libraries.  destroy() must not use other objects of the run. */

@@ -48,6 +48,7 @@ void zeromq_release(ZeromqSocket *socket)
     TAILQ_REMOVE(&all->sockets, socket, entry);
     for (unsigned i = 0; i < ROTATIONS; i++) g_clear_pointer(&socket->rotations[i].pipes, g_ptr_array_unref);
     g_clear_pointer(&socket->routes, g_hash_table_unref);
+    g_clear_pointer(&socket->subscribers, g_hash_table_unref);
     g_clear_pointer(&socket->found, g_ptr_array_unref);
     g_ptr_array_add(all->closed, socket);               /* not freed yet: a process may still be blocked on it */
 }
@@ -106,6 +107,8 @@ ZeromqSocket *zeromq_open(Process *owner, ZeromqType type, const char *name, con
                               .owner = g_intern_string(process_name(owner)), .host = process_host(owner),
                               .type = type, .pattern = patterns[type],
                               .options = options ? *options : zeromq_defaults, .counts = zeromq_counts_of(all, name) };
+    g_autofree char *stream = g_strjoin("/", "zmq", socket->owner, name, NULL);
+    socket->random = ipc_stream(ipc, stream, process_incarnation(owner));
     if (socket->pattern->send) socket->account = ipc_account(ipc, "zmq", name);
     TAILQ_INIT(&socket->endpoints);
     TAILQ_INIT(&socket->pipes);

@@ -42,7 +42,8 @@ typedef struct {
     uint32_t sndhwm, rcvhwm;            /* maximum messages in each send and receive queue; 0: unlimited */
     SimTime linger;                     /* time to send queued messages after close; -1: unlimited */
     SimTime sndtimeo, rcvtimeo;         /* timeout of blocking calls; -1: none */
-    SimTime reconnect_ivl;              /* delay before a reconnection; 0 or -1: do not reconnect */
+    SimTime reconnect_ivl;              /* delay before a reconnection, to which a random time below it is added;
+                                         * 0 or -1: do not reconnect */
     SimTime reconnect_ivl_max;          /* the delay doubles at each attempt up to this maximum; 0: constant delay */
     SimTime heartbeat_ivl;              /* interval between pings; 0: no pings */
     SimTime heartbeat_timeout;          /* maximum time without traffic after a ping; 0: none; -1: heartbeat_ivl */

@@ -147,6 +147,8 @@ void pipe_meet(Pipe *pipe, const ZeromqSocket *peer)
 {
     const char *id = peer->options.routing_id;
     pipe->peer_counts = peer->counts;
+    pipe->peer_name = peer->name;
+    pipe->peer_owner = peer->owner;
     if (!pipe->identity && id && *id) pipe->identity = g_bytes_new(id, strlen(id));
 }
 

@@ -10,6 +10,7 @@
 typedef struct Zeromq Zeromq;
 typedef struct Pipe Pipe;
 typedef struct Endpoint Endpoint;
+typedef struct Subscriber Subscriber;
 
 /* ---- queues with a high-water mark (zeromq_account.c) ---- */
 
@@ -71,6 +72,8 @@ struct Pipe {
     uint64_t stamp;             /* PUB: number (socket->stamp) of the last message that matched this pipe */
     GPtrArray *topics;          /* PUB: subscriptions of the peer; elements: Topic *; NULL: never subscribed */
     ZeromqCounts *peer_counts;  /* counters of the peer's socket; NULL before the handshake */
+    const char *peer_name, *peer_owner;         /* as `name` and `owner` of the peer's socket */
+    Subscriber *subscriber;     /* PUB: the peer, while `topics` is not NULL */
     bool returning, peer_returning;     /* this end, or the peer, has connected before */
     uint64_t published_before;  /* PUB: value of socket->published at the last zeromq_count_filtered() */
     uint64_t matched;           /* PUB: messages sent to this peer since the last zeromq_count_filtered() */
@@ -186,6 +189,7 @@ struct ZeromqSocket {
     TAILQ_HEAD(, Endpoint) endpoints;   /* in order of creation */
     TAILQ_HEAD(, Pipe) pipes;           /* in order of creation */
     Rotation rotations[ROTATIONS];
+    Random random;              /* for the delays of reconnections */
     WaitList readers, writers;
     bool closing;
     bool muted;                 /* the last call to send found all queues full */
@@ -205,6 +209,7 @@ struct ZeromqSocket {
     GPtrArray *found;           /* PUB: pipes with a matching subscription */
     uint64_t stamp;             /* PUB: number of the current attempt to send a message */
     uint64_t published;         /* PUB: number of messages sent by the application */
+    GHashTable *subscribers;    /* PUB: all that have ever subscribed (Subscriber *), by process and socket; NULL: none */
     ParcelQueue notices;        /* XPUB: subscriptions that the application has not read yet, oldest first */
 };
 

@@ -64,6 +64,34 @@ static const Topic *topic_match(const ZeromqSocket *socket, const IpcMessage *me
 
 /* ---- the publishing side ---- */
 
+/* A subscribing socket, through all restarts of its process. */
+struct Subscriber {
+    unsigned pipes;             /* those with a subscription; after the crash of a host, an old one stays for a while */
+    uint64_t published;         /* value of socket->published when the last of them was closed */
+};
+
+/* Counts the messages that the peer has missed since its last subscription. */
+static void subscriber_join(ZeromqSocket *socket, Pipe *pipe)
+{
+    if (!socket->subscribers) socket->subscribers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_autofree char *name = g_strconcat(pipe->peer_owner, " ", pipe->peer_name, NULL);
+    Subscriber *subscriber = g_hash_table_lookup(socket->subscribers, name);
+    if (!subscriber) g_hash_table_insert(socket->subscribers, g_steal_pointer(&name), subscriber = g_new0(Subscriber, 1));
+
+    if (!subscriber->pipes && !pipe->peer_returning)
+        pipe->peer_counts->early += socket->published - subscriber->published;
+    subscriber->pipes++;
+    pipe->subscriber = subscriber;
+}
+
+static void subscriber_leave(const ZeromqSocket *socket, Pipe *pipe)
+{
+    Subscriber *subscriber = g_steal_pointer(&pipe->subscriber);
+    if (!subscriber) return;
+    subscriber->pipes--;
+    subscriber->published = socket->published;
+}
+
 /* Reports a subscription if `what` is 1, or a cancellation if it is 0.  An XPUB socket also passes it to the
  * application as a message: the byte `what`, followed by the topic. */
 static void notice(ZeromqSocket *socket, char what, const Frame *topic)
@@ -93,6 +121,7 @@ static void cancel(ZeromqSocket *socket, Pipe *pipe, Topic *topic)
 static void pub_closed(ZeromqSocket *socket, Pipe *pipe)
 {
     zeromq_count_filtered(pipe);
+    subscriber_leave(socket, pipe);
     for (guint i = 0; pipe->topics && i < pipe->topics->len; i++) cancel(socket, pipe, pipe->topics->pdata[i]);
     g_clear_pointer(&pipe->topics, g_ptr_array_unref);
 }
@@ -110,7 +139,7 @@ static void add(ZeromqSocket *socket, Pipe *pipe, Topic *topic)
 {
     if (!pipe->topics) {
         pipe->published_before = socket->published;
-        if (!pipe->peer_returning) pipe->peer_counts->early += socket->published;
+        subscriber_join(socket, pipe);
         pipe->topics = g_ptr_array_new();
     }
     bool known = g_ptr_array_find(topic->pipes, pipe, NULL);

@@ -71,6 +71,14 @@ void session_close(Pipe *pipe)
     pipe->heartbeat = ZMTP_MESSAGE;
 }
 
+/* libzmq adds a random number of milliseconds below reconnect_ivl to each delay, however long that has grown. */
+static SimTime reconnection_delay(const Pipe *pipe)
+{
+    ZeromqSocket *socket = pipe->socket;
+    uint64_t choices = (uint64_t)MAX(socket->options.reconnect_ivl / SIM_MS, 1);
+    return pipe->interval + (SimTime)random_below(&socket->random, choices) * SIM_MS;
+}
+
 /* Called when the connection is lost, when the handshake takes too long, or when the peer is silent for too long. */
 static void lost(void *subject)
 {
@@ -94,7 +102,7 @@ static void lost(void *subject)
         pipe_close_out(pipe);
         pipe_empty(pipe, &pipe->out, IPC_DROP_PEER_GONE);
     }
-    pipe->retry = ipc_after(socket->all->ipc, socket->host, pipe->interval, dial_again, pipe);
+    pipe->retry = ipc_after(socket->all->ipc, socket->host, reconnection_delay(pipe), dial_again, pipe);
     if (options->reconnect_ivl_max > options->reconnect_ivl)
         pipe->interval = MIN(pipe->interval * 2, options->reconnect_ivl_max);
 }

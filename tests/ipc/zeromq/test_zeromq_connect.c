@@ -138,13 +138,21 @@ static void reconnection_backs_off(void)
     zlab_wait(lab, 100 * MS);
     zlab_kill(lab, "first");
     SimTime down = lab->now + MS;                       /* when the peer detects the crash */
-    lab_at(lab, lab->now + 2000 * MS, rebind, NULL);
+    lab_at(lab, lab->now + 2100 * MS, rebind, NULL);
     zlab_wait(lab, 4000 * MS);
-    /* Each refused attempt takes a round trip of 2 ms; the last attempt succeeds. */
-    const SimTime expected[] = { 100, 302, 704, 1506, 2308 };
+    /* Each refused attempt takes a round trip of 2 ms; the last attempt succeeds.  Each delay has a random part
+     * below 100 ms. */
+    const SimTime expected[] = { 100, 202, 402, 802, 802 };
     SimTime times[G_N_ELEMENTS(expected)];
     g_assert_cmpuint(attempts(lab, down, times, G_N_ELEMENTS(expected)), ==, G_N_ELEMENTS(expected));
-    for (unsigned i = 0; i < G_N_ELEMENTS(expected); i++) g_assert_cmpint(times[i] - down, ==, expected[i] * MS);
+    SimTime all_random = 0;
+    for (unsigned i = 0; i < G_N_ELEMENTS(expected); i++) {
+        SimTime random = times[i] - (i ? times[i - 1] : down) - expected[i] * MS;
+        g_assert_cmpint(random, >=, 0);
+        g_assert_cmpint(random, <, 100 * MS);
+        all_random += random;
+    }
+    g_assert_cmpint(all_random, >, 0);
     g_assert_cmpuint(lab_count(lab, "zmq.attach", "push", NULL), ==, 2);
     lab_free(lab);
 }
