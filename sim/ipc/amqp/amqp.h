@@ -108,6 +108,10 @@ int amqp_connect(Process *self, Address broker, const AmqpSettings *settings, Am
 
 /* Closes and frees the connection and its channels.  If the connection is still open, waits for the broker. */
 void amqp_close(AmqpConnection *connection);
+
+/* Like amqp_close(), but ignores the timeout: waits until the broker answers or the connection fails, so that the last
+ * messages and acknowledgements arrive. */
+void amqp_finish(AmqpConnection *connection);
 /* While a client with a single thread is busy, it sends no heartbeats. */
 void amqp_busy(AmqpConnection *connection, bool busy);
 bool amqp_is_open(const AmqpConnection *connection);

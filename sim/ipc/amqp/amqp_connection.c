@@ -164,6 +164,12 @@ void amqp_close(AmqpConnection *connection)
     end(&connection->resource, PROCESS_EXITED);
 }
 
+void amqp_finish(AmqpConnection *connection)
+{
+    connection->set.timeout = -1;
+    amqp_close(connection);
+}
+
 void amqp_busy(AmqpConnection *connection, bool busy)
 {
     AmqpHeartbeat *heartbeat = &connection->heartbeat;

@@ -111,7 +111,8 @@ static void keep(Process *self, void *argument)
                 (void)process_wait(self, &producer->changed, -1);
         }
         producer->channel = NULL;
-        amqp_close(connection);
+        if (is_done(producer)) amqp_finish(connection);
+        else amqp_close(connection);
         if (!producer->options.resend) {
             producer->exchange->counts.given_up += producer->unconfirmed.length;
             g_queue_clear_full(&producer->unconfirmed, unconfirmed_free);
@@ -185,8 +186,10 @@ static int producer_put(void *handle, IpcMessage *message, const char *key)
     return 0;
 }
 
+static bool producer_copies(const void *exchange) { return amqp_topology_copies(exchange); }
+
 Outlet amqp_topology_outlet(AmqpTopology *topology, const char *exchange)
 {
     return (Outlet){ .object = g_hash_table_lookup(topology->exchanges, exchange), .open = producer_open,
-                     .put = producer_put };
+                     .put = producer_put, .copies = producer_copies };
 }

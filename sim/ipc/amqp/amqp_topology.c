@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include <string.h>
+
 #include "ipc/amqp/amqp_frame.h"
 #include "ipc/amqp/amqp_topology_private.h"
 
@@ -45,6 +47,41 @@ void amqp_topology_queue(AmqpTopology *topology, const char *name, const AmqpQue
 void amqp_topology_bind(AmqpTopology *topology, const AmqpBinding *binding)
 {
     g_ptr_array_add(topology->bindings, amqp_binding_copy(binding));
+}
+
+/* ---- copies ---- */
+
+/* True if a message can match both bindings of the exchange.  Patterns and headers are assumed to overlap. */
+static bool may_overlap(const DeclaredExchange *exchange, const AmqpBinding *a, const AmqpBinding *b)
+{
+    bool patterns = exchange->set.kind == AMQP_TOPIC && ((a->key && strpbrk(a->key, "*#")) ||
+                                                         (b->key && strpbrk(b->key, "*#")));
+    bool by_key = exchange->set.kind == AMQP_DIRECT || exchange->set.kind == AMQP_TOPIC;
+    return !by_key || patterns || strcmp(a->key ? a->key : "", b->key ? b->key : "") == 0;
+}
+
+static bool copies_from(const AmqpTopology *topology, const char *name, GHashTable *visited)
+{
+    const DeclaredExchange *exchange = name ? g_hash_table_lookup(topology->exchanges, name) : NULL;
+    if (!exchange || !g_hash_table_add(visited, (gpointer)exchange)) return false;
+
+    for (guint i = 0; i < topology->bindings->len; i++) {
+        const AmqpBinding *a = topology->bindings->pdata[i];
+        if (a->source != exchange->name) continue;
+        if (a->to_exchange && copies_from(topology, a->destination, visited)) return true;
+        for (guint k = 0; k < i; k++) {
+            const AmqpBinding *b = topology->bindings->pdata[k];
+            bool apart = a->destination != b->destination || a->to_exchange != b->to_exchange;
+            if (b->source == exchange->name && apart && may_overlap(exchange, a, b)) return true;
+        }
+    }
+    return copies_from(topology, exchange->set.alternate, visited);
+}
+
+bool amqp_topology_copies(const DeclaredExchange *exchange)
+{
+    g_autoptr(GHashTable) visited = g_hash_table_new(NULL, NULL);
+    return copies_from(exchange->topology, exchange->name, visited);
 }
 
 /* ---- declaring again ---- */

@@ -30,4 +30,7 @@ struct AmqpTopology {
 int amqp_topology_redeclare_exchange(DeclaredExchange *exchange, AmqpChannel *channel);
 int amqp_topology_redeclare_queue(DeclaredQueue *queue, AmqpChannel *channel);
 
+/* True if the bindings can route one message from this exchange to several queues. */
+bool amqp_topology_copies(const DeclaredExchange *exchange);
+
 void amqp_producer_free(void *handle);

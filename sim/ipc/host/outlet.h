@@ -23,6 +23,7 @@ typedef struct {
     /* Sends a message and takes over one reference to it.  `key` is the topic or routing key, or NULL.  May block.
      * Returns a number >= 0 on success.  On failure, drops the message and returns a negative error code. */
     int (*put)(void *handle, IpcMessage *message, const char *key);
+    bool (*copies)(const void *object);     /* (optional) true if one message can have several receivers */
 } Outlet;
 
 typedef enum { TAKE_GET, TAKE_POLL, TAKE_NOTIFY, TAKE_PUSH } TakeMode;
