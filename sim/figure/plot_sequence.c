@@ -235,6 +235,7 @@ static GString *key_of(const ChartPlan *plan)
     if (plan->chart->columns->len < plan->chart->nodes)
         g_string_append_printf(key, "  The chart shows %u of the %u nodes that exchange messages.",
                                plan->chart->columns->len, plan->chart->nodes);
+    if (plan->chart->calls_omitted) g_string_append(key, "  Each process shows only its first socket calls of a kind.");
     if (cut) g_string_append(key, "  Two short lines mark where idle time is left out.");
     if (has[CHART_WAITS]) g_string_append(key, "  White bar: blocked, waiting.");
     if (has[CHART_WORKS]) g_string_append(key, "  Dark bar: executing a call.");

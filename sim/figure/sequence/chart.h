@@ -59,6 +59,7 @@ typedef struct {
     guint nodes;                /* number of nodes that sent or received them */
     bool shortened;             /* rows at the start or at the end were left out */
     bool calls;                 /* the notes include the socket calls */
+    bool calls_omitted;         /* they include only the first calls of each kind */
     char *selection;            /* of a protocol: sentences for the caption, each after two blanks; else NULL */
 } Chart;
 

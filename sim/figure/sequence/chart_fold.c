@@ -256,7 +256,9 @@ void chart_select(Chart *chart, bool whole)
     bool fails = false;
     for (guint i = 0; i < chart->marks->len; i++) fails = fails || chart_mark(chart, i)->kind >= CHART_OUTAGE;
     whole = whole || (!fails && chart->calls && chart->rows->len <= MOST_ROWS);
-    if (whole || begin < 0) {
+    if (!whole && begin < 0 && chart->calls) {
+        skip(chart, 2 * AFTER, chart->rows->len - 1 - AFTER);          /* the last rows have close() */
+    } else if (whole || begin < 0) {
         skip(chart, whole ? MOST_ROWS : 2 * AFTER, chart->rows->len - 1);
     } else {
         guint failure = row_at(chart, begin), recovery = end < 0 ? failure : row_at(chart, end);

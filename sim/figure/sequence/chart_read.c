@@ -209,6 +209,15 @@ static void read_packets(Chart *chart, Samples *samples, gint64 run, const Chart
     for (; query_next(samples, rows); chart->packets++) read_packet(chart, rows, part);
 }
 
+/* A connection that is refused has only packets without data.  They then take the place of messages. */
+static void read_transport_instead(Chart *chart, Samples *samples, gint64 run, ChartPart part)
+{
+    part.transport = true;
+    chart->packets = 0;
+    read_packets(chart, samples, run, &part);
+    for (guint i = 0; i < chart->rows->len; i++) chart_row(chart, i)->transport = false;
+}
+
 /* Finds the nodes whose first message sets up a connection after data has arrived elsewhere. */
 static void find_late(Chart *chart)
 {
@@ -253,6 +262,7 @@ static Chart *read_rows(Samples *samples, gint64 run, const ChartPart *part)
     g_autoptr(Chart) chart = chart_new(samples, run);
     if (part->nodes) chart_add_listed(chart, samples, run, part->nodes);
     read_packets(chart, samples, run, &read);
+    if (!chart->rows->len && part->from < 0 && part->until < 0) read_transport_instead(chart, samples, run, read);
     if (!chart->rows->len) return NULL;
     chart->nodes = chart->columns->len;
     find_late(chart);

@@ -9,6 +9,7 @@
 typedef struct {
     GHashTable *actors;         /* names of all processes and brokers of the lifeline */
     GHashTable *down;           /* names of the processes and brokers that do not run now */
+    GHashTable *calls;          /* maps the name of a socket call to the number of its notes */
     int held;                   /* number of failures that currently keep the host down */
     int outage;                 /* index of the current outage in chart->marks; -1: none */
 } Host;
@@ -18,7 +19,7 @@ typedef struct {
     SimTime from;
     GArray *open;               /* array of guint: indices in chart->marks of the bars whose end is not known yet */
     Host *hosts;                /* array with one element for each lifeline (column) of the chart */
-    bool calls;                 /* true if the chart shows socket calls */
+    bool all_calls;             /* true if the chart shows all socket calls */
 } Reader;
 
 /* ---- outages ---- */
@@ -151,7 +152,7 @@ static void add_note(Chart *chart, SimTime time, guint column, const char *text)
     ChartRow *row = row_ending(chart, time, column, call);
     chart->calls = chart->calls || call;
     if (!row->notes) row->notes = g_ptr_array_new_with_free_func(g_free);
-    row->bad = true;
+    row->bad = row->bad || !call;
     for (guint i = 0; i < row->notes->len; i++) {
         char *known = row->notes->pdata[i], *words = known;
         guint64 count = g_ascii_strtoull(known, &words, 10);
@@ -175,6 +176,21 @@ static void name_by_object(ChartColumn *column, const char *event, const char *o
     add_name(column, name);
 }
 
+/* Of many socket calls, a lifeline shows the first two of each kind. */
+static bool shows_call(Reader *reader, guint column, const char *call)
+{
+    enum { MOST_OF_KIND = 2 };
+    GHashTable *calls = reader->hosts[column].calls;
+    gpointer name = (gpointer)g_intern_string(call);
+    guint shown = GPOINTER_TO_UINT(g_hash_table_lookup(calls, name));
+    if (!reader->all_calls && shown == MOST_OF_KIND) {
+        reader->chart->calls_omitted = true;
+        return false;
+    }
+    g_hash_table_insert(calls, name, GUINT_TO_POINTER(shown + 1));
+    return true;
+}
+
 static void take_step(Reader *reader, SimTime time, guint column, sqlite3_stmt *row)
 {
     g_autofree char *event = query_copy(row, 1), *process = query_copy(row, 4);
@@ -189,7 +205,7 @@ static void take_step(Reader *reader, SimTime time, guint column, sqlite3_stmt *
     turn_bars(reader, time, column, event, object ? object : "", sqlite3_column_int64(row, 6));
     if (!g_hash_table_size(reader->hosts[column].actors))
         name_by_object(chart_column_at(reader->chart, column), event, object ? object : "");
-    bool call = reader->calls && strcmp(event, "sock.call") == 0;
+    bool call = reason && strcmp(event, "sock.call") == 0 && time >= reader->from && shows_call(reader, column, reason);
     g_autofree char *note = call ? g_strdup_printf("%s()", reason) : note_of(event, reason ? reason : "");
     int outage = reader->hosts[column].outage;
     if (outage >= 0 && g_str_has_suffix(event, ".drop")) {
@@ -249,8 +265,8 @@ static const char both[] =
     "ORDER BY 1, place, 10";
 
 /* True if the run has so few socket calls that the chart can show all of them.  The database stores only the first 9
- * calls of a socket, so a socket with 9 calls may have had more. */
-static bool shows_calls(Samples *samples, gint64 run)
+ * calls of a socket and its end, so a socket with 9 calls may have had more. */
+static bool shows_all_calls(Samples *samples, gint64 run)
 {
     enum { MOST = 40, MOST_OF_ONE = 8 };
     g_autoptr(sqlite3_stmt) row = query_new(
@@ -282,9 +298,10 @@ void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, 
     g_autoptr(sqlite3_stmt) rows = query_new(samples, both, "i", run);
     g_autoptr(GArray) open = g_array_new(FALSE, FALSE, sizeof(guint));
     g_autofree Host *hosts = g_new(Host, chart->columns->len);
-    Reader reader = { chart, from, open, hosts, shows_calls(samples, run) };
+    Reader reader = { chart, from, open, hosts, shows_all_calls(samples, run) };
     for (guint i = 0; i < chart->columns->len; i++)
-        hosts[i] = (Host){ g_hash_table_new(NULL, NULL), g_hash_table_new(NULL, NULL), 0, -1 };
+        hosts[i] = (Host){ g_hash_table_new(NULL, NULL), g_hash_table_new(NULL, NULL),
+                           g_hash_table_new(NULL, NULL), 0, -1 };
     while (query_next(samples, rows)) {
         SimTime time = query_time(rows, 0);
         guint node, column;
@@ -299,5 +316,6 @@ void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, 
     for (guint i = 0; i < chart->columns->len; i++) {
         g_hash_table_unref(hosts[i].actors);
         g_hash_table_unref(hosts[i].down);
+        g_hash_table_unref(hosts[i].calls);
     }
 }

@@ -248,9 +248,9 @@ void socket_tell(const Socket *socket, const char *event, uint64_t number) { tel
 
 void socket_called(Socket *socket, const char *call)
 {
-    /* Charts show at most 8 calls per socket.  One more call is recorded, to show that there are more than 8. */
+    /* Charts show at most 8 calls per socket, and its end.  One more call is recorded, to show that there are more. */
     enum { MOST = 9 };
-    if (socket->calls < MOST) tell(socket, "sock.call", ++socket->calls, call);
+    if (socket->calls < MOST || g_str_equal(call, "close")) tell(socket, "sock.call", ++socket->calls, call);
 }
 
 /* ---- sending and receiving ---- */
