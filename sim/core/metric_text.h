@@ -19,6 +19,9 @@ typedef enum {
     METRIC_COUNTS_OVERLOAD, /* it counts these things, and one of them makes a run overloaded */
     METRIC_POOLED,          /* it is a cost per this thing, which tables and figures pool over the runs */
     METRIC_OPEN_SHARE,      /* it is the length of a period; this metric is 1 if the period did not end */
+    METRIC_PART_OF,         /* it is one of the counts that add up to this metric, the planned calls or messages */
+    METRIC_REPLACED_BY,     /* the summary shows it only for earlier results, which lack this metric */
+    METRIC_FOOTNOTE,        /* of a communication model: the summary has this sentence unless the metric is 0 */
 } MetricTextKind;
 
 /* A higher utilization leaves a backlog of half the stream, which flow control does not explain.  It counts as overload
@@ -32,6 +35,8 @@ typedef enum {
 #define SUMMARY_TRAFFIC "traffic"         /* sent, received and dropped; shown even if it is 0 */
 #define SUMMARY_UNDELIVERED "undelivered" /* the fate of the other messages or calls; shown unless it is 0 */
 #define SUMMARY_UNADDRESSED "unaddressed" /* messages that were never meant for a subscriber; likewise */
+#define SUMMARY_SURPLUS "surplus"         /* receipts of a message after its first; likewise */
+#define SUMMARY_REQUESTS "requests"       /* requests and their replies; it has a value only if there are any */
 #define SUMMARY_LAST "last"               /* the time of the last receipt; follows the counts */
 #define SUMMARY_LATENCY "latency"         /* shown if SUMMARY_APPLICATION and the tables of the sections are not */
 

@@ -65,6 +65,7 @@ void model_check_node(ModelCheck *check, const char *key, NodeId node);
 void model_fault(ModelCheck *check, const char *key, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
 void model_warn(ModelCheck *check, const char *key, const char *format, ...) G_GNUC_PRINTF(3, 4);
+void model_note(ModelCheck *check, const char *key, const char *format, ...) G_GNUC_PRINTF(3, 4);   /* see key_note.h */
 
 /* Checks `node`, from the key `address` of a server.  Warns if one of the `processes` runs on another node. */
 void model_check_address(ModelCheck *check, NodeId node, const char *processes);
@@ -118,6 +119,9 @@ void headers_check(const Keys *keys, const char *headers);      /* checks a list
 
 /* Returns true if `name`, such as BROKER.QUEUE, belongs to a broker whose clients use AMQP 1.0. */
 bool amqp_sections_are_10(const ModelCheck *check, const char *name);
+
+/* Returns the values of `to` of all producers, and of `forward` of all consumers.  The caller frees the array. */
+GPtrArray *traffic_destinations(const ModelCheck *check);
 
 /* Registers a destination of messages, which producers select with `to`.  Copies *outlet. */
 void model_outlet(ModelScope *scope, const char *name, const Outlet *outlet);

@@ -5,21 +5,10 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/metric_text.h"
-#include "ipc/queue/mq.h"
 #include "ipc/queue/queue_port.h"
-#include "model/model.h"
+#include "model/mq_sections.h"
 
 /* ---- parameters ---- */
-
-typedef struct { uint32_t node; MqManagerSettings settings; } MqManagerConfig;
-
-typedef struct {
-    MqQueueSettings set;
-    uint32_t threshold;
-    char *remote, *alias, *xmitq, *backout;
-} MqQueueConfig;
-
-typedef struct { char *from, *to; MqChannelSettings settings; } MqChannelConfig;
 
 static const Param manager_params[] = {
     { "node", PARAM_COUNT, offsetof(MqManagerConfig, node), "0", 0, 0, "node that runs the queue manager", NULL },
@@ -140,12 +129,6 @@ static void queue_check(void *data, const Keys *keys)
 
 /* ---- checks across sections ---- */
 
-static const MqQueueConfig *queue_of(const ModelCheck *check, const char *manager, const char *name)
-{
-    g_autofree char *full = g_strconcat(manager, ".", name, NULL);
-    return model_config(check, "mq-queue", full);
-}
-
 static void check_own(ModelCheck *check, const char *key, const char *manager, const char *name, bool transmission)
 {
     if (!name) return;
@@ -173,7 +156,7 @@ static void check_manager(const ModelSection *section, ModelCheck *check)
 static void check_remote(const MqQueueConfig *config, const char *manager, ModelCheck *check)
 {
     const char *target = strchr(config->remote, '@') + 1;
-    const MqQueueConfig *renamed = queue_of(check, manager, target);
+    const MqQueueConfig *renamed = mq_queue_config(check, manager, target);
     if (!renamed || !renamed->remote) (void)model_refer(check, "remote", "qmgr", target);
     check_own(check, "xmitq", manager, config->xmitq, true);
 }
@@ -191,7 +174,7 @@ static void check_queue(const ModelSection *section, ModelCheck *check)
     if (config->remote && strchr(config->remote, '@')) check_remote(config, manager, check);
     if (config->alias) {
         g_autofree char *full = g_strconcat(manager, ".", config->alias, NULL);
-        const MqQueueConfig *base = queue_of(check, manager, config->alias);
+        const MqQueueConfig *base = mq_queue_config(check, manager, config->alias);
         if (model_refer(check, "alias", "mq-queue", full) && base && base->alias)
             model_fault(check, "alias", "[mq-queue %s] is an alias; use a queue that is not an alias", full);
     }
@@ -215,9 +198,10 @@ static void check_channel(const ModelSection *section, ModelCheck *check)
         model_fault(check, "to", "same manager as in 'from'; use another one");
     if (!known) return;
     check_own(check, "xmitq", config->from, config->settings.xmitq, true);
-    const MqQueueConfig *queue = queue_of(check, config->from, config->settings.xmitq);
+    const MqQueueConfig *queue = mq_queue_config(check, config->from, config->settings.xmitq);
     if (config->settings.start == MQ_TRIGGERED && queue && !queue->set.trigger_first)
         model_fault(check, "start", "the transmission queue has no trigger; set trigger = first there");
+    mq_note_unused_channel(check, config);
 }
 
 /* ---- building ---- */

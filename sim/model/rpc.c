@@ -199,12 +199,26 @@ static const MetricName metrics[] = {
       "calls that ended with FAILED_PRECONDITION: the server had restarted" },
     { "rpc_pending", "calls", "pending calls", BETTER_LOWER, 0,
       "calls without a result at the end of the run, or whose caller crashed" },
+    { "rpc_unfinished", "calls", "calls still pending", BETTER_LOWER, 0,
+      "calls whose caller was still waiting for the result at the end of the run" },
+    { "rpc_interrupted", "calls", "caller crashed", BETTER_LOWER, 0, "calls whose caller crashed before it had a result" },
+    { "rpc_unattempted", "calls", "calls never attempted", BETTER_LOWER, 0,
+      "planned calls that were not made, because their caller was down or blocked" },
+    { "rpc_planned", "calls", "planned calls", BETTER_NEITHER, 0,
+      "calls that the clients made, or would have made before the end of the run, had they not crashed or been blocked" },
     METRIC_END
 };
 
 METRIC_TEXTS(metrics, { "rpc_calls rpc_ok", METRIC_SUMMARY, SUMMARY_TRAFFIC },
              { "rpc_deadline_exceeded rpc_unavailable rpc_resource_exhausted", METRIC_SUMMARY, SUMMARY_UNDELIVERED },
              { "rpc_failed_precondition rpc_pending", METRIC_SUMMARY, SUMMARY_UNDELIVERED },
+             { "rpc_interrupted rpc_unfinished", METRIC_SUMMARY, SUMMARY_UNDELIVERED },
+             { "rpc_interrupted", METRIC_HEADING, "failed calls, caller crashed" },
+             { "rpc_unfinished", METRIC_HEADING, "pending calls" },
+             { "rpc_unfinished", METRIC_FOOTNOTE,
+               "Pending calls were still waiting at the end; without a deadline in [rpc-client], they can wait for ever." },
+             { "rpc_pending", METRIC_REPLACED_BY, "rpc_unfinished" },
+             { "rpc_calls rpc_unattempted", METRIC_PART_OF, "rpc_planned" },
              { "rpc_deadline_exceeded", METRIC_HEADING, "failed calls, deadline exceeded" },
              { "rpc_unavailable", METRIC_HEADING, "failed calls, server unavailable" },
              { "rpc_resource_exhausted", METRIC_HEADING, "failed calls, server full" },
@@ -222,7 +236,8 @@ METRIC_CASES(metrics,
       "Call latency counts only the successful calls." },
     { "rpc_latency_p99_ms", "rpc_success_ratio", 0.99, "Call latency counts only the successful calls." })
 
-METRIC_FACTS(metrics, { "rpc_success_ratio", METRIC_OF_TRIALS })
+METRIC_FACTS(metrics, { "rpc_success_ratio", METRIC_OF_TRIALS },
+             { "rpc_unfinished rpc_interrupted rpc_unattempted rpc_planned", METRIC_SINCE_0_9 })
 
 const Model model_rpc = {
     .variant = { .name = "rpc", .summary = "remote procedure calls", .source = "RFC 5531; gRPC" },

@@ -16,6 +16,8 @@ typedef struct {
     const char *name;
     GPtrArray *sockets;         /* elements: ProcessSocket * */
     bool strict;                /* true if strict-rfc is set in this section or in [scenario] */
+    uint64_t requests;          /* REQ: requests that the socket has accepted */
+    Histogram *round_trip;      /* REQ: times until their replies */
 } Sockets;
 
 /* The socket of one process. */
@@ -109,13 +111,25 @@ static int outlet_put(void *handle, IpcMessage *message, const char *key)
 {
     ProcessSocket *own = handle;
     message = add_envelope(own, message, key);
+    const Ipc *ipc = program_ipc(own->program);
     int error = zeromq_send(own->socket, message, 0);
     if (error) ipc_message_drop(message);
     if (error || own->all->config->type != ZEROMQ_REQ) return error;
+
+    SimTime sent = ipc_now(ipc);
     IpcMessage *reply;
+    own->all->requests++;
     error = zeromq_recv(own->socket, &reply, 0);
-    if (!error) ipc_message_drop(reply);
-    return error;
+    if (error) return error;
+    histogram_add(own->all->round_trip, (uint64_t)(ipc_now(ipc) - sent));
+    ipc_message_drop(reply);
+    return 0;
+}
+
+static bool outlet_copies(const void *object)
+{
+    int type = ((const Sockets *)object)->config->type;
+    return type == ZEROMQ_PUB || type == ZEROMQ_XPUB || type == ZEROMQ_XSUB;
 }
 
 /* ---- consumers ---- */
@@ -205,10 +219,12 @@ static void *build_sockets(const ModelSection *section, ModelScope *scope)
 {
     Sockets *all = model_new0(scope, Sockets);
     *all = (Sockets){ .config = section->config, .name = section->name, .sockets = ipc_list(model_ipc(scope), NULL) };
+    all->round_trip = model_histogram(scope);
     all->strict = all->config->options.strict_rfc || model_strict(scope);
     g_autoptr(GPtrArray) programs = model_programs(scope, all->config->processes);
     for (guint i = 0; i < programs->len; i++) build_socket(scope, all, programs->pdata[i]);
-    model_outlet(scope, section->name, &(Outlet){ .object = all, .open = outlet_open, .put = outlet_put });
+    model_outlet(scope, section->name, &(Outlet){ .object = all, .open = outlet_open, .put = outlet_put,
+                                                  .copies = outlet_copies });
     model_inlet(scope, section->name, &(Inlet){ .object = all, .copies = subscribes(all->config), .open = inlet_open,
                                                 .take = inlet_take, .settle = inlet_settle, .close = inlet_close });
     return all;
@@ -245,10 +261,18 @@ static const MetricName metrics[] = {
       "messages whose topic matched no subscription of a subscriber" },
     { "zmq_missed_full", "messages", "queue full", BETTER_LOWER, 0,
       "messages dropped because the queue to the subscriber was full" },
+    { "zmq_requests", "messages", "requests", BETTER_NEITHER, 0, "requests that producers sent with a REQ socket" },
+    { "zmq_replies", "messages", "replies", BETTER_HIGHER, 0, "requests of a REQ socket that were answered" },
+    { "zmq_round_trip_mean_ms", "ms", "round-trip time", BETTER_LOWER, 0,
+      "mean time from an answered request of a REQ socket to its reply" },
     METRIC_END
 };
 
-METRIC_TEXTS(metrics, { "zmq_missed_early zmq_missed_filtered", METRIC_SUMMARY, SUMMARY_UNADDRESSED })
+METRIC_TEXTS(metrics, { "zmq_missed_early zmq_missed_filtered", METRIC_SUMMARY, SUMMARY_UNADDRESSED },
+             { "zmq_requests zmq_replies zmq_round_trip_mean_ms", METRIC_SUMMARY, SUMMARY_REQUESTS },
+             { "zmq_requests", METRIC_FOOTNOTE, "A request counts as sent only when its reply has arrived." })
+
+METRIC_FACTS(metrics, { "zmq_requests zmq_replies zmq_round_trip_mean_ms", METRIC_SINCE_0_9 })
 
 static void report(void *built, ModelScope *scope)
 {
@@ -259,6 +283,11 @@ static void report(void *built, ModelScope *scope)
     model_value(scope, "zmq_detached", (double)counts->detached);
     model_value(scope, "zmq_retried", (double)counts->retried);
     model_value(scope, "zmq_muted", (double)counts->muted);
+    if (all->config->type == ZEROMQ_REQ) {
+        model_value(scope, "zmq_requests", (double)all->requests);
+        model_value(scope, "zmq_replies", (double)all->round_trip->count);
+        model_mean_ms(scope, "zmq_round_trip_mean_ms", all->round_trip);
+    }
     if (!subscribes(all->config)) return;
     model_value(scope, "zmq_missed_early", (double)counts->early);
     model_value(scope, "zmq_missed_filtered", (double)counts->filtered);
@@ -267,6 +296,7 @@ static void report(void *built, ModelScope *scope)
 
 static const ModelKind zmq = {
     .variant = { .name = "zmq", .summary = "a ZeroMQ socket in each of the given processes",
+                 .omits = "libzmq's overflow of a heartbeat-ttl above 65.5 s; the connection monitor",
                  .params = zmq_params, .config_size = sizeof(ZmqConfig), .check = zmq_check_keys },
     .check = zmq_check, .build = build_sockets, .report = report,
 };

@@ -2,6 +2,7 @@
 /* Checks that need several sections of the communication models. */
 #include <string.h>
 
+#include "core/key_note.h"
 #include "core/suggest.h"
 #include "core/warning.h"
 #include "scenario/make.h"
@@ -50,6 +51,15 @@ void model_warn(ModelCheck *check, const char *key, const char *format, ...)
     g_autofree char *what = g_strdup_vprintf(format, arguments);
     va_end(arguments);
     keys_warn(check->keys, key, "%s", what);
+}
+
+void model_note(ModelCheck *check, const char *key, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    g_autofree char *what = g_strdup_vprintf(format, arguments);
+    va_end(arguments);
+    keys_note(check->keys, key, "%s", what);
 }
 
 bool model_refer_any(ModelCheck *check, const char *key, const char *const *sections, const char *name)

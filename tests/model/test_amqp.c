@@ -27,7 +27,7 @@ static void errors_are_reported(void)
         { "[binding b]\nsource = rabbit.x\ndestination = rabbit.r\n", "'rabbit.r'" },
         { "[binding b]\nsource = rabbit.x\ndestination = rabbit.q\nheaders = a:b\n", "not supported with exchange 'rabbit.x'" },
         { "[binding b]\nsource = rabbit.x\ndestination = rabbit.q\nheaders = a\n", "invalid header 'a'; write KEY:VALUE" },
-        { "[producer p]\nprocesses = a\nto = rabbit.q\n", "'rabbit.q'" },
+        { "[producer p]\nprocesses = a\nto = rabbit.none\n", "'rabbit.none'" },
         { "[consumer c]\nprocesses = a\nfrom = rabbit.x\n", "'rabbit.x'" },
         { "[failure f]\nkind = broker-kill\ntarget = hare\n", "unknown [broker] 'hare'" },
     };
