@@ -93,6 +93,27 @@ bool transports_differ(const Description *setup)
     return (setup->transports & (setup->transports - 1)) != 0;
 }
 
+/* True if a communication model carries the messages of the protocol in some row. */
+static bool has_carrier(const Description *setup)
+{
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const SummaryRow *row = description_row(setup, i);
+        const char *over = settings_value(settings_of(setup->samples, row->variant, row->point), "protocol", "over");
+        if (over && !g_str_equal(over, "datagram") && !g_str_equal(over, "connection") &&
+            samples_value(setup->samples, row->variant, row->point, "packet_bytes") > 0)
+            return true;
+    }
+    return false;
+}
+
+static void explain_carrier(const Description *setup, GPtrArray *footnotes)
+{
+    if (has_carrier(setup))
+        notices_add(footnotes, NOTICE_FOOTNOTE,
+                    "Over stream, rpc, zeromq or queue, the cost leaves out the carrier's own headers and packets; "
+                    "--metric" NO_BREAK "packet_bytes shows all its bytes.");
+}
+
 static void explain_transport(const Description *setup, GPtrArray *footnotes)
 {
     if (setup->transports <= BY_DATAGRAMS)
@@ -101,7 +122,9 @@ static void explain_transport(const Description *setup, GPtrArray *footnotes)
     g_autoptr(GString) text = g_string_new("Connections resend losses, report crashes, and add 80 B per segment.");
     if (transports_differ(setup)) {
         bool has_datagram_rows = setup->transports & BY_DATAGRAMS;
-        g_string_append(text, has_datagram_rows ? " The other rows send datagrams" : " Other messages are datagrams");
+        const char *others = has_carrier(setup) ? " Rows without a connection or carrier send datagrams"
+                                                : " The other rows send datagrams";
+        g_string_append(text, has_datagram_rows ? others : " Other messages are datagrams");
         g_string_append(text,
                         "; [protocol]" NO_BREAK "over" NO_BREAK "=" NO_BREAK "connection gives connections to all.");
     }
@@ -141,11 +164,12 @@ void notes_on_rules(const Samples *samples, GPtrArray *footnotes)
 {
     g_auto(Description) setup = description_new(samples, NULL, NULL);
     explain_transport(&setup, footnotes);
+    explain_carrier(&setup, footnotes);
     explain_catch_up(&setup, footnotes);
 }
 
 bool rules_differ(const Samples *samples)
 {
     g_auto(Description) setup = description_new(samples, NULL, NULL);
-    return transports_differ(&setup) || catch_up_line(&setup);
+    return transports_differ(&setup) || has_carrier(&setup) || catch_up_line(&setup);
 }
