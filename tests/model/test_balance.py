@@ -70,6 +70,12 @@ def problems(screen: str, rows: list[Row]) -> list[str]:
     if total("calls") != stored("rpc_calls") or total("calls") != total("successful calls") + failed + total(
             "pending calls"):
         wrong.append("calls")
+
+    unsent = sum(map(total, ("refused", "still blocked", "sender crashed", "never attempted")))
+    if stored("producer_planned") != (total("sent") + unsent if unsent else stored("producer_sent")):
+        wrong.append("planned messages")
+    if stored("rpc_planned") != total("calls") + total("calls never attempted"):
+        wrong.append("planned calls")
     return wrong
 
 

@@ -1,0 +1,21 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs a messaging scenario, and returns its screen and its metrics."""
+from lab import banyan, query
+
+Row = dict[str, float]
+
+
+def run(scenario: str, *words: object, replications: int = 1) -> tuple[str, list[Row]]:
+    """Returns all output in one line, and the metrics of each run, by variant and then by sweep point."""
+    done = banyan("run", scenario, "-o", "out", "--fresh", "-j", 1, "--replications", replications, *words)
+    assert done.returncode == 0, done
+    rows: dict[int, Row] = {}
+    for number, name, value in query("out")("SELECT run, name, value FROM metric ORDER BY run"):
+        rows.setdefault(number, {})[name] = value
+    return " ".join((done.stdout + done.stderr).split()), list(rows.values())
+
+
+def values(rows: list[Row], *metrics: str) -> list[object]:
+    """Returns one value for each run, or a tuple if there are several metrics.  A missing value is None."""
+    found = [tuple(round(row[name], 6) if name in row else None for name in metrics) for row in rows]
+    return [row if len(metrics) > 1 else row[0] for row in found]
