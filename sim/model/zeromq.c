@@ -16,6 +16,7 @@ typedef struct {
     const char *name;
     GPtrArray *sockets;         /* elements: ProcessSocket * */
     bool strict;                /* true if strict-rfc is set in this section or in [scenario] */
+    bool has_producer;
     uint64_t requests;          /* REQ: requests that the socket has accepted */
     Histogram *round_trip;      /* REQ: times until their replies */
 } Sockets;
@@ -90,6 +91,7 @@ static void attach_later(Process *self, void *argument)
 
 static void *outlet_open(void *object, Process *thread, const OutletOptions *options)
 {
+    ((Sockets *)object)->has_producer = true;
     return socket_of(object, thread);
 }
 
@@ -283,7 +285,7 @@ static void report(void *built, ModelScope *scope)
     model_value(scope, "zmq_detached", (double)counts->detached);
     model_value(scope, "zmq_retried", (double)counts->retried);
     model_value(scope, "zmq_muted", (double)counts->muted);
-    if (all->config->type == ZEROMQ_REQ) {
+    if (all->config->type == ZEROMQ_REQ && all->has_producer) {
         model_value(scope, "zmq_requests", (double)all->requests);
         model_value(scope, "zmq_replies", (double)all->round_trip->count);
         model_mean_ms(scope, "zmq_round_trip_mean_ms", all->round_trip);

@@ -110,7 +110,7 @@ def own_names() -> None:
     equal([row[name] for name in NEW_METRICS], [1] * len(NEW_METRICS), "a section [metric] keeps its name")
     check("Planned" not in screen, "and is no term of a sum", screen)
 
-    write("own.c", '#include "metric/metric.h"\nstatic const MetricName names[] = { ' +
+    write("own.c", '#include "metric/metric.h"\nBANYAN_PLUGIN\nstatic const MetricName names[] = { ' +
           "".join(f'{{ "{name}", "1", "own", BETTER_LOWER, 0, "seven" }}, ' for name in NEW_METRICS) +
           "METRIC_END };\nstatic void report(const Observation *seen, Report *out) "
           "{ for (const MetricName *m = names; m->name; m++) report_value(out, m->name, 7); }\n"

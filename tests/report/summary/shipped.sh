@@ -19,6 +19,7 @@ readable() {
     LC_ALL=C awk -v publishes="$(grep -c ',delivery_ratio,[0-9]' "$2")" '
          { gsub(/[\200-\277]/, "") }       # one byte of each character stays
          length($0) > 80 { print "line " NR " has " length($0) " columns"; bad = 1 }
+         { sub(/--metric [a-z_]+/, "") }     # an option to type
          /[a-z]_[a-z]/ { print "line " NR " has an identifier"; bad = 1 }
          /delivery +latency +latency .* bytes per( byte)?$/ { main = 1 }
          /  [0-9]/ { numbers = 1 }
