@@ -35,7 +35,8 @@ def calls() -> None:
     """A call takes 10 + 100 + 10 ms.  An open loop plans them for 1 s, 2 s, and so on."""
     expect("all calls succeed", CALLS, 1, 120)
     expect("calls after the end are not planned", CALLS, 1, 120, OPEN, "rpc-client.c.calls=1000")
-    expect("in a closed loop, call 171 is the last", CALLS, 170 / 171, 120, "rpc-client.c.calls=4e9", "rpc-client.c.arrivals=0 s")
+    expect("in a closed loop, call 171 is the last", CALLS, 170 / 171, 120, "rpc-client.c.calls=4e9",
+           "rpc-client.c.arrivals=0 s")
     expect("five calls fail", CALLS + outage(2, "5 s"), 5 / 10, 120, OPEN, "rpc-client.c.deadline=500 ms")
     expect("the fourth call blocks the other six", CALLS + outage(2), 3 / 10, 120)
     expect("a dead caller misses 17 of 20", CALLS + outage(1), 3 / 20, 120, OPEN, "rpc-client.c.calls=1000")

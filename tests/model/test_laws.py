@@ -13,6 +13,8 @@ from rows import Row, run
 
 NODES = 6
 DURATION_MS = 20000
+# Messages that reach a node in the same nanosecond are ordered by their senders' numbers.  These gaps avoid such ties.
+GAPS_MS = 170.017, 310.031, 730.073
 COUNTS = ("rpc_", "socket_", "zmq_", "queue_", "mq_", "amqp_", "producer_", "consumer_", "complet", "packet")
 
 CALLS = "[rpc r]\nserver = b\nservice-time = {service} ms\ntransport = %s\n[rpc-client c]\nprocesses = a\nrpc = r\n" \
@@ -51,7 +53,7 @@ def draw_keys(draw: random.Random, model: str) -> dict[str, object]:
     binder = draw.choice("ab")
     at, length = draw.randint(1000, 12000), draw.randint(200, 12000)
     return {
-        "count": draw.randint(5, 60), "gap": draw.choice([170, 310, 730]), "service": draw.choice([0, 45, 410]),
+        "count": draw.randint(5, 60), "gap": draw.choice(GAPS_MS), "service": draw.choice([0, 45, 410]),
         "loop": draw.choice(["open", "closed"]), "deadline": draw.choice(["off", "900 ms"]),
         "persistent": draw.choice(["yes", "no"]), "ack": draw.choice(["auto", "manual"]),
         "binder": binder, "out": "bind" if binder == "a" else "connect", "in": "bind" if binder == "b" else "connect",
@@ -68,15 +70,16 @@ def scenario(model: str, keys: dict[str, object], nodes: list[int]) -> str:
 
 
 def differences(one: Row, other: Row) -> dict[str, object]:
+    """Leaves out the peak length of a queue: if a put and a removal are simultaneous, their order decides it."""
     return {name: (one.get(name), other.get(name)) for name in {*one, *other}
-            if name.startswith(COUNTS) and one.get(name) != other.get(name)}
+            if name.startswith(COUNTS) and "depth_max" not in name and one.get(name) != other.get(name)}
 
 
 def adds_up(row: Row, keys: dict[str, object]) -> bool:
     def total(prefix: str, parts: str) -> float:
         return sum(row[f"{prefix}_{part}"] for part in parts.split())
 
-    count, gap = int(str(keys["count"])), int(str(keys["gap"]))
+    count, gap = int(str(keys["count"])), float(str(keys["gap"]))
     due = min(count, math.ceil(DURATION_MS / gap) - 1)
     if "producer_sent" in row:
         completed = round(row.get("completed_ratio", 0) * due)
