@@ -5,6 +5,7 @@
 
 #include "cli/cli.h"
 #include "cli/home.h"
+#include "core/file_write.h"
 
 #define DEFAULT_DIRECTORY "banyan-examples"
 
@@ -57,10 +58,10 @@ static bool copy_file(Copy *copy, const char *name, GError **error)
     }
 
     if (g_mkdir_with_parents(directory, 0777) != 0)
-        return error_set(error, SIM_ERROR_FILE, "cannot create %s: %s; name another directory", directory,
+        return error_set(error, file_error_code(errno), "cannot create %s: %s; name another directory", directory,
                          g_strerror(errno));
-    if (!g_file_set_contents_full(to, bytes, (gssize)size, G_FILE_SET_CONTENTS_CONSISTENT, 0666, &why))
-        return error_set(error, SIM_ERROR_FILE, "%s; name another directory", why->message);
+    if (!file_write(to, bytes, (gssize)size, &why))
+        return error_set(error, (SimError)why->code, "%s; name another directory", why->message);
     copy->copied++;
     return true;
 }

@@ -21,6 +21,7 @@ typedef enum {
     SIM_ERROR_EXPECTATION,  /* results that do not meet an [expect] section: exit status 3 */
     SIM_ERROR_INTERRUPTED,  /* Ctrl-C: exit status 130 */
     SIM_ERROR_TOO_LARGE,    /* a run that exceeds its budget */
+    SIM_ERROR_DISK,         /* a file that cannot be written because the disk is full or broken: exit status 1 */
 } SimError;
 
 GQuark sim_error_quark(void);

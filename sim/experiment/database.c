@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "core/error.h"
+#include "core/file_write.h"
 #include "experiment/ranks.h"
 #include "experiment/resume.h"
 #include "experiment/upgrade.h"
@@ -48,7 +49,7 @@ bool database_report(DatabaseFault fault, const char *path, GError **error)
         return error_set(error, SIM_ERROR_MACHINE, "%s: %s; finished runs are stored; free some space and %s", path,
                          reason, resume_advice());
     case SQLITE_READONLY: case SQLITE_CANTOPEN: case SQLITE_PERM: case SQLITE_AUTH:
-        return error_set(error, SIM_ERROR_FILE, "%s: %s; choose another directory with -o", path, reason);
+        return error_set(error, file_error_code(cause), "%s: %s; choose another directory with -o", path, reason);
     case SQLITE_NOMEM: return error_set(error, SIM_ERROR_MACHINE, "%s: %s", path, reason);
     default: return error_set(error, SIM_ERROR_RESULT, "%s: %s", path, reason);
     }
@@ -90,7 +91,7 @@ char *database_path(const char *path)
 bool database_make_directory(const char *directory, GError **error)
 {
     if (g_mkdir_with_parents(directory, 0777) == 0) return true;
-    return error_set(error, errno == ENOSPC || errno == EDQUOT ? SIM_ERROR_MACHINE : SIM_ERROR_FILE,
+    return error_set(error, file_error_code(errno),
                      "%s: cannot create the directory: %s; choose another with -o", directory, g_strerror(errno));
 }
 

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "core/error.h"
+#include "core/file_write.h"
 
 /* Has a line "SHA-256 NAME" for each content that was written.  A line is appended before its file is replaced, so
  * neither a crash nor a second command makes an output look edited.  A line "KIND NAME" says that the file describes
@@ -199,7 +200,7 @@ static void checksums_compact(const char *directory)
     }
 
     g_autofree char *path = g_build_filename(directory, CHECKSUMS, NULL);
-    (void)g_file_set_contents(path, kept->str, -1, NULL);
+    (void)file_write(path, kept->str, -1, NULL);
 }
 
 static OutputState state_of(const Output *output, OutputKind kind)
@@ -291,7 +292,7 @@ static void note_kept(const char *path, const char *kept, OutputState state)
 static bool move(const char *path, const char *target, GError **error)
 {
     return g_rename(path, target) == 0 ||
-           error_set(error, SIM_ERROR_FILE, "cannot move %s: %s", path, g_strerror(errno));
+           error_set(error, file_error_code(errno), "cannot move %s: %s", path, g_strerror(errno));
 }
 
 static bool keep_if_edited(const Output *output, OutputKind kind, GError **error)
@@ -328,9 +329,7 @@ bool output_write(const char *directory, const char *name, OutputKind kind, cons
     if (output.recorded && !has_kind(&output, kind))
         kind_add(&output, kind);
 
-    g_autoptr(GError) why = NULL;
-    return g_file_set_contents_full(output.path, bytes, (gssize)size, G_FILE_SET_CONTENTS_CONSISTENT, 0666, &why) ||
-           error_set(error, SIM_ERROR_FILE, "%s", why->message);
+    return file_write(output.path, bytes, (gssize)size, error);
 }
 
 bool output_remove(const char *directory, const char *name, OutputKind kind, GError **error)
@@ -506,7 +505,8 @@ static bool move_output(const char *directory, const StoredOutput *stored, const
         kind_add(&target, stored->kind);
 
     g_autofree char *parent = g_path_get_dirname(target.path);
-    (void)g_mkdir_with_parents(parent, 0777);
+    if (g_mkdir_with_parents(parent, 0777) != 0)
+        return error_set(error, file_error_code(errno), "cannot create %s: %s", parent, g_strerror(errno));
     if (!move(output.path, target.path, error))
         return false;
     if (state == EDITED)

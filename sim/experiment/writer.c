@@ -6,6 +6,7 @@
 #include <sys/statfs.h>
 
 #include "core/error.h"
+#include "core/file_write.h"
 
 enum {
     QUERY_MS = 3000,  /* time to wait for the query of a reader before the first write */
@@ -137,7 +138,7 @@ static bool leave_to_reader(Writer *writer, GError **error)
 
     bool done = writer_copy(writer, copy, error);
     if (done && g_rename(copy, writer->path) != 0)
-        done = error_set(error, SIM_ERROR_FILE, "%s: cannot write: %s", writer->path, g_strerror(errno));
+        done = error_set(error, file_error_code(errno), "%s: cannot write: %s", writer->path, g_strerror(errno));
     if (!done) {
         g_unlink(copy);
         return false;

@@ -176,12 +176,13 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
         bool done = draw(order, samples, ask, drawn, &why);
         if (done && ask->unlisted && order->unlisted) ++*order->unlisted;
         if (done || (failures && strstr(failures->message, why->message))) continue;
-        if (ask->optional && why->code != SIM_ERROR_FILE) {
+        bool is_unwritten = why->code == SIM_ERROR_FILE || why->code == SIM_ERROR_DISK;
+        if (ask->optional && !is_unwritten) {
             if (order->advice && !skipped++)
                 g_ptr_array_add(order->advice, g_strconcat("a default figure was left out: ", why->message, NULL));
             continue;
         }
-        if (why->code != SIM_ERROR_FILE || !unwritten++) add_failure(&failures, why->message, why->code);
+        if (!is_unwritten || !unwritten++) add_failure(&failures, why->message, why->code);
     }
     if (unwritten > 1) {
         g_autofree char *count = g_strdup_printf("%u figures in all could not be written", unwritten);

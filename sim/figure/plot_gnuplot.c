@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/file_write.h"
 #include "experiment/outputs.h"
 #include "figure/glyphs.h"
 #include "report/latex.h"
@@ -71,9 +72,7 @@ static bool save(Target to, const char *name, OutputKind kind, const char *bytes
     if (to.keeps_edits) return output_write(to.directory, relative, kind, bytes, length, error);
 
     g_autofree char *path = g_build_filename(to.directory, relative, NULL);
-    g_autoptr(GError) why = NULL;
-    if (g_file_set_contents_full(path, bytes, length, G_FILE_SET_CONTENTS_CONSISTENT, 0666, &why)) return true;
-    return error_set(error, SIM_ERROR_FILE, "%s", why->message);
+    return file_write(path, bytes, length, error);
 }
 
 static bool save_script(Target to, const char *name, GError **error)
@@ -154,6 +153,20 @@ static char *relocatable_tex(const char *image, const char *text)
     return g_string_free(tex, FALSE);
 }
 
+/* gnuplot does not notice that the disk is full, so look for the mark that ends each format. */
+static bool is_complete(const char *image, const char *bytes, gsize length)
+{
+    enum { TAIL = 32 };
+    static const char *const marks[][2] = {
+        { ".svg", "</svg>" }, { ".pdf", "%%EOF" }, { ".png", "IEND" }, { ".gif", ";" }, { ".tex", "\\endgroup" },
+    };
+    gsize tail = MIN(length, TAIL);
+    for (size_t i = 0; i < G_N_ELEMENTS(marks); i++)
+        if (g_str_has_suffix(image, marks[i][0]))
+            return memmem(bytes + length - tail, tail, marks[i][1], strlen(marks[i][1])) != NULL;
+    return true;
+}
+
 /* Copies the file `image` from the directory `from`, with the new name `name`. */
 static bool publish(const char *from, const char *image, Target to, const char *name, GError **error)
 {
@@ -162,6 +175,9 @@ static bool publish(const char *from, const char *image, Target to, const char *
     g_autoptr(GError) why = NULL;
     if (!g_file_get_contents(path, &bytes, &length, &why))
         return error_set(error, SIM_ERROR_MACHINE, "gnuplot drew nothing: %s", why->message);
+    if (length && !is_complete(image, bytes, length))
+        return error_set(error, SIM_ERROR_DISK, "%s: gnuplot could not write the whole image; free some space in %s",
+                         name, g_get_tmp_dir());
 
     g_autofree char *text = g_str_has_suffix(image, ".tex") ? relocatable_tex(image, bytes) : NULL;
     return save(to, name, OUTPUT_DRAWING, text ? text : bytes, text ? -1 : (gssize)length, error);
@@ -196,7 +212,7 @@ static bool draw(const PlotSheet *sheet, const char *style, const char *image, T
     if (sheet->svg && g_str_has_suffix(image, ".svg")) return save(to, name, OUTPUT_DRAWING, sheet->svg, -1, error);
     g_autoptr(GError) why = NULL;
     g_autofree char *work = plot_gnuplot_ready(error) ? g_dir_make_tmp("banyan-XXXXXX", &why) : NULL;
-    if (why) error_set(error, SIM_ERROR_MACHINE, "%s", why->message);
+    if (why) error_set(error, why->code == G_FILE_ERROR_NOSPC ? SIM_ERROR_DISK : SIM_ERROR_MACHINE, "%s", why->message);
     if (!work) return false;
     bool done = save_drawable(sheet, style, work, image, error) && run(sheet, work, image, error) &&
                 publish(work, image, to, name, error) && publish_frames(work, image, to, error);
@@ -211,7 +227,7 @@ static bool draw(const PlotSheet *sheet, const char *style, const char *image, T
 static bool make_directories(const char *directory, const char *data, GError **error)
 {
     if (g_mkdir_with_parents(directory, 0777) || (g_mkdir(data, 0777) && errno != EEXIST))
-        return error_set(error, SIM_ERROR_FILE, "%s: %s", data, g_strerror(errno));
+        return error_set(error, file_error_code(errno), "%s: %s", data, g_strerror(errno));
     if (!g_file_test(data, G_FILE_TEST_IS_SYMLINK)) return true;
     return error_set(error, SIM_ERROR_FILE, "%s is a symbolic link; remove it, or use -o DIR", data);
 }

@@ -2,6 +2,7 @@
 /* Builds sections, and writes them as a scenario. */
 #include <string.h>
 
+#include "core/file_write.h"
 #include "core/spelling.h"
 #include "analysis/choose/question.h"
 
@@ -71,7 +72,7 @@ static char *copy_input(Relocation *relocation, const char *path)
     char *relative = g_strdup_printf(COPIES "/%.12s/%s", hash, name);
     g_autofree char *copy = g_build_filename(relocation->directory, relative, NULL), *parent = g_path_get_dirname(copy);
     (void)g_mkdir_with_parents(parent, 0777);
-    (void)g_file_set_contents(copy, bytes, (gssize)length, &relocation->error);
+    (void)file_write(copy, bytes, (gssize)length, &relocation->error);
     return relative;
 }
 

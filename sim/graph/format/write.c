@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/file_write.h"
 #include "graph/format/entities.h"
 #include "graph/format/load.h"
 #include "graph/places.h"
@@ -304,9 +305,7 @@ static void write_all(Out *out)
 
 static bool fail(const char *path, int why, GError **error)
 {
-    bool machine = why == ENOSPC || why == EDQUOT || why == EIO || why == ENOMEM;
-    return error_set(error, machine ? SIM_ERROR_MACHINE : SIM_ERROR_FILE, "%s: cannot write the file: %s", path,
-                     g_strerror(why));
+    return error_set(error, file_error_code(why), "%s: cannot write the file: %s", path, g_strerror(why));
 }
 
 static bool write_file(Out *out, const char *path, GError **error)

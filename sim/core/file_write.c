@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/file_write.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+SimError file_error_code(int cause)
+{
+    bool is_disk = cause == ENOSPC || cause == EDQUOT || cause == EFBIG || cause == EIO || cause == ENOMEM;
+    return is_disk ? SIM_ERROR_DISK : SIM_ERROR_FILE;
+}
+
+/* Waits for the lock of an open file.  False if the file has lost this name meanwhile.  Some file systems have no
+ * locks; there, two commands must not write the same file at once. */
+static bool lock_named(int file, const char *path)
+{
+    struct stat opened;
+    struct stat named;
+    (void)flock(file, LOCK_EX);
+    return fstat(file, &opened) == 0 && lstat(path, &named) == 0 && opened.st_ino == named.st_ino;
+}
+
+/* Removes the unfinished file of a killed process, or waits until a living one has finished it. */
+static bool remove_leftover(const char *path)
+{
+    int file = open(path, O_RDWR | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+    bool is_gone = file < 0 ? errno == ENOENT : !lock_named(file, path);
+    bool removed = is_gone || unlink(path) == 0 || errno == ENOENT;
+
+    int cause = errno;
+    if (file >= 0)
+        close(file);
+    errno = cause;
+    return removed;
+}
+
+/* Returns a new, locked file; or -1. */
+static int create_locked(const char *path)
+{
+    enum { ATTEMPTS = 100 };
+    for (int i = 0; i < ATTEMPTS; i++) {
+        int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+        if (file >= 0 && lock_named(file, path))
+            return file;
+        if (file >= 0)
+            close(file);
+        else if (errno != EEXIST || !remove_leftover(path))
+            return -1;
+    }
+    errno = EBUSY;
+    return -1;
+}
+
+static bool write_all(int file, const char *bytes, size_t length)
+{
+    while (length) {
+        ssize_t written = write(file, bytes, length);
+        if (written < 0 && errno != EINTR)
+            return false;
+        bytes += MAX(written, 0);
+        length -= (size_t)MAX(written, 0);
+    }
+    return fsync(file) == 0 || errno == EINVAL;
+}
+
+/* Returns 0 or an errno. */
+static int replace(const char *path, const char *unfinished, const char *bytes, size_t length)
+{
+    int file = create_locked(unfinished);
+    if (file < 0)
+        return errno;
+
+    int cause = write_all(file, bytes, length) && rename(unfinished, path) == 0 ? 0 : errno;
+    if (cause)
+        (void)unlink(unfinished);
+    close(file);
+    return cause;
+}
+
+bool file_write(const char *path, const char *bytes, gssize length, GError **error)
+{
+    g_autofree char *directory = g_path_get_dirname(path);
+    g_autofree char *name = g_path_get_basename(path);
+    g_autofree char *unfinished = g_strdup_printf("%s/.%s.part", directory, name);
+
+    /* Ctrl-C takes effect when the file is complete. */
+    sigset_t stopping;
+    sigset_t before;
+    sigemptyset(&stopping);
+    sigaddset(&stopping, SIGINT);
+    sigaddset(&stopping, SIGTERM);
+    sigaddset(&stopping, SIGHUP);
+    pthread_sigmask(SIG_BLOCK, &stopping, &before);
+    int cause = replace(path, unfinished, bytes, length < 0 ? strlen(bytes) : (size_t)length);
+    pthread_sigmask(SIG_SETMASK, &before, NULL);
+
+    if (!cause)
+        return true;
+    g_autofree char *shown = error_text(path);
+    return error_set(error, file_error_code(cause), "%s: cannot write the file: %s", shown, g_strerror(cause));
+}
