@@ -9,6 +9,7 @@
 #include "cli/warnings.h"
 #include "core/error.h"
 #include "experiment/budget.h"
+#include "experiment/merge.h"
 #include "experiment/numbering.h"
 #include "experiment/ranks.h"
 #include "analysis/choose/question.h"
@@ -17,6 +18,7 @@
 #include "report/plugins.h"
 #include "report/settings.h"
 #include "report/source.h"
+#include "scenario/layers.h"
 #include "scenario/nodes/selectors.h"
 
 static char **sets, *seed, *replications, *directory, *only, *trace, *jobs, *threads;
@@ -131,6 +133,28 @@ static void hint_at_choose(const char *path, const char *const *overrides, GErro
                                        plugins);
 }
 
+static bool sets_replications(const Plan *plan)
+{
+    const GPtrArray *given = plan->layers->sets->sections;
+    for (guint i = 0; i < given->len; i++) {
+        const Section *section = given->pdata[i];
+        if (section->type == section_kind("scenario") &&
+            (section_entry(section, "replications") || section_entry(section, "first-replication"))) return true;
+    }
+    return false;
+}
+
+/* Merged results usually have more replications than the scenario asks of one machine. */
+static void keep_merged(Plan *plan, const char *place)
+{
+    uint32_t merged = fresh || sets_replications(plan) ? 0 : merge_replications(place, plan);
+    if (merged <= plan->replications) return;
+
+    g_printerr("note: all %u merged replications are used; for another number, add --replications N\n", merged);
+    plan->replications = merged;
+    plan->replications_max = MAX(plan->replications_max, merged);
+}
+
 static bool run(char **arguments, GError **error)
 {
     g_autoptr(GError) failure = NULL;
@@ -163,6 +187,7 @@ static bool run(char **arguments, GError **error)
     for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
     g_autoptr(GPtrArray) sites = plan_selector_lines(plan, SELECTORS_SITES_OF_NAMED_NODES);
     for (guint i = 0; i < sites->len; i++) g_printerr("note: %s\n", (char *)sites->pdata[i]);
+    keep_merged(plan, place);
     g_auto(Outcome) outcome = { 0 };
     if (!experiment_run(&experiment, &outcome, error)) return false;
     order.results = source_is_default(arguments[0], place) ? arguments[0] : place;

@@ -16,6 +16,8 @@
 #include "experiment/update/update.h"
 #include "experiment/upgrade.h"
 
+#define META_MERGED "merged" /* the replication after the last one that `merge` has joined */
+
 /* origin_read() returns an array with these texts: the path of a database, and values from its table `meta`.
  * INPUTS is NULL in results of 0.1.0, and includes the files that text keys name. */
 enum { PATH, HASH, VERSION, SCENARIO, OVERRIDES, INPUTS, FACTS };
@@ -135,6 +137,7 @@ static bool fill(sqlite3 *db, const char *const *sources, const char *target, GE
         if (!copy(db, origin[PATH], target, i == 0, &planned, error)) return false;
     }
     return database_exec(db, target, "DELETE FROM meta WHERE key = 'expectations';"
+                         "REPLACE INTO meta SELECT '" META_MERGED "', ifnull(max(replication) + 1, 0) FROM run;"
                          "REPLACE INTO meta VALUES('schema', '" G_STRINGIFY(BANYAN_SCHEMA) "'); COMMIT", error);
 }
 
@@ -150,10 +153,34 @@ static bool remove_logs(const char *database, GError **error)
     return true;
 }
 
+/* Returns a checksum of the settings and the runs of merged results; NULL for other files.  Free it. */
+static char *merged_identity(const char *path)
+{
+    sqlite3 *db = database_read(path, NULL);
+    if (!db) return NULL;
+
+    g_autofree char *merged = database_meta(db, META_MERGED);
+    g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+    sqlite3_stmt *row = NULL;
+    sqlite3_prepare_v2(db, "SELECT key || value FROM meta WHERE key IN ('hash', 'version', 'inputs', 'scenario') UNION "
+                       "SELECT printf('%d %s %d', id, status, events) FROM run ORDER BY 1", -1, &row, NULL);
+    while (sqlite3_step(row) == SQLITE_ROW)
+        if (sqlite3_column_text(row, 0)) g_checksum_update(sum, sqlite3_column_text(row, 0), -1);
+    sqlite3_finalize(row);
+    sqlite3_close(db);
+    return merged ? g_strdup(g_checksum_get_string(sum)) : NULL;
+}
+
+static bool refuse_existing(const char *path, GError **error)
+{
+    return error_set(error, SIM_ERROR_RESULT, "%s: exists already; choose another directory with -o", path);
+}
+
 static bool merge_locked(const char *const *sources, const char *directory, const char *path, GError **error)
 {
-    if (g_file_test(path, G_FILE_TEST_EXISTS))
-        return error_set(error, SIM_ERROR_RESULT, "%s: exists already; choose another directory with -o", path);
+    g_autofree char *earlier = merged_identity(path);
+    if (!earlier && g_file_test(path, G_FILE_TEST_EXISTS)) return refuse_existing(path, error);
+
     /* Write to a temporary file and rename it at the end, so that results.db is always complete. */
     g_autofree char *unfinished = g_strconcat(path, ".part", NULL);
     sqlite3 *db = NULL;
@@ -163,6 +190,14 @@ static bool merge_locked(const char *const *sources, const char *directory, cons
     bool opened = database_open(unfinished, "mode=rwc&vfs=unix-none", &db) == SQLITE_OK;
     bool ok = opened ? fill(db, sources, unfinished, error) : database_fail(db, unfinished, error);
     sqlite3_close(db);
+
+    /* An earlier command has merged the same runs, and may have been killed before it wrote the exports. */
+    if (ok && earlier) {
+        g_autofree char *now = merged_identity(unfinished);
+        g_unlink(unfinished);
+        return g_strcmp0(now, earlier) == 0 || refuse_existing(path, error);
+    }
+
     ok = ok && remove_logs(path, error) && update_orphaned_outputs(directory, error);
     if (ok && g_rename(unfinished, path) < 0)
         ok = error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", path, g_strerror(errno));
@@ -180,4 +215,21 @@ bool merge_results(const char *const *sources, const char *directory, GError **e
                                                  : database_in_use(path, error);
     directory_unlock(&lock);
     return done;
+}
+
+uint32_t merge_replications(const char *directory, const Plan *plan)
+{
+    sqlite3 *db = database_read(directory, NULL);
+    if (!db) return 0;
+
+    g_autofree char *merged = database_meta(db, META_MERGED);
+    int64_t stored = 0;
+    uint64_t end = 0;
+    bool continues = merged && parse_count(merged, &end, NULL) && meta_is_complete(db) && meta_matches(db, plan) &&
+                     database_number(db, directory, "SELECT count(DISTINCT replication) FROM run", &stored, NULL);
+    sqlite3_close(db);
+
+    /* Gaps are filled, unless the tasks were evidently numbered far apart. */
+    uint64_t count = continues && end > plan->first_replication ? end - plan->first_replication : 0;
+    return count <= 2 * (uint64_t)stored ? (uint32_t)count : 0;
 }

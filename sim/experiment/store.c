@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "experiment/drawing_lock.h"
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
@@ -76,6 +77,8 @@ static bool reset(Store *store, GError **error)
     g_autofree char *directory = g_path_get_dirname(store->writer.path);
     bool readable = upgrade_check(store->writer.db, store->writer.path, NULL);
     g_autofree char *hash = readable ? database_meta(store->writer.db, "hash") : NULL;
+    g_auto(DrawingLock) lock = DRAWING_LOCK_NONE;
+    if (!drawing_lock_exclude(&lock, directory, error)) return false;
     if (!store->options.keeps_outputs && !outputs_clear(directory, hash, NULL, error)) return false;
 
     exec(store, NULL, AUTO_VACUUM);

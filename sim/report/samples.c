@@ -11,6 +11,7 @@
 #include "experiment/history.h"
 #include "experiment/inventory.h"
 #include "experiment/unpack.h"
+#include "report/rare_counts.h"
 #include "report/validity.h"
 #include "report/measure.h"
 #include "report/query.h"
@@ -151,6 +152,33 @@ static void add_metrics(Samples *samples, guint variant, guint point, uint32_t r
     }
 }
 
+/* Gives a rare count the value 0 in each run of a row that has only its companion. */
+static void add_zeros(Samples *samples, guint variant, guint point, guint metric, guint companion)
+{
+    guint runs, count;
+    const Sample *all = samples_of(samples, variant, point, companion, &runs);
+    const Sample *stored = samples_of(samples, variant, point, metric, &count);
+    if (!count || count >= runs) return;
+
+    GArray *cell = g_array_sized_new(FALSE, FALSE, sizeof(Sample), runs);
+    for (guint i = 0, next = 0; i < runs; i++) {
+        bool is_stored = next < count && stored[next].replication == all[i].replication;
+        g_array_append_vals(cell, is_stored ? &stored[next++] : &(Sample){ all[i].replication, 0, NAN, NAN }, 1);
+    }
+
+    guint64 key = cell_key(variant, point, metric);
+    g_hash_table_insert(samples->cells, g_memdup2(&key, sizeof key), cell);
+}
+
+static void complete_rare_counts(Samples *samples)
+{
+    for (guint m = 0; m < samples->metrics->len; m++) {
+        int companion = rare_count_companion(samples, m);
+        for (guint v = 0; companion >= 0 && v < samples->variants->len; v++)
+            for (guint p = 0; p < samples->points->len; p++) add_zeros(samples, v, p, m, (guint)companion);
+    }
+}
+
 /* Reads the metrics of all runs.  An unfinished run still adds its variant and its sweep point, so that these keep the
  * order of the scenario file. */
 static bool add_runs(Samples *samples)
@@ -175,6 +203,7 @@ static bool add_runs(Samples *samples)
         variant = place_of(samples->variants, query_text(row, 1), point ? variant : variant + 1);
         if (has_metrics) add_metrics(samples, variant, point, replication, rows);
     }
+    complete_rare_counts(samples);
     return !samples->error;
 }
 

@@ -15,6 +15,8 @@
 
 void source_clear(ResultsSource *source)
 {
+    if (source->results)
+        drawing_unlock(&source->lock);
     g_clear_pointer(&source->results, g_free);
     g_clear_pointer(&source->scenario, g_free);
 }
@@ -109,12 +111,13 @@ bool source_is_default(const char *scenario, const char *results)
 
 bool source_find(ResultsSource *source, const char *argument, const char *results, GError **error)
 {
-    *source = (ResultsSource){ 0 };
+    *source = (ResultsSource){ .lock = DRAWING_LOCK_NONE };
     if (!is_scenario(argument)) {
         source->results = g_strdup(argument);
         outputs_describe(source->results);
-        return !results ||
-               error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option", argument);
+        if (results)
+            return error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option", argument);
+        return drawing_lock_share(&source->lock, source->results, error);
     }
 
     source->results = results ? g_strdup(results) : source_default_results(argument);
@@ -128,6 +131,9 @@ bool source_find(ResultsSource *source, const char *argument, const char *result
                                  "name their directory with --results DIR",
                                  argument, source->results, file, plugins);
     }
+
+    if (!drawing_lock_share(&source->lock, source->results, error))
+        return false;
 
     sqlite3 *db = database_read(source->results, error);
     if (!db)

@@ -4,9 +4,12 @@
 #include <glib.h>
 #include <stdbool.h>
 
+#include "experiment/drawing_lock.h"
+
 typedef struct {
-    char *results;  /* a directory of results, or its results.db */
-    char *scenario; /* text of the scenario file; NULL: use the text that is stored with the results */
+    char *results;    /* a directory of results, or its results.db */
+    char *scenario;   /* text of the scenario file; NULL: use the text that is stored with the results */
+    DrawingLock lock; /* keeps the results from being replaced; valid if `results` is set */
 } ResultsSource;
 
 /* `argument` names results, or a scenario file.  The results of a scenario file are in the directory `results`; if that

@@ -6,7 +6,9 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/file_write.h"
 #include "experiment/database.h"
+#include "experiment/drawing_lock.h"
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
 #include "figure/view/front.h"
@@ -157,14 +159,15 @@ static bool clear_file(const char *directory, const char *name, const char *targ
     g_autofree char *path = g_build_filename(directory, name, NULL);
     if (!has(directory, name) || (target ? g_rename(path, target) : g_unlink(path)) == 0)
         return true;
-    return error_set(error, SIM_ERROR_FILE, "cannot %s %s: %s", target ? "move" : "remove", path, g_strerror(errno));
+    return error_set(error, file_error_code(errno), "cannot %s %s: %s", target ? "move" : "remove", path,
+                     g_strerror(errno));
 }
 
 static bool clear_results(const char *directory, const char *hash, bool keep, GPtrArray *notes, GError **error)
 {
     g_autofree char *kept = keep ? unused_path(directory) : NULL;
     if (kept && g_mkdir(kept, 0777) != 0)
-        return error_set(error, SIM_ERROR_FILE, "cannot create %s: %s", kept, g_strerror(errno));
+        return error_set(error, file_error_code(errno), "cannot create %s: %s", kept, g_strerror(errno));
     if (kept) {
         g_autofree char *note = g_strconcat("the results with the runs that you added are kept in ", kept, NULL);
         g_ptr_array_add(notes, error_text(note));
@@ -186,6 +189,10 @@ static bool clear_earlier(const Experiment *experiment, const char *text, GPtrAr
     const char *directory = experiment->directory;
     EarlierAnswer earlier = earlier_answer(directory);
     g_autofree char *written = earlier.text, *hash = earlier.hash;
+
+    g_auto(DrawingLock) lock = DRAWING_LOCK_NONE;
+    if (!drawing_lock_exclude(&lock, directory, error))
+        return false;
 
     /* Otherwise store_open() replaces the results, and checks that they are not in use. */
     bool keep = earlier.added_runs && !experiment->fresh;
@@ -230,7 +237,8 @@ bool chosen_store(const Choice *choice, const Experiment *experiment, GPtrArray 
     g_autofree char *text = chosen_text(choice, &relocation);
     g_autoptr(GError) cause = relocation.error;
     if (cause)
-        return error_set(error, SIM_ERROR_FILE, "%s", cause->message);
+        return error_set(error, g_error_matches(cause, SIM_ERROR, SIM_ERROR_DISK) ? SIM_ERROR_DISK : SIM_ERROR_FILE,
+                         "%s", cause->message);
 
     return clear_earlier(experiment, text, notes, error) && write_answer(choice, directory, text, error);
 }

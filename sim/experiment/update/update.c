@@ -4,6 +4,7 @@
 #include <glib/gstdio.h>
 
 #include "core/error.h"
+#include "experiment/drawing_lock.h"
 #include "experiment/meta.h"
 #include "experiment/outputs.h"
 #include "experiment/schema.h"
@@ -48,6 +49,10 @@ static bool replace(Writer *writer, sqlite3 *draft, Archive *archive, GError **e
     g_autofree char *directory = g_path_get_dirname(writer->path);
     g_autofree char *hash = database_meta(writer->db, "hash");
     g_autofree char *version = database_version(writer->db);
+    g_auto(DrawingLock) lock = DRAWING_LOCK_NONE;
+    if (!drawing_lock_exclude(&lock, directory, error))
+        return false;
+
     if (g_strcmp0(version, BANYAN_VERSION) != 0)
         traces_adopt(writer->db, directory);
 
@@ -112,17 +117,27 @@ bool update_outputs(const Writer *writer, GHashTable *current_traces, GError **e
 {
     g_autofree char *directory = g_path_get_dirname(writer->path);
     g_autofree char *hash = database_meta(writer->db, "hash");
+    g_auto(DrawingLock) lock = DRAWING_LOCK_NONE;
+    if (!drawing_lock_exclude(&lock, directory, error))
+        return false;
+
     g_autoptr(GArray) outputs = outdated_outputs(directory, hash, current_traces);
     if (has_only_exports(outputs))
         return outputs_move(directory, outputs, NULL, error);
 
+    /* If runs are only added, the results keep all that these outputs show. */
     g_auto(Archive) archive = { 0 };
-    return archive_begin(&archive, writer, error) && archive_finish(&archive, error) &&
-           move_with_note(directory, outputs, &archive, error);
+    bool ready = current_traces ? archive_begin(&archive, writer, error) && archive_finish(&archive, error)
+                                : archive_without_results(&archive, directory, error);
+    return ready && move_with_note(directory, outputs, &archive, error);
 }
 
 bool update_orphaned_outputs(const char *directory, GError **error)
 {
+    g_auto(DrawingLock) lock = DRAWING_LOCK_NONE;
+    if (!drawing_lock_exclude(&lock, directory, error))
+        return false;
+
     g_autoptr(GArray) outputs = outputs_find(directory, NULL);
     if (has_only_exports(outputs))
         return true;

@@ -10,9 +10,9 @@
 /* `overrides` has the values of --set, one per line.  Starts the writer, and prints a note. */
 bool update_results(Writer *writer, const Plan *plan, const char *overrides, GError **error);
 
-/* For results that keep their runs, but are about to change: moves their outputs to earlier/, with a copy of the
- * results, and prints a note.  Exports alone are only removed.  `current_traces` is the set of the traces that stay;
- * NULL: all. */
+/* For results that keep their runs, but are about to change: moves their outputs to earlier/, and prints a note.
+ * Exports alone are only removed.  After an edit, `current_traces` is the set of the traces that stay, and the outputs
+ * get a copy of the results.  It is NULL if runs are only added. */
 bool update_outputs(const Writer *writer, GHashTable *current_traces, GError **error);
 
 /* The same for a directory that is about to get a new results.db, and still has the outputs of a removed one. */
