@@ -128,3 +128,11 @@ bool pair_ends_are_certain(const char *from, const char *to)
             return true;
     return false;
 }
+
+HeaderVerdict pair_ends_are_among(char *const *cells, unsigned widest)
+{
+    for (char *const *cell = cells; cell[0] && cell[1]; cell++)
+        if (pair_ends_are_certain(cell[0], cell[1]))
+            return HEADER_YES;
+    return HEADER_NO;
+}

@@ -2,6 +2,7 @@
 /* The titles of the two columns that name the ends of a link, or the places of a latency. */
 #pragma once
 #include "core/table/sheet.h"
+#include "core/table/title_lines.h"
 
 /* Returns the row of the header that has such titles, and sets ends[0] and ends[1] to their columns.  Returns
  * SHEET_NONE if there is none.  With `weak`, also accepts titles that can mean something else, such as a and b or
@@ -10,3 +11,6 @@ guint pair_ends_find(const Sheet *table, guint ends[2], bool weak);
 
 /* True for titles such as source and target, which cannot mean anything else. */
 bool pair_ends_are_certain(const char *from, const char *to);
+
+/* Accepts a line in which two such titles follow each other. */
+HeaderTest pair_ends_are_among;

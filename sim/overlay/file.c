@@ -117,7 +117,8 @@ static void check(void *config, const Keys *keys)
 {
     Config *c = config;
     g_autoptr(GError) error = NULL;
-    c->topology = topology_load_details(c->file.path, (TopologyFormat)c->format, &c->file.details, &error);
+    c->topology = topology_load_details(c->file.path, (TopologyFormat)c->format, c->file.directed, &c->file.details,
+                                        &error);
     table_source_strip(&c->file.path);
     if (!c->topology) {
         keys_fault(keys, "path", "%s", error->message);

@@ -13,6 +13,9 @@
 
 enum { LINK_VALUES_MOST = 8 };          /* without titles, a longer row is no link */
 
+/* The direction in which a link from a to b leads.  WAY_OF_FILE: the link itself has no mark. */
+typedef enum { WAY_OF_FILE, WAY_FORWARD, WAY_BACK, WAY_BOTH } LinkWay;
+
 /* An attribute with its values for all nodes, or for all links.  The values are numbers or texts.  If all texts contain
  * numbers, draft_finish() converts them. */
 typedef struct {
@@ -33,6 +36,9 @@ typedef struct {
     bool geographic;            /* x is the longitude, y the latitude, in degrees */
     bool directed;              /* links have a direction, from a to b */
     bool arrows;                /* the file says so itself; a table only has a first and a second column */
+    bool ignores_marks;         /* the members of a link are only its attributes, even one such as `directed` */
+    bool follows_arrows;        /* the scenario has directed = yes */
+    LinkWay declared;           /* of the links without a mark; WAY_OF_FILE: forward if `directed` is true, else both */
     GByteArray *ways;           /* a LinkWay for each link; missing elements, or all if it is NULL, are WAY_OF_FILE */
     Edges links;
     GPtrArray *columns,         /* array of DraftColumn *: attributes of the links */
@@ -54,11 +60,14 @@ typedef struct {
 #define FORMAT_FUNCTION(constant, function, name) bool format_##function(Draft *draft);
 TOPOLOGY_FORMAT_LIST(FORMAT_FUNCTION)
 
-/* The direction in which a link from a to b leads.  WAY_OF_FILE: forward if Draft.directed is true, else both. */
-typedef enum { WAY_OF_FILE, WAY_FORWARD, WAY_BACK, WAY_BOTH } LinkWay;
-
 /* For formats in which each link can have its own direction. */
 void draft_link_way(Draft *draft, size_t link, LinkWay way);
+
+/* Returns the direction of a link, which is never WAY_OF_FILE. */
+LinkWay draft_way_of(const Draft *draft, size_t link);
+
+/* Returns what a column or member such as `type` or `directed` says with this value, which may be NULL. */
+LinkWay link_way_of_mark(const char *key, const char *value);
 
 /* Returns Topology.against for the graph of the draft. */
 bool *draft_against(const Draft *draft, const Graph *graph);

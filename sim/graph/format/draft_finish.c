@@ -101,22 +101,27 @@ static void find_coordinates(Draft *draft)
  * because the graph does not contain such links. */
 typedef struct { uint32_t there, back; } Place;
 
-/* Sets places[i] to the position of link i of the draft in the graph.  Sets listed[k] to true if the file contains
- * graph->links[k].  Returns how many links were removed or merged. */
-static LinksFound find_links(const Draft *draft, const Graph *graph, Place *places, bool *listed)
+/* Flags for a direction of a link: the file contains it; it does so as a one-way link. */
+enum { LISTED = 1, ONE_WAY = 2 };
+
+/* Sets places[i] to the position of link i of the draft in the graph.  Sets the flags of graph->links[k] in listed[k].
+ * Returns how many links were removed or merged. */
+static LinksFound find_links(const Draft *draft, const Graph *graph, Place *places, guint8 *listed)
 {
     LinksFound found = { .links = draft->links.count };
     for (guint i = 0; i < draft->links.count; i++) {
         NodeId a = draft->links.a[i], b = draft->links.b[i];
-        places[i] = (Place){ graph_find(graph, a, b), graph_find(graph, b, a) };
+        LinkWay way = draft_way_of(draft, i);
+        uint32_t forward = graph_find(graph, a, b), backward = graph_find(graph, b, a);
+        places[i] = way == WAY_BACK ? (Place){ backward, forward } : (Place){ forward, backward };
         if (a == b) {
             found.loops++;
             continue;
         }
         if (listed[places[i].there]) found.parallel++;
         else if (listed[places[i].back]) found.opposite++;
-        listed[places[i].there] = true;
-        if (!draft->directed) listed[places[i].back] = true;
+        listed[places[i].there] |= way == WAY_BOTH ? LISTED : LISTED | ONE_WAY;
+        if (!draft->directed) listed[places[i].back] |= LISTED;
     }
     return found;
 }
@@ -166,7 +171,7 @@ static void note_zeros(Draft *draft, const DraftColumn *from, const LinkColumn *
 /* Creates a column with a value for each of the `count` directed links of the graph.  If the file contains only one
  * direction of a link, its value applies to both directions. */
 static LinkColumn *make_column(const Draft *draft, const DraftColumn *from, uint32_t count, const Place *places,
-                               const bool *listed, bool is_latency)
+                               const guint8 *listed, bool is_latency)
 {
     LinkColumn *column = g_new0(LinkColumn, 1);
     column->name = g_strdup(from->name);
@@ -178,7 +183,9 @@ static LinkColumn *make_column(const Draft *draft, const DraftColumn *from, uint
         double value = from->values ? g_array_index(from->values, double, i) : NAN;
         char *text = text_at(from, i);
         keep(column, places[i].there, value, text, is_latency);
-        if (!draft->directed || !listed[places[i].back]) keep(column, places[i].back, value, text, is_latency);
+        bool beside_arrow = listed[places[i].back] & ONE_WAY && draft_way_of(draft, i) == WAY_BOTH;
+        if (!draft->directed || !listed[places[i].back] || beside_arrow)
+            keep(column, places[i].back, value, text, is_latency);
     }
     return column;
 }
@@ -270,7 +277,7 @@ Topology *draft_finish(Draft *draft)
     if (!draft->x->len) find_coordinates(draft);
     Topology *topology = topology_new(draft->ids->len, graph_new(draft->ids->len, links->a, links->b, links->count));
     uint32_t count = topology->graph->first[topology->nodes];
-    g_autofree bool *listed = g_new0(bool, count);
+    g_autofree guint8 *listed = g_new0(guint8, count);
     g_autofree Place *places = g_new(Place, links->count);
     topology->found = find_links(draft, topology->graph, places, listed);
     uint64_t most = CELLS_MOST / ((uint64_t)count + 1) + 1;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/spelling.h"
+#include "core/table/json.h"
 #include "dataset/pair_ends.h"
 #include "graph/format/draft.h"
 
@@ -246,6 +247,20 @@ static bool add_text(Reader *reader, guint row, guint column)
     return true;
 }
 
+/* Takes the marks in a column such as Gephi's `Type`. */
+static void add_directions(Reader *reader, guint column)
+{
+    const Sheet *table = &reader->table;
+    const char *title = table->titles[column];
+    guint two_way = 0;
+    for (guint row = 0; row < table->rows; row++) {
+        LinkWay way = link_way_of_mark(title, sheet_cell(table, row, column));
+        if (way != WAY_OF_FILE) draft_link_way(reader->draft, row, way);
+        two_way += way == WAY_BOTH;
+    }
+    if (two_way == table->rows) reader->draft->directed = false;
+}
+
 static bool add_attributes(Reader *reader)
 {
     Sheet *table = &reader->table;
@@ -255,11 +270,8 @@ static bool add_attributes(Reader *reader)
         bool done = c == reader->ends[0] || c == reader->ends[1] || !*table->titles[c];
         for (guint before = 0; before < c && !done; before++)
             done = strcmp(table->titles[before], table->titles[c]) == 0;
-        if (!done && g_ascii_strcasecmp(table->titles[c], "type") == 0) {
-            for (guint row = 0; row < table->rows; row++)
-                if (g_ascii_strcasecmp(sheet_cell(table, row, c), "undirected") == 0) reader->draft->directed = false;
-            continue;
-        }
+        if (!done) add_directions(reader, c);
+        if (g_ascii_strcasecmp(table->titles[c], "type") == 0) continue;
         if (!done && !add_numbers(reader, c, &done)) return false;
         for (guint row = 0; !done && row < table->rows; row++)
             if (!add_text(reader, row, c)) return false;
@@ -272,6 +284,8 @@ static bool read_links(Reader *reader)
     Draft *draft = reader->draft;
     Sheet *table = &reader->table;
     g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(IdPair));
+    unsigned header = json_begins(draft->text->data) ? text_skip_titles(draft->text, pair_ends_are_among) : 0;
+    if (header) draft_note(draft, TITLES_IGNORED, header);
     if (!sheet_read(table, draft->text, 2, draft->error) || !find_ends(reader) ||
         !sheet_check_filled(table, draft->error) || !check_ends(reader) || !check_rows(reader)) return false;
     draft->directed = true;

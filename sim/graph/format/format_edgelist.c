@@ -12,6 +12,7 @@ typedef struct {
     GArray *pairs;                  /* array of IdPair; empty if the nodes have names */
     unsigned columns;               /* number of fields per link: 2, or 3 if the links have weights */
     bool named;
+    bool has_heads;                 /* some link has an arrow; without one, dashes only separate the nodes */
     bool counted;                   /* the first line has only the number of nodes */
     unsigned after_header;          /* line number of the second link if only the first one has no weight, else 0 */
     const char *comment;            /* the line "# Nodes: 5 Edges: 7" of the file; NULL if there is none */
@@ -24,9 +25,23 @@ bool link_is_arrow(const char *field)
     return *field;
 }
 
-static unsigned drop_arrow(char **fields, unsigned count)
+/* Returns WAY_BOTH also for a dash without a head. */
+static LinkWay way_of_arrow(const char *arrow)
+{
+    bool forward = strchr(arrow, '>') || strstr(arrow, "→");
+    bool back = strchr(arrow, '<') || strstr(arrow, "←");
+    if (forward == back) return WAY_BOTH;
+    return forward ? WAY_FORWARD : WAY_BACK;
+}
+
+/* Removes the arrow between the two nodes, and gives its direction to the next link. */
+static unsigned take_arrow(Reader *reader, char **fields, unsigned count)
 {
     if (count < 3 || !link_is_arrow(fields[1])) return count;
+    LinkWay way = way_of_arrow(fields[1]);
+    draft_link_way(reader->draft, reader->draft->links.count, way);
+    reader->has_heads |= way != WAY_BOTH || strchr(fields[1], '<') || strstr(fields[1], "←") || strstr(fields[1], "↔");
+
     for (unsigned i = 1; i + 1 < MIN(count, 4); i++) fields[i] = fields[i + 1];
     return count - 1;
 }
@@ -128,7 +143,7 @@ static bool read_line(Reader *reader, char *line)
     double number;
     uint64_t nodes;
     if (attributes) *attributes++ = '\0';
-    unsigned count = drop_arrow(fields, link_fields(line, fields, 4));
+    unsigned count = take_arrow(reader, fields, link_fields(line, fields, 4));
     if (count == 1 && !reader->columns && !reader->counted && cell_whole(fields[0], &nodes)) {
         draft_note(draft, "the first line is read as the number of nodes, and is not used");
         return reader->counted = true;
@@ -181,6 +196,7 @@ static void drop_header(Draft *draft, GArray *pairs)
     draft_note(draft, "the first line is read as a header: %" G_GUINT64_FORMAT " nodes and %u links",
                g_array_index(pairs, IdPair, 0).a, pairs->len - 1);
     g_array_remove_index(pairs, 0);
+    if (draft->ways) g_byte_array_remove_index(draft->ways, 0);
     for (guint i = 0; i < draft->columns->len; i++) {
         const DraftColumn *column = draft->columns->pdata[i];
         if (column->values) g_array_remove_index(column->values, 0);
@@ -209,6 +225,7 @@ bool format_edgelist(Draft *draft)
         if (!comment && !read_line(&reader, line)) return false;
         if (comment && !reader.comment && strstr(line, "Nodes:")) reader.comment = line;
     }
+    if (!reader.has_heads) g_clear_pointer(&draft->ways, g_byte_array_unref);
     if (!reader.counted && (reader.columns == 2 || reader.after_header) &&
         is_header((const IdPair *)pairs->data, pairs->len)) {
         drop_header(draft, pairs);

@@ -26,7 +26,7 @@ typedef struct {
     unsigned groups;                /* number of nodes that contain a graph */
     GPtrArray *defaults;            /* array of Key *: the keys with a default value */
     unsigned unknown;               /* number of values whose key is not declared */
-    bool one_way;               /* the default direction of a link */
+    LinkWay way;                    /* the default of the graph that is being read */
 } Reader;
 
 static bool read_key(Reader *reader, const XmlElement *element)
@@ -113,13 +113,17 @@ static bool walk(Reader *reader, const XmlElement *graph, const char *name, Visi
 {
     if (depth > DEPTH_MOST)
         return draft_fault(reader->draft, "more than 64 nested graphs; export a graph without groups");
+    const char *declared = xml_attribute(graph, "edgedefault");
+    LinkWay way = declared ? link_way_of_mark("type", declared) : reader->way;
     for (const XmlElement *e = graph->first; e; e = e->next) {
+        reader->way = way;
         const XmlElement *inner = strcmp(e->name, "node") == 0 ? xml_child(e, "graph") : NULL;
         reader->draft->text->line = e->line;
         if ((strcmp(e->name, name) == 0 && !visit(reader, e)) ||
             (inner && !walk(reader, inner, name, visit, depth + 1)))
             return false;
     }
+    reader->way = way;
     return true;
 }
 
@@ -151,17 +155,18 @@ static bool read_node(Reader *reader, const XmlElement *node)
 
 static bool read_edge(Reader *reader, const XmlElement *edge)
 {
-    const char *directed = xml_attribute(edge, "directed");
-    bool one_way = directed ? g_str_equal(directed, "true") || g_str_equal(directed, "1") : reader->one_way;
-    reader->draft->directed |= one_way;
-    draft_link_way(reader->draft, reader->draft->links.count, one_way ? WAY_FORWARD : WAY_BOTH);
+    LinkWay way = link_way_of_mark("directed", xml_attribute(edge, "directed"));
+    if (way == WAY_OF_FILE) way = reader->way;
+    if (way == WAY_OF_FILE) way = reader->draft->follows_arrows ? WAY_FORWARD : WAY_BOTH;
+    reader->draft->directed |= way == WAY_FORWARD;
+    draft_link_way(reader->draft, reader->draft->links.count, way);
     return draft_named_link(reader->draft, xml_attribute(edge, "source"), xml_attribute(edge, "target")) &&
            read_data(reader, edge, false);
 }
 
 static bool read_graph(Reader *reader, const XmlElement *graph)
 {
-    reader->one_way = reader->draft->directed = g_strcmp0(xml_attribute(graph, "edgedefault"), "directed") == 0;
+    reader->draft->directed = g_strcmp0(xml_attribute(graph, "edgedefault"), "directed") == 0;
     if (!walk(reader, graph, "hyperedge", refuse_hyperedge, 0) || !walk(reader, graph, "node", count_group, 0) ||
         (reader->groups && !walk(reader, graph, "edge", note_ends, 0))) return false;
     if (reader->groups)

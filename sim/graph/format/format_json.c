@@ -13,6 +13,7 @@
 
 #include "core/table/from_yaml.h"
 #include "graph/format/draft.h"
+#include "graph/format/json_arrows.h"
 #include "graph/format/json_shape.h"
 
 #define TEXT_FOR_LIST "'%s' is a text, but must be a list; write its items in brackets, as in [\"b\", \"c\"]"
@@ -33,6 +34,13 @@ static JsonObject *item(JsonArray *list, guint i)
     return data && inside ? data : object;
 }
 
+static bool has_chosen_ends(const Draft *draft) { return draft->source && draft->source->keys->len; }
+
+static bool is_chosen_end(const Draft *draft, const char *key)
+{
+    return has_chosen_ends(draft) && g_ptr_array_find_with_equal_func(draft->source->values, key, g_str_equal, NULL);
+}
+
 /* Sets the members of `object` as attributes of the last node or link, also those in inner objects. */
 static void set_texts(Draft *draft, JsonObject *object, bool node)
 {
@@ -44,7 +52,7 @@ static void set_texts(Draft *draft, JsonObject *object, bool node)
     if (!object) return;
     json_object_iter_init(&iter, object);
     while (json_object_iter_next(&iter, &name, &value)) {
-        if (g_strv_contains(own, name)) continue;
+        if (g_strv_contains(own, name) || (!node && is_chosen_end(draft, name))) continue;
         if (json_map(value) && g_strv_contains(inner, name)) set_texts(draft, json_map(value), node);
         g_autofree char *text = json_value_text(value), *valid = g_utf8_make_valid(name, -1);
         if (!json_map(value) || !g_strv_contains(inner, name)) draft_text(draft, node, valid, text);
@@ -94,6 +102,27 @@ static void set_link_value(Draft *draft, JsonNode *value, const char *name)
     draft_text(draft, false, name, weight);
 }
 
+static void find_ends(const Draft *draft, JsonObject *link, JsonNode *ends[2])
+{
+    if (!has_chosen_ends(draft)) {
+        (void)json_link_ends(link, ends);
+        return;
+    }
+
+    const char *from = table_source_value(draft->source, "from"), *to = table_source_value(draft->source, "to");
+    ends[0] = from ? json_member(link, from) : json_member_among(link, "from|source|src");
+    ends[1] = to ? json_member(link, to) : json_member_among(link, "to|target|dst|destination");
+}
+
+static bool refuse_chosen_ends(Draft *draft, JsonObject *link, guint i)
+{
+    g_autoptr(GList) members = link ? json_object_get_members(link) : NULL;
+    g_autoptr(GString) keys = g_string_new(NULL);
+    for (const GList *key = members; key; key = key->next)
+        g_string_append_printf(keys, "%s%s", keys->len ? ", " : "", (char *)key->data);
+    return draft_fault(draft, "link %u lacks a key that 'from' or 'to' names; its keys are: %s", i, keys->str);
+}
+
 static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
 {
     JsonObject *object = item(links, i);
@@ -101,9 +130,10 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
     guint length = list ? json_array_get_length(list) : 0;
     JsonNode *ends[2] = { NULL, NULL };
     if (length > 1) ends[0] = json_array_get_element(list, 0), ends[1] = json_array_get_element(list, 1);
-    else (void)json_link_ends(object, ends);
+    else find_ends(draft, object, ends);
     g_autofree char *from = json_node_id(ends[0]), *to = json_node_id(ends[1]);
     NodeId a = 0, b = 0;
+    if ((!from || !to) && has_chosen_ends(draft)) return refuse_chosen_ends(draft, object, i);
     if ((!from || !to) && !i) {
         refuse(draft, json_array_get_element(links, 0), "link 0 has no source or target");
         if (object && json_object_get_size(object) > 1)
@@ -113,6 +143,7 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
     if (!from || !to) return draft_fault(draft, "link %u has no source or target; add \"source\" and \"target\"", i);
     if (!find_end(draft, from, naming, &a) || !find_end(draft, to, naming, &b)) return false;
     draft_link(draft, a, b);
+    json_read_link_way(draft, object);
     set_texts(draft, object, false);
     if (length > 3 && !i && !json_map(json_array_get_element(list, length - 1)))
         draft_note(draft, "each list is read as a link, and the last of its %u values as its weight", length);
@@ -296,12 +327,9 @@ static bool has_positions(const Draft *draft, JsonArray *links)
 static bool read_node_link(Draft *draft, JsonObject *object, JsonNode *nodes, JsonArray *links)
 {
     JsonArray *neighbors = json_list(json_member(object, "adjacency")), *list = json_list(nodes);
-    g_autofree char *directed = json_value_text(json_member(object, "directed"));
-    g_autofree char *type = json_value_text(json_member(json_map(json_member(object, "options")), "type"));
     if (!links && !neighbors)
         return json_has_peers(nodes) ? read_crawl(draft, nodes)
                                      : refuse(draft, nodes, "no list 'links' or 'edges' found");
-    draft->arrows = draft->directed = g_strcmp0(directed, "true") == 0 || g_strcmp0(type, "directed") == 0;
     if (!nodes) return read_links(draft, links, WITHOUT_LIST);
     if (!read_nodes(draft, nodes)) return false;
     for (NodeId a = 0; !links && a < MIN(draft->ids->len, json_array_get_length(neighbors)); a++)
@@ -364,7 +392,11 @@ static bool read_graph(Draft *draft, JsonNode *root, bool whole)
     JsonObject *object = json_map(root);
     if (json_list(root)) return read_list(draft, root);
     JsonNode *inner = json_member_among(object, "elements|graph|data"),
-             *nodes = json_member_among(object, "nodes|vertices");
+             *nodes = json_member_among(object, "nodes|vertices"), *first = json_first_graph(object);
+    json_read_graph_way(draft, object);
+    if (first && json_array_get_length(json_list(json_member(object, "graphs"))) > 1)
+        draft_note(draft, "several graphs in the file; only the first is used");
+    if (first) return read_graph(draft, first, false);
     if (json_list(json_member(object, "elements"))) return read_elements(draft, json_list(inner));
     if (json_member_among(json_map(inner), JSON_PARTS) && (!nodes || json_member(object, "elements")))
         return read_graph(draft, inner, false);
@@ -385,7 +417,12 @@ static bool read_graph(Draft *draft, JsonNode *root, bool whole)
 bool format_json(Draft *draft)
 {
     g_autoptr(JsonNode) root = json_load(draft->text, draft->error);
-    return root && read_graph(draft, root, true);
+    if (!root) return false;
+
+    draft->directed = draft->follows_arrows;
+    if (!has_chosen_ends(draft) || json_is_more_than_table(json_map(root))) return read_graph(draft, root, true);
+    json_read_graph_way(draft, json_map(root));
+    return format_csv(draft);           /* it takes any table */
 }
 
 bool format_yaml(Draft *draft) { return text_yaml_to_json(draft->text, draft->error) && format_json(draft); }

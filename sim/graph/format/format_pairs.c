@@ -50,6 +50,7 @@ bool format_rocketfuel(Draft *draft)
 /* If a line contains TABs, they separate its fields; otherwise blanks do. */
 bool format_sif(Draft *draft)
 {
+    draft->directed = draft->follows_arrows;
     for (char *line; (line = text_filled_line(draft->text)); ) {
         g_auto(GStrv) fields = g_strsplit_set(line, strchr(line, '\t') ? "\t" : " ", -1);
         const char *relation = NULL;

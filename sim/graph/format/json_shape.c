@@ -30,6 +30,27 @@ bool json_link_ends(JsonObject *link, JsonNode *ends[2])
     return false;
 }
 
+JsonNode *json_first_graph(JsonObject *object)
+{
+    JsonArray *graphs = json_list(json_member(object, "graphs"));
+    JsonNode *first = graphs && json_array_get_length(graphs) ? json_array_get_element(graphs, 0) : NULL;
+    return json_member_among(json_map(first), JSON_PARTS) && !json_member_among(object, JSON_PARTS) ? first : NULL;
+}
+
+bool json_is_more_than_table(JsonObject *object)
+{
+    JsonNode *links = json_member_among(object, "links|edges|channels");
+    if (json_list(links))
+        return json_member_among(object, "nodes|vertices") || !json_wrapped_table(object);
+
+    JsonNode *inner = json_first_graph(object);
+    if (!inner)
+        inner = json_member_among(object, "elements|graph|data");
+    if (!inner && json_wrapped_key(object))
+        inner = json_member(object, json_wrapped_key(object));
+    return json_map(inner) && json_is_more_than_table(json_map(inner));
+}
+
 static bool is_container(JsonNode *node)
 {
     return json_list(node) || json_map(node);

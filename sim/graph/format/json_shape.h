@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Decides which shape of a graph a value in JSON has, if any.  Used only by format_json.c. */
+/* Decides which shape of a graph a value in JSON has, if any.  Used only by the reader of JSON. */
 #pragma once
 
 #include "core/table/json.h"
@@ -12,6 +12,12 @@
 
 /* Sets `ends` to the two nodes of a link such as {"source": …, "target": …}.  False if it has no such members. */
 bool json_link_ends(JsonObject *link, JsonNode *ends[2]);
+
+/* Returns the first graph of {"graphs": […]}, as the JSON Graph Format has it; or NULL. */
+JsonNode *json_first_graph(JsonObject *object);
+
+/* True if the object, or the graph that it wraps, has a list of links beside nodes or other collections. */
+bool json_is_more_than_table(JsonObject *object);
 
 /* Returns a key such as "neighbors" whose value is a text, at most `depth` levels below `value`; or NULL. */
 const char *json_text_for_list(JsonNode *value, unsigned depth);

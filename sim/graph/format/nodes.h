@@ -12,8 +12,10 @@ typedef struct {
     bool arrows;      /* the file says that its links have directions */
 } GraphDetails;
 
-/* Like topology_load(), but also fills *details unless that is NULL. */
-Topology *topology_load_details(const char *source, TopologyFormat format, GraphDetails *details, GError **error);
+/* Like topology_load(), but also fills *details unless that is NULL.  With `follows_arrows`, a link whose direction the
+ * file leaves open leads from its first end to its second. */
+Topology *topology_load_details(const char *source, TopologyFormat format, bool follows_arrows, GraphDetails *details,
+                                GError **error);
 
 /* Like node_table_read(), but also reads the nodes of a graph file.  Their labels name them, or else their ids. */
 NodeTable *node_table_load(const char *source, GError **error);
