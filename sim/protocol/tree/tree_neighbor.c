@@ -6,7 +6,12 @@
  * So a subtree stays whole if its top finds a parent, and turns around if only a descendant finds one.
  *
  * A neighbor without a path to the root stays silent.  A full one refuses, but does not redirect, since its children
- * need not be neighbors of the seeker.  Loops are prevented and broken as in tree_repair.c. */
+ * need not be neighbors of the seeker.  Loops are prevented and broken as in tree_repair.c.
+ *
+ * If a part of a directed overlay is cut off, its nodes can pass a path that no longer exists round in circles, as in
+ * counting to infinity, and each move sends heartbeats down a whole subtree.  So there, a node that has just got a new
+ * path accepts no child for a moment (hold-down).  A dead path is withdrawn within about one heartbeat, and each move
+ * uses up a part of that time. */
 #include "core/send_order.h"
 #include "protocol/note.h"
 #include "protocol/tree/tree.h"
@@ -47,4 +52,11 @@ void tree_neighbor_refuse(Node *self, uint32_t tree, NodeId seeker)
 {
     if (!tree_is_leaf(self, node_id(self)))
         tree_tell(self, seeker, TREE_FULL, tree);
+}
+
+void tree_hold_down(Node *self, TreeView *view)
+{
+    enum { HOLDS_PER_HEARTBEAT = 4 };
+    if (node_against(self))
+        view->accepts_from = node_now(self) + ((const TreeConfig *)node_config(self))->heartbeat / HOLDS_PER_HEARTBEAT;
 }
