@@ -27,7 +27,8 @@ enum { COMPLETE_DRAWN_MOST = 300 };
 static char *output, *drawing;
 
 static const GOptionEntry options[] = {
-    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &output, "write to this file: .graphml, .gml, .dot or .edges", "FILE" },
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &output,
+      "write to this file: .graphml, .gml, .dot or .edges; a node table as .csv", "FILE" },
     { "draw", 0, 0, G_OPTION_ARG_FILENAME, &drawing, "draw to this file: .svg, .pdf or .png", "FILE" },
     { 0 }
 };
@@ -200,7 +201,12 @@ static bool run(char **arguments, GError **error)
 {
     Figures figures;
     const char *path = arguments[0];
-    bool tables = !arguments[1] && !output && !drawing && !category_find(category_of("overlay"), path, NULL);
+    bool is_file = !category_find(category_of("overlay"), path, NULL);
+    bool writes_nodes = output && g_regex_match_simple("[.]csv$", output, G_REGEX_CASELESS | G_REGEX_RAW, 0);
+    if (is_file && !drawing && (writes_nodes || (!output && topology_chooses_nodes(arguments))))
+        return topology_write_nodes(arguments, output, error);
+
+    bool tables = !arguments[1] && !output && !drawing && is_file;
     bool also_weights = false;
     if (tables && topology_show_table(path, &also_weights, error)) return true;
     if (*error) return false;
@@ -239,7 +245,9 @@ const Command command_topology = {
                "To use the latencies of the file, copy the output line `latency` into the section "
                "[network] of a scenario. For a table of nodes, latencies, cities,"
                " coordinates, classes, weights or churn, the "
-               "output shows how each column is interpreted, and the line to copy into the scenario.\n\n"
+               "output shows how each column is interpreted, and the line to copy into the scenario. "
+               "rows=KEY and name=COLUMN select the nodes of a node table, and -o nodes.csv writes it as it was "
+               "read.\n\n"
                "Diameter and mean path are in hops, over connected pairs of nodes. For large graphs, the diameter is a "
                "lower bound, and the mean path is estimated from 64 random start nodes.",
     .options = options, .least = 1, .most = -1, .run = run,

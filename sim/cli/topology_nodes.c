@@ -5,7 +5,10 @@
 #include <string.h>
 
 #include "cli/topology_table.h"
+#include "core/file_write.h"
 #include "core/name_list.h"
+#include "dataset/inventory/node_csv.h"
+#include "dataset/pair_ends.h"
 #include "dataset/weights.h"
 #include "graph/format/load.h"
 #include "graph/format/nodes.h"
@@ -37,13 +40,29 @@ static bool has_weights(NodeTable *table, guint column)
     return total > 0;
 }
 
+/* For a column of lists or of empty values: true if where() can select some nodes by it. */
+static bool has_labels(const NodeTable *table, guint column)
+{
+    g_autoptr(GPtrArray) choices = node_table_choices(table, column);
+    const char *first = choices->len ? choices->pdata[0] : NULL;
+    if (!first || strlen(first) > MAX_VALUE_BYTES || strpbrk(first, "[{\";\n"))
+        return false;
+
+    bool is_everywhere = true;
+    for (guint row = 0; row < table->sheet.rows; row++)
+        is_everywhere &= sheet_cell_is_present(&table->sheet, row, column);
+    return *first || !is_everywhere;
+}
+
 static ColumnUse likely_use(NodeTable *table, guint column)
 {
     const char *title = table->sheet.titles[column];
     g_autoptr(GPtrArray) values = node_table_values(table, column);
-    if (column == table->name_column || !*title || !values->len || title_match(title, HOST_TITLES) > TITLE_PART)
+    if (column == table->name_column || !*title || title_match(title, HOST_TITLES) > TITLE_PART)
         return USE_NONE;
-    if (strlen(values->pdata[0]) > MAX_VALUE_BYTES || strpbrk(values->pdata[0], "[{\"#;\n"))
+    if (!values->len || *(char *)values->pdata[0] == '[')
+        return has_labels(table, column) ? USE_SET : USE_NONE;
+    if (strlen(values->pdata[0]) > MAX_VALUE_BYTES || strpbrk(values->pdata[0], "[{\";\n"))
         return USE_NONE; /* nested data or prose */
     if (title_match(title, SITE_TITLES))
         return USE_SITES;
@@ -61,7 +80,8 @@ static void show_values(const char *title, const GPtrArray *values)
 {
     g_autoptr(GString) text = g_string_new(NULL);
     for (guint i = 0; i < MIN(values->len, VALUES_SHOWN); i++)
-        g_string_append_printf(text, "%s%s", i ? ", " : "", (char *)values->pdata[i]);
+        g_string_append_printf(text, "%s%s", i ? ", " : "",
+                               *(char *)values->pdata[i] ? (char *)values->pdata[i] : "\"\"");
     if (values->len > VALUES_SHOWN)
         g_string_append_printf(text, " and %u more", values->len - VALUES_SHOWN);
     topology_row("node column", "%s: %s", title, text->str);
@@ -71,7 +91,7 @@ static void show_use(NodeTable *table, guint column, ColumnUse use, const char *
 {
     g_autofree char *title = title_as_argument(table->sheet.titles[column]);
     if (use == USE_SET) {
-        const char *quote = strpbrk(value, ",|=()") ? "\"" : "";
+        const char *quote = !*value || strpbrk(value, ",|=()#") ? "\"" : "";
         topology_row("  in [nodes NAME]", "members = where(%s = %s%s%s)", title, quote, value, quote);
     } else if (use == USE_SITES) {
         topology_row("  in [network]", "sites = column(%s)", title);
@@ -94,7 +114,7 @@ void topology_show_node_columns(NodeTable *table)
         if (use == USE_NONE)
             continue;
 
-        g_autoptr(GPtrArray) values = node_table_values(table, column);
+        g_autoptr(GPtrArray) values = node_table_choices(table, column);
         show_values(table->sheet.titles[column], values);
         show_use(table, column, use, values->pdata[0]);
     }
@@ -159,6 +179,13 @@ static bool may_be_table(const char *path)
            format == FORMAT_ROCKETFUEL || format == FORMAT_JSON || format == FORMAT_YAML;
 }
 
+static bool is_document(const char *path)
+{
+    TopologyFormat format;
+    g_autofree char *reason = NULL;
+    return topology_guess(path, &format, &reason, NULL) && (format == FORMAT_JSON || format == FORMAT_YAML);
+}
+
 static void show_table(NodeTable *table, const char *path, const char *heading)
 {
     g_autofree char *found = node_table_describe(table);
@@ -196,16 +223,96 @@ bool topology_show_inventory(const char *path, GError **error)
     return table != NULL;
 }
 
-char *topology_node_candidates(const char *path)
+/* True if a title says that a column names nodes. */
+static bool has_host_title(const NodeTable *table)
 {
-    TopologyFormat format;
-    g_autofree char *guess = NULL;
-    if (!topology_guess(path, &format, &guess, NULL) || (format != FORMAT_JSON && format != FORMAT_YAML))
+    for (guint column = 0; column < MIN(table->sheet.width, COLUMNS_SHOWN); column++)
+        if (title_match(table->sheet.titles[column], HOST_TITLES) > TITLE_PART)
+            return true;
+    return false;
+}
+
+GError *topology_node_table_fault(const char *path, bool *is_table)
+{
+    *is_table = false;
+    if (!may_be_table(path))
         return NULL;
 
-    g_autoptr(GError) reason = NULL;
-    g_autoptr(NodeTable) table = node_table_read(path, &reason);
-    if (table || !g_error_matches(reason, SIM_ERROR, SIM_ERROR_UNKNOWN))
+    GError *reason = NULL;
+    g_autoptr(NodeTable) rows = node_table_read_rows(path, &reason);
+    if (!rows) {
+        if (!g_error_matches(reason, SIM_ERROR, SIM_ERROR_UNKNOWN) && !is_document(path))
+            g_clear_error(&reason);
+        return reason;
+    }
+
+    *is_table = rows->origin.key || has_host_title(rows);
+    if (*is_table)
+        node_table_free(node_table_read(path, &reason));
+    return reason;
+}
+
+char *topology_node_candidates(const char *path)
+{
+    bool is_table;
+    g_autoptr(GError) reason = topology_node_table_fault(path, &is_table);
+    if (!reason || !(is_table || reason->code == SIM_ERROR_UNKNOWN))
         return NULL;
     return g_strconcat("as a node table: ", reason->message, NULL);
+}
+
+/* ---- -o FILE.csv ---- */
+
+/* Returns the file with the choices in words such as rows=hosts.  Free it. */
+static char *source_of(char *const *words, GError **error)
+{
+    g_autoptr(GString) choices = g_string_new(NULL);
+    for (char *const *word = words + 1; *word; word++) {
+        if (!g_str_has_prefix(*word, "rows=") && !g_str_has_prefix(*word, "name=")) {
+            error_set(error, SIM_ERROR_UNKNOWN,
+                      "topology: '%s' does not apply to a node table; use rows=KEY or name=COLUMN", *word);
+            return NULL;
+        }
+        g_string_append_printf(choices, ", %s", *word);
+    }
+    return choices->len ? g_strdup_printf("table(%s%s)", words[0], choices->str) : g_strdup(words[0]);
+}
+
+bool topology_chooses_nodes(char *const *words)
+{
+    for (char *const *word = words + 1; *word; word++)
+        if (g_str_has_prefix(*word, "rows=") || g_str_has_prefix(*word, "name="))
+            return true;
+    return false;
+}
+
+static bool has_links(const NodeTable *table)
+{
+    const Sheet *sheet = &table->sheet;
+    return sheet->width > 1 && pair_ends_are_certain(sheet->titles[0], sheet->titles[1]);
+}
+
+bool topology_write_nodes(char *const *words, const char *output, GError **error)
+{
+    g_autofree char *source = source_of(words, error);
+    if (!source)
+        return false;
+
+    g_autoptr(NodeTable) rows = node_table_read_rows(source, NULL);
+    if (rows && has_links(rows))
+        return error_set(error, SIM_ERROR_UNKNOWN,
+                         "%s has links, but a .csv file is written only for a node table; use .graphml, .gml, .dot or "
+                         ".edges",
+                         words[0]);
+
+    g_autoptr(NodeTable) table = node_table_load(source, error);
+    if (!table)
+        return false;
+
+    g_autofree char *text = output ? node_csv_text(&table->sheet, &table->origin, table->name_column) : NULL;
+    if (output && !file_write(output, text, -1, error))
+        return false;
+
+    show_table(table, output ? output : source, "content");
+    return true;
 }

@@ -20,5 +20,15 @@ void topology_show_node_columns(NodeTable *table);
 bool topology_is_inventory(const char *path);
 bool topology_show_inventory(const char *path, GError **error);
 
-/* Lists the collections of a JSON or YAML file that could be the nodes, if the choice is open; else NULL.  Free it. */
+/* Returns why `check` would refuse the file as a node table; NULL if it would not, or if the file hardly is one.  Sets
+ * *is_table if a key or title says that it lists nodes. */
+GError *topology_node_table_fault(const char *path, bool *is_table);
+
+/* Returns a note with that cause, if the file lists nodes or has several candidates for them; else NULL.  Free it. */
 char *topology_node_candidates(const char *path);
+
+/* `words` are a file and choices such as rows=hosts.  True if they have a choice that only node tables take. */
+bool topology_chooses_nodes(char *const *words);
+
+/* Shows the node table that `words` describe, and writes it as CSV unless `output` is NULL. */
+bool topology_write_nodes(char *const *words, const char *output, GError **error);

@@ -6,6 +6,7 @@
 
 #include "core/spelling.h"
 #include "core/suggest.h"
+#include "core/table/json.h"
 
 enum {
     HEADER_SEARCH_ROWS = 20,  /* captions and remarks above a header are short */
@@ -73,6 +74,63 @@ GPtrArray *node_table_values(const NodeTable *table, guint column)
             g_ptr_array_add(values, cell);
     }
     return values;
+}
+
+char **node_table_elements(const char *cell)
+{
+    if (*cell != '[' || !g_str_has_suffix(cell, "]"))
+        return NULL;
+
+    g_auto(Text) text = { .file = g_strdup(""), .data = g_strdup(cell) };
+    g_autoptr(JsonNode) root = json_load(&text, NULL);
+    JsonArray *list = json_list(root);
+    if (!list)
+        return NULL;
+
+    g_autoptr(GStrvBuilder) elements = g_strv_builder_new();
+    for (guint i = 0; i < json_array_get_length(list); i++) {
+        g_autofree char *element = json_value_text(json_array_get_element(list, i));
+        g_autofree char *tidy = element ? name_tidy(element) : NULL;
+        if (element)
+            g_strv_builder_add(elements, tidy ? tidy : element);
+    }
+    return g_strv_builder_end(elements);
+}
+
+static void add_choice(GPtrArray *choices, GHashTable *seen, const char *text)
+{
+    if (g_hash_table_contains(seen, text))
+        return;
+
+    char *copy = g_strdup(text);
+    g_ptr_array_add(choices, copy);
+    g_hash_table_add(seen, copy);
+}
+
+GPtrArray *node_table_choices(const NodeTable *table, guint column)
+{
+    GPtrArray *choices = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GPtrArray) values = node_table_values(table, column);
+    for (guint i = 0; i < values->len; i++) {
+        g_auto(GStrv) elements = node_table_elements(values->pdata[i]);
+        if (!elements)
+            add_choice(choices, seen, values->pdata[i]);
+        for (char **element = elements; element && *element; element++)
+            add_choice(choices, seen, *element);
+    }
+
+    if (node_table_has_empty_value(table, column))
+        add_choice(choices, seen, "");
+    return choices;
+}
+
+bool node_table_has_empty_value(const NodeTable *table, guint column)
+{
+    for (guint row = 0; row < table->sheet.rows; row++)
+        if (!*sheet_cell(&table->sheet, row, column) && sheet_cell_is_present(&table->sheet, row, column))
+            return true;
+    return false;
 }
 
 bool node_table_is_key(const NodeTable *table, guint column)
@@ -319,19 +377,28 @@ static bool take_header(Sheet *sheet, GError **error)
     return true;
 }
 
-NodeTable *node_table_read(const char *source, GError **error)
+NodeTable *node_table_read_rows(const char *source, GError **error)
 {
     g_autoptr(NodeTable) table = g_new0(NodeTable, 1);
     Sheet *sheet = &table->sheet;
     sheet->has_texts = true;
     table_source_parse(&sheet->source, source);
-    if (!inventory_read_nodes(sheet, &table->origin, error) || (!table->origin.paths && !take_header(sheet, error)))
+    if (!inventory_read_nodes(sheet, &table->origin, error) || (!sheet->titles && !take_header(sheet, error)))
         return NULL;
 
     for (guint row = 0; row < sheet->rows; row++)
         if (!sheet_check_row(sheet, row, 1, error))
             return NULL;
+    return g_steal_pointer(&table);
+}
 
+NodeTable *node_table_read(const char *source, GError **error)
+{
+    g_autoptr(NodeTable) table = node_table_read_rows(source, error);
+    if (!table)
+        return NULL;
+
+    Sheet *sheet = &table->sheet;
     if (!node_table_name_rows(table, table_source_value(&sheet->source, "name"), error)) {
         g_autofree char *others = table->origin.others ? error_text(table->origin.others) : NULL;
         error_append(error, others);

@@ -16,6 +16,9 @@ typedef struct {
 /* Reads a table.  `source` can choose `name` and `rows` (core/table/source.h).  Returns NULL on failure. */
 NodeTable *node_table_read(const char *source, GError **error);
 
+/* The first step of node_table_read(): the rows have no names yet. */
+NodeTable *node_table_read_rows(const char *source, GError **error);
+
 /* Names the rows of a new table whose sheet is filled.  `title` is that of the column; NULL: the default. */
 bool node_table_name_rows(NodeTable *table, const char *title, GError **error);
 
@@ -30,6 +33,15 @@ guint node_table_column(const NodeTable *table, const char *title, GError **erro
 
 /* Returns the distinct texts of a column in the order of the rows, without the empty one.  Free the array. */
 GPtrArray *node_table_values(const NodeTable *table, guint column);
+
+/* Returns the elements of a cell that is a list in JSON, such as ["a","b"]; NULL for other cells.  Free them. */
+char **node_table_elements(const char *cell);
+
+/* Like node_table_values(), but with the elements of lists, and with "" if a value is present but empty. */
+GPtrArray *node_table_choices(const NodeTable *table, guint column);
+
+/* True if a value is present but empty, as the labels that mark the roles in Kubernetes are. */
+bool node_table_has_empty_value(const NodeTable *table, guint column);
 
 /* True if the column has a different text in each row. */
 bool node_table_is_key(const NodeTable *table, guint column);

@@ -161,6 +161,14 @@ static void open_section(Reader *reader, const char *line)
     reader->section = ini_add(reader->text, &section);
 }
 
+/* True for a character within the quotes of a value such as where(rack = "a #1"). */
+static bool is_quoted_argument(const char *value, const char *at)
+{
+    bool quoted = false;
+    for (const char *p = strchr(value, '('); p && p < at; p++) quoted ^= *p == '"';
+    return quoted && strchr(at, '"');
+}
+
 /* Removes a comment, which starts with a # after a blank.  A # is part of the value if it stands in quotes, starts a
  * color, or starts a word in a title or label, as in "Tree #2". */
 static void cut_comment(const char *key, char *value)
@@ -171,7 +179,7 @@ static void cut_comment(const char *key, char *value)
     char *mark = strchr(close ? close : value + (*value && strcmp(word, "color") == 0), '#');
     for (; mark; mark = strchr(mark + 1, '#')) {
         bool apart = mark == value || g_ascii_isspace(mark[-1]) || (mark > value + 1 && blank_length(mark - 2) == 2);
-        if (apart && !(prose && g_ascii_isdigit(mark[1]))) break;
+        if (apart && !(prose && g_ascii_isdigit(mark[1])) && !is_quoted_argument(value, mark)) break;
     }
     if (!mark) return;
     *mark = '\0';

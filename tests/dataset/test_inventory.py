@@ -54,8 +54,8 @@ for name, count, first in [("groups.yml", 5, "oak.example"), ("overlapping-group
           shown)
 refuses("two lists", "two-lists.yml", "'senders' (1), 'listeners' (2); choose one or more with table(FILE, rows =")
 check("'senders' (1)" in banyan("topology", "two-lists.yml").stdout, "topology names them beside its guess")
-refuses("a range", "range.yml", "'edge[01:08].example' is a range")
-check("is a range" in banyan("topology", "range.yml").stderr, "topology refuses the range too")
+reads("a range", "range.yml", 8, "edge01.example")
+refuses("a range outside of Ansible", document({"nodes": {"a": {}, "w[1:3]": {}}}), "'w[1:3]' is a range")
 
 # ---- inherited values, nested values and groups ----
 selects("groups.yml", {"upload = 1 Gbit/s": "oak.example", "upload = 100 Mbit/s": "elm.example",
@@ -148,7 +148,7 @@ refuses("no hosts", document({"all": {"hosts": {}}}), "no hosts in the inventory
 # ---- INI ----
 for text, part in {"[a]\nx\ny zone\n": "t.ini:3: 'zone' is not a variable", "[a]\nx\ny z='\n": "t.ini:3: closing",
                    "[a]\nx\n[b:vars]\nv=1\n": "t.ini:3: unknown group 'b'",
-                   "[a]\nx\nw[1:3]\n": "t.ini:3: 'w[1:3]' is a range",
+                   "[a]\nx\nw[3:1]\n": "t.ini:3: 'w[3:1]' is not a valid range",
                    "[a]\nx\n[a:var]\n": "t.ini:3: unknown section",
                    "[a:children]\nb\n[b:children]\na\n": "contains itself"}.items():
     refuses(part, write("t.ini", text), part)
@@ -175,8 +175,12 @@ def cost(make: Callable[[int], str], count: int) -> float:
     return usage.ru_utime + usage.ru_stime
 
 
+def as_ranges(count: int) -> str:
+    return write("big.ini", f"[a]\nh[1:{count}] up=1\n[b]\nh[1:{count}:2]\n[all:vars]\nnet={{'up': 1}}\n")
+
+
 reads("too many groups for columns", as_ini(2000), 2000, "h0", "103 of the smallest groups")
-for make in (as_ini, as_nested) if SLOW else ():
+for make in (as_ini, as_nested, as_ranges) if SLOW else ():
     small, large = cost(make, 10**4), cost(make, 10**5)
     check(large <= 15 * small, f"ten times the hosts cost at most 15 times as much: {small:.2f} s, {large:.2f} s")
 end()

@@ -6,6 +6,7 @@
 #include "core/spelling.h"
 #include "core/table/json.h"
 #include "core/table/split.h"
+#include "core/table/title_lines.h"
 
 enum { MAX_CAPTION_ROWS = 20 }; /* above the table, and again below it; more text is probably data */
 
@@ -106,10 +107,16 @@ static guint count_caption_rows(const Sheet *table)
     return titles + words;
 }
 
+bool cell_labels_sum(const char *cell)
+{
+    static const char *const sums[] = { "total", "totals", "sum", "summe", "gesamt", "average", "grandtotal", NULL };
+    g_autofree char *key = title_key(cell, false);
+    return g_strv_contains(sums, key);
+}
+
 /* True if the last row is a remark such as "Source: …", or a sum. */
 static bool ends_with_remark(const Sheet *table)
 {
-    static const char *const sums[] = { "total", "totals", "sum", "summe", "gesamt", "average", "grandtotal", NULL };
     if (table->rows < 3)
         return false;
 
@@ -120,8 +127,7 @@ static bool ends_with_remark(const Sheet *table)
         if (strcmp(cell, sheet_cell(table, 0, column)) == 0)
             return false; /* the label of a row of a matrix */
 
-    g_autofree char *key = title_key(cell, false);
-    if (g_strv_contains(sums, key))
+    if (cell_labels_sum(cell))
         return content.numbers && content.numbers + 1 == content.filled;
 
     bool apart = sheet_row(table, last)->line > sheet_row(table, last - 1)->line + 1;
@@ -176,6 +182,8 @@ static void store_cells(Sheet *table, const GPtrArray *cells)
         char *cell = cells->pdata[i];
         guint32 offset = GPOINTER_TO_UINT(g_hash_table_lookup(offsets, cell));
         if (cell && !offset) {
+            if (!*cell)
+                g_string_append_c(data, '"'); /* for sheet_cell_is_present() */
             offset = (guint32)data->len;
             g_string_append_len(data, cell, (gssize)strlen(cell) + 1);
             g_hash_table_insert(offsets, cell, GUINT_TO_POINTER(offset));
@@ -215,7 +223,7 @@ static bool find_table(Sheet *table, guint least, GError **error)
 
     guint titles = table->json ? 0 : count_caption_rows(table), remarks = 0;
     if (titles)
-        sheet_note(table, "the text above line %u is ignored", sheet_row(table, titles)->line);
+        sheet_note(table, TITLES_IGNORED, sheet_row(table, titles)->line);
     table->top = titles;
     table->rows -= titles;
 
@@ -283,6 +291,12 @@ void sheet_clear(Sheet *table)
     text_clear(&table->own);
     table_source_clear(&table->source);
     *table = (Sheet){ 0 };
+}
+
+bool sheet_cell_is_present(const Sheet *table, guint row, guint column)
+{
+    const char *cell = sheet_cell(table, row, column);
+    return *cell || (column < sheet_count(table, row) && cell > table->text->data && cell[-1] == '"');
 }
 
 char *sheet_name(const Sheet *table, guint row, guint column)

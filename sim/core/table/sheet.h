@@ -92,6 +92,9 @@ static inline const char *sheet_cell(const Sheet *table, guint row, guint column
            g_array_index(table->cells, guint32, sheet_row(table, row)->first + table->left + column);
 }
 
+/* False for an empty cell, unless it has quotes, or sheet_of_cells() got "" for it. */
+bool sheet_cell_is_present(const Sheet *table, guint row, guint column);
+
 /* A cell as a name (see name_tidy()).  Free it. */
 char *sheet_name(const Sheet *table, guint row, guint column);
 
@@ -176,6 +179,9 @@ const char *title_unit(const char *title, Unit unit);
 
 /* True for an empty cell, N/A, NaN, a dash and the like. */
 bool cell_is_missing(const char *cell);
+
+/* True for a word such as "Total", with which the row below a table begins. */
+bool cell_labels_sum(const char *cell);
 
 /* True for "unlimited", and for infinity as programs write it: inf, +INF, .inf, Infinity. */
 bool cell_is_unlimited(const char *cell);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/spelling.h"
+#include "dataset/inventory/host_range.h"
 #include "dataset/inventory/inventory_private.h"
 
 /* The table is dense, so these limits keep its size proportional to that of the file. */
@@ -10,12 +11,14 @@ enum { MAX_ADDED_COLUMNS = 300, MAX_GROUP_COLUMNS = 100, CELLS_BASE = 1 << 23, C
 
 /* A path of keys, such as metadata.name.  The paths form a trie. */
 typedef struct Field {
-    const struct Field *parent;
+    struct Field *parent;
     const char *key;
     GHashTable *children; /* maps a key to its Field; may be NULL */
     guint depth;
     bool is_own;    /* some row has it as a member */
     bool has_cells; /* else it only leads to others */
+    bool has_lists; /* it is nested, and some of its cells are lists */
+    GArray *nested; /* guint: at the top, the columns of the fields within it; may be NULL */
     guint column;   /* SHEET_NONE: it is left out */
 } Field;
 
@@ -30,6 +33,8 @@ typedef struct {
     unsigned line;
     GArray *cells;     /* Cell; a later one wins */
     GPtrArray *scopes; /* those that list it */
+    JsonNode *port;    /* of its first listing */
+    JsonNode *value;   /* of the last listing that had one */
 } Row;
 
 /* Groups with the same title, such as the regions. */
@@ -65,6 +70,8 @@ typedef struct {
     GPtrArray *titles, *paths; /* of the columns */
     GHashTable *taken;         /* the titles in the form of title_key() */
     guint omitted;             /* columns beyond the limits */
+    guint merged;              /* listings that may have been meant as further nodes */
+    const Listing *first_merged;
 } Builder;
 
 /* ---- cells ---- */
@@ -90,12 +97,23 @@ static Field *field_below(Builder *builder, Field *parent, const char *key)
     return field;
 }
 
-/* An object or list is a cell only at the top; further down, only the scalars are. */
+static bool is_list_of_scalars(JsonNode *value)
+{
+    JsonArray *list = json_list(value);
+    for (guint i = 0; list && i < json_array_get_length(list); i++)
+        if (!is_scalar(json_array_get_element(list, i)))
+            return false;
+    return list != NULL;
+}
+
+/* At the top, every value is a cell; further down, only scalars and their lists are. */
 static void add_cells(Builder *builder, GArray *cells, Field *field, JsonNode *value)
 {
-    if (field->depth == 1 || (!json_map(value) && !json_list(value))) {
+    bool is_nested_list = field->depth > 1 && is_list_of_scalars(value);
+    if (field->depth == 1 || is_nested_list || (!json_map(value) && !json_list(value))) {
         g_autofree char *text = json_cell_text(value);
-        field->has_cells = true;
+        field->has_cells |= !is_nested_list;
+        field->has_lists |= is_nested_list;
         g_array_append_vals(cells, &(Cell){ field, keep(builder, text) }, 1);
     }
     if (!json_map(value))
@@ -117,13 +135,52 @@ static void add_own(Builder *builder, Row *row, const char *key, JsonNode *value
 
 static bool check_label(HostInventory *inventory, const Listing *listing)
 {
-    if (!strchr(listing->label, '[') ||
-        !g_regex_match_simple("\\[\\w*:\\w+(:\\d+)?\\]", listing->label, G_REGEX_RAW, 0))
+    if (!host_is_range(listing->label))
         return true;
 
     inventory->text->line = MAX(listing->line, 1);
-    return inventory_fault(inventory, "'%s' is a range; list each node, as 'ansible-inventory --list' does",
+    return inventory_fault(inventory, "'%s' is a range, which only an inventory of Ansible can have; list each node",
                            listing->label);
+}
+
+/* True if two listings of a host give a key different values. */
+static bool values_conflict(JsonNode *earlier, JsonNode *later)
+{
+    g_auto(JsonMembers) members = members_of_object(json_map(later));
+    for (guint i = 0; i < members.count; i++) {
+        JsonNode *other = json_member(json_map(earlier), members.at[i].key);
+        if (other && !json_node_equal(other, members.at[i].value))
+            return true;
+    }
+    return false;
+}
+
+/* Counts a further listing of a host, unless it only adds the host to another group of Ansible. */
+static void count_merged(Builder *builder, const Row *row, const Listing *listing)
+{
+    bool same_group = row->scopes->len && row->scopes->pdata[row->scopes->len - 1] == listing->scope;
+    bool other_port = listing->port && (!row->port || !json_node_equal(row->port, listing->port));
+    if (builder->inventory->is_ansible && !same_group && !other_port && !values_conflict(row->value, listing->value))
+        return;
+
+    if (!builder->merged++)
+        builder->first_merged = listing;
+}
+
+static void note_merged(Builder *builder)
+{
+    const Listing *first = builder->first_merged;
+    if (!first)
+        return;
+
+    HostInventory *inventory = builder->inventory;
+    inventory_note(inventory,
+                   "%u entr%s merged with an earlier one of the same name (the first is '%s'%s), which leaves %u "
+                   "node%s; to keep them apart, give each its own name",
+                   builder->merged, builder->merged == 1 ? "y is" : "ies are",
+                   first->label ? first->label : inventory_own_name(inventory, json_map(first->value)),
+                   first->port ? ", whose port is no part of the name" : "", builder->rows->len,
+                   builder->rows->len == 1 ? "" : "s");
 }
 
 /* Listings with the same name are one host, unless both are objects in lists. */
@@ -135,14 +192,24 @@ static Row *row_of(Builder *builder, const Listing *listing, GHashTable *known)
 
     guint number = name ? GPOINTER_TO_UINT(g_hash_table_lookup(known, name)) : 0;
     if (!number || (!listing->label && g_array_index(builder->rows, Row, number - 1).is_element)) {
-        Row row = { name, false, listing->line, g_array_new(FALSE, FALSE, sizeof(Cell)), g_ptr_array_new() };
+        Row row = { .name = name,
+                    .line = listing->line,
+                    .cells = g_array_new(FALSE, FALSE, sizeof(Cell)),
+                    .scopes = g_ptr_array_new(),
+                    .port = listing->port };
+        if (row.port)
+            add_own(builder, &row, "ansible_port", row.port);
         number = g_array_append_val(builder->rows, row)->len;
         if (name)
             g_hash_table_insert(known, (char *)name, GUINT_TO_POINTER(number));
+    } else {
+        count_merged(builder, &g_array_index(builder->rows, Row, number - 1), listing);
     }
 
     Row *row = &g_array_index(builder->rows, Row, number - 1);
     row->is_element |= !listing->label;
+    if (json_map(listing->value))
+        row->value = listing->value;
     return row;
 }
 
@@ -168,6 +235,8 @@ static bool make_rows(Builder *builder)
         for (guint m = 0; m < members.count; m++)
             add_own(builder, row, members.at[m].key, members.at[m].value);
     }
+
+    note_merged(builder);
     return true;
 }
 
@@ -386,6 +455,25 @@ static void add_group_columns(Builder *builder, guint max_width)
     }
 }
 
+static void add_field_column(Builder *builder, Field *field, bool is_tied, guint max_width)
+{
+    g_autofree char *path = builder->titles->len < max_width ? path_of(field) : NULL;
+    field->column = add_derived(builder, is_tied ? path : field->key, path, max_width);
+    if (field->column == SHEET_NONE || field->depth == 1)
+        return;
+
+    RowOrigin *origin = builder->inventory->origin;
+    if (!origin->first_nested)
+        origin->first_nested = field->column;
+
+    Field *top = field;
+    while (top->depth > 1)
+        top = top->parent;
+    if (!top->nested)
+        top->nested = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_array_append_val(top->nested, field->column);
+}
+
 /* A nested field has its last key as its title, unless a field that is no deeper has the same. */
 static void add_field_columns(Builder *builder, guint max_width)
 {
@@ -408,9 +496,14 @@ static void add_field_columns(Builder *builder, guint max_width)
 
     for (guint i = 0; i < fields->len; i++) {
         Field *field = fields->pdata[i];
-        g_autofree char *path = builder->titles->len < max_width ? path_of(field) : NULL;
-        field->column =
-            add_derived(builder, g_hash_table_contains(tied, field->key) ? path : field->key, path, max_width);
+        add_field_column(builder, field, g_hash_table_contains(tied, field->key), max_width);
+    }
+
+    /* Nested lists come last, so that they take the title of no scalar. */
+    for (guint i = 0; i < builder->fields->len; i++) {
+        Field *field = builder->fields->pdata[i];
+        if (field->has_lists && !field->has_cells)
+            add_field_column(builder, field, false, max_width);
     }
 }
 
@@ -431,10 +524,15 @@ static void put(const char **out, guint column, const char *text)
         out[column] = text;
 }
 
-static void put_cells(const char **out, const GArray *cells)
+static void put_cells(const Builder *builder, const char **out, const GArray *cells)
 {
-    for (guint i = 0; i < cells->len; i++)
-        put(out, g_array_index(cells, Cell, i).field->column, g_array_index(cells, Cell, i).text);
+    for (guint i = 0; i < cells->len; i++) {
+        const Cell *cell = &g_array_index(cells, Cell, i);
+        const GArray *replaced = builder->inventory->is_ansible ? cell->field->nested : NULL;
+        for (guint k = 0; replaced && k < replaced->len; k++)
+            put(out, g_array_index(replaced, guint, k), NULL);
+        put(out, cell->field->column, cell->text);
+    }
 }
 
 static void fill_row(Builder *builder, const Row *row, const char **out)
@@ -442,7 +540,7 @@ static void fill_row(Builder *builder, const Row *row, const char **out)
     find_scopes(builder, row);
     for (guint i = 0; i < builder->reached->len; i++) {
         const ScopeState *state = &builder->states[((Scope *)builder->reached->pdata[i])->index];
-        put_cells(out, state->cells);
+        put_cells(builder, out, state->cells);
         if (state->group) {
             put(out, state->group->column, "yes");
             put(out, state->group->family->column, state->group->name);
@@ -456,7 +554,7 @@ static void fill_row(Builder *builder, const Row *row, const char **out)
             put(out, group->family->column, group->name);
     }
 
-    put_cells(out, row->cells);
+    put_cells(builder, out, row->cells);
     if (builder->inventory->origin->is_labelled)
         out[0] = keep(builder, row->name);
 }
@@ -482,19 +580,15 @@ static void fill_sheet(Builder *builder, Sheet *sheet)
         lines[r] = g_array_index(builder->rows, Row, r).line;
     }
 
-    Text text = sheet->own;
-    TableSource source = sheet->source;
-    sheet_of_cells(sheet, text.file, cells, width, lines[0] ? lines : NULL);
-    sheet->source = source;
-    sheet->doubts[0] = 0; /* people write these files, so 1.200 can be a thousand and more */
-    if (text.converted)
-        sheet_note(sheet, TEXT_CONVERTED);
-    text_clear(&text);
+    inventory_replace_text(sheet, cells, width, lines[0] ? lines : NULL);
+    for (guint i = 0; i < builder->inventory->notes->len; i++)
+        sheet_note(sheet, "%s", (char *)builder->inventory->notes->pdata[i]);
 }
 
 static void field_free(void *data)
 {
     g_clear_pointer(&((Field *)data)->children, g_hash_table_unref);
+    g_clear_pointer(&((Field *)data)->nested, g_array_unref);
     g_free(data);
 }
 

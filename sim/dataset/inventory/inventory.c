@@ -2,7 +2,12 @@
 /* Chooses the reader for a file of nodes, and has what the readers share. */
 #include <string.h>
 
+#include "core/table/title_lines.h"
 #include "dataset/inventory/inventory_private.h"
+#include "dataset/inventory/node_csv.h"
+#include "dataset/pair_ends.h"
+
+#define SURE_HOST_TITLES "host|hostname|name|nodename|id|nodeid" /* no host is called so */
 
 /* ---- JSON ---- */
 
@@ -73,9 +78,18 @@ static void inventory_clear(HostInventory *inventory)
     g_ptr_array_unref(inventory->scopes);
     g_ptr_array_unref(inventory->nodes);
     g_string_chunk_free(inventory->strings);
+    g_ptr_array_unref(inventory->notes);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(HostInventory, inventory_clear)
+
+void inventory_note(HostInventory *inventory, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    g_ptr_array_add(inventory->notes, g_strdup_vprintf(format, args));
+    va_end(args);
+}
 
 Scope *inventory_scope(HostInventory *inventory)
 {
@@ -109,6 +123,17 @@ const char *inventory_own_name(HostInventory *inventory, JsonObject *object)
 
 /* ---- files ---- */
 
+void inventory_replace_text(Sheet *sheet, const GPtrArray *cells, guint width, const unsigned *lines)
+{
+    g_auto(Text) text = sheet->own;
+    TableSource source = sheet->source;
+    sheet_of_cells(sheet, text.file, cells, width, lines);
+    sheet->source = source;
+    sheet->doubts[0] = 0; /* people write these files, so 1.200 can be a thousand and more */
+    if (text.converted)
+        sheet_note(sheet, TEXT_CONVERTED);
+}
+
 /* Like document_load(), but also for a list of names in JSON. */
 static bool load_document(Text *text, JsonNode **root, GError **error)
 {
@@ -125,11 +150,39 @@ static bool load_document(Text *text, JsonNode **root, GError **error)
     return true;
 }
 
+/* A word such as "server" or "node" can also be a value, so it makes a header only in a line wider than its titles. */
+static HeaderVerdict is_header_of_columns(char *const *cells, unsigned widest)
+{
+    guint filled = 0;
+    bool has_host_title = false;
+    for (char *const *cell = cells; *cell; cell++) {
+        filled += **cell != '\0';
+        has_host_title |= key_is_among(*cell, HOST_TITLES);
+    }
+
+    if (!has_host_title)
+        return HEADER_NO;
+    return filled > 1 && (filled > widest || key_is_among(cells[0], SURE_HOST_TITLES)) ? HEADER_YES : HEADER_MAYBE;
+}
+
+static HeaderVerdict is_header_of_any(char *const *cells, unsigned widest)
+{
+    if (!cells[1] && widest == 1 && key_is_among(cells[0], SURE_HOST_TITLES))
+        return HEADER_YES;
+    return is_header_of_columns(cells, widest);
+}
+
+/* Returns the line of the header if titles stood above it; else 0.  In Ansible's form, a single word is a host. */
+static unsigned skip_titles(Text *text)
+{
+    return text_skip_titles(text, ansible_is_ini(text) ? is_header_of_columns : is_header_of_any);
+}
+
 bool inventory_is_of_ansible(const char *path)
 {
     g_auto(Text) text = { 0 };
     g_autoptr(JsonNode) root = NULL;
-    if (!text_open(&text, path, NULL))
+    if (!text_open(&text, path, NULL) || skip_titles(&text) || text_skip_titles(&text, pair_ends_are_among))
         return false;
     if (ansible_is_ini(&text))
         return true;
@@ -184,7 +237,18 @@ bool inventory_read_nodes(Sheet *sheet, RowOrigin *origin, GError **error)
         .scopes = g_ptr_array_new_with_free_func(scope_free),
         .nodes = g_ptr_array_new_with_free_func((GDestroyNotify)json_node_unref),
         .strings = g_string_chunk_new(4096),
+        .notes = g_ptr_array_new_with_free_func(g_free),
     };
+    if (!inventory.chosen && node_csv_read(sheet))
+        return true;
+
+    unsigned header = inventory.chosen ? 0 : skip_titles(text);
+    if (header) {
+        if (!sheet_read(sheet, text, 2, error))
+            return false;
+        sheet_note(sheet, TITLES_IGNORED, header);
+        return true;
+    }
     if (ansible_is_ini(text))
         return ansible_read_ini(&inventory) && inventory_fill(&inventory, sheet);
 

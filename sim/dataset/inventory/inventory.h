@@ -10,17 +10,18 @@
 
 /* How the rows of a node table were found.  The members are owned, and may be NULL. */
 typedef struct {
-    char *place;       /* such as "under 'hosts'"; NULL if the rows are simply those of a table */
-    char *key;         /* the key above the rows, if it or the user says that they are hosts */
-    char *others;      /* other collections that could be the nodes, and how to choose one */
-    char **paths;      /* of each column, such as "metadata.name"; NULL unless the rows were objects or names */
-    guint own_columns; /* the first columns are members of the rows; the others are nested, inherited or groups */
-    bool is_labelled;  /* the first column has the keys or names under which the rows are listed */
+    char *place;        /* such as "under 'hosts'"; NULL if the rows are simply those of a table */
+    char *key;          /* the key above the rows, if it or the user says that they are hosts */
+    char *others;       /* other collections that could be the nodes, and how to choose one */
+    char **paths;       /* of each column, such as "metadata.name"; NULL unless the rows were objects or names */
+    guint own_columns;  /* the first columns are members of the rows; the others are nested, inherited or groups */
+    guint first_nested; /* from this column on, the values are nested ones; 0: there are none */
+    bool is_labelled;   /* the first column has the keys or names under which the rows are listed */
 } RowOrigin;
 
 void row_origin_clear(RowOrigin *origin);
 
-/* Reads the file of sheet->source, which can choose `rows`.  Unless origin->paths is set, the file is an ordinary
+/* Reads the file of sheet->source, which can choose `rows`.  Unless sheet->titles is set, the file is an ordinary
  * table, and its header is not taken yet. */
 bool inventory_read_nodes(Sheet *sheet, RowOrigin *origin, GError **error);
 

@@ -24,6 +24,7 @@ typedef struct {
     JsonNode *value;   /* its object, a scalar, or NULL */
     Scope *scope;      /* may be NULL */
     unsigned line;     /* 0 in JSON and YAML */
+    JsonNode *port;    /* from a name such as a:2222 in Ansible; may be NULL */
 } Listing;
 
 typedef struct {
@@ -35,10 +36,13 @@ typedef struct {
     GPtrArray *scopes;  /* owns them */
     GPtrArray *nodes;   /* owns each JsonNode that a listing or scope refers to */
     GStringChunk *strings;
+    GPtrArray *notes; /* owns them */
+    bool is_ansible;  /* a host can be in several groups, and an object replaces an inherited one as a whole */
 } HostInventory;
 
 #define inventory_fault(inventory, ...) text_fault((inventory)->text, SIM_ERROR_SYNTAX, (inventory)->error, __VA_ARGS__)
 
+void inventory_note(HostInventory *inventory, const char *format, ...) G_GNUC_PRINTF(2, 3);
 Scope *inventory_scope(HostInventory *inventory);
 void inventory_list(HostInventory *inventory, Listing listing);
 
@@ -57,6 +61,9 @@ bool ansible_is_ini(const Text *text);
 /* These functions add the listings.  The first adds none if `rows` chooses something other than groups. */
 bool ansible_read_document(HostInventory *inventory, JsonNode *root);
 bool ansible_read_ini(HostInventory *inventory);
+
+/* Like sheet_of_cells(), for a sheet that has opened its file. */
+void inventory_replace_text(Sheet *sheet, const GPtrArray *cells, guint width, const unsigned *lines);
 
 /* Makes the table of the listings. */
 bool inventory_fill(HostInventory *inventory, Sheet *sheet);

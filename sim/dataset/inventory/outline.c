@@ -170,6 +170,33 @@ JsonMembers place_entries(HostInventory *inventory, const JsonPlace *place)
     return members;
 }
 
+/* Returns the label or name of an entry, also from a member such as InstanceId; or NULL. */
+static const char *name_of(HostInventory *inventory, const JsonMember *entry)
+{
+    if (entry->key)
+        return entry->key;
+
+    const char *name = inventory_own_name(inventory, json_map(entry->value));
+    g_auto(JsonMembers) members = members_of(name ? NULL : entry->value);
+    for (guint i = 0; !name && i < members.count; i++) {
+        g_autofree char *key = g_ascii_strdown(members.at[i].key, -1);
+        if (g_str_has_suffix(key, "name") || g_str_has_suffix(key, "host") || g_str_has_suffix(key, "id"))
+            name = inventory_text(inventory, members.at[i].value);
+    }
+    return name;
+}
+
+bool place_add_names(HostInventory *inventory, const JsonPlace *place, GHashTable *names, GHashTable *outer)
+{
+    bool are_new = true;
+    g_auto(JsonMembers) entries = place_entries(inventory, place);
+    for (guint i = 0; i < entries.count; i++) {
+        const char *name = name_of(inventory, &entries.at[i]);
+        are_new &= name && g_hash_table_add(names, (char *)name) && !(outer && g_hash_table_contains(outer, name));
+    }
+    return are_new;
+}
+
 /* ---- scopes ---- */
 
 /* An enclosing object is a group if it has a name, and does not merely collect other groups. */
@@ -231,5 +258,7 @@ void place_list(HostInventory *inventory, JsonPlace *place, bool is_group)
     g_auto(JsonMembers) entries = place_entries(inventory, place);
     bool is_bare = holder && !is_group && !scope->defaults->len && !scope->object;
     for (guint i = 0; i < entries.count; i++)
-        inventory_list(inventory, (Listing){ entries.at[i].key, entries.at[i].value, is_bare ? holder : scope, 0 });
+        inventory_list(
+            inventory,
+            (Listing){ .label = entries.at[i].key, .value = entries.at[i].value, .scope = is_bare ? holder : scope });
 }

@@ -25,6 +25,11 @@ typedef struct JsonPlace {
     Scope *scope; /* NULL until an entry needs it */
 } JsonPlace;
 
+static inline bool is_collection(const JsonPlace *place)
+{
+    return place->form == FORM_OBJECTS || place->form == FORM_NAMES || place->form == FORM_ADDRESSES;
+}
+
 /* Returns the place of the document, which the others follow; free it.  Leaves out `vars` and `defaults`. */
 JsonPlace *outline_new(JsonNode *root);
 
@@ -33,6 +38,13 @@ bool member_is_shared(const JsonMember *member);
 
 /* Returns the entries of a collection.  Their keys are their labels; a name in a list has no value. */
 JsonMembers place_entries(HostInventory *inventory, const JsonPlace *place);
+
+/* Adds the names of the entries to a set.  False if one is missing, or is already in `names` or `outer`, which may be
+ * NULL. */
+bool place_add_names(HostInventory *inventory, const JsonPlace *place, GHashTable *names, GHashTable *outer);
+
+/* contents.c: if the entries of a collection look like groups, appends the collections within them to `found`. */
+void place_find_contents(HostInventory *inventory, JsonPlace *place, GPtrArray *found);
 
 /* Adds a listing for each entry.  With `is_group`, the key of the collection is a group of its own. */
 void place_list(HostInventory *inventory, JsonPlace *place, bool is_group);

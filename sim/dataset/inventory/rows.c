@@ -22,11 +22,6 @@ typedef struct {
     JsonPlace *table; /* what the document is or wraps */
 } Search;
 
-static bool is_collection(const JsonPlace *place)
-{
-    return place->form == FORM_OBJECTS || place->form == FORM_NAMES || place->form == FORM_ADDRESSES;
-}
-
 static bool contains(const JsonPlace *outer, const JsonPlace *inner)
 {
     return outer <= inner && inner < outer->end;
@@ -85,12 +80,31 @@ static char *offer(const GPtrArray *places)
     return g_string_free(text, FALSE);
 }
 
+/* Returns the candidates, preceded by the further collections within those that look like groups.  Free the array. */
+static GPtrArray *with_contents(HostInventory *inventory, const GPtrArray *candidates)
+{
+    g_autoptr(GHashTable) known = g_hash_table_new(NULL, NULL);
+    g_autoptr(GPtrArray) contents = g_ptr_array_new();
+    for (guint i = 0; i < candidates->len; i++) {
+        g_hash_table_add(known, candidates->pdata[i]);
+        place_find_contents(inventory, candidates->pdata[i], contents);
+    }
+
+    GPtrArray *all = g_ptr_array_new();
+    for (guint i = 0; i < contents->len; i++)
+        if (g_hash_table_add(known, contents->pdata[i]))
+            g_ptr_array_add(all, contents->pdata[i]);
+    g_ptr_array_extend(all, (GPtrArray *)candidates, NULL, NULL);
+    return all;
+}
+
 static bool refuse(const Search *search, const char *cause, const GPtrArray *candidates)
 {
     if (!candidates->len)
         return inventory_fault(search->inventory, "no nodes found; write a list of objects, or names under 'hosts'");
 
-    g_autofree char *choices = offer(candidates);
+    g_autoptr(GPtrArray) all = with_contents(search->inventory, candidates);
+    g_autofree char *choices = offer(all);
     return text_fault(search->inventory->text, SIM_ERROR_UNKNOWN, search->inventory->error,
                       "%s; the nodes could be under %s", cause, choices);
 }
@@ -110,34 +124,6 @@ static bool refuse_with_all(const Search *search, const char *cause)
     if (search->top->form != FORM_OTHER && search->top->count > 1)
         g_ptr_array_add(candidates, search->top);
     return refuse(search, cause, candidates);
-}
-
-/* Returns the label or name of an entry, also from a member such as InstanceId; or NULL. */
-static const char *name_of(HostInventory *inventory, const JsonMember *entry)
-{
-    if (entry->key)
-        return entry->key;
-
-    const char *name = inventory_own_name(inventory, json_map(entry->value));
-    g_auto(JsonMembers) members = members_of(name ? NULL : entry->value);
-    for (guint i = 0; !name && i < members.count; i++) {
-        g_autofree char *key = g_ascii_strdown(members.at[i].key, -1);
-        if (g_str_has_suffix(key, "name") || g_str_has_suffix(key, "host") || g_str_has_suffix(key, "id"))
-            name = inventory_text(inventory, members.at[i].value);
-    }
-    return name;
-}
-
-/* Adds the names of the entries to a set.  False if one is missing, or is already in `names` or `outer`. */
-static bool add_new_names(HostInventory *inventory, const JsonPlace *place, GHashTable *names, GHashTable *outer)
-{
-    bool are_new = true;
-    g_auto(JsonMembers) entries = place_entries(inventory, place);
-    for (guint i = 0; i < entries.count; i++) {
-        const char *name = name_of(inventory, &entries.at[i]);
-        are_new &= name && g_hash_table_add(names, (char *)name) && !(outer && g_hash_table_contains(outer, name));
-    }
-    return are_new;
 }
 
 /* True if the keys of a row are probably attributes, although it has only objects, nulls or addresses: a row with other
@@ -184,13 +170,13 @@ static GPtrArray *inner_candidates(HostInventory *inventory, JsonPlace *table)
         g_hash_table_new_full(g_str_hash, g_str_equal, NULL, (GDestroyNotify)g_hash_table_unref);
     g_autoptr(GHashTable) failed = g_hash_table_new(g_str_hash, g_str_equal);
     if (found->len)
-        (void)add_new_names(inventory, table, outer, NULL);
+        (void)place_add_names(inventory, table, outer, NULL);
     for (guint i = 0; i < found->len; i++) {
         const JsonPlace *place = found->pdata[i];
         char *key = place->parent == table ? "" : (char *)place->key;
         if (!g_hash_table_contains(names, key))
             g_hash_table_insert(names, key, g_hash_table_new(g_str_hash, g_str_equal));
-        if (!add_new_names(inventory, place, g_hash_table_lookup(names, key), outer))
+        if (!place_add_names(inventory, place, g_hash_table_lookup(names, key), outer))
             g_hash_table_add(failed, key);
     }
 
@@ -274,7 +260,7 @@ static bool share_names(HostInventory *inventory, const GPtrArray *places)
     g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; i < places->len; i++) {
         const JsonPlace *place = places->pdata[i];
-        if (place->form == FORM_NAMES && !add_new_names(inventory, place, names, NULL))
+        if (place->form == FORM_NAMES && !place_add_names(inventory, place, names, NULL))
             return true;
     }
     return false;
@@ -398,7 +384,8 @@ static void set_place(HostInventory *inventory, const char *key)
 
 static void set_others(HostInventory *inventory, const GPtrArray *others)
 {
-    g_autofree char *choices = others->len ? offer(others) : NULL;
+    g_autoptr(GPtrArray) all = with_contents(inventory, others);
+    g_autofree char *choices = all->len ? offer(all) : NULL;
     if (choices)
         inventory->origin->others =
             g_strdup_printf("the nodes are read %s, but could also be under %s", inventory->origin->place, choices);
@@ -435,6 +422,25 @@ static bool add_chosen(JsonPlace *top, const char *path, GHashTable *chosen)
     return found;
 }
 
+/* Notes where else the nodes could be, if all chosen rows look like groups. */
+static void note_groups(const Search *search, GHashTable *chosen)
+{
+    g_autoptr(GPtrArray) contents = g_ptr_array_new();
+    for (JsonPlace *place = search->top; place < search->top->end; place++) {
+        guint before = contents->len;
+        if (!g_hash_table_contains(chosen, place))
+            continue;
+        place_find_contents(search->inventory, place, contents);
+        if (contents->len == before && place->count > 1)
+            return;
+    }
+
+    g_autofree char *choices = contents->len ? offer(contents) : NULL;
+    if (choices && !search->inventory->origin->others)
+        search->inventory->origin->others =
+            g_strdup_printf("the rows look like groups; the nodes could be under %s", choices);
+}
+
 static bool take_chosen(const Search *search, JsonNode **table)
 {
     HostInventory *inventory = search->inventory;
@@ -459,6 +465,7 @@ static bool take_chosen(const Search *search, JsonNode **table)
             return refuse_with_all(search, "'rows' chooses neither objects nor names");
     }
 
+    note_groups(search, chosen);
     set_place(inventory, inventory->chosen);
     inventory->origin->key = g_strdup(inventory->chosen);
     return g_hash_table_size(chosen) || refuse_with_all(search, "'rows' is empty");

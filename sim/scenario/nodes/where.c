@@ -101,6 +101,16 @@ static bool value_index_match(ValueIndex *index, char *cell)
     return matches;
 }
 
+/* A list also matches by its elements.  Changes `cell`. */
+static bool value_index_match_all(ValueIndex *index, char *cell)
+{
+    g_auto(GStrv) elements = node_table_elements(cell);
+    bool matches = value_index_match(index, cell);
+    for (char **element = elements; element && *element; element++)
+        matches |= value_index_match(index, *element);
+    return matches;
+}
+
 /* Marks the nodes that have one of the values.  Returns the last value that no node has, or NULL. */
 static const char *mark_nodes(const NodeRows *rows, guint column, char **values, bool *marked)
 {
@@ -109,9 +119,14 @@ static const char *mark_nodes(const NodeRows *rows, guint column, char **values,
     for (char **value = values; *value; value++)
         (void)value_index_add(&index, *value);
 
+    /* "" stands for a missing value only if no node has an empty one. */
+    bool has_empty_value = node_table_has_empty_value(rows->table, column);
     for (NodeId v = 0; v < rows->count; v++) {
         g_autofree char *cell = node_rows_text(rows, v, column);
-        marked[v] = value_index_match(&index, cell);
+        if (sheet_cell_is_present(&rows->table->sheet, rows->row_of[v], column))
+            marked[v] = value_index_match_all(&index, cell);
+        else
+            marked[v] = !has_empty_value && flag_value(index.texts, "");
     }
 
     const char *unknown = NULL;
@@ -173,7 +188,7 @@ static bool mark_values(const Query *query, guint column, const char *text, bool
 
     bool found = memchr(marked, true, rows->count) != NULL;
     const Sheet *sheet = &rows->table->sheet;
-    g_autoptr(GPtrArray) known = node_table_values(rows->table, column);
+    g_autoptr(GPtrArray) known = node_table_choices(rows->table, column);
     bool is_surplus = g_ptr_array_find_with_equal_func(known, unknown, g_str_equal, NULL);
     g_autofree char *hint = is_surplus ? g_strdup("; add such a node to the overlay") : suggest_from(unknown, known);
     g_autofree char *file = g_path_get_basename(sheet->text->file);

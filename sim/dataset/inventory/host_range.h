@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Names that stand for several hosts, as Ansible writes them: web[01:20], db-[a:f], rack[1:4]-node[0:30:10]. */
+#pragma once
+#include <glib.h>
+#include <stdbool.h>
+
+bool host_is_range(const char *pattern);
+
+/* Returns the number of names, without making them.  If a range is wrong, sets *problem to a static text. */
+double host_range_count(const char *pattern, const char **problem);
+
+/* Returns the names of a valid pattern; its last range changes fastest.  Free them with g_strfreev(). */
+char **host_range_expand(const char *pattern);

@@ -1,0 +1,110 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each setting that a reader's message recommends is tried, and must give the result that the message promises."""
+from __future__ import annotations
+
+import json
+
+from lab import banyan, check, end, write
+
+BASE = write("base.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[protocol]\nkind = flood\n"
+             "[workload w]\nkind = publish\n")
+GRAPH = "overlay.kind=file; overlay.disconnected=keep; overlay.path="
+NODES = "overlay.kind=chain; overlay.node-table="
+LATENCY = "overlay.kind=chain; overlay.nodes=3; network.latency="
+
+
+def said(settings: str) -> tuple[int, str]:
+    done = banyan("check", BASE, *(f"--set={setting}" for setting in settings.split("; ")))
+    return done.returncode, " ".join((done.stdout + done.stderr).split())
+
+
+def follow(name: str, content: object, first: str, advice: str, then: str, result: str) -> None:
+    write(name, content if isinstance(content, str) else json.dumps(content))
+    before = said(first.replace("FILE", name))[1]
+    status, after = said(then.replace("FILE", name))
+    check(advice in before and status == 0 and result in after, f"{name}: {advice}", f"{before}\n{after}")
+
+
+# ---- the ends of links ----
+ENDS = "table(FILE, from = COLUMN, to = COLUMN)"
+LINKS = [{"last": "a", "next": "b"}, {"last": "b", "next": "c"}]
+GRAPH_PARTS = {"nodes": [{"id": name} for name in "abcd"], "links": LINKS}
+for content, nodes in [(GRAPH_PARTS, 4), ({"graph": GRAPH_PARTS}, 4), ({"result": GRAPH_PARTS}, 4), (LINKS, 3),
+                       ({"links": LINKS}, 3), ({"about": {"a": 1}, "tags": ["x"], "edges": LINKS}, 3),
+                       ({"elements": {"nodes": [{"data": {"id": name}} for name in "abc"],
+                                      "edges": [{"data": link} for link in LINKS]}}, 3)]:
+    follow("t.json", content, GRAPH + "FILE", ENDS, GRAPH + "table(FILE, from = last, to = next)", f"nodes {nodes} ")
+follow("t.yaml", "nodes: [a, b]\nlinks:\n- {last: a, next: b}\n", GRAPH + "FILE", ENDS,
+       GRAPH + "table(FILE, from = last, to = next)", "nodes 2 ")
+follow("t.csv", "day,kind,last,next\n1.5,x,a,b\n2.5,y,b,c\n", GRAPH + "FILE", ENDS,
+       GRAPH + "table(FILE, from = last, to = next)", "nodes 3 ")
+follow("t.json", GRAPH_PARTS, GRAPH + "table(FILE, from = lost, to = next)", "its keys are: last, next",
+       GRAPH + "table(FILE, from = last, to = next)", "nodes 4 ")
+
+# ---- formats of graphs ----
+for name, content, form, nodes in [
+    ("t.csv", "1,2,3\n2,3,4\n3,4,5\n", "matrix", 3), ("t.json", "[[1, 2, 3], [2, 3, 4], [3, 4, 5]]", "matrix", 3),
+    ("t.txt", "3 2\n0 1\n1 2\n", "csv", 4), ("t.txt", "4 4\n0 1\n1 2\n2 3\n", "orbis", 4),
+    ("t.csv", "0,1,2\n1,0,3\n2,3,0\n", "csv", 4),
+    ("t.txt", "0 1 3 5\n1 0 2 4\n2 1 3 5\n3 0 2 4\n4 1 3 5\n5 0 2 4\n", "adjlist", 6),
+]:
+    follow(name, content, GRAPH + "FILE", f"format = {form}", f"{GRAPH}FILE; overlay.format={form}", f"nodes {nodes} ")
+follow("t.gml", "a b\nb c\n", GRAPH + "FILE", "looks like edgelist; add format=NAME",
+       GRAPH + "FILE; overlay.format=edgelist", "nodes 3 ")
+follow("t.csv", "name,stake\na,5\nb,7\n", GRAPH + "FILE", "weights = FILE",
+       "overlay.kind=chain; overlay.nodes=2; overlay.weights=FILE", "nodes 2 ")
+follow("t.json", {"nodes": {"a": {"stake": 1, "peers": ["b"]}, "b": {"stake": 2}}}, GRAPH + "FILE", "weights = FILE",
+       GRAPH + "FILE; overlay.weights=FILE", "nodes 2 ")
+
+# ---- node tables ----
+OUTPUT = {"sensitive": False, "type": "object"}
+TERRAFORM = {"api": {**OUTPUT, "value": "api.example"}, "workers": {**OUTPUT, "value": {"pool": {"replicas": 3}}},
+             "cluster": {**OUTPUT, "value": {"control": {"user": "admin", "hostnames": ["a", "b", "c"]}}}}
+PROVIDERS = ("hosts:\n- build:\n  - north: {a: {ip: 192.0.2.1}, b: {ip: 192.0.2.2}}\n"
+             "  - south: {c: {ip: 192.0.2.3}, d: {ip: 192.0.2.4}}\n"
+             "- test:\n  - north: {e: {ip: 192.0.2.5}, f: {ip: 192.0.2.6}}\n  - south: {g: {ip: 192.0.2.7}}\n")
+for name, table, first, advice, choice, nodes in [
+    ("t.json", TERRAFORM, "FILE", "under 'hostnames' (3)", "rows = hostnames", 3),
+    ("t.json", TERRAFORM, "table(FILE, rows = cluster)", "look like groups; the nodes could be under 'hostnames' (3)",
+     "rows = hostnames", 3),
+    ("t.yaml", PROVIDERS, "FILE", "under 'north' (4), 'south' (3)", "rows = north south", 7),
+    ("t.yaml", PROVIDERS, "table(FILE, rows = build test)", "look like groups; the nodes could be under 'north' (4)",
+     "rows = north south", 7),
+    ("t.json", {"web": ["a", "b"], "db": ["c", "d"]}, "FILE", "rows = KEY KEY", "rows = web db", 4),
+    ("t.csv", "name,server\nOslo,a\nOslo,b\n", "FILE", "table(FILE, name = server)", "name = server", 2),
+    ("t.csv", "zone,host,ip\nx,a,p\nx,b,q\n", "FILE", "table(FILE, name = COLUMN)", "name = ip", 2),
+    ("t.csv", "h0,zone\nh1,x\nh2,y\n", "FILE", "table(FILE, name = COLUMN)", "name = h0", 2),
+]:
+    follow(name, table, NODES + first, advice, f"{NODES}table(FILE, {choice})", f"nodes {nodes} ")
+follow("t.csv", "host\n2\n1\n0\n", NODES + "FILE", "where(host = 2)", NODES + "FILE; nodes.x.members=where(host = 2)",
+       "nodes x: 2")
+follow("t.csv", "host,up\na,1\nb,2\n", NODES + "FILE; network.upload=column(up)", "column(up, Mbit/s)",
+       NODES + "FILE; network.upload=column(up, Mbit/s)", "nodes 2 ")
+write("g.csv", "from,to\np,q\n")
+follow("t.csv", "host,ip\na,p\nb,q\n", GRAPH + "g.csv; overlay.node-table=FILE", "table(FILE, name = ip)",
+       GRAPH + "g.csv; overlay.node-table=table(FILE, name = ip)", "the first is p")
+
+# ---- latencies, places and traces ----
+PAIRS = "from,to,rtt\na,b,5\nb,c,7\n"
+for content, first, advice, choice in [
+    (PAIRS + "a,c,1\na,b,6\n", "", "repeats = min, mean or median", "repeats = median"),
+    (PAIRS, ", missing = refuse", "missing = reverse, two-hop or drop", "missing = two-hop"),
+    (PAIRS + "a,c,1\nd,e,1\n", "", "missing = drop", "missing = drop"),
+    ("from,to,x1,x2\na,b,5,1\nb,c,7,1\n", "", "value = COLUMN", "value = x2"),
+    ("a,b,rtt,src_port,dst_port\n1,2,8,80,81\n2,3,9,81,82\n", "", "from = COLUMN", "from = src_port, to = dst_port"),
+    ("0,0,3\n0,0,4\n3,4,0\n", "", "zero = keep", "zero = keep"),
+    ("0,1,5\n1,2,7\n", ", form = matrix", "form = pairs", "form = pairs"),
+]:
+    follow("t.csv", content, f"{LATENCY}matrix(FILE, ms, rtt{first})", advice,
+           f"{LATENCY}matrix(FILE, ms, rtt, {choice})", "nodes 3 ")
+CITIES = "name,lat,lon\nOslo,59.9,10.7\nRome,41.9,12.5\n"
+follow("t.csv", CITIES + "Lost,,\n", LATENCY + "cities(FILE)", "cities(FILE, missing = drop)",
+       LATENCY + "cities(FILE, missing = drop)", "nodes 3 ")
+follow("t.csv", CITIES, LATENCY + "coordinates(FILE)", "latency = cities(FILE)", LATENCY + "cities(FILE)", "nodes 3 ")
+WEIGHTS = "overlay.kind=chain; overlay.nodes=2; overlay.weights="
+follow("t.csv", "name,total_stake,self_stake\na,5,1\nb,7,2\n", WEIGHTS + "FILE", "table(FILE, weight = self_stake)",
+       WEIGHTS + "table(FILE, weight = self_stake)", "nodes 2 ")
+CHURN = "overlay.kind=chain; overlay.nodes=3; failure.f.kind=churn; failure.f.trace=FILE"
+follow("t.csv", "time,node,event\n1000,a,down\n3000,a,up\n", CHURN, "set 'unit = ", CHURN + "; failure.f.unit=ms",
+       "lasts 3 s")
+end()
