@@ -28,7 +28,8 @@ typedef struct {
 /* For keys that many kinds have in common.  The words apply to every key of this name. */
 #define SHARED_KEY_SYNONYMS(...) KEY_SYNONYMS(NULL, __VA_ARGS__)
 
-/* For words that no key of the table replaces.  The advice is the remedy in the error message. */
+/* For words that no key of the table replaces, written as a key or in place of nodes.  The advice is the remedy
+ * in the error message. */
 #define KEY_ADVICE(params, ...) FACTS_DECLARE(Synonyms, key_advice_add, params, __VA_ARGS__)
 
 /* True if `word` is one of `words`, which may be NULL. */

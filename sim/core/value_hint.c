@@ -60,6 +60,16 @@ char *value_hint(const Keys *keys, const Param *params, const Param *param, cons
         return g_strdup("column() is not supported here; select nodes with where(COLUMN = VALUE), and give them their "
                         "own keys in a section [nodes NAME]");
 
+    if (*text == '$')
+        return g_strdup_printf(
+            "'%s': scenarios have no variables; to change several keys together, list them in [sweep] "
+            "and add 'zip = yes'",
+            text);
+
+    const char *advice = param->type == PARAM_NODES ? key_advice(params, text) : NULL;
+    if (advice)
+        return g_strdup_printf("'%s' is not a node; %s", text, advice);
+
     if (is_sweep(param, text) && keys_section(keys)) {
         g_autofree char *section = g_strdelimit(g_strdup(keys_section(keys)), " ", '.');
         return g_strdup_printf("'%s' is a list; to compare several values, write '%s.%s = %s' in a section [sweep]",

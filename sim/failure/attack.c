@@ -8,8 +8,10 @@
 #include <stdlib.h>
 
 #include "core/condition.h"
+#include "core/defaults.h"
 #include "core/facts.h"
 #include "core/synonym.h"
+#include "core/warning.h"
 #include "failure/live.h"
 #include "graph/betweenness.h"
 
@@ -18,7 +20,7 @@ typedef enum { BY_DEGREE, BY_BETWEENNESS, BY_ROOT } By;
 typedef struct {
     int by, spare;
     bool adaptive;
-    double budget;
+    double budget, fraction;    /* check() puts the share that applies into `budget` */
     uint32_t count;
     SimTime at, every;
     Distribution recover_after;
@@ -30,8 +32,10 @@ static const Param params[] = {
       "descendants in the tree",
       "degree|betweenness|root" },
     { "adaptive", PARAM_BOOL, FIELD(adaptive), "no", 0, 0, "recompute the degrees after each crash", NULL },
-    { "budget", PARAM_SHARE, FIELD(budget), "", 0, 0,
+    { "fraction", PARAM_SHARE, FIELD(fraction), "", 0, 0,
       "share of the nodes that crash; nodes excluded by `spare` do not count", NULL },
+    { "budget", PARAM_SHARE, FIELD(budget), "", 0, 0,
+      "the same as `fraction`; `budget` and `count` win over it", NULL },
     { "count", PARAM_COUNT, FIELD(count), "", 0, 4e9, "number of nodes that crash", NULL },
     { "at", PARAM_DURATION, FIELD(at), "0 s", 0, 0, "time of the first crash", NULL },
     { "every", PARAM_DURATION, FIELD(every), "0 s", 0, 0, "time between two crashes", NULL },
@@ -45,12 +49,34 @@ KEY_CONDITIONS(params,
     { "by adaptive", "overlay.kind != complete or overlay.by-site = yes" },
     { "every", "count != 1" })
 
-KEY_FACTS(params, { "budget count", KEY_AMOUNT, NULL }, { "budget count", KEY_HEADING, "nodes attacked" })
+KEY_FACTS(params,
+    { "fraction budget count", KEY_AMOUNT, NULL },
+    { "fraction budget count", KEY_HEADING, "nodes attacked" },
+    { "fraction", KEY_SINCE, "0.9.0" },
+    { "fraction", KEY_GIVES_WAY, "budget count" })
+
+/* A count that needs the sources wins. */
+static char *spare_default(const DefaultScope *scope)
+{
+    uint32_t count = ((const Config *)scope->configs[0])->count;
+    bool needs_sources = count != PARAM_NO_COUNT && count > scope->basis->nodes - scope->basis->sources;
+    return needs_sources ? NULL : default_spare(scope);
+}
+
+KEY_DEFAULTS(params,
+    { 3, "spare", "source, if only one node or at most a tenth of the nodes publish", spare_default,
+      DEFAULT_SPARE_NOTE })
 
 static void check(void *data, const Keys *keys)
 {
-    const Config *config = data;
-    failure_check_one(keys, "budget count", "number of nodes missing");
+    Config *config = data;
+    if (!failure_check_one(keys, "budget count", NULL)) {
+        failure_check_one(keys, "fraction count", "number of nodes missing");
+        config->budget = config->fraction;
+    } else if (keys_given(keys, "fraction")) {
+        keys_warn(keys, "fraction", "has no effect, because '%s' wins; remove one of them",
+                  keys_given(keys, "budget") ? "budget" : "count");
+    }
     if (config->adaptive && config->by != BY_DEGREE)
         keys_fault(keys, "adaptive", "only supported if 'by' is degree; remove 'adaptive'");
 }
@@ -169,4 +195,4 @@ KIND_TRAITS(failure_attack, { TRAIT_NOT_RANDOM, NULL })
 
 KIND_SYNONYMS(failure_attack, "targeted targeted-attack hubs")
 
-KEY_SYNONYMS(params, { "by", "target strategy order" }, { "budget", "fraction share percent" })
+KEY_SYNONYMS(params, { "by", "target strategy order" }, { "fraction", "share percent" })

@@ -135,8 +135,19 @@ static char *interval_text(const char *low, const char *dash, const char *high)
     return g_strdup_printf("%s to %s", low, high);
 }
 
-void phrase_distribution(Description *setup, const char *words, const char *value)
+/* Writes 10ms as 10 ms.  Free the result. */
+static char *with_spaced_units(const char *value)
 {
+    static GRegex *quantity;
+    if (!quantity)
+        quantity =
+            g_regex_new("(?<![^ (,])([0-9.]+)([num]?s|min|h|%|[kKMG]?i?B|[kMG]?bit/s)(?![^ ),])", G_REGEX_RAW, 0, NULL);
+    return value ? g_regex_replace(quantity, value, -1, 0, "\\1 \\2", 0, NULL) : NULL;
+}
+
+void phrase_distribution(Description *setup, const char *words, const char *written)
+{
+    g_autofree char *value = with_spaced_units(written);
     g_autofree char *inner = NULL;
     g_autofree char *function = value ? parse_call(value, &inner) : NULL;
     g_auto(GStrv) arguments = parse_list(function ? inner : "");

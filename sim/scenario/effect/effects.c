@@ -4,18 +4,29 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/key_note.h"
+#include "core/warning.h"
 #include "scenario/sets/sets.h"
 
 /* A line of the scenario, or an option --set, that may have no effect. */
 typedef struct {
     int line;
     const char *title, *key;
-    char *why; /* why it has no effect in the first scenario; NULL: it has one in some scenario */
+    char *why;          /* why it has no effect in the first scenario; NULL: it has one in some scenario */
+    bool has_no_nodes;  /* no node takes the key, which is no surprise at the ends of a sweep of node sets */
+    bool is_mild;       /* it gets a note, not a warning */
+    bool is_of_failure; /* `why` is a sentence about the whole section */
+
+    /* NULL unless there is a sweep */
+    GArray *idle, *active; /* the scenarios (guint) in which it has no effect, and an effect */
+    GPtrArray *reasons;    /* for each idle one, its `why`; they are interned */
 } Finding;
 
 typedef struct {
     GHashTable *findings; /* set of Finding * */
     GPtrArray *order;     /* the same, in the order in which they were found; owns them */
+    bool by_row;          /* each scenario is recorded, also if the line has an effect in another */
+    guint row;            /* the scenario that is being checked */
 } Findings;
 
 static guint finding_hash(gconstpointer data)
@@ -30,45 +41,78 @@ static gboolean finding_equal(gconstpointer a, gconstpointer b)
     return x->line == y->line && strcmp(x->title, y->title) == 0 && g_strcmp0(x->key, y->key) == 0;
 }
 
-static void finding_free(gpointer finding)
+static void finding_free(gpointer data)
 {
-    g_free(((Finding *)finding)->why);
+    Finding *finding = data;
+    g_clear_pointer(&finding->idle, g_array_unref);
+    g_clear_pointer(&finding->active, g_array_unref);
+    g_clear_pointer(&finding->reasons, g_ptr_array_unref);
+    g_free(finding->why);
     g_free(finding);
 }
 
-static bool has_effect(const Findings *findings, const Finding *line)
+/* True if further scenarios cannot change what is said about the line. */
+static bool is_decided(const Findings *findings, const Finding *line)
 {
     const Finding *known = g_hash_table_lookup(findings->findings, line);
-    return known && !known->why;
+    return known && !known->why && !findings->by_row;
+}
+
+static void record_row(Finding *finding, guint row, const char *why)
+{
+    if (!finding->idle) {
+        finding->idle = g_array_new(FALSE, FALSE, sizeof(guint));
+        finding->active = g_array_new(FALSE, FALSE, sizeof(guint));
+        finding->reasons = g_ptr_array_new();
+    }
+
+    g_array_append_val(why ? finding->idle : finding->active, row);
+    if (why)
+        g_ptr_array_add(finding->reasons, (char *)g_intern_string(why));
 }
 
 /* Records the finding for one scenario, and takes line.why. */
 static void record(Findings *findings, Finding line)
 {
+    g_autofree char *why = g_steal_pointer(&line.why);
     Finding *known = g_hash_table_lookup(findings->findings, &line);
-    if (known) {
-        if (!line.why)
-            g_clear_pointer(&known->why, g_free);
-        g_free(line.why);
-        return;
+    if (!known) {
+        known = g_memdup2(&line, sizeof line);
+        known->why = g_strdup(why);
+        g_hash_table_add(findings->findings, known);
+        g_ptr_array_add(findings->order, known);
     }
 
-    known = g_memdup2(&line, sizeof line);
-    g_hash_table_add(findings->findings, known);
-    g_ptr_array_add(findings->order, known);
+    if (!why)
+        g_clear_pointer(&known->why, g_free);
+    known->is_mild |= line.is_mild;
+    if (findings->by_row && line.key && !line.has_no_nodes)
+        record_row(known, findings->row, why);
 }
 
-/* Returns the warning for the first condition of the key that does not hold; NULL if all hold.  Free it. */
-static char *unmet_condition(const Subject *subject, const Param *param)
+/* Returns NULL if the condition holds.  Free the text. */
+static char *unmet_text(const Subject *subject, const char *when)
+{
+    if (!when || condition_holds(subject, when))
+        return NULL;
+
+    g_autofree char *text = key_condition_text(when);
+    return g_strdup_printf("has no effect; it applies only if %s", text);
+}
+
+/* Returns the message for the first condition of the key that does not hold; NULL if all hold.  Free it. */
+static char *unmet_condition(const Subject *subject, const Param *param, bool *is_mild)
 {
     const char *when;
     for (unsigned i = 0; (when = key_condition(param, i)); i++) {
-        if (condition_holds(subject, when))
-            continue;
-        g_autofree char *text = key_condition_text(when);
-        return g_strdup_printf("has no effect; it applies only if %s", text);
+        char *text = unmet_text(subject, when);
+        if (text)
+            return text;
     }
-    return NULL;
+
+    char *text = unmet_text(subject, key_fact_value(param, KEY_MATTERS_IF));
+    *is_mild |= text != NULL;
+    return text;
 }
 
 /* Says why the key `at` of a failure comes too late; NULL if it does not. */
@@ -95,7 +139,7 @@ static char *late_start_reason(const Subject *subject, Setting at)
 #define REPLACED "has no effect, because all %s take this key from a %ssection [nodes]"
 
 /* Says why a key of the protocol has no effect on the nodes that take it from the set `giver` (-1: from [protocol]). */
-static char *protocol_key_idle_reason(const Scenario *scenario, const Param *param, int giver)
+static char *protocol_key_idle_reason(const Scenario *scenario, const Param *param, int giver, Finding *line)
 {
     Subject subject;
     char *why = NULL;
@@ -104,12 +148,13 @@ static char *protocol_key_idle_reason(const Scenario *scenario, const Param *par
         if (scenario_set_of_key(scenario, i, param) != giver)
             continue;
         g_free(why);
-        if (!(why = unmet_condition(&subject, param)))
+        if (!(why = unmet_condition(&subject, param, &line->is_mild)))
             return NULL;
     }
     if (why)
         return why;
 
+    line->has_no_nodes = true;
     return g_strdup_printf(REPLACED, giver < 0 ? "nodes" : "nodes of the set", giver < 0 ? "" : "later ");
 }
 
@@ -138,16 +183,17 @@ static bool check_key_of_sets(Findings *findings, const Subject *subject, const 
         return false;
 
     const NodeSet *set = giver < 0 ? NULL : &scenario->sets->list[giver];
-    Finding line = { entry->line, subject->section->title, entry->key, NULL };
-    if (has_effect(findings, &line))
+    Finding line = { .line = entry->line, .title = subject->section->title, .key = entry->key };
+    if (is_decided(findings, &line))
         return true;
 
+    line.has_no_nodes = of_link || (set && !set->size);
     if (set && !set->size)
         line.why = g_strdup("has no effect, because the set has no nodes");
     else if (of_link)
         line.why = link_key_idle_reason(scenario, param, set ? &set->network : &scenario->network);
     else
-        line.why = protocol_key_idle_reason(scenario, param, giver);
+        line.why = protocol_key_idle_reason(scenario, param, giver, &line);
     record(findings, line);
     return true;
 }
@@ -169,12 +215,14 @@ static void check_keys(Findings *findings, const Subject *subject)
 
         Setting setting = subject_setting(subject, entry->key);
         bool begins = setting.param && strcmp(section->kind, "failure") == 0 && strcmp(entry->key, "at") == 0;
-        Finding line = { entry->line, section->title, entry->key, NULL };
-        if ((!begins && !key_condition(setting.param, 0)) || has_effect(findings, &line) ||
-            is_switched_off(section, setting.param))
+        Finding line = { .line = entry->line, .title = section->title, .key = entry->key, .is_of_failure = begins };
+        bool is_conditional =
+            key_condition(setting.param, 0) || (setting.param && key_is(setting.param, KEY_MATTERS_IF));
+        if ((!begins && !is_conditional) || is_decided(findings, &line) || is_switched_off(section, setting.param))
             continue;
 
-        line.why = begins ? late_start_reason(subject, setting) : unmet_condition(subject, setting.param);
+        line.why =
+            begins ? late_start_reason(subject, setting) : unmet_condition(subject, setting.param, &line.is_mild);
         record(findings, line);
     }
 }
@@ -200,7 +248,7 @@ static void groups_collect(const GPtrArray *parts, GHashTable *used)
 static void check_group(Findings *findings, const Subject *subject, GHashTable *used)
 {
     const Group *group = subject->config;
-    Finding line = { subject->section->line, subject->section->title, NULL, NULL };
+    Finding line = { .line = subject->section->line, .title = subject->section->title };
     if (!g_hash_table_contains(used, group->name) && group->overlay != GROUP_MEMBERS_ONLY &&
         !scenario_protocol(subject->scenario)->publishes)
         line.why = g_strdup_printf("has no effect, because nothing is published to this group; set group = %s in a "
@@ -261,17 +309,45 @@ static void check_scenario(Findings *findings, const Scenario *scenario, const I
     }
 }
 
-void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults *idle)
+/* Returns the findings (Finding *).  Free the array. */
+static GPtrArray *find_all(Scenario *const *scenarios, const GPtrArray *settings, bool by_row, Faults *idle)
 {
     g_autoptr(GHashTable) set = g_hash_table_new(finding_hash, finding_equal);
-    g_autoptr(GPtrArray) order = g_ptr_array_new_with_free_func(finding_free);
-    Findings findings = { set, order };
-    for (guint i = 0; i < settings->len; i++)
-        check_scenario(&findings, scenarios[i], settings->pdata[i]);
+    Findings findings = { set, g_ptr_array_new_with_free_func(finding_free), by_row, 0 };
+    for (; findings.row < settings->len; findings.row++)
+        check_scenario(&findings, scenarios[findings.row], settings->pdata[findings.row]);
 
-    for (guint i = 0; i < order->len; i++) {
-        const Finding *finding = order->pdata[i];
-        if (finding->why)
+    for (guint i = 0; i < findings.order->len; i++) {
+        const Finding *finding = findings.order->pdata[i];
+        if (finding->why && !finding->is_mild)
             faults_add(idle, finding->line, finding->title, finding->key, "%s", finding->why);
+    }
+    return findings.order;
+}
+
+void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults *idle)
+{
+    g_ptr_array_unref(find_all(scenarios, settings, false, idle));
+}
+
+void effects_check_plan(const Plan *plan, const GPtrArray *settings, Faults *faults)
+{
+    g_autoptr(GPtrArray) all = find_all(plan->scenarios, settings, plan->point_count > 1, faults_warnings(faults));
+
+    /* A question for `choose` is checked with a protocol that only stands in. */
+    const Section *protocol = ini_section(settings->pdata[0], section_kind("protocol"), NULL);
+    const Entry *kind = protocol ? section_entry(protocol, "kind") : NULL;
+    bool has_own_protocol = !kind || kind->layer != LAYER_SET;
+
+    for (guint i = 0; i < all->len; i++) {
+        const Finding *finding = all->pdata[i];
+        if (finding->why && finding->is_mild && has_own_protocol)
+            faults_add(faults_notes(faults), finding->line, finding->title, finding->key, "%s", finding->why);
+
+        guint first;
+        g_autofree char *rows = finding->idle ? swept_rows_text(plan, finding->idle, finding->active, &first) : NULL;
+        if (rows)
+            faults_add(faults_notes(faults), finding->line, finding->title, finding->key, "in %s, %s%s", rows,
+                       finding->is_of_failure ? "" : "this key ", (char *)finding->reasons->pdata[first]);
     }
 }

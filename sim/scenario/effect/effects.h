@@ -8,6 +8,14 @@
  * no errors. */
 void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults *idle);
 
+/* Does this for a plan, with warnings.  Also notes each key that has no effect at some points of the sweep. */
+void effects_check_plan(const Plan *plan, const GPtrArray *settings, Faults *faults);
+
+/* swept.c: `idle` and `active` list the scenarios (guint, ascending) in which a key has no effect, and an effect.
+ * Names the idle ones in variants that have both, as in "the rows with mode = push"; free it.  Sets *first to the
+ * position of the first in `idle`.  Returns NULL if there are none. */
+char *swept_rows_text(const Plan *plan, const GArray *idle, const GArray *active, guint *first);
+
 /* The section for which a condition (core/condition.h) is tested. */
 typedef struct {
     const Scenario *scenario;

@@ -47,6 +47,23 @@ static bool has_bandwidth(const Subject *subject)
     return condition_holds(subject, "network.upload is set or network.download is set or network.classes is set");
 }
 
+static bool has_queues(const Subject *subject)
+{
+    return has_bandwidth(subject) || subject->scenario->network.link_count ||
+           condition_holds(subject,
+                           "network.rate is set or network.site-upload is set or network.site-download is set or "
+                           "network.processing is set or network.send-processing is set or "
+                           "protocol.over != datagram");
+}
+
+static bool acts_by_itself(const Subject *subject)
+{
+    const Scenario *scenario = subject->scenario;
+    const Protocol *protocol = scenario_protocol(scenario);
+    return !protocol || protocol->start || protocol->timer || scenario->models->len ||
+           scenario->overlay_settings.detector.kind || condition_holds(subject, "protocol.over != datagram");
+}
+
 static bool sends_datagrams(const Subject *subject)
 {
     const Scenario *scenario = subject->scenario;
@@ -281,6 +298,8 @@ static const struct {
     { "the scenario has failures", NULL, has_failures, { NULL } },
     { "nodes restart", NULL, nodes_restart, { NULL } },
     { "some nodes keep their state", "no node keeps its state", nodes_keep_state, { NULL } },
+    { "messages can wait in queues", NULL, has_queues, { NULL } },
+    { "nodes act without publications", NULL, acts_by_itself, { NULL } },
     { "a failure delays messages", NULL, failures_delay, { NULL } },
     { "a section routes through the overlay", NULL, routes_over_overlay, { NULL } },
     { "a section has route = overlay", NULL, routes_over_overlay, { NULL } }, /* the spelling in released plug-ins */

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Notes about defaults that can make a valid scenario simulate something else than its author expects. */
+#include <math.h>
+
 #include "core/error.h"
 #include "scenario/effect/effects.h"
 #include "scenario/hint/hint.h"
+#include "scenario/sets/sets.h"
 #include "workload/publish.h"
 
 /* The default workload and the default drain each fill half of a run, so only a smaller share is suspicious. */
@@ -10,6 +13,10 @@
 
 /* With a shorter mean delay, in intervals, a message rarely catches up with its predecessor. */
 #define MIN_BLOCKING_DELAY 0.5
+
+/* A publication is large if it has at least so many bytes, and needs so many seconds on an access link. */
+#define LARGE_BYTES 1e6
+#define LARGE_SECONDS 1.0
 
 /* Returns a note about one section, or NULL.  Free it. */
 typedef char *NoteOfPart(const Scenario *scenario, const Ini *setting, const Part *part);
@@ -36,6 +43,42 @@ static char *short_workload_note(const Scenario *scenario, const Ini *setting, c
     return g_strdup_printf("[workload %s] has the default of %u publications, which cover %.4g s of the %.10g s run; "
                            "for a longer stream, set 'duration' or 'publications' in this section",
                            workload->name, schedule.publications, span / SIM_S, run / SIM_S);
+}
+
+/* Returns the lowest median of a bandwidth of [network] and the node sets, bit/s; INFINITY: unlimited. */
+static double median_bandwidth(const Scenario *scenario, size_t field)
+{
+    double lowest = INFINITY;
+    const Distribution *law;
+    for (guint i = 0; (law = scenario_link_value(scenario, field, i)); i++)
+        if (law->kind != LAW_ABSENT)
+            lowest = fmin(lowest, distribution_quantile(law, 0.5));
+    return lowest;
+}
+
+static char *one_piece_note(const Scenario *scenario, const Ini *setting, const Part *workload)
+{
+    PublishLoad load;
+    if (!publish_load(workload->variant, workload->config, 0, &load) || !load.publications ||
+        is_written(setting, "workload", workload->name, "packets") ||
+        is_written(setting, "workload", workload->name, "packet-groups") || !scenario->protocol.variant ||
+        part_has_trait(scenario, &scenario->protocol, TRAIT_SOURCE_SENDS_ALL))
+        return NULL;
+
+    double upload = median_bandwidth(scenario, offsetof(NetworkSettings, upload));
+    double download = median_bandwidth(scenario, offsetof(NetworkSettings, download));
+    for (uint32_t i = 0; i < scenario->network.class_count; i++)
+        upload = fmin(upload, scenario->network.class_list[i].upload);
+
+    double seconds = 8 * load.packet_size / fmin(upload, download);
+    if (load.packet_size < LARGE_BYTES || !(seconds >= LARGE_SECONDS))
+        return NULL;
+
+    return g_strdup_printf(
+        "[workload %s] a publication is sent in one piece, so a node forwards nothing until it has all "
+        "of it, and one copy takes %.3g s; to split it, set 'packets' in this section, such as "
+        "packets = 256",
+        workload->name, seconds);
 }
 
 /* Returns the mean of the random delay that a failure adds, ns; 0 if it adds none. */
@@ -110,6 +153,7 @@ static void add_notes(Plan *plan, const GPtrArray *settings, size_t parts_offset
 
 void note_defaults(Plan *plan, const GPtrArray *settings)
 {
+    add_notes(plan, settings, offsetof(Scenario, workloads), one_piece_note);
     add_notes(plan, settings, offsetof(Scenario, workloads), short_workload_note);
     add_notes(plan, settings, offsetof(Scenario, failures), head_of_line_note);
     add_notes(plan, settings, offsetof(Scenario, models), idle_prefetch_note);

@@ -1,0 +1,106 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A key that changes nothing in some or all rows gets a note, and `attack` takes the keys of `crash`."""
+from __future__ import annotations
+
+import os
+import subprocess
+from typing import Any
+
+from lab import HERE, check, end, equal, run, says, text, write
+
+START = "[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\npublications = 2\n"
+GOSSIP = START + "[overlay]\nkind = complete\nnodes = 20\n[protocol]\nkind = gossip\nfanout = 1\ninterval = 1 s\n"
+FLOOD = START + "[overlay]\nkind = ring\nnodes = 20\n[protocol]\nkind = flood\n"
+TREE = START + "[overlay]\nkind = chain\nnodes = 20\n[protocol]\nkind = tree\nrepair = grandparent\n"
+
+
+def notes(scenario: str, *sets: str) -> str:
+    return " ".join(text("check", write("s.ini", scenario), "--strict", *(f"--set={key}" for key in sets)).split())
+
+
+def noted(scenario: str, part: str, what: str, *sets: str) -> None:
+    said = notes(scenario, *sets)
+    check(part in said, what, said)
+
+
+def metrics(scenario: str, *sets: str) -> Any:
+    return run(write("s.ini", scenario), "-j", 1, *(f"--set={key}" for key in sets))(
+        "SELECT run, name, value FROM metric WHERE name IN ('delivery_ratio', 'latency_mean_ms', 'messages') "
+        "ORDER BY 1, 2")
+
+
+# ---- a swept value switches a key off ----
+MODES = "[sweep]\nprotocol.mode = push, push-pull\n"
+noted(GOSSIP + MODES + "network.loss = 0 %, 1 %\n",
+      "[protocol] interval: in the rows with protocol.mode = push, this key has no effect; it applies only if",
+      "the note names the value")
+equal(metrics(GOSSIP + MODES)[:3], metrics(GOSSIP + MODES, "protocol.interval=3 s")[:3], "and is true")
+check("no effect" not in notes(GOSSIP + MODES, "protocol.infect=forever"), "no note if all rows use the key")
+noted(GOSSIP + MODES + "protocol.infect = die, forever\n", "in 1 row (the first has mode = push, infect = die)",
+      "a combination of values")
+noted(GOSSIP + MODES + "[variant a]\n[variant b]\nprotocol.infect = forever\n", "in the rows of 'a' with protocol.mode",
+      "one of two variants")
+noted(FLOOD + "[failure f]\nkind = crash\ncount = 1\n[sweep]\nfailure.f.at = 1 s, 1 h\n",
+      "in the rows with failure.f.at = 1 h, the failure has no effect", "a failure after the end")
+
+# ---- keys without an effect, which earlier releases accepted ----
+CHURN = "[failure c]\nkind = churn\nsession = exponential(5 s)\ndowntime = exponential(1 s)\n"
+for scenario, key, remedy in [(TREE + CHURN, "protocol.suspect-busy=no", "network.upload=1 Mbit/s"),
+                              (FLOOD + CHURN, "scenario.settle=10 s", "overlay.kind=cyclon")]:
+    noted(scenario, "has no effect; it applies only if", key, key)
+    equal(metrics(scenario, key), metrics(scenario), "the note is true")
+    check("has no effect" not in notes(scenario, key, remedy), f"no note with {remedy}")
+
+# ---- a large publication: 10^8 bytes need 8 s at 100 Mbit/s ----
+LARGE = ("workload.w.size=100 MB", "network.upload=100 Mbit/s")
+noted(FLOOD, "one copy takes 8 s; to split it, set 'packets'", "a publication in one piece", *LARGE)
+for sets in [(*LARGE, "workload.w.packets=256"), (*LARGE, "workload.w.packets=1"), LARGE[:1], LARGE[1:]]:
+    check("one piece" not in notes(FLOOD, *sets), f"no note with {sets}")
+
+# ---- attack: the hub of a star is its source ----
+STAR = START + "[overlay]\nkind = star\nnodes = 21\n[protocol]\nkind = flood\n[failure f]\nkind = attack\n"
+
+
+def crashed(scenario: str, *sets: str) -> Any:
+    return run(write("s.ini", scenario), "-j", 1, *(f"--set={key}" for key in sets))(
+        "SELECT round(21 * (1 - value)) FROM metric WHERE name = 'available_mean' AND run <= 2 ORDER BY run")
+
+
+equal(metrics(STAR + "fraction = 20 %\n"), metrics(STAR + "budget = 20 %\n"), "fraction is budget")
+BOTH = STAR.replace("kind = attack", "kind = crash\nfraction = 20 %") + "[sweep]\nfailure.f.kind = crash, attack\n"
+equal(crashed(BOTH, "scenario.defaults=3"), [(4,), (4,)], "one fraction for both kinds")
+for defaults, ratio in (3, 1), (2, None):
+    rows = metrics(STAR + "fraction = 20 %\n", f"scenario.defaults={defaults}")
+    equal(rows[0][2] if rows[0][1] == "delivery_ratio" else None, ratio, f"the source with defaults = {defaults}")
+equal(crashed(STAR + "count = 21\n", "scenario.defaults=3"), [(21,), (21,)], "a count that needs the source wins")
+INHERITED = BOTH.partition("[sweep]")[0] + "spare = source\n[variant a]\nfailure.f.kind = attack\n"
+for key in "budget = 50 %", "count = 10":
+    equal(crashed(f"{INHERITED}failure.f.{key}\n"), [(10,), (10,)], f"{key} wins over an inherited fraction")
+    for words in ((write("s.ini", f"{STAR}{key}\nfraction = 5 %\n"),),
+                  (write("t.ini", f"{STAR}{key}\n"), "--set=failure.f.fraction=5 %")):
+        says(0, f"has no effect, because '{key.split()[0]}' wins", "and over a written one", "check", *words)
+
+write("own.c", """#include "failure/failure.h"
+typedef struct { uint32_t fraction; } Config;
+static const Param params[] = { { "fraction", PARAM_COUNT, FIELD(fraction), "1", 0, 9, "how many", NULL }, PARAM_END };
+static void plan(const void *config, FailureScope *scope) {}
+static const Failure own = { .variant = { .name = "own", .summary = "none", .source = "none", .params = params,
+                                          .config_size = sizeof(Config) }, .plan = plan };
+BANYAN_PLUGIN
+const Failure *const banyan_failures[] = { &own, NULL };
+""")
+GLIB = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
+subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../released/contract-13/include", *GLIB,
+                "own.c", "-o", "own.so"], check=True)
+OWN = STAR.replace("attack", "own\nfraction = 7") + "[variant a]\n[variant b]\nfailure.f.kind = attack\n"
+for status, more, part in (0, "failure.f.count = 1\n", "2: a, b"), (2, "", "number of nodes missing"):
+    says(status, part, "attack does not take a plug-in's fraction", "check", write("s.ini", OWN + more), "--plugin",
+         "./own.so")
+
+# ---- hints ----
+CRASH = FLOOD + "[failure f]\nkind = crash\n"
+says(2, "use kind = attack", "hubs", "check", write("s.ini", CRASH + "target = hubs\n"))
+says(2, "add 'zip = yes'", "a variable", "check", write("s.ini", CRASH + "count = $k\n"))
+said = " ".join(text("run", write("s.ini", FLOOD), "-j", 1, "--fresh", "--set=network.latency=25ms").split())
+check("latency 25 ms" in said, "the set-up has the usual spelling", said)
+end()
