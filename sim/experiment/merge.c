@@ -161,14 +161,16 @@ static char *merged_identity(const char *path)
 
     g_autofree char *merged = database_meta(db, META_MERGED);
     g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
-    sqlite3_stmt *row = NULL;
-    sqlite3_prepare_v2(db, "SELECT key || value FROM meta WHERE key IN ('hash', 'version', 'inputs', 'scenario') UNION "
-                       "SELECT printf('%d %s %d', id, status, events) FROM run ORDER BY 1", -1, &row, NULL);
-    while (sqlite3_step(row) == SQLITE_ROW)
+    const char *query = "SELECT key || value FROM meta WHERE key IN ('hash', 'version', 'inputs', 'scenario') "
+                        "UNION SELECT printf('%d %s %d', id, status, events) FROM run ORDER BY 1";
+    sqlite3_stmt *row = merged ? sql_prepare(db, query) : NULL;
+    while (sql_next(row))
         if (sqlite3_column_text(row, 0)) g_checksum_update(sum, sqlite3_column_text(row, 0), -1);
     sqlite3_finalize(row);
+
+    bool is_read = sql_check(path, NULL);
     sqlite3_close(db);
-    return merged ? g_strdup(g_checksum_get_string(sum)) : NULL;
+    return merged && is_read ? g_strdup(g_checksum_get_string(sum)) : NULL;
 }
 
 static bool refuse_existing(const char *path, GError **error)
