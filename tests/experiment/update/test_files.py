@@ -157,8 +157,12 @@ def added_replications() -> None:
         check({**files(f"r/earlier/{number}"), **{name: data for name, data in files("r").items() if name in before
                                                   and name.startswith("traces/")}} == before and
               not [*Path("r").glob("plots/*.*")], "the figures move, and the traces stay")
-        equal((os.path.exists(f"r/earlier/{number}/results.db"), query("r")("SELECT count(*) FROM run")),
-              (False, [(2 * (number + 2),)]), "the runs that they show stay in the results, and are not copied")
+        if words:
+            equal(query(f"r/earlier/{number}")("SELECT count(*) FROM run"), [(2 * (number + 1),)],
+                  "after --update, next to the figures are the runs that they show")
+        else:
+            equal((os.path.exists(f"r/earlier/{number}/results.db"), query("r")("SELECT count(*) FROM run")),
+                  (False, [(2 * (number + 2),)]), "the runs that they show stay in the results, and are not copied")
 
     text("plot", "r")
     os.remove("r/results.db")

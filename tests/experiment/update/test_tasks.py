@@ -77,6 +77,8 @@ def replications():
     check("This command gives other numbers" in report("gap"), "the report says that it cannot be repeated")
 
     done = banyan("run", "s.ini", "-o", "unordered")
+    check("all 9 merged replications are used" in done.stderr, "run keeps the merged runs", done)
+    done = banyan("run", "s.ini", "-o", "unordered", "--replications", "3")
     check("12 stored runs are left out" in done.stderr, "run says that it uses only some merged runs", done)
 
 
