@@ -52,7 +52,7 @@ static void an_adaptive_attack_recomputes_degrees(void)
     g_autoptr(RunResult) adaptive = failing(overlay, "kind = attack\nadaptive = yes\ncount = 3\nat = 1 s\nevery = 1 s");
     g_autofree char *events = events_text(adaptive);
     g_assert_nonnull(strstr(events, "down 4 "));            /* it still has 2 links */
-    assert_fault("kind = attack", "number of nodes missing; set 'budget' or 'count'");
+    assert_fault("kind = attack", "number of nodes missing; set 'fraction' or 'count'");
     assert_fault("kind = attack\nbudget = 1 %\ncount = 1", "count: conflicts with 'budget'");
     assert_fault("kind = attack\ncount = 1\nadaptive = yes\nby = root", "adaptive: only supported if 'by' is degree");
 }

@@ -70,7 +70,7 @@ char *phrase_unbroken(const char *text);
 
 /* Each of these appends `words` and a value, or nothing if there is no value.  A phrase begins with "; ". */
 void phrase_value(Description *setup, const char *words, const char *value);
-void phrase_distribution(Description *setup, const char *words, const char *value); /* "10–100 ms" for uniform() */
+void phrase_distribution(Description *setup, const char *words, const char *written); /* uniform(): "1–9 ms" */
 void phrase_key(Description *setup, const char *words, const char *section, const char *key); /* may say "varies" */
 void phrase_range(Description *setup, const char *words, Range range, const char *unit);      /* "2-16 s" */
 void phrase_count(Description *setup, const char *words, Range range, const char *noun);      /* "1 node", "2 nodes" */
