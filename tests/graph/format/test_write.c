@@ -221,7 +221,7 @@ static void a_full_disk_is_a_machine_error(void)
         return;
     }
     g_assert_cmpint(symlink("/dev/full", path), ==, 0);
-    assert_refused(topology, "full.gml", SIM_ERROR_MACHINE);
+    assert_refused(topology, "full.gml", SIM_ERROR_DISK);
     g_assert_cmpint(g_unlink(path), ==, 0);
 }
 
