@@ -22,6 +22,8 @@ typedef enum {
     METRIC_PART_OF,         /* it is one of the counts that add up to this metric, the planned calls or messages */
     METRIC_REPLACED_BY,     /* the summary shows it only for earlier results, which lack this metric */
     METRIC_FOOTNOTE,        /* of a communication model: the summary has this sentence unless the metric is 0 */
+    METRIC_ENDLESS, /* it is the length of a period, and has no value if the period does not end.  So a goal needs a value
+                     * in every run.  The text says what the other runs do, such as "never recover" */
 } MetricTextKind;
 
 /* A higher utilization leaves a backlog of half the stream, which flow control does not explain.  It counts as overload

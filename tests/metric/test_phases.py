@@ -151,7 +151,7 @@ def own_metrics_win():
     for name in sorted(set(METRICS.values()) - {"delivery_gap_max_ms"}):
         rows = run(scenario(CASES["harmless"][0] + f";[metric {name}];of = messages;per = publications"))
         equal(rows("SELECT value FROM metric WHERE name = ?", name), [(39,), (39,)], f"a user's {name} wins")
-        shown = text("run", "s.ini", "-o", "out").split("\n\n", 2)[2]
+        shown = text("run", "s.ini", "-o", "out").partition("\n\n")[2].partition("\n\n")[2]
         check(not any(part in shown for part in ("39", "3900", ">")), "and stays out of the failure table", shown)
 
 

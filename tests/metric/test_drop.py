@@ -1,0 +1,102 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""delivery_ratio_failure, delivery_drop_ms and delivery_recovered, on one and on two threads.
+
+The overlay is a ternary tree of 121 nodes.  Nodes 1 to 3 have 39 descendants each, and nodes 40 to 120 are leaves."""
+import math
+
+from lab import banyan, check, end, equal, query, write
+
+TREE = "[overlay]\nkind = kary-tree\narity = 3\nnodes = 121\n[protocol]\nkind = tree\n"
+REPAIRED = TREE + "repair = grandparent\nheartbeat = 1 s\ntimeout = 3.5 s\n"
+MESH = "[overlay]\nkind = random-regular\ndegree = 6\nnodes = 121\n[protocol]\nkind = flood\n"
+CRASH = "[failure f]\nkind = crash\nnodes = 1\nat = 10.2 s\n"
+SPLIT = "[failure f]\nkind = partition\nnodes = 85..120\nat = {} s\nuntil = {} s\n"
+RATIO, DROP, RECOVERED = "delivery_ratio_failure", "delivery_drop_ms", "delivery_recovered"
+
+# The last heartbeat is up to 1 s old at the crash, and the drop is counted in intervals of 0.5 s.
+REPAIR_MS = 2000, 4500
+
+Run = dict[str, float]
+screens: dict[str, str] = {}
+
+
+def runs(name: str, sections: str, threads: int, network: str = "", stream: str = "interval = 0.5 s\nduration = 30 s"
+         ) -> list[Run]:
+    scenario = (f"[scenario]\ndefaults = 3\nreplications = 3\n[network]\nlatency = uniform(10 ms, 30 ms)\n{network}\n"
+                f"[record]\ndeliveries = yes\n[workload w]\nkind = publish\n{stream}\n{sections}")
+    done = banyan("run", write("s.ini", scenario), "-o", "out", "--fresh", "-j", 1, "--threads", threads)
+    if done.returncode or "one thread was used" in done.stderr:
+        check(False, f"{name} runs on {threads} threads", done.stderr)
+    screens[name] = done.stdout
+
+    rows = query("out")
+    return [dict(rows("SELECT name, value FROM metric WHERE run = ?", run)) for run, in rows("SELECT id FROM run")]
+
+
+def ratios_since(condition: str) -> list[float]:
+    """A second computation from the stored publications."""
+    return [ratio for ratio, in query("out")(
+        f"SELECT 1.0 * sum(delivered) / sum(expected) FROM publication AS p WHERE published_s >= {condition} "
+        "GROUP BY run ORDER BY run")]
+
+
+def has(found: list[Run], metric: str, wanted: float) -> bool:
+    return len(found) == 3 and all(math.isclose(run.get(metric, math.nan), wanted) for run in found)
+
+
+def is_repair(run: Run) -> bool:
+    return REPAIR_MS[0] <= run[DROP] <= REPAIR_MS[1] and run[RECOVERED] == 1
+
+
+def oracles(threads: int) -> list[list[Run]]:
+    on = f" ({threads} threads)"
+    lasting = runs("lasting", TREE + CRASH, threads)
+    check(has(lasting, RATIO, 80 / 119) and has(lasting, RECOVERED, 0) and not any(DROP in run for run in lasting),
+          "a permanent crash leaves 80 of 119 receivers, for good" + on, lasting)
+
+    repaired, mesh = runs("repaired", REPAIRED + CRASH, threads), runs("mesh", MESH + CRASH, threads)
+    check(all(is_repair(run) and run[DROP] == run["outage_ms"] for run in repaired) and has(mesh, DROP, 0),
+          "a repaired crash takes about the timeout, and a mesh has no drop" + on, (repaired, mesh))
+
+    anytime = runs("anytime", REPAIRED + CRASH.replace("10.2 s", "uniform(5 s, 20 s)"), threads)
+    check(all(map(is_repair, anytime)) and
+          [run[RATIO] for run in anytime] == ratios_since("(SELECT min(time_s) FROM event WHERE run = p.run)"),
+          "a random time does not lengthen the drop" + on, anytime)
+
+    healed = runs("healed", TREE + SPLIT.format(10.2, 20.2), threads)
+    check(has(healed, RATIO, 84 / 120) and has(healed, DROP, 10000), "a partition leaves 70 % for 10 s" + on, healed)
+
+    lossy = runs("lossy", TREE + CRASH.replace("nodes = 1", "count = 0"), threads, "loss = 3 %")
+    check(has(lossy, DROP, 0) and all(run[RATIO] == run["delivery_ratio"] < 0.95 for run in lossy),
+          "loss without a crash is no drop" + on, lossy)
+
+    churn = runs("churn", REPAIRED + "[failure f]\nkind = churn\nsession = exponential(60 s)\n"
+                 "downtime = exponential(10 s)\nat = 10.2 s\n", threads)
+    check([run[RATIO] for run in churn] == ratios_since("10.2") and "whole stream" in screens["churn"] and
+          "drop" not in screens["churn"] and "recover" not in screens["churn"],
+          "churn has a ratio, but no single drop" + on, screens["churn"])
+
+    blip = runs("blip", TREE + SPLIT.format(299.7, 301.7), threads, stream="interval = 1 s\nduration = 10 min")
+    check(has(blip, RATIO, 84 / 120) and has(blip, DROP, 2000), "2 s in 10 min are not diluted" + on, blip)
+
+    twice = runs("twice", REPAIRED + CRASH + "[failure g]\nkind = crash\nnodes = 2\nat = 20.2 s\n", threads)
+    check(all(is_repair(run) and run["outage_ms"] > REPAIR_MS[1] for run in twice),
+          "two repaired crashes are two drops" + on, twice)
+
+    return [[{name: run.get(name, -1) for name in (RATIO, DROP, RECOVERED)} for run in found]
+            for found in (lasting, repaired, mesh, anytime, healed, lossy, churn, blip, twice)]
+
+
+def limits() -> None:
+    early = runs("early", TREE + CRASH.replace("10.2 s", "0 s"), 1)
+    check(has(early, RATIO, 80 / 119) and not any(DROP in run or RECOVERED in run for run in early),
+          "a crash at the start has no drop to measure", early)
+
+    other = "[group few]\nmembers = 2..3\n[workload other]\nkind = publish\ngroup = few\nstart = 0.25 s\n"
+    both = runs("both", TREE + SPLIT.format(10.2, 20.2) + other + "interval = 0.5 s\nduration = 30 s\n", 1)
+    check(has(both, DROP, 10000), "the publications of an unharmed workload do not end a drop", both)
+
+
+equal(oracles(1), oracles(2), "threads change no value")
+limits()
+end()
