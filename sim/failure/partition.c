@@ -37,7 +37,7 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_FACTS(params, { "fraction", KEY_AMOUNT, NULL })
+KEY_FACTS(params, { "fraction", KEY_AMOUNT, NULL }, { "fraction", KEY_HEADING, "nodes cut off" })
 
 static void check_trace(Config *config, const Keys *keys, bool two)
 {
@@ -158,6 +158,6 @@ const Failure failure_partition = {
 
 KIND_SYNONYMS(failure_partition, "split netsplit")
 
-KIND_TRAITS(failure_partition, { TRAIT_KEEPS_STRIKING, "trace is set" })
+KIND_TRAITS(failure_partition, { TRAIT_KEEPS_STRIKING, "trace is set" }, { TRAIT_NOT_RANDOM, "by != random" })
 
 KEY_SYNONYMS(params, { "groups", "parts partitions sides components" })

@@ -24,6 +24,8 @@ static void mean_add(double *mean, double value, double count)
 void risks_add(Risks *risks, const RiskRow *row)
 {
     risks->rows++;
+    risks->source_was_hit |= row->source_loss == 0;
+    risks->source_loss = fmax(risks->source_loss, row->source_loss);
     if (row->behind >= 0) {
         risks->shapes++;
         mean_add(&risks->behind, row->behind, risks->shapes);
@@ -153,11 +155,16 @@ static double rare_loss(const MissedShare *missed, double runs)
     return fmin(risks->second * risks->second / risks->third, missed->mean);
 }
 
+static double unseen_source_loss(const Risks *risks, double runs)
+{
+    return !risks->source_was_hit && runs * risks->source_loss < FEWEST_EVENTS ? risks->source_loss : 0;
+}
+
 static double upper_limit(const MissedShare *missed, double runs, double confidence)
 {
     double weight = missed->event / runs;
     return gamma_quantile((1 + confidence) / 2, missed->mean + weight, missed->variance / runs + weight * weight) +
-           rare_loss(missed, runs);
+           rare_loss(missed, runs) + unseen_source_loss(missed->risks, runs);
 }
 
 Estimate delivery_interval(Estimate usual, double deliveries, const Exposure *exposure, double confidence)

@@ -18,6 +18,8 @@ typedef struct {
     double cuts;          /* the expected number of such events per run */
     double rows, shapes;  /* numbers of all rows, and of those with `behind` */
     double behind;
+    double source_loss;  /* the mean loss by failures that may hit a source, */
+    bool source_was_hit; /* which counts only if no run has shown it */
 } Risks;
 
 enum { FEWEST_EVENTS = 4 }; /* runs that can expect fewer costly failures may well have none */

@@ -82,7 +82,8 @@ static void limits_equal_a_second_computation(void)
 {
     for (const Example *example = examples; example < examples + G_N_ELEMENTS(examples); example++) {
         Exposure exposure = { .receivers = example->receivers, .has_failures = example->receivers > 0 };
-        RiskRow row = { example->second, example->third, example->cut_off, (uint64_t)example->tries, example->behind };
+        RiskRow row = { example->second,          example->third,  example->cut_off,
+                        (uint64_t)example->tries, example->behind, NAN };
         risks_add(&exposure.risks, &row);
 
         Estimate got = interval_of(example->missed, example->runs, example->deliveries, &exposure);
@@ -115,7 +116,7 @@ static void runs_without_a_miss(void)
     g_assert_cmpfloat(delivery_runs_needed(&perfect, 5 * 990, &mesh, 0.9999), ==, 373);
 
     /* The source is cut off more often than the goal allows, so the runs must expect four such events. */
-    risks_add(&mesh.risks, &(RiskRow){ NAN, NAN, 1 / 1024.0, 1, NAN });
+    risks_add(&mesh.risks, &(RiskRow){ NAN, NAN, 1 / 1024.0, 1, NAN, NAN });
     g_assert_cmpfloat(delivery_runs_needed(&perfect, 5 * 990, &mesh, 0.9999), ==, 4096);
     g_assert_true(isinf(delivery_runs_needed(&(Estimate){ .count = 5, .value = 0.99 }, 5 * 990, &mesh, 0.999)));
 }
@@ -152,7 +153,7 @@ static double share_too_high(GRand *random, double chance, size_t runs, double *
     double large = 12.0 / RECEIVERS, small = 3.0 / RECEIVERS;
     Exposure exposure = { .receivers = RECEIVERS, .has_failures = true };
     risks_add(&exposure.risks, &(RiskRow){ chance * (3 * pow(large, 2) + 9 * pow(small, 2)),
-                                           chance * (3 * pow(large, 3) + 9 * pow(small, 3)), 0, 1, 63 / 12.0 });
+                                           chance * (3 * pow(large, 3) + 9 * pow(small, 3)), 0, 1, 63 / 12.0, NAN });
 
     int wrong = 0, independent_wrong = 0;
     for (int i = 0; i < EXPERIMENTS; i++) {
