@@ -35,6 +35,13 @@ const char *expectation_share(const Expect *expect, const Plan *plan, const Samp
 /* Returns notes (char *) on expectations that are met with too few cases, and on named metrics without a value. */
 GPtrArray *expectation_notes(const Plan *plan, const Samples *samples);
 
+/* Returns the note that an expectation on delivery_ratio is not about the headline (report/headline.h), or NULL.  Free
+ * it. */
+char *expectation_stream_note(const Plan *plan, const Samples *samples);
+
+/* True if a goal on this metric is missed as soon as one run has no value, as for a drop that never ends. */
+bool expectation_needs_all_runs(const char *metric);
+
 /* True if the expectation judges the mean of a cost, which can differ from the pooled value in the tables. */
 bool expectation_has_mean_cost(const Expect *expect, const Samples *samples);
 

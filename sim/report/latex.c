@@ -161,3 +161,9 @@ char *latex_table_label(const char *stem, guint number)
     g_autofree char *label = number ? g_strdup_printf("tab:%s-%u", study, number) : g_strconcat("tab:", study, NULL);
     return label_once(label);
 }
+
+char *latex_named_table_label(const char *stem, const char *name)
+{
+    g_autofree char *both = g_strconcat(stem, "-", name, NULL);
+    return latex_table_label(both, 0);
+}

@@ -17,3 +17,6 @@ void latex_append(GString *out, const char *text);
  * studies in one document, the first gets a label that they share.  `name` must be safe in LaTeX.  Free the text. */
 char *latex_figure_labels(const char *stem, const char *name);
 char *latex_table_label(const char *stem, guint number);
+
+/* The same with a name in place of the number. */
+char *latex_named_table_label(const char *stem, const char *name);

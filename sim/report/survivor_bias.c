@@ -19,8 +19,9 @@ typedef struct {
 int caveat_share(const Samples *samples, const char *metric)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
-    if (!cases)
-        return -1;
+    if (!cases ||
+        (measure_is_built_in(metric) && metric_since(measure_find(metric)) && !measure_is_built_in(cases->share)))
+        return -1; /* the user's own metric of that name is no share of cases */
     g_autofree char *own = g_strconcat(cases->share, strchr(metric, '['), NULL);
     int found = samples_find(samples->metrics, own);
     return found >= 0 ? found : samples_find(samples->metrics, cases->share);

@@ -38,9 +38,9 @@ static void says_what_differs_in_plain_words(Results *results, gconstpointer unu
         "equal               5.0   5.0           0         –  equal\n"
         "shifted             2.0   3.0          +1         –  yes\n"));
     g_assert_null(strstr(text, "Holm"));
-    g_autofree char *marked = comparison_summary(samples, 0, all, false), *summary = layout_print(marked, false);
+    g_autofree char *marked = comparison_summary(samples, 0, all, TABLE_PLAIN), *summary = layout_print(marked, false);
     g_test_message("%s", summary);
-    g_assert_nonnull(strstr(summary, " +4.0 ± 3.5 sig."));
+    g_assert_nonnull(strstr(summary, " +4.0 ±3.5 sig."));
     g_autofree char *turned = comparison_text(samples, 1, all, TABLE_PLAIN);
     g_assert_nonnull(strstr(turned, "tree against mesh"));
     g_assert_nonnull(strstr(turned, "−4.0 ± 3.5"));
@@ -57,8 +57,8 @@ static void many_comparisons_are_judged_together(Results *results, gconstpointer
     /* p = 0.0385 and 0.0742, so 0.0770 and 0.0770 together. */
     g_assert_nonnull(strstr(text, "+4.0 ± 3.5    −100 %  no\n"));
     g_assert_nonnull(strstr(text, "−2.0 ± 2.5    −100 %  no\n"));
-    g_autofree char *summary = comparison_summary(samples, 0, all, false);
-    g_assert_nonnull(strstr(summary, "+4.0 ± 3.5 "));
+    g_autofree char *summary = comparison_summary(samples, 0, all, TABLE_PLAIN);
+    g_assert_nonnull(strstr(summary, "+4.0 ±3.5"));
     g_assert_nonnull(strstr(text, "chance"));
     g_assert_null(strstr(summary, "3.5 sig."));
     g_assert_nonnull(strstr(text, "\nThe order of the variants changes at nodes affected = 16.7 %"));

@@ -93,25 +93,65 @@ bool transports_differ(const Description *setup)
     return (setup->transports & (setup->transports - 1)) != 0;
 }
 
-/* True if a communication model carries the messages of the protocol in some row. */
-static bool has_carrier(const Description *setup)
+/* The measured transports leave out a communication model. */
+static bool has_carrier(const Description *setup, guint i)
 {
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const SummaryRow *row = description_row(setup, i);
-        const char *over = settings_value(settings_of(setup->samples, row->variant, row->point), "protocol", "over");
-        if (over && !g_str_equal(over, "datagram") && !g_str_equal(over, "connection") &&
-            samples_value(setup->samples, row->variant, row->point, "packet_bytes") > 0)
-            return true;
-    }
-    return false;
+    const SummaryRow *row = description_row(setup, i);
+    const char *over = settings_value(settings_of(setup->samples, row->variant, row->point), "protocol", "over");
+    return over && strcmp(over, "datagram") != 0 && strcmp(over, "connection") != 0 &&
+           samples_value(setup->samples, row->variant, row->point, "packet_bytes") > 0;
 }
 
-static void explain_carrier(const Description *setup, GPtrArray *footnotes)
+static bool sends_datagrams(const Description *setup, guint i)
 {
-    if (has_carrier(setup))
-        notices_add(footnotes, NOTICE_FOOTNOTE,
-                    "Over stream, rpc, zeromq or queue, the cost leaves out the carrier's own headers and packets; "
-                    "--metric" NO_BREAK "packet_bytes shows all its bytes.");
+    return transport_of(setup, i) == BY_DATAGRAMS;
+}
+
+static bool is_unmeasured(const Description *setup, guint i)
+{
+    return transport_of(setup, i) == 0;
+}
+
+typedef bool RowTest(const Description *setup, guint i);
+
+static guint count_rows(const Description *setup, RowTest *test)
+{
+    guint count = 0;
+    for (guint i = 0; i < setup->rows->len; i++)
+        count += test(setup, i);
+    return count;
+}
+
+/* Names the rows that pass a test, such as "tree and mesh", or "some rows of tree".  Free the text. */
+static char *rows_text(const Description *setup, RowTest *test)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (guint place = 0; place < setup->variants; place++) {
+        guint passed = 0;
+        for (guint i = place; i < setup->rows->len; i += setup->variants)
+            passed += test(setup, i);
+
+        g_autofree char *label = phrase_unbroken(samples_label(setup->samples, description_row(setup, place)->variant));
+        if (passed * setup->variants == setup->rows->len)
+            g_ptr_array_add(names, g_steal_pointer(&label));
+        else if (passed && setup->variants == 1)
+            g_ptr_array_add(names, g_strdup("some rows"));
+        else if (passed)
+            g_ptr_array_add(names, g_strconcat("some rows of ", label, NULL));
+    }
+    return layout_list(names);
+}
+
+static void append_datagram_rows(GString *text, const Description *setup)
+{
+    if (!(setup->transports & BY_DATAGRAMS)) {
+        g_string_append(text, " Other messages are datagrams");
+    } else if (!count_rows(setup, is_unmeasured)) {
+        g_string_append(text, " The other rows send datagrams");
+    } else {
+        g_autofree char *rows = rows_text(setup, sends_datagrams);
+        g_string_append_printf(text, " Datagrams are used by %s", rows);
+    }
 }
 
 static void explain_transport(const Description *setup, GPtrArray *footnotes)
@@ -121,55 +161,112 @@ static void explain_transport(const Description *setup, GPtrArray *footnotes)
 
     g_autoptr(GString) text = g_string_new("Connections resend losses, report crashes, and add 80 B per segment.");
     if (transports_differ(setup)) {
-        bool has_datagram_rows = setup->transports & BY_DATAGRAMS;
-        const char *others = has_carrier(setup) ? " Rows without a connection or carrier send datagrams"
-                                                : " The other rows send datagrams";
-        g_string_append(text, has_datagram_rows ? others : " Other messages are datagrams");
+        append_datagram_rows(text, setup);
         g_string_append(text,
                         "; [protocol]" NO_BREAK "over" NO_BREAK "=" NO_BREAK "connection gives connections to all.");
     }
     notices_add(footnotes, NOTICE_FOOTNOTE, "%s", text->str);
 }
 
+static void explain_carriers(const Description *setup, GPtrArray *footnotes)
+{
+    guint carried = count_rows(setup, has_carrier);
+    if (!carried)
+        return;
+
+    g_autofree char *rows = carried < setup->rows->len ? rows_text(setup, has_carrier) : g_strdup("each row");
+    notices_add(footnotes, NOTICE_FOOTNOTE,
+                "The cost of %s lacks the headers and retransmissions of the communication model; "
+                "--metric" NO_BREAK "packet_bytes shows all its bytes.",
+                rows);
+}
+
+static bool some_catch_up(const Description *setup)
+{
+    for (guint i = 0; i < setup->variants; i++) {
+        const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, i)->variant);
+        if (phrases && phrases->catches_up)
+            return true;
+    }
+    return false;
+}
+
+/* A plug-in need not declare that it catches up, so the runs must confirm that a protocol does not. */
+bool cannot_catch_up(const Description *setup, guint place)
+{
+    const double negligible = 0.001; /* of all deliveries; a copy can be in flight while a node restarts */
+    const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, place)->variant);
+    if (!phrases || !phrases->restarts || phrases->catches_up || *phrases->catch_up || !some_catch_up(setup))
+        return false;
+
+    for (guint i = place; i < setup->rows->len; i += setup->variants) {
+        const SummaryRow *row = description_row(setup, i);
+        double caught_up = samples_value(setup->samples, row->variant, row->point, "caught_up");
+        if (caught_up > negligible * samples_value(setup->samples, row->variant, row->point, "deliveries"))
+            return false;
+    }
+    return true;
+}
+
+static bool some_cannot_catch_up(const Description *setup)
+{
+    for (guint i = 0; i < setup->variants; i++)
+        if (cannot_catch_up(setup, i))
+            return true;
+    return false;
+}
+
 /* If only some variants catch up, returns the line of [protocol] with which another one would; else NULL. */
 static const char *catch_up_line(const Description *setup)
 {
     const char *line = NULL;
-    bool some_catch_up = false;
     for (guint i = 0; i < setup->variants; i++) {
         const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, i)->variant);
-        some_catch_up |= phrases && phrases->catches_up;
         if (phrases && *phrases->catch_up)
             line = phrases->catch_up;
     }
-    return some_catch_up ? line : NULL;
+    return some_catch_up(setup) ? line : NULL;
+}
+
+static bool has_catch_up_key(const Description *setup, guint i)
+{
+    const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, i)->variant);
+    return phrases && *phrases->catch_up;
 }
 
 static void explain_catch_up(const Description *setup, GPtrArray *footnotes)
 {
     const char *line = catch_up_line(setup);
-    if (!line)
+    bool has_others = some_cannot_catch_up(setup);
+    if (!line && !has_others)
         return;
 
-    /* A [protocol] with a kind accepts only the keys of that kind. */
-    bool has_kind = settings_value(settings_file(setup->samples), "protocol", "kind") != NULL;
-    g_autofree char *unbroken = phrase_unbroken(line);
-    notices_add(footnotes, NOTICE_FOOTNOTE,
-                "Restarted nodes fetch earlier publications only in some rows; %s%s lets the rows with \"no catch-up\" "
-                "do so too.",
-                has_kind ? "protocol." : "[protocol]" NO_BREAK, unbroken);
+    g_autoptr(GString) text = g_string_new("Restarted nodes fetch earlier publications only in some rows");
+    if (line) {
+        /* A [protocol] with a kind accepts only the keys of that kind. */
+        bool has_kind = settings_value(settings_file(setup->samples), "protocol", "kind") != NULL;
+        g_autofree char *unbroken = phrase_unbroken(line);
+        g_autofree char *rows =
+            has_others ? rows_text(setup, has_catch_up_key) : g_strdup("the rows with \"no catch-up\"");
+        g_string_append_printf(text, "; %s%s lets %s do so too", has_kind ? "protocol." : "[protocol]" NO_BREAK,
+                               unbroken, rows);
+    } else {
+        g_string_append(text, ", not in those with \"no catch-up\"");
+    }
+    notices_add(footnotes, NOTICE_FOOTNOTE, "%s.", text->str);
 }
 
 void notes_on_rules(const Samples *samples, GPtrArray *footnotes)
 {
     g_auto(Description) setup = description_new(samples, NULL, NULL);
     explain_transport(&setup, footnotes);
-    explain_carrier(&setup, footnotes);
+    explain_carriers(&setup, footnotes);
     explain_catch_up(&setup, footnotes);
 }
 
 bool rules_differ(const Samples *samples)
 {
     g_auto(Description) setup = description_new(samples, NULL, NULL);
-    return transports_differ(&setup) || has_carrier(&setup) || catch_up_line(&setup);
+    return transports_differ(&setup) || count_rows(&setup, has_carrier) || catch_up_line(&setup) ||
+           some_cannot_catch_up(&setup);
 }

@@ -90,7 +90,7 @@ static void add_timeline(Description *setup, const char *shared)
     Extents all = extents_of(setup, cached_timelines(setup->samples));
     phrase_count(setup, "; ", all.nodes, "node");
     if (all.settle.max > 0 && (setup->is_caption || writes_settle(setup)))
-        phrase_range(setup, ", settled for ", all.settle, "s");
+        phrase_range(setup, ", started ", all.settle, "s before time 0");
     g_string_append(setup->text, shared);
     setup_add_network(setup);
     add_publications(setup, &all);

@@ -236,12 +236,27 @@ static void add_times(Description *setup, const Section *section, const Variant 
             add_period(setup, section, param);
 }
 
+/* Appends, for example, "crash or attack, depending on the row". */
+static void add_kinds(Description *setup, const Section *section)
+{
+    g_autoptr(GHashTable) named = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const SummaryRow *row = description_row(setup, i);
+        const char *kind =
+            settings_value(settings_of(setup->samples, row->variant, row->point), section->title, "kind");
+        if (kind && g_hash_table_add(named, (gpointer)kind))
+            phrase_value(setup, g_hash_table_size(named) == 1 ? "; " : " or ", kind);
+    }
+
+    if (g_hash_table_size(named))
+        g_string_append(setup->text, ", depending on the row");
+}
+
 static void add_failure(Description *setup, const Section *section)
 {
     g_autofree char *name = failure_name(setup, section->title);
     if (!name) {
-        phrase_value(setup, "; [", section->title);
-        g_string_append(setup->text, "] varies");
+        add_kinds(setup, section);
         return;
     }
 

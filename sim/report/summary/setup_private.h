@@ -116,3 +116,12 @@ bool transports_differ(const Description *setup);
 
 /* Names the transport of the variant of row number `place` in its line; NULL if there is nothing to say.  Free it. */
 char *transport_text(const Description *setup, guint place);
+
+/* True if other variants catch up after a restart, while that of row number `place` does not, and has no key for it. */
+bool cannot_catch_up(const Description *setup, guint place);
+
+/* ---- excerpt.c ---- */
+
+/* Returns "failure.f.nodes = …, 118, 120".  A long value is cut around its first difference from the most similar of
+ * `others` (const char *; an element may be NULL).  Free the text. */
+char *setting_excerpt(const Section *section, const char *key, const char *value, const GPtrArray *others);

@@ -19,11 +19,13 @@ typedef struct {
     GArray *phrases;      /* Phrase */
     bool catches_up;      /* nodes restart, and then fetch earlier publications */
     const char *catch_up; /* if they restart and do not: the line of [protocol] that changes this, or else "" */
+    bool restarts;        /* nodes restart */
+    bool keeps_failing;   /* a failure such as churn hits again and again, and is not just background to another */
 } VariantPhrases;
 
 void variant_phrases_free(gpointer phrases);
 
-/* Returns {VARIANT: {"phrases": […], "catches_up": …, "catch_up": …}}.  The plan must have no errors.  Free it. */
+/* Returns {VARIANT: {"phrases": […], "catches_up": …, …}}.  The plan must have no errors.  Free it. */
 char *phrases_json(const Plan *plan);
 
 /* Reads that text, and maps the name of each variant to its VariantPhrases.  The table is empty if `json` is NULL or

@@ -14,14 +14,14 @@ document() { "$BANYAN" report "$1" -o page.html > /dev/null && cat page.html; }
 says() { shows 0 "$2" "$3" joined run "$cases/$1.ini" -j 1 "${@:4}"; }
 lacks() { ! grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
 
-says after-is-during 'before failure .* 100\.0 .* to the end' "two failures at different times are described together"
-says all-nodes-again 'at the end .* 99\.2 +[0-9.]+ +99\.2 ' "8 of 999 nodes are deaf after a partition"
+says after-is-during 'before .* 100\.0 .* 0 of 10 ' "two failures at different times are described together"
+says all-nodes-again 'before +after .* 99\.2 +99\.2 ' "8 of 999 nodes are deaf after a partition"
 says at-least-rounds-up ' 98\.6 ' "14 of 1,000 nodes are deaf"
 says number-as-percent 'fanout .* 0\.5 +\?? +[0-9].* 1 +\?? +[0-9]' "a number below 1 is no share"
 says duplicates-sentence 'sent .* 3 .*received .*duplicates .* 9 .* 8 ' "one message comes nine times"
 says with-cleo-nodes ' Cleo +50\.0 ' "a swept node has its name"
 says 99-is-98.9 ' 5 +98\.9 ' "98.93 % is not 99 %"
-lacks 'before failure' "crashes at the start have no phases"
+lacks 'whole stream' "crashes at the start have no phases"
 says cheapest-leaves-out-control 'all.* messages' "control messages count"
 survivors='Latency covers successful deliveries only: [0-9]+ % for tree'
 says latency-of-survivors 'tree [^a-z]*[0-9]\* .*\* Latency covers' "the latency of few nodes has a mark" --set overlay.nodes=200
@@ -47,7 +47,7 @@ shows 0 'repair .* – No run has a value' "a metric without a value is named" j
 
 { two_variants 'replications = 2'; echo 'network.loss = 0 % .. 20 % step 1 %'; } > many.ini
 "$BANYAN" compare many.ini > out
-[ "$(wc -l < out)" -le 24 ] && grep -q 'of 42 rows' out; outcome $? "compare has 24 lines for two swept keys"
+[ "$(grep -c '[0-9] % .* [0-9+−].* [0-9+−]' out)" = 42 ]; outcome $? "compare has all rows of two swept keys"
 printf '%s\n' '[scenario]' 'drain = 100 ms' '[network]' 'latency = 20 ms' '[overlay]' 'kind = ring' 'nodes = 4' \
     '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' 'publications = 1' 'start = 0 s' > small.ini
 for command in "run two.ini -o r" "compare r" "verify small.ini --replications 2"; do

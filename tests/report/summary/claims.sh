@@ -26,7 +26,7 @@ write '[scenario]' 'replications = 2' '[overlay]' 'kind = chain' 'nodes = 11' '[
     '[variant b]' 'overlay.kind = complete' '[sweep]' 'network.loss = 0 % .. 40 % step 1 %'
 shows 0 ' 0 % a .* 40 % a .* 60 of 82 rows shown' "a long sweep is thinned, and keeps both ends" joined run s.ini -j 1 --fresh
 says five-metrics 'delivered .*maximum .*duplicates' "the metrics of answer follow the main table"
-says runs-without-value '[0-9]\+ .*\+ Runs without a value are left out' "runs without a value are marked"
+says runs-without-value '[0-9]\+ .*\+ Excludes the runs without a value' "runs without a value are marked"
 
 # ---- marks ----
 says deadline 'stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*only deliveries within the deadline' "a p99 says which deliveries it covers"
@@ -68,7 +68,7 @@ for format in latex markdown; do
 done
 
 # ---- too few runs ----
-says rare-crash ' \? 100\.0 .*\? Too few runs .* --replications 300\.' "the mark comes before the bad run" --seed 7 --strict
+says rare-crash ' \? 100\.0 .*\? Too few runs .* below 300 runs\.' "the mark comes before the bad run" --seed 7 --strict
 shows 0 '\? Too few runs' "also on the page" eval "'$BANYAN' report results/rare-crash -o page.html > /dev/null; cat page.html"
 says rare-crash '' "with so many runs" --seed 7 --replications 300
 lacks 'oo few' "it is gone"

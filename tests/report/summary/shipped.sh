@@ -20,8 +20,8 @@ readable() {
          { gsub(/[\200-\277]/, "") }       # one byte of each character stays
          length($0) > 80 { print "line " NR " has " length($0) " columns"; bad = 1 }
          { sub(/--metric [a-z_]+/, "") }     # an option to type
-         /[a-z]_[a-z]/ { print "line " NR " has an identifier"; bad = 1 }
-         /delivery +latency +latency .* bytes per( byte)?$/ { main = 1 }
+         /[a-z]_[a-z]/ && !/--metric/ { print "line " NR " has an identifier"; bad = 1 }
+         /(delivery|ratio|during) +latency +latency .* bytes per( byte)?$/ { main = 1 }
          /  [0-9]/ { numbers = 1 }
          END { if (!numbers || (publishes && !main)) { print "a table is missing"; bad = 1 } exit bad }' "$1"
 }

@@ -16,11 +16,14 @@ from pathlib import Path
 from lab import SLOW, banyan, check, end, query, text, write
 
 MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
-COLUMNS = {"delivery ratio (%)": (MAIN[0], "mean"), "latency p50 (ms)": (MAIN[1], "mean"),
+HEADLINE = "delivery ratio during failure (%)"
+COLUMNS = {HEADLINE: ("delivery_ratio_failure", "mean"), "whole stream": (MAIN[0], "mean"),
+           "delivery ratio (%): before": ("delivery_ratio_before", "mean"), "after": ("delivery_ratio_after", "mean"),
+           "longest drop (ms)": ("delivery_drop_ms", "mean"), "runs that recover": ("delivery_recovered", "mean"),
+           "delivery ratio (%)": (MAIN[0], "mean"), "latency p50 (ms)": (MAIN[1], "mean"),
            "latency p99 (ms)": (MAIN[2], "mean"), "all messages per delivery": (MAIN[3], "pooled"),
            "bytes per byte delivered": (MAIN[4], "pooled"), "maximum latency (ms)": ("latency_max_ms", "mean"),
            "delivery ratio, nodes that stayed up (%)": ("delivery_ratio_stayed", "mean")}
-NO_METRICS = ["95 % CI", "delivery (%) by publication time: before failure", "lowest", "at the end", "longest drop"]
 TREE, MESH = "overlay.kind = kary-tree;overlay.arity = 3", "overlay.kind = random-regular;overlay.degree = 4"
 VARIANTS = {"tree": f"{TREE};protocol.kind = tree", "heals": f"{TREE};protocol.kind = tree;protocol.repair = root",
             "flood": f"{MESH};protocol.kind = flood", "plum": f"{MESH};protocol.kind = plumtree",
@@ -80,15 +83,19 @@ def is_at(row, entry):
 
 def check_json(row, metrics):
     for heading, cell in row.cells:
-        if heading in NO_METRICS:
+        if heading == "95 % CI":
             continue
         name, field = COLUMNS[heading]
         if cell == "–":
             assert name not in metrics, (row, name)
             continue
 
+        if name == "delivery_recovered":
+            assert cell == f"{metrics[name]['mean'] * metrics[name]['n']:.0f} of {metrics[name]['n']}", (row, name)
+            continue
+
         digits = cell.strip(">*+").replace(",", "")
-        is_share = "%" in heading       # a share may be rounded down
+        is_share = name.startswith("delivery_ratio")       # a share may be rounded down
         error = metrics[name][field] * (100 if is_share else 1) - float(digits)
         assert -0.501 <= error * 10 ** len(digits.partition(".")[2]) <= (1 if is_share else 0.501), (row, metrics[name])
         assert ("*" in cell) == (name.startswith("latency") and metrics[MAIN[0]]["mean"] < 0.99), (row, name)
@@ -114,7 +121,7 @@ def check_figure(row, metrics):
     with open("out/plots/data/summary.tsv", newline="") as file:
         marks = [mark for mark in csv.DictReader(file, delimiter="\t")
                  if mark["variant"] == row.variant and row.upload.split()[0] in mark["sweep point"]]
-    assert [mark["metric"] for mark in marks] == MAIN[::2], marks
+    assert [mark["metric"] for mark in marks] == [COLUMNS[row.cells[0][0]][0], *MAIN[2::2]], marks
 
     cells = {COLUMNS[heading][0]: cell for heading, cell in row.cells if heading in COLUMNS}
     for mark, field in zip(marks, ["mean", "mean", "pooled"]):
@@ -134,7 +141,8 @@ def check_compare(rows):
         base = baselines[row.upload]
         latencies = dict(row.cells)["latency p99 (ms)"] + dict(base.cells)["latency p99 (ms)"]
         assert (variant, set(marks)) == (row.variant, set(row.marks + base.marks)), (marks, row, base)
-        assert set("".join(cells)) & set(">*") == set(latencies) & set(">*"), (cells, row, base)
+        assert ("n/a" in cells) == (">" in latencies), (cells, row, base)
+        assert ("*" in "".join(cells)) == ("*" in latencies and ">" not in latencies), (cells, row, base)
 
 
 def check_tune(rows):

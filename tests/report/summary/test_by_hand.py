@@ -57,21 +57,22 @@ def runs_without_a_value():
     run(write("s.ini", CHAIN + "answer = messages\n[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
                                "[record]\nseries = no\n"))
     store("messages", default=[700, None, 800])
-    store("delivery_ratio_during", default=[None])
+    store("delivery_ratio_before", default=[None])
 
     shown = summary()
     check(" 750+ " in shown, "a metric is the mean of the runs that have it, with a mark", shown)
-    check(" 100.0 33.3+ " in shown, "and so is the delivery ratio of a phase", shown)
+    check(" 100.0+ 75.0 " in shown, "and so is the delivery ratio of a phase", shown)
 
 
 def results_without_phases():
-    """As releases before 0.7.0 stored them.  Their series give the same table."""
+    """As releases before 0.7.0 stored them.  They have only the main table, for the whole stream: 72 of 96 deliveries."""
     run(write("s.ini", CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"))
-    for metric in "delivery_ratio_before", "delivery_ratio_during", "delivery_gap_open", "publication_interval_max_ms":
+    for metric in ("delivery_ratio_before", "delivery_ratio_during", "delivery_gap_open", "publication_interval_max_ms",
+                   "delivery_ratio_failure", "delivery_recovered"):
         store(metric, default=[None] * 3)
 
     shown = summary()
-    check(" 100.0 33.3 33.3 to the end " in shown, "earlier results have the failure table", shown)
+    check(" 75.0 " in shown and "before" not in shown, "earlier results have no failure table", shown)
 
 
 correction_for_all_comparisons()

@@ -25,19 +25,19 @@ def has(output, pattern, what):
 
 def failure_tables():
     """Most cases have a ternary tree of 40 nodes with 10 ms per hop, in which node 1 has 12 descendants."""
-    repair = r"[34]\.\d s "      # the timeout of 2.5 to 3.5 s, and up to a step of the series
+    repair = r"[234],\d{3} "      # the timeout of 2.5 to 3.5 s, and up to an interval
     for name, pattern, what in [
-        ("gap-favours-dead-tree", r"static 100.0 68.4 68.4 to the end .* recover (100.0 ){3}none [23],\d{3}",
+        ("gap-favours-dead-tree", r"static 68.4 .* static 100.0 \S+ 0 of 2 – .* recover 100.0 100.0 2 of 2 0 [23],\d{3}",
          "26 of 38"),
-        ("outage-erased-by-deadline", r"1 s 100.0 66.7 100.0 4.0 s \S+ 30 s 100.0 66.7 100.0 4.0 s", "26 of 39"),
-        ("outage-of-two-failures", r" 100.0 66.7 100.0 (4.[5-9]|5.[0-5]) s", "the time between them does not count"),
-        ("outage-with-background-loss", rf"0 % 100.0 68.4 100.0 {repair}\S+ 0.5 % [\d.? ]+ {repair}",
-         "the same repair"),
-        ("phase-since-drops-the-loss", r" 100.0 ≤7\d.\d 100.0 < (29|30).\d s", "the next burst comes after 30 s"),
-        ("phases-short-failure", r"tree 100.0 38.9 100.0 < 6.1 s", "7 of 18"),
-        ("recovery-threshold", r"chain 100.0 99.5 99.5 none", "one of 198 is cut off for good"),
-        ("restart-stretches-outage", rf"stays-down (\S+ \S+ 100.0 {repair})\S+ returns \1", "the same drop"),
-        ("phases-figure-differs", r"tree 100.0 38.9 100.0 2.[0-4] s", "7 of 18"),
+        ("outage-erased-by-deadline", r"1 s 66.7 .* 1 s 100.0 100.0 86.7 4,000 \S+ 30 s 100.0 100.0 86.7 4,000",
+         "26 of 39"),
+        ("outage-of-two-failures", r" 66.7 .* 100.0 100.0 94.4 5,000", "the time between them does not count"),
+        ("outage-with-background-loss", rf"0 % 100.0 \S+ ({repair}).* 0.5 % [\d.? ]+ \1", "the same repair"),
+        ("phase-since-drops-the-loss", r" 100.0 \S+ 29,900 ", "the next burst comes after 30 s"),
+        ("phases-short-failure", r"tree 38.9 .* tree 100.0 100.0 99.8 2,000", "7 of 18"),
+        ("recovery-threshold", r"chain 99.5 .* chain 100.0 99.7 0 ", "one of 198 is cut off for good"),
+        ("restart-stretches-outage", rf"stays-down \S+ – \S+ ({repair}).* returns (\S+ ){{3}}\1", "the same drop"),
+        ("phases-figure-differs", r"tree 38.9 .* tree 100.0 100.0 \S+ 2,000", "7 of 18"),
     ]:
         has(case(name), pattern, f"{name}: {what}")
 
@@ -60,7 +60,7 @@ def costs():
     errors = [abs(float(cost) * (1 - int(crashed) / 100) - 1) for crashed, *both in rows for cost in both]
     check(len(errors) == 12 and max(errors) < 0.05,
           f"the demo's tree costs 1 / (1 - p), within {max(errors, default=1):.1%}", shown)
-    has(text("compare", "out"), "bytes per .* Costs are means", "compare has the bytes, and says that it uses means")
+    has(text("compare", "out"), "bytes per .* Cost differences are computed per run", "compare has the bytes, and says how")
     case("p99-is-mean-of-runs")
     has(Path(text("report", "out").strip()).read_text(), "Latencies are means over runs. Costs are pooled",
         "the report names its method")

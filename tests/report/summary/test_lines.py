@@ -143,8 +143,8 @@ def transport() -> None:
 
 def catching_up() -> None:
     shown = case("restart-backlog", "--replications", 1)
-    has(shown, r"fetches misses pull .* no catch-up on restart, .* pull-backlog .* catch-up of 10 min, .* "
-        r"\[protocol\] backlog = 1 h", "the rules for restarted nodes differ")
+    has(shown, r"re-requests missed publications pull .* no catch-up on restart, .* pull-backlog .* "
+        r"catch-up of 10 min, .* \[protocol\] backlog = 1 h", "the rules for restarted nodes differ")
     check(means("delivery_ratio")["pull"] < 0.9, "and so do the results")
     shown = case("restart-backlog", "--replications", 1, "--set", "protocol.backlog=1h")
     check(set(means("delivery_ratio").values()) == {1} and "backlog = 1 h" not in joined(shown),

@@ -19,7 +19,7 @@ GENERATOR = runpy.run_path(str(HERE.parents[1] / "figure/test_summary.py"))
 MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
 TARGETS = [50, 90, 95, 99, 100]         # a percentage is never rounded up to these
 CELL = r" +(>?[\d,.]+[*+]?|–)"
-ROW = re.compile(CELL + r"(?: +(?:([\d.]+)-([\d.]+)|runs equal))?" + 2 * CELL + r"(?: +±([\d,.]+))?" + 2 * CELL + "$")
+ROW = re.compile(CELL + r"(?: +(?:([\d.]+)-([\d.]+)|same in all runs))?" + 2 * CELL + r"(?: +±([\d,.]+))?" + 2 * CELL + "$")
 CAN_PLOT = shutil.which("gnuplot")
 CHAIN = """[network]
 latency = 1 ms
@@ -60,7 +60,7 @@ def check_cell(cell, name, row):
     digits = cell.strip(">*+").replace(",", "")
     step, mean = 10 ** -len(digits.partition(".")[2]), float(row[name]["pooled" if name in MAIN[3:] else "mean"])
     tolerance, fault = 0.5001 * step, f"{cell} differs from {row[name]}"
-    if name == "delivery_ratio":
+    if name.startswith("delivery_ratio"):
         mean *= 100
         tolerance = step if round(float(digits) + step, 2) in TARGETS else tolerance
         assert step <= 0.1 and not any(mean + 1e-6 < target <= float(digits) for target in TARGETS), fault
@@ -75,14 +75,16 @@ def check_main_table(text):
     stored = stored_rows()
     assert len(printed) == len(stored) > 0, text
 
+    headline = "delivery_ratio_failure" if any("delivery_ratio_during" in row for row in stored) else MAIN[0]
+
     for (ratio, low, high, p50, p99, spread, *costs), row in zip(printed, stored):
-        for name, cell in zip(MAIN, [ratio, p50, p99, *costs]):
+        for name, cell in zip([headline, *MAIN[1:]], [ratio, p50, p99, *costs]):
             check_cell(cell, name, row)
         if spread:      # it has two digits
             width = float(row[MAIN[2]]["ci_high"]) - float(row[MAIN[2]]["ci_low"])
             assert abs(2 * float(spread.replace(",", "")) / width - 1) <= 0.05, text
 
-        ends = [100 * float(row[MAIN[0]][end] or 0) for end in ("ci_low", "ci_high")]
+        ends = [100 * float(row[headline][end] or 0) for end in ("ci_low", "ci_high")]
         assert bool(low) == (ends[1] - ends[0] > 1e-6), text
         assert not low or (-1e-6 <= ends[0] - float(low) < 0.1 and -1e-6 <= float(high) - ends[1] < 0.1), text
 
@@ -123,7 +125,7 @@ def means(metric):
 
 def churn_has_the_mean_of_all_runs():
     text = case("churn-headline-from-one-run", "--seed", 8)
-    assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "before failure" not in text, text
+    assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "whole stream" not in text, text
     assert ("stayed up" in text) == (means("delivery_ratio_stayed")[0] - means(MAIN[0])[0] >= 0.01), text
 
     banyan("report", "r")
@@ -200,18 +202,19 @@ def a_messaging_sweep_shows_the_latency():
 
 
 def there_is_one_number_of_replications():
-    assert case("two-replication-counts").count("replications") == 1
+    assert len(re.findall(r"replications|below \d+ runs", case("two-replication-counts"))) == 1
     text = banyan("run", HERE / "cases/two-replication-counts.ini", "-o", "r", "--format", "none")
     assert text.count("replications") == 1, text
 
 
 def phases_follow_the_scenario():
-    """While node 4 of the chain is down, 3 of the other 9 receivers have a path."""
+    """While node 4 of the chain is down, 3 of the other 9 receivers have a path.  That leaves 102 of 186 deliveries,
+    or 158 of 194 if it is down for only 6 of the 20 publications."""
     crash = CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
-    assert re.search(r"before failure .* 100\.0 33\.3 33\.3 to the end ", text := written(crash)), text
+    assert re.search(r" 33\.3 .* whole stream .* 100\.0 54\.8 0 of 10 – ", text := written(crash)), text
     text = written(crash + "recover-after = 6 s")
-    assert re.search(r"before failure .* 100\.0 33\.3 100\.0 [56]\.\d s ", text), text
-    assert "before failure" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
+    assert re.search(r" 33\.3 .* whole stream .* 100\.0 100\.0 81\.4 6,000 ", text), text
+    assert "whole stream" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
 
 
 def sites_have_their_traffic():

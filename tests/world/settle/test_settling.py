@@ -111,10 +111,10 @@ lines = pathlib.Path(glob.glob("out/trace*")[0]).read_text(encoding="utf-8").spl
 times = [int(line.split("\t")[0]) for line in lines if "\tmessage\t" in line]
 check(len(times) == 106 and 0 <= min(times) and max(times) <= 10**9, "so does the trace", times)
 
-says(0, "settled for 1 s;", "the set-up line mentions settling", "run", HEARTBEATS, "-o", "shown")
+says(0, "started 1 s before time 0;", "the set-up line mentions settling", "run", HEARTBEATS, "-o", "shown")
 text("plot", "shown")
 captions = [path.read_text(encoding="utf-8") for path in pathlib.Path("shown/plots").glob("*.caption.md")]
-check(captions and all("settled for" in " ".join(caption.split()) for caption in captions), "so do captions", captions)
+check(captions and all("before time 0" in " ".join(caption.split()) for caption in captions), "so do captions", captions)
 says(0, "nodes start 1 s before time 0", "so does check", "check", HEARTBEATS)
 says(0, "about 110 per run", "it estimates the 106 messages", "check", HEARTBEATS, "--set=scenario.settle=60s")
 says(0, "no effect", "nodes that join later do not settle", "check", HEARTBEATS, "--set=overlay.join=100ms")

@@ -1,0 +1,175 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each output has the same value for the same question about a failure.  The oracle is the table of the publications."""
+import csv
+import re
+import shutil
+import sqlite3
+import statistics
+import sys
+from contextlib import closing
+from pathlib import Path
+
+from lab import HERE, SLOW, ask, banyan, check, end, equal, query, text, write
+
+SMALL = () if SLOW else ("--set", "overlay.nodes=50")
+
+
+def case(name: str, *options: object) -> str:
+    return text("run", f"{HERE}/failure/{name}.ini", "-o", "out", "--fresh", "-j", 1, *options)
+
+
+def words(output: str) -> str:
+    return " ".join(output.split())
+
+
+def has(output: str, pattern: str, what: str) -> None:
+    check(re.search(pattern, words(output)), what, output)
+
+
+def percent_since(start: float, variant: str, point: str = "%") -> float:
+    rows = query("out")("SELECT 100.0 * sum(delivered) / sum(expected) FROM publication JOIN run ON id = run "
+                        "WHERE published_s >= ? AND variant = ? AND point LIKE ? GROUP BY run", start, variant, point)
+    return float(statistics.mean(ratio for ratio, in rows))
+
+
+def means(metric: str) -> list[float]:
+    with open("out/summary.csv", newline="") as file:
+        return [float(row["mean"]) for row in csv.DictReader(file) if row["metric"] == metric and row["mean"]]
+
+
+def drawn(figure: str) -> list[float]:
+    """The means in the data of a figure."""
+    with open(f"out/plots/data/{figure}.tsv", newline="") as file:
+        return [float(row["mean"]) for row in csv.DictReader(file, delimiter="\t") if row["mean"] != "NaN"]
+
+
+def headline() -> None:
+    shown = case("crash-sweep", *SMALL, "--set", "record.deliveries=yes")
+    during, whole = percent_since(10, "tree", "%0.5%"), percent_since(0, "tree", "%0.5%")
+    has(shown, rf"50 % tree \?? ?{during:.1f} .* whole stream .* 50 % tree \?? ?\S+ {whole:.1f} 0 of 10 – ",
+        "the main table has the ratio during the failure, and the second that of the whole stream")
+
+    text("plot", "out")
+    for figure in "summary", "nodes-reached":
+        check(any(abs(mean - during) < 1e-3 for mean in drawn(figure)), f"the figure {figure} has it", drawn(figure))
+    has(Path("out/plots/summary.table.tex").read_text(), rf"tree \??\s?& {during:.1f} &", "so has the table in LaTeX")
+    has(Path("out/plots/spread.caption.md").read_text(), "whole stream", "the latency CDF says what it covers")
+
+
+def one_study() -> None:
+    case("three-variants", *SMALL, "--set", "record.deliveries=yes", "--replications", 12)
+    missed = {name: 100 - percent_since(10, name) for name in ("tree", "repaired-tree", "mesh")}
+    table = ask("why", "out", "-j", 1)["mechanisms"]
+    check(all(abs(100 * sum(column["shares_failure"].values()) - missed[column["variant"]]) < 1e-6 and
+              len(column["runs"]) == 12 for column in table) and len(table) == 3,
+          "why has all runs of the study, and misses 100 % minus the headline", table)
+
+    text("report", "out", "--format", "md")
+    report = Path("out/report.md").read_text()
+    check("mean of 12 runs" in report and f"{100 - missed['mesh']:.1f}" in report and
+          f">{missed['mesh']:.1f}<" in Path("out/plots/why.svg").read_text(), "so has the report", report)
+    has(text("compare", "out"), rf"during failure.* mesh \?? ?\+{missed['tree'] - missed['mesh']:.1f} ",
+        "compare subtracts the headlines")
+
+
+def drops() -> None:
+    shown = case("random-time", "--set", "workload.w.duration=90 s", "--replications", 4)
+    below = query("out")("SELECT 500.0 * sum(delivered < 0.99 * expected AND published_s >= (SELECT min(time_s) FROM "
+                         "event WHERE run = id)) / count(DISTINCT run) FROM publication JOIN run ON id = run "
+                         "GROUP BY variant ORDER BY min(id)")
+    equal(means("delivery_drop_ms"), [length for length, in below], "the drop is measured in each run")
+    has(shown, rf"random-time \S+ \S+ {below[0][0]:,.0f} ", "and the table shows this metric")
+
+    has(case("loss-only", "--replications", 3), r"latency \(ms\) 0 (\S+) \1 0 ", "loss alone is no drop")
+
+    source = Path(HERE, "failure/repair-time.ini").read_text() + "[plot p]\ny = delivery_drop_ms\nx = variant\n"
+    text("run", write("s.ini", source), "-o", "out", "--fresh", "-j", 1, "--replications", 4)
+    text("plot", "out")
+    tree, mesh = means("delivery_drop_ms")
+    check(tree == means("outage_ms")[0] > 1000 and mesh == 0, "there is one repair time", (tree, mesh))
+    for figure in "p", "time-to-recover":
+        check(drawn(figure) in ([tree, 0], [tree / 1000, 0]), f"the figure {figure} has it", drawn(figure))
+
+
+def expectations() -> None:
+    """The crash costs 12 receivers for good if it hits one of the three inner nodes, and else none."""
+    base = ("[scenario]\nreplications = 12\n[network]\nlatency = 10 ms\n[overlay]\nkind = kary-tree\narity = 3\n"
+            "nodes = 13\n[protocol]\nkind = tree\n[workload w]\nkind = publish\n"
+            "[failure f]\nkind = crash\ncount = 1\nspare = source\nat = 4.5 s\n[expect e]\n")
+    done = banyan("run", write("s.ini", base + "metric = delivery_drop_ms\nop = lt\nvalue = 5000\n"), "-o", "out",
+                  "--fresh", "-j", 1)
+    (inner,), = query("out")("SELECT count(*) FROM event WHERE node <= 3")
+    check(done.returncode == 3 and 0 < inner < 12 and f"{inner} of 12 runs never recover" in done.stderr and
+          f" {12 - inner} of 12 " in done.stdout, "one drop without an end fails an expectation", done)
+
+    done = banyan("run", write("s.ini", base + "metric = delivery_ratio\nop = ge\nvalue = 50 %\n"), "-o", "out", "--fresh")
+    check(done.returncode == 0 and re.search("note: .*whole stream.*delivery_ratio_failure", done.stderr),
+          "an expectation on delivery_ratio says what it covers", done.stderr)
+
+
+def comparison() -> None:
+    case("many-rows", "--set", "overlay.nodes=30", "--replications", 4)
+    rows = re.findall(r"^.*(?:mesh|gossip|pull) .*", text("compare", "out").partition("\n\n")[2], re.M)
+    check(len(rows) == 18 and all("±" in row or " to " in row for row in rows), "compare has all rows", rows)
+
+    latex, markdown = (text("compare", "out", "--format", form) for form in ("latex", "markdown"))
+    numbers = [re.findall(r"\d[\d,.]*", row.rpartition("%")[2]) for row in rows]
+    for output, separator in (latex, "&"), (markdown, "|"):
+        lines = [line for line in output.splitlines() if re.search(rf"[{separator}] (mesh|gossip|pull)", line)]
+        equal([re.findall(r"\d[\d,.]*", line.rpartition("%")[2]) for line in lines], numbers, "an export has them too")
+    equal((latex.count("\\begin{table}"), latex.count("\\label{tab:many-rows-compare}")), (1, 1), "as one float")
+    has(text("compare", "out", "--all", "--format", "latex"), "variance", "--all has the complete tables")
+
+    # With 3 s for a hop, the run ends before the last nodes are reached.
+    slow = ("[scenario]\nreplications = 2\n[overlay]\nkind = chain\nnodes = 11\n[protocol]\nkind = flood\n[workload w]\n"
+            "kind = publish\n[variant a]\nlabel = x_1]\nnetwork.latency = 3 s\n[variant b]\nnetwork.latency = 1 ms\n")
+    has(text("compare", write("s.ini", slow), "-o", "bounds"), r" b \+\S+ .*n/a .*n/a No difference",
+        "a lower bound is not subtracted")
+    has(text("compare", "bounds", "--format", "latex"), r"b minus x\\_1", "a label is escaped")
+
+
+def footnotes() -> None:
+    shown = case("carriers")
+    has(shown, "Datagrams are used by plain;.* The cost of stream lacks the headers and retransmissions",
+        "the footnotes on transport name their rows")
+    has(shown, "Intervals near 100 % allow", "a lopsided interval is explained")
+
+    shown = case("catch-up")
+    has(shown, "graft after 1 s, no catch-up on restart .* Restarted nodes fetch earlier publications only in some rows",
+        "a protocol without a key for it does not catch up")
+    check(means("caught_up")[0] > 0 == means("caught_up")[1], "as the metric confirms", means("caught_up"))
+
+    shown = case("long-lists")
+    has(shown, r"leaves failure.crashes.nodes = .* 118, 120 relay failure.crashes.nodes = .* 118, 1 ",
+        "a long value is cut around its difference")
+
+
+def earlier_results() -> None:
+    """The runs of an earlier release lack the metrics, also if later runs have been added."""
+    case("repair-time", *SMALL, "--replications", 2)
+    whole = 100 * means("delivery_ratio")[0]
+    for runs in 1, 4:
+        with closing(sqlite3.connect("out/results.db")) as db, db:
+            db.execute("DELETE FROM metric WHERE run <= ? AND name IN "
+                       "('delivery_ratio_failure', 'delivery_drop_ms', 'delivery_recovered')", (runs,))
+        has(text("merge", "out", "-o", f"merged-{runs}"), rf"repaired-tree \?? ?{whole:.1f} .* before during ",
+            f"if {runs} of 4 runs lack them, the headline covers the whole stream")
+
+
+def own_names() -> None:
+    base = ("[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[overlay]\nkind = chain\nnodes = 5\n[protocol]\n"
+            "kind = flood\n[workload w]\nkind = publish\n[failure f]\nkind = crash\nnodes = 3\nat = 4.5 s\n")
+    for name in "delivery_ratio_failure", "delivery_drop_ms", "delivery_recovered":
+        own = f"[metric {name}]\nof = deliveries\nper = publications\n[expect e]\nmetric = {name}\nop = eq\nvalue = 3\n"
+        done = banyan("run", write("s.ini", base + own), "-o", "out", "--fresh", "--strict")
+        check(done.returncode == 0 and means(name) == [3] and not re.search(r"\b300\.0|6 of 2", done.stdout),
+              f"a user's {name} keeps its meaning", done)
+
+
+if not shutil.which("gnuplot"):
+    print("1..0 # SKIP gnuplot is not installed")
+    sys.exit()
+
+for test in headline, one_study, drops, expectations, comparison, footnotes, earlier_results, own_names:
+    test()
+end()
