@@ -158,7 +158,7 @@ says(0, "0 → 1: 1.98 s in the pause of node 1, 20 ms propagation 1 → 4: 20 m
 says(0, "copies waited in the upload queue of node 2: this hit 12 nodes", "a slow relay is named like a crashed one",
      "why", scenario(DEADLINE + UPLINK), "--only", "default:0:0")
 with open("results/s-why/why.svg", encoding="utf-8") as figure:
-    check({"where the time goes", "upload queue", "without cause"} <= set(re.findall(r">([^<>]+)<", figure.read())),
+    check({"where the time goes", "upload queue", "cause removed"} <= set(re.findall(r">([^<>]+)<", figure.read())),
           "the picture has the parts")
 text("run", "s.ini", "-o", "page", "--fresh", "--set", "scenario.replications=1")
 text("report", "page")

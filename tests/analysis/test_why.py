@@ -147,7 +147,7 @@ equal(ask("why", chain(protocol="flood\nhop-limit = 4"))["causes"], {"limit": 5}
 story = ask("why", chain(network="upload = 80 kbit/s\nprocessing = 7 ms\nheader = 0 B"), "--node", 3)["story"]
 equal([story[key] for key in ("path", "latency_ms", "waiting_ms", "queueing_ms", "sending_ms", "travelling_ms")],
       [[0, 1, 2, 3], 621, 0, 21, 300, 300], "the time of a path is divided: 3 * (7 + 100 + 100) ms")
-says(0, "first copy comes through 0 → 1 → 2 → 3 → 4 → 5 → 6 → 7 → 8, but node 7 was down from 0 s. "
+says(0, "first copy would have come via 0 → 1 → 2 → 3 → 4 → 5 → 6 → 7 → 8, but node 7 was down from 0 s. "
      "copy from 7: not sent: node 7 was down", "the story of a miss", "why", chain(more=SEVENTH), "--node", 8)
 says(0, "Node 7 was down at the time of publication 0", "a node that was down", "why", "chain.ini", "--node", 7)
 got = ask("why", chain())

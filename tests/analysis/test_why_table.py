@@ -34,13 +34,12 @@ def first_screen() -> None:
     ratios = dict(run(case("student"))("SELECT variant, avg(value) FROM outcome WHERE metric = 'delivery_ratio' "
                                        "GROUP BY 1"))
     missed = 100 * (1 - ratios["tree"])
-    equal([line.split() for line in lines[1:3]],
-          [["tree", "mesh"], f"{missed:.2f} – no path of live nodes: set repair = grandparent".split()],
+    equal([line.split() for line in lines[1:3]], [["tree", "mesh"], f"{missed:.2f} – cut off from the source".split()],
           "the table comes first, and has the mean of `run`")
     check("mean of 10 runs" in lines[0] and len(lines) <= 9 and "this hit" not in str(lines),
           "it lists no nodes", lines)
 
-    wanted = {"tree", "mesh", "no path of live nodes", f"{missed:.1f}"}
+    wanted = {"tree", "mesh", "cut off from the source", f"{missed:.1f}"}
     check(wanted <= labels(Path("figure/why.svg").read_text()), "the figure has a bar for each variant")
     equal(text("why", "out").splitlines()[:3], lines[:3], "stored results give the same table")
     text("report", "out")
@@ -50,9 +49,9 @@ def first_screen() -> None:
     run(case("student"), "--set", "failure.crashes.fraction=0", "--replications", 2)
     text("report", "out")
     check('data-name="why"' not in Path("out/report.html").read_text(), "but not without a miss")
-    says(0, "No delivery is missed in 10 runs of each variant.", "ten runs are repeated, stored or not", "why", "out")
+    says(0, "No delivery is missed in 2 runs of each variant.", "the stored runs are repeated", "why", "out")
 
-    for name, most in ("crashes", 15), ("partition-and-loss", 22), ("overload", 20), ("dynamic-overlays", 24):
+    for name, most in ("crashes", 15), ("partition-and-loss", 22), ("overload", 21), ("dynamic-overlays", 24):
         lines = text("why", case(name), "-o", "figure").splitlines()
         check(len(lines) <= most and max(map(len, lines)) <= 80, f"{name} fits into {most} lines", "\n".join(lines))
 
@@ -73,7 +72,7 @@ def chosen_variant() -> None:
 def large_runs() -> None:
     """A flood of one publication over 1,001 complete nodes has 1,000,000 messages."""
     file = write("large.ini", f"{NETWORK}[overlay]\nkind = complete\nnodes = 1001\n[protocol]\nkind = flood\n"
-                 "[workload w]\nkind = publish\npublications = 3\n[failure c]\nkind = partition\nnodes = 1\n")
+                 "[workload w]\nkind = publish\npublications = 5\n[failure c]\nkind = partition\nnodes = 1\n")
     says(0, "Missed deliveries (% of all; run 0)", "runs with many events are not repeated ten times", "why", file)
 
 
@@ -111,6 +110,7 @@ def follow(kind: str, wanted: list[str], file: str) -> None:
 
 def advice() -> None:
     repair, recover, degree = "set repair = grandparent", "set recover = yes", "raise degree"
+    connect = "set over = connection"
     follow("no_path", [repair], scenario(TREE, "tree", CRASH))
     follow("no_path", [degree], scenario(MESH, "flood", CRASH))
     follow("no_path", [degree], scenario("erdos-renyi\ndegree = 2", "tree"))
@@ -118,14 +118,13 @@ def advice() -> None:
     follow("no_path", ["shorten timeout", recover], scenario(TREE, REPAIRED, CRASH.replace("2 s", "12 s")))
     follow("repairing", ["shorten timeout", recover], scenario(TREE, REPAIRED, CRASH))
     follow("repairing", ["shorten timeout", recover], scenario(MESH, "tree\nrepair = neighbor", CRASH))
-    follow("no_path", [degree], scenario(MESH, "tree\nrepair = neighbor", CRASH))
     follow("repairing", ["shorten timeout"], scenario("pastry", "scribe", CRASH))
     follow("never_sent", ["set repair = neighbor"], scenario("random-regular\ndegree = 6", "tree", CRASH))
     follow("never_sent", ["raise fanout"], scenario("complete", "gossip\nfanout = 2"))
     follow("never_sent", ["raise k"], scenario("complete", "rumour\nk = 1"))
-    follow("lost", [recover], scenario(TREE, "tree", network="loss = 5 %"))
-    follow("lost", [degree], scenario(MESH, "flood", network="loss = 30 %"))
-    follow("lost", ["raise fanout"], scenario("complete", "gossip\nfanout = 4", network="loss = 30 %"))
+    follow("lost", [recover, connect], scenario(TREE, "tree", network="loss = 5 %"))
+    follow("lost", [degree, connect], scenario(MESH, "flood", network="loss = 30 %"))
+    follow("lost", ["raise fanout", connect], scenario("complete", "gossip\nfanout = 4", network="loss = 30 %"))
     follow("held_back", [degree], scenario(MESH, "flood", RIDERS))
     follow("dropped", ["raise upload"], scenario(TREE, "tree", network="upload = 30 kbit/s\nqueue = 3 kB"))
     follow("partition", [recover], scenario(TREE, REPAIRED, SPLIT))

@@ -51,6 +51,7 @@ typedef struct {
     SuspectSet all;
     uint64_t slow_count; /* number of the slowest deliveries that are explained; 0: the trials take no times */
     Slowest mean;        /* of all deliveries of the real run, if `slow_count` is not 0 */
+    GHashTable *timed;   /* the results (LateTrial *) of ablation_time(), by their settings as a text */
     uint32_t more_runs;  /* number of the runs for these deliveries that are not in `trials` */
 
     /* The results of ablation_try(). */

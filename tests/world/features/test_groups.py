@@ -85,7 +85,7 @@ def members_apart() -> None:
     screen = run(file, "--strict")
     has(screen, "no path of members to the source. Set overlay = members in [group]", "a note names cause and remedy")
     screen = said("why", file, "-j", "1")
-    check("no path" in screen and "overlay = members" in screen, "so does why", screen)
+    check("cut off" in screen and "set overlay = members" in screen, "so does why", screen)
     has(json.dumps(ask("why", file, "-j", 1)), '"group.g.overlay=members"', "its JSON has the assignment")
 
     screen = run(file, "--set", "group.g.overlay=members")
