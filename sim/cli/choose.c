@@ -4,7 +4,9 @@
 
 #include "cli/question.h"
 #include "analysis/choose/choice.h"
+#include "report/causes.h"
 #include "report/layout.h"
+#include "world/features/note_topics.h"
 
 #define LONG_SEARCH_S 30.0 /* a longer search is announced with its estimate */
 
@@ -16,6 +18,7 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-choose)", "DIR" },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results in this directory first", NULL },
+    SEARCH_STRICT_OPTION,
     QUESTION_OPTIONS,
     { 0 }
 };
@@ -63,6 +66,20 @@ static bool answer(Choice *choice, Question *question, const Experiment *experim
     return choice_search(choice, experiment, error);
 }
 
+/* The notes have told the remarks of the winner's first run.  With --strict, some of them are also warnings. */
+static bool conclude_strictly(const Standing *best, GError **error)
+{
+    g_autoptr(GPtrArray) notices = notices_new();
+    causes_of_run(((const MeasuredRun *)best->runs->pdata[0])->trial.result,
+                  best->held_longer ? REMARK_UNCHECKED : NULL, notices);
+    for (guint i = notices->len; i-- > 0;)
+        if (!warnings_strict || ((const ResultNotice *)notices->pdata[i])->kind != NOTICE_WARNING)
+            g_ptr_array_remove_index(notices, i);
+
+    warnings_of_analysis(notices);
+    return warnings_conclude_search(!best->too_few_runs, error);
+}
+
 /* Stores and prints the result.  Fails with SIM_ERROR_EXPECTATION if no protocol meets the goal. */
 static bool conclude(const Choice *choice, const Experiment *experiment, GError **error)
 {
@@ -75,7 +92,7 @@ static bool conclude(const Choice *choice, const Experiment *experiment, GError 
         print_next_steps(experiment->directory);
     question_notes(notes, NULL);
     if (choice->meeting)
-        return true;
+        return conclude_strictly(choice->standings, error);
 
     g_autofree char *remedy = choice_remedy(choice);
     return error_set(error, SIM_ERROR_EXPECTATION, "%s; %s",
@@ -146,7 +163,8 @@ const Command command_choose = {
         "is skipped unless --force is given.\n\n"
         "Writes chosen.ini, a scenario with one variant for each family that meets the goal; `banyan plot` draws their "
         "latency versus their cost.  The runs are stored, so the same command resumes after Ctrl-C.\n\n"
-        "Exit status: 0 a protocol was found; 3 none meets the goal; otherwise as for `run`.",
+        "Exit status: 0 a protocol was found; 3 none meets the goal, or with --strict, the winner is not "
+        "proven to; otherwise as for `run`.",
     .options = options,
     .least = 1,
     .most = 1,

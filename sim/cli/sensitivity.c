@@ -7,6 +7,7 @@
 #include "cli/question.h"
 #include "experiment/store.h"
 #include "report/answer/answer.h"
+#include "report/headline.h"
 #include "report/result_warnings.h"
 #include "figure/plot_gnuplot.h"
 #include "report/layout.h"
@@ -168,6 +169,8 @@ static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GErr
     if (!samples || !choose_question(samples, sensitivity, error))
         return false;
     g_autoptr(GPtrArray) remarks = remark_texts(samples);
+    if (headline_differs(samples) && strcmp(sensitivity->metrics[0], HEADLINE_OF_FAILURE) != 0)
+        g_ptr_array_add(remarks, g_strdup(HEADLINE_NOTE));
     question_notes(remarks, NULL);
 
     if (sensitivity->point != guess) {

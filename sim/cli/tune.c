@@ -3,7 +3,8 @@
 #include <stdio.h>
 
 #include "cli/question.h"
-#include "report/result_warnings.h"
+#include "report/causes.h"
+#include "report/expectation.h"
 #include "report/export.h"
 #include "report/layout.h"
 #include "analysis/tune/tuning.h"
@@ -17,9 +18,25 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-tune)", "DIR" },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results in this directory first", NULL },
+    SEARCH_STRICT_OPTION,
     QUESTION_OPTIONS,
     { 0 }
 };
+
+static GPtrArray *notices_of(const Tuning *tuning)
+{
+    GPtrArray *notices = notices_new();
+    causes_of_results(tuning->samples, NULL, notices);
+
+    g_autofree char *cases = tuning_note(tuning);
+    if (cases)
+        notices_add(notices, NOTICE_NOTE, "%s", cases);
+
+    g_autofree char *stream = expectation_stream_note(tuning->plan, tuning->samples);
+    if (stream)
+        notices_add(notices, NOTICE_NOTE, "%s", stream);
+    return notices;
+}
 
 static bool run(char **arguments, GError **error)
 {
@@ -41,10 +58,7 @@ static bool run(char **arguments, GError **error)
         return false;
 
     g_autofree char *answer = question_wants_json() ? tuning_json(&tuning) : tuning_text(&tuning, print_width());
-    g_autoptr(GPtrArray) remarks = remark_texts(tuning.samples);
-    char *note = tuning_note(&tuning);
-    if (note)
-        g_ptr_array_add(remarks, note);
+    g_autoptr(GPtrArray) notices = notices_of(&tuning);
 
     g_clear_pointer(&tuning.samples, samples_free);
     if (!tuning_store(&tuning, place, error))
@@ -54,11 +68,12 @@ static bool run(char **arguments, GError **error)
     g_autofree char *quoted = layout_shell(place);
     if (!question_wants_json())
         printf("Benefit against cost: banyan plot %s\n", quoted);
-    question_notes(remarks, NULL);
+    warnings_of_analysis(notices);
 
-    return tuning.best || error_set(error, SIM_ERROR_EXPECTATION,
-                                    "no setting meets the [expect] sections; sweep more "
-                                    "values, or lower the goal");
+    if (!tuning.best)
+        return error_set(error, SIM_ERROR_EXPECTATION,
+                         "no setting meets the [expect] sections; sweep more values, or lower the goal");
+    return warnings_conclude_search(tuning.best != tuning.unproven, error);
 }
 
 const Command command_tune = {
@@ -75,7 +90,8 @@ const Command command_tune = {
         "The winner is confirmed with new seeds.  If no setting can prove a delivery ratio within replications-max, "
         "the cheapest whose mean meets the goals is named as not proven.  The runs are stored, so the same "
         "command resumes after Ctrl-C, and `banyan plot` draws benefit versus cost.\n\n"
-        "Exit status: 0 a setting was found; 3 no setting meets the goals; otherwise as for `run`.",
+        "Exit status: 0 a setting was found; 3 no setting meets the goals, or with --strict, none is proven "
+        "to; otherwise as for `run`.",
     .options = options,
     .least = 1,
     .most = 1,

@@ -63,6 +63,20 @@ void warnings_of_expectations(const Plan *plan, const Samples *samples)
     print_notices(notices);
 }
 
+void warnings_of_analysis(GPtrArray *notices)
+{
+    for (guint i = 0; !warnings_strict && i < notices->len; i++)
+        ((ResultNotice *)notices->pdata[i])->kind = NOTICE_NOTE;
+    print_notices(notices);
+}
+
+bool warnings_conclude_search(bool is_proven, GError **error)
+{
+    if (warnings_strict && !is_proven)
+        return error_set(error, SIM_ERROR_EXPECTATION, "--strict: the runs are too few to prove the answer");
+    return warnings_conclude(error);
+}
+
 bool warnings_conclude(GError **error)
 {
     if (!warnings_strict || !found)

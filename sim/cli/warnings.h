@@ -11,6 +11,12 @@ extern gboolean warnings_strict;
         "strict", 0, 0, G_OPTION_ARG_NONE, &warnings_strict, "treat warnings as errors", NULL \
     }
 
+#define SEARCH_STRICT_OPTION \
+    { \
+        "strict", 0, 0, G_OPTION_ARG_NONE, &warnings_strict, \
+            "treat warnings as errors, and exit with 3 if the answer is not proven", NULL \
+    }
+
 /* Prints the warnings about a scenario.  With --strict, returns false and sets *error (SIM_ERROR_SCENARIO) instead. */
 bool warnings_of_plan(const Plan *plan, GError **error);
 
@@ -22,6 +28,13 @@ void warnings_of_summary(Summary *summary);
 
 /* Prints the warnings about the [expect] sections, and last the suggestion of the newest defaults. */
 void warnings_of_expectations(const Plan *plan, const Samples *samples);
+
+/* Prints the notices (ResultNotice *) of an analysis command.  Its warnings are notes, except with --strict. */
+void warnings_of_analysis(GPtrArray *notices);
+
+/* With --strict, returns false and sets *error (SIM_ERROR_EXPECTATION) if the answer of a search is not proven, and
+ * otherwise acts like warnings_conclude(). */
+bool warnings_conclude_search(bool is_proven, GError **error);
 
 /* With --strict, returns false and sets *error (SIM_ERROR_SCENARIO) if there was a warning about results. */
 bool warnings_conclude(GError **error);

@@ -160,7 +160,7 @@ static void bound_streams(Limit *limit, const Question *question, const Preview 
 static bool is_reach_of_all(const Expect *goal)
 {
     g_autofree char *part = measure_object(goal->metric);
-    return goal_is_reach(goal) && !part;
+    return goal_is_reach(goal) && !part && !goal_is_of_failure(goal);
 }
 
 /* Returns the share of all deliveries that the goals require on average. */

@@ -157,6 +157,20 @@ static bool needs_connection(const QuestionScale *scale, double bytes)
     return (scale->limited || isfinite(scale->bottleneck)) && bytes > DATAGRAM_MOST;
 }
 
+/* A node forwards the first packet while it still receives the others, which can decide whether a deadline is met.  The
+ * search begins with packets, because a setting that needs them is no single step away from one that does not. */
+static void add_pieces_for_deadline(Contender *contender, double bytes)
+{
+    const double least_share = 0.02; /* of the deadline; a shorter transmission leaves nothing to gain */
+    const QuestionScale *scale = contender->scale;
+    bool has_deadline = contender->question->base->scenarios[0]->settings.deadline >= 0;
+    if (!has_deadline || bytes < 2 * PIECE_LEAST || bytes / scale->bottleneck < least_share * scale->allowed_s)
+        return;
+
+    const char *values = bytes < 4 * PIECE_LEAST ? "1, *2" : "1, *4";
+    dimension_add(contender, &(FamilyKey)FAMILY_OPTION("pieces", values));
+}
+
 /* For large publications, adds the dimensions "pieces" (packets needed to restore one) and "code" (the expansion factor
  * of the erasure code). */
 static void add_pieces(Contender *contender)
@@ -170,8 +184,10 @@ static void add_pieces(Contender *contender)
             bytes = fmax(bytes, scale->workloads[w].bytes);
 
     guint steps = (bytes >= 8 * PIECE_LEAST) + (bytes >= 32 * PIECE_LEAST) + (bytes >= 128 * PIECE_LEAST);
-    if (!steps || !(coded || needs_connection(scale, bytes)))
+    if (!steps || !(coded || needs_connection(scale, bytes))) {
+        add_pieces_for_deadline(contender, bytes);
         return;
+    }
 
     /* In a stream, the publications themselves keep all links busy, so it needs fewer pieces. */
     dimension_add(contender, &(FamilyKey){ .key = "pieces", .values = lists[steps], .start = stream ? "8" : "32" });

@@ -9,6 +9,7 @@
 #include "experiment/numbering.h"
 #include "report/overload.h"
 #include "report/expectation.h"
+#include "report/validity.h"
 #include "scenario/metrics.h"
 
 enum { FIRST_RUNS = 3, LEAST_RUNS = 6, EXACT_RUNS = 30 };
@@ -160,8 +161,17 @@ const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *settin
     return &key->values[key->places[point]];
 }
 
+/* True if the metric of a goal needs a value in each run, and a run of the setting or of its baseline has none. */
+static bool lacks_runs(const Tuning *tuning, const Candidate *setting, const Expect *goal)
+{
+    return expectation_needs_all_runs(goal->metric) &&
+           estimate_of(tuning, setting, goal, SAMPLES_CONFIDENCE).count < setting->runs;
+}
+
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
 {
+    if (!tuning->of_key && lacks_runs(tuning, setting, &(Expect){ .metric = (char *)tuning->metric }))
+        return (Estimate){ .value = NAN, .low = NAN, .high = NAN };
     if (!tuning->of_key)
         return mean_of(tuning, setting, tuning->metric);
     double value = tuning_key_value(tuning, setting)->value;
@@ -208,6 +218,14 @@ static void judge_load(const Tuning *tuning, Candidate *setting)
         setting->state = CANDIDATE_OVERLOADED;
 }
 
+static bool lacks_crashes(const Tuning *tuning, const Candidate *setting)
+{
+    int v = samples_find(tuning->samples->variants, tuning->plan->variants[setting->variant]);
+    int p = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
+    return setting->state == CANDIDATE_UNPROVEN && v >= 0 && p >= 0 &&
+           validity_lacks_crashes(tuning->samples, (guint)v, (guint)p);
+}
+
 static void judge(const Tuner *tuner, Candidate *setting)
 {
     const Plan *plan = tuner->tuning->plan;
@@ -219,6 +237,14 @@ static void judge(const Tuner *tuner, Candidate *setting)
         const Expect *goal = plan->expects->pdata[i];
         if (!expectation_applies(goal, plan, setting->variant, setting->point))
             continue;
+
+        setting->endless = lacks_runs(tuner->tuning, setting, goal);
+        if (setting->endless) {
+            setting->state = CANDIDATE_MISSES;
+            setting->goal = goal;
+            setting->cases = (Estimate){ 0 };
+            break;
+        }
         (void)decides(tuner, setting, goal, goal);
         judge_cases(tuner, setting, goal);
     }
@@ -227,7 +253,10 @@ static void judge(const Tuner *tuner, Candidate *setting)
         setting->state = CANDIDATE_CLOSE;
     judge_load(tuner->tuning, setting);
 
-    if (setting->goal)
+    setting->few_crashes = lacks_crashes(tuner->tuning, setting);
+    if (setting->endless)
+        setting->value = (Estimate){ .value = NAN, .low = NAN, .high = NAN };
+    else if (setting->goal)
         setting->value = estimate_of(tuner->tuning, setting, setting->goal, SAMPLES_CONFIDENCE);
 }
 

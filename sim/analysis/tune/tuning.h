@@ -36,6 +36,8 @@ typedef struct {
     GoalJudgement judgement; /* of `goal` or `cases`, in the runs that decide */
     bool unprovable;         /* not even replications-max runs without a miss could prove one of its goals */
     bool overloaded;         /* by the rule of report/overload.h, whatever its state */
+    bool endless;            /* it misses `goal`, because a run has no value for it (expectation_needs_all_runs()) */
+    bool few_crashes;        /* it is not proven, because too few runs have sampled a crash */
 } Candidate;
 
 typedef struct {

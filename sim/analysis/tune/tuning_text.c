@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/metric_text.h"
 #include "experiment/store.h"
 #include "report/expectation.h"
 #include "report/json.h"
@@ -163,6 +164,8 @@ static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
                                          "has no goal", "overloaded", "not proven" };
     if (isnan(setting->cost.value))
         return "cost unknown";
+    if (setting->endless)
+        return "runs lack a value";
     if (setting->state == CANDIDATE_MISSES && setting->cases.count)
         return "too few cases";
     if (setting == tuning->best && setting != tuning->unproven)
@@ -267,6 +270,18 @@ static void add_cases(GString *text, const Tuning *tuning)
                            metric, 100 * tuning_cases(tuning, last->goal), name, share);
 }
 
+static void add_endless(GString *text, const Tuning *tuning)
+{
+    for (const Candidate *s = tuning->settings; s < tuning->settings + tuning->count; s++) {
+        if (!s->endless)
+            continue;
+
+        g_string_append_printf(text, "  %s has no value in runs that %s, and its goal needs one in every run.",
+                               s->goal->metric, metric_text(measure_find(s->goal->metric), METRIC_ENDLESS));
+        return;
+    }
+}
+
 char *tuning_note(const Tuning *tuning)
 {
     const Candidate *best = tuning->best;
@@ -293,6 +308,7 @@ static void add_method(GString *text, const Tuning *tuning)
                            "%% confidence interval meets it.",
                            tuning->runs);
     add_cases(text, tuning);
+    add_endless(text, tuning);
     if (!best || best == tuning->unproven)
         return;
 
@@ -384,6 +400,10 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
         if (setting->state == CANDIDATE_UNPROVEN) {
             json_add(json, "runs_needed:");
             json_add_number(json, setting->judgement.runs_needed);
+        }
+        if (setting->few_crashes) {
+            json_add(json, "too_few_crashes:");
+            json_builder_add_boolean_value(json, true);
         }
         if (setting->overloaded) {
             json_add(json, "overloaded:");

@@ -1,0 +1,109 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What `tune`, `choose`, `worst`, `sensitivity` and `why` say about a failure."""
+import json
+import re
+from pathlib import Path
+from typing import Any
+
+from lab import HERE, SLOW, ask, banyan, check, end, equal, run, text, write
+
+NOTE = re.compile("note: .*whole stream.*delivery_ratio_failure")
+BASE = ("[scenario]\ndefaults = 3\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\nduration = 20 s\n"
+        "[failure f]\nkind = crash\nnodes = 1\nat = 4.5 s\n[overlay]\nnodes = 13\n")
+TREE = "kind = kary-tree\narity = 3\n[protocol]\nkind = tree\n"
+GOAL = "[expect e]\nmetric = {}\nop = {}\nvalue = {}\n"
+
+
+def search(command: str, scenario: str, *words: object) -> tuple[int, Any, str]:
+    done = banyan(command, scenario, "-o", command, "--fresh", "-j", 1, "--format", "json", *words)
+    return done.returncode, json.loads(done.stdout or "{}"), done.stderr
+
+
+def strict() -> None:
+    rare = f"{HERE}/cases/rare-crash-unproven.ini", "--seed", "8", "--set", "scenario.replications-max=60"
+    status, answer, _ = search("tune", *rare)
+    equal((status, answer["proven"], answer["settings"][0].get("too_few_crashes")), (0, False, True),
+          "too few crashes leave an answer unproven")
+    equal(search("tune", *rare, "--strict")[:2], (3, answer), "--strict makes that an error")
+
+    safe = BASE.replace("nodes = 1\n", "nodes = 12\n") + TREE
+    status, answer, _ = search("tune", write("s.ini", safe + GOAL.format("delivery_ratio", "ge", "80 %")), "--strict")
+    check(status == 0 and answer["proven"] and "too_few_crashes" not in str(answer), "but not a proven answer", answer)
+
+    nines = write("s.ini", safe + GOAL.format("delivery_ratio", "ge", "99.9999 %"))
+    status, answer, _ = search("tune", nines)
+    check(not answer["proven"] and "too_few_crashes" not in str(answer), "too many nines are not too few crashes", answer)
+    equal([search("choose", nines, *words)[0] for words in ([], ["--strict"])], [0, 3], "choose has --strict too")
+
+    idle = write("s.ini", safe + "timeout = 9 s\n" + GOAL.format("delivery_ratio", "ge", "80 %"))
+    equal([search(command, idle, "--strict")[0] for command in ("tune", "choose")], [2, 2], "a warning is an error")
+
+
+def silenced_source() -> None:
+    file = f"{HERE}/cases/silenced-source.ini"
+    status, answer, _ = search("tune", file, *([] if SLOW else ["--set", "scenario.replications-max=40"]))
+    check(not answer["proven"], "no setting is proven while a failure may hit the source", answer)
+
+    for keys, loss in ("", 1 / 60), ("spare = source", 0), ("nodes = 7", 0):
+        source = Path(file).read_text().replace("count = 1", keys if "nodes" in keys else f"count = 1\n{keys}")
+        rows = run(write("s.ini", source.partition("[expect")[0]), "--replications", 2)
+        equal(rows("SELECT total(source_loss) / 4 FROM risk"), [(loss,)], f"its risk with '{keys}' is {loss:.3f}")
+
+    # A source among the 6 nodes that are cut off reaches 48 nodes fewer.
+    split = Path(file).read_text().partition("[failure")[0] + "[failure f]\nkind = partition\nfraction = 10 %\n"
+    rows = run(write("s.ini", split), "--set", "overlay.degree=6", "--replications", 30)
+    equal(rows("SELECT DISTINCT value, source_loss FROM risk JOIN metric USING (run) "
+               "WHERE name = 'failure_f_sources_apart' ORDER BY 1"), [(0, 6 * 48 / 3600), (1, 0)],
+          "a partition is such a failure until a run has shown its cost")
+
+
+def drop_as_goal() -> None:
+    variants = "[variant plain]\n[variant repaired]\nprotocol.repair = grandparent\n"
+    by_chance = BASE.replace("nodes = 1\n", "count = 1\n") + TREE + variants
+    status, answer, _ = search("tune", write("s.ini", by_chance + GOAL.format("delivery_drop_ms", "lt", "6000")))
+    equal([(setting["variant"], setting["verdict"]) for setting in answer["settings"]],
+          [("plain", "misses"), ("repaired", "meets")], "tune rejects a setting whose drop does not always end")
+
+    goals = GOAL.format("delivery_drop_ms", "lt", "6000") + GOAL.format("delivery_ratio_failure", "ge", "50 %").replace(
+        " e]", " f]")
+    own = BASE + TREE + variants + goals
+    status, answer, said = search("choose", write("s.ini", own))
+    verdicts = {family["family"]: family["verdict"] for family in answer["families"]}
+    check(verdicts["plain"] != "meets" == verdicts["repaired"] and not NOTE.search(said), "so does choose", answer)
+    equal(list(answer["families"][0]["goals"]), ["e", "f"], "it adds no goal on the whole stream")
+
+
+def whole_stream() -> None:
+    for at, noted in ("4.5 s", True), ("0 s", False):
+        file = write("s.ini", BASE.replace("4.5 s", at) + TREE + GOAL.format("delivery_ratio", "ge", "50 %"))
+        commands = [("tune", "--fresh"), ("choose", "--fresh"), ("sensitivity", "--fresh"), ("worst", "--crash", "1")]
+        said = {words[0]: bool(NOTE.search(banyan(*words, file, "-j", 1).stderr)) for words in commands}
+        equal(said, dict.fromkeys(said, noted), f"with a crash at {at}, the note on the whole stream is {noted}")
+
+
+def packets() -> None:
+    small = [] if SLOW else ["--set", "overlay.kind=kary-tree", "--set", "overlay.arity=2"]
+    _, answer, _ = search("choose", f"{HERE}/cases/deadline-needs-packets.ini", *small)
+    best, = (family for family in answer["families"] if family["family"] == answer["best"])
+    check(best["keys"].get("workload.w.packets") and best["cost"] < 1.05, "choose tries packets for a deadline", best)
+
+
+def remedies() -> None:
+    table = ask("why", f"{HERE}/why/idle-remedies.ini", "-j", 1, "--set", "scenario.replications=3")["mechanisms"]
+    equal({column["variant"]: [remedy["set"] for remedy in column["remedies"]][-1] for column in table},
+          {"hops": "protocol.hop-limit=6", "lossy": "protocol.over=connection", "single": "protocol.over=connection",
+           "overload": "network.upload=unlimited"}, "remedies without an effect are not printed")
+
+    short = write("s.ini", BASE.replace("duration = 20 s", "duration = 2 s").replace("4.5 s", "0 s") + TREE)
+    column, = ask("why", short, "-j", 1)["mechanisms"]
+    pair = ["protocol.repair=grandparent", "protocol.recover=yes"]
+    equal((column["remedies"], [remedy["sets"] for remedy in column["combined_remedies"]]), ([], [pair]),
+          "a short stream needs repair and recovery")
+    rows = run(short, "--set", pair[0], "--set", pair[1])
+    equal(rows("SELECT min(value) FROM metric WHERE name = 'delivery_ratio'"), [(1,)], "which prevent all misses")
+    check("Tried, and helps: set repair = grandparent and recover = yes" in text("why", short), "the screen says so")
+
+
+for test in strict, silenced_source, drop_as_goal, whole_stream, packets, remedies:
+    test()
+end()
