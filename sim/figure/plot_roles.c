@@ -317,6 +317,22 @@ static void add_follower(const RoleAssignment *assignment, guint key, GString *t
     }
 }
 
+/* True if the figure shows another key that has the same share at each point. */
+static bool repeats_shown_key(const RoleAssignment *assignment, guint key)
+{
+    const Samples *samples = assignment->samples;
+    for (guint other = 0; other < samples->keys->len; other++) {
+        bool same = assignment->of_keys[other] != ROLE_FOLLOWS;
+        for (guint i = 0; same && i < assignment->points->len; i++) {
+            guint point = index_at(assignment->points, i);
+            same = strcmp(sweep_value(samples, point, key)->mark, sweep_value(samples, point, other)->mark) == 0;
+        }
+        if (same && strcmp(sweep_key(samples, key)->unit, "%") == 0)
+            return true;
+    }
+    return false;
+}
+
 static void describe(RoleAssignment *assignment)
 {
     const Samples *samples = assignment->samples;
@@ -343,7 +359,7 @@ static void describe(RoleAssignment *assignment)
         const char *heading = heading_of(sweep_key(samples, k));
         if (assignment->of_keys[k] == ROLE_CURVES)
             add_part(by, ", ", heading, "");
-        if (assignment->of_keys[k] == ROLE_FOLLOWS)
+        if (assignment->of_keys[k] == ROLE_FOLLOWS && !repeats_shown_key(assignment, k))
             add_follower(assignment, k, followers);
     }
     if (followers->len)

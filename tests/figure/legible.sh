@@ -37,4 +37,7 @@ draw shares '[scenario]' 'replications = 1' '[network]' 'latency = 1 ms' '[overl
     '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' 'publications = 100' '[sweep]' \
     'network.loss = 0.02 %, 10 %' '[plot p]'
 has p "values that a linear axis tells apart are not drawn as misses" 'delivery ratio (%)'
+draw time-ticks-and-key
+equals "$(texts time | grep -c '20.*%; grey: other curves')" 1 "grey curves have their key beside the sweep point"
+has latency-over-time "a logarithmic axis has a tick below the lowest curve" 0.1
 echo "1..$n"

@@ -106,6 +106,14 @@ double axis_step(double range)
     return power * (factor < 7.5 ? 5 : 10);
 }
 
+double axis_round_down(double value)
+{
+    double power = pow(10, floor(log10(value) + 1e-9)), factor = value / power + 1e-9;
+    if (factor < 2)
+        return power;
+    return power * (factor < 5 ? 2 : 5);
+}
+
 /* The factor that converts numbers without a unit, up to this magnitude, to the unit of the axis. */
 static double unitless_factor(const PlotAxis *axis, double magnitude)
 {
@@ -289,6 +297,21 @@ static void add_top_tick(GArray *ticks, const PlotAxis *axis, double length, boo
         g_array_remove_index(ticks, last > 2 ? last - 1 : last);
 }
 
+/* Labels the low end of a logarithmic axis that begins between two decades, because the values may all lie there.  Without
+ * room for both, the new tick replaces the next one. */
+static void add_bottom_tick(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
+{
+    double bottom = axis_round_down(axis->low);
+    if (axis->zero || !ticks->len || tick_at(ticks, 0)->at < 2 * bottom * (1 - 1e-9))
+        return;
+
+    g_autoptr(GArray) added = g_array_new(FALSE, FALSE, sizeof(AxisTick));
+    add_tick(added, axis, bottom);
+    g_array_prepend_vals(ticks, added->data, added->len);
+    if (added->len && ticks->len > 2 && !are_apart(tick_at(ticks, 0), tick_at(ticks, 1), axis, length, horizontal))
+        g_array_remove_index(ticks, 1);
+}
+
 /* Writes the ticks from 1000 on as 1k, 10k, 1M and so on. */
 static void abbreviate(GArray *ticks)
 {
@@ -348,6 +371,7 @@ static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
         for (int brief = 0; brief <= (stride && horizontal && !axis->zero); brief++) {
             add_decades(ticks, axis, stride);
             add_top_tick(ticks, axis, length, horizontal);
+            add_bottom_tick(ticks, axis, length, horizontal);
             if (brief)
                 abbreviate(ticks);
             if (!ticks_accept(ticks, axis, length, horizontal))

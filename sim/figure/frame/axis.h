@@ -62,6 +62,9 @@ void axis_fit_key(PlotAxis *axis, const Extent *values, PlotSheet *sheet, Sample
 /* The distance between ticks: 1, 2 or 5 times a power of ten, so that about five of them cover `range`. */
 double axis_step(double range);
 
+/* The largest number of the form 1, 2 or 5 times a power of ten that is not above a positive value. */
+double axis_round_down(double value);
+
 /* ---- shares near 0 or 100 % (shares.c) ---- */
 
 /* If the `shares` (an array of double, from 0 to 1) of a metric differ only in their nines, and the scenario says

@@ -209,7 +209,7 @@ static void fit_y(PlotCurves *chart, PlotSheet *sheet)
 
     axis_fit_marks(&chart->y, &means, &all, wide, sheet, chart->samples);
     if (chart->kind == CURVES_TIME && chart->y.log && !chart->y.wish.range_key) { /* its panels are low */
-        chart->y.low = fmax(chart->y.low, all.least_positive / LOG_AXIS_MARGIN);
+        chart->y.low = fmax(chart->y.low, axis_round_down(all.least_positive));
         chart->y.high = fmin(chart->y.high, all.most * LOG_AXIS_MARGIN);
     }
 }

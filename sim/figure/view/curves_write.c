@@ -223,10 +223,10 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
 
     if (writer.gaps)
         plot_sheet_explain(sheet, "A curve is missing where no run has a value.");
+    g_autofree char *with_key = g_strconcat(heading, *heading ? "; " : "", "grey: other curves", NULL);
     if (chart->split && chart->kind != CURVES_HISTOGRAM) {
         plot_sheet_explain(sheet, "Grey: the curves of the other panels.");
-        if (!*heading)
-            writer.grid.where = "grey: other curves";
+        writer.grid.where = with_key;
     }
 
     marks_finish(chart->guides, chart->ask, &chart->x, &chart->y, sheet);

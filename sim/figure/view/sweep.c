@@ -159,7 +159,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
 
     g_autofree char *what = g_strdup_printf("%s versus %s", chart.y.noun, chart.x.noun);
     const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
-    g_autofree char *heading = key && !with_keys ? g_strconcat("at the points: ", key, NULL) : NULL;
+    g_autofree char *heading = key && !with_keys ? g_strconcat("labels: ", key, NULL) : NULL;
     view_describe(sheet, what, key, chart.roles, NULL);
     if (winner)
         plot_front_explain_winner(sheet, chart.roles->names->pdata[winner->curve]);

@@ -59,7 +59,7 @@ function sweepChart(box, spec) {
         const ticks = (spec.aligned ?? [spec]).flatMap(({ scale, unit }) => stepsOf(scale, big ? 5 : 3).map((v) => tickText(v, unit, big)));
         const left = widest(svg, ticks, `font-size:${size}px`) + 10;
         const names = lines.length > 1 ? widest(svg, lines.map((line) => line.name), `font-size:${size}px;font-weight:640`) : 0;
-        const right = Math.min(names, w * (big ? .4 : .34)) + (names ? 14 : 26);
+        const right = Math.min(names + 1, w * .42) + (names ? 14 : 26);
         const x = linear(values[0], values[last], left + (big ? 10 : 4), w - right);
         floor = h - (big ? 14 : 24), xs = values.map(x), y = placeOn(spec.scale, floor, big ? 40 : 22);
         for (const v of steps) {
@@ -99,7 +99,7 @@ function sweepChart(box, spec) {
         apart(texts, size + 3, floor + size * .4);
         for (const { line, y: at } of texts) {
             const style = `font-size:${size}px;font-weight:640;fill:var(--t)`;
-            shorten(el(svg, "text", { class: `v${line.color}`, x, y: at + size * .36, style }, line.name), room);
+            squeeze(el(svg, "text", { class: `v${line.color}`, x, y: at + size * .36, style }, line.name), size, room);
         }
     }
     function drawMarker() {
@@ -120,20 +120,43 @@ function sweepChart(box, spec) {
         }
         if (big) drawValues(labels, cx);
     }
-    /* Writes the values next to the marker, on the side where the curves leave room.  Writes equal values only once. */
+    /* Returns the spans [top, bottom] that the curves cover between two x positions. */
+    function spansBetween(from, to) {
+        const spans = [];
+        for (const { points } of lines) points.forEach((p, i) => {
+            const before = axis.names ? null : points[i - 1];
+            if (p && xs[i] >= from && xs[i] <= to) spans.push([y.pinned(p[0]) - 3, y.pinned(p[0]) + 3]);
+            if (!p || !before || xs[i] < from || xs[i - 1] > to) return;
+            const along = linear(xs[i - 1], xs[i], y(before[0]), y(p[0]));
+            const ends = [along(Math.max(from, xs[i - 1])), along(Math.min(to, xs[i]))];
+            spans.push([Math.min(...ends), Math.max(...ends)]);
+        });
+        return spans;
+    }
+    /* Returns the middle of the free place for a text that is nearest to `wanted`, or null.  `taken` has spans. */
+    function freePlace(wanted, height, taken) {
+        const half = height / 2 + 2;
+        const places = [wanted, ...taken.flatMap(([top, bottom]) => [top - half - .5, bottom + half + .5])];
+        const isFree = (at) => at >= half && at <= floor - half + 4 && taken.every(([top, bottom]) => bottom < at - half || top > at + half);
+        return places.filter(isFree).sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))[0] ?? null;
+    }
+    /* Writes each value next to the marker, at the nearest place that no curve crosses.  Writes equal values only once. */
     function drawValues(labels, cx) {
         const size = box.clientWidth < 420 ? 17 : 22;
         const style = `font-size:${size}px;font-weight:640`;
         const room = widest(svg, labels.map((label) => label.text), style) + 14;
-        const left = cx + room > xs[last] + 10 && cx - room > xs[0] - 30;
-        for (const label of labels) {
-            const next = label.line && label.line.points[chosen + (left ? -1 : 1)];
-            label.y = y.pinned(label.p[0]) + (next && next[0] > label.p[0] ? size + 4 : -11);
-        }
-        apart(labels, size + 2, floor - 6);
-        for (const { line, text, y: at } of labels) {
-            const attributes = { class: `halo value ${line ? `v${line.color}` : ""}`, x: cx + (left ? -14 : 14), y: at,
-                "text-anchor": left ? "end" : "start" };
+        const all = [{ left: false, from: cx + 12, to: cx + room + 2 }, { left: true, from: cx - room - 2, to: cx - 12 }];
+        const fitting = all.filter((side) => side.left ? side.from > xs[0] - 12 : side.to <= xs[last] + 10);
+        const sides = fitting.length ? fitting : [all[cx - xs[0] > xs[last] - cx ? 1 : 0]];
+        for (const side of sides) side.taken = spansBetween(side.from, side.to);
+
+        for (const { line, text, p } of labels) {
+            const wanted = y.pinned(p[0]);
+            const offers = sides.map((side) => ({ side, at: freePlace(wanted, size, side.taken) })).filter(({ at }) => at !== null);
+            const { side, at } = offers.sort((a, b) => Math.abs(a.at - wanted) - Math.abs(b.at - wanted))[0] ?? { side: sides[0], at: wanted };
+            side.taken.push([at - size / 2, at + size / 2]);
+            const attributes = { class: `halo value ${line ? `v${line.color}` : ""}`, x: cx + (side.left ? -14 : 14), y: at + size * .36,
+                "text-anchor": side.left ? "end" : "start" };
             el(marker, "text", { ...attributes, style: `${style};fill:var(${line ? "--t" : "--ink"})` }, text);
         }
     }
@@ -189,7 +212,7 @@ function rowChart(box, spec) {
         const end = step * lines.length;
         const svg = el(box, "svg", { width: w, height: h, "aria-label": spec.title });
         const bold = `font-size:${size}px;font-weight:640`;
-        const left = Math.min(w * .4, widest(svg, lines.map((line) => line.name), bold) + (big ? 22 : 14));
+        const left = Math.min(w * .46, widest(svg, lines.map((line) => line.name), bold) + (big ? 22 : 14));
         const right = widest(svg, lines.map((line) => line.points[0] ? line.points[0][3] : "–"), bold) + (big ? 26 : 16);
         const x = placeOn(spec.scale, left, w - right);
         const steps = stepsOf(spec.scale, Math.max(1, Math.min(big ? 5 : 2, Math.floor((w - right - left) / 70))));
@@ -220,7 +243,7 @@ function rowChart(box, spec) {
                 transform: `translate(${x(p[0])},${y})` });
         }
         const margin = big ? 10 : 4, base = y + size * .36;
-        shorten(el(g, "text", { x: margin, y: base, style: `${bold};fill:var(--t)` }, line.name), left - margin - 6);
+        squeeze(el(g, "text", { x: margin, y: base, style: `${bold};fill:var(--t)` }, line.name), size, left - margin - 6);
         el(g, "text", { x: w - margin, y: base, "text-anchor": "end", style: `${bold};fill:var(--t)` }, p ? p[3] : "–");
         g.addEventListener("click", () => spec.pick(i));
         return { g, back };

@@ -29,6 +29,13 @@ function shorten(text, room) {
     if (text.textContent !== whole) el(text, "title", {}, whole);
 }
 
+/* Like shorten(), but first reduces the font from `size` px, as far as it stays legible. */
+function squeeze(text, size, room) {
+    const length = text.getComputedTextLength();
+    if (length > room) text.style.fontSize = `${Math.max(9, Math.floor(10 * size * room / length) / 10 - .1)}px`;
+    shorten(text, room);
+}
+
 /* ---- scales and numbers ---- */
 
 function linear(d0, d1, r0, r1) {

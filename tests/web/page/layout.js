@@ -29,4 +29,16 @@ for (const figure of [...document.querySelectorAll("svg"), document.querySelecto
             if (across > 1 && down > 4) found.push(`${name(a)} and ${name(b)} overlap by ${across.toFixed(0)} x ${down.toFixed(0)} px`);
         }
 }
+
+/* No curve crosses the value of the chosen setting. */
+for (const label of [...document.querySelectorAll("svg text.value")].filter(shown)) {
+    const box = label.getBBox(), space = box.height / 5;
+    for (const curve of label.ownerSVGElement.querySelectorAll("path[stroke-linejoin]"))
+        for (let along = 0; along < curve.getTotalLength(); along += 4) {
+            const { x, y } = curve.getPointAtLength(along);
+            if (x < box.x || x > box.x + box.width || y < box.y + space || y > box.y + box.height - space) continue;
+            found.push(`${name(label)} lies on a curve`);
+            break;
+        }
+}
 return found;
