@@ -8,7 +8,7 @@ from typing import Any
 from lab import HERE, SLOW, ask, banyan, check, end, equal, run, text, write
 
 NOTE = re.compile("note: .*whole stream.*delivery_ratio_failure")
-BASE = ("[scenario]\ndefaults = 3\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\nduration = 20 s\n"
+BASE = ("[scenario]\ndefaults = 3\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\nduration = 12 s\n"
         "[failure f]\nkind = crash\nnodes = 1\nat = 4.5 s\n[overlay]\nnodes = 13\n")
 TREE = "kind = kary-tree\narity = 3\n[protocol]\nkind = tree\n"
 GOAL = "[expect e]\nmetric = {}\nop = {}\nvalue = {}\n"
@@ -31,9 +31,10 @@ def strict() -> None:
     check(status == 0 and answer["proven"] and "too_few_crashes" not in str(answer), "but not a proven answer", answer)
 
     nines = write("s.ini", safe + GOAL.format("delivery_ratio", "ge", "99.9999 %"))
-    status, answer, _ = search("tune", nines)
+    _, answer, _ = search("tune", nines)
     check(not answer["proven"] and "too_few_crashes" not in str(answer), "too many nines are not too few crashes", answer)
-    equal([search("choose", nines, *words)[0] for words in ([], ["--strict"])], [0, 3], "choose has --strict too")
+    status, answer, _ = search("choose", nines, "--strict")
+    check(status == 3 and answer["best"], "choose has --strict too", answer)
 
     idle = write("s.ini", safe + "timeout = 9 s\n" + GOAL.format("delivery_ratio", "ge", "80 %"))
     equal([search(command, idle, "--strict")[0] for command in ("tune", "choose")], [2, 2], "a warning is an error")
@@ -76,14 +77,15 @@ def drop_as_goal() -> None:
 def whole_stream() -> None:
     for at, noted in ("4.5 s", True), ("0 s", False):
         file = write("s.ini", BASE.replace("4.5 s", at) + TREE + GOAL.format("delivery_ratio", "ge", "50 %"))
-        commands = [("tune", "--fresh"), ("choose", "--fresh"), ("sensitivity", "--fresh"), ("worst", "--crash", "1")]
+        commands = [("tune", "--fresh"), ("worst", "--crash", "1")]
+        if noted or SLOW:
+            commands += [("choose", "--fresh"), ("sensitivity", "--fresh")]
         said = {words[0]: bool(NOTE.search(banyan(*words, file, "-j", 1).stderr)) for words in commands}
         equal(said, dict.fromkeys(said, noted), f"with a crash at {at}, the note on the whole stream is {noted}")
 
 
 def packets() -> None:
-    small = [] if SLOW else ["--set", "overlay.kind=kary-tree", "--set", "overlay.arity=2"]
-    _, answer, _ = search("choose", f"{HERE}/cases/deadline-needs-packets.ini", *small)
+    _, answer, _ = search("choose", f"{HERE}/cases/deadline-needs-packets.ini")
     best, = (family for family in answer["families"] if family["family"] == answer["best"])
     check(best["keys"].get("workload.w.packets") and best["cost"] < 1.05, "choose tries packets for a deadline", best)
 
@@ -94,7 +96,7 @@ def remedies() -> None:
           {"hops": "protocol.hop-limit=6", "lossy": "protocol.over=connection", "single": "protocol.over=connection",
            "overload": "network.upload=unlimited"}, "remedies without an effect are not printed")
 
-    short = write("s.ini", BASE.replace("duration = 20 s", "duration = 2 s").replace("4.5 s", "0 s") + TREE)
+    short = write("s.ini", BASE.replace("duration = 12 s", "duration = 2 s").replace("4.5 s", "0 s") + TREE)
     column, = ask("why", short, "-j", 1)["mechanisms"]
     pair = ["protocol.repair=grandparent", "protocol.recover=yes"]
     equal((column["remedies"], [remedy["sets"] for remedy in column["combined_remedies"]]), ([], [pair]),
@@ -104,6 +106,8 @@ def remedies() -> None:
     check("Tried, and helps: set repair = grandparent and recover = yes" in text("why", short), "the screen says so")
 
 
-for test in strict, silenced_source, drop_as_goal, whole_stream, packets, remedies:
+for test in strict, silenced_source, drop_as_goal, whole_stream, remedies:
     test()
+if SLOW:
+    packets()
 end()

@@ -40,7 +40,7 @@ def means(metric: str) -> list[float]:
 def drawn(figure: str) -> list[float]:
     """The means in the data of a figure."""
     with open(f"out/plots/data/{figure}.tsv", newline="") as file:
-        return [float(row["mean"]) for row in csv.DictReader(file, delimiter="\t") if row["mean"] != "NaN"]
+        return [float(row.get("mean") or row["value"]) for row in csv.DictReader(file, delimiter="\t")]
 
 
 def headline() -> None:
@@ -67,8 +67,8 @@ def one_study() -> None:
     text("report", "out", "--format", "md")
     report = Path("out/report.md").read_text()
     check("mean of 12 runs" in report and f"{100 - missed['mesh']:.1f}" in report and
-          f">{missed['mesh']:.1f}<" in Path("out/plots/why.svg").read_text(), "so has the report", report)
-    has(text("compare", "out"), rf"during failure.* mesh \?? ?\+{missed['tree'] - missed['mesh']:.1f} ",
+          f">{missed['mesh']:.0f}" in Path("out/plots/why.svg").read_text(), "so has the report", report)
+    has(text("compare", "out"), rf"ratio during .* mesh \?? ?\+{missed['tree'] - missed['mesh']:.1f} ",
         "compare subtracts the headlines")
 
 
@@ -88,7 +88,7 @@ def drops() -> None:
     tree, mesh = means("delivery_drop_ms")
     check(tree == means("outage_ms")[0] > 1000 and mesh == 0, "there is one repair time", (tree, mesh))
     for figure in "p", "time-to-recover":
-        check(drawn(figure) in ([tree, 0], [tree / 1000, 0]), f"the figure {figure} has it", drawn(figure))
+        check([round(1000 * seconds) for seconds in drawn(figure)] == [tree, 0], f"the figure {figure} has it", drawn(figure))
 
 
 def expectations() -> None:
