@@ -32,7 +32,7 @@ def strict() -> None:
 
     nines = write("s.ini", safe + GOAL.format("delivery_ratio", "ge", "99.9999 %"))
     _, answer, _ = search("tune", nines)
-    check(not answer["proven"] and "too_few_crashes" not in str(answer), "too many nines are not too few crashes", answer)
+    check(not answer["proven"] and "too_few_crashes" not in str(answer), "nines are no lack of crashes", answer)
     status, answer, _ = search("choose", nines, "--strict")
     check(status == 3 and answer["best"], "choose has --strict too", answer)
 

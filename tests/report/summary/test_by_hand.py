@@ -65,7 +65,7 @@ def runs_without_a_value():
 
 
 def results_without_phases():
-    """As releases before 0.7.0 stored them.  They have only the main table, for the whole stream: 72 of 96 deliveries."""
+    """As releases before 0.7.0 stored them.  Their only table has all 72 of 96 deliveries."""
     run(write("s.ini", CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"))
     for metric in ("delivery_ratio_before", "delivery_ratio_during", "delivery_gap_open", "publication_interval_max_ms",
                    "delivery_ratio_failure", "delivery_recovered"):

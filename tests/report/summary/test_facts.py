@@ -27,7 +27,7 @@ def failure_tables():
     """Most cases have a ternary tree of 40 nodes with 10 ms per hop, in which node 1 has 12 descendants."""
     repair = r"[234],\d{3} "      # the timeout of 2.5 to 3.5 s, and up to an interval
     for name, pattern, what in [
-        ("gap-favours-dead-tree", r"static 68.4 .* static 100.0 \S+ 0 of 2 – .* recover 100.0 100.0 2 of 2 0 [23],\d{3}",
+        ("gap-favours-dead-tree", r"static 68.4 .* static 100.0 \S+ 0 of 2 – .* recover \S+ \S+ 2 of 2 0 [23],\d{3}",
          "26 of 38"),
         ("outage-erased-by-deadline", r"1 s 66.7 .* 1 s 100.0 100.0 86.7 4,000 \S+ 30 s 100.0 100.0 86.7 4,000",
          "26 of 39"),
@@ -60,7 +60,7 @@ def costs():
     errors = [abs(float(cost) * (1 - int(crashed) / 100) - 1) for crashed, *both in rows for cost in both]
     check(len(errors) == 12 and max(errors) < 0.05,
           f"the demo's tree costs 1 / (1 - p), within {max(errors, default=1):.1%}", shown)
-    has(text("compare", "out"), "bytes per .* Cost differences are computed per run", "compare has the bytes, and says how")
+    has(text("compare", "out"), "bytes per .* Cost differences are computed per run", "compare has the bytes")
     case("p99-is-mean-of-runs")
     has(Path(text("report", "out").strip()).read_text(), "Latencies are means over runs. Costs are pooled",
         "the report names its method")

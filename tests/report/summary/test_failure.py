@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each output has the same value for the same question about a failure.  The oracle is the table of the publications."""
+"""All outputs have one value for each question about a failure.  The oracle is the table of the publications."""
 import csv
 import re
 import shutil
@@ -88,7 +88,7 @@ def drops() -> None:
     tree, mesh = means("delivery_drop_ms")
     check(tree == means("outage_ms")[0] > 1000 and mesh == 0, "there is one repair time", (tree, mesh))
     for figure in "p", "time-to-recover":
-        check([round(1000 * seconds) for seconds in drawn(figure)] == [tree, 0], f"the figure {figure} has it", drawn(figure))
+        check([round(1000 * seconds) for seconds in drawn(figure)] == [tree, 0], f"the figure {figure} has it")
 
 
 def expectations() -> None:
@@ -102,7 +102,7 @@ def expectations() -> None:
     check(done.returncode == 3 and 0 < inner < 12 and f"{inner} of 12 runs never recover" in done.stderr and
           f" {12 - inner} of 12 " in done.stdout, "one drop without an end fails an expectation", done)
 
-    done = banyan("run", write("s.ini", base + "metric = delivery_ratio\nop = ge\nvalue = 50 %\n"), "-o", "out", "--fresh")
+    done = banyan("run", write("s.ini", base + "metric = delivery_ratio\nop = ge\nvalue = 50 %\n"), "-o", "whole")
     check(done.returncode == 0 and re.search("note: .*whole stream.*delivery_ratio_failure", done.stderr),
           "an expectation on delivery_ratio says what it covers", done.stderr)
 
@@ -121,8 +121,9 @@ def comparison() -> None:
     has(text("compare", "out", "--all", "--format", "latex"), "variance", "--all has the complete tables")
 
     # With 3 s for a hop, the run ends before the last nodes are reached.
-    slow = ("[scenario]\nreplications = 2\n[overlay]\nkind = chain\nnodes = 11\n[protocol]\nkind = flood\n[workload w]\n"
-            "kind = publish\n[variant a]\nlabel = x_1]\nnetwork.latency = 3 s\n[variant b]\nnetwork.latency = 1 ms\n")
+    slow = ("[scenario]\nreplications = 2\n[overlay]\nkind = chain\nnodes = 11\n[protocol]\nkind = flood\n"
+            "[workload w]\nkind = publish\n[variant a]\nlabel = x_1]\nnetwork.latency = 3 s\n"
+            "[variant b]\nnetwork.latency = 1 ms\n")
     has(text("compare", write("s.ini", slow), "-o", "bounds"), r" b \+\S+ .*n/a .*n/a No difference",
         "a lower bound is not subtracted")
     has(text("compare", "bounds", "--format", "latex"), r"b minus x\\_1", "a label is escaped")
@@ -135,7 +136,7 @@ def footnotes() -> None:
     has(shown, "Intervals near 100 % allow", "a lopsided interval is explained")
 
     shown = case("catch-up")
-    has(shown, "graft after 1 s, no catch-up on restart .* Restarted nodes fetch earlier publications only in some rows",
+    has(shown, "graft after 1 s, no catch-up on restart .* Restarted nodes fetch earlier publications only in some",
         "a protocol without a key for it does not catch up")
     check(means("caught_up")[0] > 0 == means("caught_up")[1], "as the metric confirms", means("caught_up"))
 

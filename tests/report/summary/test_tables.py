@@ -19,7 +19,8 @@ GENERATOR = runpy.run_path(str(HERE.parents[1] / "figure/test_summary.py"))
 MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
 TARGETS = [50, 90, 95, 99, 100]         # a percentage is never rounded up to these
 CELL = r" +(>?[\d,.]+[*+]?|–)"
-ROW = re.compile(CELL + r"(?: +(?:([\d.]+)-([\d.]+)|same in all runs))?" + 2 * CELL + r"(?: +±([\d,.]+))?" + 2 * CELL + "$")
+ROW = re.compile(CELL + r"(?: +(?:([\d.]+)-([\d.]+)|same in all runs))?" + 2 * CELL +
+                 r"(?: +±([\d,.]+))?" + 2 * CELL + "$")
 CAN_PLOT = shutil.which("gnuplot")
 CHAIN = """[network]
 latency = 1 ms
