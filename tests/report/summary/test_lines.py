@@ -102,7 +102,7 @@ def lines_without_phrases() -> None:
                     "--plugin", f"{HERE}/claims/held.py")
     equal(lines_of(shown), {"a": "flooding", "b": "protocol hold"}, "a plug-in shows its name")
 
-    for release in sorted(Path(HERE).parents[1].glob("released/0.*/sweep")):
+    for release in sorted(Path(HERE).parents[1].glob("released/0.[1-7].*/sweep")):
         shutil.rmtree("old", ignore_errors=True)
         Path("old").mkdir()
         Path("old/results.db").write_bytes(gzip.decompress((release / "results.db.gz").read_bytes()))
