@@ -76,7 +76,7 @@ def overload() -> None:
 
     done = banyan("why", "out", "-j", 1)
     said = " ".join((done.stdout + done.stderr).split())
-    check("in flight at the end: raise upload" in said and "drain" not in said and "node 0 needs 2 Mbit/s" in said,
+    check("Tried, and helps: raise upload" in said and "drain" not in said and "node 0 needs 2 Mbit/s" in said,
           "why names the link, and does not advise a longer drain", said)
     check(re.search(r"from a longer run, which delivers [\d,]+ more", said), "it says where its times are from", said)
 
