@@ -3,9 +3,15 @@
  *
  * A batch is a payload message whose `publication` is PUBLICATION_NONE.  Its list of publications is at the end of its
  * data, so queues, threads and sockets carry it like any other message.  Each function does nothing for a message that
- * is not a batch. */
+ * is not a batch.
+ *
+ * An id list (protocol/id_list.h) has the same form without payload.  It only keeps its publications in memory. */
 #pragma once
+#include <string.h>
+
 #include "protocol/batch.h"
+
+#define ID_LIST_MARK UINT64_C(0x1d715e0c84b9f263) /* the last bytes of the data of an id list */
 
 struct World;
 
@@ -15,10 +21,22 @@ static inline bool may_be_batch(const Message *message)
     return G_UNLIKELY(message->publication == PUBLICATION_NONE && message->flags & MESSAGE_PAYLOAD);
 }
 
+/* The same for a batch or an id list. */
+static inline bool may_list_publications(const Message *message)
+{
+    uint64_t mark = 0;
+    if (G_LIKELY(message->publication != PUBLICATION_NONE))
+        return false;
+    if (message->data && message->data_size >= sizeof mark)
+        memcpy(&mark, (const char *)message->data + message->data_size - sizeof mark, sizeof mark);
+    return G_UNLIKELY(mark == ID_LIST_MARK || message->flags & MESSAGE_PAYLOAD);
+}
+
 /* Returns the number of publication i of a batch. */
 uint32_t batch_publication(const Message *batch, uint32_t i);
 
-void batch_use(struct World *world, const Message *message); /* publication_use() for each publication */
+/* publication_use() and publication_release() for each publication of a batch or an id list. */
+void batch_use(struct World *world, const Message *message);
 void batch_release(struct World *world, const Message *message);
 
 /* Adds to the counts of the publications; `bytes` is the size of all copies together. */
@@ -28,5 +46,6 @@ void batch_count_arrived(struct World *world, NodeId to, const Message *message)
 /* True if the batch has a publication whose source is not `from`. */
 bool batch_is_forwarded(const struct World *world, NodeId from, const Message *message);
 
-/* Returns the time of the newest publication in a batch, 0 for another message; -1 if a publication does not exist. */
+/* Returns the time of the newest publication in a batch or an id list, 0 for another message; -1 if a publication does
+ * not exist. */
 SimTime batch_published(const struct World *world, const Message *message);

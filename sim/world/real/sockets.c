@@ -149,8 +149,8 @@ void frame_receive(World *world, const WireFrame *frame, const char *bytes)
         .publication = frame->publication, .size = frame->size, .hops = frame->hops, .kind = frame->kind,
         .flags = frame->flags,
     };
-    SimTime published = may_be_batch(&message) ? batch_published(world, &message)
-                                               : published_at(world, frame->publication);
+    SimTime published = may_list_publications(&message) ? batch_published(world, &message)
+                                                        : published_at(world, frame->publication);
     if (published < 0) message.data = NULL, message.data_size = 0, message.flags |= MESSAGE_JUNK;
     agent_catch_up(world, published);
     histogram_add(&world->real->late, (uint64_t)MAX(world->now - frame->due, 0));
