@@ -81,8 +81,8 @@ def variant_lines() -> None:
     shown = written(BASE + TREE + "repair = root\n[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
     has(shown, "13 nodes; kary-tree overlay, root repair; datagrams", "phrases with swept values are left out")
     lacks(written(BASE + TREE + "timeout = 9 s\n"), "timeout 9", "and so are keys without an effect")
-    lacks(written(BASE + TREE + "repair = root\n[nodes a]\nmembers = 1\nprotocol.timeout = 9 s\n"), "repair, timeout",
-          "and values that only some nodes have")
+    has(written(BASE + TREE + "repair = root\ntimeout = 4 s\n[nodes a]\nmembers = 1\nprotocol.timeout = 9 s\n"),
+        "repair, timeout 4 s except in a", "a value that a node set overrides names the set")
 
     write("g.edges", "0 1\n1 2\n2 0\n")
     shown = written(BASE + "[variant a]\noverlay.kind = file\noverlay.path = g.edges\noverlay.directed = yes\n"
