@@ -105,9 +105,10 @@ static char *unmet_condition(const Subject *subject, const Param *param, bool *i
 {
     const char *when;
     for (unsigned i = 0; (when = key_condition(param, i)); i++) {
-        char *text = unmet_text(subject, when);
+        g_autofree char *text = unmet_text(subject, when);
+        const char *instead = key_fact_value(param, KEY_INSTEAD);
         if (text)
-            return text;
+            return g_strconcat(text, instead ? "; " : NULL, instead, NULL);
     }
 
     char *text = unmet_text(subject, key_fact_value(param, KEY_MATTERS_IF));
