@@ -42,6 +42,7 @@ typedef enum {
     DECLARED_PHRASE,
     DECLARED_CONTRAST,
     DECLARED_COST,
+    DECLARED_BATCH_SIZE,
     DECLARED_SORTS
 } DeclarationKind;
 

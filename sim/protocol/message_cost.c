@@ -18,3 +18,14 @@ const MessageCost *message_cost(const Variant *kind, const void *config)
             return row;
     return &typical;
 }
+
+void batch_size_add(const Variant *kind, const BatchSize *row, size_t count)
+{
+    declared_add(DECLARED_BATCH_SIZE, kind, row);
+}
+
+double message_batch_size(const Variant *kind, const void *config, const RunSize *run)
+{
+    const BatchSize *row = declared_row(DECLARED_BATCH_SIZE, kind, 0);
+    return row ? row->size(config, run) : 1;
+}

@@ -9,6 +9,7 @@
  * This is not part of the contract for plug-ins. */
 #pragma once
 #include "core/facts.h"
+#include "protocol/protocol.h"
 
 typedef struct {
     double ideal_ns;                     /* without loss, and with unlimited bandwidth */
@@ -18,8 +19,20 @@ typedef struct {
 
 #define MESSAGE_COSTS(kind, ...) FACTS_DECLARE(MessageCost, message_costs_add, &(kind).variant, __VA_ARGS__)
 
-/* Called by the macro. */
+/* If a message of the protocol stands for several publications, each of them has the cost.  `size` estimates their mean
+ * number. */
+typedef struct {
+    double (*size)(const void *config, const RunSize *run);
+} BatchSize;
+
+#define BATCH_SIZE(kind, size) FACTS_DECLARE(BatchSize, batch_size_add, &(kind).variant, { size })
+
+/* Called by the macros. */
 void message_costs_add(const Variant *kind, const MessageCost *rows, size_t count);
+void batch_size_add(const Variant *kind, const BatchSize *row, size_t count);
 
 /* Returns the cost of a protocol with these keys; a typical one if it declares none. */
 const MessageCost *message_cost(const Variant *kind, const void *config);
+
+/* Returns 1 if the protocol declares no BATCH_SIZE. */
+double message_batch_size(const Variant *kind, const void *config, const RunSize *run);

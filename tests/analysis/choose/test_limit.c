@@ -110,6 +110,7 @@ static void bursts_and_batches(void)
 #define VARIANT(protocol, overlay) "[variant " protocol "]\nprotocol.kind = " protocol "\noverlay.kind = " overlay "\n"
 #define NO_FAMILIES \
     VARIANT("lookup", "chord") \
+    VARIANT("managed-flood", "ring") \
     VARIANT("reverse-path", "ring") VARIANT("memberlist", "complete") VARIANT("rumour", "complete")
 
 static char *random_question(GRand *random)

@@ -21,6 +21,9 @@
 #define GOSSIP(keys) \
     "[overlay]\nkind = random-regular\ndegree = 8\nnodes = 300\n[protocol]\nkind = gossip\n" keys \
     "[workload news]\nkind = publish\npublications = 20\n"
+#define MANAGED(keys, workload) \
+    "[overlay]\nkind = random-regular\ndegree = 8\nnodes = 200\n[protocol]\nkind = managed-flood\n" keys \
+    "[workload news]\nkind = publish\nsource = random\n" workload
 
 static const char head[] = "[scenario]\nreplications = 1\ndrain = 5 s\n[network]\nlatency = uniform(10 ms, 100 ms)\n";
 static const struct { const char *name, *text; } scenarios[] = {
@@ -114,6 +117,10 @@ static const struct { const char *name, *text; } scenarios[] = {
     { "gossipsub at a high rate",
       "[overlay]\nkind = random-regular\ndegree = 20\nnodes = 1000\n[protocol]\nkind = gossipsub\n"
       "[workload news]\nkind = publish\npublications = 600\ninterval = 8 ms\nsource = random\nstart = 1 s\n" },
+    { "managed flood, announcements", MANAGED("push = sqrt\n", "") },
+    { "managed flood, cancelling", MANAGED("hold = uniform(0 s, 1 s)\ncancel-after = 1\n", "") },
+    { "managed flood, batches",
+      MANAGED("push = 0\nbatch = exponential(500 ms)\nsend-window = 4\n", "publications = 300\ninterval = 20 ms\n") },
     { "buckets", LIVE("kademlia", "bucket-broadcast\nredundancy = 3", "500", "refresh = 1 h\n") },
     { "chord with virtual nodes", LIVE("chord", "lookup", "100", "virtual = 20\n") },
     { "many publications under churn",

@@ -19,6 +19,7 @@ CASES = [
     ("gossip; protocol.mode = pull", MESH), ("gossipsub", MESH),
     ("gossipsub; protocol.over = connection; protocol.idontwant = yes", MESH + QUEUES),
     ("lookup", "chord"), ("memberlist", "complete"), ("mesh-pull", MESH + QUEUES), ("mesh-pull", "hyparview"),
+    ("managed-flood; protocol.push = sqrt; protocol.batch = 1500 ms; protocol.send-window = 2", MESH),
     ("nice", "nice"), ("plumtree", "hyparview"), ("plumtree; protocol.repeat = 1 s", MESH),
     ("raptorcast", "complete"), ("reverse-path", "narada"), ("rotor", "complete"), ("rumour", MESH),
     ("scribe; protocol.max-degree = 3", "pastry"), ("splitstream", "pastry"), ("tree", TREE),
