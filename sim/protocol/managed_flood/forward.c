@@ -6,6 +6,7 @@
 #include <math.h>
 
 #include "core/memory.h"
+#include "core/send_order.h"
 #include "protocol/arrows.h"
 #include "protocol/cluster.h"
 #include "protocol/connection.h"
@@ -16,7 +17,7 @@
 
 /* ---- forwarding ---- */
 
-/* Returns the indices of the neighbors that may lack the publication.  Free the list. */
+/* Returns the indices of the neighbors that may lack the publication, in the order of sending.  Free the list. */
 static uint32_t *targets_of(Node *self, const Item *item, uint32_t *count)
 {
     const FloodRules *config = node_config(self);
@@ -26,8 +27,10 @@ static uint32_t *targets_of(Node *self, const Item *item, uint32_t *count)
     /* A neighbor whose connection has ended must not use up a push, or fill a queue. */
     bool skips_closed = node_has_connections(self) && (config->queues || config->push != PUSH_ALL);
 
+    const uint32_t *order = node_send_order(self);
     *count = 0;
-    for (uint32_t i = 0; i < degree; i++) {
+    for (uint32_t turn = 0; turn < degree; turn++) {
+        uint32_t i = send_order_at(order, turn);
         NodeId neighbor = node_neighbor(self, i);
         if ((against && against[i]) || item_is_at(item, neighbor))
             continue;
