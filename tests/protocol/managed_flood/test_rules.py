@@ -118,6 +118,14 @@ def end_of_run():
     file = scenario("hold = 90 s", overlay="kind = chain\nnodes = 5")
     equal(values(file, "delivery_ratio"), [1], "drain = auto waits for holds")
 
+    # Both neighbors of the source deliver at once, and forward to each other after their holds.
+    file = scenario("hold = 90 s", overlay="kind = complete\nnodes = 3")
+    equal(values(file, "all_messages_per_delivery"), [2], "also for those that only bring duplicates")
+
+    # Each hop has one list of announcements, its acknowledgement, one request and five answers.
+    file = scenario("push = 0\nbatch = 20 s\nsend-window = 1", workload="publications = 5\ninterval = 1 s")
+    equal(values(file, "all_messages_per_delivery"), [8 / 5], "lists and acknowledgements count after the stream")
+
     for hold in "90 s", "3 h":
         answer = why(scenario(f"hold = {hold}", settings="drain = 10 s"))
         equal((answer["causes"], mechanisms(answer)), ({"run_ended": 1}, {"run_ended"}),
