@@ -80,9 +80,12 @@ def overload() -> None:
           "why names the link, and does not advise a longer drain", said)
     check(re.search(r"from a longer run, which delivers [\d,]+ more", said), "it says where its times are from", said)
 
-    file = "overlay.nodes = 7; overlay.kind = chain; protocol.kind = flood; workload.w.publications = 1; "
-    said = banyan("why", scenario(file + "workload.w.size = 1 MB; network.upload = 1 Mbit/s; scenario.drain = 10 s"))
-    check("raise drain" in said.stdout, "a single file needs a longer drain", said.stdout)
+    Result(path, "--replications", 1)
+    equal(rows("SELECT value FROM metric WHERE name = 'delivery_recovered'"), [], "pending deliveries are no drop")
+
+    said = banyan("why", scenario("overlay.nodes = 7; overlay.kind = chain; protocol.kind = flood",
+                                  "workload.w.publications = 1; network.latency = 7 s; scenario.drain = 10 s"))
+    check("raise drain" in said.stdout, "without an overload, it advises a longer drain", said.stdout)
 
 
 def signs() -> None:
