@@ -4,7 +4,6 @@
 #include <math.h>
 
 #include "report/survivor_bias.h"
-#include "report/export.h"
 
 typedef struct {
     const Samples *samples;

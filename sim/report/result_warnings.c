@@ -25,15 +25,6 @@ bool remarks_have_topic(const Samples *samples, const char *topic)
     return sql_next(row);
 }
 
-bool too_few_crashes(const Estimate *reached, double crashes)
-{
-    const double min_variation = 0.4; /* standard deviation / mean loss; above it, a few runs dominate the loss */
-    const double min_range = 0.002;   /* smaller differences between runs are negligible */
-
-    return sqrt(reached->variance) > min_variation * (1 - reached->value) &&
-           reached->most - reached->least >= min_range && crashes > 0 && crashes < ENOUGH_CRASHES;
-}
-
 bool notices_add_few_crashes(const Samples *samples, bool strict, GPtrArray *notices)
 {
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
