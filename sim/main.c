@@ -9,8 +9,8 @@
 #include "cli/words.h"
 #include "core/plain.h"
 #include "core/suggest.h"
-#include "experiment/out_of_memory.h"
-#include "experiment/sql.h"
+#include "experiment/workers/out_of_memory.h"
+#include "experiment/database/sql.h"
 #include "experiment/version.h"
 
 enum { EASY_TO_READ = 100 };            /* maximum characters per line of a help text */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Judges whether some runs meet a goal, which is an [expect] section.  `tune` and `choose` share this rule. */
 #pragma once
-#include "report/delivery_interval.h"
-#include "report/samples.h"
+#include "report/stored/delivery_interval.h"
+#include "report/stored/samples.h"
 #include "scenario/plan.h"
 
 /* The metric of a goal in one run. */

@@ -4,12 +4,12 @@
 #include <math.h>
 #include <string.h>
 
-#include "experiment/budget.h"
-#include "experiment/machine.h"
+#include "experiment/workers/budget.h"
+#include "experiment/workers/machine.h"
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
-#include "report/plugins.h"
-#include "report/query.h"
+#include "report/stored/plugins.h"
+#include "report/stored/query.h"
 #include "scenario/defaults/stored.h"
 
 /* Tells the plan which drains `auto` has chosen, so that no run has to search again. */

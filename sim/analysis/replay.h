@@ -3,7 +3,7 @@
 #pragma once
 #include "experiment/trials.h"
 #include "analysis/why/why_text.h"
-#include "report/samples.h"
+#include "report/stored/samples.h"
 
 /* Returns the plan with which the results were made.  Returns NULL and sets *error if its input files or plug-ins are
  * missing or have changed. */

@@ -11,7 +11,7 @@
 #include "cli/plugin.h"
 #include "core/compare.h"
 #include "core/suggest.h"
-#include "experiment/machine.h"
+#include "experiment/workers/machine.h"
 #include "experiment/version.h"
 #include "world/world.h"
 

@@ -5,9 +5,9 @@
 #include <string.h>
 #include <sys/resource.h>
 
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 #include "experiment/numbering.h"
-#include "experiment/wire.h"
+#include "experiment/workers/wire.h"
 #include "report/export.h"
 #include "figure/plot_gnuplot.h"
 

@@ -4,8 +4,8 @@
 
 #include "cli/question.h"
 #include "analysis/choose/choice.h"
-#include "report/causes.h"
-#include "report/layout.h"
+#include "report/judge/causes.h"
+#include "report/format/layout.h"
 #include "world/features/note_topics.h"
 
 #define LONG_SEARCH_S 30.0 /* a longer search is announced with its estimate */

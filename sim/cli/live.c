@@ -5,7 +5,7 @@
 
 #include "cli/plugin.h"
 #include "web/live/live_server.h"
-#include "report/table.h"
+#include "report/format/table.h"
 
 static char *address;
 static int port;

@@ -6,12 +6,12 @@
 #include "cli/cli.h"
 #include "cli/print.h"
 #include "cli/warnings.h"
-#include "experiment/inventory.h"
+#include "experiment/database/inventory.h"
 #include "experiment/merge.h"
 #include "experiment/numbering.h"
 #include "report/export.h"
-#include "report/query.h"
-#include "report/repeat.h"
+#include "report/stored/query.h"
+#include "report/stored/repeat.h"
 
 static char *directory;
 

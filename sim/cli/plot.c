@@ -5,8 +5,8 @@
 #include "cli/plugin.h"
 #include "experiment/outputs.h"
 #include "figure/plot.h"
-#include "report/source.h"
-#include "report/table.h"
+#include "report/stored/source.h"
+#include "report/format/table.h"
 
 static char *directory, *format, *style, *results;
 static int columns;

@@ -5,7 +5,7 @@
 
 #include "cli/home.h"
 #include "core/fork.h"
-#include "experiment/budget.h"
+#include "experiment/workers/budget.h"
 #include "registry.h"
 #include "registry/plugins.h"
 #include "scenario/inputs.h"

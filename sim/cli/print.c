@@ -9,13 +9,13 @@
 #include "cli/warnings.h"
 #include "core/error.h"
 #include "core/suggest.h"
-#include "experiment/ranks.h"
+#include "experiment/workers/ranks.h"
 #include "report/answer/answer.h"
 #include "report/export.h"
-#include "report/layout.h"
-#include "report/settings.h"
+#include "report/format/layout.h"
+#include "report/stored/settings.h"
 #include "report/traffic.h"
-#include "report/violation.h"
+#include "report/judge/violation.h"
 #include "scenario/metrics.h"
 
 char **overrides_new(const char *first, char *const *sets, const char *seed, const char *replications)

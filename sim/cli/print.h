@@ -2,9 +2,9 @@
 /* What several commands share: running an experiment, and printing its results in the format that the user chose. */
 #pragma once
 #include "experiment/experiment.h"
-#include "report/expectation.h"
-#include "report/samples.h"
-#include "report/table.h"
+#include "report/judge/expectation.h"
+#include "report/stored/samples.h"
+#include "report/format/table.h"
 
 typedef struct {
     const char *results;        /* names the results for `banyan plot`: their directory or their scenario file */

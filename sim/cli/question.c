@@ -7,7 +7,7 @@
 #include "core/fault.h"
 #include "core/suggest.h"
 #include "core/warning.h"
-#include "report/layout.h"
+#include "report/format/layout.h"
 
 QuestionOptions question_options;
 

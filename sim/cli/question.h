@@ -4,7 +4,7 @@
 #include "cli/plugin.h"
 #include "cli/print.h"
 #include "cli/warnings.h"
-#include "experiment/budget.h"
+#include "experiment/workers/budget.h"
 
 typedef struct {
     char **sets, *seed, *format, *jobs;
@@ -43,10 +43,10 @@ Plan *question_plan_using(Experiment *experiment, const char *path, const char *
 /* Refuses a scenario without publications, and one that runs on sockets. */
 bool question_can_repeat(const Plan *plan, const Scenario *scenario, GError **error);
 
-/* Prints the remarks of the runs (report/result_warnings.h) to standard error.  `variant` may be NULL. */
+/* Prints the remarks of the runs (report/judge/result_warnings.h) to standard error.  `variant` may be NULL. */
 void question_notes(const GPtrArray *remarks, const char *variant);
 
 bool question_wants_json(void);
 
-/* Prints an answer, which is JSON or has the marks of report/layout.h, and frees it. */
+/* Prints an answer, which is JSON or has the marks of report/format/layout.h, and frees it. */
 void question_print(char *answer);

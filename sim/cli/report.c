@@ -7,7 +7,7 @@
 #include "cli/plugin.h"
 #include "experiment/outputs.h"
 #include "web/page/page.h"
-#include "report/source.h"
+#include "report/stored/source.h"
 
 static char *file, *format, *results;
 

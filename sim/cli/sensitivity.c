@@ -7,13 +7,13 @@
 #include "cli/question.h"
 #include "experiment/store.h"
 #include "report/answer/answer.h"
-#include "report/headline.h"
-#include "report/result_warnings.h"
+#include "report/stored/headline.h"
+#include "report/judge/result_warnings.h"
 #include "figure/plot_gnuplot.h"
-#include "report/layout.h"
+#include "report/format/layout.h"
 #include "analysis/sensitivity/sensitivity.h"
 #include "analysis/sensitivity/sensitivity_picture.h"
-#include "report/settings.h"
+#include "report/stored/settings.h"
 
 /* The most replications of the scenario itself: if there is nothing to choose, and to find what `run` would
  * describe. */

@@ -3,10 +3,10 @@
 #include <stdio.h>
 
 #include "cli/question.h"
-#include "report/causes.h"
-#include "report/expectation.h"
+#include "report/judge/causes.h"
+#include "report/judge/expectation.h"
 #include "report/export.h"
-#include "report/layout.h"
+#include "report/format/layout.h"
 #include "analysis/tune/tuning.h"
 
 static char *metric, *directory;

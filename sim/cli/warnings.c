@@ -4,9 +4,9 @@
 #include <stdio.h>
 
 #include "core/error.h"
-#include "report/result_warnings.h"
-#include "report/expectation.h"
-#include "report/supplied.h"
+#include "report/judge/result_warnings.h"
+#include "report/judge/expectation.h"
+#include "report/stored/supplied.h"
 
 gboolean warnings_strict;
 static bool summarized; /* the notes of a summary were printed */

@@ -6,15 +6,15 @@
 #include <string.h>
 
 #include "core/error.h"
-#include "experiment/directory_lock.h"
-#include "experiment/inventory.h"
+#include "experiment/database/directory_lock.h"
+#include "experiment/database/inventory.h"
 #include "experiment/meta.h"
-#include "experiment/schema.h"
+#include "experiment/database/schema.h"
 #include "experiment/settings.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
 #include "experiment/update/update.h"
-#include "experiment/upgrade.h"
+#include "experiment/database/upgrade.h"
 
 #define META_MERGED "merged" /* the replication after the last one that `merge` has joined */
 

@@ -2,7 +2,7 @@
 /* The description of a plan in the table `meta`.  `path` is for messages; `overrides` has the values of --set, one per
  * line. */
 #pragma once
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 #include "scenario/plan.h"
 
 /* Sets one key; removes it if `value` is NULL. */

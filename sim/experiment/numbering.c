@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
-#include "experiment/budget.h"
+#include "experiment/workers/budget.h"
 #include "experiment/outputs.h"
 
 uint32_t numbering_replications(const Plan *plan)

@@ -6,7 +6,7 @@
 
 #include "core/error.h"
 #include "experiment/numbering.h"
-#include "experiment/progress.h"
+#include "experiment/workers/progress.h"
 #include "experiment/version.h"
 #include "failure/metric_names.h"
 #include "scenario/metrics.h"

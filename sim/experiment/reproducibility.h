@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks that this version computes the same results as the version that wrote the stored runs. */
 #pragma once
-#include "experiment/pool.h"
+#include "experiment/workers/pool.h"
 #include "experiment/store.h"
 
 /* A job with this bit repeats the run whose id is in the other bits. */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "experiment/rows.h"
 
-#include "experiment/blocks.h"
-#include "experiment/schema.h"
+#include "experiment/database/blocks.h"
+#include "experiment/database/schema.h"
 
 enum { GROUP = 16 }; /* number of rows per INSERT; twice as fast as one INSERT for each row */
 

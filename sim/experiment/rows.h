@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Inserts and deletes the rows of runs, with prepared statements.  The caller begins and ends the transactions. */
 #pragma once
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 #include "experiment/store.h"
 
 typedef struct Rows Rows;

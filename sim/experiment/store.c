@@ -10,13 +10,13 @@
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
 #include "experiment/rows.h"
-#include "experiment/schema.h"
+#include "experiment/database/schema.h"
 #include "experiment/traces.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
 #include "experiment/update/update.h"
-#include "experiment/upgrade.h"
-#include "experiment/writer.h"
+#include "experiment/database/upgrade.h"
+#include "experiment/database/writer.h"
 
 enum { COMMIT_US = 200000 };            /* shortest time between two commits */
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The files that `[record] trace` writes into a results directory.  Runs are given by their ids (numbering.h). */
 #pragma once
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 #include "scenario/plan.h"
 
 /* Returns the path of a run's trace relative to the results, such as "trace-mesh-0-3.tsv" for "trace.tsv"; NULL if the

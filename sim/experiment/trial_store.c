@@ -5,8 +5,8 @@
 
 #include "core/error.h"
 #include "experiment/version.h"
-#include "experiment/wire.h"
-#include "experiment/writer.h"
+#include "experiment/workers/wire.h"
+#include "experiment/database/writer.h"
 
 enum { FIND, ADD_RUN, ADD_METRIC, ADD_RESULT, STATEMENTS };
 enum { NAME_COLUMNS = 6 };

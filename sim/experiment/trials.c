@@ -2,12 +2,12 @@
 #include "experiment/trials.h"
 
 #include "core/error.h"
-#include "experiment/budget.h"
-#include "experiment/pool.h"
-#include "experiment/progress.h"
-#include "experiment/resume.h"
+#include "experiment/workers/budget.h"
+#include "experiment/workers/pool.h"
+#include "experiment/workers/progress.h"
+#include "experiment/workers/resume.h"
 #include "experiment/trial_store.h"
-#include "experiment/wire.h"
+#include "experiment/workers/wire.h"
 #include "registry/quiet.h"
 
 enum { COMMIT_US = 500000 };

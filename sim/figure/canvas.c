@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "figure/font.h"
-#include "report/table.h"
+#include "report/format/table.h"
 
 #define FONTS "Inter, 'Liberation Sans', Arial, sans-serif"
 

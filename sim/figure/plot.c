@@ -9,9 +9,9 @@
 #include "figure/plot_parts.h"
 #include "figure/plot_gnuplot.h"
 #include "report/answer/answer.h"
-#include "report/latex.h"
+#include "report/format/latex.h"
 #include "report/summary/document.h"
-#include "report/table.h"
+#include "report/format/table.h"
 
 /* Returns the image formats of a figure.  If one is unknown, returns NULL and sets *error. */
 static char **formats_of(const PlotOrder *order, const PlotAsk *ask, GError **error)

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 #include "figure/plot_figure.h"
-#include "report/samples.h"
+#include "report/stored/samples.h"
 
 typedef struct {
     const char *results;        /* a directory of results, or its results.db */
@@ -19,7 +19,7 @@ typedef struct {
     bool animate;               /* draw only one figure: a film of how a publication spreads */
     unsigned columns;           /* 1: as wide as one text column of a paper; 2: two columns; 0: automatic */
     const char *beside;         /* without `directory`: use plots/ in this directory; NULL: next to the database */
-    const char *scenario;       /* text of the scenario as it is now (report/source.h); NULL: the stored text */
+    const char *scenario;       /* text of the scenario as it is now (report/stored/source.h); NULL: the stored text */
     GPtrArray *advice;          /* if not NULL: gets a line (char *) for each thing that a figure cannot show */
     GPtrArray *captions;        /* if not NULL: gets the caption (char *) of each image */
     guint *unlisted;            /* if not NULL: counts the figures that are written, but not listed */

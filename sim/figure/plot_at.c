@@ -6,7 +6,7 @@
 #include "failure/targets.h"
 #include "figure/plot_roles.h"
 #include "network/network.h"
-#include "report/settings.h"
+#include "report/stored/settings.h"
 
 bool plot_key_lists_targets(const SweepKey *key)
 {

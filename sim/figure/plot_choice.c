@@ -5,9 +5,9 @@
 
 #include "core/spelling.h"
 #include "core/suggest.h"
-#include "report/comment.h"
+#include "report/stored/comment.h"
 #include "figure/view/empirical.h"
-#include "report/settings.h"
+#include "report/stored/settings.h"
 
 static bool taken(const GPtrArray *requests, const char *name)
 {

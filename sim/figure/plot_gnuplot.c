@@ -10,7 +10,7 @@
 #include "core/file_write.h"
 #include "experiment/outputs.h"
 #include "figure/glyphs.h"
-#include "report/latex.h"
+#include "report/format/latex.h"
 
 const char *plot_script_text(const char *name)
 {

@@ -2,7 +2,7 @@
 /* The caption of a figure. */
 #include <string.h>
 
-#include "report/comment.h"
+#include "report/stored/comment.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
 #include "report/summary/setup.h"

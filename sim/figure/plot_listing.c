@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "figure/plot_parts.h"
-#include "report/settings.h"
+#include "report/stored/settings.h"
 
 enum {
     MAX_LISTED = 6, /* without publications, where no summary says most of it */

@@ -6,7 +6,7 @@
 #include "figure/plot_picture.h"
 #include "figure/plot_roles.h"
 #include "figure/frame/grid.h"
-#include "report/measure.h"
+#include "report/format/measure.h"
 
 /* ---- which figures to draw ---- */
 

@@ -4,8 +4,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "experiment/blocks.h"
-#include "report/settings.h"
+#include "experiment/database/blocks.h"
+#include "report/stored/settings.h"
 #include "scenario/metrics.h"
 
 int plot_metric(Samples *samples, const char *name)

@@ -8,7 +8,7 @@
 #include "core/formula.h"
 #include "core/units.h"
 #include "figure/font.h"
-#include "report/table.h"
+#include "report/format/table.h"
 
 PlotSheet *plot_sheet_new(const char *script, double width, double height, const char *header)
 {

@@ -4,10 +4,10 @@
  * Each number has enough digits, so that a program reads exactly the same value.  Unknown values are empty fields in
  * CSV and null in JSON. */
 #pragma once
-#include "report/comparison.h"
-#include "report/expectation.h"
-#include "report/samples.h"
-#include "report/table.h"
+#include "report/judge/comparison.h"
+#include "report/judge/expectation.h"
+#include "report/stored/samples.h"
+#include "report/format/table.h"
 
 /* The text of summary.csv: one line per variant, sweep point and metric (RFC 4180); free it. */
 char *export_csv(const Samples *samples);
@@ -40,8 +40,3 @@ bool export_write(const Samples *samples, const char *directory, const GArray *v
  * and sweep points, and with the paired differences to the first variant.  `chosen` holds the indices of the metrics (a
  * GArray of guint).  `verdicts` may be NULL.  Free the text. */
 char *listing_text(const Samples *samples, const GArray *chosen, const GArray *verdicts, TableStyle style);
-
-/* The parts of a document in any style but HTML: its title, a paragraph, and its end. */
-void listing_begin(const char *title, TableStyle style, GString *out);
-void listing_paragraph(const char *text, TableStyle style, GString *out);
-void listing_end(TableStyle style, GString *out);

@@ -6,7 +6,7 @@
 #include "core/formula.h"
 #include "core/units.h"
 #include "report/export.h"
-#include "report/sweep.h"
+#include "report/stored/sweep.h"
 #include "scenario/columns.h"
 
 /* Adds a field with a text, quoted if it contains a comma, a quote or a line break, or if it begins or ends with a

@@ -3,9 +3,10 @@
 
 #include <math.h>
 
-#include "report/survivor_bias.h"
-#include "report/layout.h"
-#include "report/sweep.h"
+#include "report/format/prose.h"
+#include "report/judge/survivor_bias.h"
+#include "report/format/layout.h"
+#include "report/stored/sweep.h"
 
 /* The contents and the style of a table. */
 typedef struct {
@@ -95,36 +96,6 @@ static void write_verdicts(const GArray *verdicts, TableStyle style, GString *ou
     g_string_append_c(out, '\n');
 }
 
-void listing_paragraph(const char *text, TableStyle style, GString *out)
-{
-    enum { WIDTH = 80 };
-    g_autofree char *safe = table_escape(text, style);
-    if (style == TABLE_PLAIN) layout_paragraph(out, safe, WIDTH);
-    else g_string_append_printf(out, "%s\n", safe);
-    g_string_append_c(out, '\n');
-}
-
-/* LaTeX code that begins a document, unless another document includes this text.  In that case, LaTeX has already set
- * \@nodocument to \relax. */
-static const char latex_head[] =
-    "% Compile this file, or include it with \\input.\n"
-    "\\expandafter\\ifx\\csname @nodocument\\endcsname\\relax\\let\\banyanend\\relax\\else\n"
-    "\\documentclass{article}\\usepackage[T1]{fontenc}\\usepackage[utf8]{inputenc}\\usepackage{textcomp}\n"
-    "\\IfFileExists{lmodern.sty}{\\usepackage{lmodern}}{}\\setlength\\parindent{0pt}\\setlength\\parskip{2ex}\n"
-    "\\begin{document}\\def\\banyanend{\\end{document}}\\fi\n";
-
-void listing_begin(const char *title, TableStyle style, GString *out)
-{
-    g_autofree char *safe = table_escape(title, style);
-    if (style == TABLE_LATEX) g_string_append_printf(out, "%s\\section*{%s}\n\n", latex_head, safe);
-    else g_string_append_printf(out, "%s%s\n\n", style == TABLE_MARKDOWN ? "## " : "", safe);
-}
-
-void listing_end(TableStyle style, GString *out)
-{
-    if (style == TABLE_LATEX) g_string_append(out, "\\banyanend\n");
-}
-
 char *listing_text(const Samples *samples, const GArray *chosen, const GArray *verdicts, TableStyle style)
 {
     Sheet sheet = { samples, false, style };
@@ -133,21 +104,21 @@ char *listing_text(const Samples *samples, const GArray *chosen, const GArray *v
                                             samples->replications);
     g_autofree char *runs = g_strdup_printf("%s; seed %" G_GUINT64_FORMAT ".", samples->replications > 1 ? mean :
                                             "One run, so there is no confidence interval", samples->seed);
-    listing_begin(samples->title, style, out);
+    prose_begin(samples->title, style, out);
     write_sheet(&sheet, chosen, out);
     if (samples->variants->len > 1) {
         g_autofree char *text = g_strdup_printf("Differences to %s, paired by replication:",
                                                 samples_label(samples, 0));
-        listing_paragraph(text, style, out);
+        prose_paragraph(text, style, out);
         sheet.differences = true;
         write_sheet(&sheet, chosen, out);
     }
     if (verdicts && verdicts->len) write_verdicts(verdicts, style, out);
     g_auto(GStrv) caveats = caveat_list(samples, chosen);
-    for (char **caveat = caveats; *caveat; caveat++) listing_paragraph(*caveat, style, out);
+    for (char **caveat = caveats; *caveat; caveat++) prose_paragraph(*caveat, style, out);
     if (samples_pools_any(samples, chosen))
-        listing_paragraph(MEASURE_POOLED_LEGEND, style, out);
-    listing_paragraph(runs, style, out);
-    listing_end(style, out);
+        prose_paragraph(MEASURE_POOLED_LEGEND, style, out);
+    prose_paragraph(runs, style, out);
+    prose_end(style, out);
     return g_string_free(out, FALSE);
 }

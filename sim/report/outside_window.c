@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-#include "report/query.h"
+#include "report/stored/query.h"
 
 struct OutsideWindow {
     GHashTable *amounts; /* maps the text of key_of() to a double */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The table outside_window: the amounts that totals such as `bytes` include, but costs per delivery leave out. */
 #pragma once
-#include "report/samples.h"
+#include "report/stored/samples.h"
 
 typedef struct OutsideWindow OutsideWindow;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The colours of variants and curves, which figures and pages share.  Red and orange are kept for failures. */
 #pragma once
-#include "report/samples.h"
+#include "report/stored/samples.h"
 
 typedef struct {
     guint number;          /* from 0; also determines the dash and the mark */

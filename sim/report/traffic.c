@@ -3,10 +3,10 @@
 
 #include <math.h>
 
-#include "report/layout.h"
+#include "report/format/layout.h"
 #include "report/outside_window.h"
-#include "report/query.h"
-#include "report/sweep.h"
+#include "report/stored/query.h"
+#include "report/stored/sweep.h"
 
 enum { MAX_KINDS = 40 }; /* rows of one table; no built-in combination has more */
 

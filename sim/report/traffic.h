@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The tables of messages and bytes by message kind, for results with [record] messages. */
 #pragma once
-#include "report/samples.h"
-#include "report/table.h"
+#include "report/stored/samples.h"
+#include "report/format/table.h"
 
 typedef struct {
     char *title;

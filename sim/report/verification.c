@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/comparison.h"
+#include "report/judge/comparison.h"
 
 #include <math.h>
 #include <string.h>
 
-#include "report/survivor_bias.h"
+#include "report/format/prose.h"
+#include "report/judge/survivor_bias.h"
 #include "report/export.h"
-#include "report/layout.h"
-#include "report/table.h"
+#include "report/format/layout.h"
+#include "report/format/table.h"
 
 static const char *const compared[] = { "delivery_ratio", "messages", "latency_p50_ms", "latency_p99_ms" };
 
@@ -76,7 +77,7 @@ static void write_paragraph(const char *text, TableStyle style, guint width, GSt
     if (style == TABLE_PLAIN) {
         layout_paragraph(out, text, width);
         g_string_append_c(out, '\n');
-    } else listing_paragraph(text, style, out);
+    } else prose_paragraph(text, style, out);
 }
 
 typedef enum { OUTCOME_DIFFERS, OUTCOME_AGREES, OUTCOME_INCONCLUSIVE } MetricOutcome;
@@ -188,7 +189,7 @@ static void write_heading(const Samples *samples, const Block *block, guint widt
     const char *name = samples_label(samples, block->pair.simulated);
     g_autofree char *text = g_strdup_printf("%s%s%s", name, *clean ? ", with " : "", clean), *bold = layout_bold(text);
     if (block->style == TABLE_PLAIN) layout_paragraph(out, bold, width);
-    else listing_paragraph(text, block->style, out);
+    else prose_paragraph(text, block->style, out);
 }
 
 char *verification_text(const Samples *samples, const GArray *pairs, const GArray *chosen, TableStyle style,
@@ -199,7 +200,7 @@ char *verification_text(const Samples *samples, const GArray *pairs, const GArra
     GString *out = g_string_new("");
     g_autofree char *title = table_clean(samples->title), *bold = layout_bold(title);
     if (style == TABLE_PLAIN) write_paragraph(bold, style, width, out);
-    else listing_begin(title, style, out);
+    else prose_begin(title, style, out);
     for (guint b = 0; b < count; b++) {
         VerificationPair pair = g_array_index(pairs, VerificationPair, b / points);
         Block block = { pair, b % points, is_reliable(samples, pair, b % points),
@@ -217,7 +218,7 @@ char *verification_text(const Samples *samples, const GArray *pairs, const GArra
                         "with its 95" NO_BREAK "%% confidence interval.", samples->replications) :
         g_strdup("One run each, so there is no confidence interval.");
     if (style == TABLE_PLAIN) layout_paragraph(out, foot, width);
-    else listing_paragraph(foot, style, out);
-    listing_end(style, out);
+    else prose_paragraph(foot, style, out);
+    prose_end(style, out);
     return g_string_free(out, FALSE);
 }

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The views over blocks give the same rows as plain tables.  The reference is SQLite itself: each row is also inserted
  * into a plain table with the same types. */
-#include "experiment/blocks.h"
+#include "experiment/database/blocks.h"
 
 #include "../experiment/synthetic.h"
 #include "core/error.h"
-#include "experiment/schema.h"
-#include "experiment/unpack.h"
-#include "experiment/upgrade.h"
+#include "experiment/database/schema.h"
+#include "experiment/database/unpack.h"
+#include "experiment/database/upgrade.h"
 
 static sqlite3 *database_new(void)
 {

@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "core/error.h"
-#include "experiment/database.h"
-#include "experiment/progress.h"
+#include "experiment/database/database.h"
+#include "experiment/workers/progress.h"
 #include "../experiment/synthetic.h"
 
 typedef struct { Plan *plan; char *directory; Scenario *scenarios; Plan *real; } Place;

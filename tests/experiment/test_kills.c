@@ -5,7 +5,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 #include "experiment/experiment.h"
 #include "../experiment/synthetic.h"
 

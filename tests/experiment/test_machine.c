@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The limits of other machines, as files below a temporary directory; and workers that outgrow the memory. */
-#include "experiment/machine.h"
+#include "experiment/workers/machine.h"
 
 #include <glib/gstdio.h>
 #include <sched.h>
 #include <string.h>
 
 #include "core/error.h"
-#include "experiment/pool.h"
+#include "experiment/workers/pool.h"
 
 /* `files` has a path and a text for each file, and ends with NULL. */
 static void imitate(const char *const *files, void (*check)(void))

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A worker that crashes or is killed must not affect the jobs of other workers. */
-#include "experiment/pool.h"
+#include "experiment/workers/pool.h"
 
 #include <signal.h>
 #include <sys/prctl.h>
@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "core/error.h"
-#include "experiment/wire.h"
+#include "experiment/workers/wire.h"
 #include "../experiment/synthetic.h"
 
 enum { JOBS = 12, ODD_ONE = 5 };

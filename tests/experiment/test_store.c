@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "core/error.h"
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 #include "../experiment/synthetic.h"
 
 typedef struct { char *directory, *file; Plan *plan; } Place;

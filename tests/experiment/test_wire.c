@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "experiment/wire.h"
+#include "experiment/workers/wire.h"
 
 #include "core/error.h"
 #include "../experiment/synthetic.h"

@@ -6,7 +6,7 @@
 #include <glib/gstdio.h>
 #include <sqlite3.h>
 
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 
 /* Everything that a shell, gnuplot, TeX, SVG or printf might take for more than text. */
 #define HOSTILE "Say \"hi\" `touch pwned` $(touch pwned) system(\"touch pwned\") \\TeX{} {/Symbol a} x_i^2 50 % " \

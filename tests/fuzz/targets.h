@@ -18,7 +18,7 @@
 #include "dataset/latencies.h"
 #include "dataset/trace.h"
 #include "dataset/weights.h"
-#include "experiment/wire.h"
+#include "experiment/workers/wire.h"
 #include "graph/format/load.h"
 #include "graph/format/write.h"
 #include "report/export.h"

@@ -4,7 +4,7 @@
 #include "../experiment/synthetic.h"
 #include "core/error.h"
 #include "experiment/numbering.h"
-#include "report/samples.h"
+#include "report/stored/samples.h"
 
 typedef struct { Plan *plan; char *directory; } Results;
 

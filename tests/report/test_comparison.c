@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/comparison.h"
+#include "report/judge/comparison.h"
 
-#include "report/layout.h"
+#include "report/format/layout.h"
 #include "results.h"
 
 /* Differences of mesh to tree: at the first point a[r], at the second b[r]. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/expectation.h"
+#include "report/judge/expectation.h"
 
 #include "results.h"
 

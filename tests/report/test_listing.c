@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/measure.h"
+#include "report/format/measure.h"
 #include "report/export.h"
 #include "results.h"
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/measure.h"
+#include "report/format/measure.h"
 
 #include <glib.h>
 #include <math.h>
 
-#include "report/layout.h"
+#include "report/format/layout.h"
 
 static void texts_have_units_and_three_digits(void)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/comparison.h"
+#include "report/judge/comparison.h"
 
 #include <math.h>
 

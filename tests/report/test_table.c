@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/table.h"
+#include "report/format/table.h"
 
 static void tables_align_and_escape(void)
 {

@@ -67,7 +67,7 @@ bool chosen_store(const Choice *choice, const Experiment *experiment, GPtrArray 
 
 /* ---- text.c ---- */
 
-/* The answer for a terminal of this width, with the marks of report/layout.h.  Free it. */
+/* The answer for a terminal of this width, with the marks of report/format/layout.h.  Free it. */
 char *choice_text(const Choice *choice, guint width);
 char *choice_json(const Choice *choice);
 

@@ -7,7 +7,7 @@
 
 #include "core/error.h"
 #include "core/file_write.h"
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 #include "experiment/drawing_lock.h"
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"

@@ -7,7 +7,7 @@
 
 #include "core/compare.h"
 #include "analysis/choose/goals.h"
-#include "report/measure.h"
+#include "report/format/measure.h"
 
 /* The shortest paths of all runs may look at so many pairs of nodes.  Further sources get paths of length 0, which is a
  * weaker bound. */

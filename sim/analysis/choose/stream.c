@@ -4,7 +4,7 @@
 #include <math.h>
 
 #include "core/error.h"
-#include "experiment/budget.h"
+#include "experiment/workers/budget.h"
 #include "workload/publish.h"
 
 enum {

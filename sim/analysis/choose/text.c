@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "analysis/choose/choice.h"
-#include "report/json.h"
-#include "report/layout.h"
+#include "report/format/json.h"
+#include "report/format/layout.h"
 #include "analysis/tune/tuning.h"
-#include "report/table.h"
+#include "report/format/table.h"
 #include "scenario/sites.h"
 
 enum { GOALS_NAMED = 3, COLUMNS_MOST = 6 };

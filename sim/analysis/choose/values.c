@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "analysis/choose/contender.h"
-#include "report/measure.h"
+#include "report/format/measure.h"
 #include "scenario/sites.h"
 
 enum {

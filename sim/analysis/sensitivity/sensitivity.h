@@ -103,7 +103,7 @@ bool effect_measure(Sensitivity *sensitivity, Runs *runs);
 
 /* ---- sensitivity_text.c ---- */
 
-/* The answer for a terminal of this width, with the marks of report/layout.h.  Free it. */
+/* The answer for a terminal of this width, with the marks of report/format/layout.h.  Free it. */
 char *sensitivity_text(const Sensitivity *sensitivity, guint width);
 char *sensitivity_json(const Sensitivity *sensitivity);
 

@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/measure.h"
+#include "report/format/measure.h"
 #include "analysis/sensitivity/sensitivity.h"
 
 /* The least effect that counts is one step. */

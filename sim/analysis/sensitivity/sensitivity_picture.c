@@ -6,7 +6,7 @@
 
 #include "figure/font.h"
 #include "figure/plot_parts.h"
-#include "report/query.h"
+#include "report/stored/query.h"
 #include "analysis/sensitivity/sensitivity.h"
 
 #define SIZE (PLOT_FONT * CANVAS_MM) /* of the letters, px */

@@ -6,7 +6,7 @@
 
 #include "core/plain.h"
 #include "experiment/trials.h"
-#include "report/measure.h"
+#include "report/format/measure.h"
 #include "scenario/quantity.h"
 
 enum { PROBE_SEEDS = 2 }; /* with the screening run, these show that a variation leaves a variant unchanged */

@@ -3,10 +3,10 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/json.h"
-#include "report/layout.h"
+#include "report/format/json.h"
+#include "report/format/layout.h"
 #include "analysis/sensitivity/sensitivity.h"
-#include "report/table.h"
+#include "report/format/table.h"
 
 enum { LINES_MOST = 23, VARIANTS_NAMED = 6, RIVALS_NAMED = 3, VALUE_WIDEST = 16, EFFECT_NARROWEST = 24 };
 

@@ -7,9 +7,9 @@
 
 #include "core/error.h"
 #include "experiment/numbering.h"
-#include "report/overload.h"
-#include "report/expectation.h"
-#include "report/validity.h"
+#include "report/judge/overload.h"
+#include "report/judge/expectation.h"
+#include "report/stored/validity.h"
 #include "scenario/metrics.h"
 
 enum { FIRST_RUNS = 3, LEAST_RUNS = 6, EXACT_RUNS = 30 };

@@ -4,14 +4,14 @@
  * Every setting gets a few runs.  After that only the cheapest settings that can still win get more, until their
  * confidence intervals lie on one side of each goal.  The winner must meet the goals again in replications that the
  * search has not seen.  Decisions depend only on the values of the runs, so a resumed search ends as an unbroken one.
- * A goal on a metric that counts only some cases also needs enough of the cases (report/expectation.h).
+ * A goal on a metric that counts only some cases also needs enough of the cases (report/judge/expectation.h).
  *
  * A setting is a variant at a sweep point.  Cases are the events that a metric could cover; for example, the latency
  * covers only the successful ones of all expected deliveries. */
 #pragma once
 #include "analysis/goal.h"
 #include "experiment/experiment.h"
-#include "report/sweep.h"
+#include "report/stored/sweep.h"
 
 typedef enum {
     CANDIDATE_OPEN,  /* needs more runs, or is too expensive to be worth them */
@@ -35,7 +35,7 @@ typedef struct {
                                  * else its count is 0 */
     GoalJudgement judgement; /* of `goal` or `cases`, in the runs that decide */
     bool unprovable;         /* not even replications-max runs without a miss could prove one of its goals */
-    bool overloaded;         /* by the rule of report/overload.h, whatever its state */
+    bool overloaded;         /* by the rule of report/judge/overload.h, whatever its state */
     bool endless;            /* it misses `goal`, because a run has no value for it (expectation_needs_all_runs()) */
     bool few_crashes;        /* it is not proven, because too few runs have sampled a crash */
 } Candidate;
@@ -84,6 +84,6 @@ bool tuning_check_cost(const Plan *plan, const char *metric, GError **error);
  * The keys `tune_variant` and `tune_point` identify that setting as in the table `run`. */
 bool tuning_store(const Tuning *tuning, const char *directory, GError **error);
 
-/* The answer for a terminal of this width, in at most 24 lines, with the marks of report/layout.h.  Free it. */
+/* The answer for a terminal of this width, in at most 24 lines, with the marks of report/format/layout.h.  Free it. */
 char *tuning_text(const Tuning *tuning, guint width);
 char *tuning_json(const Tuning *tuning);

@@ -5,12 +5,12 @@
 
 #include "core/metric_text.h"
 #include "experiment/store.h"
-#include "report/expectation.h"
-#include "report/json.h"
-#include "report/layout.h"
-#include "report/overload.h"
+#include "report/judge/expectation.h"
+#include "report/format/json.h"
+#include "report/format/layout.h"
+#include "report/judge/overload.h"
 #include "analysis/tune/tuning.h"
-#include "report/table.h"
+#include "report/format/table.h"
 
 enum { LINES_MOST = 22, GOALS_NAMED = 2, ROWS_MOST = 10 };
 

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
-#include "report/json.h"
+#include "report/format/json.h"
 #include "analysis/why/why_late.h"
-#include "report/table.h"
+#include "report/format/table.h"
 
 static double ms(SimTime time)
 {

@@ -4,9 +4,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/json.h"
-#include "report/layout.h"
-#include "report/table.h"
+#include "report/format/json.h"
+#include "report/format/layout.h"
+#include "report/format/table.h"
 
 #define MAJORITY 0.505 /* is printed as more than 50 % */
 

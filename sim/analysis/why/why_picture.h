@@ -3,7 +3,7 @@
 #pragma once
 #include "analysis/why/miss_table.h"
 #include "figure/canvas.h"
-#include "report/samples.h"
+#include "report/stored/samples.h"
 
 /* Both draw from the height `y` downwards, and return the height at which the drawing ends. */
 

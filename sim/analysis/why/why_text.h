@@ -14,7 +14,7 @@ typedef struct {
     bool detailed;      /* the user has chosen the run, so the text lists its nodes and links, and all causes */
 } WhyLayout;
 
-/* Explains one run, with the marks of report/layout.h.  Free the text. */
+/* Explains one run, with the marks of report/format/layout.h.  Free the text. */
 char *why_text(const Why *why, const WhyRun *run, const WhyLayout *layout);
 char *why_json(const Why *why, const WhyRun *run, const MissTable *table);
 

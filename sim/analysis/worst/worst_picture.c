@@ -3,7 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 #include "figure/plot_gnuplot.h"
 #include "analysis/worst/worst_text.h"
 #include "figure/spread/spread.h"

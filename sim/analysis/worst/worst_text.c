@@ -4,9 +4,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/json.h"
-#include "report/layout.h"
-#include "report/table.h"
+#include "report/format/json.h"
+#include "report/format/layout.h"
+#include "report/format/table.h"
 #include "scenario/node_names.h"
 
 enum { LINES_MOST = 22, SENTENCES_MOST = 3, SPOTS_WIDTH = 20, NAMES_WIDTH = 74 };

@@ -12,7 +12,7 @@ typedef struct {
     const Worst *found; /* one for each variant */
 } WorstAnswer;
 
-/* The answer for a terminal of this width, in at most 22 lines, with the marks of report/layout.h.  Free it. */
+/* The answer for a terminal of this width, in at most 22 lines, with the marks of report/format/layout.h.  Free it. */
 char *worst_text(const WorstAnswer *answer, guint width);
 char *worst_json(const WorstAnswer *answer);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Keeps a copy of results.db in earlier/N/, with N counting from 1.  The copy is always complete. */
 #pragma once
-#include "experiment/writer.h"
+#include "experiment/database/writer.h"
 
 typedef struct {
     char *parent;     /* the directory earlier/ */

@@ -5,7 +5,7 @@
  * Banyan and the content of input files, and does not include its name or position.  Input files count for all rows,
  * because rows share what is read from them. */
 #pragma once
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 #include "scenario/plan.h"
 
 /* The key in `meta` with the fingerprints of the stored rows.  It is missing if runs of one row differ in them. */

@@ -7,7 +7,7 @@
 #include "experiment/drawing_lock.h"
 #include "experiment/meta.h"
 #include "experiment/outputs.h"
-#include "experiment/schema.h"
+#include "experiment/database/schema.h"
 #include "experiment/traces.h"
 #include "experiment/update/archive.h"
 #include "experiment/update/reusable.h"

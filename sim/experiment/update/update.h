@@ -4,7 +4,7 @@
  * The results are archived first, and then replaced in one transaction.  So a crash or a full disk loses no run, and
  * programs that have results.db open see either the old or the new content. */
 #pragma once
-#include "experiment/writer.h"
+#include "experiment/database/writer.h"
 #include "scenario/plan.h"
 
 /* `overrides` has the values of --set, one per line.  Starts the writer, and prints a note. */

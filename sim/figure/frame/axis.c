@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "figure/frame/frame.h"
-#include "report/query.h"
+#include "report/stored/query.h"
 
 #define GAP 2.0             /* smallest distance between the texts of two ticks, mm */
 #define EDGE_TOLERANCE 1e-6 /* of an axis; a value at its end stays inside despite rounding errors */

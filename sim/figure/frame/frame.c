@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "figure/font.h"
-#include "report/table.h"
+#include "report/format/table.h"
 
 enum { STYLE_COLOURS = 8 }; /* number of colours in plots/style.gp */
 

@@ -7,7 +7,7 @@
  */
 #pragma once
 #include "core/units.h"
-#include "report/query.h"
+#include "report/stored/query.h"
 
 /* The lifeline of a node. */
 typedef struct {

@@ -2,7 +2,7 @@
 #include "figure/spread/losses.h"
 
 #include "core/compare.h"
-#include "report/measure.h"
+#include "report/format/measure.h"
 
 static bool is_missed(const DeliveryTree *tree, NodeId v)
 {

@@ -3,7 +3,7 @@
 #include <math.h>
 
 #include "figure/font.h"
-#include "report/rounding.h"
+#include "report/format/rounding.h"
 #include "figure/spread/spread_private.h"
 
 #define SHARE_MIN 0.001 /* the smallest share that one decimal of a percentage can show */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The caveats in the caption of a figure.  They follow the marks of the summary's tables, and are never drawn. */
 #include "figure/view/view.h"
-#include "report/overload.h"
-#include "report/survivor_bias.h"
+#include "report/judge/overload.h"
+#include "report/judge/survivor_bias.h"
 
 enum { MAX_NAMED = 24 }; /* a caveat names so many rows, and counts the others */
 

@@ -2,7 +2,7 @@
 /* Draws how much the variants differ from the first one, in rows. */
 #include <math.h>
 
-#include "report/comparison.h"
+#include "report/judge/comparison.h"
 #include "figure/view/rows.h"
 
 enum { FEW_ROWS = 12 }; /* up to this number of comparisons, all sweep points are shown */

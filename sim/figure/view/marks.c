@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "figure/view/view.h"
-#include "report/settings.h"
+#include "report/stored/settings.h"
 
 #define GROWTH 1.5        /* an axis grows by at most this factor to show a line that nobody has asked for */
 #define GROWTH_TO_CUT 5.0 /* the same, if the values beyond the line are left out */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/view/rows.h"
-#include "report/settings.h"
+#include "report/stored/settings.h"
 
 #include <math.h>
 #include <string.h>

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "report/settings.h"
+#include "report/stored/settings.h"
 
 PlotSheet *view_sheet(const PlotAsk *ask, PlotSheet *fresh)
 {

@@ -54,7 +54,7 @@ void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metri
 
 /* ---- caveats.c: sentences of the caption ---- */
 
-/* Says which cases a metric omits (report/survivor_bias.h), if this matters. */
+/* Says which cases a metric omits (report/judge/survivor_bias.h), if this matters. */
 void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric);
 
 /* True if the mean of a metric, which may be NULL, is only a lower bound in this cell. */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "report/answer/answer_private.h"
-#include "report/settings.h"
+#include "report/stored/settings.h"
 
 enum { MAX_MODEL_METRICS = 6 };
 

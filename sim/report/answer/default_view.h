@@ -7,7 +7,7 @@
  *
  * Metrics are indices in samples->metrics.  `chosen` is the result of choice_key_metrics(), and is not empty. */
 #pragma once
-#include "report/samples.h"
+#include "report/stored/samples.h"
 
 #define ANSWER_NO_POINT G_MAXUINT
 

@@ -5,7 +5,7 @@
 
 #include "core/metric_text.h"
 #include "report/answer/answer.h"
-#include "report/rounding.h"
+#include "report/format/rounding.h"
 #include "report/summary/summary_private.h"
 #include "scenario/metrics.h"
 

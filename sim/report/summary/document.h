@@ -2,7 +2,7 @@
 /* The tables of the summary for documents. */
 #pragma once
 #include "report/summary/summary.h"
-#include "report/table.h"
+#include "report/format/table.h"
 
 /* Makes a table of the columns (SummaryColumn *) from `first` to `end` - 1. */
 Table *summary_document_table(const Summary *summary, const GPtrArray *columns, guint first, guint end);

@@ -2,9 +2,9 @@
 /* The footnote on costs that follow the length of the runs, with cost-window = run. */
 #include <math.h>
 
-#include "report/layout.h"
-#include "report/query.h"
-#include "report/settings.h"
+#include "report/format/layout.h"
+#include "report/stored/query.h"
+#include "report/stored/settings.h"
 #include "report/summary/summary_private.h"
 #include "scenario/ini.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The rules under which rows compete, and which can differ although no key says so: the transport, and whether a
  * restarted node catches up. */
-#include "report/layout.h"
+#include "report/format/layout.h"
 #include "report/summary/setup_private.h"
 
 enum { MAX_NAMED = 3 }; /* sweep values in one line */

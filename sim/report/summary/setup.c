@@ -4,9 +4,9 @@
 
 #include <string.h>
 
-#include "report/layout.h"
+#include "report/format/layout.h"
 #include "report/summary/setup_private.h"
-#include "report/table.h"
+#include "report/format/table.h"
 
 enum { MAX_CAPTION_VARIANTS = 24 };
 

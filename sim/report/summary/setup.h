@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The description of what ran, for the terminal, reports, and the captions of tables and figures.  Free the texts. */
 #pragma once
-#include "report/samples.h"
+#include "report/stored/samples.h"
 
 /* Returns "tree: ….  mesh: ….  Set-up: …." for a reader who lacks the scenario.  It covers only these variants and
  * sweep points (arrays of guint; NULL or empty: all).  `comments` may be NULL, or has for each variant of the

@@ -2,9 +2,9 @@
 /* Reads what the described rows have in common, and writes it as phrases. */
 #include <string.h>
 
-#include "report/layout.h"
+#include "report/format/layout.h"
 #include "report/summary/setup_private.h"
-#include "report/table.h"
+#include "report/format/table.h"
 #include "scenario/look.h"
 
 Description description_new(const Samples *samples, const GArray *variants, const GArray *points)

@@ -3,7 +3,7 @@
 #pragma once
 #include <math.h>
 
-#include "report/settings.h"
+#include "report/stored/settings.h"
 #include "report/summary/setup.h"
 #include "report/summary/summary_private.h"
 #include "scenario/effect/phrases.h"

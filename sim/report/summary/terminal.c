@@ -2,15 +2,15 @@
 /* Renders the summary for a terminal: the set-up, the variants, the tables, and the commands to try next. */
 #include <string.h>
 
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 #include "report/answer/answer.h"
-#include "report/expectation.h"
-#include "report/layout.h"
-#include "report/plugins.h"
-#include "report/settings.h"
-#include "report/source.h"
+#include "report/judge/expectation.h"
+#include "report/format/layout.h"
+#include "report/stored/plugins.h"
+#include "report/stored/settings.h"
+#include "report/stored/source.h"
 #include "report/summary/summary_private.h"
-#include "report/table.h"
+#include "report/format/table.h"
 #include "report/traffic.h"
 #include "scenario/ini.h"
 

@@ -5,9 +5,9 @@
  * headings, then one for each row. */
 #include <string.h>
 
-#include "report/layout.h"
+#include "report/format/layout.h"
 #include "report/summary/summary_private.h"
-#include "report/table.h"
+#include "report/format/table.h"
 
 enum {
     WIDTH = SUMMARY_WIDTH,

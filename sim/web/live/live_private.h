@@ -2,7 +2,7 @@
 /* Internal declarations of the files in web/live/. */
 #pragma once
 #include "core/error.h"
-#include "report/json.h"
+#include "report/format/json.h"
 #include "analysis/replay.h"
 #include "web/live/live_world.h"
 #include "scenario/plan.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "core/name_list.h"
-#include "experiment/budget.h"
+#include "experiment/workers/budget.h"
 #include "web/live/live_private.h"
 #include "scenario/defaults/stored.h"
 #include "scenario/effect/effects.h"

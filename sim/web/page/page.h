@@ -6,13 +6,13 @@
  * Text from the results is escaped in every format.
  */
 #pragma once
-#include "report/json.h"
-#include "report/query.h"
-#include "report/table.h"
+#include "report/format/json.h"
+#include "report/stored/query.h"
+#include "report/format/table.h"
 
 typedef struct {
     const char *results;        /* a directory of results, or its results.db */
-    const char *scenario;       /* text of the scenario as it is now (report/source.h); NULL: the stored text */
+    const char *scenario;       /* text of the scenario as it is now (report/stored/source.h); NULL: the stored text */
     const char *directory;      /* where the report will stand; NULL: next to the results */
     TableStyle format;
     bool progress;              /* show the progress of the runs that are repeated */

@@ -20,9 +20,9 @@
 
 #include "registry.h"
 #include "report/answer/answer.h"
-#include "report/comment.h"
+#include "report/stored/comment.h"
 #include "figure/plot_parts.h"
-#include "report/settings.h"
+#include "report/stored/settings.h"
 #include "web/page/page_private.h"
 
 /* ---- variants ---- */

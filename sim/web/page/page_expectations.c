@@ -3,8 +3,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/comment.h"
-#include "report/expectation.h"
+#include "report/stored/comment.h"
+#include "report/judge/expectation.h"
 #include "web/page/page_private.h"
 
 /* Formats an expected value: "ge 0.999" becomes "≥ 99.9 %" if the metric is a share. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The frame of a report in LaTeX, and its figures and tables with captions and labels. */
-#include "report/latex.h"
+#include "report/format/latex.h"
 #include "web/page/page_private.h"
 
 enum { WAITING = 12 }; /* LaTeX can keep only a few figures and tables until it has room for them */

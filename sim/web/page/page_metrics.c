@@ -12,7 +12,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/comparison.h"
+#include "report/judge/comparison.h"
 #include "figure/plot_parts.h"
 #include "web/page/page_private.h"
 

@@ -2,11 +2,11 @@
 
 #include <string.h>
 
-#include "experiment/database.h"
+#include "experiment/database/database.h"
 #include "figure/plot_parts.h"
-#include "report/layout.h"
-#include "report/repeat.h"
-#include "report/settings.h"
+#include "report/format/layout.h"
+#include "report/stored/repeat.h"
+#include "report/stored/settings.h"
 #include "web/page/page_private.h"
 
 enum { MOST_FAILURES = 100, MOST_RUNS = 12 };

@@ -2,8 +2,8 @@
 /* The section "Set-up" of a report: the settings that all runs share, those of each variant, and the sweep. */
 #include <string.h>
 
-#include "report/settings.h"
-#include "report/supplied.h"
+#include "report/stored/settings.h"
+#include "report/stored/supplied.h"
 #include "scenario/ini.h"
 #include "web/page/page_private.h"
 

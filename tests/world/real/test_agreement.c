@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Every protocol behaves on sockets as in the simulator: equal numbers of messages, and equal shares of nodes reached,
  * up to chance.  Many runs take place at once.  Latencies are long, so the delays of a busy machine do not matter. */
-#include "experiment/pool.h"
+#include "experiment/workers/pool.h"
 #include "experiment/statistics.h"
 #include "run_text.h"
 #include "suitable.h"

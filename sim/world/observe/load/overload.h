@@ -12,5 +12,5 @@
  * it after the last event, before the other remarks. */
 void overload_judge(World *world);
 
-/* The rule of report/overload.h for a run that has no metrics yet.  Call overload_judge() first. */
+/* The rule of report/judge/overload.h for a run that has no metrics yet.  Call overload_judge() first. */
 bool overload_found(const World *world);

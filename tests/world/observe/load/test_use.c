@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The use of links and processors, the notes about overload, and the costs of a delivery, against closed forms. */
-#include "report/overload.h"
+#include "report/judge/overload.h"
 #include "run_text.h"
 
 /* 200 publications of 12.5 kB at 2 Mbit/s down a tree of 40 nodes with three children each. */

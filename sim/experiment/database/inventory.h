@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What results hold: finished, failed and missing runs.  A row is a variant at a sweep point. */
+#pragma once
+#include "experiment/database/database.h"
+
+/* Keys of `meta` that the last command has written. */
+#define META_PLANNED "planned"           /* see inventory_plan_text() */
+#define META_PRECISE_RUNS "precise_runs" /* number of runs with which `precision` ended */
+#define META_SYSTEM_ERROR "system_error" /* present if the machine, not the scenario, made a run fail */
+
+typedef struct {
+    uint64_t rows;
+    uint64_t planned_first, planned_end; /* each row should have the replications from first to end - 1 */
+    uint64_t first, end;                 /* all stored runs are in this range of replications */
+    uint64_t finished, failed, missing;  /* numbers of runs */
+    char *gaps;                          /* the replications with missing runs, as in "6 to 8, 12" */
+} Inventory;
+
+/* The value of META_PLANNED.  For a search, whose rows get different numbers of runs, `end` equals `first`.  Free it. */
+char *inventory_plan_text(uint64_t rows, uint64_t first, uint64_t end);
+
+/* Unreadable results count as empty. */
+Inventory inventory_read(sqlite3 *db);
+void inventory_clear(Inventory *inventory);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Inventory, inventory_clear)
+
+/* True if each row has a finished or failed run for each replication from `first` to `end` - 1. */
+bool inventory_is_even(const Inventory *inventory);
+
+/* Returns a sentence about failed runs and one about missing runs, if there are any.  Free them with g_strfreev(). */
+char **inventory_notes(sqlite3 *db);

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "experiment/database/unpack.h"
+
+#include <math.h>
+
+#include "experiment/database/pack.h"
+
+enum { VALUES = 3 };     /* value, numerator and denominator */
+enum { FIRST_CELL = 4 }; /* the columns of a block are id, run, layout, deleted and the cells */
+
+/* One row of a layout. */
+typedef struct {
+    const char *name;
+    int place;
+    int cells[VALUES]; /* -1: none */
+} LayoutRow;
+
+struct Unpacker {
+    sqlite3_stmt *rows;   /* the blocks of a run, or its rows if there are no blocks */
+    sqlite3_stmt *layout; /* NULL if there are no blocks */
+    GHashTable *layouts;  /* maps the id of a layout to an array of LayoutRow */
+    GStringChunk *names;
+    GArray *metrics;
+};
+
+Unpacker *unpacker_new(sqlite3 *db)
+{
+    Unpacker *unpacker = g_new0(Unpacker, 1);
+    unpacker->layouts = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, (GDestroyNotify)g_array_unref);
+    unpacker->names = g_string_chunk_new(1024);
+    unpacker->metrics = g_array_new(FALSE, FALSE, sizeof(MetricRow));
+
+    bool plain = sqlite3_table_column_metadata(db, "main", "metric", NULL, NULL, NULL, NULL, NULL, NULL) == SQLITE_OK;
+    if (plain) {
+        unpacker->rows = sql_prepare(
+            db,
+            "SELECT name, value, numerator, denominator FROM metric WHERE run = ? AND name NOT NULL ORDER BY rowid");
+        return unpacker;
+    }
+
+    unpacker->layout =
+        sql_prepare(db, "SELECT name, place, at1, at2, at3 FROM layout WHERE id = ? AND +name NOT NULL ORDER BY place");
+    if (unpacker->layout)
+        unpacker->rows = sql_prepare(db, "SELECT * FROM metric_block WHERE run = ? ORDER BY id");
+    return unpacker;
+}
+
+void unpacker_free(Unpacker *unpacker)
+{
+    if (!unpacker)
+        return;
+    sqlite3_finalize(unpacker->rows);
+    sqlite3_finalize(unpacker->layout);
+    g_hash_table_unref(unpacker->layouts);
+    g_string_chunk_free(unpacker->names);
+    g_array_unref(unpacker->metrics);
+    g_free(unpacker);
+}
+
+static const char *name_of(const Unpacker *unpacker, sqlite3_stmt *row)
+{
+    const char *text = (const char *)sqlite3_column_text(row, 0);
+    return g_string_chunk_insert_const(unpacker->names, text ? text : "");
+}
+
+static double number_of(sqlite3_stmt *row, int column)
+{
+    int type = column < 0 ? SQLITE_NULL : sqlite3_column_type(row, column);
+    return type == SQLITE_FLOAT || type == SQLITE_INTEGER ? sqlite3_column_double(row, column) : NAN;
+}
+
+/* Returns a number below BLOCK_CELLS, or -1 if the column has anything else. */
+static int index_of(sqlite3_stmt *row, int column)
+{
+    if (sqlite3_column_type(row, column) != SQLITE_INTEGER)
+        return -1;
+    int64_t index = sqlite3_column_int64(row, column);
+    return index >= 0 && index < BLOCK_CELLS ? (int)index : -1;
+}
+
+static const GArray *layout_of(const Unpacker *unpacker, int64_t id)
+{
+    GArray *layout = g_hash_table_lookup(unpacker->layouts, &id);
+    if (layout)
+        return layout;
+
+    layout = g_array_new(FALSE, FALSE, sizeof(LayoutRow));
+    g_hash_table_insert(unpacker->layouts, g_memdup2(&id, sizeof id), layout);
+
+    sqlite3_stmt *row = unpacker->layout;
+    sqlite3_bind_int64(row, 1, id);
+    while (layout->len < BLOCK_CELLS && sql_next(row)) {
+        LayoutRow own = { .name = name_of(unpacker, row), .place = index_of(row, 1) };
+        for (int i = 0; i < VALUES; i++)
+            own.cells[i] = index_of(row, 2 + i);
+        if (own.place >= 0)
+            g_array_append_val(layout, own);
+    }
+    return sqlite3_reset(row) == SQLITE_OK ? layout : NULL;
+}
+
+static bool add_block(const Unpacker *unpacker, sqlite3_stmt *block)
+{
+    const GArray *layout = layout_of(unpacker, sqlite3_column_int64(block, 2));
+    uint64_t deleted = (uint64_t)sqlite3_column_int64(block, 3);
+    for (guint i = 0; layout && i < layout->len; i++) {
+        const LayoutRow *row = &g_array_index(layout, LayoutRow, i);
+        double values[VALUES];
+        for (int v = 0; v < VALUES; v++)
+            values[v] = number_of(block, row->cells[v] < 0 ? -1 : FIRST_CELL + row->cells[v]);
+
+        MetricRow metric = { row->name, values[0], values[1], values[2] };
+        if (!(deleted >> row->place & 1))
+            g_array_append_val(unpacker->metrics, metric);
+    }
+    return layout != NULL;
+}
+
+const GArray *unpacker_metrics(Unpacker *unpacker, int64_t run)
+{
+    sqlite3_stmt *row = unpacker->rows;
+    if (!row)
+        return NULL;
+
+    g_array_set_size(unpacker->metrics, 0);
+    sqlite3_reset(row);
+    sqlite3_bind_int64(row, 1, run);
+
+    while (sql_next(row)) {
+        if (unpacker->layout) {
+            if (!add_block(unpacker, row))
+                return NULL;
+        } else {
+            MetricRow metric = { name_of(unpacker, row), number_of(row, 1), number_of(row, 2), number_of(row, 3) };
+            g_array_append_val(unpacker->metrics, metric);
+        }
+    }
+    return sqlite3_reset(row) == SQLITE_OK ? unpacker->metrics : NULL;
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads the metrics of one run after the other.  It reads the blocks directly, which is several times as fast as the
+ * view `metric`.  Results without blocks are read with SQL. */
+#pragma once
+#include "experiment/database/database.h"
+#include "world/result.h"
+
+typedef struct Unpacker Unpacker;
+
+/* `db` comes from database_read(). */
+Unpacker *unpacker_new(sqlite3 *db);
+void unpacker_free(Unpacker *unpacker);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Unpacker, unpacker_free)
+
+/* Returns an array of MetricRow in the order of storing, valid until the next call.  What is not a number is NaN.
+ * Returns NULL on failure; database_fail() then gives the reason. */
+const GArray *unpacker_metrics(Unpacker *unpacker, int64_t run);

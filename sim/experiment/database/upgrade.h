@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Opens results of earlier schemas.
+ *
+ * A column or a table that an earlier schema lacks is read as NULL or as empty, so a new column needs no code here.
+ * If its values can be computed from the old rows, add one row to `steps` in upgrade.c; for a new table, to
+ * `introduced`. */
+#pragma once
+#include "experiment/database/database.h"
+
+/* The first schema that was released. */
+enum { SCHEMA_OLDEST = 3 };
+
+/* Checks that the schema is a released one, and that no table was replaced by another view than that of this schema,
+ * because reading it could take forever.  If not, returns false and sets *error (SIM_ERROR_RESULT). */
+bool upgrade_check(sqlite3 *db, const char *path, GError **error);
+
+/* Lets queries on `db` see the present tables and columns, and `rowid` in each table with a column `run`.  In a table
+ * that is packed or lacks a column, SELECT * also gives `rowid`.  Does not change the file. */
+bool upgrade_view(sqlite3 *db, const char *path, GError **error);
+
+/* True if the file has the present schema. */
+bool upgrade_is_done(sqlite3 *db);
+
+/* Converts the tables in the file to the present schema.  Call it inside a transaction. */
+bool upgrade_file(sqlite3 *db, const char *path, GError **error);
+
+/* Adds all rows of the table `name` in `from`, which may have an earlier schema, to `to`. */
+bool upgrade_copy(sqlite3 *from, const char *from_path, sqlite3 *to, const char *to_path, const char *name,
+                  GError **error);

@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "experiment/database/writer.h"
+
+#include <errno.h>
+#include <glib/gstdio.h>
+#include <sys/statfs.h>
+
+#include "core/error.h"
+#include "core/file_write.h"
+
+enum {
+    QUERY_MS = 3000,  /* time to wait for the query of a reader before the first write */
+    CLOSING_MS = 200, /* the same after the last write */
+};
+
+/* On these file systems a reader can be on another machine, and then does not see the shared memory of the log. */
+static bool is_on_network(int directory)
+{
+    static const uint32_t types[] = {
+        0x6969 /* NFS */,
+        0xff534d42 /* CIFS */,
+        0xfe534d42 /* SMB2 */,
+        0x0bd00bd0 /* Lustre */,
+        0x47504653 /* GPFS */,
+        0x00c36400 /* Ceph */,
+        0x19830326 /* BeeGFS */,
+        0x5346414f /* AFS */,
+        0x6b414653 /* kAFS */,
+        0x01021997 /* 9P */,
+        0x65735546 /* FUSE, such as sshfs */,
+    };
+
+    struct statfs about;
+    if (directory < 0 || fstatfs(directory, &about) != 0)
+        return false;
+    for (size_t i = 0; i < G_N_ELEMENTS(types); i++)
+        if ((uint32_t)about.f_type == types[i])
+            return true;
+    return false;
+}
+
+/* A reader of a read-only results.db can leave read-only files next to it.  Gives them the mode of results.db. */
+static void repair_permissions(const char *path)
+{
+    static const char *const endings[] = { "-wal", "-shm" };
+    GStatBuf own, other;
+    for (size_t i = 0; i < G_N_ELEMENTS(endings) && g_stat(path, &own) == 0; i++) {
+        g_autofree char *name = g_strconcat(path, endings[i], NULL);
+        if (g_lstat(name, &other) == 0 && S_ISREG(other.st_mode) && !(other.st_mode & S_IWUSR))
+            (void)g_chmod(name, own.st_mode & 0666);
+    }
+}
+
+static bool lacks_shared_memory(const Writer *writer)
+{
+    int code = sqlite3_extended_errcode(writer->db);
+    return !writer->alone &&
+           (code == SQLITE_IOERR_SHMOPEN || code == SQLITE_IOERR_SHMMAP || code == SQLITE_IOERR_SHMLOCK);
+}
+
+static bool connect_to_file(Writer *writer, GError **error)
+{
+    const char *path = writer->path;
+    sqlite3_close(writer->db);
+    if (database_open(path, "mode=rwc", &writer->db) != SQLITE_OK)
+        return database_fail(writer->db, path, error);
+    if (sqlite3_db_readonly(writer->db, "main") == 1)
+        return error_set(error, SIM_ERROR_FILE, "%s: is read-only; choose another directory with -o", path);
+    if (!database_has_locks(writer->db))
+        return error_set(error, SIM_ERROR_MACHINE,
+                         "%s: the file system does not support file locks, like some network "
+                         "file systems; choose a local directory with -o, and copy it afterwards",
+                         path);
+
+    /* Results can come from other people, and a trigger could run forever. */
+    sqlite3_db_config(writer->db, SQLITE_DBCONFIG_ENABLE_TRIGGER, 0, NULL);
+    if (writer->alone)
+        sqlite3_exec(writer->db, "PRAGMA locking_mode = EXCLUSIVE", NULL, NULL, NULL);
+
+    if (database_exec(writer->db, path, "SELECT count(*) FROM sqlite_master", NULL))
+        return true;
+    if (!lacks_shared_memory(writer))
+        return database_fail(writer->db, path, error);
+
+    writer->alone = true;
+    return connect_to_file(writer, error);
+}
+
+bool writer_open(Writer *writer, const char *directory, GError **error)
+{
+    *writer = (Writer){ .path = g_build_filename(directory, "results.db", NULL) };
+    if (!directory_lock(&writer->lock, directory))
+        return database_in_use(writer->path, error);
+
+    writer->alone = is_on_network(writer->lock.directory);
+    repair_permissions(writer->path);
+    return connect_to_file(writer, error);
+}
+
+static bool enter_wal_mode(const Writer *writer)
+{
+    sqlite3_busy_timeout(writer->db, QUERY_MS);
+    return database_exec(writer->db, writer->path,
+                         "PRAGMA synchronous = NORMAL; PRAGMA journal_mode = WAL;"
+                         "PRAGMA wal_autocheckpoint = 1; BEGIN IMMEDIATE; COMMIT",
+                         NULL);
+}
+
+/* After enter_wal_mode() has failed: true if the cause is certainly a reader.  A writer that is about to start looks
+ * like one, so this needs the directory lock and a local file system. */
+static bool only_a_reader_blocks(const Writer *writer)
+{
+    if (writer->alone || writer->lock.file < 0)
+        return false;
+    if (sqlite3_errcode(writer->db) != SQLITE_BUSY || database_uses_log(writer->db))
+        return false;
+    return database_exec(writer->db, writer->path, "BEGIN IMMEDIATE; ROLLBACK", NULL);
+}
+
+bool writer_copy(const Writer *writer, const char *copy, GError **error)
+{
+    sqlite3 *db = NULL;
+    bool opened = database_open(copy, "mode=rwc", &db) == SQLITE_OK;
+    bool done = opened ? database_copy(writer->db, db, copy, error) : database_fail(db, copy, error);
+    sqlite3_close(db);
+
+    GStatBuf about;
+    if (done && g_stat(writer->path, &about) == 0)
+        (void)g_chmod(copy, about.st_mode & 0666);
+    return done;
+}
+
+/* Replaces results.db by a copy.  A program that is in the middle of a query keeps the old file. */
+static bool leave_to_reader(Writer *writer, GError **error)
+{
+    g_autofree char *copy = g_strconcat(writer->path, ".part", NULL);
+    g_unlink(copy);
+
+    bool done = writer_copy(writer, copy, error);
+    if (done && g_rename(copy, writer->path) != 0)
+        done = error_set(error, file_error_code(errno), "%s: cannot write: %s", writer->path, g_strerror(errno));
+    if (!done) {
+        g_unlink(copy);
+        return false;
+    }
+
+    g_printerr("note: another program is in the middle of a query on %s, and keeps the old file; open the results "
+               "again there before its next query\n",
+               writer->path);
+    return connect_to_file(writer, error);
+}
+
+bool writer_start(Writer *writer, GError **error)
+{
+    for (bool copied = false; !enter_wal_mode(writer);) {
+        if (lacks_shared_memory(writer)) {
+            writer->alone = true;
+            if (!connect_to_file(writer, error))
+                return false;
+        } else if (!copied && only_a_reader_blocks(writer)) {
+            copied = true;
+            if (!leave_to_reader(writer, error))
+                return false;
+        } else {
+            return database_fail(writer->db, writer->path, error);
+        }
+    }
+
+    writer->started = true;
+    return true;
+}
+
+/* Copies the log into results.db.  SQLite stops at the state that the oldest open query sees. */
+static void empty_log(const Writer *writer)
+{
+    static bool noted;
+    int pages = 0;
+    int copied = 0;
+    sqlite3_wal_checkpoint_v2(writer->db, "main", SQLITE_CHECKPOINT_TRUNCATE, &pages, &copied);
+    if (copied == pages || noted)
+        return;
+
+    noted = true;
+    g_printerr("note: another program is in the middle of a query, so the last runs are still in %s-wal; to copy the "
+               "results, copy their whole directory\n",
+               writer->path);
+}
+
+/* Leaves WAL mode.  This fails while another program has the file open. */
+static bool leave_wal_mode(const Writer *writer)
+{
+    sqlite3 *db = writer->db;
+    enum { ATTEMPTS = 10 };
+    sqlite3_exec(db, "ROLLBACK", NULL, NULL, NULL);
+    sqlite3_busy_timeout(db, CLOSING_MS);
+
+    for (int i = 0; i < ATTEMPTS; i++) {
+        int code = sqlite3_exec(db, "PRAGMA journal_mode = DELETE", NULL, NULL, NULL);
+        if (code != SQLITE_BUSY)
+            return code == SQLITE_OK;
+        g_usleep(1000ul * CLOSING_MS / ATTEMPTS); /* SQLite does not wait for this lock */
+    }
+
+    empty_log(writer);
+    return false;
+}
+
+void writer_close(Writer *writer)
+{
+    g_autofree char *shared = g_strconcat(writer->path, "-shm", NULL);
+    if (writer->started && leave_wal_mode(writer) && writer->alone)
+        g_unlink(shared); /* from a failed attempt */
+    sqlite3_close(writer->db);
+    directory_unlock(&writer->lock);
+    g_free(writer->path);
+}

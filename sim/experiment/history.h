@@ -1,8 +1,0 @@
-/* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Compatibility notes about runs that an earlier version computed. */
-#pragma once
-#include "experiment/database.h"
-
-/* Returns notes of a few sentences: which versions computed the runs, what they did not record, and which metrics they
- * defined in another way.  The list is empty if this version computed all runs.  Free it with g_strfreev(). */
-char **history_notes(sqlite3 *db);

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/format/json.h"
+
+#include <math.h>
+#include <string.h>
+
+void json_add(JsonBuilder *json, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    for (const char *c = format; *c; c++) {
+        if (*c == '{') json_builder_begin_object(json);
+        else if (*c == '}') json_builder_end_object(json);
+        else if (*c == '[') json_builder_begin_array(json);
+        else if (*c == ']') json_builder_end_array(json);
+        else if (g_str_has_prefix(c, "%d")) json_builder_add_int_value(json, va_arg(values, int));
+        else if (g_str_has_prefix(c, "%t")) json_builder_add_int_value(json, va_arg(values, gint64));
+        else if (g_str_has_prefix(c, "%f")) json_builder_add_double_value(json, va_arg(values, double));
+        else if (g_str_has_prefix(c, "%s")) json_builder_add_string_value(json, va_arg(values, const char *));
+        else if (!g_ascii_isalpha(*c)) continue;
+        else {
+            g_autofree char *name = g_strndup(c, strcspn(c, ":"));
+            json_builder_set_member_name(json, name);
+            c += strlen(name);
+        }
+        if (*c == '%') c++;
+    }
+    va_end(values);
+}
+
+void json_add_number(JsonBuilder *json, double value)
+{
+    if (isfinite(value)) json_builder_add_double_value(json, value);
+    else json_builder_add_null_value(json);
+}
+
+char *json_end(JsonBuilder *json)
+{
+    g_autoptr(JsonNode) root = json_builder_get_root(json);
+    g_object_unref(json);
+    return json_to_string(root, FALSE);
+}

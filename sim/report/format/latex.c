@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/format/latex.h"
+
+#include <stdbool.h>
+#include <string.h>
+
+typedef struct {
+    gunichar character;
+    const char *latex;
+} Spelling;
+
+/* Characters that have a special meaning in LaTeX, or that its default fonts have under another name. */
+static const Spelling in_text[] = {
+    { '\\', "\\textbackslash{}" },
+    { '{', "\\{" },
+    { '}', "\\}" },
+    { '$', "\\$" },
+    { '&', "\\&" },
+    { '#', "\\#" },
+    { '%', "\\%" },
+    { '_', "\\_" },
+    { '^', "\\textasciicircum{}" },
+    { '~', "\\textasciitilde{}" },
+    { '<', "\\textless{}" },
+    { '>', "\\textgreater{}" },
+    { '|', "\\textbar{}" },
+    { '`', "\\textasciigrave{}" },
+    { '"', "{\\ttfamily\\symbol{34}}" },
+    { U'…', "\\ldots{}" },
+    { U'–', "--" },
+    { U'—', "---" },
+    { U'“', "``" },
+    { U'”', "''" },
+    { U'„', ",," },
+    { U'‘', "`" },
+    { U'’', "'" },
+    { U'§', "\\S{}" },
+    { U'°', "\\ensuremath{^\\circ}" },
+    { U'²', "\\ensuremath{^2}" },
+    { U'³', "\\ensuremath{^3}" },
+    { U'½', "1/2" },
+    { U'€', "EUR" },
+    { U'ı', "\\i{}" },
+    { U'¿', "?`" },
+    { U'¡', "!`" },
+};
+
+static const Spelling in_math[] = {
+    { U'±', "\\pm" },         { U'−', "-" },           { U'×', "\\times" },
+    { U'→', "\\rightarrow" }, { U'←', "\\leftarrow" }, { U'↔', "\\leftrightarrow" },
+    { U'≥', "\\geq" },        { U'≤', "\\leq" },       { U'≠', "\\neq" },
+    { U'≈', "\\approx" },     { U'µ', "\\mu" },        { U'·', "\\cdot" },
+    { U'•', "\\bullet" },     { U'∞', "\\infty" },     { U'✓', "\\surd" },
+    { U'✗', "\\times" },      { U'«', "\\ll" },        { U'»', "\\gg" },
+    { U'÷', "\\div" },        { U'√', "\\surd" },      { U'†', "\\dagger" },
+    { U'↑', "\\uparrow" },
+};
+
+/* From α and from Α, in the order of Unicode. */
+static const char *const small_greek[] = {
+    "\\alpha", "\\beta",   "\\gamma",   "\\delta",  "\\varepsilon", "\\zeta", "\\eta",   "\\theta", "\\iota",
+    "\\kappa", "\\lambda", "\\mu",      "\\nu",     "\\xi",         "o",      "\\pi",    "\\rho",   "\\varsigma",
+    "\\sigma", "\\tau",    "\\upsilon", "\\varphi", "\\chi",        "\\psi",  "\\omega",
+};
+static const char *const capital_greek[] = {
+    "A",    "B", "\\Gamma", "\\Delta", "E",       "Z",       "H", "\\Theta",   "I",     "K", "\\Lambda", "M",       "N",
+    "\\Xi", "O", "\\Pi",    "P",       "\\Sigma", "\\Sigma", "T", "\\Upsilon", "\\Phi", "X", "\\Psi",    "\\Omega",
+};
+
+/* Combining accents that all font encodings of LaTeX have. */
+static const Spelling accents[] = {
+    { 0x300, "\\`" }, { 0x301, "\\'" }, { 0x302, "\\^" },  { 0x303, "\\~" }, { 0x304, "\\=" },
+    { 0x306, "\\u" }, { 0x307, "\\." }, { 0x308, "\\\"" }, { 0x30a, "\\r" }, { 0x30b, "\\H" },
+    { 0x30c, "\\v" }, { 0x323, "\\d" }, { 0x326, "\\c" },  { 0x327, "\\c" }, { 0x328, "\\c" },
+};
+
+static const char *spelling_of(const Spelling *table, size_t count, gunichar character)
+{
+    for (size_t i = 0; i < count; i++)
+        if (table[i].character == character)
+            return table[i].latex;
+    return NULL;
+}
+
+static const char *math_of(gunichar character)
+{
+    if (character >= U'α' && character <= U'ω')
+        return small_greek[character - U'α'];
+    if (character >= U'Α' && character <= U'Ω')
+        return capital_greek[character - U'Α'];
+    return spelling_of(in_math, G_N_ELEMENTS(in_math), character);
+}
+
+/* True for letters that LaTeX reads as UTF-8 in every font encoding. */
+static bool is_usual(gunichar character)
+{
+    bool is_latin_1 = character >= U'À' && character <= U'ÿ' && !g_utf8_strchr("ÐÞðþ", -1, character);
+    return character < 0x80 || is_latin_1 || g_utf8_strchr("ŁłŒœ", -1, character);
+}
+
+static void append_character(GString *out, gunichar character)
+{
+    const char *text = spelling_of(in_text, G_N_ELEMENTS(in_text), character), *math = math_of(character), *accent;
+    gunichar base, mark;
+
+    if (text)
+        g_string_append(out, text);
+    else if (math)
+        g_string_append_printf(out, "\\ensuremath{%s}", math);
+    else if (is_usual(character))
+        g_string_append_unichar(out, character);
+    else if (g_unichar_decompose(character, &base, &mark) && g_unichar_get_script(base) != G_UNICODE_SCRIPT_CYRILLIC &&
+             (accent = spelling_of(accents, G_N_ELEMENTS(accents), mark))) {
+        g_string_append_printf(out, "%s{", accent);
+        append_character(out, base);
+        g_string_append_c(out, '}');
+    } else {
+        g_string_append(out, "\\ifdefined\\Umathcode ");
+        g_string_append_unichar(out, character);
+        g_string_append_printf(out, "\\else{[}U+%04X{]}\\fi{}", character);
+    }
+}
+
+void latex_append(GString *out, const char *text)
+{
+    g_autofree char *composed = g_utf8_normalize(text, -1, G_NORMALIZE_NFC);
+
+    /* After \\ and \item, these characters would belong to the command. */
+    if (*text == '[' || *text == '*')
+        g_string_append(out, "{}");
+    for (const char *c = composed ? composed : ""; *c; c = g_utf8_next_char(c)) {
+        append_character(out, g_utf8_get_char(c));
+        if (*c == '-' && c[1] == '-')
+            g_string_append(out, "{}"); /* "--seed" must not get a dash */
+    }
+}
+
+static char *safe_in_label(const char *name)
+{
+    return g_strcanon(g_strdup(name), G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS, '-');
+}
+
+static char *label_once(const char *label)
+{
+    return g_strdup_printf("\\ifcsname banyan %s\\endcsname\\else\\label{%s}"
+                           "\\expandafter\\gdef\\csname banyan %s\\endcsname{}\\fi",
+                           label, label, label);
+}
+
+char *latex_figure_labels(const char *stem, const char *name)
+{
+    g_autofree char *study = safe_in_label(stem);
+    g_autofree char *full = g_strdup_printf("fig:%s-%s", study, name), *brief = g_strconcat("fig:", name, NULL);
+    g_autofree char *first = label_once(full), *second = label_once(brief);
+    return g_strconcat(first, "\n", second, NULL);
+}
+
+char *latex_table_label(const char *stem, guint number)
+{
+    g_autofree char *study = safe_in_label(stem);
+    g_autofree char *label = number ? g_strdup_printf("tab:%s-%u", study, number) : g_strconcat("tab:", study, NULL);
+    return label_once(label);
+}
+
+char *latex_named_table_label(const char *stem, const char *name)
+{
+    g_autofree char *both = g_strconcat(stem, "-", name, NULL);
+    return latex_table_label(both, 0);
+}

@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/format/layout.h"
+
+#include <string.h>
+
+#include "report/format/table.h"
+
+/* Characters that mark where a colour starts, where bold text starts, and where the colour or the bold text ends.  They
+ * are from the private use area of Unicode. */
+enum { MARK_FIRST = 0xe000, COLORS = 12, MARK_BOLD = MARK_FIRST + COLORS, MARK_END };
+
+/* The colours of the variants, as numbers in the 256-colour palette of terminals.  They are like those in figures
+ * (plots/style.gp).  Only the dark blue of the fifth variant is lighter here, so that it is readable on a dark
+ * terminal. */
+static const int palette[COLORS] = { 25, 36, 97, 102, 60, 100, 132, 74, 66, 28, 91, 142 };
+
+static bool is_mark(gunichar c) { return c >= MARK_FIRST && c <= MARK_END; }
+
+guint layout_width(const char *text)
+{
+    guint width = 0;
+    for (; *text; text = g_utf8_next_char(text)) {
+        gunichar c = g_utf8_get_char(text);
+        if (!g_unichar_iszerowidth(c) && !is_mark(c)) width += g_unichar_iswide(c) ? 2 : 1;
+    }
+    return width;
+}
+
+guint layout_lines(const char *text)
+{
+    guint lines = 0;
+    for (; *text; text++) lines += *text == '\n';
+    return lines;
+}
+
+void layout_pad(GString *out, const char *text, guint width, bool left)
+{
+    int space = MAX((int)width - (int)layout_width(text), 0);
+    g_string_append_printf(out, "%*s%s%*s", left ? 0 : space, "", text, left ? space : 0, "");
+}
+
+void layout_end_line(GString *out)
+{
+    while (g_str_has_suffix(out->str, " ")) g_string_truncate(out, out->len - 1);
+    g_string_append_c(out, '\n');
+}
+
+GPtrArray *layout_wrap(const char *text, guint width)
+{
+    g_auto(GStrv) words = g_strsplit(text, " ", -1);
+    GPtrArray *lines = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GString) line = g_string_new("");
+    for (char **word = words; *word; word++) {
+        if (!**word) continue;
+        if (line->len && layout_width(line->str) + 1 + layout_width(*word) > width) {
+            g_ptr_array_add(lines, g_strdup(line->str));
+            g_string_truncate(line, 0);
+        }
+        g_string_append_printf(line, "%s%s", line->len ? " " : "", *word);
+    }
+    if (line->len) g_ptr_array_add(lines, g_strdup(line->str));
+    return lines;
+}
+
+void layout_paragraph(GString *out, const char *text, guint width)
+{
+    g_autoptr(GPtrArray) lines = layout_wrap(text, width);
+    for (guint i = 0; i < lines->len; i++) g_string_append_printf(out, "%s\n", (char *)lines->pdata[i]);
+}
+
+void layout_hanging(GString *out, const char *lead, guint indent, const char *text, guint width)
+{
+    g_autoptr(GPtrArray) lines = layout_wrap(text, width - indent);
+    for (guint i = 0; i < lines->len; i++) {
+        layout_pad(out, i ? "" : lead, indent, true);
+        g_string_append_printf(out, "%s\n", (char *)lines->pdata[i]);
+    }
+}
+
+char *layout_list(const GPtrArray *texts)
+{
+    GString *out = g_string_new("");
+    for (guint i = 0; i < texts->len; i++)
+        g_string_append_printf(out, "%s%s", !i ? "" : i + 1 == texts->len ? " and " : ", ", (char *)texts->pdata[i]);
+    return g_string_free(out, FALSE);
+}
+
+char *layout_shell(const char *text)
+{
+    static const char plain[] = G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_-+.,/:@%=";
+    if (*text && *text != '=' && !text[strspn(text, plain)]) return g_strdup(text);
+    bool printable = g_utf8_validate(text, -1, NULL);
+    for (const char *at = text; printable && *at; at = g_utf8_next_char(at))
+        printable = g_unichar_isprint(g_utf8_get_char(at));
+    if (printable) return g_shell_quote(text);
+    GString *out = g_string_new("$'");
+    for (const char *at = text; *at; at++)
+        g_string_append_printf(out, strchr(plain, *at) ? "%c" : "\\%03o", (unsigned char)*at);
+    return g_string_free(g_string_append_c(out, '\''), FALSE);
+}
+
+char *layout_shell_path(const char *path)
+{
+    g_autofree char *relative = g_strconcat(*path == '-' ? "./" : "", path, NULL);
+    return layout_shell(relative);
+}
+
+static char *mark(const char *text, gunichar begin)
+{
+    GString *out = g_string_new("");
+    g_string_append_unichar(out, begin);
+    g_string_append(out, text);
+    g_string_append_unichar(out, MARK_END);
+    return g_string_free(out, FALSE);
+}
+
+char *layout_variant(const char *text, guint variant)
+{
+    g_autofree char *clean = table_clean(text);
+    return mark(clean, MARK_FIRST + variant % COLORS);
+}
+
+char *layout_bold(const char *text) { return mark(text, MARK_BOLD); }
+
+char *layout_print(const char *text, bool colored)
+{
+    GString *out = g_string_new("");
+    for (; *text; text = g_utf8_next_char(text)) {
+        gunichar c = g_utf8_get_char(text);
+        if (c == 0xa0) g_string_append_c(out, ' ');
+        else if (!is_mark(c)) g_string_append_unichar(out, c);
+        else if (!colored) continue;
+        else if (c == MARK_END) g_string_append(out, "\033[0m");
+        else if (c == MARK_BOLD) g_string_append(out, "\033[1m");
+        else g_string_append_printf(out, "\033[38;5;%dm", palette[c - MARK_FIRST]);
+    }
+    return g_string_free(out, FALSE);
+}

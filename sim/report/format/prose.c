@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/format/prose.h"
+
+#include "report/format/layout.h"
+
+void prose_paragraph(const char *text, TableStyle style, GString *out)
+{
+    enum { WIDTH = 80 };
+    g_autofree char *safe = table_escape(text, style);
+    if (style == TABLE_PLAIN)
+        layout_paragraph(out, safe, WIDTH);
+    else
+        g_string_append_printf(out, "%s\n", safe);
+    g_string_append_c(out, '\n');
+}
+
+/* LaTeX code that begins a document, unless another document includes this text.  In that case, LaTeX has already set
+ * \@nodocument to \relax. */
+static const char latex_head[] =
+    "% Compile this file, or include it with \\input.\n"
+    "\\expandafter\\ifx\\csname @nodocument\\endcsname\\relax\\let\\banyanend\\relax\\else\n"
+    "\\documentclass{article}\\usepackage[T1]{fontenc}\\usepackage[utf8]{inputenc}\\usepackage{textcomp}\n"
+    "\\IfFileExists{lmodern.sty}{\\usepackage{lmodern}}{}\\setlength\\parindent{0pt}\\setlength\\parskip{2ex}\n"
+    "\\begin{document}\\def\\banyanend{\\end{document}}\\fi\n";
+
+void prose_begin(const char *title, TableStyle style, GString *out)
+{
+    g_autofree char *safe = table_escape(title, style);
+    if (style == TABLE_LATEX)
+        g_string_append_printf(out, "%s\\section*{%s}\n\n", latex_head, safe);
+    else
+        g_string_append_printf(out, "%s%s\n\n", style == TABLE_MARKDOWN ? "## " : "", safe);
+}
+
+void prose_end(TableStyle style, GString *out)
+{
+    if (style == TABLE_LATEX)
+        g_string_append(out, "\\banyanend\n");
+}

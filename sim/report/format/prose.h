@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The text around tables, in any style but HTML: a title, paragraphs, and the end of the document. */
+#pragma once
+#include "report/format/table.h"
+
+void prose_begin(const char *title, TableStyle style, GString *out);
+void prose_paragraph(const char *text, TableStyle style, GString *out);
+void prose_end(TableStyle style, GString *out);

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Makes tables as HTML, Markdown, LaTeX or aligned text. */
+#pragma once
+#include <glib.h>
+
+#include "report/format/measure.h"
+
+typedef enum { TABLE_HTML, TABLE_MARKDOWN, TABLE_LATEX, TABLE_PLAIN } TableStyle;
+
+typedef struct Table Table;
+
+/* Makes an empty table.  `columns` has one letter per column: "l" aligns the column left, "r" right.  The first cells
+ * that are added become the headings. */
+Table *table_new(const char *columns);
+void table_free(Table *table);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Table, table_free)
+
+/* Adds a column with its heading to a table that has no rows yet.  `align` is 'l' (left) or 'r' (right).  On a
+ * terminal, neighboring columns with an equal `heading` share it, and `subheading` is below.  Both may be "". */
+void table_column(Table *table, char align, const char *heading, const char *subheading);
+
+/* Adds the next cell, row by row, with a copy of the text. */
+void table_add(Table *table, const char *text);
+
+/* Adds a cell with a number and its footnote mark, which may be "".  Not for table_screen(). */
+void table_add_marked(Table *table, const char *number, const char *mark);
+
+/* Like table_add(), but also frees `text`. */
+void table_take(Table *table, char *text);
+
+/* Adds a cell with a number and what follows it, such as a mark.  Numbers are aligned at their decimal points. */
+void table_add_pair(Table *table, const char *number, const char *rest);
+
+/* Adds a cell with a mean and its interval, followed by `mark`, which may be "".  All intervals of a table get the same
+ * notation.  Frees the texts of `printed`. */
+void table_printed(Table *table, Printed printed, const char *mark);
+
+/* Like table_printed(), for the texts from measure_printed() with their own decimal places. */
+void table_estimate(Table *table, const Estimate *estimate, Scale scale);
+
+/* Adds several cells; the last argument is NULL. */
+void table_row(Table *table, ...) G_GNUC_NULL_TERMINATED;
+
+/* Returns the number of rows, without the headings. */
+guint table_rows(const Table *table);
+
+/* Formats the headings and the first `rows` rows for a terminal, with aligned decimal points.  If the table is wider
+ * than `width`, leaves out headings with their columns at the right, but keeps at least two.  Free the text. */
+char *table_screen(const Table *table, guint rows, guint width);
+
+/* Returns the number of columns that table_screen() shows. */
+guint table_columns_shown(const Table *table, guint rows, guint width);
+
+/* Appends the table to `out`, and frees it. */
+void table_end(Table *table, TableStyle style, GString *out);
+
+/* Returns a LaTeX tabular (char *) with wrapped headings for each page that the table needs, and frees the table. */
+GPtrArray *table_end_pages(Table *table);
+
+/* Returns a copy of `text` in which the special characters of HTML, Markdown or LaTeX are escaped.  Free it. */
+char *table_escape(const char *text, TableStyle style);
+
+/* Returns a copy of `text` that cannot send commands to the terminal: "?" replaces control characters and invalid
+ * UTF-8.  Also replaces no-break spaces with normal ones.  Free the result. */
+char *table_clean(const char *text);

@@ -1,0 +1,318 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/judge/causes.h"
+
+#include <string.h>
+
+#include "core/error.h"
+#include "report/judge/overload.h"
+#include "report/stored/query.h"
+#include "report/stored/sweep.h"
+#include "world/features/note_topics.h"
+
+enum { MAX_CAUSES = 40, MAX_VARIANTS_NAMED = 8 };
+
+/* The first of these that occurs is quoted. */
+static const char *const load_topics[] = { REMARK_OVERLOAD,  REMARK_OVERFLOW,  REMARK_END_OVERLOADED,
+                                           REMARK_SATURATED, REMARK_PEAK_LOAD, REMARK_CROWDED };
+enum { LOAD_TOPICS = G_N_ELEMENTS(load_topics), ADVICE_TOPIC = LOAD_TOPICS - 1 };
+
+typedef struct {
+    const char *topic, *text;
+    gint64 run;
+    guint variant, point;
+    bool row_overloaded, variant_overloaded;
+    bool has_label; /* the text itself says that it is about overload */
+} Remark;
+
+typedef struct {
+    char *text; /* NULL: none */
+    guint variant, point;
+    guint rank; /* a remark with a lower rank replaces this one */
+    bool has_label;
+} Quotation;
+
+typedef enum { CAUSE_OTHER, CAUSE_HIGH_LOAD, CAUSE_OVERLOAD } CauseKind;
+
+typedef struct {
+    CauseKind kind;
+    bool is_warning, texts_differ;
+    Quotation quoted, advice;
+    gint64 last_run;
+    guint total;  /* the sum of `runs` */
+    guint runs[]; /* for each variant */
+} Cause;
+
+typedef struct {
+    guint variants;
+    GPtrArray *list;    /* Cause * */
+    GHashTable *by_key; /* the same, by kind and topic */
+} Causes;
+
+/* ---- grouping ---- */
+
+static void cause_free(gpointer data)
+{
+    Cause *cause = data;
+    g_free(cause->quoted.text);
+    g_free(cause->advice.text);
+    g_free(cause);
+}
+
+static Causes causes_new(guint variants)
+{
+    return (Causes){ variants, g_ptr_array_new_with_free_func(cause_free),
+                     g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL) };
+}
+
+static void causes_clear(Causes *causes)
+{
+    g_ptr_array_unref(causes->list);
+    g_hash_table_unref(causes->by_key);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Causes, causes_clear)
+
+static Cause *find_or_add(Causes *causes, CauseKind kind, const char *topic)
+{
+    g_autofree char *key = g_strdup_printf("%d %s", kind, kind == CAUSE_OTHER ? topic : "");
+    Cause *cause = g_hash_table_lookup(causes->by_key, key);
+    if (cause)
+        return cause;
+
+    cause = g_malloc0(sizeof(Cause) + causes->variants * sizeof(guint));
+    cause->kind = kind;
+    g_ptr_array_add(causes->list, cause);
+    g_hash_table_insert(causes->by_key, g_steal_pointer(&key), cause);
+    return cause;
+}
+
+static void quote_if_better(Quotation *quotation, const Remark *remark, guint rank)
+{
+    if (quotation->text && quotation->rank <= rank)
+        return;
+
+    g_free(quotation->text);
+    *quotation =
+        (Quotation){ g_utf8_make_valid(remark->text, -1), remark->variant, remark->point, rank, remark->has_label };
+}
+
+/* The remarks of one run must be added one after the other. */
+static void causes_add(Causes *causes, const Remark *remark)
+{
+    guint topic = 0;
+    while (topic < LOAD_TOPICS && strcmp(remark->topic, load_topics[topic]) != 0)
+        topic++;
+
+    CauseKind kind = CAUSE_OTHER;
+    guint rank = 0;
+    if (topic < LOAD_TOPICS) {
+        kind = remark->variant_overloaded ? CAUSE_OVERLOAD : CAUSE_HIGH_LOAD;
+        rank = remark->row_overloaded ? topic : LOAD_TOPICS + topic;
+    }
+
+    Cause *cause = find_or_add(causes, kind, remark->topic);
+    cause->is_warning |= !g_str_has_prefix(remark->topic, REMARK_NOTE);
+    cause->texts_differ |= cause->quoted.text && strcmp(cause->quoted.text, remark->text) != 0;
+    quote_if_better(&cause->quoted, remark, rank);
+    if (topic == ADVICE_TOPIC)
+        quote_if_better(&cause->advice, remark, rank);
+
+    if (!cause->total || cause->last_run != remark->run) {
+        cause->last_run = remark->run;
+        cause->runs[remark->variant]++;
+        cause->total++;
+    }
+}
+
+static gint by_importance(gconstpointer a, gconstpointer b)
+{
+    const Cause *x = *(const Cause *const *)a, *y = *(const Cause *const *)b;
+    if (x->is_warning != y->is_warning)
+        return x->is_warning ? -1 : 1;
+    return (x->total < y->total) - (x->total > y->total);
+}
+
+/* `scope` names the affected runs.  The two settings say where the quotation and the advice come from.  Each may be
+ * "". */
+static void add_notice(GPtrArray *notices, const Cause *cause, const char *scope, const char *setting,
+                       const char *advice_setting)
+{
+    static const char *const labels[] = { "", [CAUSE_HIGH_LOAD] = "high load: ", [CAUSE_OVERLOAD] = "overloaded: " };
+    g_autoptr(GString) text = g_string_new(scope);
+    if (!cause->quoted.has_label)
+        g_string_append(text, labels[cause->kind]);
+    if (*setting)
+        g_string_append_printf(text, "with %s, ", setting);
+    g_string_append(text, cause->quoted.text);
+
+    const char *advice = cause->advice.text;
+    bool has_advice = advice && *advice && strcmp(advice, cause->quoted.text) != 0;
+    if (has_advice && *advice_setting)
+        g_string_append_printf(text, "  With %s, %s", advice_setting, advice);
+    else if (has_advice)
+        g_string_append_printf(text, "  %c%s", g_ascii_toupper(*advice), advice + 1);
+
+    g_autofree char *printable = error_text(text->str);
+    notices_add(notices, cause->is_warning ? NOTICE_WARNING : NOTICE_NOTE, "%s", printable);
+}
+
+void causes_of_run(const RunResult *result, const char *except, GPtrArray *notices)
+{
+    g_auto(Causes) causes = causes_new(1);
+    bool overloaded = overload_of_result(result);
+    for (guint i = 0; i < result->remarks->len; i++) {
+        const RemarkRow *row = &g_array_index(result->remarks, RemarkRow, i);
+        if (g_strcmp0(remark_subject(row->topic), except) != 0)
+            causes_add(&causes, &(Remark){ .topic = row->topic, .text = row->text, .variant_overloaded = overloaded });
+    }
+
+    g_ptr_array_sort(causes.list, by_importance);
+    for (guint i = 0; i < causes.list->len; i++)
+        add_notice(notices, causes.list->pdata[i], "", "", "");
+}
+
+/* ---- stored results ---- */
+
+/* A remark that chance can cause counts only if all runs of its row have it. */
+static const char remarks_query[] =
+    "WITH setting AS (SELECT variant, point, count(*) AS runs FROM run WHERE " QUERY_RUNS " GROUP BY variant, point), "
+    "found AS (SELECT topic, text, run, variant, point, count(*) OVER (PARTITION BY topic, variant, point) AS runs "
+    "  FROM remark JOIN run ON run.id = remark.run WHERE " QUERY_RUNS ") "
+    "SELECT topic, text, run, variant, point, ifnull(version, (SELECT value FROM meta WHERE key = 'version')) "
+    "FROM found JOIN setting USING (variant, point) LEFT JOIN origin USING (run) "
+    "WHERE found.runs = setting.runs OR instr(topic, ?4) <> 1 ORDER BY run, topic";
+
+static bool was_stored_with_label(const char *topic, const char *version)
+{
+    bool is_overload = strcmp(topic, REMARK_OVERLOAD) == 0 || strcmp(topic, REMARK_OVERFLOW) == 0;
+    return is_overload && strverscmp(version, "0.7") < 0;
+}
+
+static void read_remarks(const Samples *samples, const char *except, Causes *causes)
+{
+    guint points = samples->points->len;
+    g_autofree bool *rows_overloaded = g_new0(bool, (size_t)causes->variants *points + 1);
+    g_autofree bool *variants_overloaded = g_new0(bool, causes->variants + 1);
+    for (guint i = 0; i < causes->variants * points; i++) {
+        rows_overloaded[i] = overload_of_row(samples, i / points, i % points);
+        variants_overloaded[i / points] |= rows_overloaded[i];
+    }
+
+    g_autoptr(sqlite3_stmt) row = query_of_runs(samples, remarks_query, REMARK_CHANCE);
+    while (sql_next(row)) {
+        Remark remark = { .topic = query_text(row, 0),
+                          .text = query_text(row, 1),
+                          .run = sqlite3_column_int64(row, 2) };
+        int variant = samples_find(samples->variants, query_text(row, 3));
+        int point = samples_find(samples->points, query_text(row, 4));
+        if (variant < 0 || point < 0 || g_strcmp0(remark.topic, except) == 0)
+            continue;
+
+        remark.variant = (guint)variant;
+        remark.point = (guint)point;
+        remark.row_overloaded = rows_overloaded[remark.variant * points + remark.point];
+        remark.variant_overloaded = variants_overloaded[variant];
+        remark.has_label = was_stored_with_label(remark.topic, query_text(row, 5));
+        causes_add(causes, &remark);
+    }
+}
+
+/* Returns the number of finished runs of each variant.  Free the array. */
+static guint *read_run_counts(const Samples *samples)
+{
+    guint *counts = g_new0(guint, samples->variants->len + 1);
+    g_autoptr(sqlite3_stmt) row =
+        query_of_runs(samples, "SELECT variant, count(*) FROM run WHERE " QUERY_RUNS " GROUP BY variant", NULL);
+    while (sql_next(row)) {
+        int variant = samples_find(samples->variants, query_text(row, 0));
+        if (variant >= 0)
+            counts[variant] = (guint)sqlite3_column_int(row, 1);
+    }
+    return counts;
+}
+
+char *cause_setting_text(const Samples *samples, int variant, int point)
+{
+    g_autoptr(GString) text = g_string_new("");
+    if (variant >= 0 && samples->variants->len > 1)
+        g_string_append(text, samples_variant(samples, (guint)variant));
+
+    for (guint i = 0; point >= 0 && samples->points->len > 1 && i < samples->keys->len; i++) {
+        const char *key = sweep_key(samples, i)->key, *dot = strrchr(key, '.');
+        g_string_append_printf(text, "%s%s = %s", text->len ? ", " : "", dot ? dot + 1 : key,
+                               sweep_value(samples, (guint)point, i)->mark);
+    }
+    return error_text(text->str);
+}
+
+/* An overloaded variant can also have runs whose load is merely high.  These do not count. */
+static guint affected_runs(const Samples *samples, const Cause *cause, guint variant)
+{
+    if (cause->kind != CAUSE_OVERLOAD || !cause->runs[variant])
+        return cause->runs[variant];
+
+    guint runs = 0;
+    for (guint p = 0; p < samples->points->len; p++)
+        runs += overload_run_count(samples, variant, p);
+    return runs;
+}
+
+/* Writes a text such as "tree (2 of 5 runs), mesh: ", unless all runs have the cause.  Returns true if a variant has it
+ * in only some of its runs. */
+static bool write_scope(GString *out, const Samples *samples, const Cause *cause, const guint *run_counts)
+{
+    guint partial_end = 0; /* before it, all variants get a count: "a, b (2 of 5 runs)" would seem to cover both */
+    for (guint v = 0; v < samples->variants->len; v++) {
+        guint runs = affected_runs(samples, cause, v);
+        if (runs && runs < run_counts[v])
+            partial_end = v + 1;
+    }
+
+    guint affected = 0;
+    bool is_partial = partial_end > 0;
+    for (guint v = 0; v < samples->variants->len; v++) {
+        guint runs = affected_runs(samples, cause, v);
+        if (!runs || ++affected > MAX_VARIANTS_NAMED)
+            continue;
+
+        if (samples->variants->len == 1) {
+            g_string_append_printf(out, "in %u of %u runs", runs, run_counts[v]);
+            continue;
+        }
+        g_string_append_printf(out, "%s%s", out->len ? ", " : "", samples_variant(samples, v));
+        if (v < partial_end)
+            g_string_append_printf(out, " (%u of %u runs)", runs, run_counts[v]);
+    }
+
+    if (affected > MAX_VARIANTS_NAMED)
+        g_string_append_printf(out, " and %u more", affected - MAX_VARIANTS_NAMED);
+    g_string_append(out, ": ");
+    if (affected == samples->variants->len && !is_partial)
+        g_string_truncate(out, 0);
+    return is_partial;
+}
+
+static void add_stored_notice(GPtrArray *notices, const Samples *samples, const Cause *cause, const guint *run_counts)
+{
+    g_autoptr(GString) scope = g_string_new("");
+    bool is_partial = write_scope(scope, samples, cause, run_counts);
+    bool has_several_variants = cause->runs[cause->quoted.variant] < cause->total;
+
+    int variant = has_several_variants && cause->texts_differ ? (int)cause->quoted.variant : -1;
+    int point = is_partial || cause->texts_differ ? (int)cause->quoted.point : -1;
+    int advised = cause->advice.variant != cause->quoted.variant ? (int)cause->advice.variant : -1;
+    g_autofree char *setting = cause_setting_text(samples, variant, point);
+    g_autofree char *advice_setting = cause_setting_text(samples, advised, -1);
+    add_notice(notices, cause, scope->str, setting, advice_setting);
+}
+
+void causes_of_results(const Samples *samples, const char *except, GPtrArray *notices)
+{
+    g_auto(Causes) causes = causes_new(samples->variants->len);
+    read_remarks(samples, except, &causes);
+    g_ptr_array_sort(causes.list, by_importance);
+
+    g_autofree guint *run_counts = read_run_counts(samples);
+    for (guint i = 0; i < MIN(causes.list->len, MAX_CAUSES); i++)
+        add_stored_notice(notices, samples, causes.list->pdata[i], run_counts);
+}

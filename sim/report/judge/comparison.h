@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Compares variants with a base variant: how much they differ, whether the difference is significant, and where one
+ * variant overtakes another. */
+#pragma once
+#include "report/stored/sweep.h"
+#include "report/format/table.h"
+
+/* Writes one table with the differences of the other variants to variant number `against`, and its notes.  `chosen` holds
+ * the indices of the metrics (a GArray of guint).  Plain text contains colour marks (report/format/layout.h).  Free it. */
+char *comparison_summary(const Samples *samples, guint against, const GArray *chosen, TableStyle style);
+
+/* Writes the complete tables: for each variant, metric and sweep point both means, their difference, its 95 %
+ * confidence interval, and whether it is significant.  Free the text. */
+char *comparison_text(const Samples *samples, guint against, const GArray *chosen, TableStyle style);
+
+/* Returns the contents of the complete tables, as a GArray of Finding.  Free it with g_array_unref(). */
+GArray *comparison_list(const Samples *samples, guint against, const GArray *chosen);
+
+/* ---- sentences about a difference (sentence.c) ----
+ *
+ * Two shares differ by percentage points ("28.6 points higher"), and two durations by ms or s ("61 ms lower").  For two
+ * counts, the sentence gives their ratio ("6.1 times as many"). */
+
+/* The comparison of two variants by one metric at one sweep point. */
+typedef struct {
+    const char *metric;
+    const char *variant, *against;
+    Paired paired;              /* difference: `variant` - `against` */
+    Estimate base;              /* mean of `against` */
+    Estimate other;             /* mean of `variant` */
+    double p;                   /* p-value, adjusted for multiple comparisons; NaN: unknown */
+    guint point;
+} Finding;
+
+typedef enum {
+    FINDING_DIFFERENT,          /* the difference is significant */
+    FINDING_UNCLEAR,            /* the difference is not significant */
+    FINDING_EQUAL,              /* both variants have equal values in every replication */
+    FINDING_UNKNOWN,            /* fewer than two pairs of runs */
+} FindingKind;
+
+/* Compares two variants.  The p-value is not adjusted yet. */
+Finding comparison_finding(const Samples *samples, guint variant, guint against, guint point, guint metric);
+
+/* Corrects the p-values of `count` findings for multiple comparisons (Holm's method).  Ignores NaN. */
+void findings_correct(Finding *findings, guint count);
+
+/* Compares all variants with `against` by one metric at all sweep points, and corrects the p-values with Holm's method.
+ * Tables, figures and the page all use this test.  The index in the result is variant × number of points + point.  Free
+ * the array. */
+Finding *comparison_findings(const Samples *samples, guint against, guint metric);
+
+/* Returns the number of pairs of runs behind the results of comparison_findings() in `findings`, as in "2 pairs of runs"
+ * or "2 to 6 pairs of runs"; NULL if no difference has more than one pair.  Free the text. */
+char *findings_pairs_text(const Samples *samples, guint against, const GPtrArray *findings);
+
+FindingKind finding_kind(const Finding *finding);
+
+/* True if the interval excludes 0, but the difference is not significant after Holm's correction. */
+bool finding_may_be_chance(const Finding *finding);
+
+/* Returns FINDING_SIGNIFICANT or "". */
+const char *finding_mark(const Finding *finding);
+
+#define FINDING_SIGNIFICANT "sig."
+#define FINDING_CHANCE_LEGEND "Among so many comparisons, an interval can exclude 0 by chance."
+#define FINDING_COSTS_LEGEND "Costs are means over runs, not pooled."
+
+/* Returns "yes", "no", "equal" or "unknown": whether the difference is significant. */
+const char *finding_significance(const Finding *finding);
+
+/* Describes a significant difference, such as "latency p99: 61.0 ± 4.2 ms lower" or "messages: 6.1 times as many".
+ * Free the text. */
+char *finding_clause(const Finding *finding);
+
+/* Describes the result of the comparison with its value and interval, even if there is no significant difference.  Free
+ * the text. */
+char *finding_verdict(const Finding *finding);
+
+/* Adds this text as a cell, in the notation of the table. */
+void finding_add_verdict(Table *table, const Finding *finding);
+
+/* ---- crossovers: the settings of a sweep at which one variant overtakes another (crossover.c) ----
+ *
+ * A crossover lies between two neighboring sweep points: one variant has the higher value at the first point, and
+ * the other variant at the second point.  Linear interpolation gives the position, and the delta method its
+ * confidence interval. */
+
+typedef struct {
+    guint before, after;        /* indices of the two sweep points */
+    bool certain;               /* the difference is significant at both points */
+    double share;               /* position of the crossover: 0 at the point `before`, 1 at the point `after` */
+    double low, high;           /* 95 % confidence interval of `share`; NaN: unknown */
+} Crossover;
+
+/* Finds all crossovers between points that only differ in the last key of the sweep, in the order of the sweep.
+ * Returns a GArray of Crossover; free it with g_array_unref(). */
+GArray *crossover_find(const Samples *samples, guint variant, guint against, guint metric);
+
+/* Says where the crossover is: "nodes crashed = 48 % (43 % to 55 %)", or "loss model between a and b" if
+ * the values of the key are not numbers.  Free the text. */
+char *crossover_text(const Samples *samples, const Crossover *crossover);
+
+/* ---- `banyan verify`: compares a simulation with a measurement on real sockets (verification.c) ---- */
+
+/* The indices of two variants with the same settings: one was simulated, the other one ran on real sockets. */
+typedef struct { guint simulated, measured; } VerificationPair;
+
+/* Compares simulation and measurement for each pair (`pairs` is a GArray of VerificationPair), sweep point and metric
+ * in `chosen`; NULL: nodes reached, messages and latency.  Returns a GArray of Finding.  If the machine was overloaded,
+ * their p-values are NaN. */
+GArray *verification_list(const Samples *samples, const GArray *pairs, const GArray *chosen);
+
+/* The same as text.  It calls the measurement of an overloaded machine unreliable, and gives no differences for it.
+ * Free the text. */
+char *verification_text(const Samples *samples, const GArray *pairs, const GArray *chosen, TableStyle style,
+                        guint width);

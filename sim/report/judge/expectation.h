@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Checks the [expect] sections of a scenario against its results. */
+#pragma once
+#include "report/stored/samples.h"
+#include "scenario/plan.h"
+
+typedef struct {
+    const Expect *expect;
+    bool holds;
+    double low, high;           /* 95 % confidence interval if `observed` is a difference between variants; else NaN */
+    double observed;            /* the first value that violates the expectation, else the first value; NaN: no data */
+    const char *variant;        /* variant with the value `observed`; NULL if the expectation matches no variant */
+    const char *point;          /* sweep point with the value `observed`, as JSON; NULL if `variant` is NULL */
+    char *warning;              /* that the runs are too few for the verdict, or NULL; owned by the array */
+} Verdict;
+
+/* Checks all expectations of the scenario, and returns a GArray with a Verdict for each, in file order.  Two values
+ * count as equal if their relative difference is at most 1e-9.  Free the array with g_array_unref(). */
+GArray *expectation_judge(const Plan *plan, const Samples *samples);
+
+/* True if the expectation is about this variant at this sweep point. */
+bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t variant, uint32_t point);
+
+/* A goal on a metric that counts only some cases says little unless this share of the cases counts. */
+#define EXPECTATION_CASES 0.9
+
+/* The share that a goal on this metric needs: EXPECTATION_CASES, or more for a p99 or a maximum. */
+double expectation_cases(const char *metric);
+
+/* Returns the metric that gives this share; it lives as long as `samples`.  Returns NULL if the metric counts all cases,
+ * or if another expectation for this variant and sweep point names the share. */
+const char *expectation_share(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t variant,
+                              uint32_t point);
+
+/* Returns notes (char *) on expectations that are met with too few cases, and on named metrics without a value. */
+GPtrArray *expectation_notes(const Plan *plan, const Samples *samples);
+
+/* Returns the note that an expectation on delivery_ratio is not about the headline (report/stored/headline.h), or NULL.  Free
+ * it. */
+char *expectation_stream_note(const Plan *plan, const Samples *samples);
+
+/* True if a goal on this metric is missed as soon as one run has no value, as for a drop that never ends. */
+bool expectation_needs_all_runs(const char *metric);
+
+/* True if the expectation judges the mean of a cost, which can differ from the pooled value in the tables. */
+bool expectation_has_mean_cost(const Expect *expect, const Samples *samples);
+
+/* True if the value meets the condition of the expectation. */
+bool expectation_holds(const Expect *expect, double value);
+
+/* Returns the sign of a comparison for users: "≥ " for "ge"; "" if it has none. */
+const char *expectation_sign(const char *comparison);
+
+/* Returns the condition as in the scenario: "eq 1" or "within 0.2 .. 0.4".  Free it. */
+char *expectation_condition(const Expect *expect);
+
+/* Returns the expected value in a form for users: "< 0.9" or "0.2 to 0.4".  Free it. */
+char *expectation_text(const Expect *expect);
+
+/* Returns NULL if all expectations hold.  Otherwise returns the error SIM_ERROR_EXPECTATION; its message has one line
+ * for each expectation that fails. */
+GError *expectation_error(const Plan *plan, const Samples *samples, const GArray *verdicts);

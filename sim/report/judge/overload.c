@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/judge/overload.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "core/metric_text.h"
+
+/* The metrics of node sets repeat a part of the totals, so they have no fact here. */
+static bool total_has_fact(const char *metric, MetricTextKind fact)
+{
+    return !strchr(metric, '[') && metric_text(measure_find(metric), fact);
+}
+
+/* A run with a higher value is overloaded. */
+static double limit_of(const char *metric)
+{
+    if (total_has_fact(metric, METRIC_COUNTS_OVERLOAD))
+        return 0;
+    return total_has_fact(metric, METRIC_PEAK_LOAD_OF) ? PEAK_LOAD_EXCESSIVE : INFINITY;
+}
+
+bool overload_is_shown_by(const char *metric)
+{
+    return isfinite(limit_of(metric));
+}
+
+bool overload_of_result(const RunResult *result)
+{
+    for (guint i = 0; result && i < result->metrics->len; i++) {
+        const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
+        if (row->value > limit_of(row->name))
+            return true;
+    }
+    return false;
+}
+
+double overload_peak_load(const RunResult *result)
+{
+    double peak = 0;
+    for (guint i = 0; result && i < result->metrics->len; i++) {
+        const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
+        if (total_has_fact(row->name, METRIC_PEAK_LOAD_OF))
+            peak = fmax(peak, row->value);
+    }
+    return peak;
+}
+
+bool overload_is_usual(guint overloaded, guint runs)
+{
+    return 2 * overloaded > runs;
+}
+
+typedef struct {
+    guint checked, overloaded;
+} RunCounts;
+
+static RunCounts count_runs(const Samples *samples, guint variant, guint point, uint32_t first, uint32_t count)
+{
+    /* Sets of replications.  A run whose load was not checked is in neither. */
+    g_autoptr(GHashTable) checked = g_hash_table_new(NULL, NULL);
+    g_autoptr(GHashTable) overloaded = g_hash_table_new(NULL, NULL);
+
+    for (guint m = 0; m < samples->metrics->len; m++) {
+        double limit = limit_of(samples_metric(samples, m));
+        if (isinf(limit))
+            continue;
+
+        guint runs;
+        const Sample *list = samples_of(samples, variant, point, m, &runs);
+        for (guint i = 0; i < runs; i++) {
+            if (list[i].replication < first || list[i].replication - first >= count)
+                continue;
+            g_hash_table_add(checked, GUINT_TO_POINTER(list[i].replication));
+            if (list[i].value > limit)
+                g_hash_table_add(overloaded, GUINT_TO_POINTER(list[i].replication));
+        }
+    }
+    return (RunCounts){ g_hash_table_size(checked), g_hash_table_size(overloaded) };
+}
+
+guint overload_run_count(const Samples *samples, guint variant, guint point)
+{
+    return count_runs(samples, variant, point, 0, UINT32_MAX).overloaded;
+}
+
+bool overload_of_runs(const Samples *samples, guint variant, guint point, uint32_t first, uint32_t count)
+{
+    RunCounts runs = count_runs(samples, variant, point, first, count);
+    return overload_is_usual(runs.overloaded, runs.checked);
+}
+
+bool overload_of_row(const Samples *samples, guint variant, guint point)
+{
+    return overload_of_runs(samples, variant, point, 0, UINT32_MAX);
+}

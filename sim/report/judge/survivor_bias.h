@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Caveats for means with survivorship bias, such as a latency that covers only the few successful deliveries.
+ *
+ * Cases are the events that a metric could cover; for the latency, these are all expected deliveries. */
+#pragma once
+#include "report/stored/samples.h"
+
+/* Returns the index of the metric that gives the share of the cases that `metric` counts: for the same section, or else
+ * for the whole run.  Returns -1 if it counts all cases, or if the share was not measured. */
+int caveat_share(const Samples *samples, const char *metric);
+
+/* Returns a sentence on what the metric leaves out, or NULL if it leaves out little or nothing in these results. */
+const char *caveat_of(const Samples *samples, const char *metric);
+
+/* Returns the caveats of the metrics in `chosen` (a GArray of guint), each once, with the worst case of the results:
+ * "Latency counts only the nodes that were reached: 11 % for tree."  Free the list with g_strfreev(). */
+char **caveat_list(const Samples *samples, const GArray *chosen);
+
+/* Names a variant and a sweep point after `preposition`: " for tree with 20 % of the nodes crashed".  Leaves out what
+ * the results have only one of.  Free the text. */
+char *caveat_setting(const Samples *samples, guint variant, guint point, const char *preposition);
+
+#define CAVEAT_FULL_COVERAGE 0.99 /* with fewer cases, a p99 says nothing about all of them */
+
+/* True if a metric covers fewer of its cases in this row.  Tables and figures mark such a value. */
+bool caveat_is_partial(const Samples *samples, guint variant, guint point, const char *metric);

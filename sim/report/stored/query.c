@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/query.h"
+
+#include <math.h>
+
+#include "experiment/database/database.h"
+
+#define LONGEST_S 4e9           /* longest accepted time, s (127 years); SimTime can hold twice this time */
+
+static void fail(Samples *samples)
+{
+    /* Damage stays pending, because a page leaves out a figure that fails, and goes on. */
+    DatabaseFault fault = database_fault(samples->db);
+    if (fault.code == SQLITE_ERROR) sql_forget();
+    if (!samples->error) database_report(fault, sqlite3_db_filename(samples->db, "main"), &samples->error);
+}
+
+sqlite3_stmt *query_new(Samples *samples, const char *sql, const char *types, ...)
+{
+    sqlite3_stmt *query = sql_prepare(samples->db, sql);
+    if (!query) fail(samples);
+    va_list values;
+    va_start(values, types);
+    for (int i = 1; *types; types++, i++)
+        if (*types == 's') sqlite3_bind_text(query, i, va_arg(values, const char *), -1, SQLITE_STATIC);
+        else if (*types == 'd') sqlite3_bind_double(query, i, va_arg(values, double));
+        else sqlite3_bind_int64(query, i, va_arg(values, gint64));
+    va_end(values);
+    return query;
+}
+
+bool query_next(Samples *samples, sqlite3_stmt *row)
+{
+    if (samples->error) return false;
+    if (sql_next(row)) return true;
+    if (sqlite3_reset(row) != SQLITE_OK) fail(samples);
+    return false;
+}
+
+bool query_fail(Samples *samples, SimError code, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    g_autofree char *message = g_strdup_vprintf(format, values);
+    va_end(values);
+    g_autofree char *printable = error_text(message);           /* the message can quote stored texts */
+    if (!samples->error) samples->error = g_error_new_literal(SIM_ERROR, (int)code, printable);
+    return false;
+}
+
+const char *query_text(sqlite3_stmt *row, int column)
+{
+    const char *text = (const char *)sqlite3_column_text(row, column);
+    return text ? text : "";
+}
+
+char *query_copy(sqlite3_stmt *row, int column)
+{
+    const char *text = (const char *)sqlite3_column_text(row, column);
+    return text ? g_utf8_make_valid(text, -1) : NULL;
+}
+
+double query_number(sqlite3_stmt *row, int column)
+{
+    int type = sqlite3_column_type(row, column);
+    return type == SQLITE_FLOAT || type == SQLITE_INTEGER ? sqlite3_column_double(row, column) : NAN;
+}
+
+bool query_index(sqlite3_stmt *row, int column, guint limit, guint *index)
+{
+    sqlite3_int64 value = sqlite3_column_int64(row, column);
+    if (sqlite3_column_type(row, column) != SQLITE_INTEGER || value < 0 || value >= limit) return false;
+    *index = (guint)value;
+    return true;
+}
+
+SimTime query_time(sqlite3_stmt *row, int column)
+{
+    double seconds = query_number(row, column);
+    return seconds >= 0 ? (SimTime)llround(fmin(seconds, LONGEST_S) * 1e9) : -1;
+}
+
+sqlite3_stmt *query_of_runs(const Samples *samples, const char *sql, const char *text)
+{
+    sqlite3_stmt *query = sql_prepare_optional(samples->db, sql);
+    if (!query) return NULL;
+    sqlite3_bind_int64(query, 1, samples->range.first);
+    sqlite3_bind_int64(query, 2, samples->range.last);
+    sqlite3_bind_int64(query, 3, (int64_t)samples->range.run);
+    if (text) sqlite3_bind_text(query, 4, text, -1, SQLITE_STATIC);
+    return query;
+}

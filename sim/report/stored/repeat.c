@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/repeat.h"
+
+#include <inttypes.h>
+
+#include "experiment/database/inventory.h"
+#include "report/format/layout.h"
+#include "report/stored/plugins.h"
+#include "report/stored/settings.h"
+
+#define FIRST_REPLICATION "scenario.first-replication="
+
+char **repeat_overrides(const Samples *samples)
+{
+    g_autofree char *stored = database_meta(samples->db, "overrides");
+    g_auto(GStrv) lines = g_strsplit(stored ? stored : "", "\n", -1);
+
+    g_autoptr(GStrvBuilder) kept = g_strv_builder_new();
+    for (char **line = lines; *line; line++)
+        if (**line && !g_str_has_prefix(*line, FIRST_REPLICATION))
+            g_strv_builder_add(kept, *line);
+    return g_strv_builder_end(kept);
+}
+
+/* True if the stored runs are those with which `precision` ends. */
+static bool follows_precision(const Samples *samples, const Inventory *inventory)
+{
+    if (!settings_of_experiment(samples, "precision") || inventory->missing)
+        return false;
+
+    g_autofree char *planned = database_meta(samples->db, META_PLANNED);
+    g_autofree char *runs = database_meta(samples->db, META_PRECISE_RUNS);
+    if (!planned) /* before 0.7.0, all other runs were deleted */
+        return true;
+    return runs && g_ascii_strtoull(runs, NULL, 10) == inventory->finished + inventory->failed;
+}
+
+static void add_option(GString *command, const char *option, char *quoted)
+{
+    g_string_append_printf(command, " %s%s", option, quoted);
+    g_free(quoted);
+}
+
+char *repeat_command(const Samples *samples)
+{
+    g_auto(Inventory) inventory = inventory_read(samples->db);
+    bool precise = follows_precision(samples, &inventory); /* the number of replications is then a result */
+    uint64_t replications = inventory.end - inventory.first;
+
+    g_autofree char *path = database_meta(samples->db, "path");
+    g_autofree char *file = path && *path ? g_path_get_basename(path) : g_strconcat(samples->stem, ".ini", NULL);
+    GString *command = g_string_new("banyan run");
+    add_option(command, "", layout_shell_path(file));
+
+    g_auto(GStrv) overrides = repeat_overrides(samples);
+    for (char **line = overrides; *line; line++)
+        if (!g_str_has_prefix(*line, "scenario.seed=") &&
+            (precise || !g_str_has_prefix(*line, "scenario.replications=")))
+            add_option(command, "--set ", layout_shell(*line));
+    if (inventory.first || settings_of_experiment(samples, "first-replication"))
+        g_string_append_printf(command, " --set " FIRST_REPLICATION "%" PRIu64, inventory.first);
+    if (!precise && settings_of_experiment(samples, "precision"))
+        g_string_append_printf(command, " --set scenario.replications-max=%" PRIu64, replications);
+
+    g_autofree char *directory = g_path_get_dirname(path ? path : "");
+    g_autofree char *plugins = plugin_options_in(samples->db, directory);
+    g_string_append_printf(command, "%s --seed %" PRIu64, plugins, samples->seed);
+    if (!precise)
+        g_string_append_printf(command, " --replications %" PRIu64, replications);
+    return g_string_free(command, FALSE);
+}
+
+char *repeat_caveat(const Samples *samples)
+{
+    g_auto(Inventory) inventory = inventory_read(samples->db);
+    if (!inventory_is_even(&inventory) && inventory.missing)
+        return g_strdup_printf("This command gives other numbers, because these replications are missing or "
+                               "incomplete in the report: %s.",
+                               inventory.gaps);
+    if (!inventory_is_even(&inventory) && !follows_precision(samples, &inventory))
+        return g_strdup("This command gives other numbers, because it simulates the same replications for all variants "
+                        "and sweep points, and the report has fewer for some.");
+
+    g_autofree char *version = database_version(samples->db);
+    if (version && g_strcmp0(version, BANYAN_VERSION) != 0)
+        return g_strdup_printf("Use version %s for this command; other versions can give other numbers.", version);
+
+    for (guint row = 0; row < samples->variants->len * samples->points->len; row++) {
+        const Ini *settings = settings_of(samples, row / samples->points->len, row % samples->points->len);
+        if (g_strcmp0(settings_value(settings, "scenario", "run-on"), "sockets") == 0)
+            return g_strdup("Runs on sockets are measurements, so their numbers differ each time.");
+    }
+    return NULL;
+}

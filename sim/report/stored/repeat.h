@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The command that computes stored results again. */
+#pragma once
+#include "report/stored/samples.h"
+
+/* Returns the stored values of --set without `first-replication`, which in merged results is that of one part.  Free
+ * them with g_strfreev(). */
+char **repeat_overrides(const Samples *samples);
+
+/* Returns the command, for the directory of the scenario.  Free it. */
+char *repeat_command(const Samples *samples);
+
+/* Says why the command may not give the stored numbers; NULL if it does.  Free the text. */
+char *repeat_caveat(const Samples *samples);

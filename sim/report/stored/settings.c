@@ -1,0 +1,285 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/settings.h"
+
+#include <json-glib/json-glib.h>
+#include <string.h>
+
+#include "core/units.h"
+#include "experiment/database/database.h"
+#include "scenario/layers.h"
+#include "scenario/look.h"
+#include "scenario/own/own.h"
+
+typedef struct StoredSettings {
+    Layers *layers;        /* has one more variant than the file: an empty one, for names that the file lacks */
+    GHashTable *variants;  /* name of a variant → its index in the layers */
+    GHashTable *spellings; /* spelling_key() → the value as [sweep] writes it */
+    GHashTable *cache;     /* description of a request → its answer (Ini *) */
+    JsonNode *supplied;    /* the stored plan_supplied_json(); may be NULL */
+} StoredSettings;
+
+/* ---- reading ---- */
+
+static char *spelling_key(const char *path, double number)
+{
+    g_autofree char *digits = format_number(number);
+    return g_strconcat(path, "=", digits, NULL);
+}
+
+/* Maps numeric sweep values to their spelling in the scenario, because the results store "20 %" as the number 0.2. */
+static GHashTable *index_spellings(const Axis *axes)
+{
+    GHashTable *spellings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (const Axis *axis = axes; axis->key; axis++) {
+        for (char **value = axis->values; *value; value++) {
+            double number;
+            Unit unit;
+            if (look_value(*value, &number, &unit))
+                g_hash_table_insert(spellings, spelling_key(axis->key, number), *value);
+        }
+    }
+    return spellings;
+}
+
+static char **all_overrides(sqlite3 *db, char *const *added)
+{
+    g_autofree char *stored = database_meta(db, "overrides");
+    g_auto(GStrv) lines = g_strsplit(stored ? stored : "", "\n", -1);
+
+    g_autoptr(GStrvBuilder) all = g_strv_builder_new();
+    for (char **line = lines; *line; line++)
+        g_strv_builder_add(all, *line);
+    for (char *const *line = added; line && *line; line++)
+        g_strv_builder_add(all, *line);
+    return g_strv_builder_end(all);
+}
+
+void settings_load(Samples *samples, char *const *overrides)
+{
+    settings_unload(samples);
+
+    /* The scenario was valid when it ran.  An error now, such as a missing plug-in, must not keep its results closed. */
+    Faults *ignored = faults_new("");
+    Ini *file = ini_parse(samples->text, strlen(samples->text), ignored);
+    if (file && !faults_count(ignored))
+        ratios_declare(file);
+    g_auto(GStrv) sets = all_overrides(samples->db, overrides);
+    Layers *layers = layers_read(file ? file : ini_new(), (const char *const *)sets, ignored);
+    g_ptr_array_add(layers->of_variants, ini_new());
+    faults_free(ignored);
+
+    g_autofree char *supplied = database_meta(samples->db, "defaults");
+    StoredSettings *stored = g_new(StoredSettings, 1);
+    *stored = (StoredSettings){
+        .layers = layers,
+        .supplied = supplied ? json_from_string(supplied, NULL) : NULL,
+        .variants = g_hash_table_new(g_str_hash, g_str_equal),
+        .spellings = index_spellings(layers->axes),
+        .cache = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)ini_free),
+    };
+    for (guint v = 0; layers->variants[v]; v++)
+        g_hash_table_insert(stored->variants, layers->variants[v], GUINT_TO_POINTER(v));
+    samples->settings = stored;
+}
+
+void settings_unload(Samples *samples)
+{
+    g_autofree StoredSettings *stored = g_steal_pointer(&samples->settings);
+    if (!stored)
+        return;
+
+    g_hash_table_unref(stored->cache);
+    g_hash_table_unref(stored->spellings);
+    g_hash_table_unref(stored->variants);
+    g_clear_pointer(&stored->supplied, json_node_unref);
+    layers_free(stored->layers);
+}
+
+/* ---- one variant at one sweep point ---- */
+
+/* Returns NULL unless `node` is an object with this member. */
+static JsonNode *member_of(JsonNode *node, const char *name)
+{
+    return node && JSON_NODE_HOLDS_OBJECT(node) ? json_object_get_member(json_node_get_object(node), name) : NULL;
+}
+
+static void add_supplied(JsonObject *keys, const char *key, JsonNode *value, gpointer data)
+{
+    Section *section = data;
+    if (json_node_get_value_type(value) != G_TYPE_STRING || section_entry(section, key))
+        return;
+
+    Entry entry = { g_intern_string(key), json_node_get_string(value), section->line, LAYER_SUPPLIED };
+    g_array_append_val(section->entries, entry);
+}
+
+/* The value of a swept key at a stored point, which is a JSON object or NULL.  The text belongs to the layers. */
+static char *swept_value(const StoredSettings *stored, JsonNode *point, const Axis *axis)
+{
+    JsonNode *member = member_of(point, axis->key);
+    if (!member || !JSON_NODE_HOLDS_VALUE(member))
+        return axis->values[0];
+
+    GStringChunk *strings = stored->layers->swept->strings;
+    if (json_node_get_value_type(member) == G_TYPE_STRING)
+        return g_string_chunk_insert_const(strings, json_node_get_string(member));
+
+    g_autofree char *key = spelling_key(axis->key, json_node_get_double(member));
+    g_autofree char *digits = format_number(json_node_get_double(member));
+    char *written = g_hash_table_lookup(stored->spellings, key);
+    return written ? written : g_string_chunk_insert_const(strings, digits);
+}
+
+static Ini *merge(const StoredSettings *stored, const char *variant, const char *point)
+{
+    const Layers *layers = stored->layers;
+    gpointer index;
+    if (!g_hash_table_lookup_extended(stored->variants, variant, NULL, &index))
+        index = GUINT_TO_POINTER(layers->of_variants->len - 1);
+
+    g_autoptr(JsonNode) json = json_from_string(*point ? point : "{}", NULL);
+    g_autoptr(GPtrArray) values = g_ptr_array_new();
+    for (const Axis *axis = layers->axes; axis->key; axis++)
+        g_ptr_array_add(values, swept_value(stored, json, axis));
+
+    Ini *merged = layers_merge(layers, GPOINTER_TO_UINT(index), (char *const *)values->pdata, NULL);
+    JsonNode *supplied = member_of(member_of(stored->supplied, variant), point);
+    for (guint i = 0; i < merged->sections->len; i++) {
+        Section *section = merged->sections->pdata[i];
+        JsonNode *keys = member_of(supplied, section->title);
+        if (keys && JSON_NODE_HOLDS_OBJECT(keys))
+            json_object_foreach_member(json_node_get_object(keys), add_supplied, section);
+    }
+    return merged;
+}
+
+static const Ini *remember(const Samples *samples, const char *request, Ini *answer)
+{
+    g_hash_table_insert(samples->settings->cache, g_strdup(request), answer);
+    return answer;
+}
+
+const Ini *settings_of(const Samples *samples, guint variant, guint point)
+{
+    g_assert(variant < samples->variants->len && point < samples->points->len);
+    g_autofree char *request = g_strdup_printf("variant %u at %u", variant, point);
+    const Ini *known = g_hash_table_lookup(samples->settings->cache, request);
+    if (known)
+        return known;
+
+    Ini *merged = merge(samples->settings, samples_variant(samples, variant), samples_point(samples, point));
+    return remember(samples, request, merged);
+}
+
+const char *settings_of_experiment(const Samples *samples, const char *key)
+{
+    g_assert(settings_are_common(key));
+    const Ini *settings = g_hash_table_lookup(samples->settings->cache, "experiment");
+    if (!settings)
+        settings = remember(samples, "experiment", merge(samples->settings, "", ""));
+    return settings_value(settings, "scenario", key);
+}
+
+const Ini *settings_file(const Samples *samples)
+{
+    return samples->settings->layers->file;
+}
+
+/* ---- what several settings share ---- */
+
+static void clear_differences(Ini *shared, const Ini *other)
+{
+    for (guint s = 0; s < shared->sections->len; s++) {
+        const Section *section = shared->sections->pdata[s];
+        const Section *counterpart = ini_section(other, section->type, section->name);
+        for (guint e = 0; e < section->entries->len; e++) {
+            Entry *entry = &g_array_index(section->entries, Entry, e);
+            const Entry *theirs = counterpart ? section_entry(counterpart, entry->key) : NULL;
+            if (!theirs || g_strcmp0(entry->value, theirs->value) != 0)
+                entry->value = NULL;
+        }
+    }
+}
+
+/* Includes `other` in the settings that `shared` describes.  A key that the earlier ones lack has no shared value. */
+static void include(Ini *shared, const Ini *other, bool is_first)
+{
+    clear_differences(shared, other);
+
+    for (guint s = 0; s < other->sections->len; s++) {
+        const Section *from = other->sections->pdata[s];
+        Section *to = ini_section(shared, from->type, from->name);
+        if (!to)
+            to = ini_add(shared, from);
+
+        for (guint e = 0; e < from->entries->len; e++) {
+            Entry entry = g_array_index(from->entries, Entry, e);
+            if (!is_first)
+                entry.value = NULL;
+            if (!section_entry(to, entry.key))
+                g_array_append_val(to->entries, entry);
+        }
+    }
+}
+
+const Ini *settings_of_variant(const Samples *samples, guint variant)
+{
+    g_autofree char *request = g_strdup_printf("variant %u", variant);
+    const Ini *known = g_hash_table_lookup(samples->settings->cache, request);
+    if (known)
+        return known;
+
+    Ini *shared = ini_new();
+    for (guint p = 0; p < samples->points->len; p++) {
+        g_autoptr(Ini) merged = merge(samples->settings, samples_variant(samples, variant), samples_point(samples, p));
+        include(shared, merged, p == 0);
+    }
+    return remember(samples, request, shared);
+}
+
+const Ini *settings_shared(const Samples *samples, const GArray *variants)
+{
+    g_autoptr(GString) request = g_string_new(variants ? "variants" : "all variants");
+    for (guint i = 0; variants && i < variants->len; i++)
+        g_string_append_printf(request, " %u", g_array_index(variants, guint, i));
+    const Ini *known = g_hash_table_lookup(samples->settings->cache, request->str);
+    if (known)
+        return known;
+
+    Ini *shared = ini_new();
+    guint count = variants ? variants->len : samples->variants->len;
+    for (guint i = 0; i < count; i++)
+        include(shared, settings_of_variant(samples, variants ? g_array_index(variants, guint, i) : i), i == 0);
+    return remember(samples, request->str, shared);
+}
+
+/* ---- looking up ---- */
+
+const Section *settings_section(const Ini *settings, const char *title)
+{
+    size_t length = strcspn(title, " ");
+    g_autofree char *kind = g_strndup(title, length);
+    const SectionKind *type = section_kind(kind);
+    const char *name = title[length] ? title + length + 1 : NULL;
+    return type ? ini_section(settings, type, name) : NULL;
+}
+
+const Entry *settings_entry(const Ini *settings, const char *title, const char *key)
+{
+    const Section *section = settings_section(settings, title);
+    return section ? section_entry(section, key) : NULL;
+}
+
+const char *settings_value(const Ini *settings, const char *title, const char *key)
+{
+    const Entry *entry = settings_entry(settings, title, key);
+    return entry ? entry->value : NULL;
+}
+
+char **settings_titles(const Ini *settings)
+{
+    char **titles = g_new0(char *, settings->sections->len + 1);
+    for (guint i = 0; i < settings->sections->len; i++)
+        titles[i] = g_strdup(((const Section *)settings->sections->pdata[i])->title);
+    return titles;
+}

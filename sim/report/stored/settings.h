@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The effective settings of stored results: the file, the variant, the sweep point and --set, merged as for the runs.
+ *
+ * Only the stored text is read, so neither plug-ins nor data files are needed.  Values are spelt as the user wrote
+ * them, and of the defaults, only those that `defaults` supplied are filled in.
+ * Everything that is returned as const belongs to the Samples. */
+#pragma once
+#include "report/stored/samples.h"
+
+typedef struct Ini Ini; /* scenario/ini.h */
+
+/* The settings with which a variant ran at a sweep point.  Both are indices of the Samples. */
+const Ini *settings_of(const Samples *samples, guint variant, guint point);
+
+/* All sections and keys that these variants (guint; NULL: all) have at any sweep point.  An entry has the value NULL
+ * unless all of them set it to the same value. */
+const Ini *settings_shared(const Samples *samples, const GArray *variants);
+
+/* The same for the sweep points of one variant. */
+const Ini *settings_of_variant(const Samples *samples, guint variant);
+
+/* The file as it is written.  Use it only for sections that are not merged: [plot], [expect], [variant], [sweep]. */
+const Ini *settings_file(const Samples *samples);
+
+/* A key of [scenario] that applies to the whole experiment, such as `answer`; NULL if it is not set. */
+const char *settings_of_experiment(const Samples *samples, const char *key);
+
+/* In the following, `title` is the heading of a section, such as "failure storm".  Each returns NULL if there is no
+ * such section, key or shared value. */
+const struct IniSection *settings_section(const Ini *settings, const char *title);
+const struct IniEntry *settings_entry(const Ini *settings, const char *title, const char *key);
+const char *settings_value(const Ini *settings, const char *title, const char *key);
+
+/* The titles of all sections.  Free them with g_strfreev(). */
+char **settings_titles(const Ini *settings);
+
+/* Reads samples->settings from samples->text and the stored values of --set, followed by `overrides` (may be NULL).
+ * A second call invalidates everything that the functions above have returned. */
+void settings_load(Samples *samples, char *const *overrides);
+void settings_unload(Samples *samples);

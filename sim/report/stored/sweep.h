@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Describes the points of a sweep in words: "20 % of the nodes crashed".
+ *
+ * A sweep runs the scenario with different values of some keys.  A point is one combination of these values. */
+#pragma once
+#include "core/units.h"
+#include "report/stored/samples.h"
+
+/* One value of a swept key. */
+typedef struct {
+    char *raw;                  /* the value as the database stores it: "0.2", "10 ms" or "1000" */
+    char *text;                 /* the value in tables and sentences: "20 %", "10 ms" or "1,000" */
+    char *mark;                 /* the value in figures: "20 %", "10 ms" or "1000" */
+    double value;               /* the value as a number, in the unit of core/units.h; NaN if it is not a number */
+    Unit unit;
+    double at;                  /* position of the value on the axis of a figure, in the unit of the axis */
+    guint first;                /* the first sweep point with this value */
+} SweepValue;
+
+/* A swept key, which can be the axis of a figure. */
+typedef struct {
+    char *key;                  /* such as "failure.crashes.fraction" */
+    char *heading;              /* the key in words, such as "nodes crashed" */
+    char *label;                /* label of the axis, with its unit, such as "nodes crashed (%)" */
+    const char *unit;           /* unit of the axis, such as "%"; "" if it has none */
+    const char *name;           /* the key within its section, such as "fraction"; points into `key` */
+    bool of_failure;            /* the key belongs to a [failure] section */
+    bool numeric;               /* every value has a number, which determines its position on the axis */
+    bool logarithmic;           /* the values grow exponentially, as in 1, 10, 100, so the axis is logarithmic */
+    guint count;
+    SweepValue *values;         /* the distinct values; ascending if numeric */
+    guint *places;              /* for each sweep point, the index of its value */
+} SweepKey;
+
+/* Sets the members `keys` and `order` of `samples`.  Returns false and sets samples->error if a sweep point is not a
+ * JSON object. */
+bool sweep_read(Samples *samples);
+
+static inline const SweepKey *sweep_key(const Samples *samples, guint key) { return samples->keys->pdata[key]; }
+
+/* The value of a key at a sweep point. */
+static inline const SweepValue *sweep_value(const Samples *samples, guint point, guint key)
+{
+    return &sweep_key(samples, key)->values[sweep_key(samples, key)->places[point]];
+}
+
+/* Returns the index of a key, or -1. */
+int sweep_find(const Samples *samples, const char *key);
+
+/* Returns the text of a value without its unit, because the label of an axis shows the unit.  Free it. */
+char *sweep_tick(const SweepKey *key, const SweepValue *value);
+
+/* Describes a sweep point in words that can follow "with": "20 % of the nodes crashed and degree = 4".
+ * Returns "" if there is no sweep.  Free the text. */
+char *sweep_phrase(const Samples *samples, guint point);
+
+/* Like sweep_phrase(), but only describes the value of one key. */
+char *sweep_phrase_of(const Samples *samples, guint point, guint key);
+
+/* Describes a sweep point for a figure: "nodes crashed: 20 %, neighbors: 4".  `a` and `b` are the indices of keys to
+ * leave out, or G_MAXUINT. Free the text. */
+char *sweep_label(const Samples *samples, guint point, guint a, guint b);

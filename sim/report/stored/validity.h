@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Threats to the validity of a mean that its confidence interval does not show: rare failures that the runs have not
+ * sampled, and runs that end too early (docs/statistics.md). */
+#pragma once
+#include "report/stored/delivery_interval.h"
+#include "report/stored/samples.h"
+
+/* The replications that would sample the rare failures; 0 if those of the delivery ratio `reached` are enough. */
+double risks_runs_needed(const Risks *risks, const Estimate *reached);
+
+/* By how much the rare failures lower the mean delivery ratio. */
+double risks_possible_loss(const Risks *risks, const Estimate *reached);
+
+typedef struct Doubt {
+    Exposure exposure;       /* without `receivers`; use samples_exposure() */
+    double crashes;          /* the crashes in all runs, if the results show that they are too few; else 0 */
+    double runs_for_crashes; /* the replications that would have enough crashes; 0 if `crashes` is */
+    double runs_needed;      /* the replications to use if rare failures could change the result noticeably; else 0 */
+    bool ended_early;        /* a run ended while publications were in flight */
+    bool load_unchecked;     /* the stream was too short for a check of the load */
+    bool starts_with_crash;  /* most runs have the remark REMARK_START, */
+    bool starts_unformed;    /* REMARK_FORMING, */
+    bool repairs_too_late;   /* or REMARK_LATE_REPAIR */
+} Validity;
+
+/* The validity of a variant at a sweep point; it belongs to `samples`. */
+const Validity *validity_of(const Samples *samples, guint variant, guint point);
+
+/* The maximum of `runs_needed` over all variants and sweep points. */
+double validity_runs_needed(const Samples *samples);
+
+/* True if the runs have sampled too few random crashes to show their cost. */
+bool validity_lacks_crashes(const Samples *samples, guint variant, guint point);
+
+/* True for the length of a gap or outage that had not ended in some run. */
+bool validity_is_unended(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* Sets `few_runs` and `cut` in the mean of a metric. */
+void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean);
