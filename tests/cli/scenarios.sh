@@ -21,7 +21,7 @@ slow=
 for scenario in scenarios/*.ini scenarios/*/*.ini; do
     case $scenario in scenarios/write/*|scenarios/plug-ins/*) continue ;; esac     # their own tests load their plug-ins
     if [[ $scenario != scenarios/papers/* ]]; then
-        grep -qx 'defaults = [23]' "$scenario"
+        grep -qx 'defaults = 3' "$scenario"
         outcome $? "$scenario has the recommended defaults"
     fi
     further=tests/cli/expectations/${scenario##*/}
