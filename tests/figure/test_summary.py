@@ -70,7 +70,9 @@ def expected_rows(text, results):
     last value of the second."""
     swept = re.search(r"\[sweep\]\n.*\n([\w.]+) =", text)
     with open(results / "summary.csv", newline="") as file:
-        rows = [row for row in csv.DictReader(file) if row["metric"] in METRICS and row["mean"]]
+        rows = [row for row in csv.DictReader(file) if row["mean"]]
+    headline = "delivery_ratio_failure" if any(row["metric"] == "delivery_ratio_during" for row in rows) else METRICS[0]
+    rows = [row for row in rows if row["metric"] in (headline, *METRICS[1:])]
     if swept:
         last = json.loads(rows[-1]["point"])[swept[1]]
         rows = [row for row in rows if json.loads(row["point"])[swept[1]] == last]
@@ -93,7 +95,9 @@ def check_summary(text, results):
     with open(results / "plots/data/summary.tsv", newline="") as file:
         drawn = list(csv.DictReader(file, delimiter="\t"))
     expected = expected_rows(text, results)
-    ratios = {(row["variant"], row["point"]): float(row["mean"]) for row in expected if row["metric"] == METRICS[0]}
+    with open(results / "summary.csv", newline="") as file:
+        ratios = {(row["variant"], row["point"]): float(row["mean"]) for row in csv.DictReader(file)
+                  if row["metric"] == METRICS[0] and row["mean"]}
     assert len(drawn) == len(expected) > 0, f"{len(drawn)} values are drawn, not {len(expected)}"
 
     def curve(row):
