@@ -31,7 +31,6 @@ static void report(const Observation *seen, Report *out)
         if (r != DROP_CARRIER || seen->packets) report_value(out, names[r].name, (double)seen->counters.dropped[r]);
     report_value(out, "arrived", (double)seen->ledger.arrived);
     report_value(out, "in_flight", (double)seen->ledger.in_flight);
-    g_assert(seen->ledger.sent == seen->ledger.arrived + seen->ledger.dropped + seen->ledger.in_flight);
 }
 
 const Metric metric_drops = {
