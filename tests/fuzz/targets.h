@@ -261,7 +261,7 @@ static void feed_database(const Input *input)
     g_free(export_runs(samples));
     g_free(export_quantiles(samples));
     error = NULL;
-    g_autofree char *page = page_text(input->path, (TableStyle)0, &error);
+    g_autofree char *page = page_report(&(PageOrder){ .results = input->path, .format = (TableStyle)0 }, &error);
     expect_answer(page, error);
 }
 

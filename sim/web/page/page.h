@@ -23,11 +23,6 @@ typedef struct {
  * SIM_ERROR_RESULT for unusable results, SIM_ERROR_MACHINE if a figure cannot be written.  Free the text. */
 char *page_report(const PageOrder *order, GError **error);
 
-static inline char *page_text(const char *results, TableStyle format, GError **error)
-{
-    return page_report(&(PageOrder){ .results = results, .format = format }, error);
-}
-
 /* Returns the HTML text of the live page, which connects to the server that sent it.  Free it. */
 char *page_live(void);
 

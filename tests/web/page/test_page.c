@@ -13,7 +13,7 @@ static char *two[] = { "tree", "mesh", NULL }, *plain[] = { "{}", NULL };
 static char *page_of(const Made *made, TableStyle format)
 {
     g_autoptr(GError) error = NULL;
-    char *text = page_text(made->directory, format, &error);
+    char *text = page_report(&(PageOrder){ .results = made->directory, .format = format }, &error);
     g_assert_no_error(error);
     return text;
 }
@@ -228,11 +228,11 @@ static void results_that_cannot_be_used_are_refused(Made *made, gconstpointer un
     (void)unused;
     g_autoptr(GError) error = NULL;
     g_autofree char *none = g_build_filename(made->directory, "none", NULL);
-    g_assert_null(page_text(none, TABLE_HTML, &error));
+    g_assert_null((page_report(&(PageOrder){ .results = none, .format = TABLE_HTML }, &error)));
     g_assert_error(error, SIM_ERROR, SIM_ERROR_FILE);
     g_clear_error(&error);
     made_exec(made, "DELETE FROM run; DELETE FROM metric");
-    g_assert_null(page_text(made->directory, TABLE_HTML, &error));
+    g_assert_null((page_report(&(PageOrder){ .results = made->directory, .format = TABLE_HTML }, &error)));
     g_assert_error(error, SIM_ERROR, SIM_ERROR_RESULT);
 }
 
