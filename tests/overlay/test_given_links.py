@@ -53,6 +53,13 @@ write("ring.csv", "from,to\n" + "".join(f"n{i},n{(i + 1) % 8}\n" for i in range(
 said = outcome(scenario("ring.csv", "n0", protocol="unicast"))[1]
 check(f"{LEAVES} 'n0' and 'n2'" in said, "unicast leaves the links", said)
 
+# Each thread has a block of 64 nodes.  Only the source leaves the links, and n0 is the first that it sends to.
+write("long.csv", "from,to\n" + "".join(f"n{i},n{i + 1}\n" for i in range(99)))
+for source in "n10", "n90":
+    threaded = outcome(scenario("long.csv", source, protocol="unicast"), "--threads", "2")[1]
+    check(f"{LEAVES} '{source}' and 'n0'" in threaded and "one thread was used" not in threaded,
+          f"the note comes from the thread of {source}", threaded)
+
 for kind in ("flood", "gossip", "gossipsub", "mesh-pull", "plumtree", "reverse-path", "rumour"):
     ratio, own = outcome(scenario("ring.csv", "n0", protocol=kind, more="publications = 3\nstart = 5 s\n"), "--force")
     check(f" {kind}," in said and ratio > 0 and LEAVES not in own, f"{kind} is named, and keeps to the links", own)

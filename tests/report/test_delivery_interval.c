@@ -121,6 +121,24 @@ static void runs_without_a_miss(void)
     g_assert_true(isinf(delivery_runs_needed(&(Estimate){ .count = 5, .value = 0.99 }, 5 * 990, &mesh, 0.999)));
 }
 
+/* A crash that costs half of the deliveries occurs in one of 100 runs, so 10 runs may well lack it.  Its expected loss
+ * of 0.5 % widens the interval, but by no more than the loss that the runs have shown. */
+static void rare_loss_is_capped(void)
+{
+    static const double shown[] = { 0, 0.001, 0.02 }, added[] = { 0, 0.001, 0.005 };
+    Exposure rare = { .receivers = 1000, .has_failures = true }, none = rare;
+    risks_add(&rare.risks, &(RiskRow){ 0.01 * pow(0.5, 2), 0.01 * pow(0.5, 3), 0, 1, 1 });
+    risks_add(&none.risks, &(RiskRow){ 0, 0, 0, 1, 1 });
+
+    for (size_t i = 0; i < G_N_ELEMENTS(shown); i++) {
+        double ratio = 1 - shown[i];
+        Estimate usual = { .count = 10, .value = ratio, .low = ratio, .high = ratio };
+        double with = delivery_interval(usual, 1e5, &rare, 0.95).low;
+        double without = delivery_interval(usual, 1e5, &none, 0.95).low;
+        g_assert_cmpfloat_with_epsilon(without - with, added[i], 1e-9);
+    }
+}
+
 static void support_is_rounded_down(void)
 {
     g_autofree char *text = delivery_support_text(&(Estimate){ .count = 18, .low = 0.991899 }, 0.9999, 1273);
@@ -194,6 +212,7 @@ int main(int argc, char **argv)
     g_test_add_func("/interval/second_computation", limits_equal_a_second_computation);
     g_test_add_func("/interval/every_count", every_count_has_limits);
     g_test_add_func("/interval/runs_without_a_miss", runs_without_a_miss);
+    g_test_add_func("/interval/rare-loss", rare_loss_is_capped);
     g_test_add_func("/interval/support", support_is_rounded_down);
     g_test_add_func("/interval/coverage", crashes_in_a_tree_are_covered);
     return g_test_run();

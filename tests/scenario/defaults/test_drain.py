@@ -49,6 +49,15 @@ equal(lengths(), [(10, 10, 10, 0.1, 1)], "a run that is done is not repeated")
 rumour = Result(f"{HERE}/laws/run-until-done.ini", f"--set=overlay.nodes={300 if SLOW else 100}", "--replications", 2)
 equal(rumour.mean(DELIVERY), 1, "a protocol that works in rounds runs until it is done")
 
+# Node 2 misses 400 small publications while node 1 is down.  The 2 deliveries of the file, 80 s each, are few among them.
+SMALL = ("workload.w.publications = 400; workload.w.size = 10 B; workload.w.interval = 10 ms; workload.w.start = 1 s; "
+         "failure.f.kind = crash; failure.f.nodes = 1; failure.f.at = 0.5 s; failure.f.recover-after = 5.5 s")
+FILE = ("workload.file.kind = publish; workload.file.publications = 1; workload.file.size = 1 MB; "
+        "workload.file.start = 7 s; network.upload = 100 kbit/s")
+Result(scenario(CHAIN, RELEASED, "scenario.drain = auto; overlay.nodes = 3; network.latency = 1 ms", SMALL, FILE))
+equal(rows("SELECT numerator, denominator FROM metric WHERE name = 'delivery_ratio'"), [(2, 402)],
+      "many small publications do not hide a file that is under way")
+
 churn = Result(CHURN)
 check(churn.mean("bytes_per_byte", "flood") < 14 and churn.mean("bytes_per_byte", "tree") < 2.7,
       "idle time does not decide the cost: it is at most that of a drain of 1000 s", churn.runs)
