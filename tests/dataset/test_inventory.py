@@ -75,6 +75,10 @@ equal(run(BASE, "--set=overlay.node-table=ansible.ini", "--set=network.upload=co
     "1 kB passes uplinks of 1, 100, 50 and 5 Mbit/s")
 selects(write("t.ini", "[b]\nx\ny\n[a]\nx\ny\n[c]\ny\n[b:vars]\nv=b\n[a:vars]\nv=a\n[c:vars]\nv=c\n"
               "ansible_group_priority=0\n"), {"v = b": "x, y"})
+# The longest path from `all` is the depth of a group: a is below top and middle, and so wins over z.
+for parents in "[near:children]\na\n[middle:children]\na\n", "[middle:children]\na\n[near:children]\na\n":
+    selects(write("t.ini", f"[a]\nx\n[z]\nx\ny\n{parents}[top:children]\nmiddle\nz\n[a:vars]\nv=a\n[z:vars]\nv=z\n"),
+            {"v = a": "x", "v = z": "y"})
 selects(document([{"name": "a", "Upload (Mbps)": 1, "nic": {"upload": 2}},
                   {"name": "b", "Upload (Mbps)": 2, "nic": {"upload": 1}}]), {"upload = 1": "a", "nic.upload = 1": "b"})
 

@@ -127,8 +127,8 @@ static void rare_loss_is_capped(void)
 {
     static const double shown[] = { 0, 0.001, 0.02 }, added[] = { 0, 0.001, 0.005 };
     Exposure rare = { .receivers = 1000, .has_failures = true }, none = rare;
-    risks_add(&rare.risks, &(RiskRow){ 0.01 * pow(0.5, 2), 0.01 * pow(0.5, 3), 0, 1, 1 });
-    risks_add(&none.risks, &(RiskRow){ 0, 0, 0, 1, 1 });
+    risks_add(&rare.risks, &(RiskRow){ 0.01 * pow(0.5, 2), 0.01 * pow(0.5, 3), 0, 1, 1, 0 });
+    risks_add(&none.risks, &(RiskRow){ 0, 0, 0, 1, 1, 0 });
 
     for (size_t i = 0; i < G_N_ELEMENTS(shown); i++) {
         double ratio = 1 - shown[i];

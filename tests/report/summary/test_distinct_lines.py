@@ -92,6 +92,11 @@ check(not faults, f"{pairs} pairs of different variants have different lines", f
 same = {"overlay.kind": "ring", "protocol.kind": "flood", "network.latency": "1 ms", "failure.f.count": "1"}
 check(lines_of([same, same]) == ["no changes"] * 2, "equal variants have equal lines")
 
+# Both have the phrase "fanout 4", which goes to the set-up.  The line must still show what the variant has written.
+GOSSIP = {**same, "protocol.kind": "gossip"}
+lines = lines_of([{**GOSSIP, "protocol.fanout": "4", "network.loss": "1 %"}, GOSSIP])
+check("fanout = 4" in lines[0] and "fanout" not in lines[1], "a shared phrase does not hide a written key", lines)
+
 FILES = [{**same, "overlay.kind": "file", "overlay.path": path} for path in PATHS[:3]]
 lines = lines_of(FILES)
 check("old/links.txt" in lines[0] and "new/links.txt" in lines[1], "files of one name have their directories", lines)
