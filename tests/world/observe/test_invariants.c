@@ -7,8 +7,8 @@
 #include "world/transport/connection_state.h"
 
 /* A chain of 100 nodes, so that a second thread has some.  Each node receives the publication once. */
-#define CHAIN                                                                                                          \
-    "[scenario]\nduration = 10 s\n[overlay]\nkind = chain\nnodes = 100\n[workload w]\nkind = publish\nsource = 0\n"    \
+#define CHAIN \
+    "[scenario]\nduration = 10 s\n[overlay]\nkind = chain\nnodes = 100\n[workload w]\nkind = publish\nsource = 0\n" \
     "publications = 1\n[network]\nlatency = 10 ms\n"
 #define DATAGRAMS CHAIN "[protocol]\nkind = flood\n"
 #define CONNECTIONS CHAIN "upload = 100 Mbit/s\n[protocol]\nkind = flood\nover = connection\n"
@@ -68,6 +68,7 @@ static void add_latency(World *world, NodeId node)
 static void mark_without_delivery(World *world, NodeId node)
 {
     bit_set(world->publications[0].seen, 98);
+    bit_set(world->publications[0].had, 98);
 }
 
 static void add_host_byte(World *world, NodeId node)
