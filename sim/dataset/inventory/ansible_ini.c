@@ -24,7 +24,8 @@ static const char *next_line(const char *line)
     return line + strspn(line, "\n" BLANKS);
 }
 
-/* A table can also stand below a title in brackets, so the first line with data decides. */
+/* A table can also stand below a title in brackets, so the first line with data decides.  Below "[web]", the lines
+ * "oak" and "oak role=relay" are hosts, but "name,upload" and "20 ms" are not.  A title such as "[web:vars]" suffices. */
 bool ansible_is_ini(const Text *text)
 {
     const char *line = text->data + strspn(text->data, "\n" BLANKS);

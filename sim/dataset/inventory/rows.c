@@ -199,7 +199,7 @@ typedef struct {
     guint valued;    /* have a scalar */
     guint holders;   /* contain a key for hosts */
     guint groups;    /* are one of the candidates, or hold nothing but collections and one of the candidates */
-} Census;
+} RowCounts;
 
 static bool holds_key(const JsonPlace *row, const char *keys)
 {
@@ -224,13 +224,13 @@ static bool looks_like_group(const JsonPlace *row, GHashTable *candidates)
            (has_candidate && collections + shared == json_object_get_size(object));
 }
 
-static Census census_of(const JsonPlace *table, const GPtrArray *inner)
+static RowCounts count_rows(const JsonPlace *table, const GPtrArray *inner)
 {
     g_autoptr(GHashTable) candidates = g_hash_table_new(NULL, NULL);
     for (guint i = 0; i < inner->len; i++)
         g_hash_table_add(candidates, inner->pdata[i]);
 
-    Census census = { 0 };
+    RowCounts counts = { 0 };
     for (const JsonPlace *row = table + 1; row < table->end; row = row->end) {
         bool is_named = false;
         bool has_hostname = false;
@@ -244,14 +244,14 @@ static Census census_of(const JsonPlace *table, const GPtrArray *inner)
             has_value = true;
         }
 
-        census.rows++;
-        census.named += is_named;
-        census.hostnames += has_hostname;
-        census.valued += has_value;
-        census.holders += holds_key(row, HOST_KEYS) || key_is_among(row->key, HOST_KEYS);
-        census.groups += looks_like_group(row, candidates);
+        counts.rows++;
+        counts.named += is_named;
+        counts.hostnames += has_hostname;
+        counts.valued += has_value;
+        counts.holders += holds_key(row, HOST_KEYS) || key_is_among(row->key, HOST_KEYS);
+        counts.groups += looks_like_group(row, candidates);
     }
-    return census;
+    return counts;
 }
 
 /* True if a name occurs in several of the lists of names, as a time server does. */
@@ -267,21 +267,21 @@ static bool share_names(HostInventory *inventory, const GPtrArray *places)
 }
 
 /* True if the rows of the table are the hosts, whatever keys they contain. */
-static bool are_hosts(const Search *search, const Census *census)
+static bool are_hosts(const Search *search, const RowCounts *counts)
 {
     JsonPlace *table = search->table;
-    if (!census->rows || !census->holders)
-        return census->rows && census->hostnames == census->rows;
-    if (census->hostnames == census->rows ||
-        (!table->parent && json_list(table->node) && census->named == census->rows))
+    if (!counts->rows || !counts->holders)
+        return counts->rows && counts->hostnames == counts->rows;
+    if (counts->hostnames == counts->rows ||
+        (!table->parent && json_list(table->node) && counts->named == counts->rows))
         return true;
 
     g_autoptr(GPtrArray) inner = find_under(table, HOST_KEYS);
     for (guint i = 0; i < inner->len; i++)
         if (((JsonPlace *)inner->pdata[i])->parent == table)
             return false;
-    return census->valued == census->rows &&
-           (2 * census->holders < census->rows || share_names(search->inventory, inner));
+    return counts->valued == counts->rows &&
+           (2 * counts->holders < counts->rows || share_names(search->inventory, inner));
 }
 
 /* ---- tables whose rows are not objects ---- */
@@ -358,7 +358,8 @@ static JsonNode *output_values(JsonNode *root)
     return outputs.count ? json_node_init_object(json_node_alloc(), values) : NULL;
 }
 
-/* Returns the place that has the table, if this one only wraps it; else NULL. */
+/* Returns the place that has the table, if this one only wraps it; else NULL.  The places are in preorder: the first
+ * child follows its parent, and `end` is the next sibling. */
 static JsonPlace *wrapped(JsonPlace *place)
 {
     JsonObject *object = json_map(place->node);
@@ -370,10 +371,12 @@ static JsonPlace *wrapped(JsonPlace *place)
         if (child->node == table)
             return child;
 
-    /* The same beside `vars` and `defaults`, which are no places. */
-    JsonPlace *only = place + 1;
-    return only < place->end && only->end == place->end && only->form == FORM_OBJECTS && only + 1 < only->end ? only
-                                                                                                              : NULL;
+    /* An object such as {"defaults": {…}, "machines": [{…}]} also wraps a table.  The outline omits `vars` and
+     * `defaults`, so the table is its only child there. */
+    JsonPlace *first = place + 1;
+    bool is_only_child = first < place->end && first->end == place->end;
+    bool has_rows = is_only_child && first->form == FORM_OBJECTS && first + 1 < first->end;
+    return has_rows ? first : NULL;
 }
 
 static void set_place(HostInventory *inventory, const char *key)
@@ -506,11 +509,11 @@ static bool check_entries(HostInventory *inventory, JsonPlace *place, GPtrArray 
         return true;
 
     g_autoptr(GPtrArray) inner = inner_candidates(inventory, place);
-    Census census = census_of(place, inner);
-    bool are_groups = census.groups == place->count && !key_is_among(place->key, "hosts");
+    RowCounts counts = count_rows(place, inner);
+    bool are_groups = counts.groups == place->count && !key_is_among(place->key, "hosts");
     for (guint i = 0; i < inner->len; i++) {
         JsonPlace *candidate = inner->pdata[i];
-        if (are_groups || census.groups == place->count || key_is_among(candidate->key, HOST_KEYS "|" MEMBER_KEYS))
+        if (are_groups || counts.groups == place->count || key_is_among(candidate->key, HOST_KEYS "|" MEMBER_KEYS))
             g_ptr_array_add(others, candidate);
     }
     return !are_groups || (place->count == 1 && ((JsonPlace *)inner->pdata[0])->parent != place + 1);
@@ -571,9 +574,9 @@ static bool take_objects(Search *search, bool are_outputs)
     JsonPlace *table = search->table;
     bool has_rows = table->form == FORM_OBJECTS && !(are_outputs && table == search->top);
     g_autoptr(GPtrArray) inner = has_rows ? inner_candidates(inventory, table) : g_ptr_array_new();
-    Census census = has_rows ? census_of(table, inner) : (Census){ 0 };
+    RowCounts counts = has_rows ? count_rows(table, inner) : (RowCounts){ 0 };
     bool is_keyed = key_is_among(table->key, HOST_KEYS);
-    if (!is_keyed && are_hosts(search, &census))
+    if (!is_keyed && are_hosts(search, &counts))
         return take_table(search, inner);
 
     g_autoptr(GPtrArray) found = find_under(search->top, HOST_KEYS);
@@ -581,11 +584,11 @@ static bool take_objects(Search *search, bool are_outputs)
         return take_keyed(search, found);
 
     g_autoptr(GPtrArray) members = find_under(table, MEMBER_KEYS);
-    if (members->len && has_rows && json_list(table->node) && !census.named &&
-        shallowest(members)->depth == table->depth + 2 && !(census.valued && shallowest(members)->form == FORM_NAMES))
+    if (members->len && has_rows && json_list(table->node) && !counts.named &&
+        shallowest(members)->depth == table->depth + 2 && !(counts.valued && shallowest(members)->form == FORM_NAMES))
         return take_keyed(search, members);
 
-    if (has_rows && census.groups) {
+    if (has_rows && counts.groups) {
         g_ptr_array_add(inner, table);
         return refuse(search, "the outer objects look like groups", inner);
     }

@@ -56,8 +56,8 @@ static void value_index_clear(ValueIndex *index)
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ValueIndex, value_index_clear)
 
-/* Returns the flag of a value, which it adds if it is new. */
-static bool *value_index_add(ValueIndex *index, const char *value)
+/* Returns the flag that says whether some node has the value.  Adds the value if it is new. */
+static bool *value_index_find_or_add(ValueIndex *index, const char *value)
 {
     g_autofree char *tidy = name_tidy(value);
     g_autofree char *key = g_strdup(tidy ? tidy : value);
@@ -117,7 +117,7 @@ static const char *mark_nodes(const NodeRows *rows, guint column, char **values,
     g_auto(ValueIndex) index = { g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
                                  g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free), 0 };
     for (char **value = values; *value; value++)
-        (void)value_index_add(&index, *value);
+        (void)value_index_find_or_add(&index, *value);
 
     /* "" stands for a missing value only if no node has an empty one. */
     bool has_empty_value = node_table_has_empty_value(rows->table, column);
@@ -131,7 +131,7 @@ static const char *mark_nodes(const NodeRows *rows, guint column, char **values,
 
     const char *unknown = NULL;
     for (char **value = values; *value; value++)
-        if (!*value_index_add(&index, *value))
+        if (!*value_index_find_or_add(&index, *value))
             unknown = *value;
     return unknown;
 }

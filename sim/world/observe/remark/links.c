@@ -26,6 +26,7 @@ static const Graph *given_links(const World *world)
     if (!world->topology->trees)
         return world->graph;
 
+    /* The numbers in the file are those of the run only if the tree has all its nodes. */
     const OverlayFile *file = scenario_file(world->scenario);
     return file && file->used->nodes == world->nodes ? file->used->graph : NULL;
 }
