@@ -49,7 +49,7 @@ equal(lengths(), [(10, 10, 10, 0.1, 1)], "a run that is done is not repeated")
 rumour = Result(f"{HERE}/laws/run-until-done.ini", f"--set=overlay.nodes={300 if SLOW else 100}", "--replications", 2)
 equal(rumour.mean(DELIVERY), 1, "a protocol that works in rounds runs until it is done")
 
-# Node 2 misses 400 small publications while node 1 is down.  The 2 deliveries of the file, 80 s each, are few among them.
+# Node 2 misses 400 small publications while node 1 is down.  The file adds only 2 deliveries, of 80 s each.
 SMALL = ("workload.w.publications = 400; workload.w.size = 10 B; workload.w.interval = 10 ms; workload.w.start = 1 s; "
          "failure.f.kind = crash; failure.f.nodes = 1; failure.f.at = 0.5 s; failure.f.recover-after = 5.5 s")
 FILE = ("workload.file.kind = publish; workload.file.publications = 1; workload.file.size = 1 MB; "
