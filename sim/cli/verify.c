@@ -8,6 +8,7 @@
 #include "cli/print.h"
 #include "core/file.h"
 #include "experiment/workers/budget.h"
+#include "report/format/duration.h"
 #include "report/format/layout.h"
 #include "report/format/measure.h"
 #include "report/format/table.h"
@@ -120,7 +121,7 @@ static void announce(const Plan *plan)
     for (guint i = 0; i < plan->variant_count * plan->point_count; i++)
         if (is_measured(plan, i / plan->point_count) && plan->scenarios[i]->end > 0)
             seconds += world_seconds(plan->scenarios[i]) * plan->replications;
-    g_autofree char *text = measure_duration(seconds), *clean = table_clean(text);
+    g_autofree char *text = duration_text(seconds), *clean = table_clean(text);
     if (seconds > 0) g_printerr("note: the runs on sockets take place in real time, %s in total\n", clean);
 }
 

@@ -5,6 +5,7 @@
 #include "figure/font.h"
 #include "figure/plot_parts.h"
 #include "figure/sequence/chart_place.h"
+#include "report/format/duration.h"
 
 #define BIG 10.667              /* font size in px: 8 pt */
 
@@ -15,54 +16,40 @@ enum { NARROW = 2 };            /* greatest number of lifelines that fit one col
 
 /* ---- times ---- */
 
-typedef struct { SimTime size; const char *name; int decimals; } Clock;
-
 /* Chooses the unit of the times and the number of decimals so that most rows show different times. */
-static Clock clock_of(const Chart *chart)
+static DurationUnit clock_of(const Chart *chart)
 {
-    static const Clock units[] = { { SIM_S, "s", 3 }, { SIM_MS, "ms", 0 }, { 1000, "µs", 0 } };
     SimTime last = 0, least = INT64_MAX;
     for (guint i = 0; i < chart->rows->len; i++) {
         const ChartRow *row = chart_row(chart, i);
         last = MAX(last, row->end);
         if (row->end > row->begin && !row->tail) least = MIN(least, row->end - row->begin);
     }
-    Clock clock = units[last >= 5 * SIM_S ? 0 : last >= 5 * SIM_MS ? 1 : 2];
-    double finest = least < INT64_MAX ? (double)least / (double)clock.size : 1;
-    clock.decimals = (int)CLAMP(ceil(-log10(finest)), clock.decimals, 6);
-    return clock;
+    return duration_unit(last, least < INT64_MAX ? least : 0);
 }
 
-static char *time_text(const Clock *clock, SimTime time)
-{
-    char format[8], number[G_ASCII_DTOSTR_BUF_SIZE];
-    g_snprintf(format, sizeof format, "%%.%df", clock->decimals);
-    g_ascii_formatd(number, sizeof number, format, (double)time / (double)clock->size);
-    return g_strdup_printf("%s %s", number, clock->name);
-}
-
-static double widest_time(const Chart *chart, const Clock *clock)
+static double widest_time(const Chart *chart, const DurationUnit *clock)
 {
     double widest = 0;
     for (guint i = 0; i < chart->rows->len; i++) {
-        g_autofree char *text = time_text(clock, chart_row(chart, i)->end);
+        g_autofree char *text = duration_in_unit(chart_row(chart, i)->end, clock);
         widest = fmax(widest, font_width(text, CHART_SMALL, false));
     }
     for (guint i = 0; i < chart->marks->len; i++) {
         if (chart_mark(chart, i)->kind != CHART_OUTAGE) continue;
-        g_autofree char *text = time_text(clock, chart_mark(chart, i)->begin);
+        g_autofree char *text = duration_in_unit(chart_mark(chart, i)->begin, clock);
         widest = fmax(widest, font_width(text, CHART_SMALL, false));
     }
     return widest;
 }
 
-static void add_times(Canvas *canvas, const ChartPlan *plan, const Clock *clock)
+static void add_times(Canvas *canvas, const ChartPlan *plan, const DurationUnit *clock)
 {
     double before = 0;
     g_autofree char *shown = NULL;
     CanvasFont font = { .size = CHART_SMALL, .colour = soft, .anchor = CANVAS_RIGHT };
     for (guint i = 0; i < plan->stops->len; i++) {
-        g_autofree char *text = time_text(clock, g_array_index(plan->stops, SimTime, i));
+        g_autofree char *text = duration_in_unit(g_array_index(plan->stops, SimTime, i), clock);
         if (plan->y[i] - before < CHART_LEAD || g_strcmp0(text, shown) == 0) continue;
         canvas_text(canvas, plan->gutter - 8, plan->y[i] + 3.3, &font, text);
         before = plan->y[i];
@@ -291,7 +278,7 @@ PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant,
     if (!chart || !chart->rows->len || !chart->columns->len) return fail_empty(samples, run), NULL;
     double needed = needed_width(chart);
     bool wide = ask->width > 0 ? ask->width > 100 : chart->columns->len > NARROW || needed > 100 * CANVAS_MM;
-    Clock clock = clock_of(chart);
+    DurationUnit clock = clock_of(chart);
     double width = fmax((!wide ? 85 : chart->columns->len < 4 ? 135 : 175) * CANVAS_MM, needed), top = 0;
     g_autoptr(Canvas) canvas = canvas_new(width);
     canvas_paper(canvas, wide ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN, 0);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/format/duration.h"
 #include "report/judge/comparison.h"
 
 #include <math.h>
@@ -168,9 +169,9 @@ static void write_delays(const Samples *samples, const Block *block, guint width
     double lost = mean_of(samples, variant, point, "datagrams_lost");
     double waits = mean_of(samples, variant, point, "processor_waits");
     double clocks = mean_of(samples, variant, point, "clock_error_ms");
-    g_autofree char *mean = measure_duration(mean_of(samples, variant, point, "hop_delay_ms") / 1e3);
-    g_autofree char *most = measure_duration(mean_of(samples, variant, point, "hop_delay_p99_ms") / 1e3);
-    g_autofree char *number = measure_number(lost, (Scale){ 1, "", false }), *error = measure_duration(clocks / 1e3);
+    g_autofree char *mean = duration_text(mean_of(samples, variant, point, "hop_delay_ms") / 1e3);
+    g_autofree char *most = duration_text(mean_of(samples, variant, point, "hop_delay_p99_ms") / 1e3);
+    g_autofree char *number = measure_number(lost, (Scale){ 1, "", false }), *error = duration_text(clocks / 1e3);
     g_autoptr(GString) text = g_string_new("");
     g_string_printf(text, "The machine delayed a message by %s on average.  99" NO_BREAK "%% of the delays were at "
                     "most %s.", mean, most);

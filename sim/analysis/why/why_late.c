@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "report/format/json.h"
+#include "report/format/duration.h"
 #include "report/format/layout.h"
 #include "report/format/table.h"
 
@@ -39,7 +40,7 @@ char *why_wait_text(const Why *why, TimePart part, NodeId node)
 
 static char *mean_time_text(double time)
 {
-    return why_time_text((SimTime)llround(time));
+    return duration_of_time((SimTime)llround(time));
 }
 
 /* ---- the causes ---- */
@@ -254,7 +255,7 @@ static char *hop_text(const Why *why, const StoryHop *hop)
     guint told = 0;
     for (TimePart part; (part = longest_take(left, (double)hop_time(hop))) != TIME_PARTS; told++) {
         bool waits = part != TIME_TRAVELLING && part != TIME_SENDING;
-        g_autofree char *time = why_time_text(hop->parts[part]);
+        g_autofree char *time = duration_of_time(hop->parts[part]);
         g_autofree char *where = waits ? why_wait_text(why, part, hop->at[part]) : g_strdup(why_part_words(part));
         g_string_append_printf(text, "%s%s %s%s", told ? ", " : "", time,
                                part == TIME_PROTOCOL || part == TIME_PROCESSOR ? "waiting " : "", where);

@@ -8,7 +8,6 @@
 
 /* ---- words of why_text.c; free the texts ---- */
 char *why_node_name(const Why *why, NodeId node);
-char *why_time_text(SimTime time);
 char *why_count_text(uint64_t count);
 char *why_missing_text(uint64_t count); /* such as "nothing is missing" */
 

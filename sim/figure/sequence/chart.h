@@ -80,9 +80,6 @@ Chart *chart_read_all(Samples *samples, gint64 run);
 void chart_free(Chart *chart);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Chart, chart_free)
 
-/* Formats a duration, such as "200 ms" or "1.6 s".  Free it. */
-char *chart_duration(SimTime time);
-
 /* ---- the steps of chart_read() ---- */
 
 /* The SQL condition for the rows of the table `event` with which a failure begins. */

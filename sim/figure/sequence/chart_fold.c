@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "figure/sequence/chart.h"
+#include "report/format/duration.h"
 
 enum {
     LONGEST_CYCLE = 6,          /* maximum length of a repeated sequence, in rows */
@@ -11,12 +12,6 @@ enum {
     BEFORE = 3,                 /* number of rows to keep before the first failure */
     AFTER = 7,                  /* number of rows to keep after the start of the first failure, and after its end */
 };
-
-char *chart_duration(SimTime time)
-{
-    double seconds = (double)time / SIM_S;
-    return seconds >= 1 ? g_strdup_printf("%.3g s", seconds) : g_strdup_printf("%.3g ms", 1000 * seconds);
-}
 
 /* Returns the words of a note without the number in front of them. */
 static const char *note_words(const char *note)
@@ -114,11 +109,11 @@ static char *pace_of(const Chart *chart, guint first, guint period, guint times)
         least = MIN(least, gap);
         most = MAX(most, gap);
     }
-    g_autofree char *shortest = chart_duration(least), *longest = chart_duration(most);
+    g_autofree char *shortest = duration_brief(least), *longest = duration_brief(most);
     if (strcmp(shortest, longest) == 0 || most - least < most / 100) return g_strdup_printf("every %s", shortest);
     if (grows) return g_strdup_printf("every %s to %s", shortest, longest);
     SimTime end = chart_row(chart, first + (times - 1) * period)->begin;
-    g_autofree char *all = chart_duration(end - chart_row(chart, first)->begin);
+    g_autofree char *all = duration_brief(end - chart_row(chart, first)->begin);
     return g_strdup_printf("in %s", all);
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "figure/view/curves.h"
+#include "report/format/duration.h"
 #include "report/summary/setup.h"
 
 enum { MOST_BEGINNINGS = 12 }; /* failures that begin at more times, such as churn, are one span */
@@ -142,7 +143,7 @@ static char *name_of(const PlotCurves *chart, const Span *span)
 
 static void add_span(PlotCurves *chart, PlotSheet *sheet, const Span *span)
 {
-    g_autofree char *text = name_of(chart, span), *when = measure_duration(span->from);
+    g_autofree char *text = name_of(chart, span), *when = duration_text(span->from);
     double f = chart->x.scale.factor;
     GridFailure failure = { span->from * f, span->until * f, g_intern_string(text) };
     bool goes_on = failure.until > chart->x.high;
@@ -158,7 +159,7 @@ static void add_span(PlotCurves *chart, PlotSheet *sheet, const Span *span)
     }
 
     if (goes_on && isfinite(span->until)) {
-        g_autofree char *end = measure_duration(span->until);
+        g_autofree char *end = duration_text(span->until);
         plot_sheet_explain(sheet, "The failure that begins at %s ends at %s, after the time shown.", when, end);
     }
 

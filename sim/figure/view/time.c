@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "figure/view/curves.h"
+#include "report/format/duration.h"
 
 #define ROUNDING 0.08 /* the axis grows by at most this share to end at a round time */
 
@@ -306,8 +307,7 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
     if (series->about)
         plot_sheet_explain(sheet, "%s", series->about);
 
-    g_autofree char *shortest = measure_duration(binning->lengths.least),
-                    *longest = measure_duration(binning->lengths.most);
+    g_autofree char *shortest = duration_text(binning->lengths.least), *longest = duration_text(binning->lengths.most);
     bool same = strcmp(shortest, longest) == 0;
     g_autoptr(GString) steps = g_string_new("");
     g_string_printf(steps, " Time steps of %s%s%s", shortest, same ? "" : " to ", same ? "" : longest);
