@@ -13,6 +13,7 @@
 #include "core/suggest.h"
 #include "experiment/workers/machine.h"
 #include "experiment/version.h"
+#include "report/format/table.h"
 #include "world/world.h"
 
 static char **sizes;
@@ -74,23 +75,47 @@ static double rate(double events, double seconds)
     return seconds > 0 ? events / seconds : 0;
 }
 
+/* The columns after the name of the workload. */
+static const struct { const char *heading, *unit; guint width; int decimals; } columns[] = {
+    { "nodes", "", 9, 0 }, { "events", "", 11, 0 }, { "loop", "M/s", 9, 2 }, { "process", "M/s", 9, 2 },
+    { "loop", "ns each", 8, 1 }, { "pending", "B each", 8, 1 }, { "memory", "B/node", 7, 0 }, { "overlay", "s", 8, 3 },
+    { "network", "s", 8, 3 }, { "start", "s", 8, 3 }, { "peak", "MiB", 9, 1 }, { "budget", "%", 7, 0 },
+};
+enum { COLUMNS = G_N_ELEMENTS(columns) };
+
+/* `texts` has the name of the workload, a text for each of `columns`, and NULL. */
+static void print_texts(const char *const *texts)
+{
+    TableColumn all[1 + COLUMNS] = { { .align = 'l', .width = 15 } };
+    for (guint c = 0; c < COLUMNS; c++) all[1 + c] = (TableColumn){ .align = 'r', .gap = 1, .width = columns[c].width };
+    g_autofree char *line = table_line(all, texts);
+    g_print("%s\n", line);
+}
+
 static void print_head(void)
 {
-    g_print("%-15s %9s %11s %9s %9s %8s %8s %7s %8s %8s %8s %9s %7s\n", "workload", "nodes", "events", "loop",
-            "process", "loop", "pending", "memory", "overlay", "network", "start", "peak", "budget");
-    g_print("%-15s %9s %11s %9s %9s %8s %8s %7s %8s %8s %8s %9s %7s\n", "", "", "", "M/s", "M/s", "ns each", "B each",
-            "B/node", "s", "s", "s", "MiB", "%");
+    const char *headings[COLUMNS + 2] = { "workload" }, *units[COLUMNS + 2] = { "" };
+    for (guint c = 0; c < COLUMNS; c++) {
+        headings[1 + c] = columns[c].heading;
+        units[1 + c] = columns[c].unit;
+    }
+    print_texts(headings);
+    print_texts(units);
 }
 
 static void print_row(const BenchTask *task, const BenchResult *r)
 {
     Derived d = derive(task, r);
     double events = (double)r->events;
-    g_print("%-15s %9u %11" G_GUINT64_FORMAT " %9.2f %9.2f %8.1f %8.1f %7.0f %8.3f %8.3f %8.3f %9.1f %7.0f\n",
-            task->load->name, task->nodes, r->events, rate(events, loop_time(r)) / 1e6,
-            rate(events, r->process_s) / 1e6,
-            d.ns_per_event, d.bytes_per_event, d.bytes_per_node, r->cost.overlay_s, r->cost.network_s, r->cost.start_s,
-            (double)r->peak_bytes / 1048576, 100 * d.budget);
+    const double values[COLUMNS] = {
+        task->nodes, events, rate(events, loop_time(r)) / 1e6, rate(events, r->process_s) / 1e6, d.ns_per_event,
+        d.bytes_per_event, d.bytes_per_node, r->cost.overlay_s, r->cost.network_s, r->cost.start_s,
+        (double)r->peak_bytes / 1048576, 100 * d.budget,
+    };
+    g_auto(GStrv) texts = g_new0(char *, COLUMNS + 2);
+    texts[0] = g_strdup(task->load->name);
+    for (guint c = 0; c < COLUMNS; c++) texts[1 + c] = g_strdup_printf("%.*f", columns[c].decimals, values[c]);
+    print_texts((const char *const *)texts);
 }
 
 /* Prints a result as one line of NAME=VALUE pairs. */

@@ -10,6 +10,7 @@
 #include "experiment/workers/wire.h"
 #include "report/export.h"
 #include "figure/plot_gnuplot.h"
+#include "report/format/table.h"
 
 /* The runs of scenarios/tree-vs-mesh.ini. */
 #define SCENARIO \
@@ -171,12 +172,16 @@ bool bench_experiment(uint32_t nodes, uint32_t replications, const char *format,
     if (table || line)
         g_print(table ? "experiment\n" : "peer=banyan workload=experiment");
 
+    static const TableColumn columns[] = { { .align = 'l', .gap = 2, .width = 42 },
+                                           { .align = 'r', .gap = 1, .width = 10 } };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         json_object_set_double_member(json, rows[i].name, rows[i].value);
+        g_autofree char *value = g_strdup_printf("%.*f", rows[i].digits, rows[i].value);
+        g_autofree char *row = table_line(columns, (const char *[]){ rows[i].label, value, NULL });
         if (table)
-            g_print("  %-42s %10.*f\n", rows[i].label, rows[i].digits, rows[i].value);
+            g_print("%s\n", row);
         if (line)
-            g_print(" %s=%.*f", rows[i].name, rows[i].digits, rows[i].value);
+            g_print(" %s=%s", rows[i].name, value);
     }
     if (line)
         g_print("\n");

@@ -10,6 +10,7 @@
 #include "core/preset.h"
 #include "core/suggest.h"
 #include "detector/detector.h"
+#include "report/format/table.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
 
@@ -48,20 +49,30 @@ static void print_keys(const Param *params)
     }
 }
 
+/* Prints a row below a name.  If `wraps`, a long text continues on further lines. */
+static void print_row(const char *label, const char *text, bool wraps)
+{
+    static const TableColumn columns[] = { { .align = 'l', .gap = 2, .width = 8 }, { .gap = 1 } };
+    g_autofree char *line = table_line(columns, (const char *[]){ label, text, NULL });
+    if (wraps) words_print(columns[0].gap + columns[0].width + columns[1].gap, "%s", line);
+    else g_print("%s\n", line);
+}
+
 static void print_key(Search *search, const char *where, const Param *param)
 {
     g_autofree char *type = param_type_text(param), *range = words_range(param);
     blank_line(search);
     search->keys++;
     words_print(2, "%s, a key of %s: %s", param->name, where, param->help);
-    g_print("  value    %s\n", type);
-    if (range) g_print("  range    %s\n", range);
+    print_row("value", type, false);
+    if (range) print_row("range", range, false);
     const char *fallback = param->fallback;
     g_print("  default  %s\n", !fallback ? "none; this key is required" : *fallback ? fallback : "none");
     g_autofree char *rules = key_defaults_text(param);
-    if (rules) words_print(11, "           %s", rules);
+    if (rules) print_row("", rules, true);
     g_autofree char *when = words_condition(param);
-    if (when) words_print(11, "  applies  only if %s", when);
+    g_autofree char *condition = when ? g_strconcat("only if ", when, NULL) : NULL;
+    if (condition) print_row("applies", condition, true);
 }
 
 /* Each Protocol and each Overlay starts with its Variant. */
@@ -122,10 +133,10 @@ static void print_metric(Search *search, const MetricName *metric, const char *s
 {
     blank_line(search);
     words_print(2, "%s, a metric: %s", metric->name, metric->help);
-    g_print("  shown as %s\n", metric->label);
-    g_print("  unit     %s\n", strcmp(metric->unit, "1") == 0 ? "none" :
-            strcmp(metric->unit, "%") == 0 ? "%, stored as 0 to 1" : metric->unit);
-    if (source) g_print("  source   %s\n", source);
+    print_row("shown as", metric->label, false);
+    print_row("unit", strcmp(metric->unit, "1") == 0 ? "none" :
+              strcmp(metric->unit, "%") == 0 ? "%, stored as 0 to 1" : metric->unit, false);
+    if (source) print_row("source", source, false);
 }
 
 static bool is_wanted(Search *search, const char *name)

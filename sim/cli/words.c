@@ -7,6 +7,7 @@
 #include "core/condition.h"
 #include "core/defaults.h"
 #include "core/suggest.h"
+#include "report/format/table.h"
 
 const ValueForm node_set_forms[] = {
     { "3", "3", "one node" },
@@ -98,7 +99,9 @@ void words_print(guint indent, const char *format, ...)
 
 void words_row(int width, const char *name, const char *text)
 {
-    words_print((guint)width + 4, "  %-*s  %s", width, name, text);
+    const TableColumn columns[] = { { .align = 'l', .gap = 2, .width = (guint)width }, { .gap = 2 } };
+    g_autofree char *line = table_line(columns, (const char *[]){ name, text, NULL });
+    words_print((guint)width + 4, "%s", line);
 }
 
 const ExitStatus exit_statuses[] = {

@@ -44,11 +44,52 @@ static void decimal_points_align_before_wide_characters(void)
     g_assert_cmpstr(text, ==, "a    2.5 ± 0.3\nb   12.5\n");
 }
 
+static void fixed_columns_move_the_rest_of_a_row(void)
+{
+    Table *table = table_new("");
+    table_add_column(table, (TableColumn){ .align = 'r', .width = 3 }, "");
+    table_add_column(table, (TableColumn){ .align = 'l', .gap = 1 }, "");
+    table_row(table, "1", "a", "12345", "bc", NULL);
+    g_autoptr(GString) out = g_string_new("");
+    table_end(table, TABLE_PLAIN, out);
+    g_assert_cmpstr(out->str, ==, "  1 a\n12345 bc\n");
+}
+
+static void last_column_wraps(void)
+{
+    Table *table = table_new("ll");
+    table_row(table, "key", "effect", "a", "one two\u00a0three", "a-long-key", "four", NULL);
+    g_autoptr(GString) out = g_string_new("");
+    table_end_wrapped(table, 16, 10, out);
+    g_assert_cmpstr(out->str, ==, "key   effect\na     one\n      two\u00a0three\na-long-key\n      four\n");
+}
+
+static void compact_tables_have_groups_and_marks(void)
+{
+    const TableColumn grouped = { .align = 'r', .group = "ratio" };
+    g_autoptr(Table) table = table_new("");
+    table_add_column(table, (TableColumn){ .align = 'r', .heading_lines = 2 }, "all of it");
+    table_add_column(table, (TableColumn){ .align = 'r' }, "empty");
+    table_add_column(table, grouped, "a");
+    table_add_column(table, grouped, "b");
+    table_add_marked(table, "7", "*");
+    table_row(table, "", "1", "2", NULL);
+
+    g_autoptr(GPtrArray) lines = table_compact(table);
+    g_assert_cmpuint(lines->len, ==, 3);
+    g_assert_cmpstr(lines->pdata[0], ==, "   all  ratio ");
+    g_assert_cmpstr(lines->pdata[1], ==, " of it  a  b  ");
+    g_assert_cmpstr(lines->pdata[2], ==, "     7* 1  2  ");
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/table/tables_align_and_escape", tables_align_and_escape);
     g_test_add_func("/table/markdown_from_names_stays_text", markdown_from_names_stays_text);
     g_test_add_func("/table/decimal_points_align_before_wide_characters", decimal_points_align_before_wide_characters);
+    g_test_add_func("/table/fixed_columns_move_the_rest_of_a_row", fixed_columns_move_the_rest_of_a_row);
+    g_test_add_func("/table/last_column_wraps", last_column_wraps);
+    g_test_add_func("/table/compact_tables_have_groups_and_marks", compact_tables_have_groups_and_marks);
     return g_test_run();
 }

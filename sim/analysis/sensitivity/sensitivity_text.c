@@ -149,49 +149,20 @@ static char *effect_text(const Sensitivity *sensitivity, const Effect *effect)
     return g_string_free(text, FALSE);
 }
 
-enum { KEY, FROM, TO, CELLS };
-
-static void add_cells(GPtrArray *cells, const Effect *effect)
-{
-    const VariedScenario *varied = effect_varied(effect);
-    bool long_from = layout_width(varied->from) > VALUE_WIDEST;
-    g_autofree char *key = table_clean(effect->variation->key);
-    g_ptr_array_add(cells, g_strconcat(varied->written ? "  " : "* ", key, NULL));
-    g_ptr_array_add(cells, table_clean(long_from ? "…" : varied->from));
-    g_ptr_array_add(cells, table_clean(long_from ? effect->variation->how : varied->to));
-}
-
-/* An effect that is too long for its column continues below, or has lines of its own if the column is narrow. */
 static void add_table(GString *out, const Sensitivity *sensitivity, guint rows, guint width)
 {
-    g_autoptr(GPtrArray) cells = g_ptr_array_new_with_free_func(g_free);
-    g_ptr_array_add(cells, g_strdup("  parameter"));
-    g_ptr_array_add(cells, g_strdup("from"));
-    g_ptr_array_add(cells, g_strdup("changed to"));
-    for (guint i = 0; i < rows; i++)
-        add_cells(cells, effect_at(sensitivity, i));
-
-    guint widths[CELLS] = { 0 };
-    for (guint i = 0; i < cells->len; i++)
-        widths[i % CELLS] = MAX(widths[i % CELLS], layout_width(cells->pdata[i]) + 2);
-    guint left = widths[KEY] + widths[FROM] + widths[TO], indent = MIN(left, width - EFFECT_NARROWEST);
-
-    for (guint row = 0; row <= rows; row++) {
-        g_autofree char *effect = row ? effect_text(sensitivity, effect_at(sensitivity, row - 1)) : g_strdup("effect");
-        g_autoptr(GPtrArray) lines = layout_wrap(effect, width - indent);
-        guint used = widths[KEY] + widths[FROM] + layout_width(cells->pdata[row * CELLS + TO]);
-        for (guint c = 0; c < CELLS; c++)
-            layout_pad(out, cells->pdata[row * CELLS + c], c < TO ? widths[c] : 0, true);
-
-        for (guint i = 0; i < lines->len; i++) {
-            if (i || used + 2 > indent) {
-                layout_end_line(out);
-                used = 0;
-            }
-            g_string_append_printf(out, "%*s%s", (int)(indent - used), "", (char *)lines->pdata[i]);
-        }
-        layout_end_line(out);
+    Table *table = table_new("llll");
+    table_row(table, "  parameter", "from", "changed to", "effect", NULL);
+    for (guint i = 0; i < rows; i++) {
+        const Effect *effect = effect_at(sensitivity, i);
+        const VariedScenario *varied = effect_varied(effect);
+        bool long_from = layout_width(varied->from) > VALUE_WIDEST;
+        table_take(table, g_strconcat(varied->written ? "  " : "* ", effect->variation->key, NULL));
+        table_add(table, long_from ? "…" : varied->from);
+        table_add(table, long_from ? effect->variation->how : varied->to);
+        table_take(table, effect_text(sensitivity, effect));
     }
+    table_end_wrapped(table, width, EFFECT_NARROWEST, out);
 }
 
 /* ---- what was tried ---- */

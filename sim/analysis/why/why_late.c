@@ -4,8 +4,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/format/json.h"
 #include "report/format/duration.h"
+#include "report/format/json.h"
 #include "report/format/layout.h"
 #include "report/format/table.h"
 
@@ -155,15 +155,6 @@ static void holder_add(GString *out, const Why *why, guint width)
 
 /* ---- the parts ---- */
 
-static void part_line_add(GString *out, const char *time, const char *part, const char *place)
-{
-    layout_pad(out, time, strlen("missing"), false);
-    g_string_append(out, "   ");
-    layout_pad(out, part, layout_width(why_part_words(TIME_PROTOCOL)) + 4, true);
-    g_string_append(out, place);
-    layout_end_line(out);
-}
-
 /* Returns the longest part that has at least 1 % of the whole, and sets it to 0; TIME_PARTS if none is left. */
 static TimePart longest_take(double *parts, double whole)
 {
@@ -181,14 +172,20 @@ static void parts_add(GString *out, const Why *why, guint most)
 {
     const Slowest *slowest = &why->late->slowest;
     Slowest left = *slowest;
-    part_line_add(g_string_append_c(out, '\n'), "time", "part", "most at");
+    Table *table = table_new("");
+    guint part_width = layout_width(why_part_words(TIME_PROTOCOL));
+    table_add_column(table, (TableColumn){ .align = 'r', .width = strlen("missing") }, "time");
+    table_add_column(table, (TableColumn){ .align = 'l', .gap = 3, .width = part_width }, "part");
+    table_add_column(table, (TableColumn){ .align = 'l', .gap = 4 }, "most at");
+
     for (TimePart part; most-- > 0 && (part = longest_take(left.parts, slowest->latency)) != TIME_PARTS;) {
         g_autofree char *time = mean_time_text(slowest->parts[part]);
         g_autofree char *node = why_node_name(why, slowest->most_at[part]);
         g_autofree char *place = g_strdup_printf("node %s (%.0f" NO_BREAK "%%)", node, 100 * slowest->most_share[part]);
-        part_line_add(out, time, why_part_words(part),
-                      slowest->most_share[part] > MAJORITY && time_is_at_node(part) ? place : "");
+        bool has_place = slowest->most_share[part] > MAJORITY && time_is_at_node(part);
+        table_row(table, time, why_part_words(part), has_place ? place : "", NULL);
     }
+    table_end(table, TABLE_PLAIN, g_string_append_c(out, '\n'));
 }
 
 void why_late_add(GString *out, const Why *why, guint parts, guint width)

@@ -26,6 +26,13 @@ guint layout_width(const char *text)
     return width;
 }
 
+guint layout_widest(const GPtrArray *texts)
+{
+    guint width = 0;
+    for (guint i = 0; i < texts->len; i++) width = MAX(width, layout_width(texts->pdata[i]));
+    return width;
+}
+
 guint layout_lines(const char *text)
 {
     guint lines = 0;

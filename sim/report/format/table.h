@@ -9,6 +9,15 @@ typedef enum { TABLE_HTML, TABLE_MARKDOWN, TABLE_LATEX, TABLE_PLAIN } TableStyle
 
 typedef struct Table Table;
 
+/* Documents use only `align`. */
+typedef struct {
+    char align;                 /* 'l' (left) or 'r' (right) */
+    guint gap;                  /* plain text: the spaces before the column */
+    guint width;                /* plain text: a longer cell moves the rest of its row; 0: that of the widest cell */
+    guint heading_lines;        /* table_compact(): the heading has at most so many lines; 0 counts as 1 */
+    const char *group;          /* table_compact(): a heading above all neighbors with this pointer, or NULL */
+} TableColumn;
+
 /* Makes an empty table.  `columns` has one letter per column: "l" aligns the column left, "r" right.  The first cells
  * that are added become the headings. */
 Table *table_new(const char *columns);
@@ -18,6 +27,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Table, table_free)
 /* Adds a column with its heading to a table that has no rows yet.  `align` is 'l' (left) or 'r' (right).  On a
  * terminal, neighboring columns with an equal `heading` share it, and `subheading` is below.  Both may be "". */
 void table_column(Table *table, char align, const char *heading, const char *subheading);
+
+/* Like table_column(), with all properties of the column.  Plain text has no line for headings that are all "". */
+void table_add_column(Table *table, TableColumn column, const char *heading);
 
 /* Adds the next cell, row by row, with a copy of the text. */
 void table_add(Table *table, const char *text);
@@ -51,8 +63,20 @@ char *table_screen(const Table *table, guint rows, guint width);
 /* Returns the number of columns that table_screen() shows. */
 guint table_columns_shown(const Table *table, guint rows, guint width);
 
+/* Formats the table as narrowly as possible, without the columns whose cells are all "".  Returns lines (char *) of
+ * equal width: at least one for the headings, then one for each row. */
+GPtrArray *table_compact(const Table *table);
+
+/* Formats one row of plain text, for output that is printed before the next row is known.  `texts` ends with NULL, and
+ * is not cleaned.  A column without a width is not padded.  Free the line, which has no line feed. */
+char *table_line(const TableColumn *columns, const char *const *texts);
+
 /* Appends the table to `out`, and frees it. */
 void table_end(Table *table, TableStyle style, GString *out);
+
+/* The same as plain text, whose last column is wrapped to fit into `width`.  That column gets at least
+ * `min_last_width`, and begins on the next line if the cells before it need this room.  None of its cells may be "". */
+void table_end_wrapped(Table *table, guint width, guint min_last_width, GString *out);
 
 /* Returns a LaTeX tabular (char *) with wrapped headings for each page that the table needs, and frees the table. */
 GPtrArray *table_end_pages(Table *table);

@@ -1,189 +1,98 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Renders a table of the summary for a terminal.
- *
- * A table is assembled from blocks.  A block is an array of lines (GString *) of equal width: HEADING_LINES for the
- * headings, then one for each row. */
+/* Fits a table of the summary into a terminal: chooses the height of its headings, and where to divide it. */
 #include <string.h>
 
 #include "report/format/layout.h"
-#include "report/summary/summary_private.h"
 #include "report/format/table.h"
+#include "report/summary/summary_private.h"
 
 enum {
     WIDTH = SUMMARY_WIDTH,
     MIN_NAME_WIDTH = 15, /* a further table leaves this room for sweep points and variants */
     MAX_NAME_WIDTH = 32,
     USUAL_HEADING_LINES = 3,
-    HEADING_LINES = 4,
 };
 
 /* One way to write a table. */
 typedef struct {
     const Summary *summary;
-    guint heading_lines; /* at most so many */
+    const GPtrArray *columns; /* SummaryColumn * */
+    guint heading_lines;      /* at most so many */
     GString *out;
     bool is_stacked; /* it has needed subheadings, or lines with only a name */
     bool is_too_wide;
 } Draft;
 
-/* ---- blocks ---- */
+/* The columns of a draft that stand side by side. */
+typedef struct {
+    guint outer_keys;       /* so many swept keys are left out */
+    const GPtrArray *names; /* the name of the variant in each row, or NULL */
+    guint first, end;       /* its values are the columns from `first` to before `end` */
+} Part;
 
-static void line_free(gpointer line)
+/* ---- the lines of a part ---- */
+
+static void add_headings(Table *table, const Draft *draft, Part part)
 {
-    g_string_free(line, TRUE);
-}
-
-static GPtrArray *block_new(const Summary *summary)
-{
-    GPtrArray *block = g_ptr_array_new_with_free_func(line_free);
-    for (guint i = 0; i < HEADING_LINES + summary->rows->len; i++)
-        g_ptr_array_add(block, g_string_new(""));
-    return block;
-}
-
-static const char *block_line(const GPtrArray *block, guint line)
-{
-    return ((const GString *)block->pdata[line])->str;
-}
-
-static guint block_width(const GPtrArray *block)
-{
-    return layout_width(block_line(block, 0));
-}
-
-/* The width without the last column, if that has only spaces. */
-static guint text_width(const GPtrArray *block)
-{
-    for (guint i = 0; i < block->len; i++)
-        if (!g_str_has_suffix(block_line(block, i), " "))
-            return block_width(block);
-    return block_width(block) - 1;
-}
-
-static void block_append(GPtrArray *block, const GPtrArray *right)
-{
-    for (guint i = 0; i < block->len; i++)
-        g_string_append(block->pdata[i], block_line(right, i));
-}
-
-static guint widest(const GPtrArray *texts)
-{
-    guint width = 0;
-    for (guint i = 0; i < texts->len; i++)
-        width = MAX(width, layout_width(texts->pdata[i]));
-    return width;
-}
-
-/* Appends the narrowest column that holds `cells` and the heading, followed by a space or the mark of each cell.
- * Appends nothing if all cells are empty.  `marked` may be NULL. */
-static void block_add_column(GPtrArray *block, const char *heading, guint heading_lines, const GPtrArray *cells,
-                             bool left, const SummaryColumn *marked)
-{
-    g_assert(block->len == HEADING_LINES + cells->len);
-    if (!widest(cells))
-        return;
-
-    /* The heading extends over all but the last character of the marks. */
-    guint overhang = 0;
-    for (guint i = 0; marked && i < cells->len; i++)
-        overhang = MAX(overhang + 1, layout_width(summary_cell(marked, i)->mark)) - 1;
-
-    g_autoptr(GPtrArray) words = layout_wrap(heading, 1);
-    guint width = MAX(widest(cells) + overhang, widest(words));
-    g_autoptr(GPtrArray) lines = layout_wrap(heading, width);
-    while (lines->len > heading_lines) {
-        g_ptr_array_unref(lines);
-        lines = layout_wrap(heading, ++width);
+    const Samples *samples = draft->summary->samples;
+    for (guint k = part.outer_keys; k < samples->keys->len; k++) {
+        g_autofree char *heading = table_clean(sweep_key(samples, k)->heading);
+        table_add_column(table, (TableColumn){ .align = 'l', .heading_lines = draft->heading_lines }, heading);
     }
+    table_column(table, 'l', "variant", "");
+    table_column(table, 'l', "", ""); /* the marks of the rows */
 
-    guint gap = left ? 0 : 1, blank_lines = HEADING_LINES - lines->len;
-    for (guint i = 0; i < HEADING_LINES; i++) {
-        layout_pad(block->pdata[i], i < blank_lines ? "" : lines->pdata[i - blank_lines], width + gap, left);
-        g_string_append_c(block->pdata[i], ' ');
-    }
-    for (guint i = 0; i < cells->len; i++) {
-        layout_pad(block->pdata[HEADING_LINES + i], cells->pdata[i], width - overhang + gap, left);
-        layout_pad(block->pdata[HEADING_LINES + i], marked ? summary_cell(marked, i)->mark : "", overhang + 1, true);
+    for (guint c = part.first; c < part.end; c++) {
+        const SummaryColumn *column = draft->columns->pdata[c];
+        TableColumn format = { .align = 'r',
+                               .heading_lines = column->group ? 1 : draft->heading_lines,
+                               .group = column->group };
+        table_add_column(table, format, column->heading);
+        table_add_column(table, format, column->is_narrow ? "95" NO_BREAK "% CI" : SUMMARY_INTERVAL_HEADING);
     }
 }
 
-static GPtrArray *block_of_values(const Draft *draft, const SummaryColumn *column)
+static void add_row(Table *table, const Draft *draft, Part part, guint row)
 {
     const Summary *summary = draft->summary;
-    g_autoptr(GPtrArray) values = g_ptr_array_new();
-    g_autoptr(GPtrArray) intervals = g_ptr_array_new();
-    for (guint i = 0; i < summary->rows->len; i++) {
-        const SummaryCell *cell = summary_cell(column, i);
-        g_ptr_array_add(values, cell->value);
-        g_ptr_array_add(intervals, cell->interval ? cell->interval : (char *)"");
+    guint point = summary_row(summary, row)->point;
+    bool starts_point = row == 0 || point != summary_row(summary, row - 1)->point;
+    for (guint k = part.outer_keys; k < summary->samples->keys->len; k++)
+        table_take(table, g_strconcat(starts_point ? sweep_value(summary->samples, point, k)->text : "", " ", NULL));
+    table_add(table, part.names ? part.names->pdata[row] : "");
+    table_add(table, summary_symbols(summary_row(summary, row)->marks));
+
+    for (guint c = part.first; c < part.end; c++) {
+        const SummaryCell *cell = summary_cell(draft->columns->pdata[c], row);
+        table_add_marked(table, cell->value, cell->mark);
+        table_add(table, cell->interval ? cell->interval : "");
     }
-
-    GPtrArray *block = block_new(summary);
-    const char *interval_heading = column->is_narrow ? "95" NO_BREAK "% CI" : SUMMARY_INTERVAL_HEADING;
-    block_add_column(block, column->heading, column->group ? 1 : draft->heading_lines, values, false, column);
-    block_add_column(block, interval_heading, draft->heading_lines, intervals, false, NULL);
-    return block;
 }
 
-/* Returns the block of the column number *next, with all others of its group, and advances *next. */
-static GPtrArray *block_of_group(const Draft *draft, const GPtrArray *columns, guint *next)
+/* Returns lines as table_compact() does. */
+static GPtrArray *lines_of(const Draft *draft, Part part)
 {
-    const SummaryColumn *first = columns->pdata[(*next)++];
-    GPtrArray *block = block_of_values(draft, first);
-    if (!first->group)
-        return block;
-
-    while (*next < columns->len && ((const SummaryColumn *)columns->pdata[*next])->group == first->group) {
-        g_autoptr(GPtrArray) more = block_of_values(draft, columns->pdata[(*next)++]);
-        block_append(block, more);
-    }
-
-    g_autofree char *heading = g_strconcat(" ", first->group, " ", NULL);
-    guint width = MAX(block_width(block), layout_width(heading));
-    g_string_assign(block->pdata[HEADING_LINES - 2], heading);
-    for (guint i = 0; i < block->len; i++)
-        layout_pad(block->pdata[i], "", width - layout_width(block_line(block, i)), true);
-    return block;
+    g_autoptr(Table) table = table_new("");
+    add_headings(table, draft, part);
+    for (guint row = 0; row < draft->summary->rows->len; row++)
+        add_row(table, draft, part, row);
+    return table_compact(table);
 }
 
-static GPtrArray *block_of_marks(const Summary *summary)
+/* Returns the lines without sweep points and variants. */
+static GPtrArray *lines_of_values(const Draft *draft, guint first, guint end)
 {
-    g_autoptr(GPtrArray) cells = g_ptr_array_new();
-    for (guint i = 0; i < summary->rows->len; i++)
-        g_ptr_array_add(cells, (char *)summary_symbols(summary_row(summary, i)->marks));
-
-    GPtrArray *block = block_new(summary);
-    block_add_column(block, "", 1, cells, true, NULL);
-
-    /* Remove the last space, because the next column begins with one. */
-    guint width = widest(cells);
-    for (guint i = 0; i < block->len; i++)
-        g_string_truncate(block->pdata[i], width);
-    return block;
+    return lines_of(draft, (Part){ .outer_keys = draft->summary->samples->keys->len, .first = first, .end = end });
 }
 
-static bool starts_point(const Summary *summary, guint row)
+/* The width without the last character, if that is a space in all lines. */
+static guint text_width(const GPtrArray *lines)
 {
-    return row == 0 || summary_row(summary, row)->point != summary_row(summary, row - 1)->point;
-}
-
-/* The swept keys from number `first` on. */
-static GPtrArray *block_of_points(const Draft *draft, guint first)
-{
-    const Summary *summary = draft->summary;
-    GPtrArray *block = block_new(summary);
-    for (guint k = first; k < summary->samples->keys->len; k++) {
-        g_autoptr(GPtrArray) cells = g_ptr_array_new_with_free_func(g_free);
-        for (guint i = 0; i < summary->rows->len; i++) {
-            const char *value = sweep_value(summary->samples, summary_row(summary, i)->point, k)->text;
-            g_autofree char *padded = g_strconcat(starts_point(summary, i) ? value : "", " ", NULL);
-            g_ptr_array_add(cells, table_clean(padded));
-        }
-
-        g_autofree char *heading = table_clean(sweep_key(summary->samples, k)->heading);
-        block_add_column(block, heading, draft->heading_lines, cells, true, NULL);
-    }
-    return block;
+    guint width = layout_width(lines->pdata[0]);
+    for (guint i = 0; i < lines->len; i++)
+        if (!g_str_has_suffix(lines->pdata[i], " "))
+            return width;
+    return width - 1;
 }
 
 /* ---- tables ---- */
@@ -219,22 +128,22 @@ static void write_line(Draft *draft, const char *line)
     draft->is_too_wide |= layout_width(trimmed) > WIDTH;
 }
 
-/* Puts as many swept keys as fit to the left of `rest`, the innermost first.  Sets *outer to the number of the others. */
-static GPtrArray *block_with_points(const Draft *draft, const GPtrArray *rest, guint *outer)
+/* Leaves out further swept keys, the outermost first, until the lines fit. */
+static GPtrArray *fitting_lines(const Draft *draft, Part *part)
 {
-    for (;; ++*outer) {
-        GPtrArray *block = block_of_points(draft, *outer);
-        block_append(block, rest);
-        if (text_width(block) <= WIDTH || *outer == draft->summary->samples->keys->len)
-            return block;
-        g_ptr_array_unref(block);
+    for (;; part->outer_keys++) {
+        GPtrArray *lines = lines_of(draft, *part);
+        if (text_width(lines) <= WIDTH || part->outer_keys == draft->summary->samples->keys->len)
+            return lines;
+        g_ptr_array_unref(lines);
     }
 }
 
-/* Writes the sweep points and variants beside `values`.  The outer swept keys that do not fit become subheadings. */
-static void write_rows(Draft *draft, const GPtrArray *values)
+/* Writes the sweep points and variants beside some columns.  Outer swept keys that do not fit become subheadings. */
+static void write_part(Draft *draft, guint first, guint end)
 {
     const Summary *summary = draft->summary;
+    g_autoptr(GPtrArray) values = lines_of_values(draft, first, end);
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) short_names = g_ptr_array_new();
     for (guint i = 0; i < summary->rows->len; i++) {
@@ -243,22 +152,19 @@ static void write_rows(Draft *draft, const GPtrArray *values)
         g_ptr_array_add(short_names, needs_own_line(name, values) ? (char *)"" : name);
     }
 
-    g_autoptr(GPtrArray) named = block_new(summary);
-    block_add_column(named, "variant", 1, short_names, true, NULL);
-    block_append(named, values);
-
-    bool has_own_lines = widest(names) > widest(short_names);
-    guint outer = has_own_lines ? summary->samples->keys->len : 0;
-    g_autoptr(GPtrArray) block = block_with_points(draft, named, &outer);
-    draft->is_stacked |= has_own_lines || outer > 0;
+    bool has_own_lines = layout_widest(names) > layout_widest(short_names);
+    Part part = { has_own_lines ? summary->samples->keys->len : 0, short_names, first, end };
+    g_autoptr(GPtrArray) lines = fitting_lines(draft, &part);
+    draft->is_stacked |= has_own_lines || part.outer_keys > 0;
 
     g_string_append_c(draft->out, '\n');
-    for (guint i = 0; i < HEADING_LINES; i++)
-        write_line(draft, block_line(block, i));
+    guint headings = lines->len - summary->rows->len;
+    for (guint i = 0; i < headings; i++)
+        write_line(draft, lines->pdata[i]);
 
     g_autofree char *previous = NULL;
     for (guint i = 0; i < summary->rows->len; i++) {
-        char *subheading = subheading_of(summary->samples, summary_row(summary, i)->point, outer);
+        char *subheading = subheading_of(summary->samples, summary_row(summary, i)->point, part.outer_keys);
         if (g_strcmp0(subheading, previous) != 0)
             layout_hanging(draft->out, "--", strlen("-- "), subheading, WIDTH);
         g_free(previous);
@@ -266,7 +172,7 @@ static void write_rows(Draft *draft, const GPtrArray *values)
 
         if (needs_own_line(names->pdata[i], values))
             layout_paragraph(draft->out, names->pdata[i], WIDTH);
-        write_line(draft, block_line(block, HEADING_LINES + i));
+        write_line(draft, lines->pdata[headings + i]);
     }
 }
 
@@ -283,22 +189,30 @@ static guint values_width(const Samples *samples)
     return WIDTH - CLAMP(longest + 1, minimum, MAX_NAME_WIDTH);
 }
 
+/* Returns the number of the first column after column `c` and its group. */
+static guint group_end(const GPtrArray *columns, guint c)
+{
+    const char *group = ((const SummaryColumn *)columns->pdata[c++])->group;
+    while (group && c < columns->len && ((const SummaryColumn *)columns->pdata[c])->group == group)
+        c++;
+    return c;
+}
+
 static Draft draft_new(const Summary *summary, const SummaryTable *table, guint heading_lines)
 {
-    Draft draft = { .summary = summary, .heading_lines = heading_lines, .out = g_string_new("") };
-    g_autoptr(GPtrArray) values = block_of_marks(summary);
-    for (guint next = 0; next < table->columns->len;) {
-        bool may_split = next > 0 && !table->is_main;
-        g_autoptr(GPtrArray) more = block_of_group(&draft, table->columns, &next);
-        if (may_split && block_width(values) + block_width(more) > values_width(summary->samples)) {
-            write_rows(&draft, values);
-            g_ptr_array_unref(values);
-            values = block_of_marks(summary);
+    const GPtrArray *columns = table->columns;
+    Draft draft = { .summary = summary, .columns = columns, .heading_lines = heading_lines, .out = g_string_new("") };
+
+    guint first = 0;
+    for (guint c = group_end(columns, 0); !table->is_main && c < columns->len; c = group_end(columns, c)) {
+        g_autoptr(GPtrArray) wider = lines_of_values(&draft, first, group_end(columns, c));
+        if (layout_widest(wider) > values_width(summary->samples)) {
+            write_part(&draft, first, c);
+            first = c;
         }
-        block_append(values, more);
     }
 
-    write_rows(&draft, values);
+    write_part(&draft, first, columns->len);
     return draft;
 }
 
@@ -329,7 +243,7 @@ void summary_write_table(GString *out, const Summary *summary, const SummaryTabl
     /* Taller headings make narrower columns, which can save subheadings or a second part of the table. */
     g_auto(Draft) low = draft_new(summary, table, USUAL_HEADING_LINES - 1);
     g_auto(Draft) usual = draft_new(summary, table, USUAL_HEADING_LINES);
-    g_auto(Draft) tall = draft_new(summary, table, HEADING_LINES);
+    g_auto(Draft) tall = draft_new(summary, table, USUAL_HEADING_LINES + 1);
     const Draft *best = is_better(&low, &usual) ? &low : &usual;
     if (is_better(&tall, best))
         best = &tall;
