@@ -100,6 +100,17 @@ follow("puts the", """[network]; latency = matrix(places.csv, ms, one-way); plac
 [overlay]; kind = ring; nodes = 4; [protocol]; kind = flood; [workload w]; kind = publish; publications = 1""",
        CURE, "network.placement")
 
+GROUP = "group = g; [group g]; members = 0..7"
+follow("no path of members", stream("random-regular; degree = 3", "gossipsub", more="start = 5 s; " + GROUP),
+       CURE, "group.g.overlay")
+follow("a workload publishes to all nodes",
+       stream(BINARY, "tree", more=GROUP + "; overlay = members; [workload other]; kind = publish"),
+       CURE, "workload.other.group")
+follow("all of them publish",
+       stream("ring", "flood", more="source = 0..7; " + GROUP + "; overlay = members; "
+              "[failure f]; kind = crash; fraction = 25 %; spare = source"),
+       REALISM, "failure.f.spare")
+
 # A new note with such advice needs a case above.
 calls = [re.sub(r'"\s+"', "", call) for source in Path(HERE, "../../../sim").rglob("*.c")
          for call in re.findall(r"(?:node_note\(|run_remark\(world, REMARK_NOTE).*?\);\n", source.read_text(), re.S)]
