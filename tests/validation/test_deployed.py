@@ -30,7 +30,8 @@ RULES = {
 
 # The experiments that must agree; sim/docs/validation.md has the causes of the other differences.
 AGREE = {("redis", "healthy"), ("redis", "kill"), ("redis", "stop-short"), ("redis", "cut"),
-         ("ngircd", "healthy"), ("ngircd", "kill"), ("ngircd", "restart"), ("ngircd", "stop-short")}
+         ("ngircd", "healthy"), ("ngircd", "kill"), ("ngircd", "restart"), ("ngircd", "stop-short"),
+         ("floodsub", "healthy"), ("floodsub", "kill"), ("floodsub", "restart"), ("floodsub", "stop-short")}
 
 
 def stored(name):
@@ -74,7 +75,7 @@ def streams():
                 if all(verdicts.get((experiment, figure), True) for figure in RULES)}
     check(AGREE <= agreeing, f"{len(agreeing)} of {len(EXPERIMENTS)} experiments agree", AGREE - agreeing)
 
-    for figure, least, count in ("deliveries", 13, 19), ("copies", 10, 14), ("longest_gap_s", 10, 19):
+    for figure, least, count in ("deliveries", 15, 19), ("copies", 11, 14), ("longest_gap_s", 14, 19):
         found = [agrees for (_, name), agrees in verdicts.items() if name == figure]
         check(sum(found) >= least and len(found) == count, f"{figure}: {sum(found)} of {len(found)} agree")
 
