@@ -96,6 +96,10 @@ def limits() -> None:
     both = runs("both", TREE + SPLIT.format(10.2, 20.2) + other + "interval = 0.5 s\nduration = 30 s\n", 1)
     check(has(both, DROP, 10000), "the publications of an unharmed workload do not end a drop", both)
 
+    cut_off = "[failure children]\nkind = crash\nnodes = 1..3\nat = 0 s\n"
+    dead = runs("dead", TREE + cut_off + CRASH.replace("nodes = 1", "nodes = 120"), 1)
+    check(has(dead, RATIO, 0) and has(dead, RECOVERED, 0), "a stream that reaches nobody has not recovered", dead)
+
 
 equal(oracles(1), oracles(2), "threads change no value")
 limits()
