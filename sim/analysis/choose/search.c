@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Coordinate descent, which also tries both ends of each range.  Without failures, repair and parity are kept only
+ * if the goal requires them or they cut the cost by over 2 %.  The cost is measured from the first publication, or
+ * from `warmup`.  A run that exceeds its event budget counts as missing the goal.  Packets are tried for large
+ * publications, and where a deadline meets limited bandwidth.  A confirmation has up to four attempts; the last two
+ * fall back to more expensive settings. */
 #include "analysis/choose/search.h"
 
 #include <math.h>

@@ -1,4 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Whether a workload is a stream, which must be sustainable, or a batch.  The special cases:
+ *
+ * - With bursts, the winner must sustain 20 periods.
+ * - With a utilization above 100 %, the setting must sustain a stream four times as long.
+ * - A stream shorter than 2 s, with limited links or processors, is extended to 4 s.  If that takes over 2,000
+ *   publications, only the winner is tested this way, with at most 50,000.  If no protocol sustains it, and neither
+ *   `rate` nor `duration` is set, it is a batch.
+ * - One of 2 s or longer, with a deadline of at least five times its length, is a batch, unless `rate` or `duration`
+ *   is set. */
 #include "analysis/choose/stream.h"
 
 #include <math.h>

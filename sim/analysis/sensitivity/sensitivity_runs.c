@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* If a variation leaves a variant's metrics identical with the first three seeds, the variant's runs as written
+ * stand in for the other seeds.  It still runs with all seeds before the answer says that its rank changes.
+ *
+ * Variants that reject the new value are not ranked. */
 #include "analysis/sensitivity/sensitivity_runs.h"
 
 #include <math.h>

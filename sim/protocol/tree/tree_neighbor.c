@@ -11,7 +11,9 @@
  * If a part of a directed overlay is cut off, its nodes can pass a path that no longer exists round in circles, as in
  * counting to infinity, and each move sends heartbeats down a whole subtree.  So there, a node that has just got a new
  * path accepts no child for a moment (hold-down).  A dead path is withdrawn within about one heartbeat, and each move
- * uses up a part of that time. */
+ * uses up a part of that time.
+ *
+ * The hold-down lasts a quarter of `heartbeat`. */
 #include "core/send_order.h"
 #include "protocol/note.h"
 #include "protocol/tree/tree.h"

@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The order decides among equal parents, routes, leaders, gateways of a mesh, and candidates in a repair; which of
+ * the nodes that start together joins first, also in random-tree, upload-tree and barabasi-albert; which of several
+ * simultaneous messages a node handles first; and which neighbor gets the first copy if messages can queue, except
+ * on regular trees. */
 #include "world/features/ties.h"
 
 #include "scenario/effect/effects.h"

@@ -1,4 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A suspect is a cause if the run without it meets the thresholds below.  In the first round, a gain below GAIN_MIN
+ * suffices if no suspect explains all late deliveries, and this one explains a third of them.  If a round finds no
+ * cause, its disturbances and limits are removed together; if that helps, each is tried alone.  The search ends
+ * after the first round that finds a cause; with a deadline, when the slowest deliveries are on time.
+ *
+ * Timers and connection settings are suspects of the first round if waiting for the protocol or the congestion
+ * window causes a third of the latency; under overload, longer timers are tried.  The column "where" names the place
+ * of a late copy's longest wait, if that is at least a third of its latency. */
 #include "world/why/late.h"
 
 #include <math.h>
