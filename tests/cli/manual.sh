@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Executes every page of the manual, each in an empty directory.  PAGES="results details/database" selects pages.
+# Executes every page of the manual, each in an empty directory.  PAGES="results details/database" selects pages;
+# "topologies" is topologies/README.md.
 # With REWRITE=1, as in `make manual`, outdated pictures and quoted outputs are replaced.
 set -u
 # shellcheck source=tests/cli/document
@@ -10,6 +11,11 @@ export RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}       # rustc may need it
 export HOME=$scratch/home
 make install "PREFIX=$HOME/.local"
 outcome $? "the program is installed"
+
+if [[ " ${PAGES:-topologies} " == *" topologies "* ]]; then
+    mkdir "$scratch/input-files" && cd "$scratch/input-files" || exit 1
+    PATH=$HOME/.local/bin:$PATH execute "$tree/topologies/README.md"
+fi
 
 for document in "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md; do
     name=${document#"$tree"/sim/docs/}

@@ -50,8 +50,17 @@ for page in sim/docs/*.md sim/docs/details/*.md; do
     outcome $? "$page is in the index of the manual"
 done
 
-[ "$(cat sim/docs/*.md | wc -w)" -le 28000 ]
-outcome $? "the manual has at most 28,000 words; material for look-up belongs in sim/docs/details/"
+mapfile -t pages < <(find sim/docs -name '*.md' ! -path 'sim/docs/reference/*')
+[ "$(cat "${pages[@]}" | LC_ALL=C.UTF-8 wc -w)" -le 44212 ]
+outcome $? "the manual has at most 44,212 words, without the generated reference"
+[ ${#pages[@]} -le 46 ]
+outcome $? "the manual has at most 46 pages, without the generated reference"
+
+[ "$(wc -l < README.md)" -le 150 ]
+outcome $? "the README has at most 150 lines"
+
+! grep -n '^defaults = [12]' README.md topologies/README.md "${pages[@]}"
+outcome $? "the examples use the newest set of defaults"
 
 # Comments and messages name pages as docs/NAME.md.
 grep -rhoE --include='*.[ch]' --include='*.py' 'docs/[a-z/-]+\.md' sim scenarios | sort -u | while read -r page; do
