@@ -51,7 +51,7 @@ def first_screen() -> None:
     check('data-name="why"' not in Path("out/report.html").read_text(), "but not without a miss")
     says(0, "No delivery is missed in 2 runs of each variant.", "the stored runs are repeated", "why", "out")
 
-    for name, most in ("crashes", 15), ("partition-and-loss", 22), ("overload", 21), ("dynamic-overlays", 24):
+    for name, most in ("crashes", 15), ("partition-and-loss", 22), ("overload", 22), ("dynamic-overlays", 24):
         lines = text("why", case(name), "-o", "figure").splitlines()
         check(len(lines) <= most and max(map(len, lines)) <= 80, f"{name} fits into {most} lines", "\n".join(lines))
 

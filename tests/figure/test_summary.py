@@ -71,7 +71,7 @@ def expected_rows(text, results):
     swept = re.search(r"\[sweep\]\n.*\n([\w.]+) =", text)
     with open(results / "summary.csv", newline="") as file:
         rows = [row for row in csv.DictReader(file) if row["mean"]]
-    headline = "delivery_ratio_failure" if any(row["metric"] == "delivery_ratio_during" for row in rows) else METRICS[0]
+    headline = "delivery_ratio_failure" if "\nat = " in text else METRICS[0]    # all these begin in mid-stream
     rows = [row for row in rows if row["metric"] in (headline, *METRICS[1:])]
     if swept:
         last = json.loads(rows[-1]["point"])[swept[1]]

@@ -84,7 +84,7 @@ def comparison() -> None:
     screen, _ = run(f"{HERE}/cases/rpc-against-queue.ini", replications=5)
     check(0 < screen.index("completed") < screen.index("completion") < screen.index("successful"), "they lead", screen)
     compared = " ".join(text("compare", "out").split())
-    check("completed completion variant (points) time (ms) queue 0 +" in compared and "5 pairs" in compared,
+    check("completed completion variant (points) time (ms) queue 0 +" in compared and "(5 runs per row)" in compared,
           "compare shows them", compared)
     check(text("plot", "out").startswith("out/plots/summary.svg"), "the summary is the first figure")
     figure = Path("out/plots/summary.svg").read_text(encoding="utf-8")
