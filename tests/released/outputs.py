@@ -5,6 +5,7 @@
 DIRECTORY/commands has one command per line, with the files that it writes.  The form of a CSV file is its first line,
 and that of JSON is the path and type of each member.  Later releases may add columns at the end, and members.
 """
+import collections
 import csv
 import json
 import os
@@ -57,7 +58,17 @@ def fixed_members(form: dict) -> list[str]:
     return [re.sub(r"^(\.families\[\]\.keys\.)[^:]+", r"\1*", member) for member in form.get("members", [])]
 
 
-def losses(then: dict, now: dict) -> Iterator[str]:
+def present_members(form: dict) -> set[str]:
+    return {*fixed_members(form), *(member.split(": ")[0] for member in fixed_members(form))}
+
+
+def is_in_empty_list(member: str, present: set[str]) -> bool:
+    lists = [member[:found.start()] for found in re.finditer(r"\[\]", member)]
+    return any(f"{path}: list" in present and f"{path}[]" not in present for path in lists)
+
+
+def losses(then: dict, now: dict, elsewhere: set[str]) -> Iterator[str]:
+    """A list may have become empty, if its members are `elsewhere`: in another output of the same command."""
     if then["status"] != now["status"]:
         yield f"the exit status was {then['status']}, and is {now['status']}"
     columns = now.get("columns", [])
@@ -65,8 +76,10 @@ def losses(then: dict, now: dict) -> Iterator[str]:
         if columns[place:place + 1] != [column]:
             yield f"column {place + 1} was {column}, and is {columns[place:place + 1]}"
             break
-    present = {*fixed_members(now), *(member.split(": ")[0] for member in fixed_members(now))}
-    yield from (f"{member} is gone" for member in fixed_members(then) if member not in present)
+    present = present_members(now)
+    for member in fixed_members(then):
+        if member not in present and not (member in elsewhere and is_in_empty_list(member, present)):
+            yield f"{member} is gone"
 
 
 def main(action: str, directory: Path) -> None:
@@ -75,7 +88,13 @@ def main(action: str, directory: Path) -> None:
         stored.write_text(json.dumps(dict(forms(directory)), indent=0) + "\n")
         return
     released = json.loads(stored.read_text())
-    lost = [f"{name}: {loss}" for name, form in forms(directory) for loss in losses(released[name], form)]
+    now = dict(forms(directory))
+    of_command = collections.defaultdict(set)
+    for name, form in now.items():
+        of_command[name.split()[0]] |= present_members(form)
+
+    lost = [f"{name}: {loss}" for name, form in now.items()
+            for loss in losses(released[name], form, of_command[name.split()[0]])]
     print("\n".join(lost) or f"{len(released)} outputs keep their form")
     sys.exit(bool(lost))
 
