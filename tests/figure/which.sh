@@ -11,15 +11,16 @@ if ! LD_LIBRARY_PATH=$scratch/own/lib ldd "$BANYAN" | grep -q own/lib; then
     exit 0
 fi
 
-# Stand-ins that write their name into the image.  The small one knows no GIF, and tells its fonts in a PDF.
+# Stand-ins that write their name into the image, before the end mark of its format.  The small one knows no GIF, and
+# tells its fonts in a PDF.
 cat > own/bin/gnuplot <<'END'
 #!/bin/sh
-case $5 in *.svg) echo own > "$5" ;; *.pdf) echo "$FONTCONFIG_FILE" > "$5" ;;
+case $5 in *.svg) printf 'own\n</svg>' > "$5" ;; *.pdf) printf '%s\n%%%%EOF' "$FONTCONFIG_FILE" > "$5" ;;
  *) echo 'unknown or ambiguous terminal type' >&2; exit 1 ;; esac
 END
 cat > system/gnuplot <<'END'
 #!/bin/sh
-echo system > "$5"
+printf 'system\n</svg>;' > "$5"
 END
 chmod +x own/bin/gnuplot system/gnuplot
 two_variants 'replications = 2' > two.ini

@@ -108,6 +108,8 @@ def channels() -> None:
 def carriers() -> None:
     screen, _ = case("carrier-cost")
     check("packet_bytes" in screen and "The other rows send datagrams" not in screen, "a carrier's bytes", screen)
+    # The reset comes after the outage.  If the crash lies in the warm-up, `why` covers the whole stream.
+    run(changed("carrier-cost", "[network]", "warmup = 3600 ms\n[network]"))
     reasons = text("why", "out", "-j", 1)
     check("lost on the way" in reasons and "queue or limit" not in reasons, "a reset loses copies", reasons)
     screen, _ = run(changed("carrier-cost", ", stream, rpc, zeromq, queue", ""))

@@ -92,7 +92,8 @@ check("first try" in text("check", path, "--plugin", "./pulse.so", "--set", "sce
       "a written auto also applies to a plug-in")
 done = banyan("check", scenario(PLAIN, "scenario.defaults = 4"))
 check(done.returncode == 2 and "use one of: 1, 2, 3" in done.stderr, "an unknown set", done.stderr)
-check("default  no\n           with defaults = 2 or 3: yes" in text("explain", "new-root"), "explain gives both defaults")
+check("default  no\n           with defaults = 2 or 3: yes" in text("explain", "new-root"),
+      "explain gives both defaults")
 
 # A sweep, and the report
 path = scenario(PLAIN, FILE, "scenario.replications = 1; overlay.nodes = 7",
