@@ -189,7 +189,7 @@ const Failure failure_attack = {
     .plan = plan, .up = up,
 };
 
-KIND_TRAITS(failure_attack, { TRAIT_RESTARTS_NODES, "recover-after is set" })
+KIND_TRAITS(failure_attack, { TRAIT_RESTARTS_NODES, "recover-after is set or recover-after = 0" })
 
 KIND_TRAITS(failure_attack, { TRAIT_NOT_RANDOM, NULL })
 
