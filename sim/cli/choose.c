@@ -4,6 +4,7 @@
 
 #include "cli/question.h"
 #include "analysis/choose/choice.h"
+#include "core/duration.h"
 #include "report/judge/causes.h"
 #include "report/format/layout.h"
 #include "world/features/note_topics.h"
@@ -43,7 +44,7 @@ static void announce(const Choice *choice, unsigned workers)
     if (seconds < LONG_SEARCH_S)
         return;
 
-    g_autofree char *time = budget_time_text(seconds);
+    g_autofree char *time = duration_estimate(seconds);
     g_printerr("note: the search is expected to take %s, and about %.0f MB of memory per worker.  After Ctrl-C, the "
                "same command%s continues.\n",
                time, (double)effort.bytes / 1e6 + 1, fresh ? " without --fresh" : "");

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/question.h"
+#include "core/duration.h"
 #include "experiment/store.h"
 #include "report/answer/answer.h"
 #include "report/stored/headline.h"
@@ -128,8 +129,8 @@ static void announce(const Experiment *experiment, const Sensitivity *sensitivit
     if (*told > 0 && longest < fmax(2 * *told, WORTH_TELLING_S))
         return;
 
-    g_autofree char *least = budget_time_text((seconds + slowness * cost.seconds[0]) / workers);
-    g_autofree char *most = budget_time_text(longest);
+    g_autofree char *least = duration_estimate((seconds + slowness * cost.seconds[0]) / workers);
+    g_autofree char *most = duration_estimate(longest);
     g_printerr("note: %s%u keys need about %.0f to %.0f runs, which take %s%s%s on %u core%s.  After Ctrl-C, the same "
                "command continues.\n",
                *told > 0 ? "the first runs show a higher cost: " : "", cost.keys, runs + cost.runs[0],

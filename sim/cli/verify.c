@@ -6,9 +6,9 @@
 
 #include "cli/plugin.h"
 #include "cli/print.h"
+#include "core/duration.h"
 #include "core/file.h"
 #include "experiment/workers/budget.h"
-#include "report/format/duration.h"
 #include "report/format/layout.h"
 #include "report/format/measure.h"
 #include "report/format/table.h"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "core/duration.h"
 #include "core/file.h"
 #include "core/spelling.h"
 #include "core/table/from_yaml.h"
@@ -131,9 +132,8 @@ static void tell(const TraceDraft *draft, const char *guess)
     g_autoptr(GString) note = g_string_new(NULL);
     g_string_printf(note, "the trace has %u node%s and %s %.10g s", trace->nodes, trace->nodes == 1 ? "" : "s",
                     trace->period ? "repeats after" : "lasts", seconds);
-    if (seconds >= 7200)
-        g_string_append_printf(note, seconds < 172800 ? " (%.1f hours)" : " (%.1f days)",
-                               seconds / (seconds < 172800 ? 3600 : 86400));
+    g_autofree char *roughly = duration_estimate(seconds);
+    if (seconds >= 7200) g_string_append_printf(note, " (%s)", roughly);
     if (draft->assumed)
         g_string_append_printf(note, "; times without a unit are read as %s; to choose another, set 'unit = %s', for "
                                "example", draft->assumed, strcmp(draft->assumed, "ms") == 0 ? "s" : "ms");

@@ -2,10 +2,10 @@
 /* Draws a message-sequence chart: lifelines next to each other, time downwards, messages as arrows. */
 #include <math.h>
 
+#include "core/duration.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
 #include "figure/sequence/chart_place.h"
-#include "report/format/duration.h"
 
 #define BIG 10.667              /* font size in px: 8 pt */
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/format/duration.h"
+#include "core/duration.h"
 #include "report/judge/comparison.h"
 
 #include <math.h>

@@ -452,7 +452,7 @@ static void progress_shows_runs_speed_and_time_left(void)
     g_autofree char *text = progress_text(&progress, 10);
     g_assert_cmpstr(text, ==, "[############............]  50 %  200/400 runs  5.0 M events/s  20 s left");
     g_autofree char *slow_text = progress_text(&progress, 3600);
-    g_assert_cmpstr(slow_text, ==, "[############............]  50 %  200/400 runs  14 k events/s  2 h 00 min left");
+    g_assert_cmpstr(slow_text, ==, "[############............]  50 %  200/400 runs  14 k events/s  2 h 0 min left");
 }
 
 #define CASE(name) g_test_add("/experiment/" #name, Place, "swept", set_up, name, tear_down)

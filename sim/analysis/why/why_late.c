@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/format/duration.h"
+#include "core/duration.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "report/format/table.h"

@@ -52,8 +52,7 @@ static AddedFailure added_of(const SearchSpace *target, const GraphElement *spot
     }
 
     AddedFailure added = { .name = unused_name(target->scenario), .spots = g_string_free(list, FALSE) };
-    added.at = target->at % SIM_S ? g_strdup_printf("%" G_GINT64_FORMAT " ns", target->at)
-                                  : g_strdup_printf("%" G_GINT64_FORMAT " s", target->at / SIM_S);
+    added.at = format_duration(target->at);
     added.keys[0] = (Edit){ "failure", added.name, "kind", target->links ? "link-cut" : "crash", false };
     added.keys[1] = (Edit){ "failure", added.name, "at", added.at, false };
     added.keys[2] = (Edit){ "failure", added.name, target->links ? "links" : "nodes", added.spots, false };

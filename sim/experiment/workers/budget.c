@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/duration.h"
 #include "experiment/workers/machine.h"
 #include "experiment/workers/resume.h"
 #include "scenario/layers.h"
@@ -138,21 +139,6 @@ void budget_note_ranks(const Plan *plan, int ranks)
                ranks, ranks > 1 ? "s" : "", g_get_host_name(), want, have);
 }
 
-char *budget_time_text(double seconds)
-{
-    if (seconds < 0.05)
-        return g_strdup("less than 0.1 s");
-    if (seconds < 2)
-        return g_strdup_printf("about %.1f s", seconds);
-    if (seconds < 120)
-        return g_strdup_printf("about %.0f s", seconds);
-    if (seconds < 7200)
-        return g_strdup_printf("about %.0f min", seconds / 60);
-    if (seconds < 100 * 3600)
-        return g_strdup_printf("about %.0f h", seconds / 3600);
-    return g_strdup_printf("about %.0f days", seconds / 86400);
-}
-
 void budget_announce(const Plan *plan, double runs, unsigned cores)
 {
     double sum = 0;
@@ -163,7 +149,7 @@ void budget_announce(const Plan *plan, double runs, unsigned cores)
     double seconds = runs >= 1 ? runs * sum / count / fmin(cores, runs) : 0;
     if (seconds <= LONG_S)
         return;
-    g_autofree char *time = budget_time_text(seconds);
+    g_autofree char *time = duration_estimate(seconds);
     g_printerr("note: this is expected to take %s.  After Ctrl-C, finished runs are kept; %s.\n", time,
                resume_advice());
 }

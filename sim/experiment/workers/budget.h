@@ -27,6 +27,3 @@ void budget_note_ranks(const Plan *plan, int ranks);
 
 /* Prints a note if `runs` runs of the plan are expected to take more than an hour on `cores` cores. */
 void budget_announce(const Plan *plan, double runs, unsigned cores);
-
-/* Formats an estimated time, for example as "about 3 min".  Free the text. */
-char *budget_time_text(double seconds);

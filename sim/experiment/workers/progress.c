@@ -2,8 +2,11 @@
 #include "experiment/workers/progress.h"
 
 #include <glib.h>
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
+
+#include "core/duration.h"
 
 enum { BAR = 24, DRAW_US = 100000 };
 #define LEAST_FOR_GUESS 0.05            /* the part of one run from which the time left is shown */
@@ -24,13 +27,11 @@ static void append_speed(GString *text, double speed)
     g_string_append_printf(text, "  %.*f%s events/s", speed < 10 ? 1 : 0, speed, prefixes[step]);
 }
 
-/* Appends the remaining time, for example "1 h 05 min left". */
+/* Appends the remaining time, for example "2 h 5 min left". */
 static void append_left(GString *text, double seconds)
 {
-    unsigned long whole = (unsigned long)(seconds + 0.5);
-    if (whole >= 3600) g_string_append_printf(text, "  %lu h %02lu min left", whole / 3600, whole / 60 % 60);
-    else if (whole >= 60) g_string_append_printf(text, "  %lu min %02lu s left", whole / 60, whole % 60);
-    else g_string_append_printf(text, "  %lu s left", whole);
+    g_autofree char *time = duration_plain(round(seconds));
+    g_string_append_printf(text, "  %s left", time);
 }
 
 char *progress_text(const Progress *progress, double elapsed_s)

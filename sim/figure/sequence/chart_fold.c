@@ -2,8 +2,8 @@
 /* Shortens a chart: repeated rows become one box, and only the rows around the first failure remain. */
 #include <string.h>
 
+#include "core/duration.h"
 #include "figure/sequence/chart.h"
-#include "report/format/duration.h"
 
 enum {
     LONGEST_CYCLE = 6,          /* maximum length of a repeated sequence, in rows */
@@ -109,11 +109,11 @@ static char *pace_of(const Chart *chart, guint first, guint period, guint times)
         least = MIN(least, gap);
         most = MAX(most, gap);
     }
-    g_autofree char *shortest = duration_brief(least), *longest = duration_brief(most);
+    g_autofree char *shortest = duration_plain((double)least / SIM_S), *longest = duration_plain((double)most / SIM_S);
     if (strcmp(shortest, longest) == 0 || most - least < most / 100) return g_strdup_printf("every %s", shortest);
     if (grows) return g_strdup_printf("every %s to %s", shortest, longest);
     SimTime end = chart_row(chart, first + (times - 1) * period)->begin;
-    g_autofree char *all = duration_brief(end - chart_row(chart, first)->begin);
+    g_autofree char *all = duration_plain((double)(end - chart_row(chart, first)->begin) / SIM_S);
     return g_strdup_printf("in %s", all);
 }
 

@@ -3,9 +3,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/duration.h"
 #include "figure/font.h"
 #include "figure/sequence/chart_place.h"
-#include "report/format/duration.h"
 
 static const char ink[] = "#14181d", soft[] = "#59626d", line_ink[] = "#23528f", down_ink[] = "#bf230a";
 
@@ -126,7 +126,7 @@ static void add_notes(ChartPlan *plan, const ChartRow *row, bool flat, double en
 static void add_outage(ChartPlan *plan, const ChartMark *outage)
 {
     double y = chart_plan_y(plan, outage->begin) + 9, x = plan->x[outage->column] + 24;
-    g_autofree char *time = duration_brief(outage->end - outage->begin);
+    g_autofree char *time = duration_plain((double)(outage->end - outage->begin) / SIM_S);
     g_autofree char *length = outage->end < 0 ? g_strdup("until the end") : g_strconcat("for ", time, NULL);
     add_text(plan, outage->begin, x, y, outage->text, &failure_font);
     add_text(plan, outage->begin, x, y + CHART_LEAD, length, &note_font);

@@ -3,8 +3,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/duration.h"
 #include "figure/view/curves.h"
-#include "report/format/duration.h"
 #include "report/summary/setup.h"
 
 enum { MOST_BEGINNINGS = 12 }; /* failures that begin at more times, such as churn, are one span */

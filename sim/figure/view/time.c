@@ -6,8 +6,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/duration.h"
 #include "figure/view/curves.h"
-#include "report/format/duration.h"
 
 #define ROUNDING 0.08 /* the axis grows by at most this share to end at a round time */
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/duration.h"
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
@@ -129,15 +130,9 @@ static char *word_of(Setting setting)
     return g_strndup(choice, strcspn(choice, "("));
 }
 
-static char *duration_text(double nanoseconds)
+static char *time_of(double nanoseconds)
 {
-    const SimTime minute = 60 * SIM_S, hour = 60 * minute;
-    SimTime time = (SimTime)fmin(nanoseconds, 0x1p62);
-    if (time > 0 && time % hour == 0)
-        return g_strdup_printf("%" G_GINT64_FORMAT " h", time / hour);
-    if (time > minute && time % minute == 0)
-        return g_strdup_printf("%" G_GINT64_FORMAT " min", time / minute);
-    return format_duration(time);
+    return duration_setting((SimTime)fmin(nanoseconds, 0x1p62));
 }
 
 char *setting_text(Setting setting)
@@ -149,13 +144,13 @@ char *setting_text(Setting setting)
     if (type == PARAM_FILE)
         return is_set(setting) ? g_path_get_basename(*(char *const *)setting.field) : NULL;
     if (type == PARAM_DURATION_LAW && is_random(setting)) {
-        g_autofree char *mean = duration_text(distribution_mean(setting.field));
+        g_autofree char *mean = time_of(distribution_mean(setting.field));
         return g_strconcat(mean, " on average", NULL);
     }
 
     double number = number_of(setting);
     if (!isnan(number) && (type == PARAM_DURATION || type == PARAM_DURATION_LAW))
-        return duration_text(number);
+        return time_of(number);
     if (!isnan(number) && type == PARAM_SHARE) {
         char percent[G_ASCII_DTOSTR_BUF_SIZE];
         return g_strconcat(g_ascii_formatd(percent, sizeof percent, "%g", 100 * number), " %", NULL);

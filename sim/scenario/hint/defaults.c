@@ -2,6 +2,7 @@
 /* Notes about defaults that can make a valid scenario simulate something else than its author expects. */
 #include <math.h>
 
+#include "core/duration.h"
 #include "core/error.h"
 #include "scenario/effect/effects.h"
 #include "scenario/hint/hint.h"
@@ -74,11 +75,12 @@ static char *one_piece_note(const Scenario *scenario, const Ini *setting, const 
     if (load.packet_size < LARGE_BYTES || !(seconds >= LARGE_SECONDS))
         return NULL;
 
+    g_autofree char *time = duration_plain(seconds);
     return g_strdup_printf(
         "[workload %s] a publication is sent in one piece, so a node forwards nothing until it has all "
-        "of it, and one copy takes %.3g s; to split it, set 'packets' in this section, such as "
+        "of it, and one copy takes %s; to split it, set 'packets' in this section, such as "
         "packets = 256",
-        workload->name, seconds);
+        workload->name, time);
 }
 
 /* Returns the mean of the random delay that a failure adds, ns; 0 if it adds none. */

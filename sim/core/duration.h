@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Times for readers, in tables, sentences and figures.  Free the texts.
+/* Writes times for readers: rounded, exact, or in a column.  Free the texts.
  *
- * A time that a scenario must be able to read back is written by format_duration() of core/units.h. */
+ * A time that only a scenario reads back is written by format_duration() of core/units.h. */
 #pragma once
 #include "core/units.h"
+
+/* ---- rounded ---- */
 
 /* Three digits, without line breaks: "212 ms", "3.13 s", "10 min 13 s". */
 char *duration_text(double seconds);
@@ -11,8 +13,21 @@ char *duration_text(double seconds);
 /* The same for a time of the simulation.  The time 0 is "0 s". */
 char *duration_of_time(SimTime time);
 
-/* Three digits and a single unit: "200 ms", "613 s". */
-char *duration_brief(SimTime time);
+/* Like duration_of_time(), with ordinary spaces. */
+char *duration_plain(double seconds);
+
+/* For a rough estimate: "less than 0.1 s", "about 3 min". */
+char *duration_estimate(double seconds);
+
+/* ---- exact ---- */
+
+/* For the value of a key.  Like format_duration(), but also in whole minutes or hours: "1.5 s", "5 min". */
+char *duration_setting(SimTime time);
+
+/* For the time of an event, which may be negative: "0.25 ms", "12.000125 s". */
+char *duration_instant(SimTime time);
+
+/* ---- in a column ---- */
 
 /* The unit and the decimal places that the times of a column share. */
 typedef struct {
