@@ -38,6 +38,19 @@ grep -q "marks: 'goal: 3 s' is not drawn" said; outcome $? "a mark without an ax
 says box '^Latency\. Box: .* Set-up: 11 nodes; .*flooding; datagrams; link latency 10 ms; 2 publications of 1 kB .*, one every 1 s; .* s\. Each' \
     "a caption has what is shown, the set-up and the statistics"
 
+# The figure of `choose`: close costs on a logarithmic axis, a low physical limit, and a goal below 99 %.
+draw close "${base[@]}" "${news[@]}" '[overlay]' 'nodes = 11' '[protocol]' 'kind = flood' \
+    '[failure f]' 'kind = partition' 'nodes = 5' 'at = 0 s' '[variant star]' 'overlay.kind = star' \
+    '[variant ring]' 'overlay.kind = ring' \
+    '[plot front]' 'x = bytes_per_byte' 'y = latency_p99_ms' 'x-scale = log' \
+    '[plot limit]' 'x = bytes_per_byte' 'y = latency_p50_ms' 'marks = physical limit 1 ms'
+costs=$(cells front '$1 != "-"' '$2' | tr ' ' /)
+holds "(log($(label front xmax)/$(label front xmin))/log($costs))^2 < 2^2" "the costs fill over half of the axis"
+equals "$(cells front '$1 != "-"' '$9')" "1 1" "variants that miss nodes are hollow"
+sqlite3 results/close/results.db "INSERT INTO meta VALUES ('winner', 'star')" && "$BANYAN" plot close.ini > list 2> said
+equals "$(cells front '$1 != "-"' '$9')" "0 0" "but not if choose has found that they meet the goal"
+equals "$(label limit ymin)" 0 "a low line does not make the axis logarithmic"
+
 # From 4.5 s to 7.5 s, each link of a chain of three takes 30 ms longer.
 draw slow "${base[@]}" "${news[@]}" '[overlay]' 'kind = chain' 'nodes = 3' '[protocol]' 'kind = flood' \
     '[nodes far]' 'members = 2..2' '[record]' 'nodes = yes' '[failure f]' 'kind = spike' 'extra = 30 ms' 'at = 4.5 s' \

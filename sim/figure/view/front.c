@@ -99,6 +99,13 @@ static double ceiling_of(const Front *front)
     return cut && !front->ask->y_axis.range_key ? next : INFINITY;
 }
 
+/* Returns `usual`, or less if the values are so close together that it would leave much of the axis empty. */
+static double log_margin(const Extent *values, double usual)
+{
+    const double share = 0.12, least = 1.02; /* of the span of the values; the smallest factor */
+    return fmin(fmax(pow(values->most / values->least_positive, share), least), usual);
+}
+
 static void fit_axis(Front *front, bool vertical, double ceiling)
 {
     const PlotAsk *ask = front->ask;
@@ -125,21 +132,22 @@ static void fit_axis(Front *front, bool vertical, double ceiling)
             *axis = view_metric_axis(front->samples, ask, metric, means.most, vertical ? &ask->y_axis : &ask->x_axis);
     }
 
+    double least = all.least; /* a line below the values must not make the axis logarithmic, which would crowd them */
     marks_add(front->guides, front->samples, ask, metric, axis, !vertical);
     if (!axis->wish.range_key)
         marks_extend(front->guides, axis, !vertical, &all);
 
     bool wide =
-        all.least > 0 && all.most > (vertical ? LOG_SCALE_RATIO : 3 * LOG_SCALE_RATIO) * all.least && !axis->is_share;
+        all.least > 0 && all.most > (vertical ? LOG_SCALE_RATIO : 3 * LOG_SCALE_RATIO) * least && !axis->is_share;
     bool log = axis->wish.scale == AXIS_AUTO ? wide : axis->wish.scale == AXIS_LOG;
-    double room = log ? LOG_MARGIN_HIGH : LINEAR_MARGIN;
+    double below = log_margin(&all, LOG_MARGIN_LOW), room = log ? log_margin(&all, LOG_MARGIN_HIGH) : LINEAR_MARGIN;
     if (isfinite(ceiling))
         room = OUTLIER_MARGIN;
     if (axis->is_share && !log)
         axis_fit_marks(axis, &means, &all, false, front->sheet, front->samples);
     else
-        axis_span(axis, log ? all.least_positive / LOG_MARGIN_LOW : fmin(LINEAR_MARGIN * all.least, 0), room * all.most,
-                  log, &all, front->sheet, front->samples);
+        axis_span(axis, log ? all.least_positive / below : fmin(LINEAR_MARGIN * all.least, 0), room * all.most, log,
+                  &all, front->sheet, front->samples);
     if (!axis->log || axis->wish.label)
         return;
 
@@ -340,6 +348,7 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
     g_autofree FrontPoint *points = g_new(FrontPoint, roles->cells->len);
     bool shows_reach = metric_is_reach(measure_find(ask->x)) || metric_is_reach(measure_find(ask->y));
     const PlotCell *winner = plot_front_winner(samples, roles);
+    bool may_be_hollow = !shows_reach && !winner; /* all variants that `choose` stores meet the user's own goal */
 
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
@@ -347,7 +356,7 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
         points[i] = (FrontPoint){ roles->names->pdata[cell->curve],
                                   samples_reported(samples, cell->variant, cell->point, ask->x),
                                   plot_cell_mean(samples, roles, cell),
-                                  !shows_reach && reached < DELIVERY_RATIO_MIN,
+                                  may_be_hollow && reached < DELIVERY_RATIO_MIN,
                                   cell == winner,
                                   plot_cell_paint(samples, roles, cell) };
     }

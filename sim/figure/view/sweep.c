@@ -109,6 +109,8 @@ static void name_curves(const Samples *samples, PlotRoles *roles)
     *roles->by = '\0';
 }
 
+#define LOG_MARGIN 1.05 /* a logarithmic axis extends beyond the marks of the variants by this factor */
+
 static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool with_keys)
 {
     const Samples *samples = chart->samples;
@@ -155,7 +157,11 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     marks_add(chart.guides, samples, ask, ask->x, &chart.x, true);
     if (!chart.x.wish.range_key)
         marks_extend(chart.guides, &chart.x, true, &marked);
-    axis_fit_marks(&chart.x, &extent, &marked, extent.most > VIEW_LOG_SCALE_RATIO * extent.least, sheet, samples);
+    if (plain && chart.x.wish.scale == AXIS_LOG) /* whole decades would crowd the marks even more */
+        axis_span(&chart.x, marked.least_positive / LOG_MARGIN, marked.most * LOG_MARGIN, true, &marked, sheet,
+                  samples);
+    else
+        axis_fit_marks(&chart.x, &extent, &marked, extent.most > VIEW_LOG_SCALE_RATIO * extent.least, sheet, samples);
 
     g_autofree char *what = g_strdup_printf("%s versus %s", chart.y.noun, chart.x.noun);
     const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
