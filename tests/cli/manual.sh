@@ -14,6 +14,7 @@ outcome $? "the program is installed"
 
 if [[ " ${PAGES:-topologies} " == *" topologies "* ]]; then
     mkdir "$scratch/input-files" && cd "$scratch/input-files" || exit 1
+    ln -s "$tree/topologies" .
     PATH=$HOME/.local/bin:$PATH execute "$tree/topologies/README.md"
 fi
 

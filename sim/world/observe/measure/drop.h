@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The longest drop in the delivery ratio after a failure (docs/details/statistics.md has the rule). */
+/* The longest drop in the delivery ratio after a failure (docs/results.md has the rule). */
 #pragma once
 #include "world/observe/measure/phases.h"
 
