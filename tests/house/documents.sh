@@ -59,8 +59,26 @@ outcome $? "the manual has at most 46 pages, without the generated reference"
 [ "$(wc -l < README.md)" -le 150 ]
 outcome $? "the README has at most 150 lines"
 
-! grep -n '^defaults = [12]' README.md topologies/README.md "${pages[@]}"
-outcome $? "the examples use the newest set of defaults"
+awk '/^\[scenario\]/ { start = FNR } /^defaults = 3/ { start = 0 }
+     start && /^```/ { print "# " FILENAME ":" start; start = 0; found = 1 }
+     END { exit found }' README.md topologies/README.md "${pages[@]}"
+outcome $? "every example has the newest set of defaults"
+
+awk 'function finish() { for (name in unused) { print "# " page ": " name; found = 1; delete unused[name] } }
+     FNR == 1 { finish(); page = FILENAME }
+     /^```/ { open = !open; if (open && $1 == "```ini") unused[$2]; next }
+     open { for (name in unused) if (index($0, name)) delete unused[name] }
+     END { finish(); exit found }' README.md "${pages[@]}"
+outcome $? "every scenario of the manual is used by a later command"
+
+# Paths from the top of the source tree, also of directories and of files without a suffix.
+grep -oHP '(?<![\w./-])(\.ci|\.github|scenarios|sim|tests|topologies)/[\w./*-]*[\w/*]' README.md .github/CONTRIBUTING.md \
+    {scenarios,sim,tests,topologies}/README.md "${pages[@]}" | grep -v NAME | while IFS=: read -r document path; do
+    compgen -G "${path%/}" > /dev/null || echo "# $document: no path $path"
+done > "$scratch/missing"
+cat "$scratch/missing"
+[ ! -s "$scratch/missing" ]
+outcome $? "the paths that the documents name exist"
 
 # Comments and messages name pages as docs/NAME.md.
 grep -rhoE --include='*.[ch]' --include='*.py' 'docs/[a-z/-]+\.md' sim scenarios | sort -u | while read -r page; do
