@@ -151,20 +151,6 @@ char *format_duration(SimTime time)
     }
 }
 
-char *format_number(double value)
-{
-    char text[G_ASCII_DTOSTR_BUF_SIZE];
-    if (isnan(value)) return g_strdup("nan");           /* g_ascii_formatd() could print "-nan" */
-    if (fabs(value) < 1e15 && value == trunc(value)) return g_strdup_printf("%lld", (long long)value);
-    /* Use the fewest digits that give the same number when the text is parsed. */
-    static const char *const formats[] = { "%.15g", "%.16g", "%.17g" };
-    for (size_t i = 0; i < G_N_ELEMENTS(formats); i++) {
-        g_ascii_formatd(text, sizeof text, formats[i], value);
-        if (g_ascii_strtod(text, NULL) == value) break;
-    }
-    return g_strdup(text);
-}
-
 char *parse_call(const char *text, char **inner)
 {
     while (g_ascii_isspace(*text)) text++;
