@@ -16,29 +16,22 @@ static void add_text(GString *out, const char *text)
 {
     size_t length = strlen(text);
     bool quoted = strpbrk(text, ",\"\r\n") || (length && (text[0] == ' ' || text[length - 1] == ' '));
-    g_auto(GStrv) parts = g_strsplit(text, "\"", -1);
-    g_autofree char *doubled = g_strjoinv("\"\"", parts);
-    const char *quote = quoted ? "\"" : "";
     if (out->str[out->len - 1] != '\n') g_string_append_c(out, ',');
-    g_string_append_printf(out, "%s%s%s%s", quote, text_is_formula(text) ? "'" : "", doubled, quote);
+    if (quoted) g_string_append_c(out, '"');
+    if (text_is_formula(text)) g_string_append_c(out, '\'');
+    for (const char *quote; (quote = strchr(text, '"')); text = quote + 1)
+        g_string_append_c(g_string_append_len(out, text, quote + 1 - text), '"');
+    g_string_append(out, text);
+    if (quoted) g_string_append_c(out, '"');
 }
 
 /* Adds a field with a number; the field is empty if the number is NaN or infinite. */
 static void add_value(GString *out, double value)
 {
-    /* To format a number is slow, and many numbers occur again, so remember the last texts. */
-    static struct { double value; char text[G_ASCII_DTOSTR_BUF_SIZE]; } known[1 << 12];
-    uint64_t bits;
     g_string_append_c(out, ',');
     if (!isfinite(value)) return;
-    memcpy(&bits, &value, sizeof bits);
-    size_t slot = (bits ^ bits >> 32) * 0x9e3779b97f4a7c15u >> 52;
-    if (!*known[slot].text || known[slot].value != value) {
-        g_autofree char *text = format_number(value);
-        known[slot].value = value;
-        g_strlcpy(known[slot].text, text, sizeof known[slot].text);
-    }
-    g_string_append(out, known[slot].text);
+    g_autofree char *text = format_number(value);
+    g_string_append(out, text);
 }
 
 /* Adds a line with the names of a variant, a sweep point and a metric, followed by `count` numbers. */
