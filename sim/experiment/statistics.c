@@ -77,7 +77,16 @@ Estimate estimate_of_share_difference(Estimate estimate)
 
 double statistics_student(double share, double freedom)
 {
-    return gsl_cdf_tdist_Pinv(share, freedom);
+    /* GSL iterates, and all metrics of a summary ask for the same few quantiles. */
+    static _Thread_local struct { double share, freedom, quantile; } known[8];
+    static _Thread_local size_t computed;
+    for (size_t i = 0; i < MIN(computed, G_N_ELEMENTS(known)); i++)
+        if (known[i].share == share && known[i].freedom == freedom) return known[i].quantile;
+
+    size_t oldest = computed++ % G_N_ELEMENTS(known);
+    known[oldest].share = share;
+    known[oldest].freedom = freedom;
+    return known[oldest].quantile = gsl_cdf_tdist_Pinv(share, freedom);
 }
 
 static void set_interval(Estimate *estimate, double confidence)
