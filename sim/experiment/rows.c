@@ -32,7 +32,8 @@ static bool prepare(const Rows *rows, GPtrArray *list, const char *sql)
 
 static bool prepare_insert(const Rows *rows, GPtrArray *list, const ResultTable *table, guint count)
 {
-    g_autoptr(GString) sql = g_string_new("INSERT INTO ");
+    /* After a failure the whole transaction is rolled back, so SQLite need not keep a journal for each statement. */
+    g_autoptr(GString) sql = g_string_new("INSERT OR FAIL INTO ");
     g_string_append(sql, table->name);
     for (guint i = 0; i < count; i++) {
         g_string_append(sql, i ? "), (?" : " VALUES(?");

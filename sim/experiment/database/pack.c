@@ -4,6 +4,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/memory.h"
+
 /* How a column gets its cells.  The choice must give the same layouts in most runs. */
 typedef enum {
     SHARED,   /* one cell if all rows of the block have the same value; else like OWN */
@@ -70,7 +72,7 @@ Cell pack_real(double value)
     return (Cell){ .type = SQLITE_FLOAT, .real = value };
 }
 
-Cell pack_cell(const Column *column, const void *row)
+static ALWAYS_INLINE Cell cell_of(const Column *column, const void *row)
 {
     const void *value = (const char *)row + column->offset;
     const Cell none = { .type = SQLITE_NULL };
@@ -91,7 +93,12 @@ Cell pack_cell(const Column *column, const void *row)
     return none;
 }
 
-static bool are_equal(const Cell *a, const Cell *b)
+Cell pack_cell(const Column *column, const void *row)
+{
+    return cell_of(column, row);
+}
+
+static inline bool are_equal(const Cell *a, const Cell *b)
 {
     if (a->type != b->type)
         return false;
@@ -107,7 +114,7 @@ static size_t cell_size(const Cell *cell)
     return 1 + (cell->type == SQLITE_TEXT ? strlen(cell->text) + 1 : sizeof(int64_t));
 }
 
-static guint8 *put_cell(guint8 *at, const Cell *cell)
+static inline guint8 *put_cell(guint8 *at, const Cell *cell)
 {
     *at++ = (guint8)cell->type;
     if (cell->type == SQLITE_NULL)
@@ -169,17 +176,18 @@ static void choose_packing(Block *block, const Packing *packing, const Cell *fir
 /* Returns false, and does not add the row, if it does not fit into the block. */
 static bool add_row(Block *block, const Cell *row)
 {
+    const guint columns = block->columns;
+    const guint rows = block->rows;
     guint used = block->used;
-    for (guint c = 0; c < block->columns; c++) {
+    for (guint c = 0; c < columns; c++) {
         Packing packing = block->packing[c];
-        guint8 *place = &block->places[block->rows][c];
+        guint8 *place = &block->places[rows][c];
 
         if (packing == NAMED || (packing == SPARSE && row[c].type == SQLITE_NULL)) {
             *place = NO_CELL;
-        } else if (block->rows && (packing == CONSTANT || packing == REPEATED) &&
-                   are_equal(&row[c], &row[c] - block->columns)) {
-            *place = block->places[block->rows - 1][c];
-        } else if (block->rows && packing == CONSTANT) {
+        } else if (rows && (packing == CONSTANT || packing == REPEATED) && are_equal(&row[c], &row[c] - columns)) {
+            *place = block->places[rows - 1][c];
+        } else if (rows && packing == CONSTANT) {
             return false;
         } else {
             *place = (guint8)used;
@@ -199,14 +207,17 @@ static bool add_row(Block *block, const Cell *row)
  * then one more row in a sample of the series does not change the layouts of all later blocks. */
 static void fill(Block *block, const Cell *first, guint count)
 {
+    guint repeated = 0; /* a table has at most one such column */
+    while (repeated < block->columns && block->packing[repeated] != REPEATED)
+        repeated++;
+
     guint whole_rows = 0, whole_used = 0;
     while (block->rows < count) {
         const Cell *row = first + block->rows * block->columns;
-        for (guint c = 0; c < block->columns && block->rows; c++)
-            if (block->packing[c] == REPEATED && !are_equal(&row[c], &row[c] - block->columns)) {
-                whole_rows = block->rows;
-                whole_used = block->used;
-            }
+        if (repeated < block->columns && block->rows && !are_equal(&row[repeated], &row[repeated] - block->columns)) {
+            whole_rows = block->rows;
+            whole_used = block->used;
+        }
         if (block->rows == BLOCK_CELLS || !add_row(block, row))
             break;
     }
@@ -329,7 +340,7 @@ static Cell *add_cells(Cell *at, const ResultTable *table, const void *rows, gui
 {
     for (guint r = 0; r < count; r++)
         for (const Column *column = table->columns; column->name; column++)
-            *at++ = pack_cell(column, (const char *)rows + r * table->row_size);
+            *at++ = cell_of(column, (const char *)rows + r * table->row_size);
     return at;
 }
 

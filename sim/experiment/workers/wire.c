@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The format: a text with the domain of the failure, or NULL.  A failure continues with its code and message.  A result
- * continues with its own fields, its tables, each with the number of rows and all cells, its packed rows, and
+ * continues with its own fields, its tables, each with the number of rows and all columns, its packed rows, and
  * its findings. */
 #include "experiment/workers/wire.h"
 
 #include <string.h>
 
 #include "core/error.h"
+
+enum { SHARING_MOST = 16 };     /* rows per text; the limit keeps a damaged count of rows from exhausting the memory */
 
 static void put(GByteArray *bytes, const void *data, size_t size) { g_byte_array_append(bytes, data, (guint)size); }
 
@@ -17,15 +19,40 @@ static void put_text(GByteArray *bytes, const char *text)
     if (text) put(bytes, text, strlen(text) + 1);
 }
 
+static void *cell_at(const ResultTable *table, const Column *column, const GArray *array, guint row)
+{
+    return array->data + row * table->row_size + column->offset;
+}
+
+/* Appends each text with the number of consecutive rows that have it. */
+static void put_texts(GByteArray *bytes, const ResultTable *table, const Column *column, const GArray *array)
+{
+    for (guint row = 0, count; row < array->len; row += count) {
+        const char *text = *(ResultTEXT *)cell_at(table, column, array, row);
+        count = 1;
+        while (count < SHARING_MOST && row + count < array->len &&
+               *(ResultTEXT *)cell_at(table, column, array, row + count) == text) count++;
+        put(bytes, &count, sizeof count);
+        put_text(bytes, text);
+    }
+}
+
+static void put_numbers(GByteArray *bytes, const ResultTable *table, const Column *column, const GArray *array)
+{
+    size_t start = bytes->len, end = start + (size_t)array->len * column->size;
+    g_assert(end <= G_MAXUINT);
+    g_byte_array_set_size(bytes, (guint)end);
+    for (guint row = 0; row < array->len; row++)
+        memcpy(bytes->data + start + row * column->size, cell_at(table, column, array, row), column->size);
+}
+
 static void put_table(GByteArray *bytes, const ResultTable *table, const GArray *array)
 {
     put(bytes, &array->len, sizeof array->len);
-    for (guint i = 0; i < array->len; i++)
-        for (const Column *column = table->columns; column->name; column++) {
-            const void *cell = array->data + i * table->row_size + column->offset;
-            if (column->type == COLUMN_TEXT) put_text(bytes, *(const ResultTEXT *)cell);
-            else put(bytes, cell, column->size);
-        }
+    for (const Column *column = table->columns; column->name && array->len; column++) {
+        if (column->type == COLUMN_TEXT) put_texts(bytes, table, column, array);
+        else put_numbers(bytes, table, column, array);
+    }
 }
 
 static void put_array(GByteArray *bytes, const GByteArray *array)
@@ -79,17 +106,27 @@ static const char *take_text(Reader *reader)
     return g_string_chunk_insert_const(reader->result->texts, (const char *)text);
 }
 
+static void take_texts(Reader *reader, const ResultTable *table, const Column *column, GArray *array)
+{
+    for (guint row = 0; row < array->len && !reader->broken;) {
+        guint count = 0;
+        take(reader, &count, sizeof count);
+        const char *text = take_text(reader);
+        reader->broken |= !count || count > array->len - row;
+        for (; count && !reader->broken; count--) *(ResultTEXT *)cell_at(table, column, array, row++) = text;
+    }
+}
+
 static void take_table(Reader *reader, const ResultTable *table, GArray *array)
 {
     guint count = 0;
     take(reader, &count, sizeof count);
-    for (guint i = 0; i < count && !reader->broken; i++) {
-        g_array_set_size(array, i + 1);
-        for (const Column *column = table->columns; column->name; column++) {
-            void *cell = array->data + i * table->row_size + column->offset;
-            if (column->type == COLUMN_TEXT) *(ResultTEXT *)cell = take_text(reader);
-            else take(reader, cell, column->size);
-        }
+    reader->broken |= (size_t)(reader->end - reader->at) < count / SHARING_MOST;
+    if (reader->broken || !count) return;
+    g_array_set_size(array, count);
+    for (const Column *column = table->columns; column->name; column++) {
+        if (column->type == COLUMN_TEXT) take_texts(reader, table, column, array);
+        else for (guint row = 0; row < count; row++) take(reader, cell_at(table, column, array, row), column->size);
     }
 }
 
