@@ -92,6 +92,16 @@ static int run(const Command *command, char **argv)
     return 1;
 }
 
+static void allocators_tune(void)
+{
+    /* At first glibc returns freed memory to the kernel, so each run pays for the same page faults again.  Once it has
+     * freed a large block, it keeps twice as much.  Unlike mallopt(), this lets the limit grow further. */
+    enum { LARGE = 4 << 20 };
+    g_free(g_try_malloc(LARGE));
+
+    sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); /* its statistics take a lock for each allocation */
+}
+
 int main(int argc, char **argv)
 {
     char *none[] = { argv[0], NULL };
@@ -101,6 +111,7 @@ int main(int argc, char **argv)
     g_set_prgname("banyan");
     plain_path = g_strcmp0(g_getenv("BANYAN_PLAIN"), "1") == 0;
     shortage_report_on_failure();
+    allocators_tune();
     signal(SIGXFSZ, SIG_IGN);           /* if a file reaches its size limit, report a normal write error */
     if (isatty(STDOUT_FILENO)) words_columns = MIN(print_width(), EASY_TO_READ);
     if (argc < 2) {
