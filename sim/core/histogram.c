@@ -12,6 +12,19 @@ void histogram_add(Histogram *histogram, uint64_t value)
     histogram_add_inline(histogram, value);
 }
 
+void histogram_add_times(Histogram *histogram, uint64_t value, uint64_t times)
+{
+    if (!times) return;
+    histogram->least = histogram->count ? MIN(histogram->least, value) : value;
+    histogram->most = histogram->count ? MAX(histogram->most, value) : value;
+    histogram->count += times;
+    histogram->sum += (unsigned __int128)value * times;
+    HistogramPosition position = histogram_position(value);
+    HistogramBucket *bucket = histogram_bucket(histogram, position.bucket);
+    bucket->count += times;
+    bucket->above += position.above * times;
+}
+
 void histogram_merge(Histogram *into, const Histogram *from)
 {
     if (!from->count) return;
@@ -31,7 +44,8 @@ void histogram_merge(Histogram *into, const Histogram *from)
 
 void histogram_clear(Histogram *histogram)
 {
-    for (uint32_t o = 0; o < HISTOGRAM_OCTAVES; o++) g_free(histogram->octaves[o]);
+    for (uint32_t o = 0; o < HISTOGRAM_OCTAVES; o++)
+        if (histogram->octaves[o]) g_free(histogram->octaves[o]);
     memset(histogram, 0, sizeof *histogram);
 }
 
@@ -49,8 +63,25 @@ double histogram_quantile(const Histogram *histogram, double share)
     return histogram_rank(histogram, rank < 1 ? 1 : (uint64_t)rank);
 }
 
+/* Like histogram_rank(), but in descending order.  `rank` is from 1 to the number of values. */
+static double rank_from_top(const Histogram *histogram, uint64_t rank)
+{
+    for (uint32_t o = HISTOGRAM_OCTAVES; o-- > 0;) {
+        const HistogramBucket *buckets = histogram->octaves[o];
+        for (uint32_t i = HISTOGRAM_STEPS; buckets && i-- > 0;) {
+            if (rank <= buckets[i].count)
+                return histogram_bucket_mean(o * HISTOGRAM_STEPS + i, &buckets[i]);
+            rank -= buckets[i].count;
+        }
+    }
+    return (double)histogram->least;
+}
+
 double histogram_rank(const Histogram *histogram, uint64_t rank)
 {
+    /* Few octaves contain the upper half of most distributions. */
+    if (rank && rank >= histogram->count / 2 && rank <= histogram->count)
+        return rank_from_top(histogram, histogram->count + 1 - rank);
     for (uint32_t o = 0; o < HISTOGRAM_OCTAVES; o++) {
         const HistogramBucket *buckets = histogram->octaves[o];
         for (uint32_t i = 0; buckets && i < HISTOGRAM_STEPS; i++) {

@@ -44,6 +44,9 @@ static inline HistogramBucket *histogram_bucket(Histogram *histogram, uint32_t b
     return &(*octave)[bucket % HISTOGRAM_STEPS];
 }
 
+/* Does what `times` calls of histogram_add() do. */
+void histogram_add_times(Histogram *histogram, uint64_t value, uint64_t times);
+
 /* The same as histogram_add(). */
 static ALWAYS_INLINE void histogram_add_inline(Histogram *histogram, uint64_t value)
 {
