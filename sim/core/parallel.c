@@ -2,6 +2,7 @@
 #include "core/parallel.h"
 
 #include <glib.h>
+#include <string.h>
 
 uint64_t parallel_least_steps = 1 << 16;
 static _Thread_local uint32_t max_threads = 1;
@@ -51,4 +52,20 @@ void parallel_run(uint32_t threads, uint32_t count, void (*part)(void *data, uin
         else
             run_range(&ranges[i]);
     }
+}
+
+typedef struct {
+    char *items;
+    size_t size;
+} Clearing;
+
+static void clear_range(void *data, uint32_t begin, uint32_t end)
+{
+    const Clearing *clearing = data;
+    memset(clearing->items + begin * clearing->size, 0, (end - begin) * clearing->size);
+}
+
+void parallel_clear(void *items, uint32_t count, size_t size)
+{
+    parallel_run(parallel_threads(count), count, clear_range, &(Clearing){ items, size });
 }

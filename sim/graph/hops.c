@@ -112,7 +112,8 @@ static void level_pull(HopSearch *search, uint32_t words)
 
 uint32_t graph_distances(const Graph *graph, NodeId source, uint32_t *hops)
 {
-    enum { WIDE = 8 }; /* pull after a level with more than 1 / WIDE of the nodes, so fewer than WIDE times */
+    enum { WIDE = 8 }; /* one thread pulls after a level with more than 1 / WIDE of the nodes, so at most WIDE times */
+    uint32_t wide = graph->nodes / WIDE / parallel_threads(graph->nodes); /* threads share only a pull */
     uint32_t words = (graph->nodes - 1) / 64 + 1;
     g_autofree NodeId *queue = g_new(NodeId, graph->nodes);
     g_autofree uint64_t *bits = g_new(uint64_t, 2 * (size_t)words);
@@ -121,7 +122,7 @@ uint32_t graph_distances(const Graph *graph, NodeId source, uint32_t *hops)
     search.next = bits + words;
 
     while (search.head < search.reached && search.reached < graph->nodes) {
-        if (search.reached - search.head > graph->nodes / WIDE)
+        if (search.reached - search.head > wide)
             level_pull(&search, words);
         else
             level_push(&search);

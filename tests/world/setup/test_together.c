@@ -1,10 +1,36 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What threads set up together is what one thread sets up. */
 #include "core/parallel.h"
+#include "core/parallel_shuffle.h"
 #include "graph/tree.h"
 #include "run_text.h"
 #include "world/changes.h"
 #include "world/setup/start.h"
+
+/* Also from the middle of a pair of random numbers, and with several batches for each thread. */
+static void equal_shuffles(void)
+{
+    static const uint32_t sizes[] = { 0, 1, 79, 80, 81, 1000, 40001 };
+    for (uint32_t s = 0; s < 4 * G_N_ELEMENTS(sizes); s++) {
+        uint32_t count = sizes[s / 4];
+        g_autofree uint32_t *alone = g_new(uint32_t, count + 1);
+        for (uint32_t i = 0; i <= count; i++)
+            alone[i] = i;
+        g_autofree uint32_t *together = g_memdup2(alone, (count + 1) * sizeof *alone);
+
+        Random first = random_stream(1, "test", s);
+        if (s % 2)
+            (void)random_bits(&first);
+        Random second = first;
+
+        random_shuffle(&first, alone, count);
+        (void)parallel_allow(s % 4 < 2 ? 2 : 3);
+        parallel_shuffle(&second, together, count);
+        (void)parallel_allow(1);
+        g_assert_cmpmem(alone, (count + 1) * sizeof *alone, together, (count + 1) * sizeof *together);
+        g_assert_cmpuint(random_bits(&first), ==, random_bits(&second));
+    }
+}
 
 /* Loops, repeated edges, and fewer nodes than threads. */
 static void equal_graphs(void)
@@ -111,6 +137,7 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     parallel_least_steps = 10;
+    g_test_add_func("/together/shuffles", equal_shuffles);
     g_test_add_func("/together/graphs", equal_graphs);
     g_test_add_func("/together/distances", equal_distances);
     g_test_add_data_func("/together/short-latencies", "uniform(10 ms, 100 ms)", equal_rows);
