@@ -4,6 +4,7 @@
 #include "core/phrase.h"
 #include "scenario/effect/effects.h"
 #include "scenario/make.h"
+#include "workload/publish.h"
 
 const Group *workload_group(const Scenario *scenario, const Part *workload)
 {
@@ -25,6 +26,19 @@ GroupOverlay scenario_group_overlay(const Scenario *scenario)
     if (scenario->groups->len != 1)
         return GROUP_ALL_FORWARD;
     return (GroupOverlay)((const Group *)scenario->groups->pdata[0])->overlay;
+}
+
+GroupOverlay scenario_effective_overlay(const Scenario *scenario)
+{
+    GroupOverlay written = scenario_group_overlay(scenario);
+    for (guint i = 0; written != GROUP_ALL_FORWARD && i < scenario->workloads->len; i++) {
+        const Part *workload = scenario->workloads->pdata[i];
+        PublishSchedule schedule;
+        bool is_silent = publish_schedule(workload->variant, workload->config, &schedule) && !schedule.publications;
+        if (!is_silent && !workload_group(scenario, workload))
+            return GROUP_ALL_FORWARD;
+    }
+    return written;
 }
 
 const Group *group_without_own_links(const Scenario *scenario)
@@ -50,10 +64,9 @@ const char *relays_phrase(const Scenario *scenario, const Part *protocol)
     for (guint i = 0; scenario->groups->len && i < scenario->workloads->len; i++)
         to_groups += workload_group(scenario, scenario->workloads->pdata[i]) != NULL;
 
-    /* Otherwise the other nodes still take part, and a note of the run says so. */
-    bool only_for_group = to_groups == scenario->workloads->len && !scenario->models->len;
-    GroupOverlay overlay = scenario_group_overlay(scenario);
-    if (overlay != GROUP_ALL_FORWARD && !only_for_group)
+    /* With processes, the other nodes still start, and a note of the run says so. */
+    GroupOverlay overlay = scenario_effective_overlay(scenario);
+    if (overlay != GROUP_ALL_FORWARD && scenario->models->len)
         return NULL;
 
     if (overlay == GROUP_MEMBERS_ONLY)

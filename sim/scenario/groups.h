@@ -9,6 +9,10 @@ const Group *workload_group(const Scenario *scenario, const Part *workload);
 /* Returns the value of `overlay` in [group].  Only a single group can have another one than GROUP_ALL_FORWARD. */
 GroupOverlay scenario_group_overlay(const Scenario *scenario);
 
+/* The same, but GROUP_ALL_FORWARD if a workload publishes to all nodes, because the overlay then has all of them.  It
+ * serves estimates and descriptions; a run goes by the publications that are planned. */
+GroupOverlay scenario_effective_overlay(const Scenario *scenario);
+
 /* Returns the only group, if the protocol lets only its members relay, over the links of an overlay that also has other
  * nodes.  `overlay = members` then connects them.  Otherwise returns NULL. */
 const Group *group_without_own_links(const Scenario *scenario);

@@ -39,6 +39,15 @@ void participants_list(World *world)
             all->members[all->count++] = v;
 }
 
+static bool has_broadcast(const World *world)
+{
+    const GArray *planned = world->publishing->planned;
+    for (guint i = 0; i < planned->len; i++)
+        if (!g_array_index(planned, PublicationState, i).public.group)
+            return true;
+    return false;
+}
+
 bool participants_choose(World *world, GError **error)
 {
     if (!workloads_plan(world, error))
@@ -47,6 +56,10 @@ bool participants_choose(World *world, GError **error)
     uint64_t *chosen = g_memdup2(world->groups[1].is_member, world->words * sizeof *chosen);
     for (uint32_t i = 0; i < world->publishing->source_count; i++)
         bit_set(chosen, world->publishing->source_nodes[i]);
+
+    if (has_broadcast(world))
+        for (NodeId v = 0; v < world->nodes; v++)
+            bit_set(chosen, v);
 
     NodeId contact = overlay_fixed_contact(world);
     if (contact != NODE_NONE)
@@ -59,11 +72,7 @@ bool participants_choose(World *world, GError **error)
 
 bool others_are_needed(const World *world)
 {
-    const GArray *planned = world->publishing->planned;
-    for (guint i = 0; i < planned->len; i++)
-        if (!g_array_index(planned, PublicationState, i).public.group)
-            return true;
-    return world->scenario->models->len > 0;
+    return has_broadcast(world) || world->scenario->models->len > 0;
 }
 
 void participants_free(World *world)

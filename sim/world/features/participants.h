@@ -30,8 +30,8 @@ static inline NodeId complete_neighbor(const World *world, NodeId node, uint32_t
 
 /* ---- the set-up, in this order ---- */
 
-/* Plans the workloads, and chooses the members of the group, the sources and the overlay's contact.  Call it only if
- * the group has its own overlay, after the groups are drawn. */
+/* Plans the workloads, and chooses their receivers and sources, and the overlay's contact.  So with a publication to all
+ * nodes, it chooses all.  Call it only if the group has its own overlay, after the groups are drawn. */
 bool participants_choose(World *world, GError **error);
 
 /* True if the nodes outside the group must still start, because a workload or a process needs them. */

@@ -69,6 +69,26 @@ def dynamic_overlays_obey() -> None:
     check(abs(means("bytes_per_byte")["default"] / alone - 1) < 0.15, "20 members in HyParView cost like 20 nodes")
 
 
+def broadcast_beside_a_group() -> None:
+    """A flood reaches all nodes of a connected overlay, so the key must change nothing."""
+    variants = (variant("static", "random-regular", "flood", "overlay.degree = 4") +
+                variant("tree", "kary-tree", "tree", "overlay.arity = 2") +
+                variant("complete", "complete", "flood") + variant("dynamic", "hyparview", "flood"))
+    file = scenario("", "20..25", "members", "[workload v]\nkind = publish\n" + variants, nodes=30)
+    screen = run(file, "--strict")
+    has(screen, "'overlay' in [group g] has no effect", "a note says that a broadcast needs all nodes")
+    check("members-only" not in screen and "rooted" not in screen, "and the set-up agrees", screen)
+    equal(set(means("delivery_ratio").values()), {1}, "every overlay reaches all nodes")
+
+    metrics = "SELECT variant, replication, metric, value FROM outcome WHERE metric NOT IN ('wall_s', 'events_per_s')"
+    of_members = set(query("out")(metrics))
+    run(file, "--set", "group.g.overlay=all")
+    equal(of_members ^ set(query("out")(metrics)), set(), "all metrics are those of overlay = all")
+
+    run(file, "--set", "workload.v.publications=0")
+    equal(set(means("non_member_share").values()), {0}, "a workload without publications needs no nodes")
+
+
 def sources_outside() -> None:
     variants = (variant("tree", "kary-tree", "tree", "overlay.arity = 4") +
                 variant("repaired", "kary-tree", "tree", "overlay.arity = 4", "protocol.repair = grandparent") +
@@ -168,7 +188,7 @@ def other_commands() -> None:
           [1, 16, 3 / 8], "a pruned tree runs on sockets")
 
 
-for test in (who_relays, dynamic_overlays_obey, sources_outside, members_apart, failures_outside, refusals,
-             files_are_pruned, figures, other_commands):
+for test in (who_relays, dynamic_overlays_obey, broadcast_beside_a_group, sources_outside, members_apart,
+             failures_outside, refusals, files_are_pruned, figures, other_commands):
     test()
 end()
