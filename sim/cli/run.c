@@ -155,6 +155,14 @@ static void keep_merged(Plan *plan, const char *place)
     plan->replications_max = MAX(plan->replications_max, merged);
 }
 
+/* Reading results prints the corrections that concern them, and these explain why their values have changed. */
+static void print_corrections(const char *place)
+{
+    g_autoptr(GError) ignored = NULL;
+    g_autoptr(Samples) samples = samples_read(place, SAMPLES_ALL, &ignored);
+    (void)samples;
+}
+
 static bool run(char **arguments, GError **error)
 {
     g_autoptr(GError) failure = NULL;
@@ -189,7 +197,10 @@ static bool run(char **arguments, GError **error)
     for (guint i = 0; i < sites->len; i++) g_printerr("note: %s\n", (char *)sites->pdata[i]);
     keep_merged(plan, place);
     g_auto(Outcome) outcome = { 0 };
-    if (!experiment_run(&experiment, &outcome, error)) return false;
+    if (!experiment_run(&experiment, &outcome, error)) {
+        if (outcome.disagrees) print_corrections(place);
+        return false;
+    }
     order.results = source_is_default(arguments[0], place) ? arguments[0] : place;
     return conclude(plan, place, &outcome, error) && warnings_conclude(error);
 }

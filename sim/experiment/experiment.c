@@ -416,8 +416,9 @@ static bool run_all(Course *course, GError **error)
     for (uint64_t g = 0; g < course->group_count; g++) verdict = judge(course, g);
     if (store_earlier(course->store)) {
         if (verdict == POOL_ENOUGH || !skip_to_needed(course)) return true;
-        if (!agreement_check(course->store, course->plan, &pool, error) || !archive_outputs(course, error) ||
-            !store_take_over(course->store, error))
+        bool agrees = agreement_check(course->store, course->plan, &pool, error);
+        course->outcome->disagrees = !agrees && g_error_matches(*error, SIM_ERROR, SIM_ERROR_RESULT);
+        if (!agrees || !archive_outputs(course, error) || !store_take_over(course->store, error))
             return false;
     }
     if (records_figures_at_once(course)) course->details = FOR_FIGURES;

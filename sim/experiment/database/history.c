@@ -4,50 +4,99 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "world/features/note_topics.h"
 
-/* What differs in the results of a version and of all versions before it.  A note is given only if the results have
- * the metric `metric`; NULL: always. */
+#define WITH_METRIC(name) "SELECT 1 FROM metric WHERE name = '" name "'"
+#define WITH_MISSES WITH_METRIC("delivery_ratio") " AND value < 1"
+#define WITH_REMARK(topic) "SELECT 1 FROM remark WHERE topic = '" topic "'"
+#define WITH_WORKLOADS "SELECT 1 FROM publication WHERE workload <> (SELECT workload FROM publication LIMIT 1)"
+
+/* clang-format off */
+#define ANY_SETTING { NULL, NULL, NULL }
+/* clang-format on */
+
+/* What differs in the results of a version and of all versions before it.  A note is given only if `query` finds a row
+ * or is NULL, and a run has the `setting`. */
 static const struct {
-    const char *until, *metric, *note;
+    const char *until, *query;
+    HistorySetting setting;
+    const char *note;
 } changes[] = {
-    { "0.1.0", NULL,
+    { "0.1.0", NULL, ANY_SETTING,
       "did not record the senders of deliveries, the outcome of each publication, the metrics per "
       "group, workload and class, or the input files.  Tables and figures leave these out." },
-    { "0.1.0", "redundancy",
+    { "0.1.0", WITH_METRIC("redundancy"), ANY_SETTING,
       "had another definition of redundancy: payload messages sent per first delivery, "
       "minus 1.  Its metric duplicates counted every payload message that arrived and was no first delivery.  Both "
       "now count only the copies that arrive at a node that already has them." },
-    { "0.1.0", "delivery_ratio",
+    { "0.1.0", WITH_METRIC("delivery_ratio"), ANY_SETTING,
       "had another definition of delivery_ratio, the latencies and reach_*: a member that "
       "went down after a publication counted only if it was reached.  This matters only if nodes fail or return after "
       "a publication." },
-    { "0.3.0", "recovery_ms",
+    { "0.3.0", WITH_METRIC("recovery_ms"), ANY_SETTING,
       "gave a time to recover also for a failure that keeps striking until the run ends, such "
       "as churn.  That time means nothing; the times of other failures are right." },
-    { "0.5.0", "outage_ms",
+    { "0.5.0", WITH_METRIC("outage_ms"), ANY_SETTING,
       "counted publications in flight at the end of a run as an outage, in outage_ms, recovery_ms and "
       "recovered_share." },
-    { "0.5.0", "bytes_per_byte",
+    { "0.5.0", WITH_METRIC("bytes_per_byte"), ANY_SETTING,
       "had another definition of bytes_per_byte: it left out the 80 B per segment on the connections that an overlay "
       "implies, such as those of HyParView and Pastry." },
-    { "0.7.0", "zmq_received",
+    { "0.7.0", WITH_METRIC("zmq_received"), ANY_SETTING,
       "differed from libzmq with heartbeats behind large messages, a heartbeat timeout of 0, heartbeat-ttl, PAIR, "
       "immediate, and without reconnection.  It counted messages on a closed connection as in flight." },
-    { "0.8.0", "queue_longest_bytes",
+    { "0.8.0", WITH_METRIC("queue_longest_bytes"), ANY_SETTING,
       "with over = connection noticed a killed process only when sending, counted copies to neighbors known to be "
       "down, and left the connection of a tree open after a timeout.  This matters only if nodes or links fail." },
-    { "0.8.0", "packets",
+    { "0.8.0", WITH_METRIC("packets"), ANY_SETTING,
       "did not restart a process with its host, unless the process had the key restart.  This matters only if a host "
       "returns." },
-    { "0.8.0", "zmq_received",
+    { "0.8.0", WITH_METRIC("zmq_received"), ANY_SETTING,
       "reconnected without libzmq's random delay.  For a restarted subscriber, zmq_missed_early counted all earlier "
       "messages again." },
+    { "0.8.0", WITH_METRIC("amqp_published"), ANY_SETTING,
+      "let an AMQP client give up its close after 10 s.  This could lose messages during a longer outage." },
+    { "0.8.0",
+      WITH_METRIC("packets"),
+      { "failure", "kind", NULL },
+      "let a restarted caller wait one more gap, and moved the messages of a restarted producer." },
+    { "0.8.0",
+      WITH_MISSES,
+      { "scenario", "drain", "auto" },
+      "did not wait with drain = auto for failures to end or for slow timers, so its delivery ratio can be too low." },
+    { "0.8.0", WITH_REMARK(REMARK_END_OVERLOADED), ANY_SETTING,
+      "let the series of an overloaded stream fall to 0 where deliveries were only pending." },
+    { "0.8.0",
+      WITH_MISSES,
+      { NULL, "suspect-busy", "no" },
+      "let signs of life pass a link or node that loses or withholds every message, with suspect-busy = no." },
+    { "0.8.0", WITH_WORKLOADS, ANY_SETTING,
+      "added the rates of workloads that follow each other.  This matters only for upload-tree, max-degree = upload "
+      "and supplied buffers." },
+    { "0.8.0",
+      NULL,
+      { "group", "overlay", "members" },
+      "ignored overlay = members in dynamic and complete overlays, and in repairs.  It gave no links to a source "
+      "outside the group or to the other receivers of a broadcast, and counted all nodes in the metrics per node." },
+    { "0.8.0",
+      NULL,
+      { "overlay", "directed", "yes" },
+      "misread the direction of links in several formats with directed = yes, and repair = neighbor could cause a "
+      "storm of heartbeats." },
+    { "0.8.0",
+      NULL,
+      { "overlay", "kind", "file" },
+      "could give two opposite links of a graph file the same values.  This matters only if their values differ." },
+    { "0.8.0",
+      NULL,
+      { "overlay", "node-table", NULL },
+      "could misread Ansible's inventories and a title above the header of a node table, and where(COLUMN = *) also "
+      "selected nodes without a value." },
 };
 
-static bool has_metric(sqlite3 *db, const char *name)
+static bool finds_row(sqlite3 *db, const char *query)
 {
-    g_autoptr(sqlite3_stmt) row = sql_prepare(db, "SELECT 1 FROM metric WHERE name = ? LIMIT 1");
-    sqlite3_bind_text(row, 1, name, -1, SQLITE_STATIC);
+    g_autoptr(sqlite3_stmt) row = sql_prepare(db, query);
     return sql_next(row);
 }
 
@@ -61,16 +110,19 @@ static void add(GPtrArray *notes, char *note)
     g_ptr_array_add(notes, text);
 }
 
-static void add_changes(GPtrArray *notes, sqlite3 *db, const char *version)
+static void add_changes(GPtrArray *notes, sqlite3 *db, const char *version, HistoryUses *uses, const void *results)
 {
     g_autofree char *supplied = database_meta(db, "defaults");
     if (supplied && strverscmp(version, "0.7.0") == 0)
         add(notes, g_strdup("Version 0.7.0 supplied other values with defaults = 2: a fixed drain, suspect-busy = yes "
                             "and requests = 5.  The release notes have the lines that restore them."));
 
-    for (size_t i = 0; i < G_N_ELEMENTS(changes); i++)
-        if (strverscmp(version, changes[i].until) <= 0 && (!changes[i].metric || has_metric(db, changes[i].metric)))
+    for (size_t i = 0; i < G_N_ELEMENTS(changes); i++) {
+        if (strverscmp(version, changes[i].until) > 0 || (changes[i].query && !finds_row(db, changes[i].query)))
+            continue;
+        if (!changes[i].setting.key || uses(results, changes[i].setting))
             add(notes, g_strdup_printf("Version %s %s", version, changes[i].note));
+    }
 }
 
 /* Names the metrics that only the runs of the last version have.  Leaves out those of parts, NAME[…]. */
@@ -88,7 +140,7 @@ static void add_new_metrics(GPtrArray *notes, sqlite3 *db, int64_t runs)
                                sqlite3_column_int(row, 1), (int)runs, (const char *)sqlite3_column_text(row, 0)));
 }
 
-char **history_notes(sqlite3 *db)
+char **history_notes(sqlite3 *db, HistoryUses *uses, const void *results)
 {
     static const char sql[] =
         "SELECT ifnull(version, ?1), count(*), sum(count(*)) OVER (), count(*) OVER () "
@@ -115,7 +167,7 @@ char **history_notes(sqlite3 *db)
             add(notes, g_strdup_printf("Version %s of Banyan computed these results; this is version %s.  The release "
                                        "notes list the results that have changed.",
                                        version, BANYAN_VERSION));
-        add_changes(notes, db, version);
+        add_changes(notes, db, version, uses, results);
     }
 
     if (mixed)
