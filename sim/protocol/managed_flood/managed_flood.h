@@ -73,6 +73,7 @@ typedef struct {
     uint32_t first, count, capacity;
     NodeId to;
     OutboxPhase phase;
+    uint32_t timeouts;           /* of the window, since the neighbor's last acknowledgement */
     uint64_t timer;              /* runs if it collects or is blocked */
     uint64_t sent, acknowledged; /* serial numbers of batches */
 } Outbox;
@@ -123,4 +124,5 @@ unsigned managed_flood_fetch(const Upcoming *event);
 
 double managed_flood_copies(const void *config, const RunSize *run);
 double managed_flood_batch_size(const void *config, const RunSize *run);
+double managed_flood_drain(const void *data, const RunSize *run);
 double managed_flood_heap(const void *data, const RunSize *run);

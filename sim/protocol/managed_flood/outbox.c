@@ -105,6 +105,14 @@ static void batch_send(Node *self, Outbox *box)
 
 /* ---- the timer and the window ---- */
 
+/* A dead neighbor would get only one window per timeout, and its queue would grow with the stream.  So the window of a
+ * neighbor that stays silent does not apply until it answers again. */
+static bool window_is_full(const FloodRules *config, const Outbox *box)
+{
+    enum { SILENT_TIMEOUTS = 3 };
+    return box->timeouts < SILENT_TIMEOUTS && box->sent - box->acknowledged >= config->window;
+}
+
 /* Sends what may leave now, and starts the timer for the rest. */
 static void outbox_run(Node *self, Outbox *box)
 {
@@ -113,7 +121,7 @@ static void outbox_run(Node *self, Outbox *box)
         if (box->phase == OUTBOX_IDLE && config->batches) {
             box->phase = OUTBOX_COLLECTS;
             box->timer = node_after(self, distribution_time(&config->batch, node_random(self)), box->to);
-        } else if (box->sent - box->acknowledged >= config->window) {
+        } else if (window_is_full(config, box)) {
             box->phase = OUTBOX_BLOCKED;
             box->timer = node_after(self, config->timeout, box->to);
         } else {
@@ -150,7 +158,11 @@ void outbox_add(Node *self, NodeId to, Item *item, bool announce)
 void outbox_acknowledge(Node *self, NodeId from, uint64_t serial)
 {
     Outbox *box = outbox_find(node_state(self), from);
-    if (!box || serial <= box->acknowledged || serial > box->sent)
+    if (!box)
+        return;
+
+    box->timeouts = 0;
+    if (serial <= box->acknowledged || serial > box->sent)
         return;
 
     box->acknowledged = serial;
@@ -168,6 +180,7 @@ void outbox_timer(Node *self, NodeId to)
     Outbox *box = outbox_find(state, to);
     if (box->phase == OUTBOX_BLOCKED) {
         box->acknowledged = box->sent;
+        box->timeouts++;
         if (!state->noted)
             node_note(self, "send-window",
                       "a full send window was emptied, because no acknowledgement came within the timeout.  If no "

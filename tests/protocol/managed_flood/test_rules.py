@@ -88,6 +88,16 @@ def queues():
     equal(values(file, "delivery_ratio", "latency_max_ms"), [0.5, 2100], "a blocked window opens after the timeout")
     check("a full send window was emptied" in banyan("run", file, "--fresh", "-j", 1).stderr, "with a note")
 
+    # Node 1 is down from 50 ms to 20.5 s.  The window times out at 3, 5 and 7 s, and then holds nothing back.
+    file = scenario("send-window = 1\ntimeout = 2 s", crash("50 ms", "recover-after = 20450 ms"),
+                    "kind = chain\nnodes = 2", "publications = 25\ninterval = 1 s")
+    equal(values(file, "dropped_node_down", "deliveries", "latency_max_ms"), [21, 4, 100],
+          "no queue grows for a dead neighbor")
+    burst = "[workload later]\nkind = publish\nstart = 30 s\npublications = 3\ninterval = 0 s"
+    file = scenario("send-window = 1\ntimeout = 2 s", crash("50 ms", "recover-after = 20450 ms") + burst,
+                    "kind = chain\nnodes = 2", "publications = 25\ninterval = 1 s")
+    equal(values(file, "latency_max_ms"), [2 * 200 + 100], "the window applies again when the neighbor answers")
+
     write("arrows.dot", "digraph { 0 -> 1; 2 -> 1; 1 -> 3 }")
     equal(values(scenario("push = 0", overlay="kind = file\npath = arrows.dot\ndirected = yes"), "delivery_ratio"),
           [round(2 / 3, 6)], "announcements follow the arrows, and requests go against them")
