@@ -43,6 +43,7 @@ typedef enum {
     DECLARED_CONTRAST,
     DECLARED_COST,
     DECLARED_BATCH_SIZE,
+    DECLARED_NEEDED_DRAIN,
     DECLARED_SORTS
 } DeclarationKind;
 

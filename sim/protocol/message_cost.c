@@ -29,3 +29,14 @@ double message_batch_size(const Variant *kind, const void *config, const RunSize
     const BatchSize *row = declared_row(DECLARED_BATCH_SIZE, kind, 0);
     return row ? row->size(config, run) : 1;
 }
+
+void needed_drain_add(const Variant *kind, const NeededDrain *row, size_t count)
+{
+    declared_add(DECLARED_NEEDED_DRAIN, kind, row);
+}
+
+double needed_drain_seconds(const Variant *kind, const void *config, const RunSize *run)
+{
+    const NeededDrain *row = declared_row(DECLARED_NEEDED_DRAIN, kind, 0);
+    return row ? row->seconds(config, run) : 0;
+}

@@ -27,7 +27,16 @@ typedef struct {
 
 #define BATCH_SIZE(kind, size) FACTS_DECLARE(BatchSize, batch_size_add, &(kind).variant, { size })
 
+/* If the protocol lets publications wait, `seconds` estimates for how long it still sends after the last one.  With
+ * drain = auto, this decides how often a run is tried. */
+typedef struct {
+    double (*seconds)(const void *config, const RunSize *run);
+} NeededDrain;
+
+#define NEEDED_DRAIN(kind, seconds) FACTS_DECLARE(NeededDrain, needed_drain_add, &(kind).variant, { seconds })
+
 /* Called by the macros. */
+void needed_drain_add(const Variant *kind, const NeededDrain *row, size_t count);
 void message_costs_add(const Variant *kind, const MessageCost *rows, size_t count);
 void batch_size_add(const Variant *kind, const BatchSize *row, size_t count);
 
@@ -36,3 +45,6 @@ const MessageCost *message_cost(const Variant *kind, const void *config);
 
 /* Returns 1 if the protocol declares no BATCH_SIZE. */
 double message_batch_size(const Variant *kind, const void *config, const RunSize *run);
+
+/* Returns 0 if the protocol declares no NEEDED_DRAIN. */
+double needed_drain_seconds(const Variant *kind, const void *config, const RunSize *run);

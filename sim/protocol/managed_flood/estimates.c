@@ -63,6 +63,34 @@ double managed_flood_batch_size(const void *config, const RunSize *run)
     return messages(config, run, 1) / messages(config, run, batch_size(config, run));
 }
 
+/* The publications per second that can leave the queue for one neighbor. */
+static double service_rate(const FloodRules *config)
+{
+    double period = mean_seconds(&config->batch);
+    if (config->window != PARAM_NO_COUNT)
+        period = fmax(period, USUAL_ROUND_TRIP / config->window);
+    return period > 0 ? config->per_batch / period : INFINITY;
+}
+
+/* The publications that a slow queue has not served when the last one is made. */
+static double backlog(const FloodRules *config, const RunSize *run)
+{
+    double served = service_rate(config), arriving = queue_rate(config, run);
+    return served < arriving ? run->publications * (1 - served / arriving) : 0;
+}
+
+/* A publication waits at each hop, and once more for the last duplicates.  Of k exponential times, the longest is about
+ * ln k times their mean. */
+double managed_flood_drain(const void *data, const RunSize *run)
+{
+    const FloodRules *config = data;
+    double hops = run->degree > 2 ? log(run->nodes) / log(run->degree) : run->nodes / 2;
+    double wait = mean_seconds(&config->hold) + mean_seconds(&config->batch);
+    bool has_tail = config->hold.kind == LAW_EXPONENTIAL || config->batch.kind == LAW_EXPONENTIAL;
+    double waits = fmin(hops, config->hop_limit) + (has_tail ? log1p(run->nodes * run->degree) : 1);
+    return waits * wait + backlog(config, run) / service_rate(config);
+}
+
 /* The most publications that wait at a node: those of one wait (Little's law), and the backlog of a slow queue. */
 static double waiting(const FloodRules *config, const RunSize *run)
 {
@@ -72,13 +100,7 @@ static double waiting(const FloodRules *config, const RunSize *run)
     if (wait == 0)
         return 1;
 
-    double period = mean_seconds(&config->batch);
-    if (config->window != PARAM_NO_COUNT)
-        period = fmax(period, USUAL_ROUND_TRIP / config->window);
-    double served = period > 0 ? config->per_batch / period : INFINITY;
-    double backlog = served < queue_rate(config, run) ? run->publications * (1 - served / queue_rate(config, run)) : 0;
-
-    return fmin(run->publications, 1 + backlog + (run->interval > 0 ? wait / run->interval : INFINITY));
+    return fmin(run->publications, 1 + backlog(config, run) + (run->interval > 0 ? wait / run->interval : INFINITY));
 }
 
 double managed_flood_heap(const void *data, const RunSize *run)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 
-from lab import check, end, text, write
+from lab import check, end, equal, text, write
 
 os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
 STREAM = ("[scenario]\nreplications = 1\n[network]\nlatency = uniform(10 ms, 100 ms)\nupload = 20 Mbit/s\nloss = 1 %\n"
@@ -31,4 +31,14 @@ for name, keys, measured in [("repaired tree", TREE, 0.33), ("flood", MESH + "ki
 # 1,000 nodes need 0.03 s for the heartbeats of 100 s.
 settling = seconds(STREAM + TREE, "--set=scenario.settle=5000 s") - seconds(STREAM + TREE)
 check(1.5 <= settling <= 6, "the heartbeats while the nodes settle count", settling)
+
+# 1,400 publications need 200 s to leave in batches of 35 every 5 s.  So tries of 10, 20, 40, 80 and 160 s do 1.55 times
+# the work of the last one.
+BURST = ("[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = 1 ms\n"
+         "[overlay]\nkind = complete\nnodes = 280\n[protocol]\nkind = managed-flood\nbatch = 5 s\nbatch-limit = 35\n"
+         "[workload w]\nkind = publish\npublications = 1400\ninterval = 0 s\n")
+tries = seconds(BURST) / seconds(BURST, "--set=scenario.drain=300 s")
+check(abs(tries / 2.55 - 1) < 0.1, "the tries of drain = auto count", tries)
+quick = BURST.replace("batch = 5 s", "batch = 50 ms")
+equal(seconds(quick), seconds(quick, "--set=scenario.drain=10 s"), "unless the first is long enough")
 end()
