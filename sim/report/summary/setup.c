@@ -57,6 +57,9 @@ static void add_publications(Description *setup, const Extents *all)
     Range first = all->first_publication, last = all->last_publication;
     if (first.min == last.min && first.max == last.max) {
         phrase_range(setup, " at ", first, "s");
+    } else if (last.min <= first.max && last.min < last.max) { /* some row can have all publications at once */
+        phrase_range(setup, " from ", first, "s");
+        phrase_range(setup, " to at most ", (Range){ last.max, last.max }, "s");
     } else {
         phrase_range(setup, " from ", first, "s");
         phrase_range(setup, all->is_estimate ? " to about " : " to ", last, "s");

@@ -72,6 +72,9 @@ def variant_lines() -> None:
     page = Path(text("report", "out").strip()).read_text()
     has(re.search("<header>.*?</header>", page, re.S)[0], both, "the report begins with the lines")
 
+    shown = written(BASE + TREE + "[variant stream]\n[variant burst]\nworkload.w.interval = 0 s\n")
+    has(shown, "from 0 s to at most 9 s", "the set-up of a stream and a burst")
+
     shown = written(BASE + TREE + "repair = root\n[variant a]\nlabel = The usual\n[variant b]\n"
                     "protocol.heartbeat = 2 s\n[variant c]\nprotocol.timeout = 9 s\nworkload.w.size = 2 kB\n")
     equal(lines_of(shown), {"The usual": "timeout 3.5 s", "b": "timeout 7 s, protocol.heartbeat = 2 s",
