@@ -14,6 +14,7 @@ typedef struct {
 
 struct Completion {
     Ipc *ipc;
+    SimTime end;         /* of the run; what is planned for this instant is still attempted, but does not count */
     unsigned unreported; /* sections that have not called completion_report() yet */
     uint64_t planned, completed;
     unsigned __int128 time; /* from the planned times to the completions, ns */
@@ -45,6 +46,7 @@ Completion *completion_open(ModelScope *scope)
     if (!completion) {
         completion = model_new0(scope, Completion);
         completion->ipc = model_ipc(scope);
+        completion->end = model_end(scope);
         g_hash_table_insert(by_name, (gpointer)name, completion);
     }
 
@@ -52,9 +54,9 @@ Completion *completion_open(ModelScope *scope)
     return completion;
 }
 
-void completion_report(Completion *completion, ModelScope *scope, uint64_t planned)
+void completion_report(Completion *completion, ModelScope *scope, uint64_t unattempted)
 {
-    completion->planned += planned;
+    completion->planned += unattempted;
     completion->unreported--;
     if (completion->unreported || completions_of(completion->ipc)->has_several_receivers)
         return;
@@ -63,10 +65,17 @@ void completion_report(Completion *completion, ModelScope *scope, uint64_t plann
     model_ratio(scope, "completion_mean_ms", (double)completion->time / SIM_MS, (double)completion->completed);
 }
 
+void completion_attempt(Completion *completion, SimTime planned)
+{
+    completion->planned += planned < completion->end;
+}
+
 void completion_add(Completion *completion, SimTime planned)
 {
-    /* A process that has restarted draws its gaps again, and so can be ahead of its plan. */
-    completion->time += (uint64_t)MAX(ipc_now(completion->ipc) - planned, 0);
+    if (planned >= completion->end)
+        return;
+
+    completion->time += (uint64_t)(ipc_now(completion->ipc) - planned);
     completion->completed++;
 }
 
@@ -93,6 +102,7 @@ static Sender *sender_of(Completion *completion, uint32_t number)
 
 uint64_t completion_expect(Completion *completion, uint32_t sender, uint32_t index, SimTime planned)
 {
+    completion_attempt(completion, planned);
     if (!completions_of(completion->ipc)->has_several_receivers)
         g_array_append_val(sender_of(completion, sender)->planned, planned);
     return (uint64_t)(sender + 1) << INDEX_BITS | (index + 1);

@@ -15,5 +15,11 @@ typedef struct {
 /* Counts the next one as attempted.  `gap` was drawn from Schedule.gap. */
 void schedule_advance(Schedule *schedule, SimTime gap);
 
+/* Returns how late a process that starts `now` is for the next one; 0 if it has to wait for it. */
+static inline SimTime schedule_delay(const Schedule *schedule, SimTime now)
+{
+    return now > schedule->next ? now - schedule->next : 0;
+}
+
 /* Returns how many of those that were not attempted are planned before `end`.  `pause` is added to each gap. */
 uint32_t schedule_remaining(Schedule schedule, SimTime pause, Random random, SimTime end);

@@ -314,7 +314,7 @@ static const MetricName metrics[] = {
     { "socket_last_s", "s", "last connection closed", BETTER_NEITHER, 0,
       "time at which the last connection was closed" },
     { "socket_sent", "B", "bytes sent", BETTER_NEITHER, 0, "bytes that the send buffers of the clients accepted" },
-    { "socket_received", "B", "bytes received", BETTER_NEITHER, 0, "bytes that the clients read" },
+    { "socket_received", "B", "bytes received by clients", BETTER_NEITHER, 0, "bytes that the clients read" },
     { "socket_datagrams_sent", "datagrams", "datagrams sent", BETTER_NEITHER, 0, "datagrams that the clients sent" },
     { "socket_datagrams_back", "datagrams", "datagrams echoed", BETTER_HIGHER, 0,
       "echoed datagrams that the clients received" },

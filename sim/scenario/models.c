@@ -170,8 +170,17 @@ static void check_route(ModelCheck *check, const ModelSection *section, const Va
                 overlay->variant.name, fix);
 }
 
+static void note_warmup(const Making *making)
+{
+    if (making->scenario->models->len && making->scenario->settings.warmup)
+        keys_note(making_keys(making, "scenario", NULL), "warmup",
+                  "has no effect on the metrics of the communication models, which cover the whole run; to begin "
+                  "later, set 'start' in [process]");
+}
+
 void fits_models(Making *making)
 {
+    note_warmup(making);
     for (guint i = 0; i < making->scenario->models->len; i++) {
         const Part *part = making->scenario->models->pdata[i];
         if (!part->config) continue;

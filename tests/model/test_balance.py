@@ -71,7 +71,7 @@ def problems(screen: str, rows: list[Row]) -> list[str]:
             "pending calls"):
         wrong.append("calls")
 
-    unsent = sum(map(total, ("refused", "still blocked", "sender crashed", "never attempted")))
+    unsent = sum(map(total, ("refused or timed out", "still blocked", "sender crashed", "never attempted")))
     if stored("producer_planned") != (total("sent") + unsent if unsent else stored("producer_sent")):
         wrong.append("planned messages")
     if stored("rpc_planned") != total("calls") + total("calls never attempted"):

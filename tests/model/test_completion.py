@@ -40,7 +40,10 @@ def calls() -> None:
     expect("five calls fail", CALLS + outage(2, "5 s"), 5 / 10, 120, OPEN, "rpc-client.c.deadline=500 ms")
     expect("the fourth call blocks the other six", CALLS + outage(2), 3 / 10, 120)
     expect("a dead caller misses 17 of 20", CALLS + outage(1), 3 / 20, 120, OPEN, "rpc-client.c.calls=1000")
-    expect("a restarted caller makes the call of 4 s at 9.5 s", CALLS + outage(1, "5 s"), 1, 120 + 5500 * 7 / 10, OPEN)
+    expect("a restarted caller makes the call of 4 s at 8.5 s", CALLS + outage(1, "5 s"), 1, 120 + 4500 * 7 / 10, OPEN)
+    expect("in a closed loop, only the call of 4.36 s is late", CALLS + outage(1, "5 s"), 1, 120 + 4140 / 10)
+    expect("an outage between two calls delays none", CALLS + outage(1, "200 ms"), 1, 120, OPEN)
+    expect("a call at the end of the run does not count", CALLS, 1, 120, OPEN, "scenario.duration=10 s")
     expect("a reissued call completes once", CALLS + "[failure x]\nkind = process-crash\ntarget = b\nat = 5 s\n"
            "until = 6 s\n", 1, 140, "rpc.r.transport=stream", "rpc-client.c.calls=1", "rpc-client.c.reissue=always")
 
@@ -61,12 +64,27 @@ def messages() -> None:
     restart = "[failure x]\nkind = process-crash\ntarget = {}\nat = {} ms\nuntil = {} ms\n"
     expect("a restarted producer sends the message of 4 s at 9.5 s", QUEUE + restart.format("a", 3500, 8500), 1,
            110 + 5500 * 7 / 10)
+    expect("it is not early after a short outage", QUEUE + restart.format("a", 3200, 3400), 1, 110,
+           "producer.p.start=0 s", "process.a.start=1 s")
+    expect("and delays the next burst like the rest of this one", QUEUE + restart.format("a", 3500, 4500), 1,
+           110 + 1500 * 7 / 10, "producer.p.burst=5", "producer.p.burst-every=10 s")
+    expect("a message at the end of the run does not count", PIPE, 1, 110, "scenario.duration=10 s")
     expect("a message is lost with its consumer", QUEUE + restart.format("b", 3050, 3500), 9 / 10, 110)
     # After the restart, the consumer needs three round trips: to connect, to open the queue, and to get the message.
     expect("or is finished after its redelivery", QUEUE + restart.format("b", 3050, 3500), 1,
            (9 * 110 + 500 + 60 + 100) / 10, "consumer.c.ack=manual")
     expect("calls and messages together", CALLS + PIPE, 1, 115)
     expect("also in sections of the same name", CALLS + PIPE.replace("producer p", "producer c"), 1, 115)
+
+
+def warmup() -> None:
+    note = "warmup: has no effect on the metrics of the communication models"
+    screen, rows = run(write("s.ini", HEAD + CALLS), "--strict")
+    check(note not in screen, "no note without a warm-up", screen)
+    screen, warm = run("s.ini", "--set=scenario.warmup=5 s", "--strict")
+    check(note in screen, "a note says that a warm-up excludes no calls", screen)
+    metrics = [name for name in rows[0] if name.startswith(("rpc_", "complet", "packet"))]
+    equal(values(warm, *metrics), values(rows, *metrics), "which is true")
 
 
 def several_receivers() -> None:
@@ -125,6 +143,6 @@ def own_names() -> None:
           dict.fromkeys(NEW_METRICS, 7), "a plug-in keeps its metrics")
 
 
-for test in calls, messages, several_receivers, comparison, own_names:
+for test in calls, messages, warmup, several_receivers, comparison, own_names:
     test()
 end()

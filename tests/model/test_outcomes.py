@@ -36,9 +36,9 @@ def restarts() -> None:
 
 def refused_and_repeated() -> None:
     screen, _ = case("failed-puts")
-    check("messages sent refused received duplicates (%) producer-cut 20 19 1 19 0 95.0 "
+    check("messages sent timed out received duplicates (%) producer-cut 20 19 1 19 0 95.0 "
           "queue-crash 20 19 1 20 1 95.0 manager-stop 20 6 14 6 0 30.0" in screen, "each row adds up to 20", screen)
-    check("Planned messages = sent + refused." in screen, "a footnote names the terms", screen)
+    check("Planned messages = sent + refused or timed out." in screen, "a footnote names the terms", screen)
 
     # The put at 4 s takes 20 ms, and those from 5 s on are never made.
     crash = "[failure x]\nkind = crash\nnodes = 1\nat = 4005 ms\n"
@@ -55,6 +55,10 @@ def blocked() -> None:
           "the screen shows it", screen)
     equal(values(case("req-hangs", "--set", "process.client.count=1")[1], "zmq_round_trip_mean_ms"),
           [(120 + 160) / 2], "a round trip takes 120 ms, and the first 40 ms more for the handshakes")
+
+    screen, rows = case("req-hangs", "--set", "zmq.req.timeout=1 s")
+    check(values(rows, "zmq_requests", "zmq_replies") == [(9, 6)] and "= sent + refused or timed out." in screen,
+          "a request without a reply is not just called refused", screen)
 
     screen, rows = case("dead-caller")
     check("caller crashed calls caller-dies 1 1 0 server-dies 1 0 1" in screen and "without a deadline" in screen,
@@ -128,6 +132,13 @@ def charts() -> None:
     check({"connect()", "reset", "connection refused"} <= words("refused"), "a refused connection", words("refused"))
 
 
+def socket_headings() -> None:
+    one_way = "[socket-server s]\nprocess = b\n[socket-client c]\nprocesses = a\nserver = s\nsend = 3 * 100 B\n"
+    screen, rows = run(write("s.ini", HEAD + one_way))
+    check(values(rows, "socket_server_received") == [300] and "Zero in all runs: bytes received by clients" in screen,
+          "the footnote says who has received nothing", screen)
+
+
 def overlay_kind() -> None:
     publications = "[protocol]\nkind = flood\n[workload w]\nkind = publish\n"
     done = banyan("check", write("s.ini", HEAD + publications))
@@ -136,6 +147,7 @@ def overlay_kind() -> None:
     check("'nodes' is missing" in done.stderr and "kind" not in done.stderr, "processes need only nodes", done)
 
 
-for test in restarts, refused_and_repeated, blocked, zeromq, amqp, channels, carriers, charts, overlay_kind:
+for test in (restarts, refused_and_repeated, blocked, zeromq, amqp, channels, carriers, charts, socket_headings,
+             overlay_kind):
     test()
 end()
