@@ -33,7 +33,7 @@ equals "$(wc -l <<< "$widths") $(sort -u <<< "$widths" | wc -l)" "2 1" "a curve 
 draw nines '[scenario]' 'replications = 3' "${network[@]}" '[overlay]' 'kind = star' 'nodes = 201' '[protocol]' \
     'kind = flood' '[workload w]' 'kind = publish' 'publications = 100' 'interval = 10 ms' '[sweep]' \
     'network.loss = 0 %, 0.02 %, 0.1 %, 1 %' '[plot reached]' 'y = delivery_ratio'
-equals "$(texts reached | grep missed) $(label reached ylog)" "deliveries missed (%) 1" "nines are drawn as the share missed"
+equals "$(texts reached | grep missed) $(label reached ylog)" "deliveries missed (%), log scale 1" "nines are drawn as the share missed"
 missed=$(awk -F '\t' '$2 == 1 { print $3 }' "$data/reached.tsv")
 holds "$missed > 0.85 && $missed < 1.15" "1 % of loss leaves 1 % missed"
 

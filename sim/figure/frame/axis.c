@@ -65,6 +65,13 @@ void axis_rename(PlotAxis *axis, const char *noun)
         axis->title = g_intern_string(title);
 }
 
+void axis_name_scale(PlotAxis *axis)
+{
+    g_autofree char *title = g_strconcat(axis->title, ", log\u00a0scale", NULL);
+    if (axis->log && !axis->wish.label && !axis->key)
+        axis->title = g_intern_string(title);
+}
+
 PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish)
 {
     PlotAxis axis = { .scale = scale, .is_share = strcmp(scale.unit, "%") == 0, .wish = *wish };
@@ -87,7 +94,9 @@ PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish)
         whole = whole && key->values[i].at == round(key->values[i].at);
 
     Scale scale = { .factor = 1, .unit = key->unit, .whole = whole };
-    PlotAxis axis = axis_new(key->heading, scale, wish);
+    bool is_mean = key->numeric && strchr(key->values[0].raw, '('); /* a distribution stands at its mean */
+    g_autofree char *noun = g_strconcat(is_mean ? "mean " : "", key->heading, NULL);
+    PlotAxis axis = axis_new(noun, scale, wish);
     axis.key = key;
     return axis;
 }
@@ -298,7 +307,7 @@ static void add_top_tick(GArray *ticks, const PlotAxis *axis, double length, boo
 }
 
 /* Labels the low end of a logarithmic axis that begins between two decades, because the values may all lie there.  Without
- * room for both, the new tick replaces the next one. */
+ * room for both, the first decade is near enough to them. */
 static void add_bottom_tick(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
     double bottom = axis_round_down(axis->low);
@@ -309,7 +318,7 @@ static void add_bottom_tick(GArray *ticks, const PlotAxis *axis, double length, 
     add_tick(added, axis, bottom);
     g_array_prepend_vals(ticks, added->data, added->len);
     if (added->len && ticks->len > 2 && !are_apart(tick_at(ticks, 0), tick_at(ticks, 1), axis, length, horizontal))
-        g_array_remove_index(ticks, 1);
+        g_array_remove_index(ticks, 0);
 }
 
 /* Writes the ticks from 1000 on as 1k, 10k, 1M and so on. */

@@ -42,6 +42,9 @@ PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish);
 /* Gives the axis another noun, and the title that follows from it unless the scenario has a label. */
 void axis_rename(PlotAxis *axis, const char *noun);
 
+/* Adds "log scale" to the title of a logarithmic axis, unless the scenario has a label or the ticks are a swept key's. */
+void axis_name_scale(PlotAxis *axis);
+
 /* Converts a value in the base unit of `unit` to that of the axis; NaN if the units do not suit each other.  A number
  * without a unit has the unit in the name of the metric; a share may be written as 0.9 or as 90. */
 double axis_value(const PlotAxis *axis, double value, Unit unit);

@@ -141,8 +141,10 @@ static bool needs_split(const PlotCurves *chart)
 
 bool curves_have_bands(const PlotCurves *chart)
 {
+    /* The metrics of one variant have one colour, so their bands would merge. */
+    bool would_merge = chart->roles->curves_are_metrics && chart->roles->panels_are_variants;
     return chart->kind == CURVES_SWEEP || chart->bands ||
-           (chart->kind == CURVES_TIME && (chart->split || chart->roles->names->len <= MOST_BANDS));
+           (chart->kind == CURVES_TIME && !would_merge && (chart->split || chart->roles->names->len <= MOST_BANDS));
 }
 
 bool curves_in_column(const PlotCurves *chart)

@@ -230,6 +230,8 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
     }
 
     marks_finish(chart->guides, chart->ask, &chart->x, &chart->y, sheet);
+    axis_name_scale(&chart->x);
+    axis_name_scale(&chart->y);
     bool complete = grid_place(sheet, &writer.grid);
     if (!complete && !chart->table)
         plot_sheet_explain(sheet, "Labels that would overlap are omitted.");

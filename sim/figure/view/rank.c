@@ -34,22 +34,26 @@ static void add_ranks(PlotCurve *curve, const GArray *runs)
             count++;
         }
 
-        curve_point(curve, (double)rank, &(Estimate){ .value = sum / count, .low = NAN, .high = NAN, .least = -1 });
+        Estimate mean = { .value = sum / count, .low = NAN, .high = NAN, .least = -1 };
+        curve_point(curve, (double)rank, &mean)->mark = rank == 1;
         uint64_t stride = MAX(MIN(rank / 10, (uint64_t)last / EVEN_RANKS), 1);
         rank = rank < (uint64_t)last ? MIN(rank + stride, (uint64_t)last) : rank + 1;
     }
 }
 
-/* The mean number of values of a run that are above the limit. */
-static double count_above(const Empirical *spread, double limit)
+/* The least and the greatest number of values above the limit in one run. */
+static Extent count_above(const Empirical *spread, double limit)
 {
-    double above = 0;
-    for (guint i = 0; i < spread->all.steps->len; i++) {
-        const EmpiricalStep *step = &g_array_index(spread->all.steps, EmpiricalStep, i);
-        if (step->value > limit)
-            above += step->count;
+    Extent counts = EXTENT_EMPTY;
+    for (guint r = 0; r < spread->runs->len; r++) {
+        const GArray *steps = g_array_index(spread->runs, EmpiricalValues, r).steps;
+        double above = 0;
+        for (guint i = 0; i < steps->len; i++)
+            if (g_array_index(steps, EmpiricalStep, i).value > limit)
+                above += g_array_index(steps, EmpiricalStep, i).count;
+        extent_add(&counts, above);
     }
-    return above / MAX(spread->runs->len, 1);
+    return counts;
 }
 
 /* Says how many values are above the limit: in the caption, and for few curves in the figure.  Returns a text for the
@@ -61,13 +65,15 @@ static char *explain_above_limit(const PlotCurves *chart, PlotSheet *sheet, cons
     g_autofree char *heading = plot_roles_heading(chart->roles);
     guint told = 0;
     for (guint i = 0; i < spreads->len && quantity->limit > 0; i++) {
-        double above = count_above(spreads->pdata[i], quantity->limit);
-        if (above == 0)
+        Extent above = count_above(spreads->pdata[i], quantity->limit);
+        if (!(above.most > 0))
             continue;
 
-        g_autofree char *name = plot_picture_name(chart->roles, plot_cell(chart->roles, i)),
-                        *count = measure_count(above);
-        g_string_append_printf(text, "%s%s", told++ ? ", " : "", count);
+        g_autofree char *name = plot_picture_name(chart->roles, plot_cell(chart->roles, i));
+        g_autofree char *least = measure_count(above.least), *most = measure_count(above.most);
+        g_string_append_printf(text, "%s%s", told++ ? ", " : "", least);
+        if (above.least < above.most)
+            g_string_append_printf(text, " to %s per run", most);
         if (spreads->len > 1)
             g_string_append_printf(text, " (%s)", name);
     }
@@ -75,8 +81,6 @@ static char *explain_above_limit(const PlotCurves *chart, PlotSheet *sheet, cons
         return NULL;
 
     plot_sheet_explain(sheet, "Nodes above the limit: %s.", text->str);
-    if (chart->samples->replications > 1)
-        plot_sheet_explain(sheet, "These numbers are means over the runs.");
     if (spreads->len == 1 && !*heading)
         return g_strconcat("nodes above the limit: ", text->str, NULL);
     if (told <= MOST_TOLD)
@@ -113,8 +117,9 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
 
     if (chart.y.is_share && values.most <= SMALL_SHARES)
         axis_fit_marks(&chart.y, &values, &values, false, sheet, samples);
-    else
-        axis_fit(&chart.y, &values, values.most > LOG_SCALE_RATIO * values.least, sheet, samples);
+    else /* a logarithmic axis would hide by how much a limit is exceeded */
+        axis_fit(&chart.y, &values, !(quantity.limit > 0) && values.most > LOG_SCALE_RATIO * values.least, sheet,
+                 samples);
     if (!chart.y.log && !chart.y.wish.range_key && values.least == 0)
         chart.y.low = -ZERO_MARGIN * chart.y.high;
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
@@ -123,8 +128,13 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
                                             quantity_population(&quantity), *chart.roles->by ? "," : "");
     view_describe(sheet, what, NULL, chart.roles, NULL);
     empirical_explain(sheet, samples, &quantity);
+    plot_sheet_explain(sheet, "A mark shows the highest value.");
     g_autofree char *above = explain_above_limit(&chart, sheet, &quantity, spreads);
     chart.heading = above;
+    if (quantity.limit > 0 && values.most > quantity.limit * chart.y.scale.factor && !chart.y.wish.label) {
+        g_autofree char *demand = g_strconcat(chart.y.noun, " (offered load, %)", NULL);
+        chart.y.title = g_intern_string(demand);
+    }
     if (samples->replications < 2)
         g_string_assign(sheet->statistics, "One run.");
     else

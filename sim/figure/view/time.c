@@ -318,7 +318,7 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
         g_string_append(steps, " A run counts only until it ends.");
 
     if (curves_have_bands(chart) && chart->samples->replications > 1)
-        g_string_append(sheet->statistics, " A band ends at the lowest and the highest run.");
+        g_string_append(sheet->statistics, " Bands are clipped to the range of the runs.");
     if (!strstr(sheet->statistics->str, steps->str))
         g_string_append(sheet->statistics, steps->str);
 }
