@@ -87,7 +87,7 @@ for sweep in KINDS + LATENCIES, LATENCIES + KINDS:
     equal([(row[0], row[1], round(float(row[2]))) for row in table("summary") if row[8] == "latency_p99_ms"],
           [("chain", "10", 40), ("chain", "30", 120), ("ring", "10", 20), ("ring", "30", 60)], "a curve for each name")
 check("sweep points" not in caption("summary") and "latency-p99" not in listed, "no sweep point is left out")
-check(re.search("pooled delivery ratio.*tables average the percentiles of runs", caption("spread")),
+check(re.search("all expected deliveries.*a percentile can differ from its mean", caption("spread")),
       "the CDF says why it can differ from the table", caption("spread"))
 
 # ---- lower bounds, colours, and the ticks of a logarithmic axis ----
@@ -102,11 +102,13 @@ draw(BASE.replace("[workload", "drain = 1 s\n[workload") + "interval = 100 ms\np
      "[plot panels]\nx = variant\ny = delivery_ratio, latency_p99_ms\nat = 1 ms\n"
      "[plot curves]\ny = latency_p99_ms\ncurves = variant\n"
      "[plot wide]\nx = variant\ny = latency_p99_ms\nat = 1 ms\ny-scale = log\ny-range = 100 .. 100000\nsize = 56 mm\n")
-for name, arrows in {"front": 1, "rows": 1, "curves": 2, "panels": 1 + 1, "summary": 2 + 1}.items():  # + the legend
+# Delivery ratio and latency have a panel each, with its own legend.
+for name, arrows in {"front": 1, "rows": 1, "curves": 2, "panels": 2 * (1 + 1), "summary": 2 * (2 + 1)}.items():
     equal((len(items(name, "arrow")), "arrow is a lower bound" in caption(name)), (arrows, True),
           f"{name}: a lower bound has an arrow")
-equal([sum(label.startswith(">") for label in labels(name)) for name in ("rows", "panels")], [1, 1],
+equal([sum(label.startswith(">") for label in labels(name)) for name in ("rows", "panels")], [1, 2],
       "and its number has a >")
+check("Overloaded: slow." in labels("panels"), "the figure names the overloaded variant", labels("panels"))
 
 drawing = (PLOTS / "front.svg").read_text("utf-8").replace(" ", "")
 check("color='rgb(18,52,86)'" in drawing and "color='rgb(101,67,33)'" in drawing,

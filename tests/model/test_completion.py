@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """completed_ratio and completion_mean_ms against values computed by hand, and the places that show them."""
 import os
+import re
 import subprocess
 from pathlib import Path
 
@@ -102,8 +103,8 @@ def comparison() -> None:
     screen, _ = run(f"{HERE}/cases/rpc-against-queue.ini", replications=5)
     check(0 < screen.index("completed") < screen.index("completion") < screen.index("successful"), "they lead", screen)
     compared = " ".join(text("compare", "out").split())
-    check("completed completion variant (points) time (ms) queue 0 +" in compared and "(5 runs per row)" in compared,
-          "compare shows them", compared)
+    check(re.search(r"\(5 runs per row\).* completed .*completion .* queue 0 ±0 \+", compared), "compare shows them",
+          compared)
     check(text("plot", "out").startswith("out/plots/summary.svg"), "the summary is the first figure")
     figure = Path("out/plots/summary.svg").read_text(encoding="utf-8")
     check("completed (%)" in figure and "completion time (ms)" in figure, "it has both panels")

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The caveats in the caption of a figure.  They follow the marks of the summary's tables, and are never drawn. */
+/* The caveats in the caption of a figure.  They follow the marks of the summary's tables. */
 #include "figure/view/view.h"
 #include "report/judge/overload.h"
 #include "report/judge/survivor_bias.h"
@@ -81,8 +81,9 @@ static void append_row(GString *list, const Samples *samples, const GArray *keys
 
 typedef bool RowTest(const Samples *samples, guint variant, guint point);
 
-/* Adds a sentence if the test applies to any row.  It names these rows, unless they are all. */
-static void add_caveat(PlotSheet *sheet, const PlotRoles *roles, RowTest *applies, const char *caveat)
+/* Returns the rows to which a test applies, as "tree; mesh"; "" if these are all, and NULL if there are none.  Free
+ * the text. */
+static char *rows_text(const PlotRoles *roles, RowTest *applies)
 {
     g_autoptr(GPtrArray) rows = rows_of(roles);
     g_autoptr(GArray) keys = varying_keys(roles->samples, rows);
@@ -98,14 +99,20 @@ static void add_caveat(PlotSheet *sheet, const PlotRoles *roles, RowTest *applie
         previous = row;
     }
     if (!count)
-        return;
+        return NULL;
 
     if (count > MAX_NAMED)
         g_string_append_printf(list, "; and %u more", count - MAX_NAMED);
-    if (count == rows->len)
+    return g_strdup(count == rows->len ? "" : list->str);
+}
+
+static void add_caveat(PlotSheet *sheet, const PlotRoles *roles, RowTest *applies, const char *caveat)
+{
+    g_autofree char *rows = rows_text(roles, applies);
+    if (rows && *rows)
+        plot_sheet_explain(sheet, "%s (%s).", caveat, rows);
+    else if (rows)
         plot_sheet_explain(sheet, "%s.", caveat);
-    else
-        plot_sheet_explain(sheet, "%s (%s).", caveat, list->str);
 }
 
 static bool is_cut_off(const Samples *samples, guint variant, guint point)
@@ -117,4 +124,11 @@ void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles)
 {
     add_caveat(sheet, roles, overload_of_row, "Overloaded: " OVERLOAD_MEANING);
     add_caveat(sheet, roles, is_cut_off, "Runs ended early, so delivery ratio and latency are lower bounds");
+}
+
+void view_remark_overload(PlotSheet *sheet, const PlotRoles *roles)
+{
+    g_autofree char *rows = rows_text(roles, overload_of_row);
+    if (rows)
+        plot_sheet_remark(sheet, "Overloaded: %s.", *rows ? rows : "all settings shown");
 }

@@ -63,6 +63,9 @@ bool view_is_bound(const Samples *samples, const PlotCell *cell, const char *met
 /* Names the variants and sweep points that are overloaded, or whose runs ended early. */
 void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles);
 
+/* Names the overloaded rows below the figure. */
+void view_remark_overload(PlotSheet *sheet, const PlotRoles *roles);
+
 /* Ends the statistics of a finished figure whose values come from samples_reported(). */
 void view_explain_pooling(PlotSheet *sheet, const Samples *samples, const PlotAsk *ask);
 

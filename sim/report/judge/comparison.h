@@ -64,7 +64,7 @@ const char *finding_mark(const Finding *finding);
 
 #define FINDING_SIGNIFICANT "sig."
 #define FINDING_CHANCE_LEGEND "Among so many comparisons, an interval can exclude 0 by chance."
-#define FINDING_COSTS_LEGEND "Costs are means over runs, not pooled."
+#define FINDING_COSTS_LEGEND "Cost differences are computed per run, so they can differ from those of `run`."
 
 /* Returns "yes", "no", "equal" or "unknown": whether the difference is significant. */
 const char *finding_significance(const Finding *finding);

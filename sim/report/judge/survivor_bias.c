@@ -6,6 +6,7 @@
 
 #include "core/declared.h"
 #include "report/format/layout.h"
+#include "report/stored/headline.h"
 #include "report/stored/sweep.h"
 #include "report/format/table.h"
 
@@ -30,7 +31,25 @@ int caveat_share(const Samples *samples, const char *metric)
 bool caveat_is_partial(const Samples *samples, guint variant, guint point, const char *metric)
 {
     int share = caveat_share(samples, metric);
-    return share >= 0 && samples_mean(samples, variant, point, (guint)share).value < CAVEAT_FULL_COVERAGE - 1e-12;
+    if (share < 0)
+        return false;
+
+    /* Readers check the mark against the delivery ratio beside it, which is the headline. */
+    Estimate covered = samples_mean(samples, variant, point, (guint)share);
+    if (strcmp(samples_metric(samples, (guint)share), "delivery_ratio") == 0 &&
+        measure_is_built_in(HEADLINE_OF_FAILURE)) {
+        Estimate headline = samples_named(samples, variant, point, HEADLINE_OF_FAILURE);
+        if (headline.count == covered.count)
+            covered = headline;
+    }
+    return covered.value < CAVEAT_FULL_COVERAGE - 1e-12;
+}
+
+bool caveat_is_bound(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    Estimate mean = samples_named(samples, variant, point, metric);
+    bool is_headline = strcmp(metric, "delivery_ratio") == 0 || strcmp(metric, HEADLINE_OF_FAILURE) == 0;
+    return mean.cut || (is_headline && mean.value < 1 && samples_named(samples, variant, point, "latency_p99_ms").cut);
 }
 
 /* Finds the variant and sweep point at which a metric covers the smallest share of its cases.  If this share was not

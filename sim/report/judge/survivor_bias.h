@@ -24,3 +24,6 @@ char *caveat_setting(const Samples *samples, guint variant, guint point, const c
 
 /* True if a metric covers fewer of its cases in this row.  Tables and figures mark such a value. */
 bool caveat_is_partial(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* True if they mark a value as a lower bound.  That includes a delivery ratio that counts pending deliveries as missed. */
+bool caveat_is_bound(const Samples *samples, guint variant, guint point, const char *metric);

@@ -263,10 +263,3 @@ void notes_on_rules(const Samples *samples, GPtrArray *footnotes)
     explain_carriers(&setup, footnotes);
     explain_catch_up(&setup, footnotes);
 }
-
-bool rules_differ(const Samples *samples)
-{
-    g_auto(Description) setup = description_new(samples, NULL, NULL);
-    return transports_differ(&setup) || count_rows(&setup, has_carrier) || catch_up_line(&setup) ||
-           some_cannot_catch_up(&setup);
-}

@@ -125,13 +125,6 @@ void setup_describe(Summary *summary)
     summary->setup = g_strdup(phrases_of(&setup));
 }
 
-GPtrArray *setup_variant_lines(const Samples *samples)
-{
-    g_auto(Description) setup = description_new(samples, NULL, NULL);
-    g_auto(VariantLines) lines = variant_lines_new(&setup);
-    return g_ptr_array_ref(lines.own);
-}
-
 /* Appends the warnings that mark rows of a variant.  `place` is the index of its first row. */
 static void append_warnings(GString *out, const Description *setup, guint place)
 {

@@ -142,7 +142,7 @@ static void add_nodes(Description *setup, const Section *section, const Variant 
         phrase_value(setup, strchr(nodes, ',') || strstr(nodes, "..") ? "nodes " : "node ", nodes);
     } else if (recurs && nodes && strcmp(nodes, "all") != 0) {
         phrase_value(setup, preposition, is_short ? nodes : "some nodes");
-    } else if (!recurs && hit.max >= 1) {
+    } else if (!recurs && hit.max >= 1 && hit.min == round(hit.min) && hit.max == round(hit.max)) {
         phrase_count(setup, preposition, hit, "node");
     } else if (!recurs && hit.max > 0) {
         phrase_range(setup, preposition, hit, "nodes on average");
@@ -248,8 +248,10 @@ static void add_kinds(Description *setup, const Section *section)
             phrase_value(setup, g_hash_table_size(named) == 1 ? "; " : " or ", kind);
     }
 
-    if (g_hash_table_size(named))
-        g_string_append(setup->text, ", depending on the row");
+    if (!g_hash_table_size(named))
+        return;
+    add_times(setup, section, NULL);
+    g_string_append(setup->text, ", depending on the row");
 }
 
 static void add_failure(Description *setup, const Section *section)

@@ -98,7 +98,7 @@ static void write_next_commands(GString *out, const Samples *samples, const char
     g_string_append_printf(out, "%s%s%s\n", command, fits ? "" : "\n   ", comment);
 }
 
-void summary_write_variants(GString *out, const Samples *samples, const GPtrArray *lines)
+static void write_variants(GString *out, const Samples *samples, const GPtrArray *lines)
 {
     g_autoptr(GPtrArray) labels = g_ptr_array_new_with_free_func(g_free);
     guint width = 0;
@@ -118,18 +118,24 @@ void summary_write_variants(GString *out, const Samples *samples, const GPtrArra
     }
 }
 
+void summary_write_head(GString *out, const Summary *summary)
+{
+    g_autofree char *title = table_clean(summary->samples->title);
+    g_autofree char *bold = layout_bold(title);
+    g_autofree char *heading = g_strdup_printf("%s (%s): %s", bold, summary->runs, summary->setup);
+    layout_paragraph(out, heading, WIDTH);
+    if (summary->samples->metrics->len)
+        write_variants(out, summary->samples, summary->lines);
+}
+
 char *summary_text(const Summary *summary, const GArray *verdicts, const char *results, bool colored)
 {
     const Samples *samples = summary->samples;
     g_autoptr(GString) out = g_string_new("");
-    g_autofree char *title = table_clean(samples->title);
-    g_autofree char *bold = layout_bold(title);
-    g_autofree char *heading = g_strdup_printf("%s (%s): %s", bold, summary->runs, summary->setup);
-    layout_paragraph(out, heading, WIDTH);
+    summary_write_head(out, summary);
     if (!samples->metrics->len)
         return layout_print(out->str, colored);
 
-    summary_write_variants(out, samples, summary->lines);
     for (guint i = 0; i < summary->tables->len; i++)
         write_without_repetitions(out, summary, summary->tables->pdata[i]);
     if (exchange_applies(samples))

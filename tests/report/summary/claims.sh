@@ -68,7 +68,7 @@ for format in latex markdown; do
 done
 
 # ---- too few runs ----
-says rare-crash ' \? 100\.0 .*\? Too few runs .* below 300 runs\.' "the mark comes before the bad run" --seed 7 --strict
+says rare-crash ' \? 100\.0 .*\? Too few runs .* needs 300 runs\.' "the mark comes before the bad run" --seed 7 --strict
 shows 0 '\? Too few runs' "also on the page" eval "'$BANYAN' report results/rare-crash -o page.html > /dev/null; cat page.html"
 says rare-crash '' "with so many runs" --seed 7 --replications 300
 lacks 'oo few' "it is gone"

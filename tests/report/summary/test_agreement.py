@@ -72,7 +72,7 @@ def page_rows():
 
 def terminal_rows(output, count):
     """Returns the variant, marks and all cells of each of `count` rows."""
-    lines = re.findall(rf"^(?:\d+ kbit/s)? *({'|'.join(VARIANTS)}) +([!?~#]*) *([-+−>–\d].*)",
+    lines = re.findall(rf"^(?:\d+ kbit/s)? *({'|'.join(VARIANTS)}) +([!?~#]*) *([-+−>–\dn].*)",
                        output.partition("\n\n")[2], re.M)
     return [(*lines[i][:2], " ".join(line[2] for line in lines[i::count]).split()) for i in range(count)]
 
@@ -82,12 +82,19 @@ def is_at(row, entry):
 
 
 def check_json(row, metrics):
+    headline = metrics[COLUMNS[row.cells[0][0]][0]]["mean"]
     for heading, cell in row.cells:
         if heading == "95 % CI":
             continue
         name, field = COLUMNS[heading]
         if cell == "–":
             assert name not in metrics, (row, name)
+            continue
+
+        if cell in ("", "none", "to the end"):
+            recovered = metrics["delivery_recovered"]["mean"]
+            no_drop_ends = metrics.get("delivery_drop_ms", {"mean": 0})["mean"] == 0
+            assert no_drop_ends and (recovered < 1) == (cell == "to the end"), (row, name)
             continue
 
         if name == "delivery_recovered":
@@ -98,7 +105,7 @@ def check_json(row, metrics):
         is_share = name.startswith("delivery_ratio")       # a share may be rounded down
         error = metrics[name][field] * (100 if is_share else 1) - float(digits)
         assert -0.501 <= error * 10 ** len(digits.partition(".")[2]) <= (1 if is_share else 0.501), (row, metrics[name])
-        assert ("*" in cell) == (name.startswith("latency") and metrics[MAIN[0]]["mean"] < 0.99), (row, name)
+        assert ("*" in cell) == (name.startswith("latency") and headline < 0.99), (row, name)
         seen.update(set(cell) & set(">*+"))
 
 
@@ -136,13 +143,15 @@ def check_figure(row, metrics):
 
 def check_compare(rows):
     baselines = {row.upload: row for row in rows if row.variant == rows[0].variant}
-    others = [row for row in rows if row.variant != rows[0].variant]
-    for row, (variant, marks, cells) in zip(others, terminal_rows(text("compare", "out"), len(others))):
+    for row, (variant, marks, cells) in zip(rows, terminal_rows(text("compare", "out"), len(rows))):
         base = baselines[row.upload]
-        latencies = dict(row.cells)["latency p99 (ms)"] + dict(base.cells)["latency p99 (ms)"]
-        assert (variant, set(marks)) == (row.variant, set(row.marks + base.marks)), (marks, row, base)
-        assert ("n/a" in cells) == (">" in latencies), (cells, row, base)
-        assert ("*" in "".join(cells)) == ("*" in latencies and ">" not in latencies), (cells, row, base)
+        own, of_base = (dict(each.cells)["latency p99 (ms)"] for each in (row, base))
+        assert (variant, marks) == (row.variant, row.marks), (marks, row)
+        assert ("*" in "".join(cells)) == ("*" in own), (cells, row)
+        if row is base:
+            assert cells == [row.cells[0][1], own, dict(row.cells)["bytes per byte delivered"]], (cells, row)
+        else:
+            assert ("n/a" in cells) == (">" in own + of_base), (cells, row, base)
 
 
 def check_tune(rows):

@@ -46,7 +46,7 @@ def drawn(figure: str) -> list[float]:
 def headline() -> None:
     shown = case("crash-sweep", *SMALL, "--set", "record.deliveries=yes")
     during, whole = percent_since(10, "tree", "%0.5%"), percent_since(0, "tree", "%0.5%")
-    has(shown, rf"50 % tree \?? ?{during:.1f} .* whole stream .* 50 % tree \?? ?\S+ {whole:.1f} 0 of 10 – ",
+    has(shown, rf"50 % tree \?? ?{during:.1f} .* whole stream .* 50 % tree \?? ?\S+ {whole:.1f} 0 of 10 to ",
         "the main table has the ratio during the failure, and the second that of the whole stream")
 
     text("plot", "out")
@@ -68,7 +68,7 @@ def one_study() -> None:
     report = Path("out/report.md").read_text()
     check("mean of 12 runs" in report and f"{100 - missed['mesh']:.1f}" in report and
           f">{missed['mesh']:.0f}" in Path("out/plots/why.svg").read_text(), "so has the report", report)
-    has(text("compare", "out"), rf"ratio during .* mesh \?? ?\+{missed['tree'] - missed['mesh']:.1f} ",
+    has(text("compare", "out"), rf"during .* mesh \?? ?\+{missed['tree'] - missed['mesh']:.1f} ",
         "compare subtracts the headlines")
 
 
@@ -80,7 +80,7 @@ def drops() -> None:
     equal(means("delivery_drop_ms"), [length for length, in below], "the drop is measured in each run")
     has(shown, rf"random-time \S+ \S+ {below[0][0]:,.0f} ", "and the table shows this metric")
 
-    has(case("loss-only", "--replications", 3), r"latency \(ms\) 0 (\S+) \1 0 ", "loss alone is no drop")
+    has(case("loss-only", "--replications", 3), r"latency \(ms\) 0 (\S+) \1 none ", "loss alone is no drop")
 
     source = Path(HERE, "failure/repair-time.ini").read_text() + "[plot p]\ny = delivery_drop_ms\nx = variant\n"
     text("run", write("s.ini", source), "-o", "out", "--fresh", "-j", 1, "--replications", 4)
@@ -124,16 +124,36 @@ def comparison() -> None:
     slow = ("[scenario]\nreplications = 2\n[overlay]\nkind = chain\nnodes = 11\n[protocol]\nkind = flood\n"
             "[workload w]\nkind = publish\n[variant a]\nlabel = x_1]\nnetwork.latency = 3 s\n"
             "[variant b]\nnetwork.latency = 1 ms\n")
-    has(text("compare", write("s.ini", slow), "-o", "bounds"), r" b \+\S+ .*n/a .*n/a No difference",
+    has(text("compare", write("s.ini", slow), "-o", "bounds"), r" b n/a \(100\.0\) n/a \(10\.0\) .*n/a No difference",
         "a lower bound is not subtracted")
     has(text("compare", "bounds", "--format", "latex"), r"b minus x\\_1", "a label is escaped")
+
+
+def marks() -> None:
+    """In a chain of 11 nodes with 1 s for a hop, a node crashes while the first 5 of 20 publications spread."""
+    chain = ("[scenario]\nreplications = 2\ndrain = 20 s\n[network]\nlatency = 1 s\n[overlay]\nnodes = 11\n[protocol]\n"
+             "kind = flood\n[workload w]\nkind = publish\npublications = 20\n[failure f]\nkind = crash\n"
+             "nodes = 10\nat = 4.5 s\n[variant leaf]\noverlay.kind = chain\n"
+             "[variant relay]\noverlay.kind = chain\nfailure.f.nodes = 4\n")
+    shown = text("run", write("s.ini", chain), "-o", "out", "--fresh", "-j", 1)
+    has(shown, r" leaf 100\.0 \S+ [\d,]+ [\d,]+ .* relay 33\.3 \S+ [\d,]+\* .* leaf 90\.0 97\.3 none ",
+        "the mark on the latency follows the headline, although the whole stream has only 180 of 185 deliveries")
+    has(shown, "nodes that were up at the publication.*'Before' includes", "the footnotes explain the 5 of 50 misses")
+
+    has(text("compare", "out", "--against", "relay"),
+        r"delivered relay 33\.3 10,000\* \S+ leaf \+66\.7 ±0 sig\. −1,000 ±0 ",
+        "compare begins with the means of the baseline, whose marks no other row inherits")
+    text("plot", "out")
+    with open("out/plots/data/summary.tsv", newline="") as file:
+        hollow = [row["variant"] for row in csv.DictReader(file, delimiter="\t") if row["hollow"] == "1"]
+    equal(hollow, ["relay"], "hollow marks follow the headline too")
 
 
 def footnotes() -> None:
     shown = case("carriers")
     has(shown, "Datagrams are used by plain;.* The cost of stream lacks the headers and retransmissions",
         "the footnotes on transport name their rows")
-    has(shown, "Intervals near 100 % allow", "a lopsided interval is explained")
+    has(shown, "Intervals reach further down", "a lopsided interval is explained")
 
     shown = case("catch-up")
     has(shown, "graft after 1 s, no catch-up on restart .* Restarted nodes fetch earlier publications only in some",
@@ -171,6 +191,6 @@ if not shutil.which("gnuplot"):
     print("1..0 # SKIP gnuplot is not installed")
     sys.exit()
 
-for test in headline, one_study, drops, expectations, comparison, footnotes, earlier_results, own_names:
+for test in headline, one_study, drops, expectations, comparison, marks, footnotes, earlier_results, own_names:
     test()
 end()

@@ -227,7 +227,7 @@ def marks() -> None:
 
     has(case("p99-contradicts-cdf", "--replications", 4, "--set", "overlay.nodes=60"),
         r"mesh 100.0 \S+ \d+ \d+ ±\d+", "the p99 has an interval")
-    caption_has("spread", "pooled delivery ratio.* Curves pool all 4 runs, but tables average",
+    caption_has("spread", "all expected deliveries.* Curves pool all 4 runs, so a percentile can differ",
                 "the CDF says why it differs")
 
     shown = case("readme-plus-repair", "--replications", 2)

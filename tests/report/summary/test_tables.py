@@ -68,7 +68,7 @@ def check_cell(cell, name, row):
     else:
         assert len(digits.replace(".", "").lstrip("0")) >= 3, fault
     assert abs(float(digits) - mean) <= tolerance, fault
-    assert ("*" in cell) == (name in MAIN[1:3] and float(row[MAIN[0]]["mean"]) < 0.99), fault
+    assert ("*" in cell) == (name in MAIN[1:3] and float(row["delivery_ratio_failure"]["mean"]) < 0.99), fault
 
 
 def check_main_table(text):
@@ -203,7 +203,7 @@ def a_messaging_sweep_shows_the_latency():
 
 
 def there_is_one_number_of_replications():
-    assert len(re.findall(r"replications|below \d+ runs", case("two-replication-counts"))) == 1
+    assert len(re.findall(r"replications|needs \d+ runs", case("two-replication-counts"))) == 1
     text = banyan("run", HERE / "cases/two-replication-counts.ini", "-o", "r", "--format", "none")
     assert text.count("replications") == 1, text
 
@@ -212,7 +212,7 @@ def phases_follow_the_scenario():
     """While node 4 of the chain is down, 3 of the other 9 receivers have a path.  That leaves 102 of 186 deliveries,
     or 158 of 194 if it is down for only 6 of the 20 publications."""
     crash = CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
-    assert re.search(r" 33\.3 .* whole stream .* 100\.0 54\.8 0 of 10 – ", text := written(crash)), text
+    assert re.search(r" 33\.3 .* whole stream .* 100\.0 54\.8 0 of 10 to the end ", text := written(crash)), text
     text = written(crash + "recover-after = 6 s")
     assert re.search(r" 33\.3 .* whole stream .* 100\.0 100\.0 81\.4 6,000 ", text), text
     assert "whole stream" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
@@ -227,7 +227,7 @@ def sites_have_their_traffic():
 def a_short_run_also_lowers_the_delivery_ratio():
     """With 3 s for a hop, 3 of the 10 receivers are within the 10 s of the run."""
     text = written(CHAIN.replace("1 ms", "3 s").replace("publications = 20", "publications = 1"))
-    assert " 30.0 " in text and "pending at the end of the run count as missed" in text, text
+    assert " >30.0 " in text and "pending at the end of the run count as missed" in text, text
     if CAN_PLOT:
         check_exported_tables()
     assert "pending" not in written(CHAIN)
