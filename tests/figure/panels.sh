@@ -36,7 +36,8 @@ says single 'Latency covers successful deliveries only' "but the caption has it"
 says same 'Costs are pooled' "and says how costs are computed"
 equals "$(cat "$plots"/*.svg | sed -n 's/.*<title>\(.*\)<.title>/\1/p' | sed 's/_plot_.*//' | sort -u | xargs)" Figure "no tooltip has code"
 
-has own "each panel has its label" 'Reached (%)' 'Delay (s)' 'bytes sent per byte delivered' 'goal: 300 ms' 'limit: 150 ms'
+has own "each panel has its label" 'Reached (%)' 'Delay (s)' 'goal: 300 ms' 'limit: 150 ms'
+holds "$(count own 'bytes sent per byte') > 0 && $(count own 'scale$') == 1" "a default label names a logarithmic scale"
 equals "$(ends own y) $(cells own 1 '$10' | tr ' ' '\n' | uniq)" "40 60 0.1 1 0.5 3 near" "its range, scale and variants"
 equals "$(awk -F '\t' '$1 == "line" && $6 == -5 && $2 == $4' "$data/own.layout.tsv" | wc -l)" 3 "and the mark on the x axis"
 grep -q "own: marks: 'odd: 3 kB' is not drawn" said; outcome $? "a mark that suits no panel has a note"
@@ -69,8 +70,8 @@ draw zipped '[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' 'uploa
     'kind = publish' 'interval = 100 ms' 'publications = 40' '[protocol]' 'kind = flood' '[overlay]' 'nodes = 5' \
     '[variant tree]' 'overlay.kind = kary-tree' '[variant mesh]' 'overlay.kind = random-regular' '[sweep]' \
     'overlay.arity = 2, 4' 'overlay.degree = 2, 4' 'zip = yes' '[plot p]'
-equals "$(count summary '^children / neighbors$') $(count summary 'varied|verload') $(count p verload)" "3 0 0" \
-    "the axis names both zipped keys, and no overload is drawn"
+equals "$(count summary '^children / neighbors$') $(count summary 'varied|verload') $(count p verload)" "3 1 0" \
+    "the axis names both zipped keys, and only the summary names the overload"
 for figure in summary p; do
     says $figure 'messages wait or are dropped \(tree at children = 4[^;]*; mesh at children = 4[^;,]*\)\.' \
         "the caption of $figure names the overloaded rows"
