@@ -6,8 +6,8 @@
  * affect it as in a real network.
  *
  * Functions return 0 or a positive result, or a negative error of errors.h:
- *   IPC_EPROTO      the broker closed the channel or connection during the call; amqp_channel_code() and
- *                   amqp_code() return the reply code
+ *   IPC_EPROTO      the broker closed the channel or connection during the call; amqp_channel_code() returns
+ *                   the reply code of a channel
  *   IPC_EPIPE       the channel or connection was closed or lost before the call
  *   IPC_ECONNREFUSED, IPC_ETIMEDOUT, IPC_ECONNRESET, IPC_EHOSTUNREACH  errors of the transport
  *   IPC_EAGAIN      nothing available, or the call would have to wait
@@ -114,9 +114,6 @@ void amqp_close(AmqpConnection *connection);
 void amqp_finish(AmqpConnection *connection);
 /* While a client with a single thread is busy, it sends no heartbeats. */
 void amqp_busy(AmqpConnection *connection, bool busy);
-bool amqp_is_open(const AmqpConnection *connection);
-int amqp_code(const AmqpConnection *connection);    /* reply code if the broker closed the connection; else 0 */
-int amqp_error(const AmqpConnection *connection);   /* why the connection was lost, such as IPC_ECONNRESET; else 0 */
 
 int amqp_channel_open(AmqpConnection *connection, AmqpChannel **channel);          /* waits for the broker */
 int amqp_channel_close(AmqpChannel *channel);       /* waits for the broker; frees the channel */
@@ -149,7 +146,6 @@ typedef void (*AmqpConfirmed)(void *user, uint64_t number, bool multiple, bool s
  * once.  Waits for the broker.  `confirmed` may be NULL. */
 int amqp_confirm(AmqpChannel *channel, AmqpConfirmed confirmed, void *user);
 uint64_t amqp_published(const AmqpChannel *channel);        /* number of the last publication */
-unsigned amqp_unconfirmed(const AmqpChannel *channel);
 
 typedef void (*AmqpReturned)(void *user, int code, const AmqpTarget *to, IpcMessage *message);
 void amqp_on_returned(AmqpChannel *channel, AmqpReturned returned, void *user);

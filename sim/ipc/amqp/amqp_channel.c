@@ -199,7 +199,6 @@ int amqp_confirm(AmqpChannel *channel, AmqpConfirmed confirmed, void *user)
 }
 
 uint64_t amqp_published(const AmqpChannel *channel) { return channel->published; }
-unsigned amqp_unconfirmed(const AmqpChannel *channel) { return channel->unconfirmed; }
 
 void amqp_on_returned(AmqpChannel *channel, AmqpReturned returned, void *user)
 {

@@ -178,6 +178,3 @@ void amqp_busy(AmqpConnection *connection, bool busy)
     heartbeat->mute = busy;
 }
 
-bool amqp_is_open(const AmqpConnection *connection) { return connection->open; }
-int amqp_code(const AmqpConnection *connection) { return connection->code; }
-int amqp_error(const AmqpConnection *connection) { return connection->error; }

@@ -169,10 +169,6 @@ void end_tell(const Connection *end, const char *event, uint64_t number)
 
 Address connection_here(const Connection *connection) { return connection->here; }
 Address connection_peer(const Connection *connection) { return connection->peer; }
-bool connection_is_open(const Connection *connection)
-{
-    return connection->state == END_OPEN && !connection->fin_queued;
-}
 
 void connection_abort(Connection *end)
 {

@@ -119,7 +119,6 @@ void connection_use(Connection *connection, const ConnectionUser *calls, void *u
 
 Address connection_here(const Connection *connection);
 Address connection_peer(const Connection *connection);
-bool connection_is_open(const Connection *connection);      /* established, and not shut down for sending */
 
 /* Queues a record for sending, even if the send buffer is full.  To limit the queue, check connection_room() first.
  * If the record is never passed to received(), release(content) is called to free it; `release` may be NULL. */

@@ -1,9 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Helpers for AMQP tests: a broker "rabbit" on host 0, and programs that connect to it. */
 #pragma once
-#include "ipc/amqp/amqp.h"
+#include "ipc/amqp/amqp_private.h"
 #include "ipc/amqp/broker.h"
 #include "ipc/host/lab.h"
+
+static inline bool amqp_is_open(const AmqpConnection *connection) { return connection->open; }
+static inline int amqp_code(const AmqpConnection *connection) { return connection->code; }
+static inline int amqp_error(const AmqpConnection *connection) { return connection->error; }
+static inline unsigned amqp_unconfirmed(const AmqpChannel *channel) { return channel->unconfirmed; }
 
 #define MS (1000 * 1000LL)
 #define S (1000 * MS)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "ipc/stream/stream.h"
+#include "ipc/stream/stream_private.h"
 #include "ipc/host/lab.h"
 
 #define MS ((SimTime)1000 * 1000)
@@ -431,7 +431,7 @@ static void one_direction_can_close_before_the_other(void)
     pair->side[SERVER].keep = true;
     say(pair, CLIENT, "req");
     connection_shutdown(pair->side[CLIENT].connection);
-    g_assert_false(connection_is_open(pair->side[CLIENT].connection));
+    g_assert_true(pair->side[CLIENT].connection->fin_queued);
     lab_run(pair->lab, 1 * S);
     g_assert_cmpstr(pair->side[SERVER].log->str, ==, "ended@40 ");
     g_assert_cmpstr(pair->side[CLIENT].log->str, ==, "flushed@50 ");

@@ -85,13 +85,15 @@ static void send_one(Side *side)
     connection_send(side->connection, content, content_free, content->size);
 }
 
+static bool can_send(const Connection *end) { return end->state == END_OPEN && !end->fin_queued; }
+
 static void act(Lab *lab, void *data)
 {
     Storm *storm = data;
     Random *random = &storm->random;
     Side *side = &storm->side[random_below(random, 2)];
     if (side->connection && !side->closed) {
-        for (uint64_t i = random_below(random, 4); i > 0 && connection_is_open(side->connection); i--) send_one(side);
+        for (uint64_t i = random_below(random, 4); i > 0 && can_send(side->connection); i--) send_one(side);
         connection_pause(side->connection, random_unit(random) < 0.3);
     }
     SimTime latency = 1 * MS + (SimTime)random_below(random, 40) * MS;
