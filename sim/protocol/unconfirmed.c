@@ -43,7 +43,7 @@ static int oldest_first(const void *a, const void *b)
 }
 
 /* Removes the entries whose time is over.  Returns a new array of the others, oldest first. */
-static GArray *expire(Unconfirmed *open, SimTime now)
+static GArray *remove_expired(Unconfirmed *open, SimTime now)
 {
     GArray *left = g_array_sized_new(FALSE, FALSE, sizeof(Entry), open->entries.count);
     for (uint32_t b = 0; b <= open->entries.last; b++) {
@@ -64,7 +64,7 @@ static GArray *expire(Unconfirmed *open, SimTime now)
 void unconfirmed_repeat(Node *self, Unconfirmed *open,
                         void (*send)(Node *self, NodeId to, const Announcement *list, uint32_t count))
 {
-    g_autoptr(GArray) left = expire(open, node_now(self));
+    g_autoptr(GArray) left = remove_expired(open, node_now(self));
     g_autofree Announcement *list = g_new(Announcement, left->len + 1);
 
     for (uint32_t n = 0; left->len && n < node_degree(self); n++) {

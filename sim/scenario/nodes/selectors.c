@@ -182,6 +182,7 @@ static void add_parts(GPtrArray *lines, const Scenario *scenario, const Ini *set
     }
 }
 
+/* Adds a line for each node set, and for each key of the other sections that selects nodes. */
 static void add_sections(GPtrArray *lines, const Scenario *scenario, const Ini *setting)
 {
     for (uint32_t s = 0; scenario->sets && s < scenario->sets->count; s++) {
