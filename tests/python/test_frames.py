@@ -6,6 +6,7 @@ import os
 import pathlib
 import random
 import shutil
+import sqlite3
 import subprocess
 import sys
 import tarfile
@@ -114,6 +115,16 @@ METRICS = list(runs)[list(runs).index("replication") + 1:]
 OLD = sorted(name for name in METRICS if name.partition("[")[0] in RELEASED)
 equal((METRICS[:len(OLD)], METRICS[len(OLD):][:2]), (OLD, ["connection_share", "failure_f_sources_apart"]),
       "new metrics come last")
+
+# The package has no list of them, so a metric of a later release comes last whatever its name.
+lab.text("run", write("chain.ini", CHAIN), "-o", "order", "-j", 1)
+HEADER = pathlib.Path("order/runs.csv").read_text().partition("\n")[0].split(",")
+LATER = [name for name in HEADER[HEADER.index("replication") + 1:] if name.partition("[")[0] not in RELEASED]
+equal((HEADER[-len(LATER):], set(list(banyan.load("order"))[-len(LATER):])), (LATER, set(LATER)), "as in runs.csv")
+with contextlib.closing(sqlite3.connect("order/results.db")) as database, database:
+    database.execute("UPDATE meta SET value = json_insert(value, '$[#]', json_array('events')) "
+                     "WHERE key = 'later_metrics'")
+equal(list(banyan.load("order"))[-1], "events", "the results say which metrics are new")
 
 # ---- set ----
 runs = banyan.run(CHAIN, set={"workload.news.size": [1000, "2 KiB"], "network.upload": [8e6, "2 MB/s", "unlimited"],
