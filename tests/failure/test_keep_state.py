@@ -125,6 +125,19 @@ def screens():
     check("keep-state" in said and "no effect" in said, "without a restart, the key gets a warning", said)
 
 
+def restart_at_once():
+    """A node that restarts at once with its state need not fetch the 5 publications that it had."""
+    at_once = CHAIN.replace("recover-after = 10 s", "recover-after = 0 s")
+    tree = f"{at_once}kind = tree\nrecover = yes\n"
+    equal((values(tree, "payload_messages"), values(tree, "payload_messages", KEEP)), ([25], [20]),
+          "with recover-after = 0 s, the key has an effect")
+    done = banyan("check", "s.ini", KEEP)
+    check(not done.returncode and "no effect" not in done.stdout + done.stderr, "and gets no warning", done.stderr)
+
+    attacked = screen(at_once.replace("kind = crash\nnodes = 2", "kind = attack\ncount = 1") + "kind = mesh-pull\n")
+    check("no catch-up on restart" in attacked, "such an attack restarts nodes, too", attacked)
+
+
 def own_key():
     """A plug-in of an earlier release has a key of the same name, and reports its value."""
     write("own.c", '''#include "failure/failure.h"
@@ -157,6 +170,6 @@ const Failure *const banyan_failures[] = { &own, NULL };
           [(15,)], "nor does its value reach a crash in another variant")
 
 
-for test in only_the_gap, python_protocol, dynamic_overlays, screens, own_key:
+for test in only_the_gap, python_protocol, dynamic_overlays, screens, restart_at_once, own_key:
     test()
 end()
