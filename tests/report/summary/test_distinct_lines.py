@@ -23,7 +23,7 @@ OVERLAYS: dict[str, Choices] = {
 }
 PROTOCOLS: dict[str, Choices] = {
     "flood": {},
-    "gossip": {"fanout": ["2", "3"], "hop-limit": ["3", "4"], "mode": ["push", "push-pull"]},
+    "gossip": {"fanout": ["2", "4"], "hop-limit": ["3", "4"], "mode": ["push", "push-pull"]},
     "tree": {"repair": ["none", "grandparent", "root"], "recover": ["no", "yes"], "heartbeat": ["1 s", "1001 ms"]},
     "plumtree": {},
     "mesh-pull": {"backlog": ["1 min", "1 h"]},
@@ -92,10 +92,15 @@ check(not faults, f"{pairs} pairs of different variants have different lines", f
 same = {"overlay.kind": "ring", "protocol.kind": "flood", "network.latency": "1 ms", "failure.f.count": "1"}
 check(lines_of([same, same]) == ["no changes"] * 2, "equal variants have equal lines")
 
-# Both have the phrase "fanout 4", which goes to the set-up.  The line must still show what the variant has written.
-GOSSIP = {**same, "protocol.kind": "gossip"}
-lines = lines_of([{**GOSSIP, "protocol.fanout": "4", "network.loss": "1 %"}, GOSSIP])
-check("fanout = 4" in lines[0] and "fanout" not in lines[1], "a shared phrase does not hide a written key", lines)
+# A second difference must not hide the first.  Some values are defaults, so that both variants have the same phrase.
+SECOND = "failure.f.at = 0.5 s"
+for protocol in "gossip", "tree":
+    base = {**same, "protocol.kind": protocol}
+    for key, values in PROTOCOLS[protocol].items():
+        for value in values:
+            own, other = lines_of([{**base, f"protocol.{key}": value, "failure.f.at": "0.5 s"}, base])
+            check(SECOND in own and set(own.split(", ")) - {SECOND} != set(other.split(", ")) - {"no changes"},
+                  f"{key} = {value} shows beside another difference", (own, other))
 
 FILES = [{**same, "overlay.kind": "file", "overlay.path": path} for path in PATHS[:3]]
 lines = lines_of(FILES)
