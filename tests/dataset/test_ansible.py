@@ -20,10 +20,10 @@ if not PROGRAM:
     raise SystemExit
 
 HOSTS = ["oak", "elm.example", "fir:2222", "fir", "101", "192.0.2.7", "192.0.2.[8:9]:22", "web[01:03]", "web02",
-         "db-[a:c]", "r[1:2]n[0:4:2]", "[2001:db8::1]:22", "x[y:B]", "n[:1]"]
+         "db-[a:c]", "r[1:2]n[0:4:2]", "[2001:db8::1]:22", "x[y:B]", "n[:1]", "k[0:10:5]"]
 INI_VALUES = ["1", "250", "2.5", "east", "007", "x#y", '"a #1"', "'b c'", '"1 #2"', "\"'7'\"", '""', "a=b", r"a\ b",
               r'"say \"hi\""', "True", "\"['p', 'q']\"", "\"{'up': 1, 'down': 2}\"", "\"{'down': 3}\"", "5 # fast",
-              "far # away", '"it\'s"', "-3"]
+              "far # away", '"it\'s"', "-3", r"'a\\b'", r'"a\\b"']
 VALUES: list[Any] = [1, 250, "east", "a #1", "", "007", None, True, ["p", "q"], {"up": 1, "down": 2}, {"down": 3},
                      {"deep": {"er": [1, 2]}}]
 KEYS = ["upload", "role", "net"]
@@ -123,6 +123,7 @@ def ansible(*command: str) -> str:
 
 
 paths = [write(f"{i}.yml", as_yaml()) if i % 2 else write(f"{i}.ini", as_ini()) for i in range(100 if SLOW else 16)]
+paths.append(write("values.ini", "[web]\n" + "".join(f"h{i} role={value}\n" for i, value in enumerate(INI_VALUES))))
 python = shlex.split(Path(PROGRAM).read_text("utf-8").splitlines()[0][2:])
 for path, answer in zip(paths, json.loads(ansible(*python, f"{HERE}/ansible_list.py", *paths))):
     wrong = differences(path, answer)

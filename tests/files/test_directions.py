@@ -63,7 +63,9 @@ def graphology(links: Links) -> str:
 
 
 def vis(links: Links) -> str:
-    edges = [chance.choice([{"from": a, "to": b, "arrows": "to"}, {"from": b, "to": a, "arrows": {"from": True}}])
+    switches = {"to": {"enabled": True}, "from": {"enabled": False}}
+    edges = [chance.choice([{"from": a, "to": b, "arrows": "to"}, {"from": b, "to": a, "arrows": {"from": True}},
+                            {"from": a, "to": b, "arrows": switches}])
              if one_way else {"from": a, "to": b, "arrows": "to, from"} for a, b, one_way in links]
     return json.dumps({"nodes": [{"id": name} for name in NODES], "edges": edges})
 

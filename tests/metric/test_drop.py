@@ -96,6 +96,16 @@ def limits() -> None:
     both = runs("both", TREE + SPLIT.format(10.2, 20.2) + other + "interval = 0.5 s\nduration = 30 s\n", 1)
     check(has(both, DROP, 10000), "the publications of an unharmed workload do not end a drop", both)
 
+    # The first two publications form a dip, so a drop needs five.
+    dip = "[failure dip]\nkind = partition\nnodes = 85..120\nuntil = 0.9 s\n"
+    for count, length in (4, 0), (5, 2500):
+        noisy = runs("noisy", TREE + dip + SPLIT.format(10.2, 10.2 + count / 2), 1)
+        check(has(noisy, DROP, length), f"after a dip of 2 publications, {count} are a drop of {length} ms", noisy)
+
+    brief = runs("brief", MESH + CRASH.replace("10.2 s", "0.5 s") + "[variant v]\nscenario.drain = 1 ms\n", 1,
+                 stream="interval = 10 ms\npublications = 100")
+    check(has(brief, DROP, 0) and has(brief, RECOVERED, 1), "publications in flight at the end are no drop", brief)
+
     cut_off = "[failure children]\nkind = crash\nnodes = 1..3\nat = 0 s\n"
     dead = runs("dead", TREE + cut_off + CRASH.replace("nodes = 1", "nodes = 120"), 1)
     check(has(dead, RATIO, 0) and has(dead, RECOVERED, 0), "a stream that reaches nobody has not recovered", dead)

@@ -45,6 +45,10 @@ def calls() -> None:
     expect("in a closed loop, only the call of 4.36 s is late", CALLS + outage(1, "5 s"), 1, 120 + 4140 / 10)
     expect("an outage between two calls delays none", CALLS + outage(1, "200 ms"), 1, 120, OPEN)
     expect("a call at the end of the run does not count", CALLS, 1, 120, OPEN, "scenario.duration=10 s")
+    expect("in a closed loop, it would have called every 1.12 s", CALLS + outage(1), 3 / 18, 120,
+           "rpc-client.c.calls=1000")
+    expect("a caller that crashes in its third call, at 3.3 s, makes the call of 4.3 s at 8.3 s",
+           CALLS + outage(1, "5 s").replace("3500", "3300"), 9 / 10, 120 + 4000 / 9)
     expect("a reissued call completes once", CALLS + "[failure x]\nkind = process-crash\ntarget = b\nat = 5 s\n"
            "until = 6 s\n", 1, 140, "rpc.r.transport=stream", "rpc-client.c.calls=1", "rpc-client.c.reissue=always")
 

@@ -44,6 +44,14 @@ static void decimal_points_align_before_wide_characters(void)
     g_assert_cmpstr(text, ==, "a    2.5 ± 0.3\nb   12.5\n");
 }
 
+static void numbers_with_units_align_at_the_right(void)
+{
+    g_autoptr(Table) table = table_new("lr");
+    table_row(table, "", "", "a", "2.5", "b", "10 ms", NULL);
+    g_autofree char *text = table_screen(table, 2, 80);
+    g_assert_cmpstr(text, ==, "a     2.5\nb   10 ms\n");
+}
+
 static void fixed_columns_move_the_rest_of_a_row(void)
 {
     Table *table = table_new("");
@@ -64,6 +72,16 @@ static void last_column_wraps(void)
     g_assert_cmpstr(out->str, ==, "key   effect\na     one\n      two\u00a0three\na-long-key\n      four\n");
 }
 
+/* The last column begins after 6 characters, of which 2 are the gap. */
+static void last_column_keeps_its_gap(void)
+{
+    Table *table = table_new("ll");
+    table_row(table, "four", "a", "five5", "b", NULL);
+    g_autoptr(GString) out = g_string_new("");
+    table_end_wrapped(table, 16, 10, out);
+    g_assert_cmpstr(out->str, ==, "four  a\nfive5\n      b\n");
+}
+
 static void compact_tables_have_groups_and_marks(void)
 {
     const TableColumn grouped = { .align = 'r', .group = "ratio" };
@@ -82,6 +100,18 @@ static void compact_tables_have_groups_and_marks(void)
     g_assert_cmpstr(lines->pdata[2], ==, "     7* 1  2  ");
 }
 
+static void long_marks_keep_the_digits_aligned(void)
+{
+    g_autoptr(Table) table = table_new("");
+    table_add_column(table, (TableColumn){ .align = 'r' }, "n");
+    table_add_marked(table, "7", "**");
+    table_add(table, "8");
+
+    g_autoptr(GPtrArray) lines = table_compact(table);
+    g_assert_cmpstr(lines->pdata[1], ==, " 7**");
+    g_assert_cmpstr(lines->pdata[2], ==, " 8  ");
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -91,5 +121,8 @@ int main(int argc, char **argv)
     g_test_add_func("/table/fixed_columns_move_the_rest_of_a_row", fixed_columns_move_the_rest_of_a_row);
     g_test_add_func("/table/last_column_wraps", last_column_wraps);
     g_test_add_func("/table/compact_tables_have_groups_and_marks", compact_tables_have_groups_and_marks);
+    g_test_add_func("/table/numbers_with_units_align_at_the_right", numbers_with_units_align_at_the_right);
+    g_test_add_func("/table/last_column_keeps_its_gap", last_column_keeps_its_gap);
+    g_test_add_func("/table/long_marks_keep_the_digits_aligned", long_marks_keep_the_digits_aligned);
     return g_test_run();
 }

@@ -98,6 +98,21 @@ def queues():
                     "kind = chain\nnodes = 2", "publications = 25\ninterval = 1 s")
     equal(values(file, "latency_max_ms"), [2 * 200 + 100], "the window applies again when the neighbor answers")
 
+    # The acknowledgement of the second publication covers the lost first one, so both of 2 s leave at once.
+    pair = "[workload v]\nkind = publish\npublications = 2\nstart = 2 s\ninterval = 0 s\n"
+    file = scenario("send-window = 2", crash("50 ms", "recover-after = 100 ms") + pair, "kind = chain\nnodes = 2",
+                    "publications = 2\ninterval = 1 s")
+    equal(values(file, "deliveries", "latency_max_ms"), [3, 100], "acknowledgements are cumulative")
+
+    # Each of two leaves gets a batch of copies and one of announcements.  It sends one acknowledgement and one request.
+    file = scenario("push = 1\nbatch = 1 s\nsend-window = 1", overlay="kind = star\nnodes = 3",
+                    workload="publications = 20\ninterval = 0 s")
+    equal(values(file, "messages"), [2 * 4 + 20], "a batch of two messages is acknowledged once")
+
+    for more in "", "batch = 1 s":
+        file = scenario(f"hop-limit = 2\n{more}", overlay="kind = chain\nnodes = 5")
+        equal(values(file, "deliveries", "hops_max"), [2, 2], f"a publication makes as many hops as its limit {more}")
+
     write("arrows.dot", "digraph { 0 -> 1; 2 -> 1; 1 -> 3 }")
     equal(values(scenario("push = 0", overlay="kind = file\npath = arrows.dot\ndirected = yes"), "delivery_ratio"),
           [round(2 / 3, 6)], "announcements follow the arrows, and requests go against them")

@@ -48,6 +48,13 @@ def by_hand() -> None:
         near(file.mean(MESSAGES), 1 + 2 * 3, f"a file pays for the heartbeats until it has arrived ({threads} threads)")
         near(file.mean(BYTES), 1 + 3 * ROUND / 126e6, "and for their bytes")
 
+    # The 6 deliveries of the file are under 1 % of all, but have most bytes.  They last from 2 to 6.02 s.
+    mixed = Result(scenario(TREE, "workload.w.publications = 1; workload.w.size = 1 MB; workload.w.start = 2 s",
+                            "workload.v.kind = publish; workload.v.publications = 200; workload.v.size = 10 B",
+                            "workload.v.start = 1 s; workload.v.interval = 1 ms; overlay.nodes = 7",
+                            "network.upload = 8 Mbit/s; protocol.heartbeat = 4 s; protocol.clock = synchronous"))
+    near(mixed.mean(MESSAGES), 1 + 2 / 201, "a file among many small publications pays for the heartbeats at 4 s")
+
     near(Result(scenario(TREE), WHOLE_RUN).mean(MESSAGES), 1 + 2 * 19 / 10, "cost-window = run counts all 19 s")
     near(Result(scenario(TREE, "scenario.warmup = 5 s")).mean(MESSAGES), 3, "the window begins after the warm-up")
     near(Result(scenario(TREE, "scenario.duration = 100 s")).mean(MESSAGES), 3, "a duration does not change it")
@@ -102,6 +109,13 @@ def restarts() -> None:
               f"the stacked figure {name} adds up to the cost in the table", (bar, parts))
 
 
+def late_deliveries() -> None:
+    path = scenario(MESH, "protocol.kind = gossip; protocol.mode = pull; protocol.fanout = 2; scenario.drain = 60 s",
+                    "failure.f.kind = crash; failure.f.nodes = 20..29; failure.f.recover-after = 19 s")
+    equal(costs(path), costs(path, "--set=scenario.drain=9.9s"),
+          "nodes that were down during the stream, and fetch it later, do not dilute its costs")
+
+
 def cases() -> None:
     lossy = Result(f"{HERE}/window/lossy-tree.ini", "--replications", 3)
     # 1 / 0.9 copies, 2 heartbeats per 5 publications, and about one request for 7 deliveries.
@@ -146,6 +160,6 @@ class Reply(Protocol):
     check("the costs cover the whole run" in result.notices, "nor if the protocol publishes", result.notices)
 
 
-for test in by_hand, silent_protocols, restarts, cases, what_is_said:
+for test in by_hand, silent_protocols, restarts, late_deliveries, cases, what_is_said:
     test()
 end()

@@ -46,6 +46,17 @@ def healings() -> None:
     Result(scenario(PULL, split, "failure.f.until = 50 s; scenario.deadline = 5 s"))
     equal(lengths(), [(10, 1)], "no run waits beyond the deadline")
 
+    # Without the deadline, the run would last until 18 s + 8 * 2 s.
+    Result(scenario(PULL, split, "failure.f.until = 18 s; protocol.interval = 2 s; scenario.deadline = 25 s",
+                    "scenario.cost-window = run"))
+    equal(lengths(), [(25, 2)], "nor does a longer try")
+
+    # The only link is down at the start, for a time between 0 and 1,000 s.  Then it works for a second.
+    flap = Result(scenario(PULL, "overlay.kind = chain; overlay.nodes = 2; protocol.interval = 100 ms",
+                           "network.latency = 10 ms; scenario.replications = 3",
+                           "failure.f.kind = flap; failure.f.down = 1000 s; failure.f.up = 1 s"))
+    equal(flap.mean(DELIVERY), 1, "a run waits for a link, however long it is down")
+
 
 def timers() -> None:
     for keys in "protocol.interval = 60 s", "nodes.slow.members = 1..19; nodes.slow.protocol.interval = 60 s":

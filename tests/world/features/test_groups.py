@@ -142,6 +142,12 @@ def files_are_pruned() -> None:
           "pruning follows the arrows of a file, and keeps its latencies")
 
 
+def inner_source_stays() -> None:
+    run(scenario(TREE, "13..13", "pruned", "source = 1\n"))
+    equal((means("delivery_ratio"), means("messages_per_delivery")), ({"default": 1}, {"default": 2}),
+          "a pruned tree keeps the path from an inner source to its grandchild")
+
+
 def figures() -> None:
     crash = "[failure f]\nkind = crash\nnodes = 1\nat = 0 s\n"
     run(scenario(TREE, "3, 4, 7, 9", "all", crash, nodes=13))
@@ -189,6 +195,6 @@ def other_commands() -> None:
 
 
 for test in (who_relays, dynamic_overlays_obey, broadcast_beside_a_group, sources_outside, members_apart,
-             failures_outside, refusals, files_are_pruned, figures, other_commands):
+             failures_outside, refusals, files_are_pruned, inner_source_stays, figures, other_commands):
     test()
 end()

@@ -89,6 +89,21 @@ def low_numbers_are_no_parents() -> None:
     equal(values("delivery_ratio", "low"), by_number, "as they do with defaults = 2")
 
 
+def uploads_stay_with_their_nodes() -> None:
+    """The root can serve 2 children, nodes 5 and 9 can serve 9 each, and the other 18 nodes none."""
+    run(f"{head(3)}{CONSTANT}upload = 500 kbit/s\n{NEWS}{TREE}[overlay]\nkind = upload-tree\nnodes = 21\n"
+        "rate = 1 Mbit/s\nuse = 100 %\n[nodes root]\nmembers = 0..0\nnetwork.upload = 2 Mbit/s\n"
+        "[nodes fast]\nmembers = 5, 9\nnetwork.upload = 9 Mbit/s\n")
+    equal(values("messages[nodes.fast]"), [18] * 3, "the fast nodes of an upload-tree are the parents")
+
+
+def low_members_are_not_served_first() -> None:
+    run(f"{head(20)}{CONSTANT}upload = 1 Mbit/s\n{NEWS}group = g\n[overlay]\nkind = complete\nnodes = 30\n"
+        "[protocol]\nkind = unicast\n[group g]\nmembers = 1..20\n[nodes low]\nmembers = 1..10\n")
+    check(agree(values("latency_mean_ms[nodes.low]"), values("latency_mean_ms")),
+          "the low numbers of a group wait as long for the uplink as all")
+
+
 def lines_of_a_file() -> None:
     def compare(links: list[str], shuffled: list[str], crashed: str, network: str) -> None:
         write("a.csv", "\n".join(["source,target", *links, ""]))
@@ -207,6 +222,8 @@ def plug_ins() -> None:
 
 consecutive_workloads()
 low_numbers_are_no_parents()
+uploads_stay_with_their_nodes()
+low_members_are_not_served_first()
 lines_of_a_file()
 node_0_is_no_centre()
 roots_are_named()

@@ -74,6 +74,12 @@ static void ends_are_reported(void)
         { SILENT, ONE KILL, "31010: 0 down 1\n", 1 },
         { SILENT, NONE KILL "recover-after = 4 s", "5010: 0 down 1\n5010: 0 up 1\n", 0 },
 
+        /* The timeout of the first message, at 32 s, belongs to a connection from before the sender's restart. */
+        { SILENT,
+          "publications = 2\nstart = 2 s\ninterval = 29600 ms\n[failure f]\nat = 1 s\n" KILL
+          "[failure g]\nkind = crash\nnodes = 0\nat = 30500 ms\nrecover-after = 1 s",
+          "61600: 0 down 1\n", 2 },
+
         /* No close crosses a cut, and a paused process learns when it wakes. */
         { "", NONE KILL "[failure g]\n" CUT, "31010: 0 down 1\n", 0 },
         { "", NONE KILL "recover-after = 1 s\n[failure g]\n" CUT "until = 3500 ms", "4010: 0 down 1\n4010: 0 up 1\n",
