@@ -73,6 +73,30 @@ Plan *replay_plan(Samples *samples, GError **error)
     return NULL;
 }
 
+void replay_recall(Samples *samples, const WhyRun *run, WhyMemo *memo)
+{
+    gint64 id = (gint64)(run->replication * numbering_groups(run->plan)) +
+                (gint64)run->variant * run->plan->point_count + run->point + 1;
+    g_autofree char *version = database_version(samples->db);
+    if (g_strcmp0(version, BANYAN_VERSION) != 0 || isnan(replay_stored_misses(samples, run)))
+        return;
+
+    RunResult *result = result_new();
+    g_autoptr(sqlite3_stmt) metric = query_new(samples, "SELECT name, value FROM metric WHERE run = ?", "i", id);
+    while (query_next(samples, metric)) {
+        MetricRow row = { result_text(result, query_text(metric, 0)), query_number(metric, 1), NAN, NAN };
+        g_array_append_val(result->metrics, row);
+    }
+
+    g_autoptr(sqlite3_stmt) remark =
+        query_new(samples, "SELECT topic, text FROM remark WHERE run = ? ORDER BY rowid", "i", id);
+    while (query_next(samples, remark)) {
+        RemarkRow row = { result_text(result, query_text(remark, 0)), result_text(result, query_text(remark, 1)) };
+        g_array_append_val(result->remarks, row);
+    }
+    why_memo_add_result(memo, run, result);
+}
+
 static const Sample *ratios_of(const Samples *samples, const WhyRun *run, guint *count)
 {
     int v = samples_find(samples->variants, run->plan->variants[run->variant]);
@@ -161,109 +185,91 @@ WhyRun replay_choose_stored(Samples *samples, const Plan *plan, uint32_t variant
 
 /* ---- choosing by running ---- */
 
-static RunResult *ratio_run(const Trial *trial, GError **error)
+static RunResult *plain_run(const Trial *trial, GError **error)
 {
     if (trial->scenario->settings.run_on == RUN_ON_SOCKETS)
         return result_new();
-    g_autoptr(RunResult) whole = world_run(trial->scenario, trial->seed, &trial->recording, error);
-    if (!whole)
-        return NULL;
-
-    RunResult *result = result_new();
-    double merit = merit_of(result_metric(whole, "delivery_ratio"), result_metric(whole, "latency_p99_ms"));
-    g_array_append_vals(result->metrics, &(MetricRow){ "merit", merit, NAN, NAN }, 1);
-    result->event_count = whole->event_count;
-    return result;
+    return why_result_trim(world_run(trial->scenario, trial->seed, &trial->recording, error));
 }
 
-bool replay_choose(const Plan *plan, uint32_t variant, Trials *trials, WhyRun *out, GError **error)
+static WhyRun first_run(const Plan *plan, uint32_t group)
 {
-    uint32_t first = variant == VARIANT_ALL ? 0 : variant * plan->point_count, chosen = first;
-    uint32_t count = variant == VARIANT_ALL ? (uint32_t)numbering_groups(plan) : plan->point_count;
-    *out = (WhyRun){ plan, first / plan->point_count, 0, plan->first_replication };
-    if (count == 1)
-        return true;
+    return (WhyRun){ plan, group / plan->point_count, group % plan->point_count, plan->first_replication };
+}
 
+/* Gives the memo the results of the first runs of `count` scenarios, from number `first` on. */
+static bool first_runs_do(const Plan *plan, uint32_t first, uint32_t count, Trials *trials, WhyMemo *memo,
+                          GError **error)
+{
     g_autofree Trial *list = g_new(Trial, count);
-    for (uint32_t i = 0; i < count; i++)
-        list[i] = (Trial){ .scenario = plan->scenarios[first + i],
-                           .seed = numbering_key(plan, first + i).seed,
-                           .work = ratio_run };
-    bool done = trials_run(trials, list, count, error);
+    g_autofree WhyRun *runs = g_new(WhyRun, count);
+    uint32_t open = 0;
+    for (uint32_t group = first; group < first + count; group++) {
+        runs[open] = first_run(plan, group);
+        if (!why_memo_result(memo, &runs[open]))
+            list[open++] = (Trial){ .scenario = plan->scenarios[group],
+                                    .seed = numbering_key(plan, group).seed,
+                                    .work = plain_run };
+    }
 
-    double lowest = INFINITY;
-    for (uint32_t i = 0; i < count; i++) {
+    bool done = trials_run(trials, list, open, error);
+    for (uint32_t i = 0; i < open; i++) {
         if (done && list[i].problem) {
             g_propagate_error(error, g_steal_pointer(&list[i].problem));
             done = false;
         }
-        double merit = done ? result_metric(list[i].result, "merit") : NAN;
-        if (merit < lowest) {
-            lowest = merit;
-            chosen = first + i;
-        }
+        if (done)
+            why_memo_add_result(memo, &runs[i], g_steal_pointer(&list[i].result));
         trial_clear(&list[i]);
     }
-
-    out->variant = chosen / plan->point_count;
-    out->point = chosen % plan->point_count;
     return done;
 }
+
+bool replay_choose(const Plan *plan, uint32_t variant, Trials *trials, WhyMemo *memo, WhyRun *out, GError **error)
+{
+    uint32_t first = variant == VARIANT_ALL ? 0 : variant * plan->point_count;
+    uint32_t count = variant == VARIANT_ALL ? (uint32_t)numbering_groups(plan) : plan->point_count;
+    *out = first_run(plan, first);
+    if (count == 1)
+        return true;
+    if (!first_runs_do(plan, first, count, trials, memo, error))
+        return false;
+
+    double lowest = INFINITY;
+    for (uint32_t group = first; group < first + count; group++) {
+        WhyRun run = first_run(plan, group);
+        const RunResult *result = why_memo_result(memo, &run);
+        double merit = merit_of(result_metric(result, "delivery_ratio"), result_metric(result, "latency_p99_ms"));
+        if (merit < lowest) {
+            lowest = merit;
+            *out = run;
+        }
+    }
+    return true;
+}
+
+/* ---- asking ---- */
 
 static bool run_trials(void *trials, Trial *list, size_t count, GError **error)
 {
     return trials_run(trials, list, count, error);
 }
 
+bool replay_aside(Trial *trial, GError **error)
+{
+    g_autoptr(Trials) worker = trials_new(1, false);
+    return trials_run(worker, trial, 1, error);
+}
+
 Why *replay_why(const WhyRun *run, const WhyQuestion *question, Trials *trials, GError **error)
 {
     g_autoptr(Trials) here = trials ? NULL : trials_new(0, false);
+    g_autoptr(WhyMemo) own_memo = question->memo ? NULL : why_memo_new();
     WhyQuestion asked = *question;
     asked.unlimited = budget_forced;
+    asked.memo = question->memo ? question->memo : own_memo;
+    asked.run_aside = replay_aside;
     asked.run_trials = run_trials;
     asked.runner = trials ? trials : here;
     return why_run(run, &asked, machine_free_memory(), error);
-}
-
-/* ---- the mean times of several variants ---- */
-
-typedef struct {
-    WhyRun run;
-    const WhyQuestion *question;
-} TimeJob;
-
-static RunResult *time_run(const Trial *trial, GError **error)
-{
-    const TimeJob *job = trial->data;
-    Slowest mean;
-    if (!why_mean_times(&job->run, job->question, machine_free_memory(), &mean, error))
-        return NULL;
-
-    RunResult *result = result_new();
-    result->findings = g_byte_array_append(g_byte_array_new(), (const guint8 *)&mean, sizeof mean);
-    return result;
-}
-
-void replay_mean_times(const WhyRun *run, const WhyQuestion *question, Trials *trials, Slowest *means, guint count)
-{
-    const Plan *plan = run->plan;
-    g_autofree TimeJob *jobs = g_new(TimeJob, count + 1);
-    g_autofree Trial *list = g_new(Trial, count + 1);
-    guint job_count = 0;
-    for (uint32_t v = 0; v < count; v++) {
-        const Scenario *scenario = plan->scenarios[v * plan->point_count + run->point];
-        if (v == run->variant || scenario->settings.run_on == RUN_ON_SOCKETS)
-            continue;
-
-        jobs[job_count] = (TimeJob){ { plan, v, run->point, run->replication }, question };
-        list[job_count] = (Trial){ .scenario = scenario, .work = time_run, .data = &jobs[job_count] };
-        job_count++;
-    }
-
-    (void)trials_run(trials, list, job_count, NULL);
-    for (guint i = 0; i < job_count; i++) {
-        if (list[i].result)
-            memcpy(&means[jobs[i].run.variant], list[i].result->findings->data, sizeof *means);
-        trial_clear(&list[i]);
-    }
 }

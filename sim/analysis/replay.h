@@ -15,15 +15,17 @@ Plan *replay_plan(Samples *samples, GError **error);
 WhyRun replay_choose_stored(Samples *samples, const Plan *plan, uint32_t variant);
 
 /* Runs the first replication of all variants and points, and chooses the lowest delivery ratio; if all reach every
- * node, the largest p99 of the latency. */
-bool replay_choose(const Plan *plan, uint32_t variant, Trials *trials, WhyRun *out, GError **error);
+ * node, the largest p99 of the latency.  The results come from the memo, or go into it. */
+bool replay_choose(const Plan *plan, uint32_t variant, Trials *trials, WhyMemo *memo, WhyRun *out, GError **error);
 
-/* Answers the question for a run.  If `trials` is NULL, this process does all runs itself. */
+/* Gives the memo the stored result of a run, unless another version of Banyan has computed it. */
+void replay_recall(Samples *samples, const WhyRun *run, WhyMemo *memo);
+
+/* For WhyQuestion.run_aside. */
+bool replay_aside(Trial *trial, GError **error);
+
+/* Answers the question for a run.  If `trials` is NULL, this process does all runs itself.  The question needs no memo. */
 Why *replay_why(const WhyRun *run, const WhyQuestion *question, Trials *trials, GError **error);
-
-/* Splits the mean latency into its components (TimePart), for the first `count` variants at the point and replication
- * of `run`.  `all` is 0 where that is not possible.  The variant of `run` itself is left as it is in `means`. */
-void replay_mean_times(const WhyRun *run, const WhyQuestion *question, Trials *trials, Slowest *means, guint count);
 
 /* Returns the first run of the table whose misses are not those that are stored, as a text; else NULL.  Free it. */
 char *replay_table_differs(const Samples *samples, const MissTable *table);

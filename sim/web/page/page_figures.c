@@ -48,7 +48,7 @@ static void draw_for_html(const Page *page, PageFigures *figures)
                         .for_page = true,
                         .add_figures = plot_choice_sensitivity,
                         .draw_why = page_why_figure,
-                        .why_data = page->trials };
+                        .why_data = page->why };
 
     if (figures->temporary)
         (void)plot_samples(&order, page->samples, figures->files, &figures->missing);
@@ -63,7 +63,7 @@ static bool draw_for_document(const Page *page, const PageOrder *report, PageFig
                         .captions = figures->captions,
                         .add_figures = plot_choice_sensitivity,
                         .draw_why = page_why_figure,
-                        .why_data = page->trials };
+                        .why_data = page->why };
 
     if (!plot_results(&order, figures->files, &figures->missing) && !figures->files->len) {
         g_propagate_error(error, g_steal_pointer(&figures->missing));
@@ -156,7 +156,8 @@ void page_summary_figure(Page *page, PageFigures *figures)
 
 void page_other_figures(Page *page, PageFigures *figures)
 {
-    if (!figures->files->len && !figures->missing)
+    g_autofree char *omissions = page_why_omissions(page->why);
+    if (!figures->files->len && !figures->missing && !omissions)
         return;
 
     if (page->format == TABLE_HTML)
@@ -168,6 +169,8 @@ void page_other_figures(Page *page, PageFigures *figures)
         write_figure(page, figures, 0);
     if (figures->missing)
         page_paragraph(page, figures->missing->message);
+    if (omissions)
+        page_paragraph(page, omissions);
 
     if (page->format == TABLE_HTML)
         g_string_append(page->out, "</div>\n</section>\n");

@@ -10,7 +10,7 @@ typedef struct {
     GString *out;
     bool in_section;            /* only for HTML: page_section() has opened an element that is not closed yet */
     Samples *samples;
-    struct Trials *trials;      /* repeats runs to explain their misses */
+    struct PageWhy *why;        /* repeats runs to explain their misses */
     const GArray *chosen;       /* array of guint: indices of the metrics to show, the most important first */
     guint start;                /* index of the sweep point that the page shows first */
     const char *subject;        /* only for LaTeX: the last heading, which becomes the caption of a table */

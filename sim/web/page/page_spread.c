@@ -29,7 +29,6 @@ typedef struct {
     GPtrArray *worlds;          /* nodes and links of the overlays, as JSON texts (char *) */
     int *drawn;                 /* for each variant and sweep point: index of the run that is shown; -1: none */
     Picture **typical;          /* for each sweep point: names the publication that all variants show */
-    PageWhy why;
 } Spreads;
 
 /* ---- the nodes and links of an overlay ("world" in the JSON data) ---- */
@@ -156,7 +155,7 @@ static void add_result(JsonBuilder *json, Spreads *spreads, guint variant, guint
     guint all = picture->nodes;
     plot_picture_sample(picture, spreads->most);
     add_spread(json, picture, world_of(spreads, picture, all));
-    page_why(json, &spreads->why, samples, run, picture);
+    page_why(json, spreads->page->why, samples, run, picture);
     json_add(json, "}");
 }
 
@@ -175,10 +174,9 @@ void page_spreads(JsonBuilder *json, const Page *page)
     g_autofree Picture **typical = g_new0(Picture *, points + 1);
     for (guint p = 0; p < points; p++) typical[p] = typical_at(page->samples, p);
     Spreads spreads = { .page = page, .most = CLAMP(ALL_NODES / MAX(cells, 1), LEAST_NODES, MOST_NODES),
-                        .worlds = worlds, .drawn = drawn, .typical = typical, .why.trials = page->trials };
+                        .worlds = worlds, .drawn = drawn, .typical = typical };
     json_add(json, "spreads: [");
     for (guint cell = 0; cell < cells; cell++) add_result(json, &spreads, cell / points, cell % points);
-    page_why_clear(&spreads.why);
     json_add(json, "], worlds: [");
     for (guint i = 0; i < worlds->len; i++) json_builder_add_value(json, json_from_string(worlds->pdata[i], NULL));
     json_add(json, "], drawn: [");

@@ -7,6 +7,7 @@
  * The real run is the unchanged one, and a trial is a repetition without some suspects (possible causes; see why.h).  A
  * miss is an expected delivery that does not happen.  A row is the bit set of nodes for one watched publication. */
 #pragma once
+#include "world/observe/auto_drain.h"
 #include "world/why/tracer.h"
 
 enum { ABLATION_REFERENCES = 2 };
@@ -30,11 +31,14 @@ typedef struct {
     World world;
     bool ran;
     RunResult *result; /* owns World.result; NULL once the answer has taken it */
+    MissCount count;
+    Ending ending; /* of the real run, for world_conclude() */
 } AblationRun;
 
 typedef struct {
     WhyRun run;
-    const WhyQuestion *question;
+    const WhyQuestion *question; /* points to `asked` or `watched` */
+    WhyQuestion asked;
     WhyQuestion watched;      /* for the tracers; it may have more publications than `question` */
     const Scenario *scenario; /* its drain is never auto */
     Scenario fixed;           /* with drain = auto, `scenario` points here: the drain is that of the real run */
@@ -42,7 +46,8 @@ typedef struct {
     uint64_t memory;      /* bytes for each tracer */
     uint64_t path_memory; /* bytes that are left for paths which may never be needed */
     AblationRun *real;
-    uint32_t *rows; /* for each publication of the real run: its row + 1; 0: it is not watched */
+    RunResult *evaluated; /* the result that `run` has for it, if this was computed here; else NULL */
+    uint32_t *rows;       /* for each publication of the real run: its row + 1; 0: it is not watched */
     uint32_t row_count;
     uint64_t *expected; /* like WhyTrial.missed */
     GPtrArray *trials;  /* array of WhyTrial *; the first is the real run */
@@ -51,7 +56,6 @@ typedef struct {
     SuspectSet all;
     uint64_t slow_count; /* number of the slowest deliveries that are explained; 0: the trials take no times */
     Slowest mean;        /* of all deliveries of the real run, if `slow_count` is not 0 */
-    GHashTable *timed;   /* the results (LateTrial *) of ablation_time(), by their settings as a text */
     uint32_t more_runs;  /* number of the runs for these deliveries that are not in `trials` */
 
     /* The results of ablation_try(). */
@@ -63,17 +67,20 @@ typedef struct {
     uint64_t undisturbed;
 } Ablation;
 
-/* Runs a scenario with a tracer.  Free the result, and then the tracer. */
+/* Runs a scenario with a tracer until its end; ablation_drain() goes on from there.  Free the run, then the tracer. */
 AblationRun *ablation_run(Ablation *ablation, const Scenario *scenario, const Recording *recording, Tracer *tracer,
                           GError **error);
+bool ablation_drain(AblationRun *run, GError **error);
 void ablation_run_free(AblationRun *run);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(AblationRun, ablation_run_free)
 
-/* For drain = auto: the drain that the plan remembers, or -1; and that of a plain run, or -1 after an error. */
-SimTime ablation_known_drain(const WhyRun *run);
-SimTime ablation_search_drain(const WhyRun *run, GError **error);
+/* real.c: sets Ablation.real, and the drain and warm-up that `auto` chooses for it.  Unless `exact` is set, the drain
+ * may be longer; the deliveries are the same. */
+bool ablation_run_real(Ablation *ablation, bool exact, GError **error);
+void ablation_real_free(Ablation *ablation);
 
 /* Does the real run. */
-Ablation *ablation_new(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GError **error);
+Ablation *ablation_new(const WhyRun *run, const WhyQuestion *question, uint64_t memory, bool exact, GError **error);
 void ablation_free(Ablation *ablation);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Ablation, ablation_free)
 
@@ -103,6 +110,11 @@ uint64_t ablation_asked(const Ablation *ablation, const uint64_t *bits);
 static inline uint64_t ablation_asked_misses(const Ablation *ablation, const WhyTrial *trial)
 {
     return ablation_asked(ablation, trial->missed) + ablation_asked(ablation, trial->late);
+}
+
+static inline uint64_t ablation_seed(const Ablation *ablation)
+{
+    return random_replication_seed(ablation->run.plan->seed, ablation->run.replication);
 }
 
 static inline const WhyTrial *ablation_real_trial(const Ablation *ablation)

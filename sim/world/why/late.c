@@ -382,11 +382,3 @@ void late_free(Late *late)
     g_array_unref(late->rejected);
     g_free(late);
 }
-
-bool why_mean_times(const WhyRun *run, const WhyQuestion *question, uint64_t memory, Slowest *mean, GError **error)
-{
-    g_autoptr(Ablation) ablation = ablation_new(run, question, memory, error);
-    if (ablation)
-        *mean = slowest_of(ablation, &ablation->real->world, (Selection){ UINT64_MAX, 0 }, NULL);
-    return ablation != NULL;
-}

@@ -46,7 +46,10 @@ bool late_reseed(Ablation *ablation, const GArray *edits, LateTrial trials[NEW_S
 /* Returns the number of runs for which one round of suspects has time. */
 double late_round_runs(const Ablation *ablation);
 
-/* trials.c: does these runs, unless the ablation knows them.  Fails only if the runner does. */
+/* trials.c: tells the budget that the run with these edits is left out. */
+void ablation_skip(const Ablation *ablation, const GArray *edits);
+
+/* Does these runs, unless they are known.  Fails only if the runner does. */
 bool ablation_time(Ablation *ablation, LateTrial *list, size_t count, GError **error);
 
 /* ---- late_suspects.c ---- */

@@ -43,6 +43,8 @@ static GArray *candidates_of(const Ablation *ablation, double factor)
             raised = fmin(raised, param->max);
         if (raised > value && candidates->len < late_round_runs(ablation))
             g_array_append_vals(candidates, &(LowParameter){ param->name, value, raised, 0 }, 1);
+        else if (raised > value)
+            why_budget_skip(ablation->question->budget, &(Edit){ .section = "protocol", .key = param->name });
     }
     return candidates;
 }
@@ -155,7 +157,11 @@ static bool causes_find(Ablation *ablation, double share, GArray *causes, GError
     g_autoptr(GArray) suspects = late_suspects_new();
     for (LateRound round = ROUND_SETS; round < ROUNDS; round++)
         late_suspects_add(ablation, round, NULL, NULL, suspects);
-    g_array_set_size(suspects, (guint)fmin(suspects->len, late_round_runs(ablation)));
+
+    guint affordable = (guint)fmin(suspects->len, late_round_runs(ablation));
+    for (guint i = affordable; i < suspects->len; i++)
+        ablation_skip(ablation, g_array_index(suspects, LateSuspect, i).edits);
+    g_array_set_size(suspects, affordable);
     if (!suspects_try(ablation, suspects, error))
         return false;
 

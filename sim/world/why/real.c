@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Does the real run of an ablation, with the drain and the warm-up that `auto` chooses.
+ *
+ * A traced run goes on after its end, which an evaluated one cannot.  So a copy of the process evaluates it at its end,
+ * and does the further tries of drain = auto.  The run is traced again only if one of these is kept. */
+#include <math.h>
+
+#include "registry/quiet.h"
+#include "scenario/defaults/stored.h"
+#include "world/conclude.h"
+#include "world/why/ablation.h"
+#include "world/why/timing.h"
+
+static uint32_t scenario_index(const WhyRun *run)
+{
+    return run->variant * run->plan->point_count + run->point;
+}
+
+static const RunResult *known_result(const Ablation *ablation)
+{
+    return ablation->evaluated ? ablation->evaluated : why_memo_result(ablation->question->memo, &ablation->run);
+}
+
+/* Returns -1 if the drain that `auto` chooses is not known yet. */
+static SimTime known_drain(const Ablation *ablation)
+{
+    const WhyRun *run = &ablation->run;
+    SimTime stored = plan_known_drain(run->plan, scenario_index(run), run->replication);
+    const RunResult *result = known_result(ablation);
+    if (stored >= 0 || !result || !result->run_lengths->len)
+        return stored;
+    return g_array_index(result->run_lengths, RunLengthRow, 0).drain;
+}
+
+/* Gives the real run and all trials this drain in place of `auto`. */
+static void drain_fix(Ablation *ablation, const Scenario *planned, SimTime drain)
+{
+    ablation->fixed = scenario_with_drain(planned, drain);
+    ablation->scenario = &ablation->fixed;
+}
+
+/* `auto` finds the warm-up in a run that has none, so the traced run cannot be the first. */
+static bool warmup_find(Ablation *ablation, GError **error)
+{
+    ablation->warmup = ablation->scenario->settings.warmup;
+    if (ablation->warmup != WARMUP_AUTO)
+        return true;
+
+    if (!known_result(ablation)) {
+        g_auto(Quiet) quiet = quiet_begin(true);
+        ablation->evaluated =
+            why_result_trim(world_run(ablation->scenario, ablation_seed(ablation), &(Recording){ 0 }, error));
+        if (!ablation->evaluated)
+            return false;
+    }
+    ablation->warmup = (SimTime)llround(fmax(result_metric(known_result(ablation), "warmup_s"), 0) * 1e9);
+    return true;
+}
+
+static bool trace(Ablation *ablation, GError **error)
+{
+    const WhyQuestion *question = ablation->question;
+    Tracer *tracer = tracer_new(&ablation->watched, NULL, ablation->memory);
+    if (!question->untimed && (!question->each || ablation->scenario->settings.deadline >= 0))
+        tracer->timing = timing_new(ablation->memory / 2);
+
+    ablation->real = ablation_run(ablation, ablation->scenario, &(Recording){ 0 }, tracer, error);
+    if (!ablation->real)
+        tracer_free(tracer);
+    return ablation->real != NULL;
+}
+
+void ablation_real_free(Ablation *ablation)
+{
+    Tracer *tracer = ablation->real ? ablation->real->world.observers.tracer : NULL;
+    g_clear_pointer(&ablation->real, ablation_run_free);
+    g_clear_pointer(&tracer, tracer_free);
+}
+
+static RunResult *evaluation_work(const Trial *trial, GError **error)
+{
+    World *world = &((const Ablation *)trial->data)->real->world;
+    if (world->scenario->settings.drain == trial->scenario->settings.drain)
+        return why_result_trim(world_conclude(world, trial->scenario, error));
+    return why_result_trim(world_run(trial->scenario, trial->seed, &trial->recording, error));
+}
+
+/* Sets Ablation.evaluated.  A failure is an error only if the result is `needed`. */
+static bool evaluate(Ablation *ablation, const Scenario *planned, bool needed, GError **error)
+{
+    Trial trial = { .scenario = planned, .seed = ablation_seed(ablation), .work = evaluation_work, .data = ablation };
+    bool done = ablation->question->run_aside(&trial, error);
+    ablation->evaluated = g_steal_pointer(&trial.result);
+    if (done && needed && !ablation->evaluated) {
+        g_propagate_error(error, g_steal_pointer(&trial.problem));
+        done = false;
+    }
+
+    trial_clear(&trial);
+    return done;
+}
+
+bool ablation_run_real(Ablation *ablation, bool exact, GError **error)
+{
+    const Scenario *planned = ablation->scenario;
+    SimTime first = planned->settings.drain;
+    bool is_auto = planned->settings.drain_is_auto;
+    if (is_auto && known_drain(ablation) >= 0)
+        drain_fix(ablation, planned, known_drain(ablation));
+    if (!warmup_find(ablation, error))
+        return false;
+
+    bool guesses = is_auto && known_drain(ablation) < 0;
+    if (is_auto)
+        drain_fix(ablation, planned, guesses ? first : known_drain(ablation));
+    if (!trace(ablation, error))
+        return false;
+
+    bool searches = guesses && (exact || ablation->real->count.may_go_on);
+    bool evaluates = searches || ablation->question->evaluates;
+    if (evaluates && !known_result(ablation) && !evaluate(ablation, planned, searches, error))
+        return false;
+
+    SimTime drain = known_drain(ablation);
+    if (!searches || drain < 0 || drain == first || (drain < first && !exact))
+        return true;
+
+    g_auto(Quiet) quiet = quiet_begin(true);
+    ablation_real_free(ablation);
+    drain_fix(ablation, planned, drain);
+    return trace(ablation, error);
+}

@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`why` and `report` simulate no run twice, and `report` says what it has left out.  A plug-in logs each simulation."""
+import os
+import subprocess
+from collections import Counter
+from pathlib import Path
+
+from lab import HERE, NETWORK, ask, check, end, equal, run, says, text, write
+
+flags = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], encoding="utf-8").split()
+subprocess.run([os.environ.get("CC", "cc"), "-std=gnu11", "-fPIC", "-shared", f"-I{HERE}/../../sim", *flags, "-o",
+                "counted.so", f"{HERE}/counted.c"], check=True)
+PLUGIN = "--plugin", "./counted.so"
+LOG = Path("simulations.log")
+
+STAR = "kind = star\nnodes = 5"
+CHAIN = "kind = chain\nnodes = 8"
+CRASH = "[failure c]\nkind = crash\nat = 500 ms\n"
+FANOUTS = "[variant low]\nprotocol.fanout = 4\n[variant high]\nprotocol.fanout = 5\n"
+
+
+def scenario(overlay: str, more: str, settings: str = "replications = 4") -> str:
+    return write("s.ini", f"[scenario]\ndefaults = 3\n{settings}\n{NETWORK}[overlay]\n{overlay}\n"
+                 f"[workload w]\nkind = publish\nstart = 1 s\npublications = 3\n[protocol]\nkind = counted\n{more}")
+
+
+def simulations(*words: str) -> list[str]:
+    LOG.write_text("")
+    text(*words, *PLUGIN)
+    return LOG.read_text().splitlines()
+
+
+def once(count: int, what: str, *words: str) -> None:
+    done = simulations(*words)
+    equal((len(done), len(set(done))), (count, count), what)
+
+
+# The hub serves two of four leaves.  There are 4 runs for the table, 1 with a doubled fanout, 2 + 2 that confirm it
+# with other random numbers, and 2 more of the three runs that a remedy needs.
+file = scenario(STAR, "fanout = 2")
+once(11, "a scenario: the table, the explanation, its notes and the remedy share their runs", "why", file)
+once(11, "also for one workload", "why", file, "--workload", "w")
+once(11, "and for one publication", "why", file, "--publication", "1")
+says(0, "Tried, and helps: raise fanout", "the remedy is found", "why", file, *PLUGIN)
+once(11, "a written drain", "why", scenario(STAR, "fanout = 2", "replications = 4\ndrain = 5 s"))
+run(scenario(STAR, "fanout = 2"), *PLUGIN)
+once(11, "stored results", "why", "out")
+once(11, "with two workers", "why", "out", "-j", "2")
+
+# An answer that explains the latency also tries the default of each written parameter.
+once(1 + 5 + 1, "one run: its remedy needs no further one", "why", "out", "--only", "default:0:2")
+
+run(scenario(STAR, FANOUTS), *PLUGIN)
+once(8 + 1, "without misses, the runs of the table also give the times of the variants", "why", "out")
+
+# A scenario with several variants does not tell which run is the worst, and only one run's trace is kept.
+counts = Counter(simulations("why", "s.ini"))
+equal(sorted(counts.values()), [1] * 8 + [2], "only a run that is chosen by comparison is simulated again")
+
+# ---- the notes of `run` need no run of their own ----
+
+file = scenario(CHAIN, "", "replications = 1\ndrain = 100 ms")
+run(file, *PLUGIN)
+for source in file, "out":
+    says(0, "note: the run ended", f"the note of `run`, from {source}", "why", source, *PLUGIN)
+
+# ---- a dynamic overlay: its parameters are both causes and remedies ----
+
+file = scenario("kind = hyparview\nnodes = 60\nactive = 3\njoin = 0 s",
+                "[failure c]\nkind = crash\nat = 500 ms\nfraction = 60 %\n",
+                "replications = 1\nsettle = 5 s\ndrain = 10 s")
+run(file, *PLUGIN)
+LOG.write_text("")
+answer = ask("why", "out", *PLUGIN)
+check(answer["missed"] > 0 and len(LOG.read_text().splitlines()) == answer["runs"],
+      "HyParView: only the runs that are compared are simulated", (answer["runs"], LOG.read_text()))
+
+# ---- the report ----
+
+# The figure needs the 4 runs of the worst point.  The replays need one run of each point, and one without the crash.
+run(scenario(CHAIN, CRASH + "[sweep]\nfailure.c.nodes = 6, 3..4, 1..3\n"), *PLUGIN)
+once(7, "a report: the figure and the replays share their runs", "report", "out")
+page = Path("out/report.html").read_text()
+check(all(f"node {node} was down" in page for node in (6, 3, 1)) and 'data-name="why"' in page and
+      "this report leaves out" not in page, "and it has all reasons, and the figure")
+
+# One flood over 2,100 complete nodes has over 4 million events.
+run(write("large.ini", f"[scenario]\nreplications = 1\n{NETWORK}[overlay]\nkind = complete\nnodes = 2100\n"
+          "[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 1\n[failure c]\nkind = partition\n"
+          "nodes = 1\n"))
+text("report", "out", "--format", "md")
+check("leaves out the figure of missed deliveries by mechanism." in Path("out/report.md").read_text(),
+      "a report says that its budget has left out the figure")
+end()
