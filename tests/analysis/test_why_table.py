@@ -56,6 +56,24 @@ def first_screen() -> None:
         check(len(lines) <= most and max(map(len, lines)) <= 80, f"{name} fits into {most} lines", "\n".join(lines))
 
 
+def many_variants() -> None:
+    """The source reaches the first of the three other nodes, and a second one has crashed."""
+    names = [f"variant-{number}" for number in range(8)]
+    file = write("many.ini", f"{NETWORK}[scenario]\nreplications = 1\n[overlay]\nkind = chain\nnodes = 4\n"
+                 "[protocol]\nkind = flood\n[workload w]\nkind = publish\n[failure c]\nkind = crash\nnodes = 2\n" +
+                 "".join(f"[variant {name}]\nnetwork.latency = {i + 1} ms\n" for i, name in enumerate(names)))
+    rows = [line.split() for line in text("why", file).splitlines() if line.startswith("variant-")]
+    equal(rows[:8], [[name, "50.00"] for name in names], "variants that do not fit side by side get one row each")
+
+
+def long_times() -> None:
+    file = write("slow.ini", "[scenario]\nreplications = 1\ndrain = 2 h\n[network]\nlatency = 2545 s\n[overlay]\n"
+                 "kind = chain\nnodes = 2\n[protocol]\nkind = flood\n[workload w]\nkind = publish\n")
+    heading, row = text("why", file).replace("\u00a0", " ").splitlines()[-3:-1]
+    equal((heading.index("part"), row), (row.index("propagation"), "42 min 25 s   propagation"),
+          "a long time widens its column")
+
+
 def chosen_variant() -> None:
     says(0, "was down: this hit", "--variant lists the nodes of one run", "why", case("student"), "--variant", "tree")
     answer = ask("why", case("crashes"), "--variant", "mesh")
@@ -137,6 +155,8 @@ def advice() -> None:
 
 
 first_screen()
+many_variants()
+long_times()
 chosen_variant()
 large_runs()
 stories()

@@ -174,7 +174,7 @@ static void parts_add(GString *out, const Why *why, guint most)
     Slowest left = *slowest;
     Table *table = table_new("");
     guint part_width = layout_width(why_part_words(TIME_PROTOCOL));
-    table_add_column(table, (TableColumn){ .align = 'r', .width = strlen("missing") }, "time");
+    table_add_column(table, (TableColumn){ .align = 'r' }, "   time"); /* as wide as "missing" above it, or wider */
     table_add_column(table, (TableColumn){ .align = 'l', .gap = 3, .width = part_width }, "part");
     table_add_column(table, (TableColumn){ .align = 'l', .gap = 4 }, "most at");
 
