@@ -123,4 +123,25 @@ LENGTH = "SELECT drain_s, tries FROM run_length"
 equal(run_with(FILE)(LENGTH), [(40, 1)], "twice the 20 s in which the source uploads 20 MB")
 equal(run_with(FILE, "scenario.defaults=2")(LENGTH), [(40, 3)], "the second set begins with 10 s")
 equal(run_with(FILE, "workload.file.interval=100 ms")(LENGTH), [(10, 1)], "a stream is no burst")
+
+
+# ---- what the two rules save ----
+def outcome(scenario, *assignments):
+    """The deliveries and latencies; the events, with one for each message of the settling; and the tries."""
+    rows = run_with(scenario, *assignments)
+    (settling,), = rows("SELECT total(low) FROM histogram WHERE name = 'settle_messages'")
+    (tries,), = rows("SELECT tries FROM run_length")
+    return [values(rows, name) for name in COMPARED], values(rows, "events")[0] + settling, tries
+
+
+OLD, NEW = "scenario.defaults=2", "scenario.ties=by-number"
+IDLE = "overlay.arity=4", "overlay.nodes=200", "workload.news.publications=10", "failure.crashes.at=5 s"
+old, new = outcome(TREE, *IDLE, OLD), outcome(TREE, *IDLE, NEW)
+check(new[0] == old[0] and new[1] <= 0.65 * old[1], "an idle tree needs under 65 % of the events", (old, new))
+
+# The source needs 40 s to upload 100 MB once, so drains of 10, 20 and 40 s are too short.
+PIECES = ("network.upload=20 Mbit/s", "overlay.kind=random-regular", "overlay.degree=4", "overlay.nodes=12",
+          "protocol.kind=mesh-pull", "workload.file.size=250 kB")
+old, new = outcome(FILE, *PIECES, OLD), outcome(FILE, *PIECES, NEW)
+equal((new[0], old[2], new[2]), (old[0], 4, 1), "a file in pieces needs one try instead of four")
 end()
