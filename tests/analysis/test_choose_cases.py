@@ -75,6 +75,9 @@ def equal_contest():
     check(2 / 3 < int(estimate) / answer["runs"] < 1.5, "check estimates the runs of the search", estimate)
     check(max(rows["tree"]["cost"], rows["mesh-pull"]["cost"]) < 1.1, "overlays span only the group", rows)
 
+    _, rows, answer = choose(case("lossy-tree"))
+    check(answer["best"] == "tree" and rows["tree"]["cost"] < 1.03, "with 1 % loss, a tree resends about 1 %", rows)
+
     costs = means(case("connection-bytes"), "bytes_per_byte")
     check(abs(costs["implied"] - costs["written"]) < 1e-3, "implied connections pay for their segments", costs)
 

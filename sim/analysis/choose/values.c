@@ -242,10 +242,13 @@ void values_add_dimensions(Contender *contender)
         dimension_add(contender, &row);
     }
 
-    add_pieces(contender);
+    /* Datagrams save more than whole publications do, but with loss they may need the packets.  So they come first. */
     bool lossy = contender->scale->lossy;
-    if (lossy || scenario->failures->len)
-        dimension_add(contender, &(FamilyKey)FAMILY_ROW("protocol.over", lossy ? "-, *connection" : "*-, connection"));
+    if (lossy)
+        dimension_add(contender, &(FamilyKey)FAMILY_ROW("protocol.over", "-, *connection"));
+    add_pieces(contender);
+    if (!lossy && scenario->failures->len)
+        dimension_add(contender, &(FamilyKey)FAMILY_ROW("protocol.over", "*-, connection"));
 }
 
 /* ---- the keys of a setting ---- */
