@@ -7,12 +7,12 @@
 
 #include "core/histogram_bucket.h"
 
-void histogram_add(Histogram *histogram, uint64_t value)
+G_GNUC_NO_INLINE void histogram_add(Histogram *histogram, uint64_t value)
 {
-    histogram_add_inline(histogram, value);
+    histogram_add_times(histogram, value, 1);
 }
 
-void histogram_add_times(Histogram *histogram, uint64_t value, uint64_t times)
+inline void histogram_add_times(Histogram *histogram, uint64_t value, uint64_t times)
 {
     if (!times) return;
     histogram->least = histogram->count ? MIN(histogram->least, value) : value;

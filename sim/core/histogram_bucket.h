@@ -47,19 +47,32 @@ static inline HistogramBucket *histogram_bucket(Histogram *histogram, uint32_t b
 /* Does what `times` calls of histogram_add() do. */
 void histogram_add_times(Histogram *histogram, uint64_t value, uint64_t times);
 
-/* The same as histogram_add(). */
+/* The same as histogram_add(), but faster if the octave is in use and the value is no new extreme. */
 static ALWAYS_INLINE void histogram_add_inline(Histogram *histogram, uint64_t value)
 {
-    if (G_UNLIKELY(!histogram->count++))
-        histogram->least = histogram->most = value;
-    if (G_UNLIKELY(value < histogram->least))
-        histogram->least = value;
-    if (G_UNLIKELY(value > histogram->most))
-        histogram->most = value;
-    histogram->sum += value;
-
     HistogramPosition position = histogram_position(value);
-    HistogramBucket *bucket = histogram_bucket(histogram, position.bucket);
-    bucket->count++;
-    bucket->above += position.above;
+    HistogramBucket *octave = histogram->octaves[position.bucket / HISTOGRAM_STEPS];
+    if (G_UNLIKELY(!octave || value < histogram->least || value > histogram->most)) {
+        histogram_add(histogram, value);
+        return;
+    }
+
+    histogram->count++;
+    histogram->sum += value;
+    octave[position.bucket % HISTOGRAM_STEPS].count++;
+    octave[position.bucket % HISTOGRAM_STEPS].above += position.above;
+}
+
+/* The same as histogram_add(), but faster for a small value that has occurred before, such as a hop count. */
+static ALWAYS_INLINE void histogram_add_small(Histogram *histogram, uint64_t value)
+{
+    HistogramBucket *exact = histogram->octaves[0];
+    if (G_UNLIKELY(!exact || value >= HISTOGRAM_STEPS || !exact[value].count)) {
+        histogram_add(histogram, value);
+        return;
+    }
+
+    histogram->count++;
+    histogram->sum += value;
+    exact[value].count++;
 }
