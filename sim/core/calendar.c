@@ -94,6 +94,7 @@ static void lists_empty(Calendar *calendar)
     calendar->farthest = empty;
     memset(calendar->near_used, 0, sizeof calendar->near_used);
     memset(calendar->near_wide, 0, sizeof calendar->near_wide);
+    memset(calendar->near_changes, 0, sizeof calendar->near_changes);
     calendar->near_count = calendar->far_count = 0;
 }
 
@@ -243,6 +244,8 @@ List calendar_detach(Calendar *calendar, int64_t bucket)
     calendar->near_count -= list_count(&list);
     calendar->near_used[slot / 64] &= ~bit;
     calendar->near_wide[slot / 64] &= ~bit;
+    calendar->changes_nodes = calendar->near_changes[slot / 64] & bit;
+    calendar->near_changes[slot / 64] &= ~bit;
     calendar->bucket = bucket;
     limits_set(calendar);
     return list;

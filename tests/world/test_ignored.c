@@ -13,6 +13,11 @@
 
 static const char *const texts[] = {
     MESH "[protocol]\nkind = flood\n" REST,
+    /* With uplinks and loss, and with enough links for prefetching. */
+    "[network]\nlatency = uniform(5 ms, 80 ms)\nupload = 5 Mbit/s\nloss = 2 %\n[overlay]\nkind = random-regular\n"
+    "degree = 28\nnodes = 300\n[protocol]\nkind = flood\n" REST,
+    /* A copy for a node that is down breaks a connection. */
+    "[network]\nlatency = uniform(5 ms, 80 ms)\n[overlay]\nkind = hyparview\nnodes = 300\n[protocol]\nkind = flood\n" REST,
     MESH "[protocol]\nkind = gossip\nfanout = 5\n" REST,
     MESH "[protocol]\nkind = plumtree\n" REST,
     "[network]\nlatency = uniform(5 ms, 80 ms)\n[overlay]\nkind = random-regular\ndegree = 12\nnodes = 300\n"
