@@ -187,7 +187,7 @@ static G_GNUC_NO_INLINE void prefetch_connections_begin(Prefetch *prefetch)
 }
 
 /* Like prefetch_step().  Does nothing if the event that begins now was not one of the sorted bucket. */
-static inline void prefetch_connections(Prefetch *prefetch)
+static ALWAYS_INLINE void prefetch_connections(Prefetch *prefetch)
 {
     const Engine *engine = prefetch->world->engine;
     const Pending *next = engine_ahead(engine, 0);
