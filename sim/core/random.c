@@ -83,6 +83,7 @@ static __attribute__((target("avx512f,avx512dq"))) void firsts_wide(uint64_t key
     Eight left[4], right[4] = { 0 };
     memcpy(left, numbers, sizeof left);
     for (int round = 0; round < PHILOX_ROUNDS; round++, key += PHILOX_KEY_STEP)
+#pragma GCC unroll 4
         for (int i = 0; i < 4; i++) {
             Eight low = left[i], high = low >> 32;
             Eight middle = TIMES(low, factor >> 32) + (TIMES(low, factor) >> 32);
@@ -121,7 +122,7 @@ static G_GNUC_NO_INLINE uint64_t below_again(Random *random, uint64_t bound, uns
     return (uint64_t)(product >> 64);
 }
 
-uint64_t random_below(Random *random, uint64_t bound)
+inline uint64_t random_below(Random *random, uint64_t bound)
 {
     /* Lemire's method: multiply a random number by `bound` and use the high half of the product.  Reject some products,
      * so that all results have the same probability. */

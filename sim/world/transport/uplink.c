@@ -75,11 +75,14 @@ bool uplink_takes(World *world, NodeId from, uint32_t body, uint32_t copies, Dep
     Station *station = &world->access->stages[STAGE_UPLOAD].stations[from];
     uint64_t bytes = bytes_of(world, body);
     SimTime need = sending_time(world, from, bytes), begins = MAX(station->event_time, world->now);
-    if (G_UNLIKELY(begins + (__int128)need * copies > station->last))
+    SimTime takes = 0, ends = 0;
+    bool overflows =
+        __builtin_mul_overflow(need, (SimTime)copies, &takes) || __builtin_add_overflow(begins, takes, &ends);
+    if (G_UNLIKELY(overflows || ends > station->last))
         return false;
 
     *departures = (Departures){ begins, need };
-    station->event_time = begins + need * copies;
+    station->event_time = ends;
     load_count(world, ASKED_UPLOAD, from, (int64_t)(bytes * copies));
     return true;
 }
@@ -97,7 +100,7 @@ void uplink_send(World *world, NodeId from, NodeId to, uint32_t link, SimTime la
     } else if (world->resends) {
         resend_foresee(world, &(Hop){ from, to, link, latency }, body, leaves);
     } else if (world->channel->only_loss) {
-        plain_copy_foresee(world, plain_copies(world, from, body), to, leaves, latency);
+        plain_copy_send(world, from, to, body, leaves, latency);
     } else {
         channel_foresee(world, &(Hop){ from, to, link, latency }, body, leaves);
     }
