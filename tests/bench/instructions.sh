@@ -14,7 +14,7 @@ case ${BANYAN:-} in */build/asan/*) skip "sanitizers multiply the instructions" 
 command -v valgrind >/dev/null || skip "valgrind is not installed"
 [ -x $program ] || skip "the release program ./banyan is not built"
 [ -z "$(find sim -name '*.[ch]' -newer $program -print -quit)" ] || skip "./banyan is older than its sources"
-grep -Eq '^(cc|gcc) .*-O3' build/release/flags 2>/dev/null && ! grep -q march build/release/flags ||
+grep -Eq '^(cc|gcc) .*-flto' build/release/flags 2>/dev/null && ! grep -q march build/release/flags ||
     skip "./banyan is not gcc's default build"
 compiler=$(gcc -dumpfullversion)
 [ "${1:-}" = --record ] || grep -q "^gcc-$compiler " $record || skip "nothing is recorded for gcc $compiler"
