@@ -11,6 +11,7 @@
 static const char *const hints[][2] = {
     { "protocol/over-idle", "protocol.over=connection;workload.w.size=100 kB;workload.w.interval=1500 ms;"
                             "workload.w.publications=3" },
+    { "protocol/over-parallel", "protocol.over=connection;network.upload=1 Mbit/s;workload.w.size=20 kB" },
     { "network/connection-timeout", "protocol.over=connection;failure.p.kind=partition;failure.p.until=6 s" },
     { "network/crashed-nodes", "protocol.over=connection;failure.c.kind=crash;failure.c.fraction=30 %;"
                                "failure.c.spare=source" },
