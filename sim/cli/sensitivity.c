@@ -129,13 +129,11 @@ static void announce(const Experiment *experiment, const Sensitivity *sensitivit
     if (*told > 0 && longest < fmax(2 * *told, WORTH_TELLING_S))
         return;
 
-    g_autofree char *least = duration_estimate((seconds + slowness * cost.seconds[0]) / workers);
-    g_autofree char *most = duration_estimate(longest);
-    g_printerr("note: %s%u keys need about %.0f to %.0f runs, which take %s%s%s on %u core%s.  After Ctrl-C, the same "
+    g_autofree char *time = duration_estimate_range((seconds + slowness * cost.seconds[0]) / workers, longest);
+    g_printerr("note: %s%u keys need about %.0f to %.0f runs, which take %s on %u core%s.  After Ctrl-C, the same "
                "command continues.\n",
                *told > 0 ? "the first runs show a higher cost: " : "", cost.keys, runs + cost.runs[0],
-               runs + cost.runs[1], least, strcmp(least, most) != 0 ? " to " : "",
-               strcmp(least, most) != 0 ? most + strlen("about ") : "", workers, workers == 1 ? "" : "s");
+               runs + cost.runs[1], time, workers, workers == 1 ? "" : "s");
     *told = longest;
 }
 

@@ -53,21 +53,32 @@ char *duration_plain(double seconds)
     return seconds == 0 ? g_strdup("0 s") : rounded(seconds, " ");
 }
 
-char *duration_estimate(double seconds)
+static char *rough(double seconds)
 {
-    if (seconds < 0.05)
+    if (seconds < 2 * MINUTE)
+        return with_unit(seconds < 2 ? "%.1f" : "%.0f", seconds, " ", "s");
+    if (seconds < 2 * HOUR)
+        return with_unit("%.0f", seconds / MINUTE, " ", "min");
+    if (seconds < 100 * HOUR)
+        return with_unit("%.0f", seconds / HOUR, " ", "h");
+    return with_unit("%.0f", seconds / DAY, " ", "days");
+}
+
+char *duration_estimate_range(double least, double most)
+{
+    const double shortest = 0.05; /* less would be rounded to 0 */
+    if (most < shortest)
         return g_strdup("less than 0.1 s");
 
-    g_autofree char *time = NULL;
-    if (seconds < 2 * MINUTE)
-        time = with_unit(seconds < 2 ? "%.1f" : "%.0f", seconds, " ", "s");
-    else if (seconds < 2 * HOUR)
-        time = with_unit("%.0f", seconds / MINUTE, " ", "min");
-    else if (seconds < 100 * HOUR)
-        time = with_unit("%.0f", seconds / HOUR, " ", "h");
-    else
-        time = with_unit("%.0f", seconds / DAY, " ", "days");
-    return g_strconcat("about ", time, NULL);
+    g_autofree char *from = rough(least), *to = rough(most);
+    if (least < shortest)
+        return g_strconcat("up to about ", to, NULL);
+    return g_str_equal(from, to) ? g_strconcat("about ", to, NULL) : g_strconcat("about ", from, " to ", to, NULL);
+}
+
+char *duration_estimate(double seconds)
+{
+    return duration_estimate_range(seconds, seconds);
 }
 
 /* ---- exact ---- */

@@ -19,6 +19,9 @@ char *duration_plain(double seconds);
 /* For a rough estimate: "less than 0.1 s", "about 3 min". */
 char *duration_estimate(double seconds);
 
+/* The same for a range: "up to about 2 s", "about 40 s to 3 min". */
+char *duration_estimate_range(double least, double most);
+
 /* ---- exact ---- */
 
 /* For the value of a key.  Like format_duration(), but also in whole minutes or hours: "1.5 s", "5 min". */

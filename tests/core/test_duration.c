@@ -34,6 +34,11 @@ static void estimated(void)
     assert_text(duration_estimate(170), "about 3 min");
     assert_text(duration_estimate(99 * 3600), "about 99 h");
     assert_text(duration_estimate(100 * 3600), "about 4 days");
+
+    assert_text(duration_estimate_range(0.01, 0.04), "less than 0.1 s");
+    assert_text(duration_estimate_range(0.04, 0.12), "up to about 0.1 s");
+    assert_text(duration_estimate_range(170, 190), "about 3 min");
+    assert_text(duration_estimate_range(40, 170), "about 40 s to 3 min");
 }
 
 static void exact(void)
