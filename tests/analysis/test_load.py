@@ -25,6 +25,12 @@ equal((values(rows, "overloaded_nodes"), notes(rows, "connections carry")), ([0]
 rows = case("overload-collapse")
 check(min(values(rows, "overloaded_nodes")) > 0, "a collapse is an overload")
 
+# The root of a binary tree needs 160 % of its uplink.  It feeds its two children at half of it, so they need 100 %.
+rows = run(write("relays.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 1 ms\nupload = 100 kbit/s\n"
+                 "[overlay]\nkind = kary-tree\narity = 2\nnodes = 7\n[protocol]\nkind = tree\n"
+                 "[workload w]\nkind = publish\ninterval = 100 ms\npublications = 200\n"))
+equal(notes(rows, "3 nodes are near or above their limit"), 1, "the count includes nodes that are just full")
+
 UNCHECKED = "load was not checked"
 rows = case("overload-short")
 equal((notes(rows, UNCHECKED), notes(rows, "needs 32 Mbit/s"), values(rows, "overloaded_nodes")), (1, 1, []),

@@ -47,6 +47,7 @@ draw swept "${base[@]}" "${star[@]}" '[sweep]' 'network.upload = 100 kbit/s, 160
 readable
 has uplinks "the uplinks of a sweep" 'uplink utilization (offered load, %)' 'by upload' limit
 says uplinks 'Nodes above the limit: 1 \(100 kbit/s\), 1 \(160 kbit/s\)\.' "have their overloaded nodes in the caption"
+says uplinks 'levels off.* need not be an overload' "which tells a load above the limit from an overload"
 equals "$(sqlite3 results/swept/results.db "SELECT count(*) FROM series WHERE name LIKE 'upload%'")" 0 \
     "queues are sampled only for a [plot]"
 

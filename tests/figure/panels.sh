@@ -73,7 +73,7 @@ draw zipped '[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' 'uploa
 equals "$(count summary '^children / neighbors$') $(count summary 'varied|verload') $(count p verload)" "3 1 0" \
     "the axis names both zipped keys, and only the summary names the overload"
 for figure in summary p; do
-    says $figure 'messages wait or are dropped \(tree at children = 4[^;]*; mesh at children = 4[^;,]*\)\.' \
+    says $figure 'delays grow or messages are lost \(tree at children = 4[^;]*; mesh at children = 4[^;,]*\)\.' \
         "the caption of $figure names the overloaded rows"
 done
 echo "1..$n"

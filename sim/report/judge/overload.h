@@ -7,7 +7,7 @@
 #include "report/stored/samples.h"
 #include "world/result.h"
 
-#define OVERLOAD_MEANING "a link or processor is full, so messages wait or are dropped"
+#define OVERLOAD_MEANING "a link or processor is full, and delays grow or messages are lost"
 
 /* True if the rule reads this metric. */
 bool overload_is_shown_by(const char *metric);

@@ -223,7 +223,7 @@ def noise() -> None:
 def marks() -> None:
     has(case("overload", "--replications", 1, "--set", "overlay.nodes=30"),
         "> Lower bound: deliveries still pending at the end of the run count as missed. "
-        "! Overloaded: a link or processor is full, so messages wait or are dropped. Next", "overload")
+        "! Overloaded: a link or processor is full, and delays grow or messages are lost. Next", "overload")
 
     has(case("p99-contradicts-cdf", "--replications", 4, "--set", "overlay.nodes=60"),
         r"mesh 100.0 \S+ \d+ \d+ ±\d+", "the p99 has an interval")
