@@ -91,10 +91,12 @@ def check_json(row, metrics):
             assert name not in metrics, (row, name)
             continue
 
-        if cell in ("", "none", "to the end"):
-            recovered = metrics["delivery_recovered"]["mean"]
+        if cell == "none" or cell.startswith("to the end"):
+            recovered, runs = metrics["delivery_recovered"]["mean"], metrics["delivery_recovered"]["n"]
             no_drop_ends = metrics.get("delivery_drop_ms", {"mean": 0})["mean"] == 0
-            assert no_drop_ends and (recovered < 1) == (cell == "to the end"), (row, name)
+            endless = round((1 - recovered) * runs)
+            words = {0: "none", runs: "to the end"}.get(endless, f"to the end in {endless} run{'s' * (endless > 1)}")
+            assert no_drop_ends and cell == words, (row, name)
             continue
 
         if name == "delivery_recovered":

@@ -28,7 +28,7 @@ def failure_tables():
     repair = r"[234],\d{3} "      # the timeout of 2.5 to 3.5 s, and up to an interval
     for name, pattern, what in [
         ("gap-favours-dead-tree",
-         r"static 68.4 .* static 100.0 \S+ 0 of 2 to the end .* recover \S+ \S+ none [23],\d{3}", "26 of 38"),
+         r"static 68.4 .* static 100.0 \S+ 0 of 2 to the end .* recover \S+ \S+ 2 of 2 none [23],\d{3}", "26 of 38"),
         ("outage-erased-by-deadline", r"1 s 66.7 .* 1 s 100.0 100.0 86.7 4,000 \S+ 30 s 100.0 100.0 86.7 4,000",
          "26 of 39"),
         ("outage-of-two-failures", r" 66.7 .* 100.0 100.0 94.4 5,000", "the time between them does not count"),

@@ -149,11 +149,24 @@ def marks() -> None:
     equal(hollow, ["relay"], "hollow marks follow the headline too")
 
 
+def partial_recovery() -> None:
+    """One of the nodes 1 to 4 crashes.  That cuts no node off in a star, and in a chain unless it is the last."""
+    study = ("[scenario]\nreplications = 12\n[network]\nlatency = 1 ms\n[overlay]\nnodes = 5\n[protocol]\n"
+             "kind = flood\n[workload w]\nkind = publish\n[failure f]\nkind = crash\ncount = 1\nspare = source\n"
+             "at = 4.5 s\n[variant chain]\noverlay.kind = chain\n[variant star]\noverlay.kind = star\n")
+    shown = text("run", write("s.ini", study), "-o", "out", "--fresh", "-j", 1)
+    cut = len(query("out")("SELECT run FROM metric WHERE name = 'delivery_ratio' AND value < 1"))
+    has(shown, rf" {12 - cut} of 12 to the end in {cut} runs .* 12 of 12 none ", "each row counts both kinds of runs")
+    has(shown, "such as one more node cut off", "with failures, the interval allows for a node that misses everything")
+
+
 def footnotes() -> None:
     shown = case("carriers")
     has(shown, "Datagrams are used by plain;.* The cost of stream lacks the headers and retransmissions",
         "the footnotes on transport name their rows")
-    has(shown, "Intervals reach further down", "a lopsided interval is explained")
+    has(shown, "Intervals reach further down.* such as one more lost copy", "a lopsided interval is explained")
+    has(text("compare", "out"), "these intervals allow for no unseen bad case", "compare says how its intervals differ")
+    check("unseen" not in text("compare", "out", "--metric", "messages"), "but only beside a delivery ratio")
 
     shown = case("catch-up")
     has(shown, "graft after 1 s, no catch-up on restart .* Restarted nodes fetch earlier publications only in some",
@@ -191,6 +204,7 @@ if not shutil.which("gnuplot"):
     print("1..0 # SKIP gnuplot is not installed")
     sys.exit()
 
-for test in headline, one_study, drops, expectations, comparison, marks, footnotes, earlier_results, own_names:
+for test in (headline, one_study, drops, expectations, comparison, marks, partial_recovery, footnotes, earlier_results,
+             own_names):
     test()
 end()
