@@ -39,8 +39,8 @@ has "$plots/o.caption.md" 'not representative[^.]*\(coin\)' "an atypical publica
 lacks "$plots/o.caption.md" 'mean covers' "without a failure, the mean covers all publications"
 
 # Nine hops of 2 s take longer than the 10 s that follow the last publication.
-draw grid 'kind = chain' '[sweep]' 'network.latency = 1 s, 2 s' 'workload.w.size = 1 kB, 2 kB, 3 kB'
-has "$plots/summary.caption.md" 'Size: 3 kB\. Only 2 of the 6 sweep points' "the summary says that it omits sweep points"
+draw grid 'kind = chain' '[sweep]' 'network.latency = 1 s, 2 s' 'workload.w.size = 1 kB, 2 kB, 3 kB, 4 kB, 5 kB'
+has "$plots/summary.caption.md" 'Size: 5 kB\. Only 2 of the 10 sweep points' "the summary says that it omits sweep points"
 has "$plots/summary.caption.md" 'lower bounds \(at [a-z ]*latency = 2 s\)' "a footnote names the parameter of a value"
 
 draw still 'kind = complete' "${overlay[@]}" '[failure f]' 'kind = pause' 'nodes = 3..4' 'at = 2 s' 'until = 15 s' \

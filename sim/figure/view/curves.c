@@ -115,6 +115,28 @@ static bool covers(const PlotCurve *a, const PlotCurve *b, const PlotAxis *y)
     return true;
 }
 
+/* True if the bands of all curves cover a common range of values. */
+static bool bands_overlap(const PlotCurves *chart)
+{
+    double low = -INFINITY, high = INFINITY;
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = chart->curves->pdata[c];
+        Extent band = EXTENT_EMPTY;
+        for (guint i = 0; i < curve->points->len; i++) {
+            if (curve_at(curve, i)->low < curve_at(curve, i)->high) {
+                extent_add(&band, curve_at(curve, i)->low);
+                extent_add(&band, curve_at(curve, i)->high);
+            }
+        }
+        if (!(band.least < band.most))
+            return false;
+
+        low = fmax(low, band.least);
+        high = fmin(high, band.most);
+    }
+    return low < high;
+}
+
 /* True if each curve needs a panel of its own, because the curves would hide each other on the y axis. */
 static bool needs_split(const PlotCurves *chart)
 {
@@ -131,6 +153,8 @@ static bool needs_split(const PlotCurves *chart)
         return true;
     if (chart->ask->width > 0 && chart->ask->width <= PLOT_ONE_COLUMN)
         return false; /* they would be too narrow */
+    if (chart->noisy && curves->len > 2 && curves->len <= MOST_BANDS && bands_overlap(chart))
+        return true;
 
     for (guint a = 0; a < curves->len && curves->len > 2 && !chart->ask->at; a++)
         for (guint b = a + 1; b < curves->len; b++)

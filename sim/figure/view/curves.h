@@ -36,6 +36,7 @@ typedef struct {
     const char *numbers; /* the headings of PlotCurve.numbers, each after a tab; NULL: there are none */
     const char *heading; /* words next to the title, before those of the roles; NULL: none */
     bool bands;          /* a distribution shows its confidence intervals */
+    bool noisy;          /* the curves of a time series are averaged, and go up and down by chance */
     bool split;          /* each curve has a panel of its own; set by curves_sheet() */
 } PlotCurves;
 

@@ -271,6 +271,7 @@ static void add_curves(PlotCurves *chart, Binning *binning)
     g_autoptr(GArray) cuts = curves_failure_times(chart);
     binning->cuts = cuts;
     binning->stairs = true;
+    chart->noisy = true;
     g_ptr_array_set_size(chart->curves, 0);
     for (guint i = 0; i < chart->roles->cells->len; i++)
         add_curve(chart, binning, plot_cell(chart->roles, i));
@@ -307,18 +308,20 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
     if (series->about)
         plot_sheet_explain(sheet, "%s", series->about);
 
-    g_autofree char *shortest = duration_text(binning->lengths.least), *longest = duration_text(binning->lengths.most);
+    g_autofree char *shortest = duration_text(binning->lengths.least);
+    g_autofree char *longest = duration_text(binning->joined * binning->lengths.most);
     bool same = strcmp(shortest, longest) == 0;
     g_autoptr(GString) steps = g_string_new("");
-    g_string_printf(steps, " Time steps of %s%s%s", shortest, same ? "" : " to ", same ? "" : longest);
     if (binning->joined > 1)
-        g_string_append_printf(steps, ", averaged in groups of up to %d", binning->joined);
-    g_string_append_c(steps, '.');
+        g_string_printf(steps, " Each step is a mean over up to %s.", longest);
+    else
+        g_string_printf(steps, " Time steps of %s%s%s.", shortest, same ? "" : " to ", same ? "" : longest);
     if (binning->uneven && chart->samples->replications > 1)
         g_string_append(steps, " A run counts only until it ends.");
 
     if (curves_have_bands(chart) && chart->samples->replications > 1)
-        g_string_append(sheet->statistics, " Bands are clipped to the range of the runs.");
+        g_string_append(sheet->statistics,
+                        " Bands are clipped to the range of the runs, and allow for no unseen case.");
     if (!strstr(sheet->statistics->str, steps->str))
         g_string_append(sheet->statistics, steps->str);
 }
