@@ -331,6 +331,7 @@ static const MetricName metrics[] = {
 
 METRIC_TEXTS(metrics,
     { "socket_sent socket_received", METRIC_SUMMARY, SUMMARY_TRAFFIC },
+    { "socket_received", METRIC_FILE_NAME, "bytes-received" },
     { "socket_completed socket_failures", METRIC_SUMMARY, SUMMARY_APPLICATION },
     { "socket_round_trip_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
 
