@@ -12,10 +12,18 @@ export HOME=$scratch/home
 make install "PREFIX=$HOME/.local"
 outcome $? "the program is installed"
 
+# check_page DOCUMENT NAME: executes its blocks, and refuses indented ones, because they would not be run.
+check_page() {
+    execute "$1"
+    awk '/^ *```/ { open = !open } !open && last == "" && /^    / { print "# " FILENAME ":" FNR; found = 1 }
+         { last = $0 } END { exit found }' "$1"
+    outcome $? "$2: all examples are in blocks with \`\`\`"
+}
+
 if [[ " ${PAGES:-topologies} " == *" topologies "* ]]; then
     mkdir "$scratch/input-files" && cd "$scratch/input-files" || exit 1
     ln -s "$tree/topologies" .
-    PATH=$HOME/.local/bin:$PATH execute "$tree/topologies/README.md"
+    PATH=$HOME/.local/bin:$PATH check_page "$tree/topologies/README.md" topologies
 fi
 
 for document in "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md; do
@@ -28,12 +36,8 @@ for document in "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md; do
     sed -n '/^```ini first.ini$/,/^```$/ { /^```/!p }' "$tree/README.md" > first.ini
     path=$PATH
     export PATH=$HOME/.local/bin:$PATH PKG_CONFIG_PATH=$HOME/.local/share/pkgconfig
-    execute "$document"
+    check_page "$document" "$name"
     PATH=$path
-    # Commands in an indented block would not be run.
-    awk '/^ *```/ { open = !open } !open && last == "" && /^    / { print "# " FILENAME ":" FNR; found = 1 }
-         { last = $0 } END { exit found }' "$document"
-    outcome $? "$name: all examples are in blocks with \`\`\`"
 done
 
 ! grep -E '^!\[' "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md | grep -v '")$'

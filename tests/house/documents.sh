@@ -68,7 +68,7 @@ awk 'function finish() { for (name in unused) { print "# " page ": " name; found
      FNR == 1 { finish(); page = FILENAME }
      /^```/ { open = !open; if (open && $1 == "```ini") unused[$2]; next }
      open { for (name in unused) if (index($0, name)) delete unused[name] }
-     END { finish(); exit found }' README.md "${pages[@]}"
+     END { finish(); exit found }' README.md topologies/README.md "${pages[@]}"
 outcome $? "every scenario of the manual is used by a later command"
 
 # Paths from the top of the source tree, also of directories and of files without a suffix.
