@@ -76,6 +76,24 @@ def timers() -> None:
           "it ends under churn", (lengths(), churn.notices))
 
 
+def restarts() -> None:
+    # Node 1 misses the only publication.  No heartbeat tells it so; it asks its parent only when it restarts, at 101 s.
+    missed = ("scenario.defaults = 3; scenario.replications = 1; overlay.kind = chain; overlay.nodes = 2; "
+              "protocol.kind = tree; protocol.recover = yes; workload.w.publications = 1; "
+              "failure.p.kind = partition; failure.p.nodes = 1; failure.p.until = 1 s")
+    churn = "failure.c.kind = churn; failure.c.at = 0 s; failure.c.session = 100 s; failure.c.downtime = 1 s"
+
+    def outcome(*parts):
+        result = Result(scenario(missed, *parts))
+        return result.mean(DELIVERY), "a later restart could fetch" in result.notices
+
+    equal(outcome(churn), (0, True), "a run does not wait for churn that would fetch a publication, and says so")
+    equal(outcome(churn, "scenario.drain = 110 s"), (1, False), "the longer drain that it advises delivers")
+    equal(outcome(), (0, False), "no note without restarts")
+    equal(outcome(churn, "protocol.recover = no"), (0, False), "nor if a restart fetches nothing")
+    equal(outcome(churn, "protocol.repair = grandparent"), (1, False), "nor if a heartbeat shows the loss")
+
+
 def overload() -> None:
     path = f"{HERE}/window/overload.ini"
     Result(path, "--replications", 2, "--set=failure.crashes.fraction=0")
@@ -109,6 +127,6 @@ def signs() -> None:
     check(result.mean(DELIVERY, "supplied") < 0.85, "but they pass a lower one, so the children stay", result.runs)
 
 
-for test in healings, timers, overload, signs:
+for test in healings, timers, restarts, overload, signs:
     test()
 end()
