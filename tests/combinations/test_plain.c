@@ -243,6 +243,29 @@ static void broken_connections_keep_their_order(void)
     g_assert_true(compare_paths(&draft, "network.loss", "40 %"));
 }
 
+/* Nodes start at whole seconds, when the timers of other nodes look for a contact. */
+static void contacts_include_a_node_that_starts(void)
+{
+    g_auto(Draft) draft = draft_new(g_test_get_path(), 0, NODES, 0);
+    draft_set_all(&draft, "scenario.duration=12 s;network.latency=20 ms;overlay.kind=pastry;overlay.nodes=24;"
+                          "protocol.kind=scribe;failure.a.kind=arrivals;failure.a.rate=1 /s;failure.a.pattern=staged;"
+                          "failure.a.session=uniform(0 s, 4 s);failure.b.kind=flap;failure.b.up=3 s;"
+                          "failure.b.down=1 s;workload.w.kind=publish;workload.w.start=1 s");
+    g_assert_true(compare_paths(&draft, "failure.b.down", "3 s"));
+}
+
+/* Several nodes publish in the first time bucket, which is sorted by node. */
+static void remarks_find_the_first_publication(void)
+{
+    g_auto(Draft) draft = draft_new(g_test_get_path(), 0, NODES, 0);
+    draft_set_all(&draft, "scenario.duration=12 s;network.latency=uniform(5 ms, 60 ms);network.upload=1 Mbit/s;"
+                          "overlay.kind=scamp;overlay.nodes=66;protocol.kind=rotor;workload.w.kind=publish;"
+                          "workload.w.publications=5;workload.w.interval=1 ms;workload.w.packets=2;"
+                          "workload.w.source=random-up;failure.t.kind=churn;failure.t.session=exponential(6 s);"
+                          "failure.t.downtime=1 s;failure.t.spare=source");
+    g_assert_true(compare_paths(&draft, "network.queue", "4 kB"));
+}
+
 /* Many publications are in transit together, so the choice of the one that figures show changes during each. */
 static void figures_show_the_same_deliveries(gconstpointer scenario)
 {
@@ -304,6 +327,8 @@ int main(int argc, char **argv)
             g_test_add_data_func(path, &overlays[i]->variant, retransmissions_keep_results);
     }
     g_test_add_func("/plain/retransmissions/equal-times", broken_connections_keep_their_order);
+    g_test_add_func("/plain/order/contacts", contacts_include_a_node_that_starts);
+    g_test_add_func("/plain/order/first-publication", remarks_find_the_first_publication);
 
     int status = g_test_run();
     given_remove();

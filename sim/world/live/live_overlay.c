@@ -8,6 +8,7 @@
 #include "core/compare.h"
 #include "core/memory.h"
 #include "world/availability.h"
+#include "world/changes.h"
 #include "world/features/participants.h"
 #include "world/modules.h"
 #include "world/timers.h"
@@ -102,8 +103,8 @@ Random *overlay_random(Node *self)
 }
 
 /* Returns true if the node `other` has joined the overlay and is up.  Of the nodes that start at the same time, those
- * with lower ranks have joined.  The answer comes from the planned failures where possible, because another thread may
- * be changing the bit array `joined`. */
+ * with lower ranks have joined.  The bit array `joined` is read only among simultaneous changes.  At other times, the
+ * node `other` can be ahead of this one or behind it, so the answer comes from the planned failures. */
 static bool can_contact(const Node *self, NodeId other)
 {
     const World *world = self->world;
@@ -112,6 +113,7 @@ static bool can_contact(const Node *self, NodeId other)
     if (other == self->id) return false;
     if (world->ties != TIES_BY_NUMBER && !live_has_joined(world, self->id))
         return up_during(world, other, ties_before(world->ties, other, self->id) ? now : now - 1, now);
+    if (!world->changes->in_progress) return up_at(world, other, now);
     if (now > 0 && !up_at(world, other, now)) return false;
     return (now > 0 && up_since(world, other, now) < now) || live_has_joined(world, other);
 }
