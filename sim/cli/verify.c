@@ -175,7 +175,7 @@ const Command command_verify = {
                "--set scenario.transport=tcp.  Only the clock and the transport differ from the simulator; all other "
                "code is the same.  If the machine delays messages too much, the table marks the measurement as "
                "unreliable.\n\n"
-               "Not supported on sockets: bandwidth and processing times, communication models, erasure codes, "
+               "Not supported on sockets: bandwidth in [network], processing times, communication models, erasure codes, "
                "warm-up, synchronous rounds, forget-after, over = connection, node sets, measures, guarantees, and "
                "results per node or message kind.\n\n"
                "With --listen, the nodes run in agent processes on other machines.  `scenario.agents` sets the number "
