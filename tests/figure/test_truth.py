@@ -26,6 +26,8 @@ FILES = {
     "time-to-detect-a-crash": "detection_ms", "false-suspicions": "false_suspicions",
     "bytes-sent-per-byte-delivered": "bytes_per_byte", "latency-p50": "latency_p50_ms",
 }
+# A released file name can show another metric if a failure begins in mid-stream.  The title of its axis says so.
+TITLES = {"during failure": "delivery_ratio_failure", "longest drop": "delivery_drop_ms"}
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 NAMES = re.compile("p50|p99|back at 99 %")      # the digits in the names of metrics
@@ -89,7 +91,7 @@ class Figure:
         self.variants = [row[0] for row in db.execute("SELECT variant FROM run GROUP BY 1 ORDER BY min(id)")]
         self.point, self.axes = self.points[0], {}
         for text in list(self.open):
-            if found := re.fullmatch(r"messages lost: (\d+) %", text):
+            if found := re.fullmatch(r"(?:whole stream; )?messages lost: (\d+) %(?:; grey: other curves)?", text):
                 self.point = self.point_at(found[1])
                 self.open.remove(text)
 
@@ -196,8 +198,9 @@ class Figure:
 
     def check_means(self):
         difference = self.name.endswith("-difference")
-        metric = FILES[self.name.removesuffix("-difference")]
         title = " ".join(text for text in self.texts if not text.startswith("messages lost"))
+        usual = FILES[self.name.removesuffix("-difference")]
+        metric = next((TITLES[words] for words in TITLES if words in title), usual)
         unit = re.search(r"\((%|ms|s|thousand)\)", title)
         factor, missed = UNITS[unit and unit[1]], "missed (%)" in title or "100 minus" in title
         self.share, in_rows = factor == 100, self.header[0] == "row"
