@@ -72,7 +72,7 @@ def page_rows():
 
 def terminal_rows(output, count):
     """Returns the variant, marks and all cells of each of `count` rows."""
-    lines = re.findall(rf"^(?:\d+ kbit/s)? *({'|'.join(VARIANTS)}) +([!?~#]*) *([-+−>–\dn].*)",
+    lines = re.findall(rf"^(?:\d+ kbit/s)? *({'|'.join(VARIANTS)}) +([!?~#]*) *((?:[-+−>–\dn]|to the end).*)",
                        output.partition("\n\n")[2], re.M)
     return [(*lines[i][:2], " ".join(line[2] for line in lines[i::count]).split()) for i in range(count)]
 
