@@ -65,15 +65,20 @@ def scenario(number, make_body):
     return "\n".join(["[scenario]", f"seed = {number}", f"replications = {rng.choice([1, 3, 3])}", *body]) + "\n"
 
 
+def headline_of(text):
+    return "delivery_ratio_failure" if "\nat = " in text else METRICS[0]    # all these begin in mid-stream
+
+
 def expected_rows(text, results):
     """The rows of summary.csv that the figure shows, by metric and variant: all values of the first swept key, at the
-    last value of the second."""
+    last value of the second.  A single variant has a curve for each value of the second key."""
     swept = re.search(r"\[sweep\]\n.*\n([\w.]+) =", text)
     with open(results / "summary.csv", newline="") as file:
         rows = [row for row in csv.DictReader(file) if row["mean"]]
-    headline = "delivery_ratio_failure" if "\nat = " in text else METRICS[0]    # all these begin in mid-stream
-    rows = [row for row in rows if row["metric"] in (headline, *METRICS[1:])]
-    if swept:
+    rows = [row for row in rows if row["metric"] in (headline_of(text), *METRICS[1:])]
+    if swept and text.count("[variant") == 1:
+        rows.sort(key=lambda row: json.loads(row["point"])[swept[1]])
+    elif swept:
         last = json.loads(rows[-1]["point"])[swept[1]]
         rows = [row for row in rows if json.loads(row["point"])[swept[1]] == last]
     return rows
@@ -97,7 +102,7 @@ def check_summary(text, results):
     expected = expected_rows(text, results)
     with open(results / "summary.csv", newline="") as file:
         ratios = {(row["variant"], row["point"]): float(row["mean"]) for row in csv.DictReader(file)
-                  if row["metric"] == METRICS[0] and row["mean"]}
+                  if row["metric"] == headline_of(text) and row["mean"]}
     assert len(drawn) == len(expected) > 0, f"{len(drawn)} values are drawn, not {len(expected)}"
 
     def curve(row):
