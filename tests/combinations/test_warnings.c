@@ -79,6 +79,7 @@ static const Case remarks[] = {
     { BASE "[link 5-6]\nloss = 50 %\n", "no message used [link 5-6]" },
     { BASE CRASH "nodes = 3\n[failure g]\nkind = crash\nnodes = 3\nat = 1 s\n",
       "'g' changed nothing: its nodes were already down" },
+    { BASE CRASH "nodes = 3\nrecover-after = 2 s\n[failure g]\nkind = crash\nnodes = 3\nat = 1 s\n", NULL },
     { NETWORK WORK MESH "kind = flood\n[failure f]\nkind = attack\ncount = 2\nspare = source\n",
       "chose its nodes at random" },
     { NETWORK WORK TREE "repair = root\n" CRASH "nodes = 1\n", "both at 0 s, before any repair" },
