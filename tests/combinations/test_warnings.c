@@ -85,6 +85,9 @@ static const Case remarks[] = {
       "chose its nodes at random" },
     { NETWORK WORK TREE "repair = root\n" CRASH "nodes = 1\n", "both at 0 s, before any repair" },
     { NETWORK WORK TREE "repair = root\n" CRASH "nodes = 1\nat = 4500 ms\n", NULL },
+    { NETWORK WORK "publications = 1\n[overlay]\nkind = chain\nnodes = 4\n[protocol]\nkind = flood\n" CRASH
+                   "nodes = 1\nrecover-after = 1 us\n[failure g]\nkind = crash\nnodes = 2\n",
+      NULL },
     { NETWORK WORK LIVE, "before the overlay has formed" },
     { NETWORK WORK "start = 20 s\n" LIVE, NULL },
     { NETWORK WORK "start = 10 ms\n" LIVE, "up to 10 ms missed nodes" },
