@@ -41,6 +41,9 @@ typedef struct {
     Violations found[GUARANTEES];
 } History;
 
+/* Returns the rank of the first publication that is made at `time` or later. */
+uint32_t rank_from(const History *history, SimTime time);
+
 /* Returns one bit for each set of nodes that contains this node; 0 if there are no sets. */
 uint64_t history_sets(const History *history, NodeId node);
 

@@ -7,6 +7,7 @@
  * source: the length of the prefix of which it misses nothing. */
 #include <string.h>
 
+#include "world/availability.h"
 #include "world/features/sets.h"
 #include "world/observe/guarantee/history.h"
 
@@ -194,10 +195,11 @@ static void agreement_add(Walk *walk, NodeId node)
     const History *history = walk->history;
     const NodeLog *log = &history->logs[node];
     bool is_up = bit_get(history->world->up, node);
-    uint32_t last = log->count;
-    while (last && log->entries[last - 1].kind != LOG_RESTARTED)
-        last--;
-    uint32_t stayed_from = last ? log->entries[last - 1].publication : 0;
+
+    /* A restart that keeps the state is not in the log. */
+    uint32_t stayed_from = is_up ? rank_from(history, up_since(history->world, node, history->world->end)) : 0;
+    for (uint32_t rank = 0; rank < stayed_from; rank++)
+        bit_clear(walk->missing, rank);
 
     for (uint32_t i = 0; i < log->count; i++) {
         LogEntry entry = log->entries[i];

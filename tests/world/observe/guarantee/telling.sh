@@ -40,6 +40,9 @@ crash=(--set failure.c.kind=crash --set failure.c.nodes=1 --set failure.c.at=2s)
 shows 0 'Node 1 delivers it at 10 ms, and does not stay up' "uniform agreement" \
     told uniform_agreement_violations "${crash[@]}"
 shows 1 '^0$' "then plain agreement holds" grep -c First <<< "$(told agreement_violations "${crash[@]}")"
+shows 0 ',agreement_violations,0,' "a node that restarts with its state has not stayed up" \
+    told agreement_violations "${crash[@]}" --set failure.c.nodes=2..3 --set failure.c.recover-after=1s \
+    --set failure.c.keep-state=yes --format csv
 shows 0 'note: First of the FIFO' "in CSV, it is a note" told fifo_violations --format csv
 shows 0 'First of the FIFO violations \(replication 1\)' "--only tells that run" told fifo_violations --only default:0:1
 shows 0 ',"?fifo_violations\[nodes.far\]"?,1,' "a set has its own count" \
