@@ -48,6 +48,8 @@ def slow_links() -> None:
     expect("a short queue costs at most a round trip for each of 47 windows", PIPE,
            "producer p: count = 1; size = 10 MB", "network: upload = 10 Mbit/s; queue = 10 kB",
            consumer_last_s__c=(8, 9))
+    expect("the queue of an unlimited link costs nothing", PIPE, "producer p: count = 1; size = 10 MB",
+           "network: sites = 4; site-upload = 10 Mbit/s; queue = 10 kB", consumer_last_s__c=(8, 8.2))
 
     call = RPC, "rpc s: transport = stream; user-timeout = 1 s", "rpc-client k: request-size = 1 MB", \
         "network: upload = 1 Mbit/s"

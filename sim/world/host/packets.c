@@ -30,21 +30,21 @@ static void send_packet(void *user, NodeId from, NodeId to, uint32_t bytes, uint
 
 static bool is_up(void *user, NodeId host) { return host_is_up(user, host); }
 
-static bool limits_bandwidth(const World *world)
+static bool limits_access(const World *world)
 {
     for (Stage stage = STAGE_SHAPER; world->access && stage <= STAGE_DOWNLOAD; stage++)
         for (NodeId node = 0; node < world->nodes; node++)
             if (isfinite(access_rate(world, stage, node)))
                 return true;
-    return world->path_links || world->site_links;
+    return false;
 }
 
 void packets_open(World *world)
 {
     Fabric fabric = { world, &world->now, world->nodes, world->seed, timer, cancel, send_packet, is_up,
-                      limits_bandwidth(world) };
+                      limits_access(world) || world->path_links || world->site_links };
     world->models->ipc = ipc_new(&fabric);
-    ipc_set_link_queue(world->models->ipc, world->scenario->network.queue);
+    ipc_set_link_queue(world->models->ipc, limits_access(world) ? world->scenario->network.queue : UINT64_MAX);
 }
 
 void packet_arrive(World *world, NodeId node, const Message *message)
