@@ -2,7 +2,6 @@
 #include "world/host/packets.h"
 
 #include "ipc/host/flight.h"
-#include "ipc/stream/stream_activity.h"
 #include "world/availability.h"
 #include "world/host/overlay_route.h"
 #include "world/publications.h"
