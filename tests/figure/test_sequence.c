@@ -91,6 +91,17 @@ static void repeats_are_one_box_and_the_failure_ends_them(Made *made, gconstpoin
     g_assert_cmpstr(outage->text, ==, "process down");
 }
 
+static void a_part_of_an_outage_tells_its_whole_length(Made *made, gconstpointer unused)
+{
+    made_calls(made);
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ 12 * SIM_S, 14 * SIM_S, false, NULL });
+
+    guint outages;
+    const ChartMark *outage = outages_of(chart, &outages);
+    g_assert_cmpint(outage->length, ==, 5 * SIM_S);
+    g_assert_cmpint(outage->end, ==, -1);
+}
+
 static void lifelines_have_the_names_of_the_scenario(Made *made, gconstpointer unused)
 {
     (void)unused;
@@ -231,6 +242,7 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     CASE(repeats_are_one_box_and_the_failure_ends_them);
+    CASE(a_part_of_an_outage_tells_its_whole_length);
     CASE(lifelines_have_the_names_of_the_scenario);
     CASE(packets_of_the_transport_are_drawn_on_request);
     CASE(messages_lost_with_a_host_are_counted);

@@ -41,6 +41,7 @@ typedef struct {
     enum { CHART_WAITS, CHART_WORKS, CHART_OUTAGE, CHART_LINE } kind;
     guint column;               /* index of the lifeline; G_MAXUINT if `kind` is CHART_LINE */
     SimTime begin, end;         /* `end` is -1 if the bar or outage does not end */
+    SimTime length;             /* of the whole outage, also beyond the time span of the chart; -1: it never ends */
     /* The label of an outage or a line, such as "host down".  For a bar: the name of the event that began it. */
     const char *text;
     guint lost;                 /* for an outage: number of messages that were lost at this node */

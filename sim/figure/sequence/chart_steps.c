@@ -17,7 +17,7 @@ typedef struct {
 
 typedef struct {
     Chart *chart;
-    SimTime from;
+    SimTime from, until;
     Host *hosts;                /* array with one element for each lifeline (column) of the chart */
     bool all_calls;             /* true if the chart shows all socket calls */
 } Reader;
@@ -26,8 +26,8 @@ typedef struct {
 
 static void outage_begin(Reader *reader, SimTime time, guint column, const char *what)
 {
-    if (reader->hosts[column].outage >= 0) return;
-    ChartMark outage = { .kind = CHART_OUTAGE, .column = column, .begin = time, .end = -1, .text = what };
+    if (reader->hosts[column].outage >= 0 || time > reader->until) return;
+    ChartMark outage = { .kind = CHART_OUTAGE, .column = column, .begin = time, .end = -1, .length = -1, .text = what };
     reader->hosts[column].outage = (int)reader->chart->marks->len;
     g_array_append_val(reader->chart->marks, outage);
     /* End all bars of this lifeline, because a failed process neither works nor waits. */
@@ -39,8 +39,17 @@ static void outage_begin(Reader *reader, SimTime time, guint column, const char 
 static void outage_end(Reader *reader, SimTime time, guint column)
 {
     if (reader->hosts[column].outage < 0) return;
-    chart_mark(reader->chart, (guint)reader->hosts[column].outage)->end = time;
+    ChartMark *outage = chart_mark(reader->chart, (guint)reader->hosts[column].outage);
+    outage->length = time - outage->begin;
+    if (time <= reader->until) outage->end = time;
     reader->hosts[column].outage = -1;
+}
+
+static bool any_outage_lasts(const Reader *reader)
+{
+    for (guint i = 0; i < reader->chart->columns->len; i++)
+        if (reader->hosts[i].outage >= 0) return true;
+    return false;
 }
 
 static void add_name(ChartColumn *column, const char *name)
@@ -56,7 +65,8 @@ static void actor_turn(Reader *reader, SimTime time, guint column, const char *n
     bool crash = g_str_has_suffix(event, "crash") || g_str_has_suffix(event, "killed") ||
                  g_str_has_suffix(event, "stopped");
     gpointer known = (gpointer)g_intern_string(name);
-    if (g_hash_table_add(host->actors, known)) add_name(chart_column_at(reader->chart, column), name);
+    if (g_hash_table_add(host->actors, known) && time <= reader->until)
+        add_name(chart_column_at(reader->chart, column), name);
     if (up) g_hash_table_remove(host->down, known);
     else if (crash) g_hash_table_add(host->down, known);
     if (crash && g_hash_table_size(host->down) == g_hash_table_size(host->actors))
@@ -216,6 +226,8 @@ static void take_step(Reader *reader, SimTime time, guint column, sqlite3_stmt *
     bool whole = g_str_has_prefix(event, "proc.") && process && !strchr(process, '/');
     if (whole) actor_turn(reader, time, column, process, event);
     else if (g_strv_contains(of_brokers, event) && object) actor_turn(reader, time, column, object, event);
+    if (time > reader->until) return;
+
     turn_bars(reader, time, column, event, object ? object : "", sqlite3_column_int64(row, 6));
     if (!g_hash_table_size(reader->hosts[column].actors))
         name_by_object(chart_column_at(reader->chart, column), event, object ? object : "");
@@ -263,7 +275,7 @@ static void take_event(Reader *reader, SimTime time, sqlite3_stmt *row)
         if (begin) outage_begin(reader, time, column, "host down");
         else if (!reader->hosts[column].held) outage_end(reader, time, column);
     }
-    if (time < reader->from) return;
+    if (time < reader->from || time > reader->until) return;
     g_autofree char *text = !of_node ? NULL : g_strdup_printf("node %lu %s", chart_number(reader->chart, node),
                                                               begin ? "down" : "up");
     if ((begin || end) && of_node && column == G_MAXUINT && time > 0) add_line(reader->chart, time, text, true);
@@ -311,14 +323,14 @@ void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, 
 {
     g_autoptr(sqlite3_stmt) rows = query_new(samples, both, "i", run);
     g_autofree Host *hosts = g_new(Host, chart->columns->len);
-    Reader reader = { chart, from, hosts, shows_all_calls(samples, run) };
+    Reader reader = { chart, from, until, hosts, shows_all_calls(samples, run) };
     for (guint i = 0; i < chart->columns->len; i++)
         hosts[i] = (Host){ g_hash_table_new(NULL, NULL), g_hash_table_new(NULL, NULL),
                            g_hash_table_new(NULL, NULL), g_array_new(FALSE, FALSE, sizeof(guint)), 0, -1 };
     while (query_next(samples, rows)) {
         SimTime time = query_time(rows, 0);
         guint node, column;
-        if (time > until) break;
+        if (time > until && !any_outage_lasts(&reader)) break;
         if (time < 0) continue;
         if (!sqlite3_column_int(rows, 8)) take_event(&reader, time, rows);
         else if (query_index(rows, 2, G_MAXINT32, &node) &&

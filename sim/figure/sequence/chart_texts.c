@@ -126,8 +126,8 @@ static void add_notes(ChartPlan *plan, const ChartRow *row, bool flat, double en
 static void add_outage(ChartPlan *plan, const ChartMark *outage)
 {
     double y = chart_plan_y(plan, outage->begin) + 9, x = plan->x[outage->column] + 24;
-    g_autofree char *time = duration_plain((double)(outage->end - outage->begin) / SIM_S);
-    g_autofree char *length = outage->end < 0 ? g_strdup("until the end") : g_strconcat("for ", time, NULL);
+    g_autofree char *time = duration_plain((double)outage->length / SIM_S);
+    g_autofree char *length = outage->length < 0 ? g_strdup("until the end") : g_strconcat("for ", time, NULL);
     add_text(plan, outage->begin, x, y, outage->text, &failure_font);
     add_text(plan, outage->begin, x, y + CHART_LEAD, length, &note_font);
     if (!outage->lost) return;
