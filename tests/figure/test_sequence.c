@@ -102,6 +102,13 @@ static void a_part_of_an_outage_tells_its_whole_length(Made *made, gconstpointer
     g_assert_cmpint(outage->end, ==, -1);
 }
 
+static void lost_repeats_need_not_be_retransmissions(Made *made, gconstpointer unused)
+{
+    made_calls(made);
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ 13 * SIM_S, 15 * SIM_S, false, NULL });
+    assert_row(chart, 1, "repeated 2 times, all lost", "every 1 s", 2);
+}
+
 static void lifelines_have_the_names_of_the_scenario(Made *made, gconstpointer unused)
 {
     (void)unused;
@@ -243,6 +250,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     CASE(repeats_are_one_box_and_the_failure_ends_them);
     CASE(a_part_of_an_outage_tells_its_whole_length);
+    CASE(lost_repeats_need_not_be_retransmissions);
     CASE(lifelines_have_the_names_of_the_scenario);
     CASE(packets_of_the_transport_are_drawn_on_request);
     CASE(messages_lost_with_a_host_are_counted);

@@ -117,14 +117,14 @@ static char *pace_of(const Chart *chart, guint first, guint period, guint times)
     return g_strdup_printf("in %s", all);
 }
 
-/* Returns the text of the box for repeated rows, such as "sent again 9 times, all lost" or "data, 9 more". */
+/* Returns the text of the box for repeated rows, such as "repeated 9 times, all lost" or "data, 9 more". */
 static char *repeated_words(const ChartRow *row, guint period, bool lost, guint times)
 {
     if (row->from == row->to) return g_strdup_printf("%u more", times);
     if (period > 1)
         return g_strdup_printf("%s repeated %u times%s", period > 2 ? "all" : "both", times, lost ? ", all lost" : "");
     bool again = lost && strcmp(row->text, row->plain) == 0;
-    return again ? g_strdup_printf("retransmitted %u times, all lost", times)
+    return again ? g_strdup_printf("repeated %u times, all lost", times)
                  : g_strdup_printf("%s, %u more%s", row->plain, times, lost ? ", all lost" : "");
 }
 
