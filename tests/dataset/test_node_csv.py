@@ -60,6 +60,7 @@ for pattern, part in {"h[1:999999999]": "more than 1000000 hosts", "h" + "[0:9]"
 ENDPOINTS = [f"10.0.0.{host}:400{port}" for host in (1, 2) for port in (1, 2, 3)]
 equal(column(write("t.json", json.dumps({"cluster": {"hosts": ENDPOINTS}}))), ENDPOINTS, "six endpoints are six nodes")
 equal(column(write("t.json", '{"cluster": {"hosts": ["a:22", "b:22"]}}')), ["a", "b"], "a port of SSH is no name")
+equal(column(write("hosts", "[a]\n[a:b]x[1:1]:22\n")), ["ax1", "bx1"], "ranges at both ends are no IPv6 brackets")
 for content, part in {
     "[a]\n" + "\n".join(ENDPOINTS): "(the first is '10.0.0.1', whose port is no part of the name), which leaves 2",
     "[a]\nx\nx\ny\n": "1 entry is merged", "[a]\nx up=1\n[b]\nx up=2\n": "which leaves 1 node;",

@@ -66,7 +66,7 @@ char *ansible_host_without_port(const char *name)
     if (!colon)
         return g_strdup(name);
 
-    bool is_bracketed = *name == '[' && colon[-1] == ']';
+    bool is_bracketed = *name == '[' && colon[-1] == ']' && !host_begins_with_range(name);
     return g_strndup(name + is_bracketed, (gsize)(colon - name) - (is_bracketed ? 2 : 0));
 }
 

@@ -38,6 +38,11 @@ bool host_is_range(const char *pattern)
     return find_range(pattern) != NULL;
 }
 
+bool host_begins_with_range(const char *pattern)
+{
+    return find_range(pattern) == pattern;
+}
+
 static bool read_bound(const char *text, bool is_letter, guint64 *out)
 {
     if (!is_letter)

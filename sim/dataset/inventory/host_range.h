@@ -5,6 +5,7 @@
 #include <stdbool.h>
 
 bool host_is_range(const char *pattern);
+bool host_begins_with_range(const char *pattern);
 
 /* Returns the number of names, without making them.  If a range is wrong, sets *problem to a static text. */
 double host_range_count(const char *pattern, const char **problem);
