@@ -1,4 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The table `meta`.  docs/details/database.md has the keys for users; these are internal:
+ * - text_inputs: checksums of the files that plug-ins name in text keys or in their code; `absent` for a missing one.
+ * - phrases: the words that describe each variant, as JSON.
+ * - hash, fingerprints: identify the settings of all runs, and those of each variant and point.
+ * - planned: the last command's rows (variants at sweep points) and range of replications.
+ * - precise_runs: the number of runs at which `precision` stopped.
+ * - system_error: present if a run failed because of the machine, not the scenario.
+ * - merged: the replication after those that `merge` has joined, such as 10 for 0 to 9.
+ * - details: whether deliveries are stored on request, or for the figures only.
+ * - unlike: the note on variants that use different implementations of one protocol.
+ * - tune: six lines with the cost, the benefit, the goal and its upper end, and the winner's cost and name. */
 #include "experiment/meta.h"
 
 #include "experiment/settings.h"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The statements of a lecture on messaging hold in the scenarios that a student would write for them."""
+"""Textbook statements about messaging hold in the scenarios that a student would write for them."""
 from statistics import mean
 
 from lab import HERE, check, end, equal

@@ -90,7 +90,7 @@ def costs(world, sent, copies, outcomes):
                 useful_ratio=[ratio(useful, size_of(window)) for window in windows])
 
 
-# ---- utilization (details/overload.md) ----
+# ---- utilization (network.md, sim/world/observe/load/overload.c) ----
 
 def is_long(times):
     return len(times) >= 5 and times[-1] - times[0] >= 2 * S

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The latency is at least the shortest-path delay plus the transmission time of one copy on the source's uplink or
+ * the receiver's downlink, whichever is slower.  These links, the site links and all uplinks together must also carry
+ * all publications by the last deadline, and keep up with a stream. */
 #include "analysis/choose/limit.h"
 
 #include <math.h>

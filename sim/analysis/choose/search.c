@@ -3,7 +3,11 @@
  * if the goal requires them or they cut the cost by over 2 %.  The cost is measured from the first publication, or
  * from `warmup`.  A run that exceeds its event budget counts as missing the goal.  Packets are tried for large
  * publications, and where a deadline meets limited bandwidth.  A confirmation has up to four attempts; the last two
- * fall back to more expensive settings. */
+ * fall back to more expensive settings.
+ *
+ * A confirmation has 20 seeds instead of 10 if a batch or a goal of 100 % faces loss or failures.  With failures, the
+ * winner gets 100 further runs.  It gets up to 400 if a rare failure could change the verdict, and with failures up
+ * to 1,600 if a proof needs them. */
 #include "analysis/choose/search.h"
 
 #include <math.h>

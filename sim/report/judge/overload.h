@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The overload rule of all commands, tables and figures (docs/details/overload.md).
+/* The overload rule of all commands, tables and figures (docs/network.md).
  *
  * A run is overloaded if it has an overloaded or overflowing node, or a utilization above PEAK_LOAD_EXCESSIVE without
  * REMARK_LOAD_PASSED.  A row, which is a variant at a sweep point, is overloaded if most of its runs are. */

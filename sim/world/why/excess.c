@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Tells the harm of a suspect from chance.  Removing it also changes the random choices of a protocol, which then misses
  * other deliveries.  McNemar's test compares the two runs.  A small difference counts only if a dropped
- * message explains it, or if pairs of runs with new seeds confirm it (a sign test). */
+ * message explains it, or if pairs of runs with new seeds confirm it (a sign test).
+ *
+ * For example, a failure may add 60 misses and remove 40 by chance.  The test demands a difference above
+ * 2 sqrt(added + removed), here 20.  If none is removed, one can suffice.  Below twice that bound, it is small. */
 #include <math.h>
 
 #include "world/why/late.h"
