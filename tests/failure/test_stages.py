@@ -85,4 +85,10 @@ expect("a paused spammer sends nothing",
 expect("a source that keeps its state sends what waited in its pause",
        "[failure f] kind = pause; nodes = 0; at = 1.5 s; until = 8 s; [failure g] kind = crash; nodes = 0; at = 4.5 s; "
        "recover-after = 100 ms; keep-state = yes", deliveries=20, latency_max_ms=4620 - 2000)
+
+DEPARTURE = ("[overlay] kind = hyparview; [failure f] kind = churn; nodes = 1; begin = up; session = 2.5 s; "
+             "downtime = 1 h; graceful = 1")
+for limit in "upload = 1 Gbit/s", "upload = 1 Gbit/s; sharing = equal", "send-processing = 1 us":
+    expect(f"neighbors learn of a graceful departure with {limit}", DEPARTURE + f"[network] {limit}",
+           payload_messages=3 * 4 + 7)
 end()

@@ -37,10 +37,19 @@ void uplink_node_down(World *world, NodeId node)
         uplink_reset(world, node);
 }
 
+bool is_farewell(const World *world, NodeId from, const Message *message)
+{
+    /* At time 0, a node starts before it can crash.  Later, only leave() sends at the beginning of an outage. */
+    if (!(message->flags & MESSAGE_OVERLAY) || !availability_changes(world) || world->now == 0)
+        return false;
+    return outage_next(world, from) == world->now;
+}
+
 /* Keeps a message that will not have left when its sender goes down, or when the run ends. */
 static G_GNUC_NO_INLINE void uplink_keep(World *world, const Station *station, const Hop *hop, uint32_t body)
 {
-    if (station->event_time == world->now && !station->head) { /* sent in zero time by a node that leaves */
+    bool takes_no_time = station->event_time == world->now && !station->head;
+    if (takes_no_time || is_farewell(world, hop->from, &world->bodies.list[body].message)) {
         if (world->resends)
             resend_foresee(world, hop, body, world->now);
         else

@@ -15,6 +15,10 @@ bool uplinks_foresee(World *world, bool steady);
 /* Sends one copy through the uplink and the network.  Needs Access.foresees.  Counts the copy in Body.copies. */
 void uplink_send(World *world, NodeId from, NodeId to, uint32_t link, SimTime latency, uint32_t body);
 
+/* True for a message with which a node announces its graceful departure.  It skips the queues of the node, which the
+ * departure empties at the same instant. */
+bool is_farewell(const World *world, NodeId from, const Message *message);
+
 /* Copy number i, from 1, leaves at begin + i * step. */
 typedef struct {
     SimTime begin, step;
