@@ -91,4 +91,9 @@ DEPARTURE = ("[overlay] kind = hyparview; [failure f] kind = churn; nodes = 1; b
 for limit in "upload = 1 Gbit/s", "upload = 1 Gbit/s; sharing = equal", "send-processing = 1 us":
     expect(f"neighbors learn of a graceful departure with {limit}", DEPARTURE + f"[network] {limit}",
            payload_messages=3 * 4 + 7)
+
+for wait in DELAYER, "[network] send-processing = 700 ms":
+    expect("a copy from the warm-up that finds its connection closed is not subtracted from later ones",
+           CONNECTION + wait + "[scenario] warmup = 900 ms; [workload w] publications = 2; interval = 5 s; "
+           "[failure c] kind = crash; nodes = 2; at = 950 ms", messages=1, load_max=1)
 end()

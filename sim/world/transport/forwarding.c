@@ -72,6 +72,8 @@ static void hold(World *world, const Hop *hop, uint32_t body, SimTime delay)
     (void)world_timer(&(Node){ world, hop->from }, copy.due - world->now, 0, TIMER_FORWARD);
     world->bodies.list[body].copies++;
     world->parked++;
+    if (world->connections)
+        connection_count_waiting(world, hop->from, hop->to, body, 1);
 
     /* Observers learn of the other copies when they leave. */
     if (world->watched.copies && copy.due > world->end)
@@ -110,6 +112,8 @@ static DelayedCopy take_first(World *world, const Delayer *delayer)
     DelayedCopy copy = *(const DelayedCopy *)g_sequence_get(first);
     g_sequence_remove(first);
     world->parked--;
+    if (world->connections)
+        connection_count_waiting(world, copy.hop.from, copy.hop.to, copy.body, -1);
     return copy;
 }
 
