@@ -41,6 +41,10 @@ FILE = ONE + PAIR + CONNECTION + "[workload w] size = 1 MB"
 expect("a slow node also acknowledges slowly", FILE + "[failure s] kind = slow; nodes = 1; factor = 10",
        latency_max_ms=metrics(FILE + "[network] latency = 100 ms")["latency_max_ms"])
 
+RANDOM_LINK = ONE + "[network] seed = 1; [link 0-1] bandwidth = uniform(1 Mbit/s, 2 Mbit/s)"
+expect("the seed of the network fixes the bandwidth of a [link]", RANDOM_LINK + "[scenario] seed = 2",
+       latency_max_ms=metrics(RANDOM_LINK + "[scenario] seed = 3")["latency_max_ms"])
+
 # ---- cuts ----
 
 for cut in "link-cut; links = 0-1", "partition; nodes = 1":

@@ -99,6 +99,11 @@ static bool latency_is_drawn(const Subject *subject)
 
 static bool network_is_random(const Subject *subject)
 {
+    const NetworkSettings *network = &subject->scenario->network;
+    for (uint32_t i = 0; i < network->link_count; i++)
+        if (network->links[i].bandwidth.kind != LAW_ABSENT && network->links[i].bandwidth.kind != LAW_CONSTANT)
+            return true;
+
     return !latency_is_constant(subject) ||
            condition_holds(subject, "network.access is random or network.upload is random or network.download is "
                                     "random or network.rate is random or network.classes is set or "
