@@ -45,6 +45,9 @@ RANDOM_LINK = ONE + "[network] seed = 1; [link 0-1] bandwidth = uniform(1 Mbit/s
 expect("the seed of the network fixes the bandwidth of a [link]", RANDOM_LINK + "[scenario] seed = 2",
        latency_max_ms=metrics(RANDOM_LINK + "[scenario] seed = 3")["latency_max_ms"])
 
+expect("a backlog of 500 years delivers nothing",
+       "[workload w] size = 100 MB; publications = 20; [link 0-1] bandwidth = 1 bit/s", deliveries=0)
+
 # ---- cuts ----
 
 for cut in "link-cut; links = 0-1", "partition; nodes = 1":
