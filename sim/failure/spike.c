@@ -100,7 +100,7 @@ static void plan(const void *data, FailureScope *scope)
     if (config->extra.kind != LAW_ABSENT) spike.delay = &config->extra;
     double spikes = 0;
     Durations drawn = { 0 };
-    while (time <= end) {
+    while (time <= end && time < until) {
         bool lasts = config->lasting.kind != LAW_ABSENT;
         SimTime length = lasts ? failure_draw(&config->lasting, failure_random(scope), &drawn) : SIM_NEVER;
         SimTime over = MIN(failure_later(time, length), until);

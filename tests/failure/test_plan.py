@@ -50,4 +50,9 @@ check(checked.returncode == 0 and "no effect" not in checked.stdout + checked.st
 expect("70,000 overlapping crashes are one outage",
        "[scenario] duration = 70 s; [overlay] nodes = 2; [failure f] kind = correlated; interval = 1 ms; "
        "downtime = 1 h; spare = source" + REPAIRED, tolerance=1e-3, available_mean=0.5)
+
+for every, spikes in (1, 2), (0, 4):
+    expect("no spike begins at `until`",
+           f"[failure f] kind = spike; extra = 1 s; lasting = 1 s; every = {every} s; until = 4 s",
+           failure_f_spikes=spikes)
 end()

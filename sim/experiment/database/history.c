@@ -78,6 +78,7 @@ static const struct {
       WITH_METRIC("link_messages"),
       { "network", "seed", NULL },
       "drew a random bandwidth of a [link] anew in each replication, despite [network] seed." },
+    { "0.9.0", NULL, { "failure", "lasting", NULL }, "could count one more spike, of length 0, at the time until." },
     { "0.9.0", WITH_METRIC("zmq_requests"), ANY_SETTING, "counted a request as completed without its reply." },
     { "0.9.0", WITH_METRIC("amqp_published"), ANY_SETTING,
       "could lose AMQP messages after a reconnection or an answer that took 10 s, and report a wrong amqp_depth_max." },
