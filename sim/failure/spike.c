@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The latency of messages increases for some time, once or repeatedly. */
 #include "core/facts.h"
+#include "core/key_note.h"
 #include "core/synonym.h"
 #include "failure/live.h"
 #include "dataset/profile.h"
@@ -61,6 +62,8 @@ static void check(void *data, const Keys *keys)
     if (config->every.kind != LAW_ABSENT && config->lasting.kind != LAW_ABSENT &&
         distribution_mean(&config->every) + distribution_mean(&config->lasting) < 1000)
         keys_fault(keys, "every", "the mean time between two spikes is less than 1 us; use longer times");
+    if (config->path && config->lasting.kind != LAW_ABSENT)
+        keys_note(keys, "lasting", "has no effect, because the profile sets the times; remove 'lasting' and 'every'");
     if (config->path) load(config, keys);
 }
 
