@@ -111,10 +111,17 @@ static void below(const Config *config, FailureScope *scope, bool *in)
     g_autofree NodeId *parents = failure_tree(scope, 0);
     if (config->below >= nodes) return;
     in[config->below] = true;
-    for (bool grows = parents != NULL; grows; ) {
-        grows = false;
-        for (NodeId v = 0; v < nodes; v++)
-            if (!in[v] && parents[v] != NODE_NONE && in[parents[v]]) in[v] = grows = true;
+
+    /* Each path upward ends at the first node that is decided. */
+    g_autofree bool *decided = g_memdup2(in, nodes * sizeof *in);
+    for (NodeId v = 0; parents && v < nodes; v++) {
+        NodeId top = v;
+        while (!decided[top] && parents[top] != NODE_NONE) top = parents[top];
+
+        for (NodeId on_path = v; on_path != top; on_path = parents[on_path]) {
+            in[on_path] = in[top];
+            decided[on_path] = true;
+        }
     }
 }
 

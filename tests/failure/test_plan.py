@@ -55,4 +55,8 @@ for every, spikes in (1, 2), (0, 4):
     expect("no spike begins at `until`",
            f"[failure f] kind = spike; extra = 1 s; lasting = 1 s; every = {every} s; until = 4 s",
            failure_f_spikes=spikes)
+
+RING = "[overlay] kind = ring; nodes = 50001; [workload w] publications = 1"
+expect("half of a ring is below the last node", RING + "[failure f] kind = region; below = 50000",
+       failure_f_nodes=25000)
 end()
