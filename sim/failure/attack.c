@@ -15,6 +15,7 @@
 #include "core/warning.h"
 #include "failure/live.h"
 #include "graph/betweenness.h"
+#include "graph/heap.h"
 
 typedef enum { BY_DEGREE, BY_BETWEENNESS, BY_ROOT } By;
 
@@ -123,21 +124,27 @@ static void importance_compute(const Config *config, FailureScope *scope, double
         for (NodeId v = 0; v < graph->nodes; v++) importance[v] = graph_degree(graph, v);
 }
 
-/* Moves the targets that crash to the start of the list, in the order of their crashes.  After each crash, the
+/* Writes the targets that crash to the start of the list, in the order of their crashes.  After each crash, the
  * neighbors of the crashed node have one link less. */
 static void sort_adaptive(const Graph *graph, double *degree, Target *targets, uint32_t count, uint32_t take)
 {
-    for (uint32_t done = 0; done < take; done++) {
-        uint32_t best = done;
-        for (uint32_t i = done; i < count; i++) {
-            targets[i].importance = degree[targets[i].node];
-            if (by_importance(&targets[i], &targets[best]) < 0) best = i;
+    Heap heap = { 0 };
+    for (const Target *one = targets; one < targets + count; one++)
+        heap_push(&heap, (HeapItem){ .key = -(SimTime)degree[one->node], .low = one->order, .node = one->node });
+
+    /* Degrees only fall, so an outdated item can wait until it is at the top. */
+    HeapItem next;
+    for (uint32_t done = 0; done < take && heap_pop(&heap, &next);) {
+        if (next.key != -(SimTime)degree[next.node]) {
+            next.key = -(SimTime)degree[next.node];
+            heap_push(&heap, next);
+            continue;
         }
-        Target next = targets[best];
-        targets[best] = targets[done];
-        targets[done] = next;
+
+        targets[done++] = (Target){ degree[next.node], next.low, next.node };
         for (uint32_t i = graph->first[next.node]; i < graph->first[next.node + 1]; i++) degree[graph->links[i].to]--;
     }
+    heap_clear(&heap);
 }
 
 static bool are_equal(const Target *targets, uint32_t count)

@@ -59,4 +59,7 @@ for every, spikes in (1, 2), (0, 4):
 RING = "[overlay] kind = ring; nodes = 50001; [workload w] publications = 1"
 expect("half of a ring is below the last node", RING + "[failure f] kind = region; below = 50000",
        failure_f_nodes=25000)
+
+expect("an adaptive attack takes a large ring apart",
+       RING + "[failure f] kind = attack; adaptive = yes; count = 35000", failure_f_nodes=35000, deliveries=0)
 end()
