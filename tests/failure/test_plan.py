@@ -62,4 +62,7 @@ expect("half of a ring is below the last node", RING + "[failure f] kind = regio
 
 expect("an adaptive attack takes a large ring apart",
        RING + "[failure f] kind = attack; adaptive = yes; count = 35000", failure_f_nodes=35000, deliveries=0)
+
+expect("two sections with the same metric are not averaged",
+       "[failure a-b] kind = crash; nodes = 1; [failure a_b] kind = crash; nodes = 1, 2", failure_a_b_nodes=1)
 end()
