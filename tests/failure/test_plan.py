@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which nodes and links a failure hits, and for how long."""
+import tempfile
+
 from by_hand import expect, metrics, scenario
 from lab import banyan, check, end, equal, says
 
@@ -55,6 +57,11 @@ for every, spikes in (1, 2), (0, 4):
     expect("no spike begins at `until`",
            f"[failure f] kind = spike; extra = 1 s; lasting = 1 s; every = {every} s; until = 4 s",
            failure_f_spikes=spikes)
+
+with tempfile.NamedTemporaryFile("w") as profile:
+    print("0 1", file=profile, flush=True)
+    says(0, "the profile sets the times", "a profile overrides `lasting`", "check", "--strict",
+         scenario(f"[failure f] kind = spike; profile = {profile.name}; lasting = 1 s"))
 
 RING = "[overlay] kind = ring; nodes = 50001; [workload w] publications = 1"
 expect("half of a ring is below the last node", RING + "[failure f] kind = region; below = 50000",
