@@ -15,7 +15,8 @@ GROUP = "group = g\n[group g]\nmembers = 0..3\n"
 HOSTS = HEAD.replace("[network]", "duration = 5 s\n[network]") + RING + "[process a]\nnode = 1\n[process b]\nnode = 2\n"
 CALLS = HOSTS + "[rpc r]\nserver = b\n[rpc-client c]\nprocesses = a\nrpc = r\n"
 TOPICS = ("drain = auto", "overloaded stream", "suspect-busy", "rates of workloads", "overlay = members",
-          "directed = yes", "opposite links", "Ansible", "AMQP", "restarted caller", "should join")
+          "directed = yes", "opposite links", "Ansible", "AMQP", "restarted caller", "should join",
+          "round a share", "order of the sections", "batches")
 
 
 def alter(sql: str) -> None:
@@ -45,6 +46,11 @@ tree = "[overlay]\nkind = chain\nnodes = 6\n[protocol]\nkind = tree\nrepair = ro
 case("heartbeats", HEAD + tree + WORKLOAD + CRASH, ["drain = auto", "suspect-busy"])
 case("two workloads", HEAD + RING + FLOOD + "[workload v]\nkind = publish\n", ["rates of workloads"])
 case("joins", HEAD + RING + "join = 1 s\n" + FLOOD + "start = 2 s\n", ["should join"])
+SLOW = "[failure s]\nkind = slow\nfactor = 2\nfraction = 35 %\n"
+case("an inexact share", HEAD + RING + FLOOD + SLOW, ["round a share"])
+case("an exact one in two failures", HEAD + RING + FLOOD + (SLOW + SLOW.replace(" s]", " t]")).replace("35", "50"),
+     ["order of the sections"])
+case("batches", HEAD + RING + FLOOD.replace("flood", "managed-flood\nbatch = 1 s") + CRASH, ["drain = auto", "batches"])
 case("a group", HEAD + RING + FLOOD + GROUP, [])
 case("its overlay in a sweep", HEAD + RING + FLOOD + GROUP + "[sweep]\ngroup.g.overlay = all, members\n",
      ["overlay = members"])

@@ -4,12 +4,19 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/share.h"
+#include "core/units.h"
 #include "world/features/note_topics.h"
 
 #define WITH_METRIC(name) "SELECT 1 FROM metric WHERE name = '" name "'"
 #define WITH_MISSES WITH_METRIC("delivery_ratio") " AND value < 1"
 #define WITH_REMARK(topic) "SELECT 1 FROM remark WHERE topic = '" topic "'"
 #define WITH_WORKLOADS "SELECT 1 FROM publication WHERE workload <> (SELECT workload FROM publication LIMIT 1)"
+
+/* A line `key = value` in a section of the kind `section`.  NULL stands for any section, or any value. */
+typedef struct {
+    const char *section, *key, *value;
+} HistorySetting;
 
 /* clang-format off */
 #define ANY_SETTING { NULL, NULL, NULL }
@@ -135,7 +142,8 @@ static const struct {
       "SELECT 1 FROM metric WHERE name IN ('delivery_ratio_all', 'delivery_recovered') GROUP BY run "
       "HAVING count(*) = 2 AND min(value) < 1",
       ANY_SETTING,
-      "could count a lasting loss as a recovery.  Its delivery ratio during a failure is wrong if no receiver was up, "
+      "could count a lasting loss as a recovery, and random loss as an endless drop.  "
+      "Its delivery ratio during a failure is wrong if no receiver was up, "
       "or if one of the failures hit nothing." },
     { "0.9.0",
       NULL,
@@ -173,7 +181,8 @@ static const struct {
     { "0.9.0",
       NULL,
       { "failure", "kind", "pause" },
-      "let paused nodes process and spam, and lost their waiting publications in a crash with keep-state." },
+      "let paused nodes process and spam, and lost their waiting publications in a crash with keep-state.  "
+      "Copies at a node that never resumed counted as in flight." },
     { "0.9.0",
       WITH_METRIC("dropped_node_down") " AND value > 0",
       { "network", "download", NULL },
@@ -219,6 +228,45 @@ static const struct {
       { "overlay", "join", NULL },
       "left nodes that join before the stream out of delivery_gap_max_ms.  A node that should join after the end of "
       "the run joined at its end." },
+    { "0.9.0",
+      WITH_MISSES,
+      { "protocol", "batch", NULL },
+      "did not count batches as in flight, so an automatic drain could end before they arrived." },
+    { "0.9.0", WITH_METRIC("publications_skipped") " AND value > 0", ANY_SETTING,
+      "took a failure for background if it began while the source was still down from its first publication." },
+    { "0.9.0",
+      WITH_METRIC("queue_longest_bytes"),
+      { "failure", "keeps", "all" },
+      "let the neighbors of a node with keeps = all learn that it opened or closed a connection." },
+    { "0.9.0",
+      WITH_METRIC("packets"),
+      { "failure", "kind", "mute" },
+      "let mute nodes forward if `over` names a communication model." },
+    { "0.9.0",
+      WITH_METRIC("packets"),
+      { "failure", "kind", "free-rider" },
+      "let free riders forward everything if `over` names a communication model." },
+    { "0.9.0",
+      WITH_METRIC("useful_ratio") " AND value = 0",
+      { "scenario", "cost-window", "stream" },
+      "gave useful_ratio the value 0 if the cost window was empty." },
+    { "0.9.0",
+      WITH_METRIC("connected_least") " AND value = 1",
+      { "failure", "kind", "crash" },
+      "could miss a short crash in connected_least." },
+    { "0.9.0", NULL, { "protocol", "kind", "nice" }, "let NICE answer requests after keep had passed." },
+    { "0.9.0",
+      WITH_METRIC("packets"),
+      { "failure", "spare", "source" },
+      "did not spare producers and callers with a written spare = source and no workload." },
+    { "0.9.0", NULL, { "channel", "route", "overlay" }, "let the answers of a channel bypass the overlay." },
+    { "0.9.0", WITH_METRIC("zmq_received"), ANY_SETTING,
+      "kept a nodrop publisher blocked after its slow subscriber had left, and did not count unsent replies and "
+      "proxied messages as dropped." },
+    { "0.9.0",
+      "SELECT 1 FROM meta WHERE key = 'defaults' AND value GLOB '*cost-window*'",
+      { "scenario", "run-on", "sockets" },
+      "counted the costs of different periods in the simulator and on sockets." },
     { "0.9.0", NULL, { "failure", "around", "random" }, "selected all nodes instead of one for around = random." },
     { "0.9.0",
       WITH_REMARK(
@@ -261,7 +309,8 @@ static const struct {
     { "0.9.0",
       NULL,
       { "protocol", "kind", "splitstream" },
-      "let the root of a stripe adopt the last hop of a request in place of the orphan." },
+      "let the root of a stripe adopt the last hop of a request in place of the orphan.  "
+      "Deep trees could break without a failure." },
     { "0.9.0",
       NULL,
       { "overlay", "kind", "nice" },
@@ -270,7 +319,7 @@ static const struct {
     { "0.9.0",
       WITH_MISSES,
       { "overlay", "kind", "pastry" },
-      "could let the joining nodes of Pastry wait for each other for ever." },
+      "could let the joining nodes of Pastry wait for each other for ever, also after a total outage." },
     { "0.9.0",
       NULL,
       { "overlay", "kind", "kademlia" },
@@ -327,6 +376,72 @@ static const struct {
       "counted what a Python class sent or published in at_end(), and rounded signed int keys above 2^53." },
 };
 
+static bool has_setting(const Ini *settings, const void *data)
+{
+    const HistorySetting *wanted = data;
+    for (guint i = 0; i < settings->sections->len; i++) {
+        const Section *section = settings->sections->pdata[i];
+        const Entry *entry = section_entry(section, wanted->key);
+        if (entry && (!wanted->section || g_str_equal(section->kind, wanted->section)) &&
+            (!wanted->value || g_strcmp0(entry->value, wanted->value) == 0))
+            return true;
+    }
+    return false;
+}
+
+/* Results do not say of how many nodes or links a share was taken.  Most shares were rounded right for any number. */
+static bool may_have_rounded_down(const char *text)
+{
+    enum { MAX_TOTAL = 10000 };
+    double share;
+    if (!text || !parse_quantity(text, UNIT_SHARE, &share, NULL) || share <= 0 || share >= 1)
+        return false;
+
+    for (unsigned total = 1; total <= MAX_TOTAL; total++)
+        if ((uint64_t)floor(share * total + 0.5) != share_count(share, total))
+            return true;
+    return false;
+}
+
+static bool has_inexact_share(const Ini *settings, const void *keys)
+{
+    for (guint i = 0; i < settings->sections->len; i++)
+        for (const char *const *key = keys; *key; key++) {
+            const Entry *entry = section_entry(settings->sections->pdata[i], *key);
+            if (entry && may_have_rounded_down(entry->value))
+                return true;
+        }
+    return false;
+}
+
+static bool has_two_failures(const Ini *settings, const void *kinds)
+{
+    guint count = 0;
+    for (guint i = 0; i < settings->sections->len; i++) {
+        const Section *section = settings->sections->pdata[i];
+        const Entry *kind = section_entry(section, "kind");
+        count += g_str_equal(section->kind, "failure") && kind && kind->value && g_strv_contains(kinds, kind->value);
+    }
+    return count > 1;
+}
+
+/* Like `changes`, for those that no single setting reveals. */
+static const struct {
+    const char *until;
+    HistoryTest *test;
+    const char *words[8]; /* the data of the test; ended by NULL */
+    const char *note;
+} tested_changes[] = {
+    { "0.9.0",
+      has_inexact_share,
+      { "fraction", "budget", "members" },
+      "could round a share down if it was a whole number of nodes or links and a half: 35 % of 90 nodes were 31." },
+    { "0.9.0",
+      has_two_failures,
+      { "loss", "link-loss", "mute", "free-rider", "delayer", "slow", "spike" },
+      "let the order of the sections matter if several failures lose or delay the same message." },
+};
+
 static bool finds_row(sqlite3 *db, const char *query)
 {
     g_autoptr(sqlite3_stmt) row = sql_prepare(db, query);
@@ -353,9 +468,14 @@ static void add_changes(GPtrArray *notes, sqlite3 *db, const char *version, Hist
     for (size_t i = 0; i < G_N_ELEMENTS(changes); i++) {
         if (strverscmp(version, changes[i].until) > 0 || (changes[i].query && !finds_row(db, changes[i].query)))
             continue;
-        if (!changes[i].setting.key || uses(results, changes[i].setting))
+        if (!changes[i].setting.key || uses(results, has_setting, &changes[i].setting))
             add(notes, g_strdup_printf("Version %s %s", version, changes[i].note));
     }
+
+    for (size_t i = 0; i < G_N_ELEMENTS(tested_changes); i++)
+        if (strverscmp(version, tested_changes[i].until) <= 0 &&
+            uses(results, tested_changes[i].test, tested_changes[i].words))
+            add(notes, g_strdup_printf("Version %s %s", version, tested_changes[i].note));
 }
 
 /* Names the metrics that only the runs of the last version have.  Leaves out those of parts, NAME[…]. */

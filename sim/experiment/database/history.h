@@ -2,14 +2,12 @@
 /* Compatibility notes about runs that an earlier version computed. */
 #pragma once
 #include "experiment/database/database.h"
+#include "scenario/ini.h"
 
-/* A line `key = value` in a section of the kind `section`.  NULL stands for any section, or any value. */
-typedef struct {
-    const char *section, *key, *value;
-} HistorySetting;
+typedef bool HistoryTest(const Ini *settings, const void *data);
 
-/* True if a run of the results has this setting, written or supplied. */
-typedef bool HistoryUses(const void *results, HistorySetting setting);
+/* True if the written and supplied settings of some run pass the test. */
+typedef bool HistoryUses(const void *results, HistoryTest *test, const void *data);
 
 /* Returns notes of a few sentences: which versions computed the runs, what they did not record, and which metrics they
  * defined in another way.  The list is empty if this version computed all runs.  Free it with g_strfreev(). */
