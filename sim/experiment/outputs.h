@@ -47,6 +47,9 @@ void output_end_trace(const char *path);
 void output_adopt_trace(const char *results, const char *name);
 void outputs_adopt_exports(const char *results);
 
+/* True for summary.csv and the other exports. */
+bool output_is_export(const char *name);
+
 /* Removes the file, if it exists. */
 bool output_remove(const char *directory, const char *name, OutputKind kind, GError **error);
 

@@ -31,6 +31,14 @@ static bool contains(const char *path, gsize limit, const char *text)
     return length && memmem(g_mapped_file_get_contents(file), length, text, strlen(text));
 }
 
+bool output_is_export(const char *name)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(exports); i++)
+        if (strcmp(name, exports[i].name) == 0)
+            return true;
+    return false;
+}
+
 void outputs_adopt_exports(const char *results)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(exports); i++) {

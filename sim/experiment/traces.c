@@ -12,7 +12,11 @@ static char *numbered_name(const Plan *plan, uint64_t id)
 {
     const Scenario *scenario = plan->scenarios[(id - 1) % numbering_groups(plan)];
     const char *file = scenario ? scenario->record.trace : NULL;
-    if (!file || numbering_groups(plan) * numbering_replications(plan) == 1)
+    if (!file)
+        return NULL;
+
+    g_autofree char *absolute = g_canonicalize_filename(file, "/");
+    if (numbering_groups(plan) * numbering_replications(plan) == 1 && !output_is_export(absolute + 1))
         return g_strdup(file);
 
     const char *dot = strrchr(file, '.');

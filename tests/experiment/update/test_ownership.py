@@ -39,6 +39,9 @@ def familiar_names():
     text("topology", "chain", "nodes=3", "-o", "graph.dot")
     check(b"a download" in contents("."), "an unfinished output takes no file's name")
 
+    run(STAR + "[record]\ntrace = runs.csv\n", "single", "--replications", 1)
+    check(Path("single/runs-default-0-0.csv").exists(), "an export does not replace the trace of a single run")
+
 
 def long_trace():
     traced = STAR.replace("publications = 1", "publications = 500") + "[record]\ntrace = t.tsv\n"
