@@ -82,7 +82,7 @@ bool parents_adopt_comment(Sheet *table)
     return false;
 }
 
-/* A word such as NA is a name if it has a row of its own, or several children. */
+/* A word such as NA is a name if it has a row of its own, or several children that are not numbered. */
 static bool *find_roots(const Sheet *table, guint parents, guint nodes)
 {
     g_autoptr(GHashTable) names = sheet_column_set(table, 0, nodes);
@@ -92,7 +92,8 @@ static bool *find_roots(const Sheet *table, guint parents, guint nodes)
         const char *parent = sheet_cell(table, row, parents);
         is_root[row] =
             means_no_parent(parent) && *sheet_cell(table, row, nodes) && !g_hash_table_contains(names, parent);
-        words += is_root[row] && g_ascii_strcasecmp(parent, "NA") == 0;
+        words +=
+            is_root[row] && g_ascii_strcasecmp(parent, "NA") == 0 && !cell_is_quantity(sheet_cell(table, row, nodes));
     }
 
     for (guint row = 0; words > 1 && row < table->rows; row++)
