@@ -264,6 +264,23 @@ equal(banyan.run(STAR, Chosen).deliveries[0], 10, "one with another method")
 Chosen.publish = lambda self, publication: None
 check("Chosen.publish was set to a lambda" in refused(STAR, Chosen), "a change that cannot be copied is an error")
 
+
+class Computed(banyan.Protocol):
+    NEAR = list(range(1, 3))
+    FAR = sorted([9])
+
+    def publish(self, publication):
+        for node in self.NEAR + self.FAR:
+            self.send(node, publication)
+
+    def receive(self, sender, publication):
+        self.deliver(publication)
+
+
+Computed.NEAR.append(3)
+setattr(Computed, "FAR", [8, 9, 10])
+equal(banyan.run(STAR.replace("chosen", "computed"), Computed).deliveries[0], 6, "changes of computed attributes")
+
 write("script.py", f"""import banyan
 NAMES = {{"v", "w", "x", "y", "z"}}
 class Chosen(banyan.Protocol):

@@ -129,7 +129,7 @@ def _assigned_attributes(name: str) -> set[str]:
     pending: list[ast.AST] = []
     for text in _texts():
         with contextlib.suppress(SyntaxError, ValueError):
-            pending += [ast.parse(text)] if f"{name}." in text else []
+            pending += [ast.parse(text)] if name in text else []
 
     found = set()
     while pending:
@@ -137,7 +137,15 @@ def _assigned_attributes(name: str) -> set[str]:
         pending += [] if isinstance(node, ast.ClassDef) else ast.iter_child_nodes(node)
         if isinstance(getattr(node, "ctx", None), (ast.Store, ast.Del)):
             found.update(re.findall(rf"^{name}\.(\w+)", ast.unparse(node)))
+        elif isinstance(node, ast.Call):
+            found.update(re.findall(rf"^(?:set|del)attr\({name}, '(\w+)'", ast.unparse(node)))
     return found
+
+
+def _constant(expression: ast.expr) -> Any:
+    """Like ast.literal_eval(), but also for expressions such as list(range(3)).  Other names raise NameError."""
+    containers = {kind.__name__: kind for kind in (dict, frozenset, list, range, set, tuple)}
+    return eval(compile(ast.Expression(expression), "", "eval"), {"__builtins__": containers})
 
 
 def _may_differ(kind: type, value: Any, written: ast.AST | None) -> bool:
@@ -146,9 +154,11 @@ def _may_differ(kind: type, value: Any, written: ast.AST | None) -> bool:
         return True
     if isinstance(written, ast.expr):
         try:
-            literal = ast.literal_eval(written)
-        except (ValueError, TypeError):
+            literal = _constant(written)
+        except (AttributeError, NameError, ValueError, TypeError):
             return False                # each run computes it again
+        if not (_is_literal(literal) or isinstance(literal, (frozenset, range))):
+            return False                # such as a lambda, which cannot be compared
         return repr(value) != repr(literal) and not (_is_literal(value) and value == literal)
 
     is_foreign = is_local(value) and not value.__qualname__.startswith(f"{kind.__qualname__}.")
