@@ -513,6 +513,34 @@ static GError *failures_error(const Course *course, uint64_t limit, uint64_t run
                        list->str);
 }
 
+/* True if a variant and point has finished runs, but none with a value of `precision-metric`. */
+static bool lacks_values(const Course *course, uint64_t group)
+{
+    g_autofree char *companion = rare_count_companion(course->plan->precision_metric);
+    bool has_runs = false;
+    for (uint64_t run = group; run < course->total; run += course->group_count) {
+        if (course->runs[run].state != DONE && course->runs[run].state != RESUMED) continue;
+        if (companion || !isnan(course->runs[run].value)) return false;
+        has_runs = true;
+    }
+    return has_runs;
+}
+
+static void explain_imprecision(const Course *course, Outcome *outcome)
+{
+    bool is_unmeasured = false;
+    for (uint64_t g = 0; g < course->group_count; g++) {
+        if (course->groups[g].enough) continue;
+        if (lacks_values(course, g)) is_unmeasured = true;
+        else outcome->capped = true;
+    }
+
+    g_autofree char *metric = error_text(course->plan->precision_metric);
+    if (is_unmeasured)
+        g_printerr("note: precision was not reached, because %s has no value%s; choose another precision-metric\n",
+                   metric, course->group_count > 1 ? " for a variant or sweep point" : "");
+}
+
 static void sum_up(const Course *course, Outcome *outcome)
 {
     uint32_t replications = (uint32_t)(course->total / course->group_count), last = 0;
@@ -521,8 +549,8 @@ static void sum_up(const Course *course, Outcome *outcome)
         uint32_t own = adaptive(course) ? course->groups[g].judged : replications;
         last = MAX(last, own);
         runs += own;
-        outcome->capped |= adaptive(course) && !course->groups[g].enough;
     }
+    if (adaptive(course) && !course->experiment->wanted) explain_imprecision(course, outcome);
     bool all = course->only == UINT64_MAX;
     outcome->first = course->plan->first_replication;
     outcome->last = outcome->first + (all ? last : replications) - 1;
@@ -561,6 +589,7 @@ bool experiment_run(const Experiment *experiment, Outcome *outcome, GError **err
     bool ok = prepare(&course, experiment, &failure) && run_all(&course, &failure);
     outcome->seconds = (double)(g_get_monotonic_time() - start) / 1e6;
     if (ok) {
+        progress_wipe(&course.progress);
         sum_up(&course, outcome);
         ok = record_outcome(&course, outcome, &failure);
     }

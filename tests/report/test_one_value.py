@@ -31,6 +31,10 @@ def precision():
     _, low, high = delivery(scenario, "--replications", runs - 1)
     check(high - low > 0.02, "and stops there", (runs, low, high))
 
+    notes = banyan("run", write("calm.ini", TREE), "-j", 1, "--replications", 2, "--set=scenario.replications-max=3",
+                   "--set=scenario.precision=1 %", "--set=scenario.precision-metric=recovery_ms").stderr
+    check("recovery_ms has no value" in notes and "replications-max" not in notes, "more runs cannot help", notes)
+
 
 def unequal_numbers_of_runs():
     mesh = "overlay.kind = random-regular\noverlay.degree = 3\nprotocol.kind = flood\n"
