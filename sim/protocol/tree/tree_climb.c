@@ -3,8 +3,9 @@
  *
  * With `recover`, the copy that comes back down the tree acknowledges a publication.  So the source sees a loss on the
  * way up as a gap in its own stream, and retransmits whenever it repeats its request.  If nothing comes back for one
- * `retry` per hop to the root, all outstanding publications count as a gap, unless those of other sources arrive
+ * hop_timeout() per hop to the root, all outstanding publications count as a gap, unless those of other sources arrive
  * with a similar delay. */
+#include "protocol/connection.h"
 #include "protocol/copies.h"
 #include "protocol/tree/tree.h"
 
@@ -80,6 +81,16 @@ static bool is_probably_queued(Node *self, const TreeView *view, uint32_t number
     return false;
 }
 
+/* The round trips to the parent and to the root stand for those of the links in between, which a node does not know. */
+static SimTime hop_timeout(Node *self, const TreeView *view)
+{
+    const TreeConfig *config = node_config(self);
+    SimTime to_root = node_round_trip(self, view->root);
+    SimTime to_parent = view->parent == NODE_NONE ? 0 : node_round_trip(self, view->parent);
+    SimTime round_trip = MIN(MAX(to_root, to_parent), SIM_NEVER / 2);
+    return MAX(config->retry, 2 * round_trip);
+}
+
 void tree_await_return(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
@@ -92,7 +103,8 @@ void tree_await_return(Node *self, uint32_t tree)
 
     SimTime hops = MAX(view->path_count, 1);
     SimTime longest = SIM_NEVER / 4 / hops;
-    SimTime per_hop = MIN(config->retry, longest) + 2 * MIN(node_send_backlog(self, view->parent), longest);
+    SimTime timeout = hop_timeout(self, view);
+    SimTime per_hop = MIN(timeout, longest) + 2 * MIN(node_send_backlog(self, view->parent), longest);
     node_after(self, hops * per_hop, tree * TREE_TAGS + TREE_RETURN);
 }
 
