@@ -4,6 +4,7 @@
 The overlay is a ternary tree of 121 nodes.  Nodes 1 to 3 have 39 descendants each, and nodes 40 to 120 are leaves."""
 import math
 
+from by_hand import expect
 from drop import Publication, longest_drop
 from lab import banyan, check, end, equal, query, write
 
@@ -113,6 +114,13 @@ def limits() -> None:
     check(has(dead, RATIO, 0) and has(dead, RECOVERED, 0), "a stream that reaches nobody has not recovered", dead)
 
 
+def all_trees_at_once() -> None:
+    expect("with use = all, one good publication ends a drop",
+           "[overlay] kind = multi-tree; trees = 8; arity = 8; nodes = 20; [workload w] publications = 20; "
+           "[protocol] kind = tree; use = all; repair = root; "
+           "[failure f] kind = partition; nodes = 10..19; at = 4.5 s; until = 12.99 s", delivery_recovered=1)
+
+
 def under_loss() -> None:
     for sections, start in (TREE, 10.2), (REPAIRED, 10.2), (REPAIRED, 0.7):
         found = runs("loss", sections + CRASH.replace("10.2", str(start)), 1, "loss = 2 %")
@@ -128,5 +136,6 @@ def under_loss() -> None:
 
 equal(oracles(1), oracles(2), "threads change no value")
 limits()
+all_trees_at_once()
 under_loss()
 end()
