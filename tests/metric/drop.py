@@ -53,15 +53,20 @@ def loss_lasts(baseline, tail, level, trees, deviation):
     return loss > DEPTH and (loss > 3 * error or is_silent or (len(low) == len(tail) and is_rare))
 
 
-def longest_drop(publications, start, last_change, trees=1, has_loss=False):
+def longest_drop(publications, start, last_change, trees=1, has_loss=False, least_level=None):
     """Returns infinity if the loss lasts.  The publications have receivers, and are no longer in flight.  `start` is
-    the time of the first failure, and `last_change` that of the last failure or repair by the last publication."""
+    the time of the first failure, and `last_change` that of the last failure or repair by the last publication.
+    With a background failure, and if the others are over, `least_level` is the delivery ratio before those."""
     baseline = baseline_of([each for each in publications if each.time < start], start)
     later = [each for each in publications if each.time >= start]
     if not later:
         return 0
 
     tail = [each.ratio for each in later if each.time >= last_change] or [later[-1].ratio]
+    end = tail[-math.ceil(len(tail) / 4):]
+    if not baseline and least_level is not None and statistics.fmean(end) > max(least_level - DEPTH, 0):
+        baseline = end
+
     deviation = deviation_of(baseline, tail, trees, has_loss)
     quartile = sorted(baseline)[(len(baseline) + 1) // 4] if baseline else 1
     level = max(quartile - max(DEPTH, 3 * deviation if len(baseline) < 3 else 0), 1e-300)

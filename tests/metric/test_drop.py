@@ -121,6 +121,12 @@ def all_trees_at_once() -> None:
            "[failure f] kind = partition; nodes = 10..19; at = 4.5 s; until = 12.99 s", delivery_recovered=1)
 
 
+def with_background() -> None:
+    expect("delivery returns to the level that a crash at the start has left: 3/5, twice 2/4, then 3/5",
+           "[overlay] kind = kary-tree; arity = 2; nodes = 7; [failure start] kind = crash; nodes = 1; at = 0 s; "
+           "[failure leaf] kind = crash; nodes = 6; at = 25 ms; recover-after = 2 s", delivery_drop_ms=2000)
+
+
 def under_loss() -> None:
     for sections, start in (TREE, 10.2), (REPAIRED, 10.2), (REPAIRED, 0.7):
         found = runs("loss", sections + CRASH.replace("10.2", str(start)), 1, "loss = 2 %")
@@ -137,5 +143,6 @@ def under_loss() -> None:
 equal(oracles(1), oracles(2), "threads change no value")
 limits()
 all_trees_at_once()
+with_background()
 under_loss()
 end()

@@ -76,7 +76,7 @@ def for_drop(outcomes):
     return [drop.Publication(one.time, delivery_ratio([one]), one.slowest) for one in outcomes]
 
 
-def longest_drop(world, outcomes, start):
+def longest_drop(world, outcomes, start, least_level):
     """Returns NEVER if a loss lasts, and None if the failure has met only publications in flight."""
     scenario = world.scenario
     last_change = max((time for failure in scenario.failures for time in (failure.begin, failure.until)
@@ -99,7 +99,8 @@ def longest_drop(world, outcomes, start):
         baselines = [baseline(other) for other in [stream, *streams] if group_of(other) == group_of(stream)]
         ended = reversed(list(itertools.dropwhile(may_be_in_flight, reversed(stream))))
         later = for_drop(one for one in ended if one.time >= start)
-        drops.append(drop.longest_drop(next(filter(None, baselines), []) + later, start, last_change))
+        drops.append(drop.longest_drop(next(filter(None, baselines), []) + later, start, last_change,
+                                       least_level=least_level))
     return max(drops)
 
 
@@ -129,7 +130,9 @@ def phases(world, outcomes):
     at_end = delivery_ratio([one for one in outcomes if one.time in last_quarter])
 
     start = min((begin for begin, _ in windows), default=NEVER)
-    longest = None if None in (headline, at_end) else longest_drop(world, outcomes, start)
+    only_background_remains = len(failures) < len(world.scenario.failures) and phase[due[-1]] == "after"
+    least_level = found["delivery_ratio_before"] if only_background_remains else None
+    longest = None if None in (headline, at_end) else longest_drop(world, outcomes, start, least_level)
     if start <= world.end:
         found["delivery_gap_max_ms"] = longest_gap_ms(world, outcomes)
     return found | dict(delivery_ratio_failure=headline, delivery_ratio_end=at_end,
