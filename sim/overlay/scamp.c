@@ -65,6 +65,8 @@ typedef struct { View *views; uint32_t nodes; } Shared;
 typedef struct {
     View out;                   /* the node's own view */
     View in;                    /* nodes that have this node in their view */
+    View suspects;              /* removed by the detector at the time `until`; `unanswered` counts heartbeats since */
+    SimTime started;            /* the word of a RENEW */
     SimTime heard;              /* time at which this node last received a heartbeat */
     NodeId expired;             /* the last node whose entry has expired, or NODE_NONE */
 } State;
@@ -197,9 +199,23 @@ static void receive_heartbeat(Node *self, NodeId from)
     else view_add(&state->in, from, until);
 }
 
-static void receive_renew(Node *self, NodeId from)
+/* Undoes a false verdict.  A node that has restarted since the verdict has subscribed again instead. */
+static void suspect_answers(Node *self, NodeId node, SimTime started)
+{
+    View *suspects = &((State *)overlay_state(self))->suspects;
+    uint32_t at = view_find(suspects, node);
+    if (at == suspects->count)
+        return;
+
+    if (started <= suspects->list[at].until)
+        entry_add(self, node);
+    suspects->list[at] = suspects->list[--suspects->count];
+}
+
+static void receive_renew(Node *self, NodeId from, SimTime started)
 {
     State *state = overlay_state(self);
+    suspect_answers(self, from, started);
     if (from == state->expired) {
         state->expired = NODE_NONE;
         entry_add(self, from);
@@ -217,10 +233,10 @@ static void receive(Node *self, NodeId from, const Message *message)
     switch (message->kind) {
     case SUBSCRIBE: receive_subscribe(self, from); break;
     case COPY: receive_copy(self, (NodeId)message->word, message); break;
-    case RENEW: receive_renew(self, from); break;
+    case RENEW: receive_renew(self, from, (SimTime)message->word); break;
     case HEARTBEAT:
         receive_heartbeat(self, from);
-        if (message->word == LEASE_DUE) send(self, from, RENEW, 0);
+        if (message->word == LEASE_DUE) send(self, from, RENEW, (uint64_t)state->started);
         break;
     default:
         if (at == state->out.count) break;
@@ -253,10 +269,31 @@ static void entries_expire(Node *self)
 /* The overlay has no connections of its own, so only the verdict of a failure detector counts. */
 static void unreachable(Node *self, NodeId to, const Message *message)
 {
-    const State *state = overlay_state(self);
+    State *state = overlay_state(self);
     uint32_t at = view_find(&state->out, to);
-    if (at < state->out.count && !overlay_carried(message) && message->kind == OVERLAY_SUSPECTED)
-        entry_expire(self, at);
+    if (at == state->out.count || overlay_carried(message) || message->kind != OVERLAY_SUSPECTED)
+        return;
+
+    if (view_find(&state->suspects, to) == state->suspects.count)
+        view_add(&state->suspects, to, node_now(self));
+    entry_expire(self, at);
+}
+
+/* Asks for a renewal, with exponential backoff. */
+static void suspects_ask(Node *self)
+{
+    enum { BEATS_MOST = 256 };
+    State *state = overlay_state(self);
+    for (uint32_t i = state->suspects.count; i--; ) {
+        Entry *suspect = &state->suspects.list[i];
+        uint32_t beats = ++suspect->unanswered;
+        bool is_due = beats <= MISSED_MOST || (beats & (beats - 1)) == 0;
+
+        if (beats > BEATS_MOST)
+            *suspect = state->suspects.list[--state->suspects.count];
+        else if (is_due && suspect->node != state->expired)
+            send(self, suspect->node, HEARTBEAT, LEASE_DUE);
+    }
 }
 
 static void heartbeats_send(Node *self)
@@ -284,6 +321,7 @@ static void timer(Node *self, uint32_t tag)
         if (state->in.list[i].until <= now) state->in.list[i] = state->in.list[--state->in.count];
     if (state->heard + MISSED_MOST * config->heartbeat < now) subscribe(self);
     heartbeats_send(self);
+    suspects_ask(self);
     overlay_after(self, config->heartbeat, tag);
 }
 
@@ -294,6 +332,7 @@ static void start(Node *self)
     State *state = overlay_state(self);
     const View *first = &shared->views[node_id(self)];
     state->expired = NODE_NONE;
+    state->started = node_now(self);
     for (uint32_t i = 0; !node_now(self) && i < first->count; i++) entry_add(self, first->list[i].node);
     if (!state->out.count) subscribe(self);
     overlay_after_random(self, config->heartbeat, 0);
@@ -316,6 +355,7 @@ static void stop(Node *self)
     State *state = overlay_state(self);
     g_free(state->out.list);
     g_free(state->in.list);
+    g_free(state->suspects.list);
 }
 
 static double control(const void *data, double nodes, double seconds)
@@ -342,7 +382,8 @@ const Overlay overlay_scamp = {
         .summary = "random partial views whose size grows with the logarithm of the number of nodes",
         .source = "A. J. Ganesh et al., IEEE Transactions on Computers 52(2), 2003",
         .omits = "the search for a random contact node (indirection); the simulator chooses a random contact",
-        .note = "an entry that a detector removes is not replaced, so false verdicts shrink the views for good",
+        .note = "a node keeps asking the nodes that a detector has removed, and takes them back if they answer within "
+                "256 heartbeats and have not restarted; the paper has no detector",
         .params = params, .config_size = sizeof(Config),
     },
     .live = &live,

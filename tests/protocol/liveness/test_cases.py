@@ -2,6 +2,7 @@
 """Small scenarios in which a protocol must recover, or a note must say why it cannot.  Each file derives its value."""
 from pathlib import Path
 
+from by_hand import expect, metrics
 from lab import HERE, NETWORK, banyan, check, end, text, write
 
 CASES = Path(HERE, "cases")
@@ -44,6 +45,14 @@ def check_root_answers_orphan():
     check(bool(wanted) and wanted <= answers, "the root of a stripe answers the orphan", wanted - answers)
 
 
+def check_false_verdicts():
+    """A flood sends one copy for nearly each entry of a view."""
+    scamp = "[overlay] kind = scamp; nodes = 20; detector = heartbeat; [workload w] start = 60 s; "
+    expect("SCAMP's views regain their size after false verdicts",
+           scamp + "[failure f] kind = partition; nodes = 10..19; at = 1 s; until = 9 s", tolerance=0.1,
+           payload_messages=metrics(scamp)["payload_messages"])
+
+
 for case in sorted(CASES.glob("*.ini")):
     if "[expect" in case.read_text():
         result = run(case)
@@ -53,6 +62,7 @@ check_note("swim-after-partition", "membership of swim is still split", "overlay
 check_note("bucket-broadcast-on-chord", "leave many buckets empty", "overlay.kind=pastry")
 check_note("arrivals-among-unused-nodes", "nodes never start", "overlay.nodes=22")
 
+check_false_verdicts()
 check_root_answers_orphan()
 check_tree_file("0 1\n0 2\n", "all", True)
 check_tree_file("0 1\n0 2\n", "1", False)
