@@ -34,6 +34,12 @@ static bool is_complete(const World *world)
     return !world->graph && !world->live;
 }
 
+/* `first` and `i` are as in links_of(). */
+static bool follows_arrow(const World *world, uint32_t first, uint32_t i)
+{
+    return !world->topology->against || !world->topology->against[first + i];
+}
+
 /* Returns the links among the nodes that are up, which get the numbers from 0 in their order. */
 static Graph *views_now(const World *world)
 {
@@ -53,7 +59,7 @@ static Graph *views_now(const World *world)
             continue;
         const Link *links = links_of(world, v, &count, &first);
         for (uint32_t i = 0; i < count; i++)
-            if (number[links[i].to] != NODE_NONE)
+            if (number[links[i].to] != NODE_NONE && follows_arrow(world, first, i))
                 views->links[used++] = (Link){ number[links[i].to], 0 };
         views->first[number[v] + 1] = used;
     }
@@ -146,7 +152,7 @@ static uint32_t *in_degrees(World *world)
         const Link *links = links_of(world, v, &count, &first);
         for (uint32_t i = 0; links && i < count; i++) {
             NeighborRow row = { v, links[i].to };
-            if (!bit_get(world->up, row.neighbor))
+            if (!bit_get(world->up, row.neighbor) || !follows_arrow(world, first, i))
                 continue;
             degrees[row.neighbor]++;
             if (world->recording.overlay)

@@ -1,0 +1,21 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Histograms and series of tiny scenarios."""
+from by_hand import scenario
+from lab import end, equal, run, write
+
+
+def directed_ring():
+    write("ring.dot", "digraph { 0 -> 1; 1 -> 2; 2 -> 0 }")
+    write("ring.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[record]\nshape = yes\n"
+          "[overlay]\nkind = file\npath = ring.dot\ndirected = yes\n"
+          "[protocol]\nkind = flood\n[workload w]\nkind = publish\n")
+    rows = run("ring.ini", "-j", 1)
+    histogram = "SELECT low, count FROM histogram WHERE name = ? ORDER BY low"
+
+    equal(rows("SELECT value FROM metric WHERE name = 'path_length'"), [(1.5,)], "paths follow the arrows")
+    equal(rows(histogram, "in_degree"), [(1, 3)], "one arrow leads to each node")
+    equal(rows(histogram, "expected_by_depth"), [(1, 10), (2, 10)], "depths follow the arrows")
+
+
+directed_ring()
+end()
