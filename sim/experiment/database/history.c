@@ -332,6 +332,8 @@ static const struct {
       NULL,
       { "overlay", "directed", "yes" },
       "ignored the arrows in path_length, in_degree and the deliveries by depth." },
+    { "0.9.0", "SELECT 1 FROM series WHERE name = 'publications_skipped'", ANY_SETTING,
+      "always stored 0 for publications_skipped over time." },
     { "0.9.0",
       NULL,
       { "overlay", "retry", "yes" },

@@ -17,5 +17,13 @@ def directed_ring():
     equal(rows(histogram, "expected_by_depth"), [(1, 10), (2, 10)], "depths follow the arrows")
 
 
+def source_down():
+    rows = run(scenario("[failure f] kind = crash; nodes = 0; at = 2.5 s; recover-after = 3 s; "
+                        "[plot p] x = time; y = publications_skipped"), "-j", 1)
+    equal(rows("SELECT sum(value) FROM series WHERE name = 'publications_skipped'"), [(3,)],
+          "the series has the publications that were due at 3, 4 and 5 s")
+
+
 directed_ring()
+source_down()
 end()
