@@ -1,0 +1,41 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Screens and reports stay true for extreme values and unusual spellings."""
+import csv
+import math
+import os
+import re
+import subprocess
+from pathlib import Path
+
+from lab import check, end
+
+TREE = "kind = kary-tree; arity = 2; nodes = 15"
+CRASH = "[failure f]; kind = crash; "
+
+
+def banyan(*words):
+    done = subprocess.run([os.environ["BANYAN"], *words], capture_output=True, text=True, check=False)
+    return " ".join((done.stdout + done.stderr).split())
+
+
+def run(more, *options, overlay=TREE, network="latency = 10 ms", runs=4, top=""):
+    """Floods the overlay.  `more` continues the workload, with "; " for a line break."""
+    text = (f"[scenario]; replications = {runs}; [network]; {network}; [overlay]; {overlay}; [protocol]; kind = flood; "
+            f"[workload w]; kind = publish; {more}; ")
+    Path("s.ini").write_text(top + text.replace("; ", "\n"))
+    return banyan("run", "s.ini", "-o", "r", "--fresh", "-j", "1", *options)
+
+
+def report():
+    banyan("report", "r", "-o", "r.md")
+    return Path("r.md").read_text()
+
+
+def shows(text, pattern, behaviour):
+    check(bool(re.search(pattern, text)), behaviour, text)
+
+
+SCREEN = run(CRASH + "count = 2; spare = source; at = 3.5 s", overlay="kind = complete; nodes = 5")
+check("100.0" in SCREEN and "few runs" not in SCREEN, "crashes cannot divide a complete graph", SCREEN)
+
+end()
