@@ -67,7 +67,7 @@ static const Example examples[] = {
       0.000431948577,
       0.00196997764 },
     { "many deliveries", 3, { 0.05, 0.05001, 0.04999 }, 1e+07, 0, NAN, NAN, NAN, 0, 1, 0.0499220408, 0.0500780525 },
-    { "nothing delivered", 3, { 1, 1, 1 }, 100, 10, NAN, NAN, NAN, 0, 1, 1, 1 },
+    { "nothing delivered", 3, { 1, 1, 1 }, 100, 10, NAN, NAN, NAN, 0, 1, 1 - 3.68887945 / 30, 1 }, /* -ln 0.025 */
 };
 
 static Estimate interval_of(const double *missed, size_t runs, double deliveries, const Exposure *exposure)

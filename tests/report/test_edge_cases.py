@@ -38,4 +38,10 @@ def shows(text, pattern, behaviour):
 SCREEN = run(CRASH + "count = 2; spare = source; at = 3.5 s", overlay="kind = complete; nodes = 5")
 check("100.0" in SCREEN and "few runs" not in SCREEN, "crashes cannot divide a complete graph", SCREEN)
 
+# Poisson's upper limit for no success in 4 runs of 14 deliveries.
+run("publications = 1", network="latency = 10 ms; loss = 99.9 %")
+RATIO = next(row for row in csv.DictReader(Path("r/summary.csv").read_text().splitlines())
+             if row["metric"] == "delivery_ratio")
+check(math.isclose(float(RATIO["ci_high"]), -math.log(0.025) / 56), "no delivery does not prove 0 %", str(RATIO))
+
 end()
