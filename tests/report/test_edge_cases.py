@@ -44,4 +44,6 @@ RATIO = next(row for row in csv.DictReader(Path("r/summary.csv").read_text().spl
              if row["metric"] == "delivery_ratio")
 check(math.isclose(float(RATIO["ci_high"]), -math.log(0.025) / 56), "no delivery does not prove 0 %", str(RATIO))
 
+shows(run("", network="latency = euclidean(70ms)"), r"model euclidean\(70 ms\)", "a latency model has its arguments")
+
 end()
