@@ -10,6 +10,8 @@
 #include "figure/plot_gnuplot.h"
 #include "report/answer/answer.h"
 #include "report/format/latex.h"
+#include "report/stored/absence.h"
+#include "report/stored/headline.h"
 #include "report/summary/document.h"
 #include "report/format/table.h"
 
@@ -173,6 +175,13 @@ static void add_for_page(GPtrArray *requests, Samples *samples)
     if (!has_time) plot_choice_time(requests, samples);
 }
 
+static void explain_absent_ratio(const Samples *samples, GPtrArray *advice)
+{
+    g_autofree char *reason = absence_sentence(samples);
+    g_ptr_array_add(advice, g_strconcat("no run has a delivery ratio, so no figure shows one.  ",
+                                        reason ? reason : "No publication was counted.", NULL));
+}
+
 static void choose_figures(GPtrArray *requests, const PlotOrder *order, Samples *samples)
 {
     plot_choice_asked(requests, samples);
@@ -183,6 +192,7 @@ static void choose_figures(GPtrArray *requests, const PlotOrder *order, Samples 
     if (order->add_figures) order->add_figures(requests, samples);
     if (requests->len > asked || samples->error) return;
 
+    if (!asked && order->advice && headline_is_absent(samples)) explain_absent_ratio(samples, order->advice);
     if (!asked) plot_choice_default(requests, samples);
     plot_choice_summary(requests, samples);
     if (!asked) plot_choice_list(requests, samples);

@@ -46,4 +46,7 @@ check(math.isclose(float(RATIO["ci_high"]), -math.log(0.025) / 56), "no delivery
 
 shows(run("", network="latency = euclidean(70ms)"), r"model euclidean\(70 ms\)", "a latency model has its arguments")
 
+run(CRASH + "nodes = 0")
+shows(banyan("plot", "r"), "no run has a delivery ratio.* Source down", "plot explains a missing delivery ratio")
+
 end()
