@@ -49,4 +49,8 @@ shows(run("", network="latency = euclidean(70ms)"), r"model euclidean\(70 ms\)",
 run(CRASH + "nodes = 0")
 shows(banyan("plot", "r"), "no run has a delivery ratio.* Source down", "plot explains a missing delivery ratio")
 
+shows(run("publications = 1", "--set", "scenario.duration=5ms"), r">0\.0", "a pending first delivery gives a bound")
+shows(run(CRASH + "nodes = 14; at = 3 s; recover-after = 2 s", "--set", "scenario.duration=9015ms"), r">82\.9",
+      "58 of 70 deliveries after a failure, with 12 pending, are a bound")
+
 end()
