@@ -53,4 +53,7 @@ shows(run("publications = 1", "--set", "scenario.duration=5ms"), r">0\.0", "a pe
 shows(run(CRASH + "nodes = 14; at = 3 s; recover-after = 2 s", "--set", "scenario.duration=9015ms"), r">82\.9",
       "58 of 70 deliveries after a failure, with 12 pending, are a bound")
 
+shows(run(CRASH + "at = 3 s; [variant a]; failure.f.fraction = 40 %; [variant b]; failure.f.count = 1"),
+      "Crash of 1-6 nodes", "the share of one variant does not stand for all")
+
 end()

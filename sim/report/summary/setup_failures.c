@@ -69,6 +69,18 @@ char *setup_failure_words(const Description *setup, const Section *section)
     return namesakes == 1 && sections <= MAX_SECTIONS ? g_steal_pointer(&words) : NULL;
 }
 
+/* The values of a share; empty if some row selects the targets of this failure in another way. */
+static Range percent_of_all(const Description *setup, const Section *section, const char *key)
+{
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const SummaryRow *row = description_row(setup, i);
+        const Section *own = settings_section(settings_of(setup->samples, row->variant, row->point), section->title);
+        if (own && !section_entry(own, key))
+            return RANGE_EMPTY;
+    }
+    return description_values(setup, section->title, key).percent;
+}
+
 /* Appends the share that the scenario specifies; returns false if there is none. */
 static bool add_share(Description *setup, const Section *section, const Variant *kind)
 {
@@ -76,7 +88,7 @@ static bool add_share(Description *setup, const Section *section, const Variant 
         if (param->type != PARAM_SHARE || !key_is(param, KEY_AMOUNT))
             continue;
 
-        Range percent = description_values(setup, section->title, param->name).percent;
+        Range percent = percent_of_all(setup, section, param->name);
         if (isnan(percent.min))
             continue;
         phrase_range(setup, key_is(param, KEY_HEADING) ? " of " : " on ", percent, "%");
@@ -90,7 +102,7 @@ static bool add_share(Description *setup, const Section *section, const Variant 
 static bool add_probability(Description *setup, const Section *section, const Variant *kind)
 {
     const Param *param = kind ? params_find(kind->params, "probability") : NULL;
-    Range percent = description_values(setup, section->title, "probability").percent;
+    Range percent = percent_of_all(setup, section, "probability");
     if (!param || !key_is(param, KEY_ROUGH_AMOUNT) || isnan(percent.min))
         return false;
 
