@@ -58,4 +58,7 @@ shows(run(CRASH + "at = 3 s; [variant a]; failure.f.fraction = 40 %; [variant b]
 
 shows(run("group = g; [group g]; members = 1.0"), r"to group g.*members = 1\.0", "the share 1.0 is no count")
 
+shows(run("[nodes s]; members = 3; [sweep]; nodes.s.members = 2, 50 %; [record]; messages = yes"),
+      "nodes in s: 2 .*nodes in s: 50 %", "a count among shares stays a count")
+
 end()
