@@ -61,4 +61,8 @@ shows(run("group = g; [group g]; members = 1.0"), r"to group g.*members = 1\.0",
 shows(run("[nodes s]; members = 3; [sweep]; nodes.s.members = 2, 50 %; [record]; messages = yes"),
       "nodes in s: 2 .*nodes in s: 50 %", "a count among shares stays a count")
 
+run("[variant a]; [variant b]; network.latency = 1 ms; network.upload = 10 Mbit/s; "
+    "[sweep]; overlay.arity = 2, 4; workload.w.size = 100 B, 10 kB", runs=2)
+shows(banyan("compare", "r", "--all"), r"\(children: 4\) changes at size = \d{4} B\.", "a crossover names its row")
+
 end()

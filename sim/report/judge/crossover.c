@@ -77,7 +77,8 @@ static char *quantity_text(double value, Unit unit)
     };
     g_autofree char *digits = digits_format("%.3g", unit == UNIT_SHARE ? value * 100 : value);
     if (unit == UNIT_TIME) return format_duration((SimTime)llround(g_ascii_strtod(digits, NULL)));
-    return g_strconcat(digits, units[unit], NULL);
+    g_autofree char *plain = digits_number(g_ascii_strtod(digits, NULL));
+    return g_strconcat(plain, units[unit], NULL);
 }
 
 char *crossover_text(const Samples *samples, const Crossover *crossover)
@@ -91,7 +92,7 @@ char *crossover_text(const Samples *samples, const Crossover *crossover)
         return g_strdup_printf("%s between %s and %s%s", name, from->text, to->text, doubt);
     double step = to->value - from->value;
     g_autofree char *at = quantity_text(from->value + step * crossover->share, from->unit);
-    if (isnan(crossover->low)) return g_strdup_printf("%s = %s%s", name, at, doubt);
+    if (!(crossover->low < crossover->high)) return g_strdup_printf("%s = %s%s", name, at, doubt);
     double low = from->value + step * crossover->low, high = from->value + step * crossover->high;
     g_autofree char *least = quantity_text(MIN(low, high), from->unit),
                     *most = quantity_text(MAX(low, high), from->unit);
