@@ -31,6 +31,7 @@ static Estimate rounded(Estimate estimate)
     bool exact = estimate_half_width(&estimate) == 0 || estimate.count < 2;
     if (!exact || estimate.value == round(estimate.value) || !isfinite(estimate.value)) return estimate;
     double unit = pow(10, floor(log10(fabs(estimate.value))) - 3), value = round(estimate.value / unit) * unit;
+    if (value == 100 && estimate.value < 100 - 1e-9) value -= unit;         /* 100 % would deny the misses */
     estimate.value = estimate.low = estimate.high = value;
     return estimate;
 }

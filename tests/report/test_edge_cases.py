@@ -65,4 +65,9 @@ run("[variant a]; [variant b]; network.latency = 1 ms; network.upload = 10 Mbit/
     "[sweep]; overlay.arity = 2, 4; workload.w.size = 100 B, 10 kB", runs=2)
 shows(banyan("compare", "r", "--all"), r"\(children: 4\) changes at size = \d{4} B\.", "a crossover names its row")
 
+# One of about 26,000 deliveries is missed.
+SCREEN = run("publications = 2000; interval = 100 ms; " + CRASH + "nodes = 14; at = 5.01 s; "
+             "[expect e]; metric = delivery_ratio; op = ge; value = 99.999 %", "--metric", "delivery_ratio", runs=1)
+shows(SCREEN, r"\(%\) 99\.99 ", "a miss is not rounded away")
+
 end()
