@@ -107,7 +107,8 @@ static void write_verdicts(const GArray *verdicts, TableStyle style, GString *ou
         g_autofree char *label = measure_label(verdict->expect->metric);
         const char *against = verdict->expect->against;
         table_take(table, against ? g_strdup_printf("%s, difference to %s", label, against) : g_steal_pointer(&label));
-        table_take(table, digits_number(verdict->observed));
+        double observed = expectation_rounded(verdict->expect, verdict->observed, 6);
+        table_take(table, isnan(observed) ? digits_number(observed) : digits_format("%.15g", observed));
         table_take(table, expectation_text(verdict->expect));
         table_add(table, verdict->holds ? "holds" : "fails");
     }

@@ -51,6 +51,9 @@ bool expectation_has_mean_cost(const Expect *expect, const Samples *samples);
 /* True if the value meets the condition of the expectation. */
 bool expectation_holds(const Expect *expect, double value);
 
+/* Rounds an observed value to `digits` significant digits, or more if it would get another verdict or become 1. */
+double expectation_rounded(const Expect *expect, double value, int digits);
+
 /* Returns the sign of a comparison for users: "≥ " for "ge"; "" if it has none. */
 const char *expectation_sign(const Expect *expect);
 

@@ -42,9 +42,10 @@ void page_goals_free(PageGoals *goals)
 /* A difference of shares is in points. */
 static char *value_text(const Expect *expect, double value)
 {
-    if (!expect->against || !measure_is_share(expect->metric)) return measure_value(expect->metric, value);
-    g_autofree char *number = measure_number(value, (Scale){ 100, "", false });
-    return g_strconcat(number, " points", NULL);
+    Scale scale = measure_scale(expect->metric, 0);
+    const char *unit = expect->against && measure_is_share(expect->metric) ? "points" : scale.unit;
+    g_autofree char *number = digits_format("%.12g", value * scale.factor);
+    return g_strconcat(number, *unit ? " " : "", unit, NULL);
 }
 
 /* Returns, for example, "≥ 99.9 %". */
@@ -70,11 +71,12 @@ static char *where_of(const Samples *samples, const Verdict *verdict)
 static void add_verdict(Table *table, const Samples *samples, const Verdict *verdict)
 {
     const char *metric = verdict->expect->metric;
+    double observed = expectation_rounded(verdict->expect, verdict->observed, 4);
     table_take(table, name_of(verdict));
     table_take(table, measure_noun(metric));
     table_take(table, where_of(samples, verdict));
     table_take(table, expected_text(verdict->expect));
-    table_take(table, isnan(verdict->observed) ? g_strdup("no data") : value_text(verdict->expect, verdict->observed));
+    table_take(table, isnan(observed) ? g_strdup("no data") : value_text(verdict->expect, observed));
     table_add(table, verdict->holds ? "✓ holds" : "✗ fails");
 }
 
