@@ -74,4 +74,8 @@ shows(report(), r"≥ 99\.999 % \| 99\.996 % \| ✗", "the report does not round
 shows(run("[expect e]; metric = hops_mean; op = eq; value = 2.42857"), r"is 2\.428571, expected 2\.42857 ",
       "34 hops in 14 deliveries differ visibly from the goal")
 
+shows(run("[workload x]; kind = publish; [sweep]; workload.w.size = 1 kB, 2 kB; workload.x.size = 3 kB, 4 kB; "
+          "[expect e]; metric = delivery_ratio; op = eq; value = 0", runs=1),
+      r"workload\.w\.size = 1 kB, workload\.x\.size = 3 kB", "keys of one name keep their sections")
+
 end()

@@ -239,8 +239,8 @@ char *cause_setting_text(const Samples *samples, int variant, int point)
         g_string_append(text, samples_variant(samples, (guint)variant));
 
     for (guint i = 0; point >= 0 && samples->points->len > 1 && i < samples->keys->len; i++) {
-        const char *key = sweep_key(samples, i)->key, *dot = strrchr(key, '.');
-        g_string_append_printf(text, "%s%s = %s", text->len ? ", " : "", dot ? dot + 1 : key,
+        const char *key = sweep_unique_name(samples, i);
+        g_string_append_printf(text, "%s%s = %s", text->len ? ", " : "", key,
                                sweep_value(samples, (guint)point, i)->mark);
     }
     return error_text(text->str);

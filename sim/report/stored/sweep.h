@@ -45,6 +45,9 @@ static inline const SweepValue *sweep_value(const Samples *samples, guint point,
     return &sweep_key(samples, key)->values[sweep_key(samples, key)->places[point]];
 }
 
+/* The name of a key within its section; its full name if another swept key would have the same. */
+const char *sweep_unique_name(const Samples *samples, guint key);
+
 /* Returns the index of a key, or -1. */
 int sweep_find(const Samples *samples, const char *key);
 
