@@ -78,4 +78,7 @@ shows(run("[workload x]; kind = publish; [sweep]; workload.w.size = 1 kB, 2 kB; 
           "[expect e]; metric = delivery_ratio; op = eq; value = 0", runs=1),
       r"workload\.w\.size = 1 kB, workload\.x\.size = 3 kB", "keys of one name keep their sections")
 
+run("", top="  ; Does it work?\n  ", runs=1)
+shows(report(), r"(?m)^(# )?Does it work\?$", "the question ends before an indented section")
+
 end()

@@ -13,8 +13,8 @@ GArray *comment_blocks(const char *scenario)
     GArray *blocks = g_array_new(FALSE, FALSE, sizeof(CommentBlock));
     g_array_set_clear_func(blocks, block_clear);
     CommentBlock open = { 0 };
-    for (guint i = 0; lines[i] && *lines[i] != '['; i++) {
-        const char *text = g_strchomp(lines[i]) + strspn(lines[i], "#");
+    for (guint i = 0; lines[i] && *g_strchug(lines[i]) != '['; i++) {
+        const char *text = g_strchomp(lines[i]) + strspn(lines[i], "#;/");
         bool is_table = g_str_has_prefix(text, "   ");
         if (*text == ' ') text++;
         if (!*text) open.text = NULL;
