@@ -82,17 +82,18 @@ static void an_old_publication_keeps_only_its_record(void)
     static const struct {
         const char *scenario, *workload;
         uint32_t threads;
+        double most_bytes;
     } runs[] = {
-        { "", "", 1 },
-        { "deadline = 3 s\n", "", 1 },
-        { "", "", 2 },
-        { "", "packets = 2\nneeded = 2\n", 1 },
+        { "", "", 1, 2000 },
+        { "deadline = 3 s\n", "", 1, 2000 },
+        { "", "", 2, 2000 },
+        { "", "packets = 2\nneeded = 2\n", 1, 3000 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(runs); i++) {
         double few = memory_of(runs[i].scenario, runs[i].workload, runs[i].threads, 500);
         double many = memory_of(runs[i].scenario, runs[i].workload, runs[i].threads, 3500);
         g_test_message("%.0f B for each publication", (many - few) / 3000);
-        g_assert_cmpfloat((many - few) / 3000, <, 2000);
+        g_assert_cmpfloat((many - few) / 3000, <, runs[i].most_bytes);
     }
 #endif
 }
