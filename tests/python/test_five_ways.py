@@ -31,7 +31,7 @@ RARE = """[scenario]\ndefaults = 3\nreplications = 10\nduration = 10 s\n[network
 [producer in]\nprocesses = p\nto = q\narrivals = exponential(100 ms)\ncount = 30\nttl = 300 ms
 [consumer out]\nprocesses = p\nfrom = q\nservice-time = exponential(60 ms)
 [variant short]\n[variant long]\nproducer.in.ttl = 1 h\n"""
-POOLED = re.compile("per_delivery|bytes_per_byte|redundancy")       # the screen says that it pools costs
+POOLED = re.compile("per_delivery|bytes_per_byte")       # the screen says that it pools costs
 DROP = "delivery_drop_ms"
 FACTORS = [100, *(1000.0**power / seconds for power in range(-4, 3) for seconds in (1, 60, 3600))]  # of shown units
 
