@@ -374,6 +374,19 @@ void live_world_handle(LiveWorld *world, const char *line, GPtrArray *answers)
 
 /* ---- opening ---- */
 
+static void add_note(LiveWorld *world, const char *sentence)
+{
+    g_autofree char *before = world->left_out;
+    world->left_out = g_strchug(g_strconcat(before, " ", sentence, NULL));
+}
+
+static bool uses_sockets(const Plan *plan)
+{
+    for (uint32_t v = 0; v < plan->variant_count; v++)
+        if (plan->scenarios[(size_t)v * plan->point_count]->settings.run_on == RUN_ON_SOCKETS) return true;
+    return false;
+}
+
 /* A variant's own seed still wins. */
 static void fix_seed(Ini *text, const char *kind)
 {
@@ -406,9 +419,9 @@ static void fix_overlays(LiveWorld *world, const Plan *original)
     }
     if (!others->len) return;
 
-    g_autofree char *before = world->left_out;
-    world->left_out = g_strchug(g_strdup_printf("%s Variants that do not have %u nodes are left out: %s.", before,
-                                                world->nodes, others->str));
+    g_autofree char *note = g_strdup_printf("Variants that do not have %u nodes are left out: %s.", world->nodes,
+                                            others->str);
+    add_note(world, note);
 }
 
 /* Sets the time and the receivers of the publication, and a random order in which nodes crash.  Returns false and sets
@@ -449,6 +462,7 @@ LiveWorld *live_world_open(const char *path, GError **error)
         world->numbers[v] = scenario_node_number(plan->scenarios[0], v);
     world->left_out = live_text_reduce(world->text, has_models);
     if (!path) *world->left_out = '\0';
+    if (uses_sockets(plan)) add_note(world, "All variants are simulated, despite run-on = sockets.");
     if (has_models || prepare_publications(world, plan, error)) return world;
     live_world_free(world);
     return NULL;

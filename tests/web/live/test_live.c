@@ -263,6 +263,17 @@ static void a_menu_overrides_the_variant(void)
     live_world_free(world);
 }
 
+static void sockets_are_simulated(void)
+{
+    LiveWorld *world = open_flood("[overlay]\nkind = chain\nnodes = 3\n[variant a]\nprotocol.kind = plumtree\n"
+                                  "scenario.run-on = sockets\nscenario.agents = 1\n");
+    g_assert_nonnull(strstr(live_world_left_out(world), "are simulated"));
+    g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"publish\"}");
+    g_autofree char *times = list_of(said(answers, "spread"), "at");
+    g_assert_cmpfloat(g_ascii_strtod(strchr(times, ',') + 1, NULL), ==, 10);
+    live_world_free(world);
+}
+
 static void repairing_all_includes_links(void)
 {
     LiveWorld *world = live_world_open(NULL, NULL);
@@ -362,6 +373,7 @@ int main(int argc, char **argv)
     g_test_add_func("/live/the_overlay_of_a_variant_stays", the_overlay_of_a_variant_stays);
     g_test_add_func("/live/a_menu_overrides_the_variant", a_menu_overrides_the_variant);
     g_test_add_func("/live/repairing_all_includes_links", repairing_all_includes_links);
+    g_test_add_func("/live/sockets_are_simulated", sockets_are_simulated);
     g_test_add_func("/live/shipped_scenarios_open", shipped_scenarios_open);
     return g_test_run();
 }
