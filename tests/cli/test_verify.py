@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`verify` compares like with like, and its agents refuse what they cannot do.  All sockets are on the loopback."""
+import os
 import socket
 import subprocess
 from pathlib import Path
 
-from lab import BANYAN, SLOW, banyan, check, end, equal, query, says, write
+from lab import BANYAN, HERE, SLOW, banyan, check, end, equal, query, says, write
 
 PLUGIN = """import os, time, banyan
 class Mine(banyan.Protocol):
@@ -54,11 +55,14 @@ def agent(address, plugin):
     return done.returncode, done.stderr
 
 
-def agents():
+def free_address():
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
-        host, port = probe.getsockname()
+        return probe.getsockname()
 
+
+def agents():
+    host, port = free_address()
     scenario(protocol="mine")
     Path("old").mkdir()
     write("old/mine.py", PLUGIN.replace("self.send(1, publication)", "pass"))
@@ -85,7 +89,23 @@ def agents():
     equal((status, values("deliveries")), (0, {"simulated": 2, "measured": 2}), "an equal copy elsewhere is accepted")
 
 
+def separate_compilations():
+    flags = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], encoding="utf-8").split()
+    for level in 0, 1:
+        subprocess.run([os.environ.get("CC", "cc"), f"-O{level}", "-fPIC", "-shared", f"-I{HERE}/../../sim", *flags,
+                        "-o", f"level{level}.so", f"{HERE}/../analysis/counted.c"], check=True)
+
+    scenario(protocol="counted")
+    host, port = free_address()
+    words = ["timeout", "60", BANYAN, *VERIFY, "--plugin", "level0.so", "--listen", f"{host}:{port}/abc"]
+    with subprocess.Popen(words, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL):
+        status, said = agent(f"{host}:{port}/abc", "level1.so")
+    equal((status, values("deliveries")), (0, {"simulated": 2, "measured": 2}), "an agent may compile its own plug-in")
+    check("note: level0.so differs" in said, "and says that it differs", said)
+
+
 like_with_like()
 burst_over_tcp()
 agents()
+separate_compilations()
 end()

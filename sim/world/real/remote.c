@@ -16,6 +16,7 @@
 #include "core/error.h"
 #include "core/file.h"
 #include "core/fork.h"
+#include "scenario/inputs.h"
 #include "world/real/real_private.h"
 
 /* An agent tries to connect to the main process every TRY_MS milliseconds.  It tries TRIES_FIRST times before its first
@@ -184,16 +185,35 @@ static bool refuse(GError **error)
                      "the other machine sent no valid task; use the same version of banyan on all machines");
 }
 
-/* Returns false and sets *error if this machine lacks one of the files in `wanted`, which is like Plan.inputs. */
+/* --plugin loads any file but Python's as a shared library.  Each machine can have its own name for it. */
+static bool is_compiled_plugin(const char *path)
+{
+    g_autofree char *name = g_path_get_basename(path);
+    for (const char *const *plugin = inputs_plugins; plugin && *plugin; plugin++) {
+        g_autofree char *own = g_path_get_basename(*plugin);
+        if (g_str_equal(own, name)) return !g_str_has_suffix(name, ".py");
+    }
+    return g_str_has_suffix(name, ".so");
+}
+
+/* Returns false and sets *error if this machine lacks one of the files in `wanted`, which is like Plan.inputs.
+ * Two compilations of one source differ, so a shared library only gets a note. */
 static bool inputs_match(const Plan *plan, const char *wanted, GError **error)
 {
+    static bool noted;
     g_auto(GStrv) lines = g_strsplit(wanted, "\n", -1);
     for (char **line = lines; *line; line++) {
         g_auto(GStrv) words = g_strsplit(*line, " ", 2);
-        if (g_strv_length(words) == 2 && !strstr(plan->inputs, words[0]))
+        if (g_strv_length(words) < 2 || strstr(plan->inputs, words[0])) continue;
+
+        if (!is_compiled_plugin(words[1]))
             return error_set(error, SIM_ERROR_RESULT, "%s differs from the file that verify uses; use the same "
                              "plug-ins and input files on all machines", words[1]);
+        if (!noted)
+            g_printerr("note: %s differs from the file that verify uses; the comparison is valid only if both were "
+                       "compiled from the same source\n", words[1]);
     }
+    noted = true;
     return true;
 }
 
