@@ -81,11 +81,14 @@ static void write_paragraph(const char *text, TableStyle style, guint width, GSt
     } else prose_paragraph(text, style, out);
 }
 
-typedef enum { OUTCOME_DIFFERS, OUTCOME_AGREES, OUTCOME_INCONCLUSIVE } MetricOutcome;
+typedef enum { OUTCOME_DIFFERS, OUTCOME_AGREES, OUTCOME_INCONCLUSIVE, OUTCOME_VOID } MetricOutcome;
 
 /* An equivalence test: agreement needs the whole confidence interval of the difference within the tolerance. */
 static MetricOutcome outcome_of(const Finding *finding)
 {
+    if (finding->is_void)
+        return OUTCOME_VOID;
+
     FindingKind kind = finding_kind(finding);
     if (kind == FINDING_DIFFERENT)
         return OUTCOME_DIFFERS;
@@ -113,7 +116,10 @@ static void write_outcomes(const Block *block, GString *text)
     g_autofree char *differ = labels(block, OUTCOME_DIFFERS);
     g_autofree char *unclear = labels(block, OUTCOME_INCONCLUSIVE);
     g_autofree char *agree = labels(block, OUTCOME_AGREES);
+    g_autofree char *bounds = labels(block, OUTCOME_VOID);
 
+    if (*bounds)
+        g_string_append_printf(text, "The runs ended too early to compare %s; use a longer run.  ", bounds);
     if (*differ)
         g_string_append_printf(text, "On sockets, %s.  ", differ);
     if (*unclear)
@@ -130,7 +136,7 @@ static void write_sentence(const Block *block, guint width, GString *out)
     if (!block->reliable)
         g_string_assign(text, "Unreliable: the machine is overloaded.  Repeat the command when other programs use "
                               "less processor time, or use fewer nodes or longer latencies.");
-    else if (!block->metrics || block->findings[0].paired.difference.count < 2)
+    else if (!block->metrics || block->findings[0].other.count < 2)
         g_string_assign(text, "One pair of runs does not show whether the difference is due to chance; "
                               "add replications.");
     else write_outcomes(block, text);
@@ -141,7 +147,8 @@ static void write_sentence(const Block *block, guint width, GString *out)
 static void write_difference(const Block *block, guint metric, double factor, Table *table)
 {
     Estimate difference = digits_scaled(block->findings[metric].paired.difference, factor);
-    if (block->reliable) table_printed(table, digits_signed(&difference, -1), "");
+    if (block->findings[metric].is_void) table_add(table, "n/a");
+    else if (block->reliable) table_printed(table, digits_signed(&difference, -1), "");
     else table_add(table, "unreliable");
 }
 
@@ -151,7 +158,7 @@ static void write_table(const Block *block, guint width, GString *out)
     table_row(table, "", "simulated", "measured", "difference", NULL);
     for (guint m = 0; m < block->metrics; m++) {
         const Finding *finding = &block->findings[m];
-        if (!finding->paired.difference.count) continue;
+        if (!finding->paired.difference.count && !finding->is_void) continue;
         Scale scale = measure_scale(finding->metric, fmax(finding->base.value, finding->other.value));
         table_take(table, measure_heading(finding->metric, scale));
         table_take(table, measure_number(finding->base.value, scale));

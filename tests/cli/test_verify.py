@@ -38,6 +38,10 @@ def like_with_like():
           "both sides count all messages of the run")
     check("cost-window" not in done.stderr, "without a warning", done)
 
+    scenario("duration = 155 ms")
+    done = banyan(*VERIFY, "--set=network.latency=50 ms", "--replications=2")
+    check("n/a" in done.stdout, "a lower bound has no difference", done)
+
     scenario("drain = 300 ms\nrun-on = sockets")
     says(0, "simulated measured", "a scenario for sockets is also simulated", *VERIFY)
     says(0, "to compare with", "a plan without a pair gets a note", *VERIFY, "--set=scenario.run-on=sockets")

@@ -5,6 +5,7 @@ import re
 import shutil
 import statistics
 import sys
+from pathlib import Path
 
 from drawn import caption, data, failures, page, points, table, texts
 from lab import banyan, check, end, equal, run, text, write
@@ -110,6 +111,13 @@ def judged_values():
         check(re.search(r"latency p99.*n/a", text(*command)), f"nor in the long table of {command[0]}")
     compared = json.loads(text("run", "s.ini", "-o", "out", "--format", "json"))["comparisons"]
     equal([row["difference"] for row in compared if row["metric"] == "latency_p99_ms"], [None], "nor in JSON")
+
+    scenario = Path("s.ini").read_text()
+    goal = "[expect e]\nmetric = latency_p99_ms\nof = slow\nagainst = fast\n"
+    done = banyan("run", write("e.ini", f"{scenario}{goal}op = lt\n"), "-o", "e")
+    check(done.returncode == 3 and "one time a lower bound" in done.stderr, "nor in an expectation", done)
+    done = banyan("run", write("e.ini", f"{scenario}{goal}op = gt\nvalue = -300\n"), "-o", "e", "--fresh")
+    equal(done.returncode, 0, "unless any higher value meets it too")
 
     rows = draw(LOSSY, "scenario.replications=3; scenario.precision=1 %; scenario.replications-max=9",
                 "plot b.x=box(latency); plot b.variants=lossy",

@@ -44,6 +44,9 @@ static GArray *samples_for(const Tuning *tuning, const Candidate *setting, const
     const Sample *fruitless = count ? samples_fruitless(samples, (guint)v, (guint)p, (guint)m, &others) : NULL;
 
     GArray *selected = g_array_new(FALSE, FALSE, sizeof(GoalSample));
+    if (count && expectation_subtracts_bound(goal, samples, (guint)v, (guint)p))
+        return selected;
+
     for (guint i = 0; i < count + others; i++) {
         const Sample *run = i < count ? &list[i] : &fruitless[i - count];
         uint32_t number = run->replication - plan->first_replication;

@@ -45,6 +45,9 @@ char *expectation_stream_note(const Plan *plan, const Samples *samples);
 /* True if a goal on this metric is missed as soon as one run has no value, as for a drop that never ends. */
 bool expectation_needs_all_runs(const char *metric);
 
+/* True if a time of one of the two variants is a lower bound, so that their true difference could miss the goal. */
+bool expectation_subtracts_bound(const Expect *expect, const Samples *samples, guint variant, guint point);
+
 /* True if the expectation judges the mean of a cost, which can differ from the pooled value in the tables. */
 bool expectation_has_mean_cost(const Expect *expect, const Samples *samples);
 
