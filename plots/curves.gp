@@ -59,19 +59,19 @@ do for [p = 1:panels] {
     each = "for [b = lowest:highest] data index at_[b] using "
     pale = last_[p] > first_[p] + 2 ? 3.0/(last_[p] - first_[p] + 1) : 1       # many bands must not hide the curves
     command = "plot NaN"
-    if (others && full) { command = command.", for [b = 1:full] line_data index at_[b] using 2:(lifted($3)) ".line_.\
+    if (others && full) { command = command.", for [b = 1:full] line_data index at_[b] using (placed($2)):(lifted($3)) ".line_.\
         " linecolor rgb faint linewidth 0.6" }
     empty = command
     if (bands) { command = command.", for [b = lowest:highest] band_data index at_[b] using ".\
-        "2:(lifted($4)):(lifted($5)) with filledcurves ".\
+        "(placed($2)):(lifted($4)):(lifted($5)) with filledcurves ".\
         "linecolor rgb tint[pen(b)] fillstyle transparent solid band*pale noborder" }
-    if (steps == 1) { command = command.", ".each."2:(lifted($3)) with fillsteps linecolor rgb tint[pen(b)] ".\
+    if (steps == 1) { command = command.", ".each."(placed($2)):(lifted($3)) with fillsteps linecolor rgb tint[pen(b)] ".\
         "fillstyle solid 0.35 noborder" }
-    command = command.", for [b = lowest:highest] line_data index at_[b] using 2:(lifted($3)) ".line_.\
+    command = command.", for [b = lowest:highest] line_data index at_[b] using (placed($2)):(lifted($3)) ".line_.\
         (steps == 1 ? " linewidth 1" : (others ? " linestyle 1" : " linestyle dash_[pen(b)]").\
         (lowest <= highest && bold_[pen(lowest)] > 0 ? " linewidth bold_[pen(b)]" : ""))." linecolor rgb tint[pen(b)]"
-    if (marked) { command = command.", ".each."2:(lifted($3)) with points pointtype 7 linecolor rgb '#ffffff' ".\
-        "pointsize shrink(b, p)*dot_size[pen(b)] + 0.15, ".each."2:(lifted($3)) with points ".\
+    if (marked) { command = command.", ".each."(placed($2)):(lifted($3)) with points pointtype 7 linecolor rgb '#ffffff' ".\
+        "pointsize shrink(b, p)*dot_size[pen(b)] + 0.15, ".each."(placed($2)):(lifted($3)) with points ".\
         "pointtype dot[pen(b)] pointsize shrink(b, p)*dot_size[pen(b)] linecolor rgb tint[pen(b)]" }
     eval lowest <= highest ? command : empty
     if (p == 1) { unset label; eval drawn }

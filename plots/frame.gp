@@ -19,6 +19,7 @@
 # sets:  labels and arrows for all texts, marks and lines; panels; place(p): the command that puts the plot at panel p;
 #        texts(on): the command that shows or hides all texts;
 #        lifted(v): where the value v is drawn; the label `zero` is the place of 0 on a logarithmic axis;
+#        placed(x): the same for a swept key on the x axis, with the label `xzero`;
 #        first_[p], last_[p]; look_of[block], hollow_[block]; tint[look], dash_[look], bold_[look], dot[look],
 #        dot_size[look]; band_data: the data, with the bands cut to the axes if there are the labels `bands` and `clipped`
 layout = data[1:strlen(data)-4].".layout.tsv"
@@ -50,6 +51,8 @@ across(x) = x/paper
 upwards(y) = (under + depth - y)/height
 zero_at = 1.0001*or(number("zero", 1), 0)
 lifted(v) = zero_at > 0 && v < zero_at ? zero_at : v
+x_zero = 1.0001*or(number("xzero", 1), 0)
+placed(x) = x == 0 ? x_zero : x
 array more_shapes[4] = [8, 12, 10, 14]
 array greys[6] = [ink, soft, down_ink, "#ffffff", faint, ink]
 text_tint(c) = c > 0 ? name_tint[int(c)] : greys[int(1 - c)]
@@ -138,7 +141,7 @@ if (cut_bands) {
         if (j == i && written == k) { print "" }
         while (written < k) { written = written + 1; print ""; print ""; if (written < k) { print "NaN" } }
         cuts = j == i || (inside_(i, k) && inside_(j, k)) ? 1 : 100
-        do for [m = 1:cuts] { print sprintf("-\t%.10e\t-\t%.10e\t%.10e", between(x_[j], x_[i], 1.0*m/cuts, x_of[k]), \
+        do for [m = 1:cuts] { print sprintf("-\t%.10e\t-\t%.10e\t%.10e", between(placed(x_[j]), placed(x_[i]), 1.0*m/cuts, x_of[k]), \
             between(low_[j], low_[i], 1.0*m/cuts, y_of[k]), between(high_[j], high_[i], 1.0*m/cuts, y_of[k])) }
     }
     set print

@@ -175,9 +175,18 @@ def distributions():
     equal([x for x, y in points("zoom") if y], [100 + bar / 4 for bar in range(40)], "bins divide the range shown")
 
 
+def small_values_beside_zero():
+    draw("sweep.network.loss=0 %, 0.1 %, 1 %, 10 %; plot s.x=network.loss; plot s.y=delivery_ratio")
+    equal([x for x, _ in points("s")], [0, 0.1, 1, 10], "the data of a logarithmic axis keeps its 0")
+    for figure in "s", "summary":
+        check({"0", "0.1", "1", "10"} <= set(texts(figure)) and "0 at its left end" in caption(figure),
+              f"0 and 0.1 % have their own ticks in '{figure}'", texts(figure))
+
+
 time_axis()
 failure_bands()
 judged_values()
 identities()
 distributions()
+small_values_beside_zero()
 end()

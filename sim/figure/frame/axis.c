@@ -205,10 +205,25 @@ void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet 
     axis_span(axis, low, high, log, values, sheet, samples);
 }
 
+static void fit_key_from_zero(PlotAxis *axis, const Extent *values, PlotSheet *sheet, Samples *samples)
+{
+    double room = fmax(cbrt(values->most / values->least_positive), 2); /* a quarter of the axis */
+    axis_span(axis, values->least_positive / room, values->most, true, values, NULL, samples);
+    plot_sheet_number(sheet, "xzero", axis->low);
+    plot_sheet_explain(sheet, "The x axis is logarithmic, with 0 at its left end.");
+}
+
 void axis_fit_key(PlotAxis *axis, const Extent *values, PlotSheet *sheet, Samples *samples)
 {
     const double margin = 0.02; /* keeps the first marks away from the numbers of the y axis */
     bool log = axis->wish.scale == AXIS_LOG || (axis->wish.scale == AXIS_AUTO && axis->key->logarithmic);
+    if (log && axis->wish.scale == AXIS_AUTO && values->least == 0)
+        log = axis->zero = values->most > 0 && !axis->wish.range_key;
+    if (axis->zero) {
+        fit_key_from_zero(axis, values, sheet, samples);
+        return;
+    }
+
     double first = log ? values->least_positive : values->least;
     double last = values->most;
 
@@ -243,7 +258,7 @@ static void add_tick(GArray *ticks, const PlotAxis *axis, double at)
     if (!(share >= -EDGE_TOLERANCE && share <= 1 + EDGE_TOLERANCE))
         return;
 
-    AxisTick tick = { .at = at };
+    AxisTick tick = { .at = axis->zero ? fmax(at, axis->low) : at };
     char digits[G_ASCII_DTOSTR_BUF_SIZE];
     g_ascii_formatd(digits, sizeof digits, "%.10g", fabs(at));
     g_snprintf(tick.text, sizeof tick.text, "%s%s", at < 0 ? "−" : "", digits);

@@ -347,7 +347,7 @@ bool grid_place(PlotSheet *sheet, const Grid *grid)
     layout.y_ticks = axis_ticks(grid->y, layout.height, false);
 
     PlotAxis x = *grid->x;
-    x.zero = false; /* the data of curves has the place of 0 on this axis */
+    x.zero = false; /* the label `xzero`, or else the data, has the place of 0 on this axis */
     frame_axis(sheet, 'x', &x, layout.x_ticks);
     frame_axis(sheet, 'y', grid->y, layout.y_ticks);
     bool complete = write_panels(&layout, top);

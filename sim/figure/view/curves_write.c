@@ -25,7 +25,7 @@ typedef struct {
 
 static bool is_drawn(const PlotCurves *chart, const PlotCurvePoint *point)
 {
-    return isfinite(point->x) && isfinite(point->value) && !(chart->x.log && point->x <= 0) &&
+    return isfinite(point->x) && isfinite(point->value) && !(chart->x.log && !chart->x.zero && point->x <= 0) &&
            !(chart->y.log && !chart->y.zero && point->value <= 0);
 }
 

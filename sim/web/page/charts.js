@@ -50,6 +50,7 @@ function apart(texts, gap, bottom) {
 function sweepChart(box, spec) {
     const { axis, big, lines } = spec, last = axis.values.length - 1, size = big ? 15 : 13;
     const values = axis.log ? axis.values.map(Math.log) : axis.values;
+    if (values[0] === -Infinity) values[0] = last ? values[1] - ((values[last] - values[1]) / 3 || 1) : 0;     /* the place of 0 */
     let chosen = 0, xs, y, floor, svg, marker;
 
     function draw() {
