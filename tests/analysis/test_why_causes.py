@@ -80,6 +80,20 @@ def failures_after_the_deadline():
         equal(mechanisms(ask("why", file, "--set=scenario.deadline=120 ms")), {"late": 8}, f"a {kind} comes too late")
 
 
+def waits_until_a_crash():
+    """The copy for node 2 is due at 200 ms.  It waits there, or in its connection, until the node crashes at 2 s."""
+    chain = Path(f"{HERE}/why/crash-in-flight.ini").read_text().replace("150 ms", "2 s")
+    for keys, setting, fate in (("pause\nnodes = 2", "scenario.seed=1", "held_back"),
+                                ("pause\nnodes = 2\nuntil = 3 s", "scenario.seed=1", "held_back"),
+                                ("pause\nnodes = 2\nuntil = 3 s", "scenario.deadline=1 s", "late"),
+                                ("partition\nnodes = 2..9", "protocol.over=connection", "partition"),
+                                ("partition\nnodes = 2..9\nuntil = 3 s", "protocol.over=connection", "partition"),
+                                ("link-cut\nlinks = 1-2", "protocol.over=connection", "no_path")):
+        file = write("wait.ini", f"{chain}[failure f]\nat = 50 ms\nkind = {keys}\n")
+        equal(mechanisms(ask("why", file, "--set", setting, "--set=scenario.duration=60 s")), {fate: 8},
+              f"a copy waits until a crash: {keys!r}, {setting}")
+
+
 def no_copy_sent():
     """Node 1 crashes before its first pull, which cuts off the rest of one branch.  The other branch delivers."""
     write("g.txt", "0 1\n1 2\n0 3\n")
@@ -167,6 +181,7 @@ def generated(seeds):
 
 recorded_fates()
 failures_after_the_deadline()
+waits_until_a_crash()
 no_copy_sent()
 choice_of_the_run()
 chance()
