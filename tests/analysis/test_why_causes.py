@@ -4,7 +4,7 @@ import random
 import subprocess
 from pathlib import Path
 
-from lab import BANYAN, HERE, SLOW, ask, banyan, check, end, equal, run, write
+from lab import BANYAN, HERE, SLOW, ask, banyan, check, end, equal, run, says, write
 
 # For each kind of failure: its keys, and the mechanisms by which it can make a binary tree miss deliveries.  `node` is
 # a child of the source, and `child` a child of that node.
@@ -111,6 +111,12 @@ def choice_of_the_run():
         "SELECT replication FROM event JOIN run ON run.id = event.run WHERE kind = 'down' AND node = 0")]
     done = banyan("why", file, "--set=protocol.kind=flood", f"--set=scenario.first-replication={down[0]}")
     check("none of 4 deliveries" in done.stdout, "a first run whose source is down gives way to the next", done)
+
+    always = "--set=failure.c.nodes=0", "--set=failure.c.at=0 s"
+    equal(why("crash-in-flight", *always)["expected"], 0, "a source that is always down is no error")
+    for option in "--seed=1", "--node=3", "--publication=0", "--variant=default":
+        says(0, "because the source was down", f"but the answer, with {option}",
+             "why", f"{HERE}/why/crash-in-flight.ini", *always, option)
 
 
 def chance():
