@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`why` names the cause that was planted, whatever else fails, and none that is chance."""
+import json
+import os
 import random
+import re
 import subprocess
 from pathlib import Path
 
@@ -166,10 +169,18 @@ def diagnosis(answer):
     return causes, mechanisms(answer)
 
 
+def answer_and_candidates(file):
+    """Also returns the settings of each remedy that `why` considers.  It logs them before it checks or runs them."""
+    output = subprocess.check_output([BANYAN, "why", file, "-j", "1", "--format", "json"], encoding="utf-8",
+                                     env={**os.environ, "G_MESSAGES_DEBUG": "all"}, stderr=subprocess.PIPE)
+    candidates = [line.strip().split("\t") for line in re.findall(r"candidate remedy: (.*)", output)]
+    return json.loads(re.sub(r"(?m)^.*DEBUG.*", "", output)), candidates
+
+
 def generated(seeds):
     for seed in seeds:
         scenario, unrelated, cause, kinds = planted(seed)
-        answer = ask("why", write("s.ini", scenario), "-j", 1)
+        answer, candidates = answer_and_candidates(write("s.ini", scenario))
         causes, missed = diagnosis(answer)
         check(causes == [cause] and missed and set(missed) <= kinds, f"scenario {seed}: the cause is {cause}",
               f"{causes} {missed}\n{scenario}")
@@ -177,6 +188,11 @@ def generated(seeds):
               f"scenario {seed}: unrelated failures change nothing")
 
         settings = [remedy["set"] for remedy in answer["mechanisms"][0]["remedies"]]
+        check(all([setting] in candidates for setting in settings), f"scenario {seed}: the log has all remedies")
+        for candidate in candidates:
+            done = banyan("check", "s.ini", *(f"--set={setting}" for setting in candidate))
+            check(done.returncode == 0, f"scenario {seed}: the candidate {candidate} is valid", done.stderr)
+
         if "late" in kinds and cause != "failure.f":
             check(any(setting.startswith(cause + "=") for setting in settings), f"{cause} is a remedy", settings)
         for setting in settings:
