@@ -50,6 +50,8 @@ typedef struct {
     uint32_t *rows;       /* for each publication of the real run: its row + 1; 0: it is not watched */
     uint32_t row_count;
     uint64_t *expected; /* like WhyTrial.missed */
+    Mechanisms mechanisms; /* of the publications in `asked` */
+    uint64_t *no_path; /* as in mechanisms_classify() */
     GPtrArray *trials;  /* array of WhyTrial *; the first is the real run */
     GArray *untried;    /* array of Untried */
     GArray *suspects;   /* array of Suspect: those that the trials judge */

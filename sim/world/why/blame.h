@@ -18,8 +18,6 @@ typedef struct {
     uint32_t *known[ABLATION_REFERENCES];
     NodeId *stack;
     uint64_t *own; /* like WhyTrial.missed: the misses that are charged to the protocol */
-    Mechanisms mechanisms;
-    uint64_t *no_path;      /* as in mechanisms_classify() */
     LastRoute *last_routes; /* for each node: the last result of the search for an earlier route */
 } Attribution;
 
