@@ -49,12 +49,12 @@ typedef struct {
     RunResult *evaluated; /* the result that `run` has for it, if this was computed here; else NULL */
     uint32_t *rows;       /* for each publication of the real run: its row + 1; 0: it is not watched */
     uint32_t row_count;
-    uint64_t *expected; /* like WhyTrial.missed */
+    uint64_t *expected;    /* like WhyTrial.missed */
     Mechanisms mechanisms; /* of the publications in `asked` */
-    uint64_t *no_path; /* as in mechanisms_classify() */
-    GPtrArray *trials;  /* array of WhyTrial *; the first is the real run */
-    GArray *untried;    /* array of Untried */
-    GArray *suspects;   /* array of Suspect: those that the trials judge */
+    uint64_t *no_path;     /* as in mechanisms_classify() */
+    GPtrArray *trials;     /* array of WhyTrial *; the first is the real run */
+    GArray *untried;       /* array of Untried */
+    GArray *suspects;      /* array of Suspect: those that the trials judge */
     SuspectSet all;
     uint64_t slow_count; /* number of the slowest deliveries that are explained; 0: the trials take no times */
     Slowest mean;        /* of all deliveries of the real run, if `slow_count` is not 0 */

@@ -17,7 +17,7 @@ typedef struct {
     Clue *clues[ABLATION_REFERENCES];
     uint32_t *known[ABLATION_REFERENCES];
     NodeId *stack;
-    uint64_t *own; /* like WhyTrial.missed: the misses that are charged to the protocol */
+    uint64_t *own;          /* like WhyTrial.missed: the misses that are charged to the protocol */
     LastRoute *last_routes; /* for each node: the last result of the search for an earlier route */
 } Attribution;
 
