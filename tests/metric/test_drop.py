@@ -127,6 +127,20 @@ def with_background() -> None:
            "[failure leaf] kind = crash; nodes = 6; at = 25 ms; recover-after = 2 s", delivery_drop_ms=2000)
 
 
+def simultaneous_publications() -> None:
+    topics = ("[overlay]\nkind = star\nnodes = 5\n[protocol]\nkind = flood\n"
+              "[group g]\nmembers = 1..4\ntopics = 4\ntopics-per-node = 1\n"
+              "[failure f]\nkind = link-cut\nlinks = 0-1\nat = 2.5 s\n")
+
+    healed = runs("topic heals", topics + "until = 7.5 s\n", 1, stream="group = g")
+    check(has(healed, DROP, 5000), "the other topics do not end the drop of one, from 3 s to 8 s", healed)
+    check(has(healed, "outage_ms", 5000) and has(healed, "recovery_ms", 5500), "nor its outage", healed)
+
+    lasting = runs("topic is lost", topics, 1, stream="group = g")
+    check(has(lasting, "recovered_share", 0), "a topic that stays cut off does not recover", lasting)
+    check(has(lasting, "delivery_ratio_end", 3 / 4), "the end has all topics equally often", lasting)
+
+
 def under_loss() -> None:
     for sections, start in (TREE, 10.2), (REPAIRED, 10.2), (REPAIRED, 0.7):
         found = runs("loss", sections + CRASH.replace("10.2", str(start)), 1, "loss = 2 %")
@@ -144,5 +158,6 @@ equal(oracles(1), oracles(2), "threads change no value")
 limits()
 all_trees_at_once()
 with_background()
+simultaneous_publications()
 under_loss()
 end()

@@ -144,7 +144,7 @@ static const struct {
       ANY_SETTING,
       "could count a lasting loss as a recovery, and random loss as an endless drop.  "
       "Its delivery ratio during a failure is wrong if no receiver was up, "
-      "or if one of the failures hit nothing." },
+      "or if one of the failures hit nothing.  With simultaneous publications, it ended drops and outages too early." },
     { "0.9.0",
       NULL,
       { "failure", "kind", "flap" },
