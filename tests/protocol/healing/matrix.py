@@ -68,7 +68,8 @@ EXCUSED = {  # rows and faults in which the protocol itself does not heal
 }
 
 
-def scenario(design, seed, upload, fault):
+def scenario(design, seed, upload, faults=()):
+    """Each fault is a variant, because a command of its own would take about as long to start as to run."""
     overlay, protocol = DESIGNS[design]
     text = f"""[scenario]; seed = {seed}; replications = 1; warmup = {PROBE_FROM} s; deadline = 5 s; drain = 5 s
 [network]; latency = uniform(10 ms, 60 ms); upload = {upload}
@@ -77,22 +78,24 @@ def scenario(design, seed, upload, fault):
 [workload stream]; kind = publish; size = {"300 B" if design == "memberlist" else "5 kB"}
 interval = {1000 // PER_SECOND} ms; publications = {(PROBE_FROM + PROBE_SECONDS) * PER_SECOND}
 """
-    if fault:
-        text += f"[failure {fault}]; kind = {FAULTS[fault]}; at = 60 s\n"
+    for fault in faults:
+        keys = f"kind = {FAULTS[fault]}; at = 60 s".split("; ")
+        text += f"[variant {fault}]\n" + "".join(f"failure.{fault}.{key}\n" for key in keys)
     return text.replace("; ", "\n")
 
 
 def run(banyan, text):
-    """Returns the metrics of the probe, and what Banyan printed."""
+    """Returns the metrics of the probe for each variant, and what Banyan printed."""
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "heal.ini").write_text(text)
         done = subprocess.run([banyan, "run", "heal.ini", "-j", "1", "-o", "out"], cwd=folder, text=True,
                               capture_output=True, timeout=300)
         if done.returncode:
             sys.exit(text + done.stderr)
-        row = next(csv.DictReader(Path(folder, "out/runs.csv").read_text().splitlines()))
+        rows = list(csv.DictReader(Path(folder, "out/runs.csv").read_text().splitlines()))
     names = "delivery_ratio", "latency_mean_ms", "bytes", "load_bytes_max"
-    return {name: float(row.get(name) or 0) for name in names}, done.stdout + done.stderr
+    metrics = {row["variant"]: {name: float(row.get(name) or 0) for name in names} for row in rows}
+    return metrics, done.stdout + done.stderr
 
 
 def damage(calm, hit):
@@ -107,7 +110,7 @@ def damage(calm, hit):
 
 
 def measure(banyan, design, seeds):
-    """Returns {uplinks: (delivery ratios without a fault, {fault: [(rank, label, what Banyan printed)]})}."""
+    """Returns {uplinks: (delivery ratios without a fault, {fault: [(rank, label)]})}."""
     rows = {}
     for seed in seeds:
         uploads = {"free": "unlimited", "half": None}
@@ -115,16 +118,19 @@ def measure(banyan, design, seeds):
             uploads["thin"] = f"{THIN[design]}; [nodes source]; members = 0..0; network.upload = 100 Mbit/s"
         for uplinks in uploads:
             ratios, cells = rows.setdefault(uplinks, ([], {fault: [] for fault in FAULTS}))
-            calm, _ = run(banyan, scenario(design, seed, uploads[uplinks], None))
+            calm = run(banyan, scenario(design, seed, uploads[uplinks]))[0]["default"]
             ratios.append(calm["delivery_ratio"])
             if uplinks == "free":
                 uploads["half"] = f"{2 * 8 * calm['load_bytes_max'] / PROBE_SECONDS:.0f} bit/s"
+
+            hits, _ = run(banyan, scenario(design, seed, uploads[uplinks], FAULTS))
             for fault in FAULTS:
-                text = scenario(design, seed, uploads[uplinks], fault)
-                hit, said = run(banyan, text)
+                hit = hits[fault]
                 if found := damage(calm, hit):
-                    cells[fault].append((*found, said))
+                    cells[fault].append(found)
                     if keep := os.environ.get("HEAL_KEEP"):
+                        text = scenario(design, seed, uploads[uplinks], [fault])
+                        _, said = run(banyan, text)
                         Path(keep, f"{design}-{uplinks}-{fault}-{seed}.ini").write_text(text)
                         Path(keep, f"{design}-{uplinks}-{fault}-{seed}.txt").write_text(f"{calm}\n{hit}\n{said}")
     return rows
