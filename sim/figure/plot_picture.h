@@ -51,6 +51,7 @@ typedef struct {
     bool members_unknown;       /* some nodes in the state PICTURE_ASIDE are members that were cut off */
     bool partitioned;           /* the network was partitioned when the publication was made, or before it had spread */
     bool live;                  /* the overlay maintains itself, so `links` are those of one moment */
+    guint members_left;         /* number of the members that unsubscribed before their copy arrived */
     guint paused;               /* number of the nodes that stood still when the publication was made */
     NodeId source;              /* node that published; NODE_NONE: no publication was made */
     GArray *links;              /* array of PictureLink, sorted */

@@ -65,6 +65,32 @@ bool node_scenario_meets(const Node *self, const char *condition);
 /* The value of node_now() % interval at which rounds start, so that one starts at time 0 of the scenario.  In ns. */
 SimTime node_round_phase(const Node *self, SimTime interval);
 
+/* Returns the value of node_now() at time 0 of the scenario, when `settle` ends. */
+SimTime node_time_zero(const Node *self);
+
+/* ---- members that subscribe and unsubscribe ---- */
+
+/* node_in_group() and node_members() never change during a run: they name all nodes that may subscribe.  So a protocol
+ * that ignores the functions below serves all of them, which costs copies, but no delivery. */
+
+/* True if the group has `join` or `session`. */
+bool node_group_changes(const Node *self, uint32_t group);
+
+/* True if `node` is subscribed now, up or not.  Ask about another node only in place of a message that tells this. */
+bool node_is_subscribed(const Node *self, NodeId node, uint32_t group);
+
+/* Call it in start().  The node then calls `changed` whenever its own subscriptions may have changed. */
+void node_on_subscription(Node *self, void (*changed)(Node *self));
+
+typedef struct {
+    uint32_t group;
+    NodeId node;
+} Subscriber;
+
+/* For prepare(): returns the initial subscribers of the groups in node_groups() other than 0, sorted by group.  Free the
+ * array of Subscriber. */
+GArray *scope_subscribers(const ProtocolScope *scope);
+
 /* ---- other nodes, connections and restarts ---- */
 
 /* What the operator of a cluster knows, for a protocol that keeps its own list of members. */

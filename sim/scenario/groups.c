@@ -65,6 +65,23 @@ const Group *group_without_own_links(const Scenario *scenario)
     return is_part && group->overlay != GROUP_MEMBERS_ONLY && group->topics == PARAM_NO_COUNT ? group : NULL;
 }
 
+double group_subscribed_share(const Group *group)
+{
+    return 1 / (1 + distribution_mean(&group->downtime) / distribution_mean(&group->session));
+}
+
+/* True if the overlay of a group carries each of its topics to the members of all of them. */
+static bool mixes_topics(const Scenario *scenario, const Part *protocol)
+{
+    const Group *group = scenario->groups->pdata[0];
+    return group->topics != PARAM_NO_COUNT && group->topics_per_node < group->topics &&
+           !part_has_trait(scenario, protocol, TRAIT_SOURCE_SENDS_ALL) &&
+           !part_has_trait(scenario, protocol, TRAIT_MEMBERS_RELAY) &&
+           !part_has_trait(scenario, protocol, TRAIT_RELAYS_ON_PATHS);
+}
+
+#define TOPICS_TOGETHER " for all topics together (per topic: tree with prune = yes)"
+
 const char *relays_phrase(const Scenario *scenario, const Part *protocol)
 {
     guint to_groups = 0;
@@ -76,6 +93,8 @@ const char *relays_phrase(const Scenario *scenario, const Part *protocol)
     if (overlay != GROUP_ALL_FORWARD && routes_need_all_nodes(scenario))
         return NULL;
 
+    if (overlay != GROUP_ALL_FORWARD && mixes_topics(scenario, protocol))
+        return overlay == GROUP_PRUNED ? "overlay pruned" TOPICS_TOGETHER : "members-only overlay" TOPICS_TOGETHER;
     if (overlay == GROUP_MEMBERS_ONLY)
         return "members-only overlay";
     if (!to_groups)
@@ -84,7 +103,11 @@ const char *relays_phrase(const Scenario *scenario, const Part *protocol)
         return "no relays";
     if (part_has_trait(scenario, protocol, TRAIT_MEMBERS_RELAY))
         return overlay == GROUP_PRUNED ? "only members relay in a pruned overlay" : "only members relay";
-    if (overlay == GROUP_PRUNED || part_has_trait(scenario, protocol, TRAIT_RELAYS_ON_PATHS))
+
+    bool follows_members = part_has_trait(scenario, protocol, TRAIT_RELAYS_ON_PATHS);
+    if (overlay == GROUP_PRUNED && !follows_members && group_changes(scenario->groups->pdata[0]))
+        return "relays on paths to all members, subscribed or not";
+    if (overlay == GROUP_PRUNED || follows_members)
         return "relays only on paths to members";
     return kind_phrase(protocol->variant) ? "all nodes relay" : NULL;
 }

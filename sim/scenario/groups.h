@@ -6,6 +6,21 @@
 /* Returns the group that the key `group` of a workload names; NULL: it publishes to all nodes. */
 const Group *workload_group(const Scenario *scenario, const Part *workload);
 
+/* True if the members subscribe or unsubscribe during a run. */
+static inline bool group_changes(const Group *group)
+{
+    return group->join.kind != LAW_ABSENT || group->session.kind != LAW_ABSENT;
+}
+
+/* True if the subscriptions begin in steady state. */
+static inline bool group_is_stationary(const Group *group)
+{
+    return group->downtime.kind != LAW_ABSENT && group->join.kind == LAW_ABSENT;
+}
+
+/* Returns the share of the time for which a member is subscribed in the long run.  Needs `downtime`. */
+double group_subscribed_share(const Group *group);
+
 /* Returns the value of `overlay` in [group].  Only a single group can have another one than GROUP_ALL_FORWARD. */
 GroupOverlay scenario_group_overlay(const Scenario *scenario);
 

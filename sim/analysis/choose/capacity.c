@@ -44,7 +44,7 @@ static void add_publication(Demands *demands, const Preview *preview, const Prev
 
     memset(demands->receivers, 0, sites * sizeof *demands->receivers);
     for (NodeId v = 0; v < preview_nodes(preview); v++) {
-        if (v == publication->source || !preview_is_member(preview, publication->group, v))
+        if (!preview_is_receiver(preview, publication, v))
             continue;
         demand_add(&demands->links[CUT_DOWNLINK][v], bytes, 1);
         demands->receivers[preview_site(preview, v).index]++;

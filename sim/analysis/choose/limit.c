@@ -88,7 +88,7 @@ static uint32_t receivers_sort(const Preview *preview, const PreviewedPublicatio
 {
     uint32_t count = 0;
     for (NodeId v = 0; v < preview_nodes(preview); v++)
-        if (v != publication->source && preview_is_member(preview, publication->group, v))
+        if (preview_is_receiver(preview, publication, v))
             sorted[count++] = (uint64_t)limit_arrival(preview, publication, v, paths[v]);
     qsort(sorted, count, sizeof *sorted, compare_u64);
     return count;
@@ -120,7 +120,7 @@ static void bounds_find(Bounds *bounds, const Preview *preview, const Settings *
             else
                 memset(paths, 0, nodes * sizeof *paths);
         }
-        if (!i || by_source(one - 1, one) || one[-1].bytes != one->bytes)
+        if (!i || by_source(one - 1, one) || one[-1].bytes != one->bytes || preview_group_changes(preview, one->group))
             receivers = receivers_sort(preview, one, paths, sorted);
 
         SimTime allowed = time_allowed(settings, preview, one->at);

@@ -74,8 +74,8 @@ static const char *name_of_cause(int cause, const Suspect *suspect)
 static void add_causes(JsonBuilder *json, const Why *why)
 {
     g_autoptr(JsonObject) causes = json_object_new();
-    for (int c = 0; c < CAUSE_OTHER; c++)
-        if (why->causes[c])
+    for (int c = 0; c < CAUSES; c++)
+        if (c != CAUSE_OTHER && why->causes[c])
             json_object_set_int_member(causes, cause_name(c), (gint64)why->causes[c]);
 
     for (int i = 0; i < (int)why->suspects->len; i++) {
@@ -166,7 +166,7 @@ static void add_copy(JsonBuilder *json, const Why *why, const Copy *copy)
 
 static void add_story(JsonBuilder *json, const Why *why, const Story *story)
 {
-    static const char *const kinds[] = { "missed", "reached", "source", "down", "no_member" };
+    static const char *const kinds[] = { "missed", "reached", "source", "down", "unsubscribed", "no_member" };
     json_add(json, "story: {");
     add_place(json, why, story->node, NODE_NONE);
     json_add(json, "workload: %s, publication: %d, published_ms: %f, outcome: %s", story->workload, story->publication,

@@ -13,7 +13,7 @@ const char *const schema_tables[] = { "meta", "run", RESULT_TABLES(NAME_OF) "pro
 
 const char *const schema_detail_tables[] = {
     "node", "link", "publication", "delivery", "arrival", "side", "packet", "step", "neighbor", "site", "member",
-    "outsider", NULL
+    "outsider", "subscription", NULL
 };
 
 const char *const schema_sequence_tables[] = { "packet", "step", NULL };

@@ -123,6 +123,13 @@ double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key)
     double bottom = needs_map(order) || map_is_readable(&spread) ? map_draw(&spread) : cascade_draw(&spread);
     pen_finish(spread.pen, canvas);
 
+    bool has_leavers = false;
+    for (guint i = 0; i < order->count; i++)
+        has_leavers |= order->panels[i].picture->members_left > 0;
+    if (has_leavers)
+        g_string_append(key, " Members that unsubscribed before their copy came count as misses, but are drawn as "
+                             "non-members.");
+
     for (guint i = 0; i < order->count; i++)
         delivery_tree_free(spread.trees[i]);
     return bottom;

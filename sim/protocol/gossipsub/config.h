@@ -69,3 +69,11 @@ static inline const char *iwant_name(bool in_mesh)
 {
     return in_mesh ? "an IWANT" : "an IWANT, and the receiver was not in the sender's mesh";
 }
+
+#define PRUNE_LEAVES (UINT64_C(1) << 32) /* in `word` of a PRUNE: its sender has unsubscribed */
+
+/* Returns the backoff that a PRUNE carries.  After unsubscribing, it is the 10 s of version 1.1. */
+static inline SimTime prune_backoff_of(const Config *sender, uint64_t word)
+{
+    return word & PRUNE_LEAVES ? MIN(sender->prune_backoff, 10 * SIM_S) : sender->prune_backoff;
+}

@@ -123,6 +123,9 @@ static Hint hint_find(const Ini *file, const Vocabulary *words, const char *word
         return hint;
 
     hint.key = vocabulary_match(words, word);
+    const char *of_section = key_advice(words->kind->kind, word);
+    if (!hint.key && of_section && !match_spelling(words, word))
+        return (Hint){ .advice = of_section };
     if (!hint.key)
         hint = search_other_sections(file, words, word, vocabulary_find);
     if (!hint.key)

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "world/features/sites.h"
+#include "world/features/subscriptions.h"
 #include "world/origin.h"
 #include "world/publications.h"
 #include "world/transport/access.h"
@@ -71,10 +72,16 @@ const GArray *preview_publications(const Preview *preview)
     return preview->publications;
 }
 
-bool preview_is_member(const Preview *preview, uint32_t group, NodeId node)
+bool preview_is_receiver(const Preview *preview, const PreviewedPublication *publication, NodeId node)
 {
-    const uint64_t *is_member = preview->world.groups[group].is_member;
-    return !is_member || bit_get(is_member, node);
+    const World *world = &preview->world;
+    Publication made = { .group = publication->group, .published = engine_time(world, publication->at) };
+    return node != publication->source && (!made.group || was_subscribed(world, &made, node));
+}
+
+bool preview_group_changes(const Preview *preview, uint32_t group)
+{
+    return preview->world.groups[group].subscriptions != NULL;
 }
 
 double preview_upload(const Preview *preview, NodeId node)

@@ -11,7 +11,7 @@ typedef struct {
     uint64_t bytes;
     uint32_t workload;        /* index in scenario->workloads */
     uint32_t number;          /* within its workload */
-    uint32_t group;           /* for preview_is_member() */
+    uint32_t group;           /* for preview_is_receiver() */
     uint32_t packets, needed; /* the packets that are sent, and those that restore it; both 1 without a code */
 } PreviewedPublication;
 
@@ -27,7 +27,10 @@ SimTime preview_end(const Preview *preview);
 /* Returns the publications after the warm-up (PreviewedPublication), sorted by time.  They belong to the preview. */
 const GArray *preview_publications(const Preview *preview);
 
-bool preview_is_member(const Preview *preview, uint32_t group, NodeId node);
+/* True if a node other than the source is a member, and is subscribed when the publication is made. */
+bool preview_is_receiver(const Preview *preview, const PreviewedPublication *publication, NodeId node);
+bool preview_group_changes(const Preview *preview, uint32_t group);
+
 double preview_upload(const Preview *preview, NodeId node);              /* B/s; INFINITY: unlimited */
 SimTime preview_latency(const Preview *preview, NodeId from, NodeId to); /* of two different nodes, without jitter */
 double preview_download(const Preview *preview, NodeId node);            /* B/s; INFINITY: unlimited */

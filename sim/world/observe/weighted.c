@@ -6,6 +6,7 @@
 
 #include "metric/weight_levels.h"
 #include "world/availability.h"
+#include "world/features/subscriptions.h"
 #include "world/features/weights.h"
 
 typedef struct {
@@ -37,7 +38,7 @@ static uint64_t units_of(const World *world, NodeId node, int level)
 
 static bool is_expected(const World *world, const PublicationState *publication, NodeId node)
 {
-    return node != publication->public.source && up_at(world, node, publication->public.published);
+    return node != publication->public.source && member_is_expected(world, &publication->public, node);
 }
 
 void weights_evaluate(World *world, const PublicationState *publication)

@@ -35,6 +35,12 @@ typedef struct {
     Ending ending; /* of the real run, for world_conclude() */
 } AblationRun;
 
+/* The misses of some mechanisms, each like WhyTrial.missed. */
+typedef struct {
+    uint64_t *no_path; /* only if the links never change */
+    uint64_t *joining, *left;
+} MissMarks;
+
 typedef struct {
     WhyRun run;
     const WhyQuestion *question; /* points to `asked` or `watched` */
@@ -51,10 +57,10 @@ typedef struct {
     uint32_t row_count;
     uint64_t *expected;    /* like WhyTrial.missed */
     Mechanisms mechanisms; /* of the publications in `asked` */
-    uint64_t *no_path;     /* as in mechanisms_classify() */
-    GPtrArray *trials;     /* array of WhyTrial *; the first is the real run */
-    GArray *untried;       /* array of Untried */
-    GArray *suspects;      /* array of Suspect: those that the trials judge */
+    MissMarks marks;
+    GPtrArray *trials; /* array of WhyTrial *; the first is the real run */
+    GArray *untried;   /* array of Untried */
+    GArray *suspects;  /* array of Suspect: those that the trials judge */
     SuspectSet all;
     uint64_t slow_count; /* number of the slowest deliveries that are explained; 0: the trials take no times */
     Slowest mean;        /* of all deliveries of the real run, if `slow_count` is not 0 */

@@ -4,6 +4,5 @@
 #pragma once
 #include "world/why/ablation.h"
 
-/* `no_path` may be NULL.  Otherwise it is like WhyTrial.missed, and gets the misses of MISS_NO_PATH if the links never
- * change. */
-Mechanisms mechanisms_classify(const Ablation *ablation, uint64_t *no_path);
+/* Also fills `marks`. */
+Mechanisms mechanisms_classify(const Ablation *ablation, const MissMarks *marks);

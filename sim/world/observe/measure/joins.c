@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The wait of a member from its join to its first delivery. */
+#include "world/observe/deliveries.h"
+
+/* A stay is a join if it begins after the group's first measured publication, and another node publishes during it. */
+static bool is_join(const GPtrArray *publications, NodeId node, const Period *stay)
+{
+    const Publication *const *list = (const Publication *const *)publications->pdata;
+    guint low = 0;
+    for (guint high = publications->len; low < high;) {
+        guint middle = low + (high - low) / 2;
+        if (list[middle]->published < stay->begin)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+
+    for (guint i = low; low && i < publications->len && list[i]->published < stay->end; i++)
+        if (list[i]->source != node)
+            return true;
+    return false;
+}
+
+static void joins_count(World *world, uint32_t group)
+{
+    g_autoptr(GPtrArray) publications = g_ptr_array_new();
+    for (guint i = 0; i < world->publishing->due->len; i++) {
+        PublicationState *state = publication_due(world, i);
+        if (state->public.group == group && state->counted && !state->skipped)
+            g_ptr_array_add(publications, &state->public);
+    }
+
+    const Periods *stays = &world->groups[group].subscriptions->stays;
+    for (NodeId v = 0; v < world->nodes; v++) {
+        for (uint32_t i = stays->first[v]; i < stays->first[v + 1]; i++) {
+            const Period *stay = &g_array_index(stays->list, Period, i);
+            if (!is_join(publications, v, stay))
+                continue;
+
+            world->seen.joins.count++;
+            if (stay->served < 0)
+                continue;
+
+            world->seen.joins.served++;
+            world->seen.joins.wait += (double)(stay->served - stay->begin);
+            world->seen.joins.longest = MAX(world->seen.joins.longest, stay->served - stay->begin);
+        }
+    }
+}
+
+void joins_observe(World *world)
+{
+    for (uint32_t g = 1; g < world->group_count; g++)
+        if (world->groups[g].subscriptions)
+            joins_count(world, g);
+}
