@@ -18,6 +18,8 @@ static const char *const hints[][2] = {
     { "gossipsub/idontwant-obey", "protocol.idontwant=yes;protocol.validation=100 ms;workload.w.size=2 kB" },
     { "gossipsub/opportunistic-peers", "protocol.scores=yes;protocol.opportunistic-threshold=1000;"
                                        "protocol.opportunistic-heartbeats=1" },
+    { "tree/prune", "protocol.recover=no;group.g.members=0..3;workload.w.group=g" },
+    { "group/downtime", "group.g.session=1 s" },
     { "turbine/resend", "protocol.fanout=2;workload.w.packets=8;workload.w.needed=3;network.loss=20 %" },
     { "publish/burst", WORKLOAD_BURSTS },
     { "publish/burst-every", WORKLOAD_BURSTS },

@@ -28,6 +28,9 @@ def tree(case):
     if case.chance(.65):
         case.protocol.update(recover="yes", buffer=200)
         case.promises.add("catches")
+    elif case.chance(.7):
+        case.protocol["prune"] = "yes"
+        case.has_group = True
     repair(case, ["none", "grandparent", "grandparent", "root", "backup", "neighbor"])
     case.vary(case.protocol, via_root="no|yes", recover_last="no|yes", use="all", spanning="latency|random")
     case.sees_last = case.protocol["repair"] != "none" and case.protocol.get("recover-last") != "no"
@@ -80,6 +83,7 @@ def gossipsub(case):
     if case.chance(.5):
         case.protocol.update({"d": 3, "d-low": 2, "d-high": 4})
     case.vary(case.protocol, flood_publish="no|yes", prune_backoff="5 s|20 s", mcache_len="8", validation="off|50 ms")
+    case.has_group = case.overlay["kind"] == "complete"   # elsewhere, the members may have no path of members
     case.connections()
 
 

@@ -139,6 +139,13 @@ class Case:
             sections["workload " + name] = {**common, "start": f"{start} s", "publications": count,
                                             "interval": self.pick(["300 ms", "1 s", "1700 ms"])}
 
+        if "group" in common and self.chance(.7):   # during the failures, members come and go, or join for good
+            sections["group restless"] = {"members": "all", "join": f"uniform({FAIL} s, {FAIL + 20} s)",
+                                          "session": "uniform(1 ms, 20 s)"}
+            sections["group late"] = {"members": "50 %", "join": f"uniform({FAIL} s, {FAIL + 30} s)"}
+            sections["workload catches"]["group"] = "restless"
+            sections["workload heals"]["group"] = "late"
+
         if self.sees_last:
             source = sections["workload heals"]["source"] = self.random.randrange(self.nodes)
             self.needed.append(source)

@@ -222,6 +222,17 @@ static LiveWorld *open_flood(const char *sections)
     return world;
 }
 
+static void all_members_stay_subscribed(void)
+{
+    LiveWorld *world = open_flood("group = g\n[overlay]\nkind = ring\nnodes = 6\n[group g]\nmembers = all\njoin = 1 h\n"
+                                  "[variant short]\ngroup.g.session = 1 ms\n");
+    g_assert_nonnull(strstr(live_world_left_out(world), "all members stay subscribed"));
+
+    g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"publish\"}");
+    g_assert_nonnull(strstr(said(answers, "spread"), "\"p50\""));     /* only deliveries have a latency */
+    live_world_free(world);
+}
+
 static void the_size_is_that_of_the_runs_shown(void)
 {
     static const struct { const char *sections, *note; } rows[] = {
@@ -362,6 +373,7 @@ int main(int argc, char **argv)
     g_test_add_func("/live/a_crash_during_the_replay_keeps_the_past", a_crash_during_the_replay_keeps_the_past);
     g_test_add_func("/live/the_reason_is_the_failure_that_did_harm", the_reason_is_the_failure_that_did_harm);
     g_test_add_func("/live/group", the_page_publishes_to_a_fixed_group);
+    g_test_add_func("/live/all_members_stay_subscribed", all_members_stay_subscribed);
     g_test_add_func("/live/the_lesson_shows_what_it_says", the_lesson_shows_what_it_says);
     g_test_add_func("/live/choices_are_checked", choices_are_checked);
     g_test_add_func("/live/a_scenario_without_variants_has_choices", a_scenario_without_variants_has_choices);
