@@ -103,4 +103,13 @@ for wait in DELAYER, "[network] send-processing = 700 ms":
     expect("a copy from the warm-up that finds its connection closed is not subtracted from later ones",
            CONNECTION + wait + "[scenario] warmup = 900 ms; [workload w] publications = 2; interval = 5 s; "
            "[failure c] kind = crash; nodes = 2; at = 950 ms", messages=1, load_max=1)
+
+# ---- crashes and connections ----
+
+for node in 0, 1:
+    for cut in "link-cut; links = 0-1", "partition; nodes = 1", "loss; loss = 100 %":
+        BOTH = ONE + PAIR + CONNECTION + (f"[workload w] source = {1 - node}; start = 5.5 s; [failure c] kind = crash; "
+                                          f"nodes = {node}; at = 2 s; recover-after = 3 s; [failure f] kind = {cut}; ")
+        expect("a node that restarts as a cut ends reconnects at once", BOTH + "at = 3 s; until = 5 s", deliveries=1)
+        expect("a cut hides a crash that begins with it", BOTH + "at = 2 s; until = 4 s", detections=0)
 end()
