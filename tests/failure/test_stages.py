@@ -112,4 +112,11 @@ for node in 0, 1:
                                           f"nodes = {node}; at = 2 s; recover-after = 3 s; [failure f] kind = {cut}; ")
         expect("a node that restarts as a cut ends reconnects at once", BOTH + "at = 3 s; until = 5 s", deliveries=1)
         expect("a cut hides a crash that begins with it", BOTH + "at = 2 s; until = 4 s", detections=0)
+
+UPLOAD = ONE + PAIR + CONNECTION + "[network] upload = 8 kbit/s; [failure c] kind = crash; nodes = 0; "
+expect("a crash ends an upload of 1,080 ms", UPLOAD + "at = 1079 ms", deliveries=0, dropped_node_down=1)
+expect("but does not stop what has left", UPLOAD + "at = 1081 ms", deliveries=1)
+expect("a node restarts with an idle uplink",
+       UPLOAD + "at = 1 ms; recover-after = 100 ms; [workload v] kind = publish; start = 500 ms; publications = 1",
+       deliveries=1, latency_max_ms=1080 + 10)
 end()
