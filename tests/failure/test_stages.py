@@ -119,4 +119,9 @@ expect("but does not stop what has left", UPLOAD + "at = 1081 ms", deliveries=1)
 expect("a node restarts with an idle uplink",
        UPLOAD + "at = 1 ms; recover-after = 100 ms; [workload v] kind = publish; start = 500 ms; publications = 1",
        deliveries=1, latency_max_ms=1080 + 10)
+
+for limit in "", "[network] download = 1 Gbit/s":
+    expect("a restarted node gets nothing from its former connection",
+           ONE + PAIR + CONNECTION + "[failure c] kind = crash; nodes = 1; at = 2 ms; recover-after = 1 ms" + limit,
+           deliveries=0, dropped_node_down=1)
 end()
