@@ -20,6 +20,9 @@ expect("a free-rider uploads a tenth of 20 copies of 160 kbit/s",
 expect("a mute node sends its own part of a batch: 10 deliveries from node 0, and 20 of its own",
        MUTE + "[protocol] kind = managed-flood; batch = 100 ms; [workload own] kind = publish; source = 1; "
        "start = 50 ms", deliveries=30)
+expect("withheld heartbeats are not sent",
+       "[overlay] detector = heartbeat; [failure m] kind = mute; nodes = all; keeps = all",
+       messages=0, detector_messages=0, detector_bytes_per_node_s=0)
 expect("a mute node forwards nothing over a carrier", MUTE + "[protocol] over = zeromq", deliveries=10)
 expect("a crash drops what a delayer holds", ONE + DELAYER + "[failure c] kind = crash; nodes = 1; at = 500 ms",
        deliveries=1, dropped_node_down=1)

@@ -32,6 +32,10 @@ static void withhold(World *world, const Hop *hop, const Message *message, const
         count_sent(world, hop->from, message, -1);
     site_count_sent(world, hop, message, -1);
     implied_segments_count(world, message, -1);
+    if (message->flags & MESSAGE_DETECTOR && world->now >= world->warmup) {
+        world->seen.detections.messages--;
+        world->seen.detections.bytes -= message->size + world->scenario->network.header;
+    }
 
     Attempt attempt = { .segments = 1, .lost = 1, .disturbance = disturbance_number(world, cause) };
     if (world->watched.copies)
