@@ -104,9 +104,13 @@ static void plan(const void *data, FailureScope *scope)
         for (double time = (double)config->at; next_event(&planner, &time, gap); independent++)
             plan_crash(&planner, nodes[i], (SimTime)time);
     }
-    uint64_t groups = MIN(config->groups, count);
+    uint64_t all = failure_node_count(scope), groups = MIN(config->groups, all);
+    uint32_t to = 0;
     for (uint64_t g = 0; config->common > 0 && g < groups; g++) {
-        uint32_t from = (uint32_t)(count * g / groups), to = (uint32_t)(count * (g + 1) / groups);
+        uint32_t from = to;
+        while (to < count && nodes[to] < all * (g + 1) / groups) to++;
+        if (from == to) continue;
+
         planner.random = random_keyed(key, (UINT64_C(1) << 32) + g);
         plan_shocks(&planner, nodes + from, to - from);
     }

@@ -72,4 +72,8 @@ expect("an adaptive attack takes a large ring apart",
 
 expect("two sections with the same metric are not averaged",
        "[failure a-b] kind = crash; nodes = 1; [failure a_b] kind = crash; nodes = 1, 2", failure_a_b_nodes=1)
+
+expect("spared sources do not move the bounds of the racks 0..3 and 4..7",
+       "[overlay] nodes = 8; [workload w] source = 0..2; [failure f] kind = correlated; interval = 1 s; "
+       "common = 100 %; groups = 2; downtime = 1 ms; spare = source", failure_f_largest_shock=4)
 end()
