@@ -76,4 +76,10 @@ expect("two sections with the same metric are not averaged",
 expect("spared sources do not move the bounds of the racks 0..3 and 4..7",
        "[overlay] nodes = 8; [workload w] source = 0..2; [failure f] kind = correlated; interval = 1 s; "
        "common = 100 %; groups = 2; downtime = 1 ms; spare = source", failure_f_largest_shock=4)
+
+IN_FLIGHT = "[overlay] nodes = 2; [workload w] publications = 1; [failure f] kind = crash; nodes = 1; at = 2 ms; "
+with tempfile.TemporaryDirectory() as output:
+    done = banyan("run", scenario(IN_FLIGHT + "recover-after = 1 ms"), "-o", output)
+    check(done.returncode == 0 and "met no publication" not in done.stderr,
+          "a crash before the only delivery does not come too late", done.stderr)
 end()
