@@ -193,7 +193,7 @@ static const struct {
       { "protocol", "over", "connection" },
       "let a message on a connection survive the crash of its sender during the upload, or of its receiver." },
     { "0.9.0",
-      "SELECT 1 FROM event GROUP BY run, time_s "
+      "SELECT 1 FROM (SELECT * FROM event LIMIT 100000) GROUP BY run, time_s "
       "HAVING max(kind IN ('up', 'join')) AND max(kind IN ('mend', 'heal', 'normal')) "
       "OR max(kind IN ('down', 'leave')) AND max(kind IN ('cut', 'part', 'loss'))",
       ANY_SETTING, "let the node numbers decide whether a crash or restart preceded a simultaneous cut or repair." },
