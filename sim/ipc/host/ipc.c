@@ -5,7 +5,6 @@
 #include <sys/queue.h>
 
 #include "ipc/host/errors.h"
-#include "ipc/host/flight.h"
 #include "ipc/host/slots.h"
 
 typedef struct Timer {

@@ -53,6 +53,10 @@ bool ipc_limits_bandwidth(const Ipc *ipc);
 Random *ipc_random(Ipc *ipc, NodeId host);          /* the random number generator of this host */
 Random ipc_stream(const Ipc *ipc, const char *name, uint64_t index);    /* a stream that does not depend on a host */
 
+/* The bytes that can wait for an access link; 0 until they are set. */
+void ipc_set_link_queue(Ipc *ipc, uint64_t bytes);
+uint64_t ipc_link_queue(const Ipc *ipc);
+
 /* Makes `ipc` the owner of `object`, and returns `object`.  ipc_free() calls destroy(object) after it has stopped all
  * libraries.  destroy() must not use other objects of the run. */
 void *ipc_adopt(Ipc *ipc, void *object, GDestroyNotify destroy);
@@ -114,6 +118,9 @@ void *ipc_library(Ipc *ipc, const Library *library);
 
 /* Sends a copy of *packet.  It is lost if the receiver is down or unreachable. */
 void ipc_send(Ipc *ipc, const Packet *packet);
+
+/* Returns the packet with this number from Fabric.send(), or NULL if it has arrived or was lost. */
+const Packet *ipc_packet_in_flight(const Ipc *ipc, uint32_t number);
 
 /* ---- message accounting ---- */
 

@@ -165,3 +165,6 @@ void stream_release_abandoned(Ipc *ipc);
 /* Runs call(content, data) for undelivered records, so that a library can count them at the end of the run.  Selects
  * the records for which the same function `release` was passed to connection_send(). */
 void stream_each(Ipc *ipc, void (*release)(void *content), void (*call)(void *content, void *data), void *data);
+
+/* A packet begins a hop with this latency, which is no wait for a link.  Ignores the packets of other libraries. */
+void stream_note_latency(Ipc *ipc, uint32_t packet_number, SimTime latency);

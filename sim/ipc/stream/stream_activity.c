@@ -4,7 +4,6 @@
  * A packet can stand for many TCP segments, and waits behind whole windows of other connections.  On a slow link, the
  * gaps between arrivals are therefore much longer than between real segments, and must not count as silence.  Latency
  * does count, so that a timeout still notices a slow node. */
-#include "ipc/host/flight.h"
 #include "ipc/stream/stream_private.h"
 
 /* A hop is remembered for a round trip. */

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Sending, flow control and acknowledgements. */
-#include "ipc/host/flight.h"
 #include "ipc/stream/stream_private.h"
 
 static const SimTime ACK_DELAY = 40 * SIM_MS;

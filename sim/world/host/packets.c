@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/host/packets.h"
 
-#include "ipc/host/flight.h"
+#include "ipc/stream/stream.h"
 #include "world/availability.h"
 #include "world/host/overlay_route.h"
 #include "world/publications.h"
