@@ -513,6 +513,12 @@ static GError *failures_error(const Course *course, uint64_t limit, uint64_t run
                        list->str);
 }
 
+static bool has_stored_value(const Course *course, uint64_t run, const char *metric)
+{
+    g_autoptr(RunResult) stored = store_metrics(course->store, numbering_key(course->plan, run).id, NULL);
+    return stored && !isnan(result_metric(stored, metric));
+}
+
 /* True if a variant and point has finished runs, but none with a value of `precision-metric`. */
 static bool lacks_values(const Course *course, uint64_t group)
 {
@@ -520,7 +526,7 @@ static bool lacks_values(const Course *course, uint64_t group)
     bool has_runs = false;
     for (uint64_t run = group; run < course->total; run += course->group_count) {
         if (course->runs[run].state != DONE && course->runs[run].state != RESUMED) continue;
-        if (companion || !isnan(course->runs[run].value)) return false;
+        if (!isnan(course->runs[run].value) || (companion && has_stored_value(course, run, companion))) return false;
         has_runs = true;
     }
     return has_runs;

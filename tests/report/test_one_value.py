@@ -31,9 +31,12 @@ def precision():
     _, low, high = delivery(scenario, "--replications", runs - 1)
     check(high - low > 0.02, "and stops there", (runs, low, high))
 
-    notes = banyan("run", write("calm.ini", TREE), "-j", 1, "--replications", 2, "--set=scenario.replications-max=3",
-                   "--set=scenario.precision=1 %", "--set=scenario.precision-metric=recovery_ms").stderr
-    check("recovery_ms has no value" in notes and "replications-max" not in notes, "more runs cannot help", notes)
+    for metric, has_value in ("recovery_ms", False), ("amqp_expired", False), ("wall_s", True):
+        notes = banyan("run", write("calm.ini", TREE), "--fresh", "-j", 1, "--replications", 2,
+                       "--set=scenario.replications-max=3", "--set=scenario.precision=0.0001 %",
+                       f"--set=scenario.precision-metric={metric}").stderr
+        check((f"{metric} has no value" in notes, "replications-max" in notes) == (not has_value, has_value),
+              f"more runs can help only if {metric} has a value", notes)
 
 
 def unequal_numbers_of_runs():

@@ -344,10 +344,20 @@ static Cell *add_cells(Cell *at, const ResultTable *table, const void *rows, gui
     return at;
 }
 
-GByteArray *pack_tables(const RunResult *result)
+enum { TIME_METRICS = 2 };
+
+static void time_metrics(const RunResult *result, MetricRow times[TIME_METRICS])
 {
     double speed = result->wall_s > 0 ? (double)result->event_count / result->wall_s : NAN;
-    const MetricRow times[] = { { "wall_s", result->wall_s, NAN, NAN }, { "events_per_s", speed, NAN, NAN } };
+    times[0] = (MetricRow){ "wall_s", result->wall_s, NAN, NAN };
+    times[1] = (MetricRow){ "events_per_s", speed, NAN, NAN };
+}
+
+GByteArray *pack_tables(const RunResult *result)
+{
+    MetricRow times[TIME_METRICS];
+    time_metrics(result, times);
+
     GByteArray *out = g_byte_array_sized_new(1 << 15);
     for (const ResultTable *table = result_tables; table->name; table++) {
         if (!pack_is_packed(table))
@@ -368,8 +378,12 @@ GByteArray *pack_tables(const RunResult *result)
 
 void pack_result(RunResult *result, const char *kept)
 {
-    MetricRow row = { result_text(result, kept), result_metric(result, kept), NAN, NAN };
     result->packed = pack_tables(result);
+
+    MetricRow times[TIME_METRICS];
+    time_metrics(result, times);
+    g_array_append_vals(result->metrics, times, TIME_METRICS);
+    MetricRow row = { result_text(result, kept), result_metric(result, kept), NAN, NAN };
 
     for (const ResultTable *table = result_tables; table->name; table++)
         if (pack_is_packed(table))
