@@ -323,6 +323,13 @@ bool output_move(const char *directory, const StoredOutput *stored, const char *
 bool output_begin_trace(const char *path, GError **error)
 {
     g_auto(Output) output = output_named(path);
+    bool is_reserved = output_is_export(output.key) || g_str_has_prefix(output.key, "results.db-");
+    if (output.describes && is_reserved && !output_is_input(path)) {
+        g_autofree char *shown = error_text(path);
+        return error_set(error, SIM_ERROR_FILE, "%s is a file of the results; choose another name for the trace",
+                         shown);
+    }
+
     if (!change(&output, OUTPUT_TRACE, remove_file, NULL, error))
         return false;
     if (output.describes)

@@ -41,6 +41,8 @@ def familiar_names():
 
     run(STAR + "[record]\ntrace = runs.csv\n", "single", "--replications", 1)
     check(Path("single/runs-default-0-0.csv").exists(), "an export does not replace the trace of a single run")
+    for name in "r/runs.csv", "r/results.db-wal":
+        ends(run(traced, "r", "--only", "default:0:0", "--trace", name), 2, "a file of the results", f"--trace {name}")
 
 
 def long_trace():
