@@ -54,6 +54,10 @@ def _names(statements: list[ast.stmt]) -> set[str]:
     return {node.id for statement in statements for node in ast.walk(statement) if isinstance(node, ast.Name)}
 
 
+def _is_main_block(statement: ast.stmt) -> bool:
+    return isinstance(statement, ast.If) and ast.unparse(statement.test) == "__name__ == '__main__'"
+
+
 def _nodes(file: str, is_plugin: bool) -> Iterable[ast.AST]:
     """Leave out what only runs as a script, because that may read the results."""
     try:
@@ -62,8 +66,10 @@ def _nodes(file: str, is_plugin: bool) -> Iterable[ast.AST]:
     except (OSError, SyntaxError, ValueError):          # a run that imports it reports this
         return ()
 
-    body = [one for one in body if not isinstance(one, ast.If) or ast.unparse(one.test) != "__name__ == '__main__'"]
-    used = _names(body)
+    script = [one for one in body if _is_main_block(one)]
+    body = [one for one in body if one not in script]
+    decorated = {one.name for one in body if isinstance(one, ast.FunctionDef) and one.decorator_list}
+    used = _names(body) | (decorated - _names(script))      # a decorator can put its function into a table
     body = [one for one in body if not (is_plugin and isinstance(one, ast.FunctionDef)) or one.name in used]
     return (node for statement in body for node in ast.walk(statement))
 

@@ -130,13 +130,15 @@ def optional_node_file():
 
 def files_of_methods():
     write("middle.py", "from rules import count\n")
+    decorated = "\nRULES = []\n@RULES.append\ndef rule():\n    return int(open('listed.txt').read())\n"
     for code, file, form in [
         ("from middle import count", "rules.py", "count = {}"),
         ("count = importlib.import_module('ru' + 'les').count", "rules.py", "count = {}"),
         ("count = int(open('fixed.txt').read())", "fixed.txt", "{}"),
+        ("count = RULES[0]()", "listed.txt", "{}"),
         ("count = 10 if os.path.exists(self.file) else 2", "count.txt", ""),
     ]:
-        write("mine.py", PLUGIN.format(code))
+        write("mine.py", PLUGIN.format(code) + decorated)
         ratios = []
         for count in 2, 10:
             if form or count == 10:
