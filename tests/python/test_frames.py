@@ -281,6 +281,23 @@ Computed.NEAR.append(3)
 setattr(Computed, "FAR", [8, 9, 10])
 equal(banyan.run(STAR.replace("chosen", "computed"), Computed).deliveries[0], 6, "changes of computed attributes")
 
+
+class Helper:
+    EXTRA = sorted([10])
+
+
+class Made(Computed):
+    NEAR = sorted([1])
+
+    def start(self):
+        self.FAR = Helper.EXTRA
+
+
+alias = Made.NEAR
+alias += [2, 3]
+Helper.EXTRA.append(9)
+equal(banyan.run(STAR.replace("chosen", "made"), Made).deliveries[0], 5, "results of calls that are changed in place")
+
 write("script.py", f"""import banyan
 NAMES = {{"v", "w", "x", "y", "z"}}
 class Chosen(banyan.Protocol):

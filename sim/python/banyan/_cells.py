@@ -5,12 +5,10 @@ from __future__ import annotations
 import ast
 import builtins
 import contextlib
-import functools
 import inspect
 import io
 import linecache
 import os
-import pickle
 import re
 import symtable
 import sys
@@ -18,7 +16,10 @@ import textwrap
 import types
 from typing import Any, Iterator
 
+from ._snapshots import StablePickler, changed_attributes
 from .results import Error
+
+_MUTATORS = "add|append|clear|discard|extend|fill|insert|pop|remove|reverse|setdefault|sort|update"
 
 
 def _texts() -> Iterator[str]:
@@ -124,17 +125,34 @@ def _used_in_body(text: str) -> set[str]:
             if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load)}
 
 
-def _assigned_attributes(name: str) -> set[str]:
-    """Return the attributes of a class that a cell sets, indexes or deletes outside of any class."""
+def _nodes_of_cells(name: str, closed: tuple[type, ...]) -> Iterator[ast.AST]:
+    """Walk through the cells that mention a name, but not into definitions of the `closed` types."""
     pending: list[ast.AST] = []
     for text in _texts():
         with contextlib.suppress(SyntaxError, ValueError):
             pending += [ast.parse(text)] if name in text else []
 
-    found = set()
     while pending:
         node = pending.pop()
-        pending += [] if isinstance(node, ast.ClassDef) else ast.iter_child_nodes(node)
+        pending += [] if isinstance(node, closed) else ast.iter_child_nodes(node)
+        yield node
+
+
+def _mutated_attributes(name: str, kind: type) -> set[str]:
+    """Without a snapshot of the class, only calls such as Helper.peers.append(3) reveal a change in place."""
+    changed = changed_attributes(kind)
+    if changed is not None:
+        return changed
+
+    calls = [node for node in _nodes_of_cells(name, (ast.ClassDef, ast.FunctionDef)) if isinstance(node, ast.Call)]
+    pattern = rf"^{name}\.(\w+)[^(]*\.(?:{_MUTATORS})(?:_\w+)?$"
+    return {attribute for call in calls for attribute in re.findall(pattern, ast.unparse(call.func))}
+
+
+def _assigned_attributes(name: str) -> set[str]:
+    """Return the attributes of a class that a cell sets, indexes or deletes outside of any class."""
+    found = set()
+    for node in _nodes_of_cells(name, (ast.ClassDef,)):
         if isinstance(getattr(node, "ctx", None), (ast.Store, ast.Del)):
             found.update(re.findall(rf"^{name}\.(\w+)", ast.unparse(node)))
         elif isinstance(node, ast.Call):
@@ -165,23 +183,9 @@ def _may_differ(kind: type, value: Any, written: ast.AST | None) -> bool:
     return _is_literal(value) or is_foreign and not getattr(written, "decorator_list", None)
 
 
-class _Pickler(pickle.Pickler):
-    """Leaves out the caches of NetworkX graphs, so that reading a graph does not change the plug-in."""
-
-    def reducer_override(self, value: Any) -> Any:
-        kind = type(value)
-        if not any(base.__module__ == "networkx.classes.graph" and base.__name__ == "Graph" for base in kind.__mro__):
-            return NotImplemented
-
-        create, arguments, state, *_ = value.__reduce_ex__(4)
-        kept = {name: {} if name == "__networkx_cache__" else part for name, part in state.items()
-                if not isinstance(inspect.getattr_static(kind, name, None), functools.cached_property)}
-        return create, arguments, kept
-
-
 def _pickled(value: Any) -> bytes:
     file = io.BytesIO()
-    _Pickler(file, 4).dump(value)
+    StablePickler(file, 4).dump(value)
     return file.getvalue()
 
 
@@ -254,15 +258,28 @@ class _Writer:
         """A later cell may have changed an attribute, as in Mine.fanout = 5."""
         is_plugin = any(base.__module__.startswith("banyan.") for base in kind.__mro__)
         body, used, assigned = _class_body(text), _used_in_body(text), _assigned_attributes(name)
+        mutated = _mutated_attributes(name, kind)
         for attribute, value in vars(kind).items():
             is_filled_by_body = attribute in used and isinstance(value, (dict, list)) and not _is_literal(value)
-            if (attribute[:2] == "__" or is_filled_by_body) and attribute not in assigned:
-                continue
-            if attribute in assigned or is_plugin and _may_differ(kind, value, body.get(attribute)):
+            is_comparable = is_plugin and attribute[:2] != "__" and not is_filled_by_body
+            if attribute in assigned or is_comparable and _may_differ(kind, value, body.get(attribute)):
                 self.assign(f"{name}.{attribute}", value)
+            elif attribute in mutated and not self.is_variable(body.get(attribute), value):
+                self.assign_or_note(f"{name}.{attribute}", value)
 
         self.parts += [f"del {name}.{attribute}" for attribute in body
                        if attribute in assigned and attribute not in vars(kind)]
+
+    def is_variable(self, written: ast.AST | None, value: Any) -> bool:
+        """True if the text of an attribute only names a variable that has been copied with this value."""
+        return isinstance(written, ast.Name) and self.written.get(written.id) is value
+
+    def assign_or_note(self, target: str, value: Any) -> None:
+        try:
+            self.assign(target, value)
+        except Error:
+            print(f"note: {target} has changed since its class was defined, but cannot be copied to the simulator; "
+                  "make the change in the class", file=sys.stderr)
 
     def assign(self, target: str, value: Any) -> None:
         if _is_literal(value):

@@ -8,6 +8,8 @@ from __future__ import annotations
 from random import Random
 from typing import Any, Callable, Sequence
 
+from ._snapshots import take_snapshot
+
 _OUTSIDE = "a protocol runs only in the simulator: banyan run SCENARIO --plugin FILE.py"
 
 
@@ -46,6 +48,10 @@ class Member:
     now: float                  # simulated seconds since the nodes started, including [scenario] settle
     neighbors: Sequence[int]    # in ascending order; they change on a live overlay
     random: Random              # draws from the stream of this node
+
+    def __init_subclass__(cls, **arguments: Any) -> None:
+        super().__init_subclass__(**arguments)
+        take_snapshot(cls)
 
     def after(self, seconds: float, function: Callable[..., object], /, *arguments: Any) -> Timer:
         """Call function(*arguments) after a delay, unless this node goes down first."""
