@@ -4,7 +4,7 @@
 
 #include "core/compare.h"
 #include "core/spelling.h"
-#include "core/table/sheet.h"
+#include "core/table/split.h"
 #include "dataset/trace_reader.h"
 
 enum { SAMPLE = 20 };
@@ -259,7 +259,8 @@ static bool settle_end(List *list, guint row, TraceInterval *session)
     if (session->end < TRACE_UNIX_TIME && !list->ends.clock)
         return sheet_fault(table, row, SIM_ERROR_RANGE, list->draft->error,
                            "the end is before the start; exchange them, or for durations, write %s", hint);
-    return sheet_fault(table, row, SIM_ERROR_RANGE, list->draft->error, "the end is before the start; exchange them");
+    return sheet_fault(table, row, SIM_ERROR_RANGE, list->draft->error, "the end is before the start; exchange them%s",
+                       list->ends.clock ? ", or if it is on another day, write both with their dates" : "");
 }
 
 static bool read_session(List *list, guint row, TraceInterval *session)
@@ -455,7 +456,7 @@ static bool find_session_columns(List *list)
     }
 
     guint count = COLUMNS + (table_source_value(&table->source, "event") != NULL);
-    if (!sheet_columns(table, wanted, count, list->at, list->draft->error)) return false;
+    if (!sheet_assign_columns(table, wanted, count, list->at, list->draft->error)) return false;
     if (!table->titles)
         return sheet_fault(table, 0, SIM_ERROR_SYNTAX, list->draft->error, "no header; add the line 'node,start,end'");
     return MAX(list->at[START], list->at[END]) < table->width ||
@@ -473,6 +474,15 @@ static bool blame_guess(const List *list)
     return false;
 }
 
+/* Only the rows show whether a column of dates is in use: it completes times of day. */
+static void note_choices(List *list, bool sessions)
+{
+    guint used[] = { list->at[TIME], list->at[NODE], list->at[END], list->at[STATE],
+                     list->times.clock ? list->times.day : SHEET_NONE, list->ends.clock ? list->ends.day : SHEET_NONE };
+    guint count = table_source_value(&list->table.source, "duration") ? END : COLUMNS;
+    sheet_note_choices(&list->table, sessions ? of_sessions : of_events, count, used, G_N_ELEMENTS(used) - count);
+}
+
 static bool read_list(List *list)
 {
     Sheet *table = &list->table;
@@ -483,12 +493,13 @@ static bool read_list(List *list)
     adopt_comment(table);
     bool sessions = has_sessions(table);
     if (!(sessions ? find_session_columns(list)
-                   : sheet_columns(table, of_events, COLUMNS, list->at, list->draft->error)))
+                   : sheet_assign_columns(table, of_events, COLUMNS, list->at, list->draft->error)))
         return false;
     if (!table->titles && !table->source.keys->len) order_columns(list);
 
     list->times = time_column_first(list->draft, table, list->at[TIME], list->at[END]);
     if (!(sessions ? read_sessions(list) : read_events(list))) return blame_guess(list);
+    note_choices(list, sessions);
 
     if (trace->first < TRACE_UNIX_TIME && (list->times.clock || list->ends.clock) && trace->first >= 3600 * SIM_S)
         sheet_note(table, "the times are read as times of day, and the trace starts with the first of them");

@@ -64,6 +64,13 @@ cp sessions.avt sessions.txt; topology sessions.txt; has 'trace of 3 nodes' 'for
 write t.csv 'time,node,host,event\n10,a,x,down\n10,b,x,down'
 churn t.csv; has 'c_down_share=0.45$' "'node' is used as the node, not 'host'"
 churn 'table(t.csv, node = host)'; has 'c_down_share=0.225$'
+write t.csv 'date,time,node,event\n2024-03-25,23:00,a,down\n2024-03-26,01:00,a,up'
+topology t.csv; has 'lasts 7200 s' "!not 'date'"
+write t.csv 'node,start_date,start_time,end_date,end_time\na,2024-03-25,23:00,2024-03-26,01:00'
+topology t.csv; has 'lasts 7200 s' '!is used as'
+write t.csv 'date,time,node,event\n2024-03-25,5,a,down\n2024-03-26,9,a,up'
+topology t.csv; has 'lasts 9 s' "not 'date'"
+write t.csv 'node,date,start,end\na,2024-03-25,20:00,09:00'; topology t.csv; has 'status 2' 'on another day'
 
 mapfile -t files < <(find "$here"/{cases,choices,../../topologies} -type f ! -name '*.ini' ! -name README.md)
 output=$("$here/advice.py" "$program" "${files[@]}")

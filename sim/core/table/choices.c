@@ -154,10 +154,10 @@ static void note_choice(Sheet *table, const SheetColumn *wanted, guint taken, co
                    wanted->what, none);
 }
 
-void sheet_note_choices(Sheet *table, const SheetColumn *wanted, guint count, const guint *found)
+void sheet_note_choices(Sheet *table, const SheetColumn *wanted, guint count, const guint *found, guint further)
 {
     g_autofree bool *used = g_new0(bool, table->width + 1);
-    for (guint i = 0; i < count; i++)
+    for (guint i = 0; i < count + further; i++)
         used[MIN(found[i], table->width)] = true;
     for (guint i = 0; table->titles && i < count; i++)
         if (!sheet_chosen(table, &wanted[i]))

@@ -358,7 +358,7 @@ void sheet_adopt_comment(Sheet *table, const SheetColumn *wanted, guint count)
         sheet_hide_comment(table);
 }
 
-bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
+bool sheet_assign_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
 {
     sheet_adopt_comment(table, wanted, count);
     if (!sheet_check_choices(table, wanted, count, error))
@@ -377,7 +377,6 @@ bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *
             found[i] += found[i] == SHEET_NONE ? 0 : moved;
         if (!named && !assign_others(table, wanted, count, found, error))
             return false;
-        sheet_note_choices(table, wanted, count, found);
     } else {
         assign_by_position(table, wanted, count, found);
     }
@@ -388,5 +387,14 @@ bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *
         if (!wanted[i].optional)
             table->needed = MAX(table->needed, found[i] + 1);
     }
+    return true;
+}
+
+bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
+{
+    if (!sheet_assign_columns(table, wanted, count, found, error))
+        return false;
+
+    sheet_note_choices(table, wanted, count, found, 0);
     return true;
 }

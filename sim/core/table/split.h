@@ -36,5 +36,9 @@ guint sheet_numbered_column(const Sheet *table, const char *chosen);
 /* Fails if a choice has an unknown key or names an unknown column.  Call it before the header is taken. */
 bool sheet_check_choices(const Sheet *table, const SheetColumn *wanted, guint count, GError **error);
 
-/* Notes for each role which column is used, if another one could be meant. */
-void sheet_note_choices(Sheet *table, const SheetColumn *wanted, guint count, const guint *found);
+/* Like sheet_columns(), but leaves sheet_note_choices() to the caller. */
+bool sheet_assign_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error);
+
+/* Notes for each role which column is used, if another one could be meant.  After the columns of the roles, `found` has
+ * `further` ones that are in use too. */
+void sheet_note_choices(Sheet *table, const SheetColumn *wanted, guint count, const guint *found, guint further);
