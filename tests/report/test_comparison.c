@@ -125,6 +125,11 @@ static void a_crossover_keeps_the_unit_of_the_sweep(Results *results, gconstpoin
     samples = results_make(results, fill);
     g_autofree char *text = crossover_text(samples, &crossover);
     g_assert_cmpstr(text, ==, "latency = 505 ms");
+
+    crossover.low = -1;
+    crossover.high = 2;
+    g_autofree char *wide = crossover_text(samples, &crossover);
+    g_assert_true(g_str_has_prefix(wide, "latency = 505 ms (0 "));
 }
 
 #define CASE(name, swept) g_test_add("/comparison/" #name, Results, swept, results_set_up, name, results_tear_down)

@@ -94,7 +94,9 @@ char *crossover_text(const Samples *samples, const Crossover *crossover)
     g_autofree char *at = quantity_text(from->value + step * crossover->share, from->unit);
     if (!(crossover->low < crossover->high)) return g_strdup_printf("%s = %s%s", name, at, doubt);
     double low = from->value + step * crossover->low, high = from->value + step * crossover->high;
-    g_autofree char *least = quantity_text(MIN(low, high), from->unit),
-                    *most = quantity_text(MAX(low, high), from->unit);
+    double minimum = MIN(from->value, to->value) >= 0 ? 0 : -INFINITY;
+    double maximum = from->unit == UNIT_SHARE && MAX(from->value, to->value) <= 1 ? 1 : INFINITY;
+    g_autofree char *least = quantity_text(fmax(MIN(low, high), minimum), from->unit),
+                    *most = quantity_text(fmin(MAX(low, high), maximum), from->unit);
     return g_strdup_printf("%s = %s (%s to %s)%s", name, at, least, most, doubt);
 }
