@@ -56,6 +56,9 @@ shows(run(CRASH + "nodes = 14; at = 3 s; recover-after = 2 s", "--set", "scenari
 shows(run(CRASH + "at = 3 s; [variant a]; failure.f.fraction = 40 %; [variant b]; failure.f.count = 1"),
       "Crash of 1-6 nodes", "the share of one variant does not stand for all")
 
+shows(run("[record]; messages = yes; [sweep]; scenario.deadline = 1 ms, 1 s", "--set", "protocol.over=connection"),
+      "(segment overhead 11,200 .*){2}", "140 segments have 80 B each, even if all are late")
+
 shows(run("group = g; [group g]; members = 1.0"), r"to group g.*members = 1\.0", "the share 1.0 is no count")
 
 shows(run("[nodes s]; members = 3; [sweep]; nodes.s.members = 2, 50 %; [record]; messages = yes"),
