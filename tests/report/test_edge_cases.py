@@ -59,6 +59,8 @@ shows(run(CRASH + "at = 3 s; [variant a]; failure.f.fraction = 40 %; [variant b]
 shows(run("[record]; messages = yes; [sweep]; scenario.deadline = 1 ms, 1 s", "--set", "protocol.over=connection"),
       "(segment overhead 11,200 .*){2}", "140 segments have 80 B each, even if all are late")
 
+shows(run("[sweep]; network.loss = 0, 1e-9", runs=1), r" (1e-0?7|0\.0000001) % ", "a tiny swept share is not 0")
+
 shows(run("group = g; [group g]; members = 1.0"), r"to group g.*members = 1\.0", "the share 1.0 is no count")
 
 shows(run("[nodes s]; members = 3; [sweep]; nodes.s.members = 2, 50 %; [record]; messages = yes"),
