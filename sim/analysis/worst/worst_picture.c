@@ -7,8 +7,17 @@
 #include "figure/plot_gnuplot.h"
 #include "analysis/worst/worst_text.h"
 #include "figure/spread/spread.h"
+#include "scenario/groups.h"
 
-/* Returns the publication to show: of those whose deliveries were recorded, the one that reached the fewest nodes. */
+/* If members come and go, few deliveries may only mean few subscribers. */
+static bool is_worse(const RunResult *result, const PublicationRow *a, const PublicationRow *b)
+{
+    if (result->subscriptions->len)
+        return a->expected - a->delivered > b->expected - b->delivered;
+    return a->delivered < b->delivered;
+}
+
+/* Returns the publication to show: the worst of those whose deliveries were recorded. */
 static const PublicationRow *shown_publication(const RunResult *result)
 {
     const PublicationRow *found = NULL;
@@ -23,7 +32,7 @@ static const PublicationRow *shown_publication(const RunResult *result)
         const PublicationRow *row = &g_array_index(result->publications, PublicationRow, i);
         if (only && (row->publication != only->publication || !g_str_equal(row->workload, only->workload)))
             continue;
-        if (!found || row->delivered < found->delivered)
+        if (!found || is_worse(result, row, found))
             found = row;
     }
     return found;
@@ -76,7 +85,54 @@ static PictureState state_of(const Picture *picture, const Worst *worst, NodeId 
     return worst->members[v] ? PICTURE_CUT_OFF : PICTURE_ASIDE;
 }
 
-static Picture *picture_of(const WorstAnswer *answer, const Worst *worst)
+/* Returns the group of a publication if its members come and go; else NULL. */
+static const Group *changing_group(const Scenario *scenario, const PublicationRow *shown)
+{
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *workload = scenario->workloads->pdata[i];
+        const Group *group = workload_group(scenario, workload);
+        if (group && group_changes(group) && g_strcmp0(workload->name, shown->workload) == 0)
+            return group;
+    }
+    return NULL;
+}
+
+/* Draws as members only those that were subscribed from the publication until their copy came, or else the last one. */
+static void keep_subscribers(Picture *picture, const PublicationRow *shown, const Group *group, const GArray *sessions)
+{
+    double last = 0;
+    for (NodeId v = 0; v < picture->nodes; v++)
+        last = fmax(last, picture->node[v].arrival);
+
+    g_autofree bool *is_member = g_new0(bool, picture->nodes);
+    for (guint i = 0; i < sessions->len; i++) {
+        const SubscriptionRow *row = &g_array_index(sessions, SubscriptionRow, i);
+        double remaining = row->end < 0 ? INFINITY : (double)(row->end - shown->published) / SIM_MS;
+        if (row->begin > shown->published || remaining <= 0 || !g_str_equal(row->name, group->name))
+            continue;
+
+        const PictureNode *node = &picture->node[row->node];
+        bool lacks_copy = node->state == PICTURE_CUT_OFF || node->state == PICTURE_ASIDE;
+        bool has_left = lacks_copy && remaining <= fmin(node->arrival, last);
+        is_member[row->node] = !has_left;
+        picture->members_left += has_left;
+    }
+
+    for (NodeId v = 0; v < picture->nodes; v++) {
+        PictureNode *node = &picture->node[v];
+        if (node->state == PICTURE_SOURCE || node->state == PICTURE_DOWN)
+            continue;
+
+        if (!is_member[v]) {
+            node->state = PICTURE_ASIDE;
+            node->latency = NAN;
+        } else if (node->state == PICTURE_ASIDE) {
+            node->state = PICTURE_CUT_OFF;
+        }
+    }
+}
+
+static Picture *picture_of(const WorstAnswer *answer, const Scenario *scenario, const Worst *worst)
 {
     const RunResult *result = worst->result;
     const PublicationRow *shown = shown_publication(result);
@@ -102,6 +158,10 @@ static Picture *picture_of(const WorstAnswer *answer, const Worst *worst)
         picture->placed &= isfinite(row->x) && isfinite(row->y);
         node->state = state_of(picture, worst, v);
     }
+
+    const Group *group = changing_group(scenario, shown);
+    if (group)
+        keep_subscribers(picture, shown, group, result->subscriptions);
 
     for (guint i = 0; i < result->links->len; i++) {
         const LinkRow *row = &g_array_index(result->links, LinkRow, i);
@@ -132,7 +192,8 @@ bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *dra
         const char *what = answer->found[v].complete ? "the worst" : "the worst found";
         bool named = answer->plan->variant_count > 1;
         g_ptr_array_add(names, named ? g_strdup_printf("%s: %s", answer->plan->variants[v], what) : g_strdup(what));
-        g_ptr_array_add(pictures, picture_of(answer, &answer->found[v]));
+        const Scenario *scenario = answer->plan->scenarios[v * answer->plan->point_count + answer->point];
+        g_ptr_array_add(pictures, picture_of(answer, scenario, &answer->found[v]));
         panels[v] = (SpreadPanel){ pictures->pdata[v], names->pdata[v], paint_of(v) };
     }
 
