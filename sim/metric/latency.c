@@ -14,9 +14,10 @@ static const MetricName names[] = {
       "time from publication to delivery, 99th percentile" },
     { "latency_max_ms", "ms", "maximum latency", BETTER_LOWER, 0, "maximum time from publication to delivery" },
     { "caught_up", "deliveries", "late deliveries after a restart", BETTER_NEITHER, 0,
-      "deliveries to members that were down between publication and delivery; excluded from the latency metrics" },
+      "deliveries to members that were down or unsubscribed between publication and delivery; excluded from the "
+      "latency metrics" },
     { "catch_up_mean_ms", "ms", "mean latency after a restart", BETTER_LOWER, 0,
-      "mean time from publication to delivery for members that were down in between" },
+      "mean time from publication to delivery for members that were down or unsubscribed in between" },
     METRIC_END
 };
 
