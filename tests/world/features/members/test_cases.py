@@ -111,6 +111,33 @@ def test_map():
               f"{case}: the map does not show a leaver as cut off")
 
 
+def test_worst_map():
+    """All members join at 1005 ms, so the earlier publications have no receiver.  The worst crash cuts off a leaf."""
+    tree = ["group.g.members=1..4", "overlay.kind=kary-tree", "overlay.arity=3"]
+    for session, words in ("1h", "66.7 % reached"), ("1s", "not a member"):
+        text("worst", *changed("flood-on-a-chain", *tree, f"group.g.session={session}"), "--crash", 1, "-j", 1,
+             "-o", "worst")
+        picture = Path("worst/worst.svg").read_text()
+        check(words in picture and "too late" not in picture, f"worst draws the subscribers, session {session}")
+
+
+def test_nobody_stays():
+    shown = screen("pruned-chain")
+    check("no receiver" not in shown and "set a deadline" in shown, "the summary says how to count stayers", shown)
+
+    file, = changed("flood-on-a-chain")
+    write(file, Path(file).read_text() + "[expect all]\nmetric = delivery_ratio\nop = ge\nvalue = 99.9 %\n")
+    advice = banyan("choose", file, "-j", 1).stderr
+    check("members that unsubscribe" in advice, "choose names the leavers if no protocol meets the goal", advice)
+
+
+def test_risk():
+    """One crash cannot cut off a source with four neighbors, however few nodes are subscribed."""
+    rows = run(*changed("flood-on-a-chain", "overlay.kind=complete", "group.g.members=all", "failure.f.kind=crash",
+                        "failure.f.count=1", "failure.f.spare=source"), "-j", 1)
+    equal(rows("SELECT max(cut_off) FROM risk"), [(0,)], "unsubscribed members do not count as crashed relays")
+
+
 def test_refusals():
     for case, settings, words in [
         ("topics", ["group.g.join=1s"], "write one [group] for each topic"),
@@ -131,6 +158,6 @@ def test_refusals():
 
 
 for test in (test_cases, test_leavers_still_relay, test_hub, test_lost_announcement, test_summary, test_notes, test_why,
-             test_recovery, test_map, test_refusals):
+             test_recovery, test_map, test_worst_map, test_nobody_stays, test_risk, test_refusals):
     test()
 end()
