@@ -307,6 +307,37 @@ static void random_scenarios_heal(void)
     g_assert_cmpuint(with_closed, >, count / 2);
 }
 
+/* At 8 Mbit/s, the three pieces of the first message arrive from 2,013 to 2,019 ms, and a reset not before 2,023 ms.
+ * Node 0 learns of the crash at 2,009 ms, if at all. */
+static void a_message_needs_all_its_pieces(void)
+{
+    static const struct {
+        const char *network;
+        int restart_ms;
+        bool arrives;
+    } rows[] = {
+        { "", 2005, true },
+        { "", 2015, false },
+        { SILENT, 2005, true },
+        { SILENT, 2015, false },
+        { "download = 16 Mbit/s", 2015, false },
+    };
+    const Protocol probe = { .variant = { .name = "probe" }, .publish = send_on, .receive = got };
+
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_test_message("row %zu", i);
+        g_autofree char *network = g_strconcat("upload = 8 Mbit/s\n", rows[i].network, NULL);
+        g_autofree char *rest = g_strdup_printf("publications = 2\nstart = 2 s\ninterval = 40 ms\nsize = 8 kB\n"
+                                                "[failure f]\n" KILL "at = 1999 ms\nrecover-after = %d ms",
+                                                rows[i].restart_ms - 1999);
+        g_autoptr(RunResult) result = pair_run(&probe, network, "connection", rest);
+
+        g_assert_cmpint(strstr(calls->str, "got 0") != NULL, ==, rows[i].arrives);
+        g_assert_nonnull(strstr(calls->str, "got 1"));
+        assert_messages_add_up(result);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -316,5 +347,6 @@ int main(int argc, char **argv)
     g_test_add_func("/connection_end/old_reason", a_new_connection_drops_for_the_old_reason);
     g_test_add_func("/connection_end/state_and_timers_are_kept", state_and_timers_are_kept);
     g_test_add_func("/connection_end/random_scenarios_heal", random_scenarios_heal);
+    g_test_add_func("/connection_end/a_message_needs_all_its_pieces", a_message_needs_all_its_pieces);
     return g_test_run();
 }
