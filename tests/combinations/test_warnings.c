@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Which scenarios get a warning or a remark of the run, and which neighbouring ones do not. */
 #include "run_text.h"
+#include "world/features/note_topics.h"
 
 #define NETWORK "[network]\nlatency = 20 ms\n"
 #define WORK "[workload w]\nkind = publish\n"
@@ -129,6 +130,17 @@ static void an_empty_set_mutes_nobody(void)
     g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
 }
 
+static void idle_failures_do_not_hide_an_early_end(void)
+{
+    g_autoptr(GString) text = g_string_new("[scenario]\nduration = 30 ms\n" BASE "[nodes few]\nmembers = 0 %\n");
+    for (int i = 0; i < 30; i++)
+        g_string_append_printf(text, "[failure f%d]\nkind = mute\nnodes = nodes(few)\n", i);
+
+    g_autoptr(RunResult) result = run_text(text->str, 0);
+    g_assert_true(result_has_remark(result, REMARK_END));
+    g_assert_cmpuint(result->remarks->len, ==, 20 + 1);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -140,5 +152,6 @@ int main(int argc, char **argv)
         g_test_add_data_func(path, first ? &warnings[row] : &remarks[row], first ? warning_is_right : remark_is_right);
     }
     g_test_add_func("/failure/an_empty_set_mutes_nobody", an_empty_set_mutes_nobody);
+    g_test_add_func("/failure/idle_failures_do_not_hide_an_early_end", idle_failures_do_not_hide_an_early_end);
     return g_test_run();
 }

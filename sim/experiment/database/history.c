@@ -192,6 +192,8 @@ static const struct {
       WITH_METRIC("dropped_node_down") " AND value > 0",
       { "protocol", "over", "connection" },
       "let a message on a connection survive the crash of its sender during the upload, or of its receiver." },
+    { "0.9.0", "SELECT 1 FROM (SELECT run FROM remark LIMIT 100000) GROUP BY run HAVING count(*) >= 20", ANY_SETTING,
+      "kept only 20 warnings of a run, which could hide an early end or an overload." },
     { "0.9.0",
       "SELECT 1 FROM (SELECT * FROM event LIMIT 100000) GROUP BY run, time_s "
       "HAVING max(kind IN ('up', 'join')) AND max(kind IN ('mend', 'heal', 'normal')) "
