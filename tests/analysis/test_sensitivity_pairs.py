@@ -34,4 +34,15 @@ crashing = (SCATTER.replace("lognormal(50 ms, 1.5)", "50 ms").replace("chain\nno
                                           "WHERE kind = 'down' AND node = 0")
 equal(speedups(crashing, f"--set=scenario.first-replication={first}"), THIRDS,
       "runs whose source is down are left out, even the first")
+
+# Three hops take 300 ms.  With twice the latency, only the first one ends in time, after 200 ms.
+CHAIN = ("[scenario]\nduration = 350 ms\n[network]\nlatency = 100 ms\n[overlay]\nkind = chain\nnodes = 4\n"
+         "[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 1\n")
+RIVALS = "[variant chain]\n[variant star]\noverlay.kind = star\nnetwork.latency = 160 ms\n"
+answer = ask("sensitivity", write("s.ini", CHAIN + RIVALS), "--metric", "latency_max_ms", "--fresh", "-j", 1)
+equal([found["key"] for found in answer["keys"] if found["order"] == "reversed" and found["change"] == "doubled"], [],
+      "more than 200 ms is not faster than the 320 ms of the star")
+
+answer = ask("sensitivity", write("s.ini", CHAIN.replace("350", "250")), "--metric", "latency_max_ms", "--fresh", "-j", 1)
+equal([(row["value"], row.get("value_is_bound")) for row in answer["variants"]], [(200, True)], "a bound is marked")
 end()

@@ -25,7 +25,7 @@ typedef struct {
 /* The mean of a metric in one variant; NaN if most runs have no value. */
 typedef struct {
     uint32_t variant;
-    double before, after;
+    Reading before, after;
     uint32_t runs, lacking; /* number of changed runs, and of those without a value */
 } Shift;
 
@@ -55,9 +55,10 @@ typedef struct Sensitivity {
     bool is_second;             /* this is such an answer, and does not own `variations` */
 
     /* sensitivity_search() sets these members. */
-    double *present;         /* the first metric of each variant as written */
+    Reading *present;        /* the first metric of each variant as written */
     guint tested;            /* the number of changes that were tested with new seeds */
     bool ranked;             /* at least two variants differ */
+    bool has_bounds;         /* some run has only a lower bound of a time */
     GArray *found;           /* array of Effect, the most important first */
     GPtrArray *tried;        /* array of const char *: the keys that were changed */
     GPtrArray *proportional; /* of these, written quantities that act at most in proportion */
@@ -115,4 +116,4 @@ char *sensitivity_json(const Sensitivity *sensitivity);
 bool sensitivity_is_time(const char *metric);
 
 /* Formats a value of a metric; "never" or "no value" for NaN.  Free the text. */
-char *sensitivity_value(const char *metric, double value);
+char *sensitivity_value(const char *metric, Reading reading);

@@ -44,19 +44,30 @@ static double steps(bool share, double old, double new)
     return copysign(rest > 1 / FACTOR_MAX ? -log(rest) / log(STEP_FACTOR) : most, new - old);
 }
 
+/* Like steps(), but NaN if a lower bound leaves the direction open. */
+static double certain_steps(bool share, Reading old, Reading new)
+{
+    Reading lower = old.value < new.value ? old : new;
+    return lower.is_bound ? NAN : steps(share, old.value, new.value);
+}
+
 /* The steps between the runs with equal seeds. */
 typedef struct {
     double of[NEW_SEEDS_MOST];
     uint32_t count;
+    bool may_be_higher, may_be_lower; /* some new value is a lower bound; some old one */
 } Steps;
 
-static Steps steps_between(bool share, const double *old, const double *new, uint32_t count)
+static Steps steps_between(bool share, const Reading *old, const Reading *new, uint32_t count)
 {
     g_assert(count <= NEW_SEEDS_MOST);
 
     Steps all = { .count = count };
-    for (uint32_t i = 0; i < count; i++)
-        all.of[i] = steps(share, old[i], new[i]);
+    for (uint32_t i = 0; i < count; i++) {
+        all.of[i] = steps(share, old[i].value, new[i].value);
+        all.may_be_higher |= new[i].is_bound;
+        all.may_be_lower |= old[i].is_bound;
+    }
     return all;
 }
 
@@ -65,7 +76,8 @@ typedef struct {
     double mean, p;
 } PairedTest;
 
-/* If `b` is NULL, tests `a` against 0.  Pairs with a missing value are left out. */
+/* If `b` is NULL, tests `a` against 0.  Pairs with a missing value are left out.  There is no difference if
+ * higher values in place of the lower bounds could change its sign. */
 static PairedTest test_of(const Steps *a, const Steps *b)
 {
     Steps differences = { .count = 0 };
@@ -78,25 +90,31 @@ static PairedTest test_of(const Steps *a, const Steps *b)
         return (PairedTest){ NAN, NAN };
 
     Paired paired = statistics_paired(differences.of, (double[NEW_SEEDS_MOST]){ 0 }, differences.count, 1 - ALPHA);
+    bool may_be_higher = a->may_be_higher || (b && b->may_be_lower);
+    bool may_be_lower = a->may_be_lower || (b && b->may_be_higher);
+    if (paired.difference.value > 0 ? may_be_lower : may_be_higher)
+        return (PairedTest){ 0, 1 };
     return (PairedTest){ paired.difference.value, paired.p / 2 };
 }
 
 /* The mean of the finite values; NaN if the infinite ones are more.  `lacking` gets their number, and may be NULL. */
-static double mean_of(const double *values, uint32_t count, uint32_t *lacking)
+static Reading mean_of(const Reading *values, uint32_t count, uint32_t *lacking)
 {
     double sum = 0;
     uint32_t known = 0, endless = 0;
+    bool is_bound = false;
     for (uint32_t i = 0; i < count; i++) {
-        endless += isinf(values[i]) != 0;
-        if (isfinite(values[i])) {
-            sum += values[i];
+        is_bound |= values[i].is_bound;
+        endless += isinf(values[i].value) != 0;
+        if (isfinite(values[i].value)) {
+            sum += values[i].value;
             known++;
         }
     }
 
     if (lacking)
         *lacking = endless;
-    return known && known >= endless ? sum / known : NAN;
+    return known && known >= endless ? (Reading){ sum / known, is_bound } : (Reading){ NAN, false };
 }
 
 /* ---- the variants as written ---- */
@@ -145,8 +163,12 @@ GArray *effect_gaps(const Sensitivity *sensitivity, Runs *runs)
 /* ---- the screening ---- */
 
 /* True for a written quantity that moves a metric at most in proportion, as in "twice the latency, twice as late". */
-static bool is_proportional(const Variation *variation, uint32_t variant, bool share, double old, double new)
+static bool is_proportional(const Variation *variation, uint32_t variant, bool share, Reading before, Reading after)
 {
+    if (before.is_bound || after.is_bound)
+        return false;
+
+    double old = before.value, new = after.value;
     if (!variation->factor || !variation->of[variant].written || !isfinite(old - new))
         return false;
     if (share)
@@ -177,10 +199,10 @@ static void orders_screen(bool share, Runs *runs, const Variation *variation, co
         if (!can_compare(variation, gap))
             continue;
 
-        double new = steps(share, runs_ask(runs, variation, gap.lower, 0)->screened[0],
-                           runs_ask(runs, variation, gap.higher, 0)->screened[0]);
+        double new = certain_steps(share, runs_ask(runs, variation, gap.lower, 0)->screened[0],
+                                   runs_ask(runs, variation, gap.higher, 0)->screened[0]);
         Steps old = gap_steps(share, runs, NULL, gap, NEW_SEEDS_FEW);
-        OrderChange order = new < -ROUNDING ? ORDER_REVERSED : order_of(gap, mean_of(old.of, old.count, NULL), new);
+        OrderChange order = new < -ROUNDING ? ORDER_REVERSED : order_of(gap, test_of(&old, NULL).mean, new);
 
         orders[gap.lower] = MIN(orders[gap.lower], order);
         orders[gap.higher] = MIN(orders[gap.higher], order);
@@ -188,13 +210,13 @@ static void orders_screen(bool share, Runs *runs, const Variation *variation, co
 }
 
 /* The standard deviation between seeds, in steps. */
-static double deviation_of(bool share, const double *values)
+static double deviation_of(bool share, const Reading *values)
 {
-    double mean = mean_of(values, NEW_SEEDS_FEW, NULL), around[NEW_SEEDS_FEW];
+    double mean = mean_of(values, NEW_SEEDS_FEW, NULL).value, around[NEW_SEEDS_FEW];
     uint32_t count = 0;
     for (uint32_t i = 0; i < NEW_SEEDS_FEW; i++)
-        if (!isnan(values[i]))
-            around[count++] = steps(share, isnan(mean) ? INFINITY : mean, values[i]);
+        if (!isnan(values[i].value))
+            around[count++] = steps(share, isnan(mean) ? INFINITY : mean, values[i].value);
     return count > 1 ? sqrt(statistics_mean(around, count, 1 - ALPHA).variance) : 0;
 }
 
@@ -202,8 +224,8 @@ static double deviation_of(bool share, const double *values)
 static bool expects_nothing(const Sensitivity *sensitivity, const ChangedRuns *old, const ChangedRuns *new)
 {
     if (sensitivity->is_second)
-        return !isfinite(new->screened[0]); /* the first answer reports that nothing is delivered */
-    return sensitivity->metrics[1] && isnan(new->screened[1]) && !isnan(old->screened[1]);
+        return !isfinite(new->screened[0].value); /* the first answer reports that nothing is delivered */
+    return sensitivity->metrics[1] && isnan(new->screened[1].value) && !isnan(old->screened[1].value);
 }
 
 static bool is_more_promising(const Effect *effect, const Effect *other)
@@ -228,7 +250,7 @@ Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray
         const ChangedRuns *new = runs_ask(runs, variation, v, 0);
         for (guint m = 0; sensitivity->metrics[m] && !expects_nothing(sensitivity, old, new); m++) {
             bool share = measure_is_share(sensitivity->metrics[m]);
-            double moved = steps(share, old->screened[m], new->screened[m]);
+            double moved = certain_steps(share, old->screened[m], new->screened[m]);
             double deviation = deviation_of(share, old->confirmed[m]);
             Effect own = { .variation = variation,
                            .metric = m,
@@ -255,7 +277,7 @@ Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray
 
 /* ---- the test with new seeds ---- */
 
-static Shift shift_of(uint32_t variant, const double *old, const double *new, uint32_t seeds)
+static Shift shift_of(uint32_t variant, const Reading *old, const Reading *new, uint32_t seeds)
 {
     Shift shift = { .variant = variant, .before = mean_of(old, seeds, NULL), .runs = seeds };
     shift.after = mean_of(new, seeds, &shift.lacking);
@@ -265,8 +287,8 @@ static Shift shift_of(uint32_t variant, const double *old, const double *new, ui
 static PairedTest effect_test(const Sensitivity *sensitivity, Runs *runs, const Effect *effect, uint32_t variant,
                               Shift *shift)
 {
-    const double *old = runs_ask(runs, NULL, variant, effect->seeds)->confirmed[effect->metric];
-    const double *new = runs_ask(runs, effect->variation, variant, effect->seeds)->confirmed[effect->metric];
+    const Reading *old = runs_ask(runs, NULL, variant, effect->seeds)->confirmed[effect->metric];
+    const Reading *new = runs_ask(runs, effect->variation, variant, effect->seeds)->confirmed[effect->metric];
     Steps all = steps_between(measure_is_share(sensitivity->metrics[effect->metric]), old, new, effect->seeds);
     *shift = shift_of(variant, old, new, effect->seeds);
     return test_of(&all, NULL);
@@ -287,7 +309,8 @@ static bool judge_order(bool share, Runs *runs, const GArray *gaps, Effect *effe
         Steps old = gap_steps(share, runs, NULL, gap, effect->seeds);
         Steps new = gap_steps(share, runs, effect->variation, gap, effect->seeds);
         PairedTest now = test_of(&new, NULL), shrunk = test_of(&old, &new);
-        OrderChange seen = order_of(gap, now.mean + shrunk.mean, now.mean);
+        bool is_known = !new.may_be_higher && !new.may_be_lower;
+        OrderChange seen = is_known ? order_of(gap, now.mean + shrunk.mean, now.mean) : ORDER_KEPT;
 
         if (now.mean < -ROUNDING && now.p < alpha)
             seen = gap.order = ORDER_REVERSED;
@@ -423,5 +446,7 @@ bool effect_measure(Sensitivity *sensitivity, Runs *runs)
             done &= new || !shift;
         }
     }
+
+    sensitivity->has_bounds = runs_have_bounds(runs);
     return done;
 }

@@ -26,19 +26,22 @@ typedef struct {
     int group;
     char *title, *order, *metric, *variant;
     double before, after;
+    bool before_is_bound, after_is_bound;
 } Row;
 
 static const char rows_sql[] =
     "WITH answer(body) AS (SELECT value FROM meta WHERE key = '" SENSITIVITY_META "') "
     "SELECT 0, 'as written', '', json_extract(body, '$.metric'), json_extract(v.value, '$.variant'),"
-    "  json_extract(v.value, '$.value'), json_extract(v.value, '$.value'), v.key "
+    "  json_extract(v.value, '$.value'), json_extract(v.value, '$.value'), v.key,"
+    "  json_extract(v.value, '$.value_is_bound'), json_extract(v.value, '$.value_is_bound') "
     "FROM answer, json_each(body, '$.variants') v UNION ALL "
     "SELECT k.key + 1, printf('%s%s: %s', CASE WHEN json_extract(k.value, '$.written') THEN '' ELSE '* ' END,"
     "    json_extract(k.value, '$.key'), CASE WHEN length(json_extract(k.value, '$.from')) > 16"
     "    THEN json_extract(k.value, '$.change')"
     "    ELSE json_extract(k.value, '$.from') || ' → ' || json_extract(k.value, '$.to') END),"
     "  json_extract(k.value, '$.order'), json_extract(k.value, '$.metric'), json_extract(v.value, '$.variant'),"
-    "  json_extract(v.value, '$.before'), json_extract(v.value, '$.after'), v.key "
+    "  json_extract(v.value, '$.before'), json_extract(v.value, '$.after'), v.key,"
+    "  json_extract(v.value, '$.before_is_bound'), json_extract(v.value, '$.after_is_bound') "
     "FROM answer, json_each(body, '$.keys') k, json_each(k.value, '$.variants') v ORDER BY 1, 8";
 
 typedef struct {
@@ -74,7 +77,9 @@ static void read_rows(Chart *chart)
                      font_printable(query_text(row, 3)),
                      font_printable(query_text(row, 4)),
                      query_number(row, 5),
-                     query_number(row, 6) };
+                     query_number(row, 6),
+                     sqlite3_column_int(row, 8),
+                     sqlite3_column_int(row, 9) };
         g_array_append_val(chart->rows, read);
     }
 }
@@ -138,8 +143,8 @@ static void draw_axis(Chart *chart, const PlotAxis *axis, const GArray *ticks)
 
 static char *value_words(const Row *row)
 {
-    g_autofree char *before = sensitivity_value(row->metric, row->before);
-    g_autofree char *after = sensitivity_value(row->metric, row->after);
+    g_autofree char *before = sensitivity_value(row->metric, (Reading){ row->before, row->before_is_bound });
+    g_autofree char *after = sensitivity_value(row->metric, (Reading){ row->after, row->after_is_bound });
     return strcmp(before, after) == 0 ? g_strdup(after) : g_strconcat(before, " → ", after, NULL);
 }
 

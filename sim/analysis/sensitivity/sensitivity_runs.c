@@ -12,8 +12,10 @@
 #include "core/plain.h"
 #include "experiment/trials.h"
 #include "report/format/measure.h"
+#include "report/stored/lower_bound.h"
 #include "scenario/quantity.h"
 #include "scenario/rare_counts.h"
+#include "world/features/note_topics.h"
 
 enum { PROBE_SEEDS = 2 }; /* with the screening run, these show that a variation leaves a variant unchanged */
 
@@ -45,6 +47,7 @@ struct Runs {
     uint64_t count, expected;
     uint32_t screening;      /* the replication of run number 0, counted from first-replication */
     bool screening_is_empty; /* no delivery is due in it, in some variant as written */
+    bool has_bounds;
 };
 
 static void series_free(gpointer series)
@@ -161,6 +164,11 @@ bool runs_require(Runs *runs, const Variation *variation, uint32_t variant)
     return is_new;
 }
 
+bool runs_have_bounds(const Runs *runs)
+{
+    return runs->has_bounds;
+}
+
 uint64_t runs_count(const Runs *runs)
 {
     return runs->count;
@@ -212,6 +220,18 @@ static uint64_t digest_of(const Runs *runs, const RunResult *result)
     return digest;
 }
 
+static double value_in_run(const void *result, const char *metric)
+{
+    return result_metric(result, metric);
+}
+
+static bool is_lower_bound(const RunResult *result, const char *metric)
+{
+    bool ended_early = result_has_remark(result, REMARK_END) || result_has_remark(result, REMARK_END_OVERLOADED);
+    return (ended_early && time_omits_receivers(metric, value_in_run, result)) ||
+           time_is_unended(metric, value_in_run, result);
+}
+
 static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
 {
     Series *series = request.series;
@@ -229,10 +249,13 @@ static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
         if (isnan(value) && !expects_nothing && sensitivity_is_time(runs->metrics[m]))
             value = INFINITY;
 
+        Reading reading = { value,
+                            trial->result && isfinite(value) && is_lower_bound(trial->result, runs->metrics[m]) };
+        runs->has_bounds |= reading.is_bound;
         if (request.number)
-            values->confirmed[m][request.number - 1] = value;
+            values->confirmed[m][request.number - 1] = reading;
         else
-            values->screened[m] = value;
+            values->screened[m] = reading;
     }
 
     if (request.number <= PROBE_SEEDS)

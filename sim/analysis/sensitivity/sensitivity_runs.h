@@ -12,12 +12,18 @@ enum {
     NEW_SEEDS_FROM = 1000, /* the first replication that confirms, counted from first-replication */
 };
 
+/* A metric in one run, or its mean. */
+typedef struct {
+    double value;
+    bool is_bound; /* the end of a run has cut off this time, so the true value can be higher */
+} Reading;
+
 /* The runs of one variant with one variation, or as written.  A time that never comes is infinite.  Any other missing
  * value is NaN, and is left out. */
 typedef struct {
-    double screened[WATCHED_MOST];                  /* in the first replication in which a delivery is due */
-    double confirmed[WATCHED_MOST][NEW_SEEDS_MOST]; /* with the new seeds */
-    char *problem;                                  /* why one of the runs failed or was too large; else NULL */
+    Reading screened[WATCHED_MOST];                  /* in the first replication in which a delivery is due */
+    Reading confirmed[WATCHED_MOST][NEW_SEEDS_MOST]; /* with the new seeds */
+    char *problem;                                   /* why one of the runs failed or was too large; else NULL */
 } ChangedRuns;
 
 typedef struct Runs Runs;
@@ -45,4 +51,5 @@ bool runs_require(Runs *runs, const Variation *variation, uint32_t variant);
 /* Does the ordered runs on all workers, and stores them, also after Ctrl-C. */
 bool runs_work(Runs *runs, GError **error);
 
-uint64_t runs_count(const Runs *runs); /* the number of different runs that were asked for, stored or not */
+bool runs_have_bounds(const Runs *runs); /* true if some Reading so far is a lower bound */
+uint64_t runs_count(const Runs *runs);   /* the number of different runs that were asked for, stored or not */

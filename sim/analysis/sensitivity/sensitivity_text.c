@@ -21,11 +21,13 @@ bool sensitivity_is_time(const char *metric)
     return strcmp(unit, "ms") == 0 || strcmp(unit, "s") == 0;
 }
 
-char *sensitivity_value(const char *metric, double value)
+char *sensitivity_value(const char *metric, Reading reading)
 {
-    if (isnan(value))
+    if (isnan(reading.value))
         return g_strdup(sensitivity_is_time(metric) ? "never" : "no" NO_BREAK "value");
-    return measure_value(metric, value);
+
+    g_autofree char *number = measure_value(metric, reading.value);
+    return g_strconcat(reading.is_bound ? ">" : "", number, NULL);
 }
 
 static void append_taken(GString *text, char *part)
@@ -43,7 +45,8 @@ static char *name_of(const Sensitivity *sensitivity, uint32_t variant)
 
 static gint by_value(gconstpointer a, gconstpointer b, gpointer values)
 {
-    double x = ((const double *)values)[*(const guint *)a], y = ((const double *)values)[*(const guint *)b];
+    const Reading *readings = values;
+    double x = readings[*(const guint *)a].value, y = readings[*(const guint *)b].value;
     return isnan(x) || isnan(y) ? !!isnan(x) - !!isnan(y) : (x > y) - (x < y);
 }
 
@@ -115,7 +118,7 @@ static void add_order(GString *text, const Sensitivity *sensitivity, const Effec
         rose = true;
     }
 
-    bool lacking = isnan(g_array_index(effect->shifts, Shift, 0).after);
+    bool lacking = isnan(g_array_index(effect->shifts, Shift, 0).after.value);
     if (effect->order == ORDER_ERASED)
         g_string_append(text, lacking ? "like " : "close to ");
     else if (sensitivity_is_time(sensitivity->metrics[0]))
@@ -142,7 +145,7 @@ static char *effect_text(const Sensitivity *sensitivity, const Effect *effect)
     append_taken(text, sensitivity_value(metric, shift->before));
     g_string_append(text, NO_BREAK "→" NO_BREAK);
     append_taken(text, sensitivity_value(metric, shift->after));
-    if (shift->lacking && !isnan(shift->after))
+    if (shift->lacking && !isnan(shift->after.value))
         g_string_append_printf(text, " (no value in %u of %u runs)", shift->lacking, shift->runs);
 
     add_order(text, sensitivity, effect);
@@ -210,6 +213,9 @@ static char *footer(const Sensitivity *sensitivity, guint rows, guint latency_ro
                                "all.",
                                more, sensitivity->tested);
 
+    if (sensitivity->has_bounds || (sensitivity->latency && sensitivity->latency->has_bounds))
+        g_string_append(text, "  Some runs ended first, so their times are lower bounds (>), which can hide effects.");
+
     add_failed(text, sensitivity->failed);
     if (sensitivity->next && !sensitivity->ranked) {
         g_autofree char *quoted = layout_shell(sensitivity->next), *clean = table_clean(quoted);
@@ -258,12 +264,23 @@ static const char *const order_names[] = {
     [ORDER_REVERSED] = "reversed", [ORDER_ERASED] = "erased", [ORDER_KEPT] = "kept"
 };
 
+static void add_reading(JsonBuilder *json, const char *name, Reading reading)
+{
+    json_builder_set_member_name(json, name);
+    json_add_number(json, reading.value);
+    if (!reading.is_bound)
+        return;
+
+    g_autofree char *flag = g_strconcat(name, "_is_bound", NULL);
+    json_builder_set_member_name(json, flag);
+    json_builder_add_boolean_value(json, true);
+}
+
 static void add_shift(JsonBuilder *json, const Plan *plan, const Shift *shift)
 {
-    json_add(json, "variant: %s, before:", plan->variants[shift->variant]);
-    json_add_number(json, shift->before);
-    json_add(json, "after:");
-    json_add_number(json, shift->after);
+    json_add(json, "variant: %s", plan->variants[shift->variant]);
+    add_reading(json, "before", shift->before);
+    add_reading(json, "after", shift->after);
 }
 
 static void add_effect(JsonBuilder *json, const Sensitivity *sensitivity, const Effect *effect)
@@ -316,8 +333,8 @@ static void add_findings(JsonBuilder *json, const Sensitivity *sensitivity)
     const Plan *plan = sensitivity->plan;
     json_add(json, "variants: [");
     for (uint32_t v = 0; v < plan->variant_count; v++) {
-        json_add(json, "{ variant: %s, value:", plan->variants[v]);
-        json_add_number(json, sensitivity->present[v]);
+        json_add(json, "{ variant: %s", plan->variants[v]);
+        add_reading(json, "value", sensitivity->present[v]);
         json_add(json, "}");
     }
 

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/lower_bound.h"
+
+#include <string.h>
+
+#include "core/declared.h"
+#include "core/metric_text.h"
+#include "report/format/measure.h"
+
+bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void *runs)
+{
+    const MetricCases *cases = metric_cases(measure_find(metric));
+    if (!cases || !measure_is_time(metric) || strcmp(cases->share, "delivery_ratio") != 0)
+        return false;
+
+    g_autofree char *share = g_strconcat(cases->share, strchr(metric, '['), NULL);
+    return value_of(runs, share) < 1;
+}
+
+bool time_is_unended(const char *metric, MetricLookup *value_of, const void *runs)
+{
+    const MetricName *declared = measure_find(metric);
+    const char *open = metric_text(declared, METRIC_OPEN_SHARE);
+    const char *ended = metric_text(declared, METRIC_ENDED_SHARE);
+
+    if (open && measure_is_built_in(open))
+        return value_of(runs, open) > 0;
+    return ended && value_of(runs, ended) < 1;
+}

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Tells whether the end of a run has cut off a time, so that its value is only a lower bound. */
+#pragma once
+#include <stdbool.h>
+
+/* Returns a metric of one run, or its mean over several runs; NaN if it has no value. */
+typedef double MetricLookup(const void *runs, const char *metric);
+
+/* True for a time that counts only the nodes that were reached, if those still waiting would raise it. */
+bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void *runs);
+
+/* True for the length of a gap or outage that had not ended in some run. */
+bool time_is_unended(const char *metric, MetricLookup *value_of, const void *runs);
