@@ -66,6 +66,7 @@ typedef struct {
     guint column;
     bool is_duration;
     guint day;                  /* the column with the dates for its times of day; or SHEET_NONE */
+    SimTime earliest;           /* the first time of day in the table, if that is before midnight UTC; else 0 */
     double unit;                /* of numbers without a unit, in ns */
     const char *assumed;        /* the name of that unit, if neither the file nor the user says it */
     bool has_dates;             /* its title says so */

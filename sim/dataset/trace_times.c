@@ -84,6 +84,20 @@ static void guess_unit(TimeColumn *times, double first)
     }
 }
 
+/* Returns the earliest time of day that lies before midnight UTC, such as 01:00+02:00; 0 if there is none. */
+static SimTime earliest_before_midnight(Sheet *table, guint column)
+{
+    SimTime earliest = 0;
+    for (guint row = 0; row < table->rows; row++) {
+        const char *cell = sheet_cell(table, row, column);
+        bool is_time_with_offset = strchr(cell, '+') && cell[strspn(cell, "T0123456789")] == ':';
+        SimTime time;
+        if (is_time_with_offset && sheet_date(table, row, column, &time, NULL))
+            earliest = MIN(earliest, time);
+    }
+    return earliest;
+}
+
 TimeColumn time_column_first(TraceDraft *draft, Sheet *table, guint column, guint spare)
 {
     TimeColumn times = { .draft = draft, .table = table, .column = column, .unit = SIM_S, .assumed = "seconds" };
@@ -91,6 +105,10 @@ TimeColumn time_column_first(TraceDraft *draft, Sheet *table, guint column, guin
     times.has_dates = g_str_has_prefix(key, "dat") || title_match(title_of(&times), "date");
     times.day = find_column(&times, "startdate|eventdate|" TRACE_DATE_TITLES, TITLE_PART);
     take_stated_unit(&times);
+
+    SimTime earliest_start = earliest_before_midnight(table, column);
+    SimTime earliest_end = earliest_before_midnight(table, spare);
+    times.earliest = MIN(earliest_start, earliest_end);
 
     guint row = 0;
     while (row < table->rows && cell_is_missing(sheet_cell(table, row, column)))
@@ -191,11 +209,15 @@ bool time_column_read(TimeColumn *times, guint row, SimTime *time)
     bool may_be_date = (times->has_dates && times->assumed) || !cell_is_quantity(cell); /* also 20240325 */
     if (may_be_date && !sheet_date(times->table, row, times->column, time, times->draft->error))
         return false;
-    if (*time < 0)
+    if (*time == -1 || *time < times->earliest)
         return read_number(times, row, time);
     if (*time >= TRACE_UNIX_TIME || times->is_duration)
         return true;
 
     times->clock = true;
-    return times->day == SHEET_NONE || add_day(times, row, time);
+    if (times->day != SHEET_NONE && !add_day(times, row, time))
+        return false;
+    if (*time < TRACE_UNIX_TIME)
+        *time -= times->earliest;
+    return true;
 }

@@ -229,6 +229,6 @@ bool sheet_date(Sheet *table, guint row, guint column, SimTime *out, GError **er
         date.time += ((SimTime)g_date_get_julian(&calendar) - JULIAN_1970) * SECONDS_PER_DAY * SIM_S;
     }
 
-    *out = MAX(date.time, -1);
+    *out = date.year ? MAX(date.time, -1) : date.time; /* an offset can put a time of day before midnight */
     return true;
 }
