@@ -132,7 +132,8 @@ static void an_empty_set_mutes_nobody(void)
 
 static void idle_failures_do_not_hide_an_early_end(void)
 {
-    g_autoptr(GString) text = g_string_new("[scenario]\nduration = 30 ms\n" BASE "[nodes few]\nmembers = 0 %\n");
+    g_autoptr(GString) text =
+        g_string_new("[scenario]\nduration = 30 ms\n" BASE "publications = 1\n[nodes few]\nmembers = 0 %\n");
     for (int i = 0; i < 30; i++)
         g_string_append_printf(text, "[failure f%d]\nkind = mute\nnodes = nodes(few)\n", i);
 
