@@ -43,6 +43,7 @@ answer = ask("sensitivity", write("s.ini", CHAIN + RIVALS), "--metric", "latency
 equal([found["key"] for found in answer["keys"] if found["order"] == "reversed" and found["change"] == "doubled"], [],
       "more than 200 ms is not faster than the 320 ms of the star")
 
-answer = ask("sensitivity", write("s.ini", CHAIN.replace("350", "250")), "--metric", "latency_max_ms", "--fresh", "-j", 1)
+short = CHAIN.replace("350", "250")
+answer = ask("sensitivity", write("s.ini", short), "--metric", "latency_max_ms", "--fresh", "-j", 1)
 equal([(row["value"], row.get("value_is_bound")) for row in answer["variants"]], [(200, True)], "a bound is marked")
 end()
