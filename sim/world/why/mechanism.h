@@ -4,5 +4,5 @@
 #pragma once
 #include "world/why/ablation.h"
 
-/* Also fills `marks`. */
+/* Also fills `marks`, unless it is NULL. */
 Mechanisms mechanisms_classify(const Ablation *ablation, const MissMarks *marks);
