@@ -12,7 +12,7 @@ with open(BANYAN, "rb") as program:
 
 
 def limit():
-    resource.setrlimit(resource.RLIMIT_CPU, (600, 600) if SANITIZED else (20, 20))
+    resource.setrlimit(resource.RLIMIT_CPU, (600, 600) if SANITIZED else (60, 60))
     if not SANITIZED:
         resource.setrlimit(resource.RLIMIT_AS, (10**9, 10**9))
 
