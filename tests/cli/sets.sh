@@ -75,7 +75,7 @@ outcome $? "merged results have the rows of all nodes and verdicts"
 mkdir old
 gzip -dc "$here/../released/0.3.0/file/results.db.gz" > old/results.db
 "$BANYAN" run "$here/../released/0.3.0/file.ini" -o old --replications 3 --format none 2> /dev/null
-[ "$(sqlite3 old/results.db 'PRAGMA user_version; SELECT count(*) FROM node_result, verdict' | xargs)" = '12 0' ]
+[ "$(sqlite3 old/results.db 'PRAGMA user_version; SELECT count(*) FROM node_result, verdict' | xargs)" = '13 0' ]
 outcome $? "continued results of schema 5 get the new tables"
 
 warns() { shows 0 "$1" "$2" "$BANYAN" check a.ini --set "$3"; }
