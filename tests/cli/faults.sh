@@ -27,7 +27,7 @@ END
 runs() { sqlite3 "$1/results.db" "SELECT count(*) FROM run WHERE status = 'done'"; }
 
 # A limit on the file size acts like a full disk.
-(ulimit -f 300; "$BANYAN" run two.ini -o full --replications 400 --format none) > out 2> err; status=$?
+(ulimit -f 500; "$BANYAN" run two.ini -o full --replications 400 --format none) > out 2> err; status=$?
 kept=$(runs full)
 [ $status = 1 ] && grep -q 'free some space and repeat the command' err && [ "$kept" -gt 0 ]
 outcome $? "a full disk is reported, and $kept finished runs are stored"
