@@ -52,7 +52,7 @@ outcome $? "the same bytes with two workers"
 run other "$program" -j 2 --seed 43 && ! same other > /dev/null
 outcome $? "different bytes with another seed"
 
-# .ci/run names the other builds that it has made: gcc -O3 and clang -O0.
+# .ci/run names the other builds that it has made, with gcc and with clang.
 for other in ${OTHER_BUILDS:-}; do
     run "build-$n" "$other" -j 2 --seed 42 && same "build-$n"
     outcome $? "the same bytes with $other"

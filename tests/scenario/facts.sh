@@ -89,7 +89,7 @@ build_in() {
         "${libraries[@]}" -o with-pulse
 }
 
-objects=$(dirname "$BANYAN")
+objects=${BANYAN_OBJECTS:-$(dirname "$BANYAN")}
 if [ -f "$objects/libsim.a" ]; then
     build_in
     BANYAN=./with-pulse new_protocol built-in
