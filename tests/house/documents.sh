@@ -8,6 +8,7 @@ scratch=$(mktemp -d)
 clean_up() { rm -rf "$scratch"; }
 
 find .ci .github plots scenarios sim tests topologies ./*.* -type f | sed 's|^|/|' > "$scratch/files"
+LC_ALL=C grep -rIhoP '\w+(?=\()' sim | sort -u > "$scratch/functions"
 
 # Prints the files that DOCUMENT names, except NAME.c and the like, and those that the reader writes ("```c shout.c").
 named_in() {
@@ -35,7 +36,7 @@ for document in README.md .github/*.md $(find scenarios sim tests topologies -na
         grep -q "/$pattern\$" "$scratch/files" || echo "# $document: no file $name"
     done > "$scratch/missing"
     for function in $(grep -oE '`[a-z_]+\(\)`' "$document" | tr -d '`()' | sort -u); do
-        grep -rqE "\\b$function\(" sim || echo "# $document: no function $function"
+        grep -qxF "$function" "$scratch/functions" || echo "# $document: no function $function"
     done >> "$scratch/missing"
     dead_links "$document" >> "$scratch/missing"
     cat "$scratch/missing"
