@@ -19,14 +19,21 @@ prose_of() { awk '/^ *```/ { open = !open; next } !open' "$1"; }
 links_in() { prose_of "$1" | grep -oE '\]\([^) ]+' | sed 's/^](//' | grep -v '^http'; }
 anchors_in() { prose_of "$1" | sed -n 's/^#\+ //p' | tr 'A-Z ' 'a-z-' | tr -cd 'a-z0-9_\n-'; }
 
+declare -A anchors
+has_anchor() {          # FILE ANCHOR
+    [ -n "${anchors[$1]:-}" ] || anchors[$1]=$(anchors_in "$1")
+    [[ $'\n'${anchors[$1]}$'\n' == *$'\n'"$2"$'\n'* ]]
+}
+
 # Prints the links of DOCUMENT that lead nowhere.
 dead_links() {
-    local link file
+    local link file directory
+    directory=$(dirname "$1")
     for link in $(links_in "$1"); do
-        file=$(dirname "$1")/${link%%#*}
+        file=$directory/${link%%#*}
         [[ $link != '#'* ]] || file=$1
         if [ ! -e "$file" ]; then echo "# $1: no file for the link $link"
-        elif [[ $link == *'#'* ]]; then anchors_in "$file" | grep -qxF -- "${link#*#}" || echo "# $1: no heading for $link"; fi
+        elif [[ $link == *'#'* ]]; then has_anchor "$file" "${link#*#}" || echo "# $1: no heading for $link"; fi
     done
 }
 
