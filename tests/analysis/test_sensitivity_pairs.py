@@ -2,7 +2,7 @@
 """`sensitivity` compares runs in pairs: neither scatter, a small gap nor a missing value hides an effect."""
 from pathlib import Path
 
-from lab import HERE, ask, end, equal, run, write
+from lab import HERE, ask, check, end, equal, run, text, write
 
 SCATTER = Path(f"{HERE}/cases/wide-scatter.ini").read_text()
 CLOSE = Path(f"{HERE}/cases/close-variants.ini").read_text()
@@ -46,4 +46,7 @@ equal([found["key"] for found in answer["keys"] if found["order"] == "reversed" 
 short = CHAIN.replace("350", "250")
 answer = ask("sensitivity", write("s.ini", short), "--metric", "latency_max_ms", "--fresh", "-j", 1)
 equal([(row["value"], row.get("value_is_bound")) for row in answer["variants"]], [(200, True)], "a bound is marked")
+
+screen = text("sensitivity", write("s.ini", CHAIN), "--metric", "delivery_ratio", "--fresh", "-j", 1)
+check("Pending deliveries count as missed" in " ".join(screen.split()), "a cut-off delivery ratio is explained", screen)
 end()

@@ -58,7 +58,7 @@ typedef struct Sensitivity {
     Reading *present;        /* the first metric of each variant as written */
     guint tested;            /* the number of changes that were tested with new seeds */
     bool ranked;             /* at least two variants differ */
-    bool has_bounds;         /* some run has only a lower bound of a time */
+    bool has_bounds;         /* some run has only a lower bound of a time or delivery ratio */
     GArray *found;           /* array of Effect, the most important first */
     GPtrArray *tried;        /* array of const char *: the keys that were changed */
     GPtrArray *proportional; /* of these, written quantities that act at most in proportion */

@@ -12,6 +12,7 @@
 #include "core/plain.h"
 #include "experiment/trials.h"
 #include "report/format/measure.h"
+#include "report/stored/delivery_interval.h"
 #include "report/stored/lower_bound.h"
 #include "scenario/quantity.h"
 #include "scenario/rare_counts.h"
@@ -225,10 +226,14 @@ static double value_in_run(const void *result, const char *metric)
     return result_metric(result, metric);
 }
 
+static bool ended_early(const RunResult *result)
+{
+    return result_has_remark(result, REMARK_END) || result_has_remark(result, REMARK_END_OVERLOADED);
+}
+
 static bool is_lower_bound(const RunResult *result, const char *metric)
 {
-    bool ended_early = result_has_remark(result, REMARK_END) || result_has_remark(result, REMARK_END_OVERLOADED);
-    return (ended_early && time_omits_receivers(metric, value_in_run, result)) ||
+    return (ended_early(result) && time_omits_receivers(metric, value_in_run, result)) ||
            time_is_unended(metric, value_in_run, result);
 }
 
@@ -252,6 +257,11 @@ static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
         Reading reading = { value,
                             trial->result && isfinite(value) && is_lower_bound(trial->result, runs->metrics[m]) };
         runs->has_bounds |= reading.is_bound;
+
+        /* Such a ratio is still compared, because an overload would otherwise have no effect. */
+        if (trial->result && value < 1 && is_delivery_ratio(runs->metrics[m]))
+            runs->has_bounds |= ended_early(trial->result);
+
         if (request.number)
             values->confirmed[m][request.number - 1] = reading;
         else

@@ -214,7 +214,8 @@ static char *footer(const Sensitivity *sensitivity, guint rows, guint latency_ro
                                more, sensitivity->tested);
 
     if (sensitivity->has_bounds || (sensitivity->latency && sensitivity->latency->has_bounds))
-        g_string_append(text, "  Some runs ended first, so their times are lower bounds (>), which can hide effects.");
+        g_string_append(text, "  Some runs ended first, so their times are lower bounds (>), which can hide effects."
+                              "  Pending deliveries count as missed.");
 
     add_failed(text, sensitivity->failed);
     if (sensitivity->next && !sensitivity->ranked) {
