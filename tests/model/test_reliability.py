@@ -51,6 +51,13 @@ def slow_links() -> None:
     expect("the queue of an unlimited link costs nothing", PIPE, "producer p: count = 1; size = 10 MB",
            "network: sites = 4; site-upload = 10 Mbit/s; queue = 10 kB", consumer_last_s__c=(8, 8.2))
 
+    pieces = "protocol: over = stream", "network: latency = 50 ms", "workload w: size = 2 MB"
+    expect("a tiny site queue passes one of 123 pieces per round trip", *pieces,
+           "network: sites = 2; site-upload = 100 Mbit/s; site-queue = 10 kB", base=flood,
+           latency_mean_ms=(12300, 12600))
+    expect("each of 123 pieces needs its processing time", *pieces,
+           "network: upload = 100 Gbit/s; processing = 20 ms", base=flood, latency_mean_ms=(2460, 2700))
+
     call = RPC, "rpc s: transport = stream; user-timeout = 1 s", "rpc-client k: request-size = 1 MB", \
         "network: upload = 1 Mbit/s"
     expect("a user timeout spares a slow transfer", *call, rpc_ok=1)
