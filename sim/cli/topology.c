@@ -99,7 +99,9 @@ static Topology *make(const Scenario *scenario, GError **error)
     for (uint32_t i = 0; made->graph && i < made->graph->first[made->nodes]; i++) graph_set_latency(made->graph, i, 0);
     if (scenario->mesh.variant) g_string_append(made->notes, "\nall links of the mesh have equal latencies");
     uint32_t removed = scenario->nodes - MIN(scenario->nodes, made->nodes);
-    if (removed) g_string_append_printf(made->notes, "\n%u nodes outside the largest component removed", removed);
+    if (removed)
+        g_string_append_printf(made->notes, "\n%u node%s outside the largest component removed", removed,
+                               removed == 1 ? "" : "s");
     return made;
 }
 

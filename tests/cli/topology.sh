@@ -139,6 +139,9 @@ articulation points  1
 transitivity         0
 note                 2 nodes outside the largest component removed" \
     "$scratch/parts.edges" format=edgelist disconnected=largest
+printf '0 1\n1 2\n3 3\n' > "$scratch/lonely.edges"
+"$program" topology "$scratch/lonely.edges" disconnected=largest | grep -q ' 1 node outside'
+outcome $? "one removed node is singular"
 
 printf 'source;target;delay_ms;note\na;b;1,5;x\nb;c;20;\n' > "$scratch/links.csv"
 "$program" topology "$scratch/links.csv" | sed 1,9d > "$scratch/rows"
