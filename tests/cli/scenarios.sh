@@ -44,4 +44,6 @@ for scenario in scenarios/*.ini scenarios/*/*.ini; do
     sed 's/^/# /' "$ran/out" "$ran/err"
     outcome $status "run ${scenario#"$scratch"/}"
 done
+shipped scenarios/channel-switching.ini && ! grep -q 'add an \[expect\]' "$ran/err"
+outcome $? "the example of changing members gets no note on its expectations"
 echo "1..$n"
