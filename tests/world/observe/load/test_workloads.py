@@ -21,6 +21,11 @@ expect("a stream of half the rate extends the period",
 expect("many small publications that are quickly processed do not hide a full uplink",
        STREAM + "[network] processing = 1 us; [workload other] kind = publish; size = 10 B; interval = 200 ms; "
        "duration = 90 s", tolerance=0.01, upload_use_max=2, overloaded_nodes=1)
+expect("nor a full uplink of the source's site",
+       STREAM + "[network] processing = 1 us; upload = unlimited; sites = 2; "
+       "[nodes source] members = 0..0; network.site-upload = 1 Mbit/s; "
+       "[workload other] kind = publish; size = 10 B; interval = 200 ms; duration = 90 s",
+       tolerance=0.01, site_upload_use_max=2, overloaded_nodes=1)
 for upload in "unlimited", "1 Gbit/s":
     expect(f"a few large publications do not hide 101 messages of 20 ms per second, with upload = {upload}",
            f"[network] processing = 20 ms; upload = {upload}; [overlay] nodes = 2; [workload w] size = 10 B; "
