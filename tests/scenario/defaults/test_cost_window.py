@@ -116,6 +116,16 @@ def late_deliveries() -> None:
           "nodes that were down during the stream, and fetch it later, do not dilute its costs")
 
 
+def late_duplicate() -> None:
+    """Flooding a triangle takes 4 copies for 2 deliveries.  One duplicate leaves after 30 s."""
+    path = scenario(THIRD, "overlay.kind = complete; overlay.nodes = 3; network.latency = 10 ms; scenario.drain = 60 s",
+                    "protocol.kind = flood; protocol.over = connection; workload.w.publications = 1",
+                    "failure.f.kind = delayer; failure.f.nodes = 1; failure.f.delay = 30 s")
+    for timeout, copies in (3, 3), (5, 4):
+        near(Result(path, f"--set=network.connection-timeout={timeout}s").mean(MESSAGES), copies / 2,
+             f"the window stays open for 8 connection timeouts of {timeout} s")
+
+
 def cases() -> None:
     lossy = Result(f"{HERE}/window/lossy-tree.ini", "--replications", 3)
     # 1 / 0.9 copies, 2 heartbeats per 5 publications, and about one request for 7 deliveries.
@@ -160,6 +170,6 @@ class Reply(Protocol):
     check("the costs cover the whole run" in result.notices, "nor if the protocol publishes", result.notices)
 
 
-for test in by_hand, silent_protocols, restarts, late_deliveries, cases, what_is_said:
+for test in by_hand, silent_protocols, restarts, late_deliveries, late_duplicate, cases, what_is_said:
     test()
 end()
