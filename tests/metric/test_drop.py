@@ -127,6 +127,12 @@ def with_background() -> None:
            "[failure leaf] kind = crash; nodes = 6; at = 25 ms; recover-after = 2 s", delivery_drop_ms=2000)
 
 
+def overlapping_workloads() -> None:
+    expect("a mute relay's own workload to the same group does not end the drop, from 3 s to 8 s",
+           "[workload own] kind = publish; source = 1; start = 0.5 s; publications = 10; interval = 1 s; "
+           "[failure f] kind = mute; nodes = 1; at = 2.75 s; until = 7.75 s", delivery_drop_ms=5000)
+
+
 def simultaneous_publications() -> None:
     topics = ("[overlay]\nkind = star\nnodes = 5\n[protocol]\nkind = flood\n"
               "[group g]\nmembers = 1..4\ntopics = 4\ntopics-per-node = 1\n"
@@ -158,6 +164,7 @@ equal(oracles(1), oracles(2), "threads change no value")
 limits()
 all_trees_at_once()
 with_background()
+overlapping_workloads()
 simultaneous_publications()
 under_loss()
 end()
