@@ -3,7 +3,7 @@
 """Ordinary scenarios in which formulas for timers and the drain fail.  Without failures, everything must arrive."""
 import math
 
-from lab import HERE, SLOW, ask, check, end, equal
+from lab import HERE, SLOW, ask, check, end, equal, run
 from scenarios import CRASH, FILE, NICE, PULL, RELEASED, SCRIBE, TREE, Result, listed, scenario
 
 DELIVERY, COST, SUSPICIONS = "delivery_ratio", "bytes_per_byte", "false_suspicions"
@@ -75,6 +75,15 @@ check(pull.mean("latency_p50_ms") < 1.5 * pull.mean("latency_p50_ms", "enough"),
 slow = PULL, "network.upload = 1 Mbit/s; workload.w.publications = 1; workload.w.size = 3 MB; workload.w.packets = 60"
 equal(*(Result(scenario(*slow, "overlay.nodes = 12; scenario.replications = 1", f"protocol.requests = {limit}")).runs
         for limit in ("auto", 5)), "but stay at 5 if the links are full")
+
+# 100 publications per second need 10 requests per round trip of 100 ms.  From 4 s, an answer takes 400 ms.
+slowed = scenario("overlay.kind = chain; overlay.nodes = 2; network.latency = 50 ms; scenario.replications = 1",
+                  "protocol.kind = mesh-pull; protocol.announce = immediate; record.deliveries = yes",
+                  "workload.w.interval = 10 ms; workload.w.publications = 1200; scenario.duration = 12 s",
+                  "failure.f.kind = slow; failure.f.nodes = 0; failure.f.factor = 4; failure.f.at = 4 s")
+(early, late), = run(slowed)("SELECT sum(delivered_s < 4), sum(delivered_s >= 8) FROM delivery WHERE node = 1")
+check(early > 5 * 4 / 0.1, "quick answers raise the limit above 5", early)
+near(late, 5 * 4 / 0.4, 5, "and slow answers lower it to 5 again")
 
 # ---- leaves, settling and Plumtree ----
 
