@@ -93,6 +93,16 @@ static void a_trace_is_replayed(void)
     g_assert_cmpuint(count_events(many, "down"), ==, 0);
 }
 
+/* Of three machines, 3 and 5 are selected, and only 3 is up at first. */
+static void a_trace_by_name_counts_the_selected_nodes(void)
+{
+    g_autofree char *path = given_file("t.csv", "time,node,event\n0,3,up\n0,5,down\n0,8,up\n4,5,up\n", -1);
+    g_autofree char *failure = g_strdup_printf("kind = churn\ntrace = %s\nmapping = by-name\nnodes = 1..6", path);
+    g_autoptr(RunResult) result = failing(RING, failure);
+    g_assert_cmpfloat(metric_value(result, "failure_f_trace_nodes"), ==, 2);
+    g_assert_cmpfloat(metric_value(result, "failure_f_up_at_begin"), ==, 0.5);
+}
+
 /* Every shared trace can be used.  An independent script computed the expected availability from the files. */
 static void shared_traces_are_replayed(void)
 {
@@ -168,6 +178,7 @@ int main(int argc, char **argv)
     CASE(each_node_has_its_own_random_stream);
     CASE(staged_arrivals_have_equal_intervals);
     CASE(a_trace_is_replayed);
+    CASE(a_trace_by_name_counts_the_selected_nodes);
     CASE(shared_traces_are_replayed);
     CASE(errors_in_the_scenario);
     int status = g_test_run();
