@@ -52,6 +52,13 @@ static void only_a_failure_after_the_first_publication_gives_a_value(void)
     g_assert_cmpfloat(value_of(TREE STREAM "[failure f]\nkind = crash\nfraction = 0 %\nat = 10 s\n", GAP), ==, 60);
 }
 
+static void immediate_deliveries_leave_no_gap(void)
+{
+    const char *text = "[network]\nlatency = 0 ms\n"
+                       "[overlay]\nkind = star\nnodes = 3\n[protocol]\nkind = flood\n" STREAM CRASH;
+    g_assert_cmpfloat(value_of(text, GAP), ==, 0);
+}
+
 static void publications_in_flight_at_the_end_are_no_outage(void)
 {
     double drained = value_of(TREE REPAIR VIDEO CRASH, "outage_ms");
@@ -180,6 +187,7 @@ int main(int argc, char **argv)
     CASE(an_open_wait_ends_at_the_last_publication);
     CASE(a_partition_is_a_gap_for_gossip_that_loses_nothing);
     CASE(only_a_failure_after_the_first_publication_gives_a_value);
+    CASE(immediate_deliveries_leave_no_gap);
     CASE(publications_in_flight_at_the_end_are_no_outage);
     CASE(the_gap_follows_from_the_stored_deliveries);
     CASE(a_failure_after_the_end_changes_nothing);
