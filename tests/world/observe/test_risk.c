@@ -27,6 +27,15 @@ static void a_crash_costs_the_nodes_below(void)
     }
 }
 
+static void a_crash_after_the_stream_adds_no_risk(void)
+{
+#define ONE_CRASH NETWORK CHAIN NEWS "[failure f]\nkind = crash\ncount = 1\nspare = source\n"
+    g_autoptr(RunResult) one = run_text(ONE_CRASH, 0);
+    g_autoptr(RunResult) more = run_text(ONE_CRASH "[failure g]\nkind = crash\ncount = 3\nat = 6 s\n", 0);
+    g_assert_cmpfloat(risk_of(one)->second, >, 0);
+    g_assert_cmpfloat(risk_of(more)->second, ==, risk_of(one)->second);
+}
+
 /* In a star, a lost copy costs one node in one of the 4 publications. */
 static void a_loss_costs_one_publication(void)
 {
@@ -47,6 +56,18 @@ static void a_mesh_depends_on_the_neighbors_of_the_source(void)
     g_assert_true(isnan(risk_of(result)->second));
     g_assert_cmpfloat_with_epsilon(risk_of(result)->cut_off, 1e-4, 1e-12);
     g_assert_cmpuint(risk_of(result)->tries, ==, 1);
+}
+
+/* Without crashes, the source is cut off only if its 4 copies are lost.  Each publication is a new try. */
+static void loss_tries_a_mesh_with_each_publication(void)
+{
+    g_autoptr(RunResult) result =
+        run_text(NETWORK "loss = 10 %\n[overlay]\nkind = random-regular\nnodes = 101\ndegree = 4\n"
+                         "[protocol]\nkind = flood\n" NEWS,
+                 0);
+    double lost = metric_value(result, "dropped_loss") / metric_value(result, "messages");
+    g_assert_cmpfloat_with_epsilon(risk_of(result)->cut_off, pow(lost, 4), 1e-12);
+    g_assert_cmpuint(risk_of(result)->tries, ==, 4);
 }
 
 /* The 3 children of the root have 12 nodes behind them, and their 9 children 3.  The run itself has no crash. */
@@ -89,9 +110,11 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/risk/a_crash_costs_the_nodes_below", a_crash_costs_the_nodes_below);
+    g_test_add_func("/risk/a_crash_after_the_stream_adds_no_risk", a_crash_after_the_stream_adds_no_risk);
     g_test_add_func("/risk/a_loss_costs_one_publication", a_loss_costs_one_publication);
     g_test_add_func("/risk/a_mesh_depends_on_the_neighbors_of_the_source",
                     a_mesh_depends_on_the_neighbors_of_the_source);
+    g_test_add_func("/risk/loss_tries_a_mesh_with_each_publication", loss_tries_a_mesh_with_each_publication);
     g_test_add_func("/risk/a_tree_has_nodes_behind_its_relays", a_tree_has_nodes_behind_its_relays);
     g_test_add_func("/risk/only_chance_is_a_risk", only_chance_is_a_risk);
     g_test_add_func("/risk/threads_give_the_same_row", threads_give_the_same_row);
