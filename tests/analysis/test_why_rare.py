@@ -83,10 +83,19 @@ def copy_in_flight():
           "the run ends before the copy arrives")
 
 
+def stored_drain():
+    """Two hops of 20 s need a longer drain than the runs of the first variant."""
+    run(chain(nodes=3, more="[scenario]\ndefaults = 3\nreplications = 1\n[sweep]\nworkload.w.size = 1 kB, 2 kB\n"
+                            "[variant near]\n[variant far]\nnetwork.latency = 20 s\n"))
+    answer = ask("why", "out", "--only", "far:0:0")
+    equal((answer["missed"], answer["late"]["latency_ms"]), (0, 40000), "a stored run of a sweep keeps its own drain")
+
+
 pauses()
 full_processor()
 flapping_links()
 mute_relay()
 late_joins()
 copy_in_flight()
+stored_drain()
 end()
