@@ -29,6 +29,13 @@ def metrics(scenario: str, *sets: str) -> Any:
         "ORDER BY 1, 2")
 
 
+# ---- a switch for groups, in a scenario without any ----
+
+ALL_METRICS = "SELECT run, name, value FROM metric WHERE name NOT IN ('wall_s', 'events_per_s') ORDER BY 1, 2"
+plain_tree = write("tree.ini", TREE.replace("repair = grandparent\n", ""))
+says(0, "no effect", "prune without groups gets a warning", "check", plain_tree, "--set=protocol.prune=yes")
+equal(run(plain_tree, "--set=protocol.prune=yes")(ALL_METRICS), run(plain_tree)(ALL_METRICS), "which is true")
+
 # ---- a swept value switches a key off ----
 MODES = "[sweep]\nprotocol.mode = push, push-pull\n"
 noted(GOSSIP + MODES + "network.loss = 0 %, 1 %\n",
