@@ -65,6 +65,14 @@ const Group *group_without_own_links(const Scenario *scenario)
     return is_part && group->overlay != GROUP_MEMBERS_ONLY && group->topics == PARAM_NO_COUNT ? group : NULL;
 }
 
+bool scenario_has_leavers(const Scenario *scenario)
+{
+    for (guint i = 0; i < scenario->groups->len; i++)
+        if (((const Group *)scenario->groups->pdata[i])->session.kind != LAW_ABSENT)
+            return true;
+    return false;
+}
+
 double group_subscribed_share(const Group *group)
 {
     return 1 / (1 + distribution_mean(&group->downtime) / distribution_mean(&group->session));

@@ -18,6 +18,9 @@ static inline bool group_is_stationary(const Group *group)
     return group->downtime.kind != LAW_ABSENT && group->join.kind == LAW_ABSENT;
 }
 
+/* True if the members of some group unsubscribe. */
+bool scenario_has_leavers(const Scenario *scenario);
+
 /* Returns the share of the time for which a member is subscribed in the long run.  Needs `downtime`. */
 double group_subscribed_share(const Group *group);
 

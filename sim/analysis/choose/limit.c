@@ -11,6 +11,7 @@
 #include "core/compare.h"
 #include "analysis/choose/goals.h"
 #include "report/format/measure.h"
+#include "scenario/groups.h"
 
 /* The shortest paths of all runs may look at so many pairs of nodes.  Further sources get paths of length 0, which is a
  * weaker bound. */
@@ -223,6 +224,19 @@ static char *goal_beyond(const Expect *goal, const Limit *limit, const Bounds *b
     return g_strdup_printf("no protocol can bring its %s below %s", label, value);
 }
 
+/* The bounds count every receiver.  Returns words for what they assume if a goal may count fewer; else "". */
+static const char *assumption_of(const Plan *plan)
+{
+    const Scenario *scenario = plan->scenarios[0];
+    if (scenario->failures->len)
+        return " of the network without failures";
+
+    for (guint i = 0; scenario_has_leavers(scenario) && i < plan->expects->len; i++)
+        if (strcmp(((const Expect *)plan->expects->pdata[i])->metric, "delivery_ratio_stayed") == 0)
+            return " if the members that unsubscribe count too";
+    return "";
+}
+
 static void find_beyond(Limit *limit, const Question *question, const Bounds *bounds, uint32_t runs)
 {
     const GPtrArray *goals = question->base->expects;
@@ -247,10 +261,9 @@ static void find_beyond(Limit *limit, const Question *question, const Bounds *bo
     if (!why)
         return;
 
-    bool has_failures = question->base->scenarios[0]->failures->len > 0;
-    limit->proved = !has_failures && !question->has_own;
-    limit->beyond = g_strdup_printf("The goal lies beyond the physical limit%s: %s.%s",
-                                    has_failures ? " of the network without failures" : "", why,
+    const char *assumption = assumption_of(question->base);
+    limit->proved = !*assumption && !question->has_own;
+    limit->beyond = g_strdup_printf("The goal lies beyond the physical limit%s: %s.%s", assumption, why,
                                     overloaded ? "  " STREAM_ADVICE : "");
 }
 

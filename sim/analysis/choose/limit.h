@@ -19,7 +19,7 @@ typedef struct {
     double upload_use; /* of the busiest uplink; NaN unless the workload is a stream over limited uplinks */
     CutBounds stream;  /* bound 3 for streams; the losses are shares of all deliveries */
     char *beyond;      /* a sentence that says which goal lies beyond the limit; NULL: none does; owned */
-    bool proved;       /* the question has neither failures nor own variants, which could change this */
+    bool proved;       /* no failure, own variant or member that unsubscribes could change this */
 } Limit;
 
 /* Finds the limit in the first `runs` replications of the question.  Returns false if a run cannot be set up. */

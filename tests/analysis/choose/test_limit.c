@@ -101,6 +101,27 @@ static void bursts_and_batches(void)
                  2.0 / 8, "delivery ratio above 25");
 }
 
+static bool is_ruled_out(const char *text)
+{
+    g_autoptr(Question) question = question_of(text);
+    g_auto(Choice) choice = { 0 };
+    prepare(&choice, question);
+    return choice.limit.proved;
+}
+
+/* The film needs 8 s, and is half of the deliveries.  Its receivers leave before its deadline. */
+#define NEWS_AND_FILM \
+    SLOW "[scenario]\ndeadline = 1 s\n[overlay]\nnodes = 4\n[workload news]\nkind = publish\ngroup = g\n" \
+         "[workload film]\nkind = publish\ngroup = g\nsize = 1 MB\nstart = 4.5 s\n[group g]\nmembers = all\n"
+#define STAYED "[expect goal]\nmetric = delivery_ratio_stayed\nop = ge\nvalue = 99 %\n"
+
+static void leavers_do_not_bound_those_that_stay(void)
+{
+    g_assert_true(is_ruled_out(NEWS_AND_FILM STAYED));
+    g_assert_true(is_ruled_out(NEWS_AND_FILM "session = 5 s\n" GOAL));
+    g_assert_false(is_ruled_out(NEWS_AND_FILM "session = 5 s\n" STAYED));
+}
+
 /* ---- random scenarios ---- */
 
 #define PICK(random, ...) \
@@ -229,6 +250,7 @@ int main(int argc, char **argv)
     g_test_add_func("/limit/by_hand", by_hand);
     g_test_add_func("/limit/downlinks_and_sites", downlinks_and_sites);
     g_test_add_func("/limit/bursts_and_batches", bursts_and_batches);
+    g_test_add_func("/limit/leavers_do_not_bound_those_that_stay", leavers_do_not_bound_those_that_stay);
     g_test_add_func("/limit/no_delivery_beats_the_bounds", no_delivery_beats_the_bounds);
     g_test_add_func("/families/every_value_is_valid", every_value_of_every_family_is_valid);
     return g_test_run();
