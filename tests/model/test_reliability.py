@@ -131,6 +131,8 @@ def failed_processes() -> None:
             ("after the longer of two crashes", crash(0.001, 20), crash(2, 3)),
             ("although its host returns earlier", crash(0.001, 20), failure("host-crash", "b", 2, 3)),
             ("when its host returns", crash(0.001, 3), failure("host-crash", "b", 2, 20), "process b: restart = never"),
+            ("on a command at the instant at which its host returns", failure("host-crash", "b", 0.001, 20),
+             failure("process-restart", "b", 20), "process b: restart = after(5 s)"),
             ("on an explicit command", crash(0, 40), failure("process-restart", "b", 20))):
         expect(f"the consumer starts at 20 s {what}", QUEUE, *lines, consumer_last_s__c=20.24)
 
