@@ -25,6 +25,19 @@ static void an_attack_crashes_the_root_first(void)
     g_assert_cmpfloat(metric_value(spared, "failure_f_fallen_asked"), ==, 0.14);
 }
 
+/* The members 4 to 9 form a ring.  The first of them is the root, so all others are below it. */
+static void without_a_fixed_source_the_tree_starts_inside_the_overlay(void)
+{
+    g_autoptr(RunResult) result =
+        run_text("[network]\nlatency = 10 ms\n[overlay]\n" RING "\n[protocol]\nkind = flood\n"
+                 "[group g]\nmembers = 4..9\noverlay = members\n"
+                 "[workload w]\nkind = publish\ngroup = g\nsource = random-up\n"
+                 "[failure f]\nkind = region\nbelow = 4\nat = 1 s\n",
+                 0);
+
+    assert_events(result, "down 4 1, down 5 1, down 6 1, down 7 1, down 8 1, down 9 1");
+}
+
 static void an_attack_by_degree_or_betweenness(void)
 {
     /* two stars with centers 0 and 10, connected by node 20, which is on all paths between them */
@@ -183,6 +196,7 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     CASE(an_attack_crashes_the_root_first);
+    CASE(without_a_fixed_source_the_tree_starts_inside_the_overlay);
     CASE(an_attack_by_degree_or_betweenness);
     CASE(an_adaptive_attack_recomputes_degrees);
     CASE(shocks_do_not_change_the_failure_rate);
