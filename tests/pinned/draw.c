@@ -34,6 +34,24 @@ static const Special specials[] = {
     { "failure/process-restart", "rpc", .sets = STOP("process-crash", "s") ";" COMMAND("process-restart", "s") },
 };
 
+#define VIEWERS \
+    "group.g.members=50 %;group.g.session=exponential(2 s);group.g.downtime=exponential(1 s);workload.w.group=g;" \
+    "workload.w.kind=publish;workload.w.publications=60;workload.w.interval=100 ms;overlay.nodes=24;" \
+    "network.latency=uniform(5 ms, 60 ms);network.loss=2 %;failure.a.kind=crash;failure.a.nodes=1, 2;" \
+    "failure.a.at=2 s;failure.a.recover-after=2 s;"
+#define PRUNED_TREE "overlay.kind=kary-tree;overlay.arity=2;protocol.kind=tree;protocol.prune=yes"
+
+/* Members that join and leave, with each protocol that reacts to them in its own way. */
+static const Special changing_members[] = {
+    { "members/flood", .sets = VIEWERS "overlay.kind=ring;protocol.kind=flood", .has_core = true },
+    { "members/gossipsub", .sets = VIEWERS "overlay.kind=complete;protocol.kind=gossipsub", .has_core = true },
+    { "members/pruned-tree", .sets = VIEWERS PRUNED_TREE, .has_core = true },
+    { "members/repaired-tree",
+      .sets = VIEWERS PRUNED_TREE ";protocol.repair=grandparent;group.g.join=uniform(0 s, 3 s)", .has_core = true },
+    { "members/scribe", .sets = VIEWERS "overlay.kind=pastry;protocol.kind=scribe", .has_core = true },
+    { "members/unicast", .sets = VIEWERS "overlay.kind=complete;protocol.kind=unicast", .has_core = true },
+};
+
 /* What to draw: a special, a model, or else a kind of a section. */
 typedef struct {
     const Special *special;
@@ -142,5 +160,8 @@ int main(int argc, char **argv)
         g_autofree char *name = g_strconcat("model/", strrchr(outlines[i].types, ' ') + 1, NULL);
         print_scenarios(name, &(Order){ .outline = &outlines[i] }, 2, argv + 1);
     }
+
+    for (size_t i = 0; i < G_N_ELEMENTS(changing_members); i++)
+        print_scenarios(changing_members[i].name, &(Order){ .special = &changing_members[i] }, 1, argv + 1);
     return 0;
 }
