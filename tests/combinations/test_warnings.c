@@ -103,6 +103,7 @@ static const Case remarks[] = {
     { "[scenario]\ndrain = 50 ms\ndeadline = 50 ms\n" BASE, NULL },
     { "[scenario]\nwarmup = 15 s\n" BASE, "during the warm-up" },
     { BASE "source = random\npublications = 100\n" CRASH "fraction = 20 %\n", "Set source = random-up" },
+    { BASE "source = random-up\npublications = 100\n" CRASH "fraction = 100 %\nat = 50 s\n", "no node was up." },
 };
 
 static void expect(const Case *wanted, guint count, const char *first)
