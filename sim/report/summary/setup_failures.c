@@ -178,7 +178,7 @@ static void add_nodes(Description *setup, const Section *section, const Variant 
         phrase_value(setup, strchr(nodes, ',') || strstr(nodes, "..") ? "nodes " : "node ", nodes);
     } else if (recurs && nodes && strcmp(nodes, "all") != 0) {
         phrase_value(setup, preposition, is_short ? nodes : "some nodes");
-    } else if (!recurs && hit.max >= 1 && hit.min == round(hit.min) && hit.max == round(hit.max)) {
+    } else if (!recurs && hit.min == round(hit.min) && hit.max == round(hit.max)) {
         phrase_count(setup, preposition, hit, "node");
     } else if (!recurs && hit.max > 0) {
         phrase_range(setup, preposition, hit, "nodes on average");

@@ -184,6 +184,8 @@ def setup() -> None:
     has(shown, "2 publications of 1 kB from the nodes in turn", "not every source publishes")
     has(shown, "Regional outage of 1 node at 5 s", "what happens to a region")
 
+    has(written(BASE + TREE + "[failure f]\nkind = crash\ncount = 0\n"), "Crash of 0 nodes", "a failure of no node")
+
 
 def own_failures() -> None:
     crash = "failure.f.kind = crash\nfailure.f.nodes = 1\n"
