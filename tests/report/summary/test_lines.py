@@ -185,6 +185,8 @@ def setup() -> None:
     has(shown, "Regional outage of 1 node at 5 s", "what happens to a region")
 
     has(written(BASE + TREE + "[failure f]\nkind = crash\ncount = 0\n"), "Crash of 0 nodes", "a failure of no node")
+    has(written(BASE + TREE + "[failure f]\nkind = attack\nfraction = 20 %\ncount = 5\n"), "Attack of 5 nodes",
+        "a key that gives way to another is not quoted")
 
 
 def own_failures() -> None:
