@@ -139,7 +139,8 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     plot_sheet_explain(rows.sheet, "A filled mark and sig.: the difference is significant at the 5\u00a0%% level.");
     if (tests > 1)
         g_string_append_printf(rows.sheet->statistics,
-                               " The test has Holm's correction for %u comparisons; the intervals do not.", tests);
+                               " The test has Holm's correction for up to %u comparisons; the intervals do not.",
+                               tests);
     if (doubtful)
         plot_sheet_explain(rows.sheet, FINDING_CHANCE_LEGEND);
 
