@@ -61,6 +61,7 @@ static const Case remarks[] = {
     { BASE CRASH "fraction = 0\n", NULL },
     { BASE CRASH "fraction = 30 %\nspare = source\n", NULL },
     { BASE CRASH "fraction = 1 %\n", "hit nothing, because its share rounds to 0" },
+    { BASE "[failure f]\nkind = partition\nfraction = 100 %\n", "hit nothing, because its share rounds to all nodes" },
     { BASE "[failure f]\nkind = flap\nup = 10000 h\ndown = 1 ms\n", "because it strikes too rarely" },
     { BASE CRASH "count = 50\nat = 5 s\n", "asks for 50 nodes, but could hit only 40" },
     { BASE CRASH "count = 39\nspare = source\n", NULL },
