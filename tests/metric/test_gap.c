@@ -52,6 +52,15 @@ static void only_a_failure_after_the_first_publication_gives_a_value(void)
     g_assert_cmpfloat(value_of(TREE STREAM "[failure f]\nkind = crash\nfraction = 0 %\nat = 10 s\n", GAP), ==, 60);
 }
 
+static void members_that_join_before_the_stream_count(void)
+{
+    /* The publications from 10 s to the last one at 61 s miss both members. */
+#define LATE_GROUP TREE CRASH STREAM "start = 2 s\ngroup = g\n[group g]\nmembers = 3..4\n"
+    g_assert_cmpfloat(value_of(LATE_GROUP "join = 1 s\n", GAP), ==, 61000 - 10000);
+    g_assert_cmpfloat(value_of(LATE_GROUP "join = 5 s\n[scenario]\nwarmup = 6 s\n", GAP), ==, 61000 - 10000);
+    g_assert_true(isnan(value_of(LATE_GROUP "join = 5 s\n", GAP)));
+}
+
 static void immediate_deliveries_leave_no_gap(void)
 {
     const char *text = "[network]\nlatency = 0 ms\n"
@@ -187,6 +196,7 @@ int main(int argc, char **argv)
     CASE(an_open_wait_ends_at_the_last_publication);
     CASE(a_partition_is_a_gap_for_gossip_that_loses_nothing);
     CASE(only_a_failure_after_the_first_publication_gives_a_value);
+    CASE(members_that_join_before_the_stream_count);
     CASE(immediate_deliveries_leave_no_gap);
     CASE(publications_in_flight_at_the_end_are_no_outage);
     CASE(the_gap_follows_from_the_stored_deliveries);
