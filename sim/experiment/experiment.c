@@ -141,16 +141,18 @@ static bool varies_little(const Course *course, uint64_t group, uint32_t count)
     const MetricName *metric = metric_find(course->plan->precision_metric);
     g_autofree char *companion = rare_count_companion(course->plan->precision_metric);
     g_autofree double *values = g_new(double, count);
-    size_t known = 0, ones = 0;
+    size_t known = 0, zeros = 0, ones = 0;
     for (uint32_t r = 0; r < count; r++) {
         const Run *run = &course->runs[r * course->group_count + group];
         if (!isnan(run->value)) values[known++] = run->value;
         else if (companion && run->state != FAILED) values[known++] = 0;
+        zeros += run->value == 0;
         ones += run->value == 1;
     }
 
-    /* Without any miss, the interval depends on the number of trials. */
-    if (course->experiment->imprecision && known && ones == known && metric_is(metric, METRIC_OF_TRIALS)) return true;
+    /* Without any miss, or without any delivery, the interval depends on the number of trials, or the ratio is exact. */
+    bool is_extreme = known && (ones == known || zeros == known);
+    if (course->experiment->imprecision && is_extreme && metric_is(metric, METRIC_OF_TRIALS)) return true;
     return statistics_precise(values, known, strcmp(metric->unit, "%") == 0, course->plan->precision);
 }
 

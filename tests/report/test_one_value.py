@@ -31,6 +31,10 @@ def precision():
     _, low, high = delivery(scenario, "--replications", runs - 1)
     check(high - low > 0.02, "and stops there", (runs, low, high))
 
+    for crashed in "1, 2", "1":
+        equal(delivery(TREE + CRASH + f"nodes = {crashed}\n", "--set=scenario.precision=1 %")[0], 10,
+              f"an exact ratio needs no more runs, with the nodes {crashed} down")
+
     for metric, has_value in ("recovery_ms", False), ("amqp_expired", False), ("wall_s", True):
         notes = banyan("run", write("calm.ini", TREE), "--fresh", "-j", 1, "--replications", 2,
                        "--set=scenario.replications-max=3", "--set=scenario.precision=0.0001 %",
