@@ -30,7 +30,8 @@ const Failure failure_delayer = {
         .summary = "nodes delay publications before they forward them",
         .source = "timing failures; D. Powell, FTCS 1992",
         .note = "links keep messages in order, so with a random delay each message also waits for earlier, slower "
-                "ones; for independent delays, set reorder = yes in [network]",
+                "ones; for independent delays, set reorder = yes in [network].  After `until`, new messages "
+                "overtake those that a node still holds",
         .params = params, .config_size = sizeof(Config), .check = failure_common_check,
     },
     .plan = plan,

@@ -112,7 +112,8 @@ const Param link_params[] = {
     { "bandwidth", PARAM_BANDWIDTH_LAW, offsetof(LinkRule, bandwidth), "unlimited", 0, 0,
       "bandwidth in each direction; a distribution is sampled once per run", NULL },
     { "mtu", PARAM_SIZE, offsetof(LinkRule, mtu), "unlimited", 1, 0x1p32,
-      "maximum bytes per packet; a larger message is lost if one of its packets is lost", NULL },
+      "maximum bytes per packet; a larger message is lost if one of its packets is lost.  On a connection, "
+      "`loss` applies to each segment instead", NULL },
     PARAM_END
 };
 
