@@ -163,7 +163,7 @@ void causes_of_run(const RunResult *result, const char *except, GPtrArray *notic
     bool overloaded = overload_of_result(result);
     for (guint i = 0; i < result->remarks->len; i++) {
         const RemarkRow *row = &g_array_index(result->remarks, RemarkRow, i);
-        if (g_strcmp0(remark_subject(row->topic), except) != 0)
+        if (g_strcmp0(row->topic, except) != 0)
             causes_add(&causes, &(Remark){ .topic = row->topic, .text = row->text, .variant_overloaded = overloaded });
     }
 
