@@ -16,7 +16,7 @@ HOSTS = HEAD.replace("[network]", "duration = 5 s\n[network]") + RING + "[proces
 CALLS = HOSTS + "[rpc r]\nserver = b\n[rpc-client c]\nprocesses = a\nrpc = r\n"
 TOPICS = ("drain = auto", "overloaded stream", "suspect-busy", "rates of workloads", "overlay = members",
           "directed = yes", "opposite links", "Ansible", "AMQP", "restarted caller", "should join",
-          "round a share", "order of the sections", "batches")
+          "round a share", "order of the sections", "batches", "at node 0", "started a process late")
 
 
 def alter(sql: str) -> None:
@@ -51,6 +51,9 @@ case("an inexact share", HEAD + RING + FLOOD + SLOW, ["round a share"])
 case("an exact one in two failures", HEAD + RING + FLOOD + (SLOW + SLOW.replace(" s]", " t]")).replace("35", "50"),
      ["order of the sections"])
 case("batches", HEAD + RING + FLOOD.replace("flood", "managed-flood\nbatch = 1 s") + CRASH, ["drain = auto", "batches"])
+ANY_SOURCE = HEAD + RING + FLOOD + "source = random-up\n"
+case("a source that is up", ANY_SOURCE, [])
+case("and a subtree", ANY_SOURCE + "[failure f]\nkind = region\nbelow = 3\n", ["at node 0"])
 case("a group", HEAD + RING + FLOOD + GROUP, [])
 case("its overlay in a sweep", HEAD + RING + FLOOD + GROUP + "[sweep]\ngroup.g.overlay = all, members\n",
      ["overlay = members"])
@@ -59,6 +62,7 @@ write("n.csv", "name,rack\na,1\nb,1\nc,2\n")
 case("a node table", HEAD + "[overlay]\nkind = ring\nnode-table = n.csv\n" + FLOOD, ["Ansible"])
 case("a broker", HOSTS + "[broker r]\n[amqp-queue r.q]\n[producer p]\nprocesses = a\nto = r.q\n", ["AMQP"])
 case("calls", CALLS, [])
+case("a delayed restart", CALLS, ["started a process late"], "--set=process.b.restart=after(1 s)")
 case("calls and a crash", CALLS + CRASH, ["restarted caller"])
 
 case("a variant", HEAD + RING + FLOOD + GROUP + "[variant a]\n[variant b]\ngroup.g.overlay = members\n",

@@ -285,12 +285,8 @@ static const struct {
       "counted the costs of different periods in the simulator and on sockets." },
     { "0.9.0",
       WITH_METRIC("packets"),
-      { "failure", "kind", "process-restart" },
-      "could ignore a process-restart at the instant at which its host returns." },
-    { "0.9.0",
-      "SELECT 1 FROM outsider",
-      { "workload", "source", "random-up" },
-      "began the tree of an attack by root, or of a region with below, at node 0 even if that had no links." },
+      { "process", "restart", NULL },
+      "started a process late if a process-restart, or the end of a process-crash, came just when its host returned." },
     { "0.9.0", NULL, { "failure", "around", "random" }, "selected all nodes instead of one for around = random." },
     { "0.9.0",
       WITH_REMARK(
@@ -455,6 +451,13 @@ static bool has_two_failures(const Ini *settings, const void *kinds)
     return count > 1;
 }
 
+static bool has_tree_without_source(const Ini *settings, const void *unused)
+{
+    return has_setting(settings, &(HistorySetting){ "workload", "source", "random-up" }) &&
+           (has_setting(settings, &(HistorySetting){ "failure", "by", "root" }) ||
+            has_setting(settings, &(HistorySetting){ "failure", "below", NULL }));
+}
+
 /* Like `changes`, for those that no single setting reveals. */
 static const struct {
     const char *until;
@@ -470,6 +473,10 @@ static const struct {
       has_two_failures,
       { "loss", "link-loss", "mute", "free-rider", "delayer", "slow", "spike" },
       "let the order of the sections matter if several failures lose or delay the same message." },
+    { "0.9.0",
+      has_tree_without_source,
+      { NULL },
+      "began the tree of an attack by root, or of a region with below, at node 0 even if that had no links." },
 };
 
 static bool finds_row(sqlite3 *db, const char *query)
