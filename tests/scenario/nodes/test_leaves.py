@@ -86,7 +86,8 @@ for leaves, crowded in (15, False), (27, True):
 
 
 def random_scenario(draw):
-    """The relays have room for all nodes.  Churn ends at 20 s, and the workload `late` begins at 50 s."""
+    """The relays have room for all nodes.  Churn ends at 20 s.  The workload `late` begins at 120 s, when all
+    queues are empty: a root with 39 children needs 104 s to send 200 publications."""
     nodes = draw.randint(12, 40)
     relays = nodes // 3 + 1
     overlay = draw.choice(["kary-tree\narity = 3", "upload-tree", "upload-tree\nby-site = yes", "complete",
@@ -124,7 +125,7 @@ interval = 100 ms
 duration = 20 s
 [workload late]
 kind = publish
-start = 50 s
+start = 120 s
 publications = 2
 [failure churn]
 kind = churn
