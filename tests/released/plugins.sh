@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Plug-ins that were written or built for a release keep working; wrong ones are refused with the reason.
+# A SANITIZED program resolves their symbols in another order, so .ci/run also tries the release program.
 set -u
 tree=$(cd "$(dirname "$0")/../.." && pwd)
 here=$tree/tests/released examples=$tree/scenarios/plug-ins
