@@ -53,6 +53,15 @@ def check_false_verdicts():
            payload_messages=metrics(scamp)["payload_messages"])
 
 
+def check_deferred_requests():
+    """A copy occupies a downlink for 40 ms, more than a quarter of `retry`, so many repetitions are deferred."""
+    expect("each of two trees recovers all losses, although its requests wait for a busy downlink",
+           "[scenario] drain = 60 s; replications = 3; [network] download = 200 kbit/s; loss = 20 %; "
+           "[overlay] kind = multi-tree; trees = 2; arity = 2; nodes = 7; "
+           "[protocol] kind = tree; repair = grandparent; timeout = 1 h; recover = yes; retry = 100 ms; "
+           "[workload w] interval = 100 ms; publications = 200", delivery_ratio=1)
+
+
 for case in sorted(CASES.glob("*.ini")):
     if "[expect" in case.read_text():
         result = run(case)
@@ -63,6 +72,7 @@ check_note("bucket-broadcast-on-chord", "leave many buckets empty", "overlay.kin
 check_note("arrivals-among-unused-nodes", "nodes never start", "overlay.nodes=22")
 
 check_false_verdicts()
+check_deferred_requests()
 check_root_answers_orphan()
 check_tree_file("0 1\n0 2\n", "all", True)
 check_tree_file("0 1\n0 2\n", "1", False)
