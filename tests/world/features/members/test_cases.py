@@ -48,6 +48,12 @@ def test_hub():
         check("for all topics together" in shown and "prune = yes" in shown, f"overlay = {overlay} with topics", shown)
 
 
+def test_lost_subscriber():
+    """In the chain 0-1-2-3, the only member crashes.  Node 2 times out, and its prune causes that of node 1."""
+    equal(means("repair", "protocol.prune=yes", "failure.f.nodes=3..3")["prunes"], 2,
+          "a branch is pruned when its last subscriber has crashed")
+
+
 def test_lost_announcement():
     """The announcement at 1005 ms and its graft are lost.  The stream begins long after that."""
     found = means("gossipsub", "group.g.session=1h", "workload.w.start=10s", "failure.f.kind=loss",
@@ -168,8 +174,8 @@ def test_refusals():
     says(1, "use longer sessions", "a schedule beyond the memory is refused", "run", *huge, "-o", "huge")
 
 
-for test in (test_cases, test_leavers_still_relay, test_hub, test_lost_announcement, test_summary, test_notes, test_why,
-             test_recovery, test_loss_among_leavers, test_map, test_worst_map, test_nobody_stays, test_risk,
-             test_refusals):
+for test in (test_cases, test_leavers_still_relay, test_hub, test_lost_subscriber, test_lost_announcement, test_summary,
+             test_notes, test_why, test_recovery, test_loss_among_leavers, test_map, test_worst_map, test_nobody_stays,
+             test_risk, test_refusals):
     test()
 end()
