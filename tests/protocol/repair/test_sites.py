@@ -34,6 +34,14 @@ check_threads(CHURN, "protocol.max-degree=4")
 runs = Runs(TREE + "[link 16-17]; loss = 100 %", "workload.w.start=30s", "workload.w.size=1kB")
 equal(runs.mean(), 1, "a node that cannot reach its gateway attaches to another site")
 
+# The gateway 2 sends its last heartbeats at 2 s.  Node 3, at the same place, gives up on it at 5.5 s, and the root
+# 50 ms later.  In between, the root accepts node 3, which takes one round trip.
+LOST_GATEWAY = """[scenario]; replications = 1; duration = 10 s; [network]; latency = 10 ms; sites = 2
+[link 0-2]; latency = 50 ms; [overlay]; kind = kary-tree; arity = 2; nodes = 4; by-site = yes
+[protocol]; kind = tree; repair = grandparent; clock = synchronous; max-degree = 0
+[workload w]; kind = publish; publications = 1; [failure f]; kind = crash; nodes = 2..2; at = 2.5 s"""
+equal(Runs(LOST_GATEWAY).mean("repair_ms"), 3020, "an orphan is not sent back to a gateway whose heartbeat is overdue")
+
 MESH = case("site-mesh-one-link")
 equal(Runs(MESH, "protocol.kind=flood", "failure.f.nodes=32..32").mean(), 1, "a mesh of two sites survives a crash")
 check(Runs(MESH, "protocol.kind=gossip", "failure.f.count=0").mean() > 0.98, "gossip crosses between them")
