@@ -3,7 +3,7 @@
 import tempfile
 
 from by_hand import expect, metrics, scenario
-from lab import banyan, check, end, equal, says
+from lab import banyan, check, end, equal, says, write
 
 TREE = "[overlay] kind = kary-tree; arity = 2; nodes = 15"
 LONG = "[scenario] duration = 100 s; [overlay] nodes = 2; [workload w] publications = 100"
@@ -62,6 +62,11 @@ with tempfile.NamedTemporaryFile("w") as profile:
     print("0 1", file=profile, flush=True)
     says(0, "the profile sets the times", "a profile overrides `lasting`", "check", "--strict",
          scenario(f"[failure f] kind = spike; profile = {profile.name}; lasting = 1 s"))
+
+write("steps.profile", "0 0.1\n4.5 0.3\n")
+expect("a profile adds 100 ms to the first five publications, and 300 ms to the other five",
+       "[overlay] nodes = 2; [failure f] kind = spike; profile = steps.profile",
+       latency_mean_ms=210, latency_max_ms=310)
 
 RING = "[overlay] kind = ring; nodes = 50001; [workload w] publications = 1"
 expect("half of a ring is below the last node", RING + "[failure f] kind = region; below = 50000",
