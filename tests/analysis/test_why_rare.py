@@ -83,6 +83,14 @@ def copy_in_flight():
           "the run ends before the copy arrives")
 
 
+def one_of_many_publications():
+    """The run is too large to watch all publications.  Node 1 relays the first, and crashes before the second."""
+    file = chain(nodes=2001, workload="publications = 1000\ninterval = 1 s",
+                 more="[scenario]\nreplications = 1\n[failure c]\nkind = crash\nnodes = 1..1\nat = 1.5 s\n")
+    equal([ask("why", file, "--publication", number, "-j", 1)["missed"] for number in (0, 1)], [0, 1999],
+          "a large run answers for the publication of the question")
+
+
 def stored_drain():
     """Two hops of 20 s need a longer drain than the runs of the first variant."""
     run(chain(nodes=3, more="[scenario]\ndefaults = 3\nreplications = 1\n[sweep]\nworkload.w.size = 1 kB, 2 kB\n"
@@ -97,5 +105,6 @@ flapping_links()
 mute_relay()
 late_joins()
 copy_in_flight()
+one_of_many_publications()
 stored_drain()
 end()
