@@ -154,7 +154,8 @@ static void a_long_run_keeps_the_time_around_its_failure(void)
     for (guint i = 1; i < result->packets->len; i++) {              /* each row has the end of its own packet */
         const PacketRow *row = &g_array_index(result->packets, PacketRow, i);
         g_assert_cmpint(row->sent, >=, (row - 1)->sent);
-        if (row->ended >= 0) g_assert_cmpint(row->ended - row->sent, <=, 10 * SIM_MS);
+        g_assert_cmpint(row->ended, >=, row->sent);                 /* the run lasts far beyond the last row */
+        g_assert_cmpint(row->ended - row->sent, <=, 10 * SIM_MS);
     }
 }
 
