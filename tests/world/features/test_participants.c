@@ -326,6 +326,39 @@ static void duplicates_count_at_non_members(void)
     g_assert_true(isnan(metric_of(broadcast, 0, "non_member_share")));
 }
 
+/* Flooding.  The source repeats each broadcast for the first group. */
+static void repeat_publish(Node *self, const Message *message)
+{
+    node_send_neighbors(self, NODE_NONE, message);
+    if (node_publication(self, message->publication)->group == 0)
+        (void)node_publish(self, 1, 100);
+}
+
+static void repeat_receive(Node *self, NodeId from, const Message *message)
+{
+    if (node_deliver(self, message))
+        node_send_neighbors(self, from, message);
+}
+
+static const Protocol repeat = {
+    .variant = { .name = "repeat", .summary = "repeats broadcasts for a group" },
+    .publishes = true,
+    .once = true,
+    .publish = repeat_publish,
+    .receive = repeat_receive,
+};
+
+/* Nodes 1 to 4 each get four copies of a publication.  Three of these nodes are outside the group. */
+static void a_created_publication_has_its_own_non_members(void)
+{
+    g_assert_true(registry_add("protocol", &repeat.variant, NULL));
+    g_autoptr(Plan) plan = plan_of("[network]\nlatency = 10 ms\n[overlay]\nnodes = 5\n" COMPLETE "kind = repeat\n"
+                                   "[group g]\nmembers = 1..1\n[workload w]\nkind = publish\n");
+    g_autoptr(RunResult) result = run_plan(plan, 0, false);
+    g_assert_cmpfloat(metric_row(result, "non_member_share")->numerator, ==, 3 * 4 * PUBLICATIONS);
+    g_assert_cmpfloat(metric_row(result, "non_member_share")->denominator, ==, 4 * 4 * PUBLICATIONS);
+}
+
 /* ---- threads and the plain path ---- */
 
 static void assert_same_on_all_paths(const Plan *plan)
@@ -396,6 +429,7 @@ int main(int argc, char **argv)
     CASE(pruning_avoids_leaves);
     CASE(every_static_overlay_can_be_pruned);
     CASE(duplicates_count_at_non_members);
+    CASE(a_created_publication_has_its_own_non_members);
     CASE(threads_and_the_plain_path_agree);
     return g_test_run();
 }
