@@ -12,6 +12,7 @@
 #include "world/changes.h"
 #include "world/features/participants.h"
 #include "world/modules.h"
+#include "world/publications.h"
 #include "world/timers.h"
 
 size_t live_state_size(const LiveOverlay *live, const void *config)
@@ -151,7 +152,13 @@ bool overlay_is_first(const Node *self)
 }
 
 bool overlay_carried(const Message *message) { return !(message->flags & MESSAGE_OVERLAY); }
-void overlay_hold(Node *self, uint32_t publication) { node_hold(self, publication); }
+
+void overlay_hold(Node *self, uint32_t publication)
+{
+    self->world->publishing->held_by_overlay = true;
+    node_hold(self, publication);
+}
+
 void overlay_release(Node *self, uint32_t publication) { node_release(self, publication); }
 
 void overlay_resend(Node *self, NodeId to, const Message *message)

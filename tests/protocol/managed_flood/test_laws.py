@@ -71,6 +71,7 @@ def examine(seed):
     check(not wrong and got["managed"]["forwards"] > 0, f"scenario {seed}", f"{wrong}\n{scenario}")
 
 
-for number in range(1, 61 if SLOW else 6):
+RESENDS_TO_RESTARTED_NODES = 29  # HyParView does, which closes the cost window
+for number in range(1, 61) if SLOW else [*range(1, 6), RESENDS_TO_RESTARTED_NODES]:
     examine(number)
 end()
