@@ -4,7 +4,6 @@
 #include <json-glib/json-glib.h>
 #include <string.h>
 
-#include "core/declared.h"
 #include "core/units.h"
 #include "experiment/database/database.h"
 #include "scenario/layers.h"
@@ -131,22 +130,11 @@ static char *swept_value(const StoredSettings *stored, JsonNode *point, const Ax
     return written ? written : g_string_chunk_insert_const(strings, digits);
 }
 
-/* True if the runs have ignored a key, because the section has another that wins (KEY_GIVES_WAY). */
-static bool gives_way(const Section *section, const char *key)
-{
-    Vocabulary words = section_vocabulary(section);
-    const char *winners = key_fact_value(vocabulary_find(&words, key), KEY_GIVES_WAY);
-    g_auto(GStrv) names = g_strsplit(winners ? winners : "", " ", -1);
-    for (char **name = names; *name; name++)
-        if (section_entry(section, *name))
-            return true;
-    return false;
-}
-
+/* Removes the keys that the runs have ignored, because the section has another that wins. */
 static void remove_ignored(Section *section)
 {
     for (guint i = section_entry(section, "kind") ? section->entries->len : 0; i-- > 0;)
-        if (gives_way(section, g_array_index(section->entries, Entry, i).key))
+        if (layers_winner_over(section, g_array_index(section->entries, Entry, i).key))
             g_array_remove_index(section->entries, i);
 }
 
