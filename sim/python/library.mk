@@ -17,10 +17,10 @@ $(BUILD)/library.symbols: $(BUILD)/plugin.symbols
 
 $(LIBRARY): $(OBJ) $(BUILD)/library.symbols
 	$(if $(V),,@echo "  LINK  $@")
-	$(Q)$(CC) $(LINK) $(CFLAGS) $(LDFLAGS) $(LIBRARY_LDFLAGS) -shared -s -o $@ $(OBJ) \
+	$(Q)$(LINK_COMMAND) $(LIBRARY_LDFLAGS) -shared -s -o $@ $(OBJ) \
 	    -Wl,-soname,$(@F),--version-script=$(BUILD)/library.symbols,-Bsymbolic,--gc-sections,--as-needed $(LDLIBS)
 
 $(BUILD)/python-bridge.%.so: $(sort $(wildcard sim/python/*.[ch])) $(BUILD)/python-sources.c $(LIBRARY)
 	$(if $(V),,@echo "  CC    $@")
-	$(Q)$(CC) $(filter-out -MMD -MP,$(FLAGS)) -isystem $(call host_headers,$*) -fvisibility=hidden $(LINK) $(CFLAGS) \
-	    $(LDFLAGS) -shared -s -o $@ $(filter-out %.h,$^) -Wl,--as-needed $(shell $(PKG_CONFIG) --libs glib-2.0) -lm -ldl
+	$(Q)$(LINK_COMMAND) $(FLAGS) -isystem $(call host_headers,$*) -fvisibility=hidden \
+	    -shared -s -o $@ $(filter-out %.h,$^) -Wl,--as-needed $(shell $(PKG_CONFIG) --libs glib-2.0) -lm -ldl

@@ -1,0 +1,46 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The tiers in tests/tiers/ name only tests that exist, and together with the quick tests they leave none out.
+set -u
+tree=$(cd "$(dirname "$0")/../.." && pwd)
+# shellcheck source=tests/cli/functions
+. "$tree/tests/cli/functions"
+
+# chosen VARIABLE=VALUE...: the tests that make chooses, one per line
+chosen() {
+    # shellcheck disable=SC2016  # make expands the variable
+    env -u WHICH -u VARIANT MAKEFLAGS='' make -s -C "$tree" -f .ci/make/selection.mk --eval 'show: ; @echo $(CHOSEN)' show "$@" |
+        xargs -rn 1 | sort
+}
+
+(cd "$tree" && find tests -mindepth 2 -maxdepth 4 -name 'test_*.c' -o -name 'test_*.py' -o -name '*.sh') | sort > existing
+
+for tier in "$tree"/tests/tiers/*; do
+    grep '^[^#]' "$tier" | while read -r pattern; do
+        compgen -G "$tree/tests/$pattern" > /dev/null || echo "# no such test: $pattern"
+    done | tee unknown
+    [ ! -s unknown ]
+    outcome $? "the tier ${tier##*/} names only tests that exist"
+done
+
+{ chosen WHICH=quick; chosen WHICH=slow; chosen WHICH=real-time; } | sort | diff existing -
+outcome $? "each test is either quick, slow or in real time"
+
+{ chosen WHICH=quick; chosen VARIANT=asan; chosen WHICH=rest; chosen WHICH=real-time; } | sort -u | diff existing -
+outcome $? "the steps of .ci/run leave out only the tests in real time"
+
+chosen WHICH=quick > quick
+for test in pinned/test_pinned.c protocol/test_tree.c twin/test_twin.py cli/each_command.sh graph/format/test_formats.c; do
+    grep -qx "tests/$test" quick
+    outcome $? "$test is quick"
+done
+
+[ "$(chosen WHICH=quick T=cli/manual)" = tests/cli/manual.sh ]
+outcome $? "T chooses a slow test too"
+
+chosen WHICH=fast 2>&1 | grep -q 'no such tier.*slow'
+outcome $? "an unknown tier is refused, and the tiers are named"
+
+shows 0 '^lint ' ".ci/run lists its steps" "$tree/.ci/run" --list
+shows 2 "no step 'lnt'" "and refuses an unknown one before it runs any" "$tree/.ci/run" lint lnt
+echo "1..${n:?}"
