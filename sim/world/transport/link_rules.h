@@ -6,6 +6,7 @@
 void link_rules_report(World *world);       /* adds the metric link_messages for each section [link] */
 uint64_t link_rule_messages(const World *world, const LinkRule *rule);      /* in both directions */
 const LinkRule *link_rule_find(const World *world, NodeId from, NodeId to); /* NULL: the pair has no [link] */
+const Loss *link_rule_loss(const World *world, NodeId from, NodeId to);     /* its own loss, or that of [network] */
 SimTime link_rule_backlog(const World *world, NodeId from, NodeId to);      /* the wait of a new message, ns */
 
 /* Returns `bytes` with the headers of all packets into which the link splits them.  `packets` may be NULL. */
