@@ -346,8 +346,9 @@ const Overlay overlay_pastry = {
         .name = "pastry",
         .summary = "prefix routing over leaf sets and tables of nearby nodes; routes by key",
         .source = "A. Rowstron, P. Druschel, Middleware 2001",
-        .omits = "the neighborhood set; the periodic exchange of routing table rows",
-        .note = "as in the paper, rings that a long partition has separated do not merge.  Banyan's own rules: a node "
+        .omits = "the neighborhood set; the periodic exchange of routing table rows; the search by IP multicast with "
+                 "which the paper joins separated rings",
+        .note = "rings that a long partition has separated can stay apart.  Banyan's own rules: a node "
                 "that has lost all others joins again, and if no ring is left, one node founds a new one",
         .params = params, .config_size = sizeof(PastryConfig), .check = check,
     },

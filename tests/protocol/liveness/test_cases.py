@@ -68,6 +68,7 @@ for case in sorted(CASES.glob("*.ini")):
         check(result.returncode == 0, case.stem, result.stderr)
 
 check_note("swim-after-partition", "membership of swim is still split", "overlay.detector=heartbeat")
+check_note("pastry-after-partition", "overlay is still split", "failure.cut.until=11 s")
 check_note("bucket-broadcast-on-chord", "leave many buckets empty", "overlay.kind=pastry")
 check_note("arrivals-among-unused-nodes", "nodes never start", "overlay.nodes=22")
 
