@@ -12,6 +12,7 @@
 #include "detector/detector.h"
 #include "report/format/table.h"
 #include "report/summary/summary.h"
+#include "registry.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
 
@@ -95,13 +96,18 @@ static void print_presets(const Param *params)
     }
 }
 
+static void print_origin(const Variant *variant)
+{
+    if (variant->source) words_print(4, "  source: %s", variant->source);
+    if (variant->omits) words_print(4, "  not simulated: %s", variant->omits);
+    if (variant->note) words_print(4, "  note: %s", variant->note);
+}
+
 static void print_variant(Search *search, const Category *category, const Variant *variant)
 {
     blank_line(search);
     words_print(2, "%s (%s): %s", variant->name, category->section, variant->summary);
-    if (variant->source) words_print(4, "  source: %s", variant->source);
-    if (variant->omits) words_print(4, "  not simulated: %s", variant->omits);
-    if (variant->note) words_print(4, "  note: %s", variant->note);
+    print_origin(variant);
     print_message_kinds("messages", variant);
     print_keys(variant->params);
     print_presets(variant->params);
@@ -126,6 +132,11 @@ static void print_section(Search *search, const SectionKind *kind)
     blank_line(search);
     words_print(2, kind->named ? "[%s NAME]: %s" : "[%s]: %s", kind->name, kind->summary);
     if (kind->kind) words_print(4, "  kind: %s", kind->kind->help);
+
+    const Variant *of_model = NULL;
+    if (model_of(kind->name, &of_model))
+        print_origin(of_model);
+
     print_keys(kind->params);
     print_example(kind->name);
 }

@@ -358,6 +358,7 @@ static void report_queue(void *built, ModelScope *scope)
 static const ModelKind broker = {
     .variant = { .name = "broker", .summary = "an AMQP message broker",
                  .omits = "RabbitMQ's limit of 16 MiB per message; clusters; quorum queues",
+                 .note = "a handshake fails after 10 s of silence, whereas RabbitMQ limits the whole handshake to 10 s",
                  .params = broker_params, .config_size = sizeof(BrokerConfig) },
     .check = check_broker, .build = build_broker, .report = report_exchange,
 };

@@ -356,12 +356,16 @@ static void report(void *built, ModelScope *scope)
 static const ModelKind zmq = {
     .variant = { .name = "zmq", .summary = "a ZeroMQ socket in each of the given processes",
                  .omits = "libzmq's overflow of a heartbeat-ttl above 65.5 s; the connection monitor",
+                 .note = "unlike in libzmq, inproc also connects two processes of one node, and checks the types of "
+                         "the sockets",
                  .params = zmq_params, .config_size = sizeof(ZmqConfig), .check = zmq_check_keys },
     .check = zmq_check, .build = build_sockets, .report = report,
 };
 
 static const ModelKind proxy = {
     .variant = { .name = "proxy", .summary = "a ZeroMQ proxy: forwards messages between two sockets in both directions",
+                 .omits = "libzmq ends a proxy if a ROUTER with `mandatory` cannot reach a peer; here the proxy drops "
+                          "the message and goes on",
                  .params = zmq_proxy_params, .config_size = sizeof(ZmqProxyConfig) },
     .check = zmq_check_proxy, .build = build_proxy,
 };

@@ -209,6 +209,37 @@ static void check_endpoints(ModelCheck *check, const ZmqConfig *config)
                         (char *)wanted->pdata[i]);
 }
 
+/* Returns the names of the processes that bind an inproc endpoint. */
+static GPtrArray *local_binders(const ModelCheck *check, const char *endpoint)
+{
+    GPtrArray *binders = g_ptr_array_new_with_free_func(g_free);
+    const char *name;
+    const ZmqConfig *config;
+    for (uint32_t i = 0; (config = model_config_at(check, "zmq", i, &name)); i++) {
+        g_auto(GStrv) bound = parse_list(config->bind ? config->bind : "");
+        if (g_strv_contains((const char *const *)bound, endpoint))
+            g_ptr_array_extend_and_steal(binders, names_of(check, config->processes));
+    }
+    return binders;
+}
+
+/* libzmq finds an inproc name only within one process. */
+static void check_local(ModelCheck *check, const ZmqConfig *config, const char *endpoint)
+{
+    g_autoptr(GPtrArray) own = names_of(check, config->processes);
+    g_autoptr(GPtrArray) binders = local_binders(check, endpoint);
+    g_autoptr(GHashTable) binds = occurrences(binders);
+
+    for (guint i = 0; i < own->len; i++) {
+        if (g_hash_table_contains(binds, own->pdata[i]))
+            continue;
+
+        model_note(check, "connect", "process '%s' does not bind %s itself, so with libzmq nothing would arrive; "
+                   "between two processes, use an endpoint PROCESS.NAME", (char *)own->pdata[i], endpoint);
+        return;
+    }
+}
+
 /* Compares a section with those to which it connects. */
 static void check_peers(ModelCheck *check, const ZmqConfig *config)
 {
@@ -262,6 +293,12 @@ void zmq_check(const ModelSection *section, ModelCheck *check)
     check_form(check, "connect", config->connect);
     if (known) check_endpoints(check, config);
     check_peers(check, config);
+
+    g_auto(GStrv) wanted = parse_list(config->connect ? config->connect : "");
+    for (char **endpoint = wanted; known && *endpoint; endpoint++)
+        if (zmq_is_local(*endpoint))
+            check_local(check, config, *endpoint);
+
     if (config->subscribe && config->type != ZEROMQ_SUB && config->type != ZEROMQ_XSUB)
         model_fault(check, "subscribe", "not supported with type = %s; use SUB or XSUB",
                     zeromq_type_names[config->type]);

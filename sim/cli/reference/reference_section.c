@@ -137,8 +137,12 @@ void reference_section(GString *page, const SectionKind *section)
     g_string_append_printf(page, "# [%s%s]\n\n", section->name, section->named ? " NAME" : "");
     reference_item(page, "Content", section->summary);
     const Variant *of_model;
-    if (model_of(section->name, &of_model))
-        add_origin(page, of_model->source ? of_model : &section->model->variant);
+    if (model_of(section->name, &of_model)) {
+        Variant origin = *of_model;
+        if (!origin.source)
+            origin.source = section->model->variant.source;
+        add_origin(page, &origin);
+    }
 
     /* [network] names its kind in the key `latency`.  The kinds of metrics are not those of a section. */
     const Category *category = section->kind || section->params == network_params ? category_of(section->name) : NULL;
