@@ -154,10 +154,10 @@ static char *cell_text(const Choice *choice, const char *metric, double value, S
 }
 
 /* The labels of the usual columns are too long for a table with so many. */
-static void add_heading(Table *table, const Choice *choice, const char *metric, Scale scale)
+static void add_heading(Table *table, const char *metric, Scale scale)
 {
     g_autofree char *label = measure_label(metric), *unit = g_strdup_printf(*scale.unit ? "(%s)" : "%s", scale.unit);
-    if (strcmp(metric, choice->question->reach->metric) == 0)
+    if (strcmp(metric, "delivery_ratio") == 0)
         table_column(table, 'r', "delivery", "ratio (%)");
     else if (strcmp(metric, CHOICE_UPLOAD) == 0)
         table_column(table, 'r', "max. uplink", "util. (%)");
@@ -208,7 +208,7 @@ static void add_table(GString *out, const Choice *choice)
     for (guint c = 0; c < columns.count; c++) {
         double best = standing_mean(choice->standings, columns.metrics[c]);
         scales[c] = measure_scale(columns.metrics[c], isnan(best) ? 1 : fabs(best));
-        add_heading(table, choice, columns.metrics[c], scales[c]);
+        add_heading(table, columns.metrics[c], scales[c]);
     }
 
     for (const Standing *one = choice->standings; one < standings_end(choice); one++) {
@@ -264,8 +264,9 @@ static void add_confirmations(GString *text, const Choice *choice)
         const char *metric = choice->question->reach->metric;
         double mean = standing_mean(&(Standing){ .runs = winner->further_runs }, metric);
         g_autofree char *ratio = cell_text(choice, metric, mean, measure_scale(metric, 1));
-        g_string_append_printf(text, ", and the winner with %u more (delivery ratio %s" NO_BREAK "%%)",
-                               winner->further_runs->len, ratio);
+        g_autofree char *label = measure_label(metric);
+        g_string_append_printf(text, ", and the winner with %u more (%s %s" NO_BREAK "%%)", winner->further_runs->len,
+                               label, ratio);
     }
     g_string_append_c(text, '.');
 

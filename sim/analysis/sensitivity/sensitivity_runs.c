@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "analysis/sensitivity/sensitivity.h"
+#include "core/declared.h"
 #include "core/plain.h"
 #include "experiment/trials.h"
 #include "report/format/measure.h"
@@ -237,6 +238,13 @@ static bool is_lower_bound(const RunResult *result, const char *metric)
            time_is_unended(metric, value_in_run, result);
 }
 
+/* True if a run has no case for the metric to count, such as no crash for the time to detect one. */
+static bool has_no_case(const RunResult *result, const char *metric)
+{
+    const MetricCases *cases = metric_cases(measure_find(metric));
+    return result && cases && isnan(result_metric(result, cases->share));
+}
+
 static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
 {
     Series *series = request.series;
@@ -251,7 +259,8 @@ static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
         g_autofree char *companion = rare_count_companion(runs->metrics[m]);
         if (isnan(value) && companion && trial->result && !isnan(result_metric(trial->result, companion)))
             value = 0;
-        if (isnan(value) && !expects_nothing && sensitivity_is_time(runs->metrics[m]))
+        bool is_awaited = !expects_nothing && !has_no_case(trial->result, runs->metrics[m]);
+        if (isnan(value) && is_awaited && sensitivity_is_time(runs->metrics[m]))
             value = INFINITY;
 
         Reading reading = { value,
