@@ -7,7 +7,8 @@ from setups import HOSTS, PIPE, RPC
 RETRIES = "rpc-client k: max-attempts = 4; retryable = "
 INPROC = PIPE, "zmq o: bind = inproc://x", "zmq i: connect = inproc://x"
 RELAY = ("broker one: node = 2", "broker two: node = 3", "amqp-queue one.jobs: durable = yes",
-         "amqp-queue two.jobs: durable = yes", "producer p: processes = a; to = one.jobs; count = 10; arrivals = 100 ms",
+         "amqp-queue two.jobs: durable = yes",
+         "producer p: processes = a; to = one.jobs; count = 10; arrivals = 100 ms",
          "consumer r: processes = a; from = one.jobs; forward = two.jobs; mode = push; ack = manual",
          "consumer c: processes = b; from = two.jobs; mode = push; ack = manual; start = 10 s",
          "failure f: kind = crash; nodes = 3; at = 5 s; recover-after = 1 s", "scenario: duration = 30 s")
