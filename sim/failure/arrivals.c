@@ -234,6 +234,8 @@ static void plan(const void *data, FailureScope *scope)
     if (seconds > 0) failure_note(scope, "arrivals_per_s", (all.joined + all.rejected) / seconds, config->rate);
     failure_note(scope, "refused", all.rejected, NAN);
     failure_note(scope, "up_at_begin", first, config->begin == BEGIN_STATIONARY ? mean_up : NAN);
+    if (config->at > failure_end(scope))
+        all.sessions.sum = NAN;
     failure_note_mean(scope, "session_mean_ms", &all.sessions, &config->session);
     g_array_unref(all.down);
     g_sequence_free(all.leaving);

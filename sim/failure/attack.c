@@ -168,16 +168,19 @@ static void plan(const void *data, FailureScope *scope)
     for (uint32_t i = 0; i < count; i++) targets[i] = (Target){ importance[nodes[i]], i, nodes[i] };
     uint32_t take = config->count != PARAM_NO_COUNT ? MIN(config->count, count)
                                                     : (uint32_t)share_count(config->budget, count);
-    if (take && take < count && (!config->adaptive || take == 1) && are_equal(targets, count))
+    bool chooses = take && take < count && config->at <= failure_end(scope);
+    if (chooses && (!config->adaptive || take == 1) && are_equal(targets, count))
         failure_remark(scope, "chose its nodes at random, because all nodes are equally important.");
     if (config->adaptive && graph) sort_adaptive(graph, importance, targets, count, take);
     else qsort(targets, count, sizeof *targets, by_importance);
     SimTime at = config->at;
+    uint32_t fallen = 0;
     for (uint32_t i = 0; i < take; i++) {
         failure_crash_node(scope, targets[i].node, at, &config->recover_after);
+        fallen += at <= failure_end(scope);
         at = failure_later(at, config->every);
     }
-    if (count) failure_note(scope, "fallen", (double)take / count, config->budget);
+    if (count) failure_note(scope, "fallen", (double)fallen / count, config->budget);
 }
 
 static double up(const void *data, double nodes)

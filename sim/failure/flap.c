@@ -68,7 +68,7 @@ static void plan(const void *data, FailureScope *scope)
             wanted--;
             flap(config, scope, v, graph->links[i].to, &ups, &downs);
         }
-    failure_note(scope, "links", (double)taken, NAN);
+    failure_note(scope, "links", failure_count_in_run(scope, config->at, (double)taken), NAN);
     failure_note_mean(scope, "up_mean_ms", &ups, &config->up);
     failure_note_mean(scope, "down_mean_ms", &downs, &config->down);
 }

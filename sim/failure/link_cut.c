@@ -3,7 +3,7 @@
 #include "core/facts.h"
 #include "core/share.h"
 #include "core/synonym.h"
-#include "failure/failure.h"
+#include "failure/live.h"
 
 typedef struct {
     double fraction, probability;
@@ -68,7 +68,8 @@ static void cut_random(const Config *config, FailureScope *scope)
             if (fails) failure_link_down(scope, MIN(v, other), MAX(v, other), config->at, failure_until(config->until));
             cut += fails;
         }
-    if (links) failure_note(scope, "cut_share", (double)cut / (double)links, share);
+    if (links)
+        failure_note(scope, "cut_share", failure_count_in_run(scope, config->at, (double)cut) / (double)links, share);
 }
 
 static void plan(const void *data, FailureScope *scope)

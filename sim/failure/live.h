@@ -8,6 +8,12 @@
  * `at`.  To find them, the run is simulated up to this time in advance.  A static overlay stays as it is. */
 void failure_look_at(FailureScope *scope, SimTime at);
 
+/* Returns `count`, or 0 if `at` is after the end of the run.  The metrics of a failure tell what happened within it. */
+static inline double failure_count_in_run(const FailureScope *scope, SimTime at, double count)
+{
+    return at <= failure_end(scope) ? count : 0;
+}
+
 /* Links that fail and recover repeatedly. */
 typedef struct {
     Distribution up, down;

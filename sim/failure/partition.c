@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A network partition: nodes in different parts cannot exchange messages.  An OverSim trace can describe several
  * partitions at different times.  Such a trace calls the parts "node types". */
+#include <string.h>
+
 #include "core/facts.h"
 #include "core/share.h"
 #include "core/synonym.h"
@@ -138,6 +140,11 @@ static void plan(const void *data, FailureScope *scope)
     uint32_t largest = divide(config, scope, part);
     if (config->trace) follow(config, scope, part);
     else failure_split(scope, part, config->at, failure_until(config->until));
+    if (config->at > failure_end(scope)) {
+        memset(part, 0, nodes * sizeof *part);
+        largest = nodes;
+    }
+
     double asked = !isnan(config->fraction) ? fmax(config->fraction, 1 - config->fraction)
                  : config->nodes.kind == NODES_ABSENT ? 1. / config->groups : NAN;
     if (nodes) failure_note(scope, "largest_part", (double)largest / nodes, asked);

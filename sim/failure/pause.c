@@ -4,6 +4,7 @@
 
 #include "core/facts.h"
 #include "core/synonym.h"
+#include "failure/live.h"
 
 static const Param params[] = { FAILURE_COMMON, PARAM_END };
 
@@ -15,7 +16,7 @@ static void plan(const void *data, FailureScope *scope)
     uint32_t count;
     g_autofree NodeId *nodes = failure_select(scope, &config->selection, &count);
     failure_pause_nodes(scope, nodes, count, config->at, failure_until(config->until));
-    failure_note(scope, "paused", count, NAN);
+    failure_note(scope, "paused", failure_count_in_run(scope, config->at, count), NAN);
 }
 
 const Failure failure_pause = {

@@ -144,7 +144,7 @@ static void plan(const void *data, FailureScope *scope)
         if (config->effect == EFFECT_CRASH) failure_node_down(scope, candidates[i], config->at, until);
     }
     if (config->effect == EFFECT_ISOLATE && affected) failure_split(scope, part, config->at, until);
-    if (nodes) failure_note(scope, "region_share", (double)affected / nodes, NAN);
+    if (nodes) failure_note(scope, "region_share", failure_count_in_run(scope, config->at, affected) / nodes, NAN);
 }
 
 const Failure failure_region = {

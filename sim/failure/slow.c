@@ -2,7 +2,7 @@
 /* Nodes that work slowly: every message to or from them takes longer. */
 #include "core/facts.h"
 #include "core/synonym.h"
-#include "failure/failure.h"
+#include "failure/live.h"
 #include "dataset/profile.h"
 
 typedef struct {
@@ -67,7 +67,7 @@ static void plan(const void *data, FailureScope *scope)
         slow.delay = &config->delay;
         failure_disturb(scope, &slow, config->common.at, until);
     }
-    failure_note(scope, "slow_nodes", count, NAN);
+    failure_note(scope, "slow_nodes", failure_count_in_run(scope, config->common.at, count), NAN);
 }
 
 const Failure failure_slow = {

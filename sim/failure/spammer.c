@@ -2,7 +2,7 @@
 /* Nodes that send spam to their neighbors.  The neighbors count these messages and ignore them. */
 #include "core/facts.h"
 #include "core/synonym.h"
-#include "failure/failure.h"
+#include "failure/live.h"
 
 typedef struct {
     FailureCommon common;       /* must be the first member */
@@ -37,7 +37,7 @@ static void plan(const void *data, FailureScope *scope)
     for (uint32_t i = 0; i < count; i++)
         failure_spam(scope, nodes[i], 1e9 / config->rate, (uint32_t)config->size, common->at,
                      failure_until(common->until));
-    failure_note(scope, "spammers", count, NAN);
+    failure_note(scope, "spammers", failure_count_in_run(scope, common->at, count), NAN);
 }
 
 const Failure failure_spammer = {

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/checkpoints.h"
 
-#include "scenario/effect/effects.h"
 #include "world/changes.h"
 #include "world/host/models.h"
 #include "world/modules.h"
@@ -20,18 +19,23 @@ static void repairs_schedule(World *world)
 {
     enum { MAX_SECTIONS = 100 };
     const GArray *changes = world->changes->list;
-    g_autoptr(GHashTable) awaited = g_hash_table_new(g_str_hash, g_str_equal);
+    bool awaited[MAX_SECTIONS] = { false };
+    guint left = 0;
     for (guint i = 0; i < MIN(world->scenario->failures->len, MAX_SECTIONS); i++) {
-        const Part *section = world->scenario->failures->pdata[i];
-        if (!part_has_trait(world->scenario, section, TRAIT_KEEPS_STRIKING))
-            g_hash_table_add(awaited, (gpointer)section->name);
+        awaited[i] = failure_record(world, i)->counts && !failure_record(world, i)->recurs;
+        left += awaited[i];
     }
 
-    for (guint i = 0; i < changes->len && g_hash_table_size(awaited); i++) {
+    for (guint i = 0; i < changes->len && left; i++) {
         const Change *change = &g_array_index(changes, Change, i);
         bool connects = change->type == CHANGE_NODE || change->type == CHANGE_LINK || change->type == CHANGE_PARTITION;
-        if (change->up && connects && change->time > world->warmup && g_hash_table_remove(awaited, change->failure))
-            engine_at(world->engine, change->time, EVENT_MARK, 0, 0, CHECKPOINT_REPAIR);
+        bool is_awaited = change->section < MAX_SECTIONS && awaited[change->section];
+        if (!change->up || !connects || change->time <= world->warmup || !is_awaited)
+            continue;
+
+        engine_at(world->engine, change->time, EVENT_MARK, 0, 0, CHECKPOINT_REPAIR);
+        awaited[change->section] = false;
+        left--;
     }
 }
 

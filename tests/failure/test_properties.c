@@ -97,10 +97,11 @@ static char *keys_of(const Failure *kind)
                        value && value->type == PARAM_LOSS ? "\nvalue = 50 %" : "", host || link ? "" : "\n" TARGETS, NULL);
 }
 
-/* A mesh with loss, queues and a crash, and the failure of this kind unless `keys` is NULL. */
+/* A mesh with loss, queues and a crash, and a failure of this kind.  Without a kind, `keys` are other sections, or NULL. */
 static RunResult *law_run(const Failure *kind, const char *keys, int seconds, uint32_t replication, uint32_t threads)
 {
-    g_autofree char *section = keys ? g_strdup_printf("[failure f]\nkind = %s\n%s\n", kind->variant.name, keys) : NULL;
+    g_autofree char *section =
+        kind ? g_strdup_printf("[failure f]\nkind = %s\n%s\n", kind->variant.name, keys) : g_strdup(keys);
     g_autofree char *text = g_strdup_printf(
         "[scenario]\nduration = %d s\nwarmup = 550 ms\ncost-window = stream\n[network]\n"
         "latency = uniform(10 ms, 100 ms)\nloss = 5 %%\nupload = 1 Mbit/s\ndownload = 1 Mbit/s\nprocessing = 1 ms\n"
@@ -157,41 +158,119 @@ static void threads_agree_with_the_plain_path(gconstpointer kind)
 
 static bool is_amount(const Param *key) { return key && (key_is(key, KEY_AMOUNT) || key_is(key, KEY_ROUGH_AMOUNT)); }
 
-/* Returns the keys of the kind's example, with `amount` = 0 in place of its selection.  Free them. */
-static char *keys_with_zero(const Failure *kind, const Param *amount)
+/* Returns the keys of the kind's example, with `first` in place of its times, and of its selection if `selects`.  Free
+ * them. */
+static char *keys_changed(const Failure *kind, const char *first, bool selects)
 {
     g_autofree char *keys = keys_of(kind);
     g_auto(GStrv) lines = g_strsplit(keys, "\n", -1);
-    GString *text = g_string_new(NULL);
-    g_string_printf(text, "%s = 0\nat = 1200 ms", amount->name);
+    GString *text = g_string_new(first);
     for (char **line = lines; *line; line++) {
         g_autofree char *name = g_strndup(*line, strcspn(*line, " "));
-        if (!is_amount(params_find(kind->variant.params, name)) && strcmp(name, "groups") != 0 && strcmp(name, "at") != 0)
+        bool is_selection = is_amount(params_find(kind->variant.params, name)) || strcmp(name, "groups") == 0;
+        bool is_replaced = strcmp(name, "at") == 0 || (selects ? is_selection : strcmp(name, "until") == 0);
+        if (!is_replaced)
             g_string_append_printf(text, "\n%s", *line);
     }
     return g_string_free(text, FALSE);
 }
 
-static void an_amount_of_zero_changes_no_headline(void)
+/* Each metric of the run without the section has the same value with it. */
+static void assert_idle(const Failure *kind, const char *keys)
 {
-    static const char *const headlines[] = { "delivery_ratio", "delivery_ratio_failure", "delivery_ratio_end",
-                                             "delivery_recovered", "delivery_drop_ms", "latency_p50_ms",
-                                             "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte" };
+    g_test_message("%s with %s", kind->variant.name, keys);
     for (uint32_t r = 0; r < law_replications(); r++) {
-        g_autoptr(RunResult) without = law_run(NULL, NULL, 10, r, 1);
+        g_autoptr(RunResult) without = law_run(NULL, strstr(keys, "[process"), 10, r, 1);
+        g_autoptr(RunResult) with = law_run(kind, keys, 10, r, 1);
         g_assert_cmpfloat(metric_value(without, "delivery_ratio_failure"), !=, metric_value(without, "delivery_ratio"));
 
-        for (const Failure *const *kind = failures; *kind; kind++)
-            for (const Param *key = (*kind)->variant.params; key->type; key++) {
-                if (!is_amount(key)) continue;
-                g_autofree char *keys = keys_with_zero(*kind, key);
-                g_autoptr(RunResult) with = law_run(*kind, keys, 10, r, 1);
-                g_test_message("%s with %s = 0", (*kind)->variant.name, key->name);
-                for (size_t i = 0; i < G_N_ELEMENTS(headlines); i++)        /* -1 stands for no value */
-                    g_assert_cmpfloat(fmax(metric_value(with, headlines[i]), -1), ==,
-                                      fmax(metric_value(without, headlines[i]), -1));
-            }
+        for (guint i = 0; i < without->metrics->len; i++) {
+            const MetricRow *row = &g_array_index(without->metrics, MetricRow, i);
+            double value = metric_value(with, row->name);
+            if (value == row->value || (isnan(value) && isnan(row->value)))
+                continue;
+            g_test_message("%s is %g instead of %g", row->name, value, row->value);
+            g_test_fail();
+        }
     }
+}
+
+static void an_amount_without_a_node_changes_no_metric(gconstpointer data)
+{
+    const Failure *kind = data;
+    for (const Param *key = kind->variant.params; key->type; key++) {
+        if (!is_amount(key))
+            continue;
+
+        g_autofree char *first = g_strdup_printf("%s = 0\nat = 1200 ms", key->name);
+        g_autofree char *keys = keys_changed(kind, first, true);
+        assert_idle(kind, keys);
+        if (key->type != PARAM_SHARE || !key_is(key, KEY_AMOUNT))
+            continue;
+
+        g_autofree char *tiny = g_strdup_printf("%s = 0.01 %%\nat = 1200 ms", key->name);
+        g_autofree char *rounded = keys_changed(kind, tiny, true);
+        assert_idle(kind, rounded);
+    }
+}
+
+/* Nodes that are to arrive later are down from the start, unless all begin up. */
+static char *late_keys(const Failure *kind)
+{
+    return keys_changed(kind, params_find(kind->variant.params, "begin") ? "at = 50 s\nbegin = up" : "at = 50 s", false);
+}
+
+static void a_late_section_changes_no_metric(gconstpointer kind)
+{
+    g_autofree char *keys = late_keys(kind);
+    assert_idle(kind, keys);
+}
+
+static void a_late_section_counts_nothing(gconstpointer data)
+{
+    const Failure *kind = data;
+    g_autofree char *keys = late_keys(kind);
+    g_autoptr(RunResult) result = law_run(kind, keys, 10, 0, 1);
+    for (guint i = 0; i < result->metrics->len; i++) {
+        const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
+        if (!g_str_has_prefix(row->name, "failure_f_") || g_str_has_suffix(row->name, "_asked") || isnan(row->value))
+            continue;
+
+        g_test_message("%s", row->name);
+        if (strcmp(row->name, "failure_f_up_at_begin") == 0)
+            g_assert_cmpfloat(row->value, ==, 100);
+        else
+            g_assert_cmpfloat(row->value, ==, strcmp(row->name, "failure_f_largest_part") == 0);
+    }
+
+    guint sentences = 0;
+    for (guint i = 0; i < result->remarks->len; i++) {
+        const char *text = g_array_index(result->remarks, RemarkRow, i).text;
+        if (!strstr(text, "the failure 'f'"))
+            continue;
+        g_assert_nonnull(strstr(text, "hit nothing: it begins at 50 s, after the run ends (10 s)"));
+        sentences++;
+    }
+    g_assert_cmpuint(sentences, ==, 1);
+}
+
+static void a_section_without_an_effect_changes_no_metric(void)
+{
+    static const struct { const char *kind, *keys; } idle[] = {
+        { "loss", "loss = 0 %\nat = 1 s\nuntil = 4500 ms" },
+        { "slow", "fraction = 50 %\nfactor = 1\nat = 1 s" },
+        { "spike", "factor = 1\nlasting = 1 s\nevery = 1 s\nat = 1 s" },
+        { "free-rider", "fraction = 50 %\nforwards = 100 %\nat = 1 s" },
+        { "delayer", "fraction = 50 %\ndelay = 0 s\nat = 1 s" },
+        { "partition", "nodes = all\nat = 1 s\nuntil = 3500 ms" },
+        { "churn", "begin = up\nsession = 1 h\ndowntime = 1 s\nat = 1 s" },
+        { "correlated", "interval = 10000 d\ndowntime = 1 s\nat = 1 s" },
+        { "host-restart", "target = n0\nat = 5 s" },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(idle); i++)
+        for (const Failure *const *kind = failures; *kind; kind++)
+            if (strcmp((*kind)->variant.name, idle[i].kind) == 0)
+                assert_idle(*kind, idle[i].keys);
 }
 
 static void law_add(const char *law, const Failure *kind, GTestDataFunc test)
@@ -220,9 +299,12 @@ int main(int argc, char **argv)
         g_autofree char *path = g_strconcat("/failure/", examples[i].kind, NULL);
         g_test_add_data_func(path, GSIZE_TO_POINTER(i), properties);
     }
-    g_test_add_func("/zero/an_amount_of_zero_changes_no_headline", an_amount_of_zero_changes_no_headline);
+    g_test_add_func("/idle/no-effect", a_section_without_an_effect_changes_no_metric);
     for (guint f = 0; failures[f]; f++) {
         law_add("longer", failures[f], a_longer_run_extends_the_failures);
+        law_add("idle/amount", failures[f], an_amount_without_a_node_changes_no_metric);
+        law_add("idle/late", failures[f], a_late_section_changes_no_metric);
+        law_add("idle/counts", failures[f], a_late_section_counts_nothing);
         law_add("threads", failures[f], threads_agree_with_the_plain_path);
     }
     return g_test_run();

@@ -126,6 +126,8 @@ static char *late_start_reason(const Subject *subject, Setting at)
         earliest = distribution_least(at.field);
     if (subject->scenario->end < 0 || earliest <= (double)subject->scenario->end)
         return NULL;
+    if (part_has_trait(subject->scenario, subject->part, TRAIT_HAS_HISTORY)) /* nodes are down until they arrive */
+        return NULL;
 
     g_autofree char *end = format_duration(subject->scenario->end);
     if (subject->scenario->settings.drain_is_auto)

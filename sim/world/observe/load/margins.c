@@ -24,12 +24,14 @@ static void step_add(GArray *steps, SimTime begin, bool restart)
 
 /* Returns the first restart from change number *next on that is before `until`, and skips the other changes until then.
  * Returns -1 if there is none from `from` on. */
-static SimTime first_restart(const GArray *changes, guint *next, SimTime from, SimTime until)
+static SimTime first_restart(const World *world, guint *next, SimTime from, SimTime until)
 {
+    const GArray *changes = world->changes->list;
     SimTime first = -1;
     for (; *next < changes->len && g_array_index(changes, Change, *next).time < until; ++*next) {
         const Change *change = &g_array_index(changes, Change, *next);
-        if (first < 0 && change->type == CHANGE_NODE && change->up && change->time >= from)
+        bool restarts = change->type == CHANGE_NODE && change->up && record_of_change(world, change)->hits;
+        if (first < 0 && restarts && change->time >= from)
             first = change->time;
     }
     return first;
@@ -46,7 +48,7 @@ static void tail_plan(const World *world, Margins *margins, SimTime last)
         if (begin < margins->stream_end && margins->stream_end < end)
             end = margins->stream_end;
 
-        SimTime restart = first_restart(world->changes->list, &next_change, begin, end);
+        SimTime restart = first_restart(world, &next_change, begin, end);
         step_add(margins->steps, begin, restart == begin);
         if (restart > begin)
             step_add(margins->steps, restart, true);

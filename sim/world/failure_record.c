@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/failure_record.h"
+
+#include "scenario/effect/effects.h"
+#include "world/changes.h"
+#include "world/origin.h"
+
+/* ---- the keys of a section ---- */
+
+static SimTime upper_limit(const Distribution *law)
+{
+    switch (law->kind) {
+    case LAW_CONSTANT:
+        return (SimTime)law->a;
+    case LAW_UNIFORM:
+        return (SimTime)law->b;
+    case LAW_EMPIRICAL:
+        return (SimTime)law->values[law->count - 1];
+    default:
+        return SIM_NEVER;
+    }
+}
+
+/* The earliest and the latest time that a key of FAILURE_SPAN allows; both are `otherwise` if the kind lacks it. */
+static FailurePeriod written_range(const World *world, const Part *section, const char *key, SimTime otherwise)
+{
+    const Param *param = params_find(section->variant->params, key);
+    FailurePeriod range = { otherwise, otherwise };
+    if (param && param->type == PARAM_DURATION) {
+        SimTime time = G_STRUCT_MEMBER(SimTime, section->config, param->offset);
+        range = (FailurePeriod){ time, failure_until(time) };
+    } else if (param && param->type == PARAM_DURATION_LAW) {
+        const Distribution *law = G_STRUCT_MEMBER_P(section->config, param->offset);
+        range = (FailurePeriod){ (SimTime)fmin(distribution_least(law), 0x1p62), upper_limit(law) };
+    }
+
+    return (FailurePeriod){ engine_time(world, range.begin), engine_time(world, range.end) };
+}
+
+static bool has_amount_zero(const Part *section)
+{
+    for (const Param *param = section->variant->params; param && param->type; param++) {
+        if (!key_is(param, KEY_AMOUNT) && !key_is(param, KEY_ROUGH_AMOUNT))
+            continue;
+        if (param->type == PARAM_SHARE && G_STRUCT_MEMBER(double, section->config, param->offset) == 0)
+            return true;
+        if (param->type == PARAM_COUNT && G_STRUCT_MEMBER(uint32_t, section->config, param->offset) == 0)
+            return true;
+    }
+    return false;
+}
+
+static bool replays_file(const Part *section)
+{
+    for (const Param *param = section->variant->params; param && param->type; param++)
+        if (param->type == PARAM_FILE && G_STRUCT_MEMBER(const char *, section->config, param->offset))
+            return true;
+    return false;
+}
+
+static void read_keys(const World *world, const Part *section, FailureRecord *record)
+{
+    FailurePeriod at = written_range(world, section, "at", 0);
+    record->section = section;
+    record->earliest = at.begin;
+    record->latest = at.end;
+    record->until = written_range(world, section, "until", SIM_NEVER).end;
+    record->recurs = part_has_trait(world->scenario, section, TRAIT_KEEPS_STRIKING);
+    record->is_off = has_amount_zero(section);
+}
+
+/* ---- filling ---- */
+
+FailureRecord *failure_records_new(const World *world)
+{
+    const GPtrArray *sections = world->scenario->failures;
+    FailureRecord *records = g_new(FailureRecord, sections->len + 1);
+    for (guint i = 0; i <= sections->len; i++) {
+        records[i] = (FailureRecord){ .period = { SIM_NEVER, -1 },
+                                      .first_hit = SIM_NEVER,
+                                      .first_failure = SIM_NEVER,
+                                      .last_failure = -1,
+                                      .recurs_until = -1,
+                                      .last_repair = -1,
+                                      .last_planned = -1 };
+        if (i < sections->len)
+            read_keys(world, sections->pdata[i], &records[i]);
+    }
+    return records;
+}
+
+void failure_record_add(FailureRecord *record, FailurePeriod failure, bool hits)
+{
+    record->period.begin = MIN(record->period.begin, failure.begin);
+    record->period.end = MAX(record->period.end, failure.end);
+    if (!hits)
+        return;
+
+    record->hits = true;
+    record->first_hit = MIN(record->first_hit, failure.begin);
+}
+
+/* A replay has ended when it has been quiet for longer than ever before. */
+static SimTime replay_end(const World *world, guint section)
+{
+    const GArray *changes = world->changes->list;
+    SimTime latest = -1;
+    SimTime longest = 0;
+    for (guint i = 0; i < changes->len; i++) {
+        const Change *change = &g_array_index(changes, Change, i);
+        if (change->up || change->section != section)
+            continue;
+
+        if (latest >= 0)
+            longest = MAX(longest, change->time - latest);
+        latest = change->time;
+    }
+    return latest < 0 ? latest : failure_later(latest, longest);
+}
+
+void failure_records_complete(World *world)
+{
+    guint sections = world->scenario->failures->len;
+    FailureRecord *records = world->changes->records;
+    bool any_hits = any_failure_hits(world);
+    records[sections].counts = true;
+
+    for (guint i = 0; i < sections; i++) {
+        FailureRecord *record = &records[i];
+        record->is_off = record->is_off && !record->hits;
+        record->counts = record->hits || !any_hits;
+
+        if (record->recurs) {
+            record->period = (FailurePeriod){ record->latest, record->until };
+            record->recurs_until = MIN(record->until, replays_file(record->section) ? replay_end(world, i) : SIM_NEVER);
+        } else if (record->period.begin == SIM_NEVER) {
+            record->period.end = SIM_NEVER;
+        } else if (record->period.end > world->end) {
+            record->period.end = record->until;
+        }
+    }
+}
+
+/* ---- reading ---- */
+
+const FailureRecord *failure_record(const World *world, guint i)
+{
+    return &world->changes->records[i];
+}
+
+bool any_failure_hits(const World *world)
+{
+    for (guint i = 0; i < world->scenario->failures->len; i++)
+        if (failure_record(world, i)->hits)
+            return true;
+    return false;
+}
+
+SimTime failures_last_written(const World *world)
+{
+    SimTime last = -1;
+    for (guint i = 0; i < world->scenario->failures->len; i++) {
+        const FailureRecord *record = failure_record(world, i);
+        if (record->is_off)
+            continue;
+
+        last = MAX(last, record->earliest);
+        if (record->until != SIM_NEVER)
+            last = MAX(last, record->until);
+        if (!record->recurs)
+            last = MAX(last, record->last_planned);
+    }
+    return last;
+}

@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Metrics and sentences about a failure describe what it did within the run."""
+from by_hand import expect, metrics, scenario
+from lab import banyan, check, end, equal
+
+STREAM = "[scenario] duration = 20 s; [workload w] publications = 20; "
+CRASH = STREAM + "[failure real] kind = crash; nodes = 1; at = 10 s; recover-after = 5 s"
+
+
+def said(text):
+    done = banyan("run", scenario(text), "-o", "out", "--fresh", "-j", 1)
+    check(done.returncode == 0, "the scenario runs", done)
+    return " ".join(done.stderr.split())
+
+
+def mentions(what, text, words):
+    notices = said(text)
+    check(words in notices, what, notices)
+
+
+def lacks(what, text, words):
+    notices = said(text)
+    check(words not in notices, what, notices)
+
+
+# ---- sections that hit nothing ----
+
+for name, keys in (("a mute of nobody", "kind = mute; fraction = 0 %; at = 1 s"),
+                   ("a crash of a node that is down", "kind = crash; nodes = 1; at = 11 s; recover-after = 1 s")):
+    expect(f"{name} is not averaged into the recovery", CRASH + "[failure idle] " + keys, recovery_ms=5000)
+
+expect("alone, a section with 0 % keeps its values", STREAM + "[failure f] kind = mute; fraction = 0 %; at = 1 s",
+       recovery_ms=0, recovered_share=1, delivery_gap_max_ms=20, delivery_ratio_failure=1)
+expect("alone, churn keeps its period in a run that it spares",
+       STREAM + "[failure f] kind = churn; begin = up; session = 1 h; downtime = 1 s; at = 5 s",
+       delivery_ratio_during=1)
+lacks("a section that is off can come after the last publication",
+      "[failure f] kind = mute; fraction = 0 %; at = 12 s", "'f'")
+
+# ---- counts ----
+
+HALF = "[scenario] duration = 20 s; warmup = 10 s; [workload w] publications = 20; [failure a] kind = crash; nodes = 2; "
+expect("the share that is down leaves out the warm-up", HALF + "at = 1 s; recover-after = 5 s", failure_a_down_share=0)
+expect("it agrees with the share that is up", HALF + "at = 1 s; recover-after = 12 s",
+       failure_a_down_share=3 / 30, available_mean=27 / 30)
+
+TEN = STREAM + "[overlay] kind = star; nodes = 11; "
+expect("an attack counts the nodes that fell within the run", TEN + "[failure f] kind = attack; count = 5; every = 8 s",
+       failure_f_fallen=0.3, failure_f_nodes=3)
+drawn = metrics(TEN + "[failure f] kind = crash; count = 10; at = uniform(0 s, 40 s)")
+check(0 < drawn["failure_f_nodes"] < 10, "some drawn crashes come after the end", drawn)
+equal(drawn["failure_f_crashed"], drawn["failure_f_nodes"], "and do not count")
+
+# ---- sentences ----
+
+KEPT = STREAM + "[failure a] kind = crash; nodes = 2; at = 5.5 s; recover-after = 10 s; keep-state = yes; "
+SECOND = "[failure b] kind = crash; nodes = 2; at = 7 s; recover-after = 1 s; "
+lacks("a crash that erases kept state changes something", KEPT + SECOND, "changed nothing")
+mentions("one that keeps it does not", KEPT + SECOND + "keep-state = yes", "'b' changed nothing")
+mentions("nor does one inside two others",
+         CRASH + "[failure b] kind = crash; nodes = 1; at = 12 s; recover-after = 2 s; "
+                 "[failure c] kind = crash; nodes = 1; at = 11 s; recover-after = 2 s", "'b' changed nothing")
+
+LONG = STREAM + "[failure a] kind = crash; nodes = 2; at = 5 s; recover-after = 100 s; "
+mentions("the end of a crash can come after the run", LONG, "ends at 105 s, after the run ends")
+lacks("but not if a restart ends it earlier", LONG + "[failure r] kind = host-restart; target = n2; at = 8 s", "ends at")
+mentions("a restart of a running node gets a note", LONG + "[failure r] kind = host-restart; target = n1; at = 8 s",
+         "note: the failure 'r' restarted no node")
+
+notices = said(TEN + "[failure f] kind = arrivals; rate = 1 /s; session = 5 s; begin = down; at = 50 s")
+check("hit nothing" not in notices and "no effect" not in notices, "nodes that arrive after the end are missing", notices)
+
+ANY = "[overlay] kind = complete; [workload w] source = random-up; [failure a] kind = crash; count = 1; at = 3 s; "
+mentions("spare cannot protect sources that are drawn later", ANY + "spare = source",
+         "note: spare = source in [failure a] has no effect on a workload with source = random-up")
+lacks("the default of spare gets no such note", ANY, "spare")
+end()
