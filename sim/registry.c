@@ -88,9 +88,11 @@ static GPtrArray *kind_names(const Category *category)
 
 const char *category_suggest(const Category *category, const char *name)
 {
-    for (guint i = 0; category->variants[i]; i++)
-        if (kind_has_synonym(category->variants[i], name) && !kind_difference(category->variants[i], name))
-            return category->variants[i]->name;
+    for (guint i = 0; category->variants[i]; i++) {
+        const char *kind = category->variants[i]->name;
+        if (kind_has_synonym(category->section, kind, name) && !kind_difference(category->section, kind, name))
+            return kind;
+    }
     g_autoptr(GPtrArray) names = kind_names(category);
     return suggest_nearest(name, (char *const *)names->pdata, names->len);
 }
@@ -100,7 +102,7 @@ static char *alternatives_text(const Category *category, const char *word)
 {
     GString *text = g_string_new("");
     for (guint i = 0; category->variants[i]; i++) {
-        const char *difference = kind_difference(category->variants[i], word);
+        const char *difference = kind_difference(category->section, category->variants[i]->name, word);
         if (difference)
             g_string_append_printf(text, "%s '%s' (%s)", text->len ? ", or" : " Or", category->variants[i]->name,
                                    difference);

@@ -45,10 +45,13 @@ static GPtrArray *list_for(const Finder *finder, const char *name, bool synonym,
     return contains(finder, text) ? finder->by_text : NULL;
 }
 
-static void find_keys(const Finder *finder, const char *owner, const Param *params)
+/* `kind` is NULL for the keys of the section itself. */
+static void find_keys(const Finder *finder, const char *section, const char *kind, const Param *params)
 {
+    g_autofree char *owner = kind ? g_strdup_printf("the %s %s", section, kind) : g_strdup_printf("[%s]", section);
     for (const Param *p = params; p && p->type; p++) {
-        GPtrArray *list = list_for(finder, p->name, key_has_synonym(p, finder->word), p->choices, p->help);
+        bool synonym = key_has_synonym(section, kind, p->name, finder->word);
+        GPtrArray *list = list_for(finder, p->name, synonym, p->choices, p->help);
         if (!list)
             continue;
         g_autofree char *values = p->choices ? param_type_text(p) : NULL;
@@ -63,16 +66,16 @@ static void find_kind(const Finder *finder, const char *section, const Variant *
                                      { "note: ", kind->note },
                                      { "not simulated: ", kind->omits },
                                      { "source: ", kind->source } };
+    bool synonym = kind_has_synonym(section, kind->name, finder->word);
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
-        GPtrArray *list = list_for(finder, kind->name, kind_has_synonym(kind, finder->word), NULL, texts[i][1]);
+        GPtrArray *list = list_for(finder, kind->name, synonym, NULL, texts[i][1]);
         if (!list)
             continue;
         g_ptr_array_add(list, g_strdup_printf("%s (%s): %s%s", kind->name, section, texts[i][0], texts[i][1]));
         break;
     }
 
-    g_autofree char *owner = g_strdup_printf("the %s %s", section, kind->name);
-    find_keys(finder, owner, kind->params);
+    find_keys(finder, section, kind->name, kind->params);
 }
 
 static void find_metric(const Finder *finder, const MetricName *metric)
@@ -87,12 +90,11 @@ static void find_metric(const Finder *finder, const MetricName *metric)
 static void find_all(const Finder *finder)
 {
     for (const SectionKind *kind = section_kinds(); kind->name; kind++) {
-        g_autofree char *owner = g_strdup_printf("[%s]", kind->name);
         GPtrArray *list =
             list_for(finder, kind->name, synonyms_contain(kind->synonyms, finder->word), NULL, kind->summary);
         if (list)
-            g_ptr_array_add(list, g_strdup_printf("%s: %s", owner, kind->summary));
-        find_keys(finder, owner, kind->params);
+            g_ptr_array_add(list, g_strdup_printf("[%s]: %s", kind->name, kind->summary));
+        find_keys(finder, kind->name, NULL, kind->params);
     }
 
     for (const Category *category = categories; category->name; category++) {

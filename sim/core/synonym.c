@@ -3,45 +3,6 @@
 
 #include <string.h>
 
-/* Arrays of SynonymEntry.  Only errors and `explain` search them, so they need no index. */
-static GArray *entries[SYNONYM_SORTS];
-
-static void add(SynonymKind sort, const void *owner, const Synonyms *rows, size_t count)
-{
-    if (!entries[sort])
-        entries[sort] = g_array_new(FALSE, FALSE, sizeof(SynonymEntry));
-
-    for (size_t i = 0; i < count; i++) {
-        SynonymEntry entry = { owner, &rows[i] };
-        g_array_append_val(entries[sort], entry);
-    }
-}
-
-void kind_synonyms_add(const Variant *kind, const Synonyms *rows, size_t count)
-{
-    add(SYNONYMS_OF_KIND, kind, rows, count);
-}
-
-void key_synonyms_add(const Param *params, const Synonyms *rows, size_t count)
-{
-    add(SYNONYMS_OF_KEY, params, rows, count);
-}
-
-void key_advice_add(const Param *params, const Synonyms *rows, size_t count)
-{
-    add(SYNONYMS_WITH_ADVICE, params, rows, count);
-}
-
-void metric_synonyms_add(const void *owner, const Synonyms *rows, size_t count)
-{
-    add(SYNONYMS_OF_METRIC, owner, rows, count);
-}
-
-const SynonymEntry *synonyms_entry(SynonymKind sort, unsigned i)
-{
-    return entries[sort] && i < entries[sort]->len ? &g_array_index(entries[sort], SynonymEntry, i) : NULL;
-}
-
 /* True if `word` equals the first of the blank-separated `words`, ignoring case and separators within a word. */
 static bool is_first_word(const char *words, const char *word)
 {
@@ -65,57 +26,67 @@ bool synonyms_contain(const char *words, const char *word)
     return false;
 }
 
-static const Synonyms *find_of_owner(SynonymKind sort, const void *owner, const char *word)
+static const KindSynonyms *kind_row(const char *section, const char *kind, const char *word)
 {
-    const SynonymEntry *entry;
-    for (unsigned i = 0; (entry = synonyms_entry(sort, i)); i++)
-        if (entry->owner == owner && synonyms_contain(entry->row->words, word))
-            return entry->row;
+    for (const KindSynonyms *row = kind_synonyms; row->words; row++)
+        if (strcmp(row->kind, kind) == 0 && strcmp(row->section, section) == 0 && synonyms_contain(row->words, word))
+            return row;
     return NULL;
 }
 
-bool kind_has_synonym(const Variant *kind, const char *word)
+bool kind_has_synonym(const char *section, const char *kind, const char *word)
 {
-    return find_of_owner(SYNONYMS_OF_KIND, kind, word) != NULL;
+    return kind_row(section, kind, word) != NULL;
 }
 
-const char *kind_difference(const Variant *kind, const char *word)
+const char *kind_difference(const char *section, const char *kind, const char *word)
 {
-    const Synonyms *row = find_of_owner(SYNONYMS_OF_KIND, kind, word);
-    return row ? row->meant : NULL;
+    const KindSynonyms *row = kind_row(section, kind, word);
+    return row ? row->difference : NULL;
 }
 
-const char *key_advice(const Param *params, const char *word)
+static bool is_owner(const KeySynonyms *row, const char *section, const char *kind)
 {
-    const Synonyms *row = find_of_owner(SYNONYMS_WITH_ADVICE, params, word);
-    return row ? row->meant : NULL;
+    return !row->section || (strcmp(row->section, section) == 0 && g_strcmp0(row->kind, kind) == 0);
 }
 
-/* True if `word` is declared as a synonym of `meant`.  `param` is the key that `meant` names; NULL for a metric. */
-static bool means(SynonymKind sort, const Param *param, const char *meant, const char *word)
+bool key_has_synonym(const char *section, const char *kind, const char *key, const char *word)
 {
-    const SynonymEntry *entry;
-    for (unsigned i = 0; (entry = synonyms_entry(sort, i)); i++) {
-        if (strcmp(entry->row->meant, meant) != 0 || !synonyms_contain(entry->row->words, word))
-            continue;
-        if (!param || !entry->owner || params_find(entry->owner, param->name) == param)
+    for (const KeySynonyms *row = key_synonyms; row->words; row++)
+        if (strcmp(row->key, key) == 0 && is_owner(row, section, kind) && synonyms_contain(row->words, word))
             return true;
-    }
     return false;
 }
 
-bool key_has_synonym(const Param *param, const char *word)
+bool value_has_synonym(const char *key, const char *value, const char *word)
 {
-    return means(SYNONYMS_OF_KEY, param, param->name, word);
-}
-
-bool value_has_synonym(const Param *param, const char *value, const char *word)
-{
-    g_autofree char *meant = g_strconcat(param->name, " = ", value, NULL);
-    return meant && means(SYNONYMS_OF_KEY, param, meant, word);
+    for (const ValueSynonyms *row = value_synonyms; row->words; row++)
+        if (strcmp(row->key, key) == 0 && strcmp(row->value, value) == 0 && synonyms_contain(row->words, word))
+            return true;
+    return false;
 }
 
 bool metric_has_synonym(const char *metric, const char *word)
 {
-    return means(SYNONYMS_OF_METRIC, NULL, metric, word);
+    for (const MetricSynonyms *row = metric_synonyms; row->words; row++)
+        if (strcmp(row->metric, metric) == 0 && synonyms_contain(row->words, word))
+            return true;
+    return false;
+}
+
+static bool advises_kind(const WordAdvice *row, const char *kind)
+{
+    if (!row->kinds || !kind)
+        return !row->kinds && !kind;
+
+    g_auto(GStrv) kinds = g_strsplit(row->kinds, " ", -1);
+    return g_strv_contains((const char *const *)kinds, kind);
+}
+
+const char *key_advice(const char *section, const char *kind, const char *word)
+{
+    for (const WordAdvice *row = word_advice; row->words; row++)
+        if (strcmp(row->section, section) == 0 && synonyms_contain(row->words, word) && advises_kind(row, kind))
+            return row->advice;
+    return NULL;
 }

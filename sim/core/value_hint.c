@@ -97,7 +97,12 @@ char *value_hint(const Keys *keys, const Param *params, const Param *param, cons
     if (syntax)
         return syntax;
 
-    const char *advice = param->type == PARAM_NODES ? key_advice(params, text) : NULL;
+    /* A title is the type of the section and its name. */
+    const char *title = keys_section(keys) ? keys_section(keys) : "";
+    g_autofree char *section_type = g_strndup(title, strcspn(title, " "));
+    const char *kind = keys_value(keys, "kind");
+
+    const char *advice = param->type == PARAM_NODES ? key_advice(section_type, kind, text) : NULL;
     if (advice)
         return g_strdup_printf("'%s' is not a node; %s", text, advice);
 
@@ -110,7 +115,8 @@ char *value_hint(const Keys *keys, const Param *params, const Param *param, cons
     g_autofree char *period = param->type == PARAM_RATE ? NULL : period_of(text);
     const char *value = period ? period : text;
     for (const Param *other = params; other->type; other++) {
-        bool related = other == param || key_has_synonym(other, param->name);
+        bool related = other == param || key_has_synonym(section_type, kind, other->name, param->name) ||
+                       key_has_synonym(section_type, NULL, other->name, param->name);
         if (related && has_unit_of(other, value)) {
             g_autofree char *type = param_type_text(param);
             return g_strdup_printf("'%s' is not a %s; did you mean '%s = %s'?", text, type, other->name, value);

@@ -9,7 +9,6 @@
 #include "core/defaults.h"
 #include "core/facts.h"
 #include "core/residual.h"
-#include "core/synonym.h"
 #include "failure/failure.h"
 #include "failure/history.h"
 
@@ -254,5 +253,3 @@ const Failure failure_arrivals = {
 KIND_TRAITS(failure_arrivals, { TRAIT_RESTARTS_NODES, NULL })
 
 KIND_TRAITS(failure_arrivals, { TRAIT_KEEPS_STRIKING, NULL }, { TRAIT_HAS_HISTORY, NULL })
-
-KIND_SYNONYMS(failure_arrivals, "join joins flash-crowd")

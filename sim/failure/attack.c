@@ -11,7 +11,6 @@
 #include "core/defaults.h"
 #include "core/facts.h"
 #include "core/share.h"
-#include "core/synonym.h"
 #include "core/warning.h"
 #include "failure/live.h"
 #include "graph/betweenness.h"
@@ -203,7 +202,3 @@ const Failure failure_attack = {
 KIND_TRAITS(failure_attack, { TRAIT_RESTARTS_NODES, "recover-after is set or recover-after = 0" })
 
 KIND_TRAITS(failure_attack, { TRAIT_NOT_RANDOM, NULL })
-
-KIND_SYNONYMS(failure_attack, "targeted targeted-attack hubs")
-
-KEY_SYNONYMS(params, { "by", "target strategy order" }, { "fraction", "share percent" })

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that save bandwidth: they forward only a share of the publications that they receive. */
 #include "core/facts.h"
-#include "core/synonym.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -34,7 +33,3 @@ const Failure failure_free_rider = {
     },
     .plan = plan,
 };
-
-KIND_SYNONYMS(failure_free_rider, "selfish leech leecher freeloader")
-
-KIND_ALTERNATIVE(failure_free_rider, "byzantine malicious", "nodes forward only some publications")

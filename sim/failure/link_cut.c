@@ -2,7 +2,6 @@
 /* Overlay links fail: messages in both directions are dropped. */
 #include "core/facts.h"
 #include "core/share.h"
-#include "core/synonym.h"
 #include "failure/live.h"
 
 typedef struct {
@@ -90,7 +89,3 @@ const Failure failure_link_cut = {
 };
 
 KIND_TRAITS(failure_link_cut, { TRAIT_HITS_LINKS, NULL })
-
-KIND_SYNONYMS(failure_link_cut, "cut link links link-failure cut-link cut-links disconnect")
-
-KEY_SYNONYMS(params, { "links", "edges between" })

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Messages are lost for some time, in addition to the loss of the network. */
 #include "core/facts.h"
-#include "core/synonym.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -49,7 +48,3 @@ const Failure failure_loss = {
     },
     .plan = plan,
 };
-
-KIND_SYNONYMS(failure_loss, "drop packet-loss")
-
-KEY_SYNONYMS(params, { "loss", "rate probability p drop" })

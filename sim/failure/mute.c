@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that receive publications but never forward them. */
 #include "core/facts.h"
-#include "core/synonym.h"
 #include "failure/failure.h"
 
 typedef enum { KEEPS_FORWARDED, KEEPS_ALL } Keeps;
@@ -38,5 +37,3 @@ const Failure failure_mute = {
     },
     .plan = plan,
 };
-
-KIND_SYNONYMS(failure_mute, "silent byzantine malicious black-hole censor")

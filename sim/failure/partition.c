@@ -5,7 +5,6 @@
 
 #include "core/facts.h"
 #include "core/share.h"
-#include "core/synonym.h"
 #include "failure/failure.h"
 #include "dataset/trace.h"
 #include "failure/metric_names.h"
@@ -164,8 +163,4 @@ const Failure failure_partition = {
     .plan = plan,
 };
 
-KIND_SYNONYMS(failure_partition, "split netsplit")
-
 KIND_TRAITS(failure_partition, { TRAIT_KEEPS_STRIKING, "trace is set" }, { TRAIT_NOT_RANDOM, "by != random" })
-
-KEY_SYNONYMS(params, { "groups", "parts partitions sides components" })

@@ -3,7 +3,6 @@
 #include "failure/pause.h"
 
 #include "core/facts.h"
-#include "core/synonym.h"
 #include "failure/live.h"
 
 static const Param params[] = { FAILURE_COMMON, PARAM_END };
@@ -32,5 +31,3 @@ const Failure failure_pause = {
 };
 
 KIND_TRAITS(failure_pause, { TRAIT_DELAYS, NULL })
-
-KIND_SYNONYMS(failure_pause, "freeze hang stall gc")

@@ -6,7 +6,6 @@
 #include "core/facts.h"
 #include "core/pattern.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "failure/live.h"
 #include "failure/region.h"
 
@@ -162,5 +161,3 @@ KIND_TRAITS(failure_region, { TRAIT_RESTARTS_NODES, "until is set and effect = c
 KIND_TRAITS(failure_region, { TRAIT_NOT_RANDOM, NULL })
 
 KIND_PHRASE(failure_region, "regional outage")
-
-KIND_SYNONYMS(failure_region, "outage regional datacenter zone disaster")

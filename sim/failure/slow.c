@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that work slowly: every message to or from them takes longer. */
 #include "core/facts.h"
-#include "core/synonym.h"
 #include "failure/live.h"
 #include "dataset/profile.h"
 
@@ -81,12 +80,3 @@ const Failure failure_slow = {
 };
 
 KIND_TRAITS(failure_slow, { TRAIT_DELAYS, NULL })
-
-KIND_SYNONYMS(failure_slow, "straggler stragglers slow-node slow-nodes slowdown lag")
-
-KEY_SYNONYMS(params, { "factor", "slowdown multiplier" }, { "delay", "latency extra" })
-
-KEY_ADVICE(params,
-    { "this failure only adds latency; for less bandwidth, add a section [nodes NAME] with 'members' "
-      "and network.upload or network.download",
-      "upload download bandwidth uplink rate speed" })

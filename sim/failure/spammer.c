@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that send spam to their neighbors.  The neighbors count these messages and ignore them. */
 #include "core/facts.h"
-#include "core/synonym.h"
 #include "failure/live.h"
 
 typedef struct {
@@ -49,7 +48,3 @@ const Failure failure_spammer = {
     },
     .plan = plan,
 };
-
-KIND_SYNONYMS(failure_spammer, "spam dos ddos")
-
-KIND_ALTERNATIVE(failure_spammer, "byzantine malicious", "nodes send spam")

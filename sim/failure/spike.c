@@ -2,7 +2,6 @@
 /* The latency of messages increases for some time, once or repeatedly. */
 #include "core/facts.h"
 #include "core/key_note.h"
-#include "core/synonym.h"
 #include "failure/live.h"
 #include "dataset/profile.h"
 
@@ -130,7 +129,3 @@ KIND_TRAITS(failure_spike,
     { TRAIT_DELAYS, NULL },
     { TRAIT_HITS_ALL_AT_ONCE, NULL },
     { TRAIT_KEEPS_STRIKING, "every is set" })
-
-KIND_SYNONYMS(failure_spike, "latency latency-spike congestion")
-
-KEY_SYNONYMS(params, { "extra", "delay latency" })

@@ -2,7 +2,6 @@
 /* What one delivery costs, whatever the protocol packs into one message. */
 #include "core/facts.h"
 #include "core/metric_text.h"
-#include "core/synonym.h"
 #include "metric/costs.h"
 
 static const MetricName names[] = {
@@ -39,5 +38,3 @@ const Metric metric_costs = {
     .names = names,
     .report = report,
 };
-
-METRIC_SYNONYMS({ "bytes_per_byte", "overhead cost amplification" })

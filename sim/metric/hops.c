@@ -2,7 +2,6 @@
 /* Hops: the number of overlay links on the path from the source to a receiver. */
 #include "core/facts.h"
 #include "core/metric_text.h"
-#include "core/synonym.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -30,5 +29,3 @@ const Metric metric_hops = {
                  .source = "J. Leitao et al., SRDS 2007 (last delivery hop)" },
     .names = names, .deliveries = deliveries,
 };
-
-METRIC_SYNONYMS({ "hops_max", "depth" })

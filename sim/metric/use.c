@@ -4,7 +4,6 @@
 
 #include "core/facts.h"
 #include "core/metric_text.h"
-#include "core/synonym.h"
 #include "metric/metric.h"
 #include "metric/use.h"
 
@@ -96,5 +95,3 @@ const Metric metric_use = {
     .names = names,
     .report = report,
 };
-
-METRIC_SYNONYMS({ "upload_use_max", "utilization utilisation" })

@@ -8,7 +8,6 @@
 #include "core/facts.h"
 #include "core/file.h"
 #include "core/name_list.h"
-#include "core/synonym.h"
 #include "core/table/sheet.h"
 #include "dataset/pair_ends.h"
 #include "network/node_files.h"
@@ -151,5 +150,3 @@ const LatencyOverride *network_override(const NetworkSettings *network, NodeId f
     LatencyOverride wanted = { .pair = (uint64_t)from << 32 | to };
     return bsearch(&wanted, network->override_list, network->override_count, sizeof wanted, compare_u64);
 }
-
-KEY_SYNONYMS(link_params, { "latency", "delay rtt" }, { "bandwidth", "capacity rate speed upload bw" })

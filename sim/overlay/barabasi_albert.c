@@ -2,7 +2,6 @@
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -99,8 +98,4 @@ const Overlay overlay_barabasi_albert = {
 
 KIND_PHRASE(overlay_barabasi_albert, "preferential attachment with {edges} links per new node")
 
-KIND_SYNONYMS(overlay_barabasi_albert, "scale-free power-law ba")
-
 KIND_TRAITS(overlay_barabasi_albert, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_GROWS_BY_NUMBER, NULL })
-
-KEY_SYNONYMS(params, { "edges", "m degree links" })

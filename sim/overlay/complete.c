@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/facts.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "overlay/overlay.h"
 
 static Topology *build(const void *config, const OverlayScope *scope, GError **error)
@@ -21,10 +20,6 @@ const Overlay overlay_complete = {
 };
 
 KIND_PHRASE(overlay_complete, "all nodes linked")
-
-KIND_SYNONYMS(overlay_complete, "full none clique all full-mesh fully-connected all-to-all")
-
-KIND_ALTERNATIVE(overlay_complete, "mesh", "a full mesh")
 
 KIND_TRAITS(overlay_complete, { TRAIT_ALL_LINKED, "overlay.by-site = no" },
     { TRAIT_NOT_RANDOM, NULL },

@@ -2,7 +2,6 @@
 #include <math.h>
 
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -68,10 +67,4 @@ const Overlay overlay_erdos_renyi = {
     .fits = fits, .degree = degree, .build = build,
 };
 
-KIND_SYNONYMS(overlay_erdos_renyi, "gnp er")
-
-KIND_ALTERNATIVE(overlay_erdos_renyi, "random random-graph", "the degree varies, and some nodes can have no neighbors")
-
 KIND_PHRASE(overlay_erdos_renyi, "random graph of mean degree {degree}")
-
-KEY_ADVICE(params, { "set 'degree' to the link probability times (nodes - 1)", "p probability density" })

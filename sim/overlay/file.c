@@ -6,7 +6,6 @@
 #include "core/facts.h"
 #include "core/name_list.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "core/warning.h"
 #include "graph/analyse.h"
 #include "graph/arrows.h"
@@ -190,9 +189,3 @@ const OverlayFile *overlay_file_of(const Variant *kind, const void *config)
 {
     return kind == &overlay_file.variant && config ? &((const Config *)config)->file : NULL;
 }
-
-KIND_SYNONYMS(overlay_file,
-    "edges edge-list links csv graphml gml graph custom import from-file topology adjacency")
-
-KEY_SYNONYMS(params, { "path", "file filename edges links input source graph topology" },
-    { "directed", "one-way arrows digraph unidirectional" })

@@ -4,7 +4,6 @@
 #include "core/facts.h"
 #include "core/memory.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -145,5 +144,3 @@ const Overlay overlay_geometric = {
 KIND_PHRASE(overlay_geometric, "geometric graph of mean degree {degree}")
 
 KIND_TRAITS(overlay_geometric, { TRAIT_COORDINATES, NULL })
-
-KIND_SYNONYMS(overlay_geometric, "random-geometric rgg unit-disk")

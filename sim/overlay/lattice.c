@@ -2,7 +2,6 @@
 /* Rows and columns of nodes: the overlays `grid` and `torus`. */
 #include "core/facts.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -68,8 +67,6 @@ const Overlay overlay_grid = {
 
 KIND_PHRASE(overlay_grid, "{width} x {height} grid")
 
-KIND_SYNONYMS(overlay_grid, "lattice 2d 2d-grid")
-
 const Overlay overlay_torus = {
     .variant = {
         .name = "torus",
@@ -84,5 +81,3 @@ KIND_PHRASE(overlay_torus, "{width} x {height} torus")
 
 KIND_TRAITS(overlay_grid, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })
 KIND_TRAITS(overlay_torus, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })
-
-KEY_SYNONYMS(grid_params, { "width", "columns cols" }, { "height", "rows" })

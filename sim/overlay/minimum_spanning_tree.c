@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "graph/tree.h"
 #include "overlay/overlay.h"
 
@@ -22,7 +21,3 @@ const Overlay overlay_minimum_spanning_tree = {
 };
 
 KIND_PHRASE(overlay_minimum_spanning_tree, "minimum spanning tree")
-
-KIND_SYNONYMS(overlay_minimum_spanning_tree, "mst")
-
-KIND_ALTERNATIVE(overlay_minimum_spanning_tree, "spanning-tree", "lowest total latency")

@@ -3,7 +3,6 @@
 
 #include "core/facts.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "graph/tree.h"
 #include "overlay/overlay.h"
 
@@ -89,7 +88,3 @@ KIND_TRAITS(overlay_multi_tree,
     { TRAIT_ONE_COMPONENT, NULL },
     { TRAIT_NO_CHOICE_OF_TREE, NULL },
     { TRAIT_SEVERAL_TREES, "trees != 1" })
-
-KIND_SYNONYMS(overlay_multi_tree, "forest trees multiple-trees")
-
-KEY_SYNONYMS(params, { "trees", "stripes" })

@@ -3,7 +3,6 @@
 
 #include "core/facts.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "overlay/overlay.h"
 
 static NodeId parent(const void *config, NodeId node, Random *random) { return (NodeId)random_below(random, node); }
@@ -26,5 +25,3 @@ KIND_TRAITS(overlay_random_tree,
     { TRAIT_ONE_COMPONENT, NULL },
     { TRAIT_NO_CHOICE_OF_TREE, NULL },
     { TRAIT_GROWS_BY_NUMBER, NULL })
-
-KIND_ALTERNATIVE(overlay_random_tree, "tree", "each node has a random parent")

@@ -3,7 +3,6 @@
 
 #include "core/facts.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -38,7 +37,5 @@ const Overlay overlay_ring = {
 };
 
 KIND_PHRASE(overlay_ring, "ring")
-
-KIND_SYNONYMS(overlay_ring, "cycle circle")
 
 KIND_TRAITS(overlay_ring, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })

@@ -28,7 +28,6 @@
 #include "core/message_kinds.h"
 #include "core/participants.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "overlay/overlay.h"
 
 typedef struct {
@@ -397,5 +396,3 @@ MESSAGE_KINDS(overlay_scamp,
     { HEARTBEAT, "heartbeat" },
     { RENEW, "renewal" },
     { REPLACE, "replace" })
-
-KIND_ALTERNATIVE(overlay_scamp, "partial-view dynamic peer-sampling", "the views grow with the number of nodes")

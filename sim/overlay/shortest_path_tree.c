@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "graph/tree.h"
 #include "overlay/overlay.h"
 
@@ -21,7 +20,3 @@ const Overlay overlay_shortest_path_tree = {
 };
 
 KIND_PHRASE(overlay_shortest_path_tree, "shortest-path tree")
-
-KIND_SYNONYMS(overlay_shortest_path_tree, "spt spanning-tree dijkstra")
-
-KIND_ALTERNATIVE(overlay_shortest_path_tree, "tree", "lowest latency from the root")

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/facts.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "overlay/overlay.h"
 
 static NodeId parent(const void *config, NodeId node, Random *random) { return 0; }
@@ -18,7 +17,5 @@ const Overlay overlay_star = {
 };
 
 KIND_PHRASE(overlay_star, "star")
-
-KIND_SYNONYMS(overlay_star, "hub")
 
 KIND_TRAITS(overlay_star, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL })

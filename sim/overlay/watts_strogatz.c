@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -89,7 +88,3 @@ const Overlay overlay_watts_strogatz = {
 KIND_PHRASE(overlay_watts_strogatz, "small world of degree {degree}")
 
 KEY_PHRASES(params, { "rewiring", "rewiring {rewiring}", NULL })
-
-KIND_SYNONYMS(overlay_watts_strogatz, "small-world ws")
-
-KEY_SYNONYMS(params, { "rewiring", "p beta probability rewire" })

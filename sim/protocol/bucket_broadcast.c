@@ -22,10 +22,7 @@
  */
 #include "core/message_kinds.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "protocol/built_in.h"
-#include "protocol/declare/family.h"
-#include "protocol/declare/message_cost.h"
 #include "protocol/note.h"
 
 enum { BITS = 64, REDUNDANCY_MOST = 8 };
@@ -102,15 +99,8 @@ const Protocol protocol_bucket_broadcast = {
     .publish = publish, .receive = receive,
 };
 
-MESSAGE_COSTS(protocol_bucket_broadcast, { 1300, 1300, NULL })
 KIND_PHRASE(protocol_bucket_broadcast, "bucket broadcast")
 
 KEY_PHRASES(params, { "redundancy", "{redundancy} per bucket", NULL })
 
 MESSAGE_KINDS(protocol_bucket_broadcast, { 0, "publication" })
-
-FAMILY(protocol_bucket_broadcast, "bucket-broadcast", FAMILY_PLAIN,
-    FAMILY_ROW("overlay.kind", "kademlia"),
-    FAMILY_ROW("protocol.redundancy", "*1, 2, 3, 4"))
-
-KIND_SYNONYMS(protocol_bucket_broadcast, "kadcast kademlia")

@@ -15,8 +15,6 @@
 #include "core/message_kinds.h"
 #include "core/phrase.h"
 #include "core/send_order.h"
-#include "core/synonym.h"
-#include "protocol/declare/message_cost.h"
 #include "protocol/protocol.h"
 
 /* A node remembers the last KEPT publications that it has forwarded, to stop routing loops.  passed[] contains their
@@ -59,11 +57,8 @@ const Protocol protocol_reverse_path = {
     .publish = publish, .receive = receive,
 };
 
-MESSAGE_COSTS(protocol_reverse_path, { 400, 500, NULL })
 KIND_PHRASE(protocol_reverse_path, "reverse-path forwarding")
 
 MESSAGE_KINDS(protocol_reverse_path, { 0, "publication" })
 
 KIND_TRAITS(protocol_reverse_path, { TRAIT_KEEPS_TO_LINKS, NULL })
-
-KIND_SYNONYMS(protocol_reverse_path, "rpf dvmrp narada")

@@ -18,9 +18,7 @@
 #include "core/memory.h"
 #include "core/message_kinds.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "protocol/parts/answers.h"
-#include "protocol/declare/message_cost.h"
 #include "protocol/built_in.h"
 
 typedef enum { MODE_PUSH, MODE_PULL } Mode;
@@ -307,7 +305,6 @@ const Protocol protocol_rumour = {
     .start = start, .publish = learn, .receive = receive, .timer = timer, .stop = stop,
 };
 
-MESSAGE_COSTS(protocol_rumour, { 180, 180, NULL })
 KIND_PHRASE(protocol_rumour, "{mode} rumours every {interval}")
 
 KEY_PHRASES(params, { "k", "k = {k}", NULL })
@@ -319,5 +316,3 @@ MESSAGE_KINDS(protocol_rumour,
     { ANSWER_KNOWN | ABOUT_PUBLICATIONS, "known" })
 
 KIND_TRAITS(protocol_rumour, { TRAIT_KEEPS_TO_LINKS, NULL })
-
-KIND_SYNONYMS(protocol_rumour, "rumor-mongering")

@@ -6,7 +6,6 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/message_size.h"
-#include "core/synonym.h"
 #include "workload/packets.h"
 #include "workload/publish.h"
 #include "workload/topics.h"
@@ -227,26 +226,3 @@ const Workload workload_publish = {
     },
     .last = last, .plan = plan, .rate = stream_rate,
 };
-
-KIND_SYNONYMS(workload_publish,
-    "stream streaming broadcast multicast periodic constant cbr poisson video file message messages send burst")
-
-KEY_SYNONYMS(params,
-    { "publications",
-      "count messages number n num total repeat repetitions num-messages message-count blocks events" },
-    { "duration", "length time for lasting until stop end" },
-    { "interval", "rate period every frequency gap inter-arrival message-rate publish-rate fps" },
-    { "rate", "bitrate bandwidth throughput data-rate stream-rate" },
-    { "source", "sender publisher origin from root node producer" },
-    { "start", "at begin start-time offset delay" },
-    { "size", "payload bytes message-size msg-size packet-size file-size block-size" },
-    { "group",
-      "subscribers receivers recipients members audience topic channel to destination destinations "
-      "targets" },
-    { "packets", "chunk chunks chunk-size pieces fragments segments shards shreds parts split" },
-    { "needed", "fec erasure erasure-code coding redundancy parity" },
-    { "burst", "batch burst-size batch-size" })
-
-KEY_ADVICE(params,
-    { "select the publishers with 'source', such as source = random(5) or source = 0..4", "sources senders publishers" },
-    { "to count only timely deliveries, set 'deadline' in [scenario]", "timeout expiry lifetime" })

@@ -2,7 +2,6 @@
 /* The built-in declarations of core/facts.h and core/condition.h are well formed, and none is missing. */
 #include <string.h>
 
-#include "core/synonym.h"
 #include "scenario/effect/declarations.h"
 #include "scenario/metrics.h"
 #include "scenario/sections.h"
@@ -55,45 +54,11 @@ static void test_periods_are_declared(void)
     g_assert_cmpuint(found, >=, 20);
 }
 
-/* `meant` is "key" or "key = value". */
-static bool key_accepts(const Param *key, char *const *meant)
-{
-    if (!key || strcmp(key->name, meant[0]) != 0)
-        return false;
-
-    g_auto(GStrv) choices = g_strsplit(key->choices ? key->choices : "", "|", -1);
-    return !meant[1] || g_strv_contains((const char *const *)choices, meant[1]);
-}
-
-static bool some_key_accepts(char *const *meant)
-{
-    for (const SectionKind *type = section_kinds(); type->name; type++)
-        if (key_accepts(vocabulary_find(&(Vocabulary){ .kind = type }, meant[0]), meant))
-            return true;
-    return false;
-}
-
-static void test_synonyms_lead_to_existing_names(void)
-{
-    const SynonymEntry *entry;
-    g_assert_nonnull(synonyms_entry(SYNONYMS_OF_KEY, 50));
-    for (unsigned i = 0; (entry = synonyms_entry(SYNONYMS_OF_KEY, i)); i++) {
-        g_auto(GStrv) meant = g_strsplit(entry->row->meant, " = ", 2);
-        if (entry->owner ? !key_accepts(params_find(entry->owner, meant[0]), meant) : !some_key_accepts(meant))
-            g_test_fail_printf("no key accepts '%s'", entry->row->meant);
-    }
-
-    for (unsigned i = 0; (entry = synonyms_entry(SYNONYMS_OF_METRIC, i)); i++)
-        if (!metric_find(entry->row->meant))
-            g_test_fail_printf("'%s' is not a metric", entry->row->meant);
-}
-
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/declarations/all are valid", test_all_are_valid);
     g_test_add_func("/declarations/conditional metrics are declared", test_conditional_metrics_are_declared);
     g_test_add_func("/declarations/periods are declared", test_periods_are_declared);
-    g_test_add_func("/declarations/synonyms lead to existing names", test_synonyms_lead_to_existing_names);
     return g_test_run();
 }

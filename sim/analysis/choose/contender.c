@@ -235,9 +235,9 @@ static bool suits_overlay(const Family *family, const Question *question)
 {
     if (!question->overlay_stays || !(family->flags & FAMILY_OWN_OVERLAY))
         return true;
-    for (size_t i = 0; i < family->count; i++)
-        if (strcmp(family->keys[i].key, "overlay.kind") == 0)
-            return strcmp(family->keys[i].values, question->base->scenarios[0]->overlay.variant->name) == 0;
+    for (const FamilyKey *row = family->keys; row->key; row++)
+        if (strcmp(row->key, "overlay.kind") == 0)
+            return strcmp(row->values, question->base->scenarios[0]->overlay.variant->name) == 0;
     return false;
 }
 
@@ -267,8 +267,7 @@ static void add_own(GPtrArray *contenders, const Question *question, const Quest
 GPtrArray *contenders_new(const Question *question, const QuestionScale *scale, GPtrArray *unfit)
 {
     GPtrArray *contenders = g_ptr_array_new_with_free_func(contender_free);
-    const Family *family;
-    for (unsigned i = 0; (family = family_at(i)); i++) {
+    for (const Family *family = families; family->name; family++) {
         g_autoptr(Contender) contender = contender_new(question, scale, family->name);
         contender->family = family;
         values_add_dimensions(contender);

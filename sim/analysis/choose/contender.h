@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A contender is a family with all its settings, or a variant of the user with the one setting that is written.
  *
- * A family (protocol/declare/family.h) is a protocol with the parameter values to search.  A setting is one combination of
+ * A family (analysis/choose/families.h) is a protocol with the parameter values to search.  A setting is one combination of
  * these values. */
 #pragma once
-#include "protocol/declare/family.h"
+#include "analysis/choose/families.h"
 #include "analysis/choose/scale.h"
 #include "scenario/edit.h"
 

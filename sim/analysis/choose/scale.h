@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The sizes of a question, from which the values of protocol/declare/family.h are computed. */
+/* The sizes of a question, from which the values of analysis/choose/families.h are computed. */
 #pragma once
 #include "analysis/choose/stream.h"
 

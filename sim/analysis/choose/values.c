@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Turns the declaration of a family (protocol/declare/family.h) into the keys of a scenario.
+/* Turns the declaration of a family (analysis/choose/families.h) into the keys of a scenario.
  *
  * Values can refer to units of the question: H is the time to hand over a publication and get a reply, P the unit of
  * timer periods, C the copies of the workload that the median uplink can carry, W the packets published in the time
@@ -168,7 +168,7 @@ static void add_pieces_for_deadline(Contender *contender, double bytes)
         return;
 
     const char *values = bytes < 4 * PIECE_LEAST ? "1, *2" : "1, *4";
-    dimension_add(contender, &(FamilyKey)FAMILY_OPTION("pieces", values));
+    dimension_add(contender, &(FamilyKey){ .key = "pieces", .values = values, .optional = true });
 }
 
 /* For large publications, adds the dimensions "pieces" (packets needed to restore one) and "code" (the expansion factor
@@ -199,7 +199,7 @@ static void add_pieces(Contender *contender)
 
 static void add_scope(Contender *contender, const char *key, const char *values)
 {
-    dimension_add(contender, &(FamilyKey)FAMILY_ROW(key, values));
+    dimension_add(contender, &(FamilyKey){ .key = key, .values = values });
     contender->scope_count = contender->dimension_count;
 }
 
@@ -235,7 +235,7 @@ void values_add_dimensions(Contender *contender)
     if (!question->overlay_stays)
         add_overlay_scope(contender, scenario);
 
-    for (size_t i = 0; i < contender->family->count; i++) {
+    for (size_t i = 0; contender->family->keys[i].key; i++) {
         FamilyKey row = contender->family->keys[i];
         if (question->overlay_stays && strcmp(row.key, "overlay.kind") == 0)
             row.values = scenario->overlay.variant->name;
@@ -245,10 +245,10 @@ void values_add_dimensions(Contender *contender)
     /* Datagrams save more than whole publications do, but with loss they may need the packets.  So they come first. */
     bool lossy = contender->scale->lossy;
     if (lossy)
-        dimension_add(contender, &(FamilyKey)FAMILY_ROW("protocol.over", "-, *connection"));
+        dimension_add(contender, &(FamilyKey){ .key = "protocol.over", .values = "-, *connection" });
     add_pieces(contender);
     if (!lossy && scenario->failures->len)
-        dimension_add(contender, &(FamilyKey)FAMILY_ROW("protocol.over", "*-, connection"));
+        dimension_add(contender, &(FamilyKey){ .key = "protocol.over", .values = "*-, connection" });
 }
 
 /* ---- the keys of a setting ---- */
@@ -308,7 +308,7 @@ Ini *values_keys(const Contender *contender, const Picks *picks, double *packets
     SymbolTable symbols = units_of(contender->scale, sent);
 
     Ini *keys = ini_new();
-    sections_set(keys, "protocol", NULL, "kind", contender->family->protocol->variant.name);
+    sections_set(keys, "protocol", NULL, "kind", contender->family->protocol);
     for (guint i = 0; i < contender->dimension_count; i++) {
         const Dimension *dimension = &contender->dimensions[i];
         if (!applies(&symbols, dimension->when))

@@ -26,7 +26,6 @@
 #include "core/facts.h"
 #include "core/message_kinds.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "overlay/chord/chord_table.h"
 
 enum { FIND, FOUND, ASK, LIST, NOTIFY, HINT, PROBE, ASK_JOINING, JOINING }; /* kinds of message */
@@ -382,5 +381,3 @@ MESSAGE_KINDS(overlay_chord,
     { PROBE, "probe" },
     { ASK_JOINING, "ask-joining" },
     { JOINING, "joining" })
-
-KIND_ALTERNATIVE(overlay_chord, "dht", "a ring with fingers")

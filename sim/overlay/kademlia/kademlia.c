@@ -26,7 +26,6 @@
 #include "core/memory.h"
 #include "core/message_kinds.h"
 #include "core/phrase.h"
-#include "core/synonym.h"
 #include "overlay/kademlia/kademlia_table.h"
 
 enum { FIND, NODES };                                   /* messages */
@@ -306,7 +305,3 @@ const Overlay overlay_kademlia = {
 KIND_PHRASE(overlay_kademlia, "Kademlia with buckets of {k}")
 
 MESSAGE_KINDS(overlay_kademlia, { FIND, "FIND_NODE" }, { NODES, "NODES" })
-
-KIND_SYNONYMS(overlay_kademlia, "dht kad")
-
-KEY_SYNONYMS(params, { "k", "bucket bucket-size" })

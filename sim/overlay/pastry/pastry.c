@@ -34,7 +34,6 @@
 #include "core/message_kinds.h"
 #include "core/phrase.h"
 #include "core/send_order.h"
-#include "core/synonym.h"
 #include "overlay/pastry/pastry_table.h"
 
 enum { JOIN, ROWS, ASK_LEAVES, LEAVES, ARRIVED, PROBE, ASK_ENTRY, ENTRY, ASK_ROW, ASK_JOINING, JOINING }; /* messages */
@@ -372,5 +371,3 @@ MESSAGE_KINDS(overlay_pastry,
 
 /* If all nodes join at one instant, a flood is still slower a minute later. */
 KIND_TRAITS(overlay_pastry, { TRAIT_JOINS_IN_TURN, "begin = join" })
-
-KIND_ALTERNATIVE(overlay_pastry, "dht", "prefix routing")

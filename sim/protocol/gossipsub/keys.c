@@ -6,7 +6,6 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/preset.h"
-#include "core/synonym.h"
 #include "core/warning.h"
 #include "protocol/gossipsub/config.h"
 #include "protocol/parts/seen.h"
@@ -375,6 +374,3 @@ void gossipsub_check(void *data, const Keys *keys)
     check_listed(keys, "invalid-sources", &config->invalid_sources);
     check_listed(keys, "same-address", &config->same_address);
 }
-
-KEY_SYNONYMS(gossipsub_params, { "d", "degree mesh-degree mesh-size mesh-n fanout" },
-             { "mcache-len", "history history-length" })

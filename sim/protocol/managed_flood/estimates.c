@@ -2,6 +2,7 @@
 /* The messages and the memory that `check` expects of a node of the managed flood. */
 #include <math.h>
 
+#include "protocol/estimates.h"
 #include "protocol/managed_flood/managed_flood.h"
 
 #define USUAL_ROUND_TRIP 0.1 /* s */
@@ -119,4 +120,14 @@ double managed_flood_heap(const void *data, const RunSize *run)
 
     double count = waiting(config, run);
     return slack * (fmax(count, least_items / 2) * item + outboxes) + count * open_publication / run->nodes;
+}
+
+bool managed_flood_has_queues(const void *config)
+{
+    return ((const FloodRules *)config)->queues;
+}
+
+bool managed_flood_queues_announcements(const void *config)
+{
+    return managed_flood_has_queues(config) && ((const FloodRules *)config)->push != PUSH_ALL;
 }

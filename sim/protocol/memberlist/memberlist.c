@@ -16,9 +16,7 @@
 #include "core/participants.h"
 #include "core/phrase.h"
 #include "core/preset.h"
-#include "core/synonym.h"
 #include "protocol/built_in.h"
-#include "protocol/declare/message_cost.h"
 #include "protocol/note.h"
 
 typedef MemberlistConfig Config;
@@ -341,7 +339,6 @@ const Protocol protocol_memberlist = {
     .timer = timer, .stop = stop, .value = value, .at_end = at_end,
 };
 
-MESSAGE_COSTS(protocol_memberlist, { 1300, 1300, NULL })
 KIND_PHRASE(protocol_memberlist, "memberlist gossip to {gossip-nodes} nodes every {gossip-interval}")
 
 MESSAGE_KINDS(protocol_memberlist, { PACKET_GOSSIP, "gossip" }, { PACKET_PING, "ping" },
@@ -350,7 +347,3 @@ MESSAGE_KINDS(protocol_memberlist, { PACKET_GOSSIP, "gossip" }, { PACKET_PING, "
               { STREAM_STATE_BACK, "push-pull-reply" })
 
 KIND_TRAITS(protocol_memberlist, { TRAIT_NEEDS_ALL_LINKED, NULL }, { TRAIT_OWN_VERDICTS, NULL })
-
-KIND_SYNONYMS(protocol_memberlist, "swim serf consul lifeguard")
-
-KEY_SYNONYMS(params, { "gossip-nodes", "fanout" })

@@ -36,11 +36,25 @@ static GPtrArray *key_names(const Vocabulary *words)
 
 static bool is_synonym_of_any_key(const char *word)
 {
-    const SynonymEntry *entry;
-    for (unsigned i = 0; (entry = synonyms_entry(SYNONYMS_OF_KEY, i)); i++)
-        if (synonyms_contain(entry->row->words, word))
+    for (const KeySynonyms *row = key_synonyms; row->words; row++)
+        if (synonyms_contain(row->words, word))
             return true;
     return false;
+}
+
+/* Returns the name of the kind whose table has the key; NULL for a key of the section itself. */
+static const char *kind_with_key(const SectionKind *section, const Param *key)
+{
+    const Category *category = category_of(section->name);
+    for (guint i = 0; category && category->variants[i]; i++)
+        if (params_find(category->variants[i]->params, key->name) == key)
+            return category->variants[i]->name;
+    return NULL;
+}
+
+static bool means_key(const SectionKind *section, const Param *key, const char *word)
+{
+    return key_has_synonym(section->name, kind_with_key(section, key), key->name, word);
 }
 
 const Param *vocabulary_match(const Vocabulary *words, const char *word)
@@ -50,12 +64,12 @@ const Param *vocabulary_match(const Vocabulary *words, const char *word)
         return named;
 
     for (const Param *p = words->variant ? words->variant->params : NULL; p && p->type; p++)
-        if (key_has_synonym(p, word))
+        if (means_key(words->kind, p, word))
             return p;
 
     g_autoptr(GPtrArray) keys = vocabulary_keys(words);
     for (guint i = 0; i < keys->len; i++)
-        if (key_has_synonym(keys->pdata[i], word))
+        if (means_key(words->kind, keys->pdata[i], word))
             return keys->pdata[i];
     return NULL;
 }
@@ -116,14 +130,14 @@ static Hint search_other_sections(const Ini *file, const Vocabulary *own, const 
 /* Declared words and exact names come before similar ones. */
 static Hint hint_find(const Ini *file, const Vocabulary *words, const char *word)
 {
-    Hint hint = { .advice = words->variant ? key_advice(words->variant->params, word) : NULL };
-    if (!hint.advice)
-        hint.advice = key_advice(words->kind->params, word);
+    const char *of_section = key_advice(words->kind->name, NULL, word);
+    Hint hint = { .advice = words->variant ? key_advice(words->kind->name, words->variant->name, word) : NULL };
+    if (!hint.advice && !words->kind->kind) /* in a section with kinds, their keys come before its advice */
+        hint.advice = of_section;
     if (hint.advice)
         return hint;
 
     hint.key = vocabulary_match(words, word);
-    const char *of_section = key_advice(words->kind->kind, word);
     if (!hint.key && of_section && !match_spelling(words, word))
         return (Hint){ .advice = of_section };
     if (!hint.key)

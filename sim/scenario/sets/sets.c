@@ -7,7 +7,6 @@
 #include "core/share.h"
 #include "core/spelling.h"
 #include "core/suggest.h"
-#include "core/synonym.h"
 #include "scenario/node_names.h"
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"
@@ -284,5 +283,3 @@ void fits_set_named(const Making *making, const Keys *keys, const char *key, con
     g_autofree char *hint = node_set_hint(sets, nodes->group);
     keys_fault(keys, key, "unknown set of nodes '%s'%s", nodes->group, hint);
 }
-
-KEY_SYNONYMS(nodes_params, { "members", "nodes count fraction share size range ids" })

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The CPU time of each protocol, from which `check` estimates the time of a run.  `tests/bench/waits/run` compares
+ * estimates with runs. */
+#pragma once
+#include "protocol/protocol.h"
+
+/* The time for each message that Protocol.copies() predicts, with the timers that it causes and without its delivery. */
+typedef struct {
+    const Protocol *protocol;
+    double ideal_ns;                     /* without loss, and with unlimited bandwidth */
+    double impaired_ns;                  /* with loss or limited bandwidth */
+    bool (*applies)(const void *config); /* NULL: always */
+} MessageCost;
+
+/* Returns the first row that applies to a protocol with these keys.  A plug-in gets typical values, whose `protocol` is
+ * NULL. */
+const MessageCost *message_cost(const Variant *kind, const void *config);
+
+/* Estimates how many publications one message stands for; each of them has the cost. */
+double message_batch_size(const Variant *kind, const void *config, const RunSize *run);
+
+/* Estimates for how long a protocol that lets publications wait still sends after the last one; else returns 0.  With
+ * drain = auto, this decides how often a run is tried. */
+double needed_drain_seconds(const Variant *kind, const void *config, const RunSize *run);
