@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "core/units.h"
+#include "experiment/database/sql.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
 #include "figure/plot_gnuplot.h"
@@ -182,7 +183,8 @@ static void explain_absent_ratio(const Samples *samples, GPtrArray *advice)
                                         reason ? reason : "No publication was counted.", NULL));
 }
 
-static void choose_figures(GPtrArray *requests, const PlotOrder *order, Samples *samples)
+/* Returns the number of the first requests that the scenario or the command asks for; the others are defaults. */
+static guint choose_figures(GPtrArray *requests, const PlotOrder *order, Samples *samples)
 {
     plot_choice_asked(requests, samples);
     guint asked = requests->len;
@@ -190,7 +192,7 @@ static void choose_figures(GPtrArray *requests, const PlotOrder *order, Samples 
     /* The runs of a search are no complete sweep, so they get only the figure of their command. */
     plot_choice_tune(requests, samples);
     if (order->add_figures) order->add_figures(requests, samples);
-    if (requests->len > asked || samples->error) return;
+    if (requests->len > asked || samples->error) return requests->len;
 
     if (!asked && order->advice && headline_is_absent(samples)) explain_absent_ratio(samples, order->advice);
     if (!asked) plot_choice_default(requests, samples);
@@ -199,6 +201,7 @@ static void choose_figures(GPtrArray *requests, const PlotOrder *order, Samples 
     else if (order->all_defaults) add_other_defaults(requests, samples);
     if (order->for_page) add_for_page(requests, samples);
     if (order->draw_why) plot_choice_add(requests, "why", order->draw_why, "", "")->data = order->why_data;
+    return asked;
 }
 
 bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GError **error)
@@ -208,7 +211,7 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
                          sqlite3_db_filename(samples->db, "main"));
     g_autoptr(GPtrArray) requests = g_ptr_array_new_with_free_func(g_free);
     if (order->animate) plot_choice_add(requests, "film", plot_film, "", "");
-    else choose_figures(requests, order, samples);
+    guint asked = order->animate ? 1 : choose_figures(requests, order, samples);
     if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
     GError *failures = NULL;
     guint skipped = 0;
@@ -223,7 +226,9 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
         if (done && ask->unlisted && order->unlisted) ++*order->unlisted;
         if (done || (failures && strstr(failures->message, why->message))) continue;
         bool is_unwritten = why->code == SIM_ERROR_FILE || why->code == SIM_ERROR_DISK;
-        if (ask->optional && !is_unwritten) {
+        bool is_default = i >= asked && ask->make != order->draw_why;
+        bool lacks_data = why->code == SIM_ERROR_RESULT && !sql_failed();
+        if ((ask->optional && !is_unwritten) || (is_default && lacks_data)) {
             if (order->advice && !skipped++)
                 g_ptr_array_add(order->advice, g_strconcat("a default figure was left out: ", why->message, NULL));
             continue;
