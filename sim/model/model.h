@@ -104,6 +104,11 @@ uint32_t model_port(ModelScope *scope, NodeId host, uint32_t port);
 /* Returns the result of build() for [section NAME], or NULL if it is missing or not built yet. */
 void *model_built(const ModelScope *scope, const char *section, const char *name);
 
+/* For report(): returns the result of build() for this section at the end of the same run without failures, which it
+ * simulates on the first call.  Returns NULL if the scenario has no failures.  model_has_two_runs() is true in both. */
+const void *model_without_failures(ModelScope *scope);
+bool model_has_two_runs(const ModelScope *scope);
+
 /* Returns the processes (Program *) that the list `names` selects, in the same order.  The caller frees the array. */
 GPtrArray *model_programs(const ModelScope *scope, const char *names);
 

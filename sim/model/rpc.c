@@ -205,7 +205,7 @@ static const MetricName metrics[] = {
     { "rpc_unattempted", "calls", "calls never attempted", BETTER_LOWER, 0,
       "planned calls that were not made, because their caller was down or blocked" },
     { "rpc_planned", "calls", "planned calls", BETTER_NEITHER, 0,
-      "calls that the clients made, or would have made before the end of the run, had they not crashed or been blocked" },
+      "calls that the clients would make before the end of the run if nothing failed, and those that `reissue` repeats" },
     METRIC_END
 };
 

@@ -8,6 +8,7 @@
 
 #include "core/metric_text.h"
 #include "model/completion.h"
+#include "model/zeromq_route.h"
 
 /* ---- sockets ---- */
 
@@ -16,6 +17,7 @@ typedef struct {
     const ZmqConfig *config;
     const char *name;
     GPtrArray *sockets;         /* elements: ProcessSocket * */
+    char **subscriptions;       /* topic prefixes */
     bool strict;                /* true if strict-rfc is set in this section or in [scenario] */
     bool has_producer;
     uint32_t requester;         /* REQ: from completion_requester() */
@@ -28,19 +30,24 @@ typedef struct {
     Sockets *all;
     Program *program;
     ZeromqSocket *socket;       /* opened again after each restart of the process */
+    ZmqVertex *vertex;
     SimTime at;
     SimTime poll;               /* polling interval of the consumer; 0: the consumer blocks */
     GPtrArray *bind, *connect;  /* endpoints, such as "tcp://n1:1400"; elements: char * */
 } ProcessSocket;
 
-static ProcessSocket *socket_of(const Sockets *all, const Process *thread)
+static ProcessSocket *socket_in(const Sockets *all, const Program *program)
 {
-    const Program *program = program_of(thread);
     for (guint i = 0; i < all->sockets->len; i++) {
         ProcessSocket *own = all->sockets->pdata[i];
         if (own->program == program) return own;
     }
     return NULL;
+}
+
+static ProcessSocket *socket_of(const Sockets *all, const Process *thread)
+{
+    return socket_in(all, program_of(thread));
 }
 
 /* ---- inproc names ---- */
@@ -81,6 +88,40 @@ static const char *resolve(const Program *program, const char *endpoint)
     return address ? address : endpoint;
 }
 
+/* ---- declared connections ---- */
+
+/* Returns the sockets (ProcessSocket *) whose vertices lack their connections. */
+static GPtrArray *unconnected_sockets(Ipc *ipc)
+{
+    static const Library library = { .name = "zmq-graph", .size = sizeof(GPtrArray *) };
+    GPtrArray **sockets = ipc_library(ipc, &library);
+    if (!*sockets)
+        *sockets = ipc_list(ipc, NULL);
+    return *sockets;
+}
+
+/* Call it after all sections are built, because a socket can connect to a later one. */
+static void connect_vertices(Ipc *ipc)
+{
+    GPtrArray *sockets = unconnected_sockets(ipc);
+    g_autoptr(GHashTable) binders = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < sockets->len; i++) {
+        const ProcessSocket *own = sockets->pdata[i];
+        for (guint k = 0; k < own->bind->len; k++)
+            g_hash_table_insert(binders, (gpointer)resolve(own->program, own->bind->pdata[k]), own->vertex);
+    }
+
+    for (guint i = 0; i < sockets->len; i++) {
+        const ProcessSocket *own = sockets->pdata[i];
+        for (guint k = 0; k < own->connect->len; k++) {
+            ZmqVertex *binder = g_hash_table_lookup(binders, resolve(own->program, own->connect->pdata[k]));
+            if (binder)
+                zmq_vertex_connect(own->vertex, binder);
+        }
+    }
+    g_ptr_array_set_size(sockets, 0);
+}
+
 /* ---- opening sockets ---- */
 
 /* Binds and connects the socket.  If this fails, the process crashes. */
@@ -97,10 +138,8 @@ static void attach(Process *self, const ProcessSocket *own)
 static void subscribe(const ProcessSocket *own)
 {
     const ZmqConfig *config = own->all->config;
-    bool everything = !config->subscribe && config->type == ZEROMQ_SUB;
-    g_auto(GStrv) list = parse_list(config->subscribe ? config->subscribe : everything ? "*" : "");
-    for (char **item = list; *item; item++) {
-        const char *topic = strcmp(*item, "*") == 0 ? "" : *item;
+    for (char **item = own->all->subscriptions; *item; item++) {
+        const char *topic = *item;
         if (config->type == ZEROMQ_SUB) {
             (void)zeromq_subscribe(own->socket, topic, (uint32_t)strlen(topic));
         } else {
@@ -184,10 +223,17 @@ static int outlet_put(void *handle, IpcMessage *message, const char *key)
     return 0;
 }
 
+static void outlet_route(void *object, const Envelope *envelope, GArray *arrivals)
+{
+    const Sockets *all = object;
+    bool is_topic = envelope->key && (all->config->type == ZEROMQ_PUB || all->config->type == ZEROMQ_XPUB);
+    connect_vertices(program_ipc(envelope->sender));
+    zmq_vertex_route(socket_in(all, envelope->sender)->vertex, is_topic ? envelope->key : envelope->topic, arrivals);
+}
+
 static bool outlet_copies(const void *object)
 {
-    int type = ((const Sockets *)object)->config->type;
-    return type == ZEROMQ_PUB || type == ZEROMQ_XPUB || type == ZEROMQ_XSUB;
+    return zmq_type_copies((ZeromqType)((const Sockets *)object)->config->type);
 }
 
 /* ---- consumers ---- */
@@ -231,6 +277,11 @@ static void inlet_settle(void *handle, const Taken *taken, bool done, bool reque
 
 static void inlet_close(void *handle) { }        /* nothing to do: the process owns the socket */
 
+static const void *inlet_source(const void *object, const Program *reader)
+{
+    return socket_in(object, reader)->vertex;
+}
+
 /* ---- building ---- */
 
 /* Returns the addresses, such as tcp://n1:1400, of the endpoints in `text`.  If `only` is not NULL, omits the endpoints
@@ -265,6 +316,8 @@ static void build_socket(ModelScope *scope, Sockets *all, Program *program)
     own->at = distribution_time(&all->config->at, model_random(scope));
     own->bind = addresses_of(scope, all->config->bind, program);
     own->connect = addresses_of(scope, all->config->connect, NULL);
+    own->vertex = zmq_vertex_new(model_ipc(scope), (ZeromqType)all->config->type, all->subscriptions);
+    g_ptr_array_add(unconnected_sockets(model_ipc(scope)), own);
     g_ptr_array_add(all->sockets, own);
     program_setup(program, set_up, own);
     if (own->at > 0) program_thread(program, all->name, attach_later, own);
@@ -273,19 +326,31 @@ static void build_socket(ModelScope *scope, Sockets *all, Program *program)
 /* True if each process with this socket receives its own copy of a message. */
 static bool subscribes(const ZmqConfig *config) { return config->type == ZEROMQ_SUB || config->type == ZEROMQ_XSUB; }
 
+static char **subscriptions_of(const ZmqConfig *config)
+{
+    bool everything = !config->subscribe && config->type == ZEROMQ_SUB;
+    char **list = parse_list(config->subscribe ? config->subscribe : everything ? "*" : "");
+    for (char **item = list; *item; item++)
+        if (strcmp(*item, "*") == 0)
+            **item = '\0';
+    return list;
+}
+
 static void *build_sockets(const ModelSection *section, ModelScope *scope)
 {
     Sockets *all = model_new0(scope, Sockets);
     *all = (Sockets){ .config = section->config, .name = section->name, .sockets = ipc_list(model_ipc(scope), NULL) };
     all->round_trip = model_histogram(scope);
+    all->subscriptions = ipc_adopt(model_ipc(scope), subscriptions_of(all->config), (GDestroyNotify)g_strfreev);
     if (all->config->type == ZEROMQ_REQ) all->requester = completion_requester(model_ipc(scope));
     all->strict = all->config->options.strict_rfc || model_strict(scope);
     g_autoptr(GPtrArray) programs = model_programs(scope, all->config->processes);
     for (guint i = 0; i < programs->len; i++) build_socket(scope, all, programs->pdata[i]);
     model_outlet(scope, section->name, &(Outlet){ .object = all, .open = outlet_open, .put = outlet_put,
-                                                  .copies = outlet_copies });
+                                                  .route = outlet_route, .copies = outlet_copies });
     model_inlet(scope, section->name, &(Inlet){ .object = all, .copies = subscribes(all->config), .open = inlet_open,
-                                                .take = inlet_take, .settle = inlet_settle, .close = inlet_close });
+                                                .take = inlet_take, .settle = inlet_settle, .close = inlet_close,
+                                                .source = inlet_source });
     return all;
 }
 
@@ -303,7 +368,11 @@ static void *build_proxy(const ModelSection *section, ModelScope *scope)
     Proxy *proxy = model_new0(scope, Proxy);
     g_autoptr(GPtrArray) programs = model_programs(scope, config->processes);
     *proxy = (Proxy){ model_built(scope, "zmq", config->front), model_built(scope, "zmq", config->back) };
-    for (guint i = 0; i < programs->len; i++) program_thread(programs->pdata[i], section->name, relay, proxy);
+    for (guint i = 0; i < programs->len; i++) {
+        Program *program = programs->pdata[i];
+        zmq_vertex_proxy(socket_in(proxy->front, program)->vertex, socket_in(proxy->back, program)->vertex);
+        program_thread(program, section->name, relay, proxy);
+    }
     return proxy;
 }
 

@@ -140,7 +140,7 @@ def check_completed(results):
                  for row in csv.DictReader(file, delimiter="\t")]
     with open(results / "summary.csv", newline="") as file:
         expected = [(row["metric"], float(row["mean"])) for row in csv.DictReader(file)
-                    if row["metric"] in ("completed_ratio", "completion_mean_ms")]
+                    if row["metric"] in ("completed_ratio", "due_to_done_mean_ms")]
 
     assert len(drawn) == len(expected) > 0, drawn
     for mark, row in zip(drawn, sorted(expected, key=lambda row: row[0])):

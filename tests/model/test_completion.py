@@ -19,7 +19,8 @@ QUEUE = "[queue q]\nnode = 1\n" + TRAFFIC.format("q", "q")
 OPEN = "rpc-client.c.loop=open"
 NEW_METRICS = "completed_ratio completion_mean_ms producer_planned producer_unfinished producer_interrupted " \
               "producer_unattempted producer_unfinished_max_s rpc_planned rpc_unfinished rpc_interrupted " \
-              "rpc_unattempted zmq_requests zmq_replies zmq_round_trip_mean_ms".split()
+              "rpc_unattempted zmq_requests zmq_replies zmq_round_trip_mean_ms due_to_done_mean_ms " \
+              "received_ratio".split()
 
 
 def outage(node: int, downtime: str = "") -> str:
@@ -105,17 +106,17 @@ def several_receivers() -> None:
 
 def comparison() -> None:
     screen, _ = run(f"{HERE}/cases/rpc-against-queue.ini", replications=5)
-    check(0 < screen.index("completed") < screen.index("completion") < screen.index("successful"), "they lead", screen)
+    check(0 < screen.index("completed") < screen.index("done") < screen.index("successful"), "they lead", screen)
     compared = " ".join(text("compare", "out").split())
-    has_headings = "completed (%)" in compared and "completion time" in compared
+    has_headings = "completed (%)" in compared and "done (ms)" in compared
     check(has_headings and re.search(r"5 runs per row.* queue 100\.0 0= \S+ \+", compared), "compare shows them",
           compared)
     check(text("plot", "out").startswith("out/plots/summary.svg"), "the summary is the first figure")
     figure = Path("out/plots/summary.svg").read_text(encoding="utf-8")
-    check("completed (%)" in figure and "completion time (ms)" in figure, "it has both panels")
+    check("completed (%)" in figure and "time from due to done (ms)" in figure, "it has both panels")
 
     screen, _ = run(write("s.ini", HEAD + QUEUE + "[variant get]\n[variant poll]\nconsumer.c.mode = poll\n"))
-    check("completion" not in screen, "variants of one model keep their own columns", screen)
+    check("p99" in screen, "variants of one model also keep their own columns", screen)
 
     run(write("s.ini", HEAD + "[variant rpc]\nrpc.r.server = b\nrpc-client.c.processes = a\nrpc-client.c.rpc = r\n"
               "[variant socket]\nsocket-server.s.process = b\nsocket-client.c.processes = a\n"

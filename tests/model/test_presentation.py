@@ -68,7 +68,11 @@ def different_models() -> None:
     calls = variant("rpc", RPC, "rpc s: service-time = 1 s", "rpc-client k: calls = 10")
     screen = screen_of(calls, variant("queue", QUEUE))
     check(re.search(r"blocked.* rpc [^a-z]*10\.2 .*queue [^a-z]* 20\b", screen), "the time blocked is shown", screen)
-    check("set loop = open" in screen, "a closed loop gets a footnote", screen)
+    check("set loop = open" not in screen, "equal plans need no footnote", screen)
+
+    calls += "; rpc-client.k.arrivals = 5500 ms"
+    screen = screen_of(calls, variant("queue", QUEUE))
+    check("set loop = open" in screen, "a closed loop that plans fewer calls gets one", screen)
     screen = screen_of(calls + "; rpc-client.k.loop = open", variant("queue", QUEUE))
     check("set loop = open" not in screen, "an open one does not", screen)
 

@@ -128,8 +128,14 @@ static void consumer_close(void *handle)
     end(&consumer->resource, PROCESS_EXITED);
 }
 
+static const void *consumer_source(const void *queue, const Program *reader)
+{
+    return &((const DeclaredQueue *)queue)->end;
+}
+
 Inlet amqp_topology_inlet(AmqpTopology *topology, const char *queue)
 {
     return (Inlet){ .object = g_hash_table_lookup(topology->queues, queue), .open = consumer_open,
-                    .take = consumer_take, .settle = consumer_settle, .close = consumer_close, .redelivers = true };
+                    .take = consumer_take, .settle = consumer_settle, .close = consumer_close,
+                    .source = consumer_source, .redelivers = true };
 }

@@ -211,5 +211,5 @@ static bool producer_copies(const void *exchange) { return amqp_topology_copies(
 Outlet amqp_topology_outlet(AmqpTopology *topology, const char *exchange)
 {
     return (Outlet){ .object = g_hash_table_lookup(topology->exchanges, exchange), .open = producer_open,
-                     .put = producer_put, .copies = producer_copies };
+                     .put = producer_put, .route = amqp_topology_route, .copies = producer_copies };
 }

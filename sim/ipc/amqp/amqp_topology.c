@@ -11,6 +11,7 @@ AmqpTopology *amqp_topology_new(Address broker, const AmqpSettings *client, Amqp
                                 .exchanges = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free),
                                 .queues = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free),
                                 .bindings = g_ptr_array_new_with_free_func(g_free),
+                                .router = amqp_router_new(),
                                 .producers = g_ptr_array_new_with_free_func(amqp_producer_free),
                                 .consumers = g_ptr_array_new_with_free_func(g_free) };
     amqp_topology_exchange(topology, "", &(AmqpExchange){ .kind = AMQP_DIRECT, .durable = true });
@@ -24,6 +25,7 @@ void amqp_topology_free(AmqpTopology *topology)
     g_hash_table_unref(topology->exchanges);
     g_hash_table_unref(topology->queues);
     g_ptr_array_unref(topology->bindings);
+    amqp_router_free(topology->router);
     g_free(topology);
 }
 
@@ -34,6 +36,7 @@ void amqp_topology_exchange(AmqpTopology *topology, const char *name, const Amqp
     exchange->number = g_hash_table_size(topology->exchanges);
     exchange->set.alternate = g_intern_string(settings->alternate);
     g_hash_table_insert(topology->exchanges, (gpointer)exchange->name, exchange);
+    (void)amqp_router_declare(topology->router, exchange->name, settings);
 }
 
 void amqp_topology_queue(AmqpTopology *topology, const char *name, const AmqpQueueSettings *settings)
@@ -43,11 +46,25 @@ void amqp_topology_queue(AmqpTopology *topology, const char *name, const AmqpQue
     queue->set.dead_exchange = g_intern_string(settings->dead_exchange);
     queue->set.dead_key = g_intern_string(settings->dead_key);
     g_hash_table_insert(topology->queues, (gpointer)queue->name, queue);
+    queue->end.name = queue->name;
+    amqp_router_add(topology->router, &queue->end);
 }
 
 void amqp_topology_bind(AmqpTopology *topology, const AmqpBinding *binding)
 {
     g_ptr_array_add(topology->bindings, amqp_binding_copy(binding));
+    (void)amqp_router_bind(topology->router, binding);
+}
+
+void amqp_topology_route(void *exchange, const Envelope *envelope, GArray *arrivals)
+{
+    const DeclaredExchange *from = exchange;
+    AmqpTarget to = { .exchange = from->name, .key = g_intern_string(envelope->key ? envelope->key : "") };
+    g_autoptr(GPtrArray) queues = amqp_router_route(from->topology->router, &to, envelope->message);
+    for (guint i = 0; i < queues->len; i++) {
+        OutletArrival arrival = { queues->pdata[i], queues->pdata[i], envelope->topic };
+        g_array_append_val(arrivals, arrival);
+    }
 }
 
 /* ---- copies ---- */

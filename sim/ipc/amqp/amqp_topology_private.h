@@ -3,6 +3,7 @@
 #pragma once
 #include <glib.h>
 
+#include "ipc/amqp/amqp_route.h"
 #include "ipc/amqp/amqp_topology.h"
 
 typedef struct {
@@ -13,7 +14,7 @@ typedef struct {
     AmqpProducerCounts counts;
 } DeclaredExchange;
 
-typedef struct { AmqpTopology *topology; const char *name; AmqpQueueSettings set; } DeclaredQueue;
+typedef struct { AmqpTopology *topology; const char *name; AmqpQueueSettings set; RouteEnd end; } DeclaredQueue;
 
 struct AmqpTopology {
     Address broker;
@@ -22,6 +23,7 @@ struct AmqpTopology {
     GHashTable *exchanges;              /* keys: names; values: DeclaredExchange *, owned */
     GHashTable *queues;                 /* keys: names; values: DeclaredQueue *, owned */
     GPtrArray *bindings;                /* elements: AmqpBinding *, owned */
+    Router *router;                     /* has all of these, whatever the broker has lost */
     GPtrArray *producers;               /* elements: ProducerHandle *, owned */
     GPtrArray *consumers;               /* elements: ConsumerHandle *, owned */
 };
@@ -33,5 +35,8 @@ int amqp_topology_redeclare_queue(DeclaredQueue *queue, AmqpChannel *channel);
 
 /* True if the bindings can route one message from this exchange to several queues. */
 bool amqp_topology_copies(const DeclaredExchange *exchange);
+
+/* Outlet.route of a DeclaredExchange.  The sources are DeclaredQueue.end. */
+void amqp_topology_route(void *exchange, const Envelope *envelope, GArray *arrivals);
 
 void amqp_producer_free(void *handle);

@@ -20,6 +20,21 @@ typedef struct {
     SenderRole role;
 } OutletOptions;
 
+/* What decides where a message goes. */
+typedef struct {
+    const Program *sender;
+    const char *key;            /* as in put() */
+    const char *topic;          /* the ZeroMQ topic that it carries from an earlier hop; NULL: none */
+    const IpcMessage *message;  /* has the headers */
+} Envelope;
+
+/* A queue or socket that a message can reach. */
+typedef struct {
+    const void *source;         /* as from Inlet.source() */
+    const void *copy;           /* identifies the copy of the message; sources with the same value compete for it */
+    const char *topic;          /* as in Envelope */
+} OutletArrival;
+
 /* Functions that send messages to `object`, such as a queue.  Each thread opens its own handle, which is valid until
  * the thread ends. */
 typedef struct {
@@ -30,6 +45,9 @@ typedef struct {
     /* Sends a message and takes over one reference to it.  `key` is the topic or routing key, or NULL.  May block.
      * Returns a number >= 0 on success.  On failure, drops the message and returns a negative error code. */
     int (*put)(void *handle, IpcMessage *message, const char *key) G_GNUC_WARN_UNUSED_RESULT;
+    /* Appends an OutletArrival for each place that a message is meant to reach by the declared connections, subscriptions
+     * and bindings, whatever their present state. */
+    void (*route)(void *object, const Envelope *envelope, GArray *arrivals);
     bool (*copies)(const void *object);     /* (optional) true if one message can have several receivers */
 } Outlet;
 
@@ -61,4 +79,5 @@ typedef struct {
      * again. */
     void (*settle)(void *handle, const Taken *taken, bool done, bool requeue);
     void (*close)(void *handle);
+    const void *(*source)(const void *object, const Program *reader);   /* identifies the queue or socket that it reads */
 } Inlet;

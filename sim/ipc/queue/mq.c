@@ -81,6 +81,28 @@ static void ended(void *user)
     g_free(manager);
 }
 
+static QueueStore *store_listening_at(const Queues *all, Address address)
+{
+    for (guint i = 0; i < all->stores->len; i++) {
+        QueueStore *store = all->stores->pdata[i];
+        const MqManager *manager = store->resolve == manager_resolve ? store->user : NULL;
+        if (manager && manager->address.host == address.host && manager->address.port == address.port)
+            return store;
+    }
+    return NULL;
+}
+
+static QueueStore *next_hop(void *user, const Queue *xmitq)
+{
+    const MqManager *manager = user;
+    for (guint i = 0; i < manager->channels->len; i++) {
+        const MqChannel *channel = manager->channels->pdata[i];
+        if (channel->xmitq == xmitq)
+            return store_listening_at(manager->all, channel->settings.to);
+    }
+    return NULL;
+}
+
 MqManager *mq_manager_new(Ipc *ipc, NodeId host, const char *name, const MqManagerSettings *settings)
 {
     enum { CLIENT_HEADER = 392 };                       /* bytes that IBM MQ adds to each message of a client */
@@ -99,6 +121,7 @@ MqManager *mq_manager_new(Ipc *ipc, NodeId host, const char *name, const MqManag
     manager->store = queue_store_new(ipc, at, &store);
     manager->store->user = manager;
     manager->store->resolve = manager_resolve;
+    manager->store->next_hop = next_hop;
     manager->store->started = started;
     manager->store->stopping = stopping;
     manager->store->ended = ended;

@@ -131,6 +131,20 @@ Queue *queue_find(const QueueStore *store, const char *name)
     return NULL;
 }
 
+const Queue *queue_final(QueueStore *store, const char *name)
+{
+    enum { MAX_HOPS = 1000 };   /* definitions can form a loop */
+    Destination destination = { .target = name };
+    for (int hop = 0; store && hop < MAX_HOPS; hop++) {
+        if (destination_find(store, destination.target, destination.manager, &destination) < 0)
+            return NULL;
+        if (!destination.manager)
+            return destination.queue;
+        store = store->next_hop(store->user, destination.queue);
+    }
+    return NULL;
+}
+
 int destination_find(QueueStore *store, const char *name, const char *manager, Destination *destination)
 {
     if (store->resolve) return store->resolve(store->user, name, manager, destination);

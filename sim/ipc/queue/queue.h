@@ -54,6 +54,9 @@ QueueStore *queue_store_new(Ipc *ipc, Address at, const QueueStoreSettings *sett
 QueueStore *queue_store_at(Ipc *ipc, Address at);           /* NULL: no store at this address */
 Queue *queue_new(QueueStore *store, const char *name, const QueueSettings *settings);
 Queue *queue_find(const QueueStore *store, const char *name);       /* NULL: none */
+
+/* Follows aliases, remote definitions and channels to the queue in which a put to `name` ends; NULL: there is none. */
+const Queue *queue_final(QueueStore *store, const char *name);
 void queue_store_stop(QueueStore *store);                   /* no effect if the store is already stopped */
 void queue_store_start(QueueStore *store);
 

@@ -95,9 +95,22 @@ static int outlet_put(void *handle, IpcMessage *message, const char *key)
     return error;
 }
 
+static const void *final_queue(const void *object, const Program *reader)
+{
+    const QueuePort *port = object;
+    return queue_final(port->set.store, port->set.name);
+}
+
+static void outlet_route(void *object, const Envelope *envelope, GArray *arrivals)
+{
+    OutletArrival arrival = { .source = final_queue(object, NULL), .topic = envelope->topic };
+    if (arrival.source)
+        g_array_append_val(arrivals, arrival);
+}
+
 Outlet queue_port_outlet(QueuePort *port)
 {
-    return (Outlet){ .object = port, .open = outlet_open, .put = outlet_put };
+    return (Outlet){ .object = port, .open = outlet_open, .put = outlet_put, .route = outlet_route };
 }
 
 /* ---- receiving ---- */
@@ -161,7 +174,7 @@ static void inlet_settle(void *handle, const Taken *taken, bool done, bool reque
 Inlet queue_port_inlet(QueuePort *port)
 {
     return (Inlet){ .object = port, .open = inlet_open, .take = inlet_take, .settle = inlet_settle,
-                    .close = close_user, .redelivers = true };
+                    .close = close_user, .source = final_queue, .redelivers = true };
 }
 
 /* ---- creation and end ---- */

@@ -86,6 +86,7 @@ struct QueueStore {
     /* The next members are only set if the store belongs to a queue manager. */
     void *user;
     int (*resolve)(void *user, const char *name, const char *manager, Destination *destination);
+    QueueStore *(*next_hop)(void *user, const Queue *xmitq);    /* the other end of its channel; NULL: none */
     void (*started)(void *user);
     void (*stopping)(void *user);       /* called when the store stops, before its transactions are rolled back */
     void (*ended)(void *user);          /* called at the end of the run; frees the queue manager */

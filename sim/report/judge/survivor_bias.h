@@ -8,6 +8,7 @@
 /* Returns the index of the metric that gives the share of the cases that `metric` counts: for the same section, or else
  * for the whole run.  Returns -1 if it counts all cases, or if the share was not measured. */
 int caveat_share(const Samples *samples, const char *metric);
+int caveat_share_in_row(const Samples *samples, guint variant, guint point, const char *metric);
 
 /* Returns a sentence on what the metric leaves out, or NULL if it leaves out little or nothing in these results. */
 const char *caveat_of(const Samples *samples, const char *metric);

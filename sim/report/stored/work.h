@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The headline of calls and messages: the share of the planned work that gets done, and its time from due to done. */
+#pragma once
+#include "report/stored/samples.h"
+
+#define WORK_COMPLETED "completed_ratio"
+#define WORK_RECEIVED "received_ratio"
+#define WORK_TIME "due_to_done_mean_ms"
+
+/* True if some row has one of the two ratios. */
+bool work_is_measured(const Samples *samples);
+
+/* Returns the ratio and then the time, ended by NULL.  The ratio is WORK_RECEIVED if a row has only that one; if another
+ * row has only WORK_COMPLETED, there are both. */
+const char *const *work_metrics(const Samples *samples);
+
+/* True if the runs are from a release in which a blocked caller planned fewer calls. */
+bool work_predates_plan(const Samples *samples);
+
+/* True if the ratios of some rows have different denominators. */
+bool work_plans_differ(const Samples *samples);
+
+/* Returns the mean counts behind the ratio of a row, such as "14 of 15"; NULL if it has none.  Free the text. */
+char *work_counts(const Samples *samples, guint variant, guint point);
