@@ -9,8 +9,7 @@
 #include "report/stored/supplied.h"
 
 gboolean warnings_strict;
-static bool summarized; /* the notes of a summary were printed */
-static guint found;     /* number of warnings about results */
+static guint found; /* number of warnings about results */
 
 bool warnings_of_plan(const Plan *plan, GError **error)
 {
@@ -37,16 +36,13 @@ static void print_notices(const GPtrArray *notices)
 
 void warnings_of_results(const Samples *samples)
 {
-    g_autoptr(GPtrArray) notices = caution_notices(samples, warnings_strict);
+    g_autoptr(GPtrArray) notices = caution_notices(samples);
     print_notices(notices);
 }
 
 void warnings_of_summary(Summary *summary)
 {
-    if (warnings_strict)
-        notices_add_few_crashes(summary->samples, true, summary->notices);
     print_notices(summary->notices);
-    summarized = true;
 }
 
 void warnings_of_expectations(const Plan *plan, const Samples *samples)
@@ -58,7 +54,7 @@ void warnings_of_expectations(const Plan *plan, const Samples *samples)
         notices_add(notices, NOTICE_WARNING, "%s", (char *)warnings->pdata[i]);
     for (guint i = 0; i < notes->len; i++)
         notices_add(notices, NOTICE_NOTE, "%s", (char *)notes->pdata[i]);
-    notices_suggest_defaults(plan, samples, summarized, notices);
+    notices_suggest_defaults(plan, samples, notices);
 
     print_notices(notices);
 }

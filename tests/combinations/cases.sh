@@ -115,7 +115,7 @@ for goal in 0.9999 1; do
     "$BANYAN" run goal.ini -o results/no-miss-seen --strict > out 2>&1; outcome $? "a goal of $goal gets no warning"
 done
 shows 0 'Too few runs to sample rare failures' "rare crashes need more runs" said rare-crashes
-shows 2 'warning: 10 runs are too few: they have only 30 crashes' "which --strict rejects" said rare-crashes --strict
+shows 0 'Too few runs' "which --strict accepts" said rare-crashes --strict
 
 if [ "${MODE:-}" = slow ]; then
     truth=$(awk 'BEGIN { for (d = 1; d < 8; d++) s += 2 ^ d * (254 - d) * (253 - d) * (252 - d) / (254 * 253 * 252); print s / 251 }')

@@ -61,7 +61,7 @@ static void many_comparisons_are_judged_together(Results *results, gconstpointer
     g_assert_nonnull(strstr(summary, "+4.0 ±3.5"));
     g_assert_nonnull(strstr(text, "chance"));
     g_assert_null(strstr(summary, "3.5 sig."));
-    g_assert_nonnull(strstr(text, "\nThe order of the variants changes at nodes affected = 16.7 %"));
+    g_assert_nonnull(strstr(text, "\nThe order of the variants changes between nodes affected = 10 % and 20 %"));
 }
 
 static void few_pairs_prove_nothing(Results *results, gconstpointer unused)
@@ -75,9 +75,8 @@ static void few_pairs_prove_nothing(Results *results, gconstpointer unused)
     g_assert_null(strstr(text, "significant"));
 }
 
-/* Means 4 and -2: the line from (0.1, 4) to (0.2, -2) meets 0 at 0.1 + 0.1 * 2/3;
- * the share has the linearised values s + (4 (b + 2) + 2 (a - 4)) / 36: a spread of 1.2/36. */
-static void the_sign_changes_where_the_line_meets_zero(Results *results, gconstpointer unused)
+/* The differences are 4 and -2. */
+static void a_crossover_names_its_neighbors(Results *results, gconstpointer unused)
 {
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
@@ -86,12 +85,9 @@ static void the_sign_changes_where_the_line_meets_zero(Results *results, gconstp
     const Crossover *crossover = &g_array_index(found, Crossover, 0);
     g_assert_cmpuint(crossover->before, ==, 0);
     g_assert_cmpuint(crossover->after, ==, 1);
-    g_assert_cmpfloat_with_epsilon(crossover->share, 2.0 / 3, 1e-12);
-    double reach = statistics_student(0.975, 2) * (1.2 / 36) / sqrt(3);
-    g_assert_cmpfloat_with_epsilon(crossover->high - crossover->low, 2 * reach, 1e-12);
     g_assert_false(crossover->certain);
     g_autofree char *text = crossover_text(samples, crossover);
-    g_assert_cmpstr(text, ==, "nodes affected = 16.7 % (15.8 % to 17.5 %); the differences near this point are not significant");
+    g_assert_cmpstr(text, ==, "between nodes affected = 10 % and 20 %; the differences there are not significant");
     g_autoptr(GArray) none = crossover_find(samples, 1, 0, 1);
     g_assert_cmpuint(none->len, ==, 0);
 }
@@ -111,27 +107,6 @@ static void settings_are_sorted_by_value(Results *results, gconstpointer unused)
     g_assert_cmpstr(samples_point(samples, crossover->after), ==, "{\"failure.crashes.fraction\": 0.2}");
 }
 
-static void a_crossover_keeps_the_unit_of_the_sweep(Results *results, gconstpointer unused)
-{
-    (void)unused;
-    for (int i = 0; i < 2; i++) {
-        g_free(results->plan->points[i].json);
-        results->plan->points[i].json = g_strdup(i ? "{\"failure.crashes.fraction\": 0.2, \"network.latency\": \"1 s\"}"
-                                                   : "{\"failure.crashes.fraction\": 0.2, \"network.latency\": \"10 ms\"}");
-    }
-    g_autoptr(Samples) samples = samples_read(results->directory, SAMPLES_ALL, NULL);
-    g_assert_null(samples);
-    Crossover crossover = { .before = 0, .after = 1, .certain = true, .share = 0.5, .low = NAN, .high = NAN };
-    samples = results_make(results, fill);
-    g_autofree char *text = crossover_text(samples, &crossover);
-    g_assert_cmpstr(text, ==, "latency = 505 ms");
-
-    crossover.low = -1;
-    crossover.high = 2;
-    g_autofree char *wide = crossover_text(samples, &crossover);
-    g_assert_true(g_str_has_prefix(wide, "latency = 505 ms (0 "));
-}
-
 #define CASE(name, swept) g_test_add("/comparison/" #name, Results, swept, results_set_up, name, results_tear_down)
 
 int main(int argc, char **argv)
@@ -140,8 +115,7 @@ int main(int argc, char **argv)
     CASE(says_what_differs_in_plain_words, NULL);
     CASE(many_comparisons_are_judged_together, "swept");
     CASE(few_pairs_prove_nothing, NULL);
-    CASE(the_sign_changes_where_the_line_meets_zero, "swept");
+    CASE(a_crossover_names_its_neighbors, "swept");
     CASE(settings_are_sorted_by_value, "swept");
-    CASE(a_crossover_keeps_the_unit_of_the_sweep, "swept");
     return g_test_run();
 }

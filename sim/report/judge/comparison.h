@@ -86,22 +86,18 @@ void finding_add_verdict(Table *table, const Finding *finding);
 /* ---- crossovers: the settings of a sweep at which one variant overtakes another (crossover.c) ----
  *
  * A crossover lies between two neighboring sweep points: one variant has the higher value at the first point, and
- * the other variant at the second point.  Linear interpolation gives the position, and the delta method its
- * confidence interval. */
+ * the other variant at the second point.  If the variants are equal at points in between, it lies at these. */
 
 typedef struct {
-    guint before, after;        /* indices of the two sweep points */
-    bool certain;               /* the difference is significant at both points */
-    double share;               /* position of the crossover: 0 at the point `before`, 1 at the point `after` */
-    double low, high;           /* 95 % confidence interval of `share`; NaN: unknown */
+    guint before, after;        /* indices of the two sweep points; the same for a single tie */
+    bool certain;               /* the difference is significant on both sides */
 } Crossover;
 
 /* Finds all crossovers between points that only differ in the last key of the sweep, in the order of the sweep.
  * Returns a GArray of Crossover; free it with g_array_unref(). */
 GArray *crossover_find(const Samples *samples, guint variant, guint against, guint metric);
 
-/* Says where the crossover is: "nodes crashed = 48 % (43 % to 55 %)", or "loss model between a and b" if
- * the values of the key are not numbers.  Free the text. */
+/* Says where the crossover is: "between nodes = 10 and 20", or "at nodes = 7".  Free the text. */
 char *crossover_text(const Samples *samples, const Crossover *crossover);
 
 /* ---- `banyan verify`: compares a simulation with a measurement on real sockets (verification.c) ---- */

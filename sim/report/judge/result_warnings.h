@@ -9,21 +9,14 @@
 /* Appends the warnings and then the notes of the runs as ResultNotice *, without the topic `except`, which may be NULL. */
 void notices_add_remarks(const Samples *samples, const char *except, GPtrArray *notices);
 
-/* Appends a warning if the runs have too few crashes; with `strict`, even if the possible loss is small.  Returns true
- * if it did. */
-bool notices_add_few_crashes(const Samples *samples, bool strict, GPtrArray *notices);
-
 /* Returns all warnings and notes (ResultNotice *) for output that has no marks.  Free the array. */
-GPtrArray *caution_notices(const Samples *samples, bool strict);
+GPtrArray *caution_notices(const Samples *samples);
 
 /* Returns the remarks as texts (char *), without "too few runs": searches choose their own number of runs. */
 GPtrArray *remark_texts(const Samples *samples);
 
 /* Likewise for a single run, without the remark whose topic is `except`, which may be NULL. */
 GPtrArray *remark_texts_of_run(const RunResult *result, const char *except);
-
-/* True if a run has a remark with this topic; NULL: with any topic. */
-bool remarks_have_topic(const Samples *samples, const char *topic);
 
 /* Returns a warning if an [expect] asks for more nines than the runs support; otherwise NULL.  Free it. */
 char *expectation_warning(const Expect *expect, const Plan *plan, const Samples *samples);

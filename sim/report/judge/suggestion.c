@@ -1,88 +1,70 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Suggests the newest defaults.  Each rule declares the topics of the notes that name its key (KeyDefault.notes). */
-#include "core/defaults.h"
-#include "report/format/layout.h"
+/* Suggests the newest defaults, if the results show one of the two effects that these remove. */
 #include "report/format/notice.h"
 #include "report/stored/query.h"
-#include "report/judge/result_warnings.h"
-#include "report/stored/settings.h"
+#include "report/stored/row_facts.h"
 #include "report/stored/supplied.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/edit.h"
-#include "world/features/note_topics.h"
-#include "world/result.h"
 
-static char *topic_id(const char *variant, const char *point, const char *topic)
+#define LAST_PART 0.9 /* control messages after this share of a run are background */
+
+static bool supplies(const Scenario *scenario, const char *key)
 {
-    return g_strjoin("\n", variant, point, topic, NULL);
+    for (guint i = 0; scenario && i < scenario->supplied->len; i++)
+        if (g_str_equal(g_array_index(scenario->supplied, Supplied, i).param->name, key))
+            return true;
+    return false;
 }
 
-static void topic_add(GHashTable *topics, const char *variant, const char *point, const char *topic)
-{
-    g_hash_table_add(topics, topic_id(variant, point, NULL));
-    g_hash_table_add(topics, topic_id(variant, point, remark_subject(topic)));
-}
-
-/* Returns the set of topic_id() for all warnings and notes, and with the topic NULL for each row that has any. */
-static GHashTable *topics_read(const Samples *samples)
-{
-    GHashTable *topics = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    g_autoptr(sqlite3_stmt) row = query_of_runs(
-        samples, "SELECT DISTINCT variant, point, topic FROM remark JOIN run ON run.id = remark.run WHERE " QUERY_RUNS,
-        NULL);
-    while (sql_next(row))
-        topic_add(topics, query_text(row, 0), query_text(row, 1), query_text(row, 2));
-    return topics;
-}
-
-/* The summary derives its footnote about sources that were down from a metric. */
-static void topics_add_skipped(GHashTable *topics, const Samples *samples)
-{
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            if (samples_named(samples, v, p, "publications_skipped").value > 0)
-                topic_add(topics, samples_variant(samples, v), samples_point(samples, p), DEFAULT_SPARE_NOTE);
-}
-
-static bool has_topic(GHashTable *topics, const Plan *plan, uint32_t variant, uint32_t point, const char *topic)
-{
-    g_autofree char *id = topic_id(plan->variants[variant], plan->points[point].json, topic);
-    return g_hash_table_contains(topics, id);
-}
-
-/* Adds the names of the keys that would change in one row, and that its notes name. */
-static void keys_collect(GPtrArray *keys, GHashTable *topics, const Plan *plan, uint32_t variant, uint32_t point)
+static bool newest_would_supply(const Plan *plan, uint32_t variant, uint32_t point, const char *key)
 {
     g_autoptr(Edited) edited = plan_edit(plan, variant, point, &EDIT_NEWEST_DEFAULTS, 1);
-    for (guint i = 0; edited->scenario && i < edited->scenario->supplied->len; i++) {
-        const Param *param = g_array_index(edited->scenario->supplied, Supplied, i).param;
-        const char *notes = key_default(param, DEFAULTS_NEWEST)->notes;
-        g_auto(GStrv) named_by = g_strsplit(notes ? notes : "", " ", -1);
-
-        for (char **topic = named_by; *topic; topic++)
-            if (has_topic(topics, plan, variant, point, *topic) &&
-                !g_ptr_array_find_with_equal_func(keys, param->name, g_str_equal, NULL))
-                g_ptr_array_add(keys, (gpointer)param->name);
-    }
+    return supplies(edited->scenario, key) && !supplies(plan->scenarios[variant * plan->point_count + point], key);
 }
 
-void notices_suggest_defaults(const Plan *plan, const Samples *samples, bool after_summary, GPtrArray *notices)
+/* True if the first run of a row is idle for most of its time, and sends control messages until its end. */
+static bool has_idle_cost(const Samples *samples, guint variant, guint point)
 {
-    g_autoptr(GHashTable) topics = topics_read(samples);
-    if (after_summary && !remarks_have_topic(samples, REMARK_SOURCES))
-        topics_add_skipped(topics, samples);
-    if (!g_hash_table_size(topics) || settings_entry(settings_shared(samples, NULL), "scenario", "defaults"))
-        return;
+    static const char sql[] =
+        "SELECT max(time_s), max(CASE WHEN value > 0 THEN time_s END) FROM series WHERE name = 'control_messages' "
+        "AND run = (SELECT min(id) FROM run WHERE variant = ?1 AND point = ?2 AND status = 'done')";
+    if (!(samples_value(samples, variant, point, "control_messages") > 0))
+        return false;
 
-    g_autoptr(GPtrArray) keys = g_ptr_array_new();
-    for (uint32_t v = 0; v < plan->variant_count; v++)
-        for (uint32_t p = 0; p < plan->point_count; p++)
-            if (has_topic(topics, plan, v, p, NULL))
-                keys_collect(keys, topics, plan, v, p);
-    if (!keys->len)
-        return;
+    g_autoptr(sqlite3_stmt) row = sql_prepare_optional(samples->db, sql);
+    sqlite3_bind_text(row, 1, samples_variant(samples, variant), -1, SQLITE_STATIC);
+    sqlite3_bind_text(row, 2, samples_point(samples, point), -1, SQLITE_STATIC);
+    if (!sql_next(row))
+        return false;
 
-    g_autofree char *names = layout_list(keys);
-    notices_add(notices, NOTICE_NOTE, "defaults = %d in [scenario] would set the key%s %s for you.", DEFAULTS_NEWEST,
-                keys->len > 1 ? "s" : "", names);
+    const DueTimes *stream = &row_facts(samples, variant, point)->stream;
+    double length = query_number(row, 0), last_message = query_number(row, 1);
+    return length > 2 * stream->last && last_message > LAST_PART * length;
+}
+
+static bool newest_would_help(const Plan *plan, const Samples *samples, uint32_t variant, uint32_t point)
+{
+    int v = samples_find(samples->variants, plan->variants[variant]);
+    int p = samples_find(samples->points, plan->points[point].json);
+    if (v < 0 || p < 0 || settings_defaults(&plan->scenarios[variant * plan->point_count + point]->settings) == DEFAULTS_NEWEST)
+        return false;
+
+    bool source_was_down = samples_value(samples, (guint)v, (guint)p, "publications_skipped") > 0;
+    return (source_was_down && newest_would_supply(plan, variant, point, "spare")) ||
+           (has_idle_cost(samples, (guint)v, (guint)p) && newest_would_supply(plan, variant, point, "cost-window"));
+}
+
+void notices_suggest_defaults(const Plan *plan, const Samples *samples, GPtrArray *notices)
+{
+    for (uint32_t i = 0; i < plan->variant_count * plan->point_count; i++) {
+        if (!newest_would_help(plan, samples, i / plan->point_count, i % plan->point_count))
+            continue;
+
+        notices_add(notices, NOTICE_NOTE,
+                    "add defaults = %d to [scenario]: random failures then leave the source up, and costs leave out "
+                    "the idle time after the stream.",
+                    DEFAULTS_NEWEST);
+        return;
+    }
 }

@@ -9,6 +9,6 @@
 GPtrArray *supplied_lines_of_plan(const Plan *plan);
 GPtrArray *supplied_lines_of_results(const Samples *samples);
 
-/* suggestion.c: adds a note if the scenario does not set `defaults`, and `defaults` would change a key that a warning
- * or note about the results names.  `after_summary`: the notes of the summary were printed too. */
-void notices_suggest_defaults(const Plan *plan, const Samples *samples, bool after_summary, GPtrArray *notices);
+/* suggestion.c: adds a note if a source was down, or the costs include idle time, and the newest defaults would change
+ * that. */
+void notices_suggest_defaults(const Plan *plan, const Samples *samples, GPtrArray *notices);

@@ -13,8 +13,6 @@ double risks_possible_loss(const Risks *risks, const Estimate *reached);
 
 typedef struct Doubt {
     Exposure exposure;       /* without `receivers`; use samples_exposure() */
-    double crashes;          /* the crashes in all runs, if the results show that they are too few; else 0 */
-    double runs_for_crashes; /* the replications that would have enough crashes; 0 if `crashes` is */
     double runs_needed;      /* the replications to use if rare failures could change the result noticeably; else 0 */
     bool ended_early;        /* a run ended while publications were in flight */
     bool load_unchecked;     /* the stream was too short for a check of the load */

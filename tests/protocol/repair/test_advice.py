@@ -53,7 +53,6 @@ follow("has adopted children", healing("tree-no-limit"), CURE, "protocol.max-deg
 
 flattened = stream(BINARY, "tree; repair = root", more="[failure f]; kind = crash; nodes = 3..9; at = 5 s")
 follow("more than doubled", flattened, REALISM, "protocol.max-degree")
-follow("would set the key", flattened, REALISM, "scenario.defaults")
 follow("more than doubled", flattened, REALISM, "scenario.defaults=2")
 
 behind_file = stream(BINARY, REPAIR + "; suspect-busy = yes", "upload = 10 Mbit/s",

@@ -95,11 +95,10 @@ def notes():
 def warnings_in_json():
     tree = ("[network]\nlatency = uniform(1 ms, 2 ms)\n[overlay]\nkind = kary-tree\narity = 3\nnodes = 2000\n"
             "[protocol]\nkind = tree\n[workload w]\nkind = publish\n")
-    for more in ("[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = 99.9999 %\n",
-                 "[failure f]\nkind = crash\ncount = 1\nspare = source\n"):
-        done = banyan("run", write("s.ini", tree + more), "-o", "out", "--fresh", "--strict", "--format", "json")
-        check(done.returncode == 2 and "too few" in str(json.loads(done.stdout)["warnings"]),
-              "too few runs fail --strict, and are a warning in JSON", done.stderr)
+    goal = "[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = 99.9999 %\n"
+    done = banyan("run", write("s.ini", tree + goal), "-o", "out", "--fresh", "--strict", "--format", "json")
+    check(done.returncode == 2 and "too few" in str(json.loads(done.stdout)["warnings"]),
+          "too few runs for a goal fail --strict, and are a warning in JSON", done.stderr)
 
 
 def messaging():

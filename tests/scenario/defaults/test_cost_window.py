@@ -139,17 +139,14 @@ def cases() -> None:
 
 
 def what_is_said() -> None:
-    def has_footnote(*keys: str) -> bool:
-        screen = text("run", scenario(*keys), "-o", "out", "--fresh", "-j", 1)
-        return "cost-window = stream" in " ".join(screen.split())
+    def has_note(*keys: str) -> bool:
+        return "add defaults = 3" in banyan("run", scenario(*keys), "-o", "out", "--fresh", "-j", 1).stderr
 
     small, second = f"{TREE}; overlay.nodes = 7", "scenario.defaults = 2"
-    check(has_footnote(small, second, "scenario.drain = 30 s"), "a footnote names the key if most of a run is idle")
-    check(has_footnote(small, second, "variant.a.workload.w.publications = 20; variant.b.workload.w.publications = 80"),
-          "or if the lengths differ")
-    check(not has_footnote(small, second, "workload.w.publications = 30"), "but not otherwise")
-    check(not has_footnote(small, "scenario.drain = 30 s"), "nor with cost-window = stream")
-    check(not has_footnote(MESH, second, "scenario.drain = 30 s; protocol.kind = plumtree"), "nor without background")
+    check(has_note(small, second, "scenario.drain = 30 s"), "a note suggests the newest defaults if most of a run is idle")
+    check(not has_note(small, second, "workload.w.publications = 30"), "but not otherwise")
+    check(not has_note(small, "scenario.drain = 30 s"), "nor with cost-window = stream")
+    check(not has_note(MESH, second, "scenario.drain = 30 s; protocol.kind = plumtree"), "nor without background")
 
     for keys, supplied in (("scenario.drain = 5 s", True), ("scenario.duration = 30 s", True), (second, False),
                            ("scenario.run-on = sockets", False), ("process.p.node = 1", False)):
