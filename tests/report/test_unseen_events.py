@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An interval contains the true mean, even if all runs together expect only about one miss, or one success.
+
+Each scenario has a seed whose ten runs show no such event.  With "-m slow", 200 seeds measure the coverage."""
+from lab import SLOW, ask, check, end, write
+
+ONE = "[workload w]; kind = publish; publications = 1"
+CASES = {  # the seed, the metric, its true mean, and the scenario
+    "a lost copy costs its subtree": (
+        2, "delivery_ratio", sum(2 ** depth * 0.999 ** depth for depth in range(1, 7)) / 126,
+        "[network]; latency = 10 ms; loss = 0.1 %; [overlay]; kind = kary-tree; arity = 2; nodes = 127; "
+        f"[protocol]; kind = tree; {ONE}"),
+    "so does one on a lossy link": (
+        1, "delivery_ratio", 0.95,
+        "[network]; latency = 10 ms; [link 0-1]; loss = 5 %; [overlay]; kind = chain; nodes = 20; "
+        f"[protocol]; kind = tree; {ONE}"),
+    "a slow link misses the deadline in all publications": (
+        4, "delivery_ratio", 1 - 0.45 / 90,
+        "deadline = 99.55 ms; [network]; latency = uniform(10 ms, 100 ms); [overlay]; kind = star; nodes = 21; "
+        "[protocol]; kind = flood; [workload w]; kind = publish; publications = 50; interval = 200 ms"),
+    "a link can be better than a total loss": (
+        1, "delivery_ratio", 0.01,
+        "[network]; latency = 10 ms; loss = 100 %; [link 0-1]; loss = 99 %; [overlay]; kind = chain; nodes = 2; "
+        f"[protocol]; kind = tree; {ONE}"),
+    "a call can succeed although none did": (
+        1, "rpc_success_ratio", 0.3 * 0.3,
+        "duration = 5 s; [network]; latency = 10 ms; loss = 70 %; [overlay]; nodes = 2; [process shop]; node = 0; "
+        "[process office]; node = 1; [rpc orders]; server = office; [rpc-client caller]; processes = shop; "
+        "rpc = orders; calls = 1; max-attempts = 1; deadline = 500 ms"),
+}
+
+
+def estimate(seed, metric):
+    result = ask("run", "s.ini", "-o", "out", "--fresh", "-j", 1, "--seed", seed, "--metric", metric)
+    return result["variants"][0]["metrics"][metric]
+
+
+def covers(found, truth):
+    return found["ci95"][0] <= truth <= found["ci95"][1]
+
+
+for what, (seed, metric, truth, scenario) in CASES.items():
+    write("s.ini", f"[scenario]; defaults = 3; {scenario}\n".replace("; ", "\n"))
+    found = estimate(seed, metric)
+    check(found["mean"] in (0, 1) and covers(found, truth), what, found)
+    if SLOW:
+        covered = sum(covers(estimate(other, metric), truth) for other in range(1, 201))
+        check(covered >= 180, f"{covered} of 200 intervals contain {truth:.4f}")
+end()
