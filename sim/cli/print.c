@@ -14,6 +14,7 @@
 #include "report/answer/answer.h"
 #include "report/export.h"
 #include "report/format/layout.h"
+#include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "report/traffic.h"
 #include "report/judge/violation.h"
@@ -52,13 +53,18 @@ bool is_results(const char *path)
 
 double printed_imprecision(sqlite3 *db, const Plan *plan)
 {
-    const double with_too_few_runs = 1.2;       /* the interval of a row with the mark ? cannot be trusted */
+    const double with_too_few_runs = 1.2;       /* rare failures that no run has sampled can lie outside the interval */
     g_autoptr(Samples) samples = samples_borrow(db, plan->text, SAMPLES_ALL, NULL);
     if (!samples) return NAN;
 
-    samples_add_zeros(samples, plan->precision_metric);
-    Estimate mean = samples_reported(samples, 0, 0, plan->precision_metric);
-    double wanted = plan->precision * (measure_is_share(plan->precision_metric) ? 1 : fabs(mean.value));
+    /* Unless the scenario names a metric, it means the delivery ratio whose interval the summary prints. */
+    const char *metric = plan->precision_metric;
+    if (!settings_of_experiment(samples, "precision-metric") && headline_has(samples, headline_metric(samples)))
+        metric = headline_metric(samples);
+
+    samples_add_zeros(samples, metric);
+    Estimate mean = samples_reported(samples, 0, 0, metric);
+    double wanted = plan->precision * (measure_is_share(metric) ? 1 : fabs(mean.value));
     double width = estimate_half_width(&mean), excess = width == 0 ? 0 : width / wanted;
     return mean.few_runs ? fmax(excess, with_too_few_runs) : excess;
 }

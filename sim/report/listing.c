@@ -2,8 +2,11 @@
 #include "report/export.h"
 
 #include <math.h>
+#include <string.h>
 
+#include "report/format/notice.h"
 #include "report/format/prose.h"
+#include "report/format/rounding.h"
 #include "report/judge/cell.h"
 #include "report/judge/survivor_bias.h"
 #include "report/format/layout.h"
@@ -26,29 +29,66 @@ static Scale scale_of(const Samples *samples, guint metric)
 }
 
 /* Rounds a value to four significant digits if it has no confidence interval. */
-static Estimate rounded(Estimate estimate)
+static Estimate rounded(Estimate estimate, bool is_share)
 {
     bool exact = estimate_half_width(&estimate) == 0 || estimate.count < 2;
     if (!exact || estimate.value == round(estimate.value) || !isfinite(estimate.value)) return estimate;
-    double unit = pow(10, floor(log10(fabs(estimate.value))) - 3), value = round(estimate.value / unit) * unit;
-    if (value == 100 && estimate.value < 100 - 1e-9) value -= unit;         /* 100 % would deny the misses */
+    int places = 3 - (int)floor(log10(fabs(estimate.value)));
+    double unit = pow(10, -places), value = round(estimate.value / unit) * unit;
+    if (is_share && percent_target_crossed(estimate.value, places))
+        value -= unit;
     estimate.value = estimate.low = estimate.high = value;
     return estimate;
 }
 
+/* A share gets more digits than its interval needs, where fewer would round it up to a target such as 100 %. */
+static Printed printed_share(const Estimate *percent)
+{
+    Printed printed = digits_printed(percent);
+    const char *point = strchr(printed.number, '.');
+    int places = point ? (int)strlen(point + 1) : 0;
+    if (percent->cut || !percent_target_crossed(percent->value, places))
+        return printed;
+
+    while (percent_target_crossed(percent->value, places))
+        places++;
+    g_free(printed.number);
+    printed.number = digits_fixed(percent->value, places);
+    return printed;
+}
+
+static void add_value(const Sheet *sheet, Table *table, guint variant, guint point, const char *metric, double factor)
+{
+    JudgedCell cell = cell_judge(sheet->samples, variant, point, metric);
+    if (cell.marks & 1U << MARK_NO_VALUE) {
+        table_add(table, cell_why_empty(sheet->samples, variant, point, metric));
+        return;
+    }
+
+    bool is_share = measure_is_share(metric);
+    Estimate value = rounded(digits_scaled(cell.estimate, factor), is_share);
+    table_printed(table, is_share ? printed_share(&value) : digits_printed(&value), "");
+}
+
+static void add_difference(const Sheet *sheet, Table *table, guint variant, guint point, guint metric, double factor)
+{
+    if (!cells_have_difference(sheet->samples, variant, 0, point, samples_metric(sheet->samples, metric))) {
+        table_add(table, CELL_UNFINISHED);
+        return;
+    }
+
+    Estimate difference = samples_difference(sheet->samples, variant, 0, point, metric).difference;
+    difference = rounded(digits_scaled(difference, factor), false);
+    table_printed(table, digits_signed(&difference, -1), "");
+}
+
 static void add_cells(const Sheet *sheet, Table *table, guint point, guint metric, double factor)
 {
-    const char *name = samples_metric(sheet->samples, metric);
     for (guint v = sheet->first; v < sheet->end; v++) {
-        JudgedCell cell = cell_judge(sheet->samples, v, point, name);
-        if (sheet->differences ? !cells_have_difference(sheet->samples, v, 0, point, name) : cell.missing != NULL) {
-            table_add(table, sheet->differences ? summary_symbols(1U << MARK_NO_DIFFERENCE) : cell.missing);
-            continue;
-        }
-        Estimate value = sheet->differences ? samples_difference(sheet->samples, v, 0, point, metric).difference
-                                            : cell.estimate;
-        value = rounded(digits_scaled(value, factor));
-        table_printed(table, sheet->differences ? digits_signed(&value, -1) : digits_printed(&value), "");
+        if (sheet->differences)
+            add_difference(sheet, table, v, point, metric, factor);
+        else
+            add_value(sheet, table, v, point, samples_metric(sheet->samples, metric), factor);
     }
 }
 
@@ -115,6 +155,15 @@ static void write_verdicts(const GArray *verdicts, TableStyle style, GString *ou
     prose_table(table, style, out);
 }
 
+static void write_equal_runs(const Samples *samples, const GArray *chosen, TableStyle style, GString *out)
+{
+    g_autoptr(GPtrArray) footnotes = notices_new();
+    for (guint i = 0; i < chosen->len && !footnotes->len; i++)
+        equal_runs_explain(samples, samples_metric(samples, g_array_index(chosen, guint, i)), footnotes);
+    if (footnotes->len)
+        prose_paragraph(((const ResultNotice *)footnotes->pdata[0])->text, style, out);
+}
+
 char *listing_text(const Samples *samples, const GArray *chosen, const GArray *verdicts, TableStyle style)
 {
     Sheet sheet = { .samples = samples, .style = style };
@@ -135,6 +184,7 @@ char *listing_text(const Samples *samples, const GArray *chosen, const GArray *v
     if (verdicts && verdicts->len) write_verdicts(verdicts, style, out);
     g_auto(GStrv) caveats = caveat_list(samples, chosen);
     for (char **caveat = caveats; *caveat; caveat++) prose_paragraph(*caveat, style, out);
+    write_equal_runs(samples, chosen, style, out);
     if (samples_pools_any(samples, chosen))
         prose_paragraph(MEASURE_POOLED_LEGEND, style, out);
     prose_paragraph(runs, style, out);

@@ -39,7 +39,7 @@ static void name_difference(Rows *rows)
 static char *difference_text(const Finding *finding, double factor, bool range)
 {
     if (finding->is_void)
-        return g_strdup(summary_symbols(1U << MARK_NO_DIFFERENCE));
+        return g_strdup(CELL_UNFINISHED);
 
     Estimate mean = digits_scaled(finding->paired.difference, factor);
     bool exact = mean.count && !(estimate_half_width(&mean) > 0) && mean.value != round(mean.value);

@@ -18,17 +18,22 @@ static int places_of(double share)
     return share > 0.999 && share < 1 ? 2 : 1;
 }
 
+double percent_target_crossed(double percent, int places)
+{
+    static const double targets[] = { 50, 90, 95, 99, 99.9, 100 };
+    double digit = pow(10, -places);
+    for (size_t i = 0; i < G_N_ELEMENTS(targets); i++) {
+        double shortfall = (targets[i] - percent) / digit;
+        if (shortfall > NOISE && shortfall <= 0.5 + NOISE)
+            return targets[i];
+    }
+    return 0;
+}
+
 static double round_percent(double share, int places)
 {
-    static const double targets[] = { 50, 90, 95, 99, 100 };
-    double scale = pow(10, places);
-    double exact = 100 * share * scale;
-
-    double digits = round(exact);
-    for (size_t i = 0; i < G_N_ELEMENTS(targets); i++)
-        if (digits == targets[i] * scale)
-            digits = floor(exact + NOISE);
-    return digits / scale;
+    double scale = pow(10, places), exact = 100 * share * scale;
+    return (percent_target_crossed(100 * share, places) ? floor(exact) : round(exact)) / scale;
 }
 
 static char *percent_text(double percent, int places)
@@ -41,12 +46,21 @@ char *rounded_percentage(double share)
     return percent_text(round_percent(share, places_of(share)), places_of(share));
 }
 
+char *rounded_percent_floor(double share)
+{
+    double scale = pow(10, places_of(share));
+    return percent_text(floor(100 * share * scale + NOISE) / scale, places_of(share));
+}
+
+char *rounded_percent_ceiling(double share)
+{
+    double scale = pow(10, places_of(share));
+    return percent_text(ceil(100 * share * scale - NOISE) / scale + 0.0, places_of(share)); /* + 0.0: no "-0" */
+}
+
 char *rounded_percent_interval(double low, double high)
 {
-    double low_scale = pow(10, places_of(low));
-    double high_scale = pow(10, places_of(high));
-    g_autofree char *from = percent_text(floor(100 * low * low_scale + NOISE) / low_scale, places_of(low));
-    g_autofree char *to = percent_text(ceil(100 * high * high_scale - NOISE) / high_scale, places_of(high));
+    g_autofree char *from = rounded_percent_floor(low), *to = rounded_percent_ceiling(high);
     return g_strconcat(from, "-", to, NULL);
 }
 

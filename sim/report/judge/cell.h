@@ -1,17 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A value with everything that qualifies it.  Tables, figures, captions and pages only draw it.
  *
- * A row is a variant at a sweep point, and a cell is one of its metrics.  A mark is a footnote symbol. */
+ * A row is a variant at a sweep point, and a cell is one of its metrics.  A mark is a condition that a footnote
+ * explains.  Some have a symbol, and each symbol has one meaning; the footnotes of the others name their variants. */
 #pragma once
 #include "report/stored/samples.h"
 
 #define VISIBLE_ALLOWANCE 0.01 /* an interval that reaches so far beyond its runs needs an explanation */
+#define CELL_UNFINISHED "unfinished" /* stands in place of a difference with MARK_NO_DIFFERENCE */
 
 /* Conditions that qualify a cell or a row, in the order of their footnotes.  A set has the bit 1 << mark for each. */
 typedef enum {
     MARK_ABSENCE,
     MARK_WHOLE_STREAM,
-    MARK_EQUAL_RUNS,
     MARK_DELIVERED_ONLY,
     MARK_PARTIAL,
     MARK_SOME_RUNS,
@@ -31,17 +32,26 @@ typedef enum {
 
 enum {
     MARKS_PARTIAL = 1U << MARK_DELIVERED_ONLY | 1U << MARK_PARTIAL,
-    MARKS_AFTER_NUMBER = MARKS_PARTIAL | 1U << MARK_SOME_RUNS | 1U << MARK_ABSENCE | 1U << MARK_WHOLE_STREAM |
-                         1U << MARK_EQUAL_RUNS | 1U << MARK_ENDLESS,
+    MARKS_AFTER_NUMBER = MARKS_PARTIAL | 1U << MARK_SOME_RUNS | 1U << MARK_ABSENCE | 1U << MARK_WHOLE_STREAM,
 };
 
 typedef struct {
     Estimate estimate;   /* `count` is the number of its runs; with `cut`, it is a lower bound */
     guint marks;         /* without those of its row */
     const char *missing; /* static words in place of the value, such as "source down"; else NULL */
+    bool has_equal_runs; /* they are random, but agree; `estimate` then has no width, unlike the exported interval */
 } JudgedCell;
 
 JudgedCell cell_judge(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* Returns static words that say why a cell has no number, such as "no delivery". */
+const char *cell_why_empty(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* Returns "all 20 runs", which stands in place of the interval of equal runs.  The text is never freed. */
+const char *equal_runs_text(size_t runs);
+
+/* If a share is 100 % or 0 % in all random runs of a row, adds a footnote on how far its true mean may be off. */
+void equal_runs_explain(const Samples *samples, const char *metric, GPtrArray *footnotes);
 
 /* True if the cells of this metric are medians.  A mean would have to leave out the drops that never end. */
 bool cell_is_median(const Samples *samples, const char *metric);
@@ -72,13 +82,19 @@ const char *run_count_text(RunCount count); /* "10 runs" or "3 to 44 runs"; neve
 
 /* ---- marks.c: symbols and footnotes ---- */
 
-/* Returns the symbols of a set of marks, such as "!?".  The text is never freed. */
+/* Returns the symbols of a set of marks, such as "!*".  The text is never freed. */
 const char *summary_symbols(guint marks);
 
 /* Returns the text of a mark that questions a whole row, such as that for a repair that comes too late; else NULL. */
 const char *mark_warning(SummaryMark mark);
 
 const char *mark_meaning(SummaryMark mark);
+
+typedef struct {
+    const char *symbol, *meaning;
+} MarkSymbol;
+
+extern const MarkSymbol mark_symbols[]; /* ended by a NULL symbol */
 
 /* Appends a footnote for each mark. */
 void marks_explain(const Samples *samples, guint marks, GPtrArray *footnotes);

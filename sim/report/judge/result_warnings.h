@@ -22,7 +22,7 @@ GPtrArray *remark_texts_of_run(const RunResult *result, const char *except);
 char *expectation_warning(const Expect *expect, const Plan *plan, const Samples *samples);
 
 /* Without such a warning, returns a note if the interval of a delivery ratio still reaches below a goal of 99 % or more,
- * as "FILE:LINE: …"; otherwise NULL.  Free it. */
+ * or if a lower bound meets an upper limit, as "FILE:LINE: …"; otherwise NULL.  Free it. */
 char *expectation_unproven_note(const Expect *expect, const Plan *plan, const Samples *samples);
 
 /* Returns the warnings of all [expect] sections, as "FILE:LINE: …". */

@@ -77,7 +77,7 @@ static bool has_model(const Summary *summary, guint row, const Model *model)
     return samples_named(summary->samples, at->variant, at->point, published).count > 0;
 }
 
-/* Returns the column of a counter with these values, one for each row.  A row without the model has a dash. */
+/* Returns the column of a counter with these values, one for each row. */
 static SummaryColumn *column_of(const Summary *summary, const Model *model, const char *metric, Scale scale,
                                 const double *values)
 {
@@ -88,7 +88,7 @@ static SummaryColumn *column_of(const Summary *summary, const Model *model, cons
     SummaryColumn *column = column_new(summary->samples, metric, scale, 0);
     for (guint row = 0; row < summary->rows->len; row++) {
         if (!has_model(summary, row, model)) {
-            column_add_cell(column, NULL, 1U << MARK_NO_VALUE, NULL);
+            column_add_empty_cell(column, "not measured");
             continue;
         }
 

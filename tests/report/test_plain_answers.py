@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the screens say about equal runs, rare failures, lower bounds, crossovers and old defaults."""
+import re
+
+from lab import banyan, check, end, equal, text, write
+
+RANDOM = "[network]; latency = uniform(10 ms, 100 ms)"
+FIXED = "[network]; latency = 10 ms"
+TREE = "[overlay]; kind = kary-tree; arity = 2; nodes = 15; [protocol]; kind = tree"
+ONE = "[workload w]; kind = publish; publications = 1"
+STREAM = "[workload w]; kind = publish; publications = 10; interval = 500 ms"
+
+
+def said(scenario, *words, command="run", head="defaults = 3"):
+    """Returns the exit status, and all output in one line."""
+    write("s.ini", f"[scenario]; {head}; {scenario}\n".replace("; ", "\n"))
+    done = banyan(command, "s.ini", "-o", "out", "--fresh", "-j", 1, *words)
+    return done.returncode, " ".join((done.stdout + done.stderr).split())
+
+
+def shows(what, pattern, outcome, never=None):
+    status, screen = outcome
+    check(status == 0 and re.search(pattern, screen) and not (never and re.search(never, screen)), what, outcome)
+
+
+def equal_runs():
+    """Node 1 has 6 of the 13 other receivers below it."""
+    shows("equal runs print no interval", r" 53\.8 all 10 runs ",
+          said(f"{RANDOM}; {TREE}; {ONE}; [failure f]; kind = crash; nodes = 1"), never=r"53\.8=|true mean")
+    shows("one line bounds the true mean: -ln(0.025) of 140 deliveries",
+          r" 100\.0 all 10 runs .*No miss in 10 runs; the true mean may be as low as 97\.3 %",
+          said(f"{RANDOM}; {TREE}; {ONE}"))
+    shows("also in the long table", r" 100 delivery_ratio No miss in 10 runs",
+          said(f"{RANDOM}; {TREE}; {ONE}", "--metric", "delivery_ratio"))
+    shows("a queue that cannot lose anything gets no interval", r" 100\.0 (exact|all 10 runs) ",
+          said(f"{FIXED}; upload = 100 Mbit/s; [overlay]; kind = chain; nodes = 6; [protocol]; kind = tree; {ONE}"))
+    shows("a cell without a number says why", r" 0\.0 exact no delivery",
+          said(f"{FIXED}; loss = 100 %; {TREE}; {ONE}"), never="–")
+
+    marks = [line.split()[0] for line in text("explain", "summary").partition("\nMarks\n")[2].splitlines()
+             if line[:3].strip()]
+    equal(sorted(marks), sorted("*+>#!"), "five marks have one meaning each")
+
+
+def rare_failures():
+    star = f"{FIXED}; loss = 1 %; [overlay]; kind = star; nodes = 21; [protocol]; kind = flood; {STREAM}"
+    shows("the crash of a named leaf is not rare", "Crash of node 20",
+          said(f"{star}; [failure f]; kind = crash; nodes = 20", "--strict"), never="oo few")
+    shows("a line names the variants that need more runs", r"Too few runs to sample rare failures \(tree\): use \d+ runs",
+          said(f"{RANDOM}; {ONE}; [overlay]; nodes = 121; [failure f]; kind = crash; count = 1; "
+               "[variant tree]; overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree; "
+               "[variant star]; overlay.kind = star; protocol.kind = tree"), never=r" \? ")
+
+
+def what_is_judged():
+    status, screen = said(f"precision = 3 %; {RANDOM}; {TREE}; {STREAM}; [failure f]; kind = crash; count = 2; at = 3.9 s")
+    low, high = map(float, re.search(r" (\d+\.\d)-(\d+\.\d) ", screen).groups())
+    check(status == 0 and high - low <= 6.2, "precision applies to the printed interval, apart from rounding", screen)
+
+    for metric in "latency_p50_ms", "all_messages_per_delivery":
+        _, screen = said(f"{RANDOM}; loss = 10 %; {TREE}; {ONE}")
+        _, asked = said(f"answer = {metric}; {RANDOM}; loss = 10 %; {TREE}; {ONE}")
+        equal(asked.count("±"), screen.count("±") + 1, f"answer gives {metric} an interval")
+
+    gap = (f"replications = 2; {FIXED}; [overlay]; kind = chain; nodes = 3; [protocol]; kind = tree; {STREAM}; "
+           "[failure f]; kind = crash; nodes = 1; at = 3.7 s; [expect gap]; metric = delivery_gap_max_ms")
+    shows("a lower bound proves no upper limit", r"\[expect gap\] is met, but not proven.*lower bound",
+          said(f"{gap}; op = le; value = 5000"))
+    shows("but a lower one", "met: 1 of 1", said(f"{gap}; op = ge; value = 100"), never="not proven")
+
+    shows("a long table does not round 418 of 420 deliveries up", r" 99\.5 \(",
+          said(f"seed = 7; replications = 3; {RANDOM}; {TREE}; {STREAM}; [failure f]; kind = crash; count = 1; at = 4.4 s",
+               "--metric", "delivery_ratio"))
+
+
+def crossover():
+    """Two hops of the tree take as long as the one of the star."""
+    shows("a crossover at a tie names that point", r"changes at nodes = 7\.",
+          said(f"replications = 2; {FIXED}; [protocol]; kind = tree; {ONE}; [variant star]; overlay.kind = star; "
+               "network.latency = 20 ms; [variant tree]; overlay.kind = kary-tree; overlay.arity = 2; "
+               "[sweep]; overlay.nodes = 3, 7, 255", "--metric", "latency_max_ms", command="compare"))
+
+
+def old_defaults():
+    crashes = f"{FIXED}; {TREE}; {ONE}; [failure f]; kind = crash; fraction = 50 %"
+    shows("a source that crashes calls for the newest defaults", r"note: add defaults = 3 to \[scenario\].* source up",
+          said(crashes, head=""))
+    shows("which keep it up", "sources stay up", said(crashes), never="add defaults")
+    shows("a scenario that they would not change gets no note", "100", said(f"{FIXED}; {TREE}; {ONE}", head=""),
+          never="defaults")
+
+
+equal_runs()
+rare_failures()
+what_is_judged()
+crossover()
+old_defaults()
+end()
