@@ -93,6 +93,7 @@ static bool add_share(Description *setup, const Section *section, const Variant 
             continue;
         phrase_range(setup, key_is(param, KEY_HEADING) ? " of " : " on ", percent, "%");
         g_string_append(setup->text, always_has(kind, TRAIT_HITS_LINKS) ? " of the links" : " of the nodes");
+        description_tell(setup, section->title, param->name);
         return true;
     }
     return false;
@@ -108,6 +109,7 @@ static bool add_probability(Description *setup, const Section *section, const Va
 
     g_string_append(setup->text, always_has(kind, TRAIT_HITS_LINKS) ? " of each link" : " of each node");
     phrase_range(setup, " with probability ", percent, "%");
+    description_tell(setup, section->title, "probability");
     return true;
 }
 
@@ -115,9 +117,12 @@ static bool add_probability(Description *setup, const Section *section, const Va
 static bool add_links(Description *setup, const Section *section, const Variant *kind)
 {
     const char *links = always_has(kind, TRAIT_HITS_LINKS) ? description_shared(setup, section->title, "links") : NULL;
-    if (links)
-        phrase_value(setup, " of ", strlen(links) <= MAX_LIST_LENGTH ? links : "selected links");
-    return links != NULL;
+    if (!links)
+        return false;
+
+    phrase_value(setup, " of ", strlen(links) <= MAX_LIST_LENGTH ? links : "selected links");
+    description_tell(setup, section->title, "links");
+    return true;
 }
 
 /* The number of nodes that the settings of a row specify; NaN if there is none. */
@@ -162,25 +167,35 @@ static bool has_strength(const Variant *kind)
     return kind && params_find(kind->params, kind->name);
 }
 
-/* Names the nodes that the scenario lists, or else counts those that were hit.  A recurring failure gets no count,
- * because a run can end before it has hit all its nodes. */
+static void tell_counts(Description *setup, const Section *section, const Variant *kind)
+{
+    for (const Param *param = kind ? kind->params : NULL; param && param->name; param++)
+        if (param->type == PARAM_COUNT && key_is(param, KEY_AMOUNT))
+            description_tell(setup, section->title, param->name);
+}
+
+/* Quotes the selector of the nodes, or else counts those that were hit.  A recurring failure gets no count, because a
+ * run can end before it has hit all its nodes. */
 static void add_nodes(Description *setup, const Section *section, const Variant *kind)
 {
-    Range hit = nodes_hit(setup, section, kind);
     const char *preposition = has_strength(kind) ? " on " : " of ";
-    bool recurs = always_has(kind, TRAIT_KEEPS_STRIKING);
-
     const char *nodes = description_shared(setup, section->title, "nodes");
     bool is_short = nodes && strlen(nodes) <= MAX_LIST_LENGTH;
     bool is_list = is_short && !strchr(nodes, '(') && strcmp(nodes, "all") != 0 && !g_str_has_prefix(nodes, "random");
+    Range hit = always_has(kind, TRAIT_KEEPS_STRIKING) ? RANGE_EMPTY : nodes_hit(setup, section, kind);
+
     if (is_list) {
         g_string_append(setup->text, preposition);
         phrase_value(setup, strchr(nodes, ',') || strstr(nodes, "..") ? "nodes " : "node ", nodes);
-    } else if (recurs && nodes && strcmp(nodes, "all") != 0) {
-        phrase_value(setup, preposition, is_short ? nodes : "some nodes");
-    } else if (!recurs && hit.min == round(hit.min) && hit.max == round(hit.max)) {
+        description_tell(setup, section->title, "nodes");
+    } else if (isnan(hit.min)) {
+        if (nodes && strcmp(nodes, "all") != 0)
+            phrase_value(setup, preposition, is_short ? nodes : "some nodes");
+        description_tell(setup, section->title, "nodes");
+    } else if (hit.min == round(hit.min) && hit.max == round(hit.max)) {
         phrase_count(setup, preposition, hit, "node");
-    } else if (!recurs && hit.max > 0) {
+        tell_counts(setup, section, kind);
+    } else {
         phrase_range(setup, preposition, hit, "nodes on average");
     }
 }
@@ -226,6 +241,7 @@ static void add_kept_state(Description *setup, const Section *section, const Var
 
     KeyValues values = description_values(setup, section->title, KEEP_STATE_KEY);
     bool keeps = false;
+    description_tell(setup, section->title, KEEP_STATE_KEY);
     if (values.varies)
         g_string_append(setup->text, ", " KEEP_STATE_KEY " varies");
     else if (values.text && parse_bool(values.text, &keeps, NULL) && keeps)
@@ -258,6 +274,7 @@ static void add_times(Description *setup, const Section *section, const Variant 
 {
     KeyValues at = description_values(setup, section->title, "at");
     KeyValues until = description_values(setup, section->title, "until");
+    description_tell(setup, section->title, "at until");
     if (at.varies || until.varies) {
         g_string_append(setup->text, " at varying times");
     } else if (at.text || (kind && params_find(kind->params, "at"))) {
@@ -300,11 +317,17 @@ static void add_failure(Description *setup, const Section *section)
 
     const Variant *kind = failure_kind(description_shared(setup, section->title, "kind"));
     phrase_value(setup, "; ", name);
+    description_tell(setup, section->title, "kind");
+    description_tell(setup, section->title, description_shared(setup, section->title, "kind"));
     if (!add_share(setup, section, kind) && !add_probability(setup, section, kind) && !add_links(setup, section, kind))
         add_nodes(setup, section, kind);
     add_times(setup, section, kind);
     add_restart(setup, section, kind);
     add_kept_state(setup, section, kind);
+
+    if (g_strcmp0(description_values(setup, section->title, "spare").text, "source") == 0)
+        description_tell(setup, section->title, "spare"); /* see add_sources() */
+    phrase_other_keys(setup, ", ", section, kind ? kind->params : NULL);
     if (kind && !registry_is_added(kind)) /* a plug-in can have its own metric of that name */
         add_sources_apart(setup, section);
 }

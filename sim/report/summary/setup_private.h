@@ -101,7 +101,7 @@ void setup_add_failures(Description *setup);
  * section, or if they fit another one too.  Free them. */
 char *setup_failure_words(const Description *setup, const Section *section);
 
-void setup_add_network(Description *setup); /* with its sites, node sets and links */
+void setup_add_network(Description *setup); /* with sites, node sets, links, and the keys that no phrase covers */
 void setup_add_payload(Description *setup); /* continues "60 publications": " of 1 kB to 10 members" */
 void setup_add_pace(Description *setup);    /* and the other keys of the workloads and groups */
 
