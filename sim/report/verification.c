@@ -147,7 +147,7 @@ static void write_sentence(const Block *block, guint width, GString *out)
 static void write_difference(const Block *block, guint metric, double factor, Table *table)
 {
     Estimate difference = digits_scaled(block->findings[metric].paired.difference, factor);
-    if (block->findings[metric].is_void) table_add(table, "n/a");
+    if (block->findings[metric].is_void) table_add(table, CELL_UNFINISHED);
     else if (block->reliable) table_printed(table, digits_signed(&difference, -1), "");
     else table_add(table, "unreliable");
 }

@@ -40,7 +40,7 @@ def like_with_like():
 
     scenario("duration = 155 ms")
     done = banyan(*VERIFY, "--set=network.latency=50 ms", "--replications=2")
-    check("n/a" in done.stdout, "a lower bound has no difference", done)
+    check("unfinished" in done.stdout, "a lower bound has no difference", done)
 
     scenario("drain = 300 ms\nrun-on = sockets")
     says(0, "simulated measured", "a scenario for sockets is also simulated", *VERIFY)

@@ -96,7 +96,8 @@ def judged_values():
     (endless,), = rows("SELECT count(*) FROM metric WHERE name = 'delivery_recovered' AND value = 0")
     check(5 <= endless < 10 and "to the end" in texts("drop"), "an endless drop is not averaged away", texts("drop"))
     drop = next(metric for metric in page()[1]["metrics"] if "drop" in metric["label"])
-    check(drop["missing"][0] == "to the end" and drop["cells"][1][4].startswith("n/a"), "nor on the page", drop)
+    check(drop["missing"][0] == "to the end" and drop["cells"][1][4].startswith("unfinished"), "nor on the page",
+          drop)
     check("beside a median" in text("compare", "out") and "(median)" in text("compare", "out", "--all"),
           "compare tells medians from means")
     check(re.search(r"drop[^<]*, median", page()[0]) and re.search(r"drop[^<]*, mean<", page()[0]), "so does the page")
@@ -105,11 +106,11 @@ def judged_values():
     draw("scenario.replications=5; scenario.duration=1 s; workload w.publications=1",
          "variant fast.network.latency=uniform(200 ms, 210 ms); variant slow.network.latency=uniform(600 ms, 610 ms)",
          "plot d.x=difference; plot d.y=latency_p99_ms", report=True)
-    check("n/a" in texts("d") and "lower bound" in caption("d"), "a lower bound has no difference", texts("d"))
+    check("unfinished" in texts("d") and "lower bound" in caption("d"), "a lower bound has no difference", texts("d"))
     words, charts = page()
     check("ms lower" not in words and charts["metrics"][1]["cells"][1][3].startswith(">"), "nor on the page")
     for command in (["compare", "out", "--all"], ["run", "s.ini", "-o", "out", "--format", "markdown"]):
-        check(re.search(r"latency p99.*n/a", text(*command)), f"nor in the long table of {command[0]}")
+        check(re.search(r"latency p99.*unfinished", text(*command)), f"nor in the long table of {command[0]}")
     compared = json.loads(text("run", "s.ini", "-o", "out", "--format", "json"))["comparisons"]
     equal([row["difference"] for row in compared if row["metric"] == "latency_p99_ms"], [None], "nor in JSON")
 

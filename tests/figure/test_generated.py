@@ -38,9 +38,8 @@ LABELS = {  # the first match counts
 }
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 FACTORS = {"%": 100, "s": 1e-3, "thousand": 1e-3}
-MARKS = {"?": "Too few runs", "!": "Overloaded", "~": "load was not checked", ">": "[Ll]ower bound",
-         "*": "successful deliveries only", "+": "do not count|Excludes the runs", "#": "Warning|whole stream where",
-         "=": "same in all runs"}
+MARKS = {"!": "Overloaded", ">": "[Ll]ower bound", "*": "successful deliveries only",
+         "+": "do not count|Excludes the runs", "#": "whole stream where"}
 seen = collections.Counter()
 
 
@@ -248,6 +247,6 @@ for index in map(int, os.environ.get("SCENARIOS", "").split() or range(60 if SLO
     except (AssertionError, LookupError, StopIteration, TypeError, ValueError):
         check(False, f"scenario {index}", traceback.format_exc() + source)
 
-KINDS = ("summary", "mean", "difference", "cdf", "stair", "band", "overlay", "chart", "?", "*", ">")
+KINDS = ("summary", "mean", "difference", "cdf", "stair", "band", "overlay", "chart", "*", ">")
 check(all(seen[kind] for kind in KINDS), f"every kind of value was compared: {dict(seen)}")
 end()

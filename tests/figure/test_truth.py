@@ -219,7 +219,7 @@ class Figure:
             if metric == "delivery_drop_ms" and not difference:
                 endless = [math.inf] * self.runs(row[0], point, "delivery_recovered").count(0)
                 values = [statistics.median_high(values + endless)] if len(values) > len(endless) else []
-            if not values or (difference and row[7] == "n/a" and "No difference is given" in self.caption):
+            if not values or (difference and row[7] == "unfinished" and "No difference is given" in self.caption):
                 continue
             is_pooled = metric in POOLED and not difference
             mean = factor * self.pooled(row[0], point, metric) if is_pooled else statistics.fmean(values)

@@ -57,7 +57,7 @@ def leading_metrics() -> None:
 
 def different_models() -> None:
     screen = screen_of("process b: start = 15 s", variant("socket", SOCKETS), variant("queue", QUEUE))
-    check(re.search(r"completed.* socket – – queue 100", screen), "a socket has a dash for completed", screen)
+    check(re.search(r"completed.* socket not measured queue 100", screen), "a socket has no such ratio", screen)
 
     screen = screen_of(failure("host-crash", "b", 2.5, 5), variant("pubsub", PUBLISH),
                        variant("durable", AMQP, "amqp-queue r.q: durable = yes", "consumer c: ack = manual"))

@@ -55,10 +55,11 @@ static void a_listing_has_all_that_was_chosen(Results *results, gconstpointer un
     for (guint m = 0; m < 3; m++)
         g_array_append_val(chosen, m);
     g_autofree char *plain = listing_text(samples, chosen, NULL, TABLE_PLAIN);
-    g_assert_nonnull(strstr(plain, "                             tree                 mesh  name\n"
-                                   "maximum hops                    9                    9  hops_max\n"
-                                   "delivery ratio (%)  60 (35 to 81)  100 (99.877 to 100)  delivery_ratio\n"
-                                   "latency p99 (s)            0.3914                  2.6  latency_p99_ms\n"));
+    g_assert_nonnull(strstr(plain, "                             tree  mesh  name\n"
+                                   "maximum hops                    9     9  hops_max\n"
+                                   "delivery ratio (%)  60 (35 to 81)   100  delivery_ratio\n"
+                                   "latency p99 (s)            0.3914   2.6  latency_p99_ms\n"));
+    g_assert_nonnull(strstr(plain, "No miss in 3 runs; the true mean may be as low as 99.8 %."));
     g_assert_nonnull(strstr(plain, "Differences to tree, paired by replication:\n\n"
                                    "                        mesh  name\n"
                                    "maximum hops               0  hops_max\n"

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the screens say about equal runs, rare failures, lower bounds, crossovers and old defaults."""
+"""What the screens say about equal runs, rare failures, lower bounds, crossovers, written keys and old defaults."""
 import re
+import shutil
 
 from lab import banyan, check, end, equal, text, write
 
@@ -14,7 +15,8 @@ STREAM = "[workload w]; kind = publish; publications = 10; interval = 500 ms"
 def said(scenario, *words, command="run", head="defaults = 3"):
     """Returns the exit status, and all output in one line."""
     write("s.ini", f"[scenario]; {head}; {scenario}\n".replace("; ", "\n"))
-    done = banyan(command, "s.ini", "-o", "out", "--fresh", "-j", 1, *words)
+    shutil.rmtree("out", ignore_errors=True)
+    done = banyan(command, "s.ini", "-o", "out", *words)
     return done.returncode, " ".join((done.stdout + done.stderr).split())
 
 
@@ -34,7 +36,7 @@ def equal_runs():
           said(f"{RANDOM}; {TREE}; {ONE}", "--metric", "delivery_ratio"))
     shows("a queue that cannot lose anything gets no interval", r" 100\.0 (exact|all 10 runs) ",
           said(f"{FIXED}; upload = 100 Mbit/s; [overlay]; kind = chain; nodes = 6; [protocol]; kind = tree; {ONE}"))
-    shows("a cell without a number says why", r" 0\.0 exact no delivery",
+    shows("a cell without a number says why", r" 0\.0 all 10 runs no delivery",
           said(f"{FIXED}; loss = 100 %; {TREE}; {ONE}"), never="–")
 
     marks = [line.split()[0] for line in text("explain", "summary").partition("\nMarks\n")[2].splitlines()
@@ -69,7 +71,7 @@ def what_is_judged():
     shows("but a lower one", "met: 1 of 1", said(f"{gap}; op = ge; value = 100"), never="not proven")
 
     shows("a long table does not round 418 of 420 deliveries up", r" 99\.5 \(",
-          said(f"seed = 7; replications = 3; {RANDOM}; {TREE}; {STREAM}; [failure f]; kind = crash; count = 1; at = 4.4 s",
+          said(f"seed = 7; replications = 3; {RANDOM}; {TREE}; {STREAM}; [failure c]; kind = crash; count = 1; at = 4.4 s",
                "--metric", "delivery_ratio"))
 
 
@@ -90,7 +92,18 @@ def old_defaults():
           never="defaults")
 
 
+def description():
+    once = f"replications = 1; {FIXED}; {ONE}; {TREE}"
+    shows("a failure names its selector", r"50 % loss on random\(2\) from 0 s",
+          said(f"{once}; [failure f]; kind = loss; loss = 50 %; nodes = random(2)"))
+    shows("and the keys that no phrase covers", "factor = 3",
+          said(f"{once}; [failure f]; kind = slow; count = 2; factor = 3"))
+    shows("so does a protocol", r"timeout 3\.5 s.* heartbeat = 100 ms",
+          said(f"{once}; repair = grandparent; timeout = 3.5 s; heartbeat = 100 ms"), never="timeout =")
+
+
 equal_runs()
+description()
 rare_failures()
 what_is_judged()
 crossover()

@@ -106,7 +106,7 @@ static char *needed_text(const Finding *finding)
 char *finding_verdict(const Finding *finding)
 {
     const Estimate *difference = &finding->paired.difference;
-    if (finding->is_void) return g_strdup("none, because one value is a lower bound or has no end");
+    if (finding->is_void) return g_strdup(CELL_UNFINISHED ": one value is a lower bound or has no end");
     if (difference->count == 0) return g_strdup("no replication has both values");
     FindingKind kind = finding_kind(finding);
     if (kind == FINDING_UNKNOWN) return g_strdup("only one pair of runs; add replications");

@@ -43,7 +43,7 @@ shows 0 'maximum .* hop' "--set changes the answer" joined run two.ini -o r --se
 two_variants 'answer = hops_mean, delivery_ration' > wrong.ini
 shows 2 "wrong.ini:2: .*did you mean 'delivery_ratio'" "an unknown metric is an error" "$BANYAN" check wrong.ini
 two_variants 'replications = 3' 'answer = repair_ms' > two.ini
-shows 0 'repair .* – No run has a value' "a metric without a value is named" joined run two.ini -o r
+shows 0 'repair .* not measured' "a metric without a value is named" joined run two.ini -o r
 
 { two_variants 'replications = 2'; echo 'network.loss = 0 % .. 20 % step 1 %'; } > many.ini
 "$BANYAN" compare many.ini > out

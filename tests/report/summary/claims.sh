@@ -48,7 +48,7 @@ write 'upload = 1 Mbit/s' '[scenario]' 'replications = 1' 'drain = 60 s' '[overl
     '[protocol]' 'kind = tree' '[variant narrow]' 'overlay.arity = 2' '[variant wide]' 'overlay.arity = 4'
 printf '%s\n' 'publications = 100' 'interval = 100 ms' 'size = 5 kB' >> s.ini
 shows 0 'narrow 100\.0 .* wide ! 100\.0 .*! Overloaded' "an overloaded row is marked" joined run s.ini --fresh
-shows 0 'wide ~ 100\.0 .*~ The load was not checked' "and so is a stream that is too short to tell" \
+shows 0 'wide 100\.0 .* The load was not checked' "and so is a stream that is too short to tell" \
     joined run s.ini --fresh --set workload.w.publications=10
 says copies-in-a-batch ',copies_per_delivery,1[,.]' "a batch has several copies" --format csv
 says memberlist-copies ',copies_per_delivery,8\.(0[5-9]|1[0-4])' "and so has a packet of memberlist" --format csv
@@ -68,8 +68,8 @@ for format in latex markdown; do
 done
 
 # ---- too few runs ----
-says rare-crash ' \? 100\.0 .*\? Too few runs .* needs 300 runs\.' "the mark comes before the bad run" --seed 7 --strict
-shows 0 '\? Too few runs' "also on the page" eval "'$BANYAN' report results/rare-crash -o page.html > /dev/null; cat page.html"
+says rare-crash ' 100\.0 .* Too few runs .* use 300 runs\.' "the line comes before the bad run" --seed 7 --strict
+shows 0 'Too few runs' "also on the page" eval "'$BANYAN' report results/rare-crash -o page.html > /dev/null; cat page.html"
 says rare-crash '' "with so many runs" --seed 7 --replications 300
 lacks 'oo few' "it is gone"
 stored rare-crash latency_p99_ms 'runs == 300 && low < 581 && 581 < high' "and the interval holds the true mean"

@@ -74,7 +74,7 @@ def page_rows():
 
 def terminal_rows(output, count):
     """Returns the variant, marks and all cells of each of `count` rows."""
-    lines = re.findall(rf"^(?:\d+ kbit/s)? *({'|'.join(VARIANTS)}) +([!?~#]*) *((?:[-+−>–\dn]|to the end).*)",
+    lines = re.findall(rf"^(?:\d+ kbit/s)? *({'|'.join(VARIANTS)}) +(!?) *((?:[-+−>\dn]|to the end|unfinished).*)",
                        output.partition("\n\n")[2], re.M)
     return [(*lines[i][:2], " ".join(line[2] for line in lines[i::count]).split()) for i in range(count)]
 
@@ -88,7 +88,7 @@ def headline_of(row):
 
 
 def cells_of(row):
-    return {COLUMNS[heading][0]: cell.replace("=", "") for heading, cell in row.cells if heading in COLUMNS}
+    return {COLUMNS[heading][0]: cell for heading, cell in row.cells if heading in COLUMNS}
 
 
 def median_drop(row):
@@ -107,7 +107,7 @@ def check_json(row, metrics):
         if heading == "95 % CI":
             continue
         name, field = COLUMNS[heading]
-        if cell == "–":
+        if cell in ("", "no phase", "no delivery") and name != "delivery_drop_ms":
             assert name not in metrics, (row, name)
             continue
 
@@ -115,7 +115,7 @@ def check_json(row, metrics):
             assert cell == median_drop(row), (row, name)
             continue
 
-        digits = cell.strip(">*+=").replace(",", "")
+        digits = cell.strip(">*+").replace(",", "")
         is_share = name.startswith("delivery_ratio")       # a share may be rounded down
         error = metrics[name][field] * (100 if is_share else 1) - float(digits)
         assert -0.501 <= error * 10 ** len(digits.partition(".")[2]) <= (1 if is_share else 0.501), (row, metrics[name])
@@ -165,7 +165,7 @@ def check_compare(rows):
         if row is base:
             assert cells == [cells_of(row)[name] for name in (headline_of(row), *MAIN[2::2])], (cells, row)
         else:
-            assert ("n/a" in cells) == (">" in own + of_base), (cells, row, base)
+            assert ("unfinished" in cells) == (">" in own + of_base), (cells, row, base)
 
 
 def check_tune(rows):
@@ -215,5 +215,5 @@ for number in range(40 if SLOW else 6):
         fault = f"{scenario(number)}{error}"
     check(not fault, f"random scenario {number}", fault)
 
-check(all(seen[what] for what in (*"!?>*", "tune skips a marked row")), f"the scenarios have each mark: {dict(seen)}")
+check(all(seen[what] for what in (*"!>*", "tune skips a marked row")), f"the scenarios have each mark: {dict(seen)}")
 end()

@@ -51,13 +51,13 @@ def report() -> str:
 def headline() -> None:
     shown = case("crash-sweep", *SMALL, "--set", "record.deliveries=yes")
     during, whole = percent_since(10, "tree", "%0.5%"), percent_since(0, "tree", "%0.5%")
-    has(shown, rf"50 % tree \?? ?\S+ {during:.1f} \S+ \S+ to the end .* whole .* 50 % tree \?? ?{whole:.1f} ",
+    has(shown, rf"50 % tree \S+ {during:.1f} \S+ \S+ to the end .* whole .* 50 % tree {whole:.1f} ",
         "the main table has the ratio during the failure, and the second that of the whole stream")
 
     text("plot", "out")
     for figure in "summary", "nodes-reached":
         check(any(abs(mean - during) < 1e-3 for mean in drawn(figure)), f"the figure {figure} has it", drawn(figure))
-    has(Path("out/plots/summary.table.tex").read_text(), rf"tree \??\s?& {during:.1f} &", "so has the table in LaTeX")
+    has(Path("out/plots/summary.table.tex").read_text(), rf"tree & {during:.1f} &", "so has the table in LaTeX")
     has(Path("out/plots/spread.caption.md").read_text(), "whole stream", "the latency CDF says what it covers")
 
 
@@ -72,7 +72,7 @@ def one_study() -> None:
     page = report()
     check("mean of 12 runs" in page and f"{100 - missed['mesh']:.1f}" in page and
           f">{missed['mesh']:.0f}" in Path("out/plots/why.svg").read_text(), "so has the report", page)
-    has(text("compare", "out"), rf"during .* mesh \?? ?(\S+ )?\+{missed['tree'] - missed['mesh']:.1f} ",
+    has(text("compare", "out"), rf"during .* mesh (\S+ )?\+{missed['tree'] - missed['mesh']:.1f} ",
         "compare subtracts the headlines")
 
 
@@ -131,7 +131,7 @@ def comparison() -> None:
     slow = ("[scenario]\nreplications = 2\n[overlay]\nkind = chain\nnodes = 11\n[protocol]\nkind = flood\n"
             "[workload w]\nkind = publish\n[variant a]\nlabel = x_1]\nnetwork.latency = 3 s\n"
             "[variant b]\nnetwork.latency = 1 ms\n")
-    has(text("compare", write("s.ini", slow), "-o", "bounds"), r" b 100\.0 n/a 10\.0 n/a .*n/a No difference",
+    has(text("compare", write("s.ini", slow), "-o", "bounds"), r" b .*unfinished.* unfinished.* No difference",
         "a lower bound is not subtracted")
     has(text("compare", "bounds", "--format", "latex"), r"b minus x\\_1", "a label is escaped")
 
@@ -196,7 +196,7 @@ def earlier_results() -> None:
         with closing(sqlite3.connect("out/results.db")) as db, db:
             db.execute("DELETE FROM metric WHERE run <= ? AND name IN "
                        "('delivery_ratio_failure', 'delivery_drop_ms', 'delivery_recovered')", (runs,))
-        has(text("merge", "out", "-o", f"merged-{runs}"), rf"repaired-tree \?? ?{whole:.1f} .* before during ",
+        has(text("merge", "out", "-o", f"merged-{runs}"), rf"repaired-tree {whole:.1f} .* before during ",
             f"if {runs} of 4 runs lack them, the headline covers the whole stream")
 
 

@@ -231,15 +231,15 @@ def marks() -> None:
         "! Overloaded: a link or processor is full, and delays grow or messages are lost. Next", "overload")
 
     has(case("p99-contradicts-cdf", "--replications", 4, "--set", "overlay.nodes=60"),
-        r"mesh 100.0= \S+ \d+ \d+ ±\d+", "the p99 has an interval")
+        r"mesh 100.0 all 4 runs \d+ \d+ ±\d+", "the p99 has an interval")
     caption_has("spread", "all expected deliveries.* Curves pool all 4 runs, so a percentile can differ",
                 "the CDF says why it differs")
 
     shown = case("readme-plus-repair", "--replications", 2)
-    has(shown, r"tree \?? ?\d.* repaired \??# .* # Nodes crash at the first publication", "a warning marks its row")
+    has(shown, r"Nodes crash at the first publication[^.]* \(repaired\)", "a warning names its row")
     caption_has("summary", "Warning for repaired: Nodes crash at the first publication", "and the caption")
     shown = case("readme-plus-repair", "--replications", 2, "--set", "failure.crashes.at=0.5s")
-    has(shown, r"repaired \??# .* # Repair cannot act.* note: repaired: ", "so does a repair that comes too late")
+    has(shown, r"Repair cannot act[^.]* \(repaired\).* note: repaired: ", "so does a repair that comes too late")
     check(len(set(means("delivery_ratio").values())) == 1, "which has changed nothing")
     lacks(case("readme-plus-repair", "--replications", 2, "--set", "failure.crashes.at=0.5s", "--set",
                "workload.news.publications=30"), "cannot act", "a longer stream has no mark")

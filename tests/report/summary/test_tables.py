@@ -20,8 +20,9 @@ HERE = Path(__file__).resolve().parent
 GENERATOR = runpy.run_path(str(HERE.parents[1] / "figure/test_summary.py"))
 MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
 TARGETS = [50, 90, 95, 99, 100]         # a percentage is never rounded up to these
-CELL = r" +(>?[\d,.]+[*+=#]*|–|source down|no receiver)"
-INTERVAL = r"(?: +(?:([\d.]+)-([\d.]+)|same in all runs|exact))?"
+CELL = r" +(>?[\d,.]+[*+#]*|–)"
+REASON = r"(source down|no receiver|no delivery) *$"
+INTERVAL = r"(?: +(?:([\d.]+)-([\d.]+)|all \d+ runs|exact))?"
 ROW = re.compile(CELL + INTERVAL + 2 * CELL + r"(?: +±([\d,.]+))?" + 2 * CELL + "$")
 STREAM = [*MAIN[:3], "latency_max_ms", *MAIN[3:]]
 CAN_PLOT = shutil.which("gnuplot")
@@ -58,10 +59,10 @@ def stored_rows():
 
 def check_cell(cell, name, row):
     if name not in row:
-        assert cell in ("–", "source down", "no receiver"), cell
+        assert cell == "–", cell
         return
 
-    digits = cell.strip(">*+=#").replace(",", "")
+    digits = cell.strip(">*+#").replace(",", "")
     step, mean = 10 ** -len(digits.partition(".")[2]), float(row[name]["pooled" if name in MAIN[3:] else "mean"])
     tolerance, fault = 0.5001 * step, f"{cell} differs from {row[name]}"
     if name.startswith("delivery_ratio"):
@@ -74,9 +75,14 @@ def check_cell(cell, name, row):
     assert ("*" in cell) == (name.startswith("latency") and float(row["delivery_ratio_failure"]["mean"]) < 0.99), fault
 
 
+def with_dashes(text, columns):
+    """A reason stands for the rest of its row."""
+    return re.sub(REASON, lambda found: " –" * (columns - (found[1] == "no delivery")), text, flags=re.M)
+
+
 def check_stream_table(text):
     """It is the second one if a failure begins in mid-stream; test_agreement.py checks the first."""
-    printed = re.findall(len(STREAM) * CELL + "$", text.split("\n\n")[2], re.M)
+    printed = re.findall(len(STREAM) * CELL + "$", with_dashes(text, len(STREAM)).split("\n\n")[2], re.M)
     assert len(printed) == len(stored_rows()), text
     for cells, row in zip(printed, stored_rows()):
         for name, cell in zip(STREAM, cells):
@@ -84,7 +90,8 @@ def check_stream_table(text):
 
 
 def check_main_table(text):
-    printed = [found.groups() for line in text.split("\n\n")[1].splitlines() if (found := ROW.search(line))]
+    lines = with_dashes(text, len(MAIN)).split("\n\n")[1].splitlines()
+    printed = [found.groups() for line in lines if (found := ROW.search(line))]
     stored = stored_rows()
     assert len(printed) == len(stored) > 0, text
 
@@ -98,7 +105,7 @@ def check_main_table(text):
             assert abs(2 * float(spread.replace(",", "")) / width - 1) <= 0.05, text
 
         ends = [100 * float(row[headline][end] or 0) for end in ("ci_low", "ci_high")]
-        assert bool(low) == (ends[1] - ends[0] > 1e-6), text
+        assert bool(low) == (row[headline]["min"] != row[headline]["max"]), text
         assert not low or (-1e-6 <= ends[0] - float(low) < 0.1 and -1e-6 <= float(high) - ends[1] < 0.1), text
 
 
@@ -161,16 +168,16 @@ def retransmitted_loss_needs_no_more_runs():
 
 def a_small_risk_matters_only_to_an_expectation():
     scenario = (HERE.parent / "coverage/wide-tree-loss.ini").read_text()
-    assert "? Too few" in written(scenario), "repaired losses can move the p99 latency"
+    assert "Too few" in written(scenario), "repaired losses can move the p99 latency"
 
     scenario = scenario.replace("recover = yes", "")      # loses about 0.4 points on average
     assert "oo few" not in written(scenario)
     limit = means(MAIN[0])[0] - 1e-6
-    assert "? Too few" in written(f"{scenario}[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = {limit}\n")
+    assert "Too few" in written(f"{scenario}[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = {limit}\n")
 
 
-def a_point_without_deliveries_has_dashes():
-    assert "– No run has a value." in case("figure-picks-empty-point")
+def a_point_without_deliveries_says_so():
+    assert "no delivery" in case("figure-picks-empty-point")
     assert not CAN_PLOT or "delay.svg" in banyan("plot", "r")
 
 
@@ -190,7 +197,7 @@ def retransmissions_cost_latency():
 
 def documents_have_the_same_table():
     text = case("report-names-wrong-run", "--replications", 4)
-    row = re.search(r"30 % tree \?? ?((?:\S+ ){6})", text)[1].split()
+    row = re.search(r"30 % tree ((?:\S+ ){6})", text)[1].split()
     for ending in ["html", "md", "tex"] if CAN_PLOT else ["html"]:
         banyan("report", "r", "--format", ending)
         document = Path(f"r/report.{ending}").read_text()
@@ -217,7 +224,7 @@ def a_messaging_sweep_shows_the_latency():
 
 
 def there_is_one_number_of_replications():
-    assert len(re.findall(r"replications|needs \d+ runs", case("two-replication-counts"))) == 1
+    assert len(re.findall(r"replications|use \d+ runs", case("two-replication-counts"))) == 1
     text = banyan("run", HERE / "cases/two-replication-counts.ini", "-o", "r", "--format", "none")
     assert text.count("replications") == 1, text
 
@@ -259,7 +266,7 @@ def random_scenario(number):
 def main():
     tests = {test.__name__.replace("_", " "): test for test in (
         churn_has_the_mean_of_all_runs, control_traffic_counts, retransmitted_loss_needs_no_more_runs,
-        a_small_risk_matters_only_to_an_expectation, a_point_without_deliveries_has_dashes,
+        a_small_risk_matters_only_to_an_expectation, a_point_without_deliveries_says_so,
         a_crash_sweep_shows_the_latency, retransmissions_cost_latency, documents_have_the_same_table,
         the_faster_variant_changes_with_size, all_sweep_points_are_shown, a_messaging_sweep_shows_the_latency,
         there_is_one_number_of_replications, phases_follow_the_scenario, sites_have_their_traffic,

@@ -56,8 +56,8 @@ def sign_test(runs, significant):
     row, = data(text, "compare", "--metric", HEADLINE)["comparisons"]
     same("p", row["p"], 2 / 2 ** runs)
     need(row["significant"] == significant, row)
-    says(text, "compare", must=r"\+46\.2= sig" if significant == "yes" else r"\+46\.2= +\d")
-    says(text, must=r"53\.8= .*= The same in all runs", never="exact")
+    says(text, "compare", must=rf"\+46\.2 \(all {runs} runs\)" + (" sig" if significant == "yes" else r" +[−+\d]"))
+    says(text, must=rf"53\.8 +all {runs} runs", never="exact")
 
 
 case("equal/five-pairs", sign_test, 5, "no")
