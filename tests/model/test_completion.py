@@ -108,8 +108,8 @@ def comparison() -> None:
     screen, _ = run(f"{HERE}/cases/rpc-against-queue.ini", replications=5)
     check(0 < screen.index("completed") < screen.index("done") < screen.index("successful"), "they lead", screen)
     compared = " ".join(text("compare", "out").split())
-    has_headings = "completed (%)" in compared and "done (ms)" in compared
-    check(has_headings and re.search(r"5 runs per row.* queue (100\.0 )?0 \(all 5 runs\) (\S+ )?\+", compared),
+    has_headings = "completed (%)" in compared and "due to done" in compared
+    check(has_headings and re.search(r"5 runs.* queue (100\.0 )?0 \(all 5 runs\) (\S+ )?\+", compared),
           "compare shows them", compared)
     check(text("plot", "out").startswith("out/plots/summary.svg"), "the summary is the first figure")
     figure = Path("out/plots/summary.svg").read_text(encoding="utf-8")

@@ -61,13 +61,14 @@ def different_models() -> None:
 
     screen = screen_of(failure("host-crash", "b", 2.5, 5), variant("pubsub", PUBLISH),
                        variant("durable", AMQP, "amqp-queue r.q: durable = yes", "consumer c: ack = manual"))
-    check(re.search(r" durable 10 10 –", screen) and not re.search(r" durable [^a-z]* 0 0", screen),
-          "a broker has dashes for the copies of ZeroMQ", screen)
+    check(re.search(r" durable 10 10 not measured", screen) and not re.search(r" durable [^a-z]* 0 0", screen),
+          "a broker has no counts for the copies of ZeroMQ", screen)
 
     # Each call blocks for 1 s and a round trip, and each put for a round trip.
     calls = variant("rpc", RPC, "rpc s: service-time = 1 s", "rpc-client k: calls = 10")
     screen = screen_of(calls, variant("queue", QUEUE))
-    check(re.search(r"blocked.* rpc [^a-z]*10\.2 .*queue [^a-z]* 20\b", screen), "the time blocked is shown", screen)
+    check(re.search(r"blocked.* rpc [^a-z]*10\.2 .*queue [^a-z]* not measured 20\b", screen),
+          "the time blocked is shown", screen)
     check("set loop = open" not in screen, "equal plans need no footnote", screen)
 
     calls += "; rpc-client.k.arrivals = 5500 ms"

@@ -6,7 +6,6 @@
 #pragma once
 #include "report/stored/samples.h"
 
-#define VISIBLE_ALLOWANCE 0.01 /* an interval that reaches so far beyond its runs needs an explanation */
 #define CELL_UNFINISHED "unfinished" /* stands in place of a difference with MARK_NO_DIFFERENCE */
 
 /* Conditions that qualify a cell or a row, in the order of their footnotes.  A set has the bit 1 << mark for each. */

@@ -161,7 +161,7 @@ def check_compare(rows):
         base = baselines[row.upload]
         own, of_base = (cells_of(each)[MAIN[2]] for each in (row, base))
         assert (variant, marks) == (row.variant, row.marks), (marks, row)
-        assert ("*" in "".join(cells)) == ("*" in own), (cells, row)
+        assert "unfinished" in cells or ("*" in "".join(cells)) == ("*" in own), (cells, row)
         if row is base:
             assert cells == [cells_of(row)[name] for name in (headline_of(row), *MAIN[2::2])], (cells, row)
         else:

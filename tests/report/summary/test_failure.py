@@ -173,7 +173,7 @@ def footnotes() -> None:
     shown = case("carriers")
     has(shown, "Datagrams are used by plain;.* The cost of stream lacks the headers and retransmissions",
         "the footnotes on transport name their rows")
-    has(report(), "Intervals reach further down.* such as one more lost copy", "a lopsided interval is explained")
+    has(report(), "Intervals allow for a case that no run had", "an interval is explained")
     has(text("compare", "out", "--format", "markdown"), "these intervals allow for no unseen bad case",
         "compare says how its intervals differ")
     check("unseen" not in text("compare", "out"), "but not on the screen")

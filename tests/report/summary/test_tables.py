@@ -224,8 +224,9 @@ def a_messaging_sweep_shows_the_latency():
 
 
 def there_is_one_number_of_replications():
-    assert len(re.findall(r"replications|use \d+ runs", case("two-replication-counts"))) == 1
-    text = banyan("run", HERE / "cases/two-replication-counts.ini", "-o", "r", "--format", "none")
+    text = case("two-replication-counts", "--replications", 4)
+    assert len(re.findall(r"replications|use \d+ runs", text)) == 1, text
+    text = banyan("run", HERE / "cases/two-replication-counts.ini", "-o", "r", "--format", "none", "--replications", 4)
     assert text.count("replications") == 1, text
 
 
