@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/explain_search.h"
+#include "cli/glossary.h"
 #include "cli/plugin.h"
 #include "cli/words.h"
 #include "core/declared.h"
@@ -21,7 +22,7 @@ typedef struct {
     const char *section;        /* "overlay" if the argument is "overlay.degree"; NULL: any section */
     const char *key;
     unsigned found;             /* number of descriptions printed */
-    unsigned keys;              /* how many of them describe a key */
+    unsigned keys;              /* how many of them describe a key, or a word of the glossary */
     GPtrArray *names;           /* all known names, to suggest a similar one */
 } Search;
 
@@ -259,6 +260,30 @@ static void search_commands(Search *search)
     }
 }
 
+/* A word such as "delivery ratio" also stands for the metric delivery_ratio. */
+static void search_glossary(Search *search)
+{
+    g_autoptr(GPtrArray) entries = glossary_read();
+    for (guint i = 0; i < entries->len; i++) {
+        const GlossaryEntry *entry = entries->pdata[i];
+        for (char **word = entry->words; *word; word++)
+            g_ptr_array_add(search->names, (gpointer)g_intern_string(*word));
+
+        const char *word = glossary_match(entry, search->name);
+        if (!word)
+            continue;
+
+        blank_line(search);
+        search->keys++;
+        words_print(2, "%s: %s", entry->heading, entry->meaning);
+
+        g_autofree char *name = g_strdelimit(g_strdup(word), " ", '_');
+        const MetricName *metric = strchr(word, ' ') ? metric_find(name) : NULL;
+        if (metric)
+            print_metric(search, metric, metric_source(metric));
+    }
+}
+
 static void search_summary(Search *search)
 {
     if (!is_wanted(search, "summary")) return;
@@ -284,7 +309,8 @@ static void print_mentions(Search *search)
 static bool run(char **arguments, GError **error)
 {
     if (!plugins_load(error)) return false;
-    g_autofree char *name = g_strdup(arguments[0] + (*arguments[0] == '['));
+    g_autofree char *words = g_strjoinv(" ", arguments);
+    g_autofree char *name = g_strdup(words + (*words == '['));
     name[strcspn(name, "[](")] = '\0';                   /* remove a suffix such as [NAME] or (5) */
     g_strchomp(name);
     /* A name can have the form SECTION.KEY or SECTION.NAME.KEY. */
@@ -293,6 +319,7 @@ static bool run(char **arguments, GError **error)
     g_autofree char *section = dot ? g_strndup(of, strcspn(of, ".")) : NULL;
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     Search search = { .name = name, .section = section, .key = dot ? dot + 1 : name, .names = names };
+    search_glossary(&search);
     search_sections(&search);
     for (const Category *category = categories; category->name; category++) search_category(&search, category);
     search_metrics(&search);
@@ -307,19 +334,20 @@ static bool run(char **arguments, GError **error)
     g_autofree char *hint = suggest_from(search.key, names);
     bool near = suggest_nearest(search.key, (char *const *)names->pdata, names->len) != NULL;
     return error_set(error, SIM_ERROR_UNKNOWN, "explain: unknown name '%s'%s", name,
-                     near ? hint : "; `banyan list` prints all names");
+                     near ? hint : "; `banyan list` leads to all names");
 }
 
 const Command command_explain = {
     .name = "explain",
     .task = TASK_LOOK_UP,
     .example = "gossip",
-    .usage = "NAME",
-    .summary = "describe a protocol, overlay, key, section or metric",
-    .details = "NAME can be an overlay, a protocol, a failure, a section, a key, a metric, a distribution, a set of "
-               "nodes or a command.  Examples: gossip, overlay.degree, delivery_ratio, uniform, random(5).  Prints the "
-               "meaning, type, range, default and source of everything with this name.  For any other word, such as "
-               "swim or backup, lists the kinds, keys and metrics whose synonyms, values or descriptions contain it.  "
+    .usage = "NAME...",
+    .summary = "describe a term, protocol, overlay, key, section or metric",
+    .details = "NAME can be a term of the glossary, an overlay, a protocol, a failure, a section, a key, a metric, a "
+               "distribution, a set of nodes or a command.  Examples: delivery ratio, gossip, overlay.degree, uniform, "
+               "random(5).  Prints the meaning, type, range, default and source of everything with this name.  For any "
+               "other word, such as swim or backup, lists the kinds, keys and metrics whose synonyms, values or "
+               "descriptions contain it.  "
                "`explain summary` defines the columns and marks of the results.",
-    .options = plugin_options, .least = 1, .most = 1, .run = run,
+    .options = plugin_options, .least = 1, .most = -1, .run = run,
 };

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* `list`: prints all names that a scenario file can use, such as those of overlays and protocols. */
+/* `list`: prints the names that a scenario file can use, such as those of overlays and protocols. */
 #include <string.h>
 
 #include "cli/plugin.h"
@@ -60,26 +60,67 @@ static void list_sections(void)
 }
 
 /* The lists that are not a category of the registry. */
-static const struct { const char *name; void (*print)(void); } others[] = {
-    { "sections", list_sections }, { "distributions", list_values }, { "commands", list_commands },
+static const struct { const char *name, *summary; void (*print)(void); } others[] = {
+    { "sections", "the parts of a scenario file", list_sections },
+    { "distributions", "random durations, sizes and rates, and sets of nodes", list_values },
+    { "commands", "all that banyan can do", list_commands },
 };
+
+/* Prints the names of a category's kinds as a paragraph that fits any terminal. */
+static void list_names(const Category *category)
+{
+    enum { WIDTH = 80, INDENT = 2 };
+    g_autoptr(GString) line = g_string_new("");
+    for (guint i = 0; category->variants[i]; i++) {
+        const char *name = category->variants[i]->name;
+        if (line->len && INDENT + line->len + strlen(" ,") + strlen(name) > MIN(words_columns, WIDTH)) {
+            g_print("%*s%s\n", INDENT, "", line->str);
+            g_string_truncate(line, 0);
+        }
+        g_string_append_printf(line, "%s%s%s", line->len ? " " : "", name, category->variants[i + 1] ? "," : "");
+    }
+    g_print("%*s%s\n", INDENT, "", line->str);
+}
+
+/* Metrics are too many for one screen. */
+static void list_overview(void)
+{
+    for (const Category *category = categories; category->name; category++) {
+        words_print(2, "%s: %s", category->name, category->summary);
+        if (strcmp(category->section, "metric") == 0)
+            continue;
+
+        list_names(category);
+        g_print("\n");
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
+        words_print(2, "%s: %s", others[i].name, others[i].summary);
+
+    g_print("\nbanyan list protocols   describes each name; likewise for the other lists above\n"
+            "banyan explain gossip   describes one name, with its keys\n");
+}
 
 static bool run(char **arguments, GError **error)
 {
     if (!plugins_load(error)) return false;
+    if (!arguments[0]) {
+        list_overview();
+        return true;
+    }
+
     const char *name = g_strcmp0(arguments[0], "nodes") == 0 ? "distributions" : arguments[0];
     g_autoptr(GPtrArray) names = g_ptr_array_new();
-    unsigned printed = 0;
+    bool printed = false;
     for (const Category *category = categories; category->name; category++) {
         g_ptr_array_add(names, (gpointer)category->name);
-        if (name && strcmp(category->name, name) != 0 && strcmp(category->section, name) != 0) continue;
-        if (printed++) g_print("\n");
+        if (strcmp(category->name, name) != 0 && strcmp(category->section, name) != 0) continue;
+        printed = true;
         list_category(category);
     }
     for (size_t i = 0; i < G_N_ELEMENTS(others); i++) {
         g_ptr_array_add(names, (gpointer)others[i].name);
-        if (name && strcmp(others[i].name, name) != 0) continue;
-        if (printed++) g_print("\n");
+        if (strcmp(others[i].name, name) != 0) continue;
+        printed = true;
         others[i].print();
     }
     if (printed) return true;
@@ -94,6 +135,6 @@ const Command command_list = {
     .example = "protocols",
     .usage = "[networks|overlays|protocols|workloads|failures|metrics|sections|distributions|commands]",
     .summary = "list all overlays, protocols, failures, metrics and sections",
-    .details = "Prints each name with a short description.  Without an argument it prints all lists.",
+    .details = "Prints each name of a list with a short description.  Without an argument it prints an overview of the lists.",
     .options = plugin_options, .least = 0, .most = 1, .run = run,
 };

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # `explain` finds words in values and descriptions, and its examples can be run.
 set -u
+glossary=$(realpath "$(dirname "$0")/../../sim/docs/glossary.md")
 # shellcheck source=tests/cli/functions
 . "$(dirname "$0")/functions"
 
@@ -18,6 +19,29 @@ shows 2 "did you mean 'gossip'" "a misspelled name is still corrected" "$BANYAN"
 shows 2 'unknown name' "a word that occurs nowhere is an error" "$BANYAN" explain '%s%n'
 ! "$BANYAN" explain gossip | grep -q 'Also related'
 outcome $? "the description of a kind has no list"
+
+"$BANYAN" list > overview
+[ "$(wc -l < overview)" -le 60 ] && ! grep -qE '.{81}' overview
+outcome $? "list fits one screen"
+for list in networks overlays protocols workloads failures metrics sections distributions commands; do
+    grep -q "^$list: " overview && "$BANYAN" list $list | grep -q '^  '
+    outcome $? "list points to the list of $list"
+done
+
+unknown=
+while IFS='|' read -r _ heading _; do
+    heading=${heading# } heading=${heading% }
+    IFS=, read -ra terms <<< "$heading"
+    for term in "${terms[@]}"; do
+        read -ra parts <<< "$term"
+        [[ $("$BANYAN" explain "${parts[@]}") = "$heading: "* ]] || unknown+=" '$term'"
+    done
+done < <(sed '1,/^|---/d' "$glossary")
+[ -s "$glossary" ] && [ -z "$unknown" ]
+outcome $? "every word of the glossary gets its definition first$unknown"
+shows 0 '^delivery_ratio, a metric' "a term of two words leads to its metric" "$BANYAN" explain delivery ratio
+shows 0 '^mesh, a key of' "a key follows the term of the same name" "$BANYAN" explain mesh
+shows 0 '^warm-up: ' "a term is found in any spelling" "$BANYAN" explain Warm up
 
 {
     printf '%s\n' '[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' '[overlay]' 'kind = ring' \

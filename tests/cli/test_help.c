@@ -131,7 +131,7 @@ static void unknown_names_get_a_suggestion(void)
         { "explain", "gosip", "did you mean 'gossip'?" },
         { "explain", "overlay.degre", "did you mean 'degree'?" },
         { "explain", "delivery_ration", "did you mean 'delivery_ratio'?" },
-        { "explain", "quetzalcoatl", "`banyan list` prints all names" },
+        { "explain", "quetzalcoatl", "`banyan list` leads to all names" },
         { "explain", "", "unknown name ''" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
