@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "web/live/live_private.h"
+#include "scenario/effect/phrases.h"
 #include "scenario/look.h"
 
 char *live_answer_text(const char *say, const char *text)
@@ -60,12 +61,61 @@ static void add_look(JsonBuilder *json, const LiveWorld *world, const char *vari
     json_add(json, "label: %s, color: %s", value_of(world, "variant", variant, "label", variant), color);
 }
 
+static void add_words(GString *text, const char *words)
+{
+    if (*words)
+        g_string_append_printf(text, "%s%s", text->len ? ", " : "", words);
+}
+
+/* True if another variant with the same kinds lacks this line of a [variant]. */
+static bool tells_apart(const LiveWorld *world, const Plan *plan, guint variant, const Entry *entry)
+{
+    const Scenario *own = plan->scenarios[variant];
+    for (guint v = 0; v < plan->variant_count; v++) {
+        const Scenario *other = plan->scenarios[v];
+        bool is_alike = other->overlay.variant == own->overlay.variant && other->protocol.variant == own->protocol.variant;
+        if (is_alike && !g_str_equal(entry->value, value_of(world, "variant", plan->variants[v], entry->key, "")))
+            return true;
+    }
+    return false;
+}
+
+/* Describes a variant by the phrases of the summary, and by the other settings that distinguish it. */
+static void add_about(JsonBuilder *json, const LiveWorld *world, const Plan *plan, guint variant, GHashTable *described)
+{
+    g_autoptr(GString) text = g_string_new("");
+    g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    const VariantPhrases *all = g_hash_table_lookup(described, plan->variants[variant]);
+    for (guint i = 0; all && i < all->phrases->len; i++) {
+        const Phrase *phrase = &g_array_index(all->phrases, Phrase, i);
+        if (*phrase->contrast || g_str_equal(phrase->section, "network"))
+            continue;
+
+        add_words(text, phrase->text);
+        g_auto(GStrv) keys = g_strsplit(phrase->keys, " ", -1);
+        for (char **key = keys; *key; key++)
+            g_hash_table_add(told, g_strconcat(phrase->section, ".", *key, NULL));
+    }
+
+    const Section *section = ini_section(world->text, section_kind("variant"), plan->variants[variant]);
+    for (guint i = 0; section && i < section->entries->len; i++) {
+        const Entry *entry = &g_array_index(section->entries, Entry, i);
+        g_autofree char *setting = g_strdup_printf("%s = %s", entry->key, entry->value);
+        bool is_look = params_find(variant_params, entry->key) != NULL;
+        if (!is_look && !g_hash_table_contains(told, entry->key) && tells_apart(world, plan, variant, entry))
+            add_words(text, setting);
+    }
+    json_add(json, "about: %s", text->str);
+}
+
 char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results)
 {
     JsonBuilder *json = json_builder_new();
     json_add(json, "{ say: %s, title: %s, without: %s, nodes: %d, source: %d", "world", world->title,
              world->left_out, world->nodes, world->source);
     live_add_numbers(json, world);
+    g_autofree char *phrases = phrases_json(plan);
+    g_autoptr(GHashTable) described = phrases_parse(phrases);
     json_add(json, "variants: [");
     for (guint i = 0; i < results->len; i++) {
         const RunResult *result = results->pdata[i];
@@ -78,6 +128,7 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
         json_add(json, "]");
         add_senders(json, world, result);
         add_look(json, world, plan->variants[i]);
+        add_about(json, world, plan, i, described);
         json_add(json, "}");
     }
     json_add(json, "], network: { latency: %s, loss: %s }, choices:", network_value(world, plan, "latency", ""),

@@ -83,12 +83,16 @@ const SHAPES = [
 const dash = (i) => DASHES[(i + 3 * (i >> 3)) % DASHES.length];
 const shape = (i, r) => SHAPES[i % SHAPES.length](r);
 
-/* Draws the symbol for the state of a node.  Disc: reached; ring: cut off; cross: down; small dot: not reached yet. */
+const WAITING_OPACITY = .3;
+
+/* Draws the symbol for the state of a node.  Disc: reached; ring: cut off; cross: down; pale disc: waiting;
+ * small dot: not a member. */
 function mark(parent, fate, color) {
     const svg = el(parent, "svg", { width: 11, height: 11, viewBox: "-5.5 -5.5 11 11", class: color || fate, "aria-hidden": "true" });
     if (fate === "down") el(svg, "path", { d: "M-4,-4L4,4M4,-4L-4,4", stroke: "var(--c)", "stroke-width": 2.6 });
     else if (fate === "cut") el(svg, "circle", { r: 3.9, fill: "none", stroke: "var(--c)", "stroke-width": 2.4 });
-    else el(svg, "circle", { r: fate === "wait" ? 2.5 : 5, fill: fate === "wait" ? "var(--faint)" : "var(--c)" });
+    else if (fate === "aside") el(svg, "circle", { r: 2, fill: "var(--faint)" });
+    else el(svg, "circle", { r: 5, fill: "var(--c)", "fill-opacity": fate === "wait" ? WAITING_OPACITY : 1 });
     return svg;
 }
 

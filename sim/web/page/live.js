@@ -1,6 +1,6 @@
 /* The live page.  The program simulates a whole publication at once and sends it; the page plays it slowly. */
 "use strict";
-const MOST = .6, LINK_REACH = 7, EARLIER_CURVES = 2;
+const MOST = .6, LINK_REACH = 7, EARLIER_CURVES = 2, LABEL_WIDTH = 42;
 const socket = new WebSocket(`ws://${location.host}${location.pathname}live`), send = (message) => socket.send(JSON.stringify(message));
 const live = { world: null, panels: [], failures: [], published: false, running: false, drives: false };
 const slider = el($("#axis"), "input", { type: "range", min: 0, max: MOST, step: .01, value: 0, "aria-label": "share of the nodes crashed" });
@@ -15,6 +15,7 @@ const said = {
         live.world = message, live.published = false;
         $("#title").textContent = `Live: ${message.title}`, $("#without").textContent = message.without;
         $("#pair").replaceChildren();
+        document.body.classList.toggle("many", message.variants.length > 2);
         live.panels = message.variants.map(makePanel);
         fillNetwork();
     },
@@ -116,6 +117,7 @@ function makePanel(variant, i) {
     const { nodes, source, choices } = live.world, box = el($("#pair"), "div", { class: `overlay v${i % 12}` });
     for (const part of variant.color ? ["", "-ink"] : []) document.documentElement.style.setProperty(`--v${i % 12}${part}`, variant.color);
     el(box, "h3", {}, variant.label);
+    el(box, "p", { class: "soft about" }, variant.about);
     const kinds = el(box, "div", { class: "kinds" });
     for (const section of ["overlay", "protocol"])
         select(kinds, "", choices[section], variant[section], (value) => choose({ variant: variant.name, section, key: "kind", value }));
@@ -276,7 +278,8 @@ function draw() {
         el(svg, "text", { x: 38, y: y(v) + 4.5, "text-anchor": "end" }, `${Math.round(v * 100)}\u00a0%`);
     }
     slider.style.left = `${x(0) - 12}px`, slider.style.width = `${x(MOST) - x(0) + 24}px`;
-    for (const [v, label] of labels) label.style.left = `${x(v)}px`;
+    const isCrowded = x(.1) - x(0) < LABEL_WIDTH;
+    labels.forEach(([v, label], i) => { label.style.left = `${x(v)}px`, label.hidden = isCrowded && i % 2 === 1; });
     el(svg, "line", { x1: x(+slider.value), x2: x(+slider.value), y1: 28, y2: h, stroke: "var(--ink)", "stroke-width": 1.5 });
     const ends = curves.map((curve) => drawDots(svg, curve, x, y)).filter(Boolean);
     apart(ends, 18, y(0));

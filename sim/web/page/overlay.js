@@ -183,10 +183,10 @@ class Overlay {
         list.replaceChildren();
         for (const [fate, n, word] of [["got", c.reached, "reached"], ["cut", c.late, "too late"], ["cut", c.cut, "cut off"],
             ["wait", c.waiting, "waiting"], ["down", c.down, "down"], ["down", this.later, "crashed meanwhile"],
-            ["wait", c.aside, this.asideWords]]) {
+            ["aside", c.aside, this.asideWords]]) {
             if (!n && fate !== "got") continue;
             const li = el(list, "li");
-            mark(li, fate, fate === "got" ? this.color : fate), el(li, "b", {}, group(n)), li.append(` ${word}`);
+            mark(li, fate, fate === "got" || fate === "wait" ? this.color : fate), el(li, "b", {}, group(n)), li.append(` ${word}`);
         }
         return c;
     }
@@ -276,14 +276,16 @@ class Overlay {
     }
     /* Draws the nodes.  Those that are cut off are drawn last, so that nothing covers them. */
     drawNodes(dim) {
-        const { pen, at, time, dot, colour } = this, over = time >= this.over, wait = [], cut = [], got = [];
+        const { pen, at, time, dot, colour } = this, over = time >= this.over, aside = [], wait = [], cut = [], got = [];
         for (let n = 0; n < this.nodes; n++) {
             if (this.down.has(n) || n === this.source) continue;
-            (this.aside.has(n) ? wait : at[n] >= 0 && at[n] <= time ? got : at[n] < 0 && over ? cut : wait).push(n);
+            (this.aside.has(n) ? aside : at[n] >= 0 && at[n] <= time ? got : at[n] < 0 && over ? cut : wait).push(n);
         }
         pen.globalAlpha = dim, pen.fillStyle = colour.faint;
-        this.discs(wait, dot * .55), pen.fill();
-        pen.fillStyle = colour.c;
+        this.discs(aside, dot * .4), pen.fill();
+        pen.globalAlpha = dim * WAITING_OPACITY, pen.fillStyle = colour.c;
+        this.discs(wait, dot), pen.fill();
+        pen.globalAlpha = dim;
         this.discs(got, dot), pen.fill();
         pen.fillStyle = colour.paper, pen.strokeStyle = colour.cut, pen.lineWidth = Math.max(Math.min(1.3, dot), dot * .5);
         this.discs(cut, dot * .86), pen.fill(), pen.stroke();

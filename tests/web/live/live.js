@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Drives the live page; usage: node live.js DRIVER_LOG URL DIRECTORY
+// Drives the live page; usage: node live.js DRIVER_LOG URL DIRECTORY URL_OF_SIX_VARIANTS
 //
 // Writes into DIRECTORY the saved scenario (class.ini) and what the page showed for each variant (counts).
 "use strict";
 const fs = require("fs"), path = require("path");
 const { Browser, result, wait } = require("../page/browser.js");
-const [driverLog, url, directory] = process.argv.slice(2), browser = new Browser(driverLog);
+const [driverLog, url, directory, urlOfSix] = process.argv.slice(2), browser = new Browser(driverLog);
 const text = (selector) => browser.run("return document.querySelector(arguments[0]).textContent", selector);
 const click = (selector) => browser.run("document.querySelector(arguments[0]).click()", selector);
 const state = () => browser.run(`return { panels: live.panels.map((p) => ({ name: p.name, messages: p.messages, copies: p.copies, dots: p.dots.length,
@@ -56,6 +56,27 @@ async function settings() {
     result(/unknown message/.test(await text("#problem")) && await text("#answer") === headline, "an error is not the headline", headline);
     await pick("#network select", "0 %");
     await until((now) => now.panels[0].dots === 51, "an earlier setting continues its curve");
+}
+
+async function sixVariants() {
+    await browser.size(1300, 950);
+    await browser.ask("POST", "/url", { url: urlOfSix });
+    await until((now) => now.panels.length === 6 && now.panels[5].others, "the page shows six variants");
+    const about = await browser.run(`return [...document.querySelectorAll(".about")].map((e) => e.textContent)`);
+    result(new Set(about.filter(Boolean)).size === 6, "each has its own description", about.join("\n"));
+    const symbols = await browser.run(`return [...document.querySelector(".counts").querySelectorAll("svg")].map((e) => e.innerHTML)`);
+    result(symbols.length === 3 && new Set(symbols).size === 3, "waiting members and non-members have their own symbols", symbols);
+
+    await click("#publish");
+    await until((now) => now.playing, "their publication is replayed");
+    await browser.run("timeline.pause(), timeline.go(Infinity)");
+    await browser.settle();
+    const outside = await browser.run(`return [...document.querySelectorAll("button, input, select, canvas")]
+        .filter((e) => e.checkVisibility())
+        .filter((e) => e.getBoundingClientRect().bottom > (e.closest("#pair")?.getBoundingClientRect().bottom ?? innerHeight) + 1)
+        .map((e) => e.outerHTML.slice(0, 60))`);
+    result(!outside.length, "their controls and overlays fit into 1300 x 950", outside.join("\n"));
+    if (process.env.KEEP) fs.writeFileSync(path.join(process.env.KEEP, "six.png"), await browser.ask("GET", "/screenshot"), "base64");
 }
 
 async function main() {
@@ -121,6 +142,7 @@ async function main() {
     await browser.ask("POST", "/url", { url: "about:blank" });
     await browser.ask("POST", "/url", { url: address });
     await until((now) => now.panels[0]?.down === 1, "who opens the address restores it");
+    await sixVariants();
     const log = (await browser.ask("POST", "/se/log", { type: "browser" })).filter((entry) => entry.level === "SEVERE");
     result(!log.length, "the console has no errors", JSON.stringify(log));
     await browser.stop();

@@ -13,9 +13,16 @@ work=$(mktemp -d)
 cd "$work" || exit 1
 "$banyan" live --no-browser >said 2>&1 &
 server=$!
+{
+    cat "$here/../page/group.ini"
+    printf '%s\n' '[variant repaired-tree]' 'protocol.repair = grandparent' '[variant lossy-tree]' 'network.loss = 5 %' \
+        '[variant plumtree]' 'overlay.kind = random-regular' 'overlay.degree = 4' 'protocol.kind = plumtree'
+} > six.ini
+"$banyan" live six.ini --no-browser >six-said 2>&1 &
+six=$!
 driver=
-clean_up() { { kill -9 $server $driver; wait; } 2>/dev/null; rm -rf "$work"; }
-for _ in $(seq 100); do [ -s said ] && break; sleep 0.1; done
+clean_up() { { kill -9 $server $six $driver; wait; } 2>/dev/null; rm -rf "$work"; }
+for _ in $(seq 100); do [ -s said ] && [ -s six-said ] && break; sleep 0.1; done
 grep -q 'without libsoup' said && { echo '1..0 # SKIP built without libsoup'; exit; }
 url=$(head -1 said) host=$(cut -d/ -f3 said | head -1)
 
@@ -28,7 +35,7 @@ status() { curl -s -o /dev/null -w '%{http_code}' "$@"; }
 
 HOME=$work chromedriver --port=0 >"$work/driver.log" 2>&1 &
 driver=$!
-timeout 120 node "$here/live.js" "$work/driver.log" "$url" "$work" > steps
+timeout 120 node "$here/live.js" "$work/driver.log" "$url" "$work" "$(grep -m1 ^http six-said)" > steps
 while read -r line; do
     case $line in ok*|not\ ok*) outcome "$([ "${line%% *}" = ok ]; echo $?)" "${line#*ok * }" ;; *) echo "$line" ;; esac
 done < steps
