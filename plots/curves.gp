@@ -36,6 +36,7 @@ upto(last) = int(sum [k_ = 1:blocks] (k_ <= last && !hollow_[k_]))
 pen(b) = look_of[at_[b]]
 # Marks have a white edge, and later ones are smaller, so that marks at the same place remain visible.
 shrink(b, p) = (panels > 1 ? 0.85 : 1)*(last_[p] > first_[p] + 1 ? 1.2 - 0.35*(at_[b] - first_[p])/(last_[p] - first_[p]) : 1)
+mark_at = "(placed($2)):(unmarked[pen(b)] ? NaN : lifted($3))"
 spans = count("from"); array span_block[spans + 1]
 do for [i = 1:spans] { span_block[i] = number("block", i) }
 set clip two
@@ -70,8 +71,8 @@ do for [p = 1:panels] {
     command = command.", for [b = lowest:highest] line_data index at_[b] using (placed($2)):(lifted($3)) ".line_.\
         (steps == 1 ? " linewidth 1" : (others ? " linestyle 1" : " linestyle dash_[pen(b)]").\
         (lowest <= highest && bold_[pen(lowest)] > 0 ? " linewidth bold_[pen(b)]" : ""))." linecolor rgb tint[pen(b)]"
-    if (marked) { command = command.", ".each."(placed($2)):(lifted($3)) with points pointtype 7 linecolor rgb '#ffffff' ".\
-        "pointsize shrink(b, p)*dot_size[pen(b)] + 0.15, ".each."(placed($2)):(lifted($3)) with points ".\
+    if (marked) { command = command.", ".each.mark_at." with points pointtype 7 linecolor rgb '#ffffff' ".\
+        "pointsize shrink(b, p)*dot_size[pen(b)] + 0.15, ".each.mark_at." with points ".\
         "pointtype dot[pen(b)] pointsize shrink(b, p)*dot_size[pen(b)] linecolor rgb tint[pen(b)]" }
     eval lowest <= highest ? command : empty
     if (p == 1) { unset label; eval drawn }

@@ -2,8 +2,8 @@
 #
 # reads: NAME.layout.tsv next to the data; tab-separated: kind, six numbers, text, the same text for TeX.
 #        Lengths are in mm from the top left corner.
-#   look   number of a variant or curve, from 0; width of a solid line, or 0; text: its colours for line and name, or
-#          "-" for those of style.gp
+#   look   number of a variant or curve, from 0; width of a solid line, or 0; 1 for a line without marks; text: its
+#          colours for line and name, or "-" for those of style.gp
 #   block  look, hollow: how the next block of the data is drawn; looks count from 1
 #   panel  left, top, width, height, first block, last block
 #   text   x, y, anchor (0: the text starts at x, 1: its middle is there, 2: it ends there), colour, small, angle
@@ -21,7 +21,7 @@
 #        lifted(v): where the value v is drawn; the label `zero` is the place of 0 on a logarithmic axis;
 #        placed(x): the same for a swept key on the x axis, with the label `xzero`;
 #        first_[p], last_[p]; look_of[block], hollow_[block]; tint[look], dash_[look], bold_[look], dot[look],
-#        dot_size[look]; band_data: the data, with the bands cut to the axes if there are the labels `bands` and `clipped`
+#        dot_size[look], unmarked[look]; band_data: the data, with the bands cut to the axes if there are the labels `bands` and `clipped`
 layout = data[1:strlen(data)-4].".layout.tsv"
 unset logscale                                 # stats would skip values of 0
 stats [*:*][*:*] layout using 0 nooutput
@@ -30,7 +30,7 @@ array kind_[items]; array words_[items]
 array a_[items]; array b_[items]; array c_[items]; array d_[items]; array e_[items]; array f__[items]
 array tint[items]; array name_tint[items]; array dash_[items]; array dot[items]; array dot_size[items]
 array look_of[items]; array hollow_[items]; array box_[items]; array first_[items]; array last_[items]
-array bold_[items]; array axes_[items]; array x_of[items]; array y_of[items]
+array unmarked[items]; array bold_[items]; array axes_[items]; array x_of[items]; array y_of[items]
 n = 0
 take(t) = (n = n + 1, kind_[n] = strcol(1), a_[n] = $2, b_[n] = $3, c_[n] = $4, d_[n] = $5, e_[n] = $6, f__[n] = $7, \
            words_[n] = plain(strcol(t)), 0)
@@ -67,7 +67,7 @@ do for [i = 1:items] {
         k = int(a_[i]); looks = looks + 1; s = k % 12; own = words_[i] ne "-"
         tint[looks] = own ? word(words_[i], 1) : colour[k + 1]
         name_tint[looks] = own ? word(words_[i], 2) : named[k + 1]
-        dash_[looks] = b_[i] > 0 ? 1 : (k + 3*(k/8)) % 8 + 1; bold_[looks] = b_[i]
+        dash_[looks] = b_[i] > 0 ? 1 : (k + 3*(k/8)) % 8 + 1; bold_[looks] = b_[i]; unmarked[looks] = c_[i] == 1
         dot[looks] = s < 8 ? shape[s + 1] : more_shapes[s - 7]
         if (exists("filled_marks")) { dot[looks] = dot[looks] | 1 }
         dot_size[looks] = s < 8 ? size_[s + 1] : 0.62
@@ -97,6 +97,7 @@ do for [i = 1:items] {
     }
     if (kind_[i] eq "mark") {
         k = int(c_[i])
+        if (k > 0 && unmarked[k]) { continue }
         set label 5000 + i "" at screen across(a_[i]), screen upwards(b_[i]) \
             point pointtype (k > 0 ? dot[k] : 6) pointsize (k > 0 ? 0.85*dot_size[k] : 0.6) \
             linecolor rgb (k > 0 ? tint[k] : soft) front

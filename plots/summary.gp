@@ -25,7 +25,7 @@ lines = each."(placed($2)):3 with lines linestyle dash_[look_of[b]]".own
 # white one on top.
 size(b) = dot_size[look_of[b]]*(rows ? 1.15 : 1.15 - 0.25*(b - first_[p])/(last_[p] - first_[p] + 0.01))
 layer(b) = inner ? "#ffffff" : tint[look_of[b]]
-mean = "(inner && $6 == 0 ? NaN : $3)"
+mean = "((inner && $6 == 0) || unmarked[look_of[b]] ? NaN : $3)"
 marks = ", for [b = first_[p]:last_[p]] for [inner = 0:1] data index b using ".(rows ? mean.":2" : "(placed($2)):".mean).\
     " with points pointtype dot[look_of[b]] pointsize size(b)*(inner ? 0.5 : 1) linecolor rgb layer(b)"
 

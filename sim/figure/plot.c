@@ -91,6 +91,20 @@ static bool redraw_others(const PlotSheet *sheet, const char *directory, const c
     return true;
 }
 
+static void note_metrics(GHashTable *drawn, const Samples *samples, const PlotAsk *ask)
+{
+    bool is_summary = ask->make == plot_summary;
+    if (!is_summary && ask->make != plot_sweep && ask->make != plot_variants)
+        return;
+
+    g_auto(GStrv) asked = parse_list(ask->y);
+    for (guint m = 0; m < samples->metrics->len; m++) {
+        const char *metric = samples_metric(samples, m);
+        if (is_summary && !*asked ? plot_summary_shows(samples, metric) : plot_has(asked, metric))
+            g_hash_table_add(drawn, (gpointer)metric);
+    }
+}
+
 static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArray *drawn, GError **error)
 {
     if (ask->fault) return error_set(error, ask->fault_code, "%s", ask->fault);
@@ -99,7 +113,6 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     if (!directory) return false;
     if (order->columns) ask->width = order->columns == 2 ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN, ask->height = 0;
     if (order->captions) ask->caption = false;          /* a report prints the caption itself */
-    ask->brief = order->captions && order->captions->len;
     g_autoptr(PlotSheet) sheet = sheet_of(samples, ask, error);
     if (!sheet) return !*error;
     ask->unlisted |= ask->listed_if_map && !sheet->is_map;
@@ -109,8 +122,9 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     for (guint i = 0; formats[i]; i++) {
         if (!plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error)) return false;
         if (ask->unlisted) g_ptr_array_set_size(drawn, (gint)drawn->len - 1);
-        if (order->captions) g_ptr_array_add(order->captions, g_strdup(caption));
+        if (order->captions) g_ptr_array_add(order->captions, plot_caption_in_report(ask, sheet));
     }
+    if (order->metrics) note_metrics(order->metrics, samples, ask);
     if (!order->animate && *formats && !redraw_others(sheet, directory, order->style, ask->name, formats, error))
         return false;
     for (guint i = 0; order->advice && !ask->unlisted && i < sheet->advice->len; i++)

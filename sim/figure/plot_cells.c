@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "figure/plot_roles.h"
+#include "report/stored/sweep_scope.h"
 #include "scenario/quantity.h"
 
 #define SET "[nodes."
@@ -105,7 +106,42 @@ Estimate plot_cell_mean(const Samples *samples, const PlotRoles *roles, const Pl
 
 Paint plot_cell_paint(const Samples *samples, const PlotRoles *roles, const PlotCell *cell)
 {
-    return roles->curves_are_keys ? paint_of(cell->curve) : paint_of_variant(samples, cell->variant);
+    Paint paint = roles->curves_are_keys ? paint_of(cell->curve) : paint_of_variant(samples, cell->variant);
+    paint.is_reference = cell->is_reference;
+    return paint;
+}
+
+const char *plot_curve_label(const PlotRoles *roles, const PlotCell *cell)
+{
+    const char *name = roles->names->pdata[cell->curve];
+    bool is_reference = *name;
+    for (guint i = 0; is_reference && i < roles->cells->len; i++)
+        is_reference = plot_cell(roles, i)->curve != cell->curve || plot_cell(roles, i)->is_reference;
+
+    g_autofree char *label = g_strconcat(name, is_reference ? " (reference)" : "", NULL);
+    return g_intern_string(label);
+}
+
+guint plot_points_shown(const PlotRoles *roles)
+{
+    const Samples *samples = roles->samples;
+    gsize points = samples->points->len;
+    g_autofree bool *has_variant = g_new0(bool, samples->variants->len);
+    g_autofree bool *has_row = g_new0(bool, samples->variants->len *points);
+    for (guint i = 0; i < roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(roles, i);
+        has_variant[cell->variant] = true;
+        has_row[cell->variant * points + sweep_original(samples, cell->variant, cell->point)] = true;
+    }
+
+    guint count = 0;
+    for (guint p = 0; p < points; p++) {
+        bool is_shown = true;
+        for (guint v = 0; v < samples->variants->len; v++)
+            is_shown &= !has_variant[v] || has_row[v * points + sweep_original(samples, v, p)];
+        count += is_shown;
+    }
+    return count;
 }
 
 char *plot_roles_heading(const PlotRoles *roles)
@@ -119,6 +155,10 @@ void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet)
     for (guint i = 0; i < roles->cells->len; i++)
         if (g_hash_table_add(seen, GUINT_TO_POINTER(plot_cell(roles, i)->point)))
             g_array_append_val(sheet->points, plot_cell(roles, i)->point);
+
+    for (guint i = 0; i < roles->cells->len; i++)
+        if (plot_cell(roles, i)->is_reference)
+            plot_sheet_explain(sheet, "A reference line has no marks, because the swept parameter does not affect it.");
 
     if (roles->thinned)
         plot_sheet_explain(sheet, "%s", roles->thinned);

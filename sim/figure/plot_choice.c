@@ -211,6 +211,7 @@ static void add_asked(GPtrArray *requests, Samples *samples, const char *section
     g_autofree char *list = *metrics ? g_strjoinv(", ", metrics) : g_strdup(y);
     PlotAsk *ask = plot_choice_add(requests, name, NULL, list, x);
     ask->bars = bars;
+    ask->x_is_written = x != NULL;
     read_look(ask, samples, section);
     int key = x || samples->error ? -1 : plot_default_x(samples, ask);
     if (!x) ask->x = g_intern_string(key < 0 ? "variant" : sweep_key(samples, (guint)key)->key);

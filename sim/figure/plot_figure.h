@@ -26,6 +26,7 @@ struct PlotAsk {
     const char *y;              /* metrics or series with commas, or the value that colours the nodes of an overlay */
     bool bars;                  /* draw y as bars */
     const char *x;              /* a key of [sweep] (or two), a metric, or the name of a quantity */
+    bool x_is_written;          /* [plot] has chosen x, so no variant gets another key as its axis */
     const char *curves, *panels;        /* "variant", "sets" or a key of [sweep]; NULL: the default */
     const char *at;             /* values of swept keys; NULL or "": the default */
     guint point;                /* 1 + the sweep point whose values the keys without a role get; 0: the default */
@@ -48,7 +49,6 @@ struct PlotAsk {
     bool transport;             /* a sequence chart also shows packets that set up, acknowledge or close connections */
     const char *title;          /* title above the figure; NULL or "": none */
     bool caption;               /* draw the caption below the figure */
-    bool brief;                 /* the caption does not repeat the comments on the variants */
     const char *about;          /* the comment above the [plot] section of the scenario; NULL or "": none */
     LookForm form;              /* how to draw a distribution */
 };

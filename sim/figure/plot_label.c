@@ -29,7 +29,7 @@ static GPtrArray *variant_comments(Samples *samples, const PlotAsk *ask)
 {
     GPtrArray *comments = g_ptr_array_new_with_free_func(g_free);
     g_ptr_array_set_size(comments, (gint)samples->variants->len);
-    if ((ask->about && *ask->about) || (ask->brief && !ask->of)) return comments;
+    if (ask->about && *ask->about) return comments;
 
     g_autoptr(GArray) variants = plot_variants_of(samples, ask);
     for (guint i = 0; variants && i < variants->len && (ask->of || i < PLOT_MOST_CURVES); i++) {
@@ -54,6 +54,17 @@ char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet
     add(paragraphs, setup);
     add(paragraphs, sheet->statistics->str);
     return g_strv_builder_end(paragraphs);
+}
+
+char *plot_caption_in_report(const PlotAsk *ask, const PlotSheet *sheet)
+{
+    g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+    add(builder, ask->about ? ask->about : "");
+    add(builder, sheet->key->str);
+    add(builder, sheet->statistics->str);
+
+    g_auto(GStrv) paragraphs = g_strv_builder_end(builder);
+    return g_strjoinv(" ", paragraphs);
 }
 
 char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet, double room, double size)

@@ -26,7 +26,7 @@ void plot_choice_default(GPtrArray *requests, Samples *samples);
 void plot_choice_summary(GPtrArray *requests, const Samples *samples);
 bool plot_summary_applies(const Samples *samples);
 bool plot_summary_shows(const Samples *samples, const char *metric);
-guint plot_summary_points(const Samples *samples); /* the number of sweep points that the default summary shows */
+guint plot_summary_points(Samples *samples); /* the number of sweep points that the default summary shows */
 
 /* Sorts the default figures, and marks those that are not listed. */
 void plot_choice_list(GPtrArray *requests, Samples *samples);
@@ -63,6 +63,9 @@ enum { PLOT_MOST_CURVES = 24, PLOT_MOST_PANELS = 24, PLOT_MOST_PARTS = 288, PLOT
 /* Returns the caption of a figure as paragraphs: the author's comment, what the sheet shows, the set-up, and
  * the statistics.  Free with g_strfreev(). */
 char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet);
+
+/* The same as one text without the set-up, which a report states once at its top.  Free it. */
+char *plot_caption_in_report(const PlotAsk *ask, const PlotSheet *sheet);
 
 /* Breaks the caption into lines that are at most `room` wide in the font `size`.  There are none unless the scenario
  * asks for a drawn caption. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/plot_roles.h"
 #include "failure/targets.h"
+#include "report/stored/sweep_scope.h"
 #include "scenario/quantity.h"
 
 #include <string.h>
@@ -209,6 +210,47 @@ static void vary_one_key(RoleAssignment *assignment)
     }
 }
 
+/* Returns the index in PlotRoles.x_keys of the key that concerns a variant; -1 if none does. */
+static int x_of_variant(const RoleAssignment *assignment, guint variant)
+{
+    const GArray *keys = assignment->roles->x_keys;
+    for (guint i = 0; i < keys->len; i++)
+        if (sweep_concerns_variant(assignment->samples, variant, index_at(keys, i)))
+            return (int)i;
+    return -1;
+}
+
+/* True if the key concerns some of the variants, but none that has an axis already. */
+static bool is_own_key(const RoleAssignment *assignment, guint key)
+{
+    bool concerns_any = false;
+    for (guint v = 0; v < assignment->variants->len; v++) {
+        guint variant = index_at(assignment->variants, v);
+        if (!sweep_concerns_variant(assignment->samples, variant, key))
+            continue;
+        if (x_of_variant(assignment, variant) >= 0)
+            return false;
+        concerns_any = true;
+    }
+    return concerns_any;
+}
+
+static void assign_axes(RoleAssignment *assignment)
+{
+    const RoleRules *rules = assignment->rules;
+    if (!rules->x_count)
+        return;
+
+    g_array_append_val(assignment->roles->x_keys, rules->x[0]);
+    for (guint k = 0; rules->own_keys && k < assignment->samples->keys->len; k++) {
+        bool suits = plot_key_is_names(sweep_key(assignment->samples, k)) == rules->x_names_rows;
+        if (suits && assignment->of_keys[k] == ROLE_FREE && !is_constant(assignment, k) && is_own_key(assignment, k)) {
+            assignment->of_keys[k] = ROLE_X;
+            g_array_append_val(assignment->roles->x_keys, k);
+        }
+    }
+}
+
 static void assign_defaults(RoleAssignment *assignment)
 {
     const RoleRules *rules = assignment->rules;
@@ -237,8 +279,10 @@ static void assign_defaults(RoleAssignment *assignment)
         vary_one_key(assignment);
     if (has_key_with(assignment, ROLE_FREE))
         fix_free_keys(assignment);
-    if (rules->x_names_rows)
-        assignment->of_keys[rules->x[0]] = has_curves(assignment) ? ROLE_PANELS : ROLE_CURVES;
+
+    Role of_rows = has_curves(assignment) ? ROLE_PANELS : ROLE_CURVES;
+    for (guint i = 0; rules->x_names_rows && i < assignment->roles->x_keys->len; i++)
+        assignment->of_keys[index_at(assignment->roles->x_keys, i)] = of_rows;
 }
 
 typedef struct {
@@ -281,6 +325,22 @@ static const char *heading_of(const SweepKey *key)
     return plot_key_lists_targets(key) && !key->has_namesake ? failure_target_heading(key->name) : key->heading;
 }
 
+/* True if the figure shows a row once, and leaves out those that repeat it.  A difference also depends on its baseline,
+ * and a heat map needs all its fields. */
+static bool merges_rows(const RoleAssignment *assignment)
+{
+    return !assignment->rules->without_first && assignment->rules->x_count < 2;
+}
+
+/* True if the cell stands for all values of a key.  Panels of curves repeat it instead, for comparison. */
+static bool ignores_key(const RoleAssignment *assignment, const PlotCell *cell, guint key)
+{
+    Role role = assignment->of_keys[key];
+    bool names_it = role == ROLE_CURVES || (role == ROLE_PANELS && assignment->rules->x_names_rows);
+    return names_it && merges_rows(assignment) &&
+           !sweep_concerns_row(assignment->samples, cell->variant, cell->point, key);
+}
+
 /* Describes all that has this role in a cell, such as "tree, nodes: 100".  Free the text. */
 static char *words_of(const RoleAssignment *assignment, Role role, const PlotCell *cell)
 {
@@ -289,10 +349,17 @@ static char *words_of(const RoleAssignment *assignment, Role role, const PlotCel
     if (assignment->of_variants == role)
         g_string_append(text, samples_label(samples, cell->variant));
 
+    bool has_value = false;
+    for (guint k = 0; k < samples->keys->len; k++)
+        has_value |= assignment->of_keys[k] == role && !ignores_key(assignment, cell, k);
+
     for (guint k = 0; k < samples->keys->len; k++) {
-        if (assignment->of_keys[k] != role)
+        bool is_ignored = ignores_key(assignment, cell, k);
+        if (assignment->of_keys[k] != role || (is_ignored && has_value && role == ROLE_PANELS))
             continue;
-        const char *value = plot_value_name(sweep_key(samples, k), sweep_value(samples, cell->point, k));
+
+        const char *value =
+            is_ignored ? SWEEP_ANY_VALUE : plot_value_name(sweep_key(samples, k), sweep_value(samples, cell->point, k));
         if (role != ROLE_CURVES)
             add_part(text, ", ", heading_of(sweep_key(samples, k)), ": ");
         g_string_append_printf(text, "%s%s", role == ROLE_CURVES && text->len ? ", " : "", value);
@@ -383,8 +450,8 @@ static guint number_of(const RoleAssignment *assignment, Role role, GHashTable *
     g_string_append_printf(identity, " %u %u", assignment->of_variants == role ? cell->variant : 0,
                            assignment->of_metrics == role ? cell->y : 0);
     for (guint k = 0; k < assignment->samples->keys->len; k++)
-        if (assignment->of_keys[k] == role)
-            g_string_append_printf(identity, " %u", sweep_key(assignment->samples, k)->places[cell->point]);
+        if (assignment->of_keys[k] == role && !ignores_key(assignment, cell, k))
+            g_string_append_printf(identity, " %u:%u", k, sweep_key(assignment->samples, k)->places[cell->point]);
 
     const guint *found = g_hash_table_lookup(known, identity->str);
     if (found)
@@ -395,13 +462,39 @@ static guint number_of(const RoleAssignment *assignment, Role role, GHashTable *
     return names->len - 1;
 }
 
+/* The index of the cell's value on its x axis; 0 if the figure has no such axis. */
+static guint place_on_axis(const PlotRoles *roles, const PlotCell *cell)
+{
+    return roles->x_keys->len ? sweep_key(roles->samples, index_at(roles->x_keys, cell->x))->places[cell->point] : 0;
+}
+
+/* Adds the cell on the axis of its variant, or else on all axes, unless `known` has the same runs at that place. */
+static void add_cell(const RoleAssignment *assignment, GHashTable *known, PlotCell cell, int own_axis)
+{
+    PlotRoles *roles = assignment->roles;
+    bool has_axis = roles->x_keys->len && !assignment->rules->x_names_rows;
+    guint original = merges_rows(assignment) ? sweep_original(roles->samples, cell.variant, cell.point) : cell.point;
+
+    for (cell.x = 0; cell.x < (has_axis ? roles->x_keys->len : 1); cell.x++) {
+        if (has_axis && own_axis >= 0 && (guint)own_axis != cell.x)
+            continue;
+
+        char *identity = g_strdup_printf("%u %u %u %u %u %u %u %s", cell.variant, original, cell.curve, cell.panel,
+                                         cell.y, cell.x, has_axis ? place_on_axis(roles, &cell) : 0, cell.set);
+        if (g_hash_table_add(known, identity))
+            g_array_append_val(roles->cells, cell);
+    }
+}
+
 static void make_cells(const RoleAssignment *assignment)
 {
     g_autoptr(GHashTable) curves = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_autoptr(GHashTable) panels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_autoptr(GHashTable) cells = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     guint metrics = MAX(g_strv_length(assignment->roles->metrics), 1);
 
-    for (guint v = 0; v < assignment->variants->len; v++)
+    for (guint v = 0; v < assignment->variants->len; v++) {
+        int own_axis = x_of_variant(assignment, index_at(assignment->variants, v));
         for (guint p = 0; p < assignment->points->len; p++)
             for (guint i = 0; i < assignment->sets->len * metrics; i++) {
                 PlotCell cell = { .variant = index_at(assignment->variants, v),
@@ -410,8 +503,29 @@ static void make_cells(const RoleAssignment *assignment)
                                   .set = assignment->sets->pdata[i / metrics] };
                 cell.curve = number_of(assignment, ROLE_CURVES, curves, &cell);
                 cell.panel = number_of(assignment, ROLE_PANELS, panels, &cell);
-                g_array_append_val(assignment->roles->cells, cell);
+                add_cell(assignment, cells, cell, own_axis);
             }
+    }
+}
+
+/* Marks the curves whose cells all show the same runs.  The cells must be sorted. */
+static void mark_references(PlotRoles *roles)
+{
+    for (guint first = 0, end = 0; first < roles->cells->len; first = end) {
+        PlotCell head = *plot_cell(roles, first);
+        guint original = sweep_original(roles->samples, head.variant, head.point);
+
+        bool is_constant = true;
+        for (; end < roles->cells->len; end++) {
+            const PlotCell *cell = plot_cell(roles, end);
+            if (cell->panel != head.panel || cell->curve != head.curve)
+                break;
+            is_constant &= sweep_original(roles->samples, cell->variant, cell->point) == original;
+        }
+
+        for (guint i = first; i < end; i++)
+            g_array_index(roles->cells, PlotCell, i).is_reference = is_constant && end > first + 1;
+    }
 }
 
 /* ---- limits ---- */
@@ -443,8 +557,12 @@ static void keep(PlotRoles *roles, Role role, const guint *kept, guint count)
 /* The number of the curve with the worst result. */
 static guint worst_curve(const RoleAssignment *assignment)
 {
-    guint worst = plot_worst_point(assignment->samples, assignment->points, index_at(assignment->variants, 0)), i = 0;
-    while (plot_cell(assignment->roles, i)->point != worst)
+    Samples *samples = assignment->samples;
+    guint variant = index_at(assignment->variants, 0);
+    guint worst = sweep_original(samples, variant, plot_worst_point(samples, assignment->points, variant));
+
+    guint i = 0;
+    while (sweep_original(samples, variant, plot_cell(assignment->roles, i)->point) != worst)
         i++;
     return plot_cell(assignment->roles, i)->curve;
 }
@@ -478,12 +596,13 @@ static void limit(const RoleAssignment *assignment, Role role, guint most)
 static int by_place(gconstpointer a, gconstpointer b, gpointer data)
 {
     const PlotCell *x = a, *y = b;
-    const SweepKey *key = data;
     if (x->panel != y->panel)
         return x->panel < y->panel ? -1 : 1;
     if (x->curve != y->curve)
         return x->curve < y->curve ? -1 : 1;
-    return key ? (int)key->places[x->point] - (int)key->places[y->point] : 0;
+    if (x->x != y->x)
+        return x->x < y->x ? -1 : 1;
+    return (int)place_on_axis(data, x) - (int)place_on_axis(data, y);
 }
 
 PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rules)
@@ -495,6 +614,7 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
     g_autoptr(PlotRoles) roles = g_new(PlotRoles, 1);
     *roles = (PlotRoles){ .samples = samples,
                           .cells = g_array_new(FALSE, FALSE, sizeof(PlotCell)),
+                          .x_keys = g_array_new(FALSE, FALSE, sizeof(guint)),
                           .first = index_at(variants, 0),
                           .names = g_ptr_array_new_with_free_func(g_free),
                           .omitted = g_string_new(""),
@@ -531,6 +651,7 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
 
     if (!assign_requested(&assignment))
         return NULL;
+    assign_axes(&assignment);
     assign_defaults(&assignment);
     if (rules->worst_first)
         sort_worst_first(&assignment, rules->worst_first);
@@ -540,7 +661,9 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
     limit(&assignment, ROLE_CURVES,
           roles->curves_are_keys && rules->most_settings ? rules->most_settings : rules->most_curves);
     limit(&assignment, ROLE_PANELS, MAX(MIN(rules->most_panels, rules->most_parts / roles->names->len), 1));
-    g_array_sort_with_data(roles->cells, by_place, rules->x_count ? samples->keys->pdata[rules->x[0]] : NULL);
+    g_array_sort_with_data(roles->cells, by_place, roles);
+    if (rules->references)
+        mark_references(roles);
 
     roles->curves_are_metrics = assignment.of_metrics == ROLE_CURVES && roles->names->len <= MOST_WIDTHS;
     roles->curves_are_keys |=
@@ -551,6 +674,7 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
 void plot_roles_free(PlotRoles *roles)
 {
     g_array_unref(roles->cells);
+    g_array_unref(roles->x_keys);
     g_ptr_array_unref(roles->names);
     g_ptr_array_unref(roles->titles);
     g_string_free(roles->omitted, TRUE);

@@ -10,6 +10,8 @@
 typedef struct {
     guint x[2], x_count;     /* indices of the swept keys on the axes */
     bool x_names_rows;       /* x[0] is not on an axis: its values are rows or groups of rows */
+    bool own_keys;           /* a variant that ignores x[0] gets an axis for a key of its own, if it has one */
+    bool references;         /* a curve that does not depend on its axis is a reference line */
     bool all;                /* keys without a role become panels; false: they are fixed at one sweep point */
     bool fix_others;         /* without `all`: they are fixed also if the figure has room for them as curves */
     bool of_metrics;         /* the figure shows the metrics or series of ask->y */
@@ -29,11 +31,14 @@ typedef struct {
     guint variant, point, curve, panel;
     guint y;         /* index in PlotRoles.metrics */
     const char *set; /* the suffix of a set of nodes, such as "[nodes.home]"; "": all nodes */
+    guint x;         /* index in PlotRoles.x_keys */
+    bool is_reference;
 } PlotCell;
 
 typedef struct {
     const Samples *samples;
     GArray *cells;           /* array of PlotCell, sorted by panel, curve and x */
+    GArray *x_keys;          /* indices of swept keys (guint): RoleRules.x[0], and then the own keys of variants */
     GPtrArray *names;        /* name of each curve (char *); "" if none is needed */
     GPtrArray *titles;       /* title of each panel (char *); "" if none is needed */
     char **metrics;          /* those of ask->y; empty unless RoleRules.of_metrics is set */
@@ -73,6 +78,12 @@ Estimate plot_cell_mean(const Samples *samples, const PlotRoles *roles, const Pl
 JudgedCell plot_cell_judge(const Samples *samples, const PlotCell *cell, const char *metric);
 
 Paint plot_cell_paint(const Samples *samples, const PlotRoles *roles, const PlotCell *cell);
+
+/* The name of the cell's curve in a legend.  The text is never freed. */
+const char *plot_curve_label(const PlotRoles *roles, const PlotCell *cell);
+
+/* The number of sweep points whose results the figure has for all its variants. */
+guint plot_points_shown(const PlotRoles *roles);
 
 /* The text next to the heading of a figure, such as "by neighbors; nodes: 100".  Free it. */
 char *plot_roles_heading(const PlotRoles *roles);

@@ -22,7 +22,7 @@ static const MetricName names[] = {
       "maximum bytes sent by one node; includes datagrams still queued at its uplink when the run ends" },
     { "out_degree_mean", "copies", "copies per forwarding node", BETTER_NEITHER, 0,
       "payload messages that a node sends per publication, averaged over the nodes that send any" },
-    { "out_degree_max", "copies", "maximum copies per forwarding node", BETTER_LOWER, 0,
+    { "out_degree_max", "copies", "busiest sender's copies per publication", BETTER_LOWER, 0,
       "payload messages that a node sends per publication, maximum over all nodes" },
     METRIC_END
 };

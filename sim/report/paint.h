@@ -6,6 +6,7 @@
 typedef struct {
     guint number;          /* from 0; also determines the dash and the mark */
     bool own;              /* the scenario has chosen the colour */
+    bool is_reference;     /* its line has no marks */
     char line[8], name[8]; /* "#rrggbb" for lines and marks, and a colour for text that is readable on white */
 } Paint;
 

@@ -25,7 +25,7 @@ draw limited "${chain[@]}" 'answer = delivery_ratio, hops_mean, publications' '[
     'protocol.hop-limit = 2'
 equals "$(listed)" "summary spread hops overlay" "the metrics of answer that differ, and the map of a small overlay"
 equals "$(cells summary 1 'int($3 + 0.5) ($6 ? "*" : "")')" "100 50 40 20* 1 1" "only the latency of a partial delivery is hollow"
-says summary 'Hollow marks: delivery ratio below 99 %.*10 publications of 1 kB' "and the caption explains it"
+says summary 'successful deliveries only.*10 publications of 1 kB' "and the caption says what it omits"
 
 draw few "${chain[@]}" '[sweep]' 'overlay.nodes = 3, 4' 'network.latency = 20 ms, 50 ms'
 equals "$(cells summary '$9 ~ /latency/' '$2, int($3 + 0.5)')" "3 40 4 60 3 100 4 150" "few values of a second key are curves"

@@ -13,7 +13,7 @@ study() {               # NAME OPTION...: runs NAME.ini, and draws its figures
 words() { sed 's/\xc2\xa0/ /g' "$@" | tr -s '\n ' ' '; }
 setup() { words "$1/plots/p.caption.md" | grep -o 'Set-up: .*'; }
 report_setup() {
-    "$BANYAN" report "$1" --format md > /dev/null && sed -n '/^#* Set-up/,/^#/p' "$1/report.md" | words
+    "$BANYAN" report "$1" --format md > /dev/null && sed -n '/^#* Effective settings/,/^#/p' "$1/report.md" | words
 }
 
 study caption-of-variant
@@ -38,7 +38,7 @@ printf '%s\n' '[plot p]' '[failure c]' 'kind = churn' 'session = exponential(5 m
     'spare = source' >> restart.ini
 study restart
 "$BANYAN" report restart --format md > /dev/null
-heading='20 nodes; datagrams; link latency 10 ms;? 60 publications of 1 kB from node 0, due from 0 s to 29.5 s(, one every 500 ms)?; run length 39.5 s(; c| C)rash of node 1 at 10 s, downtime 5 s; churn from 0 s, session 5 min on average, downtime exactly 1 s'
+heading='20 nodes; datagrams; link latency 10 ms;? 60 publications of 1 kB from node 0, (due from 0 s to 29.5 s|one every 500 ms); run length 39.5 s(; c| C)rash of node 1 at 10 s, downtime 5 s; churn from 0 s, session 5 min on average, downtime exactly 1 s'
 for file in restart.txt restart/{report,plots/{p.caption,summary.caption,summary.table}}.md; do
     shows 0 "$heading" "$file has the set-up" words "$file"
 done

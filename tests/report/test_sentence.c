@@ -17,17 +17,19 @@ static Finding finding_of(const char *metric, double base, double value, double 
 static void each_kind_of_metric_has_its_unit(void)
 {
     static const struct { const char *metric; double base, value, half; const char *said; } rows[] = {
-        { "delivery_ratio", 0.7, 0.286, 0.021, "delivery ratio: 28.6 ± 2.1 points higher" },
-        { "delivery_ratio", 0.7, -0.286, 0.021, "delivery ratio: 28.6 ± 2.1 points lower" },
+        { "delivery_ratio", 0.7, 0.286, 0.021, "delivery ratio: 29 ± 2 points higher" },
+        { "delivery_ratio", 0.7, -0.286, 0.021, "delivery ratio: 29 ± 2 points lower" },
         { "available_mean", 0.7, 0.1, 0.01, "nodes up: 10.0 ± 1.0 points higher" },
-        { "latency_p99_ms", 300, -61, 4.2, "latency p99: 61.0 ± 4.2 ms lower" },
-        { "latency_p99_ms", 300, 6100, 420, "latency p99: 6.10 ± 0.42 s higher" },
+        { "latency_p99_ms", 300, -61, 4.2, "latency p99: 61 ± 4 ms lower" },
+        { "latency_p99_ms", 300, 6100, 420, "latency p99: 6.1 ± 0.4 s higher" },
         { "messages", 1000, 5100, 30, "messages: 6.1 times as many" },
         { "messages", 1000, -840, 30, "messages: 0.16 times as many" },
         { "messages", 1000, 4, 1, "messages: 1.004 times as many" },
-        { "duplicates", 0, 12, 3, "duplicates: 12.0 ± 3.0 higher" },
-        { "duplicates", 12, -12, 3, "duplicates: 12.0 ± 3.0 lower" },
+        { "duplicates", 0, 12, 3, "duplicates: 12 ± 3 higher" },
+        { "duplicates", 12, -12, 3, "duplicates: 12 ± 3 lower" },
         { "hops_mean", 5, -1.82, 0.1, "hops: 1.82 ± 0.10 lower" },
+        { "hops_mean", 5, 5.7606, 0.00095, "hops: 5.76 ± 0.01 higher" },
+        { "of_a_plugin", 4, 51528, 579, "of a plugin: 51500 ± 600 higher" },
         { "of_a_plugin", 4, 45, 0, "of a plugin: 45 higher" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -44,7 +46,7 @@ static void an_unclear_difference_has_its_precision(void)
     finding.p = 0.3;
     g_assert_cmpint(finding_kind(&finding), ==, FINDING_UNCLEAR);
     g_autofree char *verdict = finding_verdict(&finding);
-    g_assert_cmpstr(verdict, ==, "+0.10 ± 0.40 points, not significant; "
+    g_assert_cmpstr(verdict, ==, "+0.1 ± 0.4 points, not significant; "
                                  "about 320 replications would show a difference of this size");
     finding.paired.difference.count = 1;
     g_autofree char *one = finding_verdict(&finding);

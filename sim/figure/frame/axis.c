@@ -95,7 +95,8 @@ PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish)
 
     Scale scale = { .factor = 1, .unit = key->unit, .whole = whole };
     bool is_mean = key->numeric && strchr(key->values[0].raw, '('); /* a distribution stands at its mean */
-    g_autofree char *noun = g_strconcat(is_mean ? "mean " : "", key->heading, NULL);
+    bool says_mean = g_str_has_prefix(key->title, "mean ");
+    g_autofree char *noun = g_strconcat(is_mean && !says_mean ? "mean " : "", key->title, NULL);
     PlotAxis axis = axis_new(noun, scale, wish);
     axis.key = key;
     return axis;

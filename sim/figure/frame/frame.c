@@ -140,7 +140,7 @@ int frame_look(PlotSheet *sheet, const Paint *paint, double width)
 {
     bool styled = !paint->own && paint->number < STYLE_COLOURS; /* then --style may change the colour */
     g_autofree char *colours = g_strdup_printf("0x%s 0x%s", paint->line + 1, paint->name + 1);
-    put(sheet, "look", (double[6]){ paint->number, width }, styled ? "" : colours);
+    put(sheet, "look", (double[6]){ paint->number, width, paint->is_reference }, styled ? "" : colours);
     return ++sheet->looks;
 }
 

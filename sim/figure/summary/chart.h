@@ -26,10 +26,10 @@ typedef struct {
     const PlotAsk *ask;
     PlotRoles *roles;
     PlotSheet *sheet;
-    int key;         /* index of the swept key that the figure shows; -1: none */
-    bool has_curves; /* this key is on the axis `x`; otherwise each cell is a row */
-    PlotAxis x;
-    GArray *x_guides; /* the FrameGuide across `x` */
+    int key;          /* index of the swept key that the figure shows; -1: none */
+    bool has_curves;  /* this key is on an x axis; otherwise each cell is a row */
+    PlotAxis *x;      /* with curves, an axis for each of PlotRoles.x_keys; they stand side by side in each panel */
+    GArray *x_guides; /* the FrameGuide across the first of them */
     SummaryPanel *panels;
     guint panel_count;
 } SummaryChart;

@@ -10,6 +10,8 @@
 #define MIN_ROW_PADDING 0.4
 #define GAP 2.5 /* between a panel and a text beside or above it */
 
+#define MIN_AXIS_WIDTH 24.0 /* of each x axis, if a panel has several */
+
 enum { MAX_ACROSS = 3 };
 
 /* The panels of one line of the figure. */
@@ -128,7 +130,8 @@ static guint group_end(const PlotRoles *roles, guint first)
 static guint curve_end(const PlotRoles *roles, guint first)
 {
     guint end = first, limit = group_end(roles, first);
-    while (end < limit && plot_cell(roles, end)->curve == plot_cell(roles, first)->curve)
+    while (end < limit && plot_cell(roles, end)->curve == plot_cell(roles, first)->curve &&
+           plot_cell(roles, end)->x == plot_cell(roles, first)->x)
         end++;
     return end;
 }
@@ -136,6 +139,7 @@ static guint curve_end(const PlotRoles *roles, guint first)
 static void write_curve(const SummaryChart *chart, const SummaryPanel *panel, const FrameBox *box, guint first)
 {
     guint end = curve_end(chart->roles, first);
+    const PlotAxis *axis = &chart->x[plot_cell(chart->roles, first)->x];
     int look = 0;
     for (guint i = first; i < end; i++) {
         const PlotCell *cell = plot_cell(chart->roles, i);
@@ -149,50 +153,84 @@ static void write_curve(const SummaryChart *chart, const SummaryPanel *panel, co
             g_string_append_c(chart->sheet->data, '\n'); /* interrupts the line */
         }
 
-        double x = sweep_value(chart->samples, cell->point, (guint)chart->key)->at * chart->x.scale.factor;
+        double x = axis->key->values[axis->key->places[cell->point]].at * axis->scale.factor;
         double y = panel->values[i].mean;
         write_value(chart, panel, i, x);
         const PanelValue *value = &panel->values[i];
         if ((i == first || isnan(value[-1].mean)) && (i + 1 == end || isnan(value[1].mean)))
-            frame_error_bar(chart->sheet, box, &panel->axis, box->left + box->width * axis_share(&chart->x, x),
+            frame_error_bar(chart->sheet, box, &panel->axis, box->left + box->width * axis_share(axis, x),
                             (Extent){ .least = value->low, .most = value->high }, look);
-        if (panel->values[i].bound && is_on_axis(&chart->x, x) && is_on_axis(&panel->axis, y))
-            frame_bound(chart->sheet, box->left + box->width * axis_share(&chart->x, x),
+        if (panel->values[i].bound && is_on_axis(axis, x) && is_on_axis(&panel->axis, y))
+            frame_bound(chart->sheet, box->left + box->width * axis_share(axis, x),
                         box->top + box->height * (1 - axis_share(&panel->axis, y)), true, look);
     }
 }
 
-/* Draws a panel with its texts into `area`, and returns the height that it needs. */
-static double place_curves(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel,
-                           const FrameBox *area)
+/* Returns the x axes (guint) on which the line has cells. */
+static GArray *axes_of(const SummaryChart *chart, const PanelLine *line)
+{
+    GArray *axes = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint x = 0; x < chart->roles->x_keys->len; x++) {
+        bool is_used = false;
+        for (guint i = line->first_cell; i < line->end_cell; i++)
+            is_used |= plot_cell(chart->roles, i)->x == x;
+        if (is_used)
+            g_array_append_val(axes, x);
+    }
+    return axes;
+}
+
+/* Draws the curves over one x axis into `box`.  Returns where the texts below it end. */
+static double place_axis(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel, guint x,
+                         const FrameBox *box, const GArray *y_ticks)
 {
     PlotSheet *sheet = chart->sheet;
-    FrameBox box = { .top = area->top + write_title(chart, line, panel, area) + GAP, .height = line->height };
-    double overhang = widest_tick(&chart->x, area->width, true) / 2;
-    double margin = overhang;
-    for (guint p = 0; p < chart->panel_count; p++)
-        margin = fmax(margin, widest_tick(&chart->panels[p].axis, box.height, false) + GAP / 2 + FRAME_EDGE);
-    box.left = area->left + margin;
-    box.width = area->width - margin - overhang;
-
-    g_autoptr(GArray) x_ticks = axis_ticks(&chart->x, box.width, true);
-    g_autoptr(GArray) y_ticks = axis_ticks(&panel->axis, box.height, false);
-    frame_axis(sheet, 'x', &chart->x, x_ticks);
+    const PlotAxis *axis = &chart->x[x];
+    g_autoptr(GArray) x_ticks = axis_ticks(axis, box->width, true);
+    frame_axis(sheet, 'x', axis, x_ticks);
     frame_axis(sheet, 'y', &panel->axis, y_ticks);
-    frame_x_ticks(sheet, &box, &chart->x, x_ticks);
-    frame_y_ticks(sheet, &box, &panel->axis, y_ticks);
-    write_guides(sheet, &box, &panel->axis, panel->guides);
-    write_guides(sheet, &box, &chart->x, chart->x_guides);
+    frame_x_ticks(sheet, box, axis, x_ticks);
+    write_guides(sheet, box, &panel->axis, panel->guides);
+    if (x == 0)
+        write_guides(sheet, box, axis, chart->x_guides);
 
     guint first_block = sheet->blocks + 1;
     for (guint i = line->first_cell; i < line->end_cell; i = curve_end(chart->roles, i))
-        write_curve(chart, panel, &box, i);
-    frame_panel(sheet, &box, first_block, sheet->blocks);
+        if (plot_cell(chart->roles, i)->x == x)
+            write_curve(chart, panel, box, i);
+    frame_panel(sheet, box, first_block, sheet->blocks);
 
-    double bottom = box.top + box.height + FRAME_TICKS;
+    double bottom = box->top + box->height + FRAME_TICKS;
     if (line->has_x_title)
         bottom +=
-            frame_text(sheet, box.left + box.width / 2, bottom, box.width, FRAME_CENTER, FRAME_INK, chart->x.title);
+            frame_text(sheet, box->left + box->width / 2, bottom, box->width, FRAME_CENTER, FRAME_INK, axis->title);
+    return bottom;
+}
+
+/* Draws a panel with its texts into `area`, and returns the height that it needs.  Its x axes share one y axis. */
+static double place_curves(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel,
+                           const FrameBox *area)
+{
+    g_autoptr(GArray) axes = axes_of(chart, line);
+    FrameBox box = { .top = area->top + write_title(chart, line, panel, area) + GAP, .height = line->height };
+    double overhang = 0;
+    for (guint x = 0; x < chart->roles->x_keys->len; x++)
+        overhang = fmax(overhang, widest_tick(&chart->x[x], area->width, true) / 2);
+
+    double margin = overhang, between = 2 * overhang + GAP;
+    for (guint p = 0; p < chart->panel_count; p++)
+        margin = fmax(margin, widest_tick(&chart->panels[p].axis, box.height, false) + GAP / 2 + FRAME_EDGE);
+    box.left = area->left + margin;
+    box.width = (area->width - margin - overhang + between) / axes->len - between;
+
+    g_autoptr(GArray) y_ticks = axis_ticks(&panel->axis, box.height, false);
+    frame_y_ticks(chart->sheet, &box, &panel->axis, y_ticks);
+
+    double bottom = 0;
+    for (guint i = 0; i < axes->len; i++) {
+        bottom = fmax(bottom, place_axis(chart, line, panel, g_array_index(axes, guint, i), &box, y_ticks));
+        box.left += box.width + between;
+    }
     return bottom + write_symbols(chart, line, panel, area, bottom) - area->top;
 }
 
@@ -331,8 +369,11 @@ static double write_legend(const SummaryChart *chart, double top)
     g_autoptr(GHashTable) named = g_hash_table_new(NULL, NULL);
     for (guint i = 0; chart->has_curves && i < chart->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart->roles, i);
-        if (*name_of(chart, cell) && g_hash_table_add(named, GUINT_TO_POINTER(cell->curve)))
-            g_array_append_vals(entries, &(FrameName){ .text = name_of(chart, cell), .look = look_of(chart, cell) }, 1);
+        if (!*name_of(chart, cell) || !g_hash_table_add(named, GUINT_TO_POINTER(cell->curve)))
+            continue;
+
+        FrameName entry = { .text = plot_curve_label(chart->roles, cell), .look = look_of(chart, cell) };
+        g_array_append_val(entries, entry);
     }
 
     g_autoptr(GArray) symbols = g_array_new(FALSE, FALSE, sizeof(FrameName));
@@ -365,7 +406,8 @@ static double left_margin(const SummaryChart *chart)
 
 static guint panels_across(const SummaryChart *chart)
 {
-    double fitting = floor((chart->sheet->width - left_margin(chart)) / MIN_PANEL_WIDTH);
+    double narrowest = fmax(MIN_PANEL_WIDTH, chart->has_curves ? MIN_AXIS_WIDTH * chart->roles->x_keys->len : 0);
+    double fitting = fmax(floor((chart->sheet->width - left_margin(chart)) / narrowest), 1);
     return is_narrow(chart) ? 1 : grid_across(chart->panel_count, fmin(fitting, MAX_ACROSS));
 }
 

@@ -4,6 +4,7 @@
 #include "figure/view/view.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/absence.h"
+#include "report/stored/sweep_scope.h"
 
 #define LATENCY "latency_p99_ms"
 
@@ -42,7 +43,8 @@ static GPtrArray *rows_of(const PlotRoles *roles, const char *metric)
         const PlotCell *cell = plot_cell(roles, i);
         JudgedCell judged = metric ? plot_cell_judge(samples, cell, metric)
                                    : (JudgedCell){ .marks = marks_of_row(samples, cell->variant, cell->point) };
-        MarkedRow **row = &known[cell->variant * samples->points->len + cell->point];
+        guint original = sweep_original(samples, cell->variant, cell->point);
+        MarkedRow **row = &known[cell->variant * samples->points->len + original];
         if (!*row) {
             *row = g_memdup2(&(MarkedRow){ cell->variant, cell->point, 0, judged.missing }, sizeof **row);
             g_ptr_array_add(rows, *row);
@@ -79,11 +81,17 @@ static void append_row(GString *list, const Samples *samples, const GArray *keys
     if (previous)
         g_string_append(list, "; ");
     if (samples->variants->len > 1)
-        g_string_append_printf(list, "%s%s", samples_label(samples, row->variant), keys->len ? " " : "");
+        g_string_append(list, samples_label(samples, row->variant));
+
+    const char *conjunction = samples->variants->len > 1 ? " at" : "at";
     for (guint i = 0; i < keys->len; i++) {
         guint key = g_array_index(keys, guint, i);
-        g_string_append_printf(list, "%s %s = %s", i ? " and" : "at", sweep_key(samples, key)->heading,
+        if (!sweep_concerns_row(samples, row->variant, row->point, key))
+            continue;
+
+        g_string_append_printf(list, "%s %s = %s", conjunction, sweep_key(samples, key)->heading,
                                sweep_value(samples, row->point, key)->mark);
+        conjunction = " and";
     }
 }
 

@@ -161,7 +161,7 @@ static void write_curve(CurveWriter *writer, guint c)
         g_array_index(chart->table, GridRow, c + 1).look = look;
 
     bool ends = writer->grid.column || (cell->panel + 1 == roles->titles->len && chart->kind != CURVES_TRADEOFF);
-    FrameName name = { roles->names->pdata[cell->curve], look, ends ? last : NAN, cell->panel };
+    FrameName name = { plot_curve_label(roles, cell), look, ends ? last : NAN, cell->panel };
     if (roles->curves_are_metrics && roles->panels_are_variants && !writer->grid.column) {
         Paint grey = { .own = true, .line = "#59626d", .name = "#59626d" };
         name.look = frame_look(writer->sheet, &grey, width_of(roles, cell));

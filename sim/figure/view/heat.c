@@ -135,7 +135,7 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
 {
     const PlotRoles *roles = heat->roles;
     guint panels = roles->titles->len;
-    const char *y_label = ask->y_axis.label ? ask->y_axis.label : heat->y->label;
+    const char *y_label = ask->y_axis.label ? ask->y_axis.label : axis_of_key(heat->y, &(AxisWish){ 0 }).title;
 
     double left = FRAME_EDGE + FRAME_LINE + 1 + widest_tick(heat->y) + FRAME_TICK_GAP,
            needed = fmax((heat->text + CELL_PADDING) * heat->x->count, PANEL_WIDTH_MIN);
@@ -149,7 +149,7 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
 
     for (guint i = 0; i < panels; i++)
         over = fmax(over, frame_height(roles->titles->pdata[i], box.width) + TITLE_PADDING);
-    const char *x_label = ask->x_axis.label ? ask->x_axis.label : heat->x->label;
+    const char *x_label = ask->x_axis.label ? ask->x_axis.label : axis_of_key(heat->x, &(AxisWish){ 0 }).title;
     double top = frame_head(sheet, heat->value.title, roles->where);
     if (heat->classes)
         top += 1 + frame_swatches(sheet, classes, G_N_ELEMENTS(classes), left, sheet->width - FRAME_EDGE, top + 1);
@@ -252,7 +252,7 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     frame_axis(sheet, 'x', &(PlotAxis){ .low = 0.5, .high = heat.x->count + 0.5 }, NULL);
     frame_axis(sheet, 'y', &(PlotAxis){ .low = 0.5, .high = heat.y->count + 0.5 }, NULL);
 
-    g_autofree char *both = g_strdup_printf("%s and %s", heat.x->heading, heat.y->heading);
+    g_autofree char *both = g_strdup_printf("%s and %s", heat.x->title, heat.y->title);
     view_describe(sheet, heat.value.noun, both, roles, ask->y);
     view_caveat(sheet, roles, ask->y);
     view_statistics(sheet, view_runs(roles, ask->y), NULL);

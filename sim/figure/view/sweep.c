@@ -48,12 +48,17 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
     g_auto(PlotCurves) chart = { .kind = CURVES_SWEEP };
     PlotAsk of_sets = *ask;
     of_sets.curves = "sets";
-    if (!curves_begin(&chart, samples, ask, rules_along(key)))
+    RoleRules rules = rules_along(key);
+    rules.own_keys = !ask->x_is_written && !ask->stacked;
+    rules.references = true;
+    if (!curves_begin(&chart, samples, ask, rules))
         return NULL;
+    if (chart.roles->x_keys->len > 1)
+        return plot_summary(samples, ask); /* its panels can have several x axes */
 
     if (!ask->curves && !chart.roles->has_sets && chart.roles->names->len == 1 && plot_has_sets(samples, ask->y)) {
         curves_clear(&chart);
-        if (!curves_begin(&chart, samples, &of_sets, rules_along(key)))
+        if (!curves_begin(&chart, samples, &of_sets, rules))
             return NULL;
     }
 

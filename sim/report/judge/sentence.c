@@ -46,13 +46,36 @@ static Scale scale_of(const Finding *finding)
     return measure_scale(finding->metric, isfinite(half) ? fmax(half, value) : value);
 }
 
+/* Formats a difference down to the first digit of its half-width, or the second if the first is a 1, and with one to
+ * three significant digits.  It gets more only to show that its interval excludes 0. */
+static Printed difference_printed(Estimate size)
+{
+    double half = estimate_half_width(&size), gap = fmax(size.low, -size.high);
+    if (size.value == 0 || !isfinite(half) || half <= 0)
+        return digits_signed(&size, -1);
+
+    double first = floor(log10(fabs(size.value)));
+    double power = CLAMP(floor(log10(half / 2)), first - 2, first);
+    if (gap > 0)
+        power = fmin(power, floor(log10(gap)));
+    if (power <= 0)
+        return digits_signed(&size, (int)-power);
+
+    double digit = pow(10, power), rounded = round(size.value / digit) * digit;
+    size.low = rounded - fmax(round((size.value - size.low) / digit), 1) * digit;
+    size.high = rounded + fmax(round((size.high - size.value) / digit), 1) * digit;
+    size.value = rounded;
+    return digits_signed(&size, 0);
+}
+
 /* Returns the difference with its unit: "−61.0 ± 4.2 ms".  Without `sign`, it is turned so that it is positive. */
 static char *amount_text(const Finding *finding, bool sign)
 {
     Scale scale = scale_of(finding);
     bool turned = !sign && finding->paired.difference.value < 0;
     Estimate size = digits_scaled(finding->paired.difference, turned ? -scale.factor : scale.factor);
-    g_autofree char *number = digits_difference(&size);
+    g_auto(Printed) printed = difference_printed(size);
+    g_autofree char *number = printed_text(&printed, false);
     return g_strconcat(number + (!sign && *number == '+'), *scale.unit ? " " : "", unit_of(scale), NULL);
 }
 
@@ -72,13 +95,20 @@ static bool is_told_as_ratio(const Finding *finding)
     return is_count(finding->metric) && finding->base.value > 0 && finding->other.value > 0;
 }
 
+/* Returns "5.6 times as many" or "82 ± 9 ms lower". */
+static char *size_text(const Finding *finding)
+{
+    g_autofree char *amount = amount_text(finding, false);
+    if (!is_told_as_ratio(finding))
+        return g_strdup_printf("%s %s", amount, finding->paired.difference.value > 0 ? "higher" : "lower");
+    g_autofree char *times = times_text(finding->other.value / finding->base.value);
+    return g_strdup_printf("%s times as many", times);
+}
+
 char *finding_clause(const Finding *finding)
 {
-    g_autofree char *label = measure_noun(finding->metric), *amount = amount_text(finding, false);
-    if (!is_told_as_ratio(finding))
-        return g_strdup_printf("%s: %s %s", label, amount, finding->paired.difference.value > 0 ? "higher" : "lower");
-    g_autofree char *times = times_text(finding->other.value / finding->base.value);
-    return g_strdup_printf("%s: %s times as many", label, times);
+    g_autofree char *label = measure_noun(finding->metric), *size = size_text(finding);
+    return g_strdup_printf("%s: %s", label, size);
 }
 
 const char *finding_significance(const Finding *finding)
@@ -111,7 +141,7 @@ char *finding_verdict(const Finding *finding)
     FindingKind kind = finding_kind(finding);
     if (kind == FINDING_UNKNOWN) return g_strdup("only one pair of runs; add replications");
     if (kind == FINDING_EQUAL) return g_strdup("equal in every replication");
-    g_autofree char *amount = amount_text(finding, true), *clause = finding_clause(finding);
+    g_autofree char *amount = amount_text(finding, true), *clause = size_text(finding);
     if (kind == FINDING_DIFFERENT)
         return is_told_as_ratio(finding) ? g_strdup_printf("%s, %s", clause, amount) : g_steal_pointer(&clause);
     if (finding_may_be_chance(finding))
@@ -123,7 +153,7 @@ char *finding_verdict(const Finding *finding)
 void finding_add_verdict(Table *table, const Finding *finding)
 {
     Estimate scaled = digits_scaled(finding->paired.difference, scale_of(finding).factor);
-    g_auto(Printed) amount = digits_signed(&scaled, -1);
+    g_auto(Printed) amount = difference_printed(scaled);
     Finding as_range = *finding;
     as_range.paired.difference.lopsided = true;
     table_printed(table, (Printed){ g_strdup(""), amount.around ? finding_verdict(finding) : NULL,

@@ -21,7 +21,7 @@ typedef struct {
 typedef struct {
     char *key;                  /* such as "failure.crashes.fraction" */
     char *heading;              /* the key in words, such as "nodes crashed" */
-    char *label;                /* label of the axis, with its unit, such as "nodes crashed (%)" */
+    char *title;                /* of an axis, without its unit (report/stored/sweep_title.h) */
     const char *unit;           /* unit of the axis, such as "%"; "" if it has none */
     const char *name;           /* the key within its section, such as "fraction"; points into `key` */
     bool of_failure;            /* the key belongs to a [failure] section */

@@ -67,7 +67,9 @@ static void add_publications(Description *setup, const Extents *all)
     setup_add_payload(setup);
 
     Range first = all->first_publication, last = all->last_publication;
-    if (first.min == last.min && first.max == last.max) {
+    if (setup->is_caption && first.max == 0 && setup_has_constant_interval(setup)) {
+        /* The times follow from the number of publications and their pace. */
+    } else if (first.min == last.min && first.max == last.max) {
         phrase_range(setup, ", due at ", first, "s");
     } else if (last.min <= first.max && last.min < last.max) { /* some row can have all publications at once */
         phrase_range(setup, ", due from ", first, "s");
@@ -99,6 +101,14 @@ static bool writes_settle(const Description *setup)
     return false;
 }
 
+/* True if the runs end when their deliveries do, and the costs do not depend on that time. */
+static bool length_is_automatic(const Description *setup)
+{
+    return g_strcmp0(description_shared(setup, "scenario", "drain"), "auto") == 0 &&
+           g_strcmp0(description_shared(setup, "scenario", "cost-window"), "stream") == 0 &&
+           !description_values(setup, "scenario", "duration").text;
+}
+
 /* A caption, and the head of a scenario without publications, are one paragraph. */
 static void end_paragraph(Description *setup)
 {
@@ -121,7 +131,8 @@ static void add_timeline(Description *setup, const char *shared)
     phrase_key(setup, "; warm-up ", "scenario", "warmup");
     phrase_range(setup, ", on average ", description_means(setup, "warmup_s"), "s");
     phrase_key(setup, "; deadline ", "scenario", "deadline");
-    phrase_range(setup, "; run" NO_BREAK "length" NO_BREAK, all.duration, "s");
+    if (!setup->is_caption || !length_is_automatic(setup))
+        phrase_range(setup, "; run" NO_BREAK "length" NO_BREAK, all.duration, "s");
 
     end_paragraph(setup);
     setup_add_failures(setup);

@@ -105,6 +105,9 @@ void setup_add_network(Description *setup); /* with sites, node sets, links, and
 void setup_add_payload(Description *setup); /* continues "60 publications": " of 1 kB to 10 members" */
 void setup_add_pace(Description *setup);    /* and the other keys of the workloads and groups */
 
+/* True if the pace in a caption is a constant time between publications. */
+bool setup_has_constant_interval(const Description *setup);
+
 /* ---- variants.c ---- */
 
 typedef struct {

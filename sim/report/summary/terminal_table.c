@@ -4,6 +4,7 @@
 
 #include "report/format/layout.h"
 #include "report/format/table.h"
+#include "report/stored/sweep_scope.h"
 #include "report/summary/summary_private.h"
 
 enum {
@@ -28,7 +29,27 @@ typedef struct {
     guint outer_keys;       /* so many swept keys are left out */
     const GPtrArray *names; /* the name of the variant in each row, or NULL */
     guint first, end;       /* its values are the columns from `first` to before `end` */
+    bool has_own_keys;      /* one column has the value of each row's only key, which a subheading names */
 } Part;
+
+/* Returns the first swept key from `start` on that concerns a row; the number of keys if there is none. */
+static guint concerning_key(const Summary *summary, guint row, guint start)
+{
+    const SummaryRow *of = summary_row(summary, row);
+    guint key = start;
+    while (key < summary->samples->keys->len && !sweep_concerns_row(summary->samples, of->variant, of->point, key))
+        key++;
+    return key;
+}
+
+static bool rows_have_own_keys(const Summary *summary)
+{
+    guint keys = summary->samples->keys->len;
+    for (guint row = 0; row < summary->rows->len; row++)
+        if (concerning_key(summary, row, concerning_key(summary, row, 0) + 1) < keys)
+            return false;
+    return summary->merges_rows && keys > 1;
+}
 
 /* ---- the lines of a part ---- */
 
@@ -39,6 +60,8 @@ static void add_headings(Table *table, const Draft *draft, Part part)
         g_autofree char *heading = table_clean(sweep_key(samples, k)->heading);
         table_add_column(table, (TableColumn){ .align = 'l', .heading_lines = draft->heading_lines }, heading);
     }
+    if (part.has_own_keys)
+        table_column(table, 'l', "value", "");
     table_column(table, 'l', "variant", "");
     table_column(table, 'l', "", ""); /* the marks of the rows */
 
@@ -55,10 +78,16 @@ static void add_headings(Table *table, const Draft *draft, Part part)
 static void add_row(Table *table, const Draft *draft, Part part, guint row)
 {
     const Summary *summary = draft->summary;
-    guint point = summary_row(summary, row)->point;
-    bool starts_point = row == 0 || point != summary_row(summary, row - 1)->point;
+    bool starts_point = row == 0;
+    for (guint k = 0; !starts_point && k < summary->samples->keys->len; k++)
+        starts_point = !g_str_equal(summary_key_text(summary, row, k), summary_key_text(summary, row - 1, k));
+
     for (guint k = part.outer_keys; k < summary->samples->keys->len; k++)
-        table_take(table, g_strconcat(starts_point ? sweep_value(summary->samples, point, k)->text : "", " ", NULL));
+        table_take(table, g_strconcat(starts_point ? summary_key_text(summary, row, k) : "", " ", NULL));
+    if (part.has_own_keys) {
+        guint key = concerning_key(summary, row, 0);
+        table_add(table, key < summary->samples->keys->len ? summary_key_text(summary, row, key) : SWEEP_ANY_VALUE);
+    }
     table_add(table, part.names ? part.names->pdata[row] : "");
     table_add(table, summary_symbols(summary_row(summary, row)->marks));
 
@@ -111,13 +140,19 @@ static bool needs_own_line(const char *name, const GPtrArray *values)
 }
 
 /* Names the values of the first `outer` swept keys.  Free the text. */
-static char *subheading_of(const Samples *samples, guint point, guint outer)
+static char *subheading_of(const Summary *summary, guint row, guint outer)
 {
     g_autoptr(GString) text = g_string_new("");
     for (guint k = 0; k < outer; k++)
-        g_string_append_printf(text, "%s%s = %s", k ? ", " : "", sweep_key(samples, k)->heading,
-                               sweep_value(samples, point, k)->text);
+        g_string_append_printf(text, "%s%s = %s", k ? ", " : "", sweep_key(summary->samples, k)->heading,
+                               summary_key_text(summary, row, k));
     return table_clean(text->str);
+}
+
+static char *own_key_heading(const Summary *summary, guint row)
+{
+    guint key = concerning_key(summary, row, 0);
+    return table_clean(key < summary->samples->keys->len ? sweep_key(summary->samples, key)->title : "reference");
 }
 
 static void write_line(Draft *draft, const char *line)
@@ -136,6 +171,10 @@ static GPtrArray *fitting_lines(const Draft *draft, Part *part)
         if (text_width(lines) <= WIDTH || part->outer_keys == draft->summary->samples->keys->len)
             return lines;
         g_ptr_array_unref(lines);
+
+        part->has_own_keys = rows_have_own_keys(draft->summary);
+        if (part->has_own_keys)
+            part->outer_keys = draft->summary->samples->keys->len - 1;
     }
 }
 
@@ -153,7 +192,7 @@ static void write_part(Draft *draft, guint first, guint end)
     }
 
     bool has_own_lines = layout_widest(names) > layout_widest(short_names);
-    Part part = { has_own_lines ? summary->samples->keys->len : 0, short_names, first, end };
+    Part part = { has_own_lines ? summary->samples->keys->len : 0, short_names, first, end, false };
     g_autoptr(GPtrArray) lines = fitting_lines(draft, &part);
     draft->is_stacked |= has_own_lines || part.outer_keys > 0;
 
@@ -164,7 +203,7 @@ static void write_part(Draft *draft, guint first, guint end)
 
     g_autofree char *previous = NULL;
     for (guint i = 0; i < summary->rows->len; i++) {
-        char *subheading = subheading_of(summary->samples, summary_row(summary, i)->point, part.outer_keys);
+        char *subheading = part.has_own_keys ? own_key_heading(summary, i) : subheading_of(summary, i, part.outer_keys);
         if (g_strcmp0(subheading, previous) != 0)
             layout_hanging(draft->out, "--", strlen("-- "), subheading, WIDTH);
         g_free(previous);

@@ -1,7 +1,7 @@
 /* Draws one metric: as curves against the settings of a sweep, or as one row per variant.
  *
  * The argument `spec` has the members lines, unit, scale, title and big (true for the large figure).  A line is
- * { name, color, points, missing }, and a point is [mean, low, high, text] or null.  spec.runs(line, place) returns the values
+ * { name, color, isReference, points, missing }, and a point is [mean, low, high, text] or null.  spec.runs(line, place) returns the values
  * of the single runs at a setting, and the index of the run that the overlays show. */
 "use strict";
 
@@ -45,21 +45,21 @@ function apart(texts, gap, bottom) {
 
 /* Draws curves with bands, their names at the ends, and a marker at the chosen setting.
  * spec.axis: { texts, values, log } of the settings.  Calls spec.pick(index of a setting) when the user points at this
- * setting, and spec.placed(xs) with the x positions of all settings.  spec.aligned: the metrics of all charts that share
- * this x axis. */
+ * setting, and spec.placed(xs) with the x positions of all settings. */
 function sweepChart(box, spec) {
     const { axis, big, lines } = spec, last = axis.values.length - 1, size = big ? 15 : 13;
     const values = axis.log ? axis.values.map(Math.log) : axis.values;
     if (values[0] === -Infinity) values[0] = last ? values[1] - ((values[last] - values[1]) / 3 || 1) : 0;     /* the place of 0 */
+    const labelOf = (line) => line.isReference ? `${line.name} (reference)` : line.name;
     let chosen = 0, xs, y, floor, svg, marker;
 
     function draw() {
         box.replaceChildren();
         const w = box.clientWidth, h = box.clientHeight, steps = stepsOf(spec.scale, big ? 5 : 3);
         svg = el(box, "svg", { width: w, height: h, role: "img", "aria-label": spec.title });
-        const ticks = (spec.aligned ?? [spec]).flatMap(({ scale, unit }) => stepsOf(scale, big ? 5 : 3).map((v) => tickText(v, unit, big)));
+        const ticks = steps.map((v) => tickText(v, spec.unit, big));
         const left = widest(svg, ticks, `font-size:${size}px`) + 10;
-        const names = lines.length > 1 ? widest(svg, lines.map((line) => line.name), `font-size:${size}px;font-weight:640`) : 0;
+        const names = lines.length > 1 ? widest(svg, lines.map(labelOf), `font-size:${size}px;font-weight:640`) : 0;
         const right = Math.min(names + 1, w * .42) + (names ? 14 : 26);
         const x = linear(values[0], values[last], left + (big ? 10 : 4), w - right);
         floor = h - (big ? 14 : 24), xs = values.map(x), y = placeOn(spec.scale, floor, big ? 40 : 22);
@@ -90,7 +90,7 @@ function sweepChart(box, spec) {
             el(inside, "path", { d: `M${part.map((p) => `${p[0]},${p[1]}`).join("L")}`, fill: "none", stroke: "var(--c)",
                 "stroke-width": big ? 3 : 2, "stroke-dasharray": dash(line.color), "stroke-linejoin": "round" });
         }
-        for (const p of at) el(g, "path", { d: shape(line.color, big ? 4 : 2.6), fill: "var(--c)",
+        for (const p of line.isReference ? [] : at) el(g, "path", { d: shape(line.color, big ? 4 : 2.6), fill: "var(--c)",
             transform: `translate(${p[0]},${p[1]})` });
     }
     /* Writes the name of each curve at its end. */
@@ -100,7 +100,7 @@ function sweepChart(box, spec) {
         apart(texts, size + 3, floor + size * .4);
         for (const { line, y: at } of texts) {
             const style = `font-size:${size}px;font-weight:640;fill:var(--t)`;
-            squeeze(el(svg, "text", { class: `v${line.color}`, x, y: at + size * .36, style }, line.name), size, room);
+            squeeze(el(svg, "text", { class: `v${line.color}`, x, y: at + size * .36, style }, labelOf(line)), size, room);
         }
     }
     function drawMarker() {

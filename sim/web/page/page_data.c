@@ -4,6 +4,7 @@
  * { "variants": [{ "name", "about" }], "points": N, "order": [point, …],   the points in the order of the sweep
  *   "axis": { "heading", "texts", "values", "log", "hidden", "names" },   the main swept key; null without a sweep
  *   "combos": [{ "name", "points": [point or -1, …] }],     one per combination of the other swept keys
+ *   "references": [variant, …],                             those that the main key does not affect
  *   "start": point,                                         the setting that is shown first
  *   "shown", "metrics", "runs", "dots": see page_metrics.c
  *   "drawn": [index, …],                                    which run the overlays show
@@ -17,16 +18,10 @@
 #include "registry.h"
 #include "report/stored/comment.h"
 #include "figure/plot_parts.h"
-#include "report/stored/settings.h"
+#include "report/stored/sweep_scope.h"
 #include "web/page/page_private.h"
 
 /* ---- variants ---- */
-
-/* Returns the kind of overlay or protocol (`section`) that a variant uses; NULL if the sweep changes it. */
-static const char *kind_of(const Samples *samples, guint variant, const char *section)
-{
-    return settings_value(settings_of_variant(samples, variant), section, "kind");
-}
 
 const char *page_summary(const char *section, const char *kind)
 {
@@ -36,35 +31,16 @@ const char *page_summary(const char *section, const char *kind)
     return variant ? variant->summary : "";
 }
 
-/* True if the variants use different kinds of overlay, or of protocol; `section` says which. */
-static bool differs(const Samples *samples, const char *section)
+/* A variant is described by the comment above its section, or else by its line in the summary. */
+static void add_variants(JsonBuilder *json, const Summary *summary)
 {
-    const char *first = kind_of(samples, 0, section);
-    for (guint v = 1; v < samples->variants->len; v++) {
-        const char *kind = kind_of(samples, v, section);
-        if (g_strcmp0(kind, first) != 0) return true;
-    }
-    return false;
-}
-
-/* Describes a variant by the comment above its section.  Without a comment, describes its overlay or its protocol;
- * `section` says which, or is NULL for no description.  Free the text. */
-static char *about_variant(const Samples *samples, guint variant, const char *section)
-{
-    g_autofree char *group = g_strconcat("variant ", samples_variant(samples, variant), NULL);
-    g_autofree char *comment = comment_above(samples->text, group);
-    if (*comment || !section) return g_steal_pointer(&comment);
-    const char *kind = kind_of(samples, variant, section);
-    return g_strdup(page_summary(section, kind));
-}
-
-static void add_variants(JsonBuilder *json, const Samples *samples)
-{
-    const char *section = differs(samples, "protocol") ? "protocol" : differs(samples, "overlay") ? "overlay" : NULL;
+    const Samples *samples = summary->samples;
     json_add(json, "variants: [");
     for (guint v = 0; v < samples->variants->len; v++) {
-        g_autofree char *about = about_variant(samples, v, section);
-        json_add(json, "{ name: %s, about: %s }", samples_label(samples, v), about);
+        g_autofree char *section = g_strconcat("variant ", samples_variant(samples, v), NULL);
+        g_autofree char *comment = comment_above(samples->text, section);
+        const char *line = v < summary->lines->len ? summary->lines->pdata[v] : "";
+        json_add(json, "{ name: %s, about: %s }", samples_label(samples, v), *comment ? comment : line);
     }
     json_add(json, "]");
 }
@@ -133,7 +109,7 @@ static void add_settings(JsonBuilder *json, Samples *samples, const PlotAsk *lea
     json_add(json, "axis:");
     if (axis) {
         json_add(json, "{ heading: %s, texts: [",
-                 asked >= 0 && lead->x_axis.label ? lead->x_axis.label : axis->heading);
+                 asked >= 0 && lead->x_axis.label ? lead->x_axis.label : axis->title);
         for (guint i = first; i < end; i++) json_add(json, "%s", plot_value_name(axis, &axis->values[i]));
         json_add(json, "], values: [");
         for (guint i = first; i < end; i++) json_add(json, "%f", axis->numeric ? axis->values[i].at : i);
@@ -145,25 +121,27 @@ static void add_settings(JsonBuilder *json, Samples *samples, const PlotAsk *lea
         json_builder_add_boolean_value(json, plot_key_is_names(axis));
         json_add(json, "}");
     } else json_builder_add_null_value(json);
-    json_add(json, "combos: [");
+    json_add(json, "references: [");
+    for (guint v = 0; axis && v < samples->variants->len; v++)
+        if (!sweep_concerns_variant(samples, v, main))
+            json_add(json, "%d", v);
+    json_add(json, "], combos: [");
     if (axis) add_combos(json, samples, main, first, end);
     json_add(json, "], order: [");
     for (guint i = 0; i < samples->points->len; i++) json_add(json, "%d", samples->order[i]);
     json_add(json, "]");
 }
 
-char *page_data(const Page *page)
+char *page_data(const Page *page, const Summary *summary)
 {
     JsonBuilder *json = json_builder_new();
     json_add(json, "{");
-    add_variants(json, page->samples);
+    add_variants(json, summary);
     g_autoptr(GPtrArray) asked = g_ptr_array_new_with_free_func(g_free);
     plot_choice_asked(asked, page->samples);
     g_autofree bool *shown = g_new(bool, page->samples->points->len + 1);
     add_settings(json, page->samples, page_plot_of(page, asked, 0), shown);
     json_add(json, "points: %d, start: %d", page->samples->points->len, page->start);
-    int latency = samples_find(page->samples->metrics, "latency_p99_ms");
-    json_add(json, "large: %d", latency >= 0 && page->chosen->len > 1 ? 2 : 1);     /* metrics with a large chart */
     page_metrics(json, page, asked, shown);
     page_spreads(json, page);
     page_charts(json, page->samples);

@@ -19,6 +19,7 @@ static char *name_of(const char *file)
 
 struct PageFigures {
     GPtrArray *files, *captions; /* char *, of the figures that are not yet written */
+    GHashTable *metrics;         /* set of the names of those whose means the figures show */
     guint written;
     char *temporary; /* the directory to remove, or NULL */
     GError *missing; /* why a figure is missing, or NULL */
@@ -34,6 +35,7 @@ void page_figures_free(PageFigures *figures)
 
     g_ptr_array_unref(figures->files);
     g_ptr_array_unref(figures->captions);
+    g_hash_table_unref(figures->metrics);
     g_free(figures->temporary);
     g_clear_error(&figures->missing);
     g_free(figures);
@@ -45,6 +47,7 @@ static void draw_for_html(const Page *page, PageFigures *figures)
     PlotOrder order = { .directory = figures->temporary,
                         .format = "svg",
                         .captions = figures->captions,
+                        .metrics = figures->metrics,
                         .for_page = true,
                         .add_figures = plot_choice_sensitivity,
                         .draw_why = page_why_figure,
@@ -79,6 +82,7 @@ PageFigures *page_figures_new(const Page *page, const PageOrder *order, GError *
     g_autoptr(PageFigures) figures = g_new0(PageFigures, 1);
     figures->files = g_ptr_array_new_with_free_func(g_free);
     figures->captions = g_ptr_array_new_with_free_func(g_free);
+    figures->metrics = g_hash_table_new(g_str_hash, g_str_equal);
     if (page->samples->error || !plot_gnuplot_ready(&figures->missing))
         return g_steal_pointer(&figures);
 
@@ -176,6 +180,17 @@ static void write_figure(Page *page, PageFigures *figures, guint index)
         g_string_append_printf(page->out, "![%s.svg](plots/%s.svg)\n\n", name, name);
         page_paragraph(page, numbered);
     }
+}
+
+char *page_metrics_without_figure(const Page *page, const PageFigures *figures)
+{
+    GString *places = g_string_new("");
+    for (guint i = 0; i < page->chosen->len; i++) {
+        const char *metric = samples_metric(page->samples, g_array_index(page->chosen, guint, i));
+        if (!g_hash_table_contains(figures->metrics, metric))
+            g_string_append_printf(places, "%s%u", places->len ? " " : "", i);
+    }
+    return g_string_free(places, FALSE);
 }
 
 void page_summary_figure(Page *page, PageFigures *figures)

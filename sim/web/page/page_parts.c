@@ -34,7 +34,7 @@ void page_failures(Page *page)
         }
     }
     if (!count && page->format == TABLE_HTML) return;
-    page_section(page, "Failures", "when they began and ended");
+    page_section(page, "Failures", "");
     g_autofree char *run = g_strconcat("The table shows one replication", *where ? ", " : "", where, ".", NULL);
     page_paragraph(page, count ? run : "No failures in these runs.");
     if (count) page_table(page, g_steal_pointer(&table));
@@ -64,7 +64,7 @@ void page_repeat(Page *page)
     add_meta(table, samples, "libraries", "libraries");
     add_meta(table, samples, "hash of the scenario", "hash");
     add_meta(table, samples, "set on the command line", "overrides");
-    page_section(page, "How to repeat the experiment", "the command, the scenario, the versions");
+    page_section(page, "How to repeat the experiment", "");
     page_table(page, table);
     g_autofree char *command = repeat_command(samples);
     page_code(page, command);

@@ -43,6 +43,9 @@ PageFigures *page_figures_new(const Page *page, const PageOrder *order, GError *
 void page_figures_free(PageFigures *figures);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(PageFigures, page_figures_free)
 
+/* Returns the places in Page.chosen of the metrics that no figure shows, such as "2 4".  Free the text. */
+char *page_metrics_without_figure(const Page *page, const PageFigures *figures);
+
 void page_summary_figure(Page *page, PageFigures *figures);     /* the results may have none */
 void page_other_figures(Page *page, PageFigures *figures);      /* a section with all others */
 
@@ -81,7 +84,7 @@ void page_repeat(Page *page);           /* how to repeat the experiment */
 
 /* Returns the data of all figures.  The text contains no "<", so that it can be part of an HTML script element.  Free
  * it. */
-char *page_data(const Page *page);
+char *page_data(const Page *page, const Summary *summary);
 
 /* Returns the first of the figures `asked` (an array of PlotAsk *) that draws the chosen metric number `i` as curves or
  * rows, or else an empty one.  The chart of this metric on the page follows it. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The section "Set-up" of a report: the settings that all runs share, those of each variant, and the sweep. */
+/* A section of a report: the keys that all runs share, those of each variant, and the sweep. */
 #include <string.h>
 
 #include "report/stored/settings.h"
@@ -88,7 +88,7 @@ void page_setting(Page *page)
     if (sweep)
         add_section(items, sweep);
 
-    page_section(page, "Set-up", "network, overlay, protocol, failures");
+    page_section(page, "Effective settings", "");
     page_list(page, items);
 
     g_autoptr(GPtrArray) supplied = supplied_lines_of_results(samples);

@@ -14,7 +14,7 @@ const state = { combo: 0, place: 0, picked: 0, touched: false };
 let lines = linesOf(0);
 
 const indexOf = (line, place) => line.points[place] < 0 ? -1 : line.variant * data.points + line.points[place];
-const curves = (metric) => lines.map((line) => ({ name: line.name, color: line.color,
+const curves = (metric) => lines.map((line) => ({ name: line.name, color: line.color, isReference: data.references.includes(line.variant),
     points: line.points.map((_, i) => metric.cells[indexOf(line, i)] || null),
     missing: line.points.map((_, i) => metric.missing[indexOf(line, i)]) }));
 const runsOf = (curve, place) => {
@@ -37,7 +37,7 @@ function leftOut({ scale }) {
 /* ---- the large figure ---- */
 
 const kind = axis && axis.texts.length > 1 ? "sweep" : lines.length > 1 ? "rows" : "facts";
-let hero, latency, slider, labels = [];
+let hero, slider, labels = [];
 
 /* The slider is the x axis of the figure; its handle is below the marker. */
 function makeSlider() {
@@ -73,30 +73,15 @@ function thinLabels() {
         if (free) taken.push({ left, right });
     }
 }
-const rowsHeight = () => `${Math.max(300 / data.large, 40 * lines.length + 30)}px`;
+const rowsHeight = () => `${Math.max(300, 40 * lines.length + 30)}px`;
 
-/* Draws the latency below the delivery ratio, in the same size and over the same slider. */
-function makeLatency(metric, aligned) {
-    const box = $("#latency");
-    const spec = { lines: curves(metric), unit: metric.unit, scale: metric.scale, big: true, aligned,
-        title: `${titleOf(metric)}: the table below has the numbers`, runs: () => ({ values: [] }) };
-    for (const part of [box, $("#latency-title"), $("#latency-note")]) part.hidden = false;
-    $(".hero").classList.add("double");
-    $("#latency-title").textContent = titleOf(metric);
-    $("#latency-note").textContent = "Successful deliveries only." + (metric.scale.log ? " The axis is logarithmic." : "");
-
-    if (kind === "rows") box.style.minHeight = rowsHeight();
-    latency = kind === "sweep" ? sweepChart(box, { ...spec, axis, pick: (place) => choose(place) })
-        : rowChart(box, { ...spec, pick: (i) => choose(0, { picked: i }) });
-}
 function makeHero() {
     const main = metrics[0];
     const spec = { lines: curves(main), unit: main.unit, scale: main.scale, big: true,
-        title: `${titleOf(main)}: the table below has the numbers`, runs: runsOf, aligned: metrics.slice(0, data.large) };
+        title: `${titleOf(main)}: the table below has the numbers`, runs: runsOf };
     $("#hero-title").textContent = titleOf(main), $("#hero-note").textContent = runs + leftOut(main);
-    $("#hero-marks").textContent = notesOf(kind === "facts" ? metrics : spec.aligned);
+    $("#hero-marks").textContent = notesOf(kind === "facts" ? metrics : [main]);
     if (kind !== "facts") addChartSaving($(".hero"), titleOf(main));
-    if (kind !== "facts" && data.large > 1) makeLatency(metrics[1], spec.aligned);
     if (kind === "sweep") {
         makeSlider();
         hero = sweepChart($("#hero"), { ...spec, axis, pick: (place) => choose(place), placed: placeSlider });
@@ -127,13 +112,14 @@ function makeChoice(box, texts, change) {
     return select;
 }
 
-/* ---- the other metrics ---- */
+/* ---- the metrics that no figure shows ---- */
 
-const most = metrics.length > 8 ? 8 : Math.min(4, metrics.length - data.large), multiples = [];
+const undrawn = $("main").dataset.undrawn.split(" ").map(Number).filter((i) => i > 0).map((i) => metrics[i]);
+const others = undrawn.slice(0, metrics.length > 8 ? 8 : 4), multiples = [];
 function makeMultiples() {
-    if (kind === "facts" || !most) return;
-    $("#more").hidden = false, $("#more-marks").textContent = notesOf(metrics.slice(data.large, most + data.large));
-    for (const metric of metrics.slice(data.large, most + data.large)) {
+    if (kind === "facts" || !others.length) return;
+    $("#more").hidden = false, $("#more-marks").textContent = notesOf(others);
+    for (const metric of others) {
         const box = el($("#multiples"), "figure");
         const spec = { lines: curves(metric), unit: metric.unit, scale: metric.scale, title: headingOf(metric) };
         el(box, "h3", {}, headingOf(metric));
@@ -310,7 +296,6 @@ function choose(place, change = {}, focus = false) {
     if ("combo" in change) {
         lines = linesOf(state.combo);
         hero.set(curves(metrics[0]));
-        latency?.set(curves(metrics[1]));
         for (const { chart, metric } of multiples) chart.set(curves(metric));
     }
     const point = lines[0].points[place];
@@ -322,7 +307,6 @@ function choose(place, change = {}, focus = false) {
     }
     const marked = kind === "rows" ? state.picked : place;
     if (kind !== "facts") hero.choose(marked);
-    latency?.choose(marked);
     for (const multiple of multiples) multiple.chart.choose(marked), compare(multiple);
     showOverlays(), showTalk();
     if (focus) hero.focus();

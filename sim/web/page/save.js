@@ -42,7 +42,7 @@ function copyLook(original, copy) {
 /* Returns the chart of a figure as it is now, with a title and the texts of its slider, as an SVG of its own. */
 function chartPicture(figure, title) {
     const EDGE = 12, HEAD = 36, charts = [...figure.querySelectorAll(".chart > svg")], frame = charts[0].getBoundingClientRect();
-    const below = [...figure.querySelectorAll(".axis span, .what, #latency-title")].filter((e) => e.textContent && e.style.visibility !== "hidden");
+    const below = [...figure.querySelectorAll(".axis span, .what")].filter((e) => e.textContent && e.style.visibility !== "hidden");
     const width = frame.width + 2 * EDGE, page = getComputedStyle(document.body);
     const height = Math.max(...[...charts, ...below].map((e) => e.getBoundingClientRect().bottom)) - frame.top + HEAD + EDGE;
     const svg = el(null, "svg", { width, height, viewBox: `0 0 ${width} ${height}`, "font-family": page.fontFamily });

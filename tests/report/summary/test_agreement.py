@@ -26,6 +26,7 @@ COLUMNS = {"during failure": ("delivery_ratio_failure", "mean"), "during": ("del
            "latency p99 (ms)": (MAIN[2], "mean"), "all messages per delivery": (MAIN[3], "pooled"),
            "bytes per byte delivered": (MAIN[4], "pooled"), "maximum latency (ms)": ("latency_max_ms", "mean"),
            "delivery ratio, nodes that stayed up (%)": ("delivery_ratio_stayed", "mean")}
+COLUMNS.update({heading.replace("(ms)", "(s)"): column for heading, column in COLUMNS.items()})
 TREE, MESH = "overlay.kind = kary-tree;overlay.arity = 3", "overlay.kind = random-regular;overlay.degree = 4"
 VARIANTS = {"tree": f"{TREE};protocol.kind = tree", "heals": f"{TREE};protocol.kind = tree;protocol.repair = root",
             "flood": f"{MESH};protocol.kind = flood", "plum": f"{MESH};protocol.kind = plumtree",
@@ -117,7 +118,8 @@ def check_json(row, metrics):
 
         digits = cell.strip(">*+").replace(",", "")
         is_share = name.startswith("delivery_ratio")       # a share may be rounded down
-        error = metrics[name][field] * (100 if is_share else 1) - float(digits)
+        in_seconds = name.startswith("latency") and any("(s)" in other for other, _ in row.cells)
+        error = metrics[name][field] * (100 if is_share else 1e-3 if in_seconds else 1) - float(digits)
         assert -0.501 <= error * 10 ** len(digits.partition(".")[2]) <= (1 if is_share else 0.501), (row, metrics[name])
         assert ("*" in cell) == (name.startswith("latency") and headline < 0.99), (row, name)
         seen.update(set(cell) & set(">*+"))
@@ -148,7 +150,7 @@ def check_figure(row, metrics):
     for mark, field in zip(marks, ["mean", "mean", "pooled"]):
         cell, factor = cells[mark["metric"]], {"%": 100, "s": 1e-3}.get(mark["unit"], 1)
         assert math.isclose(float(mark["mean"]), factor * metrics[mark["metric"]][field], rel_tol=1e-6), mark
-        assert mark["unit"] == "s" or mark["rounded"].strip(">") == cell.strip(">*+"), (mark, row)
+        assert mark["rounded"].strip(">") == cell.strip(">*+"), (mark, row)
         assert int(mark["hollow"]) == ("*" in cell), (mark, row)
 
     assert caption_names("Overload", row) == ("!" in row.marks), row

@@ -143,12 +143,12 @@ def marks() -> None:
              "nodes = 10\nat = 4.5 s\n[variant leaf]\noverlay.kind = chain\n"
              "[variant relay]\noverlay.kind = chain\nfailure.f.nodes = 4\n")
     shown = text("run", write("s.ini", chain), "-o", "out", "--fresh", "-j", 1)
-    has(shown, r" leaf 90\.0 100\.0 exact 100\.0 none relay \S+ 33\.3 .* leaf 97\.3 [\d,]+ .* relay \S+ [\d,]+\* ",
+    has(shown, r" leaf 90\.0 100\.0 exact 100\.0 none relay \S+ 33\.3 .* leaf 97\.3 [\d.]+ .* relay \S+ [\d.]+\* ",
         "the mark on the latency follows the headline, although the whole stream has only 180 of 185 deliveries")
     has(report(), "Before. includes.*nodes that were up at the publication", "the report explains the 5 of 50 misses")
 
     has(text("compare", "out", "--against", "relay"),
-        r"difference relay 33\.3 10,000\* \S+ leaf 100\.0 \+66\.7 9,000 −1,000 \d",
+        r"difference relay 33\.3 10\.0\* \S+ leaf 100\.0 \+66\.7 9\.00 −1\.0 \d",
         "compare begins with the means of the baseline, whose marks no other row inherits")
     text("plot", "out")
     with open("out/plots/data/summary.tsv", newline="") as file:

@@ -57,6 +57,14 @@ def stored_rows():
     return [row for variants in points.values() for row in variants.values()]
 
 
+def in_units_of(table, rows):
+    """Converts the stored latencies to the unit in the headings of the table."""
+    factor = 1e-3 if "(s)" in table else 1
+    return [{name: {field: float(value) * factor for field, value in row.items()
+                    if field in ("mean", "ci_low", "ci_high") and value} if name.startswith("latency") else row
+             for name, row in metrics.items()} for metrics in rows]
+
+
 def check_cell(cell, name, row):
     if name not in row:
         assert cell == "–", cell
@@ -84,7 +92,7 @@ def check_stream_table(text):
     """It is the second one if a failure begins in mid-stream; test_agreement.py checks the first."""
     printed = re.findall(len(STREAM) * CELL + "$", with_dashes(text, len(STREAM)).split("\n\n")[2], re.M)
     assert len(printed) == len(stored_rows()), text
-    for cells, row in zip(printed, stored_rows()):
+    for cells, row in zip(printed, in_units_of(text.split("\n\n")[2], stored_rows())):
         for name, cell in zip(STREAM, cells):
             check_cell(cell, name, row)
 
@@ -92,7 +100,7 @@ def check_stream_table(text):
 def check_main_table(text):
     lines = with_dashes(text, len(MAIN)).split("\n\n")[1].splitlines()
     printed = [found.groups() for line in lines if (found := ROW.search(line))]
-    stored = stored_rows()
+    stored = in_units_of(text.split("\n\n")[1], stored_rows())
     assert len(printed) == len(stored) > 0, text
 
     headline = "delivery_ratio_failure" if any("delivery_ratio_during" in row for row in stored) else MAIN[0]

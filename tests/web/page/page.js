@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Checks report pages in headless Chromium; usage: node page.js DRIVER_LOG DIRECTORY
 //
-// DIRECTORY has the pages sweep, variants, single and talk, the numbers of their databases (expected.json), and the names
+// DIRECTORY has the pages sweep, variants, single, talk and group, the numbers of their databases (expected.json), and the names
 // that the sweep's table of failures has (labels).
 "use strict";
 const fs = require("fs"), path = require("path");
@@ -69,8 +69,6 @@ async function slider() {
     for (const [i, { setting, variants }] of expected.sweep.entries()) {
         if (i) await browser.keys("ArrowRight");
         await browser.settle();
-        const markers = await browser.run(`return ["#hero", "#latency"].map((id) => document.querySelector(id + " > svg > g:last-child line").getAttribute("x1"))`);
-        if (markers[0] !== markers[1]) faults.push(`the markers of delivery ratio and latency are at ${markers}`);
         const { counts, ...places } = await seen();
         const plain = (words) => words.replace(/\u00a0/g, " ").replace(/no nodes crashed/i, "0 %");
         for (const [place, words] of Object.entries(places)) if (!plain(words).includes(setting)) faults.push(`${place} does not name ${setting}: ${words}`);
@@ -122,6 +120,29 @@ async function nodes() {
     result(paths.length >= 4 && paths.every((way) => / n0 →/.test(way)), "overlay: the arrow keys go from node to node and show the way to each", ways.join("\n"));
     await browser.keys("Escape");
     result(await browser.run(`return document.querySelector("#tip").style.visibility`) === "hidden", "overlay: Escape hides the way", "");
+}
+
+/* Only the selector of the replay repeats a curve of the figures. */
+async function once() {
+    const words = (await browser.run("return document.body.innerText")).replace(/\s+/g, " ");
+    result(words.split("link latency").length === 2, "sweep: the set-up is stated once", words);
+    const titles = await browser.run(`return [...document.querySelectorAll("#multiples h3, #stage .hero h2")].map((e) => e.textContent)`);
+    result(!titles.some((title) => /latency p99|^messages$|per delivery|per byte/i.test(title)), "sweep: no chart repeats a figure", titles);
+    result(titles.some((title) => /busiest sender/i.test(title)), "sweep: a chart shows the busiest sender", titles);
+}
+
+/* Three variants, of which two differ only in a key of the protocol, publish to a group. */
+async function group() {
+    await browser.size(1300, 950);
+    await browser.run(`const input = document.querySelector("#time input"); input.value = 0; input.dispatchEvent(new Event("input"))`);
+    const looks = await browser.run(`const { overlay } = panels[0], ratio = overlay.ratio;
+        const inkAt = (n) => overlay.pen.getImageData((overlay.px[n] - overlay.dot) * ratio, (overlay.py[n] - overlay.dot) * ratio,
+            2 * overlay.dot * ratio, 2 * overlay.dot * ratio).data.filter((value, i) => i % 4 === 3 && value > 0).length;
+        const symbols = [...document.querySelectorAll("#pair .counts:first-of-type")[0].querySelectorAll("svg")].map((e) => e.innerHTML);
+        return { waiting: inkAt(overlay.receivers.at(-1)), aside: inkAt([...overlay.aside].at(-1)), symbols, about: variants.map((v) => v.about) }`);
+    result(looks.waiting > 1.5 * looks.aside, "group: a waiting member is larger than a non-member", JSON.stringify(looks));
+    result(looks.symbols.length === 3 && new Set(looks.symbols).size === 3, "group: and has another symbol in the legend", looks.symbols);
+    result(new Set(looks.about.filter(Boolean)).size === 3, "group: each variant has its own description", looks.about);
 }
 
 async function hostile() {
@@ -222,7 +243,8 @@ async function savesCharts() {
     const page = (name) => path.join(directory, `${name}.html`);
     await browser.start(path.join(directory, "profile"));
     try {
-        for (const [name, checks] of Object.entries({ variants: [variants], single: [], talk: [talk], sweep: [slider, replay, nodes, hostile, themes, saves, savesCharts] })) {
+        for (const [name, checks] of Object.entries({ variants: [variants], single: [], talk: [talk], group: [group],
+            sweep: [once, slider, replay, nodes, hostile, themes, saves, savesCharts] })) {
             const bytes = fs.statSync(page(name)).size;
             result(bytes < MOST_BYTES, `${name}: the file is smaller than 1.5 MB`, bytes);
             await browser.size(1280);

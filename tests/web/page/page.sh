@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Opens the four kinds of report pages in a browser: of a sweep, of variants, of one run, and of processes that talk.
+# Opens the kinds of report pages in a browser: of a sweep, of variants, of one run, of a group, and of processes that talk.
 set -u
 here=$(cd "$(dirname "$0")" && pwd)
 banyan=$(realpath "${BANYAN:-./banyan}")
@@ -31,6 +31,7 @@ page sweep tree-vs-mesh --replications 3
 page variants crash-and-recovery --set overlay.nodes=100 --replications 2
 page single million --set overlay.nodes=200 --replications 1 --set record.deliveries=first
 page talk ipc/rpc-server-crash --replications 2
+page group ../tests/web/page/group
 
 cat >"$work/labels" <<'END'
 <script>window.pwned = 1</script>
@@ -85,7 +86,7 @@ sql sweep "
                                                       'variants', json(variants))) FROM settings),
         'packets', $(sql talk 'SELECT count(*) FROM packet WHERE run = (SELECT min(run) FROM packet)'))" >"$work/expected.json" || exit 1
 
-for name in sweep variants single talk; do write $name; done
+for name in sweep variants single talk group; do write $name; done
 "$banyan" plot "$work/talk" >/dev/null || exit 1
 [ -z "${KEEP:-}" ] || cp "$work"/*.html "$work/expected.json" "$KEEP"
 set -m                                      # a process group of its own

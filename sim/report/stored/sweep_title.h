@@ -1,0 +1,9 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The title of an axis for a swept key.  It says what the key is a property of, so that a figure stands alone. */
+#pragma once
+#include <stdbool.h>
+
+/* Returns the title without a unit: "fanout of the gossip protocol" for "protocol.fanout".  `kind` is that of the key's
+ * section, or NULL if it has none or several.  With `names_section`, the title has the NAME of [section NAME] in any
+ * case.  Free the text. */
+char *sweep_title(const char *path, const char *kind, bool names_section);
