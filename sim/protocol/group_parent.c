@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds a parent for a node, and decides which children the node accepts. */
+#include "core/plain.h"
 #include "protocol/group_tree.h"
 #include "protocol/note.h"
 
@@ -48,6 +49,11 @@ GroupTree *group_find(const GroupTrees *trees, uint32_t topic)
 {
     GroupTree *likely = group_likely(trees, topic);
     if (likely && likely->topic == topic) return likely;
+    if (trees->places) {
+        uint32_t place = GPOINTER_TO_UINT(map_find(trees->places, topic));
+        return place ? &trees->trees[place - 1] : NULL;
+    }
+
     uint32_t at = list_find(trees->trees, trees->count, topic, topic);
     return at < trees->count ? &trees->trees[at] : NULL;
 }
@@ -104,6 +110,33 @@ void group_ask(Node *self, GroupTree *tree, uint8_t kind)
 }
 
 /* Returns the tree of a topic.  If this node is not in the tree yet, it starts to join. */
+static void place_note(GroupTrees *trees, uint32_t at)
+{
+    map_set(trees->places, trees->trees[at].topic, GUINT_TO_POINTER(at + 1));
+}
+
+/* Call it when a tree has been appended. */
+static void places_extend(GroupTrees *trees)
+{
+    enum { FEW = 16 };
+    if (trees->count > FEW && !trees->places && !plain_path)
+        trees->places = g_new0(Map, 1);
+    while (trees->places && trees->places->count < trees->count)
+        place_note(trees, trees->places->count);
+}
+
+void group_remove(GroupTrees *trees, GroupTree *tree)
+{
+    uint32_t at = (uint32_t)(tree - trees->trees);
+    if (trees->places)
+        map_remove(trees->places, tree->topic);
+
+    g_free(tree->children);
+    *tree = trees->trees[--trees->count];
+    if (trees->places && at < trees->count)
+        place_note(trees, at);
+}
+
 GroupTree *group_join(Node *self, uint32_t topic)
 {
     GroupTrees *trees = node_state(self);
@@ -113,6 +146,7 @@ GroupTree *group_join(Node *self, uint32_t topic)
     tree = &trees->trees[trees->count++];
     *tree = (GroupTree){ .topic = topic, .parent = NODE_NONE, .former = NODE_NONE, .sent = -1 };
     tree->fresh = node_now(self);
+    places_extend(trees);
     group_ask(self, tree, JOIN);
     return tree;
 }
