@@ -1,0 +1,14 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`why` answers before it tries remedies, and its wait for copies in flight follows the size of the run."""
+from lab import HERE, NETWORK, ask, check, end, text, write
+
+FANOUT = write("s.ini", f"[scenario]\nreplications = 1\n{NETWORK}[overlay]\nkind = complete\nnodes = 100\n"
+               "[protocol]\nkind = gossip\nfanout = 2\n[workload w]\nkind = publish\n")
+said = text("why", FANOUT)
+check(0 < said.find("deliveries are missing") < said.find("Tried, and helps"), "the remedies come last", said)
+
+# The run drops about 3,000 copies in 18 s, and goes on like this.  So 32 times its events take about 10 minutes.
+waits = [item["after_end_ms"] for item in ask("why", f"{HERE}/../bench/commands/bouncing-copies.ini")["not_tried"]]
+check(waits and max(waits) < 20 * 60_000, "copies that are dropped again and again use up the wait", waits)
+end()
