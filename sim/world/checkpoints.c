@@ -7,11 +7,12 @@
 #include "world/observers.h"
 #include "world/origin.h"
 
-void checkpoint_handle(World *world, Checkpoint checkpoint)
+bool checkpoint_handle(World *world, Checkpoint checkpoint)
 {
-    observe_checkpoint(world, checkpoint);
+    bool goes_on = observe_checkpoint(world, checkpoint);
     if (checkpoint == CHECKPOINT_ORIGIN)
         models_origin(world);
+    return goes_on;
 }
 
 /* A short failure that does not recur can fall between two samples of the series. */

@@ -1,0 +1,109 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""drain = auto gives up a first try that would idle for hours, or that the cost window would replace."""
+import os
+import pathlib
+import re
+
+from lab import ask, check, end, equal, query, text
+from scenarios import PLAIN, PULL, TREE, Result, scenario
+
+# One upload takes 80 s, so the first try has a drain of 8,000 s.  The tree's timeout is 70 s.
+# A second thread needs more than 64 nodes.
+FILE = ("scenario.defaults = 3; scenario.replications = 1; overlay.nodes = 70; network.upload = 1 Mbit/s; "
+        "workload.w.publications = 1; workload.w.size = 10 MB; workload.w.packets = 16")
+MESH = PULL + "; overlay.degree = 4; protocol.period = 30 s"
+CHURN = "failure.f.kind = churn; failure.f.session = 15 min; failure.f.downtime = 30 s"
+RARE = ("scenario.defaults = 3; scenario.replications = 1; overlay.nodes = 70; workload.w.publications = 3; "
+        "workload.w.interval = 100 s")
+KEPT = re.compile(r"delivery_ratio$|latency_|bytes_per_byte|useful_ratio|(copies|messages)_per_delivery")
+rows = query("out")
+
+
+def length() -> tuple:
+    return rows("SELECT drain_s, first_length_s, tries FROM run_length")[0]
+
+
+def kept(result: Result) -> dict:
+    return {name: value for name, value in result.runs[0].items() if KEPT.match(name)}
+
+
+def series() -> list:
+    return rows("SELECT name, time_s, value FROM series ORDER BY 1, 2")
+
+
+def same_on_all_paths(what: str, path: str) -> float:
+    """Returns the drain."""
+    auto, chosen = Result(path).runs, length()
+    equal((Result(path, "--threads", 2).runs, length()), (auto, chosen), f"{what}: two threads agree")
+
+    os.environ["BANYAN_PLAIN"] = "1"
+    equal((Result(path).runs, length()), (auto, chosen), f"{what}: the plain path agrees")
+    del os.environ["BANYAN_PLAIN"]
+
+    equal(Result(path, f"--set=scenario.drain={chosen[0]}s").runs, auto, f"{what}: so does the drain as a number")
+    return chosen[0]
+
+
+def ends_with_deliveries(what: str, *parts: str) -> None:
+    path = scenario(FILE, *parts)
+    drain = same_on_all_paths(what, path)
+    check(drain <= 4000, f"{what}: the run does not idle until the end of its first try", drain)
+    equal(kept(Result(path)), kept(Result(path, "--set=scenario.drain=8000s")),
+          f"{what}: deliveries and windowed costs are those of the whole try")
+
+
+# ---- a drain that is too long ----
+
+ends_with_deliveries("heartbeats", TREE)
+ends_with_deliveries("no background", PLAIN)
+ends_with_deliveries("lost pieces", TREE, "network.loss = 1 %")
+ends_with_deliveries("lost files", PLAIN, "overlay.nodes = 4; workload.w.packets = -; network.loss = 60 %")
+ends_with_deliveries("a mesh that is cut apart", MESH, "failure.f.kind = crash; failure.f.fraction = 50 %")
+ends_with_deliveries("churn without catch-up", MESH, CHURN)
+ends_with_deliveries("churn with catch-up", MESH, CHURN, "protocol.backlog = 10 h")
+
+path = scenario(FILE, TREE, "record.trace = trace.tsv")
+slowest = Result(path).mean("latency_max_ms") / 1000
+drain, auto_series = length()[0], series()
+check(slowest < drain < 1.1 * slowest + 2 * 70, "the run ends two timeouts after the last delivery", (slowest, drain))
+trace = next(pathlib.Path("out").glob("trace*")).read_bytes()
+Result(path, f"--set=scenario.drain={drain}s")
+equal(series(), auto_series, "the series are those of the drain as a number")
+check(next(pathlib.Path("out").glob("trace*")).read_bytes() == trace, "and so is the trace")
+
+Result(scenario(FILE, TREE, "scenario.warmup = auto"))
+equal(length()[0], drain, "warmup = auto does not prevent this")
+
+LATE = "failure.f.nodes = 1; failure.f.at = 1500 s"
+for what, failure, last in (("a restart", f"failure.f.kind = crash; {LATE}; failure.f.recover-after = 300 s", 1800),
+                            ("the end of churn", f"{CHURN}; failure.f.session = 1 h; failure.f.until = 1500 s", 1500),
+                            ("the start of churn", f"{CHURN}; failure.f.session = 9 h; failure.f.at = 1500 s", 1500)):
+    Result(scenario(FILE, TREE, failure))
+    check(last + 70 < length()[0] <= 4000, f"the run includes {what}, and a timeout after it", length())
+
+Result(scenario(FILE, TREE, "workload.w.packets = -; workload.w.size = 10 kB; workload.w.publications = 1000",
+                "workload.w.interval = 0 s; overlay.nodes = 2"))
+equal(length(), (160, 160, 1), "the drain of a burst stays")
+
+path = scenario(FILE, TREE, "failure.f.kind = crash; failure.f.nodes = 1; failure.f.at = 1 s; protocol.repair = none")
+Result(path)
+equal(ask("why", path), ask("why", "out"), "why explains the same run with and without stored results")
+equal(ask("worst", scenario(FILE, PLAIN, "overlay.nodes = 4"), "--crash", 1, "--at", "5000 s")["variants"][0]
+      ["delivery_ratio"], 1, "worst takes any time within the first try")
+check("when its deliveries have ended" in " ".join(text("check", path).split()), "check says so")
+
+# ---- a drain that is too short ----
+
+for what, parts, drain in (("heartbeats", [TREE], 100),
+                           ("restarts", [TREE, "protocol.recover = yes", CHURN, "failure.f.session = 2 min"], None),
+                           ("members that wait", [MESH, "failure.f.kind = crash; failure.f.fraction = 50 %"], None),
+                           ("a short interval", [TREE, "workload.w.interval = 12 s"], 20)):
+    chosen = same_on_all_paths(f"rare publications, {what}", scenario(RARE, *parts))
+    check(chosen == drain if drain else chosen >= 100, f"rare publications, {what}: the drain covers one", chosen)
+
+Result(scenario(RARE, TREE))
+equal(length(), (100, 210, 2), "the series keep the steps of the first try")
+Result(scenario(RARE, PLAIN))
+equal(length(), (10, 210, 1), "without background messages, the first try suffices")
+end()
