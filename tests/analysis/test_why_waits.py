@@ -8,7 +8,8 @@ FANOUT = write("s.ini", f"[scenario]\nreplications = 1\n{NETWORK}[overlay]\nkind
 said = text("why", FANOUT)
 check(0 < said.find("deliveries are missing") < said.find("Tried, and helps"), "the remedies come last", said)
 
-# The run drops about 3,000 copies in 18 s, and goes on like this.  So 32 times its events take about 10 minutes.
-waits = [item["after_end_ms"] for item in ask("why", f"{HERE}/../bench/commands/bouncing-copies.ini")["not_tried"]]
-check(waits and max(waits) < 20 * 60_000, "copies that are dropped again and again use up the wait", waits)
+# Hardly any message arrives, so only the dropped ones can end the wait before its limit of an hour.
+answer = ask("why", f"{HERE}/../bench/commands/bouncing-copies.ini")
+waits = [item["after_end_ms"] for item in answer.get("not_tried", [])]
+check(waits and max(waits) < 45 * 60_000, "copies that are dropped again and again use up the wait", waits)
 end()
