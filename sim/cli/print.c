@@ -178,10 +178,11 @@ TableStyle print_style(const PrintOrder *order)
 
 bool print_is_data(const PrintOrder *order) { return print_style(order) == TABLE_PLAIN && !is_format(order, "table"); }
 
-void print_findings(const Samples *samples, const GArray *findings, const PrintOrder *order)
+void print_findings(const Samples *samples, const GArray *findings, const GArray *pooled, const PrintOrder *order)
 {
     if (is_format(order, "none")) return;
-    g_autofree char *text = (is_format(order, "csv") ? export_findings_csv : export_findings_json)(samples, findings);
+    g_autofree char *text =
+        (is_format(order, "csv") ? export_findings_csv : export_findings_json)(samples, findings, pooled);
     fputs(text, stdout);
 }
 

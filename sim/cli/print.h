@@ -27,9 +27,9 @@ bool print_check(const PrintOrder *order, GError **error);
 /* Returns the style of the tables; TABLE_PLAIN if the format has no tables. */
 TableStyle print_style(const PrintOrder *order);
 
-/* True if the format is json, csv or none; then print_findings() prints comparisons (a GArray of Finding). */
+/* True if the format is json, csv or none; then print_findings() prints comparisons (report/export.h). */
 bool print_is_data(const PrintOrder *order);
-void print_findings(const Samples *samples, const GArray *findings, const PrintOrder *order);
+void print_findings(const Samples *samples, const GArray *findings, const GArray *pooled, const PrintOrder *order);
 
 /* Returns the settings of the command line, each as "section.key=value": `first`, then the values of --set, --seed and
  * --replications.  Each argument can be NULL.  Free the list with g_strfreev(). */

@@ -190,8 +190,9 @@ static bool run(char **arguments, GError **error)
     g_autoptr(GArray) chosen = NULL;
     if ((order.metrics || order.all) && !(chosen = print_metrics(samples, &order, error))) return false;
     if (print_is_data(&order)) {
-        g_autoptr(GArray) findings = verification_list(samples, pairs, chosen);
-        print_findings(samples, findings, &order);
+        g_autoptr(GArray) findings = verification_list(difference_of_means, samples, pairs, chosen);
+        g_autoptr(GArray) pooled = verification_list(difference_reported, samples, pairs, chosen);
+        print_findings(samples, findings, pooled, &order);
         return true;
     }
     g_autofree char *text = verification_text(samples, pairs, chosen, print_style(&order), print_width());

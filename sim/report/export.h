@@ -20,9 +20,10 @@ char *export_json(const Samples *samples, const GArray *verdicts);
 char *export_csv_of(const Samples *samples, const GArray *chosen);
 char *export_json_of(const Samples *samples, const GArray *chosen, const GArray *verdicts);
 
-/* Writes comparisons (a GArray of Finding) as CSV or JSON, one record for each.  Free the text. */
-char *export_findings_csv(const Samples *samples, const GArray *findings);
-char *export_findings_json(const Samples *samples, const GArray *findings);
+/* Writes comparisons (a GArray of Finding) as CSV or JSON, one record for each.  `findings` has the differences of
+ * the means, and `pooled` the same comparisons by difference_reported(); only costs get its fields.  Free the text. */
+char *export_findings_csv(const Samples *samples, const GArray *findings, const GArray *pooled);
+char *export_findings_json(const Samples *samples, const GArray *findings, const GArray *pooled);
 
 /* The text of runs.csv: one line per run.  The columns are the variant, each swept key, the replication, and each
  * metric except those that measure the speed of the machine.  Free it. */

@@ -63,10 +63,23 @@ char *export_csv_of(const Samples *samples, const GArray *chosen)
 
 char *export_csv(const Samples *samples) { return export_csv_of(samples, NULL); }
 
-char *export_findings_csv(const Samples *samples, const GArray *findings)
+/* The fields are empty unless the metric is a cost. */
+static void add_pooled(GString *out, const Finding *finding)
+{
+    bool is_pooled = measure_is_pooled(finding->metric);
+    const Estimate *difference = &finding->paired.difference;
+    const double values[] = { finding->other.value, finding->base.value, difference->value,
+                              difference->low,      difference->high,    finding->p };
+    for (size_t k = 0; k < G_N_ELEMENTS(values); k++)
+        add_value(out, is_pooled ? values[k] : NAN);
+    add_text(out, is_pooled ? finding_significance(finding) : "");
+}
+
+char *export_findings_csv(const Samples *samples, const GArray *findings, const GArray *pooled)
 {
     GString *out = g_string_new("variant,against,point,metric,mean,mean_against,difference,ci_low,ci_high,n,p,"
-                                "significant\n");
+                                "significant,pooled,pooled_against,pooled_difference,pooled_ci_low,pooled_ci_high,"
+                                "pooled_p,pooled_significant\n");
     for (guint i = 0; i < findings->len; i++) {
         const Finding *finding = &g_array_index(findings, Finding, i);
         const Estimate *difference = &finding->paired.difference;
@@ -77,6 +90,7 @@ char *export_findings_csv(const Samples *samples, const GArray *findings)
         for (size_t k = 0; k < G_N_ELEMENTS(texts); k++) add_text(out, texts[k]);
         for (size_t k = 0; k < G_N_ELEMENTS(values); k++) add_value(out, values[k]);
         add_text(out, finding_significance(finding));
+        add_pooled(out, &g_array_index(pooled, Finding, i));
         g_string_append_c(out, '\n');
     }
     return g_string_free(out, FALSE);

@@ -10,6 +10,7 @@
 #include "report/judge/cell.h"
 #include "report/judge/survivor_bias.h"
 #include "report/format/layout.h"
+#include "report/stored/difference.h"
 #include "report/stored/sweep.h"
 
 /* The contents and the style of a table. */
@@ -77,7 +78,7 @@ static void add_difference(const Sheet *sheet, Table *table, guint variant, guin
         return;
     }
 
-    Estimate difference = samples_difference(sheet->samples, variant, 0, point, metric).difference;
+    Estimate difference = difference_reported(sheet->samples, variant, 0, point, metric).paired.difference;
     difference = rounded(digits_scaled(difference, factor), false);
     table_printed(table, digits_signed(&difference, -1), "");
 }

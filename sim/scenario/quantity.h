@@ -28,6 +28,7 @@ typedef struct {
     double limit;                    /* a greater value means overload; 0: there is no such limit */
     const char *about;               /* a sentence for the caption, or NULL */
     const char *needs;               /* what a scenario needs to have values, or NULL */
+    const char *sql;                 /* of node_result: an expression in place of the column, or NULL */
 } Quantity;
 
 /* Finds a built-in quantity; NULL if there is none. */

@@ -103,7 +103,7 @@ static void a_chain_with_a_restart(void)
         { "atomic_ratio", 1 }, { "deliveries", 6 }, { "publications", 2 }, { "publications_skipped", 1 },
         { "delivery_ratio_before", 1 }, { "delivery_ratio_after", 1 },
         { "publication_interval_max_ms", 3000 },
-        { "latency_mean_ms", (20 + 30 + 10 + 20 + 30) / 5. }, { "latency_p50_ms", 20 }, { "latency_p90_ms", 30 },
+        { "latency_mean_ms", (10 + 20 + 30 + 10 + 20 + 30) / 6. }, { "latency_p50_ms", 20 }, { "latency_p90_ms", 30 },
         { "latency_p99_ms", 30 }, { "latency_max_ms", 30 }, { "caught_up", 1 }, { "catch_up_mean_ms", 10 },
         { "reach_50_ms", 20 }, { "reach_90_ms", 30 }, { "reach_99_ms", 30 },
         { "reach_50_share", 1 }, { "reach_90_share", 1 }, { "reach_99_share", 1 },

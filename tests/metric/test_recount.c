@@ -113,8 +113,8 @@ static void recount_delivery(Recount *all, Pub *pub, const DeliveryRow *row, boo
     pub->deliveries++;
     pub->delivered += expected;
     if (expected) pub->latencies[pub->latency_count++] = latency;
-    if (stays_up(all->result, row->node, pub->at, (double)row->delivered / 1e9)) all->latency_sum += latency, all->latency_count++;
-    else all->catch_up_sum += latency, all->caught_up++;
+    if (expected) all->latency_sum += latency, all->latency_count++;
+    if (!stays_up(all->result, row->node, pub->at, (double)row->delivered / 1e9)) all->catch_up_sum += latency, all->caught_up++;
 }
 
 static void recount_pub(Recount *all, size_t s, uint32_t number, const uint32_t *hops)

@@ -36,7 +36,7 @@ class Outcome:
         # The first copy of each member; those in time; and those of these at members that have been up since.
         self.arrived = {node: copy for node, copy in publication.first.items() if node in publication.members}
         self.delivered = {node: copy for node, copy in self.arrived.items() if copy.ended <= deadline}
-        self.timed = {node: copy for node, copy in self.delivered.items() if world.stayed(node, self.time, copy.ended)}
+        self.direct = {node for node, copy in self.delivered.items() if world.stayed(node, self.time, copy.ended)}
         self.reached = self.expected & set(self.delivered)
         self.slowest = max((copy.ended - self.time for node, copy in self.arrived.items()
                             if world.stayed(node, self.time, copy.ended)), default=0)
@@ -64,11 +64,16 @@ def ratios(outcomes):
                 atomic_ratio=mean([one.stayed <= one.reached for one in outcomes if one.stayed]))
 
 
+def latencies_ms(outcomes):
+    """Of the deliveries that the delivery ratio counts."""
+    return [latency_ms(one.delivered[node]) for one in outcomes for node in one.reached]
+
+
 def latencies(world, outcomes):
-    timed = [copy for one in outcomes for copy in one.timed.values()]
-    times = [latency_ms(copy) for copy in timed]
-    stretch = [latency_ms(copy) * MS / world.scenario.latency[copy.publication.source][copy.receiver] for copy in timed]
-    caught_up = [latency_ms(copy) for one in outcomes for node, copy in one.delivered.items() if node not in one.timed]
+    times = latencies_ms(outcomes)
+    stretch = [latency_ms(one.delivered[node]) * MS / world.scenario.latency[one.publication.source][node]
+               for one in outcomes for node in one.direct]
+    caught_up = [latency_ms(copy) for one in outcomes for node, copy in one.delivered.items() if node not in one.direct]
 
     return dict(latency_mean_ms=mean(times), latency_max_ms=maximum(times),
                 **{f"latency_p{percent}_ms": percentile(times, percent) for percent in (50, 90, 99)},
@@ -115,7 +120,7 @@ def results(world, outcomes):
         found |= {f"{name}[workload.{workload.name}]": value for name, value in own.items()}
 
     for node in world.neighbors:
-        times = [latency_ms(one.timed[node]) for one in outcomes if node in one.timed]
+        times = [latency_ms(one.delivered[node]) for one in outcomes if node in one.reached]
         found[f"node.expected[{node}]"] = sum(node in one.expected for one in outcomes)
         found[f"node.delivered[{node}]"] = sum(node in one.reached for one in outcomes)
         found[f"node.latency_mean_ms[{node}]"] = mean(times)

@@ -3,7 +3,7 @@
 import itertools
 import math
 
-from deliveries import delivery_ratio, maximum, mean
+from deliveries import delivery_ratio, latencies_ms, maximum, mean, percentile
 from metric import drop
 from scenario import MS, NEVER, S
 
@@ -112,18 +112,24 @@ def phase_of(time, windows):
     return "during" if any(begin <= time < end for begin, end in windows) else "after"
 
 
+def headline_of(outcomes):
+    return dict(delivery_ratio_failure=delivery_ratio(outcomes),
+                latency_failure_p99_ms=percentile(latencies_ms(outcomes), 99))
+
+
 def phases(world, outcomes):
     due = world.scenario.due_times()
     failures = [failure for failure in world.scenario.failures if failure.at > due[0]]
     if not failures:
-        return dict(delivery_ratio_failure=delivery_ratio(outcomes), delivery_drop_ms=None, delivery_recovered=None)
+        return headline_of(outcomes) | dict(delivery_drop_ms=None, delivery_recovered=None)
 
     # Churn has its window even if the run ends before it.
     windows = [failure.window for failure in failures if failure.at <= world.end or failure.kind == "leave"]
     phase = {time: phase_of(time, windows) for time in due}
     found = {f"delivery_ratio_{name}": delivery_ratio([one for one in outcomes if phase[one.time] == name])
              for name in ("before", "during", "after")}
-    headline = found["delivery_ratio_during"] if "during" in phase.values() else delivery_ratio(outcomes)
+    found |= headline_of([one for one in outcomes if phase[one.time] == "during" or "during" not in phase.values()])
+    headline = found["delivery_ratio_failure"]
 
     last_phase = list(itertools.takewhile(lambda time: phase[time] == phase[due[-1]], reversed(due)))
     last_quarter = last_phase[:math.ceil(len(last_phase) / 4)]
@@ -135,7 +141,7 @@ def phases(world, outcomes):
     longest = None if None in (headline, at_end) else longest_drop(world, outcomes, start, least_level)
     if start <= world.end:
         found["delivery_gap_max_ms"] = longest_gap_ms(world, outcomes)
-    return found | dict(delivery_ratio_failure=headline, delivery_ratio_end=at_end,
+    return found | dict(delivery_ratio_end=at_end,
                         delivery_drop_ms=None if longest in (None, NEVER) else longest / MS,
                         delivery_recovered=None if longest is None else longest < NEVER)
 

@@ -55,7 +55,7 @@ def load(world, sent):
 def deliveries_done(outcomes, last_publication):
     """Returns when 99 % of the deliveries to members that stayed up, and of their bytes, have been made."""
     made = sorted((copy.ended, one.publication.workload.size) for one in outcomes
-                  for node, copy in one.delivered.items() if node in one.timed or copy.ended < last_publication)
+                  for node, copy in one.delivered.items() if node in one.direct or copy.ended < last_publication)
     for late, (time, _) in enumerate(reversed(made), 1):
         if 100 * late > len(made) or 100 * sum(size for _, size in made[-late:]) > sum(size for _, size in made):
             return max(time, last_publication)

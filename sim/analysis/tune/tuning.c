@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/error.h"
 #include "experiment/numbering.h"
 #include "report/judge/overload.h"
@@ -244,7 +245,7 @@ static const char *absence_of(const Tuning *tuning, const Candidate *setting)
 
     const char *metric = setting->goal->metric;
     if (metric_is_delivery_latency(measure_find(metric)))
-        metric = "delivery_ratio";
+        metric = metric_cases(measure_find(metric))->share;
     return absence_reason(tuning->samples, (guint)v, (guint)p, metric);
 }
 

@@ -3,6 +3,7 @@
  * variant overtakes another. */
 #pragma once
 #include "report/judge/cell.h"
+#include "report/stored/difference.h"
 #include "report/stored/sweep.h"
 #include "report/format/table.h"
 
@@ -15,7 +16,7 @@ char *comparison_summary(const Samples *samples, guint against, const GArray *ch
 char *comparison_text(const Samples *samples, guint against, const GArray *chosen, TableStyle style);
 
 /* Returns the contents of the complete tables, as a GArray of Finding.  Free it with g_array_unref(). */
-GArray *comparison_list(const Samples *samples, guint against, const GArray *chosen);
+GArray *comparison_list(Subtraction *subtract, const Samples *samples, guint against, const GArray *chosen);
 
 /* ---- sentences about a difference (sentence.c) ----
  *
@@ -27,8 +28,8 @@ typedef struct {
     const char *metric;
     const char *variant, *against;
     Paired paired;              /* difference: `variant` - `against` */
-    Estimate base;              /* mean of `against` */
-    Estimate other;             /* mean of `variant` */
+    Estimate base;              /* the value of `against` */
+    Estimate other;             /* the value of `variant` */
     double p;                   /* p-value, adjusted for multiple comparisons; NaN: unknown */
     guint point;
     bool exact;                 /* nothing is random in either variant, so there is nothing to test */
@@ -44,6 +45,10 @@ typedef enum {
 
 /* Compares two variants.  The p-value is not adjusted yet. */
 Finding comparison_finding(const Samples *samples, guint variant, guint against, guint point, guint metric);
+
+/* The same for another kind of difference than difference_reported(). */
+Finding comparison_finding_by(Subtraction *subtract, const Samples *samples, guint variant, guint against, guint point,
+                              guint metric);
 
 /* Corrects the p-values of `count` findings for multiple comparisons (Holm's method).  Ignores NaN. */
 void findings_correct(Finding *findings, guint count);
@@ -67,7 +72,6 @@ const char *finding_mark(const Finding *finding);
 
 #define FINDING_SIGNIFICANT "sig."
 #define FINDING_CHANCE_LEGEND "Among so many comparisons, an interval can exclude 0 by chance."
-#define FINDING_COSTS_LEGEND "Cost differences are computed per run, so they can differ from those of `run`."
 
 /* Returns "yes", "no", "equal" or "unknown": whether the difference is significant. */
 const char *finding_significance(const Finding *finding);
@@ -108,7 +112,7 @@ typedef struct { guint simulated, measured; } VerificationPair;
 /* Compares simulation and measurement for each pair (`pairs` is a GArray of VerificationPair), sweep point and metric
  * in `chosen`; NULL: nodes reached, messages and latency.  Returns a GArray of Finding.  If the machine was overloaded,
  * their p-values are NaN. */
-GArray *verification_list(const Samples *samples, const GArray *pairs, const GArray *chosen);
+GArray *verification_list(Subtraction *subtract, const Samples *samples, const GArray *pairs, const GArray *chosen);
 
 /* The same as text.  It calls the measurement of an overloaded machine unreliable, and gives no differences for it.
  * Free the text. */

@@ -6,11 +6,12 @@
 #include "core/declared.h"
 #include "core/metric_text.h"
 #include "report/format/measure.h"
+#include "report/stored/delivery_interval.h"
 
 bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void *runs)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
-    if (!cases || !measure_is_time(metric) || strcmp(cases->share, "delivery_ratio") != 0)
+    if (!cases || !measure_is_time(metric) || !is_delivery_ratio(cases->share))
         return false;
 
     g_autofree char *share = g_strconcat(cases->share, strchr(metric, '['), NULL);

@@ -222,6 +222,6 @@ char *setup_runs(const Samples *samples, const Timeline *timelines)
 {
     g_auto(Description) setup = description_new(samples, NULL, NULL);
     Range runs = setup.rows->len ? extents_of(&setup, timelines).runs : (Range){ 0, 0 };
-    phrase_count(&setup, "", runs, "run");
-    return g_strconcat(setup.text->str, " per row", NULL);
+    phrase_count(&setup, runs.max > 1 ? "means of " : "", runs, "run");
+    return g_strconcat(setup.text->str, runs.max > 1 ? "" : " per row", NULL);
 }
