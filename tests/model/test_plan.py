@@ -106,6 +106,10 @@ def screens() -> None:
     check(0 < screen.index("completed") < screen.index("done") < screen.index("successful"),
           "ratio and time lead even with one model", screen)
 
+    screen, _ = study(CALLS, QUEUE, outage(1, "10 s", "45 s"))
+    check("35.0" in screen and "97.5" in screen,
+          "calls and messages in one run also have their own ratios", screen)
+
     both = variant("rpc", CALLS), variant("queue", QUEUE)
     screen, _ = study(*both, outage(1, "10 s", "45 s"))
     check("rpc 35.0" in screen and "queue 97.5" in screen, "after a long outage, the queue beats the calls", screen)

@@ -41,6 +41,16 @@ bool work_is_measured(const Samples *samples)
     return has_completed || (headline_has(samples, WORK_RECEIVED) && measure_is_built_in(WORK_COMPLETED));
 }
 
+bool work_mixes_kinds(const Samples *samples)
+{
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            if (row_has(samples, v, p, WORK_COMPLETED) && samples_value(samples, v, p, "rpc_calls") > 0 &&
+                row_has(samples, v, p, "producer_planned"))
+                return true;
+    return false;
+}
+
 bool work_predates_plan(const Samples *samples)
 {
     return headline_has(samples, EARLIER_TIME) && samples_find(samples->metrics, WORK_TIME) < 0;

@@ -14,6 +14,9 @@ bool work_is_measured(const Samples *samples);
  * row has only WORK_COMPLETED, there are both. */
 const char *const *work_metrics(const Samples *samples);
 
+/* True if some row has WORK_COMPLETED of both calls and messages. */
+bool work_mixes_kinds(const Samples *samples);
+
 /* True if the runs are from a release in which a blocked caller planned fewer calls. */
 bool work_predates_plan(const Samples *samples);
 
