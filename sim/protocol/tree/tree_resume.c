@@ -39,6 +39,7 @@ static void view_resume(Node *self, uint32_t tree)
     }
 
     view->count = 0;
+    view->changes |= TREE_CHILDREN_CHANGED;
     view->lost = NODE_NONE;
     if (!tree_is_root(self, tree))
         tree_orphan(self, tree, true);
