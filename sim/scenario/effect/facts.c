@@ -15,9 +15,12 @@ static bool is_live(const Subject *subject)
     return scenario_overlay(subject->scenario)->live != NULL;
 }
 
+/* Releases have accepted `graceful` for a tree with `recover` or `prune`, so these get a note and no warning. */
 static bool protocol_detects(const Subject *subject)
 {
-    return scenario_protocol(subject->scenario)->detects;
+    return scenario_protocol(subject->scenario)->detects ||
+           condition_holds(subject, "protocol.kind = tree and protocol.recover = yes or "
+                                    "protocol.kind = tree and protocol.prune = yes");
 }
 
 static bool has_places(const Subject *subject)
@@ -310,7 +313,7 @@ static const struct {
     { "the overlay is random", NULL, overlay_is_random, { NULL } },
     { "the overlay can have several components", NULL, may_be_disconnected, { NULL } },
     { "the overlay has several trees", NULL, has_several_trees, { NULL } },
-    { "the overlay has several spanning trees", NULL, is_mesh, { NULL } },
+    { "the overlay is a mesh that is not complete", NULL, is_mesh, { NULL } },
     { "several sources share a graph file without cycles", NULL, sources_share_tree_file, { NULL } },
     { "the scenario has publications", NULL, has_publications, { NULL } },
     { "the scenario has workloads", NULL, has_workloads, { NULL } },

@@ -4,6 +4,7 @@
 
 #include "core/duration.h"
 #include "core/error.h"
+#include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/hint/hint.h"
 #include "scenario/sets/sets.h"
@@ -121,6 +122,23 @@ static char *head_of_line_note(const Scenario *scenario, const Ini *setting, con
     return NULL;
 }
 
+/* This is no condition of the key, because it still changes the metrics of detection. */
+static char *no_farewell_note(const Scenario *scenario, const Ini *setting, const Part *failure)
+{
+    Subject subject = { .scenario = scenario, .part = failure };
+    const Param *key = params_find(failure->variant->params, "graceful");
+    if (!key || registry_is_added(failure->variant) || !scenario->protocol.variant)
+        return NULL;
+    if (!condition_holds(&subject, "graceful is set") || !setting_applies(&subject, key) ||
+        condition_holds(&subject, "the overlay is dynamic or protocol.over = connection"))
+        return NULL;
+
+    return g_strdup_printf("[failure %s] graceful only leaves departures out of the metrics of detection.  Nodes send "
+                           "no farewell here, so their neighbors see a crash; for farewells, use a dynamic overlay or "
+                           "set 'over = connection' in [protocol]",
+                           failure->name);
+}
+
 /* This is no condition of the key, because its request to the broker still takes a round trip. */
 static char *idle_prefetch_note(const Scenario *scenario, const Ini *setting, const Part *part)
 {
@@ -158,5 +176,6 @@ void note_defaults(Plan *plan, const GPtrArray *settings)
     add_notes(plan, settings, offsetof(Scenario, workloads), one_piece_note);
     add_notes(plan, settings, offsetof(Scenario, workloads), short_workload_note);
     add_notes(plan, settings, offsetof(Scenario, failures), head_of_line_note);
+    add_notes(plan, settings, offsetof(Scenario, failures), no_farewell_note);
     add_notes(plan, settings, offsetof(Scenario, models), idle_prefetch_note);
 }

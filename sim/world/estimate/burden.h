@@ -35,6 +35,13 @@ double burden_other_events(const Scenario *scenario, const RunSize *run);
 
 RunSize estimate_size(const Scenario *scenario);
 
+/* A pruned tree repeats a graft every `period` ns until its confirmation arrives. */
+typedef struct {
+    double period, all, in_flight;
+} GraftRepeats;
+
+GraftRepeats estimate_graft_repeats(const Scenario *scenario, const RunSize *run);
+
 /* Returns the value of a key, or 0 if the key is missing.  Times are in ns, sizes in bytes.  For a distribution,
  * returns its mean. */
 double estimate_value(const Part *part, const char *key);

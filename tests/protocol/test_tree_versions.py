@@ -1,0 +1,70 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A tree behaves, and is described, alike with and without `repair`, `recover` and `prune`."""
+from lab import banyan, check, end, equal, run, says, write
+
+HEAD = "[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = 100 ms\n"
+BINARY = "kind = kary-tree\narity = 2\nnodes = 7"
+CHAIN = "kind = chain\nnodes = 3"
+LEAVES = "[failure c]\nkind = churn\nnodes = 1\nbegin = up\nsession = 5.5 s\ndowntime = 1 h\ngraceful = 100 %"
+
+
+def tree(overlay, keys, rest="", workload="group = g", group="members = all"):
+    return write("s.ini", f"{HEAD}[overlay]\n{overlay}\n[protocol]\nkind = tree\n{keys}\n"
+                 + (f"[group g]\n{group}\n" if group else "") + f"[workload w]\nkind = publish\n{workload}\n{rest}\n")
+
+
+def metrics(file):
+    return dict(run(file, "-j", 1)("SELECT name, value FROM metric"))
+
+
+def screen(*words):
+    done = banyan(*words)
+    return done.returncode, " ".join((done.stdout + done.stderr).split())
+
+
+def test_mesh_without_a_source():
+    """It has no tree, so no node has a neighbor to send to."""
+    for keys in "repair = neighbor", "repair = grandparent", "repair = none":
+        file = tree("kind = ring\nnodes = 6", f"prune = yes\n{keys}", workload="group = g\npublications = 0")
+        equal(metrics(file)["messages"], 0, f"prune without publications, {keys}")
+
+
+def test_broken_connections_count_without_repair():
+    """The parent and both children of node 1 notice its crash after one latency."""
+    for keys in "", "prune = yes", "recover = yes":
+        found = metrics(tree(BINARY, f"over = connection\n{keys}", "[failure a]\nkind = crash\nnodes = 1\nat = 4.5 s"))
+        equal((found["detections"], found["detected_share"]), (3, 1), f"detections with '{keys}'")
+
+
+def test_graceful_without_farewell():
+    for keys in "repair = grandparent", "recover = yes", "prune = yes":
+        status, shown = screen("check", tree(CHAIN, keys, LEAVES), "--strict")
+        check(status == 0 and "no farewell" in shown and "over = connection" in shown, f"a note with {keys}", shown)
+
+    for keys in "repair = grandparent\nover = connection", "":
+        _, shown = screen("check", tree(CHAIN, keys, LEAVES))
+        check("no farewell" not in shown, "no note if connections close, or beside the warning", shown)
+
+
+def test_copies_on_their_way_to_a_crashed_root():
+    file = tree(CHAIN, "via-root = yes", "[failure a]\nkind = crash\nnodes = 0", workload="source = 2", group="")
+    status, shown = screen("run", file, "-j", 1, "-o", "out", "--fresh")
+    check(status == 0 and "deliver()" not in shown, "a built-in protocol is not told to call deliver()", shown)
+
+
+def test_spanning_on_a_complete_overlay():
+    says(0, "a complete overlay always gives a star", "the warning gives the reason", "check",
+         tree("kind = complete\nnodes = 5", "spanning = latency"))
+
+
+def test_tiny_retry():
+    changing = "members = all\nsession = 2 s\ndowntime = 2 s"
+    says(2, "[protocol] retry: a period below 1 us", "grafts that repeat every nanosecond are refused", "check",
+         tree(BINARY, "prune = yes\nretry = 1 ns", group=changing))
+    equal(metrics(tree(BINARY, "prune = yes\nretry = 1 ns"))["grafts"], 0, "given grafts are not repeated")
+
+
+for name, test in list(globals().items()):
+    if name.startswith("test_"):
+        test()
+end()
