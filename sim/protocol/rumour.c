@@ -18,6 +18,7 @@
 #include "core/memory.h"
 #include "core/message_kinds.h"
 #include "core/phrase.h"
+#include "protocol/charge.h"
 #include "protocol/parts/answers.h"
 #include "protocol/built_in.h"
 
@@ -238,6 +239,7 @@ static void take_rumour(Node *self, NodeId from, const Message *message)
     if (config->interest == INTEREST_BLIND) return;
     Message answer = { .publication = PUBLICATION_NONE, .word = message->publication, .size = CONTROL_BYTES,
                        .kind = needed ? ANSWER_NEEDED : ANSWER_KNOWN };
+    message_charge(&answer, message->publication);
     node_send(self, from, &answer);
 }
 

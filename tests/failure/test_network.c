@@ -84,6 +84,17 @@ static void a_trace_can_cut_one_direction(void)
     g_assert_cmpfloat(metric_value(two, "deliveries"), ==, 15 * 9 + 5 * 4 + 20 * 9);
 }
 
+static void one_direction_splits_the_overlay(void)
+{
+    static const char *const cuts[] = { "5 0 DISCONNECT_NODETYPES 0 1\n", "5 0 DISCONNECT_NODETYPES 1 0\n" };
+    for (size_t i = 0; i < G_N_ELEMENTS(cuts); i++) {
+        g_autofree char *path = given_file("p.trace", cuts[i], -1);
+        g_autofree char *text = g_strdup_printf("kind = partition\nby = number\ntrace = %s", path);
+        g_autoptr(RunResult) result = failing(RING, text);
+        g_assert_cmpfloat(metric_value(result, "connected_least"), ==, 0.5);
+    }
+}
+
 static void errors_in_a_trace(void)
 {
     static const struct { const char *trace, *rest, *says; } rows[] = {
@@ -246,6 +257,7 @@ int main(int argc, char **argv)
     CASE(a_link_failure_must_end_after_it_begins);
     CASE(a_recorded_partition_is_replayed);
     CASE(a_trace_can_cut_one_direction);
+    CASE(one_direction_splits_the_overlay);
     CASE(errors_in_a_trace);
     CASE(regions);
     CASE(nodes_on_a_router_with_this_name);

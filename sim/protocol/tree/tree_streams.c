@@ -56,7 +56,8 @@ TreeStream *tree_stream_get(Node *self, TreeView *view, NodeId source, uint32_t 
     }
 
     list_insert(view->streams, view->stream_count, view->stream_capacity, at);
-    view->streams[at] = (TreeStream){ .source = source, .from = NODE_NONE, .incarnation = incarnation };
+    view->streams[at] =
+        (TreeStream){ .source = source, .from = NODE_NONE, .incarnation = incarnation, .payer = PUBLICATION_NONE };
     retire_older(self, view, at);
     return &view->streams[at];
 }

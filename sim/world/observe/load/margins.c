@@ -233,6 +233,8 @@ void margin_sent(World *world, NodeId from, const Message *message, int copies, 
         cell_add(world, &world->publications[message->publication], place, &more);
     } else if (may_be_batch(message) && batch_add(world, message, place, &more)) {
         more.payload = more.sent[1];
+    } else if (charged_publication(world, message)) {
+        cell_add(world, charged_publication(world, message), place, &more);
     }
 
     more.bytes[payload] -= bytes_share(bytes, early);
