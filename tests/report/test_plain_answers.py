@@ -2,8 +2,9 @@
 """What the screens say about equal runs, rare failures, lower bounds, crossovers, written keys and old defaults."""
 import re
 import shutil
+from math import isclose
 
-from lab import banyan, check, end, equal, text, write
+from lab import ask, banyan, check, end, equal, text, write
 
 RANDOM = "[network]; latency = uniform(10 ms, 100 ms)"
 FIXED = "[network]; latency = 10 ms"
@@ -75,6 +76,26 @@ def what_is_judged():
                "--metric", "delivery_ratio"))
 
 
+def incomplete_pairs():
+    """Half of the runs of b deliver nothing, so they have no latency."""
+    scenario = (f"{RANDOM}; [overlay]; kind = chain; nodes = 3; [protocol]; kind = tree; {ONE}; [variant a]; "
+                "[variant b]; network.loss = 50 %")
+    _, screen = said(scenario, "--metric", "latency_p99_ms", "--format", "json", command="compare")
+    found, = ask("compare", "out", "--metric", "latency_p99_ms")["comparisons"]
+    check(1 < found["n"] < 10 and isclose(found["mean"] - found["mean_against"], found["difference"]),
+          "the means beside a difference cover its pairs", screen)
+
+    screen = " ".join(text("compare", "out").split())
+    check(re.search(rf" a 100\.0 {found['mean_against']:.0f}\b.*only the complete pairs", screen),
+          "the screen shows these, and says so", screen)
+
+
+def missing_value():
+    said(f"replications = 2; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash; nodes = 0; at = 2 s")
+    ratio = ask("run", "s.ini", "-o", "out")["variants"][0]["metrics"]["delivery_ratio_failure"]
+    equal((ratio["mean"], ratio.get("pooled", "absent")), (None, None), "a ratio without a value keeps all its fields")
+
+
 def crossover():
     """Two hops of the tree take as long as the one of the star."""
     shows("a crossover at a tie names that point", r"changes at nodes = 7\.",
@@ -106,6 +127,8 @@ equal_runs()
 description()
 rare_failures()
 what_is_judged()
+incomplete_pairs()
+missing_value()
 crossover()
 old_defaults()
 end()

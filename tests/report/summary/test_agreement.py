@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Terminal, report, figure, `compare`, `tune` and JSON have the same numbers and marks, as far as each shows them.
+"""Terminal, report, figure, `compare`, `tune`, goals and files have the same numbers and marks, as far as each shows them.
 
 There are 6 random scenarios, or 40 with "-m slow"."""
 import collections
@@ -170,6 +170,26 @@ def check_compare(rows):
             assert ("unfinished" in cells) == (">" in own + of_base), (cells, row, base)
 
 
+def check_files(summary):
+    """The goal, summary.csv and the records of `compare` have exactly the values of summary.json."""
+    cells = {(entry["name"], entry["point"]["network.upload"]): entry["metrics"] for entry in summary["variants"]}
+    with open("out/summary.csv", newline="") as file:
+        for line in csv.DictReader(file):
+            cell = cells[line["variant"], json.loads(line["point"])["network.upload"]][line["metric"]]
+            fields = [float(line[name]) if line[name] else None for name in ("mean", "ci_low", "ci_high", "n")]
+            assert fields == [cell["mean"], *(cell["ci95"] or [None, None]), cell["n"]], (line, cell)
+
+    goal, = summary["expectations"]
+    assert goal["observed"] == cells[goal["variant"], goal["point"]["network.upload"]][MAIN[0]]["mean"], goal
+
+    for found in json.loads(text("compare", "out", "--format", "json"))["comparisons"]:
+        for side, field in ("variant", "mean"), ("against", "mean_against"):
+            cell = cells[found[side], found["point"]["network.upload"]].get(found["metric"])
+            assert not found["n"] or found["n"] < cell["n"] or found[field] == cell["mean"], (found, cell)
+        if found["difference"] is not None:
+            assert math.isclose(found["mean"] - found["mean_against"], found["difference"], abs_tol=1e-6), found
+
+
 def check_tune(rows):
     """`tune` chooses its own number of runs, so the rule is applied to these."""
     shutil.rmtree("tuned", ignore_errors=True)
@@ -188,7 +208,8 @@ def check_tune(rows):
 def check_scenario(source):
     done = banyan("run", write("s.ini", source), "-o", "out", "--fresh", "-j", 1)
     rows = page_rows()
-    entries = json.loads(Path("out/summary.json").read_text())["variants"]
+    summary = json.loads(Path("out/summary.json").read_text())
+    entries = summary["variants"]
     assert len(rows) == len(entries) > 0, rows
     text("plot", "out")
 
@@ -201,6 +222,7 @@ def check_scenario(source):
         seen.update(row.marks)
 
     assert done.stderr.count("overloaded: ") == any("!" in row.marks for row in rows), done.stderr
+    check_files(summary)
     check_compare(rows)
     check_tune(rows)
 
