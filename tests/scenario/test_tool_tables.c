@@ -11,12 +11,7 @@
 
 /* The protocols that `banyan choose` does not search. */
 static const char *const without_family[] = {
-    "lookup", /* it reaches one node */
-    "managed-flood",
-    "memberlist",
-    "reverse-path",
-    "rumour",
-    NULL,
+    "lookup", "managed-flood", "memberlist", "reverse-path", "rumour", NULL,
 };
 
 /* Fails the test and returns NULL if there is no such kind. */
