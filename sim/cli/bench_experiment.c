@@ -5,11 +5,11 @@
 #include <string.h>
 #include <sys/resource.h>
 
+#include "core/temporary.h"
 #include "experiment/database/database.h"
 #include "experiment/numbering.h"
 #include "experiment/workers/wire.h"
 #include "report/export.h"
-#include "figure/plot_gnuplot.h"
 #include "report/format/table.h"
 
 /* The runs of scenarios/tree-vs-mesh.ini. */
@@ -120,7 +120,7 @@ static bool measure(uint32_t nodes, uint32_t replications, unsigned workers, boo
 {
     g_autofree char *text = g_strdup_printf(SCENARIO, replications, nodes);
     g_autoptr(Plan) plan = plan_parse(text, strlen(text), "experiment.ini", NULL, error);
-    g_autofree char *directory = plan ? g_dir_make_tmp("banyan-XXXXXX", error) : NULL;
+    char *directory = plan ? temporary_directory_new(error) : NULL;
     if (!directory)
         return false;
 
@@ -131,7 +131,7 @@ static bool measure(uint32_t nodes, uint32_t replications, unsigned workers, boo
     bool done = (!replays || record(plan, error)) && run_command(&experiment, effort, error);
 
     g_clear_pointer(&recorded, g_hash_table_unref);
-    plot_gnuplot_remove(directory);
+    temporary_directory_free(directory);
     return done;
 }
 

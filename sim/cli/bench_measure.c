@@ -10,6 +10,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "core/file_write.h"
+#include "core/temporary.h"
 #include "scenario/plan.h"
 #include "world/real/control.h"
 #include "world/world.h"
@@ -35,19 +37,16 @@ static Plan *plan_at(const BenchTask *task, const char *path, GError **error)
 static Plan *plan_of(const BenchTask *task, GError **error)
 {
     if (!task->load->files) return plan_at(task, "bench.ini", error);
-    g_autofree char *directory = g_dir_make_tmp("banyan-XXXXXX", error);
+    char *directory = temporary_directory_new(error);
     if (!directory) return NULL;
-    g_autoptr(GPtrArray) written = g_ptr_array_new_with_free_func(g_free);
     bool good = true;
     for (const BenchFile *file = task->load->files; good && file->name; file++) {
-        char *path = g_build_filename(directory, file->name, NULL);
-        g_ptr_array_add(written, path);
-        good = g_file_set_contents_full(path, file->text, -1, G_FILE_SET_CONTENTS_NONE, 0600, error);
+        g_autofree char *path = g_build_filename(directory, file->name, NULL);
+        good = file_write(path, file->text, -1, error);
     }
     g_autofree char *path = g_build_filename(directory, "bench.ini", NULL);
     Plan *plan = good ? plan_at(task, path, error) : NULL;
-    for (guint i = 0; i < written->len; i++) (void)g_unlink(written->pdata[i]);
-    (void)g_rmdir(directory);
+    temporary_directory_free(directory);
     return plan;
 }
 

@@ -6,6 +6,7 @@
 
 #include "cli/home.h"
 #include "cli/plugin_python.h"
+#include "core/path.h"
 #include "registry/plugins.h"
 #include "scenario/effect/declarations.h"
 #include "scenario/inputs.h"
@@ -25,11 +26,24 @@ const GOptionEntry plugin_options[] = { PLUGIN_OPTION, { 0 } };
 static bool load(const char *path, GError **error)
 {
     /* Use the whole path, because dlopen() searches a name without a directory only in the system directories. */
-    g_autofree char *absolute = g_canonicalize_filename(path, NULL);
+    g_autofree char *absolute = path_absolute(path, NULL);
     if (g_str_has_suffix(path, ".py")) return plugin_python_load(absolute, error);
     home_share_functions();
     void *plugin = dlopen(absolute, RTLD_NOW | RTLD_LOCAL | OWN_FIRST);
     return plugin ? registry_add_plugin(plugin, error) : error_set(error, SIM_ERROR_FILE, "%s", dlerror());
+}
+
+/* Replaces the path of a plug-in that is not where the system looks. */
+static void locate(char **path)
+{
+    g_autofree char *note = NULL;
+    g_autofree char *found = path_of_input(*path, NULL, &note);
+    if (!note)
+        return;
+
+    g_printerr("note: --plugin: %s\n", note);
+    g_free(*path);
+    *path = g_steal_pointer(&found);
 }
 
 bool plugins_load(GError **error)
@@ -38,6 +52,7 @@ bool plugins_load(GError **error)
     if (plugin_paths) (void)setvbuf(stdout, NULL, _IOLBF, 0);
     inputs_plugins = (const char *const *)plugin_paths;
     for (char **path = plugin_paths; path && *path; path++) {
+        locate(path);
         if (!load(*path, error) || !declarations_check_added(error))
             return g_prefix_error(error, "--plugin %s: ", *path), false;
         inputs_add_plugin(*path);

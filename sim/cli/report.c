@@ -34,6 +34,10 @@ static bool run(char **arguments, GError **error)
     TableStyle chosen = TABLE_HTML;
     for (guint i = 0; endings[i]; i++)
         if (strcmp(endings[i], ending) == 0) chosen = (TableStyle)i;
+    if (file && chosen != TABLE_HTML && file_is_stream(file))
+        return error_set(error, SIM_ERROR_FILE, "%s is a pipe, device or descriptor, but the format %s needs its "
+                         "figures next to it; name a regular file, or use --format html", file, endings[chosen]);
+
     g_auto(ResultsSource) source = { 0 };
     if (!plugins_load(error) || !source_find(&source, arguments[0], results, error)) return false;
     g_autofree char *name = g_strdup_printf("report.%s", endings[chosen]);

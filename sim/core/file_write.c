@@ -3,19 +3,96 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <pthread.h>
 #include <signal.h>
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#include "core/path.h"
+
+typedef struct {
+    FilePrinter *printer;
+    const void *data;
+} Content;
+
+typedef struct {
+    const char *start;
+    size_t length;
+} Bytes;
+
+static GHashTable *remembered; /* maps the absolute path of a moved or removed file to its struct stat */
 
 SimError file_error_code(int cause)
 {
     bool is_disk = cause == ENOSPC || cause == EDQUOT || cause == EFBIG || cause == EIO || cause == ENOMEM;
     return is_disk ? SIM_ERROR_DISK : SIM_ERROR_FILE;
 }
+
+char *file_derived_path(const char *directory, const char *prefix, const char *stem, const char *suffix)
+{
+    size_t added = strlen(prefix) + strlen(suffix);
+    size_t length = MIN(strlen(stem), NAME_MAX - MIN(added, NAME_MAX));
+    while (length && (stem[length] & 0xc0) == 0x80) /* within a character of UTF-8 */
+        length--;
+
+    g_autofree char *name = g_strdup_printf("%s%.*s%s", prefix, (int)length, stem, suffix);
+    return g_build_filename(directory, name, NULL);
+}
+
+/* ---- permissions ---- */
+
+void file_remember_permissions(const char *path)
+{
+    struct stat about;
+    if (lstat(path, &about) != 0 || !S_ISREG(about.st_mode))
+        return;
+
+    if (!remembered)
+        remembered = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_hash_table_insert(remembered, path_absolute(path, NULL), g_memdup2(&about, sizeof about));
+}
+
+/* Finds the permissions of the file that has, or had, this path. */
+static bool find_permissions(const char *path, struct stat *old)
+{
+    if (lstat(path, old) == 0 && S_ISREG(old->st_mode))
+        return true;
+
+    g_autofree char *absolute = remembered ? path_absolute(path, NULL) : NULL;
+    const struct stat *found = absolute ? g_hash_table_lookup(remembered, absolute) : NULL;
+    if (found)
+        *old = *found;
+    return found != NULL;
+}
+
+/* Some file systems have neither owners nor modes, so failures are ignored. */
+static void copy_permissions(int file, const struct stat *old)
+{
+    mode_t mode = old->st_mode & ACCESSPERMS;
+    bool has_group = fchown(file, old->st_uid, old->st_gid) == 0 || fchown(file, (uid_t)-1, old->st_gid) == 0;
+    if (!has_group) /* another group gets only what everybody had */
+        mode = (mode & ~(mode_t)S_IRWXG) | (mode & S_IRWXO) << 3;
+    (void)fchmod(file, mode);
+}
+
+void file_restore_permissions(const char *path)
+{
+    struct stat old;
+    if (!find_permissions(path, &old) || !(old.st_mode & S_IWUSR))
+        return;
+
+    int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
+    if (file < 0)
+        return;
+    copy_permissions(file, &old);
+    close(file);
+}
+
+/* ---- regular files ---- */
 
 /* Waits for the lock of an open file.  False if the file has lost this name meanwhile.  Some file systems have no
  * locks; there, two commands must not write the same file at once. */
@@ -42,11 +119,11 @@ static bool remove_leftover(const char *path)
 }
 
 /* Returns a new, locked file; or -1. */
-static int create_locked(const char *path)
+static int create_locked(const char *path, mode_t mode)
 {
     enum { ATTEMPTS = 100 };
     for (int i = 0; i < ATTEMPTS; i++) {
-        int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+        int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
         if (file >= 0 && lock_named(file, path))
             return file;
         if (file >= 0)
@@ -58,26 +135,53 @@ static int create_locked(const char *path)
     return -1;
 }
 
-static bool write_all(int file, const char *bytes, size_t length)
+static void print_bytes(FILE *file, const void *data)
 {
-    while (length) {
-        ssize_t written = write(file, bytes, length);
-        if (written < 0 && errno != EINTR)
-            return false;
-        bytes += MAX(written, 0);
-        length -= (size_t)MAX(written, 0);
+    const Bytes *bytes = data;
+    if (bytes->length)
+        (void)fwrite(bytes->start, 1, bytes->length, file);
+}
+
+/* Leaves the descriptor open.  Returns 0 or an errno. */
+static int write_all(int descriptor, Content content)
+{
+    int copy = fcntl(descriptor, F_DUPFD_CLOEXEC, 0);
+    FILE *file = copy < 0 ? NULL : fdopen(copy, "w");
+    if (!file) {
+        int cause = errno;
+        if (copy >= 0)
+            close(copy);
+        return cause;
     }
-    return fsync(file) == 0 || errno == EINVAL;
+
+    errno = EIO; /* in case a failed write sets none */
+    content.printer(file, content.data);
+    int cause = ferror(file) ? errno : 0;
+    if (fclose(file) != 0 && !cause)
+        cause = errno;
+    if (!cause && fsync(descriptor) != 0 && errno != EINVAL)
+        cause = errno;
+    return cause;
 }
 
 /* Returns 0 or an errno. */
-static int replace(const char *path, const char *unfinished, const char *bytes, size_t length)
+static int replace(const char *path, Content content)
 {
-    int file = create_locked(unfinished);
+    g_autofree char *directory = g_path_get_dirname(path);
+    g_autofree char *name = g_path_get_basename(path);
+    g_autofree char *unfinished = file_derived_path(directory, ".", name, ".part");
+
+    struct stat old;
+    bool has_old = find_permissions(path, &old);
+    int file = create_locked(unfinished, has_old ? S_IRUSR | S_IWUSR : DEFFILEMODE);
     if (file < 0)
         return errno;
+    if (has_old)
+        copy_permissions(file, &old);
 
-    int cause = write_all(file, bytes, length) && rename(unfinished, path) == 0 ? 0 : errno;
+    int cause = write_all(file, content);
+    if (!cause && rename(unfinished, path) != 0)
+        cause = errno;
     if (cause)
         (void)unlink(unfinished);
     close(file);
@@ -94,9 +198,7 @@ static bool succeeds(const char *path, int cause, GError **error)
 
 bool file_write(const char *path, const char *bytes, gssize length, GError **error)
 {
-    g_autofree char *directory = g_path_get_dirname(path);
-    g_autofree char *name = g_path_get_basename(path);
-    g_autofree char *unfinished = g_strdup_printf("%s/.%s.part", directory, name);
+    Bytes content = { bytes, length < 0 ? strlen(bytes) : (size_t)length };
 
     /* Ctrl-C takes effect when the file is complete. */
     sigset_t stopping;
@@ -106,20 +208,47 @@ bool file_write(const char *path, const char *bytes, gssize length, GError **err
     sigaddset(&stopping, SIGTERM);
     sigaddset(&stopping, SIGHUP);
     pthread_sigmask(SIG_BLOCK, &stopping, &before);
-    int cause = replace(path, unfinished, bytes, length < 0 ? strlen(bytes) : (size_t)length);
+    int cause = replace(path, (Content){ print_bytes, &content });
     pthread_sigmask(SIG_SETMASK, &before, NULL);
     return succeeds(path, cause, error);
 }
 
 /* ---- pipes and devices ---- */
 
-/* Returns the descriptor of the standard stream that a link such as /dev/stdout leads to; else -1. */
-static int standard_stream(const char *path)
+/* Returns N if the path, or a link on its way, is the entry N in the directory of open descriptors; else -1. */
+static int named_descriptor(const char *path)
+{
+    enum { MAX_LINKS = 40 }; /* as in Linux */
+    g_autofree char *step = g_strdup(path);
+
+    for (int i = 0; i < MAX_LINKS; i++) {
+        g_autofree char *target = g_file_read_link(step, NULL);
+        if (!target)
+            break;
+
+        g_autofree char *directory = g_path_get_dirname(step);
+        g_autofree char *name = g_path_get_basename(step);
+        if (path_is_same_file(directory, "/proc/self/fd"))
+            return (int)strtol(name, NULL, 10);
+
+        g_free(step);
+        step = path_absolute(target, directory);
+    }
+    return -1;
+}
+
+/* Returns the descriptor, inherited from the caller of the program, that a link leads to; else -1. */
+static int inherited_descriptor(const char *path)
 {
     struct stat target;
     struct stat stream;
     if (!g_file_test(path, G_FILE_TEST_IS_SYMLINK) || stat(path, &target) != 0)
         return -1;
+
+    /* Those that the program has opened itself, such as that of results.db, have this flag. */
+    int named = named_descriptor(path);
+    if (named >= 0 && !(fcntl(named, F_GETFD) & FD_CLOEXEC))
+        return named;
 
     for (int file = STDOUT_FILENO; file <= STDERR_FILENO; file++)
         if (fstat(file, &stream) == 0 && stream.st_dev == target.st_dev && stream.st_ino == target.st_ino)
@@ -131,14 +260,14 @@ bool file_is_stream(const char *path)
 {
     struct stat about;
     return stat(path, &about) == 0 && !S_ISDIR(about.st_mode) &&
-           (!S_ISREG(about.st_mode) || standard_stream(path) >= 0);
+           (!S_ISREG(about.st_mode) || inherited_descriptor(path) >= 0);
 }
 
-bool file_write_stream(const char *path, const char *bytes, gsize length, bool waits, GError **error)
+static bool write_stream(const char *path, Content content, bool waits, GError **error)
 {
-    int standard = standard_stream(path);
-    if (standard >= 0)
-        return succeeds(path, fflush(stdout) == 0 && write_all(standard, bytes, length) ? 0 : errno, error);
+    int inherited = inherited_descriptor(path);
+    if (inherited >= 0)
+        return succeeds(path, fflush(stdout) == 0 ? write_all(inherited, content) : errno, error);
 
     int file = open(path, O_WRONLY | O_NOCTTY | O_CLOEXEC | (waits ? 0 : O_NONBLOCK));
     if (file < 0 && errno == ENXIO) {
@@ -147,8 +276,23 @@ bool file_write_stream(const char *path, const char *bytes, gsize length, bool w
                          shown);
     }
 
-    int cause = file >= 0 && fcntl(file, F_SETFL, 0) == 0 && write_all(file, bytes, length) ? 0 : errno;
+    int cause = file >= 0 && fcntl(file, F_SETFL, 0) == 0 ? write_all(file, content) : errno;
     if (file >= 0)
         close(file);
     return succeeds(path, cause, error);
+}
+
+bool file_write_stream(const char *path, const char *bytes, gsize length, bool waits, GError **error)
+{
+    return write_stream(path, (Content){ print_bytes, &(Bytes){ bytes, length } }, waits, error);
+}
+
+bool file_print(const char *path, FilePrinter *printer, const void *data, GError **error)
+{
+    Content content = { printer, data };
+    if (file_is_stream(path))
+        return write_stream(path, content, true, error);
+
+    /* This can take minutes, so Ctrl-C does not wait. */
+    return succeeds(path, replace(path, content), error);
 }

@@ -1,18 +1,38 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Writes whole files. */
+/* The one writer of whole files. */
 #pragma once
+#include <stdio.h>
+
 #include "core/error.h"
 
 /* Creates or replaces a file in one step; of a symbolic link, the link itself.  `length` is in bytes; -1: up to the NUL.
+ * The new file gets the permissions of the old one, and its owner and group as far as the system allows.
  *
  * The content is first written to .NAME.part.  Only a killed process leaves that file, and the next call removes it. */
 bool file_write(const char *path, const char *bytes, gssize length, GError **error);
 
-/* True for a pipe or device, also behind symbolic links, and for a link to the standard output or error. */
+/* True for a pipe or device, also behind symbolic links; for the name of an inherited descriptor, such as /dev/fd/3;
+ * and for a link to the file of the standard output or error. */
 bool file_is_stream(const char *path);
 
 /* Writes into such a file.  A pipe without a reader is an error, unless `waits` is set. */
 bool file_write_stream(const char *path, const char *bytes, gsize length, bool waits, GError **error);
+
+/* Writes a file or stream that the user has named, without holding its content in memory.  The printer need not check
+ * for errors. */
+typedef void FilePrinter(FILE *file, const void *data);
+bool file_print(const char *path, FilePrinter *printer, const void *data, GError **error);
+
+/* Call it before a file is moved or removed.  If this process writes the path again, the new file gets its permissions. */
+void file_remember_permissions(const char *path);
+
+/* Creates an empty file with these permissions, for a caller that then opens it itself.  Does nothing if there are
+ * none, or if they forbid writing. */
+void file_restore_permissions(const char *path);
+
+/* Returns the path of `prefix`, `stem` and `suffix` in a directory.  Shortens the stem if the name would be too long.
+ * Free the path. */
+char *file_derived_path(const char *directory, const char *prefix, const char *stem, const char *suffix);
 
 /* Returns the code for a change of the file system that has failed with this errno: SIM_ERROR_DISK or SIM_ERROR_FILE. */
 SimError file_error_code(int cause);

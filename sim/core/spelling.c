@@ -3,6 +3,9 @@
 
 #include <string.h>
 
+#include "core/file.h"
+#include "core/path.h"
+
 enum {
     GROUP_DIGITS = 3,           /* digits in a group of thousands */
     UTF8_PUNCTUATION_BYTES = 3, /* length of ’, − and – */
@@ -306,9 +309,19 @@ char *quotes_removed(const char *text)
     return g_strdup(text);
 }
 
+/* Passes on the note about a file that is not where the system looks. */
+static char *input_path(const char *name, const char *directory)
+{
+    g_autofree char *note = NULL;
+    char *path = path_of_input(name, directory, &note);
+    if (note)
+        file_note(path, note, "");
+    return path;
+}
+
 char *path_typed(const char *text, const char *directory)
 {
-    g_autofree char *exact = g_canonicalize_filename(text, directory), *copy = g_strdup(text);
+    g_autofree char *exact = input_path(text, directory), *copy = g_strdup(text);
     if (g_file_test(exact, G_FILE_TEST_EXISTS))
         return g_steal_pointer(&exact);
 
@@ -318,5 +331,5 @@ char *path_typed(const char *text, const char *directory)
 
     g_autofree char *name = g_strdelimit(quotes_removed(blanks_trim(copy)), "\\", '/');
     g_autofree char *full = g_str_has_prefix(name, "~/") ? g_build_filename(g_get_home_dir(), name + 2, NULL) : NULL;
-    return g_canonicalize_filename(full ? full : name, directory);
+    return input_path(full ? full : name, directory);
 }

@@ -8,6 +8,7 @@
 
 #include "core/error.h"
 #include "core/file_write.h"
+#include "core/path.h"
 #include "experiment/database/sql.h"
 #include "experiment/outputs_private.h"
 
@@ -25,7 +26,7 @@ void output_clear(Output *output)
 
 Output output_at(const char *directory, const char *name)
 {
-    g_autofree char *whole = g_canonicalize_filename(directory, NULL);
+    g_autofree char *whole = path_absolute(directory, NULL);
     g_autofree char *parent = g_path_get_dirname(whole);
     g_autofree char *results = g_build_filename(parent, "results.db", NULL);
     bool in_plots = g_str_has_suffix(whole, "/plots") && g_file_test(results, G_FILE_TEST_EXISTS);
@@ -106,14 +107,14 @@ void outputs_protect(const char *path)
 
 void outputs_protect_scenario(const char *path, const char *list)
 {
-    g_autofree char *absolute = g_canonicalize_filename(path, NULL);
+    g_autofree char *absolute = path_absolute(path, NULL);
     g_autofree char *directory = g_path_get_dirname(absolute);
     outputs_protect(absolute);
 
     g_auto(GStrv) lines = g_strsplit(list, "\n", -1);
     for (char **line = lines; *line; line++) {
         const char *space = strchr(*line, ' ');
-        g_autofree char *file = space ? g_canonicalize_filename(space + 1, directory) : NULL;
+        g_autofree char *file = space ? path_absolute(space + 1, directory) : NULL;
         if (file)
             outputs_protect(file);
     }
@@ -129,14 +130,19 @@ bool output_is_input(const char *path)
 
 static char *unused_name(const char *path)
 {
-    const char *dot = strrchr(path, '.');
-    if (!dot || strchr(dot, '/'))
-        dot = path + strlen(path);
+    const char *slash = strrchr(path, '/');
+    const char *name = slash ? slash + 1 : path;
+    const char *ending = strrchr(name, '.');
+    if (!ending)
+        ending = name + strlen(name);
 
+    g_autofree char *directory = g_strndup(path, (gsize)(name - path));
+    g_autofree char *stem = g_strndup(name, (gsize)(ending - name));
     for (unsigned number = 1;; number++) {
-        g_autofree char *name = g_strdup_printf("%.*s-edited-%u%s", (int)(dot - path), path, number, dot);
-        if (!output_exists(name))
-            return g_steal_pointer(&name);
+        g_autofree char *suffix = g_strdup_printf("-edited-%u%s", number, ending);
+        g_autofree char *unused = file_derived_path(directory, "", stem, suffix);
+        if (!output_exists(unused))
+            return g_steal_pointer(&unused);
     }
 }
 
@@ -157,6 +163,7 @@ static void note_kept(const char *path, const char *kept, OutputState state)
 
 static bool move(const char *path, const char *target, GError **error)
 {
+    file_remember_permissions(path);
     return g_rename(path, target) == 0 ||
            error_set(error, file_error_code(errno), "cannot move %s: %s", path, g_strerror(errno));
 }
@@ -286,6 +293,7 @@ bool output_write_with(const char *path, OutputWriter *writer, const void *data,
 
 static bool remove_file(const char *path, const void *unused, GError **error)
 {
+    file_remember_permissions(path);
     return !output_is_regular(path) || g_unlink(path) == 0 ||
            error_set(error, SIM_ERROR_FILE, "cannot remove %s: %s", path, g_strerror(errno));
 }
@@ -334,6 +342,7 @@ bool output_begin_trace(const char *path, GError **error)
         return false;
     if (output.describes)
         output_record_kind(&output, OUTPUT_TRACE);
+    file_restore_permissions(path);
     return true;
 }
 
@@ -341,6 +350,21 @@ void output_end_trace(const char *path)
 {
     g_auto(Output) output = output_named(path);
     output_record_file(&output, OUTPUT_TRACE);
+}
+
+bool output_keep(const char *path, GError **error)
+{
+    if (!output_is_regular(path) || output_is_input(path))
+        return true;
+
+    g_autofree char *kept = unused_name(path);
+    if (!move(path, kept, error))
+        return false;
+
+    g_autofree char *from = error_text(path);
+    g_autofree char *to = error_text(kept);
+    g_printerr("note: %s may belong to another run, and is kept as %s\n", from, to);
+    return true;
 }
 
 void output_adopt_trace(const char *results, const char *name)

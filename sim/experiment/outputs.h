@@ -43,6 +43,9 @@ bool output_write_with(const char *path, OutputWriter *writer, const void *data,
 bool output_begin_trace(const char *path, GError **error);
 void output_end_trace(const char *path);
 
+/* Renames the file, if there is one, like an edited output. */
+bool output_keep(const char *path, GError **error);
+
 /* Earlier releases recorded neither traces nor exports.  These make such files in `results` Banyan's own. */
 void output_adopt_trace(const char *results, const char *name);
 void outputs_adopt_exports(const char *results);

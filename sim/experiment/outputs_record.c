@@ -136,9 +136,20 @@ static bool has_line(const Output *output, const char *word)
     return g_hash_table_contains(indexed.lines, line);
 }
 
+/* After `cp -al`, an appended line would also describe the files of the other directory. */
+static void unshare_record(const char *record)
+{
+    struct stat about;
+    g_autofree char *text = NULL;
+    if (lstat(record, &about) == 0 && S_ISREG(about.st_mode) && about.st_nlink > 1 &&
+        g_file_get_contents(record, &text, NULL, NULL))
+        (void)file_write(record, text, -1, NULL);
+}
+
 /* A failure is harmless: the output is then kept like a file of the user. */
 static void line_add(const Output *output, const char *word)
 {
+    unshare_record(output->record);
     int file = open(output->record, O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0666);
     if (file < 0)
         return;

@@ -8,6 +8,7 @@
 
 #include "core/error.h"
 #include "core/file_write.h"
+#include "core/temporary.h"
 #include "experiment/outputs.h"
 #include "figure/glyphs.h"
 #include "report/format/latex.h"
@@ -183,16 +184,6 @@ static bool publish(const char *from, const char *image, Target to, const char *
     return save(to, name, OUTPUT_DRAWING, text ? text : bytes, text ? -1 : (gssize)length, error);
 }
 
-void plot_gnuplot_remove(const char *path)
-{
-    g_autoptr(GDir) directory = g_dir_open(path, 0, NULL);
-    for (const char *name; directory && (name = g_dir_read_name(directory));) {
-        g_autofree char *file = g_build_filename(path, name, NULL);
-        (void)g_unlink(file);
-    }
-    (void)g_rmdir(path);
-}
-
 /* Copies the frames NAME-001.svg, NAME-002.svg, … that film.gp draws next to NAME.svg. */
 static bool publish_frames(const char *from, const char *image, Target to, GError **error)
 {
@@ -210,9 +201,7 @@ static bool draw(const PlotSheet *sheet, const char *style, const char *image, T
                  GError **error)
 {
     if (sheet->svg && g_str_has_suffix(image, ".svg")) return save(to, name, OUTPUT_DRAWING, sheet->svg, -1, error);
-    g_autoptr(GError) why = NULL;
-    g_autofree char *work = plot_gnuplot_ready(error) ? g_dir_make_tmp("banyan-XXXXXX", &why) : NULL;
-    if (why) error_set(error, why->code == G_FILE_ERROR_NOSPC ? SIM_ERROR_DISK : SIM_ERROR_MACHINE, "%s", why->message);
+    char *work = plot_gnuplot_ready(error) ? temporary_directory_new(error) : NULL;
     if (!work) return false;
     bool done = save_drawable(sheet, style, work, image, error) && run(sheet, work, image, error) &&
                 publish(work, image, to, name, error) && publish_frames(work, image, to, error);
@@ -220,7 +209,7 @@ static bool draw(const PlotSheet *sheet, const char *style, const char *image, T
         g_autofree char *included = g_strdup_printf("%.*s.pdf", (int)strlen(image) - 4, image);
         done = publish(work, included, to, included, error);
     }
-    plot_gnuplot_remove(work);
+    temporary_directory_free(work);
     return done;
 }
 

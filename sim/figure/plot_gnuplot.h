@@ -34,6 +34,3 @@ bool plot_gnuplot_beside(const char *directory, const char *name, const char *te
 
 /* Draws the image `file`; its extension determines the format.  Keeps no input files of gnuplot. */
 bool plot_gnuplot_save(const PlotSheet *sheet, const char *file, GError **error);
-
-/* Removes a directory and its files. */
-void plot_gnuplot_remove(const char *directory);

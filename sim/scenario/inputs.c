@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/file.h"
+#include "core/path.h"
 
 static GHashTable *plugins;             /* maps the path of a file to its SHA-256 */
 static GHashTable *loaded;              /* set of the paths that file_read() has read */
@@ -20,12 +21,12 @@ static char *checksum_of(const char *data, gsize size)
 static void add(GHashTable **table, const char *path, char *checksum)
 {
     if (!*table) *table = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    g_hash_table_replace(*table, g_canonicalize_filename(path, NULL), checksum);
+    g_hash_table_replace(*table, path_absolute(path, NULL), checksum);
 }
 
 static void add_file(const char *path, const char *data, gsize size)
 {
-    g_hash_table_add(loaded, g_canonicalize_filename(path, NULL));
+    g_hash_table_add(loaded, path_absolute(path, NULL));
 }
 
 static void add_note(const char *path, const char *text, const char *roles)
@@ -35,7 +36,7 @@ static void add_note(const char *path, const char *text, const char *roles)
         g_ptr_array_add(notes, g_steal_pointer(&note));
 }
 
-static void add_named(const char *path) { g_hash_table_add(named, g_canonicalize_filename(path, NULL)); }
+static void add_named(const char *path) { g_hash_table_add(named, path_absolute(path, NULL)); }
 
 char *inputs_checksum(const char *path)
 {
@@ -134,7 +135,7 @@ char *inputs_plugin_paths(void)
 {
     GString *lines = g_string_new("");
     for (const char *const *file = inputs_plugins; file && *file; file++) {
-        g_autofree char *path = g_canonicalize_filename(*file, NULL);
+        g_autofree char *path = path_absolute(*file, NULL);
         g_string_append_printf(lines, "%s%s", lines->len ? "\n" : "", path);
     }
     return g_string_free(lines, FALSE);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/file_write.h"
+#include "core/path.h"
 #include "core/spelling.h"
 #include "analysis/choose/question.h"
 
@@ -44,22 +45,6 @@ static char *input_named(const Plan *plan, const char *text)
     return NULL;
 }
 
-/* Returns an absolute path as seen from a directory.  Free it. */
-static char *relative_path(const char *path, const char *directory)
-{
-    g_autofree char *base = g_canonicalize_filename(directory, NULL);
-    g_auto(GStrv) from = g_strsplit(base + 1, "/", -1), to = g_strsplit(path + 1, "/", -1);
-    guint shared = 0;
-    while (from[shared] && g_strcmp0(from[shared], to[shared]) == 0)
-        shared++;
-
-    g_autofree char *down = g_strjoinv("/", to + shared);
-    GString *relative = g_string_new(down);
-    for (guint i = shared; from[i]; i++)
-        g_string_prepend(relative, "../");
-    return g_string_free(relative, FALSE);
-}
-
 /* Returns the relative path of the copy, which depends on the content so that no other file is replaced.  Free it. */
 static char *copy_input(Relocation *relocation, const char *path)
 {
@@ -78,7 +63,7 @@ static char *copy_input(Relocation *relocation, const char *path)
 
 static char *relocated_path(Relocation *relocation, const char *path)
 {
-    g_autofree char *relative = relative_path(path, relocation->directory), *parent = g_path_get_dirname(relative);
+    g_autofree char *relative = path_relative(path, relocation->directory), *parent = g_path_get_dirname(relative);
     bool writable = !strpbrk(parent, SYNTAX_CHARACTERS) && g_utf8_validate(parent, -1, NULL);
     g_autofree char *text = writable ? g_strdup(relative) : copy_input(relocation, path);
     return strchr(text, '#') ? g_strdup_printf("\"%s\"", text) : g_strdup(text);

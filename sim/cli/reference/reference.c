@@ -7,6 +7,7 @@
 
 #include "cli/words.h"
 #include "core/error.h"
+#include "core/file_write.h"
 
 void reference_text(GString *page, const char *text)
 {
@@ -71,7 +72,7 @@ static bool page_write(const char *directory, const char *name, GString *page, G
                           "---\n"
                           "`banyan help --reference DIRECTORY` generates this page from the tables in the source.");
     g_string_append(page, strcmp(name, "README") == 0 ? "\n" : "  [All pages](README.md)\n");
-    bool written = g_file_set_contents_full(path, page->str, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0666, error);
+    bool written = file_write(path, page->str, -1, error);
     g_string_truncate(page, 0);
     return written;
 }

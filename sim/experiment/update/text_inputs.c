@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "core/path.h"
 #include "experiment/outputs.h"
 #include "experiment/settings.h"
 #include "scenario/inputs.h"
@@ -39,7 +40,7 @@ static char **base_directories(const Plan *plan)
     g_ptr_array_add(bases, g_path_get_dirname(plan->path));
     g_ptr_array_add(bases, g_get_current_dir());
     for (const char *const *plugin = inputs_plugins; plugin && *plugin; plugin++) {
-        g_autofree char *path = g_canonicalize_filename(*plugin, NULL);
+        g_autofree char *path = path_absolute(*plugin, NULL);
         g_ptr_array_add(bases, g_path_get_dirname(path));
     }
 
@@ -64,7 +65,7 @@ static void add_file(TextInputs *inputs, const char *path, const char *name)
 static void add_text(TextInputs *inputs, const char *text, char *const *bases)
 {
     for (char *const *base = bases; *base; base++) {
-        g_autofree char *path = g_canonicalize_filename(text, *base);
+        g_autofree char *path = path_absolute(text, *base);
         add_file(inputs, path, inputs_name(path, bases[0]));
     }
 }

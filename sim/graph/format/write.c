@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "graph/format/write.h"
 
-#include <errno.h>
-#include <glib/gstdio.h>
 #include <math.h>
 #include <string.h>
 
@@ -440,37 +438,11 @@ static void write_all(Out *out)
     fputs(out->form->tail, out->file);
 }
 
-static bool fail(const char *path, int why, GError **error)
+static void print_graph(FILE *file, const void *data)
 {
-    return error_set(error, file_error_code(why), "%s: cannot write the file: %s", path, g_strerror(why));
-}
-
-/* Messages name `path`, for which `place` can be a temporary file. */
-static bool write_file(Out *out, const char *place, const char *path, GError **error)
-{
-    out->file = g_fopen(place, "we");
-    if (!out->file) return fail(path, errno, error);
-    errno = 0;
-    write_all(out);
-    bool broken = ferror(out->file) != 0;
-    int why = broken && errno ? errno : EIO;
-    if (fclose(out->file) != 0 && !broken) broken = true, why = errno;
-    return !broken || fail(path, why, error);
-}
-
-/* Writes a new file and then renames it, so that an error does not change an existing file.  Pipes and
- * devices are written directly. */
-static bool write_or_nothing(Out *out, const char *path, GError **error)
-{
-    if (file_is_stream(path) || g_file_test(path, G_FILE_TEST_IS_DIR))
-        return write_file(out, path, path, error);
-
-    g_autofree char *directory = g_path_get_dirname(path), *name = g_path_get_basename(path);
-    g_autofree char *beside = g_strdup_printf("%s/.%s.part", directory, name);
-    (void)g_unlink(beside);
-    if (write_file(out, beside, path, error)) return g_rename(beside, path) == 0 || fail(path, errno, error);
-    (void)g_unlink(beside);
-    return false;
+    Out out = *(const Out *)data;
+    out.file = file;
+    write_all(&out);
 }
 
 void graph_copy_clear(GraphCopy *copy)
@@ -509,5 +481,5 @@ bool topology_write_copy(const Topology *topology, GraphCopy *copy, const char *
     out.directed = topology->against || directions_differ(&out);
     g_autofree double *weights = form->attribute || out.latencies ? NULL : topology_edge_weights(topology, path, copy);
     out.weights = weights;
-    return write_or_nothing(&out, path, error);
+    return file_print(path, print_graph, &out, error);
 }

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 from typing import Any, List
 
-from .results import Error, _connect, call
+from .results import Error, _absolute, _connect, call
 
 
 class Figure:
@@ -116,14 +116,14 @@ def figures(directory: str | os.PathLike[str]) -> Figures:
         for path in sorted(pathlib.Path(scratch).glob("*.svg"), key=lambda path: (listed.find(str(path)), path)):
             caption = path.with_suffix(".caption.md")
             text = caption.read_text("utf-8") if caption.exists() else ""
-            figure = Figure(path.stem, path.read_text("utf-8"), text, os.path.abspath(directory))
+            figure = Figure(path.stem, path.read_text("utf-8"), text, _absolute(directory))
             if str(path) in listed:
                 found.append(figure)
             else:
                 found._appended += (figure,)
 
     # With [plot] sections the list has exactly their figures, so that `a, b = figures(…)` works.
-    if len(found) > 1 and found[-1].name == "summary" and not _asks_for_summary(os.path.abspath(directory)):
+    if len(found) > 1 and found[-1].name == "summary" and not _asks_for_summary(_absolute(directory)):
         found._unlisted += (found.pop(),)
     found.extend(found._appended)
     return found

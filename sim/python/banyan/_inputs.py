@@ -7,14 +7,14 @@ import hashlib
 import os
 from pathlib import Path
 
-from .results import Error
+from .results import Error, _absolute
 
 
 class Inputs:
     """Each file is in a directory named after its content, so it never replaces one that stored runs need."""
 
     def __init__(self, results: str) -> None:
-        self._directory = Path(os.path.abspath(results), "inputs")
+        self._directory = Path(_absolute(results), "inputs")
         self._created: list[Path] = []      # each path before its parent
         self._stamps = self._result_stamps()
 

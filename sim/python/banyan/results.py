@@ -202,7 +202,7 @@ class _Request:
     def add_graph(self, graph: Any, settings: Settings) -> None:
         from ._graph import graphml, use_graph
         file = self.inputs.add("graph.graphml", graphml(graph))
-        file = file.removeprefix(f"{os.path.dirname(os.path.abspath(self.path))}/")     # so the project can move
+        file = file.removeprefix(f"{os.path.dirname(_absolute(self.path))}/")     # so the project can move
         text = self.text or _scenario_text(self.path)
         has_mesh = self.key_types(["--set=overlay.mesh=file"])[0]["of_file"]
         self.text, options = use_graph(graph, file, text, settings.keys(), has_mesh)
@@ -362,9 +362,15 @@ def _has_locks(path: pathlib.Path) -> bool:
     return True
 
 
+def _absolute(path: str | os.PathLike[str]) -> str:
+    """Like os.path.abspath(), but ".." behind a symbolic link leads where the system goes."""
+    return os.path.realpath(path) if ".." in os.fspath(path).split(os.sep) else os.path.abspath(path)
+
+
 def _connect(path: pathlib.Path) -> sqlite3.Connection:
     """Open results.db for reading.  On a file system without locks no run can write it, so none are needed."""
     import sqlite3
+    path = path.resolve()       # the log is next to the target of a link
     database = sqlite3.connect(f"{path.as_uri()}?mode=ro", uri=True)
     try:
         database.execute("PRAGMA schema_version")

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/path.h"
 #include "experiment/database/database.h"
 #include "experiment/meta.h"
 #include "experiment/outputs.h"
@@ -104,8 +105,8 @@ static char *changes_of(sqlite3 *db, const Plan *plan, const char *set)
 bool source_is_default(const char *scenario, const char *results)
 {
     g_autofree char *usual = source_default_results(scenario);
-    g_autofree char *one = g_canonicalize_filename(usual, NULL);
-    g_autofree char *other = g_canonicalize_filename(results, NULL);
+    g_autofree char *one = path_absolute(usual, NULL);
+    g_autofree char *other = path_absolute(results, NULL);
     return g_file_test(scenario, G_FILE_TEST_IS_REGULAR) && is_scenario(scenario) && strcmp(one, other) == 0;
 }
 

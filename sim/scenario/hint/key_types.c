@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/fault.h"
+#include "core/path.h"
 #include "scenario/make.h"
 #include "scenario/normalize.h"
 #include "scenario/own/own.h"
@@ -125,7 +126,7 @@ char *key_types_json(const char *path, const char *const *overrides, GError **er
     Layers *layers = layers_read(file ? file : ini_new(), overrides, ignored);
     ratios_declare(layers->file);
 
-    g_autofree char *absolute = g_canonicalize_filename(path, NULL);
+    g_autofree char *absolute = path_absolute(path, NULL);
     g_autofree char *directory = g_path_get_dirname(absolute);
     Draft draft = { layers, g_ptr_array_new_with_free_func((GDestroyNotify)ini_free), directory };
     for (uint32_t v = 0; layers->variants[v]; v++)

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
+#include "core/temporary.h"
 #include "experiment/experiment.h"
-#include "figure/plot_gnuplot.h"
 #include "web/page/page.h"
 
 enum { MOST_FAILURES = 50 };
@@ -89,12 +89,12 @@ static char *charts_of(const LiveWorld *world, const Plan *plan, const char *dir
 char *live_talk_look(const LiveWorld *world, GError **error)
 {
     g_autoptr(Plan) plan = plan_of(world, error);
-    g_autofree char *directory = plan ? g_dir_make_tmp("banyan-live-XXXXXX", error) : NULL;
+    char *directory = plan ? temporary_directory_new(error) : NULL;
     if (!directory) return NULL;
     const Experiment experiment = { .plan = plan, .directory = directory, .workers = 1 };
     Outcome outcome = { 0 };
     char *json = experiment_run(&experiment, &outcome, error) ? charts_of(world, plan, directory, error) : NULL;
     outcome_clear(&outcome);
-    plot_gnuplot_remove(directory);
+    temporary_directory_free(directory);
     return json;
 }

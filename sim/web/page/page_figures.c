@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/sensitivity/sensitivity_picture.h"
+#include "core/temporary.h"
 #include "figure/plot.h"
 #include "figure/plot_gnuplot.h"
 #include "web/page/page_private.h"
@@ -27,23 +28,17 @@ struct PageFigures {
 
 void page_figures_free(PageFigures *figures)
 {
-    if (figures->temporary) {
-        g_autofree char *data = g_build_filename(figures->temporary, "data", NULL);
-        plot_gnuplot_remove(data);
-        plot_gnuplot_remove(figures->temporary);
-    }
-
+    temporary_directory_free(figures->temporary);
     g_ptr_array_unref(figures->files);
     g_ptr_array_unref(figures->captions);
     g_hash_table_unref(figures->metrics);
-    g_free(figures->temporary);
     g_clear_error(&figures->missing);
     g_free(figures);
 }
 
 static void draw_for_html(const Page *page, PageFigures *figures)
 {
-    figures->temporary = g_dir_make_tmp("banyan-XXXXXX", &figures->missing);
+    figures->temporary = temporary_directory_new(&figures->missing);
     PlotOrder order = { .directory = figures->temporary,
                         .format = "svg",
                         .captions = figures->captions,
@@ -92,8 +87,7 @@ PageFigures *page_figures_new(const Page *page, const PageOrder *order, GError *
         return NULL;
 
     /* A report without its figures must not replace a complete one. */
-    if (g_error_matches(figures->missing, SIM_ERROR, SIM_ERROR_DISK) ||
-        g_error_matches(figures->missing, G_FILE_ERROR, G_FILE_ERROR_NOSPC)) {
+    if (g_error_matches(figures->missing, SIM_ERROR, SIM_ERROR_DISK)) {
         error_set(error, SIM_ERROR_DISK, "%s", figures->missing->message);
         return NULL;
     }

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Temporary directories that are also removed if Ctrl-C, SIGTERM or SIGHUP ends the program.  Only for the main
+ * thread. */
+#pragma once
+#include "core/error.h"
+
+/* Creates an empty directory.  On failure, returns NULL and sets *error (SIM_ERROR_DISK or SIM_ERROR_MACHINE). */
+char *temporary_directory_new(GError **error);
+
+/* Removes it with its content, and frees the path.  Accepts NULL. */
+void temporary_directory_free(char *path);
