@@ -37,6 +37,7 @@ typedef struct {
     State state;
     double value;               /* value of the metric `precision-metric` in a finished run; NaN: no value */
     GError *failure;            /* why the run failed; NULL: it has not failed */
+    bool failed_before;         /* an earlier command has stored it as failed */
 } Run;
 
 enum { FAILURES_LISTED = 10 };
@@ -64,6 +65,7 @@ typedef struct {
     bool *repeats;              /* while runs are repeated only to record the data for figures: true for each variant
                                  * and point that needs this; else NULL */
     uint64_t found;             /* number of finished runs that earlier commands stored, also outside the plan */
+    bool has_added;             /* this command has stored a run or failure that the results lacked */
     GError *not_stored;         /* why a step between two results has failed; else NULL */
 } Course;
 
@@ -124,12 +126,21 @@ static char *trace_file(const Course *course, uint64_t run)
     return name ? trace_prepare(course->experiment->directory, name, NULL) : NULL;      /* the worker reports errors */
 }
 
+/* Releases before 1.1.0 gave the trace of a single run the plain name, whichever replication it was. */
+static bool may_be_other_trace(const Course *course)
+{
+    const Run *run = &course->runs[course->next];
+    bool has_plain_name = !course->experiment->trace && course->total == 1 && course->plan->first_replication == 0;
+    return has_plain_name && run->state == TO_DO && !run->failed_before && store_is_mixed(course->store);
+}
+
 static bool next(void *data, uint64_t *job)
 {
     Course *course = data;
     if (course->not_stored || !skip_to_needed(course)) return false;
 
     g_autofree char *trace = trace_file(course, course->next);
+    if (trace && may_be_other_trace(course) && !output_keep(trace, &course->not_stored)) return false;
     if (trace && !output_begin_trace(trace, &course->not_stored)) return false;
     *job = course->next++ | course->details;
     return true;
@@ -246,6 +257,22 @@ static char *surplus_ids(const Course *course)
     return g_string_free(ids, !ids->len);
 }
 
+/* Call it before a run is stored.  One that has failed before changes the results only if it now succeeds, so the outputs
+ * have stayed until here. */
+static bool note_addition(Course *course, uint64_t run, bool succeeds, GError **error)
+{
+    const Run *own = &course->runs[run];
+    if (course->has_added || course->repeats || own->state != TO_DO || (own->failed_before && !succeeds))
+        return true;
+
+    course->has_added = true;
+    if (!own->failed_before)
+        return true;
+
+    course->outcome->changed = true;
+    return store_archive_outputs(course->store, NULL, false, error);
+}
+
 static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const GError *failure, GError **error)
 {
     Course *course = data;
@@ -256,18 +283,18 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
     g_autofree char *trace = trace_file(course, run);
     if (trace) output_end_trace(trace);
     if (course->repeats && !result) return POOL_CONTINUE;               /* keep the results of the first attempt */
-    if (course->not_stored) return POOL_FAILED;
+    if (course->not_stored || !note_addition(course, run, result != NULL, error)) return POOL_FAILED;
     bool keeps_earlier = course->runs[run].state == RESUMED;            /* a failure of --only deletes no result */
     bool stored = result ? store_put(course->store, &key, result, error)
                          : keeps_earlier || store_fail(course->store, &key, failure->message, error);
     if (!stored) return POOL_FAILED;
     if (course->repeats) return POOL_CONTINUE;
     if (result) {
-        course->runs[run] = (Run){ DONE, result_metric(result, course->plan->precision_metric), NULL };
+        course->runs[run] = (Run){ .state = DONE, .value = result_metric(result, course->plan->precision_metric) };
         course->progress.events += result->event_count;
         if (!course->outcome->one_thread) course->outcome->one_thread = g_strdup(result->one_thread);
     } else {
-        course->runs[run] = (Run){ FAILED, NAN, g_error_copy(failure) };
+        course->runs[run] = (Run){ .state = FAILED, .value = NAN, .failure = g_error_copy(failure) };
     }
     course->progress.finished++;
     PoolVerdict verdict = judge(course, run % course->group_count);
@@ -296,7 +323,18 @@ static void add_finished(void *data, uint64_t id, double value)
     Course *course = data;
     uint64_t run;
     course->found++;
-    if (numbering_run(course->plan, id, &run)) course->runs[run] = (Run){ RESUMED, value, NULL };
+    if (numbering_run(course->plan, id, &run)) course->runs[run] = (Run){ .state = RESUMED, .value = value };
+}
+
+static bool find_failed(Course *course, GError **error)
+{
+    g_autoptr(GArray) ids = store_runs_in(course->store, "problem", error);
+    for (guint i = 0; ids && i < ids->len; i++) {
+        uint64_t run;
+        if (numbering_run(course->plan, g_array_index(ids, uint64_t, i), &run))
+            course->runs[run].failed_before = true;
+    }
+    return ids != NULL;
 }
 
 bool experiment_workers(const Experiment *experiment, unsigned *workers, GError **error)
@@ -314,10 +352,11 @@ static Course course_of(const Experiment *experiment)
                      .only = UINT64_MAX };
 }
 
+/* True if a run is needed that has not been tried before. */
 static bool adds_runs(const Course *course)
 {
     for (uint64_t run = course->next; run < course->end; run++)
-        if (course->runs[run].state == TO_DO && is_needed(course, run)) return true;
+        if (course->runs[run].state == TO_DO && !course->runs[run].failed_before && is_needed(course, run)) return true;
     return false;
 }
 
@@ -341,14 +380,14 @@ static bool archive_outputs(const Course *course, GError **error)
 
     course->outcome->changed = true;
     g_autoptr(GHashTable) traces = edited ? current_traces(course) : NULL;
-    return store_archive_outputs(course->store, traces, error);
+    return store_archive_outputs(course->store, traces, store_earlier(course->store) && adds_runs(course), error);
 }
 
 /* Figures that were drawn during the experiment show only some of its runs. */
 static void archive_partial_outputs(const Course *course)
 {
     g_autoptr(GError) failure = NULL;
-    if (!store_archive_outputs(course->store, NULL, &failure))
+    if (!store_archive_outputs(course->store, NULL, false, &failure))
         g_printerr("note: figures and reports may lack the last runs: %s\n", failure->message);
 }
 
@@ -370,6 +409,8 @@ static bool prepare(Course *course, const Experiment *experiment, GError **error
     course->store = store_open_with(experiment->directory, plan, &options, error);
     if (course->store && experiment->fresh) resume_without_fresh();
     if (!course->store || !store_finished(course->store, plan->precision_metric, add_finished, course, error))
+        return false;
+    if (!store_earlier(course->store) && !find_failed(course, error))
         return false;
 
     for (uint64_t g = 0; adaptive(course) && g < course->group_count; g++) judge_group(course, g);
@@ -480,14 +521,12 @@ static bool run_all(Course *course, GError **error)
         if (!agrees || !archive_outputs(course, error) || !store_take_over(course->store, error))
             return false;
     }
-    bool adds = adds_runs(course);
-    if (skip_to_needed(course) && !store_keep_own_columns(course->store, error)) return false;
     if (records_figures_at_once(course)) course->details = FOR_FIGURES;
     if (!record_plan(course, error) || (verdict != POOL_ENOUGH && !run_jobs(course, &pool, error))) return false;
     trim_traces(course);
     if ((!course->experiment->wanted && !record_drawn(course, &pool, error)) || !store_commit(course->store, error))
         return false;
-    if (adds) archive_partial_outputs(course);
+    if (course->has_added) archive_partial_outputs(course);
     return true;
 }
 

@@ -143,18 +143,6 @@ static bool fill(sqlite3 *db, const char *const *sources, const char *target, GE
                          "REPLACE INTO meta VALUES('schema', '" G_STRINGIFY(BANYAN_SCHEMA) "'); COMMIT", error);
 }
 
-/* A killed program leaves the log of its database, and SQLite would apply it to the next file of that name. */
-static bool remove_logs(const char *database, GError **error)
-{
-    static const char *const endings[] = { "-wal", "-shm", "-journal" };
-    for (size_t i = 0; i < G_N_ELEMENTS(endings); i++) {
-        g_autofree char *path = g_strconcat(database, endings[i], NULL);
-        if (g_unlink(path) != 0 && errno != ENOENT)
-            return error_set(error, SIM_ERROR_MACHINE, "cannot remove %s: %s", path, g_strerror(errno));
-    }
-    return true;
-}
-
 /* Returns a checksum of the settings and the runs of merged results; NULL for other files.  Free it. */
 static char *merged_identity(const char *path)
 {
@@ -190,7 +178,7 @@ static bool merge_locked(const char *const *sources, const char *directory, cons
     g_autofree char *unfinished = g_strconcat(path, ".part", NULL);
     sqlite3 *db = NULL;
     g_unlink(unfinished);
-    if (!remove_logs(unfinished, error)) return false;
+    if (!database_remove_logs(unfinished, error)) return false;
     /* No other program knows this file, so it needs no locks, which some file systems lack. */
     bool opened = database_open(unfinished, "mode=rwc&vfs=unix-none", &db) == SQLITE_OK;
     bool ok = opened ? fill(db, sources, unfinished, error) : database_fail(db, unfinished, error);
@@ -203,7 +191,7 @@ static bool merge_locked(const char *const *sources, const char *directory, cons
         return g_strcmp0(now, earlier) == 0 || refuse_existing(path, error);
     }
 
-    ok = ok && remove_logs(path, error) && update_orphaned_outputs(directory, error);
+    ok = ok && database_remove_logs(path, error) && update_orphaned_outputs(directory, error);
     if (ok && g_rename(unfinished, path) < 0)
         ok = error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", path, g_strerror(errno));
     if (!ok) g_unlink(unfinished);

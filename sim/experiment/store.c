@@ -5,7 +5,8 @@
 #include <string.h>
 
 #include "core/error.h"
-#include "experiment/database/own_object.h"
+#include "experiment/database/additions.h"
+#include "experiment/database/own_values.h"
 #include "experiment/drawing_lock.h"
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
@@ -36,7 +37,8 @@ struct Store {
     bool paused;                /* store_resume() has yet to take the results over */
     bool other_fingerprints;    /* new runs record other series than the stored ones */
     bool other_goals;           /* the [expect] sections differ from those of the last command */
-    bool is_copied;             /* earlier/ has the user's additions to the database */
+    OwnValues *own_values;      /* NULL: the results are new */
+    char *copy;                 /* the directory in earlier/ that has the user's additions; NULL: none yet */
     bool has_put;               /* true after the first store_put(); that run is committed at once */
     gint64 commit_due;          /* monotonic time from which new runs are committed, µs */
 };
@@ -65,6 +67,8 @@ void store_free(Store *store)
     rows_free(store->rows);
     writer_close(&store->writer);
     text_inputs_free(store->text_inputs);
+    own_values_free(store->own_values);
+    g_free(store->copy);
     g_free(store->set);
     g_free(store->earlier);
     g_free(store);
@@ -75,6 +79,21 @@ static bool refuse(const Store *store, int code, const char *why, GError **error
     return error_set(error, code, "%s: %s", store->writer.path, why);
 }
 
+/* Copies the results to earlier/, if the user has added something to them. */
+static bool archive_additions(const Store *store, GError **error)
+{
+    g_autoptr(GPtrArray) additions = additions_find(store->writer.db);
+    if (!sql_check(store->writer.path, error))
+        return false;
+    if (!additions->len)
+        return true;
+
+    g_autofree char *copy = archive_copy(&store->writer, error);
+    if (copy)
+        archive_note_all(copy, additions);
+    return copy != NULL;
+}
+
 /* Deletes all tables, and the outputs that show them.  Keeps the file itself, because this program has locked it. */
 static bool reset(Store *store, GError **error)
 {
@@ -83,7 +102,7 @@ static bool reset(Store *store, GError **error)
     g_autofree char *hash = readable ? database_meta(store->writer.db, "hash") : NULL;
     g_auto(DrawingLock) lock = DRAWING_LOCK_NONE;
     if (!drawing_lock_exclude(&lock, directory, error)) return false;
-    if (readable && upgrade_has_additions(store->writer.db) && !archive_additions(&store->writer, error)) return false;
+    if (readable && !archive_additions(store, error)) return false;
     if (!store->options.keeps_outputs && !outputs_clear(directory, hash, NULL, error)) return false;
 
     exec(store, NULL, AUTO_VACUUM);
@@ -211,36 +230,44 @@ bool store_is_edited(const Store *store) { return !meta_has_text(store->writer.d
 
 bool store_has_other_goals(const Store *store) { return store->other_goals; }
 
-bool store_archive_outputs(Store *store, GHashTable *current_traces, GError **error)
+static bool conversion_needs_copy(const Store *store)
+{
+    return !upgrade_is_done(store->writer.db) && additions_exist(store->writer.db);
+}
+
+bool store_archive_outputs(Store *store, GHashTable *current_traces, bool takes_over, GError **error)
 {
     /* After the runs, only recorded files can be new. */
     g_autofree char *hash = store->has_put ? NULL : database_meta(store->writer.db, "hash");
-    return update_outputs(&store->writer, hash, current_traces, error);
+    bool copies = current_traces || (takes_over && conversion_needs_copy(store));
+    return update_outputs(&store->writer, hash, current_traces, copies, error);
 }
 
 bool store_take_over(Store *store, GError **error)
 {
     g_autofree char *earlier = g_steal_pointer(&store->earlier);
+    g_autoptr(GPtrArray) lost = g_ptr_array_new_with_free_func(g_free);
     bool converts = !upgrade_is_done(store->writer.db);
-    store->is_copied = converts && upgrade_has_additions(store->writer.db);
-    if (store->is_copied && !archive_additions(&store->writer, error)) return false;
+    if (conversion_needs_copy(store)) {
+        store->copy = archive_copy(&store->writer, error);
+        if (!store->copy)
+            return false;
+    }
+
     if (!writer_start(&store->writer, error) || !exec(store, error, "BEGIN IMMEDIATE")) return false;
-    if (converts && !upgrade_file(store->writer.db, store->writer.path, error)) return false;
+    if (converts && !upgrade_file(store->writer.db, store->writer.path, lost, error)) return false;
     /* 0.1.0 recorded the data for figures in replication 0. */
     if (strcmp(earlier, BANYAN_VERSION) != 0 &&
         !exec(store, error, "INSERT OR IGNORE INTO origin(run, version) SELECT id, %Q FROM run;"
               "INSERT OR IGNORE INTO meta(key, value) SELECT 'drawn', '0' FROM run WHERE replication = 0 AND %Q = '0.1.0' LIMIT 1",
               earlier, earlier)) return false;
     if (!end_preparing(store, strcmp(earlier, BANYAN_VERSION) == 0, error)) return false;
+    if (store->copy)
+        archive_note(store->copy, lost);
     if (converts) exec(store, NULL, "VACUUM");          /* only makes the file smaller */
-    return true;
-}
 
-bool store_keep_own_columns(Store *store, GError **error)
-{
-    for (const char *const *table = schema_run_tables; *table && !store->is_copied; table++)
-        if (own_columns_exist(store->writer.db, *table, *table)) return archive_additions(&store->writer, error);
-    return true;
+    store->own_values = own_values_find(store->writer.db);
+    return sql_check(store->writer.path, error);
 }
 
 bool store_is_mixed(const Store *store)
@@ -324,6 +351,23 @@ bool store_tick(Store *store, GError **error)
     return store_commit(store, error);
 }
 
+/* Begins a transaction that deletes the rows of a run in `table`; NULL: in all tables.  If these have values of the user,
+ * first copies the results to earlier/. */
+static bool begin_deleting(Store *store, const char *table, uint64_t id, GError **error)
+{
+    g_autoptr(GPtrArray) lost = store->own_values ? own_values_take(store->own_values, table, id) : NULL;
+    if (!lost || !lost->len)
+        return begin(store, error);
+
+    if (!store->copy && store_commit(store, error))
+        store->copy = archive_copy(&store->writer, error);
+    if (!store->copy)
+        return false;
+
+    archive_note(store->copy, lost);
+    return begin(store, error);
+}
+
 bool store_put(Store *store, const RunKey *key, const RunResult *result, GError **error)
 {
     if (store->other_fingerprints && !store_set(store, META_FINGERPRINTS, NULL, error)) return false;
@@ -332,19 +376,20 @@ bool store_put(Store *store, const RunKey *key, const RunResult *result, GError 
     if (!store->has_put)
         store->commit_due = 0;
     store->has_put = true;
-    return begin(store, error) && rows_put(store->rows, key, result, error) ? store_tick(store, error) : give_up(store);
+    bool stored = begin_deleting(store, NULL, key->id, error) && rows_put(store->rows, key, result, error);
+    return stored ? store_tick(store, error) : give_up(store);
 }
 
 bool store_fail(Store *store, const RunKey *key, const char *why, GError **error)
 {
-    bool stored = begin(store, error) && rows_put(store->rows, key, NULL, error) &&
+    bool stored = begin_deleting(store, NULL, key->id, error) && rows_put(store->rows, key, NULL, error) &&
                   exec(store, error, "INSERT INTO problem(run, message) VALUES(%lld, %Q)", key->id, why);
     return stored ? store_tick(store, error) : give_up(store);
 }
 
 bool store_forget(Store *store, uint64_t id, GError **error)
 {
-    return (begin(store, error) && rows_forget(store->rows, id, error)) || give_up(store);
+    return (begin_deleting(store, NULL, id, error) && rows_forget(store->rows, id, error)) || give_up(store);
 }
 
 GArray *store_runs_in(Store *store, const char *table, GError **error)
@@ -362,13 +407,14 @@ GArray *store_runs_in(Store *store, const char *table, GError **error)
 
 bool store_forget_rows(Store *store, const char *table, uint64_t id, GError **error)
 {
-    return (begin(store, error) && exec(store, error, "DELETE FROM %s WHERE run = %lld", table, id)) || give_up(store);
+    return (begin_deleting(store, table, id, error) &&
+            exec(store, error, "DELETE FROM %s WHERE run = %lld", table, id)) || give_up(store);
 }
 
 bool store_forget_remark(Store *store, const char *topic, uint64_t id, GError **error)
 {
-    return (begin(store, error) && exec(store, error, "DELETE FROM remark WHERE run = %lld AND topic = %Q", id, topic)) ||
-           give_up(store);
+    return (begin_deleting(store, "remark", id, error) &&
+            exec(store, error, "DELETE FROM remark WHERE run = %lld AND topic = %Q", id, topic)) || give_up(store);
 }
 
 bool store_set(Store *store, const char *key, const char *value, GError **error)

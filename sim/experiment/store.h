@@ -45,8 +45,8 @@ bool store_is_edited(const Store *store);
 /* True if the [expect] sections differ from those of the last command. */
 bool store_has_other_goals(const Store *store);
 
-/* Calls update_outputs() (update/update.h). */
-bool store_archive_outputs(Store *store, GHashTable *current_traces, GError **error);
+/* Calls update_outputs() (update/update.h).  `takes_over`: store_take_over() follows, whose copy goes with the outputs. */
+bool store_archive_outputs(Store *store, GHashTable *current_traces, bool takes_over, GError **error);
 
 /* Returns what the user can do about results that do not fit the plan.  Free the text. */
 char *store_remedies(const Store *store);
@@ -56,9 +56,6 @@ const char *store_earlier(const Store *store);
 
 /* Converts the results of another version, so that runs can be added.  Records which runs that version computed. */
 bool store_take_over(Store *store, GError **error);
-
-/* A repeated run replaces its rows, except in `run`.  If these have columns of the user, copies the results to earlier/. */
-bool store_keep_own_columns(Store *store, GError **error);
 
 /* True if the results were taken over, and still have runs of an earlier version. */
 bool store_is_mixed(const Store *store);

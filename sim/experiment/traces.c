@@ -8,7 +8,13 @@
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
 
-static char *numbered_name(const Plan *plan, uint64_t id)
+static bool has_one_run(const Plan *plan)
+{
+    return numbering_groups(plan) * numbering_replications(plan) == 1;
+}
+
+/* `is_plain`: the name gets no numbers, unless it is that of an export. */
+static char *numbered_name(const Plan *plan, uint64_t id, bool is_plain)
 {
     const Scenario *scenario = plan->scenarios[(id - 1) % numbering_groups(plan)];
     const char *file = scenario ? scenario->record.trace : NULL;
@@ -16,7 +22,7 @@ static char *numbered_name(const Plan *plan, uint64_t id)
         return NULL;
 
     g_autofree char *absolute = g_canonicalize_filename(file, "/");
-    if (numbering_groups(plan) * numbering_replications(plan) == 1 && !output_is_export(absolute + 1))
+    if (is_plain && !output_is_export(absolute + 1))
         return g_strdup(file);
 
     const char *dot = strrchr(file, '.');
@@ -28,14 +34,20 @@ static char *numbered_name(const Plan *plan, uint64_t id)
                            (uint32_t)((id - 1) % plan->point_count), key.replication, dot);
 }
 
-char *trace_name(const Plan *plan, uint64_t id)
+static char *relative_name(const Plan *plan, uint64_t id, bool is_plain)
 {
-    g_autofree char *name = numbered_name(plan, id);
+    g_autofree char *name = numbered_name(plan, id, is_plain);
     if (!name)
         return NULL;
 
     g_autofree char *absolute = g_canonicalize_filename(name, "/"); /* without "./" */
     return g_strdup(absolute + 1);
+}
+
+char *trace_name(const Plan *plan, uint64_t id)
+{
+    /* Only the first run can have the plain name, so that no two runs share a file. */
+    return relative_name(plan, id, id == 1 && has_one_run(plan));
 }
 
 char *trace_prepare(const char *directory, const char *name, GError **error)
@@ -73,7 +85,7 @@ void traces_adopt(sqlite3 *db, const char *directory)
 
     g_autoptr(sqlite3_stmt) run = sql_prepare(db, "SELECT id FROM run WHERE id > 0");
     while (sql_next(run)) {
-        g_autofree char *name = trace_name(plan, (uint64_t)sqlite3_column_int64(run, 0));
+        g_autofree char *name = relative_name(plan, (uint64_t)sqlite3_column_int64(run, 0), has_one_run(plan));
         g_autofree char *path = name ? g_build_filename(directory, name, NULL) : NULL;
         if (path && g_file_test(path, G_FILE_TEST_IS_REGULAR))
             output_adopt_trace(directory, name);

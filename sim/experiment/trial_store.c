@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "core/error.h"
+#include "experiment/database/schema.h"
 #include "experiment/version.h"
 #include "experiment/workers/wire.h"
 #include "experiment/database/writer.h"
@@ -18,25 +19,15 @@ struct TrialStore {
     GError *error; /* the first error of the database */
 };
 
-/* `changed_metric` is for the queries of users.  `changed_result` has the whole result or problem (wire.h), and the
- * budget if the trial was too large for it. */
-static const char tables[] =
-    "CREATE TABLE IF NOT EXISTS changed_run(id INTEGER PRIMARY KEY, version TEXT, variant TEXT, point TEXT, key TEXT,"
-    "  changed_to TEXT, replication INTEGER, problem TEXT,"
-    "  UNIQUE(version, variant, point, key, changed_to, replication));"
-    "CREATE TABLE IF NOT EXISTS changed_metric(run INTEGER, name TEXT, value REAL, PRIMARY KEY(run, name))"
-    "  WITHOUT ROWID;"
-    "CREATE TABLE IF NOT EXISTS changed_result(run INTEGER PRIMARY KEY, budget_events INTEGER, budget_bytes INTEGER,"
-    "  result BLOB);";
-
 static const char *const statements[STATEMENTS] = {
     [FIND] = "SELECT result FROM changed_run JOIN changed_result ON run = id WHERE (version, variant, point, key, "
              "changed_to, replication) = (?, ?, ?, ?, ?, ?) AND (budget_events IS NULL OR "
              "(budget_events, budget_bytes) = (?, ?))",
-    [ADD_RUN] = ("REPLACE INTO changed_run VALUES((SELECT id FROM changed_run WHERE (version, variant, point, key, "
+    [ADD_RUN] = ("REPLACE INTO changed_run(id, version, variant, point, key, changed_to, replication, problem) "
+                 "VALUES((SELECT id FROM changed_run WHERE (version, variant, point, key, "
                  "changed_to, replication) = (?1, ?2, ?3, ?4, ?5, ?6)), ?1, ?2, ?3, ?4, ?5, ?6, ?7)"),
-    [ADD_METRIC] = "REPLACE INTO changed_metric VALUES(?, ?, ?)",
-    [ADD_RESULT] = "REPLACE INTO changed_result VALUES(?, ?, ?, ?)",
+    [ADD_METRIC] = "REPLACE INTO changed_metric(run, name, value) VALUES(?, ?, ?)",
+    [ADD_RESULT] = "REPLACE INTO changed_result(run, budget_events, budget_bytes, result) VALUES(?, ?, ?, ?)",
 };
 
 /* Returns false, and remembers the error, unless `code` is a success. */
@@ -72,7 +63,7 @@ TrialStore *trial_store_open(const char *directory, GError **error)
     bool open =
         directory ? writer_open(&store->writer, directory, &store->error) && writer_start(&store->writer, &store->error)
                   : succeeds(store, sqlite3_open(":memory:", &store->writer.db));
-    open = open && execute(store, tables);
+    open = open && execute(store, schema_trial_sql);
     for (int i = 0; open && i < STATEMENTS; i++) {
         store->statements[i] = sql_prepare(store->writer.db, statements[i]);
         open = check(store);

@@ -161,7 +161,8 @@ static void copies_and_conversions_keep_all_rows(void)
     for (const char *const *table = schema_tables; *table; table++)
         g_assert_true(upgrade_copy(db, "", copy, "", *table, NULL));
     compare_tables(copy, db, "");
-    g_assert_true(upgrade_file(copy, "", NULL)); /* as a later schema will convert this one */
+    g_autoptr(GPtrArray) lost = g_ptr_array_new_with_free_func(g_free);
+    g_assert_true(upgrade_file(copy, "", lost, NULL)); /* as a later schema will convert this one */
     g_assert_true(upgrade_check(copy, "", NULL));
     compare_tables(copy, db, "");
     sqlite3_close(copy);

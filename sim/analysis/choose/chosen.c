@@ -8,7 +8,7 @@
 #include "core/error.h"
 #include "core/file_write.h"
 #include "experiment/database/database.h"
-#include "experiment/database/upgrade.h"
+#include "experiment/database/additions.h"
 #include "experiment/drawing_lock.h"
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
@@ -137,7 +137,7 @@ static EarlierAnswer earlier_answer(const char *directory)
     if (db)
         update_adopt_outputs(db, path);
 
-    earlier.has_additions = db && upgrade_has_additions(db);
+    earlier.has_additions = db && additions_exist(db);
     earlier.hash = db ? database_meta(db, "hash") : NULL;
     g_autofree char *winner = db ? database_meta(db, FRONT_WINNER) : NULL;
     if (winner && *winner) {

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <glib/gstdio.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 #include "core/error.h"
@@ -142,9 +143,32 @@ bool database_uses_log(sqlite3 *db)
     return file && file->pMethods->xRead(file, &version, 1, READ_VERSION) == SQLITE_OK && version == 2;
 }
 
+char *database_target(const char *file)
+{
+    char *target = g_file_test(file, G_FILE_TEST_IS_SYMLINK) ? realpath(file, NULL) : NULL;
+    return target ? target : g_strdup(file);
+}
+
+char *database_companion(const char *file, const char *ending)
+{
+    g_autofree char *target = database_target(file);
+    return g_strconcat(target, ending, NULL);
+}
+
+bool database_remove_logs(const char *name, GError **error)
+{
+    static const char *const endings[] = { "-wal", "-shm", "-journal" };
+    for (size_t i = 0; i < G_N_ELEMENTS(endings); i++) {
+        g_autofree char *path = g_strconcat(name, endings[i], NULL);
+        if (g_unlink(path) != 0 && errno != ENOENT)
+            return error_set(error, SIM_ERROR_MACHINE, "cannot remove %s: %s", path, g_strerror(errno));
+    }
+    return true;
+}
+
 static bool exists_next_to(const char *file, const char *ending)
 {
-    g_autofree char *path = g_strconcat(file, ending, NULL);
+    g_autofree char *path = database_companion(file, ending);
     return g_file_test(path, G_FILE_TEST_EXISTS);
 }
 
@@ -153,7 +177,8 @@ static int probe(sqlite3 *db) { return sqlite3_exec(db, "SELECT count(*) FROM sq
 /* Opens a file next to other readers and a writer, in a way that neither changes it nor leaves files behind. */
 static int open_shared(const char *file, bool has_log, sqlite3 **db)
 {
-    g_autofree char *directory = g_path_get_dirname(file);
+    g_autofree char *target = database_target(file);
+    g_autofree char *directory = g_path_get_dirname(target);
     bool writable = g_access(file, W_OK) == 0 && g_access(directory, W_OK) == 0;
     /* A connection that may write would copy the log of a killed run into the file.  One that may not write could not
      * remove the log that it creates. */
@@ -195,7 +220,8 @@ static bool is_regular_or_absent(const char *file, GError **error)
 
 bool database_is_file(const char *file, GError **error)
 {
-    g_autofree char *journal = g_strconcat(file, "-journal", NULL), *log = g_strconcat(file, "-wal", NULL);
+    g_autofree char *journal = database_companion(file, "-journal");
+    g_autofree char *log = database_companion(file, "-wal");
     return is_regular_or_absent(file, error) && is_regular_or_absent(journal, error) && is_regular_or_absent(log, error);
 }
 

@@ -71,6 +71,15 @@ bool database_has_locks(sqlite3 *db);
 /* True if the file of an open database is in WAL mode: new rows first go to the log, results.db-wal. */
 bool database_uses_log(sqlite3 *db);
 
+/* Returns the file that a symbolic link leads to; else a copy of `file`.  Free it. */
+char *database_target(const char *file);
+
+/* Returns the path of a file such as the log ("-wal"), which SQLite keeps next to that target.  Free it. */
+char *database_companion(const char *file, const char *ending);
+
+/* A killed program leaves its logs, and SQLite would apply them to the next file of that name.  This removes them. */
+bool database_remove_logs(const char *name, GError **error);
+
 /* Creates a directory for results, and its parents if necessary. */
 bool database_make_directory(const char *directory, GError **error);
 

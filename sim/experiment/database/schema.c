@@ -18,7 +18,16 @@ const char *const schema_detail_tables[] = {
 
 const char *const schema_sequence_tables[] = { "packet", "step", NULL };
 
-const char *const schema_trial_tables[] = { "changed_run", "changed_metric", "changed_result", NULL };
+/* `changed_metric` is for the queries of users.  `changed_result` has the whole result or problem (wire.h), and the
+ * budget if the trial was too large for it. */
+const char schema_trial_sql[] =
+    "CREATE TABLE IF NOT EXISTS changed_run(id INTEGER PRIMARY KEY, version TEXT, variant TEXT, point TEXT, key TEXT,"
+    "  changed_to TEXT, replication INTEGER, problem TEXT,"
+    "  UNIQUE(version, variant, point, key, changed_to, replication));"
+    "CREATE TABLE IF NOT EXISTS changed_metric(run INTEGER, name TEXT, value REAL, PRIMARY KEY(run, name))"
+    "  WITHOUT ROWID;"
+    "CREATE TABLE IF NOT EXISTS changed_result(run INTEGER PRIMARY KEY, budget_events INTEGER, budget_bytes INTEGER,"
+    "  result BLOB);";
 
 static const char fixed[] =
     "CREATE TABLE meta(key TEXT PRIMARY KEY, value TEXT) WITHOUT ROWID;"

@@ -25,8 +25,8 @@ extern const char *const schema_detail_tables[];
 /* Those of them that Recording.sequence fills. */
 extern const char *const schema_sequence_tables[];
 
-/* The further tables that a search creates (experiment/trial_store.h). */
-extern const char *const schema_trial_tables[];
+/* Creates the further tables of a search (experiment/trial_store.h), unless they exist. */
+extern const char schema_trial_sql[];
 
 /* Names of all tables, and of the views that answer common questions.  The last element is NULL. */
 extern const char *const schema_tables[], *const schema_views[];

@@ -2,11 +2,14 @@
 #include "experiment/database/writer.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <glib/gstdio.h>
 #include <sys/statfs.h>
+#include <unistd.h>
 
 #include "core/error.h"
 #include "core/file_write.h"
+#include "core/path.h"
 
 enum {
     QUERY_MS = 3000,  /* time to wait for the query of a reader before the first write */
@@ -39,13 +42,25 @@ static bool is_on_network(int directory)
     return false;
 }
 
+static bool target_is_on_network(const char *path)
+{
+    g_autofree char *target = database_target(path);
+    g_autofree char *parent = g_path_get_dirname(target);
+    int directory = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    bool is_remote = is_on_network(directory);
+
+    if (directory >= 0)
+        close(directory);
+    return is_remote;
+}
+
 /* A reader of a read-only results.db can leave read-only files next to it.  Gives them the mode of results.db. */
 static void repair_permissions(const char *path)
 {
     static const char *const endings[] = { "-wal", "-shm" };
     GStatBuf own, other;
     for (size_t i = 0; i < G_N_ELEMENTS(endings) && g_stat(path, &own) == 0; i++) {
-        g_autofree char *name = g_strconcat(path, endings[i], NULL);
+        g_autofree char *name = database_companion(path, endings[i]);
         if (g_lstat(name, &other) == 0 && S_ISREG(other.st_mode) && !(other.st_mode & S_IWUSR))
             (void)g_chmod(name, own.st_mode & 0666);
     }
@@ -95,7 +110,7 @@ bool writer_open(Writer *writer, const char *directory, GError **error)
     if (!database_is_file(writer->path, error))
         return false;
 
-    writer->alone = is_on_network(writer->lock.directory);
+    writer->alone = is_on_network(writer->lock.directory) || target_is_on_network(writer->path);
     repair_permissions(writer->path);
     return connect_to_file(writer, error);
 }
@@ -133,39 +148,45 @@ bool writer_copy(const Writer *writer, const char *copy, GError **error)
     return done;
 }
 
-/* Replaces results.db by a copy.  A program that is in the middle of a query keeps the old file. */
-static bool replace_by_copy(Writer *writer, GError **error)
+/* Replaces `file`, which is results.db or its target, by a copy.  A program that has it open keeps the old file. */
+static bool replace_by_copy(Writer *writer, const char *file, GError **error)
 {
-    g_autofree char *copy = g_strconcat(writer->path, ".part", NULL);
+    g_autofree char *copy = g_strconcat(file, ".part", NULL);
     g_unlink(copy);
 
-    bool done = writer_copy(writer, copy, error);
+    bool done = database_remove_logs(copy, error) && writer_copy(writer, copy, error);
     if (done)
         g_clear_pointer(&writer->db, sqlite3_close);
-    if (done && g_rename(copy, writer->path) != 0)
-        done = error_set(error, file_error_code(errno), "%s: cannot write: %s", writer->path, g_strerror(errno));
+    if (done && g_rename(copy, file) != 0)
+        done = error_set(error, file_error_code(errno), "%s: cannot write: %s", file, g_strerror(errno));
     if (!done) {
         g_unlink(copy);
         return false;
     }
-    return connect_to_file(writer, error);
+    return database_remove_logs(file, error) && connect_to_file(writer, error);
+}
+
+/* Replaces `file` by a copy if it is a symbolic link, or has a second name. */
+static bool unshare_file(Writer *writer, const char *file, GError **error)
+{
+    GStatBuf about;
+    if (g_lstat(file, &about) != 0 || (!S_ISLNK(about.st_mode) && about.st_nlink < 2))
+        return true;
+    if (!replace_by_copy(writer, file, error))
+        return false;
+
+    g_printerr("note: %s was a link, and is now a file of its own; the linked results are unchanged\n", file);
+    return true;
 }
 
 bool writer_unshare(Writer *writer, GError **error)
 {
-    GStatBuf about;
-    if (g_lstat(writer->path, &about) != 0 || (!S_ISLNK(about.st_mode) && about.st_nlink < 2))
-        return true;
-    if (!replace_by_copy(writer, error))
-        return false;
-
-    g_printerr("note: %s was a link, and is now a file of its own; the linked results are unchanged\n", writer->path);
-    return true;
+    return unshare_file(writer, writer->path, error);
 }
 
-static bool leave_to_reader(Writer *writer, GError **error)
+static bool leave_to_reader(Writer *writer, const char *target, GError **error)
 {
-    if (!replace_by_copy(writer, error))
+    if (!replace_by_copy(writer, target, error))
         return false;
 
     g_printerr("note: another program is in the middle of a query on %s, and keeps the old file; open the results "
@@ -174,8 +195,24 @@ static bool leave_to_reader(Writer *writer, GError **error)
     return true;
 }
 
+/* Keeps other experiments out of the directory of `target`, if that is not locked yet. */
+static bool lock_target(Writer *writer, const char *target, GError **error)
+{
+    g_autofree char *own = g_path_get_dirname(writer->path);
+    g_autofree char *directory = g_path_get_dirname(target);
+    if (writer->target_lock || path_is_same_file(own, directory))
+        return true;
+
+    writer->target_lock = g_new(DirectoryLock, 1);
+    return directory_lock(writer->target_lock, directory) || database_in_use(writer->path, error);
+}
+
 bool writer_start(Writer *writer, GError **error)
 {
+    g_autofree char *target = database_target(writer->path);
+    if (!lock_target(writer, target, error) || (!writer->started && !unshare_file(writer, target, error)))
+        return false;
+
     for (bool copied = false; !enter_wal_mode(writer);) {
         if (lacks_shared_memory(writer)) {
             writer->alone = true;
@@ -183,7 +220,7 @@ bool writer_start(Writer *writer, GError **error)
                 return false;
         } else if (!copied && only_a_reader_blocks(writer)) {
             copied = true;
-            if (!leave_to_reader(writer, error))
+            if (!leave_to_reader(writer, target, error))
                 return false;
         } else {
             return database_fail(writer->db, writer->path, error);
@@ -205,9 +242,10 @@ static void empty_log(const Writer *writer)
         return;
 
     noted = true;
-    g_printerr("note: another program is in the middle of a query, so the last runs are still in %s-wal; to copy the "
+    g_autofree char *log = database_companion(writer->path, "-wal");
+    g_printerr("note: another program is in the middle of a query, so the last runs are still in %s; to copy the "
                "results, copy their whole directory\n",
-               writer->path);
+               log);
 }
 
 /* Leaves WAL mode.  This fails while another program has the file open. */
@@ -231,10 +269,14 @@ static bool leave_wal_mode(const Writer *writer)
 
 void writer_close(Writer *writer)
 {
-    g_autofree char *shared = g_strconcat(writer->path, "-shm", NULL);
+    g_autofree char *shared = writer->path ? database_companion(writer->path, "-shm") : NULL;
     if (writer->started && leave_wal_mode(writer) && writer->alone)
         g_unlink(shared); /* from a failed attempt */
     sqlite3_close(writer->db);
+
+    if (writer->target_lock)
+        directory_unlock(writer->target_lock);
+    g_free(writer->target_lock);
     directory_unlock(&writer->lock);
     g_free(writer->path);
 }

@@ -12,7 +12,8 @@ typedef struct {
     sqlite3 *db; /* writer_start() can replace it */
     char *path;
     DirectoryLock lock;
-    bool alone; /* the file system has no shared memory, so no reader is allowed while writing */
+    DirectoryLock *target_lock; /* of the directory into which a symbolic link leads; NULL: none */
+    bool alone;                 /* the file system has no shared memory, so no reader is allowed while writing */
     bool started;
 } Writer;
 
@@ -23,7 +24,9 @@ bool writer_open(Writer *writer, const char *directory, GError **error);
 /* If results.db is a symbolic or hard link, replaces it by a copy.  Call it before writer_start(). */
 bool writer_unshare(Writer *writer, GError **error);
 
-/* Prepares the file for writing.  No statement may be prepared yet. */
+/* Prepares the file for writing; of a symbolic link, the target.  A file with a second hard link is first replaced by a
+ * copy, because each name has its own log, and a stale log would corrupt the shared file.  No statement may be
+ * prepared yet. */
 bool writer_start(Writer *writer, GError **error);
 
 /* Writes the database to the new file `copy`, with the same permissions. */

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "core/error.h"
+#include "experiment/database/additions.h"
 
 static bool make_directory(const char *path, GError **error)
 {
@@ -104,15 +105,38 @@ bool archive_finish(Archive *archive, GError **error)
     return true;
 }
 
-bool archive_additions(const Writer *writer, GError **error)
+char *archive_copy(const Writer *writer, GError **error)
 {
     g_auto(Archive) archive = { 0 };
     if (!archive_begin(&archive, writer, error) || !archive_finish(&archive, error))
-        return false;
+        return NULL;
+    return g_steal_pointer(&archive.directory);
+}
 
-    g_autofree char *place = error_text(archive.directory);
-    g_printerr("note: results.db has your own tables, columns or views, so a copy is kept in %s\n", place);
-    return true;
+void archive_note(const char *directory, const GPtrArray *lost)
+{
+    g_autofree char *place = error_text(directory);
+    if (!lost->len) {
+        g_printerr("note: results.db has your own additions, so a copy is kept in %s\n", place);
+        return;
+    }
+
+    g_autoptr(GString) list = g_string_new("");
+    for (guint i = 0; i < lost->len; i++) {
+        g_autofree char *shown = error_text(lost->pdata[i]);
+        g_string_append_printf(list, "%s%s", i ? ", " : "", shown);
+    }
+    g_printerr("note: a copy of results.db is kept in %s; of your additions, these are now only in that copy: %s\n",
+               place, list->str);
+}
+
+void archive_note_all(const char *directory, const GPtrArray *additions)
+{
+    g_autoptr(GPtrArray) lost = g_ptr_array_new();
+    for (guint i = 0; i < additions->len; i++)
+        g_ptr_array_add(lost, ((const Addition *)additions->pdata[i])->description);
+    if (lost->len)
+        archive_note(directory, lost);
 }
 
 bool archive_without_results(Archive *archive, const char *results, GError **error)

@@ -16,8 +16,14 @@ bool archive_begin(Archive *archive, const Writer *writer, GError **error);
 /* Gives the copy its number.  If an interrupted command has already archived the same content, uses that directory. */
 bool archive_finish(Archive *archive, GError **error);
 
-/* Does both steps, with a note, before a change that could delete what a user has added to the database. */
-bool archive_additions(const Writer *writer, GError **error);
+/* Does both steps, and returns the directory; NULL after a failure.  Free it. */
+char *archive_copy(const Writer *writer, GError **error);
+
+/* Says that `directory` has a copy of the user's additions, and that those described in `lost` are only there. */
+void archive_note(const char *directory, const GPtrArray *lost);
+
+/* The same for all `additions` (database/additions.h), unless there are none. */
+void archive_note_all(const char *directory, const GPtrArray *additions);
 
 /* Creates the next numbered directory without a copy, for the outputs of a results.db that the user has removed. */
 bool archive_without_results(Archive *archive, const char *results, GError **error);

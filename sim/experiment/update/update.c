@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "experiment/database/additions.h"
 #include "experiment/database/inventory.h"
 #include "experiment/database/upgrade.h"
 #include "experiment/drawing_lock.h"
@@ -73,7 +74,9 @@ bool update_results(Writer *writer, const Plan *plan, const char *overrides, GEr
 {
     g_auto(ReusableRuns) reusable = { 0 };
     g_auto(Archive) archive = { 0 };
-    if (!reusable_find(&reusable, writer->db, writer->path, plan, error) || !archive_begin(&archive, writer, error))
+    g_autoptr(GPtrArray) additions = additions_find(writer->db);
+    if (!sql_check(writer->path, error) || !reusable_find(&reusable, writer->db, writer->path, plan, error) ||
+        !archive_begin(&archive, writer, error))
         return false;
 
     sqlite3 *draft = NULL;
@@ -88,6 +91,7 @@ bool update_results(Writer *writer, const Plan *plan, const char *overrides, GEr
     g_autofree char *place = error_text(archive.directory);
     g_printerr("note: %s reused%s%s; the previous results are in %s\n", count, reusable.obstacle ? ", because " : "",
                reusable.obstacle ? reusable.obstacle : "", place);
+    archive_note_all(archive.directory, additions);
     return true;
 }
 
@@ -122,7 +126,7 @@ static GArray *outdated_outputs(const char *directory, const char *hash, GHashTa
     return outputs;
 }
 
-bool update_outputs(const Writer *writer, const char *hash, GHashTable *current_traces, GError **error)
+bool update_outputs(const Writer *writer, const char *hash, GHashTable *current_traces, bool copies, GError **error)
 {
     g_autofree char *directory = g_path_get_dirname(writer->path);
     g_auto(DrawingLock) lock = DRAWING_LOCK_NONE;
@@ -137,8 +141,8 @@ bool update_outputs(const Writer *writer, const char *hash, GHashTable *current_
 
     /* If runs are only added, the results keep all that these outputs show. */
     g_auto(Archive) archive = { 0 };
-    bool ready = current_traces ? archive_begin(&archive, writer, error) && archive_finish(&archive, error)
-                                : archive_without_results(&archive, directory, error);
+    bool ready = copies ? archive_begin(&archive, writer, error) && archive_finish(&archive, error)
+                        : archive_without_results(&archive, directory, error);
     return ready && move_with_note(directory, outputs, &archive, error);
 }
 

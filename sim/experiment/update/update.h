@@ -11,9 +11,9 @@
 bool update_results(Writer *writer, const Plan *plan, const char *overrides, GError **error);
 
 /* For results that keep their runs, but are about to change: moves their outputs to earlier/, and prints a note.
- * Exports alone are only removed.  After an edit, `current_traces` is the set of the traces that stay, and the outputs
- * get a copy of the results.  It is NULL if runs are only added.  `hash` is for outputs_find(). */
-bool update_outputs(const Writer *writer, const char *hash, GHashTable *current_traces, GError **error);
+ * Exports alone are only removed.  After an edit, `current_traces` is the set of the traces that stay; it is NULL if
+ * runs are only added.  With `copies`, the outputs get a copy of the results.  `hash` is for outputs_find(). */
+bool update_outputs(const Writer *writer, const char *hash, GHashTable *current_traces, bool copies, GError **error);
 
 /* The same for a directory that is about to get a new results.db, and still has the outputs of a removed one. */
 bool update_orphaned_outputs(const char *directory, GError **error);

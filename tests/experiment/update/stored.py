@@ -116,6 +116,39 @@ def alter(directory, sql):
         db.executescript(sql)
 
 
+# What users add to their results.  NAME stands for a name of their own.
+ADDITIONS = [
+    "CREATE TABLE NAME(note TEXT PRIMARY KEY)",
+    "CREATE VIEW NAME AS SELECT variant FROM run",
+    "ALTER TABLE run ADD NAME",
+    "ALTER TABLE run ADD NAME DECIMAL(5, 2) NOT NULL DEFAULT 7 CHECK (NAME IN (7, 8))",
+    "ALTER TABLE run ADD \"NAME, (\"\"\" TEXT COLLATE NOCASE DEFAULT 'a, '')b' REFERENCES meta(key)",
+    "ALTER TABLE run ADD NAME AS (max(replication, 0) / 2.0)",
+    "ALTER TABLE node ADD NAME GENERATED ALWAYS AS (node + 1) VIRTUAL",
+    "ALTER TABLE problem ADD NAME AS (length(message)) STORED",
+    "ALTER TABLE meta ADD NAME",
+    "CREATE INDEX NAME ON run(replication)",
+    "CREATE INDEX NAME ON node(node + 1 DESC) WHERE node > 0",
+    "CREATE UNIQUE INDEX NAME ON run(variant, point, replication)",
+    "CREATE TRIGGER NAME AFTER UPDATE ON run BEGIN SELECT 1; SELECT 2; END",
+    "CREATE TRIGGER NAME BEFORE DELETE ON node BEGIN SELECT raise(ABORT, 'no'); END",
+    "CREATE TRIGGER NAME INSTEAD OF INSERT ON summary BEGIN SELECT 1; END",
+]
+
+
+def has_addition(directory, sql):
+    """True if the schema has the text of the statement; of a column, its definition."""
+    with connect(directory) as db:
+        return any(sql.split(" ADD ")[-1] in (text or "") for text, in db.execute("SELECT sql FROM sqlite_master"))
+
+
+def is_kept(directory, sql, name, notes):
+    """True if an addition is still in the results, or in the copy of which a note says that only it has the addition."""
+    copies = [line.split("kept in ")[1].split(";")[0] for line in notes.splitlines()
+              if name in line.partition("only in that copy")[2]]
+    return not copies if has_addition(directory, sql) else any(has_addition(copy, sql) for copy in copies)
+
+
 def contents(directory):
     """Returns the contents of all regular files below a directory."""
     return {path.read_bytes() for path in Path(directory).rglob("*") if path.is_file()}

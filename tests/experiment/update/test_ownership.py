@@ -97,17 +97,20 @@ def pipes():
     run(STAR, "r")
     write("hosts.csv", "name,upload\nfirst,1\nsecond,2\n")
     check(b"second" in through_pipe("nodes.csv", "topology", "hosts.csv", "-o", "nodes.csv"), "a node table in a pipe")
-    check(b"delivery ratio" in through_pipe("page.md", "report", "r", "-o", "page.md"), "a report")
+    with subprocess.Popen(["sh", "-c", "mkfifo page.html; echo; exec cat page.html > page"], stdout=subprocess.PIPE) as cat:
+        cat.stdout.readline()       # a page is larger than the buffer of a pipe
+        text("report", "r", "-o", "page.html")
+    check(Path("page.html").is_fifo() and b"delivery ratio" in Path("page").read_bytes(), "a report")
 
     export = Path("r/runs.csv").read_bytes()
     os.remove("r/runs.csv")
     equal(through_pipe("r/runs.csv", "run", "s.ini", "-o", "r"), export, "an export")
     ends(run(STAR, "r"), 1, "has no reader", "which waits for no reader")
 
-    os.symlink("screen", "output.md")
+    os.symlink("screen", "output.html")
     with open("screen", "wb") as screen:
-        subprocess.run([BANYAN, "report", "r", "-o", "output.md"], stdout=screen, check=True)
-    check(os.path.islink("output.md") and b"delivery ratio" in Path("screen").read_bytes(),
+        subprocess.run([BANYAN, "report", "r", "-o", "output.html"], stdout=screen, check=True)
+    check(os.path.islink("output.html") and b"delivery ratio" in Path("screen").read_bytes(),
           "a link to the standard output stays")
 
     os.mkfifo("results.db")
@@ -184,8 +187,10 @@ def additions_to_a_release(release, present):
                   "WHERE \"my note\" NOT NULL") for name in widened]
 
     before, runs = additions(""), runs_in(directory)
+    converts = query(directory)("PRAGMA user_version") != query("now")("PRAGMA user_version")
     done = banyan("run", release / "file.ini", "-o", directory, "--replications", 3, "-j", 1)
-    check(runs_in(directory) > runs and os.path.exists(f"{directory}/earlier/1") and additions("own_") == before,
+    has_copy = os.path.exists(f"{directory}/earlier/1/results.db")
+    check(runs_in(directory) > runs and (has_copy or not converts) and additions("own_") == before,
           f"{release.name}: own tables and columns survive the upgrade", done)
     equal([*Path(directory).glob("*-edited-*")], [], f"{release.name}: its exports are Banyan's own")
 

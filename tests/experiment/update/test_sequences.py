@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Random sequences of edits, commands and files of the user, all in one directory.
 
-After each, nothing of the user's is lost, and each export, verdict and caption equals that of a fresh directory with
-the same runs.  SEED selects other sequences.
+The user also makes hard links to all files, and reaches the scenario and the results through linked directories.
+After each sequence, nothing of the user's is lost, and each export, verdict and caption equals that of a fresh
+directory with the same runs.  SEED selects other sequences.
 """
 import functools
 import os
@@ -11,7 +12,7 @@ import shutil
 from pathlib import Path
 
 from lab import SLOW, banyan, check, end, text, write
-from stored import alter, contents, exports
+from stored import ADDITIONS, alter, contents, exports, has_addition, is_kept
 
 SCENARIO = """[scenario]
 defaults = 3
@@ -26,6 +27,7 @@ kind = flood
 [workload news]
 kind = publish
 publications = 1
+size = empirical(../sizes.txt)
 [record]
 trace = {trace}
 [expect fast]
@@ -40,9 +42,11 @@ EDITS = {"latency": [20, 90], "trace": ["off", "t.tsv"], "limit": [1, 900], "oth
 NAMES = ["summary.csv", "summary.json", "runs.csv", "quantiles.csv", "report.md", "notes.txt", "t-a-0-0.tsv",
          "t-b-0-2.tsv", "plots/summary.svg", "plots/summary.pdf", "plots/summary.caption.md", "plots/why.svg",
          "plots/data/summary.tsv", "plots/data/style.gp"]
-RUN = "run s.ini -j 1 -o r"
-STORING = [RUN, f"{RUN} --update", f"{RUN} --fresh", "compare s.ini -o r"]
-OTHERS = [f"{RUN} --only a:0:0", "why r -j 1", "plot r", "report r --format md", "report s.ini --results r --format md"]
+REAL, LINKED = "study/scenarios/s.ini", "linked/s.ini"
+RUN = f"run {LINKED} -j 1 -o r"
+STORING = [RUN, f"{RUN} --update", f"{RUN} --fresh", f"compare {LINKED} -o r"]
+OTHERS = [f"{RUN} --only a:0:0", "why r -j 1", "plot r", "report r --format md",
+          f"report {LINKED} --results r --format md"]
 MARK = b"by hand"
 
 
@@ -51,6 +55,7 @@ class User:
         self.random = random.Random(seed)
         self.values = {"replications": 2, **{key: values[0] for key, values in EDITS.items()}}
         self.files, self.cells, self.steps = [], [], []
+        self.additions = {}     # maps a name to the statement that has added it
         self.count = 0
         self.edit()
 
@@ -62,7 +67,7 @@ class User:
         key = self.random.choice([*EDITS, "replications"])
         self.values[key] = self.random.choice(EDITS.get(key, [3]))
         self.steps.append(f"{key} = {self.values[key]}")
-        write("s.ini", SCENARIO.format(**self.values))
+        write(REAL, SCENARIO.format(**self.values))
 
     def write_file(self):
         """Creates a file, or appends to one."""
@@ -81,21 +86,50 @@ class User:
         self.cells.append(cell)
         self.steps.append(sql)
 
+    def extend_database(self):
+        self.count += 1
+        name = f"added_{self.count}_"
+        self.additions[name] = self.random.choice(ADDITIONS).replace("NAME", name)
+        alter("r", self.additions[name])
+        self.steps.append(self.additions[name])
+
+    def link_files(self):
+        shutil.rmtree("backup", ignore_errors=True)
+        shutil.copytree("r", "backup", copy_function=os.link)
+        self.steps.append("cp -al r backup")
+
+    def link_directory(self):
+        """Moves the results to another depth, and leaves a link."""
+        self.count += 1
+        target = f"study/results-{self.count}"
+        os.rename(os.path.realpath("r"), target)
+        if os.path.islink("r"):
+            os.remove("r")
+        os.symlink(target, "r")
+        self.steps.append(f"ln -s {target} r")
+
     def command(self, choices=(*STORING, *OTHERS)):
         """Returns False if it refuses the results of other settings."""
         line = self.random.choice(choices)
         if "--fresh" in line:           # otherwise, fewer replications would leave stored runs unused
             self.values["replications"] = 2
-            write("s.ini", SCENARIO.format(**self.values))
+            write(REAL, SCENARIO.format(**self.values))
 
+        backup = contents("backup")
         done = banyan(*line.split())
         self.steps.append(f"{line}: {done.returncode}")
         assert done.returncode in (0, 3) or "has results of other" in done.stderr, (self.steps, done)
+        assert contents("backup") == backup, ("a linked file has changed", self.steps)
+        for name, sql in self.additions.items():
+            assert is_kept("r", sql, name, done.stderr), (sql, self.steps, done)
+
+        self.additions = {name: sql for name, sql in self.additions.items() if has_addition("r", sql)}
         return done.returncode != 2
 
     def sequence(self):
-        actions = [self.edit, self.write_file, self.write_database, self.command]
-        for action in self.random.choices(actions, [3, 3, 1, 3], k=self.random.randint(3, 7)):
+        actions = {self.edit: 3, self.write_file: 3, self.write_database: 1, self.extend_database: 3,
+                   self.link_files: 2, self.link_directory: 1, self.command: 3}
+        for action in self.random.choices([*actions], actions.values(), k=self.random.randint(5, 11)):
             action()
         while not self.command(STORING):
             pass
@@ -126,7 +160,7 @@ def statements(directory):
 @functools.cache
 def fresh_exports(scenario):
     shutil.rmtree("f", ignore_errors=True)
-    banyan("run", "s.ini", "-j", 1, "-o", "f")
+    banyan("run", LINKED, "-j", 1, "-o", "f")
     return exports("f")
 
 
@@ -140,12 +174,17 @@ def fresh_statements(scenario):
     return found | statements("f")
 
 
+os.makedirs("study/scenarios")
+os.symlink("study/scenarios", "linked")
+write("study/sizes.txt", "1 kB\n")
+write("sizes.txt", "not the file that the scenario names\n")
+
 user = User(int(os.environ.get("SEED", 1)))
 user.command([RUN])
 compared = 0
 for number in range(200 if SLOW else 8):
     user.sequence()
-    scenario, made = Path("s.ini").read_text(), statements("r")
+    scenario, made = Path(REAL).read_text(), statements("r")
     stale = made and made - fresh_statements(scenario)
     same = os.path.exists("r/summary.csv") and exports("r") == fresh_exports(scenario)
     check(same and not stale and not user.losses(), f"sequence {number}",

@@ -1,0 +1,106 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a user has added to results.db is kept, or a note says that it is now only in a copy."""
+import gzip
+import os
+import shutil
+from pathlib import Path
+
+from lab import HERE, banyan, check, end, equal, query
+from stored import ADDITIONS, BASE, STAR, alter, each_in_its_directory, ends, has_addition, is_kept, run
+
+RELEASED = Path(HERE, "../../released")
+NAMED = {f"mine_{chr(ord('a') + i)}": sql.replace("NAME", f"mine_{chr(ord('a') + i)}")
+         for i, sql in enumerate(ADDITIONS)}
+
+
+def unpack(release, directory):
+    shutil.copytree(RELEASED / release / "file", directory)
+    Path(directory, "results.db").write_bytes(gzip.decompress(Path(directory, "results.db.gz").read_bytes()))
+
+
+def upgrade(release, directory):
+    return banyan("run", RELEASED / release / "file.ini", "-o", directory, "--replications", 3, "-j", 1)
+
+
+def each_alone():
+    run(STAR, "first")
+    hidden_by_name = {"run_run": "CREATE INDEX run_run ON run(seed)",
+                      "summary": "CREATE TRIGGER summary AFTER UPDATE ON run BEGIN SELECT 1; END"}
+    for name, sql in {**NAMED, **hidden_by_name}.items():
+        shutil.copytree("first", name)
+        alter(name, sql)
+        done = run(STAR, name, "--fresh", "--format", "none")
+        check(done.returncode == 0 and is_kept(name, sql, name, done.stderr), f"--fresh: {sql}", done)
+
+
+def all_together():
+    for directory, words in ("more", ["--replications", 3]), ("update", ["--update", "--seed", 5]):
+        run(STAR, directory)
+        alter(directory, ";".join(NAMED.values()))
+        done = run(STAR, directory, *words)
+        lost = [sql for name, sql in NAMED.items() if not is_kept(directory, sql, name, done.stderr)]
+        check(done.returncode == 0 and not lost, f"{words[0]} loses nothing", f"{lost}\n{done}")
+    check(not os.path.exists("more/earlier"), "added runs that replace no values need no copy")
+
+
+def upgrades():
+    for release in "0.2.0", "0.9.0":
+        unpack(release, release)
+        alter(release, ";".join(NAMED.values()))
+        Path(release, "report.md").write_text(query(release)("SELECT value FROM meta WHERE key = 'hash'")[0][0])
+        done = upgrade(release, release)
+
+        lost = [sql for name, sql in NAMED.items() if not is_kept(release, sql, name, done.stderr)]
+        check(done.returncode == 0 and not lost, f"{release}: the upgrade loses nothing", f"{lost}\n{done}")
+        equal([sql for sql in NAMED.values() if not has_addition(release, sql) and "UNIQUE" not in sql], [],
+              f"{release}: only a unique index, which could reject runs, stays behind")
+        equal(query(release)("SELECT DISTINCT mine_d, mine_f * 2 - replication FROM run"), [(7, 0)],
+              f"{release}: defaults and expressions also apply to new runs")
+        equal(sorted(path.parent.name for name in ("results.db", "report.md")
+                     for path in Path(release).glob(f"earlier/*/{name}")), ["1", "1"],
+              f"{release}: the copy is next to its report")
+
+
+def rebuilt_table():
+    """Graphical editors rebuild a table, and so allow constraints that new runs would violate."""
+    unpack("0.9.0", "r")
+    (sql,), = query("r")("SELECT sql FROM sqlite_master WHERE name = 'run'")
+    alter("r", f"""PRAGMA legacy_alter_table = ON; ALTER TABLE run RENAME TO old;
+                   {sql[:-1]}, label NOT NULL, -- a comment, with (
+                   code UNIQUE, [last, one] /* ) */ DEFAULT 1);
+                   INSERT INTO run SELECT *, 'x', id, 2 FROM old; DROP TABLE old""")
+    ends(upgrade("0.9.0", "r"), 0, "the constraints of column run.label, the constraints of column run.code\n",
+         "a note names the constraints that are dropped")
+    equal(query("r")("SELECT DISTINCT label, code = id, [last, one] FROM run ORDER BY id"),
+          [("x", 1, 2), (None, None, 1)], "their values stay")
+
+
+def redefined_view():
+    unpack("0.9.0", "r")
+    alter("r", "DROP VIEW failed; CREATE VIEW failed AS SELECT 'mine'")
+    ends(upgrade("0.9.0", "r"), 0, "only in that copy: view failed\n", "a redefined view counts as an addition")
+
+
+def replaced_rows():
+    """Figures show the run that is closest to the mean, so another number of runs can replace their rows."""
+    replaced = 0
+    for before, after in (2, 12), (12, 2), (1, 3), (3, 1):
+        directory = f"{before}-{after}"
+        run(BASE, directory, "--replications", before)
+        alter(directory, "ALTER TABLE node ADD rack; UPDATE node SET rack = 'r' || node")
+        values = "SELECT run, rack FROM node WHERE rack NOT NULL"
+        mine = query(directory)(values)
+
+        done = run(BASE, directory, "--replications", after)
+        if query(directory)(values) == mine:
+            check("only in" not in done.stderr, f"{directory}: values that stay get no note", done)
+        else:
+            replaced += 1
+            check("only in that copy: the values of replaced rows in column node.rack" in done.stderr and
+                  query(f"{directory}/earlier/1")(values) == mine, f"{directory}: the note leads to the values", done)
+    check(replaced > 0, "some rows were replaced")
+
+
+each_in_its_directory([each_alone, all_together, upgrades, rebuilt_table, redefined_view, replaced_rows],
+                      with_python=[])
+end()

@@ -1,0 +1,195 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Paths, links, modes, descriptors and SQLite's log mean what they mean to the system."""
+import fcntl
+import os
+import shutil
+import signal
+import sqlite3
+import stat
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+from lab import BANYAN, banyan, check, end, equal, query, text, write
+from stored import STAR, contents, each_in_its_directory, ends, run
+
+TRACED = STAR + "[record]\ntrace = t.tsv\n"
+
+
+def leave_log(directory, sql):
+    """Commits a change to the log, and ends like a killed program."""
+    code = f"import os, sqlite3; db = sqlite3.connect('{directory}/results.db'); " \
+           f"db.executescript({'PRAGMA journal_mode = WAL;' + sql!r}); os._exit(0)"
+    subprocess.run([sys.executable, "-c", code], check=True)
+
+
+def state(directory):
+    return query(directory)("SELECT count(*), (SELECT * FROM pragma_integrity_check) FROM run")[0]
+
+
+def hard_links():
+    run(TRACED, "one")
+    before = contents("one")
+    for words in ["run", "s.ini", "--replications", 3, "-j", 1, "-o"], ["sensitivity", "s.ini", "-j", 1, "-o"], ["plot"]:
+        shutil.copytree("one", words[0], copy_function=os.link)
+        text(*words, words[0])
+        check(contents("one") == before, f"{words[0]} changes no file that has a second name")
+
+    shutil.copytree("one", "two", copy_function=os.link)
+    os.mkdir("link")
+    os.symlink("../two/results.db", "link/results.db")
+    run(TRACED, "link", "--replications", 3)
+    equal((contents("one") == before, state("two")), (True, (3, "ok")), "nor does a run through a symbolic link")
+
+
+def killed_beside_a_hard_link():
+    run(STAR, "one")
+    shutil.copytree("one", "two", copy_function=os.link)
+    size = os.path.getsize("two/results.db")
+    with subprocess.Popen([BANYAN, "run", "s.ini", "-j", "1", "-o", "two", "--replications", "100000"],
+                          stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True) as killed:
+        while killed.poll() is None and os.path.getsize("two/results.db") < size + 20_000:
+            time.sleep(0.01)
+        os.killpg(killed.pid, signal.SIGKILL)
+
+    equal(state("one"), (2, "ok"), "a killed run leaves the other name alone")
+    run(STAR, "one", "--replications", 40)
+    check(run(STAR, "two", "--replications", 40).returncode == 0 and state("one") == (40, "ok") and
+          state("two")[1] == "ok", "both take more runs")
+
+    run(STAR, "logged")
+    leave_log("logged", "CREATE TABLE mine AS SELECT 1")
+    shutil.copytree("logged", "copy", copy_function=os.link)
+    for directory, runs in ("copy", 9), ("logged", 5):
+        run(STAR, directory, "--replications", runs)
+        equal((state(directory), query(directory)("SELECT * FROM mine")), ((runs, "ok"), [(1,)]),
+              f"{directory}: a linked log is applied to each file")
+
+
+def log_behind_a_link():
+    run(STAR, "real", "--replications", 3)
+    leave_log("real", "UPDATE meta SET value = 'only in the log' WHERE key = 'title'")
+    os.mkdir("link")
+    os.symlink("../real/results.db", "link/results.db")
+
+    before = Path("real/results.db").read_bytes()
+    text("report", "link", "-o", "page.html")
+    check("only in the log" in Path("page.html").read_text() and Path("real/results.db").read_bytes() == before,
+          "a reader finds the log next to the target, and leaves it there")
+
+    lock = os.open("real", os.O_RDONLY)
+    fcntl.flock(lock, fcntl.LOCK_EX)
+    ends(run(STAR, "link", "--replications", 4), 2, "in use by another program", "a writer respects the target's lock")
+    os.close(lock)
+
+
+def nodes_in(*words, cwd="."):
+    done = subprocess.run([BANYAN, "check", *words], capture_output=True, text=True, check=False, cwd=cwd,
+                          env={**os.environ, "PWD": os.path.abspath(cwd)})
+    return " ".join((done.stdout + done.stderr).split())
+
+
+def linked_directories():
+    os.makedirs("study/scenarios")
+    os.symlink("study/scenarios", "linked")
+    write("study/links.csv", "source,target\na,b\nb,c\n")
+    write("links.csv", "source,target\na,b\nb,c\nc,d\nd,e\n")
+    scenario = STAR.replace("kind = star\nnodes = 11", "kind = file\npath = PATH")
+    write("study/scenarios/s.ini", scenario.replace("PATH", "../links.csv"))
+    write("study/top.ini", scenario.replace("PATH", "links.csv"))
+
+    for words, cwd in [(["linked/s.ini"], "."), (["s.ini"], "linked"), (["../top.ini"], "linked"),
+                       (["linked/../top.ini"], "."),
+                       (["linked/s.ini", "--set=overlay.path=table(../links.csv, from = target, to = source)"], ".")]:
+        said = nodes_in(*words, cwd=cwd)
+        check("nodes 3 " in said and "symbolic" not in said, f"'..' leaves the target: {words} in {cwd}", said)
+
+    os.remove("study/links.csv")
+    said = nodes_in("linked/s.ini", "--strict")
+    check("nodes 5 " in said and "behind a symbolic link" in said, "a file beside the link is read, with a note", said)
+
+
+def modes():
+    os.umask(0o022)
+    run(TRACED, "r")
+    text("report", "r", "-o", "page.html")
+    text("topology", "ring", "nodes=3", "-o", "ring.edges")
+    names = ["r/summary.csv", "r/runs.csv", "r/results.db", "r/t-default-0-0.tsv", "page.html", "ring.edges"]
+    for mode, words in (0o600, ["--replications", 3]), (0o664, ["--fresh"]), (0o640, ["--update", "--seed", 5]):
+        for name in names:
+            os.chmod(name, mode)
+        run(TRACED, "r", *words)
+        text("report", "r", "-o", "page.html")
+        text("topology", "ring", "nodes=4", "-o", "ring.edges")
+        equal([stat.S_IMODE(os.stat(name).st_mode) for name in names], [mode] * len(names), f"{words[0]} keeps modes")
+    equal(stat.S_IMODE(os.stat("r/summary.json").st_mode), 0o644, "other files follow the umask")
+
+
+def descriptors():
+    run(STAR, "r")
+    with open(write("page", "first\n"), "a", encoding="utf-8") as page:
+        os.symlink(f"/proc/self/fd/{page.fileno()}", "ring.edges")
+        for words in (["report", "r", "-o", f"/proc/self/fd/{page.fileno()}"],
+                      ["topology", "ring", "nodes=3", "-o", "ring.edges"]):
+            subprocess.run([BANYAN, *words], pass_fds=[page.fileno()], stdout=subprocess.DEVNULL, check=False)
+    written = Path("page").read_text()
+    check(written.startswith("first\n<!") and written.endswith("1 2\n"), "outputs are appended to an open descriptor",
+          written[:50] + written[-50:])
+
+    os.mkfifo("pipe")
+    for form in "md", "tex":
+        ends(subprocess.run(["timeout", "20", BANYAN, "report", "r", "--format", form, "-o", "pipe"], text=True,
+                            capture_output=True, check=False), 2, "name a regular file", f"{form} is refused for a pipe")
+    check(not [*Path().rglob("plots")], "before any figure is drawn")
+
+
+def long_names():
+    for letter in "x", "ä":
+        name = letter * (249 // len(letter.encode())) + ".edges"
+        write(name, "mine")
+        done = banyan("topology", "ring", "nodes=3", "-o", name)
+        check(done.returncode == 0 and Path(name).read_text() != "mine", f"a name of 255 bytes: {letter}", done)
+    equal([path.read_text() for path in Path().glob("*-edited-1.edges")], ["mine"] * 2, "the user's files are kept")
+
+
+def traces_of_single_runs():
+    for order in (0, 1, 2), (2, 1, 0):
+        for first in order:
+            run(TRACED, order[0], "--replications", 1, f"--set=scenario.first-replication={first}")
+        equal(sorted(path.name for path in Path(str(order[0])).glob("*.tsv")),
+              ["t-default-0-1.tsv", "t-default-0-2.tsv", "t.tsv"], f"each of the replications {order} keeps its trace")
+
+
+def failed_runs():
+    """A graph with so few links is often disconnected."""
+    sparse = STAR.replace("kind = star\nnodes = 11", "kind = erdos-renyi\nnodes = 20\ndegree = 3\ndisconnected = refuse")
+    run(sparse, "r", "--replications", 10)
+    text("report", "r")
+    done = run(sparse, "r", "--replications", 10)
+    check("runs failed" in done.stderr and os.path.exists("r/report.html"), "runs that fail again leave the report", done)
+
+    with sqlite3.connect("r/results.db") as db:     # as if the machine had killed a good run
+        (good,), = db.execute("SELECT max(id) FROM run WHERE status = 'done'")
+        db.executescript(f"UPDATE run SET status = 'failed' WHERE id = {good}; INSERT INTO problem VALUES({good}, 'x')")
+    db.close()
+    ends(run(sparse, "r", "--replications", 10), 2, "out of date have moved", "one that now succeeds moves it")
+
+
+def interrupted_drawing():
+    run(STAR, "r")
+    os.mkdir("scratch")
+    real = shutil.which("gnuplot")
+    os.chmod(write("gnuplot", f'#!/bin/sh\n[ "$2" = -c ] || exec {real} "$@"\nkill -$SIGNAL $PPID\n'), 0o755)
+
+    for command, number in ("plot", signal.SIGINT), ("report", signal.SIGINT), ("report", signal.SIGTERM):
+        done = subprocess.run([BANYAN, command, "r"], capture_output=True, check=False,
+                              preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
+                              env={**os.environ, "PATH": f"{os.getcwd()}:{os.environ['PATH']}",
+                                   "TMPDIR": os.path.abspath("scratch"), "SIGNAL": str(int(number))})
+        equal((done.returncode, os.listdir("scratch")), (-number, []), f"{command} cleans up after {number.name}")
+
+
+each_in_its_directory([hard_links, killed_beside_a_hard_link, log_behind_a_link, linked_directories, modes, descriptors,
+                       long_names, traces_of_single_runs, failed_runs, interrupted_drawing], with_python=[])
+end()
