@@ -164,7 +164,8 @@ static bool is_node_table(NodeTable *table, NodeEvidence evidence)
         has_rates |= use == USE_UPLOAD || use == USE_DOWNLOAD;
     }
 
-    bool is_titled = title_match(sheet->titles[table->name_column], HOST_TITLES) > TITLE_PART;
+    bool is_titled =
+        table->name_column != SHEET_NONE && title_match(sheet->titles[table->name_column], HOST_TITLES) > TITLE_PART;
     if (evidence == NODES_IF_GROUPED)
         return has_groups || (is_titled && (sheet->width == 1 || (table->origin.paths && !table->origin.is_labelled)));
     return is_titled && (has_groups || has_rates);

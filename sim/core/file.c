@@ -8,9 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* Protects against a small gzip file that fills the memory.  The unpacked size is limited to UNPACKED_BASE bytes plus
- * UNPACKED_RATIO times the packed size.  Normal text files have a ratio of 3 to 50. */
-enum { UNPACKED_BASE = 1 << 26, UNPACKED_RATIO = 100, BLOCK = 1 << 16 };
+enum { BLOCK = 1 << 16 };
 
 /* Common binary files, recognised by their first bytes. */
 static const struct { const char *start; gsize length; const char *what; } binaries[] = {
@@ -48,11 +46,11 @@ static bool fail(const char *path, GError **error, const char *what)
     return error_set(error, SIM_ERROR_FILE, "%s: %s", shown, what);
 }
 
-/* Reads an open file to its end.  Returns NULL after a read error, or if the file has FILE_MOST or more bytes. */
+/* Reads an open file to its end.  Returns NULL after a read error, or if it grows beyond FILE_MOST bytes. */
 static GByteArray *read_bytes(int file, gsize expected)
 {
     g_autoptr(GByteArray) bytes = g_byte_array_sized_new((guint)expected + 1);
-    while (bytes->len < FILE_MOST) {
+    while (bytes->len <= FILE_MOST) {
         guint had = bytes->len;
         g_byte_array_set_size(bytes, had + (guint)MAX(expected - MIN(had, expected), BLOCK));
         ssize_t got = read(file, bytes->data + had, bytes->len - had);
@@ -63,65 +61,92 @@ static GByteArray *read_bytes(int file, gsize expected)
     return NULL;
 }
 
-/* Reads a whole file.  Returns NULL and sets *error if this is not possible.  O_NONBLOCK is for named pipes: without
- * it, open() would wait for a writer. */
-static GByteArray *read_file(const char *path, GError **error)
+/* Reads a whole file, and sets *status.  Returns NULL and sets *error if this is not possible.  O_NONBLOCK is for named
+ * pipes: without it, open() would wait for a writer. */
+static GByteArray *read_file(const char *path, struct stat *status, GError **error)
 {
-    struct stat status;
     GByteArray *bytes = NULL;
     int file = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC | O_NOCTTY);
     if (file < 0) return fail(path, error, errno == ENOENT ? "file not found" : g_strerror(errno)), NULL;
-    if (fstat(file, &status) != 0) fail(path, error, g_strerror(errno));
-    else if (S_ISDIR(status.st_mode)) fail(path, error, "a directory, not a file");
-    else if (!S_ISREG(status.st_mode)) fail(path, error, "not a regular file; copy its content to a file");
-    else if ((guint64)status.st_size > FILE_MOST) fail(path, error, "larger than 1 GiB; use a smaller file");
-    else if (!(bytes = read_bytes(file, (gsize)status.st_size)))
+    if (fstat(file, status) != 0) fail(path, error, g_strerror(errno));
+    else if (S_ISDIR(status->st_mode)) fail(path, error, "a directory, not a file");
+    else if (!S_ISREG(status->st_mode)) fail(path, error, "not a regular file; copy its content to a file");
+    else if ((guint64)status->st_size > FILE_MOST) fail(path, error, "larger than 1 GiB; use a smaller file");
+    else if (!(bytes = read_bytes(file, (gsize)status->st_size)))
         fail(path, error, "cannot read the whole file; copy it to another disk");
     close(file);
     return bytes;
 }
 
+typedef enum { UNPACK_DONE, UNPACK_DAMAGED, UNPACK_TOO_LARGE } UnpackEnd;
+
 /* Unpacks one part ("member") of a gzip file and appends it to `plain`.  *at is the position of the part in `packed`,
- * and is moved to its end.  Stops at a NUL byte, because such a file is not a text. */
-static bool unpack_member(const GByteArray *packed, gsize *at, gsize most, GByteArray *plain, GError **error)
+ * and is moved to its end.  Stops at a run of NUL bytes, which not even a text in UTF-16 has. */
+static UnpackEnd unpack_member(const GByteArray *packed, gsize *at, GByteArray *plain, GError **error)
 {
+    static const guint8 nuls[8];
     g_autoptr(GZlibDecompressor) gzip = g_zlib_decompressor_new(G_ZLIB_COMPRESSOR_FORMAT_GZIP);
-    GConverterResult result;
-    do {
-        guint had = plain->len;
+    g_autofree guint8 *block = g_malloc(BLOCK);
+
+    for (GConverterResult result = G_CONVERTER_CONVERTED; result != G_CONVERTER_FINISHED;) {
         gsize used, written;
-        g_byte_array_set_size(plain, had + BLOCK);
-        result = g_converter_convert(G_CONVERTER(gzip), packed->data + *at, packed->len - *at, plain->data + had, BLOCK,
+        result = g_converter_convert(G_CONVERTER(gzip), packed->data + *at, packed->len - *at, block, BLOCK,
                                      G_CONVERTER_INPUT_AT_END, &used, &written, error);
-        g_byte_array_set_size(plain, had + (result == G_CONVERTER_ERROR ? 0 : (guint)written));
-        if (result == G_CONVERTER_ERROR) return false;
+        if (result == G_CONVERTER_ERROR)
+            return UNPACK_DAMAGED;
+        if (plain->len + written > FILE_MOST)
+            return UNPACK_TOO_LARGE;
+
+        g_byte_array_append(plain, block, (guint)written);
         *at += used;
-        if (memchr(plain->data + had, '\0', plain->len - had)) *at = packed->len, result = G_CONVERTER_FINISHED;
-    } while (result != G_CONVERTER_FINISHED && plain->len <= most);
-    return true;
+        if (memchr(block, '\0', written) && memmem(block, written, nuls, sizeof nuls)) {
+            *at = packed->len;
+            break;
+        }
+    }
+    return UNPACK_DONE;
 }
 
 static bool is_gzip(const guint8 *data, gsize size) { return size > 2 && data[0] == 0x1f && data[1] == 0x8b; }
 
-/* Unpacks a whole gzip file and frees `packed`.  Skips the zero bytes that some programs add as padding. */
-static GByteArray *unpack(GByteArray *packed, const char *path, GError **error)
+static bool is_same_version(const struct stat *one, const struct stat *other)
 {
-    gsize at = 0, most = MIN(FILE_MOST, UNPACKED_BASE + UNPACKED_RATIO * (gsize)packed->len);
+    return one->st_dev == other->st_dev && one->st_ino == other->st_ino && one->st_size == other->st_size &&
+           one->st_ctim.tv_sec == other->st_ctim.tv_sec && one->st_ctim.tv_nsec == other->st_ctim.tv_nsec;
+}
+
+/* Unpacks a whole gzip file and frees `packed`.  Skips the zero bytes that some programs add as padding. */
+static GByteArray *unpack(GByteArray *packed, const char *path, const struct stat *status, GError **error)
+{
+    /* Each sweep point reads the file again, but should not wait for the same refusal. */
+    static _Thread_local struct stat too_large;
+    UnpackEnd end = is_same_version(status, &too_large) ? UNPACK_TOO_LARGE : UNPACK_DONE;
+
+    gsize at = 0;
     g_autoptr(GByteArray) plain = g_byte_array_new();
     g_autoptr(GError) reason = NULL;
-    g_autofree char *what = NULL;
-    while (!what && at < packed->len) {
-        if (!is_gzip(packed->data + at, packed->len - at))
-            what = g_strdup("other data after the gzip data; compress the file again");
-        else if (!unpack_member(packed, &at, most, plain, &reason))
-            what = g_strdup_printf("damaged or incomplete gzip data; copy the file again (%s)", reason->message);
-        else if (plain->len > most)
-            what = g_strdup_printf("larger than %zu MiB after unpacking; use a smaller file", most >> 20);
-        while (at < packed->len && !packed->data[at]) at++;
+    while (end == UNPACK_DONE && is_gzip(packed->data + at, packed->len - at)) {
+        end = unpack_member(packed, &at, plain, &reason);
+        while (at < packed->len && !packed->data[at])
+            at++;
     }
+
+    bool has_rest = at < packed->len;
     g_byte_array_unref(packed);
-    if (what) return fail(path, error, what), NULL;
-    return g_steal_pointer(&plain);
+    if (end == UNPACK_DONE && !has_rest)
+        return g_steal_pointer(&plain);
+
+    if (end == UNPACK_TOO_LARGE) {
+        too_large = *status;
+        fail(path, error, "larger than 1 GiB after unpacking; use a smaller file");
+    } else if (end == UNPACK_DAMAGED) {
+        g_autofree char *what =
+            g_strdup_printf("damaged or incomplete gzip data; copy the file again (%s)", reason->message);
+        fail(path, error, what);
+    } else {
+        fail(path, error, "other data after the gzip data; compress the file again");
+    }
+    return NULL;
 }
 
 /* Recognises UTF-16 without a byte order mark: every second byte of Latin letters is 0.  Returns its name or NULL. */
@@ -166,8 +191,9 @@ bool file_read(const char *path, char **data, gsize *size, GError **error)
     g_autofree char *name = g_path_get_basename(path), *shown = error_text(name);
     g_strlcpy(last, shown, sizeof last);
 
-    GByteArray *bytes = read_file(path, error);
-    if (bytes && is_gzip(bytes->data, bytes->len)) bytes = unpack(bytes, path, error);
+    struct stat status;
+    GByteArray *bytes = read_file(path, &status, error);
+    if (bytes && is_gzip(bytes->data, bytes->len)) bytes = unpack(bytes, path, &status, error);
     if (bytes) bytes = to_utf8(bytes, path, error);
     if (!bytes) return false;
     for (size_t i = 0; i < G_N_ELEMENTS(binaries); i++)

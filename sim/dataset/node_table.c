@@ -7,6 +7,7 @@
 #include "core/spelling.h"
 #include "core/suggest.h"
 #include "core/table/json.h"
+#include "core/table/split.h"
 
 enum {
     HEADER_SEARCH_ROWS = 20,  /* captions and remarks above a header are short */
@@ -14,6 +15,7 @@ enum {
 };
 
 #define DIGITS "0123456789"
+#define NO_NAMES "none" /* in place of the column with the names: the rows are numbered */
 
 void node_table_free(NodeTable *table)
 {
@@ -37,7 +39,9 @@ char *node_table_describe(const NodeTable *table)
 {
     const Sheet *sheet = &table->sheet;
     const char *place = table->origin.place;
-    g_autofree char *column = g_strdup_printf(", named by the column '%s'", sheet->titles[table->name_column]);
+    g_autofree char *column = table->name_column == SHEET_NONE
+                                  ? g_strdup(", numbered by their rows")
+                                  : g_strdup_printf(", named by the column '%s'", sheet->titles[table->name_column]);
     bool has_labels = table->origin.is_labelled && table->name_column == 0;
     return g_strdup_printf("%u node%s%s%s%s; the first is %s", sheet->rows, sheet->rows == 1 ? "" : "s",
                            place ? " " : "", place ? place : "", has_labels ? "" : column, table->names[0]);
@@ -262,7 +266,7 @@ static char *other_names_hint(const NodeTable *table)
             g_autofree char *title = title_as_argument(sheet->titles[c]);
             return g_strdup_printf(", or write table(FILE, name = %s)", title);
         }
-    return g_strdup("");
+    return g_strdup(", or number the rows with table(FILE, name = " NO_NAMES ")");
 }
 
 /* `earlier` is the row that has the same name; unused if the name is empty. */
@@ -280,10 +284,34 @@ static bool refuse_name(const NodeTable *table, guint row, guint earlier, GError
                        hint);
 }
 
+/* A title wins over the number of a column. */
+static guint chosen_name_column(const NodeTable *table, const char *title, GError **error)
+{
+    guint numbered = sheet_numbered_column(&table->sheet, title);
+    if (numbered != SHEET_NONE && sheet_find_title(&table->sheet, SHEET_NONE, title) == SHEET_NONE)
+        return numbered;
+    return node_table_column(table, title, error);
+}
+
+static void number_rows(NodeTable *table)
+{
+    guint rows = table->sheet.rows;
+    table->name_column = SHEET_NONE;
+    table->names = g_new0(char *, rows + 1);
+    for (guint row = 0; row < rows; row++)
+        table->names[row] = g_strdup_printf("%u", row);
+    table->index = names_new(table->names, rows);
+}
+
 bool node_table_name_rows(NodeTable *table, const char *title, GError **error)
 {
     const Sheet *sheet = &table->sheet;
-    table->name_column = title ? node_table_column(table, title, error) : default_name_column(table);
+    if (g_strcmp0(title, NO_NAMES) == 0 && sheet_find_title(sheet, SHEET_NONE, title) == SHEET_NONE) {
+        number_rows(table);
+        return true;
+    }
+
+    table->name_column = title ? chosen_name_column(table, title, error) : default_name_column(table);
     if (table->name_column == SHEET_NONE)
         return false;
     if (!title && is_nested(table, table->name_column)) {
@@ -368,6 +396,68 @@ static void adopt_comment(Sheet *sheet)
         sheet_hide_comment(sheet);
 }
 
+/* True for a first row such as ",0,1,2" or "1,2,3". */
+static bool has_numbers_as_titles(const Sheet *sheet)
+{
+    guint first = !*sheet_cell(sheet, 0, 0);
+    uint64_t start = 0;
+    uint64_t number;
+    if (sheet->width < 2 || !cell_whole(sheet_cell(sheet, 0, first), &start) || start > 1)
+        return false;
+
+    for (guint c = first; c < sheet->width; c++)
+        if (!cell_whole(sheet_cell(sheet, 0, c), &number) || number != start + c - first)
+            return false;
+    return true;
+}
+
+static void number_columns(Sheet *sheet)
+{
+    sheet->titles = g_new0(char *, sheet->width + 1);
+    for (guint c = 0; c < sheet->width; c++)
+        sheet->titles[c] = g_strdup_printf("%u", c + 1);
+    sheet_note(sheet, "line %u is read as a node, not as a header", sheet_row(sheet, 0)->line);
+}
+
+/* Returns the first column whose title looks like data, or SHEET_NONE. */
+static guint column_with_data_title(const Sheet *sheet)
+{
+    for (guint c = 0; c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++)
+        if (title_is_data(sheet, c))
+            return c;
+    return SHEET_NONE;
+}
+
+/* True if a word stands above numbers, which a row of data would not do. */
+static bool has_title_above_numbers(const Sheet *sheet)
+{
+    for (guint c = 0; c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++)
+        if (!cell_is_quantity(sheet->titles[c]) && cell_is_quantity(sheet_cell(sheet, 0, c)))
+            return true;
+    return false;
+}
+
+#define WITHOUT_HEADER "write table(FILE, name = NUMBER) with the number of the column that has the names, from 1"
+
+/* For a header without a usual title of names.  `chosen` is what the user has written for `name`, or NULL. */
+static bool check_doubtful_header(Sheet *sheet, const char *chosen, GError **error)
+{
+    guint column = column_with_data_title(sheet);
+    bool is_title = chosen && sheet_find_title(sheet, SHEET_NONE, chosen) != SHEET_NONE;
+    bool numbers_rows = g_strcmp0(chosen, NO_NAMES) == 0;
+    if (column != SHEET_NONE && (!chosen || (numbers_rows && !is_title)))
+        return sheet_fault(
+            sheet, SHEET_NONE, SIM_ERROR_SYNTAX, error,
+            "header missing, because '%s' looks like data; add a line such as 'host,region', or " WITHOUT_HEADER,
+            sheet->titles[column]);
+
+    bool is_doubtful = column != SHEET_NONE || (!is_title && (sheet->width == 1 || !has_title_above_numbers(sheet)));
+    if (is_doubtful)
+        sheet_note(sheet, "'%s' is read as the header, not as a node; if it is a node, " WITHOUT_HEADER,
+                   is_title ? chosen : sheet->titles[0]);
+    return true;
+}
+
 static bool take_header(Sheet *sheet, GError **error)
 {
     if (!sheet_check_filled(sheet, error))
@@ -375,21 +465,15 @@ static bool take_header(Sheet *sheet, GError **error)
 
     adopt_comment(sheet);
     guint header = find_header(sheet);
-    bool certain = has_host_title(sheet, header) || table_source_value(&sheet->source, "name");
+    const char *chosen = table_source_value(&sheet->source, "name");
+    bool is_certain = has_host_title(sheet, header) || (chosen && has_numbers_as_titles(sheet));
+    if (!is_certain && chosen && sheet_numbered_column(sheet, chosen) != SHEET_NONE) {
+        number_columns(sheet);
+        return true;
+    }
+
     sheet_take_header(sheet, header);
-    if (!sheet_check_filled(sheet, error))
-        return false;
-
-    for (guint c = 0; !certain && c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++)
-        if (title_is_data(sheet, c))
-            return sheet_fault(sheet, SHEET_NONE, SIM_ERROR_SYNTAX, error,
-                               "header missing, because '%s' looks like data; add a line such as 'host,region', or "
-                               "write table(FILE, name = COLUMN)",
-                               sheet->titles[c]);
-
-    if (!certain && sheet->width == 1)
-        sheet_note(sheet, "'%s' is read as the header, not as a node", sheet->titles[0]);
-    return true;
+    return sheet_check_filled(sheet, error) && (is_certain || check_doubtful_header(sheet, chosen, error));
 }
 
 NodeTable *node_table_read_rows(const char *source, GError **error)

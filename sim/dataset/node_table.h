@@ -8,9 +8,9 @@
 typedef struct {
     Sheet sheet;
     RowOrigin origin;
-    guint name_column;
-    char **names; /* of each row; distinct, and not empty */
-    Names *index; /* finds a row by its name */
+    guint name_column; /* SHEET_NONE: the names are the numbers of the rows, from 0 */
+    char **names;      /* of each row; distinct, and not empty */
+    Names *index;      /* finds a row by its name */
 } NodeTable;
 
 /* Reads a table.  `source` can choose `name` and `rows` (core/table/source.h).  Returns NULL on failure. */

@@ -21,6 +21,94 @@ static bool is_up(const NodeState *state)
     return !state->open[false] && (state->open[true] || !state->has_uptimes);
 }
 
+/* An open interval comes before the others with its start, because they can be its completed copies. */
+static int by_start(gconstpointer a, gconstpointer b)
+{
+    const TraceInterval *one = *(TraceInterval *const *)a;
+    const TraceInterval *other = *(TraceInterval *const *)b;
+    if (one->start != other->start)
+        return one->start < other->start ? -1 : 1;
+    return (other->end == SIM_NEVER) - (one->end == SIM_NEVER);
+}
+
+/* The same for the other direction of time. */
+static int by_end(gconstpointer a, gconstpointer b)
+{
+    const TraceInterval *one = *(TraceInterval *const *)a;
+    const TraceInterval *other = *(TraceInterval *const *)b;
+    if (one->end != other->end)
+        return one->end < other->end ? -1 : 1;
+    return (one->start == TRACE_BEFORE) - (other->start == TRACE_BEFORE);
+}
+
+/* The nearest limits of a node's other intervals. */
+typedef struct {
+    SimTime of_any, of_uptime;
+} Limits;
+
+static Limits *limits_new(uint32_t nodes, SimTime none)
+{
+    Limits *limits = g_new(Limits, nodes + 1);
+    for (uint32_t v = 0; v < nodes; v++)
+        limits[v] = (Limits){ none, none };
+    return limits;
+}
+
+static void limits_set(Limits *limits, const TraceInterval *interval, SimTime time)
+{
+    limits->of_any = time;
+    if (interval->up)
+        limits->of_uptime = time;
+}
+
+static void close_ends(GPtrArray *intervals, uint32_t nodes)
+{
+    g_autofree Limits *next_starts = limits_new(nodes, SIM_NEVER);
+    g_ptr_array_sort(intervals, by_start);
+
+    for (guint i = intervals->len; i-- > 0;) {
+        TraceInterval *interval = intervals->pdata[i];
+        Limits *next = &next_starts[interval->node];
+        if (interval->end == SIM_NEVER)
+            interval->end = interval->up ? next->of_uptime : next->of_any;
+        if (interval->start != TRACE_BEFORE)
+            limits_set(next, interval, interval->start);
+    }
+}
+
+static void close_starts(GPtrArray *intervals, uint32_t nodes)
+{
+    g_autofree Limits *previous_ends = limits_new(nodes, TRACE_BEFORE);
+    g_ptr_array_sort(intervals, by_end);
+
+    for (guint i = 0; i < intervals->len; i++) {
+        TraceInterval *interval = intervals->pdata[i];
+        Limits *previous = &previous_ends[interval->node];
+        if (interval->start == TRACE_BEFORE)
+            interval->start = interval->up ? previous->of_uptime : previous->of_any;
+        if (interval->end != SIM_NEVER)
+            limits_set(previous, interval, interval->end);
+    }
+}
+
+void trace_close_intervals(const TraceDraft *draft, GArray *intervals)
+{
+    g_autoptr(GPtrArray) sorted = g_ptr_array_sized_new(intervals->len);
+    bool lacks_end = false;
+    bool lacks_start = false;
+    for (guint i = 0; i < intervals->len; i++) {
+        TraceInterval *interval = &g_array_index(intervals, TraceInterval, i);
+        lacks_end |= interval->end == SIM_NEVER;
+        lacks_start |= interval->start == TRACE_BEFORE;
+        g_ptr_array_add(sorted, interval);
+    }
+
+    if (lacks_end)
+        close_ends(sorted, draft->trace->nodes);
+    if (lacks_start)
+        close_starts(sorted, draft->trace->nodes);
+}
+
 void trace_intervals(TraceDraft *draft, const GArray *intervals)
 {
     g_autofree NodeState *states = g_new0(NodeState, draft->trace->nodes + 1);

@@ -98,6 +98,25 @@ static void adopt_comment(Sheet *table)
         sheet_hide_comment(table);
 }
 
+/* True if the header has a start and an end, so that only the title of the nodes is unknown. */
+static bool has_only_session_times(const Sheet *table)
+{
+    const SheetColumn times[] = { of_sessions[START], of_sessions[END] };
+    guint at[COLUMNS];
+    if (sheet_find_header(table, of_events, COLUMNS, at) != SHEET_NONE ||
+        sheet_find_header(table, times, G_N_ELEMENTS(times), at) == SHEET_NONE)
+        return false;
+
+    /* Titles such as "start" can also stand above the times of events. */
+    bool up;
+    for (guint c = 0; table->width == COLUMNS && c < COLUMNS; c++) {
+        const char *cell = sheet_cell(table, table->rows - 1, c);
+        if (is_event(cell, &up) && !g_ascii_isdigit(*cell))
+            return false;
+    }
+    return !table_source_value(&table->source, "event");
+}
+
 bool trace_list_is(const Text *text)
 {
     const char *end = text->data;
@@ -112,7 +131,8 @@ bool trace_list_is(const Text *text)
     if (!sheet_read(&table, &start, COLUMNS, NULL) || !table.rows) return false;
     if (table.width <= COLUMNS + 1 && !strstr(text->data, "JOIN")) adopt_comment(&table);   /* else of another format */
     if (sheet_find_header(&table, of_events, COLUMNS, at) != SHEET_NONE ||
-        sheet_find_header(&table, of_sessions, COLUMNS, at) != SHEET_NONE) return true;
+        sheet_find_header(&table, of_sessions, COLUMNS, at) != SHEET_NONE || has_only_session_times(&table))
+        return true;
     guint events = find_events(&table);
     const char *event = sheet_cell(&table, 0, events);
     if (table.width != COLUMNS || events == SHEET_NONE || strcmp(event, "JOIN") == 0 || strcmp(event, "LEAVE") == 0)
@@ -184,7 +204,10 @@ static bool is_newest_first(const GArray *events)
  * the table is not in the order of time. */
 static bool check_midnight(List *list, const GArray *events)
 {
-    if (!list->times.clock || list->times.day != SHEET_NONE || list->draft->trace->last > TRACE_DAY) return true;
+    if (!list->times.clock || list->times.day != SHEET_NONE) return true;
+    for (guint row = 0; row < events->len; row++)
+        if (g_array_index(events, Event, row).time > TRACE_DAY)
+            return true;
     if (is_newest_first(events)) return true;
 
     g_autofree SimTime *latest = g_new0(SimTime, list->draft->trace->nodes);
@@ -350,8 +373,44 @@ static void describe_states(const List *list, RowStates states)
     else draft->opposite = "if all are uptimes, write table(FILE, event = none)";
 }
 
-/* A node is up during each of its sessions, or down during each of its faults.  One without an end lasts, and one
- * without a start has begun before the trace. */
+/* Applies the rule for events to the starts.  A row without a start gets that of the row above. */
+static bool check_midnight_of_sessions(List *list, const GArray *sessions)
+{
+    g_autoptr(GArray) starts = g_array_new(FALSE, FALSE, sizeof(Event));
+    SimTime start = 0;
+    for (guint row = 0; row < sessions->len; row++) {
+        const TraceInterval *session = &g_array_index(sessions, TraceInterval, row);
+        if (session->start != TRACE_BEFORE)
+            start = session->start;
+        g_array_append_vals(starts, &(Event){ .time = start, .node = session->node }, 1);
+    }
+    return check_midnight(list, starts);
+}
+
+/* Counts the rows that lack their start, or their end. */
+static void note_open_rows(List *list, const GArray *sessions, bool of_starts)
+{
+    guint count = 0;
+    guint first = 0;
+    for (guint row = sessions->len; row-- > 0;) {
+        const TraceInterval *session = &g_array_index(sessions, TraceInterval, row);
+        if (of_starts ? session->start == TRACE_BEFORE : session->end == SIM_NEVER) {
+            count++;
+            first = row;
+        }
+    }
+    if (!count)
+        return;
+
+    Sheet *table = &list->table;
+    sheet_note(table, "%u row%s no %s (%s%s %u); such a row %s", count, count == 1 ? " has" : "s have",
+               of_starts ? "start" : "end", count == 1 ? "" : "first in ", table->json ? "entry" : "line",
+               table->json ? first + 1 : sheet_row(table, first)->line,
+               of_starts ? "begins when the node's previous one ends, or else with the trace"
+                         : "lasts until the node's next one starts, or else beyond the trace");
+}
+
+/* A node is up during each of its sessions, or down during each of its faults. */
 static bool read_sessions(List *list)
 {
     Sheet *table = &list->table;
@@ -373,6 +432,12 @@ static bool read_sessions(List *list)
         if (first != SIM_NEVER) trace_line(list->draft, first, session.end == SIM_NEVER ? first : session.end);
         g_array_append_val(sessions, session);
     }
+
+    if (!check_midnight_of_sessions(list, sessions))
+        return false;
+    note_open_rows(list, sessions, true);
+    note_open_rows(list, sessions, false);
+    trace_close_intervals(list->draft, sessions);
 
     /* In a table that lists the outages too, the end of the observation is none. */
     for (guint i = 0; states == ROWS_MIXED && i < sessions->len; i++) {
@@ -427,7 +492,7 @@ static bool has_sessions(Sheet *table)
 
     guint session[COLUMNS], event[COLUMNS];
     guint header = sheet_find_header(table, of_sessions, COLUMNS, session);
-    if (header == SHEET_NONE) return false;
+    if (header == SHEET_NONE) return has_only_session_times(table);
     if (sheet_find_header(table, of_events, COLUMNS, event) == SHEET_NONE) return true;
 
     guint last = table->rows - 1;

@@ -47,6 +47,10 @@ bool trace_read_avt(TraceDraft *draft);
 /* Removes the first field from the line and returns it; NULL if there is none. */
 char *trace_field(char **line);
 
+/* Ends each TraceInterval without an end at the next start of its node, and starts each one without a start at the
+ * previous end, if there is one.  Outages do not bound uptimes, because they can lie within them. */
+void trace_close_intervals(const TraceDraft *draft, GArray *intervals);
+
 /* Adds the changes for an array of TraceInterval, and sets the initial states of their nodes.  A node is down during
  * its outages, and if it has uptimes, also outside of these. */
 void trace_intervals(TraceDraft *draft, const GArray *intervals);

@@ -79,7 +79,7 @@ static void guess_unit(TimeColumn *times, double first)
     } else if (may_be_day && first != floor(first)) {
         sheet_note(times->table,
                    "the times are read as seconds, so the first event is after %.0f hours; if they are the day "
-                   "numbers of a spreadsheet, give the column the title 'date'",
+                   "numbers of a spreadsheet, add the word 'date' to the column's title",
                    first / 3600);
     }
 }

@@ -80,16 +80,46 @@ static void all_members_of_a_gzip_file_are_read(void)
     assert_refused("damaged or incomplete");
 }
 
-/* A few hundred kB that unpack to hundreds of MB: text, and zeroes, which stop at the first. */
-static void a_gzip_bomb_is_refused(void)
+/* Writes a small gzip file that unpacks to so many MiB, and `extra` more bytes. */
+static void write_blank_lines(guint mebibytes, gsize extra)
 {
-    enum { SIZE = 1 << 27 };
-    g_autofree char *data = g_malloc(SIZE);
-    g_autoptr(GByteArray) blanks = g_byte_array_new();
-    memset(data, '\n', SIZE);
-    pack(blanks, data, SIZE);
-    write_file(blanks->data, blanks->len);
-    assert_refused("larger than 76 MiB after unpacking; use a smaller file");
+    enum { MIB = 1 << 20 };
+    g_autofree char *data = g_strnfill(MIB, '\n');
+    g_autoptr(GByteArray) member = g_byte_array_new();
+    g_autoptr(GByteArray) file = g_byte_array_new();
+    pack(member, data, MIB);
+
+    for (guint i = 0; i < mebibytes; i++)
+        g_byte_array_append(file, member->data, member->len);
+    pack(file, data, extra);
+    write_file(file->data, file->len);
+}
+
+static void only_the_unpacked_size_is_limited(void)
+{
+    guint mebibytes = g_test_slow() ? 1024 : 80;
+    g_autofree char *data = NULL;
+    gsize size;
+    write_blank_lines(mebibytes, 0);
+    g_assert_true(file_read(path, &data, &size, NULL));
+    g_assert_cmpuint(size, ==, (gsize)mebibytes << 20);
+    g_clear_pointer(&data, g_free);
+
+    if (g_test_slow()) {
+        write_blank_lines(mebibytes, 1);
+        assert_refused("larger than 1 GiB after unpacking");
+    }
+}
+
+static void packed_utf16_is_read_to_its_end(void)
+{
+    g_autofree char *text = g_strnfill(100000, 'a');
+    gsize length;
+    g_autofree char *wide = g_convert(text, -1, "UTF-16", "UTF-8", NULL, &length, NULL);
+    g_autoptr(GByteArray) file = g_byte_array_new();
+    pack(file, wide, length);
+    write_file(file->data, file->len);
+    assert_read(text);
 }
 
 static void other_encodings_become_utf8(void)
@@ -158,7 +188,8 @@ int main(int argc, char **argv)
     path = g_build_filename(directory, "x", NULL);
 #define CASE(name) g_test_add_func("/file/" #name, name)
     CASE(all_members_of_a_gzip_file_are_read);
-    CASE(a_gzip_bomb_is_refused);
+    CASE(only_the_unpacked_size_is_limited);
+    CASE(packed_utf16_is_read_to_its_end);
     CASE(other_encodings_become_utf8);
     CASE(binary_formats_get_advice);
     CASE(messages_are_one_short_line);

@@ -80,4 +80,49 @@ replay host,start_time,end_time a,10,12 b,50,53
 has '^available_mean=0.35$' 'rows are read as uptimes; nodes are up 5 % of the time; for outages, .*outage_start'
 replay timestamp,machine_id,event_type 0,5,0 0,6,0 10,5,1 12,5,0 50,6,1 53,6,0; has '1 is read as up .* up 5 % of the time'
 replay time,node,event 10,a,down 12,a,up; has '!of the time'
+# An open row reaches to the next row of its node.  Of 2 * 1000 s, a is up for 20 s, and b for 420 + 20 s.
+write visits.csv node,start,end a,0,10 b,900,920 b,0, b,400,420 a,990,1000
+topology visits.csv; has 'up 23 % of the time' '1 row has no end .line 4.'
+write visits.csv node,start,end a,0,10 b,80,100 b,580,600 b,,1000 a,990,1000
+topology visits.csv; has 'up 23 % of the time' '1 row has no start .line 5.'
+write visits.csv node,start,end a,0,100 a,0, b,500, a,900,1000
+topology visits.csv; has 'up 35 % of the time' '2 rows have no end .first in line 3.'
+write outages.csv node,outage_start,end a,100, a,300,400 a,900,1000
+topology outages.csv; has 'up 60 % of the time' '1 row has no end'
+write states.csv node,start,end,state a,0,100,up a,100,,down a,400,1000,up
+topology states.csv; has 'up 70 % of the time' '1 row has no end'
+
+for end in 23:59:00 00:00:30 ''; do
+    write visits.csv node,start,end "a,23:58:00,$end" a,00:01:00,00:02:00
+    topology visits.csv; has 'status 2' "visits.csv:3: '00:01:00' can be after midnight"
+done
+write visits.csv node,start,duration a,23:58:00,200 b,00:01:00,60
+topology visits.csv; has 'line 3 is read as earlier on the same day'
+write visits.csv date,node,start,end 2024-01-25,a,23:58:00,23:59:00 2024-01-26,a,00:01:00,00:02:00
+topology visits.csv; has 'lasts 240 s'
+
+write visits.csv visitor,start_time,end_time 'x,2024-01-25 10:00,2024-01-25 11:00' 'y,2024-01-25 10:30,2024-01-25 12:00'
+topology visits.csv; has 'a trace of 2 nodes' 'lasts 7200 s' "'visitor' is read as the node"
+tr , '\t' < visits.csv > visits.txt
+topology visits.txt; has 'a trace of 2 nodes' 'lasts 7200 s'
+write visits.csv node,start,end a,soon,10 a,20,30
+topology visits.csv; has 'status 2' "visits.csv:2: time 'soon'"
+write visits.csv node,start,end a,45316.25,45316.5
+topology visits.csv; has "add the word 'date'"
+write visits.csv 'node,start date,end' a,45316.25,45316.5
+topology visits.csv; has 'lasts 21600 s'
+write links.csv start,end,length a,b,5 b,c,7
+topology links.csv; has '^nodes +3$' '^links +2$'
+
+for key in neighbors adjacency edges; do
+    write map.json '{"nodes": ["a", "b", "c", "alone"], "'$key'": {"a": ["b"], "b": ["a", "c"], "c": ["b"]}}'
+    topology map.json; has '^nodes +4$' '^links +2$'
+done
+write map.json '{"nodes": ["a", "b"], "neighbors": {"a": ["b", "typo"]}}'
+run graph.ini --set overlay.path=map.json; has 'status 2' "'typo' is among the neighbors, but not among the nodes"
+
+write hosts.csv operator,region p,east p,west q,east
+topology hosts.csv name=none -o nodes.csv; has '3 nodes, numbered by their rows'
+topology nodes.csv; has "3 nodes, named by the column 'name'; the first is 0"
+
 echo "1..$n"

@@ -64,6 +64,8 @@ TERRAFORM = {"api": {**OUTPUT, "value": "api.example"}, "workers": {**OUTPUT, "v
 PROVIDERS = ("hosts:\n- build:\n  - north: {a: {ip: 192.0.2.1}, b: {ip: 192.0.2.2}}\n"
              "  - south: {c: {ip: 192.0.2.3}, d: {ip: 192.0.2.4}}\n"
              "- test:\n  - north: {e: {ip: 192.0.2.5}, f: {ip: 192.0.2.6}}\n  - south: {g: {ip: 192.0.2.7}}\n")
+HOSTS = "0 192.0.2.1 alpha\n1 192.0.2.2 beta\n1 192.0.2.3 gamma\n"
+OPERATORS = "operator,region\np,east\np,west\nq,east\n"
 for name, table, first, advice, choice, nodes in [
     ("t.json", TERRAFORM, "FILE", "under 'hostnames' (3)", "rows = hostnames", 3),
     ("t.json", TERRAFORM, "table(FILE, rows = cluster)", "look like groups; the nodes could be under 'hostnames' (3)",
@@ -74,11 +76,21 @@ for name, table, first, advice, choice, nodes in [
     ("t.json", {"web": ["a", "b"], "db": ["c", "d"]}, "FILE", "rows = KEY KEY", "rows = web db", 4),
     ("t.csv", "name,server\nOslo,a\nOslo,b\n", "FILE", "table(FILE, name = server)", "name = server", 2),
     ("t.csv", "zone,host,ip\nx,a,p\nx,b,q\n", "FILE", "table(FILE, name = COLUMN)", "name = ip", 2),
-    ("t.csv", "h0,zone\nh1,x\nh2,y\n", "FILE", "table(FILE, name = COLUMN)", "name = h0", 2),
+    ("t.csv", "h0,x\nh1,x\nh2,y\n", "FILE", "table(FILE, name = NUMBER)", "name = 1", 3),
+    ("t.txt", HOSTS, "FILE", "table(FILE, name = NUMBER)", "name = 3", 3),
+    ("t.txt", HOSTS, "table(FILE, name = alpha)", "'alpha' is read as the header", "name = 3", 3),
+    ("t.csv", "oak,east\nelm,west\n", "FILE", "'oak' is read as the header", "name = 1", 2),
+    ("t.csv", "zone,host\nx,a\nx,b\n", "table(FILE, name = 1)", "table(FILE, name = host)", "name = 2", 2),
+    ("t.csv", OPERATORS, "FILE", "table(FILE, name = none)", "name = none", 3),
+    ("t.json", [{"zone": "x"}, {"zone": "x"}], "FILE", "table(FILE, name = none)", "name = none", 2),
 ]:
     follow(name, table, NODES + first, advice, f"{NODES}table(FILE, {choice})", f"nodes {nodes} ")
 follow("t.csv", "host\n2\n1\n0\n", NODES + "FILE", "where(host = 2)", NODES + "FILE; nodes.x.members=where(host = 2)",
        "nodes x: 2")
+follow("t.csv", OPERATORS, NODES + "FILE", "name = none",
+       NODES + "table(FILE, name = none); nodes.x.members=where(region = east)", "nodes x: 0, 2")
+follow("t.txt", HOSTS, NODES + "FILE", "NUMBER", NODES + "table(FILE, name = 3); nodes.x.members=where(1 = 1)",
+       "nodes x: beta, gamma")
 follow("t.csv", "host,up\na,1\nb,2\n", NODES + "FILE; network.upload=column(up)", "column(up, Mbit/s)",
        NODES + "FILE; network.upload=column(up, Mbit/s)", "nodes 2 ")
 write("g.csv", "from,to\np,q\n")
@@ -131,6 +143,7 @@ follow("t.csv", "time,node,event\n1000,a,down\n3000,a,up\n", CHURN, "set 'unit =
        "lasts 3 s")
 VIEWS = "user,start,watch_minutes\nv1,2025-01-20 10:00:00,30\nv2,2025-01-20 10:05:00,10\n"
 for content, first, advice, choice, seconds in [
+    ("guest,room,start,end\na,x,0,1\nb,x,1,9\n", "FILE", "table(FILE, node = COLUMN)", "node = guest", 9),
     (VIEWS, "FILE", "with start and end or duration", "start = start, duration = watch_minutes", 1800),
     (VIEWS, "table(FILE, end = watch_minutes)", "duration = watch_minutes", "duration = watch_minutes", 1800),
     ("who,what,at\na,join,0\nb,join,9\n", "FILE", "with time and event", "node = who, time = at, event = what", 9),

@@ -17,7 +17,7 @@ static bool needs_apostrophe(const char *text)
 
 typedef struct {
     const char *title;
-    guint source; /* the column of the sheet */
+    guint source; /* the column of the sheet; SHEET_NONE: the numbers of the rows */
 } CsvColumn;
 
 /* Returns a title for names that no column has. */
@@ -34,7 +34,7 @@ static const char *unused_host_title(const Sheet *sheet)
 static GArray *columns_of(const Sheet *sheet, const RowOrigin *origin, guint name_column)
 {
     GArray *columns = g_array_new(FALSE, FALSE, sizeof(CsvColumn));
-    bool is_titled = key_is_among(sheet->titles[name_column], HOST_TITLES);
+    bool is_titled = name_column != SHEET_NONE && key_is_among(sheet->titles[name_column], HOST_TITLES);
     const char *first = is_titled ? sheet->titles[name_column] : unused_host_title(sheet);
     g_array_append_vals(columns, &(CsvColumn){ first, name_column }, 1);
 
@@ -86,6 +86,8 @@ char *node_csv_text(const Sheet *sheet, const RowOrigin *origin, guint name_colu
             const CsvColumn *column = &g_array_index(columns, CsvColumn, c);
             if (!line)
                 append_quoted(out, column->title);
+            else if (column->source == SHEET_NONE)
+                g_string_append_printf(out, "\"%u\"", line - 1);
             else if (sheet_cell_is_present(sheet, line - 1, column->source))
                 append_cell(out, sheet_cell(sheet, line - 1, column->source), !c && line == sheet->rows);
             g_string_append_c(out, c + 1 < columns->len ? separator : '\n');

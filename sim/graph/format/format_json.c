@@ -4,6 +4,7 @@
  *     {"nodes": […], "links": […]}            NetworkX, D3, vis.js, Cytoscape, graphology, Lightning (describegraph)
  *     [{"source": "a", "target": "b"}, …]     a list of links, also as [["a", "b", 5], …]
  *     {"a": ["b", "c"]}                       the neighbors of each node, also as {"a": {"b": {"delay": 5}}}
+ *     {"nodes": […], "neighbors": {…}}        the same beside a list of nodes
  *     {"PeerID": "a", "NeighborIDs": ["b"]}   one node per line, as crawlers write it
  *     {"nodes": {"a": {"producers": {…}}}}    nodes with their peers, also as a list; Cardano's Leios
  *
@@ -341,9 +342,41 @@ static void read_adjacency_matrix(Draft *draft, JsonArray *rows)
         }
 }
 
+/* Returns the member beside the nodes that has the neighbors of each; or NULL. */
+static JsonNode *neighbors_beside(JsonObject *object)
+{
+    JsonNode *found = json_member_among(object, "neighbors|neighbours|adjacency|adjacent|peers|connections|links|edges");
+    g_autoptr(GList) values = json_map(found) ? json_object_get_values(json_map(found)) : NULL;
+    for (const GList *value = values; value; value = value->next) {
+        JsonNode *ends[2];
+        bool is_link = json_map(value->data) && json_link_ends(json_map(value->data), ends);
+        if (is_link || JSON_NODE_HOLDS_VALUE(value->data))
+            return NULL;
+    }
+    return values ? found : NULL;
+}
+
+/* Reads the nodes, and a map from some of them to their neighbors. */
+static bool read_nodes_and_map(Draft *draft, JsonNode *nodes, JsonObject *map)
+{
+    if (!read_nodes(draft, nodes))
+        return false;
+
+    guint listed = draft->ids->len;
+    if (!read_map(draft, map))
+        return false;
+
+    draft->guessed = false;
+    g_autofree char *unlisted = draft->ids->len > listed ? draft_id_text(draft, listed) : NULL;
+    return !unlisted || draft_fault(draft, "'%s' is among the neighbors, but not among the nodes; add it there", unlisted);
+}
+
 static bool read_node_link(Draft *draft, JsonObject *object, JsonNode *nodes, JsonArray *links)
 {
     JsonArray *neighbors = json_list(json_member(object, "adjacency")), *list = json_list(nodes);
+    JsonNode *map = links || neighbors || json_has_peers(nodes) ? NULL : neighbors_beside(object);
+    if (map)
+        return read_nodes_and_map(draft, nodes, json_map(map));
     if (!links && !neighbors)
         return json_has_peers(nodes) ? read_crawl(draft, nodes)
                                      : refuse(draft, nodes, "no list 'links' or 'edges' found");

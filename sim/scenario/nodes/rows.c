@@ -77,12 +77,13 @@ static char *join_text(const OverlayFile *file, NodeId node, JoinKey by)
 }
 
 /* Returns the cells of a column.  With `numeric`, 007 and 7.0 become 7, as in a list of links.  Free the list. */
-static char **row_keys(const Sheet *sheet, guint column, bool numeric)
+static char **row_keys(const NodeTable *table, guint column, bool numeric)
 {
+    const Sheet *sheet = &table->sheet;
     char **keys = g_new0(char *, sheet->rows + 1);
     for (guint row = 0; row < sheet->rows; row++) {
         uint64_t number;
-        const char *cell = sheet_cell(sheet, row, column);
+        const char *cell = column == SHEET_NONE ? table->names[row] : sheet_cell(sheet, row, column);
         if (numeric && cell_whole(cell, &number))
             keys[row] = g_strdup_printf("%" G_GUINT64_FORMAT, number);
         else
@@ -95,8 +96,8 @@ static char **row_keys(const Sheet *sheet, guint column, bool numeric)
 static uint32_t join_by(NodeRows *rows, const OverlayFile *file, guint column, JoinKey by)
 {
     const Sheet *sheet = &rows->table->sheet;
-    g_auto(GStrv) texts = row_keys(sheet, column, false);
-    g_auto(GStrv) numbers = row_keys(sheet, column, true);
+    g_auto(GStrv) texts = row_keys(rows->table, column, false);
+    g_auto(GStrv) numbers = row_keys(rows->table, column, true);
     g_autoptr(Names) by_text = names_new(texts, sheet->rows);
     g_autoptr(Names) by_number = names_new(numbers, sheet->rows);
 
