@@ -296,7 +296,7 @@ static bool has_links(const NodeTable *table)
 bool topology_write_nodes(char *const *words, const char *output, GError **error)
 {
     g_autofree char *source = source_of(words, error);
-    if (!source)
+    if (!source || !topology_check_readable(words[0], error))
         return false;
 
     g_autoptr(NodeTable) rows = node_table_read_rows(source, NULL);

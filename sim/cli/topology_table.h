@@ -24,3 +24,6 @@ bool topology_show_rest(const char *path, GError **error);
 
 /* If the file of a graph also has a weight for each of its nodes, prints the line that uses them. */
 void topology_show_node_weights(const char *path, unsigned nodes);
+
+/* Fails if no reader can take the file, so that they need not all try. */
+bool topology_check_readable(const char *path, GError **error);

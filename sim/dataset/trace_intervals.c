@@ -48,7 +48,7 @@ typedef struct {
 
 static Limits *limits_new(uint32_t nodes, SimTime none)
 {
-    Limits *limits = g_new(Limits, nodes + 1);
+    Limits *limits = g_new0(Limits, nodes + 1);
     for (uint32_t v = 0; v < nodes; v++)
         limits[v] = (Limits){ none, none };
     return limits;

@@ -143,7 +143,7 @@ def has_addition(directory, sql):
 
 
 def is_kept(directory, sql, name, notes):
-    """True if an addition is still in the results, or in the copy of which a note says that only it has the addition."""
+    """True if an addition is still in the results, or in a copy that a note names for it."""
     copies = [line.split("kept in ")[1].split(";")[0] for line in notes.splitlines()
               if name in line.partition("only in that copy")[2]]
     return not copies if has_addition(directory, sql) else any(has_addition(copy, sql) for copy in copies)

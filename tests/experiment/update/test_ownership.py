@@ -97,8 +97,8 @@ def pipes():
     run(STAR, "r")
     write("hosts.csv", "name,upload\nfirst,1\nsecond,2\n")
     check(b"second" in through_pipe("nodes.csv", "topology", "hosts.csv", "-o", "nodes.csv"), "a node table in a pipe")
-    with subprocess.Popen(["sh", "-c", "mkfifo page.html; echo; exec cat page.html > page"], stdout=subprocess.PIPE) as cat:
-        cat.stdout.readline()       # a page is larger than the buffer of a pipe
+    os.mkfifo("page.html")
+    with subprocess.Popen(["sh", "-c", "timeout 300 cat page.html > page"]):    # a page exceeds the buffer of a pipe
         text("report", "r", "-o", "page.html")
     check(Path("page.html").is_fifo() and b"delivery ratio" in Path("page").read_bytes(), "a report")
 

@@ -31,7 +31,8 @@ def state(directory):
 def hard_links():
     run(TRACED, "one")
     before = contents("one")
-    for words in ["run", "s.ini", "--replications", 3, "-j", 1, "-o"], ["sensitivity", "s.ini", "-j", 1, "-o"], ["plot"]:
+    for words in (["run", "s.ini", "--replications", 3, "-j", 1, "-o"], ["sensitivity", "s.ini", "-j", 1, "-o"],
+                  ["plot"]):
         shutil.copytree("one", words[0], copy_function=os.link)
         text(*words, words[0])
         check(contents("one") == before, f"{words[0]} changes no file that has a second name")
@@ -140,7 +141,7 @@ def descriptors():
     os.mkfifo("pipe")
     for form in "md", "tex":
         ends(subprocess.run(["timeout", "20", BANYAN, "report", "r", "--format", form, "-o", "pipe"], text=True,
-                            capture_output=True, check=False), 2, "name a regular file", f"{form} is refused for a pipe")
+                            capture_output=True, check=False), 2, "name a regular file", f"{form} needs a file")
     check(not [*Path().rglob("plots")], "before any figure is drawn")
 
 
@@ -163,11 +164,11 @@ def traces_of_single_runs():
 
 def failed_runs():
     """A graph with so few links is often disconnected."""
-    sparse = STAR.replace("kind = star\nnodes = 11", "kind = erdos-renyi\nnodes = 20\ndegree = 3\ndisconnected = refuse")
+    sparse = STAR.replace("star\nnodes = 11", "erdos-renyi\nnodes = 20\ndegree = 3\ndisconnected = refuse")
     run(sparse, "r", "--replications", 10)
     text("report", "r")
     done = run(sparse, "r", "--replications", 10)
-    check("runs failed" in done.stderr and os.path.exists("r/report.html"), "runs that fail again leave the report", done)
+    check("runs failed" in done.stderr and os.path.exists("r/report.html"), "repeated failures keep the report", done)
 
     with sqlite3.connect("r/results.db") as db:     # as if the machine had killed a good run
         (good,), = db.execute("SELECT max(id) FROM run WHERE status = 'done'")
