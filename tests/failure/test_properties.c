@@ -97,7 +97,7 @@ static char *keys_of(const Failure *kind)
                        value && value->type == PARAM_LOSS ? "\nvalue = 50 %" : "", host || link ? "" : "\n" TARGETS, NULL);
 }
 
-/* A mesh with loss, queues and a crash, and a failure of this kind.  Without a kind, `keys` are other sections, or NULL. */
+/* A mesh with loss, queues and a crash, and a failure of this kind.  Without a kind, `keys` are other sections. */
 static RunResult *law_run(const Failure *kind, const char *keys, int seconds, uint32_t replication, uint32_t threads)
 {
     g_autofree char *section =
@@ -217,7 +217,8 @@ static void an_amount_without_a_node_changes_no_metric(gconstpointer data)
 /* Nodes that are to arrive later are down from the start, unless all begin up. */
 static char *late_keys(const Failure *kind)
 {
-    return keys_changed(kind, params_find(kind->variant.params, "begin") ? "at = 50 s\nbegin = up" : "at = 50 s", false);
+    bool can_begin_up = params_find(kind->variant.params, "begin");
+    return keys_changed(kind, can_begin_up ? "at = 50 s\nbegin = up" : "at = 50 s", false);
 }
 
 static void a_late_section_changes_no_metric(gconstpointer kind)

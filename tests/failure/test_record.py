@@ -39,7 +39,7 @@ lacks("a section that is off can come after the last publication",
 
 # ---- counts ----
 
-HALF = "[scenario] duration = 20 s; warmup = 10 s; [workload w] publications = 20; [failure a] kind = crash; nodes = 2; "
+HALF = STREAM + "[scenario] warmup = 10 s; [failure a] kind = crash; nodes = 2; "
 expect("the share that is down leaves out the warm-up", HALF + "at = 1 s; recover-after = 5 s", failure_a_down_share=0)
 expect("it agrees with the share that is up", HALF + "at = 1 s; recover-after = 12 s",
        failure_a_down_share=3 / 30, available_mean=27 / 30)
@@ -63,12 +63,12 @@ mentions("nor does one inside two others",
 
 LONG = STREAM + "[failure a] kind = crash; nodes = 2; at = 5 s; recover-after = 100 s; "
 mentions("the end of a crash can come after the run", LONG, "ends at 105 s, after the run ends")
-lacks("but not if a restart ends it earlier", LONG + "[failure r] kind = host-restart; target = n2; at = 8 s", "ends at")
+lacks("but not after an earlier restart", LONG + "[failure r] kind = host-restart; target = n2; at = 8 s", "ends at")
 mentions("a restart of a running node gets a note", LONG + "[failure r] kind = host-restart; target = n1; at = 8 s",
          "note: the failure 'r' restarted no node")
 
 notices = said(TEN + "[failure f] kind = arrivals; rate = 1 /s; session = 5 s; begin = down; at = 50 s")
-check("hit nothing" not in notices and "no effect" not in notices, "nodes that arrive after the end are missing", notices)
+check("hit nothing" not in notices and "no effect" not in notices, "nodes that arrive too late are missing", notices)
 
 ANY = "[overlay] kind = complete; [workload w] source = random-up; [failure a] kind = crash; count = 1; at = 3 s; "
 mentions("spare cannot protect sources that are drawn later", ANY + "spare = source",

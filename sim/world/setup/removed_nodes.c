@@ -7,7 +7,8 @@
 #include "world/setup/start.h"
 
 #define LEAVES_ONLY \
-    "disconnected = largest leaves only the nodes 0 to %u, with new numbers.  Use these numbers, or disconnected = keep."
+    "disconnected = largest leaves only the nodes 0 to %u, with new numbers.  Use these numbers, or " \
+    "disconnected = keep."
 
 static bool is_removed(const World *world, NodeId node)
 {
