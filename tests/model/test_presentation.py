@@ -57,17 +57,17 @@ def leading_metrics() -> None:
 
 def different_models() -> None:
     screen = screen_of("process b: start = 15 s", variant("socket", SOCKETS), variant("queue", QUEUE))
-    check(re.search(r"completed.* socket not measured queue 100", screen), "a socket has no such ratio", screen)
+    check(re.search(r"completed.* socket no ratio queue 100", screen), "a socket has no such ratio", screen)
 
     screen = screen_of(failure("host-crash", "b", 2.5, 5), variant("pubsub", PUBLISH),
                        variant("durable", AMQP, "amqp-queue r.q: durable = yes", "consumer c: ack = manual"))
-    check(re.search(r" durable 10 10 not measured", screen) and not re.search(r" durable [^a-z]* 0 0", screen),
+    check(re.search(r" durable 10 10 not used", screen) and not re.search(r" durable [^a-z]* 0 0", screen),
           "a broker has no counts for the copies of ZeroMQ", screen)
 
     # Each call blocks for 1 s and a round trip, and each put for a round trip.
     calls = variant("rpc", RPC, "rpc s: service-time = 1 s", "rpc-client k: calls = 10")
     screen = screen_of(calls, variant("queue", QUEUE))
-    check(re.search(r"blocked.* rpc [^a-z]*10\.2 .*queue [^a-z]* not measured 20\b", screen),
+    check(re.search(r"blocked.* rpc [^a-z]*10\.2 .*queue [^a-z]* not used 20\b", screen),
           "the time blocked is shown", screen)
     check("set loop = open" not in screen, "equal plans need no footnote", screen)
 

@@ -70,6 +70,12 @@ const char *const *work_metrics(const Samples *samples)
     return some_row_has_only(samples, WORK_COMPLETED, WORK_RECEIVED) ? both : received;
 }
 
+bool work_lacks_ratio(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    return work_is_measured(samples) && g_strv_contains(work_metrics(samples), metric) &&
+           !row_has(samples, variant, point, WORK_COMPLETED) && !row_has(samples, variant, point, WORK_RECEIVED);
+}
+
 /* ---- counts ---- */
 
 typedef struct {

@@ -7,12 +7,17 @@
 #define WORK_RECEIVED "received_ratio"
 #define WORK_TIME "due_to_done_mean_ms"
 
+#define WORK_NO_RATIO "no ratio" /* stands in place of these metrics, for example in a row of plain sockets */
+
 /* True if some row has one of the two ratios. */
 bool work_is_measured(const Samples *samples);
 
 /* Returns the ratio and then the time, ended by NULL.  The ratio is WORK_RECEIVED if a row has only that one; if another
  * row has only WORK_COMPLETED, there are both. */
 const char *const *work_metrics(const Samples *samples);
+
+/* True if `metric` is one of work_metrics(), and the row has neither ratio. */
+bool work_lacks_ratio(const Samples *samples, guint variant, guint point, const char *metric);
 
 /* True if some row has WORK_COMPLETED of both calls and messages. */
 bool work_mixes_kinds(const Samples *samples);

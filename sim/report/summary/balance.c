@@ -6,6 +6,7 @@
 #include "core/metric_text.h"
 #include "report/answer/answer.h"
 #include "report/format/rounding.h"
+#include "report/stored/model_use.h"
 #include "report/summary/summary_private.h"
 #include "scenario/metrics.h"
 
@@ -88,7 +89,7 @@ static SummaryColumn *column_of(const Summary *summary, const Model *model, cons
     SummaryColumn *column = column_new(summary->samples, metric, scale, 0);
     for (guint row = 0; row < summary->rows->len; row++) {
         if (!has_model(summary, row, model)) {
-            column_add_empty_cell(column, "not measured");
+            column_add_empty_cell(column, MODEL_NOT_USED);
             continue;
         }
 

@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/model_use.h"
+
+#include <string.h>
+
+#include "registry.h"
+#include "report/stored/settings.h"
+#include "scenario/ini.h"
+#include "scenario/metrics.h"
+
+static bool declares(const Model *model, const char *metric)
+{
+    for (const MetricName *own = model->metrics; own && own->name; own++)
+        if (strcmp(own->name, metric) == 0)
+            return true;
+    return false;
+}
+
+static bool has_counter(const Model *model, const char *metric)
+{
+    if (!model->books)
+        return false;
+
+    for (const MetricName *counter = accounting_metrics(model); counter->name; counter++) {
+        g_autofree char *name = g_strconcat(model->books, "_", counter->name, NULL);
+        if (strcmp(name, metric) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* `name` is NULL for any section of the model. */
+static bool has_section(const Ini *settings, const Model *model, const char *name)
+{
+    for (guint i = 0; i < settings->sections->len; i++) {
+        const Section *section = settings->sections->pdata[i];
+        for (const Variant *const *kind = model->sections; *kind; kind++)
+            if (strcmp(section->kind, (*kind)->name) == 0 && (!name || g_strcmp0(section->name, name) == 0))
+                return true;
+    }
+    return false;
+}
+
+bool model_is_unused(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    g_autofree char *base = measure_base(metric);
+    const char *bracket = strchr(metric, '[');
+    g_autofree char *section = bracket ? g_strndup(bracket + 1, strcspn(bracket + 1, "]")) : NULL;
+    if (!measure_is_built_in(base))
+        return false;
+
+    for (guint i = 0; models[i]; i++) {
+        if (declares(models[i], base))
+            return !has_section(settings_of(samples, variant, point), models[i], section);
+        if (has_counter(models[i], base))
+            return !has_section(settings_of(samples, variant, point), models[i], NULL);
+    }
+    return false;
+}

@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Tells which communication models a row uses, for tables that compare several. */
+#pragma once
+#include "report/stored/samples.h"
+
+/* Stands in place of a metric of a model or section that the row lacks. */
+#define MODEL_NOT_USED "not used"
+
+/* True if `metric` belongs to a communication model, or to one of its sections, that this row does not declare. */
+bool model_is_unused(const Samples *samples, guint variant, guint point, const char *metric);
