@@ -25,6 +25,9 @@ double burden_memory(const Scenario *scenario, Burden *largest);
 /* Returns the period below 1 us that causes the most events. */
 Burden burden_short_period(const Scenario *scenario);
 
+/* Estimates the seconds for storing what the figures show of one run; world_seconds() leaves them out. */
+double burden_drawn_seconds(const Scenario *scenario);
+
 /* ---- shared by estimate.c and burden.c ---- */
 
 /* Estimates the number of failures and repairs that a run plans, and keeps the section with the most in *largest. */

@@ -16,6 +16,20 @@ typedef struct {
  * NULL. */
 const MessageCost *message_cost(const Variant *kind, const void *config);
 
+/* The time that a protocol needs for the lists of stored publications in its periodic messages. */
+typedef struct {
+    const Protocol *protocol;
+    const char *key;   /* it limits the length of a list */
+    double common_ns;  /* for each entry that the receiver has too */
+    double missing_ns; /* for each other entry */
+    double choice_ns;  /* for each missing packet, whenever a node chooses one to request */
+} ListCost;
+
+const ListCost *list_cost(const Variant *kind); /* NULL if the protocol sends no lists */
+
+/* Returns the time for the messages of one join and one leave of a member, ns. */
+double session_cost_ns(const Variant *kind, const void *config);
+
 /* Estimates how many publications one message stands for; each of them has the cost. */
 double message_batch_size(const Variant *kind, const void *config, const RunSize *run);
 

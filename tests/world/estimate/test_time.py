@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import os
+import pathlib
 import re
 
-from lab import check, end, equal, text, write
+from lab import HERE, check, end, equal, text, write
 
 os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
 STREAM = ("[scenario]\nreplications = 1\n[network]\nlatency = uniform(10 ms, 100 ms)\nupload = 20 Mbit/s\nloss = 1 %\n"
@@ -41,4 +42,12 @@ tries = seconds(BURST) / seconds(BURST, "--set=scenario.drain=300 s")
 check(abs(tries / 2.55 - 1) < 0.1, "the tries of drain = auto count", tries)
 quick = BURST.replace("batch = 5 s", "batch = 50 ms")
 equal(seconds(quick), seconds(quick, "--set=scenario.drain=10 s"), "unless the first is long enough")
+
+# CPU seconds of tests/bench/commands/run on a busy machine, without link-time optimization.
+for name, measured in ("file-mesh", 3.7), ("file-gossip", 0.6), ("many-pieces", 2.6):
+    estimate = seconds(pathlib.Path(f"{HERE}/../../bench/commands/{name}.ini").read_text(encoding="utf-8"))
+    check(measured / 4 <= estimate <= 2 * measured, f"{name}: the lists of pieces count", estimate)
+
+FILE = pathlib.Path(f"{HERE}/../../bench/commands/file-tree.ini").read_text(encoding="utf-8")
+check(seconds(FILE) < seconds(FILE, "--set=scenario.drain=8000 s") / 3, "a first try that is given up counts in part")
 end()
