@@ -13,7 +13,7 @@ def alter(sql: str) -> None:
 
 
 run(write("s.ini", NETWORK + "[scenario]\ndefaults = 3\nreplications = 1\n[overlay]\nkind = ring\nnodes = 6\n"
-          "[protocol]\nkind = flood\n[workload w]\nkind = publish\n[failure f]\nkind = crash\nnodes = 1, 4\nat = 1 s\n"))
+          "[protocol]\nkind = flood\n[workload w]\nkind = publish\n"))
 alter("UPDATE meta SET value = '0.8.0' WHERE key = 'version'")
 
 notes = [line for line in banyan("run", "s.ini", "-o", "out").stderr.splitlines() if "0.8.0" in line]

@@ -68,7 +68,8 @@ shows(run("[nodes s]; members = 3; [sweep]; nodes.s.members = 2, 50 %; [record];
 
 run("[variant a]; [variant b]; network.latency = 1 ms; network.upload = 10 Mbit/s; "
     "[sweep]; overlay.arity = 2, 4; workload.w.size = 100 B, 10 kB", runs=2)
-shows(banyan("compare", "r", "--all"), r"\(children: 4\) changes between size = 100 B and 10 kB", "a crossover names its row")
+shows(banyan("compare", "r", "--all"), r"\(children: 4\) changes between size = 100 B and 10 kB",
+      "a crossover names its row")
 
 # One of about 26,000 deliveries is missed.
 SCREEN = run("publications = 2000; interval = 100 ms; " + CRASH + "nodes = 14; at = 5.01 s; "

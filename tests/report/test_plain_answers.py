@@ -49,14 +49,16 @@ def rare_failures():
     star = f"{FIXED}; loss = 1 %; [overlay]; kind = star; nodes = 21; [protocol]; kind = flood; {STREAM}"
     shows("the crash of a named leaf is not rare", "Crash of node 20",
           said(f"{star}; [failure f]; kind = crash; nodes = 20", "--strict"), never="oo few")
-    shows("a line names the variants that need more runs", r"Too few runs to sample rare failures \(tree\): use \d+ runs",
+    shows("a line names the variants that need more runs",
+          r"Too few runs to sample rare failures \(tree\): use \d+ runs",
           said(f"{RANDOM}; {ONE}; [overlay]; nodes = 121; [failure f]; kind = crash; count = 1; "
                "[variant tree]; overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree; "
                "[variant star]; overlay.kind = star; protocol.kind = tree"), never=r" \? ")
 
 
 def what_is_judged():
-    status, screen = said(f"precision = 3 %; {RANDOM}; {TREE}; {STREAM}; [failure f]; kind = crash; count = 2; at = 3.9 s")
+    crash = f"{RANDOM}; {TREE}; {STREAM}; [failure c]; kind = crash"
+    status, screen = said(f"precision = 3 %; {crash}; count = 2; at = 3.9 s")
     low, high = map(float, re.search(r" (\d+\.\d)-(\d+\.\d) ", screen).groups())
     check(status == 0 and high - low <= 6.2, "precision applies to the printed interval, apart from rounding", screen)
 
@@ -72,8 +74,7 @@ def what_is_judged():
     shows("but a lower one", "met: 1 of 1", said(f"{gap}; op = ge; value = 100"), never="not proven")
 
     shows("a long table does not round 418 of 420 deliveries up", r" 99\.5 \(",
-          said(f"seed = 7; replications = 3; {RANDOM}; {TREE}; {STREAM}; [failure c]; kind = crash; count = 1; at = 4.4 s",
-               "--metric", "delivery_ratio"))
+          said(f"seed = 7; replications = 3; {crash}; count = 1; at = 4.4 s", "--metric", "delivery_ratio"))
 
 
 def incomplete_pairs():

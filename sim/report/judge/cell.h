@@ -38,7 +38,6 @@ typedef struct {
     Estimate estimate;   /* `count` is the number of its runs; with `cut`, it is a lower bound */
     guint marks;         /* without those of its row */
     const char *missing; /* static words in place of the value, such as "source down"; else NULL */
-    bool has_equal_runs; /* they are random, but agree; `estimate` then has no width, unlike the exported interval */
 } JudgedCell;
 
 JudgedCell cell_judge(const Samples *samples, guint variant, guint point, const char *metric);

@@ -47,7 +47,8 @@ static bool newest_would_help(const Plan *plan, const Samples *samples, uint32_t
 {
     int v = samples_find(samples->variants, plan->variants[variant]);
     int p = samples_find(samples->points, plan->points[point].json);
-    if (v < 0 || p < 0 || settings_defaults(&plan->scenarios[variant * plan->point_count + point]->settings) == DEFAULTS_NEWEST)
+    if (v < 0 || p < 0 ||
+        settings_defaults(&plan->scenarios[variant * plan->point_count + point]->settings) == DEFAULTS_NEWEST)
         return false;
 
     bool source_was_down = samples_value(samples, (guint)v, (guint)p, "publications_skipped") > 0;

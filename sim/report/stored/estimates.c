@@ -45,7 +45,8 @@ static Estimate observed_ratio(const Samples *samples, guint variant, guint poin
     g_autofree double *above = g_new(double, runs + 1), *below = g_new(double, runs + 1);
     for (guint i = 0; i < runs; i++) {
         const Sample *run = i < count ? &list[i] : &fruitless[i - count];
-        if (isnan(run->numerator) || isnan(run->denominator)) continue;
+        if (isnan(run->numerator) || isnan(run->denominator))
+            continue;
         above[known] = run->numerator;
         below[known++] = run->denominator;
     }
@@ -75,7 +76,8 @@ double samples_trials(const Samples *samples, guint variant, guint point, guint 
     guint count;
     const Sample *list = samples_of(samples, variant, point, metric, &count);
     double trials = 0;
-    for (guint i = 0; counts && i < count; i++) trials += list[i].denominator;
+    for (guint i = 0; counts && i < count; i++)
+        trials += list[i].denominator;
     return trials;
 }
 
@@ -281,7 +283,8 @@ Estimate samples_reported(const Samples *samples, guint variant, guint point, co
 Estimate samples_named(const Samples *samples, guint variant, guint point, const char *metric)
 {
     int m = samples_find(samples->metrics, metric);
-    if (m < 0) return (Estimate){ .value = NAN, .low = NAN, .high = NAN };
+    if (m < 0)
+        return (Estimate){ .value = NAN, .low = NAN, .high = NAN };
     return samples_mean(samples, variant, point, (guint)m);
 }
 
@@ -296,7 +299,8 @@ bool samples_extremes(const Samples *samples, guint metric, double *least, doubl
     const double *known = g_hash_table_lookup(samples->extremes, samples_metric(samples, metric));
     *least = known ? known[0] : NAN;
     *most = known ? known[1] : NAN;
-    if (known) return !isnan(*least);
+    if (known)
+        return !isnan(*least);
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         double mean = samples_mean(samples, i / samples->points->len, i % samples->points->len, metric).value;
         *least = fmin(*least, mean);

@@ -12,13 +12,13 @@ double risks_runs_needed(const Risks *risks, const Estimate *reached);
 double risks_possible_loss(const Risks *risks, const Estimate *reached);
 
 typedef struct Doubt {
-    Exposure exposure;       /* without `receivers`; use samples_exposure() */
-    double runs_needed;      /* the replications to use if rare failures could change the result noticeably; else 0 */
-    bool ended_early;        /* a run ended while publications were in flight */
-    bool load_unchecked;     /* the stream was too short for a check of the load */
-    bool starts_with_crash;  /* most runs have the remark REMARK_START, */
-    bool starts_unformed;    /* REMARK_FORMING, */
-    bool repairs_too_late;   /* or REMARK_LATE_REPAIR */
+    Exposure exposure;      /* without `receivers`; use samples_exposure() */
+    double runs_needed;     /* the replications to use if rare failures could change the result noticeably; else 0 */
+    bool ended_early;       /* a run ended while publications were in flight */
+    bool load_unchecked;    /* the stream was too short for a check of the load */
+    bool starts_with_crash; /* most runs have the remark REMARK_START, */
+    bool starts_unformed;   /* REMARK_FORMING, */
+    bool repairs_too_late;  /* or REMARK_LATE_REPAIR */
 } Validity;
 
 /* The validity of a variant at a sweep point; it belongs to `samples`. */

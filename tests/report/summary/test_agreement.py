@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Terminal, report, figure, `compare`, `tune`, goals and files have the same numbers and marks, as far as each shows them.
+"""Terminal, report, figure, `compare`, `tune`, goals and files agree, as far as each shows a number or mark.
 
 There are 6 random scenarios, or 40 with "-m slow"."""
 import collections

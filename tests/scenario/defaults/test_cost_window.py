@@ -143,7 +143,7 @@ def what_is_said() -> None:
         return "add defaults = 3" in banyan("run", scenario(*keys), "-o", "out", "--fresh", "-j", 1).stderr
 
     small, second = f"{TREE}; overlay.nodes = 7", "scenario.defaults = 2"
-    check(has_note(small, second, "scenario.drain = 30 s"), "a note suggests the newest defaults if most of a run is idle")
+    check(has_note(small, second, "scenario.drain = 30 s"), "a note suggests new defaults if most of a run is idle")
     check(not has_note(small, second, "workload.w.publications = 30"), "but not otherwise")
     check(not has_note(small, "scenario.drain = 30 s"), "nor with cost-window = stream")
     check(not has_note(MESH, second, "scenario.drain = 30 s; protocol.kind = plumtree"), "nor without background")
