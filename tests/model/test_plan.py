@@ -131,7 +131,8 @@ def screens() -> None:
 
 def earlier_results() -> None:
     Path("old").mkdir()
-    Path("old/results.db").write_bytes(gzip.decompress(Path(f"{HERE}/../released/1.0.0/calls/results.db.gz").read_bytes()))
+    packed = Path(f"{HERE}/../released/1.0.0/calls/results.db.gz").read_bytes()
+    Path("old/results.db").write_bytes(gzip.decompress(packed))
     line = "left out the calls"
     screen = " ".join(text("compare", "old").split())
     check("completion" in screen and "due to done" not in screen, "results of 1.0.0 keep their time", screen)
