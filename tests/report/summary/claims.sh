@@ -32,7 +32,7 @@ says runs-without-value '[0-9]\+ .*\+ Source down in [0-9-]+ of 10 runs' "runs w
 says deadline 'deadline .*stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*only the deliveries that took place' "a p99 says which deliveries it covers"
 has 'far: .* healthy 100\.0 .* stalled( [0-9.]+)* 0\.0 ' "a node set that the mean hides has a column"
 shows 0 'deadline 500 ms' "the set-up follows --set" joined run "$cases/deadline.ini" --fresh --set scenario.deadline=500ms
-says cut-off '> Lower bound: deliveries still pending.* >9,6[0-9]{2}\*' "a latency that the end has cut is a lower bound"
+says cut-off '> Lower bound: deliveries still pending.* >9\.6[0-9]\*' "a latency that the end has cut is a lower bound"
 shows 0 ',latency_max_ms,512[0-9]{2}[,.]' "which a longer run exceeds: 63 uploads and a download of 0.8 s" \
     joined run "$cases/cut-off.ini" --fresh --set scenario.drain=60s --format csv
 says held 'note: the run may have ended too early.* longer drain' "a plug-in may still hold a publication" \

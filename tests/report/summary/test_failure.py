@@ -51,7 +51,7 @@ def report() -> str:
 def headline() -> None:
     shown = case("crash-sweep", *SMALL, "--set", "record.deliveries=yes")
     during, whole = percent_since(10, "tree", "%0.5%"), percent_since(0, "tree", "%0.5%")
-    has(shown, rf"50 % tree \S+ {during:.1f} \S+ \S+ to the end .* whole .* 50 % tree {whole:.1f} ",
+    has(shown, rf"50 % tree \S+ {during:.1f} \S+ \S+ \S+ to the end .* whole .* 50 % tree {whole:.1f} ",
         "the main table has the ratio during the failure, and the second that of the whole stream")
 
     text("plot", "out")
@@ -84,9 +84,9 @@ def drops() -> None:
     equal(means("delivery_drop_ms"), [length for length, in below], "the drop is measured in each run")
     _, _, (median,), _ = query("out")("SELECT value / 1000 FROM metric JOIN run ON id = run "
                                       "WHERE name = 'delivery_drop_ms' AND variant = 'random-time' ORDER BY 1")
-    has(shown, rf"random-time (\S+ ){{4}}{median:g} ", "and the table shows its upper median")
+    has(shown, rf"median\) random-time (\S+ ){{3}}{median:g} ", "and the table shows its upper median")
 
-    has(case("loss-only", "--replications", 3), r"median\) 0 (\S+) \1 \S+ \S+ none ", "loss alone is no drop")
+    has(case("loss-only", "--replications", 3), r"median\) 0 (\S+) \1 \S+ \S+ \S+ none ", "loss alone is no drop")
 
     source = Path(HERE, "failure/repair-time.ini").read_text() + "[plot p]\ny = delivery_drop_ms\nx = variant\n"
     text("run", write("s.ini", source), "-o", "out", "--fresh", "-j", 1, "--replications", 4)
@@ -143,12 +143,12 @@ def marks() -> None:
              "nodes = 10\nat = 4.5 s\n[variant leaf]\noverlay.kind = chain\n"
              "[variant relay]\noverlay.kind = chain\nfailure.f.nodes = 4\n")
     shown = text("run", write("s.ini", chain), "-o", "out", "--fresh", "-j", 1)
-    has(shown, r" leaf 90\.0 100\.0 exact 100\.0 none relay \S+ 33\.3 .* leaf 97\.3 [\d.]+ .* relay \S+ [\d.]+\* ",
-        "the mark on the latency follows the headline, although the whole stream has only 180 of 185 deliveries")
+    has(shown, r" leaf 90\.0 100\.0 exact 100\.0 9\.00 none relay \S+ 33\.3 exact 33\.3 3\.00\* .* leaf 97\.3 [\d.]+\* ",
+        "the mark on a latency follows the ratio of the same publications: the whole stream has 180 of 185 deliveries")
     has(report(), "Before. includes.*nodes that were up at the publication", "the report explains the 5 of 50 misses")
 
     has(text("compare", "out", "--against", "relay"),
-        r"difference relay 33\.3 10\.0\* \S+ leaf 100\.0 \+66\.7 9\.00 −1\.0 \d",
+        r"difference relay 33\.3 3\.00\* \S+ leaf 100\.0 \+66\.7 9\.00 \+6\.00 \d",
         "compare begins with the means of the baseline, whose marks no other row inherits")
     text("plot", "out")
     with open("out/plots/data/summary.tsv", newline="") as file:
