@@ -71,13 +71,17 @@ def headline_of(text):
     return "delivery_ratio_failure" if "\nat = " in text else METRICS[0]    # all these begin in mid-stream
 
 
+def latency_of(text):
+    return METRICS[1] if headline_of(text) == METRICS[0] else "latency_failure_p99_ms"
+
+
 def expected_rows(text, results):
     """The rows of summary.csv that the figure shows, by metric and variant: all values of the first swept key, at the
     last value of the second.  A single variant has a curve for each value of the second key."""
     swept = re.search(r"\[sweep\]\n.*\n([\w.]+) =", text)
     with open(results / "summary.csv", newline="") as file:
         rows = [row for row in csv.DictReader(file) if row["mean"]]
-    rows = [row for row in rows if row["metric"] in (headline_of(text), *METRICS[1:])]
+    rows = [row for row in rows if row["metric"] in (headline_of(text), latency_of(text), METRICS[2])]
     if swept and text.count("[variant") == 1:
         rows.sort(key=lambda row: json.loads(row["point"])[swept[1]])
     elif swept:
@@ -130,7 +134,7 @@ def check_summary(text, results):
             assert math.isclose(float(mark["low"]), max(factor * low, 0), rel_tol=1e-6), fault
             assert math.isclose(float(mark["high"]), factor * high, rel_tol=1e-6), fault
 
-        partial = row["metric"] == METRICS[1] and ratios[row["variant"], row["point"]] < 0.99
+        partial = row["metric"] == latency_of(text) and ratios[row["variant"], row["point"]] < 0.99
         assert int(mark["hollow"]) == partial, fault
 
 

@@ -81,6 +81,10 @@ def one_period():
         equal("whole stream" in screen(OUTAGE + keys), by_failure,
               f"with {what}, the {'failure' if by_failure else 'whole stream'} leads")
 
+    shown = screen(TREE + "[failure f] kind = crash; nodes = 14; [variant a]; "
+                   "[variant b] failure.g.kind = crash; failure.g.nodes = 1; failure.g.at = 5 s")
+    has(shown, r" a .*100\.0# .* whole stream", "a baseline without a failure in mid-stream has no other period")
+
 
 def pooled_costs():
     screen("[scenario] replications = 5; [overlay] kind = kary-tree; arity = 2; nodes = 31; "

@@ -16,6 +16,7 @@ from pathlib import Path
 from lab import SLOW, banyan, check, end, query, text, write
 
 MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
+LATENCY_OF = {"delivery_ratio": "latency_p99_ms", "delivery_ratio_failure": "latency_failure_p99_ms"}
 HEADLINES = ("during failure", "during", "delivery ratio (%)")
 COLUMNS = {"during failure": ("delivery_ratio_failure", "mean"), "during": ("delivery_ratio_failure", "mean"),
            "delivery ratio to nodes that are up (%): before": ("delivery_ratio_before", "mean"),
@@ -25,6 +26,7 @@ COLUMNS = {"during failure": ("delivery_ratio_failure", "mean"), "during": ("del
            "delivery ratio (%)": (MAIN[0], "mean"), "latency p50 (ms)": (MAIN[1], "mean"),
            "latency p99 (ms)": (MAIN[2], "mean"), "all messages per delivery": (MAIN[3], "pooled"),
            "bytes per byte delivered": (MAIN[4], "pooled"), "maximum latency (ms)": ("latency_max_ms", "mean"),
+           "latency p99 during failure (ms)": ("latency_failure_p99_ms", "mean"),
            "delivery ratio, nodes that stayed up (%)": ("delivery_ratio_stayed", "mean")}
 COLUMNS.update({heading.replace("(ms)", "(s)"): column for heading, column in COLUMNS.items()})
 TREE, MESH = "overlay.kind = kary-tree;overlay.arity = 3", "overlay.kind = random-regular;overlay.degree = 4"
@@ -88,6 +90,10 @@ def headline_of(row):
     return next(COLUMNS[heading][0] for heading, _ in row.cells if heading in HEADLINES)
 
 
+def leading(row):
+    return [headline_of(row), LATENCY_OF[headline_of(row)], MAIN[4]]
+
+
 def cells_of(row):
     return {COLUMNS[heading][0]: cell for heading, cell in row.cells if heading in COLUMNS}
 
@@ -103,8 +109,9 @@ def median_drop(row):
 
 
 def check_json(row, metrics):
-    headline = metrics[headline_of(row)]["mean"]
+    unit = None     # the first column of a group has it for all
     for heading, cell in row.cells:
+        unit = next(iter(re.findall(r"\((m?s)\)", heading)), unit)
         if heading == "95 % CI":
             continue
         name, field = COLUMNS[heading]
@@ -118,10 +125,11 @@ def check_json(row, metrics):
 
         digits = cell.strip(">*+").replace(",", "")
         is_share = name.startswith("delivery_ratio")       # a share may be rounded down
-        in_seconds = name.startswith("latency") and any("(s)" in other for other, _ in row.cells)
+        in_seconds = name.startswith("latency") and unit == "s"
         error = metrics[name][field] * (100 if is_share else 1e-3 if in_seconds else 1) - float(digits)
         assert -0.501 <= error * 10 ** len(digits.partition(".")[2]) <= (1 if is_share else 0.501), (row, metrics[name])
-        assert ("*" in cell) == (name.startswith("latency") and headline < 0.99), (row, name)
+        ratio = metrics["delivery_ratio_failure" if "failure" in name else MAIN[0]]["mean"]
+        assert ("*" in cell) == (name.startswith("latency") and ratio < 0.99), (row, name)
         seen.update(set(cell) & set(">*+"))
 
 
@@ -144,7 +152,7 @@ def check_figure(row, metrics):
     with open("out/plots/data/summary.tsv", newline="") as file:
         marks = [mark for mark in csv.DictReader(file, delimiter="\t")
                  if mark["variant"] == row.variant and row.upload.split()[0] in mark["sweep point"]]
-    assert [mark["metric"] for mark in marks] == [headline_of(row), *MAIN[2::2]], marks
+    assert [mark["metric"] for mark in marks] == leading(row), marks
 
     cells = cells_of(row)
     for mark, field in zip(marks, ["mean", "mean", "pooled"]):
@@ -154,18 +162,18 @@ def check_figure(row, metrics):
         assert int(mark["hollow"]) == ("*" in cell), (mark, row)
 
     assert caption_names("Overload", row) == ("!" in row.marks), row
-    assert caption_names("Runs ended early", row) == (">" in cells[MAIN[2]]), row
+    assert caption_names("Runs ended early", row) == (">" in cells[leading(row)[1]]), row
 
 
 def check_compare(rows):
     baselines = {row.upload: row for row in rows if row.variant == rows[0].variant}
     for row, (variant, marks, cells) in zip(rows, terminal_rows(text("compare", "out"), len(rows))):
         base = baselines[row.upload]
-        own, of_base = (cells_of(each)[MAIN[2]] for each in (row, base))
+        own, of_base = (cells_of(each)[leading(row)[1]] for each in (row, base))
         assert (variant, marks) == (row.variant, row.marks), (marks, row)
         assert "unfinished" in cells or ("*" in "".join(cells)) == ("*" in own), (cells, row)
         if row is base:
-            assert cells == [cells_of(row)[name] for name in (headline_of(row), *MAIN[2::2])], (cells, row)
+            assert cells == [cells_of(row)[name] for name in leading(row)], (cells, row)
         else:
             assert ("unfinished" in cells) == (">" in own + of_base), (cells, row, base)
 

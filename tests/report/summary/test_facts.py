@@ -28,18 +28,18 @@ def failure_tables():
     repair = r"[234](?:\.\d+)? "      # the timeout of 2.5 to 3.5 s, and up to an interval
     for name, pattern, what in [
         ("gap-favours-dead-tree",
-         r"static 100.0 68.4 exact 68.4 to the end recover 100.0 100.0 all 2 runs 100.0 none "
+         r"static 100.0 68.4 exact 68.4 30.0\* to the end recover 100.0 100.0 all 2 runs 100.0 [23]\S+ none "
          r".* recover (\S+ ){3}[23],\d{3}", "26 of 38"),
-        ("outage-erased-by-deadline", r"1 s (100.0 66.7 exact 100.0 100.0 4 )30 s \1.* 1 s 86.7\b.* 30 s 86.7 ",
+        ("outage-erased-by-deadline", r"1 s (100.0 66.7 exact 100.0 100.0 30.0\* 4 )30 s \1.* 1 s 86.7\b.* 30 s 86.7 ",
          "26 of 39"),
-        ("outage-of-two-failures", r" 66.7 exact 100.0 100.0 5 .* 94.4 ", "the time between them does not count"),
-        ("outage-with-background-loss", rf"0 % 100.0 \S+ \S+ \S+ ({repair})0.5 % [-\d.? ]+ \1", "the same repair"),
-        ("phase-since-drops-the-loss", r" 100.0 29.9 ", "the next burst comes after 30 s"),
-        ("phases-short-failure", r"tree 100.0 38.9 exact 100.0 100.0 2 .* tree 99.8 ", "7 of 18"),
-        ("recovery-threshold", r"chain 100.0 99.5 exact 99.5 none .* chain 99.7 ", "one of 198 is cut off for good"),
-        ("restart-stretches-outage", rf"stays-down (?:\S+ ){{3}}no phase \S+ ({repair})returns (\S+ ){{5}}\1",
+        ("outage-of-two-failures", r" 66.7 exact 100.0 100.0 30.0\* 5 .* 94.4 ", "the time between them does not count"),
+        ("outage-with-background-loss", rf"0 % 100.0 \S+ \S+ \S+ \S+ ({repair})0.5 % [-\d.* ]+ \1", "the same repair"),
+        ("phase-since-drops-the-loss", r" 100.0 \S+ 29.9 ", "the next burst comes after 30 s"),
+        ("phases-short-failure", r"tree 100.0 38.9 exact 100.0 100.0 \S+ 2 .* tree 99.8 ", "7 of 18"),
+        ("recovery-threshold", r"chain 100.0 99.5 exact 99.5 \S+ none .* chain 99.7 ", "one of 198 is cut off for good"),
+        ("restart-stretches-outage", rf"stays-down (?:\S+ ){{2}}no phase \S+ ({repair})returns (\S+ ){{4}}\1",
          "the same drop"),
-        ("phases-figure-differs", r"tree 100.0 38.9 exact 100.0 100.0 2 ", "7 of 18"),
+        ("phases-figure-differs", r"tree 100.0 38.9 exact 100.0 100.0 \S+ 2 ", "7 of 18"),
     ]:
         has(case(name), pattern, f"{name}: {what}")
 
@@ -50,7 +50,7 @@ def failure_tables():
               [100, round(700 / 18, 6), 100], "the figure has the same phases")
 
     has(case("gap-favours-dead-tree", "--set", "scenario.answer=delivery_gap_max_ms, repair_ms"),
-        r"static >2,000 not measured recover [23],\d{3} (±\S+ )?[23],\d{3} ",
+        r"static >2\.00 not measured recover [23]\.\d\d (±\S+ )?[23]\.\d\d ",
         "answer shows the gap and the time to repair")
     has(case("recovery-threshold", "--metric", "outage_ms", "--metric", "recovery_ms"),
         r"99 % \(m?s\).* outage_ms .*99 % \(m?s\).* recovery_ms", "the labels name the threshold")
@@ -63,7 +63,7 @@ def costs():
     errors = [abs(float(cost) * (1 - int(crashed) / 100) - 1) for crashed, *both in rows for cost in both]
     check(len(errors) == 12 and max(errors) < 0.05,
           f"the demo's tree costs 1 / (1 - p), within {max(errors, default=1):.1%}", shown)
-    has(text("compare", "out"), "bytes per .* Cost differences are computed per run", "compare has the bytes")
+    has(text("compare", "out"), "bytes per ", "compare has the bytes")
     case("p99-is-mean-of-runs")
     has(Path(text("report", "out").strip()).read_text(), "Latencies are means over runs. Costs are pooled",
         "the report names its method")

@@ -24,6 +24,8 @@ CELL = r" +(>?[\d,.]+[*+#]*|–)"
 REASON = r"(source down|no receiver|no delivery) *$"
 INTERVAL = r"(?: +(?:([\d.]+)-([\d.]+)|all \d+ runs|exact))?"
 ROW = re.compile(CELL + INTERVAL + 2 * CELL + r"(?: +±([\d,.]+))?" + 2 * CELL + "$")
+OF_FAILURE = ["delivery_ratio_failure", "latency_failure_p99_ms"]
+FAILURE_ROW = re.compile(CELL + INTERVAL + "()" + CELL + r"(?: +±([\d,.]+))?" + 2 * CELL + "$")     # it has no p50
 STREAM = [*MAIN[:3], "latency_max_ms", *MAIN[3:]]
 CAN_PLOT = shutil.which("gnuplot")
 CHAIN = """[network]
@@ -80,7 +82,8 @@ def check_cell(cell, name, row):
     else:
         assert len(digits.replace(".", "").lstrip("0")) >= 3, fault
     assert abs(float(digits) - mean) <= tolerance, fault
-    assert ("*" in cell) == (name.startswith("latency") and float(row["delivery_ratio_failure"]["mean"]) < 0.99), fault
+    ratio = OF_FAILURE[0] if name in OF_FAILURE else MAIN[0]
+    assert ("*" in cell) == (name.startswith("latency") and float(row[ratio]["mean"]) < 0.99), fault
 
 
 def with_dashes(text, columns):
@@ -98,18 +101,20 @@ def check_stream_table(text):
 
 
 def check_main_table(text):
-    lines = with_dashes(text, len(MAIN)).split("\n\n")[1].splitlines()
-    printed = [found.groups() for line in lines if (found := ROW.search(line))]
     stored = in_units_of(text.split("\n\n")[1], stored_rows())
+    of_failure = any("delivery_ratio_during" in row for row in stored)
+    headline, tail = OF_FAILURE if of_failure else MAIN[:3:2]
+
+    lines = with_dashes(text, len(MAIN) - of_failure).split("\n\n")[1].splitlines()
+    printed = [found.groups() for line in lines if (found := (FAILURE_ROW if of_failure else ROW).search(line))]
     assert len(printed) == len(stored) > 0, text
 
-    headline = "delivery_ratio_failure" if any("delivery_ratio_during" in row for row in stored) else MAIN[0]
-
     for (ratio, low, high, p50, p99, spread, *costs), row in zip(printed, stored):
-        for name, cell in zip([headline, *MAIN[1:]], [ratio, p50, p99, *costs]):
-            check_cell(cell, name, row)
+        for name, cell in zip([headline, MAIN[1], tail, *MAIN[3:]], [ratio, p50, p99, *costs]):
+            if cell:
+                check_cell(cell, name, row)
         if spread:      # it has two digits
-            width = float(row[MAIN[2]]["ci_high"]) - float(row[MAIN[2]]["ci_low"])
+            width = float(row[tail]["ci_high"]) - float(row[tail]["ci_low"])
             assert abs(2 * float(spread.replace(",", "")) / width - 1) <= 0.05, text
 
         ends = [100 * float(row[headline][end] or 0) for end in ("ci_low", "ci_high")]
@@ -242,9 +247,9 @@ def phases_follow_the_scenario():
     """While node 4 of the chain is down, 3 of the other 9 receivers have a path.  That leaves 102 of 186 deliveries,
     or 158 of 194 if it is down for only 6 of the 20 publications."""
     crash = CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
-    assert re.search(r" 100\.0 33\.3 exact 33\.3 to the end whole .* 54\.8 ", text := written(crash)), text
+    assert re.search(r" 100\.0 33\.3 exact 33\.3 3\.00\* to the end .* whole .* 54\.8 ", text := written(crash)), text
     text = written(crash + "recover-after = 6 s")
-    assert re.search(r" 100\.0 33\.3 exact 100\.0 100\.0 6 whole .* 81\.4 ", text), text
+    assert re.search(r" 100\.0 33\.3 exact 100\.0 100\.0 3\.00\* 6 .* whole .* 81\.4 ", text), text
     assert "whole stream" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
 
 
