@@ -73,7 +73,7 @@ def one_period():
     for what, keys, by_failure in (
             ("another start", "[sweep] failure.f.at = 5 s, 30 s", False),
             ("a start at 0 s", "[sweep] failure.f.at = 0 s, 30 s", False),
-            ("a second, later failure", other + "failure.g.kind = crash; failure.g.nodes = 14; failure.g.at = 20 s", False),
+            ("a later failure", other + "failure.g.kind = crash; failure.g.nodes = 14; failure.g.at = 20 s", False),
             ("another spelling", other + "failure.f.at = 5000 ms", True),
             ("other nodes", other + "failure.f.nodes = 2", True),
             ("another rate of publications", other + "workload.w.interval = 500 ms", True),
@@ -142,8 +142,8 @@ def members_that_leave():
 def missing_receivers():
     shown = screen("[scenario] replications = 6; [workload w] group = g; publications = 70; "
                    "[group g] members = 1..2; session = 60 s; downtime = 10 s")
-    shown += screen("[scenario] replications = 10; [overlay] kind = kary-tree; arity = 2; nodes = 31; [workload w] group = g; "
-                    "[group g] members = 15..30; topics = 8; topics-per-node = 1")
+    shown += screen("[scenario] replications = 10; [overlay] kind = kary-tree; arity = 2; nodes = 31; "
+                    "[workload w] group = g; [group g] members = 15..30; topics = 8; topics-per-node = 1")
     has(shown, r"Some publications had no receiver in \d+ of", "runs that deliver are not called empty")
     check("No receiver in" not in shown, "in no case", shown)
 
