@@ -1,8 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An interval contains the true mean, even if all runs together expect only about one miss, or one success.
 
-Each scenario has a seed whose ten runs show no such event.  With "-m slow", 200 seeds measure the coverage."""
-from lab import SLOW, ask, check, end, write
+Each scenario has a seed whose ten runs show no such event.  With "-m slow", 200 experiments measure the coverage."""
+import contextlib
+import json
+import shutil
+import sqlite3
+from pathlib import Path
+
+from lab import SLOW, ask, check, end, run, text, write
 
 ONE = "[workload w]; kind = publish; publications = 1"
 CASES = {  # the seed, the metric, its true mean, and the scenario
@@ -35,6 +41,18 @@ def estimate(seed, metric):
     return result["variants"][0]["metrics"][metric]
 
 
+def experiments(metric):
+    """Each ten runs of one long result become a variant, for which `merge` writes the interval."""
+    run("s.ini", "-j", 1, "--replications", 2000, "--set=record.series=no")
+    with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
+        db.execute("UPDATE run SET variant = 'v' || (replication / 10), replication = replication % 10")
+        db.execute("UPDATE meta SET value = value || ? WHERE key = 'scenario'",
+                   ["".join(f"[variant v{number}]\n" for number in range(200))])
+    shutil.rmtree("merged", ignore_errors=True)
+    text("merge", "out", "-o", "merged")
+    return [row["metrics"][metric] for row in json.loads(Path("merged/summary.json").read_text())["variants"]]
+
+
 def covers(found, truth):
     return found["ci95"][0] <= truth <= found["ci95"][1]
 
@@ -44,6 +62,6 @@ for what, (seed, metric, truth, scenario) in CASES.items():
     found = estimate(seed, metric)
     check(found["mean"] in (0, 1) and covers(found, truth), what, found)
     if SLOW:
-        covered = sum(covers(estimate(other, metric), truth) for other in range(1, 201))
+        covered = sum(covers(one, truth) for one in experiments(metric) if one["n"] == 10)
         check(covered >= 180, f"{covered} of 200 intervals contain {truth:.4f}")
 end()
