@@ -108,7 +108,7 @@ class Results:
 
     @staticmethod
     def factor(label):
-        label = label.replace("messages lost (%)", "")
+        label = label.replace("messages lost in the network (%)", "")
         return next((factor for unit, factor in FACTORS.items() if f"({unit})" in label), 1)
 
     def check_summary(self):

@@ -115,7 +115,7 @@ static void durations_of_a_sweep_become_numbers_with_a_unit(Made *made, gconstpo
     made_scenario(made, "[plot p]\ny = latency_p99_ms\n");
     made_runs(made, two, (char *[]){ "{\"network.latency\": \"1 s\"}", "{\"network.latency\": \"250 ms\"}", NULL });
     g_autofree char *svg = drawn_file(made, "p.svg"), *data = made_text(made, "data/p.tsv");
-    assert_text(svg, "latency (s)");
+    assert_text(svg, "network latency (s)");
     assert_text(svg, "latency p99 (ms)");
     const char *small = strstr(data, "tree\t0.25\t"), *large = strstr(data, "tree\t1\t");
     g_assert_true(small && large && small < large);                 /* ascending, not in the order of the file */

@@ -136,7 +136,9 @@ async function group() {
     await browser.size(1300, 950);
     await browser.run(`const input = document.querySelector("#time input"); input.value = 0; input.dispatchEvent(new Event("input"))`);
     const looks = await browser.run(`const { overlay } = panels[0], ratio = overlay.ratio;
-        const inkAt = (n) => overlay.pen.getImageData((overlay.px[n] - overlay.dot) * ratio, (overlay.py[n] - overlay.dot) * ratio,
+        const copy = new OffscreenCanvas(overlay.canvas.width, overlay.canvas.height).getContext("2d", { willReadFrequently: true });
+        copy.drawImage(overlay.canvas, 0, 0);
+        const inkAt = (n) => copy.getImageData((overlay.px[n] - overlay.dot) * ratio, (overlay.py[n] - overlay.dot) * ratio,
             2 * overlay.dot * ratio, 2 * overlay.dot * ratio).data.filter((value, i) => i % 4 === 3 && value > 0).length;
         const symbols = [...document.querySelectorAll("#pair .counts:first-of-type")[0].querySelectorAll("svg")].map((e) => e.innerHTML);
         return { waiting: inkAt(overlay.receivers.at(-1)), aside: inkAt([...overlay.aside].at(-1)), symbols, about: variants.map((v) => v.about) }`);
