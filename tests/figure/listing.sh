@@ -58,6 +58,6 @@ equals "$(cells nodes-reached 1 'int($3)')" "$(awk -F , '$3 == "delivery_ratio" 
     "phases that only some runs have are not drawn"
 
 draw constant
-[ -s "$plots/sent.svg" ] && ! grep -q 'sent\|summary' list
-outcome $? "without publications there is no summary, and a constant figure is only written"
+[ -s "$plots/sent.svg" ] && ! grep -q sent list
+outcome $? "without publications too, a constant figure is only written"
 echo "1..$n"

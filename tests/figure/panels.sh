@@ -70,10 +70,10 @@ draw zipped '[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' 'uploa
     'kind = publish' 'interval = 100 ms' 'publications = 40' '[protocol]' 'kind = flood' '[overlay]' 'nodes = 5' \
     '[variant tree]' 'overlay.kind = kary-tree' '[variant mesh]' 'overlay.kind = random-regular' '[sweep]' \
     'overlay.arity = 2, 4' 'overlay.degree = 2, 4' 'zip = yes' '[plot p]'
-equals "$(count summary '^children / neighbors$') $(count summary 'varied|verload') $(count p verload)" "3 1 0" \
+equals "$(count summary '^children per node /') $(count summary 'varied|verload') $(count p verload)" "3 1 0" \
     "the axis names both zipped keys, and only the summary names the overload"
 for figure in summary p; do
-    says $figure 'delays grow or messages are lost \(tree at children = 4[^;]*; mesh at children = 4[^;,]*\)\.' \
+    says $figure 'delays grow or messages are lost \(tree at children = 4[^;]*; mesh at neighbors = 4[^;,]*\)\.' \
         "the caption of $figure names the overloaded rows"
 done
 echo "1..$n"

@@ -29,12 +29,13 @@ RUNS = """SELECT id FROM run WHERE variant = ?1 AND round(100 * json_extract(poi
 CELLS = """SELECT variant, CAST(round(100 * json_extract(point, '$."network.loss"')) AS INTEGER),
            json_extract(point, '$."overlay.nodes"') FROM run GROUP BY variant, point ORDER BY variant, min(id)"""
 LABELS = {  # the first match counts
-    "p99 during failure": "latency_failure_p99_ms",
+    "p99 during": "latency_failure_p99_ms", "busiest sender": "out_degree_max",
     "during failure": "delivery_ratio_failure", "delivery ratio": "delivery_ratio",
     "p99": "latency_p99_ms", "p50": "latency_p50_ms", "longest drop": "delivery_drop_ms",
     "all messages per delivery": "all_messages_per_delivery", "per byte": "bytes_per_byte",
     "payload messages per": "messages_per_delivery", "control messages per node": "control_per_node_s",
-    "every node": "atomic_ratio", "detection time": "detection_ms", "false positives": "false_suspicions",
+    "all nodes": "reach_all_share", "maximum latency": "latency_max_ms", "every node": "atomic_ratio",
+    "detection time": "detection_ms", "false positives": "false_suspicions",
     "hops": "hops_mean", "messages": "messages",
 }
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}

@@ -171,7 +171,7 @@ def check(text, columns, work):
         delivers = re.search(r",latency_p99_ms,\d", (work / "results/s/summary.csv").read_text())
         assert names[0] == "summary" and (names[1:2] == ["spread"]) == bool(delivers), names
         check_summary(text, work / "results/s")
-    elif "Of the planned calls and messages" in screen:     # the table leads with completed work
+    elif "Completed: a planned" in screen:     # the table leads with completed work
         assert names[0] == "summary", names
         check_completed(work / "results/s")
     else:

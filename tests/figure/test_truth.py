@@ -149,7 +149,7 @@ class Figure:
             assert math.isclose(float(mean), true), f"{metric} of {variant} is {true}, not {mean}"
             if not swept:
                 self.explain(rounded, agrees(rounded, true), "summary")
-        self.open = [text for text in self.open if not text.startswith("hollow: ")]
+        self.open = [text for text in self.open if not re.match("hollow: |(.* )?below 99 %$|(99 )?%$", text)]
         self.check_early_ends()
 
     def check_early_ends(self):
