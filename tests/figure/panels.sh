@@ -69,7 +69,7 @@ holds "${entry:-0} > 36.6 && $entry < 36.9 && $highest == 0.5" "a band is cut wh
 draw zipped '[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' 'upload = 200 kbit/s' '[workload w]' \
     'kind = publish' 'interval = 100 ms' 'publications = 40' '[protocol]' 'kind = flood' '[overlay]' 'nodes = 5' \
     '[variant tree]' 'overlay.kind = kary-tree' '[variant mesh]' 'overlay.kind = random-regular' '[sweep]' \
-    'overlay.arity = 2, 4' 'overlay.degree = 2, 4' 'zip = yes' '[plot p]'
+    'overlay.arity = 2, 4' 'overlay.degree = 2, 4' 'zip = yes' '[plot p]' 'x = overlay.arity'
 equals "$(count summary '^children per node /') $(count summary 'varied|verload') $(count p verload)" "3 1 0" \
     "the axis names both zipped keys, and only the summary names the overload"
 for figure in summary p; do

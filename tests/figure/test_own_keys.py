@@ -63,13 +63,15 @@ check("neighbors per node and children per node" in caption("summary") and "Only
       "the caption names both keys, and omits no point", caption("summary"))
 equal(curve("latency-p99", "tree"), [(2, 50), (3, 30), (39, 10)], "the figure of one metric has both axes too")
 
-rows = study(BASE + TREE + MESH + "[sweep]\noverlay.arity = 2, 3, 39\n" + ONLY_SUMMARY + "[plot p]\ny = latency_p99_ms\n")
+rows = study(BASE + TREE + MESH + "[sweep]\noverlay.arity = 2, 3, 39\n" + ONLY_SUMMARY
+             + "[plot p]\ny = latency_p99_ms\n")
 equal([row[:2] for row in rows if "mesh" in row], [["any", "mesh"]], "a variant without the key has one row")
 for figure in "summary", "p":
     check("mesh (reference)" in " ".join(texts(figure)) and unmarked_lines(figure) == {"1"},
           f"{figure}: it is a labelled line without marks", texts(figure))
 
-rows = study(BASE + TREE + MESH + "[sweep]\noverlay.degree = 4, 6, 8\noverlay.arity = 2, 3, 39\nzip = yes\n" + ONLY_SUMMARY)
+rows = study(BASE + TREE + MESH + "[sweep]\noverlay.degree = 4, 6, 8\noverlay.arity = 2, 3, 39\nzip = yes\n"
+             + ONLY_SUMMARY)
 equal(curve("summary", "tree"), [(2, 50), (3, 30), (39, 10)], "keys that change together get their own axes")
 
 rows = study(BASE + TREE + MESH + "[sweep]\nprotocol.repair = none, grandparent\n" + ONLY_SUMMARY)
