@@ -3,7 +3,7 @@
 import math
 
 from by_hand import expect, scenario
-from lab import check, end, run
+from lab import ask, check, end, run
 
 RECOVERING = "[protocol] kind = tree; repair = grandparent; recover = yes; [record] deliveries = yes; nodes = yes; "
 
@@ -28,6 +28,7 @@ def catch_up():
     close(rows("SELECT max(value) FROM series WHERE name = 'latency_max_ms'")[0][0], late, "and the time series")
     close(rows("SELECT sum(count) FROM histogram WHERE name = 'latency'")[0][0], 3, "the histogram has three values")
     close(found["stretch_max"], 1, "the stretch leaves catch-ups out")
+    close(ask("why", "s.ini", "-j", 1)["late"]["latency_ms"], late, "`why` explains the same slowest delivery")
 
 
 def during_failure():

@@ -143,7 +143,8 @@ def marks() -> None:
              "nodes = 10\nat = 4.5 s\n[variant leaf]\noverlay.kind = chain\n"
              "[variant relay]\noverlay.kind = chain\nfailure.f.nodes = 4\n")
     shown = text("run", write("s.ini", chain), "-o", "out", "--fresh", "-j", 1)
-    has(shown, r" leaf 90\.0 100\.0 exact 100\.0 9\.00 none relay \S+ 33\.3 exact 33\.3 3\.00\* .* leaf 97\.3 [\d.]+\* ",
+    has(shown, r" leaf 90\.0 100\.0 exact 100\.0 9\.00 none relay \S+ 33\.3 exact 33\.3 3\.00\* "
+        r".* leaf 97\.3 [\d.]+\* ",
         "a latency has the mark of its own ratio, and the whole stream has only 180 of 185 deliveries")
     has(report(), "Before. includes.*nodes that were up at the publication", "the report explains the 5 of 50 misses")
 
