@@ -27,6 +27,9 @@ notes("so does a section [link]", LARGEST + "[link 1-99] loss = 50 %", "[link 1-
 notes("a pruned overlay without any node publishes nothing",
       LARGEST + "[group g] members = 95..99; overlay = pruned; [workload w] group = g; source = random-up",
       "some members of [group g] do not exist")
+done = banyan("run", scenario(LARGEST + "[group g] members = 95..99; overlay = pruned; [failure f] kind = crash; "
+                              "fraction = 50 %; [workload w] group = g; source = random-up"), "-o", "out", "--fresh")
+check(done.returncode == 0 and "spared" not in done.stderr, "and a failure is not said to spare its nodes", done)
 
 TREE = LARGEST + "[overlay] kind = shortest-path-tree; mesh = erdos-renyi; degree = 3; [protocol] kind = tree; "
 notes("a tree that was chosen for other latencies gets a note", TREE + "[network] latency = uniform(10 ms, 100 ms)",
