@@ -36,6 +36,16 @@ def test_broken_connections_count_without_repair():
         equal((found["detections"], found["detected_share"]), (3, 1), f"detections with '{keys}'")
 
 
+def test_released_fields_of_detection_stay():
+    """Without repair, no node suspects or replaces another."""
+    names = "detected_share", "detections", "false_suspicions", "false_victims", "repairs"
+    crash = "[failure a]\nkind = crash\nnodes = 1\nat = 4.5 s"
+    for transport, wanted in ("", [None, 0, 0, 0, 0]), ("over = connection", [1, 3, 0, 0, 0]):
+        for keys in "prune = yes", "recover = yes":
+            found = metrics(tree(BINARY, f"{transport}\n{keys}", crash))
+            equal([found.get(name, "missing") for name in names], wanted, f"the fields with '{keys}' and '{transport}'")
+
+
 def test_graceful_without_farewell():
     for keys in "repair = grandparent", "recover = yes", "prune = yes":
         status, shown = screen("check", tree(CHAIN, keys, LEAVES), "--strict")
