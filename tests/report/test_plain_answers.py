@@ -66,6 +66,14 @@ def what_is_judged():
         _, screen = said(f"{RANDOM}; loss = 10 %; {TREE}; {ONE}")
         _, asked = said(f"answer = {metric}; {RANDOM}; loss = 10 %; {TREE}; {ONE}")
         equal(asked.count("±"), screen.count("±") + 1, f"answer gives {metric} an interval")
+        equal((asked.count("p50"), asked.count("messages")), (1, 1), "in the column that shows it")
+
+    costly = f"answer = all_messages_per_delivery; {RANDOM}; {TREE}; {STREAM}"
+    _, alone = said(costly.replace(RANDOM, f"{RANDOM}; loss = 20 %"))
+    widest = re.search(r"±0\.\d+", alone)[0]
+    shows("a table without room for them gets one line with the widest", f"CI of all messages per delivery: {widest}",
+          said(f"{costly}; [variant a-long-name]; [variant other]; [sweep]; network.loss = 1 %, 20 %"),
+          never="variant.* variant ")
 
     gap = (f"replications = 2; {FIXED}; [overlay]; kind = chain; nodes = 3; [protocol]; kind = tree; {STREAM}; "
            "[failure f]; kind = crash; nodes = 1; at = 3.7 s; [expect gap]; metric = delivery_gap_max_ms")
