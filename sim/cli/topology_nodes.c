@@ -299,7 +299,7 @@ bool topology_write_nodes(char *const *words, const char *output, GError **error
     if (!source || !topology_check_readable(words[0], error))
         return false;
 
-    g_autoptr(NodeTable) rows = node_table_read_rows(source, NULL);
+    g_autoptr(NodeTable) rows = topology_is_graph_language(words[0]) ? NULL : node_table_read_rows(source, NULL);
     if (rows && has_links(rows))
         return error_set(error, SIM_ERROR_UNKNOWN,
                          "%s has links, but a .csv file is written only for a node table; use .graphml, .gml, .dot or "

@@ -27,3 +27,6 @@ void topology_show_node_weights(const char *path, unsigned nodes);
 
 /* Fails if no reader can take the file, so that they need not all try. */
 bool topology_check_readable(const char *path, GError **error);
+
+/* True for a format that is never a table, although its attributes, such as a latitude, can look like titles. */
+bool topology_is_graph_language(const char *path);
