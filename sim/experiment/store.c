@@ -196,7 +196,8 @@ static bool prepare(Store *store, GError **error)
     /* The file keeps its version.  Only [plot], [expect] or the like can have changed. */
     return strcmp(text, plan->text) == 0 ||
            (writer_start(&store->writer, error) &&
-            exec(store, error, "REPLACE INTO meta(key, value) VALUES('scenario', %Q), ('title', %Q)", plan->text, plan->title));
+            exec(store, error, "INSERT INTO meta(key, value) VALUES('scenario', %Q), ('title', %Q) "
+                 "ON CONFLICT(key) DO UPDATE SET value = excluded.value", plan->text, plan->title));
 }
 
 Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error)

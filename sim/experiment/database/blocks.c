@@ -189,7 +189,8 @@ Blocks *blocks_new(sqlite3 *db)
 
     if (!database_number(db, "", "SELECT max(id) FROM layout", &blocks->last_layout, NULL))
         return NULL;
-    blocks->add_place = sql_prepare(db, "INSERT INTO layout VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
+    blocks->add_place = sql_prepare(db, "INSERT INTO layout(id, place, name, at0, at1, at2, at3, at4, at5, at6, at7) "
+                                        "VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
     if (!blocks->add_place)
         return NULL;
     blocks->last_layout = MIN(blocks->last_layout, INT64_MAX / 2);
@@ -197,7 +198,10 @@ Blocks *blocks_new(sqlite3 *db)
     for (const ResultTable *table = result_tables; table->name; table++) {
         BlockTable own = { 0 };
         g_autoptr(GString) sql = g_string_new("");
-        g_string_printf(sql, "INSERT INTO %s_block VALUES(NULL, ?, ?, 0", table->name);
+        g_string_printf(sql, "INSERT INTO %s_block(run, layout, deleted", table->name); /* a user can add columns */
+        for (guint cell = 0; cell < BLOCK_CELLS; cell++)
+            g_string_append_printf(sql, ", c%u", cell);
+        g_string_append(sql, ") VALUES(?, ?, 0");
         for (guint cell = 0; cell < BLOCK_CELLS; cell++)
             g_string_append(sql, ", ?");
         g_string_append_c(sql, ')');

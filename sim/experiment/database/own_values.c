@@ -9,7 +9,8 @@
 
 typedef struct {
     const Addition *column;
-    GHashTable *runs; /* set of the ids (gint64) of the runs with values */
+    const char *table; /* among schema_run_tables */
+    GHashTable *runs;  /* set of the ids (gint64) of the runs with values */
 } FilledColumn;
 
 struct OwnValues {
@@ -36,6 +37,17 @@ static GHashTable *runs_with_values(sqlite3 *db, const Addition *column)
     return runs;
 }
 
+/* Returns the table of runs whose rows are stored under this name, also in blocks; NULL if there is none. */
+static const char *run_table_of(const char *stored)
+{
+    for (const char *const *table = schema_run_tables; *table; table++) {
+        g_autofree char *blocks = g_strconcat(*table, "_block", NULL);
+        if (strcmp(stored, *table) == 0 || strcmp(stored, blocks) == 0)
+            return *table;
+    }
+    return NULL;
+}
+
 OwnValues *own_values_find(sqlite3 *db)
 {
     OwnValues *values = g_new(OwnValues, 1);
@@ -45,10 +57,11 @@ OwnValues *own_values_find(sqlite3 *db)
 
     for (guint i = 0; i < values->additions->len; i++) {
         const Addition *addition = values->additions->pdata[i];
-        if (addition->kind != ADDED_COLUMN || !g_strv_contains(schema_run_tables, addition->table))
+        const char *table = run_table_of(addition->table);
+        if (addition->kind != ADDED_COLUMN || !table)
             continue;
 
-        FilledColumn filled = { addition, runs_with_values(db, addition) };
+        FilledColumn filled = { addition, table, runs_with_values(db, addition) };
         g_array_append_val(values->columns, filled);
     }
     return values;
@@ -69,7 +82,7 @@ GPtrArray *own_values_take(OwnValues *values, const char *table, uint64_t run)
     GPtrArray *descriptions = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < values->columns->len; i++) {
         const FilledColumn *filled = &g_array_index(values->columns, FilledColumn, i);
-        if ((table && strcmp(table, filled->column->table) != 0) || !g_hash_table_contains(filled->runs, &run))
+        if ((table && strcmp(table, filled->table) != 0) || !g_hash_table_contains(filled->runs, &run))
             continue;
 
         g_ptr_array_add(descriptions,

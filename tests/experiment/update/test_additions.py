@@ -101,6 +101,28 @@ def replaced_rows():
     check(replaced > 0, "some rows were replaced")
 
 
-each_in_its_directory([each_alone, all_together, upgrades, rebuilt_table, redefined_view, replaced_rows],
-                      with_python=[])
+def columns_of_blocks():
+    run(STAR, "r")
+    alter("r", "ALTER TABLE layout ADD mine; ALTER TABLE metric_block ADD mine; UPDATE metric_block SET mine = 1")
+    values = "SELECT DISTINCT run FROM metric_block WHERE mine ORDER BY run"
+    done = run(STAR, "r", "--replications", 3)
+    check(done.returncode == 0 and query("r")(values) == [(1,), (2,)], "packed tables take more runs", done)
+
+    ends(run(STAR, "r", "--only", "default:0:0"), 0, "replaced rows in column metric_block.mine",
+         "a note names the values that a repeated run replaces")
+    equal(query("r/earlier/1")(values), [(1,), (2,)], "they are in the copy")
+
+
+def edited_scenario():
+    """Results of an earlier release take the new text without an upgrade."""
+    os.mkdir("r")
+    Path("r/results.db").write_bytes(gzip.decompress((RELEASED / "0.9.0/sweep/results.db.gz").read_bytes()))
+    alter("r", "ALTER TABLE meta ADD mine; UPDATE meta SET mine = 1")
+    run((RELEASED / "0.9.0/sweep.ini").read_text() + "# edited\n", "r")
+    equal(query("r")("SELECT mine, instr(value, '# edited') > 0 FROM meta WHERE key = 'scenario'"), [(1, 1)],
+          "an edit keeps the user's values in meta")
+
+
+each_in_its_directory([each_alone, all_together, upgrades, rebuilt_table, redefined_view, replaced_rows,
+                       columns_of_blocks, edited_scenario], with_python=[])
 end()
