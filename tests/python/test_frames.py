@@ -89,6 +89,10 @@ check(list(runs.delivery_ratio) == [1] and "directed = yes" in notes.getvalue(),
       "a directed graph is used in both directions, and a note names the key", notes.getvalue())
 runs = banyan.run(FLOOD, graph=FEEDS, set={"overlay.directed": "yes"}, output="arrows")
 equal(list(runs.delivery_ratio), [0.5], "with the key, publications follow its arrows")
+os.mkdir("aliases")
+os.symlink("../" + write("target.ini", FLOOD), "aliases/link.ini")
+equal(banyan.run("aliases/../aliases/link.ini", graph=networkx.path_graph(3), output="linked").latency_max_ms[0], 20,
+      "a linked scenario finds the graph")
 check("same name" in refused(FLOOD, graph=networkx.Graph([(1, "1")])), "ambiguous names are refused")
 
 # ---- parameters ----

@@ -364,7 +364,13 @@ def _has_locks(path: pathlib.Path) -> bool:
 
 def _absolute(path: str | os.PathLike[str]) -> str:
     """Like os.path.abspath(), but ".." behind a symbolic link leads where the system goes."""
-    return os.path.realpath(path) if ".." in os.fspath(path).split(os.sep) else os.path.abspath(path)
+    import pathlib
+    absolute = ""
+    for part in pathlib.Path(path).absolute().parts:
+        if part == ".." and os.path.islink(absolute):
+            absolute = os.path.realpath(absolute)
+        absolute = os.path.normpath(os.path.join(absolute, part))
+    return absolute
 
 
 def _connect(path: pathlib.Path) -> sqlite3.Connection:
