@@ -119,8 +119,10 @@ cp -r killed log-only
 rm log-only/results.db-shm
 mkdir released
 gzip -dc "$here/../released/0.2.0/sweep/results.db.gz" > released/results.db
-chmod -R a+rX,a-w plain killed log-only released
-for place in plain:8 "killed:$stored" "log-only:$stored" released:8; do
+mkdir linked
+ln -s ../killed/results.db linked/results.db
+chmod -R a+rX,a-w plain killed log-only released linked
+for place in plain:8 "killed:$stored" "log-only:$stored" "linked:$stored" released:8; do
     user merge "${place%:*}" -o "open/${place%:*}" > /dev/null 2>&1 && [ "$(runs "open/${place%:*}")" = "${place#*:}" ]
     outcome $? "all runs are read from the read-only directory ${place%:*}"
 done
