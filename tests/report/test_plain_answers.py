@@ -35,8 +35,16 @@ def equal_runs():
           said(f"{RANDOM}; {TREE}; {ONE}"))
     shows("also in the long table", r" 100 delivery_ratio No miss in 10 runs",
           said(f"{RANDOM}; {TREE}; {ONE}", "--metric", "delivery_ratio"))
-    shows("a queue that cannot lose anything gets no interval", r" 100\.0 (exact|all 10 runs) ",
-          said(f"{FIXED}; upload = 100 Mbit/s; [overlay]; kind = chain; nodes = 6; [protocol]; kind = tree; {ONE}"))
+
+    chain = f"{FIXED}; upload = 100 Mbit/s; [overlay]; kind = chain; nodes = 6; [protocol]; kind = tree"
+    shows("a queue that cannot lose anything gets no interval", r" 100\.0 exact ", said(f"{chain}; {ONE}"),
+          never="true mean")
+    shows("unless two senders can meet in it", r" 100\.0 all 10 runs ", said(f"{chain}; {STREAM}; source = 0, 4"))
+
+    write("links.csv", "from,to,latency\na,b,5\na,c,8\nb,c,4\n")
+    shows("latencies from a file leave nothing to chance", r" 100\.0 exact ",
+          said("[network]; latency = link(latency, ms); [overlay]; kind = file; path = links.csv; "
+               f"[protocol]; kind = flood; {ONE}"), never="true mean")
     shows("a cell without a number says why", r" 0\.0 all 10 runs no delivery",
           said(f"{FIXED}; loss = 100 %; {TREE}; {ONE}"), never="–")
 
@@ -54,6 +62,14 @@ def rare_failures():
           said(f"{RANDOM}; {ONE}; [overlay]; nodes = 121; [failure f]; kind = crash; count = 1; "
                "[variant tree]; overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree; "
                "[variant star]; overlay.kind = star; protocol.kind = tree"), never=r" \? ")
+
+
+def no_delivery_by_chance():
+    """With this seed the hub is down in all runs.  It survives one in ten, which the bound cannot know."""
+    shows("runs without any delivery claim no certainty",
+          r" 0\.0 all 10 runs .*No success in 10 runs; the true mean may be as high as [1-9]",
+          said(f"seed = 8; {FIXED}; [overlay]; kind = star; nodes = 201; [protocol]; kind = flood; {ONE}; source = 1; "
+               "[failure c]; kind = crash; fraction = 90 %", "--strict"), never="exact")
 
 
 def what_is_judged():
@@ -135,6 +151,7 @@ def description():
 equal_runs()
 description()
 rare_failures()
+no_delivery_by_chance()
 what_is_judged()
 incomplete_pairs()
 missing_value()

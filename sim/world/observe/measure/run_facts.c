@@ -2,9 +2,11 @@
 #include "world/observe/measure/run_facts.h"
 
 #include "core/chance.h"
+#include "graph/spare_links.h"
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
+#include "scenario/sites.h"
 #include "world/observe/remark/remarks.h"
 #include "world/origin.h"
 
@@ -32,22 +34,30 @@ static bool may_reuse_draws(const World *world)
            (!world->network->after_overlay && condition_holds(&subject, "the network is random"));
 }
 
-static bool arrival_order_matters(const World *world)
+/* With one source and no cycle, each node hears only one neighbor.  Only the nodes of a site share a queue. */
+static bool senders_may_share_queue(const World *world, NodeId source)
+{
+    return world->access &&
+           (source == NODE_NONE || scenario_limits_sites(world->scenario) || topology_has_spare_links(world->topology));
+}
+
+static bool arrival_order_matters(const World *world, NodeId source)
 {
     const Part *protocol;
     for (guint i = 0; (protocol = scenario_protocol_part(world->scenario, i)); i++)
         if (!part_has_trait(world->scenario, protocol, TRAIT_ANY_ARRIVAL_ORDER))
             return true;
-    return world->access || world->connections || world->detector;
+    return world->connections || world->detector || senders_may_share_queue(world, source);
 }
 
-static bool is_deterministic(const World *world)
+/* `source` is that of all publications, or NODE_NONE. */
+static bool is_deterministic(const World *world, NodeId source)
 {
     if (chance_uses != world->chance_before || world->real || world->models || world->live)
         return false;
     if (may_have_own_generator(world->scenario) || may_reuse_draws(world))
         return false;
-    return world->ties == TIES_BY_NUMBER || !arrival_order_matters(world);
+    return world->ties == TIES_BY_NUMBER || !arrival_order_matters(world, source);
 }
 
 static void publication_add(RunFactsRow *row, const PublicationState *publication, SimTime time, PublishedWhen phase)
@@ -72,8 +82,7 @@ void run_facts_report(World *world, const Phases *phases)
     if (!world->scenario->workloads->len && !world->publishing->due->len)
         return;
 
-    RunFactsRow row = { .deterministic = is_deterministic(world),
-                        .first_due = -1,
+    RunFactsRow row = { .first_due = -1,
                         .last_due = -1,
                         .has_failure = phases->has_failure,
                         .periods = phases->periods,
@@ -87,6 +96,8 @@ void run_facts_report(World *world, const Phases *phases)
         if (publication->public.source != source)
             source = NODE_NONE;
     }
+
+    row.deterministic = is_deterministic(world, source);
 
     g_autofree char *name = source < world->nodes ? remark_node_text(world, source) : NULL;
     row.source = result_text(world->result, name);
