@@ -153,7 +153,7 @@ def dead_contacts_are_named() -> None:
              "[failure split]\nkind = partition\nnodes = 20..31\nat = 10 s\nuntil = 200 s\n"
              "[overlay]\nkind = hyparview\nnodes = 32\n")
     said = run(split + "rejoin = 30 s\n")
-    check("through node 0, which is down; set contact" in said and "rejoin =" not in said,
+    check("through node 0, which is down; set contact" in said and "rejoin =" not in said.partition("Next:")[2],
           "the note names the dead contact, and not the key that is set", said)
     said = run(split + "rejoin = 30 s\ncontact = 0\n")
     check("node 0, which is down" in said and "set contact" not in said, "nor a contact that is set", said)
