@@ -11,6 +11,8 @@ PROTOCOLS = {
     "basic": MESH,
     "go": MESH + "\nprotocol.preset = go",
     "rust": MESH + "\nprotocol.preset = rust",
+    "backoffs": MESH + "\nprotocol.preset = rust\nprotocol.prune-backoff = 200 ms\nprotocol.heartbeat = 300 ms\n"
+                       "protocol.d = 2\nprotocol.d-low = 2\nprotocol.d-high = 3\nprotocol.d-out = 0",
 }
 GROUPS = "".join(f"[group g{i}]\nmembers = 80 %\nsession = exponential(2 s)\ndowntime = exponential(1 s)\n"
                  f"[workload w{i}]\nkind = publish\ngroup = g{i}\npublications = 3\n" for i in range(30))
