@@ -109,7 +109,6 @@ void group_ask(Node *self, GroupTree *tree, uint8_t kind)
     if (group_is_limited(self)) group_limit_keep(self, tree);
 }
 
-/* Returns the tree of a topic.  If this node is not in the tree yet, it starts to join. */
 static void place_note(GroupTrees *trees, uint32_t at)
 {
     map_set(trees->places, trees->trees[at].topic, GUINT_TO_POINTER(at + 1));
@@ -137,6 +136,7 @@ void group_remove(GroupTrees *trees, GroupTree *tree)
         place_note(trees, at);
 }
 
+/* Returns the tree of a topic.  If this node is not in the tree yet, it starts to join. */
 GroupTree *group_join(Node *self, uint32_t topic)
 {
     GroupTrees *trees = node_state(self);
