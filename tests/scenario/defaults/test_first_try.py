@@ -16,7 +16,8 @@ MESH = PULL + "; overlay.degree = 4; protocol.period = 30 s"
 CHURN = "failure.f.kind = churn; failure.f.session = 15 min; failure.f.downtime = 30 s"
 RARE = ("scenario.defaults = 3; scenario.replications = 1; overlay.nodes = 70; workload.w.publications = 3; "
         "workload.w.interval = 100 s")
-KEPT = re.compile(r"delivery_ratio$|latency_|bytes_per_byte|useful_ratio|(copies|messages)_per_delivery")
+KEPT = re.compile(r"delivery_ratio(_all|_at_send)?$|latency_|bytes_per_byte|useful_ratio|"
+                  r"(copies|messages)_per_delivery")
 rows = query("out")
 
 
@@ -62,6 +63,18 @@ ends_with_deliveries("lost files", PLAIN, "overlay.nodes = 4; workload.w.packets
 ends_with_deliveries("a mesh that is cut apart", MESH, "failure.f.kind = crash; failure.f.fraction = 50 %")
 ends_with_deliveries("churn without catch-up", MESH, CHURN)
 ends_with_deliveries("churn with catch-up", MESH, CHURN, "protocol.backlog = 10 h")
+
+# Most members have left when their copy comes, and fetch the file in a later session.
+path = scenario(FILE, "overlay.kind = random-regular; overlay.degree = 4; overlay.nodes = 14; protocol.kind = gossip",
+                "protocol.mode = push-pull; network.loss = 30 %; workload.w.packets = -; workload.w.group = g",
+                "group.g.members = all; group.g.session = exponential(100 s); group.g.downtime = exponential(20 s)")
+equal(kept(Result(path)), kept(Result(path, "--set=scenario.drain=8000s")), "the run waits for members that join again")
+
+# No member is subscribed at the time of the publication, so only delivery_ratio_all counts the deliveries.
+path = scenario(FILE, "overlay.kind = random-regular; overlay.degree = 4; overlay.nodes = 14; protocol.kind = gossip",
+                "protocol.mode = push-pull; network.loss = 30 %; workload.w.packets = -; workload.w.group = g",
+                "group.g.members = all; group.g.join = uniform(0 s, 2000 s)")
+equal(kept(Result(path)), kept(Result(path, "--set=scenario.drain=8000s")), "and for those that join late")
 
 path = scenario(FILE, TREE, "record.trace = trace.tsv")
 slowest = Result(path).mean("latency_max_ms") / 1000
