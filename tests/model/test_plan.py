@@ -100,6 +100,9 @@ def sockets() -> None:
     expect("the end of the run limits the plan", *endless, socket_planned=58, socket_unattempted=0)
     expect("also that of a dead client", *endless, outage(0, "10300 ms"), socket_planned=58, socket_unattempted=48)
 
+    screen = expect("a client that is never up attempts nothing", SOCKETS, outage(0, "0 s"), socket_unattempted=40)
+    check("connection attempts + connections never attempted" in screen, "and the screen says so", screen)
+
 
 def screens() -> None:
     screen, _ = study(CALLS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
