@@ -103,6 +103,13 @@ def sockets() -> None:
     screen = expect("a client that is never up attempts nothing", SOCKETS, outage(0, "0 s"), socket_unattempted=40)
     check("connection attempts + connections never attempted" in screen, "and the screen says so", screen)
 
+    study(SOCKETS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
+    screen = text("compare", "out")
+    check(0 < screen.find("completed") < screen.find("attempts") and "planned" in screen,
+          "the comparison begins with the completed connections, and has the plan", screen)
+    drawn = text("plot", "out")
+    check("connections-completed" in drawn.split()[0], "and so do the figures", drawn)
+
 
 def screens() -> None:
     screen, _ = study(CALLS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))

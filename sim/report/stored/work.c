@@ -78,6 +78,18 @@ bool work_lacks_ratio(const Samples *samples, guint variant, guint point, const 
 
 /* ---- counts ---- */
 
+bool work_lacks_connections(const Samples *samples)
+{
+    if (!measure_is_built_in(WORK_PLANNED_CONNECTIONS))
+        return false;
+
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            if (samples_value(samples, v, p, WORK_CONNECTIONS) < samples_value(samples, v, p, WORK_PLANNED_CONNECTIONS))
+                return true;
+    return false;
+}
+
 typedef struct {
     double done, planned; /* means over the runs; both are 0 if the row has no ratio */
 } Counts;

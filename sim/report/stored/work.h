@@ -9,6 +9,9 @@
 
 #define WORK_NO_RATIO "no ratio" /* stands in place of these metrics, for example in a row of plain sockets */
 
+#define WORK_CONNECTIONS "socket_completed"
+#define WORK_PLANNED_CONNECTIONS "socket_planned"
+
 /* True if some row has one of the two ratios. */
 bool work_is_measured(const Samples *samples);
 
@@ -30,3 +33,6 @@ bool work_plans_differ(const Samples *samples);
 
 /* Returns the mean counts behind the ratio of a row, such as "14 of 15"; NULL if it has none.  Free the text. */
 char *work_counts(const Samples *samples, guint variant, guint point);
+
+/* True if some row completes fewer connections than it plans.  Sockets have no ratio, so these counts then lead. */
+bool work_lacks_connections(const Samples *samples);
