@@ -91,7 +91,7 @@ for release in "$here"/[0-9]*; do
     shows 2 'other settings' "$version: other settings are refused" \
         "$BANYAN" run "$release/sweep.ini" -o use --set overlay.nodes=22
     if [ "$version" = 0.1.0 ]; then
-        shows 0 'another definition of redundancy' "0.1.0: another definition is named" "$BANYAN" compare use
+        shows 0 'Version 0.1.0 .* release notes' "0.1.0: compare points to the release notes" "$BANYAN" compare use
         shows 2 'redundancy: .* then, .* now' "0.1.0: runs with another redundancy are not mixed" \
             "$BANYAN" run "$release/sweep.ini" -o use --replications 3
     else
