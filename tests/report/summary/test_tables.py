@@ -27,6 +27,7 @@ ROW = re.compile(CELL + INTERVAL + 2 * CELL + r"(?: +±([\d,.]+))?" + 2 * CELL +
 OF_FAILURE = ["delivery_ratio_failure", "latency_failure_p99_ms"]
 FAILURE_ROW = re.compile(CELL + INTERVAL + "()" + CELL + r"(?: +±([\d,.]+))?" + 2 * CELL + "$")     # it has no p50
 STREAM = [*MAIN[:3], "latency_max_ms", *MAIN[3:]]
+STREAM_ROW = 3 * CELL + r"(?: +±([\d,.]+))?" + 3 * CELL + "$"      # the p99 has an interval if `answer` names it
 CAN_PLOT = shutil.which("gnuplot")
 CHAIN = """[network]
 latency = 1 ms
@@ -86,6 +87,12 @@ def check_cell(cell, name, row):
     assert ("*" in cell) == (name.startswith("latency") and float(row[ratio]["mean"]) < 0.99), fault
 
 
+def check_spread(spread, stored, text):
+    if spread:      # it has two digits
+        width = float(stored["ci_high"]) - float(stored["ci_low"])
+        assert abs(2 * float(spread.replace(",", "")) / width - 1) <= 0.05, text
+
+
 def with_dashes(text, columns):
     """A reason stands for the rest of its row."""
     return re.sub(REASON, lambda found: " –" * (columns - (found[1] == "no delivery")), text, flags=re.M)
@@ -93,11 +100,12 @@ def with_dashes(text, columns):
 
 def check_stream_table(text):
     """It is the second one if a failure begins in mid-stream; test_agreement.py checks the first."""
-    printed = re.findall(len(STREAM) * CELL + "$", with_dashes(text, len(STREAM)).split("\n\n")[2], re.M)
+    printed = re.findall(STREAM_ROW, with_dashes(text, len(STREAM)).split("\n\n")[2], re.M)
     assert len(printed) == len(stored_rows()), text
     for cells, row in zip(printed, in_units_of(text.split("\n\n")[2], stored_rows())):
-        for name, cell in zip(STREAM, cells):
+        for name, cell in zip(STREAM, cells[:3] + cells[4:]):
             check_cell(cell, name, row)
+        check_spread(cells[3], row.get(MAIN[2]), text)
 
 
 def check_main_table(text):
@@ -113,9 +121,7 @@ def check_main_table(text):
         for name, cell in zip([headline, MAIN[1], tail, *MAIN[3:]], [ratio, p50, p99, *costs]):
             if cell:
                 check_cell(cell, name, row)
-        if spread:      # it has two digits
-            width = float(row[tail]["ci_high"]) - float(row[tail]["ci_low"])
-            assert abs(2 * float(spread.replace(",", "")) / width - 1) <= 0.05, text
+        check_spread(spread, row.get(tail), text)
 
         ends = [100 * float(row[headline][end] or 0) for end in ("ci_low", "ci_high")]
         assert bool(low) == (row[headline]["min"] != row[headline]["max"]), text
