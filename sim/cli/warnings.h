@@ -23,7 +23,7 @@ bool warnings_of_plan(const Plan *plan, GError **error);
 /* Prints the warnings and notes about results. */
 void warnings_of_results(const Samples *samples);
 
-/* Prints the notices that a summary does not show as marks.  With --strict, too few crashes are still a warning. */
+/* Prints the notices that a summary does not show as marks. */
 void warnings_of_summary(Summary *summary);
 
 /* Prints the warnings about the [expect] sections, and last the suggestion of the newest defaults. */

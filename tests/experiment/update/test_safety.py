@@ -112,7 +112,7 @@ def other_versions():
     unpack(scenario)
     done = banyan("run", scenario, "-o", "r", "--replications", 3)
     check(done.returncode == 0 and "repeating all 4 stored runs" in done.stderr, "all old runs are checked", done)
-    check("another definition of bytes_per_byte" in done.stderr, "a note names the changed cost", done)
+    check("Version 0.5.0" in done.stderr and "release notes" in done.stderr, "a note points to the changes", done)
     equal(query("r")("SELECT * FROM mine"), [("mine",)], "a user's table survives although the new schema has its name")
 
     done = banyan("run", scenario, "-o", "r", "--replications", 3, "--update")

@@ -209,7 +209,8 @@ def own_failures() -> None:
 def noise() -> None:
     shown = case("sweep-is-second-class", "--replications", 1, "--set", "overlay.nodes=10")
     main = shown.split("\n\n")[2]
-    equal(len(re.findall(r"^.*\d m?s +[?]? +\d.* \d\.\d\d$", main, re.M)), 16, "a row has its swept value")
+    equal(len(re.findall(r"^.*\d m?s +[?]? +\d.* \d\.\d\d$", main, re.M)), 3 * 4, "a row has its swept value")
+    equal(len(re.findall(r"^none +any ", main, re.M)), 1, "without repair, one row stands for all heartbeats")
     check(main.count("\n-- ") <= 4, "only the outer key is a subheading", main)
 
     case("messages-per-delivery", "--replications", 1, "--set", "overlay.nodes=30")
