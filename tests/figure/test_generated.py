@@ -201,9 +201,12 @@ class Results:
             for row in rows:
                 cell = self.cell(row[0], "nodes:", row[1], row[2])
                 for heading, value in zip(header, row):
-                    if re.search("during|p99|per byte", heading):
+                    if re.search("during|p99|maximum|per byte", heading):
                         metric = metric_of(heading.replace("during", "during failure"))
                         self.marks[cell][metric] = "".join(mark for mark in MARKS if mark in value + row[2])
+
+                # Where the maximum latency replaces the p99, it covers the same deliveries.
+                self.marks[cell].setdefault("latency_p99_ms", self.marks[cell]["latency_max_ms"])
 
     def check_marks(self, words, cell, metric):
         for mark in self.marks[cell][metric]:

@@ -42,7 +42,7 @@ near(whole.mean("bytes_per_byte", "star"), 1, 1e-6, "a star sends one copy per n
 near(whole.mean("bytes_per_byte", "mesh"), 301 / 99, 1e-6, "and the mesh three")
 
 notices = case("repaired-tree-becomes-star", "--replications", 2).notices
-check("note: tree: repair more than doubled" in notices and "defaults = 3" in notices,
+check("note: tree: repair more than doubled" in notices and "max-degree = 3" in notices,
       "a note says that the tree has become flat", notices)
 bounded = case("repaired-tree-becomes-star", *SECOND, "--replications", 2)
 near(bounded.mean(DELIVERY, "tree"), bounded.mean(DELIVERY, "bounded-tree"), 0, "with the key, it stays ternary")

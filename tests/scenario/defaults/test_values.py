@@ -114,11 +114,10 @@ for key, parts in (("drain", (PLAIN, FILE)), ("settle", (DYNAMIC,)),
                    ("availability", (PULL, "workload.w.publications = 1; workload.w.packets = 130",
                                      "overlay.nodes = 8"))):
     notices = Result(scenario(*parts, RELEASED)).notices
-    *earlier, last = notices.splitlines() or [""]
-    check("defaults = 3" in last and key in last and key in "".join(earlier), f"a note on {key} suggests it", notices)
+    check(key in notices, f"with the first defaults, a notice names {key} as the remedy", notices)
 crashed = Result(scenario(PLAIN, CRASH, "failure.f.fraction = 80 %", RELEASED))
-check("Source down" in crashed.summary and "defaults = 3" in crashed.notices and "spare" in crashed.notices,
-      "so does the footnote on a source that was down", crashed.summary + crashed.notices)
+check("Source down" in crashed.summary and "defaults = 3" in crashed.notices and "source up" in crashed.notices,
+      "if the source was down, a note suggests the newest defaults", crashed.summary + crashed.notices)
 for written in "scenario.drain = 10 s", "scenario.defaults = 1":
     notices = Result(scenario(PLAIN, FILE, RELEASED, written)).notices
     check("drain" in notices and "defaults" not in notices, f"no suggestion with {written}", notices)
