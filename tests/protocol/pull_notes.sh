@@ -10,7 +10,8 @@ noted() {
     local count=$1 pattern=$2 what=$3
     shift 3
     "$BANYAN" run --fresh -o out --replications 1 "$@" > table 2> said &&
-        [ "$(grep -c "^note: .*$pattern" said)" = "$count" ] && ! grep -q "$pattern" table
+        [ "$(grep -c "^note: .*$pattern" said)" = "$count" ] &&
+        ! sed 's/[a-z-]*.=//g' table | grep -q "$pattern"       # the description quotes the written keys
     local status=$?
     [ $status = 0 ] || sed 's/^/# /' said
     outcome $status "$what"

@@ -87,7 +87,8 @@ static void a_crossover_names_its_neighbors(Results *results, gconstpointer unus
     g_assert_cmpuint(crossover->after, ==, 1);
     g_assert_false(crossover->certain);
     g_autofree char *text = crossover_text(samples, crossover);
-    g_assert_cmpstr(text, ==, "between nodes affected = 10 % and 20 %; the differences there are not significant");
+    g_assert_cmpstr(text, ==, "between nodes affected = 10" NO_BREAK "% and 20" NO_BREAK "%; the differences there "
+                              "are not significant");
     g_autoptr(GArray) none = crossover_find(samples, 1, 0, 1);
     g_assert_cmpuint(none->len, ==, 0);
 }

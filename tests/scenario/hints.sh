@@ -96,7 +96,7 @@ says "$crash;${crash/ c]/ d]};[sweep];failure.fraction = 10 %, 20 %" "'failure.c
 says '[variant v];protocol = epidemic' "mean 'protocol.kind'" "mean 'gossip'"
 says '[expect e];metric = reliability;op = >=;value = 0.9' "mean 'delivery_ratio'" "mean 'ge'"
 
-shows 0 '^  delivery_ratio, a metric' "explain finds a metric by its words" "$BANYAN" explain 'delivery ratio'
+shows 0 '^ *delivery_ratio, a metric' "explain finds a metric by its words" "$BANYAN" explain 'delivery ratio'
 shows 0 '^  bytes_per_byte, a metric' "and by a synonym" "$BANYAN" explain overhead
 shows 0 '^  session, a key of the failure churn' "explain finds a key by a synonym" "$BANYAN" explain uptime
 shows 0 '^  mesh-pull \(protocol\)' "and a kind" "$BANYAN" explain swarm
