@@ -12,8 +12,9 @@ TEST_SOURCES  := $(sort $(wildcard $(foreach name,$(test_patterns),tests/*/$(nam
 # $(call tier,NAME) gives the tests of a tier.  Its file has one pattern per line, and comments.
 tier = $(wildcard $(addprefix tests/,$(shell grep -s '^[a-z]' tests/tiers/$1)))
 
-SLOW      := $(call tier,slow)
-REAL_TIME := $(call tier,real-time)
+SLOW          := $(call tier,slow)
+LEFT_BY_QUICK := $(foreach name,$(NOT_QUICK),$(call tier,$(name)))
+REAL_TIME     := $(call tier,real-time)
 
 # `make asan STATISTICS=` includes the long statistics.
 STATISTICS := $(call tier,statistics)
@@ -27,7 +28,7 @@ SUITABLE         := $(or $(suitable.$(VARIANT)),$(filter-out $(REAL_TIME),$(TEST
 
 # ---- WHICH chooses among them: all, quick, rest, or a tier ----
 
-WHICH ?= all
+WHICH := all
 
 # `make asan` runs a test in full unless its source asks whether the sanitizers are on.  The rest of the slow tests is
 # what .ci/run still has to run after that.
@@ -36,10 +37,10 @@ sanitized_in_full = $(shell grep -LE 'SANITIZE|san_init|lighter.[A-Za-z0-9]' $(s
 ifeq ($(WHICH),all)
 CHOSEN   := $(SUITABLE)
 else ifeq ($(WHICH),quick)
-CHOSEN   := $(filter-out $(foreach name,$(NOT_QUICK),$(call tier,$(name))),$(SUITABLE))
+CHOSEN   := $(filter-out $(LEFT_BY_QUICK),$(SUITABLE))
 LEFT_OUT := $(words $(filter-out $(CHOSEN),$(SUITABLE)))
 else ifeq ($(WHICH),rest)
-CHOSEN   := $(filter-out $(sanitized_in_full),$(SLOW))
+CHOSEN   := $(filter-out $(sanitized_in_full) $(REAL_TIME),$(LEFT_BY_QUICK))
 else ifneq ($(wildcard tests/tiers/$(WHICH)),)
 CHOSEN   := $(call tier,$(WHICH))
 else

@@ -23,8 +23,8 @@ for tier in "$tree"/tests/tiers/*; do
     outcome $? "the tier ${tier##*/} names only tests that exist"
 done
 
-{ chosen WHICH=quick; chosen WHICH=slow; chosen WHICH=real-time; } | sort | diff existing -
-outcome $? "each test is either quick, slow or in real time"
+{ chosen WHICH=all; chosen WHICH=real-time; } | sort | diff existing -
+outcome $? "test-all leaves out only the tests in real time"
 
 { chosen WHICH=quick; chosen VARIANT=asan; chosen WHICH=rest; chosen WHICH=real-time; } | sort -u | diff existing -
 outcome $? "the steps of .ci/run leave out only the tests in real time"
