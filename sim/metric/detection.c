@@ -36,7 +36,9 @@ static const MetricName names[] = {
     METRIC_END
 };
 
-METRIC_TEXTS(names, { "detection_ms false_suspicions", METRIC_SUMMARY, SUMMARY_FALLBACK })
+METRIC_TEXTS(names,
+    { "detection_ms false_suspicions", METRIC_SUMMARY, SUMMARY_FALLBACK },
+    { "detected_share", METRIC_UNDEFINED_IF, "a tree without repair has no connections that could break" })
 
 METRIC_TEXTS(names,
     { "false_suspicions", METRIC_FILE_NAME, "false-suspicions" },
