@@ -43,6 +43,13 @@ char *file_derived_path(const char *directory, const char *prefix, const char *s
     return g_build_filename(directory, name, NULL);
 }
 
+char *file_unfinished_path(const char *path)
+{
+    g_autofree char *directory = g_path_get_dirname(path);
+    g_autofree char *name = g_path_get_basename(path);
+    return file_derived_path(directory, ".", name, ".part");
+}
+
 /* ---- permissions ---- */
 
 void file_remember_permissions(const char *path)
@@ -167,9 +174,7 @@ static int write_all(int descriptor, Content content)
 /* Returns 0 or an errno. */
 static int replace(const char *path, Content content)
 {
-    g_autofree char *directory = g_path_get_dirname(path);
-    g_autofree char *name = g_path_get_basename(path);
-    g_autofree char *unfinished = file_derived_path(directory, ".", name, ".part");
+    g_autofree char *unfinished = file_unfinished_path(path);
 
     struct stat old;
     bool has_old = find_permissions(path, &old);

@@ -34,5 +34,8 @@ void file_restore_permissions(const char *path);
  * Free the path. */
 char *file_derived_path(const char *directory, const char *prefix, const char *stem, const char *suffix);
 
+/* Returns the path of .NAME.part, which is reserved for the unfinished content of a file.  Free it. */
+char *file_unfinished_path(const char *path);
+
 /* Returns the code for a change of the file system that has failed with this errno: SIM_ERROR_DISK or SIM_ERROR_FILE. */
 SimError file_error_code(int cause);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/file_write.h"
 #include "experiment/database/directory_lock.h"
 #include "experiment/database/inventory.h"
 #include "experiment/meta.h"
@@ -175,7 +176,7 @@ static bool merge_locked(const char *const *sources, const char *directory, cons
     if (!earlier && g_file_test(path, G_FILE_TEST_EXISTS)) return refuse_existing(path, error);
 
     /* Write to a temporary file and rename it at the end, so that results.db is always complete. */
-    g_autofree char *unfinished = g_strconcat(path, ".part", NULL);
+    g_autofree char *unfinished = file_unfinished_path(path);
     sqlite3 *db = NULL;
     g_unlink(unfinished);
     if (!database_remove_logs(unfinished, error)) return false;

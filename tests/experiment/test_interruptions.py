@@ -77,7 +77,7 @@ text("merge", *TASKS, "-o", "merged")
 before = Path("merged/summary.csv").read_bytes()
 for name in EXPORTS:
     os.rename(f"merged/{name}", f"merged/.{name}.part")
-os.symlink("../ring.ini", "merged/results.db.part")
+os.symlink("../ring.ini", "merged/.results.db.part")
 text("merge", *TASKS, "-o", "merged")
 equal((sorted(os.listdir("merged")), Path("merged/summary.csv").read_bytes()),
       (sorted([*EXPORTS, ".outputs", "results.db"]), before), "merge can be repeated, and removes unfinished files")

@@ -151,7 +151,7 @@ bool writer_copy(const Writer *writer, const char *copy, GError **error)
 /* Replaces `file`, which is results.db or its target, by a copy.  A program that has it open keeps the old file. */
 static bool replace_by_copy(Writer *writer, const char *file, GError **error)
 {
-    g_autofree char *copy = g_strconcat(file, ".part", NULL);
+    g_autofree char *copy = file_unfinished_path(file);
     g_unlink(copy);
 
     bool done = database_remove_logs(copy, error) && writer_copy(writer, copy, error);

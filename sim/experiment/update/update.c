@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/file_write.h"
 #include "experiment/database/additions.h"
 #include "experiment/database/inventory.h"
 #include "experiment/database/upgrade.h"
@@ -25,7 +26,7 @@ static bool draft_open(sqlite3 **draft, const Writer *writer, const Archive *arc
     if (!database_number(writer->db, writer->path, "PRAGMA page_size", &page_size, error))
         return false;
 
-    g_autofree char *path = g_strconcat(writer->path, ".part", NULL);
+    g_autofree char *path = file_unfinished_path(writer->path);
     (void)g_unlink(path);
     if (database_open(path, "mode=rwc&vfs=unix-none", draft) != SQLITE_OK)
         return database_fail(*draft, path, error);

@@ -41,7 +41,7 @@ overlay.kind = {other}
 EDITS = {"latency": [20, 90], "trace": ["off", "t.tsv"], "limit": [1, 900], "other": ["chain", "star"]}
 NAMES = ["summary.csv", "summary.json", "runs.csv", "quantiles.csv", "report.md", "notes.txt", "t-a-0-0.tsv",
          "t-b-0-2.tsv", "plots/summary.svg", "plots/summary.pdf", "plots/summary.caption.md", "plots/why.svg",
-         "plots/data/summary.tsv", "plots/data/style.gp"]
+         "plots/data/summary.tsv", "plots/data/style.gp", "results.db.part"]
 REAL, LINKED = "study/scenarios/s.ini", "linked/s.ini"
 RUN = f"run {LINKED} -j 1 -o r"
 STORING = [RUN, f"{RUN} --update", f"{RUN} --fresh", f"compare {LINKED} -o r"]

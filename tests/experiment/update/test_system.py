@@ -44,6 +44,22 @@ def hard_links():
     equal((contents("one") == before, state("two")), (True, (3, "ok")), "nor does a run through a symbolic link")
 
 
+def partial_downloads():
+    """Browsers and tools that copy files use the name results.db.part."""
+    run(STAR, "one")
+    shutil.copytree("one", "linked", copy_function=os.link)
+    shutil.copytree("one", "updated")
+    os.mkdir("merged")
+
+    for directory, words in [("linked", ["run", "s.ini", "-j", 1, "--replications", 3]),
+                             ("updated", ["run", "s.ini", "-j", 1, "--update", "--seed", 5]),
+                             ("merged", ["merge", "one"])]:
+        mine = [write(f"{directory}/results.db.part{ending}", "mine") for ending in ("", "-wal")]
+        text(*words, "-o", directory)
+        equal({str(path): path.read_text() for path in Path(directory).glob("*.part*")}, dict.fromkeys(mine, "mine"),
+              f"{directory}: the user's results.db.part stays")
+
+
 def killed_beside_a_hard_link():
     run(STAR, "one")
     shutil.copytree("one", "two", copy_function=os.link)
@@ -191,6 +207,7 @@ def interrupted_drawing():
         equal((done.returncode, os.listdir("scratch")), (-number, []), f"{command} cleans up after {number.name}")
 
 
-each_in_its_directory([hard_links, killed_beside_a_hard_link, log_behind_a_link, linked_directories, modes, descriptors,
-                       long_names, traces_of_single_runs, failed_runs, interrupted_drawing], with_python=[])
+each_in_its_directory([hard_links, partial_downloads, killed_beside_a_hard_link, log_behind_a_link, linked_directories,
+                       modes, descriptors, long_names, traces_of_single_runs, failed_runs, interrupted_drawing],
+                      with_python=[])
 end()
