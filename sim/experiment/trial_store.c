@@ -9,7 +9,7 @@
 #include "experiment/workers/wire.h"
 #include "experiment/database/writer.h"
 
-enum { FIND, ADD_RUN, ADD_METRIC, ADD_RESULT, STATEMENTS };
+enum { FIND, FIND_RUN, ADD_RUN, ADD_METRIC, ADD_RESULT, STATEMENTS };
 enum { NAME_COLUMNS = 6 };
 
 struct TrialStore {
@@ -19,15 +19,19 @@ struct TrialStore {
     GError *error; /* the first error of the database */
 };
 
+/* Rows are updated in place, because REPLACE would empty the user's columns. */
 static const char *const statements[STATEMENTS] = {
-    [FIND] = "SELECT result FROM changed_run JOIN changed_result ON run = id WHERE (version, variant, point, key, "
-             "changed_to, replication) = (?, ?, ?, ?, ?, ?) AND (budget_events IS NULL OR "
-             "(budget_events, budget_bytes) = (?, ?))",
-    [ADD_RUN] = ("REPLACE INTO changed_run(id, version, variant, point, key, changed_to, replication, problem) "
-                 "VALUES((SELECT id FROM changed_run WHERE (version, variant, point, key, "
-                 "changed_to, replication) = (?1, ?2, ?3, ?4, ?5, ?6)), ?1, ?2, ?3, ?4, ?5, ?6, ?7)"),
-    [ADD_METRIC] = "REPLACE INTO changed_metric(run, name, value) VALUES(?, ?, ?)",
-    [ADD_RESULT] = "REPLACE INTO changed_result(run, budget_events, budget_bytes, result) VALUES(?, ?, ?, ?)",
+    [FIND] = ("SELECT result FROM changed_run JOIN changed_result ON run = id WHERE (version, variant, point, key, "
+              "changed_to, replication) = (?, ?, ?, ?, ?, ?) AND (budget_events IS NULL OR "
+              "(budget_events, budget_bytes) = (?, ?))"),
+    [FIND_RUN] = ("SELECT id FROM changed_run "
+                  "WHERE (version, variant, point, key, changed_to, replication) = (?, ?, ?, ?, ?, ?)"),
+    [ADD_RUN] = ("INSERT INTO changed_run(version, variant, point, key, changed_to, replication, problem, id) "
+                 "VALUES(?, ?, ?, ?, ?, ?, ?, nullif(?, 0)) ON CONFLICT(id) DO UPDATE SET problem = excluded.problem"),
+    [ADD_METRIC] = ("INSERT INTO changed_metric(run, name, value) VALUES(?1, ?2, ?3) "
+                    "ON CONFLICT(run, name) DO UPDATE SET value = ?3"),
+    [ADD_RESULT] = ("INSERT INTO changed_result(run, budget_events, budget_bytes, result) VALUES(?1, ?2, ?3, ?4) "
+                    "ON CONFLICT(run) DO UPDATE SET budget_events = ?2, budget_bytes = ?3, result = ?4"),
 };
 
 /* Returns false, and remembers the error, unless `code` is a success. */
@@ -134,6 +138,21 @@ bool trial_store_load(TrialStore *store, Trial *trial)
     return bytes && !damaged;
 }
 
+/* Returns the id of the trial. */
+static int64_t run_save(TrialStore *store, const Trial *trial)
+{
+    sqlite3_stmt *find = bind_name(store->statements[FIND_RUN], &trial->name);
+    int64_t stored = sql_next(find) ? sqlite3_column_int64(find, 0) : 0;
+    (void)check(store);
+    sqlite3_reset(find);
+
+    sqlite3_stmt *add = bind_name(store->statements[ADD_RUN], &trial->name);
+    sqlite3_bind_text(add, NAME_COLUMNS + 1, trial->problem ? trial->problem->message : NULL, -1, SQLITE_STATIC);
+    sqlite3_bind_int64(add, NAME_COLUMNS + 2, stored);
+    insert(store, add);
+    return stored ? stored : sqlite3_last_insert_rowid(store->writer.db);
+}
+
 static void metrics_save(TrialStore *store, int64_t run, const GArray *rows)
 {
     sqlite3_stmt *add = store->statements[ADD_METRIC];
@@ -166,11 +185,8 @@ void trial_store_save(TrialStore *store, const Trial *trial)
 {
     if (store->error || (sqlite3_get_autocommit(store->writer.db) && !execute(store, "BEGIN IMMEDIATE")))
         return;
-    sqlite3_stmt *add = bind_name(store->statements[ADD_RUN], &trial->name);
-    sqlite3_bind_text(add, NAME_COLUMNS + 1, trial->problem ? trial->problem->message : NULL, -1, SQLITE_STATIC);
-    insert(store, add);
 
-    int64_t run = sqlite3_last_insert_rowid(store->writer.db);
+    int64_t run = run_save(store, trial);
     if (trial->result && store->in_file)
         metrics_save(store, run, trial->result->metrics);
     if (!store->error)
