@@ -94,6 +94,19 @@ static bool archive_additions(const Store *store, GError **error)
     return copy != NULL;
 }
 
+/* In an unknown schema, the user's additions cannot be told from the rest. */
+static bool archive_unknown_schema(const Store *store, GError **error)
+{
+    g_autofree char *copy = archive_copy(&store->writer, error);
+    if (!copy)
+        return false;
+
+    g_autofree char *place = error_text(copy);
+    g_printerr("note: results.db has an unknown schema, so a copy is kept in %s; any additions of yours are now only "
+               "in that copy\n", place);
+    return true;
+}
+
 /* Deletes all tables, and the outputs that show them.  Keeps the file itself, because this program has locked it. */
 static bool reset(Store *store, GError **error)
 {
@@ -103,6 +116,7 @@ static bool reset(Store *store, GError **error)
     g_auto(DrawingLock) lock = DRAWING_LOCK_NONE;
     if (!drawing_lock_exclude(&lock, directory, error)) return false;
     if (readable && !archive_additions(store, error)) return false;
+    if (!readable && !archive_unknown_schema(store, error)) return false;
     if (!store->options.keeps_outputs && !outputs_clear(directory, hash, NULL, error)) return false;
 
     exec(store, NULL, AUTO_VACUUM);
@@ -352,21 +366,31 @@ bool store_tick(Store *store, GError **error)
     return store_commit(store, error);
 }
 
-/* Begins a transaction that deletes the rows of a run in `table`; NULL: in all tables.  If these have values of the user,
- * first copies the results to earlier/. */
-static bool begin_deleting(Store *store, const char *table, uint64_t id, GError **error)
+/* Begins a transaction that deletes rows; own_values_take() explains `table` and `key`.  If the rows have values of the
+ * user, first copies the results to earlier/. */
+static bool begin_deleting_key(Store *store, const char *table, const char *key, GError **error)
 {
-    g_autoptr(GPtrArray) lost = store->own_values ? own_values_take(store->own_values, table, id) : NULL;
+    g_autoptr(GPtrArray) lost = store->own_values ? own_values_take(store->own_values, table, key) : NULL;
     if (!lost || !lost->len)
         return begin(store, error);
 
-    if (!store->copy && store_commit(store, error))
+    /* The commit can delete a row of `meta`, and so make the copy. */
+    if (!store->copy && !store_commit(store, error))
+        return false;
+    if (!store->copy)
         store->copy = archive_copy(&store->writer, error);
     if (!store->copy)
         return false;
 
     archive_note(store->copy, lost);
     return begin(store, error);
+}
+
+/* The same for the rows of a run. */
+static bool begin_deleting(Store *store, const char *table, uint64_t id, GError **error)
+{
+    g_autofree char *key = g_strdup_printf("%" G_GUINT64_FORMAT, id);
+    return begin_deleting_key(store, table, key, error);
 }
 
 bool store_put(Store *store, const RunKey *key, const RunResult *result, GError **error)
@@ -390,7 +414,8 @@ bool store_fail(Store *store, const RunKey *key, const char *why, GError **error
 
 bool store_forget(Store *store, uint64_t id, GError **error)
 {
-    return (begin_deleting(store, NULL, id, error) && rows_forget(store->rows, id, error)) || give_up(store);
+    bool begun = begin_deleting(store, "run", id, error) && begin_deleting(store, NULL, id, error);
+    return (begun && rows_forget(store->rows, id, error)) || give_up(store);
 }
 
 GArray *store_runs_in(Store *store, const char *table, GError **error)
@@ -420,7 +445,8 @@ bool store_forget_remark(Store *store, const char *topic, uint64_t id, GError **
 
 bool store_set(Store *store, const char *key, const char *value, GError **error)
 {
-    return (begin(store, error) && meta_set(store->writer.db, store->writer.path, key, value, error)) || give_up(store);
+    bool begun = value ? begin(store, error) : begin_deleting_key(store, "meta", key, error);
+    return (begun && meta_set(store->writer.db, store->writer.path, key, value, error)) || give_up(store);
 }
 
 bool store_finished(Store *store, const char *metric, void (*visit)(void *data, uint64_t id, double value), void *data,

@@ -46,33 +46,43 @@ static bool has_object(sqlite3 *db, const char *type, const char *name)
 
 /* ---- finding ---- */
 
-/* True for the name of a view that has had the same text in all releases. */
-static bool is_fixed_view(const char *name)
-{
-    return g_strv_contains(schema_views, name) && strcmp(name, "outcome") != 0;
-}
+/* The views and indexes of earlier releases that now have another text. */
+static const char *const earlier_definitions[] = {
+    ("CREATE VIEW outcome AS SELECT run.id AS run, variant, point, replication, metric.name AS metric, value,"
+     "  numerator, denominator FROM run JOIN metric ON metric.run = run.id WHERE status = 'done'"),
+    ("CREATE VIEW outcome AS SELECT run.id AS run, variant, point, replication, metric.name AS metric, value,"
+     "  numerator, denominator FROM run CROSS JOIN metric ON metric.run = run.id WHERE status = 'done'"),
+    "CREATE UNIQUE INDEX metric_run ON metric(run, name)",
+    "CREATE INDEX histogram_run ON histogram(run)",
+    "CREATE INDEX series_run ON series(run)",
+    "CREATE INDEX event_run ON event(run)",
+    "CREATE INDEX publication_run ON publication(run, workload, publication)",
+    NULL,
+};
 
 static bool is_in_schema(sqlite3 *db, sqlite3 *reference, const SchemaRow *object)
 {
     if (upgrade_is_later_table(db, object->table))
         return false;
-    if (strcmp(object->type, "view") == 0 && is_fixed_view(object->table))
-        return has_row(reference, "SELECT 1 FROM sqlite_master WHERE name = ? AND sql = ?", object->table, object->sql);
-    if (has_object(reference, object->type, object->name))
-        return true;
 
-    /* In early schemas, the tables that are now packed were plain ones with an index. */
-    g_autofree char *index = g_strconcat(object->table, "_run", NULL);
-    return schema_packed_table(object->table) &&
-           (strcmp(object->type, "table") == 0 ||
-            (strcmp(object->type, "index") == 0 && strcmp(object->name, index) == 0));
+    /* In early schemas, the tables that are now packed were plain ones. */
+    if (strcmp(object->type, "table") == 0)
+        return has_object(reference, "table", object->name) || schema_packed_table(object->table);
+
+    /* upgrade_check() knows the texts of the views that unpack them. */
+    if (strcmp(object->type, "view") == 0 && !g_strv_contains(schema_views, object->table))
+        return has_object(reference, "view", object->name);
+
+    return g_strv_contains(earlier_definitions, object->sql) ||
+           has_row(reference, "SELECT 1 FROM sqlite_master WHERE name = ? AND sql = ?", object->name, object->sql);
 }
 
-static void add_object(GPtrArray *additions, const SchemaRow *object)
+static void add_object(GPtrArray *additions, sqlite3 *reference, const SchemaRow *object)
 {
     /* A unique index could reject later runs. */
     bool is_unique = g_str_has_prefix(object->sql, "CREATE UNIQUE");
     Addition addition = { .kind = ADDED_OBJECT,
+                          .is_redefinition = has_object(reference, object->type, object->name),
                           .name = g_strdup(object->name),
                           .table = g_strdup(object->table),
                           .type = g_strdup(object->type),
@@ -134,7 +144,7 @@ GPtrArray *additions_find(sqlite3 *db)
     while (sql_next(row)) {
         SchemaRow object = { text_at(row, 0), text_at(row, 1), text_at(row, 2), text_at(row, 3) };
         if (!is_in_schema(db, reference, &object))
-            add_object(additions, &object);
+            add_object(additions, reference, &object);
         else if (strcmp(object.type, "table") == 0)
             add_columns(additions, db, reference, &object);
     }
@@ -201,11 +211,13 @@ bool additions_restore_columns(sqlite3 *db, const char *path, const GPtrArray *a
     return sql_check(path, error);
 }
 
-/* Tables and views stay by themselves, unless the user has redefined one of Banyan's views. */
+/* Tables and views stay by themselves. */
 static bool restore_object(sqlite3 *db, const Addition *object)
 {
+    if (object->is_redefinition)
+        return false;
     if (strcmp(object->type, "index") != 0 && strcmp(object->type, "trigger") != 0)
-        return !is_fixed_view(object->table);
+        return true;
     return has_object(db, object->type, object->name) || (object->definition && try_statement(db, object->definition));
 }
 

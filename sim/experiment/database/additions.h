@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Finds what users have added to their results: each table, view, index, trigger and column that the schema lacks. */
+/* Finds what users have added to their results: each table, view, index, trigger and column that the schema lacks,
+ * or defines otherwise. */
 #pragma once
 #include "experiment/database/database.h"
 
@@ -7,6 +8,7 @@ typedef enum { ADDED_OBJECT, ADDED_COLUMN, ADDED_GENERATED_COLUMN } AdditionKind
 
 typedef struct {
     AdditionKind kind;
+    bool is_redefinition; /* the schema has another object of this type and name */
     char *name;
     char *table;       /* that it belongs to, in lower case */
     char *type;        /* of an object: "table", "view", "index" or "trigger"; of a column: its declared type */
@@ -14,7 +16,8 @@ typedef struct {
     char *description; /* for the user, such as "column run.cost" */
 } Addition;
 
-/* Returns the additions (Addition *).  Free the array.  sql_check() reports a failure. */
+/* Returns the additions (Addition *).  Free the array.  The file must have passed upgrade_check().
+ * sql_check() reports a failure. */
 GPtrArray *additions_find(sqlite3 *db);
 
 bool additions_exist(sqlite3 *db);

@@ -9,8 +9,8 @@
 
 typedef struct {
     const Addition *column;
-    const char *table; /* among schema_run_tables */
-    GHashTable *runs;  /* set of the ids (gint64) of the runs with values */
+    const char *table; /* among schema_tables */
+    GHashTable *keys;  /* set of the keys, as texts, of the rows with values */
 } FilledColumn;
 
 struct OwnValues {
@@ -20,27 +20,36 @@ struct OwnValues {
 
 static void filled_column_clear(gpointer column)
 {
-    g_hash_table_unref(((FilledColumn *)column)->runs);
+    g_hash_table_unref(((FilledColumn *)column)->keys);
 }
 
-static GHashTable *runs_with_values(sqlite3 *db, const Addition *column)
+static const char *key_column(const char *table)
 {
-    GHashTable *runs = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
+    if (strcmp(table, "meta") == 0)
+        return "key";
+    return strcmp(table, "run") == 0 ? "id" : "run";
+}
+
+static GHashTable *keys_with_values(sqlite3 *db, const Addition *column)
+{
+    GHashTable *keys = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autofree char *name = sql_identifier(column->name);
-    g_autofree char *sql = g_strdup_printf("SELECT DISTINCT run FROM main.%s WHERE %s NOT NULL", column->table, name);
+    g_autofree char *sql = g_strdup_printf("SELECT DISTINCT %s FROM main.%s WHERE %s NOT NULL",
+                                           key_column(column->table), column->table, name);
     g_autoptr(sqlite3_stmt) row = sql_prepare(db, sql);
 
     while (sql_next(row)) {
-        gint64 run = sqlite3_column_int64(row, 0);
-        g_hash_table_add(runs, g_memdup2(&run, sizeof run));
+        const char *key = (const char *)sqlite3_column_text(row, 0);
+        if (key)
+            g_hash_table_add(keys, g_strdup(key));
     }
-    return runs;
+    return keys;
 }
 
-/* Returns the table of runs whose rows are stored under this name, also in blocks; NULL if there is none. */
-static const char *run_table_of(const char *stored)
+/* Returns the table whose rows are stored under this name, also in blocks; NULL if there is none. */
+static const char *table_of(const char *stored)
 {
-    for (const char *const *table = schema_run_tables; *table; table++) {
+    for (const char *const *table = schema_tables; *table; table++) {
         g_autofree char *blocks = g_strconcat(*table, "_block", NULL);
         if (strcmp(stored, *table) == 0 || strcmp(stored, blocks) == 0)
             return *table;
@@ -57,11 +66,11 @@ OwnValues *own_values_find(sqlite3 *db)
 
     for (guint i = 0; i < values->additions->len; i++) {
         const Addition *addition = values->additions->pdata[i];
-        const char *table = run_table_of(addition->table);
+        const char *table = table_of(addition->table);
         if (addition->kind != ADDED_COLUMN || !table)
             continue;
 
-        FilledColumn filled = { addition, table, runs_with_values(db, addition) };
+        FilledColumn filled = { addition, table, keys_with_values(db, addition) };
         g_array_append_val(values->columns, filled);
     }
     return values;
@@ -77,17 +86,19 @@ void own_values_free(OwnValues *values)
     g_free(values);
 }
 
-GPtrArray *own_values_take(OwnValues *values, const char *table, uint64_t run)
+GPtrArray *own_values_take(OwnValues *values, const char *table, const char *key)
 {
     GPtrArray *descriptions = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < values->columns->len; i++) {
         const FilledColumn *filled = &g_array_index(values->columns, FilledColumn, i);
-        if ((table && strcmp(table, filled->table) != 0) || !g_hash_table_contains(filled->runs, &run))
+        bool is_affected =
+            table ? strcmp(table, filled->table) == 0 : g_strv_contains(schema_run_tables, filled->table);
+        if (!is_affected || !g_hash_table_contains(filled->keys, key))
             continue;
 
         g_ptr_array_add(descriptions,
                         g_strconcat("the values of replaced rows in ", filled->column->description, NULL));
-        g_hash_table_remove_all(filled->runs);
+        g_hash_table_remove_all(filled->keys);
     }
     return descriptions;
 }

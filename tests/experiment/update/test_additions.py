@@ -5,7 +5,7 @@ import os
 import shutil
 from pathlib import Path
 
-from lab import HERE, banyan, check, end, equal, query
+from lab import HERE, banyan, check, end, equal, query, text, write
 from stored import ADDITIONS, BASE, STAR, alter, each_in_its_directory, ends, has_addition, is_kept, run
 
 RELEASED = Path(HERE, "../../released")
@@ -75,10 +75,63 @@ def rebuilt_table():
           [("x", 1, 2), (None, None, 1)], "their values stay")
 
 
-def redefined_view():
-    unpack("0.9.0", "r")
-    alter("r", "DROP VIEW failed; CREATE VIEW failed AS SELECT 'mine'")
-    ends(upgrade("0.9.0", "r"), 0, "only in that copy: view failed\n", "a redefined view counts as an addition")
+def redefinitions():
+    run(STAR, "first")
+    for kind, name, definition in [("view", "failed", "AS SELECT 'mine'"),
+                                   ("view", "outcome", "AS SELECT * FROM run, metric"),
+                                   ("index", "node_run", "ON node(run, node DESC)"),
+                                   ("trigger", "metric_delete", "INSTEAD OF DELETE ON metric BEGIN SELECT 1; END")]:
+        sql = f"CREATE {kind.upper()} {name} {definition}"
+        shutil.copytree("first", name)
+        unpack("0.9.0", f"old-{name}")
+        for directory in name, f"old-{name}":
+            alter(directory, f"DROP {kind} {name}; {sql}")
+            done = run(STAR, name, "--fresh") if directory == name else upgrade("0.9.0", directory)
+            check(f"only in that copy: {kind} {name}\n" in done.stderr and is_kept(directory, sql, name, done.stderr),
+                  f"{directory}: a redefined {kind} counts as an addition", done)
+
+
+def unchanged_releases():
+    for release in sorted(path.parent.name for path in RELEASED.glob("*/file")):
+        unpack(release, release)
+        done = run(STAR, release, "--fresh")
+        check(done.returncode == 0 and not [*Path(release).glob("earlier/*/results.db")],
+              f"{release}: its own definitions are no additions", done)
+
+
+def unknown_schemas():
+    for directory, sql in [("later", "PRAGMA user_version = 999"),
+                           ("view", "DROP VIEW series; CREATE VIEW series AS SELECT 1")]:
+        run(STAR, directory)
+        alter(directory, f"CREATE TABLE mine AS SELECT 7; {sql}")
+        done = run(STAR, directory, "--fresh")
+        copy = f"{directory}/earlier/1"
+        check(done.returncode == 0 and copy in done.stderr and query(copy)("SELECT * FROM mine") == [(7,)],
+              f"--fresh keeps a copy after {sql}", done)
+
+
+def deleted_rows_of_meta():
+    run(STAR, "r")
+    alter("r", "ALTER TABLE meta ADD mine; INSERT INTO meta VALUES('system_error', 'yes', 7)")
+    done = run(STAR, "r", "--replications", 3)
+    check("column meta.mine" in done.stderr and query("r/earlier/1")("SELECT sum(mine) FROM meta") == [(7,)],
+          "the value in a row that no longer applies is in the copy", done)
+
+
+def repeated_trials():
+    """A trial is repeated if it was stored with another budget."""
+    words = "sensitivity", write("s.ini", STAR), "-j", 1, "-o", "r"
+    text(*words)
+    (directory,) = [path.parent for path in Path("r").rglob("results.db")]
+    tables = "changed_run", "changed_metric", "changed_result"
+    for table in tables:
+        alter(directory, f"ALTER TABLE {table} ADD mine; UPDATE {table} SET mine = 7")
+    alter(directory, "UPDATE changed_result SET budget_events = 1, budget_bytes = 1")
+
+    text(*words)
+    equal(query(directory)("SELECT DISTINCT budget_events FROM changed_result"), [(None,)], "all trials are repeated")
+    for table in tables:
+        equal(query(directory)(f"SELECT DISTINCT mine FROM {table}"), [(7,)], f"the values in {table} stay")
 
 
 def replaced_rows():
@@ -123,6 +176,7 @@ def edited_scenario():
           "an edit keeps the user's values in meta")
 
 
-each_in_its_directory([each_alone, all_together, upgrades, rebuilt_table, redefined_view, replaced_rows,
-                       columns_of_blocks, edited_scenario], with_python=[])
+each_in_its_directory([each_alone, all_together, upgrades, rebuilt_table, redefinitions, unchanged_releases,
+                       unknown_schemas, deleted_rows_of_meta, repeated_trials, replaced_rows, columns_of_blocks,
+                       edited_scenario], with_python=[])
 end()
