@@ -279,17 +279,34 @@ static char *stray_word_note(char *const *names, size_t count)
                            count);
 }
 
+/* Like name_folded(), but also without a final period, and with plain letters for full-width ones and ligatures. */
+static char *name_simplified(const char *name)
+{
+    bool is_unicode = !g_str_is_ascii(name) && g_utf8_validate(name, -1, NULL);
+    g_autofree char *plain = is_unicode ? g_utf8_normalize(name, -1, G_NORMALIZE_NFKC) : NULL;
+    char *folded = name_folded(plain ? plain : name);
+    if (g_str_has_suffix(folded, "."))
+        folded[strlen(folded) - 1] = '\0';
+    return folded;
+}
+
+static char *similar_names_note(const char *one, const char *other)
+{
+    g_autofree char *first = name_folded(one);
+    g_autofree char *second = name_folded(other);
+    return g_strdup_printf("%s and %s %s, and count as two names; if they are one, spell them alike", one, other,
+                           strcmp(first, second) == 0 ? "differ only in case" : "are nearly equal");
+}
+
 char *names_doubt_note(char *const *names, size_t count)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (size_t i = 0; i < count; i++) {
-        char *folded = name_folded(names[i]);
-        const char *other = g_hash_table_lookup(seen, folded);
-        g_hash_table_insert(seen, folded, names[i]);
+        char *simplified = name_simplified(names[i]);
+        const char *other = g_hash_table_lookup(seen, simplified);
+        g_hash_table_insert(seen, simplified, names[i]);
         if (other && strcmp(other, names[i]) != 0)
-            return g_strdup_printf("%s and %s differ only in case, and count as two names; if they are one, spell "
-                                   "them alike",
-                                   other, names[i]);
+            return similar_names_note(other, names[i]);
     }
     return stray_word_note(names, count);
 }

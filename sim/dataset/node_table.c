@@ -437,6 +437,18 @@ static bool has_title_above_numbers(const Sheet *sheet)
     return false;
 }
 
+/* True if the header has gaps, as merged cells leave them, and the first row has a word above a number. */
+static bool may_have_second_header(const Sheet *sheet)
+{
+    bool has_gap = false;
+    bool has_title = false;
+    for (guint c = 1; sheet->rows > 1 && c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++) {
+        has_gap |= !*sheet->titles[c];
+        has_title |= !cell_is_missing(sheet_cell(sheet, 0, c)) && cell_is_quantity(sheet_cell(sheet, 1, c));
+    }
+    return has_gap && has_title && !sheet_has_value(sheet, 0);
+}
+
 #define WITHOUT_HEADER "write table(FILE, name = NUMBER) with the number of the column that has the names, from 1"
 
 /* For a header without a usual title of names.  `chosen` is what the user has written for `name`, or NULL. */
@@ -452,7 +464,10 @@ static bool check_doubtful_header(Sheet *sheet, const char *chosen, GError **err
             sheet->titles[column]);
 
     bool is_doubtful = column != SHEET_NONE || (!is_title && (sheet->width == 1 || !has_title_above_numbers(sheet)));
-    if (is_doubtful)
+    if (may_have_second_header(sheet))
+        sheet_note(sheet, "line %u is read as a node; if it is the header, delete the lines above it",
+                   sheet_row(sheet, 0)->line);
+    else if (is_doubtful)
         sheet_note(sheet, "'%s' is read as the header, not as a node; if it is a node, " WITHOUT_HEADER,
                    is_title ? chosen : sheet->titles[0]);
     return true;
@@ -471,6 +486,12 @@ static bool take_header(Sheet *sheet, GError **error)
         number_columns(sheet);
         return true;
     }
+
+    if (is_certain && !has_host_title(sheet, header) && *sheet_cell(sheet, header, 0))
+        sheet_note(sheet,
+                   "line %u is read as the header, not as a node; if it is a node, add a header such as "
+                   "'host,region'",
+                   sheet_row(sheet, header)->line);
 
     sheet_take_header(sheet, header);
     return sheet_check_filled(sheet, error) && (is_certain || check_doubtful_header(sheet, chosen, error));

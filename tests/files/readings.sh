@@ -121,6 +121,18 @@ done
 write map.json '{"nodes": ["a", "b"], "neighbors": {"a": ["b", "typo"]}}'
 run graph.ini --set overlay.path=map.json; has 'status 2' "'typo' is among the neighbors, but not among the nodes"
 
+for name in oslo. ｏｓｌｏ; do
+    write links.csv source,target oslo,rome "rome,$name"
+    topology links.csv; has '^nodes +3$' "oslo and $name are nearly equal"
+done
+
+write hosts.csv Details,,Values operator,region,upload p,east,10 q,west,20
+topology hosts.csv name=none; has '3 nodes' 'line 2 is read as a node; if it is the header, delete'
+write hosts.csv 1,2 2,5 3,5
+topology hosts.csv name=1; has '2 nodes' 'line 1 is read as the header, not as a node'
+write hosts.csv host,region 1,2 2,5 3,5
+topology hosts.csv name=1; has '3 nodes'
+
 write hosts.csv operator,region p,east p,west q,east
 topology hosts.csv name=none -o nodes.csv; has '3 nodes, numbered by their rows'
 topology nodes.csv; has "3 nodes, named by the column 'name'; the first is 0"
