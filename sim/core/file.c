@@ -208,3 +208,37 @@ bool file_read(const char *path, char **data, gsize *size, GError **error)
     if (file_observer) file_observer(path, *data, *size);
     return true;
 }
+
+/* Unpacks what it can of truncated gzip data, up to `length` bytes.  Frees `packed`. */
+static GByteArray *unpack_start(GByteArray *packed, gsize length)
+{
+    g_autoptr(GZlibDecompressor) gzip = g_zlib_decompressor_new(G_ZLIB_COMPRESSOR_FORMAT_GZIP);
+    guint8 *plain = g_malloc(length);
+    gsize used = 0;
+    gsize written = 0;
+    g_converter_convert(G_CONVERTER(gzip), packed->data, packed->len, plain, length, G_CONVERTER_NO_FLAGS, &used,
+                        &written, NULL);
+
+    g_byte_array_unref(packed);
+    return g_byte_array_new_take(plain, written);
+}
+
+char *file_read_start(const char *path, gsize length)
+{
+    int file = g_file_test(path, G_FILE_TEST_IS_REGULAR) ? open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC) : -1;
+    if (file < 0)
+        return NULL;
+
+    guint8 *start = g_malloc(length);
+    ssize_t got = read(file, start, length);
+    close(file);
+
+    g_autoptr(GByteArray) bytes = g_byte_array_new_take(start, (gsize)MAX(got, 0));
+    if (is_gzip(bytes->data, bytes->len))
+        bytes = unpack_start(bytes, length);
+    if (bytes->len < length)
+        return NULL;
+
+    bytes = to_utf8(bytes, path, NULL);
+    return bytes ? g_strndup((const char *)bytes->data, bytes->len) : NULL;
+}

@@ -13,6 +13,10 @@
  * FILE_MOST bytes, for damaged gzip data, and for known binary formats. */
 bool file_read(const char *path, char **data, gsize *size, GError **error);
 
+/* Returns the text of the first `length` bytes, also after unpacking; NULL if the file is shorter, or cannot be read.
+ * Free it. */
+char *file_read_start(const char *path, gsize length);
+
 /* If this pointer is not NULL, file_read() calls the function with the content of each file. */
 extern void (*file_observer)(const char *path, const char *data, gsize size);
 

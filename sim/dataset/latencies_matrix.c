@@ -84,7 +84,7 @@ static bool has_latencies(const MatrixReader *m, guint row)
 }
 
 /* True for the label of the last row or column of a pivot table. */
-static bool is_aggregate_label(const char *label)
+bool latency_is_aggregate(const char *label)
 {
     static const char *const sums[] = { "average", "avg", "mean", "median", "total", "grandtotal", "sum", "all", NULL };
     g_autofree char *key = title_key(label, false);
@@ -128,7 +128,7 @@ static bool place_rows(MatrixReader *m, guint column)
             continue;
         }
 
-        if (is_aggregate_label(name) || !has_latencies(m, row))
+        if (latency_is_aggregate(name) || !has_latencies(m, row))
             continue; /* pandas puts the name of its index in such a row */
         if (!*name)
             return sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error, "the row has no label; add one");
@@ -174,12 +174,15 @@ static Latencies *read_cells(MatrixReader *m, bool labelled)
     }
 
     size_t max_places = MAX_ASPECT_RATIO * (size_t)MIN(table->rows, m->columns) + ASPECT_SLACK;
-    bool wrong_shape = labelled ? places > max_places || places > LATENCIES_MOST_ROWS : table->rows < m->columns;
+    bool wrong_shape = labelled ? places > max_places : table->rows < m->columns;
     if (wrong_shape) {
         text_fault(table->text, SIM_ERROR_SYNTAX, m->error,
                    "%u lines, but %u columns; use a square matrix, or add form = pairs", table->rows, m->columns);
         return NULL;
     }
+
+    if (!latency_check_places(table, SHEET_NONE, places, m->error))
+        return NULL;
 
     g_autoptr(Latencies) l = latencies_new((uint32_t)places, g_new(double, places *places));
     for (size_t i = 0; i < places * places; i++)
@@ -232,7 +235,7 @@ static void find_values(MatrixReader *m, guint labels)
     m->from = last ? 0 : labels + 1;
     while (m->from + 2 < to && has_texts(table, m->from))
         m->from++;
-    while (m->from + 2 < to && (is_aggregate_label(table->titles[to - 1]) || has_texts(table, to - 1)))
+    while (m->from + 2 < to && (latency_is_aggregate(table->titles[to - 1]) || has_texts(table, to - 1)))
         sheet_note(table, "the column %s is ignored", table->titles[--to]);
     m->columns = to - MIN(to, m->from);
 }
@@ -264,7 +267,9 @@ Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels lab
     if (labelled)
         find_values(&m, labels.column);
 
-    if (m.columns < 2 || m.columns > LATENCIES_MOST_ROWS) {
+    if (!latency_check_places(table, SHEET_NONE, m.columns, error))
+        return NULL;
+    if (m.columns < 2) {
         sheet_fault(table, SHEET_NONE, SIM_ERROR_RANGE, error,
                     "%u values in the first line; use a matrix with 2 "
                     "to %u columns",
