@@ -81,8 +81,7 @@ FailureRecord *failure_records_new(const World *world)
                                       .first_failure = SIM_NEVER,
                                       .last_failure = -1,
                                       .recurs_until = -1,
-                                      .last_repair = -1,
-                                      .last_planned = -1 };
+                                      .last_repair = -1 };
         if (i < sections->len)
             read_keys(world, sections->pdata[i], &records[i]);
     }
@@ -154,21 +153,4 @@ bool any_failure_hits(const World *world)
         if (failure_record(world, i)->hits)
             return true;
     return false;
-}
-
-SimTime failures_last_written(const World *world)
-{
-    SimTime last = -1;
-    for (guint i = 0; i < world->scenario->failures->len; i++) {
-        const FailureRecord *record = failure_record(world, i);
-        if (record->is_off)
-            continue;
-
-        last = MAX(last, record->earliest);
-        if (record->until != SIM_NEVER)
-            last = MAX(last, record->until);
-        if (!record->recurs)
-            last = MAX(last, record->last_planned);
-    }
-    return last;
 }
