@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Metrics and sentences about a failure describe what it did within the run."""
 from by_hand import expect, metrics, scenario
-from lab import banyan, check, end, equal
+from lab import banyan, check, end, equal, run
 
 STREAM = "[scenario] duration = 20 s; [workload w] publications = 20; "
 CRASH = STREAM + "[failure real] kind = crash; nodes = 1; at = 10 s; recover-after = 5 s"
@@ -36,6 +36,12 @@ expect("alone, churn keeps its period in a run that it spares",
        delivery_ratio_during=1)
 lacks("a section that is off can come after the last publication",
       "[failure f] kind = mute; fraction = 0 %; at = 12 s", "'f'")
+
+SLOW = ("[scenario] deadline = 1 s; replications = 3; [overlay] kind = complete; nodes = 20; "
+        "[failure f] kind = slow; fraction = 30 %; spare = none; at = 1 s; factor = ")
+for factor, runs in (1, 0), (2, 3):
+    rows = run(scenario(f"{SLOW}{factor}"), "-j", 1)
+    equal(rows("SELECT count(source_loss) FROM risk"), [(runs,)], f"runs in which factor {factor} endangers the source")
 
 # ---- counts ----
 

@@ -96,7 +96,7 @@ double source_risk(const World *world)
             continue;
 
         /* A failure that recurs hits the same nodes again. */
-        if (!g_hash_table_add(sections, (gpointer)change->failure))
+        if (!record_of_change(world, change)->hits || !g_hash_table_add(sections, (gpointer)change->failure))
             continue;
 
         SourceHit found = hit_by(world, change);
