@@ -9,6 +9,7 @@
 #include "core/defaults.h"
 #include "core/facts.h"
 #include "core/residual.h"
+#include "failure/clauses.h"
 #include "failure/failure.h"
 #include "failure/history.h"
 
@@ -253,3 +254,4 @@ const Failure failure_arrivals = {
 KIND_TRAITS(failure_arrivals, { TRAIT_RESTARTS_NODES, NULL })
 
 KIND_TRAITS(failure_arrivals, { TRAIT_KEEPS_STRIKING, NULL }, { TRAIT_HAS_HISTORY, NULL })
+KIND_PHRASE(failure_arrivals, "arrivals[ of {nodes?}]" CLAUSE_SPAN("from") "[{#periods}]")

@@ -12,6 +12,7 @@
 #include "core/facts.h"
 #include "core/share.h"
 #include "core/warning.h"
+#include "failure/clauses.h"
 #include "failure/live.h"
 #include "graph/betweenness.h"
 #include "graph/heap.h"
@@ -201,3 +202,5 @@ const Failure failure_attack = {
 KIND_TRAITS(failure_attack, { TRAIT_RESTARTS_NODES, "recover-after is set or recover-after = 0" })
 
 KIND_TRAITS(failure_attack, { TRAIT_NOT_RANDOM, NULL })
+KIND_PHRASE(failure_attack, "attack[ of {fraction} of the nodes| of {budget} of the nodes| of {#nodes}]"
+    CLAUSE_TIME CLAUSE_RESTART)

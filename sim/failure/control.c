@@ -2,6 +2,7 @@
 /* Failures and commands for processes, brokers, queue managers and channels of the communication models.
  * They share their keys and code, so they are in one file. */
 #include "core/condition.h"
+#include "failure/clauses.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -63,6 +64,10 @@ static void plan_kind(const Config *config, FailureScope *scope, const char *kin
     failure_control(scope, repair, config->target, until, config->until);
 }
 
+#define CLAUSE_OF_span_params CLAUSE_SPAN("at")
+#define CLAUSE_OF_command_params CLAUSE_TIME
+#define CLAUSE_OF_value_params CLAUSE_TIME
+
 /* Defines one failure.  `repair` is the command that ends the failure (NULL: none), and `section` is the kind of
  * section that the key `target` names. */
 #define CONTROL(name_, kind, keys, repair, section, text) \
@@ -74,7 +79,8 @@ static void plan_kind(const Config *config, FailureScope *scope, const char *kin
             .check = (repair) ? check_span : check_value, \
         }, \
         .target = section, .plan = plan_##name_, \
-    };
+    }; \
+    KIND_PHRASE(failure_##name_, CLAUSE_OF_##keys)
 
 CONTROL(process_crash, "process-crash", span_params, "process-restart", "process",
         "a process crashes; its host stays up and closes its connections")

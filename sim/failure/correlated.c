@@ -8,6 +8,7 @@
  * factor is `common`). */
 #include "core/condition.h"
 #include "core/facts.h"
+#include "failure/clauses.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -134,3 +135,4 @@ const Failure failure_correlated = {
 KIND_TRAITS(failure_correlated, { TRAIT_RESTARTS_NODES, NULL })
 
 KIND_TRAITS(failure_correlated, { TRAIT_KEEPS_STRIKING, NULL })
+KIND_PHRASE(failure_correlated, "correlated crashes" CLAUSE_SPAN("from") "[{#periods}]")

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that delay publications of other nodes before they forward them. */
 #include "core/facts.h"
+#include "failure/clauses.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -38,3 +39,4 @@ const Failure failure_delayer = {
 };
 
 KIND_TRAITS(failure_delayer, { TRAIT_DELAYS, NULL })
+KIND_PHRASE(failure_delayer, "delayer" CLAUSE_SELECTION("on") CLAUSE_SPAN("from"))

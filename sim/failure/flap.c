@@ -3,6 +3,7 @@
 #include "core/facts.h"
 #include "core/residual.h"
 #include "core/share.h"
+#include "failure/clauses.h"
 #include "failure/live.h"
 
 typedef Flapping Config;
@@ -84,3 +85,4 @@ const Failure failure_flap = {
 };
 
 KIND_TRAITS(failure_flap, { TRAIT_KEEPS_STRIKING, NULL }, { TRAIT_HITS_LINKS, NULL })
+KIND_PHRASE(failure_flap, "flap[ of {fraction} of the links]" CLAUSE_SPAN("from") "[{#periods}]")

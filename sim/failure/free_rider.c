@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that save bandwidth: they forward only a share of the publications that they receive. */
 #include "core/facts.h"
+#include "failure/clauses.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -33,3 +34,5 @@ const Failure failure_free_rider = {
     },
     .plan = plan,
 };
+
+KIND_PHRASE(failure_free_rider, "free rider" CLAUSE_SELECTION("on") CLAUSE_SPAN("from"))

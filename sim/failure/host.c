@@ -2,6 +2,7 @@
 /* Failures of hosts and of links between hosts, for the communication models.  They share most of their
  * keys and code, so they are in one file. */
 #include "core/facts.h"
+#include "failure/clauses.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -112,6 +113,7 @@ const Failure failure_host_crash = {
 };
 
 KIND_TRAITS(failure_host_crash, { TRAIT_RESTARTS_NODES, "until is set" })
+KIND_PHRASE(failure_host_crash, "host crash[ of {#nodes}]" CLAUSE_SPAN("at"))
 
 const Failure failure_host_restart = {
     .variant = {
@@ -122,6 +124,7 @@ const Failure failure_host_restart = {
 };
 
 KIND_TRAITS(failure_host_restart, { TRAIT_RESTARTS_NODES, NULL })
+KIND_PHRASE(failure_host_restart, "host restart" CLAUSE_TIME)
 
 const Failure failure_link_broken = {
     .variant = {
@@ -131,6 +134,8 @@ const Failure failure_link_broken = {
     .target = FAILURE_LINK, .plan = plan_cut,
 };
 
+KIND_PHRASE(failure_link_broken, "link down" CLAUSE_SPAN("at"))
+
 const Failure failure_link_loss = {
     .variant = {
         .name = "link-loss", .summary = "some packets between two nodes are lost, temporarily or permanently",
@@ -138,3 +143,5 @@ const Failure failure_link_loss = {
     },
     .target = FAILURE_LINK, .plan = plan_loss,
 };
+
+KIND_PHRASE(failure_link_loss, "link loss" CLAUSE_SPAN("from"))

@@ -2,6 +2,7 @@
 /* Overlay links fail: messages in both directions are dropped. */
 #include "core/facts.h"
 #include "core/share.h"
+#include "failure/clauses.h"
 #include "failure/live.h"
 
 typedef struct {
@@ -89,3 +90,6 @@ const Failure failure_link_cut = {
 };
 
 KIND_TRAITS(failure_link_cut, { TRAIT_HITS_LINKS, NULL })
+KIND_PHRASE(failure_link_cut,
+    "link cut[ of {fraction} of the links| of each link with probability {probability}| of {links}]"
+    CLAUSE_SPAN("at"))

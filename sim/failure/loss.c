@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Messages are lost for some time, in addition to the loss of the network. */
 #include "core/facts.h"
+#include "failure/clauses.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -48,3 +49,5 @@ const Failure failure_loss = {
     },
     .plan = plan,
 };
+
+KIND_PHRASE(failure_loss, "{loss} loss|loss" CLAUSE_SELECTION("on") CLAUSE_SPAN("from"))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that receive publications but never forward them. */
 #include "core/facts.h"
+#include "failure/clauses.h"
 #include "failure/failure.h"
 
 typedef enum { KEEPS_FORWARDED, KEEPS_ALL } Keeps;
@@ -37,3 +38,5 @@ const Failure failure_mute = {
     },
     .plan = plan,
 };
+
+KIND_PHRASE(failure_mute, "mute" CLAUSE_SELECTION("on") CLAUSE_SPAN("from"))

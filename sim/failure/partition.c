@@ -7,6 +7,7 @@
 #include "core/share.h"
 #include "failure/failure.h"
 #include "dataset/trace.h"
+#include "failure/clauses.h"
 #include "failure/metric_names.h"
 
 typedef enum { BY_RANDOM, BY_NUMBER } By;
@@ -164,3 +165,4 @@ const Failure failure_partition = {
 };
 
 KIND_TRAITS(failure_partition, { TRAIT_KEEPS_STRIKING, "trace is set" }, { TRAIT_NOT_RANDOM, "by != random" })
+KIND_PHRASE(failure_partition, "partition" CLAUSE_SELECTION("of") CLAUSE_SPAN("at"))

@@ -3,6 +3,7 @@
 #include "failure/pause.h"
 
 #include "core/facts.h"
+#include "failure/clauses.h"
 #include "failure/live.h"
 
 static const Param params[] = { FAILURE_COMMON, PARAM_END };
@@ -31,3 +32,4 @@ const Failure failure_pause = {
 };
 
 KIND_TRAITS(failure_pause, { TRAIT_DELAYS, NULL })
+KIND_PHRASE(failure_pause, "pause" CLAUSE_SELECTION("of") CLAUSE_SPAN("from"))

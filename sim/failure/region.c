@@ -5,7 +5,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/pattern.h"
-#include "core/phrase.h"
+#include "failure/clauses.h"
 #include "failure/live.h"
 #include "failure/region.h"
 
@@ -159,5 +159,5 @@ const Failure failure_region = {
 KIND_TRAITS(failure_region, { TRAIT_RESTARTS_NODES, "until is set and effect = crash" })
 
 KIND_TRAITS(failure_region, { TRAIT_NOT_RANDOM, NULL })
+KIND_PHRASE(failure_region, "regional outage[ of {#nodes}]" CLAUSE_SPAN("at"))
 
-KIND_PHRASE(failure_region, "regional outage")

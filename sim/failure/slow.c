@@ -3,6 +3,7 @@
 #include "core/facts.h"
 #include "failure/live.h"
 #include "dataset/profile.h"
+#include "failure/clauses.h"
 
 typedef struct {
     FailureCommon common;       /* must be the first member */
@@ -80,3 +81,4 @@ const Failure failure_slow = {
 };
 
 KIND_TRAITS(failure_slow, { TRAIT_DELAYS, NULL })
+KIND_PHRASE(failure_slow, "slow" CLAUSE_SELECTION("on") CLAUSE_SPAN("from"))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that send spam to their neighbors.  The neighbors count these messages and ignore them. */
 #include "core/facts.h"
+#include "failure/clauses.h"
 #include "failure/live.h"
 
 typedef struct {
@@ -48,3 +49,5 @@ const Failure failure_spammer = {
     },
     .plan = plan,
 };
+
+KIND_PHRASE(failure_spammer, "spammer" CLAUSE_SELECTION("on") CLAUSE_SPAN("from") "[{#periods}]")

@@ -4,6 +4,7 @@
 #include "core/key_note.h"
 #include "failure/live.h"
 #include "dataset/profile.h"
+#include "failure/clauses.h"
 
 typedef struct {
     FailureCommon common;       /* must be the first member */
@@ -129,3 +130,4 @@ KIND_TRAITS(failure_spike,
     { TRAIT_DELAYS, NULL },
     { TRAIT_HITS_ALL_AT_ONCE, NULL },
     { TRAIT_KEEPS_STRIKING, "every is set" })
+KIND_PHRASE(failure_spike, "spike" CLAUSE_SELECTION("on") CLAUSE_SPAN("from") "[{#periods}]")

@@ -1,21 +1,25 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Describes the failures of a set-up: "crash of 10 % of the nodes at 5 s, downtime 2 s". */
+/* Describes the failures of a set-up: "crash of 10 % of the nodes at 5 s, downtime 2 s".  The words come from
+ * the kinds; see failure/clauses.h. */
 #include <string.h>
 
 #include "core/declared.h"
 #include "core/phrase.h"
-#include "failure/keep_state.h"
 #include "failure/metric_names.h"
 #include "registry.h"
 #include "registry/plugins.h"
+#include "report/format/layout.h"
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
 #include "report/summary/setup_private.h"
 #include "scenario/look.h"
 
-static const Variant *failure_kind(const char *name)
+/* Returns NULL if the kind varies, or is that of a plug-in, which need not be loaded when the results are read. */
+static const Variant *built_in_kind(const Description *setup, const Section *section)
 {
-    return name ? category_find(category_of("failure"), name, NULL) : NULL;
+    const char *name = description_shared(setup, section->title, "kind");
+    const Variant *kind = name ? category_find(category_of("failure"), name, NULL) : NULL;
+    return kind && !registry_is_added(kind) ? kind : NULL;
 }
 
 static bool always_has(const Variant *kind, Trait wanted)
@@ -33,41 +37,7 @@ static char *metric_of(const Section *section, const char *what)
     return g_strdelimit(g_strconcat(FAILURE_METRIC_PREFIX, section->name, "_", what, NULL), "-", '_');
 }
 
-/* A key that is named like the kind gives its strength, as in `kind = loss` with `loss = 15 %`. */
-static char *failure_name(const Description *setup, const char *section)
-{
-    const char *kind = description_shared(setup, section, "kind");
-    if (!kind)
-        return NULL;
-
-    const char *strength = description_shared(setup, section, kind);
-    const Variant *declared = failure_kind(kind);
-    const char *phrase = declared ? kind_phrase(declared) : NULL;
-    g_autofree char *words = phrase ? g_strdup(phrase) : g_strdelimit(g_strdup(kind), "-", ' ');
-    return strength ? g_strconcat(strength, " ", words, NULL) : g_steal_pointer(&words);
-}
-
-char *setup_failure_name(const Samples *samples, const GArray *variants, const char *section)
-{
-    g_auto(Description) setup = description_new(samples, variants, NULL);
-    return failure_name(&setup, section);
-}
-
-char *setup_failure_words(const Description *setup, const Section *section)
-{
-    g_autofree char *words = failure_name(setup, section->title);
-    guint sections = 0, namesakes = 0;
-    for (guint i = 0; words && i < setup->sections->len; i++) {
-        const Section *other = setup->sections->pdata[i];
-        if (strcmp(other->kind, "failure") != 0)
-            continue;
-
-        g_autofree char *name = failure_name(setup, other->title);
-        sections++;
-        namesakes += g_strcmp0(name, words) == 0;
-    }
-    return namesakes == 1 && sections <= MAX_SECTIONS ? g_steal_pointer(&words) : NULL;
-}
+/* ---- placeholders ---- */
 
 /* The values of a share; empty if some row selects the targets of this failure in another way. */
 static Range percent_of_all(const Description *setup, const Section *section, const char *key)
@@ -81,66 +51,9 @@ static Range percent_of_all(const Description *setup, const Section *section, co
     return description_values(setup, section->title, key).percent;
 }
 
-/* Appends the share that the scenario specifies; returns false if there is none. */
-static bool add_share(Description *setup, const Section *section, const Variant *kind)
-{
-    for (const Param *param = kind ? kind->params : NULL; param && param->name; param++) {
-        if (param->type != PARAM_SHARE || !key_is(param, KEY_AMOUNT))
-            continue;
-
-        Range percent = percent_of_all(setup, section, param->name);
-        if (isnan(percent.min))
-            continue;
-        phrase_range(setup, key_is(param, KEY_HEADING) ? " of " : " on ", percent, "%");
-        g_string_append(setup->text, always_has(kind, TRAIT_HITS_LINKS) ? " of the links" : " of the nodes");
-        description_tell(setup, section->title, param->name);
-        return true;
-    }
-    return false;
-}
-
-/* Appends the chance with which each node or link is hit; returns false if the scenario gives none. */
-static bool add_probability(Description *setup, const Section *section, const Variant *kind)
-{
-    const Param *param = kind ? params_find(kind->params, "probability") : NULL;
-    Range percent = percent_of_all(setup, section, "probability");
-    if (!param || !key_is(param, KEY_ROUGH_AMOUNT) || isnan(percent.min))
-        return false;
-
-    g_string_append(setup->text, always_has(kind, TRAIT_HITS_LINKS) ? " of each link" : " of each node");
-    phrase_range(setup, " with probability ", percent, "%");
-    description_tell(setup, section->title, "probability");
-    return true;
-}
-
-/* Appends the links that the scenario lists; returns false if there are none. */
-static bool add_links(Description *setup, const Section *section, const Variant *kind)
-{
-    const char *links = always_has(kind, TRAIT_HITS_LINKS) ? description_shared(setup, section->title, "links") : NULL;
-    if (!links)
-        return false;
-
-    phrase_value(setup, " of ", strlen(links) <= MAX_LIST_LENGTH ? links : "selected links");
-    description_tell(setup, section->title, "links");
-    return true;
-}
-
-/* The number of nodes that the settings of a row specify; NaN if there is none. */
-static double nodes_specified(const Ini *settings, const Section *section, const Variant *kind)
-{
-    for (const Param *param = kind ? kind->params : NULL; param && param->name; param++) {
-        const char *text = settings_value(settings, section->title, param->name);
-        double count;
-        Unit unit;
-        if (text && param->type == PARAM_COUNT && key_is(param, KEY_AMOUNT) && look_value(text, &count, &unit))
-            return count;
-    }
-    return NAN;
-}
-
 /* The mean number of nodes that a failure hits in each of its rows; empty if it is unknown for one of them.  A run
- * stores a number only if the failure took nodes down. */
-static Range nodes_hit(const Description *setup, const Section *section, const Variant *kind)
+ * stores a number only if the failure took nodes down; otherwise the key `count` (may be NULL) gives it. */
+static Range nodes_hit(const Description *setup, const Section *section, const Param *count)
 {
     g_autofree char *metric = metric_of(section, "nodes");
     Range hit = RANGE_EMPTY;
@@ -152,52 +65,34 @@ static Range nodes_hit(const Description *setup, const Section *section, const V
         if (!runs || !settings_section(settings, section->title))
             continue;
 
-        double nodes = stored.count ? stored.value * (double)stored.count / (double)runs
-                                    : nodes_specified(settings, section, kind);
-        if (isnan(nodes))
+        const char *written = count ? settings_value(settings, section->title, count->name) : NULL;
+        double nodes = stored.value * (double)stored.count / (double)runs;
+        Unit unit;
+        if (!stored.count && !(written && look_value(written, &nodes, &unit)))
             return RANGE_EMPTY;
         range_add(&hit, nodes);
     }
     return hit;
 }
 
-/* True for a condition such as loss, which lasts and is "on" its nodes. */
-static bool has_strength(const Variant *kind)
+static bool add_nodes_hit(Description *setup, const Section *section, const Variant *kind)
 {
-    return kind && params_find(kind->params, kind->name);
-}
-
-static void tell_counts(Description *setup, const Section *section, const Variant *kind)
-{
-    for (const Param *param = kind ? kind->params : NULL; param && param->name; param++)
+    const Param *count = NULL;
+    for (const Param *param = kind->params; param->name; param++)
         if (param->type == PARAM_COUNT && key_is(param, KEY_AMOUNT))
-            description_tell(setup, section->title, param->name);
-}
+            count = param;
 
-/* Quotes the selector of the nodes, or else counts those that were hit.  A recurring failure gets no count, because a
- * run can end before it has hit all its nodes. */
-static void add_nodes(Description *setup, const Section *section, const Variant *kind)
-{
-    const char *preposition = has_strength(kind) ? " on " : " of ";
-    const char *nodes = description_shared(setup, section->title, "nodes");
-    bool is_short = nodes && strlen(nodes) <= MAX_LIST_LENGTH;
-    bool is_list = is_short && !strchr(nodes, '(') && strcmp(nodes, "all") != 0 && !g_str_has_prefix(nodes, "random");
-    Range hit = always_has(kind, TRAIT_KEEPS_STRIKING) ? RANGE_EMPTY : nodes_hit(setup, section, kind);
+    Range hit = nodes_hit(setup, section, count);
+    if (isnan(hit.min))
+        return false;
 
-    if (is_list) {
-        g_string_append(setup->text, preposition);
-        phrase_value(setup, strchr(nodes, ',') || strstr(nodes, "..") ? "nodes " : "node ", nodes);
-        description_tell(setup, section->title, "nodes");
-    } else if (isnan(hit.min)) {
-        if (nodes && strcmp(nodes, "all") != 0)
-            phrase_value(setup, preposition, is_short ? nodes : "some nodes");
-        description_tell(setup, section->title, "nodes");
-    } else if (hit.min == round(hit.min) && hit.max == round(hit.max)) {
-        phrase_count(setup, preposition, hit, "node");
-        tell_counts(setup, section, kind);
-    } else {
-        phrase_range(setup, preposition, hit, "nodes on average");
-    }
+    if (hit.min == round(hit.min) && hit.max == round(hit.max))
+        phrase_count(setup, "", hit, "node");
+    else
+        phrase_range(setup, "", hit, "nodes on average");
+    if (count)
+        description_tell(setup, section->title, count->name);
+    return true;
 }
 
 /* A time that could have been random, but is the same for all nodes, makes a failure repeat in a fixed rhythm. */
@@ -219,34 +114,144 @@ static bool has_restart_section(const Description *setup)
         if (strcmp(section->kind, "failure") != 0)
             continue;
 
-        const Variant *kind = failure_kind(description_shared(setup, section->title, "kind"));
+        const Variant *kind = built_in_kind(setup, section);
         if (!kind || (always_has(kind, TRAIT_RESTARTS_NODES) && !always_has(kind, TRAIT_KEEPS_STRIKING)))
             return true;
     }
     return false;
 }
 
-static void add_restart(Description *setup, const Section *section, const Variant *kind)
+/* {KEY} */
+static bool add_common_value(Description *setup, const Section *section, const Param *param)
 {
-    if (description_values(setup, section->title, "recover-after").text)
-        phrase_key(setup, ", downtime ", section->title, "recover-after");
-    else if (kind && params_find(kind->params, "recover-after") && !has_restart_section(setup))
-        g_string_append(setup->text, ", no restart");
+    if (param->type == PARAM_SHARE) {
+        Range percent = percent_of_all(setup, section, param->name);
+        phrase_range(setup, "", percent, "%");
+        return !isnan(percent.min);
+    }
+
+    const char *text = description_effective(setup, section->title, param);
+    bool is_on;
+    if (!text || (param->type == PARAM_TEXT && strlen(text) > MAX_LIST_LENGTH))
+        return false;
+    if (param->type == PARAM_BOOL)
+        return parse_bool(text, &is_on, NULL) && is_on;
+    if (param->type == PARAM_NODES)
+        return phrase_node_list(setup, "", text);
+
+    phrase_value(setup, "", text);
+    return true;
 }
 
-static void add_kept_state(Description *setup, const Section *section, const Variant *kind)
+/* {KEY?} */
+static bool add_any_value(Description *setup, const Section *section, const Param *param)
 {
-    if (!kind || registry_is_added(kind))
-        return;
+    KeyValues values = description_values(setup, section->title, param->name);
+    if (!values.varies && (!values.text || g_strcmp0(values.text, param->fallback) == 0))
+        return false;
 
-    KeyValues values = description_values(setup, section->title, KEEP_STATE_KEY);
-    bool keeps = false;
-    description_tell(setup, section->title, KEEP_STATE_KEY);
-    if (values.varies)
-        g_string_append(setup->text, ", " KEEP_STATE_KEY " varies");
-    else if (values.text && parse_bool(values.text, &keeps, NULL) && keeps)
-        g_string_append(setup->text, ", state kept");
+    if (param->type == PARAM_NODES)
+        phrase_nodes(setup, "", values.varies ? NULL : values.text);
+    else
+        phrase_key(setup, "", section->title, param->name);
+    return true;
 }
+
+/* Returns false if the placeholder has no value. */
+static bool add_placeholder(Description *setup, const Section *section, const Variant *kind, const char *name)
+{
+    if (strcmp(name, "#nodes") == 0)
+        return add_nodes_hit(setup, section, kind);
+    if (strcmp(name, "#permanent") == 0)
+        return !has_restart_section(setup);
+    if (strcmp(name, "#periods") == 0) {
+        for (const Param *param = kind->params; param->name; param++)
+            if (key_is(param, KEY_PERIOD))
+                add_period(setup, section, param);
+        return true;
+    }
+
+    g_autofree char *key = g_strndup(name, strcspn(name, "?"));
+    const Param *param = params_find(kind->params, key);
+    g_assert(param);
+    return g_str_has_suffix(name, "?") ? add_any_value(setup, section, param) : add_common_value(setup, section, param);
+}
+
+/* ---- phrases ---- */
+
+/* Appends nothing, and returns false, unless all placeholders have a value. */
+static bool add_alternative(Description *setup, const Section *section, const Variant *kind, const char *text)
+{
+    gsize start = setup->text->len;
+    g_auto(GStrv) pieces = phrase_split(text);
+    for (guint i = 0; pieces[i]; i++) {
+        if (i % 2 == 0) {
+            g_string_append(setup->text, pieces[i]);
+        } else if (!add_placeholder(setup, section, kind, pieces[i])) {
+            g_string_truncate(setup->text, start);
+            return false;
+        }
+    }
+
+    for (guint i = 1; i < g_strv_length(pieces); i += 2)
+        description_tell(setup, section->title, g_strdelimit(pieces[i], "?", ' '));
+    return true;
+}
+
+/* Appends the phrase of a failure whose kind does not vary. */
+static void add_phrase(Description *setup, const Section *section, bool only_name)
+{
+    const Variant *kind = built_in_kind(setup, section);
+    g_auto(GStrv) parts = g_strsplit_set(kind && kind_phrase(kind) ? kind_phrase(kind) : "", "[]", -1);
+    if (!parts[0] || !*parts[0]) {
+        g_autofree char *name = g_strdup(description_shared(setup, section->title, "kind"));
+        phrase_value(setup, "", g_strdelimit(name, "-", ' '));
+    }
+
+    for (guint i = 0; parts[i] && (i == 0 || !only_name); i++) {
+        g_auto(GStrv) alternatives = g_strsplit(parts[i], "|", -1);
+        for (char **text = alternatives; *text; text++)
+            if (add_alternative(setup, section, kind, *text))
+                break;
+    }
+}
+
+/* Returns NULL if the kind varies.  Free the name. */
+static char *failure_name(const Description *setup, const Section *section)
+{
+    if (!section || !description_shared(setup, section->title, "kind"))
+        return NULL;
+
+    Description name = *setup;
+    name.text = g_string_new("");
+    add_phrase(&name, section, true);
+    g_string_replace(name.text, NO_BREAK, " ", 0);
+    return g_string_free(name.text, FALSE);
+}
+
+char *setup_failure_name(const Samples *samples, const GArray *variants, const char *section)
+{
+    g_auto(Description) setup = description_new(samples, variants, NULL);
+    return failure_name(&setup, settings_section(settings_shared(samples, NULL), section));
+}
+
+char *setup_failure_words(const Description *setup, const Section *section)
+{
+    g_autofree char *words = failure_name(setup, section);
+    guint sections = 0, namesakes = 0;
+    for (guint i = 0; words && i < setup->sections->len; i++) {
+        const Section *other = setup->sections->pdata[i];
+        if (strcmp(other->kind, "failure") != 0)
+            continue;
+
+        g_autofree char *name = failure_name(setup, other);
+        sections++;
+        namesakes += g_strcmp0(name, words) == 0;
+    }
+    return namesakes == 1 && sections <= MAX_SECTIONS ? g_steal_pointer(&words) : NULL;
+}
+
+/* ---- the set-up ---- */
 
 static void add_sources_apart(Description *setup, const Section *section)
 {
@@ -270,25 +275,6 @@ static void add_sources_apart(Description *setup, const Section *section)
     phrase_count(setup, " ", runs, "run");
 }
 
-static void add_times(Description *setup, const Section *section, const Variant *kind)
-{
-    KeyValues at = description_values(setup, section->title, "at");
-    KeyValues until = description_values(setup, section->title, "until");
-    description_tell(setup, section->title, "at until");
-    if (at.varies || until.varies) {
-        g_string_append(setup->text, " at varying times");
-    } else if (at.text || (kind && params_find(kind->params, "at"))) {
-        bool lasts = until.text || has_strength(kind) || always_has(kind, TRAIT_KEEPS_STRIKING) ||
-                     always_has(kind, TRAIT_DELAYS);
-        phrase_value(setup, lasts ? " from " : " at ", at.text ? at.text : "0 s");
-        phrase_value(setup, " to ", until.text);
-    }
-
-    for (const Param *param = kind ? kind->params : NULL; param && param->name; param++)
-        if (key_is(param, KEY_PERIOD))
-            add_period(setup, section, param);
-}
-
 /* Appends, for example, "crash or attack, depending on the row". */
 static void add_kinds(Description *setup, const Section *section)
 {
@@ -298,52 +284,31 @@ static void add_kinds(Description *setup, const Section *section)
         const char *kind =
             settings_value(settings_of(setup->samples, row->variant, row->point), section->title, "kind");
         if (kind && g_hash_table_add(named, (gpointer)kind))
-            phrase_value(setup, g_hash_table_size(named) == 1 ? "; " : " or ", kind);
+            phrase_value(setup, g_hash_table_size(named) == 1 ? "" : " or ", kind);
     }
 
-    if (!g_hash_table_size(named))
-        return;
-    add_times(setup, section, NULL);
     g_string_append(setup->text, ", depending on the row");
 }
 
-static void add_failure(Description *setup, const Section *section)
+static bool took_nodes_down(const Description *setup, const Section *section)
 {
-    g_autofree char *name = failure_name(setup, section->title);
-    if (!name) {
-        add_kinds(setup, section);
-        return;
-    }
-
-    const Variant *kind = failure_kind(description_shared(setup, section->title, "kind"));
-    phrase_value(setup, "; ", name);
-    description_tell(setup, section->title, "kind");
-    description_tell(setup, section->title, description_shared(setup, section->title, "kind"));
-    if (!add_share(setup, section, kind) && !add_probability(setup, section, kind) && !add_links(setup, section, kind))
-        add_nodes(setup, section, kind);
-    add_times(setup, section, kind);
-    add_restart(setup, section, kind);
-    add_kept_state(setup, section, kind);
-
-    if (g_strcmp0(description_values(setup, section->title, "spare").text, "source") == 0)
-        description_tell(setup, section->title, "spare"); /* see add_sources() */
-    phrase_other_keys(setup, ", ", section, kind ? kind->params : NULL);
-    if (kind && !registry_is_added(kind)) /* a plug-in can have its own metric of that name */
-        add_sources_apart(setup, section);
+    g_autofree char *downs = strcmp(section->kind, "failure") == 0 ? metric_of(section, "downs") : NULL;
+    return downs && description_means(setup, downs).max > 0;
 }
 
-/* Says whether the failures that took nodes down spare the sources.  Says nothing if that depends on the row, or on
+typedef enum { SOURCES_UNKNOWN, SOURCES_SPARED, SOURCES_EXPOSED } SourceRisk;
+
+/* Whether the failures that took nodes down spare the sources (FAILURE_SPARE); unknown if that depends on the row, or on
  * nodes that the scenario names. */
-static void add_sources(Description *setup)
+static SourceRisk source_risk(const Description *setup)
 {
     guint sections = 0, sparing = 0, exposing = 0;
     for (guint i = 0; i < setup->sections->len; i++) {
         const Section *section = setup->sections->pdata[i];
-        g_autofree char *downs = strcmp(section->kind, "failure") == 0 ? metric_of(section, "downs") : NULL;
-        if (!downs || !(description_means(setup, downs).max > 0))
+        if (!took_nodes_down(setup, section))
             continue;
 
-        const Variant *kind = failure_kind(description_shared(setup, section->title, "kind"));
+        const Variant *kind = built_in_kind(setup, section);
         KeyValues spare = description_values(setup, section->title, "spare");
         bool spares = g_strcmp0(spare.text, "source") == 0;
         bool draws_nodes = kind && params_find(kind->params, "spare") && !always_has(kind, TRAIT_NOT_RANDOM) &&
@@ -354,11 +319,30 @@ static void add_sources(Description *setup)
     }
 
     if (!sections || !(description_publications(setup).max > 0))
-        return;
+        return SOURCES_UNKNOWN;
     if (sparing == sections && !(description_means(setup, "publications_skipped").max > 0))
-        g_string_append(setup->text, "; sources stay up");
-    else if (exposing)
-        g_string_append(setup->text, "; sources can fail");
+        return SOURCES_SPARED;
+    return exposing ? SOURCES_EXPOSED : SOURCES_UNKNOWN;
+}
+
+static void add_failure(Description *setup, const Section *section)
+{
+    if (!description_values(setup, section->title, "kind").text) /* only other sweep points have the section */
+        return;
+
+    g_string_append(setup->text, "; ");
+    description_tell(setup, section->title, "kind");
+    if (description_shared(setup, section->title, "kind"))
+        add_phrase(setup, section, false);
+    else
+        add_kinds(setup, section);
+
+    const Variant *kind = built_in_kind(setup, section);
+    if (took_nodes_down(setup, section) && source_risk(setup) == SOURCES_SPARED)
+        description_tell(setup, section->title, "spare");
+    phrase_other_keys(setup, ", ", section, kind ? kind->params : NULL);
+    if (kind) /* a plug-in can have its own metric of that name */
+        add_sources_apart(setup, section);
 }
 
 /* With several periods of failure, says which publications the headline covers. */
@@ -389,6 +373,9 @@ void setup_add_failures(Description *setup)
 {
     if (!phrase_sections(setup, "failure", "failures", add_failure))
         g_string_append(setup->text, "; no failures");
-    add_sources(setup);
+
+    SourceRisk risk = source_risk(setup);
+    if (risk != SOURCES_UNKNOWN)
+        g_string_append(setup->text, risk == SOURCES_SPARED ? "; sources stay up" : "; sources can fail");
     add_period_covered(setup);
 }

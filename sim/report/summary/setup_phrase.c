@@ -95,6 +95,15 @@ const char *description_shared(const Description *setup, const char *section, co
     return values.varies ? NULL : values.text;
 }
 
+const char *description_effective(const Description *setup, const char *section, const Param *param)
+{
+    if (!param)
+        return NULL;
+    if (description_values(setup, section, param->name).text)
+        return description_shared(setup, section, param->name);
+    return param->fallback && *param->fallback && strcmp(param->fallback, "off") != 0 ? param->fallback : NULL;
+}
+
 Range description_means(const Description *setup, const char *metric)
 {
     Range means = RANGE_EMPTY;
@@ -171,6 +180,35 @@ void phrase_distribution(Description *setup, const char *words, const char *writ
     else if (g_strcmp0(function, "exponential") == 0 && g_strv_length(arguments) == 1)
         text = g_strconcat(inner, " on average", NULL);
     phrase_value(setup, words, text ? text : value);
+}
+
+NodesKind written_nodes_kind(const char *text)
+{
+    Nodes nodes = { 0 };
+    if (!nodes_parse(text, &nodes, NULL)) /* where() and the names of nodes need the node table */
+        return strchr(text, '(') ? NODES_SET : NODES_LISTED;
+
+    NodesKind kind = nodes.kind;
+    nodes_clear(&nodes);
+    return kind;
+}
+
+bool phrase_node_list(Description *setup, const char *words, const char *nodes)
+{
+    if (strlen(nodes) > MAX_LIST_LENGTH || written_nodes_kind(nodes) != NODES_LISTED)
+        return false;
+
+    g_string_append(setup->text, words);
+    phrase_value(setup, strchr(nodes, ',') || strstr(nodes, "..") ? "nodes " : "node ", nodes);
+    return true;
+}
+
+void phrase_nodes(Description *setup, const char *words, const char *nodes)
+{
+    if (!nodes || strlen(nodes) > MAX_LIST_LENGTH)
+        phrase_value(setup, words, "selected nodes");
+    else if (!phrase_node_list(setup, words, nodes))
+        phrase_value(setup, words, written_nodes_kind(nodes) == NODES_ALL ? "all nodes" : nodes);
 }
 
 void description_tell(Description *setup, const char *section, const char *keys)

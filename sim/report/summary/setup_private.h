@@ -60,6 +60,9 @@ KeyValues description_values(const Description *setup, const char *section, cons
 /* The value that all rows with the section give to a key; NULL if it varies or is not set. */
 const char *description_shared(const Description *setup, const char *section, const char *key);
 
+/* The same, but the default if no row sets the key.  `param` may be NULL. */
+const char *description_effective(const Description *setup, const char *section, const Param *param);
+
 /* True if each of the rows has the section. */
 bool description_all_have(const Description *setup, const Section *section);
 
@@ -78,6 +81,14 @@ void phrase_distribution(Description *setup, const char *words, const char *writ
 void phrase_key(Description *setup, const char *words, const char *section, const char *key); /* may say "varies" */
 void phrase_range(Description *setup, const char *words, Range range, const char *unit);      /* "2-16 s" */
 void phrase_count(Description *setup, const char *words, Range range, const char *noun);      /* "1 node", "2 nodes" */
+
+NodesKind written_nodes_kind(const char *text);
+
+/* Appends `words` and "node 3" or "nodes 1, 5..7".  Returns false for a selector or a long list. */
+bool phrase_node_list(Description *setup, const char *words, const char *nodes);
+
+/* The same for any set of nodes; NULL stands for one that varies. */
+void phrase_nodes(Description *setup, const char *words, const char *nodes);
 
 /* Like phrase_key(), but without "varies".  Returns true if it has appended a value. */
 bool phrase_known(Description *setup, const char *words, const char *section, const char *key);
