@@ -25,12 +25,6 @@ static inline bool result_has_remark(const RunResult *result, const char *topic)
 #define REMARK_LOAD_PASSED REMARK_NOTE "load passed" /* an excessive utilization was no overload */
 #define REMARK_CROWDED REMARK_NOTE "crowded"         /* a protocol's advice against the load */
 
-/* Returns a topic without this prefix. */
-static inline const char *remark_subject(const char *topic)
-{
-    return strncmp(topic, REMARK_NOTE, strlen(REMARK_NOTE)) == 0 ? topic + strlen(REMARK_NOTE) : topic;
-}
-
 /* The topics of the remarks that the run ended while publications were under way. */
 #define REMARK_END "end"
 #define REMARK_END_OVERLOADED "end of an overload"
