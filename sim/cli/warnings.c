@@ -54,8 +54,14 @@ void warnings_of_expectations(const Plan *plan, const Samples *samples)
         notices_add(notices, NOTICE_WARNING, "%s", (char *)warnings->pdata[i]);
     for (guint i = 0; i < notes->len; i++)
         notices_add(notices, NOTICE_NOTE, "%s", (char *)notes->pdata[i]);
-    notices_suggest_defaults(plan, samples, notices);
 
+    print_notices(notices);
+}
+
+void warnings_of_defaults(const Plan *plan, const Samples *samples)
+{
+    g_autoptr(GPtrArray) notices = notices_new();
+    notices_suggest_defaults(plan, samples, notices);
     print_notices(notices);
 }
 

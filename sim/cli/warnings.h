@@ -26,8 +26,11 @@ void warnings_of_results(const Samples *samples);
 /* Prints the notices that a summary does not show as marks. */
 void warnings_of_summary(Summary *summary);
 
-/* Prints the warnings about the [expect] sections, and last the suggestion of the newest defaults. */
+/* Prints the warnings about the [expect] sections. */
 void warnings_of_expectations(const Plan *plan, const Samples *samples);
+
+/* Prints the note that suggests the newest defaults, if there is one. */
+void warnings_of_defaults(const Plan *plan, const Samples *samples);
 
 /* Prints the notices (ResultNotice *) of an analysis command.  Its warnings are notes, except with --strict. */
 void warnings_of_analysis(GPtrArray *notices);

@@ -9,6 +9,5 @@
 GPtrArray *supplied_lines_of_plan(const Plan *plan);
 GPtrArray *supplied_lines_of_results(const Samples *samples);
 
-/* suggestion.c: adds a note if a source was down, or the costs include idle time, and the newest defaults would change
- * that. */
+/* suggestion.c: adds a note if the newest defaults would change something, unless the scenario has `defaults = 1`. */
 void notices_suggest_defaults(const Plan *plan, const Samples *samples, GPtrArray *notices);

@@ -144,9 +144,9 @@ def what_is_said() -> None:
 
     small, second = f"{TREE}; overlay.nodes = 7", "scenario.defaults = 2"
     check(has_note(small, second, "scenario.drain = 30 s"), "a note suggests new defaults if most of a run is idle")
-    check(not has_note(small, second, "workload.w.publications = 30"), "but not otherwise")
-    check(not has_note(small, "scenario.drain = 30 s"), "nor with cost-window = stream")
-    check(not has_note(MESH, second, "scenario.drain = 30 s; protocol.kind = plumtree"), "nor without background")
+    check(has_note(small, second, "workload.w.publications = 30"), "or only its end")
+    check(not has_note(small, "scenario.drain = 30 s"), "but not with cost-window = stream")
+    check(not has_note(MESH, second, "scenario.drain = 30 s; protocol.kind = flood"), "nor without control messages")
 
     for keys, supplied in (("scenario.drain = 5 s", True), ("scenario.duration = 30 s", True), (second, False),
                            ("scenario.run-on = sockets", False), ("process.p.node = 1", False)):

@@ -18,8 +18,8 @@ def near(value, wanted, tolerance, what):
 
 stream = case("first-stream", *SECOND, "--replications", 2)
 near(stream.mean(DELIVERY, "tree"), 0.92, 0.03, "a repaired tree carries the stream")
-check(not any(key in stream.notices for key in ("max-degree", "spare", "drain", "settle", "defaults")),
-      "without notes about defaults", stream.notices)
+check(not any(key in stream.notices for key in ("max-degree", "spare", "drain", "settle")),
+      "without notes about the keys that it supplies", stream.notices)
 
 late = case("churn-starts-with-mass-crash", "--set", "workload.w.start=60s", "--replications", 30)
 near(case("churn-starts-with-mass-crash", *SECOND, "--replications", 30).mean(DELIVERY, "repaired"),

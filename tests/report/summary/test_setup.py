@@ -1,0 +1,47 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The set-up loses no written key, and a note suggests the newest defaults if they would change something."""
+import re
+from pathlib import Path
+
+from lab import banyan, check, end, equal, write
+
+SHIPPED = Path(__file__).resolve().parents[3] / "scenarios"
+REPAIR = "repair = grandparent"
+
+
+def screen(*words, head="defaults = 3", protocol="", workload="", more=""):
+    text = (f"[scenario]; replications = 1; {head}; [network]; latency = 10 ms; [overlay]; kind = kary-tree; "
+            f"arity = 2; nodes = 15; [protocol]; kind = tree; {protocol}; "
+            f"[workload w]; kind = publish; {workload}; {more}\n")
+    done = banyan("run", write("s.ini", text.replace("; ", "\n")), "-o", "out", "--fresh", "-j", 1, *words)
+    assert done.returncode == 0, done.stderr
+    return " ".join((done.stdout + done.stderr).split())
+
+
+def describes(phrase, **parts):
+    shown = screen(**parts)
+    check(phrase in shown, phrase, shown)
+
+
+for failure, expected in (
+        ("loss; loss = 100 %; spare = source", "100 % loss from 0 s, spare = source;"),
+        ("loss; loss = 10 %; [sweep]; failure.f.nodes = 1, 2", "10 % loss on selected nodes from 0 s;"),
+        ("loss; loss = 10 %; at = 1 s; [sweep]; failure.f.until = 2 s, 3 s", "10 % loss from 1 s, end varies;"),
+        ("mute; nodes = all", "Mute on all nodes from 0 s;"),
+        ("crash; nodes = ALL; spare = source", "Crash of 14 nodes at 0 s, no restart, nodes = ALL; sources stay up"),
+        ("crash; count = 2; [sweep]; failure.f.kind = crash, attack", "depending on the row, count = 2;"),
+        ("crash; nodes = 1; at = 1 s; [variant a]; [variant b]; failure.f.at = 2 s", "at = 1 s (some variants)"),
+        ("link-loss; target = 0-1; value = 5 %", "Link loss from 0 s, target = 0-1, value = 5 %;")):
+    describes(expected, more=f"[failure f]; kind = {failure}")
+
+describes("of 1 kB from random(1)", workload="source = random(1)")
+
+NOTE = "add defaults = 3"
+LATE_CRASH = "[failure f]; kind = crash; count = 1; at = 9.5 s"
+check(NOTE in screen(head="", more=LATE_CRASH), "a note comes if a crash could hit the source, also after the stream")
+check(NOTE in screen(head="", protocol=REPAIR, workload="publications = 30"), "or if a protocol would get other values")
+check(NOTE not in screen(head="defaults = 1", protocol=REPAIR), "but not if the scenario asks for the first set")
+check(NOTE not in screen("--format", "csv", head="", protocol=REPAIR), "nor without the summary")
+equal({bool(re.search("^defaults = [13]", path.read_text(), re.M)) for path in SHIPPED.rglob("*.ini")}, {True},
+      "nor for a shipped scenario")
+end()
