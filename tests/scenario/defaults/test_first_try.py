@@ -76,6 +76,24 @@ path = scenario(FILE, "overlay.kind = random-regular; overlay.degree = 4; overla
                 "group.g.members = all; group.g.join = uniform(0 s, 2000 s)")
 equal(kept(Result(path)), kept(Result(path, "--set=scenario.drain=8000s")), "and for those that join late")
 
+# Nodes that are down at the publication fetch the file long after the others, which have it within 300 s.
+LATECOMERS = f"{CHURN}; failure.f.downtime = 30 min; protocol.recover = yes; scenario.replications = 5"
+
+
+def ratios_of_all(path: str, drain: str) -> list:
+    return [run["delivery_ratio_all"] for run in Result(path, f"--set=scenario.drain={drain}").runs]
+
+
+# In 8,000 s, 1 % of the nodes restart and fetch the file again.  That is within the tolerance of 5 % for the cost.
+path = scenario(FILE, TREE, LATECOMERS, "failure.f.session = 200 h")
+whole = ratios_of_all(path, "8000s")
+check(whole != ratios_of_all(path, "300s"), "endless churn has latecomers")
+equal(ratios_of_all(path, "auto"), whole, "the cut of endless churn keeps their deliveries")
+
+# Here 20 % do, so the whole first try would have been cut too.
+path = scenario(FILE, TREE, LATECOMERS, "failure.f.session = 10 h; overlay.nodes = 14")
+equal(ratios_of_all(path, "auto"), ratios_of_all(path, "300s"), "unless the churn of the whole try distorts the cost")
+
 path = scenario(FILE, TREE, "record.trace = trace.tsv")
 slowest = Result(path).mean("latency_max_ms") / 1000
 drain, auto_series = length()[0], series()
