@@ -3,6 +3,7 @@
  * estimates with runs. */
 #pragma once
 #include "protocol/protocol.h"
+#include "scenario/scenario.h"
 
 /* The time for each message that Protocol.copies() predicts, with the timers that it causes and without its delivery. */
 typedef struct {
@@ -26,6 +27,18 @@ typedef struct {
 } ListCost;
 
 const ListCost *list_cost(const Variant *kind); /* NULL if the protocol sends no lists */
+
+/* Returns the time for storing one delivery, in a protocol that does so only with TRAIT_CATCHES_UP; ns. */
+double store_cost_ns(const Variant *kind);
+
+/* True if a node gets the payload only once; the other messages of Protocol.copies() are small. */
+bool sends_payload_once(const Variant *kind);
+
+/* Returns the probability per crashed node that a survivor lacks a stored publication at the end of the first try. */
+double straggler_chance(const Variant *kind);
+
+/* True if a section of a model takes its plan from a second run without the failures. */
+bool is_closed_loop(const Scenario *scenario, const Part *section);
 
 /* Returns the time for the messages of one join and one leave of a member, ns. */
 double session_cost_ns(const Variant *kind, const void *config);

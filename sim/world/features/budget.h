@@ -21,3 +21,7 @@ void budget_enforce(World *world);
 
 /* Returns false and sets *error (SIM_ERROR_TOO_LARGE) if the budget is exceeded. */
 bool budget_was_kept(const World *world, GError **error);
+
+/* The part of world_seconds() that grows with the events, to predict whether a changed run fits a budget.  It omits a
+ * try that only waits for stragglers. */
+double world_event_seconds(const Scenario *scenario);

@@ -68,11 +68,15 @@ SimTime protocol_patience(const World *world)
     return patience_for(slowest);
 }
 
+SimTime timers_patience(const Scenario *scenario)
+{
+    return patience_for(fmax(slowest_of_protocol(scenario, is_wait_or_period), slowest_of_overlay(scenario)));
+}
+
 SimTime repair_patience(const World *world)
 {
-    const Scenario *scenario = world->scenario;
-    double slowest = fmax(slowest_of_protocol(scenario, is_wait_or_period), slowest_of_overlay(scenario));
+    SimTime patience = timers_patience(world->scenario);
     if (world->connections || world->connected)
-        slowest = fmax(slowest, (double)scenario->network.connection_timeout);
-    return patience_for(slowest);
+        patience = MAX(patience, patience_for((double)world->scenario->network.connection_timeout));
+    return patience;
 }

@@ -13,3 +13,6 @@ SimTime protocol_patience(const World *world);
 
 /* From all timers of the protocol, the overlay and the connections, because a repair can wait for any of them. */
 SimTime repair_patience(const World *world);
+
+/* The same before a run, without the timeout of the connections. */
+SimTime timers_patience(const Scenario *scenario);

@@ -2,6 +2,7 @@
 /* The budget of events that the trials of one question share. */
 #include <math.h>
 
+#include "world/features/budget.h"
 #include "world/why/why.h"
 
 struct WhyBudgetSize why_budget_size = { .events = 20000000, .studies = 2 };
@@ -19,7 +20,7 @@ double why_budget_left(WhyBudget *budget, uint64_t events)
 
 double why_trial_events(const Scenario *unchanged, RunBudget used, const Scenario *changed)
 {
-    double events = (double)used.events * fmax(world_seconds(changed) / world_seconds(unchanged), 1);
+    double events = (double)used.events * fmax(world_event_seconds(changed) / world_event_seconds(unchanged), 1);
     return events > (double)trial_budget(used).events ? INFINITY : events;
 }
 

@@ -50,4 +50,28 @@ for name, measured in ("file-mesh", 3.7), ("file-gossip", 0.6), ("many-pieces", 
 
 FILE = pathlib.Path(f"{HERE}/../../bench/commands/file-tree.ini").read_text(encoding="utf-8")
 check(seconds(FILE) < seconds(FILE, "--set=scenario.drain=8000 s") / 3, "a first try that is given up counts in part")
+
+# CPU seconds of whole commands on a busy machine.  The first two have a second try, which waits for stragglers.
+NETWORK = "[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = uniform(10 ms, 100 ms)\n"
+CRASH = "[failure f]\nkind = crash\nat = 2 s\nfraction = 10 %\n"
+for name, keys, measured in [
+        ("a crash in a large overlay", "[overlay]\nkind = hyparview\nnodes = 10000\n[protocol]\nkind = plumtree\n"
+         f"[workload w]\nkind = publish\npublications = 10\n{CRASH}", 2.8),
+        ("a tree that recovers", f"upload = 20 Mbit/s\nloss = 1 %\n[overlay]\nnodes = 200\n{TREE}recover = yes\n"
+         "[workload w]\nkind = publish\nrate = 500 kbit/s\nsize = 10 kB\nduration = 60 min\n"
+         "[failure f]\nkind = churn\nsession = 20 min\ndowntime = 1 min\n", 7.1),
+        ("pieces on connections", f"upload = 10 Mbit/s\n[overlay]\nnodes = 50\n{MESH}kind = mesh-pull\n"
+         "over = connection\n[workload w]\nkind = publish\npublications = 1\nsize = 100 MB\npackets = 400\n", 0.94)]:
+    estimate = seconds(NETWORK + keys)
+    check(measured / 2 <= estimate <= 2 * measured, f"{name}: within a factor of two", estimate)
+
+# A closed loop takes its plan from a second run without the failures.
+HOSTS = (f"{NETWORK}[overlay]\nnodes = 1000\n{TREE}[workload w]\nkind = publish\npublications = 20000\n"
+         "[process a]\nnode = 0\n[process b]\nnode = 1\n")
+RPC = "[rpc s]\nserver = a\n[rpc-client c]\nprocesses = b\nrpc = s\n"
+SOCKET = "[socket-server s]\nprocesses = a\n[socket-client c]\nprocesses = b\nserver = s\n"
+for name, failure, client, runs in [("a closed loop", CRASH, RPC, 2), ("a socket client", CRASH, SOCKET, 2),
+                                    ("an open loop", CRASH, RPC + "loop = open\n", 1), ("no failure", "", RPC, 1)]:
+    ratio = seconds(HOSTS + failure + client) / seconds(HOSTS + failure)
+    equal(round(ratio), runs, f"{name}: the number of runs")
 end()
