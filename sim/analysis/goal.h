@@ -1,19 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Judges whether some runs meet a goal, which is an [expect] section.  `tune` and `choose` share this rule. */
 #pragma once
-#include "report/stored/delivery_interval.h"
-#include "report/stored/samples.h"
+#include "report/stored/estimator.h"
 #include "scenario/plan.h"
 
 /* The remedy if a search fails for this reason. */
 #define GOAL_WITHOUT_DELIVERIES \
     "no replication of the scenario has a delivery to count, so keep a source and a receiver up"
 
-/* The metric of a goal in one run. */
+/* The metric of a goal in some runs. */
 typedef struct {
-    double value, numerator, denominator; /* as in Sample */
-    double baseline;                      /* the value of the variant Expect.against, if there is one */
-} GoalSample;
+    GArray *own;      /* of Sample */
+    GArray *baseline; /* the same for the variant Expect.against; NULL if there is none */
+    Exposure exposure;
+} GoalRuns;
+
+void goal_runs_clear(GoalRuns *runs);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(GoalRuns, goal_runs_clear)
 
 typedef enum {
     GOAL_MISSED,    /* by the mean, or no run has a value */
@@ -32,12 +35,13 @@ typedef struct {
     double runs_needed; /* the same for runs like the present ones; may be infinite */
 } GoalJudgement;
 
-/* `samples` is an array of GoalSample.  Those without a value are left out.  Only a delivery ratio uses `exposure`. */
-GoalJudgement goal_judge(const Expect *goal, const GArray *samples, const Exposure *exposure);
+GoalJudgement goal_judge(const Expect *goal, GoalRuns *runs);
 
-/* The mean, pooled ratio or paired difference that the goal is about.  If `exposure` is NULL, the interval has only the
- * variation between the runs. */
-Estimate goal_estimate(const Expect *goal, const GArray *samples, const Exposure *exposure, double confidence);
+/* The mean, pooled ratio or paired difference that the goal is about, as the table of estimates would have it. */
+Estimate goal_estimate(const Expect *goal, GoalRuns *runs, double confidence);
+
+/* The same without the allowances for skewness and unseen events. */
+Estimate goal_observed(const Expect *goal, GoalRuns *runs);
 
 /* Returns "Not proven: 18 runs support …", for a judgement with `runs_needed`.  Free it. */
 char *goal_unproven_text(const GoalJudgement *judgement);

@@ -190,8 +190,8 @@ static bool run(char **arguments, GError **error)
     g_autoptr(GArray) chosen = NULL;
     if ((order.metrics || order.all) && !(chosen = print_metrics(samples, &order, error))) return false;
     if (print_is_data(&order)) {
-        g_autoptr(GArray) findings = verification_list(difference_of_means, samples, pairs, chosen);
-        g_autoptr(GArray) pooled = verification_list(difference_reported, samples, pairs, chosen);
+        g_autoptr(GArray) findings = verification_list(DIFFERENCE_OF_MEANS, samples, pairs, chosen);
+        g_autoptr(GArray) pooled = verification_list(DIFFERENCE_REPORTED, samples, pairs, chosen);
         print_findings(samples, findings, pooled, &order);
         return true;
     }

@@ -21,7 +21,7 @@ char *export_csv_of(const Samples *samples, const GArray *chosen);
 char *export_json_of(const Samples *samples, const GArray *chosen, const GArray *verdicts);
 
 /* Writes comparisons (a GArray of Finding) as CSV or JSON, one record for each.  `findings` has the differences of
- * the means, and `pooled` the same comparisons by difference_reported(); only costs get its fields.  Free the text. */
+ * the means, and `pooled` the same comparisons by DIFFERENCE_REPORTED; only costs get its fields.  Free the text. */
 char *export_findings_csv(const Samples *samples, const GArray *findings, const GArray *pooled);
 char *export_findings_json(const Samples *samples, const GArray *findings, const GArray *pooled);
 

@@ -54,7 +54,7 @@ char *export_csv_of(const Samples *samples, const GArray *chosen)
                 guint m = chosen ? g_array_index(chosen, guint, i) : i;
                 Estimate mean = samples_mean(samples, v, p, m);
                 double values[] = { mean.value, mean.low, mean.high, (double)mean.count, mean.least, mean.most,
-                                    samples_pooled(samples, v, p, m).value };
+                                    samples_cell(samples, v, p, m)->pooled.value };
                 if (samples_has_field(samples, v, p, m))
                     add_line(out, samples, v, p, m, values, G_N_ELEMENTS(values));
             }

@@ -10,7 +10,6 @@
 #include "report/judge/cell.h"
 #include "report/judge/survivor_bias.h"
 #include "report/format/layout.h"
-#include "report/stored/difference.h"
 #include "report/stored/sweep.h"
 
 /* The contents and the style of a table. */
@@ -78,7 +77,8 @@ static void add_difference(const Sheet *sheet, Table *table, guint variant, guin
         return;
     }
 
-    Estimate difference = difference_reported(sheet->samples, variant, 0, point, metric).paired.difference;
+    Estimate difference =
+        samples_difference(sheet->samples, DIFFERENCE_REPORTED, variant, 0, point, metric).paired.difference;
     difference = rounded(digits_scaled(difference, factor), false);
     table_printed(table, digits_signed(&difference, -1), "");
 }

@@ -7,7 +7,6 @@
 #include "report/outside_window.h"
 #include "report/stored/query.h"
 #include "report/stored/sweep.h"
-#include "report/stored/validity.h"
 
 enum { MAX_KINDS = 40 }; /* rows of one table; no built-in combination has more */
 
@@ -76,21 +75,17 @@ static double mean_segment_bytes(const Samples *samples, guint variant, guint po
     if (ratio < 0 || bytes < 0)
         return 0;
 
-    guint delivering, others;
-    const Sample *runs = samples_of(samples, variant, point, (guint)ratio, &delivering);
-    const Sample *fruitless = samples_fruitless(samples, variant, point, (guint)ratio, &others);
-
-    guint count = delivering + others;
+    g_autoptr(GArray) runs = samples_runs(samples, variant, point, (guint)ratio);
     double sum = 0;
     g_autoptr(OutsideWindow) outside = outside_window_read(samples, variant, point);
-    for (guint i = 0; i < count; i++) {
-        const Sample *run = i < delivering ? &runs[i] : &fruitless[i - delivering];
+    for (guint i = 0; i < runs->len; i++) {
+        const Sample *run = &g_array_index(runs, Sample, i);
         uint32_t replication = run->replication;
         sum += run->numerator + outside_window_amount(outside, replication, "bytes") +
                outside_window_amount(outside, replication, "segment_bytes");
         sum -= samples_at(samples, variant, point, (guint)bytes, replication);
     }
-    return count ? sum / count : 0;
+    return runs->len ? sum / runs->len : 0;
 }
 
 static void add_mean(Table *table, double mean)

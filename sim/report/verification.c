@@ -56,15 +56,15 @@ static GArray *metrics_of(const Samples *samples, const GArray *chosen)
     return usual;
 }
 
-GArray *verification_list(Subtraction *subtract, const Samples *samples, const GArray *pairs, const GArray *chosen)
+GArray *verification_list(DifferenceKind kind, const Samples *samples, const GArray *pairs, const GArray *chosen)
 {
     g_autoptr(GArray) shown = metrics_of(samples, chosen);
     GArray *list = g_array_new(FALSE, FALSE, sizeof(Finding));
     for (guint b = 0, points = samples->points->len; b < pairs->len * points; b++) {
         VerificationPair pair = g_array_index(pairs, VerificationPair, b / points);
         for (guint m = 0; m < shown->len; m++) {
-            Finding finding = comparison_finding_by(subtract, samples, pair.measured, pair.simulated, b % points,
-                                                    g_array_index(shown, guint, m));
+            Finding finding = comparison_finding(kind, samples, pair.measured, pair.simulated, b % points,
+                                                 g_array_index(shown, guint, m));
             if (!is_reliable(samples, pair, b % points)) finding.p = NAN;
             g_array_append_val(list, finding);
         }
@@ -205,7 +205,7 @@ char *verification_text(const Samples *samples, const GArray *pairs, const GArra
 {
     guint points = samples->points->len, count = pairs->len * points;
     g_autoptr(GArray) shown = metrics_of(samples, chosen);
-    g_autoptr(GArray) findings = verification_list(difference_reported, samples, pairs, shown);
+    g_autoptr(GArray) findings = verification_list(DIFFERENCE_REPORTED, samples, pairs, shown);
     GString *out = g_string_new("");
     g_autofree char *title = table_clean(samples->title), *bold = layout_bold(title);
     if (style == TABLE_PLAIN) write_paragraph(bold, style, width, out);

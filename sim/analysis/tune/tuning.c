@@ -30,48 +30,45 @@ typedef struct {
 
 /* ---- judging one setting ---- */
 
-/* Returns a GoalSample for each of the replications `from` to setting->runs - 1 that has the metric of the goal. */
-static GArray *samples_for(const Tuning *tuning, const Candidate *setting, const Expect *goal, uint32_t from)
-{
-    const Samples *samples = tuning->samples;
-    const Plan *plan = tuning->plan;
-    int v = samples_find(samples->variants, plan->variants[setting->variant]);
-    int m = samples_find(samples->metrics, goal->metric);
-    int p = samples_find(samples->points, plan->points[setting->point].json);
-    int base = goal->against ? samples_find(samples->variants, goal->against) : -1;
-    guint count = 0;
-    const Sample *list = v < 0 || p < 0 || m < 0 ? NULL : samples_of(samples, (guint)v, (guint)p, (guint)m, &count);
-    guint others = 0;
-    const Sample *fruitless = count ? samples_fruitless(samples, (guint)v, (guint)p, (guint)m, &others) : NULL;
-
-    GArray *selected = g_array_new(FALSE, FALSE, sizeof(GoalSample));
-    if (count && expectation_subtracts_bound(goal, samples, (guint)v, (guint)p))
-        return selected;
-
-    for (guint i = 0; i < count + others; i++) {
-        const Sample *run = i < count ? &list[i] : &fruitless[i - count];
-        uint32_t number = run->replication - plan->first_replication;
-        GoalSample sample = { run->value, run->numerator, run->denominator, 0 };
-        if (base >= 0)
-            sample.baseline = samples_at(samples, (guint)base, (guint)p, (guint)m, run->replication);
-        if (number >= from && number < setting->runs)
-            g_array_append_val(selected, sample);
-    }
-    return selected;
-}
-
-static Exposure exposure_of(const Tuning *tuning, const Candidate *setting, const Expect *goal)
+/* Finds the row of a setting in the results.  Returns false if it has no finished run. */
+static bool find_row(const Tuning *tuning, const Candidate *setting, guint *variant, guint *point)
 {
     int v = samples_find(tuning->samples->variants, tuning->plan->variants[setting->variant]);
     int p = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
-    return v < 0 || p < 0 ? (Exposure){ 0 } : samples_exposure(tuning->samples, (guint)v, (guint)p, goal->metric);
+    *variant = (guint)v;
+    *point = (guint)p;
+    return v >= 0 && p >= 0;
+}
+
+/* Returns the replications `from` to setting->runs - 1.  The results may have more, as after a resumed search. */
+static GoalRuns runs_for(const Tuning *tuning, const Candidate *setting, const Expect *goal, uint32_t from)
+{
+    const Samples *samples = tuning->samples;
+    GoalRuns runs = { .own = g_array_new(FALSE, FALSE, sizeof(Sample)) };
+    int m = samples_find(samples->metrics, goal->metric);
+    guint v, p;
+    if (m < 0 || !find_row(tuning, setting, &v, &p) || expectation_subtracts_bound(goal, samples, v, p))
+        return runs;
+
+    g_autoptr(GArray) stored = samples_runs(samples, v, p, (guint)m);
+    for (guint i = 0; i < stored->len; i++) {
+        const Sample *run = &g_array_index(stored, Sample, i);
+        uint32_t number = run->replication - tuning->plan->first_replication;
+        if (number >= from && number < setting->runs)
+            g_array_append_vals(runs.own, run, 1);
+    }
+
+    int base = goal->against ? samples_find(samples->variants, goal->against) : -1;
+    if (base >= 0)
+        runs.baseline = samples_runs(samples, (guint)base, p, (guint)m);
+    runs.exposure = samples_exposure(samples, v, p, goal->metric);
+    return runs;
 }
 
 static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, const Expect *goal, double confidence)
 {
-    g_autoptr(GArray) samples = samples_for(tuning, setting, goal, 0);
-    Exposure exposure = exposure_of(tuning, setting, goal);
-    return goal_estimate(goal, samples, &exposure, confidence);
+    g_auto(GoalRuns) runs = runs_for(tuning, setting, goal, 0);
+    return goal_estimate(goal, &runs, confidence);
 }
 
 static Estimate mean_of(const Tuning *tuning, const Candidate *setting, const char *metric)
@@ -129,9 +126,8 @@ static bool is_worse(CandidateState state, CandidateState than)
  * that of the setting, and returns true. */
 static bool decides(const Tuner *tuner, Candidate *setting, const Expect *goal, const Expect *tested)
 {
-    g_autoptr(GArray) samples = samples_for(tuner->tuning, setting, tested, setting->unseen);
-    Exposure exposure = exposure_of(tuner->tuning, setting, tested);
-    GoalJudgement judgement = goal_judge(tested, samples, &exposure);
+    g_auto(GoalRuns) runs = runs_for(tuner->tuning, setting, tested, setting->unseen);
+    GoalJudgement judgement = goal_judge(tested, &runs);
     CandidateState state = state_for(tuner, setting, tested, &judgement);
     setting->unprovable |= is_unprovable(tuner, tested, &judgement);
     setting->needs_bound |= goal_is_exact(tested) && !judgement.estimate.exact;
@@ -205,20 +201,19 @@ static bool accepts_overload(const Plan *plan, const Candidate *setting)
 static bool falls_behind(const Tuning *tuning, const Candidate *setting)
 {
     Expect nodes = { .metric = "overloaded_nodes" };
-    g_autoptr(GArray) samples = samples_for(tuning, setting, &nodes, 0);
+    g_auto(GoalRuns) runs = runs_for(tuning, setting, &nodes, 0);
     guint overloaded = 0;
-    for (guint i = 0; i < samples->len; i++)
-        overloaded += g_array_index(samples, GoalSample, i).value > 0;
+    for (guint i = 0; i < runs.own->len; i++)
+        overloaded += g_array_index(runs.own, Sample, i).value > 0;
     return !metric_is_added(nodes.metric) && overload_is_usual(overloaded, setting->runs);
 }
 
 static void judge_load(const Tuning *tuning, Candidate *setting)
 {
     const Plan *plan = tuning->plan;
-    int v = samples_find(tuning->samples->variants, plan->variants[setting->variant]);
-    int p = samples_find(tuning->samples->points, plan->points[setting->point].json);
-    setting->overloaded = v >= 0 && p >= 0 &&
-                          overload_of_runs(tuning->samples, (guint)v, (guint)p, plan->first_replication, setting->runs);
+    guint v, p;
+    setting->overloaded = find_row(tuning, setting, &v, &p) &&
+                          overload_of_runs(tuning->samples, v, p, plan->first_replication, setting->runs);
     if (!setting->overloaded || accepts_overload(plan, setting))
         return;
 
@@ -230,23 +225,21 @@ static void judge_load(const Tuning *tuning, Candidate *setting)
 
 static bool lacks_crashes(const Tuning *tuning, const Candidate *setting)
 {
-    int v = samples_find(tuning->samples->variants, tuning->plan->variants[setting->variant]);
-    int p = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
-    return setting->state == CANDIDATE_UNPROVEN && v >= 0 && p >= 0 &&
-           validity_lacks_crashes(tuning->samples, (guint)v, (guint)p);
+    guint v, p;
+    return setting->state == CANDIDATE_UNPROVEN && find_row(tuning, setting, &v, &p) &&
+           validity_lacks_crashes(tuning->samples, v, p);
 }
 
 static const char *absence_of(const Tuning *tuning, const Candidate *setting)
 {
-    int v = samples_find(tuning->samples->variants, tuning->plan->variants[setting->variant]);
-    int p = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
-    if (v < 0 || p < 0 || !setting->goal || setting->value.count)
+    guint v, p;
+    if (!find_row(tuning, setting, &v, &p) || !setting->goal || setting->value.count)
         return NULL;
 
     const char *metric = setting->goal->metric;
     if (metric_is_delivery_latency(measure_find(metric)))
         metric = metric_cases(measure_find(metric))->share;
-    return absence_reason(tuning->samples, (guint)v, (guint)p, metric);
+    return absence_reason(tuning->samples, v, p, metric);
 }
 
 static void judge(const Tuner *tuner, Candidate *setting)

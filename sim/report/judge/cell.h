@@ -34,7 +34,7 @@ enum {
     MARKS_AFTER_NUMBER = MARKS_PARTIAL | 1U << MARK_SOME_RUNS | 1U << MARK_ABSENCE | 1U << MARK_WHOLE_STREAM,
 };
 
-typedef struct {
+typedef struct JudgedCell {
     Estimate estimate;   /* `count` is the number of its runs; with `cut`, it is a lower bound */
     guint marks;         /* without those of its row */
     const char *missing; /* static words in place of the value, such as "source down"; else NULL */

@@ -3,7 +3,6 @@
  * variant overtakes another. */
 #pragma once
 #include "report/judge/cell.h"
-#include "report/stored/difference.h"
 #include "report/stored/sweep.h"
 #include "report/format/table.h"
 
@@ -16,7 +15,7 @@ char *comparison_summary(const Samples *samples, guint against, const GArray *ch
 char *comparison_text(const Samples *samples, guint against, const GArray *chosen, TableStyle style);
 
 /* Returns the contents of the complete tables, as a GArray of Finding.  Free it with g_array_unref(). */
-GArray *comparison_list(Subtraction *subtract, const Samples *samples, guint against, const GArray *chosen);
+GArray *comparison_list(DifferenceKind kind, const Samples *samples, guint against, const GArray *chosen);
 
 /* ---- sentences about a difference (sentence.c) ----
  *
@@ -44,11 +43,8 @@ typedef enum {
 } FindingKind;
 
 /* Compares two variants.  The p-value is not adjusted yet. */
-Finding comparison_finding(const Samples *samples, guint variant, guint against, guint point, guint metric);
-
-/* The same for another kind of difference than difference_reported(). */
-Finding comparison_finding_by(Subtraction *subtract, const Samples *samples, guint variant, guint against, guint point,
-                              guint metric);
+Finding comparison_finding(DifferenceKind kind, const Samples *samples, guint variant, guint against, guint point,
+                           guint metric);
 
 /* Corrects the p-values of `count` findings for multiple comparisons (Holm's method).  Ignores NaN. */
 void findings_correct(Finding *findings, guint count);
@@ -112,7 +108,7 @@ typedef struct { guint simulated, measured; } VerificationPair;
 /* Compares simulation and measurement for each pair (`pairs` is a GArray of VerificationPair), sweep point and metric
  * in `chosen`; NULL: nodes reached, messages and latency.  Returns a GArray of Finding.  If the machine was overloaded,
  * their p-values are NaN. */
-GArray *verification_list(Subtraction *subtract, const Samples *samples, const GArray *pairs, const GArray *chosen);
+GArray *verification_list(DifferenceKind kind, const Samples *samples, const GArray *pairs, const GArray *chosen);
 
 /* The same as text.  It calls the measurement of an overloaded machine unreliable, and gives no differences for it.
  * Free the text. */

@@ -28,7 +28,7 @@ GArray *crossover_find(const Samples *samples, guint variant, guint against, gui
         if (earlier >= 0 && !same_line(samples, (guint)earlier, p))
             earlier = -1;
 
-        Estimate here = difference_reported(samples, variant, against, p, metric).paired.difference;
+        Estimate here = samples_difference(samples, DIFFERENCE_REPORTED, variant, against, p, metric).paired.difference;
         if (!here.count || !cells_have_difference(samples, variant, against, p, samples_metric(samples, metric)))
             continue;
         if (here.value == 0) {

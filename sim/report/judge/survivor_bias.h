@@ -8,7 +8,6 @@
 /* Returns the index of the metric that gives the share of the cases that `metric` counts: for the same section, or else
  * for the whole run.  Returns -1 if it counts all cases, or if the share was not measured. */
 int caveat_share(const Samples *samples, const char *metric);
-int caveat_share_in_row(const Samples *samples, guint variant, guint point, const char *metric);
 
 /* Returns a sentence on what the metric leaves out, or NULL if it leaves out little or nothing in these results. */
 const char *caveat_of(const Samples *samples, const char *metric);
@@ -25,6 +24,3 @@ char *caveat_setting(const Samples *samples, guint variant, guint point, const c
 
 /* True if a metric covers fewer of its cases in this row.  Tables and figures mark such a value. */
 bool caveat_is_partial(const Samples *samples, guint variant, guint point, const char *metric);
-
-/* True if they mark a value as a lower bound.  That includes a delivery ratio that counts pending deliveries as missed. */
-bool caveat_is_bound(const Samples *samples, guint variant, guint point, const char *metric);

@@ -1,106 +1,31 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The table of estimates: for each cell its mean and pooled value, and for each pair of cells their difference.
+/* The table of estimates: for each cell its mean, pooled value and marks, and for each pair of cells their difference.
  *
  * An entry is computed when it is first read, and then stays as it is.  Tables, goals, `precision`, figures and exports
  * all read it through the functions of samples.h.  It depends on validity.c, which reads only the runs. */
 #include <math.h>
 #include <string.h>
 
-#include "core/declared.h"
-#include "report/stored/samples.h"
+#include "report/stored/estimator.h"
 #include "report/stored/validity.h"
 
 typedef struct {
     guint variant, point, metric;
     guint against; /* the other variant of a difference; ALONE for a cell */
+    DifferenceKind kind;
 } EntryKey;
 
 #define ALONE G_MAXUINT
 
 typedef struct {
     EntryKey key;
-    Estimate mean, pooled;
+    CellEstimates cell;
 } CellEntry;
 
 typedef struct {
     EntryKey key;
-    Paired paired;
-    Estimate mean; /* of the variant, in the replications of the difference */
+    Difference difference;
 } DifferenceEntry;
-
-/* ---- what the runs show ---- */
-
-static Estimate mean_of(const char *metric, const double *values, guint count)
-{
-    return (measure_is_share(metric) ? statistics_share : statistics_mean)(values, count, SAMPLES_CONFIDENCE);
-}
-
-static Estimate observed_ratio(const Samples *samples, guint variant, guint point, guint metric)
-{
-    guint count, known = 0;
-    const Sample *list = samples_of(samples, variant, point, metric, &count);
-    guint others;
-    const Sample *fruitless = samples_fruitless(samples, variant, point, metric, &others);
-    guint runs = count ? count + others : 0;
-    g_autofree double *above = g_new(double, runs + 1), *below = g_new(double, runs + 1);
-    for (guint i = 0; i < runs; i++) {
-        const Sample *run = i < count ? &list[i] : &fruitless[i - count];
-        if (isnan(run->numerator) || isnan(run->denominator))
-            continue;
-        above[known] = run->numerator;
-        below[known++] = run->denominator;
-    }
-    Estimate ratio = statistics_ratio(above, below, known, SAMPLES_CONFIDENCE);
-    return measure_is_share(samples_metric(samples, metric)) ? estimate_of_share(ratio, SAMPLES_CONFIDENCE) : ratio;
-}
-
-Estimate samples_observed(const Samples *samples, guint variant, guint point, guint metric, bool pooled)
-{
-    if (pooled)
-        return observed_ratio(samples, variant, point, metric);
-
-    guint count;
-    const Sample *list = samples_of(samples, variant, point, metric, &count);
-    g_autofree double *values = g_new(double, count + 1);
-    for (guint i = 0; i < count; i++)
-        values[i] = list[i].value;
-    return mean_of(samples_metric(samples, metric), values, count);
-}
-
-/* ---- what they cannot show ---- */
-
-double samples_trials(const Samples *samples, guint variant, guint point, guint metric)
-{
-    const MetricName *declared = measure_find(samples_metric(samples, metric));
-    bool counts = declared && metric_is(declared, METRIC_OF_TRIALS);
-    guint count;
-    const Sample *list = samples_of(samples, variant, point, metric, &count);
-    double trials = 0;
-    for (guint i = 0; counts && i < count; i++)
-        trials += list[i].denominator;
-    return trials;
-}
-
-Estimate samples_widened(const char *metric, Estimate observed, double trials, const Exposure *exposure,
-                         double confidence)
-{
-    if (!(trials > 0))
-        return observed;
-    if (exposure->is_deterministic && observed.least == observed.most) {
-        observed.exact = true;
-        observed.low = observed.high = observed.value;
-        return observed;
-    }
-    if (is_delivery_ratio(metric))
-        return delivery_interval(observed, trials, exposure, confidence);
-
-    /* If all trials succeed, or all fail, the values do not vary, but the share is not certain. */
-    if (observed.low == 1 && observed.high == 1)
-        observed.low = statistics_without_miss(trials, confidence);
-    else if (observed.low == 0 && observed.high == 0)
-        observed.high = 1 - statistics_without_miss(trials, confidence);
-    return observed;
-}
 
 /* Returns the index of `base` for the same workload, group or set as `metric`, or else for the whole run; or -1. */
 static int find_for_part(const Samples *samples, const char *base, const char *metric)
@@ -122,7 +47,9 @@ Exposure samples_exposure(const Samples *samples, guint variant, guint point, co
     double publications = 0;
     for (guint i = 0; i < count; i++)
         publications += list[i].value;
-    exposure.receivers = samples_trials(samples, variant, point, (guint)ratio) / fmax(publications, 1);
+
+    g_autoptr(GArray) runs = samples_runs(samples, variant, point, (guint)ratio);
+    exposure.receivers = runs_trials("delivery_ratio", runs) / fmax(publications, 1);
     return exposure;
 }
 
@@ -140,11 +67,18 @@ static gboolean key_equal(gconstpointer a, gconstpointer b)
     return memcmp(a, b, sizeof(EntryKey)) == 0;
 }
 
+static void entry_free(gpointer entry)
+{
+    if (((EntryKey *)entry)->against == ALONE)
+        g_free(((CellEntry *)entry)->cell.judged);
+    g_free(entry);
+}
+
 /* A set of entries, each of which begins with its key. */
 static GHashTable *entries_of(const Samples *samples)
 {
     if (!samples->estimates)
-        ((Samples *)samples)->estimates = g_hash_table_new_full(key_hash, key_equal, g_free, NULL);
+        ((Samples *)samples)->estimates = g_hash_table_new_full(key_hash, key_equal, entry_free, NULL);
     return samples->estimates;
 }
 
@@ -154,130 +88,96 @@ void samples_forget_estimates(Samples *samples)
     g_hash_table_remove_all(samples->extremes);
 }
 
-static const CellEntry *cell_entry(const Samples *samples, guint variant, guint point, guint metric)
+static CellEstimates cell_compute(const Samples *samples, guint variant, guint point, guint metric)
 {
-    EntryKey key = { variant, point, metric, ALONE };
+    const char *name = samples_metric(samples, metric);
+    g_autoptr(GArray) runs = samples_runs(samples, variant, point, metric);
+    CellEstimates cell = { .trials = runs_trials(name, runs) };
+    Exposure exposure = cell.trials > 0 ? samples_exposure(samples, variant, point, name) : (Exposure){ 0 };
+
+    cell.mean = runs_estimate(name, runs, false, &exposure, SAMPLES_CONFIDENCE);
+    cell.pooled = runs_estimate(name, runs, true, &exposure, SAMPLES_CONFIDENCE);
+    doubt_mark(samples, variant, point, metric, &cell.mean);
+    cell.pooled.few_runs = cell.mean.few_runs;
+    return cell;
+}
+
+const CellEstimates *samples_cell(const Samples *samples, guint variant, guint point, guint metric)
+{
+    EntryKey key = { .variant = variant, .point = point, .metric = metric, .against = ALONE };
     CellEntry *entry = g_hash_table_lookup(entries_of(samples), &key);
-    if (entry)
-        return entry;
-
-    entry = g_new(CellEntry, 1);
-    *entry = (CellEntry){ key, samples_observed(samples, variant, point, metric, false),
-                          samples_observed(samples, variant, point, metric, true) };
-    doubt_mark(samples, variant, point, metric, &entry->mean);
-
-    double trials = samples_trials(samples, variant, point, metric);
-    if (trials > 0) {
-        const char *name = samples_metric(samples, metric);
-        Exposure exposure = samples_exposure(samples, variant, point, name);
-        entry->mean = samples_widened(name, entry->mean, trials, &exposure, SAMPLES_CONFIDENCE);
-        entry->pooled = samples_widened(name, entry->pooled, trials, &exposure, SAMPLES_CONFIDENCE);
+    if (!entry) {
+        entry = g_new(CellEntry, 1);
+        *entry = (CellEntry){ key, cell_compute(samples, variant, point, metric) };
+        g_hash_table_add(entries_of(samples), entry);
     }
-
-    g_hash_table_add(entries_of(samples), entry);
-    return entry;
+    return &entry->cell;
 }
 
-/* The values of two cells in the replications that have both. */
-typedef struct {
-    double *own, *other;
-    guint count;
-} Pairs;
-
-static Pairs pairs_new(const Samples *samples, guint metric, const guint cell[2], const guint against[2])
+/* Equal runs need no pooling, whose rounding errors would give them an interval. */
+static bool needs_pooling(const char *metric, const CellEstimates *cell)
 {
-    guint runs;
-    const Sample *list = samples_of(samples, cell[0], cell[1], metric, &runs);
-    Pairs pairs = { g_new(double, runs + 1), g_new(double, runs + 1), 0 };
-    for (guint i = 0; i < runs; i++) {
-        pairs.own[pairs.count] = list[i].value;
-        pairs.other[pairs.count] = samples_at(samples, against[0], against[1], metric, list[i].replication);
-        pairs.count += !isnan(pairs.other[pairs.count]);
+    bool are_equal = cell->mean.least == cell->mean.most && cell->pooled.count <= cell->mean.count;
+    return !isnan(cell->pooled.value) && !are_equal && measure_is_pooled(metric);
+}
+
+/* The value of a cell in those of its runs that have a partner. */
+static Estimate value_in_pairs(const char *metric, const CellEstimates *cell, const GArray *paired, bool pooled)
+{
+    Estimate all = pooled ? cell->pooled : cell->mean;
+    if (!paired->len || paired->len == all.count)
+        return all;
+    return runs_estimate(metric, paired, pooled, NULL, SAMPLES_CONFIDENCE);
+}
+
+static Difference difference_compute(const Samples *samples, EntryKey key)
+{
+    const char *name = samples_metric(samples, key.metric);
+    const CellEstimates *other = samples_cell(samples, key.variant, key.point, key.metric);
+    const CellEstimates *base = samples_cell(samples, key.against, key.point, key.metric);
+    bool pooled = key.kind == DIFFERENCE_REPORTED && other->mean.count && base->mean.count &&
+                  (needs_pooling(name, other) || needs_pooling(name, base));
+
+    g_autoptr(GArray) runs = samples_runs(samples, key.variant, key.point, key.metric);
+    g_autoptr(GArray) partners = samples_runs(samples, key.against, key.point, key.metric);
+    Paired paired = runs_subtract(name, runs, partners, pooled, SAMPLES_CONFIDENCE);
+    if (pooled && isnan(paired.difference.value)) /* one variant has delivered nothing in the pairs */
+        paired = runs_subtract(name, runs, partners, false, SAMPLES_CONFIDENCE);
+
+    if (runs->len && other->mean.exact && base->mean.exact) {
+        paired.difference.exact = true;
+        paired.difference.low = paired.difference.high = paired.difference.value;
     }
-    return pairs;
+    return (Difference){ value_in_pairs(name, other, runs, pooled), value_in_pairs(name, base, partners, pooled),
+                         paired };
 }
 
-static void pairs_clear(Pairs *pairs)
+Difference samples_difference(const Samples *samples, DifferenceKind kind, guint variant, guint against, guint point,
+                              guint metric)
 {
-    g_free(pairs->own);
-    g_free(pairs->other);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Pairs, pairs_clear)
-
-Paired samples_paired(const Samples *samples, guint metric, const guint cell[2], const guint against[2])
-{
-    g_auto(Pairs) pairs = pairs_new(samples, metric, cell, against);
-    Paired found = statistics_paired(pairs.own, pairs.other, pairs.count, SAMPLES_CONFIDENCE);
-    if (pairs.count && samples_mean(samples, cell[0], cell[1], metric).exact &&
-        samples_mean(samples, against[0], against[1], metric).exact) {
-        found.difference.exact = true;
-        found.difference.low = found.difference.high = found.difference.value;
-    }
-
-    bool bounded = measure_is_share(samples_metric(samples, metric));
-    for (guint i = 0; i < pairs.count; i++)
-        bounded &= pairs.own[i] <= 1 && pairs.other[i] <= 1; /* a utilization can exceed 100 % */
-    if (bounded)
-        found.difference = estimate_of_share_difference(found.difference);
-    return found;
-}
-
-static const DifferenceEntry *difference_entry(const Samples *samples, EntryKey key)
-{
+    bool is_cost = measure_is_pooled(samples_metric(samples, metric));
+    EntryKey key = { variant, point, metric, against, is_cost ? kind : DIFFERENCE_OF_MEANS };
     DifferenceEntry *entry = g_hash_table_lookup(entries_of(samples), &key);
-    if (entry)
-        return entry;
-
-    const guint cell[2] = { key.variant, key.point }, against[2] = { key.against, key.point };
-    entry = g_new(DifferenceEntry, 1);
-    *entry = (DifferenceEntry){ key, samples_paired(samples, key.metric, cell, against),
-                                samples_mean(samples, key.variant, key.point, key.metric) };
-
-    size_t count = entry->paired.difference.count;
-    if (count && count < entry->mean.count) {
-        g_auto(Pairs) pairs = pairs_new(samples, key.metric, cell, against);
-        entry->mean = mean_of(samples_metric(samples, key.metric), pairs.own, pairs.count);
-        doubt_mark(samples, key.variant, key.point, key.metric, &entry->mean);
+    if (!entry) {
+        entry = g_new(DifferenceEntry, 1);
+        *entry = (DifferenceEntry){ key, difference_compute(samples, key) };
+        g_hash_table_add(entries_of(samples), entry);
     }
-
-    g_hash_table_add(entries_of(samples), entry);
-    return entry;
+    return entry->difference;
 }
 
 /* ---- reading them ---- */
 
 Estimate samples_mean(const Samples *samples, guint variant, guint point, guint metric)
 {
-    return cell_entry(samples, variant, point, metric)->mean;
-}
-
-Estimate samples_pooled(const Samples *samples, guint variant, guint point, guint metric)
-{
-    return cell_entry(samples, variant, point, metric)->pooled;
-}
-
-Paired samples_difference(const Samples *samples, guint variant, guint against, guint point, guint metric)
-{
-    return difference_entry(samples, (EntryKey){ variant, point, metric, against })->paired;
-}
-
-Estimate samples_mean_of_pairs(const Samples *samples, guint variant, guint partner, guint point, guint metric)
-{
-    return difference_entry(samples, (EntryKey){ variant, point, metric, partner })->mean;
+    return samples_cell(samples, variant, point, metric)->mean;
 }
 
 Estimate samples_reported(const Samples *samples, guint variant, guint point, const char *metric)
 {
-    Estimate mean = samples_named(samples, variant, point, metric);
-    if (!mean.count || !measure_is_pooled(metric))
-        return mean;
-
-    Estimate pooled = samples_pooled(samples, variant, point, (guint)samples_find(samples->metrics, metric));
-    pooled.few_runs = mean.few_runs;
-
-    /* Equal runs need no pooling, whose rounding errors would give them an interval. */
-    return isnan(pooled.value) || (mean.least == mean.most && pooled.count <= mean.count) ? mean : pooled;
+    int m = samples_find(samples->metrics, metric);
+    const CellEstimates *cell = m < 0 ? NULL : samples_cell(samples, variant, point, (guint)m);
+    return cell && needs_pooling(metric, cell) ? cell->pooled : samples_named(samples, variant, point, metric);
 }
 
 Estimate samples_named(const Samples *samples, guint variant, guint point, const char *metric)

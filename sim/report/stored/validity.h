@@ -35,7 +35,3 @@ bool validity_is_unended(const Samples *samples, guint variant, guint point, con
 
 /* Sets `few_runs` and `cut` in the mean of a metric. */
 void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean);
-
-/* samples.c: like samples_of(), for the runs that have no value of a cost because they delivered nothing.  The pooled
- * cost includes their numerators. */
-const Sample *samples_fruitless(const Samples *samples, guint variant, guint point, guint metric, guint *count);
