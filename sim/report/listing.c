@@ -2,7 +2,6 @@
 #include "report/export.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "report/format/notice.h"
 #include "report/format/prose.h"
@@ -41,22 +40,6 @@ static Estimate rounded(Estimate estimate, bool is_share)
     return estimate;
 }
 
-/* A share gets more digits than its interval needs, where fewer would round it up to a target such as 100 %. */
-static Printed printed_share(const Estimate *percent)
-{
-    Printed printed = digits_printed(percent);
-    const char *point = strchr(printed.number, '.');
-    int places = point ? (int)strlen(point + 1) : 0;
-    if (percent->cut || !percent_target_crossed(percent->value, places))
-        return printed;
-
-    while (percent_target_crossed(percent->value, places))
-        places++;
-    g_free(printed.number);
-    printed.number = digits_fixed(percent->value, places);
-    return printed;
-}
-
 static void add_value(const Sheet *sheet, Table *table, guint variant, guint point, const char *metric, double factor)
 {
     JudgedCell cell = cell_judge(sheet->samples, variant, point, metric);
@@ -67,19 +50,18 @@ static void add_value(const Sheet *sheet, Table *table, guint variant, guint poi
 
     bool is_share = measure_is_share(metric);
     Estimate value = rounded(digits_scaled(cell.estimate, factor), is_share);
-    table_printed(table, is_share ? printed_share(&value) : digits_printed(&value), "");
+    table_printed(table, is_share ? digits_share(&value) : digits_printed(&value), "");
 }
 
 static void add_difference(const Sheet *sheet, Table *table, guint variant, guint point, guint metric, double factor)
 {
-    if (!cells_have_difference(sheet->samples, variant, 0, point, samples_metric(sheet->samples, metric))) {
-        table_add(table, CELL_UNFINISHED);
+    Finding finding = comparison_finding(DIFFERENCE_REPORTED, sheet->samples, variant, 0, point, metric);
+    if (finding_why_empty(&finding)) {
+        table_add(table, finding_why_empty(&finding));
         return;
     }
 
-    Estimate difference =
-        samples_difference(sheet->samples, DIFFERENCE_REPORTED, variant, 0, point, metric).paired.difference;
-    difference = rounded(digits_scaled(difference, factor), false);
+    Estimate difference = rounded(finding_difference(&finding, factor), false);
     table_printed(table, digits_signed(&difference, -1), "");
 }
 
@@ -149,7 +131,7 @@ static void write_verdicts(const GArray *verdicts, TableStyle style, GString *ou
         const char *against = verdict->expect->against;
         table_take(table, against ? g_strdup_printf("%s, difference to %s", label, against) : g_steal_pointer(&label));
         double observed = expectation_rounded(verdict->expect, verdict->observed, 6);
-        table_take(table, isnan(observed) ? digits_number(observed) : digits_format("%.15g", observed));
+        table_take(table, isnan(observed) ? g_strdup("no value") : digits_format("%.15g", observed));
         table_take(table, expectation_text(verdict->expect));
         table_add(table, verdict->holds ? "holds" : "fails");
     }

@@ -35,8 +35,8 @@ static void says_what_differs_in_plain_words(Results *results, gconstpointer unu
     g_assert_nonnull(strstr(text, "mesh against tree\n\n"
         "                   tree  mesh  difference  variance  significant\n"
         "mean latency (ms)   150   154  +4.0 ± 3.5    −100 %  yes\n"
-        "equal               5.0   5.0           0         –  equal\n"
-        "shifted             2.0   3.0          +1         –  no\n"));       /* three equal signs: p = 1 / 4 */
+        "equal               5.0   5.0           0      none  equal\n"
+        "shifted             2.0   3.0          +1      none  no\n"));       /* three equal signs: p = 1 / 4 */
     g_assert_null(strstr(text, "Holm"));
     g_autofree char *marked = comparison_summary(samples, 0, all, TABLE_PLAIN), *summary = layout_print(marked, false);
     g_test_message("%s", summary);

@@ -33,7 +33,8 @@ static void digits_follow_the_interval(void)
         g_assert_cmpstr(text, ==, rows[i].text);
     }
     Estimate less = { .count = 5, .value = -0.5, .low = -0.75, .high = -0.25 };
-    g_autofree char *signed_text = digits_difference(&less);
+    g_auto(Printed) difference = digits_signed(&less, -1);
+    g_autofree char *signed_text = printed_text(&difference, false);
     g_assert_cmpstr(signed_text, ==, "−0.50 ± 0.25");
 }
 

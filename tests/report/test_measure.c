@@ -6,6 +6,12 @@
 
 #include "report/format/layout.h"
 
+static char *difference_text(const Estimate *difference)
+{
+    g_auto(Printed) printed = digits_signed(difference, -1);
+    return printed_text(&printed, false);
+}
+
 static void texts_have_units_and_three_digits(void)
 {
     static const struct { const char *metric; double value, half; const char *text; } rows[] = {
@@ -44,7 +50,7 @@ static void a_share_near_its_limit_has_both_ends(void)
     }
     double differences[] = { 1, 0.9, 0.2 };
     Estimate estimate = estimate_of_share_difference(statistics_mean(differences, 3, 0.95));
-    g_autofree char *text = digits_difference(&estimate);
+    g_autofree char *text = difference_text(&estimate);
     g_assert_cmpstr(text, ==, "+0.70 (−0.39 to 1.00)");
 }
 
@@ -76,10 +82,10 @@ static void a_sentence_has_one_notation(void)
 static void an_end_is_never_rounded_to_zero(void)
 {
     Estimate close = { .count = 10, .value = 4.02, .low = 0.04, .high = 8 };
-    g_autofree char *around = digits_difference(&close);
+    g_autofree char *around = difference_text(&close);
     g_assert_cmpstr(around, ==, "+4.02 ± 3.98");
     Estimate skewed = { .count = 10, .value = -2, .low = -9, .high = -0.004 };
-    g_autofree char *range = digits_difference(&skewed);
+    g_autofree char *range = difference_text(&skewed);
     g_assert_cmpstr(range, ==, "−2.000 (−9.000 to −0.004)");
 }
 

@@ -142,7 +142,7 @@ static Columns columns_of(const Choice *choice)
 static char *cell_text(const Choice *choice, const char *metric, double value, Scale scale)
 {
     if (isnan(value))
-        return g_strdup("–");
+        return g_strdup("no value");
     if (strcmp(metric, choice->question->reach->metric) == 0)
         return digits_fixed(floor(1e4 * value + 1e-6) / 100, 2);
     if (is_utilization(metric))
@@ -173,7 +173,7 @@ static void add_heading(Table *table, const char *metric, Scale scale)
 static const char *verdict_text(const Standing *standing)
 {
     if (standing->too_few_runs)
-        return "meets ?";
+        return "not proven";
     if (standing->verdict != VERDICT_MISSES)
         return standing->verdict == VERDICT_MEETS ? "meets" : "overloaded";
     return standing->contender->family ? "none found" : "misses";
@@ -222,7 +222,7 @@ static void add_table(GString *out, const Choice *choice)
     table_row(table, "physical limit", "", NULL);
     for (guint c = 0; c < columns.count; c++) {
         double value = choice_limit(choice, columns.metrics[c]);
-        table_take(table, cell_text(choice, columns.metrics[c], value, scales[c]));
+        table_take(table, isnan(value) ? g_strdup("unknown") : cell_text(choice, columns.metrics[c], value, scales[c]));
     }
 
     g_autofree char *text = table_screen(table, table_rows(table), G_MAXUINT);
@@ -238,7 +238,7 @@ static void add_footnotes(GString *out, const Choice *choice, guint width)
     }
 
     if (doubtful)
-        layout_paragraph(out, "? Too few runs to rule out a rare loss or failure that would miss the goal.", width);
+        layout_paragraph(out, "not proven: met in these runs, but they are too few to rule out a rare miss.", width);
     if (overloaded)
         layout_paragraph(out,
                          "overloaded: as a continuous stream, the workload exceeds the capacity of a link or "

@@ -180,7 +180,11 @@ static void add_value(Table *table, const Candidate *setting, bool named)
 {
     bool known = setting->goal && setting->value.count, share = known && measure_is_share(setting->goal->metric);
     Estimate scaled = digits_scaled(setting->value, share ? 100 : 1);
-    Printed value = known ? digits_printed(&scaled) : printed_alone(g_strdup("–"));
+    Printed value;
+    if (known)
+        value = share ? digits_share(&scaled) : digits_printed(&scaled);
+    else
+        value = printed_alone(g_strdup(setting->goal ? "no value" : ""));
 
     if (named && setting->goal) {
         g_autofree char *number = value.number;

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Plain numbers, rounded to suit their confidence interval. */
 #include <math.h>
+#include <string.h>
 
 #include "report/format/measure.h"
+#include "report/format/rounding.h"
 
 enum { DIGITS_MOST = 6 }; /* maximum number of significant digits of a mean */
 enum { PLACES_MOST = 30 };
@@ -108,13 +110,28 @@ Printed digits_printed(const Estimate *estimate)
     return (Printed){ g_strdup(plain), NULL, g_strdup_printf("(%s to %s)", low, plain) };
 }
 
+Printed digits_share(const Estimate *percent)
+{
+    Printed printed = digits_printed(percent);
+    const char *point = strchr(printed.number, '.');
+    int places = point ? (int)strlen(point + 1) : 0;
+    if (percent->cut || !percent_target_crossed(percent->value, places))
+        return printed;
+
+    while (percent_target_crossed(percent->value, places))
+        places++;
+    g_free(printed.number);
+    printed.number = digits_fixed(percent->value, places);
+    return printed;
+}
+
 Printed digits_signed(const Estimate *estimate, int places)
 {
     Printed printed;
     if (has_width(estimate)) {
         bool tiny = estimate_half_width(estimate) < TINY && fabs(estimate->value) < TINY;
-        if (places < 0 || tiny)
-            places = places_of_half(estimate_half_width(estimate));
+        int known = places_of_half(estimate_half_width(estimate));
+        places = places < 0 || tiny ? known : MIN(places, known);
         printed = printed_at(estimate, places_beside_zero(estimate, places));
     } else {
         bool vanishes = fabs(estimate->value) * pow(10, places) < 1;
@@ -123,16 +140,23 @@ Printed digits_signed(const Estimate *estimate, int places)
 
     g_autofree char *number = printed.number;
     const char *sign = "";
-    if (estimate->value > 0)
-        sign = "+";
-    else if (estimate->value < 0)
-        sign = "−";
+    if (g_ascii_strtod(number, NULL) != 0)
+        sign = estimate->value > 0 ? "+" : "−";
     printed.number = g_strconcat(sign, number + (*number == '-'), NULL);
     return printed;
 }
 
-char *digits_difference(const Estimate *estimate)
+Estimate digits_coarsened(Estimate difference, double power)
 {
-    g_auto(Printed) printed = digits_signed(estimate, -1);
-    return printed_text(&printed, false);
+    double gap = fmax(difference.low, -difference.high);
+    if (gap > 0)
+        power = fmin(power, floor(log10(gap)));
+    if (!has_width(&difference) || power <= 0)
+        return difference;
+
+    double digit = pow(10, power), rounded = round(difference.value / digit) * digit;
+    difference.low = rounded - fmax(round((difference.value - difference.low) / digit), 1) * digit;
+    difference.high = rounded + fmax(round((difference.high - difference.value) / digit), 1) * digit;
+    difference.value = rounded;
+    return difference;
 }

@@ -58,6 +58,12 @@ Finding *comparison_findings(const Samples *samples, guint against, guint metric
  * or "2 to 6 pairs of runs"; NULL if no difference has more than one pair.  Free the text. */
 char *findings_pairs_text(const Samples *samples, guint against, const GPtrArray *findings);
 
+/* Returns the difference times `factor`, without the whole digits beyond the second of its half-width. */
+Estimate finding_difference(const Finding *finding, double factor);
+
+/* Returns the words that stand in place of a missing difference; NULL if there is a difference. */
+const char *finding_why_empty(const Finding *finding);
+
 FindingKind finding_kind(const Finding *finding);
 
 /* True if the interval excludes 0, but the difference is not significant after Holm's correction. */

@@ -50,22 +50,27 @@ static Scale scale_of(const Finding *finding)
  * three significant digits.  It gets more only to show that its interval excludes 0. */
 static Printed difference_printed(Estimate size)
 {
-    double half = estimate_half_width(&size), gap = fmax(size.low, -size.high);
+    double half = estimate_half_width(&size);
     if (size.value == 0 || !isfinite(half) || half <= 0)
         return digits_signed(&size, -1);
 
     double first = floor(log10(fabs(size.value)));
     double power = CLAMP(floor(log10(half / 2)), first - 2, first);
-    if (gap > 0)
-        power = fmin(power, floor(log10(gap)));
-    if (power <= 0)
-        return digits_signed(&size, (int)-power);
+    size = digits_coarsened(size, power);
+    return digits_signed(&size, (int)fmax(-power, 0));
+}
 
-    double digit = pow(10, power), rounded = round(size.value / digit) * digit;
-    size.low = rounded - fmax(round((size.value - size.low) / digit), 1) * digit;
-    size.high = rounded + fmax(round((size.high - size.value) / digit), 1) * digit;
-    size.value = rounded;
-    return digits_signed(&size, 0);
+Estimate finding_difference(const Finding *finding, double factor)
+{
+    Estimate difference = digits_scaled(finding->paired.difference, factor);
+    return digits_coarsened(difference, floor(log10(estimate_half_width(&difference))) - 1);
+}
+
+const char *finding_why_empty(const Finding *finding)
+{
+    if (finding->is_void)
+        return CELL_UNFINISHED;
+    return finding->paired.difference.count ? NULL : "no pair";
 }
 
 /* Returns the difference with its unit: "−61.0 ± 4.2 ms".  Without `sign`, it is turned so that it is positive. */
