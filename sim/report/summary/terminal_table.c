@@ -48,7 +48,7 @@ static bool rows_have_own_keys(const Summary *summary)
     for (guint row = 0; row < summary->rows->len; row++)
         if (concerning_key(summary, row, concerning_key(summary, row, 0) + 1) < keys)
             return false;
-    return summary->merges_rows && keys > 1;
+    return summary->merges_rows && !summary->baseline && keys > 1;
 }
 
 /* ---- the lines of a part ---- */
