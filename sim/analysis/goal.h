@@ -46,6 +46,9 @@ Estimate goal_observed(const Expect *goal, GoalRuns *runs);
 /* Returns "Not proven: 18 runs support …", for a judgement with `runs_needed`.  Free it. */
 char *goal_unproven_text(const GoalJudgement *judgement);
 
+/* Returns the note for a goal that only a lower bound meets.  Free it. */
+char *goal_bound_note(const Expect *goal);
+
 /* True if the goal asks for exactly 0 or 100 % of a share, or for none of something bad, such as violations.  No
  * interval can prove it; it is met if no run misses it. */
 bool goal_is_exact(const Expect *goal);

@@ -33,6 +33,11 @@ static GPtrArray *notices_of(const Tuning *tuning)
     if (cases)
         notices_add(notices, NOTICE_NOTE, "%s", cases);
 
+    if (tuning->best && tuning->best->cut_goal) {
+        g_autofree char *bound = goal_bound_note(tuning->best->cut_goal);
+        notices_add(notices, NOTICE_NOTE, "%s", bound);
+    }
+
     g_autofree char *stream = expectation_stream_note(tuning->plan, tuning->samples);
     if (stream)
         notices_add(notices, NOTICE_NOTE, "%s", stream);

@@ -8,7 +8,9 @@
 #include "core/declared.h"
 #include "core/error.h"
 #include "experiment/numbering.h"
+#include "report/judge/cell.h"
 #include "report/judge/overload.h"
+#include "report/judge/result_warnings.h"
 #include "report/judge/expectation.h"
 #include "report/stored/absence.h"
 #include "report/stored/validity.h"
@@ -242,6 +244,13 @@ static const char *absence_of(const Tuning *tuning, const Candidate *setting)
     return absence_reason(tuning->samples, v, p, metric);
 }
 
+static bool limits_lower_bound(const Tuning *tuning, const Candidate *setting, const Expect *goal)
+{
+    guint v, p;
+    return expectation_has_upper_limit(goal) && find_row(tuning, setting, &v, &p) &&
+           cell_judge(tuning->samples, v, p, goal->metric).estimate.cut;
+}
+
 static void judge(const Tuner *tuner, Candidate *setting)
 {
     const Plan *plan = tuner->tuning->plan;
@@ -249,6 +258,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
     setting->state = CANDIDATE_WITHOUT_GOAL;
     setting->unprovable = false;
     setting->needs_bound = false;
+    setting->cut_goal = NULL;
 
     for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++) {
         const Expect *goal = plan->expects->pdata[i];
@@ -264,6 +274,8 @@ static void judge(const Tuner *tuner, Candidate *setting)
         }
         (void)decides(tuner, setting, goal, goal);
         judge_cases(tuner, setting, goal);
+        if (limits_lower_bound(tuner->tuning, setting, goal))
+            setting->cut_goal = goal;
     }
 
     if (setting->state == CANDIDATE_OPEN && setting->runs - setting->unseen >= tuner->most)
@@ -275,6 +287,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
         setting->value = (Estimate){ .value = NAN, .low = NAN, .high = NAN };
     else if (setting->goal)
         setting->value = estimate_of(tuner->tuning, setting, setting->goal, SAMPLES_CONFIDENCE);
+    setting->value.cut = setting->goal && limits_lower_bound(tuner->tuning, setting, setting->goal);
     setting->absence = absence_of(tuner->tuning, setting);
 }
 

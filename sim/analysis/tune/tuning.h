@@ -40,6 +40,7 @@ typedef struct {
     bool few_crashes;        /* it is not proven, because too few runs have sampled a crash */
     const char *absence;     /* why no run has a delivery to count (report/stored/absence.h); else NULL */
     bool needs_bound;        /* it has a goal of exactly 0 or 100 % whose value may depend on chance */
+    const Expect *cut_goal;  /* an upper limit whose metric is only a lower bound; else NULL */
 } Candidate;
 
 typedef struct {

@@ -25,5 +25,10 @@ char *expectation_warning(const Expect *expect, const Plan *plan, const Samples 
  * or if a lower bound meets an upper limit, as "FILE:LINE: …"; otherwise NULL.  Free it. */
 char *expectation_unproven_note(const Expect *expect, const Plan *plan, const Samples *samples);
 
+/* True if a higher value could miss the expectation, so that a lower bound does not prove it. */
+bool expectation_has_upper_limit(const Expect *expect);
+
+#define ONLY_LOWER_BOUND "is only a lower bound, because the run ended first"
+
 /* Returns the warnings of all [expect] sections, as "FILE:LINE: …". */
 GPtrArray *expectation_warnings(const Plan *plan, const Samples *samples);
