@@ -155,8 +155,10 @@ Estimate digits_coarsened(Estimate difference, double power)
         return difference;
 
     double digit = pow(10, power), rounded = round(difference.value / digit) * digit;
-    difference.low = rounded - fmax(round((difference.value - difference.low) / digit), 1) * digit;
-    difference.high = rounded + fmax(round((difference.high - difference.value) / digit), 1) * digit;
+    double half = estimate_half_width(&difference), reach = fmax(round(half / digit), 1) * digit;
+    bool is_symmetric = fabs(difference.value + half - difference.high) < TINY * digit;
+    difference.low = is_symmetric ? rounded - reach : floor(difference.low / digit) * digit;
+    difference.high = is_symmetric ? rounded + reach : ceil(difference.high / digit) * digit;
     difference.value = rounded;
     return difference;
 }
