@@ -27,6 +27,8 @@ answer = ask("choose", file)
 best = winner(answer)
 equal((best["verdict"], best["further_runs"], best["too_few_runs"]), ("meets", 400, True),
       "an unproven winner is marked")
+screen = " ".join(banyan("choose", file).stdout.split())
+check(f"{answer['best']} not proven " in screen and not set("?–") & set(screen), "in words", screen)
 keys = [f"--set={key}={value}" for key, value in best["keys"].items()]
 text = Path(file).read_text()
 equal(misses(write("plain.ini", text.partition("[expect")[0]), *keys, "--seed", 77, "--replications", 200), 0,

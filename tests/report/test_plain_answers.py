@@ -41,10 +41,11 @@ def equal_runs():
           never="true mean")
     shows("unless two senders can meet in it", r" 100\.0 all 10 runs ", said(f"{chain}; {STREAM}; source = 0, 4"))
 
-    write("links.csv", "from,to,latency\na,b,5\na,c,8\nb,c,4\n")
+    write("links.csv", "from,to,latency\na,b,5\na,c,8\nb,d,12\nb,e,15\nc,f,4\nc,g,9\nd,e,3\ne,g,20\nf,g,6\n")
     shows("latencies from a file leave nothing to chance", r" 100\.0 exact ",
           said("[network]; latency = link(latency, ms); [overlay]; kind = file; path = links.csv; "
-               f"[protocol]; kind = flood; {ONE}"), never="true mean")
+               f"[protocol]; kind = flood; {STREAM}; [failure f]; kind = crash; nodes = b; at = 2.2 s"),
+          never="true mean")
     shows("a cell without a number says why", r" 0\.0 all 10 runs no delivery",
           said(f"{FIXED}; loss = 100 %; {TREE}; {ONE}"), never="–")
 
@@ -91,14 +92,31 @@ def what_is_judged():
           said(f"{costly}; [variant a-long-name]; [variant other]; [sweep]; network.loss = 1 %, 20 %"),
           never="variant.* variant ")
 
+
+def lower_bounds():
     gap = (f"replications = 2; {FIXED}; [overlay]; kind = chain; nodes = 3; [protocol]; kind = tree; {STREAM}; "
            "[failure f]; kind = crash; nodes = 1; at = 3.7 s; [expect gap]; metric = delivery_gap_max_ms")
     shows("a lower bound proves no upper limit", r"\[expect gap\] is met, but not proven.*lower bound",
           said(f"{gap}; op = le; value = 5000"))
-    shows("but a lower one", "met: 1 of 1", said(f"{gap}; op = ge; value = 100"), never="not proven")
+    shows("nor does it in tune", r" >\d+ .*\[expect gap\] is met, but not proven.*lower bound",
+          said(f"{gap}; op = le; value = 5000", "--minimize", "messages", command="tune"))
+    shows("or in choose", r"\[expect gap\] is met, but not proven.*lower bound",
+          said(f"{gap}; op = le; value = 5000; [expect most]; metric = delivery_ratio; op = ge; value = 50 %",
+               command="choose"))
+    shows("no delivery ratio can exceed 100 %", r">\d.*met: 1 of 1",
+          said(f"drain = 15 ms; {FIXED}; {TREE}; {ONE}; [expect e]; metric = delivery_ratio; op = within; "
+               "value = 1 % .. 100 %"), never="not proven")
+    shows("a lower bound proves a lower limit", "met: 1 of 1", said(f"{gap}; op = ge; value = 100"), never="not proven")
 
+
+def rounding():
+    crash = f"seed = 7; replications = 3; {RANDOM}; {TREE}; {STREAM}; [failure c]; kind = crash; count = 1; at = 4.4 s"
     shows("a long table does not round 418 of 420 deliveries up", r" 99\.5 \(",
-          said(f"seed = 7; replications = 3; {crash}; count = 1; at = 4.4 s", "--metric", "delivery_ratio"))
+          said(crash, "--metric", "delivery_ratio"))
+
+    _, screen = said(f"replications-max = 3; {crash}; [expect e]; metric = delivery_ratio; op = ge; value = 99.9 %",
+                     command="tune")
+    check(" 99.5 (" in screen, "nor does tune", screen)
 
 
 def incomplete_pairs():
@@ -113,6 +131,27 @@ def incomplete_pairs():
     screen = " ".join(text("compare", "out").split())
     check(re.search(rf" a 100\.0 {found['mean_against']:.0f}\b.*only the complete pairs", screen),
           "the screen shows these, and says so", screen)
+
+
+def differences():
+    lossy = f"replications = 4; {FIXED}; {TREE}; {ONE}; [variant a]; [variant b]; network.loss"
+    for command in "compare", "run":
+        shows(f"{command} says why a difference is missing", r"no delivery.* no pair",
+              said(f"{lossy} = 100 %", "--metric", "latency_p99_ms", command=command), never="–")
+
+    _, screen = said(f"{lossy} = 10 %", "--metric", "delivery_ratio", "--metric", "bytes", command="compare")
+    widths = [re.sub(r"\D", "", width).strip("0") for width in re.findall(r"± ?([\d.,]+)", screen)]
+    check(len(widths) == 4 and max(map(len, widths)) <= 2, "an uncertainty has at most two digits", screen)
+
+    # The chain needs 14 hops and the ring 7; the trees need 3 and 2.
+    shapes = (f"replications = 1; {FIXED}; {ONE}; [overlay]; nodes = 15; [protocol]; kind = flood; [variant chain]; "
+              "overlay.kind = chain; [variant ring]; overlay.kind = ring; [variant tree]; overlay.kind = kary-tree; "
+              "[sweep]; overlay.arity = 2, 4")
+    shows("rows that a swept key does not concern appear once",
+          r" any chain 140 ring 70\.0 −70 2 tree 30\.0 −110 4 tree 20\.0 −120 ",
+          said(shapes, "--metric", "latency_max_ms", command="compare"))
+    shows("unless it concerns the baseline", r" 2 tree 30\.0 chain 140 \+110 .* 4 tree 20\.0 chain 140 \+120 ",
+          said(shapes, "--metric", "latency_max_ms", "--against", "tree", command="compare"))
 
 
 def missing_value():
@@ -153,7 +192,10 @@ description()
 rare_failures()
 no_delivery_by_chance()
 what_is_judged()
+lower_bounds()
+rounding()
 incomplete_pairs()
+differences()
 missing_value()
 crossover()
 old_defaults()

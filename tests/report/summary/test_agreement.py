@@ -194,6 +194,8 @@ def check_files(summary):
         for side, field in ("variant", "mean"), ("against", "mean_against"):
             cell = cells[found[side], found["point"]["network.upload"]].get(found["metric"])
             assert not found["n"] or found["n"] < cell["n"] or found[field] == cell["mean"], (found, cell)
+            if found.get("pooled_difference") is not None:
+                assert found[field.replace("mean", "pooled")] == cell["pooled"], (found, cell)
         if found["difference"] is not None:
             assert math.isclose(found["mean"] - found["mean_against"], found["difference"], abs_tol=1e-6), found
 

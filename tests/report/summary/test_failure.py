@@ -72,7 +72,7 @@ def one_study() -> None:
     page = report()
     check("mean of 12 runs" in page and f"{100 - missed['mesh']:.1f}" in page and
           f">{missed['mesh']:.0f}" in Path("out/plots/why.svg").read_text(), "so has the report", page)
-    has(text("compare", "out"), rf"during .* mesh (\S+ )?\+{missed['tree'] - missed['mesh']:.1f} ",
+    has(text("compare", "out"), rf"during .* mesh (\S+ )?\+{missed['tree'] - missed['mesh']:.0f} ±\d\d ",
         "compare subtracts the headlines")
 
 
