@@ -9,6 +9,8 @@ enum { ELEMENTS_MOST = 20000000 };          /* 20 million elements need about 3 
 typedef struct {
     XmlElement *element;
     gsize start;                /* position in Parser.content at which the text of the element starts */
+    bool is_limited;            /* it is on the path of Parser.nesting */
+    bool has_top;               /* it has a child with the name XmlNesting.top */
 } Open;
 
 typedef struct {
@@ -17,12 +19,36 @@ typedef struct {
     GArray *open;               /* array of Open: from the root to the current element */
     GString *content;           /* the texts of all open elements, one after the other */
     XmlElement **link;          /* the pointer that will point to the next element */
+    const XmlNesting *nesting;  /* can be NULL */
 } Parser;
 
 static const char *without_prefix(const char *name)
 {
     const char *colon = strchr(name, ':');
     return colon ? colon + 1 : name;
+}
+
+/* Follows the limited path to the element that was just opened. */
+static void check_nesting(Parser *parser, GError **error)
+{
+    const XmlNesting *nesting = parser->nesting;
+    guint depth = parser->open->len - 1;
+    Open *child = &g_array_index(parser->open, Open, depth);
+    if (depth == 0) {
+        child->is_limited = true;
+        return;
+    }
+
+    Open *parent = child - 1;
+    const char *repeated = depth % 2 ? nesting->inner : nesting->outer;
+    const char *expected = depth == 1 ? nesting->top : repeated;
+    if (!parent->is_limited || parent->has_top || strcmp(child->element->name, expected) != 0)
+        return;
+
+    child->is_limited = true;
+    parent->has_top = strcmp(expected, nesting->top) == 0;
+    if ((depth - 1) / 2 > nesting->most)
+        text_fault(parser->text, SIM_ERROR_SYNTAX, error, "%s", nesting->message);
 }
 
 static void start(GMarkupParseContext *context, const char *name, const char **names, const char **values,
@@ -46,7 +72,9 @@ static void start(GMarkupParseContext *context, const char *name, const char **n
     if (parser->open->len) *parser->link = element;
     else xml->root = element;
     parser->link = &element->first;
-    g_array_append_vals(parser->open, &(Open){ element, parser->content->len }, 1);
+    g_array_append_vals(parser->open, &(Open){ .element = element, .start = parser->content->len }, 1);
+    if (parser->nesting)
+        check_nesting(parser, error);
 }
 
 static void end(GMarkupParseContext *context, const char *name, gpointer data, GError **error)
@@ -107,11 +135,16 @@ static bool convert(Text *text, GError **error)
 
 bool xml_parse(Xml *xml, Text *text, GError **error)
 {
+    return xml_parse_limited(xml, text, NULL, error);
+}
+
+bool xml_parse_limited(Xml *xml, Text *text, const XmlNesting *nesting, GError **error)
+{
     static const GMarkupParser calls = { start, end, text_part, passthrough, NULL };
     *xml = (Xml){ .elements = g_ptr_array_new_with_free_func(g_free), .strings = g_string_chunk_new(4096) };
     g_autoptr(GArray) open = g_array_new(FALSE, FALSE, sizeof(Open));
     g_autoptr(GString) content = g_string_new(NULL);
-    Parser parser = { .xml = xml, .text = text, .open = open, .content = content };
+    Parser parser = { .xml = xml, .text = text, .open = open, .content = content, .nesting = nesting };
     g_autoptr(GError) reason = NULL;
     g_autoptr(GMarkupParseContext) context =
         g_markup_parse_context_new(&calls, G_MARKUP_TREAT_CDATA_AS_TEXT, &parser, NULL);

@@ -30,6 +30,16 @@ bool xml_parse(Xml *xml, Text *text, GError **error);
 void xml_clear(Xml *xml);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Xml, xml_clear)
 
+/* A limit for the path ROOT/top/outer/inner/outer/inner/….  Of siblings with the name `top`, only the first counts. */
+typedef struct {
+    const char *top, *outer, *inner;
+    unsigned most; /* repetitions of outer/inner */
+    const char *message;
+} XmlNesting;
+
+/* Like xml_parse(), but fails at the first element beyond the limit. */
+bool xml_parse_limited(Xml *xml, Text *text, const XmlNesting *nesting, GError **error);
+
 /* The value of an attribute, or NULL. */
 const char *xml_attribute(const XmlElement *element, const char *name);
 

@@ -55,15 +55,14 @@ static void read_values(Draft *draft, const Declared *declared, const XmlElement
 }
 
 /* Reads the nodes in `parent`, and those within them. */
-static bool read_nodes(Draft *draft, const Declared *declared, const XmlElement *parent, unsigned depth)
+static bool read_nodes(Draft *draft, const Declared *declared, const XmlElement *parent)
 {
-    if (depth > DEPTH_MOST) return draft_fault(draft, "more than 64 nested nodes; export a flat graph");
     for (const XmlElement *list = xml_child(parent, "nodes"); list; list = xml_named(list->next, "nodes"))
         for (const XmlElement *e = xml_child(list, "node"); e; e = xml_named(e->next, "node")) {
             draft->text->line = e->line;
             if (!draft_named_node(draft, xml_attribute(e, "id"))) return false;
             read_values(draft, declared, e, true);
-            if (!read_nodes(draft, declared, e, depth + 1)) return false;
+            if (!read_nodes(draft, declared, e)) return false;
         }
     return true;
 }
@@ -98,15 +97,17 @@ static void add_default_weights(Draft *draft)
 
 bool format_gexf(Draft *draft)
 {
+    static const XmlNesting nesting = { "graph", "nodes", "node", DEPTH_MOST,
+                                        "more than 64 nested nodes; export a flat graph" };
     g_auto(Xml) xml = { 0 };
-    if (!xml_parse(&xml, draft->text, draft->error)) return false;
+    if (!xml_parse_limited(&xml, draft->text, &nesting, draft->error)) return false;
     const XmlElement *graph = strcmp(xml.root->name, "gexf") == 0 ? xml_child(xml.root, "graph") : NULL;
     draft->text->line = xml.root->line;
     if (!graph) return draft_fault(draft, "no <gexf> with a <graph> found; use a GEXF file");
     const char *default_type = xml_attribute(graph, "defaultedgetype");
     draft->directed = g_strcmp0(default_type, "directed") == 0;
     g_auto(Declared) of_nodes = read_declared(graph, true), of_edges = read_declared(graph, false);
-    if (!read_nodes(draft, &of_nodes, graph, 0) || !read_edges(draft, &of_edges, graph, default_type)) return false;
+    if (!read_nodes(draft, &of_nodes, graph) || !read_edges(draft, &of_edges, graph, default_type)) return false;
     add_default_weights(draft);
     return true;
 }

@@ -109,10 +109,8 @@ static bool read_data(Reader *reader, const XmlElement *item, bool node)
 typedef bool (*Visit)(Reader *reader, const XmlElement *element);
 
 /* Calls `visit` for each element with this name in a graph, and in the graphs within its nodes. */
-static bool walk(Reader *reader, const XmlElement *graph, const char *name, Visit visit, unsigned depth)
+static bool walk(Reader *reader, const XmlElement *graph, const char *name, Visit visit)
 {
-    if (depth > DEPTH_MOST)
-        return draft_fault(reader->draft, "more than 64 nested graphs; export a graph without groups");
     const char *declared = xml_attribute(graph, "edgedefault");
     LinkWay way = declared ? link_way_of_mark("type", declared) : reader->way;
     for (const XmlElement *e = graph->first; e; e = e->next) {
@@ -120,7 +118,7 @@ static bool walk(Reader *reader, const XmlElement *graph, const char *name, Visi
         const XmlElement *inner = strcmp(e->name, "node") == 0 ? xml_child(e, "graph") : NULL;
         reader->draft->text->line = e->line;
         if ((strcmp(e->name, name) == 0 && !visit(reader, e)) ||
-            (inner && !walk(reader, inner, name, visit, depth + 1)))
+            (inner && !walk(reader, inner, name, visit)))
             return false;
     }
     reader->way = way;
@@ -167,18 +165,20 @@ static bool read_edge(Reader *reader, const XmlElement *edge)
 static bool read_graph(Reader *reader, const XmlElement *graph)
 {
     reader->draft->directed = g_strcmp0(xml_attribute(graph, "edgedefault"), "directed") == 0;
-    if (!walk(reader, graph, "hyperedge", refuse_hyperedge, 0) || !walk(reader, graph, "node", count_group, 0) ||
-        (reader->groups && !walk(reader, graph, "edge", note_ends, 0))) return false;
+    if (!walk(reader, graph, "hyperedge", refuse_hyperedge) || !walk(reader, graph, "node", count_group) ||
+        (reader->groups && !walk(reader, graph, "edge", note_ends))) return false;
     if (reader->groups)
         draft_note(reader->draft, "%u group%s dissolved; a group is a node only if it has links", reader->groups,
                    reader->groups == 1 ? "" : "s");
-    return walk(reader, graph, "node", read_node, 0) && walk(reader, graph, "edge", read_edge, 0);
+    return walk(reader, graph, "node", read_node) && walk(reader, graph, "edge", read_edge);
 }
 
 bool format_graphml(Draft *draft)
 {
+    static const XmlNesting nesting = { "graph", "node", "graph", DEPTH_MOST,
+                                        "more than 64 nested graphs; export a graph without groups" };
     g_auto(Xml) xml = { 0 };
-    if (!xml_parse(&xml, draft->text, draft->error)) return false;
+    if (!xml_parse_limited(&xml, draft->text, &nesting, draft->error)) return false;
     g_autoptr(GHashTable) of_edges = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) of_nodes = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) linked = g_hash_table_new(g_str_hash, g_str_equal);
