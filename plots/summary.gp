@@ -22,10 +22,10 @@ bands = ", for [b = first_[p]:last_[p]] band_data index b using (placed($2)):(lo
 lines = each."(placed($2)):3 with lines linestyle dash_[look_of[b]]".own
 
 # Later marks of curves are smaller, so that marks at the same place remain visible.  A hollow mark has a smaller
-# white one on top.
+# white one on top.  A reference line has only its hollow marks.
 size(b) = dot_size[look_of[b]]*(rows ? 1.15 : 1.15 - 0.25*(b - first_[p])/(last_[p] - first_[p] + 0.01))
 layer(b) = inner ? "#ffffff" : tint[look_of[b]]
-mean = "((inner && $6 == 0) || unmarked[look_of[b]] ? NaN : $3)"
+mean = "($6 == 0 && (inner || unmarked[look_of[b]]) ? NaN : $3)"
 marks = ", for [b = first_[p]:last_[p]] for [inner = 0:1] data index b using ".(rows ? mean.":2" : "(placed($2)):".mean).\
     " with points pointtype dot[look_of[b]] pointsize size(b)*(inner ? 0.5 : 1) linecolor rgb layer(b)"
 
