@@ -10,6 +10,7 @@
 #include "core/defaults.h"
 #include "core/preset.h"
 #include "core/suggest.h"
+#include "core/synonym.h"
 #include "detector/detector.h"
 #include "report/format/table.h"
 #include "report/summary/summary.h"
@@ -168,10 +169,41 @@ static void search_keys(Search *search, const char *section, const char *where, 
     }
 }
 
+/* True for the usual kind behind a term of the glossary, such as random-regular for "mesh". */
+static bool is_basic_kind(const GPtrArray *glossary, const char *section, const char *kind)
+{
+    for (guint i = 0; i < glossary->len; i++) {
+        const GlossaryEntry *entry = glossary->pdata[i];
+        for (char **word = entry->words; *word; word++) {
+            bool is_usual = kind_has_synonym(section, kind, *word) && !kind_difference(section, kind, *word);
+            if (is_usual || g_str_equal(kind, *word))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* Returns the kinds (const Variant *) of a category.  Free the array. */
+static GPtrArray *basic_kinds_first(const Category *category)
+{
+    g_autoptr(GPtrArray) glossary = glossary_read();
+    GPtrArray *kinds = g_ptr_array_new();
+    int basic = 0;
+    for (guint i = 0; category->variants[i]; i++) {
+        const Variant *kind = category->variants[i];
+        if (is_basic_kind(glossary, category->section, kind->name))
+            g_ptr_array_insert(kinds, basic++, (gpointer)kind);
+        else
+            g_ptr_array_add(kinds, (gpointer)kind);
+    }
+    return kinds;
+}
+
 static void search_category(Search *search, const Category *category)
 {
-    for (guint i = 0; category->variants[i]; i++) {
-        const Variant *variant = category->variants[i];
+    g_autoptr(GPtrArray) kinds = basic_kinds_first(category);
+    for (guint i = 0; i < kinds->len; i++) {
+        const Variant *variant = kinds->pdata[i];
         g_autofree char *where = g_strdup_printf("the %s %s", category->section, variant->name);
         bool is_metric = strcmp(category->section, "metric") == 0;
         if (!is_metric && is_wanted(search, variant->name)) print_variant(search, category, variant);

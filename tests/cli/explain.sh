@@ -42,6 +42,10 @@ outcome $? "every word of the glossary gets its definition first$unknown"
 shows 0 '^delivery_ratio, a metric' "a term of two words leads to its metric" "$BANYAN" explain delivery ratio
 shows 0 '^mesh, a key of' "a key follows the term of the same name" "$BANYAN" explain mesh
 shows 0 '^warm-up: ' "a term is found in any spelling" "$BANYAN" explain Warm up
+for pair in overlay.degree:random-regular overlay.arity:kary-tree protocol.fanout:gossip; do
+    "$BANYAN" explain "${pair%:*}" | sed -n 1p | grep -q " ${pair#*:}: "
+    outcome $? "${pair%:*} begins with the usual kind, ${pair#*:}"
+done
 
 {
     printf '%s\n' '[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' '[overlay]' 'kind = ring' \
