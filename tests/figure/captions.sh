@@ -52,7 +52,7 @@ ends=$(awk -F '\t' '$1 == "ends" { print $4 }' "$plots/data/t.labels.tsv" | xarg
 [ "$ends" = "0 1" ]; outcome $? "and has no line for its end: $ends"
 
 draw live 'kind = hyparview' "${overlay[@]}"
-has "$plots/o.caption.md" 'A bar is the first copy' "a live overlay gets a cascade, which needs no links"
+has "$plots/o.caption.md" 'Bars are first copies' "a live overlay gets a cascade, which needs no links"
 
 draw parts 'kind = chain' '[scenario]' 'answer = delivery_ratio[nodes.far], delivery_ratio[group.g], fifo_violations' \
     '[nodes far]' 'members = 5..9' '[group g]' 'members = 0, 5, 9' '[workload v]' 'kind = publish' 'group = g' \

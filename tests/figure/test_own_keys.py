@@ -94,8 +94,8 @@ check("nodes in the overlay" in texts("summary"), "the axis says whose nodes the
 
 readme = Path(HERE, "../../README.md").read_text(encoding="utf-8")
 example = re.search(r"```ini first.ini\n(.*?)```", readme, re.DOTALL)[1]
-study(example.replace("replications = 20", "replications = 2").replace("step 10 %", "step 50 %"))
-for figure in "summary", "spread":
+study(example)
+for figure in sorted(path.stem for path in Path("out/plots").glob("*.svg")):
     words = caption(figure)
     check(len(words.split()) <= 80 and "1,000 nodes" in words and "4-ary tree" in words,
           f"{figure}: the caption of the README's example stands alone in 80 words", words)

@@ -103,6 +103,14 @@ static bool add_rows(Rows *rows, RunCount *pairs)
     return doubtful;
 }
 
+static void explain_significance(PlotSheet *sheet, guint tests)
+{
+    g_autofree char *correction = g_strdup_printf(", after Holm's correction for up to %u comparisons", tests);
+    plot_sheet_remark(sheet, "Filled mark, sig.: significant at the 5\u00a0%% level%s.", tests > 1 ? correction : "");
+    if (tests > 1)
+        g_string_append(sheet->statistics, " Intervals are not Holm-corrected.");
+}
+
 PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
 {
     guint tests = samples->points->len * (samples->variants->len - 1);
@@ -128,7 +136,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
 
     g_autofree char *what =
         g_strdup_printf("difference to %s in %s", samples_label(samples, rows.roles->first), rows.frame.axis.noun);
-    view_describe(rows.sheet, what, NULL, rows.roles, ask->y);
+    view_describe(rows.sheet, what, NULL, rows.roles, NULL);
     view_caveat(rows.sheet, rows.roles, ask->y);
     if (pairs.most)
         view_statistics(rows.sheet, pairs, "lines");
@@ -136,11 +144,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     marks_add(rows.frame.guides, samples, ask, "", &rows.frame.axis, true);
     marks_extend(rows.frame.guides, &rows.frame.axis, true, &rows.extent);
 
-    plot_sheet_explain(rows.sheet, "A filled mark and sig.: the difference is significant at the 5\u00a0%% level.");
-    if (tests > 1)
-        g_string_append_printf(rows.sheet->statistics,
-                               " The test has Holm's correction for up to %u comparisons; the intervals do not.",
-                               tests);
+    explain_significance(rows.sheet, tests);
     if (doubtful)
         plot_sheet_explain(rows.sheet, FINDING_CHANCE_LEGEND);
 
