@@ -4,6 +4,7 @@
 #include "figure/view/view.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/absence.h"
+#include "report/stored/headline.h"
 #include "report/stored/sweep_scope.h"
 
 #define LATENCY "latency_p99_ms"
@@ -130,6 +131,24 @@ static void add_caveat(PlotSheet *sheet, const char *sentence, char *rows)
     g_free(rows);
 }
 
+bool view_misses_leavers(const PlotRoles *roles, const char *metric)
+{
+    if (!g_str_equal(metric, "delivery_ratio") || !headline_is_recorded(roles->samples))
+        return false;
+
+    double of_all = 0, of_stayers = 0;
+    for (guint i = 0; i < roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(roles, i);
+        double ratio = samples_value(roles->samples, cell->variant, cell->point, metric);
+        double stayed = samples_value(roles->samples, cell->variant, cell->point, "delivery_ratio_stayed");
+        if (!isnan(ratio))
+            of_all += 1 - ratio;
+        if (!isnan(stayed))
+            of_stayers += 1 - stayed;
+    }
+    return of_stayers < of_all / 2;
+}
+
 void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
 {
     const Samples *samples = roles->samples;
@@ -155,6 +174,8 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
         plot_sheet_explain(sheet, "%s", omits);
     if (absence)
         plot_sheet_explain(sheet, "%s", absence);
+    if (view_misses_leavers(roles, metric))
+        plot_sheet_explain(sheet, VIEW_LEAVERS);
 
     /* view_row_caveats() names the runs that ended before their deliveries. */
     marks &= ~(MARKS_PARTIAL | 1U << MARK_ABSENCE | 1U << MARK_NO_VALUE);

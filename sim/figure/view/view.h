@@ -91,3 +91,7 @@ void marks_warn_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *shee
 
 /* Removes the lines that are outside their axes, and names all in the caption.  `y` may be NULL. */
 void marks_finish(GArray *guides, const PlotAsk *ask, const PlotAxis *x, const PlotAxis *y, PlotSheet *sheet);
+
+/* True if `metric` is the delivery ratio, and the members that stayed lack less than half as much as it shows. */
+bool view_misses_leavers(const PlotRoles *roles, const char *metric);
+#define VIEW_LEAVERS "A member that leaves or crashes before its copy arrives counts as a miss."
