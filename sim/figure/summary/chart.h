@@ -19,6 +19,7 @@ typedef struct {
     PanelValue *values;       /* one for each cell of the roles */
     GArray *guides;           /* the FrameGuide across `axis` */
     const char *hollow_means; /* interned, such as "delivery ratio below 99 %"; NULL if no mark is hollow */
+    bool is_empty;            /* no cell has a value */
 } SummaryPanel;
 
 typedef struct {

@@ -69,6 +69,14 @@ static double widest_tick(const PlotAxis *axis, double length, bool horizontal)
     return axis_widest(ticks);
 }
 
+/* A panel without values has no scale. */
+static GArray *value_ticks(const SummaryPanel *panel, double length, bool horizontal)
+{
+    if (panel->is_empty)
+        return g_array_new(FALSE, FALSE, sizeof(AxisTick));
+    return axis_ticks(&panel->axis, length, horizontal);
+}
+
 static void write_guides(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, const GArray *guides)
 {
     for (guint i = 0; i < guides->len; i++)
@@ -193,6 +201,9 @@ static double place_axis(const SummaryChart *chart, const PanelLine *line, const
     write_guides(sheet, box, &panel->axis, panel->guides);
     if (x == 0)
         write_guides(sheet, box, axis, chart->x_guides);
+    if (panel->is_empty)
+        frame_text(sheet, box->left + box->width / 2, box->top + box->height / 2, box->width, FRAME_CENTER, FRAME_SOFT,
+                   "no value");
 
     guint first_block = sheet->blocks + 1;
     for (guint i = line->first_cell; i < line->end_cell; i = curve_end(chart->roles, i))
@@ -223,7 +234,7 @@ static double place_curves(const SummaryChart *chart, const PanelLine *line, con
     box.left = area->left + margin;
     box.width = (area->width - margin - overhang + between) / axes->len - between;
 
-    g_autoptr(GArray) y_ticks = axis_ticks(&panel->axis, box.height, false);
+    g_autoptr(GArray) y_ticks = value_ticks(panel, box.height, false);
     frame_y_ticks(chart->sheet, &box, &panel->axis, y_ticks);
 
     double bottom = 0;
@@ -318,7 +329,7 @@ static double place_rows(const SummaryChart *chart, const PanelLine *line, const
     if (panel == &chart->panels[line->first])
         write_names(chart, box.top, middles);
 
-    g_autoptr(GArray) ticks = axis_ticks(&panel->axis, box.width, true);
+    g_autoptr(GArray) ticks = value_ticks(panel, box.width, true);
     frame_axis(sheet, 'x', &panel->axis, ticks);
     frame_axis(sheet, 'y', &(PlotAxis){ .high = box.height }, NULL);
     frame_x_ticks(sheet, &box, &panel->axis, ticks);
