@@ -406,6 +406,15 @@ static bool repeats_shown_key(const RoleAssignment *assignment, guint key)
     return false;
 }
 
+/* A key that names the rows takes the place of an axis, so it gets the title of one. */
+static const char *curves_heading(const RoleAssignment *assignment, guint index)
+{
+    const RoleRules *rules = assignment->rules;
+    const SweepKey *key = sweep_key(assignment->samples, index);
+    bool is_axis = rules->x_names_rows && rules->x[0] == index;
+    return is_axis && !plot_key_lists_targets(key) ? key->title : heading_of(key);
+}
+
 static void describe(RoleAssignment *assignment)
 {
     const Samples *samples = assignment->samples;
@@ -429,9 +438,8 @@ static void describe(RoleAssignment *assignment)
     g_autoptr(GString) followers = g_string_new("");
     GString *where = g_string_new(fixed), *by = g_string_new("");
     for (guint k = 0; k < samples->keys->len; k++) {
-        const char *heading = heading_of(sweep_key(samples, k));
         if (assignment->of_keys[k] == ROLE_CURVES)
-            add_part(by, ", ", heading, "");
+            add_part(by, ", ", curves_heading(assignment, k), "");
         if (assignment->of_keys[k] == ROLE_FOLLOWS && !repeats_shown_key(assignment, k))
             add_follower(assignment, k, followers);
     }
