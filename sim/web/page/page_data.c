@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Writes the data of the figures on the HTML page, as JSON for report.js.
  *
- * { "variants": [{ "name", "about" }], "points": N, "order": [point, …],   the points in the order of the sweep
+ * { "variants": [{ "name", "about" }], "points": N, "rows": [[point, …], …],   see page_number_rows()
  *   "axis": { "heading", "texts", "values", "log", "hidden", "names" },   the main swept key; null without a sweep
  *   "combos": [{ "name", "points": [point or -1, …] }],     one per combination of the other swept keys
  *   "references": [variant, …],                             those that the main key does not affect
@@ -127,9 +127,8 @@ static void add_settings(JsonBuilder *json, Samples *samples, const PlotAsk *lea
             json_add(json, "%d", v);
     json_add(json, "], combos: [");
     if (axis) add_combos(json, samples, main, first, end);
-    json_add(json, "], order: [");
-    for (guint i = 0; i < samples->points->len; i++) json_add(json, "%d", samples->order[i]);
     json_add(json, "]");
+    page_number_rows(json, samples);
 }
 
 char *page_data(const Page *page, const Summary *summary)

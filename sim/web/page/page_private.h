@@ -99,3 +99,6 @@ void page_spreads(JsonBuilder *json, const Page *page);
 
 /* Returns the description that `banyan list` shows for a kind of overlay, protocol or failure; "" if it is unknown. */
 const char *page_summary(const char *section, const char *kind);
+
+/* Adds "rows": for each row in the tables of page_numbers(), the sweep points that it stands for. */
+void page_number_rows(JsonBuilder *json, const Samples *samples);

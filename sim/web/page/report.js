@@ -284,10 +284,10 @@ function compare({ metric, values, verdict }) {
     verdict.textContent = words ? `${other}: ${words}` : "";
 }
 
-const tables = document.querySelectorAll("#details details:first-of-type table");
+const tables = document.querySelectorAll("#numbers table");
 function markTables(point) {
     if (data.points < 2) return;
-    for (const table of tables) [...table.rows].forEach((row, i) => row.classList.toggle("on", data.order[i - 1] === point));
+    for (const table of tables) [...table.rows].forEach((row, i) => row.classList.toggle("on", i > 0 && data.rows[i - 1].includes(point)));
 }
 function choose(place, change = {}, focus = false) {
     const same = state.touched && place === state.place && Object.entries(change).every(([key, value]) => state[key] === value);
