@@ -23,7 +23,7 @@ typedef struct {
     const char *beside;         /* without `directory`: use plots/ in this directory; NULL: next to the database */
     const char *scenario;       /* text of the scenario as it is now (report/stored/source.h); NULL: the stored text */
     GPtrArray *advice;          /* if not NULL: gets a line (char *) for each thing that a figure cannot show */
-    GPtrArray *captions;        /* if not NULL: gets the caption (char *) of each image, without the set-up */
+    GPtrArray *captions;        /* if not NULL: gets the ReportCaption of each image */
     GHashTable *metrics;        /* if not NULL: a set that gets the names of the metrics whose means are drawn */
     guint *unlisted;            /* if not NULL: counts the figures that are written, but not listed */
     bool all_defaults;          /* also write the default figures, unlisted, if the scenario has [plot] sections */

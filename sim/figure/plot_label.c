@@ -56,15 +56,34 @@ char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet
     return g_strv_builder_end(paragraphs);
 }
 
-char *plot_caption_in_report(const PlotAsk *ask, const PlotSheet *sheet)
+static char *join_caption(const PlotAsk *ask, const char *key, const char *statistics)
 {
     g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
     add(builder, ask->about ? ask->about : "");
-    add(builder, sheet->key->str);
-    add(builder, sheet->statistics->str);
+    add(builder, key);
+    add(builder, statistics);
 
     g_auto(GStrv) paragraphs = g_strv_builder_end(builder);
     return g_strjoinv(" ", paragraphs);
+}
+
+ReportCaption *plot_caption_in_report(const PlotAsk *ask, const PlotSheet *sheet)
+{
+    g_autoptr(GString) notes = g_string_new(sheet->key->str);
+    if (sheet->subject)
+        g_string_replace(notes, sheet->subject, "", 1);
+
+    ReportCaption *caption = g_new(ReportCaption, 1);
+    caption->text = join_caption(ask, sheet->key->str, sheet->statistics->str);
+    caption->brief = join_caption(ask, g_strstrip(notes->str), ask->make == plot_summary ? sheet->statistics->str : "");
+    return caption;
+}
+
+void report_caption_free(ReportCaption *caption)
+{
+    g_free(caption->text);
+    g_free(caption->brief);
+    g_free(caption);
 }
 
 char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet, double room, double size)

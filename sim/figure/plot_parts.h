@@ -64,8 +64,15 @@ enum { PLOT_MOST_CURVES = 24, PLOT_MOST_PANELS = 24, PLOT_MOST_PARTS = 288, PLOT
  * the statistics.  Free with g_strfreev(). */
 char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet);
 
-/* The same as one text without the set-up, which a report states once at its top.  Free it. */
-char *plot_caption_in_report(const PlotAsk *ask, const PlotSheet *sheet);
+/* A caption without the set-up, which a report states once at its top. */
+typedef struct {
+    char *text;
+    char *brief; /* without what the axes say, and without the statistics unless the figure is the summary */
+} ReportCaption;
+
+ReportCaption *plot_caption_in_report(const PlotAsk *ask, const PlotSheet *sheet);
+void report_caption_free(ReportCaption *caption);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(ReportCaption, report_caption_free)
 
 /* Breaks the caption into lines that are at most `room` wide in the font `size`.  There are none unless the scenario
  * asks for a drawn caption. */

@@ -257,7 +257,7 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     view_caveat(sheet, roles, ask->y);
     view_statistics(sheet, view_runs(roles, ask->y), NULL);
     if (heat.stars)
-        g_string_append(sheet->statistics, " A star marks a 95\u00a0% confidence interval wider than ±\u00a05 points.");
+        plot_sheet_explain(sheet, "A star marks a 95\u00a0%% confidence interval wider than ±\u00a05 points.");
 
     place(sheet, &heat, ask);
     return sheet;

@@ -258,6 +258,8 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
     g_string_append(text, !sheet->key_start && sheet->key->len ? ". " : ".");
     if (sheet->key_start)
         g_string_prepend_c(text, ' ');
+    else
+        sheet->subject = g_intern_string(text->str);
     g_string_insert(sheet->key, (gssize)sheet->key_start, text->str);
     plot_roles_tell(roles, sheet);
     view_row_caveats(sheet, roles);

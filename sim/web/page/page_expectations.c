@@ -118,7 +118,7 @@ void page_expectations(Page *page)
     const GArray *verdicts = page->goals->verdicts;
     guint count = verdicts->len;
     g_autofree char *failed = failed_text(verdicts);
-    page_section(page, "What was expected", failed ? failed : count ? "all expectations of the scenario hold" : "");
+    page_section(page, "Expectations", failed ? failed : count ? "all hold" : "");
     write_comment(page);
     if (!count) {
         page_paragraph(page, "The scenario has no [expect] sections.");

@@ -6,6 +6,7 @@
 #include "core/temporary.h"
 #include "figure/plot.h"
 #include "figure/plot_gnuplot.h"
+#include "figure/plot_parts.h"
 #include "web/page/page_private.h"
 #include "web/page/page_why.h"
 #include "report/paint.h"
@@ -19,7 +20,7 @@ static char *name_of(const char *file)
 }
 
 struct PageFigures {
-    GPtrArray *files, *captions; /* char *, of the figures that are not yet written */
+    GPtrArray *files, *captions; /* char * and ReportCaption *, of the figures that are not yet written */
     GHashTable *metrics;         /* set of the names of those whose means the figures show */
     guint written;
     char *temporary; /* the directory to remove, or NULL */
@@ -76,7 +77,7 @@ PageFigures *page_figures_new(const Page *page, const PageOrder *order, GError *
 {
     g_autoptr(PageFigures) figures = g_new0(PageFigures, 1);
     figures->files = g_ptr_array_new_with_free_func(g_free);
-    figures->captions = g_ptr_array_new_with_free_func(g_free);
+    figures->captions = g_ptr_array_new_with_free_func((GDestroyNotify)report_caption_free);
     figures->metrics = g_hash_table_new(g_str_hash, g_str_equal);
     if (page->samples->error || !plot_gnuplot_ready(&figures->missing))
         return g_steal_pointer(&figures);
@@ -137,8 +138,22 @@ static int find_figure(const PageFigures *figures, const char *wanted)
     return -1;
 }
 
+/* The whole caption replaces the brief one when the reader opens it. */
+static void append_caption(Page *page, const ReportCaption *caption)
+{
+    g_string_append(page->out, "<figcaption>");
+    if (!g_str_equal(caption->text, caption->brief)) {
+        page_fold(page, "Caption");
+        page_paragraph(page, caption->text);
+        page_fold_end(page);
+    }
+    if (*caption->brief)
+        page_paragraph(page, caption->brief);
+    g_string_append(page->out, "</figcaption>");
+}
+
 /* The summary comes first, and takes its narrow copy from the list. */
-static void append_figure(Page *page, PageFigures *figures, const char *file, const char *caption)
+static void append_figure(Page *page, PageFigures *figures, const char *file, const ReportCaption *caption)
 {
     const double pixels_per_unit = 1.4;
     int narrow = find_figure(figures, PLOT_NARROW_SUMMARY);
@@ -150,27 +165,28 @@ static void append_figure(Page *page, PageFigures *figures, const char *file, co
         g_ptr_array_remove_index(figures->captions, (guint)narrow);
     }
 
-    g_autofree char *name = name_of(file), *data = data_of(file, name), *safe = table_escape(caption, TABLE_HTML);
+    g_autofree char *name = name_of(file), *data = data_of(file, name);
     g_string_append_printf(page->out,
-                           "<figure style=\"width:%.0fpx\" data-name=\"%s\" data-table=\"%s\">%s"
-                           "<figcaption>%s</figcaption></figure>\n",
-                           pixels_per_unit * width, name, data, images->str, safe);
+                           "<figure style=\"width:%.0fpx\" data-name=\"%s\" data-table=\"%s\">%s",
+                           pixels_per_unit * width, name, data, images->str);
+    append_caption(page, caption);
+    g_string_append(page->out, "</figure>\n");
 }
 
 /* Writes a figure, and removes it from the list. */
 static void write_figure(Page *page, PageFigures *figures, guint index)
 {
     g_autofree char *file = g_ptr_array_steal_index(figures->files, index);
-    g_autofree char *caption = g_ptr_array_steal_index(figures->captions, index);
+    g_autoptr(ReportCaption) caption = g_ptr_array_steal_index(figures->captions, index);
     g_autofree char *name = name_of(file);
     guint number = figures->written++;
 
     if (page->format == TABLE_HTML) {
         append_figure(page, figures, file, caption);
     } else if (page->format == TABLE_LATEX) {
-        page_latex_figure(page, name, caption);
+        page_latex_figure(page, name, caption->text);
     } else {
-        g_autofree char *numbered = g_strdup_printf("Figure %u: %s", number + 1, caption);
+        g_autofree char *numbered = g_strdup_printf("Figure %u: %s", number + 1, caption->text);
         g_string_append_printf(page->out, "![%s.svg](plots/%s.svg)\n\n", name, name);
         page_paragraph(page, numbered);
     }

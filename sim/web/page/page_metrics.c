@@ -167,7 +167,7 @@ static PlotAxis add_metric(JsonBuilder *json, const View *view, guint metric, co
 
     RunCount runs = run_count_of_all(samples, name);
     g_autofree char *of_runs = g_strconcat(runs.are_medians ? "Median of " : "Mean of ", run_count_text(runs),
-                                           runs.are_medians ? "." : " with 95\u00a0% confidence interval.", NULL);
+                                           runs.are_medians ? "." : " with 95\u00a0% CI.", NULL);
     json_add(json, "], runs: %s, notes: [", runs.most > 1 ? of_runs : "");
     g_autoptr(GPtrArray) footnotes = notices_new();
     marks_explain(samples, marks, footnotes);

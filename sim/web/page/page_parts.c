@@ -64,7 +64,7 @@ void page_repeat(Page *page)
     add_meta(table, samples, "libraries", "libraries");
     add_meta(table, samples, "hash of the scenario", "hash");
     add_meta(table, samples, "set on the command line", "overrides");
-    page_section(page, "How to repeat the experiment", "");
+    page_section(page, "Reproduction", "");
     page_table(page, table);
     g_autofree char *command = repeat_command(samples);
     page_code(page, command);

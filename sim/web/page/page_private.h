@@ -102,3 +102,7 @@ const char *page_summary(const char *section, const char *kind);
 
 /* Adds "rows": for each row in the tables of page_numbers(), the sweep points that it stands for. */
 void page_number_rows(JsonBuilder *json, const Samples *samples);
+
+/* Only in HTML: what is written between these calls appears when the reader clicks on the title, and in print. */
+void page_fold(Page *page, const char *title);
+void page_fold_end(Page *page);

@@ -46,6 +46,17 @@ void page_section(Page *page, const char *title, const char *about)
     page->in_section = true;
 }
 
+void page_fold(Page *page, const char *title)
+{
+    g_assert(page->format == TABLE_HTML);
+    put(page, (Mark){ "<details class=\"aside\" open><summary>", "</summary>\n" }, title);
+}
+
+void page_fold_end(Page *page)
+{
+    g_string_append(page->out, "</details>\n");
+}
+
 void page_paragraph(Page *page, const char *text)
 {
     put(page, marks[page->format].paragraph, text);

@@ -2,7 +2,8 @@
 "use strict";
 const data = JSON.parse($("#data").textContent), { variants, axis, combos, metrics } = data, MOST_COMBOS = 5;
 const runs = data.runs > 1 ? `${metrics[0].runs} Dots are single runs.` : "One run.";
-const notesOf = (shown) => [...new Set(shown.flatMap((metric) => metric.notes))].join(" ");
+const footnotes = new Set([...document.querySelectorAll("#summary > p")].map((p) => p.textContent));
+const notesOf = (shown) => [...new Set(shown.flatMap((metric) => metric.notes))].filter((note) => !footnotes.has(note)).join(" ");
 for (const spread of data.spreads) if (spread) spread.at = spread.at.map((t) => t < 0 ? -1 : t / 1000);
 
 /* ---- curves: one per variant; with only one variant, one per value of the second swept key ---- */
@@ -203,7 +204,7 @@ function showOverlays() {
     timeline.go(end);
     const ringed = kind !== "facts" && data.runs > 1 && data.drawn[indexOf(lines[0], state.place)] >= 0;
     $("#run-note").textContent = (axis && kind === "sweep" ? `${axis.heading}: ${axis.texts[state.place]}. ` : "")
-        + (ringed ? "One of the runs, ringed in the figure." : "One publication of one run.")
+        + (ringed ? "The run ringed in the figure." : "One publication of one run.")
         + (shown.some(({ line }) => data.spreads[indexOf(line, state.place)].before) ? " It was sent before the failure." : "")
         + (world && world.of > world.nodes ? ` The ${group(world.nodes)} nodes nearest to the source, of ${group(world.of)}.` : "");
 }

@@ -20,7 +20,7 @@ function savePng(name, svg, text) {
 
 /* Adds the buttons below a figure.  picture() returns its SVG element, and `more` has further buttons. */
 function addSaving(figure, name, picture, more = {}) {
-    const box = el(figure, "p", { class: "save" }, "Save: "), text = (svg) => new XMLSerializer().serializeToString(svg);
+    const box = el(figure, "p", { class: "save" }), text = (svg) => new XMLSerializer().serializeToString(svg);
     const ways = {
         SVG: () => download(`${name}.svg`, new Blob([text(picture())], { type: "image/svg+xml" })),
         PNG: () => { const svg = picture(); savePng(`${name}.png`, svg, text(svg)); },
