@@ -139,12 +139,12 @@ bool view_misses_leavers(const PlotRoles *roles, const char *metric)
     double of_all = 0, of_stayers = 0;
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
-        double ratio = samples_value(roles->samples, cell->variant, cell->point, metric);
-        double stayed = samples_value(roles->samples, cell->variant, cell->point, "delivery_ratio_stayed");
-        if (!isnan(ratio))
-            of_all += 1 - ratio;
-        if (!isnan(stayed))
-            of_stayers += 1 - stayed;
+        Estimate ratio = samples_named(roles->samples, cell->variant, cell->point, metric);
+        Estimate stayed = samples_named(roles->samples, cell->variant, cell->point, "delivery_ratio_stayed");
+        if (ratio.count)
+            of_all += 1 - ratio.value;
+        if (stayed.count)
+            of_stayers += 1 - stayed.value;
     }
     return of_stayers < of_all / 2;
 }
