@@ -72,9 +72,12 @@ static double widest_tick(const PlotAxis *axis, double length, bool horizontal)
 /* A panel without values has no scale. */
 static GArray *value_ticks(const SummaryPanel *panel, double length, bool horizontal)
 {
-    if (panel->is_empty)
-        return g_array_new(FALSE, FALSE, sizeof(AxisTick));
-    return axis_ticks(&panel->axis, length, horizontal);
+    if (!panel->is_empty)
+        return axis_ticks(&panel->axis, length, horizontal);
+
+    /* Without any tick, gnuplot would choose grid lines itself. */
+    AxisTick unlabelled = { .at = panel->axis.low };
+    return g_array_append_val(g_array_new(FALSE, FALSE, sizeof(AxisTick)), unlabelled);
 }
 
 static void write_guides(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, const GArray *guides)
