@@ -6,7 +6,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from drawn import caption, data, table, texts
+from drawn import caption, data, page, table, texts
 from lab import HERE, check, end, equal, text, write
 
 if not shutil.which("gnuplot"):
@@ -62,6 +62,11 @@ check(len(y_axes) == 6 and y_axes[0::2] == y_axes[1::2], "both have the same y a
 check("neighbors per node and children per node" in caption("summary") and "Only" not in caption("summary"),
       "the caption names both keys, and omits no point", caption("summary"))
 equal(curve("latency-p99", "tree"), [(2, 50), (3, 30), (39, 10)], "the figure of one metric has both axes too")
+text("report", "out")
+words, charts = page()
+numbers = words.partition("All numbers")[2].partition("</table>")[0]
+equal(re.findall(r"<td[^>]*>(tree|mesh)<", numbers), 3 * ["tree"] + 2 * ["mesh"], "'All numbers' has each result once")
+equal([len(points) for points in charts.get("rows", [])], [2, 2, 2, 3, 3], "a row stands for all values of the other key")
 
 rows = study(BASE + TREE + MESH + "[sweep]\noverlay.arity = 2, 3, 39\n" + ONLY_SUMMARY
              + "[plot p]\ny = latency_p99_ms\n")
@@ -69,6 +74,12 @@ equal([row[:2] for row in rows if "mesh" in row], [["any", "mesh"]], "a variant 
 for figure in "summary", "p":
     check("mesh (reference)" in " ".join(texts(figure)) and unmarked_lines(figure) == {"1"},
           f"{figure}: it is a labelled line without marks", texts(figure))
+
+# The crash cuts off half of the tree, but no node of the mesh.
+study(BASE + TREE + MESH + "[failure f]\nkind = crash\nnodes = 1\n[sweep]\noverlay.degree = 4, 6\n" + ONLY_SUMMARY)
+image = Path("out/plots/summary.svg").read_text(encoding="utf-8")
+equal(len(re.findall(r"<use [^>]*color='(?:white|rgb\(255, 255, 255\))'", image)), 3,
+      "a reference line keeps its hollow marks: one at each degree, and one in the legend")
 
 rows = study(BASE + TREE + MESH + "[sweep]\noverlay.degree = 4, 6, 8\noverlay.arity = 2, 3, 39\nzip = yes\n"
              + ONLY_SUMMARY)
@@ -91,6 +102,17 @@ check("7.21" in rows[0] and any(title.startswith("latency p99 (s)") for title in
       "table and figure give long times in seconds", rows)
 equal({axis[2] for axis in layout("summary", "xaxis")}, {"1"}, "10, 100 and 1,000 get a logarithmic axis")
 check("nodes in the overlay" in texts("summary"), "the axis says whose nodes these are", texts("summary"))
+
+RING = BASE.replace("nodes = 40", "kind = ring\nnodes = 40")
+study(RING + "[sweep]\nprotocol.kind = flood, unicast\n" + ONLY_SUMMARY)
+check("by kind of the protocol" in texts("summary"), "so does the heading of rows", texts("summary"))
+
+STREAM = RING.replace("publications = 1", "publications = 40\ninterval = 100 ms\ngroup = g") + \
+    "[protocol]\nkind = flood\n" + ONLY_SUMMARY + "[group g]\nmembers = 1..39\n"
+for cause, leaves in ("session = 1 s\ndowntime = 1 s\n", True), ("[failure f]\nkind = crash\nnodes = 5, 20\n", False):
+    study(STREAM + cause)
+    equal(["member that leaves" in said for said in (" ".join(texts("summary")), caption("summary"))], 2 * [leaves],
+          f"figure and caption name leaving members only if these cause the misses: {leaves}")
 
 readme = Path(HERE, "../../README.md").read_text(encoding="utf-8")
 example = re.search(r"```ini first.ini\n(.*?)```", readme, re.DOTALL)[1]

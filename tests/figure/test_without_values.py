@@ -2,12 +2,15 @@
 """`plot` succeeds whenever `run` does, unless a written [plot] cannot be drawn."""
 from pathlib import Path
 
+from drawn import data, texts
 from lab import banyan, check, end, text, write
 
 HEAD = "[scenario]\ndefaults = 3\nreplications = 2\nduration = 15 s\n[network]\nlatency = uniform(10 ms, 50 ms)\n"
 NO_RECEIVER = "[overlay]\nkind = kary-tree\nnodes = 15\n[protocol]\nkind = tree\n[workload w]\nkind = publish\n" \
     "[failure f]\nkind = crash\nfraction = 100 %\nspare = source\nat = 50 ms\nrecover-after = 20 s\n" \
     "[sweep]\noverlay.arity = 2, 3\n"
+SOURCE_DOWN = "[overlay]\nkind = star\nnodes = 3\n[protocol]\nkind = tree\n[workload w]\nkind = publish\n" \
+    "publications = 10\n[failure f]\nkind = crash\nnodes = 0\nat = 4500 ms\n"
 NO_SERVER = "[overlay]\nnodes = 2\n[process a]\nnode = 0\n[process b]\nnode = 1\n[rpc r]\nserver = b\n" \
     "[rpc-client c]\nprocesses = a\nrpc = r\ncalls = 5\n[failure f]\nkind = crash\nnodes = 1\nat = 0 s\n"
 
@@ -21,5 +24,10 @@ def plot(scenario: str, status: int, what: str) -> None:
 plot(NO_RECEIVER, 0, "no publication has a receiver during the failure")
 check(Path("out/plots/nodes-reached.svg").exists(), "the figure of the delivery ratio shows the whole stream")
 plot(NO_SERVER, 0, "no call completes, so there is no time to show")
+check("0.1" not in texts("summary"), "the empty panel has no scale", texts("summary"))
 plot(NO_SERVER + "[plot own]\ny = rpc_latency_mean_ms\n", 2, "a written figure without values is an error")
+
+plot(SOURCE_DOWN, 0, "the source is down during the failure")
+check("source down" in texts("summary") and any(row["metric"] == "latency_p99_ms" for row in data("summary")),
+      "the summary says so, and shows the latency of the whole stream", texts("summary"))
 end()

@@ -166,8 +166,7 @@ static void append_figure(Page *page, PageFigures *figures, const char *file, co
     }
 
     g_autofree char *name = name_of(file), *data = data_of(file, name);
-    g_string_append_printf(page->out,
-                           "<figure style=\"width:%.0fpx\" data-name=\"%s\" data-table=\"%s\">%s",
+    g_string_append_printf(page->out, "<figure style=\"width:%.0fpx\" data-name=\"%s\" data-table=\"%s\">%s",
                            pixels_per_unit * width, name, data, images->str);
     append_caption(page, caption);
     g_string_append(page->out, "</figure>\n");
