@@ -78,8 +78,8 @@ for figure in "summary", "p":
 # The crash cuts off half of the tree, but no node of the mesh.
 study(BASE + TREE + MESH + "[failure f]\nkind = crash\nnodes = 1\n[sweep]\noverlay.degree = 4, 6\n" + ONLY_SUMMARY)
 image = Path("out/plots/summary.svg").read_text(encoding="utf-8")
-equal(len(re.findall(r"<use [^>]*color='(?:white|rgb\(255, 255, 255\))'", image)), 3,
-      "a reference line keeps its hollow marks: one at each degree, and one in the legend")
+equal(len(re.findall(r"<use [^>]*color='(?:white|rgb\(255, 255, 255\))'", image)), 2,
+      "a reference line keeps its hollow marks: one at each degree")
 
 rows = study(BASE + TREE + MESH + "[sweep]\noverlay.degree = 4, 6, 8\noverlay.arity = 2, 3, 39\nzip = yes\n"
              + ONLY_SUMMARY)

@@ -198,8 +198,19 @@ class Figure:
         for line in lines:
             self.explain(line, true, "row")
 
+    def check_legend(self):
+        """Each other variant is compared with the first at each sweep point."""
+        tests = len(self.points) * (len(self.variants) - 1)
+        for line in list(self.open):
+            if found := re.search(r"significant at the (\d+) % level", line):
+                self.explain(line, found[1] == "5", "setting")
+            elif found := re.search(r"(\d+) comparisons", line):
+                self.explain(line, int(found[1]) == tests, "setting")
+
     def check_means(self):
         difference = self.name.endswith("-difference")
+        if difference:
+            self.check_legend()
         title = " ".join(text for text in self.texts if not text.startswith("messages lost"))
         usual = FILES[self.name.removesuffix("-difference")]
         metric = next((TITLES[words] for words in TITLES if words in title), usual)

@@ -136,6 +136,8 @@ def screens() -> None:
     for place, shown in places.items():
         shown = " ".join(shown.split())
         check("14 of 15" in shown and "19 of 40" in shown, f"where the plans differ, the {place} has the counts", shown)
+    check("different numbers of planned" in Path("out/plots/summary.svg").read_text(encoding="utf-8"),
+          "the figure itself says that they differ")
     check("loop = open" in screen, "and the screen says how to get equal plans", screen)
 
 
