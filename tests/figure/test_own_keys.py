@@ -66,7 +66,10 @@ text("report", "out")
 words, charts = page()
 numbers = words.partition("All numbers")[2].partition("</table>")[0]
 equal(re.findall(r"<td[^>]*>(tree|mesh)<", numbers), 3 * ["tree"] + 2 * ["mesh"], "'All numbers' has each result once")
-equal([len(points) for points in charts.get("rows", [])], [2, 2, 2, 3, 3], "a row stands for all values of the other key")
+equal([len(points) for points in charts.get("rows", [])], [2, 2, 2, 3, 3], "a row covers all values of the other key")
+text("report", "out", "-o", "report.md")
+check(re.search(r"## Differences to tree with degree = \d and arity = \d", Path("report.md").read_text("utf-8")),
+      "the differences name their sweep point")
 
 rows = study(BASE + TREE + MESH + "[sweep]\noverlay.arity = 2, 3, 39\n" + ONLY_SUMMARY
              + "[plot p]\ny = latency_p99_ms\n")
