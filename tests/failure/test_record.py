@@ -43,6 +43,15 @@ for factor, runs in (1, 0), (2, 3):
     rows = run(scenario(f"{SLOW}{factor}"), "-j", 1)
     equal(rows("SELECT count(source_loss) FROM risk"), [(runs,)], f"runs in which factor {factor} endangers the source")
 
+# One upload takes 80 s, so the first try has a drain of 8,000 s, and is given up.
+FILE = ("[network] upload = 1 Mbit/s; [workload w] publications = 1; size = 10 MB; "
+        "[failure real] kind = crash; nodes = 2; at = 1 s; ")
+alone = metrics(FILE)["available_mean"]
+for keys in "mute; fraction = 0 %", "partition; fraction = 0 %", "slow; nodes = 1; factor = 1":
+    both = f"{FILE}[failure idle] at = 5000 s; kind = {keys}"
+    expect(f"{keys}: the drain does not wait for it", both, available_mean=alone)
+    lacks(f"{keys}: it can come after the end", both, "'idle'")
+
 # ---- counts ----
 
 HALF = STREAM + "[scenario] warmup = 10 s; [failure a] kind = crash; nodes = 2; "
