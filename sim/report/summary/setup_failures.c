@@ -150,6 +150,9 @@ static bool add_any_value(Description *setup, const Section *section, const Para
     if (!values.varies && (!values.text || g_strcmp0(values.text, param->fallback) == 0))
         return false;
 
+    if (param->type == PARAM_NODES && values.base) /* no line of a variant has these nodes, so they are quoted */
+        return false;
+
     if (param->type == PARAM_NODES)
         phrase_nodes(setup, "", values.varies ? NULL : values.text);
     else
