@@ -40,6 +40,13 @@ void warnings_of_results(const Samples *samples)
     print_notices(notices);
 }
 
+void warnings_of_runs(const Samples *samples)
+{
+    g_autoptr(GPtrArray) notices = notices_new();
+    notices_add_remarks(samples, NULL, notices);
+    print_notices(notices);
+}
+
 void warnings_of_summary(Summary *summary)
 {
     print_notices(summary->notices);

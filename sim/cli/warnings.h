@@ -23,6 +23,9 @@ bool warnings_of_plan(const Plan *plan, GError **error);
 /* Prints the warnings and notes about results. */
 void warnings_of_results(const Samples *samples);
 
+/* The same without the note on too few runs, for a table that has it as a footnote. */
+void warnings_of_runs(const Samples *samples);
+
 /* Prints the notices that a summary does not show as marks. */
 void warnings_of_summary(Summary *summary);
 
