@@ -5,6 +5,7 @@
 
 #include "core/metric_text.h"
 #include "experiment/store.h"
+#include "report/judge/cell.h"
 #include "report/judge/expectation.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
@@ -193,6 +194,13 @@ static void add_value(Table *table, const Candidate *setting, bool named)
     table_printed(table, value, share && named ? "%" : "");
 }
 
+static const char *why_no_cost(const Tuning *tuning, const Candidate *setting)
+{
+    int v = samples_find(tuning->samples->variants, tuning->plan->variants[setting->variant]);
+    int p = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
+    return v < 0 || p < 0 ? "no run" : cell_why_empty(tuning->samples, (guint)v, (guint)p, tuning->metric);
+}
+
 /* Makes the table of `shown` settings from `first` on.  With `intervals`, the costs have confidence intervals too. */
 static Table *table_of(const Tuning *tuning, uint32_t first, uint32_t shown, bool intervals)
 {
@@ -212,6 +220,8 @@ static Table *table_of(const Tuning *tuning, uint32_t first, uint32_t shown, boo
         table_take(table, name_of(tuning, s));
         if (tuning->of_key)
             table_take(table, cost_text(tuning, s));
+        else if (isnan(s->cost.value))
+            table_add(table, why_no_cost(tuning, s));
         else if (intervals)
             table_estimate(table, &s->cost, scale);
         else
