@@ -63,6 +63,8 @@ def rare_failures():
           said(f"{RANDOM}; {ONE}; [overlay]; nodes = 121; [failure f]; kind = crash; count = 1; "
                "[variant tree]; overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree; "
                "[variant star]; overlay.kind = star; protocol.kind = tree"), never=r" \? ")
+    compared = banyan("compare", "out")
+    equal((compared.stdout + compared.stderr).count("oo few runs"), 1, "compare says it once")
 
 
 def no_delivery_by_chance():
@@ -150,11 +152,17 @@ def differences():
     shows("rows that a swept key does not concern appear once",
           r" any chain 140 ring 70\.0 −70 2 tree 30\.0 −110 4 tree 20\.0 −120 ",
           said(shapes, "--metric", "latency_max_ms", command="compare"))
+    shows("and stand together", r" any chain 140 ring 70\.0 −70 mesh 10\.0 −130 2 tree ",
+          said(f"{shapes}; [variant mesh]; overlay.kind = complete", "--metric", "latency_max_ms", command="compare"))
     shows("unless it concerns the baseline", r" 2 tree 30\.0 chain 140 \+110 .* 4 tree 20\.0 chain 140 \+120 ",
           said(shapes, "--metric", "latency_max_ms", "--against", "tree", command="compare"))
 
 
 def missing_value():
+    shows("tune says why a cost is unknown", "100 % no delivery cost unknown",
+          said(f"{FIXED}; {TREE}; {ONE}; [sweep]; network.loss = 0 %, 100 %; [expect e]; metric = delivery_ratio; "
+               "op = ge; value = 0", "--minimize", "latency_p99_ms", command="tune"), never="–")
+
     said(f"replications = 2; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash; nodes = 0; at = 2 s")
     ratio = ask("run", "s.ini", "-o", "out")["variants"][0]["metrics"]["delivery_ratio_failure"]
     equal((ratio["mean"], ratio.get("pooled", "absent")), (None, None), "a ratio without a value keeps all its fields")
