@@ -89,6 +89,18 @@ def socket_against_queue() -> None:
     check("received (%)" in compared and "+70" in compared, "compare subtracts the two", compared)
 
 
-for test in sockets, exchanges, socket_against_queue:
+def beside_other_work() -> None:
+    """All messages arrive, but the server is down from the start in one variant."""
+    variants = OUTAGE.format(3), "variant early: failure.f.at = 0 s", "variant late: failure.f.at = 25 s"
+    calls = "rpc s: server = m", "rpc-client u: processes = a; rpc = s; calls = 10; deadline = 500 ms"
+    connections = "socket-server s: process = m", "socket-client u: processes = a; server = s; connections = 10"
+    for what, lines, difference in ("calls", calls, "+100"), ("connections", connections, "+10"):
+        screen, _ = run(write("s.ini", scenario(HEAD, SOCKETS, *lines, *variants)))
+        check("to done" not in screen, f"a ratio that leaves out the {what} does not lead", screen)
+        compared = text("compare", "out")
+        check(difference in compared, f"compare shows the failed {what}", compared)
+
+
+for test in sockets, exchanges, socket_against_queue, beside_other_work:
     test()
 end()
