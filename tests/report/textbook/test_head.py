@@ -33,6 +33,7 @@ for phrase in ("processing = 5 ms", "rate limit per node 1 Mbit/s", "link 0-1: l
     case(f"head/{phrase}", says, DETAILED, must=phrase)
 
 GLOSSARY = output_of("explain", "summary")
-for term in "before", "during failure", "at end", "longest drop", "95 % CI", "exact", "source down", "*", "all 20 runs":
+for term in ("before", "during failure", "p99 during failure", "at end", "longest drop", "95 % CI", "exact",
+             "source down", "*", "all 20 runs"):
     check(f"\n  {term}  " in GLOSSARY, f"explain summary defines '{term}'", GLOSSARY)
 end()
