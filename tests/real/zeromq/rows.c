@@ -310,7 +310,7 @@ static void conflates(void)
     binds(sub, "tcp://1"), subscribes(sub, ""), connects(pub, "tcp://1");
     settle();
     fills(pub, 20);
-    settle();
+    waits(200); /* a poll during their arrival would take an early message out of the queue */
     receives(sub), receives(sub);
 }
 
