@@ -17,7 +17,10 @@ named_in() {
 }
 prose_of() { awk '/^ *```/ { open = !open; next } !open' "$1"; }
 links_in() { prose_of "$1" | grep -oE '\]\([^) ]+' | sed 's/^](//' | grep -v '^http'; }
-anchors_in() { prose_of "$1" | sed -n 's/^#\+ //p' | tr 'A-Z ' 'a-z-' | tr -cd 'a-z0-9_\n-'; }
+anchors_in() {
+    prose_of "$1" | sed -n 's/^#\+ //p' | tr 'A-Z ' 'a-z-' | tr -cd 'a-z0-9_\n-'
+    prose_of "$1" | grep -oP '<a id="\K[^"]+'
+}
 
 declare -A anchors
 has_anchor() {          # FILE ANCHOR
@@ -49,6 +52,13 @@ for document in README.md .github/*.md $(find scenarios sim tests topologies -na
     cat "$scratch/missing"
     [ ! -s "$scratch/missing" ]
     outcome $? "$document: all files and functions exist"
+done
+
+# Sections of released manuals whose subject is on another page.
+for link in failures.md#failures-on-dynamic-overlays messaging.md#zeromq model.md#broadcast-and-multicast \
+    nodes.md#{nodes-and-groups,groups-and-sources,the-overlay-of-a-group,members-that-join-and-leave}; do
+    has_anchor "sim/docs/${link%#*}" "${link#*#}"
+    outcome $? "a saved link to $link works"
 done
 
 for page in sim/docs/*.md sim/docs/details/*.md; do
