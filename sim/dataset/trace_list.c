@@ -373,16 +373,16 @@ static void describe_states(const List *list, RowStates states)
     else draft->opposite = "if all are uptimes, write table(FILE, event = none)";
 }
 
-/* Applies the rule for events to the starts.  A row without a start gets that of the row above. */
+/* Applies the rule for events to the starts.  A row without a start repeats the event of the row above. */
 static bool check_midnight_of_sessions(List *list, const GArray *sessions)
 {
     g_autoptr(GArray) starts = g_array_new(FALSE, FALSE, sizeof(Event));
-    SimTime start = 0;
+    Event start = { 0 };
     for (guint row = 0; row < sessions->len; row++) {
         const TraceInterval *session = &g_array_index(sessions, TraceInterval, row);
         if (session->start != TRACE_BEFORE)
-            start = session->start;
-        g_array_append_vals(starts, &(Event){ .time = start, .node = session->node }, 1);
+            start = (Event){ .time = session->start, .node = session->node };
+        g_array_append_val(starts, start);
     }
     return check_midnight(list, starts);
 }

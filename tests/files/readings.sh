@@ -100,6 +100,8 @@ write visits.csv node,start,duration a,23:58:00,200 b,00:01:00,60
 topology visits.csv; has 'line 3 is read as earlier on the same day'
 write visits.csv date,node,start,end 2024-01-25,a,23:58:00,23:59:00 2024-01-26,a,00:01:00,00:02:00
 topology visits.csv; has 'lasts 240 s'
+write visits.csv node,start,end a,06:00,07:00 a,20:00,21:00 b,,05:00 b,06:00,07:00
+topology visits.csv; has 'lasts 57600 s'      # from 05:00 to 21:00
 
 write visits.csv visitor,start_time,end_time 'x,2024-01-25 10:00,2024-01-25 11:00' 'y,2024-01-25 10:30,2024-01-25 12:00'
 topology visits.csv; has 'a trace of 2 nodes' 'lasts 7200 s' "'visitor' is read as the node"
