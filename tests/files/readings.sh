@@ -103,6 +103,9 @@ topology visits.csv; has 'lasts 240 s'
 write visits.csv node,start,end a,06:00,07:00 a,20:00,21:00 b,,05:00 b,06:00,07:00
 topology visits.csv; has 'lasts 57600 s'      # from 05:00 to 21:00
 
+write macs.csv start,end,ms 00:11:22:33:44:55,00:11:22:33:44:56,1 00:11:22:33:44:56,00:11:22:33:44:57,2
+topology macs.csv; has 'nodes +3' 'links +2'
+
 write visits.csv visitor,start_time,end_time 'x,2024-01-25 10:00,2024-01-25 11:00' 'y,2024-01-25 10:30,2024-01-25 12:00'
 topology visits.csv; has 'a trace of 2 nodes' 'lasts 7200 s' "'visitor' is read as the node"
 tr , '\t' < visits.csv > visits.txt
