@@ -167,6 +167,13 @@ def missing_value():
     ratio = ask("run", "s.ini", "-o", "out")["variants"][0]["metrics"]["delivery_ratio_failure"]
     equal((ratio["mean"], ratio.get("pooled", "absent")), (None, None), "a ratio without a value keeps all its fields")
 
+    crash = f"replications = 1; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash"
+    for keys, reason in [("nodes = 0; at = 1.2 s; [sweep]; failure.f.recover-after = 1 s, 2 s", "source down"),
+                         ("nodes = 0; [sweep]; failure.f.at = 1.2 s, 2.2 s", "source down"),
+                         ("fraction = 100 %; [sweep]; failure.f.at = 1.2 s, 2.2 s", "no receiver")]:
+        shows(f"failures at different times keep their phase: {keys}", rf"before during.*( s 100\.0 {reason} .*){{2}}",
+              said(f"{crash}; {keys}"))
+
 
 def crossover():
     """Two hops of the tree take as long as the one of the star."""
