@@ -64,6 +64,21 @@ ends_with_deliveries("a mesh that is cut apart", MESH, "failure.f.kind = crash; 
 ends_with_deliveries("churn without catch-up", MESH, CHURN)
 ends_with_deliveries("churn with catch-up", MESH, CHURN, "protocol.backlog = 10 h")
 
+# The hub asks one of its 19 leaves per round, so it needs 19 rounds on average to find the source.
+STAR = ("overlay.kind = star; overlay.nodes = 20; protocol.kind = gossip; protocol.mode = pull; protocol.fanout = 1; "
+        "workload.w.source = 5; workload.w.size = 1 MB; scenario.replications = 4")
+for packets in (1, 4):
+    equal(Result(scenario(FILE, STAR, f"workload.w.packets = {packets}")).mean("delivery_ratio"), 1,
+          f"the run waits for a random request that finds the source, with packets = {packets}")
+
+path = scenario(FILE, STAR, "group.g.members = 0..5; workload.w.group = g; failure.f.kind = crash",
+                "failure.f.nodes = 0..4; failure.f.at = 1 s; failure.f.recover-after = 1 s; overlay.nodes = 30")
+equal(Result(path).mean("delivery_ratio"), 1, "also if all members have restarted")
+
+path = scenario(FILE, PULL, "overlay.nodes = 10; overlay.degree = 4; workload.w.size = 1 MB",
+                "failure.f.kind = slow; failure.f.nodes = 0; failure.f.delay = 150 s")
+equal(Result(path).mean("delivery_ratio"), 1, "and for the announcements of a slow source")
+
 # Most members have left when their copy comes, and fetch the file in a later session.
 path = scenario(FILE, "overlay.kind = random-regular; overlay.degree = 4; overlay.nodes = 14; protocol.kind = gossip",
                 "protocol.mode = push-pull; network.loss = 30 %; workload.w.packets = -; workload.w.group = g",
