@@ -41,6 +41,11 @@ outcome $? "T chooses a slow test too"
 chosen WHICH=fast 2>&1 | grep -q 'no such tier.*slow'
 outcome $? "an unknown tier is refused, and the tiers are named"
 
+# shellcheck disable=SC2016  # make expands the variables
+shows 0 '^build/asan build/asan/banyan$' "the tests with sanitizers do not overwrite a release in a chosen place" \
+    env MAKEFLAGS='' make -s -f "$tree/.ci/make/variants.mk" --eval 'show: ; @echo $(BUILD) $(PROGRAM)' show \
+    VARIANT=asan BUILD=mine PROGRAM=mine/banyan
+
 shows 0 '^lint ' ".ci/run lists its steps" "$tree/.ci/run" --list
 shows 2 "no step 'lnt'" "and refuses an unknown one before it runs any" "$tree/.ci/run" lint lnt
 echo "1..${n:?}"
