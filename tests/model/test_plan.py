@@ -74,6 +74,17 @@ def closed_loops() -> None:
     equal(hit["rpc_planned"], calm["rpc_planned"], "with random times, the plan is still that of the calm run")
 
 
+def estimated_plan() -> None:
+    """Without the crash, the caller would make 50 calls in each second."""
+    endless = CALLS, "rpc-client c: calls = 1000000000; arrivals = 0 s", outage(0, "1 s")
+    screen, (row,) = study(*endless, "scenario: duration = 1000000 s")
+    check(abs(row["rpc_planned"] - 50e6) <= 1, "a plan that is too large to simulate continues at its pace", row)
+    check("is an estimate" in screen and "shorter `duration`" in screen, "and a note says so", screen)
+
+    screen = expect("a shorter run has an exact plan", *endless, rpc_planned=3000)
+    check("is an estimate" not in screen, "and no such note", screen)
+
+
 def producers() -> None:
     # The producer sends 6 messages, and after its restart the other 24, each 19.5 s late.
     _, (calm, hit) = study(QUEUE, "producer p: count = 30", "variant calm:",
@@ -155,6 +166,6 @@ def earlier_results() -> None:
     check(line not in screen, "nor do present results", screen)
 
 
-for test in closed_loops, producers, sockets, screens, earlier_results:
+for test in closed_loops, estimated_plan, producers, sockets, screens, earlier_results:
     test()
 end()

@@ -3,6 +3,8 @@
 
 #include "registry/quiet.h"
 #include "world/features/budget.h"
+#include "world/features/note_topics.h"
+#include "world/features/notes.h"
 #include "world/host/models.h"
 #include "world/trial.h"
 
@@ -12,7 +14,7 @@ struct FailureFreeRun {
     bool has_run;
 };
 
-FailureFreeRun *failure_free_run(const World *real)
+FailureFreeRun *failure_free_run(World *real)
 {
     g_auto(Quiet) quiet = quiet_begin(true);
     FailureFreeRun *run = g_new0(FailureFreeRun, 1);
@@ -33,6 +35,12 @@ FailureFreeRun *failure_free_run(const World *real)
     models_settle(world);
     world_advance(world, world->end);
     run->has_run = true;
+
+    if (budget_is_exceeded(world))
+        run_remark(real, REMARK_NOTE "estimated plan",
+                   "the planned work of closed loops is an estimate, because the same run without failures was too "
+                   "large to finish; the estimate can be far too high for a client that starts late; for an exact "
+                   "plan, set a shorter `duration`");
     return run;
 }
 

@@ -7,8 +7,8 @@
 typedef struct FailureFreeRun FailureFreeRun;
 
 /* Simulates `real` again, with the same seed.  It computes no metrics.  If it needs far more events than `real`, it stops
- * early.  Returns NULL if it cannot start. */
-FailureFreeRun *failure_free_run(const World *real);
+ * early, and adds a note to the result of `real`.  Returns NULL if it cannot start. */
+FailureFreeRun *failure_free_run(World *real);
 
 /* Returns the state at its end. */
 const World *failure_free_world(const FailureFreeRun *run);
