@@ -5,7 +5,7 @@ import os
 import pathlib
 import re
 
-from lab import ask, check, end, equal, query, text
+from lab import ask, check, end, equal, query, text, write
 from scenarios import PLAIN, PULL, TREE, Result, scenario
 
 # One upload takes 80 s, so the first try has a drain of 8,000 s.  The tree's timeout is 70 s.
@@ -78,6 +78,34 @@ equal(Result(path).mean("delivery_ratio"), 1, "also if all members have restarte
 path = scenario(FILE, PULL, "overlay.nodes = 10; overlay.degree = 4; workload.w.size = 1 MB",
                 "failure.f.kind = slow; failure.f.nodes = 0; failure.f.delay = 150 s")
 equal(Result(path).mean("delivery_ratio"), 1, "and for the announcements of a slow source")
+
+# Here too, deliveries follow a long silence.  The first try has a drain of 800 s.
+SMALL = "scenario.replications = 3; overlay.nodes = 12; workload.w.size = 1 MB; workload.w.packets = -"
+SLOW = "failure.s.kind = slow; failure.s.nodes = 0; failure.s.delay = 150 s"
+CRASH = "failure.f.kind = crash; failure.f.at = 1 s"
+QUICK_MESH = "overlay.kind = random-regular; overlay.degree = 3; protocol.kind = mesh-pull; protocol.timeout = 5 s"
+write("one-way.trace", "".join(f"0 0 DISCONNECT_NODETYPES {node} 0\n" for node in range(1, 12)))
+LATE_DELIVERIES = {
+    "peers outside the overlay": (
+        "overlay.kind = kary-tree; overlay.arity = 2; protocol.kind = tree-mesh",
+        SLOW, CRASH, "failure.f.nodes = 1..2"),
+    "an overlay that joins again": (
+        "overlay.kind = cyclon; protocol.kind = gossip; protocol.mode = pull; protocol.fanout = 1",
+        "network.loss = 70 %"),
+    "restarted nodes that pull a rumour": (
+        "overlay.kind = star; overlay.nodes = 30; protocol.kind = rumour; protocol.mode = pull",
+        "group.g.members = 0..5; workload.w.group = g; workload.w.source = 5",
+        CRASH, "failure.f.nodes = 0..4; failure.f.recover-after = 1 s"),
+    "a request from before a restart": (
+        QUICK_MESH, SLOW, CRASH, "failure.f.nodes = 1..11; failure.f.recover-after = 2 s"),
+    "the open direction of a partition": (
+        QUICK_MESH, SLOW, "failure.f.kind = partition; failure.f.by = number; failure.f.groups = 12",
+        f"failure.f.at = 1 s; failure.f.trace = {os.path.abspath('one-way.trace')}"),
+}
+for what, parts in LATE_DELIVERIES.items():
+    path = scenario(FILE, SMALL, "network.latency = 10 ms", *parts)
+    auto, whole = (Result(path, f"--set=scenario.drain={drain}").mean("delivery_ratio") for drain in ("auto", "800s"))
+    check(auto >= whole > 0, f"the run waits for {what}", (auto, whole))
 
 # Most members have left when their copy comes, and fetch the file in a later session.
 path = scenario(FILE, "overlay.kind = random-regular; overlay.degree = 4; overlay.nodes = 14; protocol.kind = gossip",
