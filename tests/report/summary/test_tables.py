@@ -94,8 +94,9 @@ def check_spread(spread, stored, text):
 
 
 def with_dashes(text, columns):
-    """A reason stands for the rest of its row."""
-    return re.sub(REASON, lambda found: " –" * (columns - (found[1] == "no delivery")), text, flags=re.M)
+    """A reason stands for the rest of its row.  If only the failure has no delivery, the costs still follow."""
+    text = re.sub(REASON, lambda found: " –" * (columns - (found[1] == "no delivery")), text, flags=re.M)
+    return text.replace("no delivery", "–")
 
 
 def check_stream_table(text):
