@@ -41,7 +41,7 @@ typedef struct {
     GArray *x_keys;          /* indices of swept keys (guint): RoleRules.x[0], and then the own keys of variants */
     GPtrArray *names;        /* name of each curve (char *); "" if none is needed */
     GPtrArray *titles;       /* title of each panel (char *); "" if none is needed */
-    char **metrics;          /* those of ask->y; empty unless RoleRules.of_metrics is set */
+    char **metrics;          /* those of ask->y if RoleRules.of_metrics is set, or of a summary; else empty */
     char *subject;           /* what several metrics have in common, such as "latency"; NULL for one */
     char *listed;            /* their names, if `subject` does not have them: "p50, p99"; else NULL */
     bool curves_are_keys;    /* the curves are values of swept keys or sets, and have colours of their own */

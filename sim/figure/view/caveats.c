@@ -190,14 +190,28 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
     }
 }
 
+/* Returns the metric that tells whether an early end affects the figure.  The deliveries during a failure can be
+ * complete although later ones are not. */
+static const char *early_end_metric(const PlotRoles *roles)
+{
+    const char *found = LATENCY;
+    for (char **metric = roles->metrics; *metric; metric++) {
+        if (g_str_equal(*metric, HEADLINE_OF_FAILURE) || g_str_equal(*metric, HEADLINE_LATENCY))
+            found = HEADLINE_OF_FAILURE;
+        else if (!measure_is_pooled(*metric))
+            return LATENCY;
+    }
+    return found;
+}
+
 void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles)
 {
-    g_autoptr(GPtrArray) rows = rows_of(roles, NULL), latencies = rows_of(roles, LATENCY);
+    g_autoptr(GPtrArray) rows = rows_of(roles, NULL), ends = rows_of(roles, early_end_metric(roles));
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++)
         if (!mark_warning(mark)) /* the set-up has these */
             add_caveat(sheet, mark_meaning(mark), rows_text(roles->samples, rows, mark, NULL));
     add_caveat(sheet, "Runs ended early, so delivery ratio and latency are lower bounds.",
-               rows_text(roles->samples, latencies, MARK_CUT_OFF, NULL));
+               rows_text(roles->samples, ends, MARK_CUT_OFF, NULL));
 }
 
 void view_remark_overload(PlotSheet *sheet, const PlotRoles *roles)

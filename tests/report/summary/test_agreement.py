@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Terminal, report, figure, `compare`, `tune`, goals and files agree, as far as each shows a number or mark.
 
-There are 6 random scenarios, or 40 with "-m slow"."""
+There are 7 random scenarios, or 40 with "-m slow"."""
 import collections
 import csv
 import html
@@ -241,7 +241,7 @@ if not shutil.which("gnuplot"):
     print("1..0 # SKIP gnuplot is not installed")
     sys.exit()
 
-for number in range(40 if SLOW else 6):
+for number in range(40) if SLOW else [*range(6), 32]:       # 32 ends early, but after the deliveries of its failure
     fault = None
     try:
         check_scenario(scenario(number))
