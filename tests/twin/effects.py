@@ -106,6 +106,17 @@ def longest_drop(world, outcomes, start, least_level):
 
 # ---- the phases ----
 
+def has_effect(failure, world):
+    """False if other failures keep all its nodes down for all its time within the run."""
+    if failure.kind not in ("crash", "leave") or failure.at > world.end:
+        return True
+
+    until = min(failure.until, world.end)
+    down = {node for other in world.scenario.failures if other.kind in ("crash", "leave")
+            and other.begin < failure.begin and other.until >= until for node in other.nodes}
+    return not down.issuperset(failure.nodes)
+
+
 def phase_of(time, windows):
     if all(time < begin for begin, _ in windows):
         return "before"
@@ -124,7 +135,8 @@ def phases(world, outcomes):
         return headline_of(outcomes) | dict(delivery_drop_ms=None, delivery_recovered=None)
 
     # Churn has its window even if the run ends before it.
-    windows = [failure.window for failure in failures if failure.at <= world.end or failure.kind == "leave"]
+    windows = [failure.window for failure in failures
+               if has_effect(failure, world) and (failure.at <= world.end or failure.kind == "leave")]
     phase = {time: phase_of(time, windows) for time in due}
     found = {f"delivery_ratio_{name}": delivery_ratio([one for one in outcomes if phase[one.time] == name])
              for name in ("before", "during", "after")}
