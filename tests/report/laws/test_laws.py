@@ -5,7 +5,7 @@ import sys
 
 from lab import BANYAN, HERE, SLOW, check, end
 
-SAMPLE = {"multicast": (0, 4), "messaging": (0, 6, 14, 15), "closed-loop": (0, 2)}
+SAMPLE = {"multicast": (0, 4, 5), "messaging": (0, 6, 14, 15), "closed-loop": (0, 2)}
 
 
 def holds(what: str, *words: object) -> None:
