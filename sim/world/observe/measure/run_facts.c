@@ -9,6 +9,7 @@
 #include "scenario/sites.h"
 #include "world/observe/remark/remarks.h"
 #include "world/origin.h"
+#include "world/transport/access.h"
 
 static bool has_plugin(const GPtrArray *parts)
 {
@@ -34,11 +35,21 @@ static bool may_reuse_draws(const World *world)
            (!world->network->after_overlay && condition_holds(&subject, "the network is random"));
 }
 
-/* With one source and no cycle, each node hears only one neighbor.  Only the nodes of a site share a queue. */
+/* With one source and no cycle, each node hears only one neighbor, unless publications climb to the root first.  Only
+ * the nodes of a site share a queue. */
 static bool senders_may_share_queue(const World *world, NodeId source)
 {
-    return world->access &&
-           (source == NODE_NONE || scenario_limits_sites(world->scenario) || topology_has_spare_links(world->topology));
+    return source == NODE_NONE || scenario_limits_sites(world->scenario) || topology_has_spare_links(world->topology) ||
+           condition_holds(&(Subject){ .scenario = world->scenario }, "protocol.via-root = yes");
+}
+
+/* A message can also arrive just as another leaves a queue.  Their order decides whether a limited queue has room,
+ * whether a processor sends or receives first, and how equal shares are rounded. */
+static bool departures_may_matter(const World *world)
+{
+    const NetworkSettings *network = &world->scenario->network;
+    return network->queue != UINT64_MAX || network->sharing == SHARING_EQUAL ||
+           world->access->stages[STAGE_PROCESSING].stations;
 }
 
 static bool arrival_order_matters(const World *world, NodeId source)
@@ -47,7 +58,10 @@ static bool arrival_order_matters(const World *world, NodeId source)
     for (guint i = 0; (protocol = scenario_protocol_part(world->scenario, i)); i++)
         if (!part_has_trait(world->scenario, protocol, TRAIT_ANY_ARRIVAL_ORDER))
             return true;
-    return world->connections || world->detector || senders_may_share_queue(world, source);
+
+    if (world->connections || world->detector)
+        return true;
+    return world->access && (senders_may_share_queue(world, source) || departures_may_matter(world));
 }
 
 /* `source` is that of all publications, or NODE_NONE. */
