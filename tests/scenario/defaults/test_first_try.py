@@ -84,6 +84,9 @@ SMALL = "scenario.replications = 3; overlay.nodes = 12; workload.w.size = 1 MB; 
 SLOW = "failure.s.kind = slow; failure.s.nodes = 0; failure.s.delay = 150 s"
 CRASH = "failure.f.kind = crash; failure.f.at = 1 s"
 QUICK_MESH = "overlay.kind = random-regular; overlay.degree = 3; protocol.kind = mesh-pull; protocol.timeout = 5 s"
+FAR_PAIR = ("scenario.replications = 8; overlay.kind = chain; overlay.nodes = 2; protocol.kind = mesh-pull; "
+            "protocol.timeout = 2 s; protocol.announce = immediate; "
+            "failure.f.kind = churn; failure.f.session = exponential(40 s); failure.f.downtime = 1 s")
 write("one-way.trace", "".join(f"0 0 DISCONNECT_NODETYPES {node} 0\n" for node in range(1, 12)))
 LATE_DELIVERIES = {
     "peers outside the overlay": (
@@ -98,6 +101,8 @@ LATE_DELIVERIES = {
         CRASH, "failure.f.nodes = 0..4; failure.f.recover-after = 1 s"),
     "a request from before a restart": (
         QUICK_MESH, SLOW, CRASH, "failure.f.nodes = 1..11; failure.f.recover-after = 2 s"),
+    "such a request on a link of 20 s": (FAR_PAIR, "network.latency = 20 s"),
+    "such a request with 20 s of jitter": (FAR_PAIR, "network.jitter = 20 s"),
     "the open direction of a partition": (
         QUICK_MESH, SLOW, "failure.f.kind = partition; failure.f.by = number; failure.f.groups = 12",
         f"failure.f.at = 1 s; failure.f.trace = {os.path.abspath('one-way.trace')}"),
