@@ -190,12 +190,12 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
     }
 }
 
-/* Returns the metric that tells whether an early end affects the figure.  The deliveries during a failure can be
- * complete although later ones are not. */
-static const char *early_end_metric(const PlotRoles *roles)
+/* Returns the metric that tells whether an early end affects a figure of these metrics.  The deliveries during a failure
+ * can be complete although later ones are not. */
+static const char *early_end_metric(const char *const *shown)
 {
     const char *found = LATENCY;
-    for (char **metric = roles->metrics; *metric; metric++) {
+    for (const char *const *metric = shown; *metric; metric++) {
         if (g_str_equal(*metric, HEADLINE_OF_FAILURE) || g_str_equal(*metric, HEADLINE_LATENCY))
             found = HEADLINE_OF_FAILURE;
         else if (!measure_is_pooled(*metric))
@@ -204,9 +204,9 @@ static const char *early_end_metric(const PlotRoles *roles)
     return found;
 }
 
-void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles)
+void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles, const char *const *shown)
 {
-    g_autoptr(GPtrArray) rows = rows_of(roles, NULL), ends = rows_of(roles, early_end_metric(roles));
+    g_autoptr(GPtrArray) rows = rows_of(roles, NULL), ends = rows_of(roles, early_end_metric(shown));
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++)
         if (!mark_warning(mark)) /* the set-up has these */
             add_caveat(sheet, mark_meaning(mark), rows_text(roles->samples, rows, mark, NULL));

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "figure/view/view.h"
+#include "report/stored/headline.h"
 
 #define DELIVERY_RATIO_MIN 0.99 /* a variant that reaches a smaller share of the nodes is hollow */
 #define OUTLIER_RATIO 5.0       /* the greatest value lies beyond the axis if it is so many times the next one */
@@ -343,10 +344,15 @@ bool plot_front_suits(const PlotAsk *ask, const PlotRoles *roles)
            y->better != BETTER_NEITHER;
 }
 
+static bool is_delivery_ratio(const char *metric)
+{
+    return metric_is_reach(measure_find(metric)) || g_str_equal(metric, HEADLINE_OF_FAILURE);
+}
+
 PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, bool *named)
 {
     g_autofree FrontPoint *points = g_new(FrontPoint, roles->cells->len);
-    bool shows_reach = metric_is_reach(measure_find(ask->x)) || metric_is_reach(measure_find(ask->y));
+    bool shows_reach = is_delivery_ratio(ask->x) || is_delivery_ratio(ask->y);
     const PlotCell *winner = plot_front_winner(samples, roles);
     bool may_be_hollow = !shows_reach && !winner; /* all variants that `choose` stores meet the user's own goal */
 
@@ -370,7 +376,7 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
     plot_roles_tell(roles, sheet);
     view_caveat(sheet, roles, ask->x);
     view_caveat(sheet, roles, ask->y);
-    view_row_caveats(sheet, roles);
+    view_row_caveats(sheet, roles, (const char *const[]){ ask->x, ask->y, NULL });
     view_statistics(sheet, view_runs(roles, ask->y), "lines");
     return sheet;
 }

@@ -262,7 +262,7 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
         sheet->subject = g_intern_string(text->str);
     g_string_insert(sheet->key, (gssize)sheet->key_start, text->str);
     plot_roles_tell(roles, sheet);
-    view_row_caveats(sheet, roles);
+    view_row_caveats(sheet, roles, (const char *const *)roles->metrics);
 }
 
 RunCount view_runs(const PlotRoles *roles, const char *metric)

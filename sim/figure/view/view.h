@@ -62,8 +62,8 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric);
 /* True if the mean of a metric, which may be NULL, is only a lower bound in this cell. */
 bool view_is_bound(const Samples *samples, const PlotCell *cell, const char *metric);
 
-/* The same for the marks of whole rows. */
-void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles);
+/* The same for the marks of whole rows.  `shown` lists the metrics of the figure, and ends with NULL. */
+void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles, const char *const *shown);
 
 /* Names the overloaded rows below the figure. */
 void view_remark_overload(PlotSheet *sheet, const PlotRoles *roles);
