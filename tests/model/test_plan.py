@@ -79,10 +79,10 @@ def estimated_plan() -> None:
     endless = CALLS, "rpc-client c: calls = 1000000000; arrivals = 0 s", outage(0, "1 s")
     screen, (row,) = study(*endless, "scenario: duration = 1000000 s")
     check(abs(row["rpc_planned"] - 50e6) <= 1, "a plan that is too large to simulate continues at its pace", row)
-    check("is an estimate" in screen and "shorter `duration`" in screen, "and a note says so", screen)
+    check("may be an estimate" in screen and "shorter `duration`" in screen, "and a note says so", screen)
 
     screen = expect("a shorter run has an exact plan", *endless, rpc_planned=3000)
-    check("is an estimate" not in screen, "and no such note", screen)
+    check("may be an estimate" not in screen, "and no such note", screen)
 
 
 def producers() -> None:

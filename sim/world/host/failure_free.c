@@ -38,8 +38,8 @@ FailureFreeRun *failure_free_run(World *real)
 
     if (budget_is_exceeded(world))
         run_remark(real, REMARK_NOTE "estimated plan",
-                   "the planned work of closed loops is an estimate, because the same run without failures was too "
-                   "large to finish; the estimate can be far too high for a client that starts late; for an exact "
+                   "the planned work of closed loops may be an estimate, because the same run without failures was "
+                   "too large to finish; the estimate can be far too high for a client that starts late; for an exact "
                    "plan, set a shorter `duration`");
     return run;
 }
