@@ -123,7 +123,9 @@ class Node(Member):
         raise RuntimeError(_OUTSIDE)
 
     def has(self, publication: Publication | int, /) -> bool:
-        """Return True if this node has published or delivered a publication, or if no node keeps it any more."""
+        """Return True if this node has published or delivered a publication.
+
+        The result can also be True once no node keeps the publication any more."""
         raise RuntimeError(_OUTSIDE)
 
     def in_group(self, group: int, node: int | None = None) -> bool:
